@@ -246,7 +246,8 @@ class SealedVault implements Vault, SecretKeeping {
 
   async #tell(): Promise<void> {
     const state = await this.state().catch((error: unknown) => this.#warn(error));
-    if (state !== null) this.changed.emit(state);
+    // A question may have been put or answered while the rest was read.
+    if (state !== null) this.changed.emit({ ...state, asked: this.#keys.asked });
   }
 }
 

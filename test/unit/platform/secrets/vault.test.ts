@@ -37,13 +37,20 @@ class FakeKeychain implements Keychain {
 const open = (options: Partial<VaultOptions> = {}): Vault =>
   openVault({ folder: join(folder, 'secrets'), platform: 'linux', keychains: [], given: () => Promise.resolve(null), logger: silentLogger, cost: CHEAP, ...options });
 
-/** Somebody who answers each question with the next passphrase. */
+/** Somebody who answers each question with the next passphrase. A question may be told twice while its answer is tried. */
 function answering(vault: Vault, ...answers: (string | null)[]): { asked: number } {
   const count = { asked: 0 };
+  let trying = false;
+  const answer = async (): Promise<void> => {
+    const next = answers.shift() ?? null;
+    trying = next !== null;
+    await vault.keeping.unlock(next).catch(answer);
+    trying = false;
+  };
   vault.keeping.changed.on((state) => {
-    if (!state.asked) return;
+    if (!state.asked || trying) return;
     count.asked++;
-    void vault.keeping.unlock(answers.shift() ?? null).catch(() => vault.keeping.unlock(answers.shift() ?? null));
+    void answer();
   });
   return count;
 }
