@@ -22,12 +22,14 @@ const external = ['electron', ...optionalNatives, ...optionalPackages, ...builti
 
 const license = { fileName: 'licences.md' };
 
-/** The editor has parts of other projects inside, whose notices stand in a file of its own. */
-const editorNotices: Plugin = {
-  name: 'editor-notices',
+/** What the list of licences does not know: the projects inside the editor, and the fonts, which styles bring in. */
+const notices: Plugin = {
+  name: 'notices',
   generateBundle() {
-    const source = readFileSync(at('node_modules/monaco-editor/ThirdPartyNotices.txt'), 'utf8');
-    this.emitFile({ type: 'asset', fileName: 'licences-monaco-editor.txt', source });
+    const textOf = (file: string): string => readFileSync(at(`node_modules/${file}`), 'utf8');
+    this.emitFile({ type: 'asset', fileName: 'licences-monaco-editor.txt', source: textOf('monaco-editor/ThirdPartyNotices.txt') });
+    const fonts = ['inter', 'jetbrains-mono'].map((font) => textOf(`@fontsource-variable/${font}/LICENSE`));
+    this.emitFile({ type: 'asset', fileName: 'licences-fonts.txt', source: fonts.join('\n\n') });
   },
 };
 
@@ -45,6 +47,7 @@ export default defineConfig({
           main: at('src/hosts/electron/main.ts'),
           cli: at('src/hosts/cli/main.ts'),
           server: at('src/hosts/server/main.ts'),
+          client: at('src/hosts/library/client.ts'),
         },
         external,
         output: { format: 'es', entryFileNames: '[name].js', chunkFileNames: 'chunks/[name]-[hash].js' },
@@ -66,7 +69,7 @@ export default defineConfig({
   renderer: {
     root: at('src/view'),
     base: './',
-    plugins: [vue(), editorNotices],
+    plugins: [vue(), notices],
     worker: { format: 'es' },
     define: {
       __VUE_I18N_FULL_INSTALL__: 'false',

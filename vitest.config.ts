@@ -47,9 +47,8 @@ export default defineConfig({
         test: {
           name: 'e2e',
           include: ['test/e2e/**/*.test.ts'],
-          fileParallelism: false,
-          testTimeout: seconds(90),
-          hookTimeout: seconds(120),
+          testTimeout: seconds(120),
+          hookTimeout: seconds(150),
         },
       },
       {

@@ -9,7 +9,7 @@ import { importsOf } from './lib/imports.mjs';
 import { report, rootFromArguments, scriptsOf, textOf } from './lib/sources.mjs';
 
 /** @type {Readonly<Record<string, readonly string[]>>} entry -> packages it may import */
-const entries = { 'out/main/cli.js': [], 'out/main/server.js': [], 'out/main/main.js': ['electron', 'electron-updater'] };
+const entries = { 'out/main/cli.js': [], 'out/main/server.js': [], 'out/main/client.js': [], 'out/main/main.js': ['electron', 'electron-updater'] };
 
 /** Loaded on first use, and missed without harm. */
 const optional = ['@napi-rs/keyring'];

@@ -65,7 +65,7 @@ const stages = stage(
   'txn', 'tree', 'watches', 'processors', 'log', 'replication', 'replication/quorum', 'replication/election', 'admin', 'config', 'clients', 'roles',
 );
 const hostsMayImport = values(
-  'base', 'model', 'wire', 'client', 'tasks', 'transfer', 'ensemble', 'ensemble/server', 'ensemble/peer', ...stages, 'platform', 'contract', 'services',
+  'base', 'model', 'wire', 'client', 'tasks', 'transfer', 'recipes', 'recipes/client', 'ensemble', 'ensemble/server', 'ensemble/peer', ...stages, 'platform', 'contract', 'services',
 );
 const hostPackages = ['@msgpack/msgpack', 'birpc', 'commander', 'valibot', 'ws'];
 const seenByPages = values(...part('base', 'editor', 'i18n', 'stores', 'theme'));
@@ -79,6 +79,8 @@ export const zones = [
   pure('client', 'src/client/', wireAndBelow),
   pure('tasks', 'src/tasks/', values('base', 'model')),
   pure('transfer', 'src/transfer/', values('base', 'model', 'client', 'tasks')),
+  pure('recipes', 'src/recipes/', values('base', 'model')),
+  pure('recipes/client', 'src/recipes/client/', values('base', 'model', 'client')),
 
   pure('ensemble/txn', 'src/ensemble/txn/', wireAndBelow),
   pure('ensemble/tree', 'src/ensemble/tree/', [...wireAndBelow, ...values('ensemble/txn')]),
@@ -112,7 +114,7 @@ export const zones = [
 
   pure('contract', 'src/contract/', values('base', 'model'), ['valibot']),
   pure('services', 'src/services/', [
-    ...values('base', 'model', 'client', 'tasks', 'transfer', 'contract'), only('ensemble', 'src/ensemble/lab.ts'),
+    ...values('base', 'model', 'client', 'tasks', 'transfer', 'recipes', 'recipes/client', 'contract'), only('ensemble', 'src/ensemble/lab.ts'),
   ], ['valibot']),
 
   onNode('platform', 'src/platform/', [
@@ -123,6 +125,7 @@ export const zones = [
   onNode('hosts/local-ensemble', 'src/hosts/local-ensemble/', hostsMayImport),
   onNode('hosts/electron', 'src/hosts/electron/', [...hostsMayImport, ...values('hosts')], ['electron', 'electron-updater', ...hostPackages]),
   onNode('hosts/web', 'src/hosts/web/', [...hostsMayImport, ...values('hosts')], hostPackages),
+  onNode('hosts/library', 'src/hosts/library/', values('base', 'model', 'client', 'recipes/client', 'contract', 'platform')),
   onNode('hosts/server', 'src/hosts/server/', [...hostsMayImport, ...values('hosts')], hostPackages),
   onNode('hosts/cli', 'src/hosts/cli/', [
     ...hostsMayImport, ...values('hosts', 'hosts/local-ensemble', 'hosts/web', 'hosts/server'),

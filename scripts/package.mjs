@@ -48,17 +48,26 @@ function repairGlobalInstall() {
   mkdirSync(place);
 }
 
+/** What `zooscope/client` gives, for TypeScript. Only packages need it, and so a build does not make it. */
+function writeClientTypes() {
+  const compiler = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
+  const { status } = spawnSync(execPath, [compiler, '-p', join(root, 'src', 'hosts', 'library')], { cwd: root, stdio: 'inherit' });
+  if (status !== 0) process.exit(1);
+}
+
 async function prepareClone() {
   // npm prepares twice: first it installs the packages, and makes that link; then it packs.
   if (env['_PACOTE_NO_PREPARE_'] !== undefined) return;
   repairGlobalInstall();
   await buildWhereStale();
+  writeClientTypes();
   keepPrepareScript(false);
 }
 
 switch (env['npm_lifecycle_event']) {
   case 'prepack':
     await buildWhereStale();
+    writeClientTypes();
     keepPrepareScript(false);
     break;
   case 'postpack':

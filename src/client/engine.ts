@@ -32,8 +32,8 @@ import type { ServerAddress } from './transport.ts';
 import { Waiters } from './waiters.ts';
 import { WritableSearch } from './writable-search.ts';
 
-const IN_FLIGHT_MAX_DEFAULT = 128;
-const QUEUED_MAX_DEFAULT = 100_000;
+export const IN_FLIGHT_MAX_DEFAULT = 128;
+export const QUEUED_MAX_DEFAULT = 100_000;
 /** A timer this late means that the process or the machine stood still: what came meanwhile is read first. */
 const LATE_MS = 500;
 const LATE_GRACE_MS = 50;
@@ -167,6 +167,12 @@ export class Engine {
   /** Whether requests are sent at once. */
   get connected(): boolean {
     return isServing(this.session.phase);
+  }
+
+  /** Registers what is watched at a path once more. @param path the server's */
+  watchAgain(path: string): void {
+    const { watches, lastZxid } = this.exchange;
+    for (const call of renewalCalls(watches.at(path), lastZxid, this.requestBytesMax, this.#logger)) this.submit(call, undefined);
   }
 
   /** Calls a listener in order with replies and events. */

@@ -10,7 +10,7 @@ import type { ServerAddress, Transport } from './transport.ts';
 
 const TIMEOUT_MS_DEFAULT = 3_000;
 /** `dump` and `wchp` of a busy server are long. */
-const BYTES_MAX_DEFAULT = 8 * 1024 * 1024;
+export const BYTES_MAX_DEFAULT = 8 * 1024 * 1024;
 
 export interface FourLetterOptions extends Partial<OneShotOptions> {
   /** A longer answer is refused. */

@@ -1,16 +1,18 @@
 /**
  * One connection to one server: the socket's chunks become frames. The first frame must be short, so that a peer
- * that does not speak ZooKeeper is found out at once; those behind it may be of any length.
+ * that does not speak ZooKeeper is found out at once; those behind it may be as long as replies are.
  * Must hold: after close() nothing is reported.
  */
 
 import { WireError } from '../model/errors.ts';
-import { FRAME_BYTES_MAX, FrameDecoder } from '../wire/framing.ts';
+import { FrameDecoder } from '../wire/framing.ts';
 import { formatServer } from './connect-string.ts';
 import type { Connection, ServerAddress, Transport } from './transport.ts';
 
 /** A handshake's answer has 36 or 37 bytes. */
 export const FIRST_FRAME_BYTES_MAX = 1_024;
+/** Five million names of 40 letters: what is longer would only fill the memory. */
+export const REPLY_BYTES_MAX = 256 * 1024 * 1024;
 /** The first byte of a TLS alert and of a TLS handshake record; a major version of 3 follows. */
 const TLS_RECORD_TYPES: readonly number[] = [0x15, 0x16];
 
@@ -60,10 +62,10 @@ export class Link {
     });
   }
 
-  /** The handshake was answered: from now on frames may have any length. */
+  /** The handshake was answered: replies follow. */
   greeted(): void {
     this.#greeted = true;
-    this.#decoder.limit = FRAME_BYTES_MAX;
+    this.#decoder.limit = REPLY_BYTES_MAX;
   }
 
   write(bytes: Uint8Array): void {

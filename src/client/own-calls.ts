@@ -6,10 +6,10 @@ import { Call, type CallKind } from './call.ts';
 import { CLOSE_SESSION, SET_WATCHES, SET_WATCHES2 } from './call-kinds.ts';
 import { requestFrame } from './request-frame.ts';
 import { RENEWAL_BYTES_MAX, renewalBatches } from './watch-renewal.ts';
-import type { ZkWatchManager } from './zk-watch-manager.ts';
+import type { Watched } from './zk-watch-manager.ts';
 
 /** setWatches for everything that is watched; setWatches2 only where a persistent watch is: servers before 3.6 do not know it. */
-export function renewalCalls(watches: ZkWatchManager, lastZxid: bigint, requestBytesMax: number, logger: Logger): Call[] {
+export function renewalCalls(watches: Watched, lastZxid: bigint, requestBytesMax: number, logger: Logger): Call[] {
   const bytesMax = Math.min(RENEWAL_BYTES_MAX, requestBytesMax - 64);
   return renewalBatches(watches, lastZxid, bytesMax).map(({ persistent, request }) => {
     const kind: CallKind<unknown, SetWatches2Request> = persistent ? SET_WATCHES2 : SET_WATCHES;

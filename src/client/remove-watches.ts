@@ -1,18 +1,23 @@
 /**
- * removeWatches (ZooKeeper.removeWatches). The server keeps one watch for all watchers of a path: it is
- * only told to drop it (removeWatches) when the last one goes, and otherwise asked whether it holds it (checkWatches).
+ * removeWatches (ZooKeeper.removeWatches). The server keeps one watch of each kind for all watchers of a path: it is
+ * told to drop it (removeWatches) when the last one goes, and otherwise asked whether it holds it (checkWatches).
+ *
+ * Since 3.9 it takes persistent watches out by types of their own. An older one does not know these, and keeps a single
+ * watch for a path however it was set: there everything goes, and what is still wanted is registered again.
  */
 
+import { ErrorCode } from '../model/error-code.ts';
+import { KeeperError } from '../model/errors.ts';
 import { EventType, WatcherType, type KeeperState } from '../model/watch.ts';
 import { KeeperState as State } from '../model/watch.ts';
 import type { CallOptions, WatchedEvent, Watcher } from './api.ts';
-import { Call } from './call.ts';
+import { Call, type CallKind } from './call.ts';
 import { CHECK_WATCHES, REMOVE_WATCHES } from './call-kinds.ts';
 import { checkPath, noWatcher } from './checks.ts';
 import { withChroot } from './chroot.ts';
 import type { Engine } from './engine.ts';
 import { requestFrame } from './request-frame.ts';
-import type { WatchKind } from './zk-watch-manager.ts';
+import type { WatchKind, ZkWatchManager } from './zk-watch-manager.ts';
 
 const REMOVED: Readonly<Record<WatchKind, EventType>> = {
   data: EventType.DataWatchRemoved,
@@ -21,6 +26,13 @@ const REMOVED: Readonly<Record<WatchKind, EventType>> = {
   persistent: EventType.PersistentWatchRemoved,
   recursive: EventType.PersistentWatchRemoved,
 };
+
+interface Request {
+  readonly kind: CallKind<void, { readonly path: string; readonly type: WatcherType }>;
+  readonly type: WatcherType;
+}
+
+const REMOVE_ALL: Request = { kind: REMOVE_WATCHES, type: WatcherType.Any };
 
 /**
  * Takes watchers out, here and on the server. Each is told by an event of its own.
@@ -44,29 +56,47 @@ export function removeWatches(
       removeHere(engine, path, serverPath, watch, type);
       resolve();
     };
-    const last = !watches.hasOthers(serverPath, watch, type);
     if (options.local === true && !engine.connected) {
       finish();
       return;
     }
-    const kind = last ? REMOVE_WATCHES : CHECK_WATCHES;
-    const request = { path: serverPath, type: askedType(type, last) };
-    const frame = requestFrame(kind.code, kind.request, request, engine.requestBytesMax);
-    const waiter = {
-      resolve: finish,
-      reject: (error: Error): void => {
-        if (options.local === true && !options.signal?.aborted) finish();
-        else reject(error);
-      },
+    const send = ({ kind, type: asked }: Request, answered: () => void, refused: (error: Error) => void): void => {
+      const frame = requestFrame(kind.code, kind.request, { path: serverPath, type: asked }, engine.requestBytesMax);
+      const call = new Call({ kind, path, serverPath, chroot: engine.chroot, frame, watch: null }, { resolve: answered, reject: refused });
+      engine.submit(call, options.signal);
     };
-    const call = new Call({ kind, path, serverPath, chroot: engine.chroot, frame, watch: null }, waiter);
-    engine.submit(call, options.signal);
+    const fail = (error: Error): void => {
+      if (options.local === true && !options.signal?.aborted) finish();
+      else reject(error);
+    };
+    const requests = requestsFor(watches, serverPath, watch, type);
+    const next = (): void => {
+      const request = requests.shift();
+      if (request === undefined) finish();
+      else send(request, next, (error) => (isUnknownType(error, request) ? send(REMOVE_ALL, finishOld, fail) : fail(error)));
+    };
+    const finishOld = (): void => {
+      finish();
+      engine.watchAgain(serverPath);
+    };
+    next();
   });
 }
 
-/** Servers before 3.9 do not know the types of persistent watches; any other means the same where nothing else is left. */
-function askedType(type: WatcherType, last: boolean): WatcherType {
-  return last || type >= WatcherType.Persistent ? WatcherType.Any : type;
+function requestsFor(watches: ZkWatchManager, serverPath: string, watch: Watcher | null, type: WatcherType): Request[] {
+  if (!watches.hasOthers(serverPath, watch, type)) return [REMOVE_ALL];
+  const leaving = watches.leaving(serverPath, watch, type);
+  const durable = [
+    ...(leaving.includes('persistent') ? [WatcherType.Persistent] : []),
+    ...(leaving.includes('recursive') ? [WatcherType.PersistentRecursive] : []),
+  ];
+  if (durable.length > 0) return durable.map((each) => ({ kind: REMOVE_WATCHES, type: each }));
+  return [{ kind: CHECK_WATCHES, type: type >= WatcherType.Persistent ? WatcherType.Any : type }];
+}
+
+/** Servers before 3.9 cannot read the types of persistent watches (Watcher.WatcherType.fromInt). */
+function isUnknownType(error: Error, { type }: Request): boolean {
+  return type >= WatcherType.Persistent && error instanceof KeeperError && error.number === ErrorCode.MarshallingError;
 }
 
 function removeHere(engine: Engine, path: string, serverPath: string, watch: Watcher | null, type: WatcherType): void {

@@ -1,7 +1,7 @@
 /** The requests that register all watches again on a new connection (SendThread.primeConnection). */
 
 import type { SetWatches2Request } from '../wire/operations/watches.ts';
-import type { WatchKind, ZkWatchManager } from './zk-watch-manager.ts';
+import type { WatchKind, Watched } from './zk-watch-manager.ts';
 
 /** A request is cut when its paths reach this many bytes, far below what any server takes. */
 export const RENEWAL_BYTES_MAX = 128 * 1024;
@@ -22,7 +22,7 @@ const emptyLists = (): Lists => ({ data: [], exist: [], child: [], persistent: [
  * @param relativeZxid the last zxid this client has seen: what changed since fires at once
  */
 export function renewalBatches(
-  watches: ZkWatchManager,
+  watches: Watched,
   relativeZxid: bigint,
   bytesMax = RENEWAL_BYTES_MAX,
 ): RenewalBatch[] {

@@ -22,6 +22,11 @@ const KINDS_OF_TYPE: Readonly<Record<WatcherType, readonly WatchKind[]>> = {
 
 type Table = Map<string, Set<Watcher>>;
 
+/** Watched paths, by the table that they stand in. */
+export interface Watched {
+  paths(kind: WatchKind): Iterable<string>;
+}
+
 export class ZkWatchManager {
   readonly #tables: Readonly<Record<WatchKind, Table>> = {
     data: new Map(),
@@ -93,6 +98,14 @@ export class ZkWatchManager {
     });
   }
 
+  /** The kinds of which the path has no watcher any more after the removal. */
+  leaving(path: string, watcher: Watcher | null, type: WatcherType): WatchKind[] {
+    return KINDS_OF_TYPE[type].filter((kind) => {
+      const watchers = this.#tables[kind].get(path);
+      return watchers !== undefined && (watcher === null || (watchers.size === 1 && watchers.has(watcher)));
+    });
+  }
+
   /** Takes watchers out, and says which went from which table. @param watcher null for all of the type */
   remove(path: string, watcher: Watcher | null, type: WatcherType): { readonly kind: WatchKind; readonly watcher: Watcher }[] {
     const out: { kind: WatchKind; watcher: Watcher }[] = [];
@@ -109,6 +122,11 @@ export class ZkWatchManager {
   /** The watched paths of one table. */
   paths(kind: WatchKind): IterableIterator<string> {
     return this.#tables[kind].keys();
+  }
+
+  /** What is watched at a single path. */
+  at(path: string): Watched {
+    return { paths: (kind) => (this.#tables[kind].has(path) ? [path] : []) };
   }
 
   /** Every watcher, each once; none is left afterwards. */

@@ -16,10 +16,15 @@ export const ServerStatus = v.object({
   zxid: v.nullable(Id64),
   epoch: v.nullable(v.number()),
   counter: v.nullable(v.number()),
-  /** Transactions behind the highest zxid seen in the same round; null across epochs, where counters do not compare. */
+  /**
+   * Transactions that it lacks of what the ensemble had in the round before; in a first round, of the highest zxid that was
+   * seen. Null across epochs, where counters do not compare.
+   */
   lag: v.nullable(v.number()),
-  /** As the server reports it, ms. */
+  /** As the server reports it, ms, since it began. */
   latencyMs: v.nullable(v.object({ min: v.number(), avg: v.number(), max: v.number() })),
+  /** The mean since the round before, ms; null where too little was asked of it. */
+  recentLatencyMs: v.optional(v.nullable(v.number())),
   /** From here to its answer, ms. */
   roundTripMs: v.nullable(v.number()),
   connections: v.nullable(v.number()),

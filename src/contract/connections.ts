@@ -8,6 +8,7 @@ import { StillSource } from './sources.ts';
 
 export const COLOURS = ['grey', 'red', 'orange', 'yellow', 'green', 'teal', 'blue', 'purple', 'pink'] as const;
 export const ENVIRONMENTS = ['production', 'staging', 'development', 'local'] as const;
+export type ProfileEnvironment = (typeof ENVIRONMENTS)[number];
 
 /** One set of credentials, without its secret. */
 export const AuthEntry = v.object({
@@ -91,9 +92,12 @@ export const EnsembleNews = v.object({
 });
 export type EnsembleNews = v.InferOutput<typeof EnsembleNews>;
 
+/** Ephemeral nodes of a session: how many, and the first of them. */
+const Ephemerals = v.object({ count: Count, first: v.array(v.string()) });
+
 /**
- * An open connection, or an opened file: whatever has nodes in it, and answers the same reads. After `expired` it stays,
- * with its last state, until reopened or closed.
+ * An open connection, or an opened file: whatever has nodes in it, and answers the same reads. An expired session is
+ * replaced by itself where no ephemeral node went with it; else it stays, with its last state, until reopened or closed.
  */
 export const ConnectionState = v.object({
   connectionId: v.string(),
@@ -105,6 +109,8 @@ export const ConnectionState = v.object({
   environment: v.picklist(ENVIRONMENTS),
   readOnly: v.boolean(),
   chroot: v.string(),
+  /** There is no such node: nothing can be read here before somebody makes it. */
+  chrootMissing: v.optional(v.boolean()),
   /** Those that the session may be on. They follow the ensemble where it tells. */
   servers: v.array(v.string()),
   ensemble: EnsembleNews,
@@ -122,6 +128,8 @@ export const ConnectionState = v.object({
   outdated: v.boolean(),
   /** It is tried again, and will not do before somebody changes something: the settings, an answer, the server. */
   needsPerson: v.boolean(),
+  /** Those that were created here and went with its session, which expired. */
+  lostEphemerals: v.optional(Ephemerals),
   load: v.object({ inFlight: Count, queued: Count, watches: Count }),
   totals: v.object({ requests: Count, bytesOut: Count, bytesIn: Count }),
 });
@@ -130,7 +138,7 @@ export type ConnectionState = v.InferOutput<typeof ConnectionState>;
 /** What ends with a session, and is not there again with the next one. */
 export const SessionEnding = v.object({
   /** Its ephemeral nodes: how many, and the first of them. Servers before 3.6 cannot tell: then those that were created here. */
-  ephemerals: v.object({ count: Count, first: v.array(v.string()) }),
+  ephemerals: Ephemerals,
   outdated: v.boolean(),
 });
 export type SessionEnding = v.InferOutput<typeof SessionEnding>;
@@ -203,6 +211,8 @@ export const connectionCommands = {
   'connections.close': command('admin', ConnectionRef, v.null()),
   /** A new session, by the saved settings, in the place of the present one; same connectionId. A person's watches are set again. */
   'connections.reopen': command('admin', ConnectionRef, ConnectionState),
+  /** Makes the chroot with what is missing above it, then opens a new session on it. */
+  'connections.makeChroot': command('write', ConnectionRef, ConnectionState),
   /** What would end with the session. */
   'connections.ending': command('read', ConnectionRef, SessionEnding),
   'connections.list': command('read', v.object({}), v.array(ConnectionState)),

@@ -3,13 +3,18 @@
 import type { InferOutput } from 'valibot';
 import { appCommands, appEvents } from './app.ts';
 import { clusterCommands, clusterEvents } from './cluster.ts';
+import { configurationCommands } from './configuration.ts';
 import { connectionCommands, connectionEvents } from './connections.ts';
+import { coordinationCommands, coordinationEvents } from './coordination.ts';
 import type { ParamsOf, ResultOf } from './define.ts';
 import { historyCommands, historyEvents } from './history.ts';
 import { labCommands, labEvents } from './lab.ts';
 import { nodeCommands, nodeEvents } from './nodes.ts';
+import { overviewCommands } from './overview.ts';
+import { practiceCommands, practiceEvents } from './practice.ts';
 import { questionCommands, questionEvents } from './questions.ts';
 import { secretCommands, secretEvents } from './secrets.ts';
+import { sessionCommands } from './sessions.ts';
 import { transferCommands, transferEvents } from './transfer.ts';
 import { watchCommands, watchEvents } from './watches.ts';
 import { windowCommands, windowEvents } from './window.ts';
@@ -24,6 +29,11 @@ export const COMMANDS = {
   ...labCommands,
   ...transferCommands,
   ...historyCommands,
+  ...overviewCommands,
+  ...sessionCommands,
+  ...coordinationCommands,
+  ...configurationCommands,
+  ...practiceCommands,
   ...questionCommands,
   ...windowCommands,
 } as const;
@@ -38,6 +48,8 @@ export const EVENTS = {
   ...labEvents,
   ...transferEvents,
   ...historyEvents,
+  ...coordinationEvents,
+  ...practiceEvents,
   ...questionEvents,
   ...windowEvents,
 } as const;

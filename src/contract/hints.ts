@@ -8,6 +8,8 @@ export const HINTS = [
   'hint.checkName',
   /** Nothing listens there: host, port, firewall, whether the server runs. */
   'hint.checkPort',
+  /** Another program or another port of the server listens there. */
+  'hint.clientPort',
   /** It listens and says nothing useful: not a ZooKeeper client port, TLS only, or no quorum. */
   'hint.checkServer',
   /** A member without a leader: an election, or too few servers. */
@@ -59,6 +61,12 @@ export const HINTS = [
   'hint.checkPath',
   /** An export that is no export, is broken, or is not there: another file, or the one it was made from. */
   'hint.checkFile',
+  /** There is no such file, or it is none. */
+  'hint.otherFile',
+  /** The system lets this user not at the file. */
+  'hint.fileRights',
+  /** What is to be written has no parent there. */
+  'hint.makeParent',
   /** A transfer ends at nodes that differ: the rule for them, or the nodes, have to change. */
   'hint.otherPolicy',
   /** The disk refused: space, rights. */

@@ -15,6 +15,10 @@ export const HistoryOperation = v.object({
   kind: v.picklist(['setData', 'setAcl', 'delete', 'transfer', 'undo']),
   /** The node, or the topmost of many. */
   path: ZPath,
+  /** Only nodes below it: the one at the path stays. */
+  below: v.optional(v.literal(true)),
+  /** The node got this path: what was under the old one is kept. */
+  renamedTo: v.optional(ZPath),
   nodes: Count,
   bytes: Count,
   /** kept: written down, whether it took place is not known (a crash); done; undone; partly: an undo left something. */

@@ -33,6 +33,8 @@ export const Lab = v.object({
   zookeeper: v.nullable(v.string()),
   /** Its servers go on when the app ends, however that ends; else they end with it. */
   stays: v.boolean(),
+  /** Small clients live in its sample tree while its servers and the app run. */
+  clients: v.optional(v.boolean()),
   /** noQuorum: some run, too few to take a write. */
   state: v.picklist(['stopped', 'starting', 'running', 'noQuorum', 'failed']),
   /** While it is started: processes, then the first write, then the sample tree. */

@@ -23,6 +23,18 @@ export const RowStat = v.object({
 });
 export type RowStat = v.InferOutput<typeof RowStat>;
 
+/** A node in a line of a list. */
+export const Brief = v.object({
+  ...RowStat.entries,
+  value: v.variant('kind', [
+    /** In one line, cut where it is too long for that. */
+    v.object({ kind: v.literal('text'), text: v.string() }),
+    /** none: null or empty; long: not read, its length says enough; denied: not to be read by this session. */
+    v.object({ kind: v.picklist(['none', 'binary', 'long', 'denied']) }),
+  ]),
+});
+export type Brief = v.InferOutput<typeof Brief>;
+
 export const NodeValue = v.object({
   path: ZPath,
   data: Data,
@@ -30,6 +42,8 @@ export const NodeValue = v.object({
   read: ReadInfo,
   /** The source does not tell it: of the stat, only the sizes count. */
   noStat: v.optional(v.literal(true)),
+  /** The server had caught up with the leader when it was read. */
+  newest: v.optional(v.literal(true)),
 });
 export type NodeValue = v.InferOutput<typeof NodeValue>;
 
@@ -49,9 +63,16 @@ export const NODE_KINDS = [
 /** What a deletion would take, counted without reading data. */
 export const DeletePreview = v.object({
   path: ZPath,
+  /** Only these below the node go, each with all below it; the node itself stays. Relative. */
+  only: v.optional(v.array(v.string())),
+  /** Those that go. */
   nodes: Count,
   bytes: Count,
   ephemerals: Count,
+  /** Those that stay: they have children that cannot be listed, or something below them does. */
+  staying: Count,
+  /** Of those that go: how many do not show their version, so that they go whatever was done to them since. */
+  unseen: Count,
   /** Nodes whose children could not be listed. */
   unreadable: v.array(v.string()),
   /** True when there are more nodes than `limit`: then nothing is offered for deletion. */
@@ -76,6 +97,21 @@ export const DeleteOutcome = v.object({
   stopped: v.optional(v.nullable(FailureShape)),
 });
 export type DeleteOutcome = v.InferOutput<typeof DeleteOutcome>;
+
+/** What takes another name with a node. */
+export const RenamePreview = v.object({
+  /** With the node itself. */
+  nodes: Count,
+  /** They belong to their sessions, and go. */
+  ephemerals: Count,
+  /** It is ephemeral itself: it has its name for good. */
+  itself: v.boolean(),
+  /** This session cannot read them, and so not copy them. */
+  unreadable: Count,
+  /** Small enough for one transaction; else it takes a job. */
+  atOnce: v.boolean(),
+});
+export type RenamePreview = v.InferOutput<typeof RenamePreview>;
 
 export const RIGHTS = ['create', 'delete', 'read', 'write', 'admin'] as const;
 /** What this session may do, as far as its identities are known; null: cannot be told. */
@@ -122,8 +158,17 @@ export const nodeCommands = {
     v.object({ connectionId: v.string(), paths: v.pipe(v.array(ZPath), v.maxLength(500)) }),
     v.array(RowStat),
   ),
-  /** Data and Stat. `watch` leaves a data watch with it. */
-  'node.read': command('read', v.object({ ...at, watch: v.boolean() }), NodeValue),
+  /** The same with the values, where they are short. At most 100 at once. */
+  'node.briefs': command(
+    'read',
+    v.object({ connectionId: v.string(), paths: v.pipe(v.array(ZPath), v.maxLength(100)) }),
+    v.array(Brief),
+  ),
+  /**
+   * Data and Stat. `watch` leaves a data watch with it. An ordinary read is answered by the connected server with what
+   * it has; before the `newest` one it catches up with the leader (sync), which a server without a quorum cannot.
+   */
+  'node.read': command('read', v.object({ ...at, watch: v.boolean(), newest: v.optional(v.boolean()) }), NodeValue),
   'node.stat': command('read', v.object(at), v.nullable(v.object({ stat: StatShape, read: ReadInfo }))),
   /** `version`: the one that was shown. -1 (any) is refused: an overwrite sends the version of the conflict. */
   'node.write': command('write', v.object({ ...at, data: Data, version: v.pipe(Version, v.minValue(0)), shown: Shown }), WriteOutcome),
@@ -142,9 +187,17 @@ export const nodeCommands = {
     v.object({ path: v.string(), stat: StatShape, read: ReadInfo, createdParents: v.array(v.string()) }),
   ),
   /** Walks the subtree with a bounded number of requests in flight; progress by `node.progress`. Cancellable. */
-  'node.deletePreview': command('read', v.object({ ...at, limit: Count, jobId: v.string() }), DeletePreview),
+  'node.deletePreview': command(
+    'read',
+    v.object({ ...at, only: v.optional(v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(100_000))), limit: Count, jobId: v.string() }),
+    DeletePreview,
+  ),
   /** Deletes what the preview showed, children first, each with the version that was seen. Cancellable. */
   'node.delete': command('write', v.object({ ...at, token: v.string(), jobId: v.string() }), DeleteOutcome),
+  /** Looks at the subtree, as far as one transaction could hold it. */
+  'node.renamePreview': command('read', v.object(at), RenamePreview),
+  /** Copies and deletes in one transaction; `to`: the whole new path, below the same parent. */
+  'node.rename': command('write', v.object({ ...at, to: ZPath }), v.object({ nodes: Count })),
   'acl.read': command('read', v.object(at), AclValue),
   'acl.write': command(
     'write',

@@ -27,7 +27,7 @@ export const StillSource = v.object({
   /** Absolute. */
   file: v.string(),
   bytes: Count,
-  format: v.picklist(['zooscope', 'zk_shell', 'zkui']),
+  format: v.picklist(['zooscope', 'zk_shell', 'zkui', 'zoonavigator']),
   nodes: Count,
   /** The ensemble that it was made from, and the path there; null where the file does not tell. */
   from: v.nullable(v.string()),

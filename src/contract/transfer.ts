@@ -26,6 +26,10 @@ const taking = { ephemerals: v.boolean(), acl: v.boolean() };
 export const ExportWork = v.object({
   kind: v.literal('export'), ...target, ...taking,
   file: v.string(), compression: v.picklist(['none', 'gzip', 'zstd']), overwriteFile: v.boolean(),
+  /** Left out: our own, which holds everything. */
+  format: v.optional(v.picklist(['zkui'])),
+  /** Left out: all. Else the node itself and these below it. */
+  only: v.optional(v.pipe(v.array(Choice), v.minLength(1), v.maxLength(100_000))),
 });
 export const CompareWork = v.object({ kind: v.literal('compare'), a: TransferSide, b: TransferSide, ...taking });
 /** Import, copy, and "apply these to that side" (`only` names the chosen nodes, relative). */
@@ -120,7 +124,7 @@ export type TransferNode = v.InferOutput<typeof TransferNode>;
 export const ExportFileInfo = v.object({
   file: v.string(),
   bytes: Count,
-  format: v.picklist(['zooscope', 'zk_shell', 'zkui']),
+  format: v.picklist(['zooscope', 'zk_shell', 'zkui', 'zoonavigator']),
   source: v.nullable(v.string()),
   root: v.nullable(v.string()),
   atMs: v.nullable(v.number()),

@@ -15,8 +15,14 @@ export const WatchInfo = v.object({
   oneShot: v.boolean(),
   setAtMs: v.number(),
   events: Count,
-  /** Set when it is over and only listed still: its session expired. One-shot watches leave the list with their event. */
-  ended: v.optional(v.nullable(v.picklist(['expired']))),
+  /** Set when it is over and only listed still: its session expired, or it had its one event. */
+  ended: v.optional(v.nullable(v.picklist(['expired', 'fired']))),
+  endedAtMs: v.optional(v.nullable(v.number())),
+  /**
+   * This session may not read the node. Servers since 3.8.4 and 3.9.2 then tell it nothing of the node; a recursive
+   * watch still hears of what it may read below.
+   */
+  unread: v.optional(v.boolean()),
 });
 export type WatchInfo = v.InferOutput<typeof WatchInfo>;
 
@@ -37,6 +43,8 @@ export const FeedEntry = v.object({
   detail: v.nullable(v.string()),
   /** The watch that fired; null for what the app watches by itself (open rows and tabs). */
   watchId: v.nullable(v.string()),
+  /** Its kind; one that fires once is gone with the event. */
+  watchKind: v.optional(v.picklist(WATCH_KINDS)),
   /** For a data change of a watched node, where both were read; at most 4 kB each. */
   before: v.optional(Data),
   after: v.optional(Data),

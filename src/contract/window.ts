@@ -24,6 +24,26 @@ export type Arrival = v.InferOutput<typeof Arrival>;
 export const LeaveAnswer = v.picklist(['asking', 'stay', 'leave']);
 export type LeaveAnswer = v.InferOutput<typeof LeaveAnswer>;
 
+/** A command as the system's menu shows it. */
+export const MenuEntry = v.object({
+  command: v.string(),
+  label: v.string(),
+  /** As in the page's table of commands, e.g. `Mod+Shift+P`. */
+  keys: v.nullable(v.string()),
+  enabled: v.boolean(),
+  /** One of several, of which one holds; null: something to be done. */
+  chosen: v.nullable(v.boolean()),
+});
+export type MenuEntry = v.InferOutput<typeof MenuEntry>;
+
+/** A menu of the page's commands; a line stands between groups. */
+export const PageMenu = v.object({
+  name: v.picklist(['file', 'node', 'view', 'go', 'help']),
+  label: v.string(),
+  groups: v.array(v.array(MenuEntry)),
+});
+export type PageMenu = v.InferOutput<typeof PageMenu>;
+
 export const windowCommands = {
   /** Takes what arrived, oldest first: each is given once. */
   'window.arrivals': command('admin', v.object({}), v.array(Arrival)),
@@ -35,6 +55,8 @@ export const windowCommands = {
   'window.details': command('read', v.object({}), v.object({ text: v.nullable(v.string()) })),
   /** How many edits are not saved, whenever it changes: for when the page can no longer be asked. */
   'window.unsaved': command('admin', v.object({ edits: Count }), v.object({})),
+  /** What the system's menus are to offer from now on, in the page's language. */
+  'window.menus': command('admin', v.object({ menus: v.array(PageMenu) }), v.object({})),
 };
 
 export const windowEvents = {
@@ -42,4 +64,6 @@ export const windowEvents = {
   'window.arrived': v.object({}),
   /** Somebody closes the window: it stays until the page answers with `window.leave`. */
   'window.closing': v.object({}),
+  /** A command was chosen in a menu of the system. */
+  'window.chosen': v.object({ command: v.string() }),
 };

@@ -29,6 +29,13 @@ export const SESSION_PATH = '/session';
 /** Where a page that was just let in changes the code of its address (ENTRY_HASH) for its key, once. */
 export const KEY_PATH = '/key';
 
+/**
+ * Where a page exchanges files with the web host's folder for exports. `POST ?name=` with a body brings one, and the answer
+ * is where it lies; `POST ?take=` gives a code for one that lies there, with which `GET ?code=` is answered once. What cannot
+ * be done is said in plain text with status 409.
+ */
+export const FILES_PATH = '/files';
+
 /** What the address of a page that was just let in begins with behind its `#`; the code follows. Never sent by browsers. */
 export const ENTRY_HASH = '#entry=';
 

@@ -21,7 +21,7 @@ export interface HousekeepingOptions {
   readonly containers: ContainerRules;
   readonly snapRetainCount: number;
   /** 0: off */
-  readonly purgeIntervalHours: number;
+  readonly purgeIntervalMs: number;
 }
 
 export interface HousekeepingParts {
@@ -43,7 +43,6 @@ export interface HousekeepingParts {
 
 const SOCKET_SWEEP_MS = 500;
 const MINUTE_MS = 60_000;
-const HOUR_MS = 3_600_000;
 
 export class Housekeeping {
   readonly #parts: HousekeepingParts;
@@ -57,7 +56,7 @@ export class Housekeeping {
   }
 
   start(): void {
-    const { containerCheckMs, purgeIntervalHours } = this.#options;
+    const { containerCheckMs, purgeIntervalMs } = this.#options;
     const { sessions, localSessions } = this.#parts;
     this.#every('sockets', SOCKET_SWEEP_MS, () => this.#sweepSockets());
     if (sessions !== null) {
@@ -67,9 +66,9 @@ export class Housekeeping {
       this.#every('containers', containerCheckMs, () => this.#deleteExpiredNodes());
     }
     if (localSessions !== null) this.#armExpiry('local expiry', localSessions);
-    if (purgeIntervalHours === 0) return;
+    if (purgeIntervalMs === 0) return;
     void this.#purge();
-    this.#every('purge', purgeIntervalHours * HOUR_MS, () => void this.#purge());
+    this.#every('purge', purgeIntervalMs, () => void this.#purge());
   }
 
   stop(): void {

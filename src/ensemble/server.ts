@@ -152,9 +152,9 @@ export class StandaloneServer {
   async #open(recovered: Recovered<ZkDatabase>): Promise<void> {
     // Apache's server refuses a directory that has logs and no snapshot, so the first one comes before the first log.
     if (recovered.fresh) await this.#standing.syncProcessor.firstSnapshot();
-    const { listen, logger } = this.#environment;
+    const { listen, clock, logger } = this.#environment;
     this.#ports = await ClientPorts.open(this.#config, this.#config.clientPorts, {
-      listen, logger, stats: this.#stats, connections: this.#connections,
+      listen, clock, logger, stats: this.#stats, connections: this.#connections,
       accept: (socket, onSecurePort) => this.#standing.serving.accept(socket, onSecurePort),
     });
     this.#standing.serving.start();

@@ -326,7 +326,7 @@ export class ZooKeeperServer implements ConnectionOwner {
       readOnly: readOnly ? { isEnsembleSession: (id) => database.sessions.has(id) } : null,
       guards: this.#guards,
       submit: (request) => this.#throttle.submit(request),
-      answerWord: (word, onSecurePort) => answerWord(word, this.#view, settings.words, onSecurePort),
+      answerWord: (asked) => answerWord(asked, this.#view, settings.words),
     });
   }
 
@@ -345,7 +345,7 @@ export class ZooKeeperServer implements ConnectionOwner {
       sessionlessTimeoutMs, containerCheckMs, containerDeletesPerMinute,
       containers: { neverUsedMs: containerNeverUsedMs, extendedTypes },
       snapRetainCount: config.snapRetainCount,
-      purgeIntervalHours: config.purgeIntervalHours,
+      purgeIntervalMs: config.purgeIntervalMs,
     });
   }
 }

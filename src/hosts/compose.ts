@@ -10,6 +10,7 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Logger } from '../base/logger.ts';
 import type { Access } from '../contract/access.ts';
+import type { ProfileEnvironment } from '../contract/connections.ts';
 import { UsageError } from '../model/errors.ts';
 import { takeInstanceLock } from '../platform/instance-lock.ts';
 import { nodeClock } from '../platform/node-clock.ts';
@@ -33,6 +34,7 @@ import type { AppFiles } from './app-files.ts';
 import { createDispatcher } from './dispatcher.ts';
 import { guardOf } from './local-ensemble/guard-command.ts';
 import { localServers } from './local-ensemble/local-servers.ts';
+import { startSampleClients } from './local-ensemble/sample-clients.ts';
 import type { OpenDoor } from './view-session.ts';
 
 export interface AppOptions {
@@ -53,6 +55,10 @@ export interface StartWay {
   /** The name of a saved connection, in the place of the connect string. */
   readonly connection?: string;
   readonly access?: Access;
+  /** What a connect string that is new is marked as; absent: what `Services.profileFor` makes of it. */
+  readonly environment?: ProfileEnvironment;
+  /** Called before the local ensemble of the very first run is made. */
+  readonly onFirstRun?: () => void;
   /** Its passwords, for this run. */
   readonly secrets?: AccessSecrets;
   /** An export to be opened instead of any ensemble; absolute. */
@@ -62,6 +68,8 @@ export interface StartWay {
 export interface App {
   readonly openDoor: OpenDoor;
   readonly window: WindowDesk;
+  /** Where exports go unless a person says otherwise. */
+  readonly exportFolder: string;
   /**
    * Decides what views open at their start. What goes wrong is logged, and the views start empty.
    *
@@ -98,6 +106,7 @@ export async function composeApp(options: AppOptions): Promise<App> {
   return {
     openDoor: () => createDispatcher(services),
     window: services.window,
+    exportFolder: exportFolder(),
     chooseStart: (connect, way = {}) => chooseStart(services, connect, way, logger),
     close() {
       closing ??= within(CLOSE_WITHIN_MS, services.close())
@@ -125,6 +134,7 @@ function portsOf({ host, files, dataDirectory, secrets, logger, serverEnv, choos
       guardDirectory: dataDirectory,
       onGuardLost: () => logger.log('warn', 'the process that ends the local servers when this one is killed could not be started: then they would go on'),
     }),
+    startSampleClients: (connectString) => startSampleClients(files.cliEntry, serverEnv ?? {}, connectString),
     transport: nodeTransport({ random: nodeRandom }),
     openWay: nodeWays({ random: nodeRandom, openTunnel: sshTunnels(sshHost(dataDirectory, serverEnv)) }),
     resolver: nodeResolver(),
@@ -138,6 +148,7 @@ function portsOf({ host, files, dataDirectory, secrets, logger, serverEnv, choos
       files: nodeExportFiles(exportFolder(), chooseFile),
       jobs: nodeLogFolder(join(dataDirectory, 'jobs')),
       history: nodeLogFolder(join(dataDirectory, 'history')),
+      sessions: nodeLogFolder(join(dataDirectory, 'sessions')),
     },
     ...(window === undefined ? {} : { window }),
     readResource: (name) => readFile(join(files.resources, name), 'utf8'),
@@ -150,11 +161,11 @@ function exportFolder(): string {
   return own === undefined || own === '' ? join(homedir(), 'zooscope-exports') : resolve(own);
 }
 
-async function chooseStart(services: Services, connect: string | null, { connection, access, secrets = {}, file }: StartWay, logger: Logger): Promise<void> {
+async function chooseStart(services: Services, connect: string | null, { connection, access, environment, onFirstRun, secrets = {}, file }: StartWay, logger: Logger): Promise<void> {
   if (file !== undefined) return services.setStart({ profileId: null, file });
   const named = connection === undefined ? null : await services.profileNamed(connection);
   try {
-    const profileId = named ?? (connect === null ? await services.firstRun() : await services.profileFor(connect, access));
+    const profileId = named ?? (connect === null ? await services.firstRun(onFirstRun) : await services.profileFor(connect, access, environment));
     if (profileId !== null) services.handIn(profileId, secrets);
     services.setStart({ profileId, file: null });
   } catch (error) {

@@ -102,7 +102,7 @@ async function carryOut(services: Services, name: CommandName, params: unknown, 
     const handler = services.handlers[name] as Handler<CommandName>;
     return { ok: true, value: await handler(checked.output as Params<typeof name>, context) };
   } catch (error) {
-    const failure = toFailure(error, pathOf(params));
+    const failure = asOf(name, toFailure(error, pathOf(params)));
     if (failure.kind === 'bug') services.logger.log('error', `${name} failed by a bug: ${failure.message}`, { error });
     return { ok: false, failure };
   }
@@ -134,4 +134,10 @@ function createCaller(): { readonly caller: Caller; readonly gone: () => void } 
       listeners.clear();
     },
   };
+}
+
+/** What only reads has no effect that somebody would have to look for. */
+function asOf(name: CommandName, failure: Failure): Failure {
+  const isRead = COMMANDS[name].access === 'read' && failure.hint === 'hint.lookThenRetry';
+  return isRead ? { ...failure, hint: 'hint.retry', retrySafe: true } : failure;
 }

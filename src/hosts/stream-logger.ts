@@ -1,6 +1,7 @@
 /** Reports for people who look at the terminal, or at the log of whatever started us. */
 
 import type { Logger, LogLevel } from '../base/logger.ts';
+import { harmless, oneLine } from '../model/visible-text.ts';
 
 const RANK: Readonly<Record<LogLevel, number>> = { debug: 0, info: 1, warn: 2, error: 3 };
 
@@ -19,7 +20,7 @@ export function streamLogger(write: (line: string) => void, lowest: LogLevel): L
     log(level, message, fields = {}) {
       if (RANK[level] < RANK[lowest]) return;
       const details = Object.entries(fields).map(([name, value]) => ` ${name}=${shown(value)}`);
-      write(`zooscope: ${level}: ${oneLine(message)}${details.join('')}\n`);
+      write(harmless(`zooscope: ${level}: ${oneLine(message)}${details.join('')}\n`));
     },
   };
 }
@@ -35,5 +36,3 @@ function plain(value: unknown): unknown {
   if (value instanceof Error) return String(value);
   return typeof value === 'bigint' ? `${value}` : value;
 }
-
-const oneLine = (text: string): string => text.replace(/\s*\n\s*/g, ' | ');

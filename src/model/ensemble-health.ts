@@ -188,7 +188,9 @@ function judgeServing(facts: RoundFacts, sorted: Sorted): EnsembleHealth {
   // What a leader counts is the whole truth; without it there is only what was seen.
   if (counted === null && up < all && mute.length + unasked > 0) {
     const answering = Math.min(all, up + mute.length);
-    if (unasked > 0) return { ...base, verdict: 'atLeast', up: answering, tone: isWhole ? 'good' : 'warning' };
+    // Whoever has a leader is in a quorum, and so are others.
+    const quorum = facts.grouping === null ? Math.floor(all / 2) + 1 : 0;
+    if (unasked > 0) return { ...base, verdict: 'atLeast', up: Math.max(answering, quorum), tone: isWhole ? 'good' : 'warning' };
     return { ...base, verdict: 'mute', up: answering, tone: isWhole ? 'unknown' : 'warning' };
   }
   const verifier = verifierOf(facts, all);

@@ -11,7 +11,7 @@ export type FailureCode =
   | ConnectionCode | TunnelCode | TlsCode | RequestCode | LocalServerCode | FileCode | SecretCode | AppCode;
 
 type ConnectionCode =
-  | 'Malformed' | 'NameNotFound' | 'SocketFailed' | 'SocketTimeout' | 'NoSession' | 'NotServing' | 'ServerSilent' | 'Unreachable'
+  | 'Malformed' | 'NameNotFound' | 'SocketFailed' | 'SocketTimeout' | 'SpeaksHttp' | 'NoSession' | 'NotServing' | 'ServerSilent' | 'Unreachable'
   | 'Closed' | 'NoServer' | 'NoServers';
 
 /** Of the way through an SSH host (platform/way/ssh). */
@@ -31,23 +31,24 @@ export type TlsCode =
 type RequestCode =
   | 'BadConnectString' | 'BadPath' | 'InvalidPath' | 'BadTtl' | 'BadOptions' | 'BadWord' | 'RequestTooLarge' | 'QueueFull'
   | 'WatchConflict' | 'MaskedAcl' | 'NameMismatch' | 'PreviewUnknown' | 'SystemPath' | 'RootRefused' | 'IntoItself'
-  | 'Exists' | 'MoveIncomplete' | 'ReadOnlyConnection' | 'InvalidParams';
+  | 'Exists' | 'MoveIncomplete' | 'ReadOnlyConnection' | 'InvalidParams' | 'NotANumber' | 'NotLocal';
 
 type LocalServerCode =
   | 'UnknownLab' | 'BadLabId' | 'TooManyLabs' | 'LabRuns' | 'PortTaken' | 'NoFreePort' | 'NoZooKeeper' | 'NoJava'
   | 'EnsembleDirectory' | 'LocalServerFailed' | 'BadSampleTree';
 
-type FileCode = 'BadExport' | 'BadFileName' | 'FileFailed' | 'FileExists' | 'NotInFile' | 'TooManyNodes' | 'StoreFailed' | 'HistoryDamaged' | 'LogMismatch';
+type FileCode = 'BadExport' | 'BadFileName' | 'FileFailed' | 'FileExists' | 'NotInFile' | 'TooManyNodes' | 'StoreFailed' | 'HistoryDamaged' | 'NotCopied' | 'TooLargeAtOnce' | 'LogMismatch';
 
 type SecretCode = 'NoMd5' | 'SecretsMissing' | 'SecretsLocked' | 'WrongPassphrase' | 'KeychainFailed';
 
 type AppCode =
   | 'TooManyCalls' | 'DuplicateCall' | 'UnknownCommand' | 'TooLarge' | 'ConnectionLost' | 'Cancelled' | 'Bug'
-  | 'TooManyConnections' | 'UnknownConnection' | 'UnknownProfile' | 'TooManyWatches' | 'UnknownWatch'
+  | 'TooManyConnections' | 'UnknownConnection' | 'UnknownProfile' | 'TooManyWatches' | 'UnknownWatch' | 'TooManyParticipants'
   | 'TooManyJobs' | 'UnknownJob' | 'JobRuns' | 'NotResumable' | 'UnknownOperation' | 'OtherEnsemble';
 
 /** Said on the command line or in the log of a server, and never in the window. */
 export type OutsideCode =
   | 'AlreadyRunning' | 'AmbiguousProfile' | 'BadDataDirectory' | 'BadOption' | 'Interrupted' | 'NoQuorum' | 'NotConfirmed'
+  | 'PlaceLost'
   | 'BadRetainCount' | 'Busy' | 'Config' | 'ConfigFile' | 'DataDir' | 'DataDirLocked' | 'Tls' | 'Unsupported'
   | 'LogCorrupt' | 'LogGap' | 'SnapshotCorrupt' | 'SnapshotMissing' | 'SnapshotUnsupported' | 'Misplaced' | 'ReadFailed' | 'WriteFailed';

@@ -124,6 +124,17 @@ export function splitSequence(name: string): { readonly prefix: string; readonly
   return negative === undefined ? null : { prefix: name.slice(0, -10), sequence: Number(negative) };
 }
 
+/** Sequential nodes in the order in which they were made, whatever stands before their numbers; other names are left out. */
+export function inSequence(names: readonly string[]): string[] {
+  return names
+    .flatMap((name) => {
+      const sequence = splitSequence(name)?.sequence;
+      return sequence === undefined ? [] : [{ name, sequence }];
+    })
+    .sort((a, b) => a.sequence - b.sequence)
+    .map(({ name }) => name);
+}
+
 /** `%010d` of a signed 32-bit number, the suffix of sequential nodes. */
 export function formatSequence(sequence: number): string {
   const text = Math.abs(sequence).toString();

@@ -113,8 +113,12 @@ export function carrySocket(
   });
   own.drained = () => handler.onDrain();
   socket.on('drain', () => handler.onDrain());
-  // The peer said its last: there is nobody to answer any more.
-  socket.on('end', () => socket.destroy());
+  // Otherwise Node closes the other half by itself, before an answer that takes a moment.
+  socket.allowHalfOpen = true;
+  // The peer said its last: unless it waits for an answer, there is nobody any more.
+  socket.on('end', () => {
+    if (handler.onEnd?.() !== true) socket.destroy();
+  });
   socket.on('error', () => undefined);
   socket.on('close', () => handler.onClose());
 }

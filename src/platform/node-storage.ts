@@ -5,13 +5,17 @@
 
 import { constants, writeSync } from 'node:fs';
 import { access, open, readdir, readFile, rename, rm, stat, type FileHandle } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { UsageError } from '../model/errors.ts';
 import type { Storage, StorageFile } from '../ensemble/log/storage.ts';
 import { makeDirectory } from './make-directory.ts';
 
 /** Before a file is whole. ZooKeeper reads a name up to its first dot, so this must not begin as a real one does. */
 const UNFINISHED = 'unfinished-';
+/** Whoever reads a log or a snapshot reads every node, whatever its ACL says. */
+const OWNER_ONLY_DIRECTORY = 0o700;
+const OWNER_ONLY = 0o600;
+const GROUP_READS = 0o040;
 const STREAM_BYTES = 256 * 1024;
 /**
  * So much is handed to the system's memory within the call. That takes some microseconds, less than asking another
@@ -22,22 +26,30 @@ const WRITTEN_AT_ONCE_BYTES = 128 * 1024;
 
 /**
  * The files of one directory, which is made if it is not there. What an earlier process left unfinished is removed.
+ * New files are the owner's alone, or also the group's where the directory is open to it, as for backups.
  *
  * @param directory an absolute path, such as `<dataDir>/version-2`
  */
 export async function nodeStorage(directory: string): Promise<Storage> {
-  await makeDirectory(directory);
+  if (!(await isThere(directory))) {
+    await makeDirectory(dirname(directory));
+    await makeDirectory(directory, OWNER_ONLY_DIRECTORY);
+  }
   for (const name of await readdir(directory)) {
     if (name.startsWith(UNFINISHED)) await rm(join(directory, name), { force: true });
   }
-  return new NodeStorage(directory);
+  return new NodeStorage(directory, OWNER_ONLY | ((await stat(directory)).mode & GROUP_READS));
 }
+
+const isThere = (path: string): Promise<boolean> => access(path).then(() => true, () => false);
 
 class NodeStorage implements Storage {
   readonly #directory: string;
+  readonly #fileMode: number;
 
-  constructor(directory: string) {
+  constructor(directory: string, fileMode: number) {
     this.#directory = directory;
+    this.#fileMode = fileMode;
   }
 
   async list(): Promise<readonly string[]> {
@@ -86,15 +98,14 @@ class NodeStorage implements Storage {
 
   async create(name: string, first: Uint8Array): Promise<StorageFile> {
     // One server has the directory for itself, so nobody takes the name between the question and the rename.
-    const taken = await access(this.#path(name)).then(() => true, () => false);
-    if (taken) throw new UsageError('FileExists', `${name} is there already`);
+    if (await isThere(this.#path(name))) throw new UsageError('FileExists', `${name} is there already`);
     await this.writeWhole(name, [first]);
     return new NodeFile(await open(this.#path(name), 'r+'), first.length);
   }
 
   async writeWhole(name: string, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void> {
     const unfinished = this.#path(`${UNFINISHED}${name}`);
-    const handle = await open(unfinished, 'w');
+    const handle = await open(unfinished, 'w', this.#fileMode);
     try {
       let at = 0;
       for await (const part of parts) {

@@ -56,7 +56,7 @@ async function load(file: string): Promise<Stored> {
  *
  * @throws the system's error (ENOSPC, EACCES, ...); the old file is then as it was
  */
-export async function replaceFile(file: string, text: string): Promise<void> {
+export async function replaceFile(file: string, text: string | Uint8Array): Promise<void> {
   const directory = dirname(file);
   await makeDirectory(directory, OWNER_ONLY_DIRECTORY);
   const fresh = `${file}.new-${process.pid}`;

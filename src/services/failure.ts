@@ -53,6 +53,7 @@ const ROWS: Readonly<Record<FailureCode, Row>> = {
   NameNotFound: row('name', 'hint.checkName'),
   SocketFailed: row('socket', 'hint.checkPort'),
   SocketTimeout: row('socket', 'hint.checkPort'),
+  SpeaksHttp: row('socket', 'hint.clientPort'),
   NoSession: row('session', 'hint.checkServer'),
   NotServing: row('session', 'hint.notServing'),
   ServerSilent: row('session', 'hint.checkServer'),
@@ -112,6 +113,9 @@ const ROWS: Readonly<Record<FailureCode, Row>> = {
   WatchConflict: row('request', 'hint.olderServer'),
   TooManyWatches: row('app', null),
   TooManyConnections: row('app', null),
+  TooManyParticipants: row('app', null),
+  NotANumber: row('node', 'hint.checkPath'),
+  NotLocal: row('request', null),
   Closed: row('session', 'hint.reopen'),
   UnknownConnection: row('app', 'hint.reopen'),
   UnknownProfile: row('app', null),
@@ -154,6 +158,8 @@ const ROWS: Readonly<Record<FailureCode, Row>> = {
   Unreachable: row('socket', 'hint.checkServer'),
   NotInFile: row('request', 'hint.checkFile'),
   TooManyNodes: row('request', null),
+  NotCopied: row('request', null),
+  TooLargeAtOnce: row('request', null),
   Exists: row('node', 'hint.otherPolicy'),
   MoveIncomplete: row('node', 'hint.otherPolicy'),
   SystemPath: row('request', 'hint.checkPath'),
@@ -168,6 +174,16 @@ const ROWS: Readonly<Record<FailureCode, Row>> = {
   OtherEnsemble: row('request', null),
   HistoryDamaged: row('app', null),
   BadSampleTree: row('app', 'hint.report'),
+};
+
+/** Where the reason tells more of what to try than the code does. */
+const ROWS_OF_REASONS: Readonly<Record<string, Row>> = {
+  'reason.file.missing': row('request', 'hint.otherFile'),
+  'reason.file.path': row('request', 'hint.otherFile'),
+  'reason.file.folder': row('request', 'hint.otherFile'),
+  'reason.file.device': row('request', 'hint.otherFile'),
+  'reason.file.right': row('request', 'hint.fileRights'),
+  'reason.noParent': row('node', 'hint.makeParent'),
 };
 
 /** For codes that only a newer server knows, or that are said outside of the window. */
@@ -186,7 +202,8 @@ const BY_KIND: Readonly<Record<ZooError['kind'], Row>> = {
  */
 export function toFailure(error: unknown, path: string | null = null): Failure {
   if (!(error instanceof ZooError)) return bugFailure(error, path);
-  const { layer, hint } = rowOf(error.code) ?? BY_KIND[error.kind];
+  const reason = error instanceof UsageError ? error.reason : null;
+  const { layer, hint } = ROWS_OF_REASONS[reason?.key ?? ''] ?? rowOf(error.code) ?? BY_KIND[error.kind];
   return {
     kind: error.kind,
     code: error.code,
@@ -195,7 +212,7 @@ export function toFailure(error: unknown, path: string | null = null): Failure {
     hint,
     path: error instanceof KeeperError && error.path !== null ? error.path : path,
     retrySafe: error.retrySafe,
-    ...(error instanceof UsageError && error.reason !== null ? { reason: error.reason } : {}),
+    ...(reason === null ? {} : { reason }),
   };
 }
 

@@ -169,6 +169,12 @@ export interface LocalServers {
   close(): Promise<void>;
 }
 
+/** Small clients that live in the sample tree: they hold a lock, stand for election, register services. */
+export interface SampleClients {
+  /** Their sessions are closed, if the servers still answer; resolves when their process is gone. Safe to call twice. */
+  stop(): Promise<void>;
+}
+
 export type Lookup =
   | { readonly ok: true; readonly addresses: readonly string[] }
   /** @property code the system's word, such as ENOTFOUND */
@@ -219,6 +225,8 @@ export interface TransferPorts {
   readonly files: ExportFiles;
   readonly jobs: LogFolder;
   readonly history: LogFolder;
+  /** Of clients that were seen. */
+  readonly sessions: LogFolder;
 }
 
 /** What the app is, for `app.info`. */
@@ -297,6 +305,11 @@ export interface Ports {
   readonly openStore: (name: StoreName) => Store;
   readonly secrets: SecretStore;
   readonly localServers: LocalServers;
+  /**
+   * Starts them as a process of their own, which ends with this one, however that ends. One that cannot be started, or
+   * ends by itself, is missed without harm. Left out: nobody lives in sample trees.
+   */
+  readonly startSampleClients?: (connectString: string) => SampleClients;
   /** Plain TCP: to local servers, and to whatever has no access settings. */
   readonly transport: Transport;
   /** Prepares a way; files and tunnels are opened with the first connection. Left out: plain TCP for all. */
@@ -315,4 +328,6 @@ export interface Ports {
   readonly openClient?: (options: ClientOptions) => ZooKeeper;
   /** Sends a four-letter word; the client's own where this is left out. Tests hand in fakes. */
   readonly askServer?: AskServer;
+  /** Puts a command to an AdminServer; the client's own where this is left out. Tests hand in fakes. */
+  readonly askAdmin?: AskServer;
 }

@@ -6,9 +6,10 @@
 import { Emitter, type Event } from '../base/emitter.ts';
 import type { Logger } from '../base/logger.ts';
 import { direct, type Access } from '../contract/access.ts';
-import { PROFILE_DEFAULTS, type Profile } from '../contract/connections.ts';
+import { PROFILE_DEFAULTS, type ProfileEnvironment, type Profile } from '../contract/connections.ts';
 import type { LabOptions } from '../contract/lab.ts';
 import { connectZooKeeper } from '../client/connect-zookeeper.ts';
+import { adminCommand } from '../client/admin-command.ts';
 import { fourLetterWord } from '../client/four-letter.ts';
 import type { IdentityParts } from './acl/identities.ts';
 import { aclHandlers } from './acl/acl-service.ts';
@@ -17,6 +18,7 @@ import { appHandlers, createSettings, type StartChoice } from './app/app-service
 import { createNotices } from './app/notices.ts';
 import { createWindowDesk, type WindowDesk } from './app/window-desk.ts';
 import { clusterHandlers, createCluster, type ClusterService } from './cluster/cluster-service.ts';
+import { configurationHandlers } from './configuration/configuration-handlers.ts';
 import { connectionHandlers, createConnections, type ConnectionsService } from './connections/connections-service.ts';
 import type { Handlers, ServiceEvent, Tell } from './context.ts';
 import { historyHandlers } from './history/history-handlers.ts';
@@ -24,16 +26,21 @@ import { Journal } from './history/journal.ts';
 import { createKept } from './history/keep.ts';
 import { labHandlers } from './lab/lab-handlers.ts';
 import { createLab, type LabService } from './lab/lab-service.ts';
+import { coordinationHandlers } from './coordination/coordination-handlers.ts';
+import { overviewHandlers } from './overview/overview-handlers.ts';
 import { createDeletions } from './nodes/deletions.ts';
 import { nodeHandlers } from './nodes/nodes-service.ts';
 import type { AccessSecrets, AskServer, Ports } from './ports.ts';
 import { connectionTestHandlers } from './probe/connection-test.ts';
 import { RecentLogins } from './probe/recent-logins.ts';
-import { plainConnectString } from '../model/connect-string.ts';
+import { plainConnectString, readConnectString } from '../model/connect-string.ts';
+import { isLoopback } from '../model/server-names.ts';
 import { profileByName, profileReaching } from './profiles/by-name.ts';
 import { createNeeds } from './profiles/needs.ts';
 import { createProfiles, profileHandlers, type ProfilesService } from './profiles/profiles-service.ts';
+import { createPractice } from './practice/practice-service.ts';
 import { createQuestions, questionHandlers } from './questions/questions-service.ts';
+import { sessionHandlers } from './sessions/sessions-service.ts';
 import { Sources, sourceHandlers } from './sources/sources.ts';
 import { transferHandlers } from './transfer/handlers.ts';
 import { TransferService } from './transfer/transfer-service.ts';
@@ -57,12 +64,18 @@ export interface Services {
   /**
    * With no connection saved yet: makes and starts a local ensemble with the sample tree.
    *
+   * @param begins called before it does
    * @returns the profile to open, or null when there are saved connections
    * @throws UsageError LocalServerFailed, ...
    */
-  firstRun(): Promise<string | null>;
-  /** Saves a connection for the command line's `--connect`, or finds the one that is saved. @returns its profile's id */
-  profileFor(connectString: string, access?: Access): Promise<string>;
+  firstRun(begins?: () => void): Promise<string | null>;
+  /**
+   * Saves a connection for the command line's `--connect`, or finds the one that is saved.
+   *
+   * @param environment of a new one; absent: production, unless all its servers are on this machine
+   * @returns its profile's id
+   */
+  profileFor(connectString: string, access?: Access, environment?: ProfileEnvironment): Promise<string>;
   /** The saved connection of that name. @returns its profile's id @throws UsageError UnknownProfile, AmbiguousProfile */
   profileNamed(name: string): Promise<string>;
   /** Passwords for a connection, handed in with the start of the app: they are not stored. */
@@ -106,6 +119,7 @@ export function createServices(ports: Ports): Services {
   const deletions = createDeletions(ports, connections, journal, tell);
   const jobParts = { ports, openClient, askServer, connections, journal };
   const transfers = new TransferService({ ...jobParts, notices, tell, createJob });
+  const practice = createPractice({ ...jobParts, tell });
   const cluster = createCluster({ ports, askServer, connections, settings, tell });
   tellCluster(cluster, lab, events);
   const identityParts: IdentityParts = { hash: ports.hash, askServer, logger };
@@ -116,22 +130,22 @@ export function createServices(ports: Ports): Services {
     ...profileHandlers(profiles, needs), ...secretHandlers(secrets, tell),
     ...connectionTestHandlers({ ports, openClient, needs, helpers: { profiles, questions }, logins }, tell),
     ...connectionHandlers(connections), ...questionHandlers(questions),
-    ...sourceHandlers(sources, connections),
-    ...nodeHandlers(connections, deletions, kept),
+    ...sourceHandlers(sources, connections), ...overviewHandlers(sources), ...coordinationHandlers({ ...jobParts, askAdmin: adminAskerOf(ports), sources, tell }),
+    ...nodeHandlers(connections, deletions, kept, journal), ...configurationHandlers({ ports, connections, sources, journal }),
     ...aclHandlers(connections, identityParts, kept),
     ...watchHandlers(connections, ports, askServer),
-    ...clusterHandlers(cluster), ...labHandlers(lab),
-    ...transferHandlers(transfers, connections, sources, ports),
-    ...historyHandlers({ ...jobParts, transfers }),
+    ...clusterHandlers(cluster), ...labHandlers(lab), ...sessionHandlers({ ports, askServer, askAdmin: adminAskerOf(ports), connections }),
+    ...transferHandlers(transfers, connections, sources, ports), ...historyHandlers({ ...jobParts, transfers }), ...practice.handlers,
   };
   return {
     handlers, events, logger, window,
     guard: (connectionId) => sources.guard(connectionId),
-    async firstRun() {
+    async firstRun(begins) {
       if ((await profiles.list()).length > 0) return null;
+      begins?.();
       return (await lab.create(FIRST_RUN)).profileId;
     },
-    profileFor: (connectString, access = direct()) => profileFor(profiles, connectString, access),
+    profileFor: (connectString, access = direct(), environment = environmentOf(connectString)) => profileFor(profiles, connectString, access, environment),
     profileNamed: async (name) => profileByName(await profiles.list(), name).id,
     handIn: (profileId, secrets) => needs.handIn(profileId, secrets),
     setStart(chosen) {
@@ -143,7 +157,7 @@ export function createServices(ports: Ports): Services {
       cluster.stop();
       logins.closeAll();
       await transfers.close();
-      await connections.closeAll();
+      await Promise.all([practice.close(), connections.closeAll()]);
       await lab.stopAll();
     },
   };
@@ -173,6 +187,10 @@ function askerOf({ transport, clock }: Ports): AskServer {
   return (server, word, options) => fourLetterWord(options.transport ?? transport, clock, server, word, options);
 }
 
+function adminAskerOf({ transport, clock, askAdmin }: Ports): AskServer {
+  return askAdmin ?? ((server, command, options) => adminCommand(options.transport ?? transport, clock, server, command, options));
+}
+
 /** A connection to local servers starts them first, unless some run: those that do not may be ended on purpose. */
 function labStarter(lab: LabService, profiles: ProfilesService) {
   return async (profile: Profile): Promise<Profile> => {
@@ -184,10 +202,16 @@ function labStarter(lab: LabService, profiles: ProfilesService) {
   };
 }
 
-async function profileFor(profiles: ProfilesService, connectString: string, access: Access): Promise<string> {
+/** What nobody has said anything about is handled with the care that production needs. */
+function environmentOf(connectString: string): ProfileEnvironment {
+  const reading = readConnectString(connectString);
+  return reading.ok && reading.target.servers.every(({ host }) => isLoopback(host)) ? 'local' : 'production';
+}
+
+async function profileFor(profiles: ProfilesService, connectString: string, access: Access, environment: ProfileEnvironment): Promise<string> {
   const wanted = plainConnectString(connectString);
   const present = profileReaching(await profiles.list(), wanted, access);
   if (present !== undefined) return present.id;
-  const saved = await profiles.save({ ...PROFILE_DEFAULTS, auth: [], id: null, name: wanted.slice(0, 200), connectString: wanted, access });
+  const saved = await profiles.save({ ...PROFILE_DEFAULTS, auth: [], id: null, name: wanted.slice(0, 200), environment, connectString: wanted, access });
   return saved.id;
 }

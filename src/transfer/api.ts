@@ -49,9 +49,19 @@ export interface Choice {
   readonly below: boolean;
 }
 
+/** Left out, the one of docs/export-format.md, which holds everything; `zkui`: text for people who edit in it. */
+export type ExportFormat = 'zkui';
+
 /** The work of one job. */
 export type Work =
-  | { readonly kind: 'export'; readonly from: LiveSide; readonly to: ExportOutput }
+  | {
+      readonly kind: 'export';
+      readonly from: LiveSide;
+      readonly to: ExportOutput;
+      readonly format?: ExportFormat | undefined;
+      /** Null or left out: all. The root is always there, since a file has one. */
+      readonly only?: readonly Choice[] | null | undefined;
+    }
   /** Import, copy, restore of a part, and "apply these": the one who asks names it. */
   | {
       readonly kind: 'write';

@@ -6,6 +6,7 @@
 import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import type { ZooKeeper } from '../client/api.ts';
+import { isThere } from '../client/presence.ts';
 import type { Id } from '../model/acl.ts';
 import { AuthFailedError, CancelledError, ConnectionLostError, KeeperError, UsageError, ZooError } from '../model/errors.ts';
 import { pause, throwIfCancelled, withTimeout } from '../tasks/cancel.ts';
@@ -139,7 +140,10 @@ export class Endpoint {
   async syncedZxid(path: string): Promise<bigint> {
     return this.read('write', async (client) => {
       // A server without its quorum takes no sync: what it has is what there is to be had.
-      if (client.state === 'connectedReadOnly') return (await client.exists(path)).reply.zxid;
+      if (client.state === 'connectedReadOnly') {
+        await isThere(client, path);
+        return client.lastZxid;
+      }
       return (await client.sync(path)).zxid;
     });
   }

@@ -6,6 +6,7 @@ import { JobRun } from './run.ts';
 import { runCompare } from './jobs/compare.ts';
 import { runDelete, runSetAcl } from './jobs/delete.ts';
 import { runExport } from './jobs/export.ts';
+import { runZkuiExport } from './jobs/export-zkui.ts';
 import { runMove } from './jobs/move.ts';
 import { runWrite } from './jobs/write.ts';
 import type { Checkpoint } from './job-log.ts';
@@ -85,7 +86,7 @@ const FINAL = new Set(['SystemPath', 'RootRefused', 'IntoItself', 'BadExport', '
 function runWork(run: JobRun, work: Work, from: Checkpoint | null): Promise<void> {
   switch (work.kind) {
     case 'export':
-      return runExport(run, work, from);
+      return work.format === 'zkui' ? runZkuiExport(run, work) : runExport(run, work, from);
     case 'write':
       return runWrite(run, work, from);
     case 'move':
@@ -104,7 +105,7 @@ function fingerprint(work: Work, acl: boolean, ephemerals: boolean): string {
   const options = { acl, ephemerals };
   switch (work.kind) {
     case 'export':
-      return JSON.stringify({ kind: work.kind, from: sideText(work.from), to: work.to.name, options });
+      return JSON.stringify({ kind: work.kind, from: sideText(work.from), to: work.to.name, options, format: work.format, only: work.only ?? undefined });
     case 'write': {
       const { policy, removeExtra, only } = work;
       return JSON.stringify({ kind: work.kind, from: sideText(work.from), to: sideText(work.to), policy, removeExtra, only, options });

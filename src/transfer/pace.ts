@@ -11,7 +11,7 @@ export type RequestKind = 'read' | 'bulk' | 'write';
 
 const WINDOW_MIN = 4;
 const WINDOW_START = 32;
-const WINDOW_MAX = 128;
+export const WINDOW_MAX = 128;
 /** Requests of ours that may wait in front of the server. */
 const QUEUE_LOW = 24;
 const QUEUE_HIGH = 96;

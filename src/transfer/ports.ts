@@ -18,6 +18,8 @@ export interface Base64 {
 export interface TransferTools {
   readonly sha256: () => Sha256;
   readonly base64: Base64;
+  /** Lets everything else that waits for this thread have its turn. */
+  readonly breathe: () => Promise<void>;
 }
 
 /** How an export is packed. */
@@ -54,7 +56,7 @@ export interface ExportOutput {
   checkpoint(): Promise<void>;
   /** Makes it durable and gives it its name. @throws UsageError FileFailed */
   finish(): Promise<void>;
-  /** Closes it as it is, so that it can be gone on with. Never rejects. */
+  /** Closes it as it is, so that it can be gone on with; what was refused at its beginning leaves nothing. Never rejects. */
   close(): Promise<void>;
 }
 

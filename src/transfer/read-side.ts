@@ -18,8 +18,8 @@ export interface ReadOptions {
   readonly data: boolean;
   readonly acl: boolean;
   readonly ephemerals: boolean;
-  /** The root must be there. */
-  readonly needsRoot: boolean;
+  /** The root must be there, and be readable, or not even that (`unread`). */
+  readonly needsRoot: boolean | 'unread';
   /** What changed behind this transaction is marked; the last one there is where it is not given. */
   readonly since?: bigint | null;
   /** As in WalkOptions; a file is read as a whole. */
@@ -42,7 +42,7 @@ async function openLive(run: JobRun, side: LiveSide, options: ReadOptions): Prom
   const source: RecordSource = {
     kinds: walk.kinds,
     acls: walk.acls,
-    read: (after) => (options.needsRoot ? withRoot(walk.read(after), side.path) : walk.read(after)),
+    read: (after) => (options.needsRoot === false ? walk.read(after) : withRoot(walk.read(after), side.path, options.needsRoot !== 'unread')),
   };
   return { source, nodesTotal: await run.countOf(side) };
 }

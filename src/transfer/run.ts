@@ -181,12 +181,14 @@ export class JobRun {
 }
 
 /** The root of what is read must be there. @throws KeeperError NoNode, NoAuth */
-export async function* withRoot(entries: AsyncIterable<readonly SourceEntry[]>, path: string): AsyncGenerator<readonly SourceEntry[]> {
+export async function* withRoot(
+  entries: AsyncIterable<readonly SourceEntry[]>, path: string, readable: boolean,
+): AsyncGenerator<readonly SourceEntry[]> {
   for await (const batch of entries) {
     const first = batch[0];
     if (first !== undefined && first.path === '' && isLeft(first)) {
       if (first.left === 'vanished') throw new KeeperError(ErrorCode.NoNode, path);
-      if (first.left === 'unreadable') throw new KeeperError(ErrorCode.NoAuth, path);
+      if (first.left === 'unreadable' && readable) throw new KeeperError(ErrorCode.NoAuth, path);
     }
     yield batch;
   }

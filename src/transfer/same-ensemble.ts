@@ -3,6 +3,7 @@
  * and an address. A move that takes its own source for the copy deletes it. Must hold: no doubt ends in "two".
  */
 
+import { statIfShown } from '../client/presence.ts';
 import type { Stat } from '../model/stat.ts';
 import { parentPath } from '../model/zpath.ts';
 import type { LiveSide } from './api.ts';
@@ -52,21 +53,23 @@ async function seeTheSame(from: End, to: End): Promise<boolean> {
   const [realA, realB] = [realPath(a), realPath(b)];
   // The deeper of both is, or would be, within reach of either session.
   for (let path: string | null = realA.length > realB.length ? realA : realB; path !== null; path = parentPath(path)) {
+    if (!isWithinReach(a, path) || !isWithinReach(b, path)) return true;
     const [here, there] = await Promise.all([statAt(from, a, path), statAt(to, b, path)]);
-    if (here === undefined || there === undefined) return true;
-    if (here === null && there === null) continue;
-    return here !== null && there !== null && isSame(here, there);
+    if ((here === null) !== (there === null)) return false;
+    // Not there, or not to be seen by one of them: what is above it decides.
+    if (here && there) return isSame(here, there);
   }
   return true;
 }
 
 const placeOf = async ({ endpoint, side }: End): Promise<Place> => ({ client: await endpoint.client(), path: side.path });
 
-/** @returns undefined where the path is above the session's chroot */
-async function statAt({ endpoint }: End, { client: { chroot } }: Place, path: string): Promise<Stat | null | undefined> {
-  if (path !== chroot && !path.startsWith(`${chroot}/`)) return undefined;
-  const { stat } = await endpoint.read('read', (client) => client.exists(path === chroot ? '/' : path.slice(chroot.length)));
-  return stat;
+/** Whether a session's chroot lets it see the path. */
+const isWithinReach = ({ client: { chroot } }: Place, path: string): boolean => path === chroot || path.startsWith(`${chroot}/`);
+
+/** @returns as statIfShown */
+function statAt({ endpoint }: End, { client: { chroot } }: Place, path: string): Promise<Stat | null | undefined> {
+  return endpoint.read('read', (client) => statIfShown(client, path === chroot ? '/' : path.slice(chroot.length)));
 }
 
 function isSame(a: Stat, b: Stat): boolean {

@@ -58,7 +58,7 @@ export interface RecordSource {
 
 /** What a file says of itself, whoever wrote it. */
 export interface FileFacts {
-  readonly format: 'zooscope' | 'zk_shell' | 'zkui';
+  readonly format: 'zooscope' | 'zk_shell' | 'zkui' | 'zoonavigator';
   readonly source: string | null;
   readonly root: string | null;
   readonly atMs: number | null;

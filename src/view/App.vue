@@ -43,11 +43,6 @@ const activity = useActivityStore();
 const questions = useQuestionsStore();
 const health = useHealthStore();
 const { brief } = useHealthText();
-/** Short messages stand above the panel, whose last lines they would hide. */
-const panelShare = computed(() => {
-  const desk = activity.shown || workbench.shownId === null ? undefined : workbench.desk(workbench.shownId);
-  return desk?.panelOpen === true ? desk.panelShare : 0;
-});
 const several = computed(() => connections.list.length > 1);
 
 watchEffect(() => {
@@ -92,6 +87,7 @@ useCommand('languageChinese', () => void app.change({ language: 'zh-CN' }, t('co
       <TopBar />
       <HostBanner />
       <main class="page">
+        <h1 class="sr-only">{{ t('common.appName') }}</h1>
         <KeepAlive :max="PAGES_KEPT_MAX">
           <ActivityPage v-if="activity.shown" />
           <WorkbenchPage v-else-if="workbench.shown" :key="workbench.shown.connectionId" :connection-id="workbench.shown.connectionId" />
@@ -104,7 +100,7 @@ useCommand('languageChinese', () => void app.change({ language: 'zh-CN' }, t('co
     <QuestionDialog v-if="questions.shown" :key="questions.shown.id" :question="questions.shown" />
     <HealthNews />
     <KeepingDialogs />
-    <ToastArea :panel-share="panelShare" />
+    <ToastArea v-if="activity.shown || !workbench.shown" floats />
   </Providers>
 </template>
 

@@ -15,6 +15,7 @@ import { useDialogsStore } from './stores/dialogs.ts';
 import { useKeepingStore } from './stores/keeping.ts';
 import { useLabStore } from './stores/lab.ts';
 import { useLeavingStore } from './stores/leaving.ts';
+import { useMenusStore } from './stores/menus.ts';
 import { useProfilesStore } from './stores/profiles.ts';
 import { useQuestionsStore } from './stores/questions.ts';
 import { askingForSecrets, useSecretsStore } from './stores/secrets.ts';
@@ -23,6 +24,7 @@ import { useHistoryStore } from './stores/history.ts';
 import { useTransfersStore } from './stores/transfers.ts';
 import { useTreeStore } from './stores/tree.ts';
 import { useWorkbenchStore } from './stores/workbench.ts';
+import './theme/fonts.css';
 import './theme/tokens.css';
 import './theme/base.css';
 
@@ -34,6 +36,7 @@ export async function startView(link: Link, element: Element): Promise<VueApp> {
   const toasts = useToastsStore();
   useTreeStore().start();
   useLeavingStore().start();
+  useMenusStore().start();
   app.mount(element);
   const started = [
     useAppStore().start(), useProfilesStore().start(), useConnectionsStore().start(), useLabStore().start(), useTransfersStore().start(),

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../src/base/text.ts';
 import { COMMANDS, EVENTS, type CommandName, type EventName } from '../../src/contract/contract.ts';
+import { PRACTICE_CLIENTS } from '../../src/contract/practice.ts';
 import { createDispatcher } from '../../src/hosts/dispatcher.ts';
 import type { Handlers } from '../../src/services/context.ts';
 import { InvariantError } from '../../src/base/invariant.ts';
@@ -24,6 +25,14 @@ const writes = (connectionId: string): Partial<Record<CommandName, unknown>> => 
     work: { kind: 'delete', connectionId, path: '/a', ephemerals: false, acl: true },
   },
   'history.undo': { connectionId, operationId: 'o', indexes: null, conflicts: 'leave' },
+  'connections.makeChroot': { connectionId },
+  'node.rename': { connectionId, path: '/a', to: '/b' },
+  'configuration.write': { connectionId, changes: [{ path: '/a', data: null, version: 0, shown: { czxid: 1n, ctime: 1n } }] },
+  'practice.begin': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock', path: '/a', name: 'n' },
+  'practice.end': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock' },
+  'practice.crash': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock' },
+  'practice.put': { connectionId, who: PRACTICE_CLIENTS[0], path: '/a', text: 't' },
+  'practice.count': { connectionId, who: PRACTICE_CLIENTS[0], path: '/a' },
 });
 const writeNames = (Object.keys(COMMANDS) as CommandName[]).filter((name) => COMMANDS[name].access === 'write');
 
@@ -174,8 +183,8 @@ describe('events', () => {
     }
     const names = new Set(h.events.map(({ name }) => name));
     const missing = (Object.keys(EVENTS) as EventName[]).filter((name) => !names.has(name));
-    // Nothing is damaged here, no way to a server asks anything, and no window is there.
-    expect(missing).toEqual(['app.notice', 'questions.changed', 'window.arrived', 'window.closing']);
+    // Nothing is damaged, searched or tried here, no way to a server asks anything, and no window is there.
+    expect(missing).toEqual(['app.notice', 'coordination.progress', 'practice.changed', 'questions.changed', 'window.arrived', 'window.closing', 'window.chosen']);
     stop();
     const count = seen.length;
     await h.call('settings.set', { theme: 'light' });

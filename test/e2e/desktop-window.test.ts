@@ -131,7 +131,16 @@ describeWith(['chromium'], 'the desktop window', () => {
   test('has menus in its language, and takes text from the clipboard', async () => {
     const app = await start({ env: { STAND_IN_LANGUAGE: 'zh-CN' } });
     await works(app);
-    expect(JSON.stringify(app.toldOf('menu').at(-1))).toContain('粘贴');
+    const bar = (): string => JSON.stringify(app.toldOf('menu').at(-1));
+    expect(bar()).toContain('粘贴');
+    // The page's own commands stand there too, and do what they do by key; none while a dialog asks for something.
+    await eventually(() => expect(bar()).toContain('{"label":"Settings…","enabled":true}'));
+    app.emit('menuBar', 'click', 'Language: 简体中文');
+    await eventually(() => expect(bar()).toContain('{"label":"设置…","enabled":true}'));
+    app.emit('menuBar', 'click', '设置…');
+    await app.page.getByRole('dialog', { name: '设置' }).waitFor();
+    await eventually(() => expect(bar()).toContain('{"label":"设置…","enabled":false}'));
+    await app.page.keyboard.press('Escape');
     const flags = { canCopy: false, canUndo: false, canRedo: false, canCut: false, canPaste: true, canSelectAll: true };
     app.contents('context-menu', {}, { isEditable: true, selectionText: '', editFlags: flags });
     await eventually(() => expect(JSON.stringify(app.toldOf('popup'))).toContain('{"role":"paste","label":"粘贴","enabled":true}'));

@@ -35,6 +35,14 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
     for (const name of ['config', 'locks', 'queue', 'samples', 'services']) await row(page, `/${name}`).waitFor();
     other = await startKazoo((await statusLine(page).getByText(/^127\.0\.0\.1:\d+$/).textContent()) ?? '');
     expect(await other.children('/')).toContain('samples');
+    // Somebody lives there: the worker that the overview names holds its lock with a session.
+    await eventually(async () => {
+      const line = (await other.children('/locks/nightly-report')).sort();
+      const owners = await Promise.all(line.map((name) => other.exists(`/locks/nightly-report/${name}`)));
+      expect(new Set(owners.map((stat) => stat?.ephemeralOwner)).size).toBe(3);
+    });
+    await page.getByText(/worker-\d holds it, 2 wait/).waitFor();
+    await page.getByRole('tab', { name: 'readme' }).waitFor();
     await goTo(page, '/config/app/features.json');
     await waitForText(page, '/config/app/features.json', '"percentage"');
     await shot(page, 'first-run');
@@ -121,8 +129,8 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
     const { page } = open;
     await goTo(page, '/made');
     await part(page, 'Watch');
-    await node(page, '/made').getByRole('listitem').filter({ hasText: 'Every change of the node and of everything below it' })
-      .getByRole('button', { name: 'Watch' }).click();
+    await node(page, '/made').getByRole('listitem').filter({ hasText: 'Follow everything below' })
+      .getByRole('button', { name: 'Follow' }).click();
     await row(page, '/made').getByLabel('Watched').waitFor();
     const area = await panel(page, 'Feed');
     const feed = area.getByRole('list', { name: /^Live feed/ });
@@ -140,20 +148,39 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
     const { page } = open;
     await rowMenu(page, '/made', 'Delete…');
     const dialog = page.getByRole('dialog', { name: 'Delete made?' });
-    await dialog.getByText(/^8 nodes go/).waitFor();
+    await dialog.getByText(/^Deletes 8 nodes/).waitFor();
     await dialog.getByText('2 of them are ephemeral').waitFor();
     await shot(page, 'delete-preview');
     await dialog.getByRole('button', { name: 'Delete 8 nodes' }).click();
     await row(page, '/made').waitFor({ state: 'detached' });
     await dialog.waitFor({ state: 'detached' });
     expect(await other.exists('/made')).toBeNull();
-    await page.getByText('The node was deleted. What was read last is still here.').waitFor();
-    await shot(page, 'deleted-node-open');
+    // Nothing of it is left open: its next sibling is.
+    await node(page, '/queue').waitFor();
+    expect(await row(page, '/queue').getAttribute('aria-selected')).toBe('true');
+    await shot(page, 'after-deletion');
+  });
+
+  test('from an ephemeral node to its client, and back', async () => {
+    const { page } = open;
+    await other.create('/owned', 'desk-7', { ephemeral: true });
+    await goTo(page, '/owned');
+    await part(page, 'Stat');
+    await page.getByRole('button', { name: 'Show this client' }).click();
+    const client = page.getByRole('complementary', { name: 'desk-7' });
+    await client.getByText(`0x${other.sessionId.toString(16)}`).waitFor();
+    await page.getByRole('heading', { name: /^\d+ sessions from 1 machine$/ }).waitFor();
+    await shot(page, 'sessions');
+    await client.getByRole('button', { name: '/owned' }).click();
+    await page.getByRole('tab', { name: 'owned', selected: true }).waitFor();
   });
 
   test('the app’s end leaves no process behind', async () => {
-    const pids = serverPids(app.home);
-    expect(pids).toHaveLength(3);
+    const servers = serverPids(app.home);
+    const port = /:(\d+)$/.exec((await statusLine(open.page).getByText(/^127\.0\.0\.1:\d+$/).textContent()) ?? '')?.[1];
+    const clients = pidsOf('--exit-with-parent').filter((pid) => commandOf(pid).includes(`:${port}`));
+    expect([servers.length, clients.length]).toEqual([3, 1]);
+    const pids = [...servers, ...clients];
     expect(open.complaints).toEqual([]);
     expect(await app.end()).toBe(0);
     await eventually(() => expect(serverPids(app.home)).toEqual([]));
@@ -167,15 +194,16 @@ function entry(feed: Locator, what: string, path: string): Locator {
 }
 
 /** The embedded servers whose data lies below a directory. */
-function serverPids(home: string): number[] {
-  return readdirSync('/proc').flatMap((name) => {
-    if (!/^\d+$/.test(name)) return [];
-    try {
-      const line = readFileSync(join('/proc', name, 'cmdline'), 'utf8');
-      return line.includes(join(home, 'servers')) ? [Number(name)] : [];
-    } catch {
-      // It has ended meanwhile.
-      return [];
-    }
-  });
+const serverPids = (home: string): number[] => pidsOf(join(home, 'servers'));
+
+/** Of processes with this text in their command. */
+const pidsOf = (text: string): number[] => readdirSync('/proc').filter((name) => /^\d+$/.test(name)).map(Number).filter((pid) => commandOf(pid).includes(text));
+
+/** Its words, each with a zero byte behind it; empty when it has ended meanwhile. */
+function commandOf(pid: number): string {
+  try {
+    return readFileSync(join('/proc', `${pid}`, 'cmdline'), 'utf8');
+  } catch {
+    return '';
+  }
 }

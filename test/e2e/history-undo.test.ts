@@ -6,7 +6,7 @@ import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { choose, editor, eventually, goTo, isConnected, node, part, paste, row, rowMenu, save, statusLine, waitForText } from './support/workbench.ts';
+import { choose, editor, eventually, goTo, isConnected, jobDone, node, part, paste, row, rowMenu, save, statusLine, waitForText } from './support/workbench.ts';
 
 describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
   let app: WebApp;
@@ -44,7 +44,7 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     const undoing = page.getByRole('dialog', { name: 'Undo: kept' });
     await undoing.getByText('Puts back 1 node as it was.').waitFor();
     await undoing.getByRole('button', { name: 'Undo', exact: true }).click();
-    await job(page, 'Undo').getByText('done', { exact: true }).waitFor();
+    await jobDone(page, 'Undo');
     expect(await text('/kept')).toBe('first');
   });
 
@@ -66,13 +66,21 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
       expect(lines).toContain('theirs');
     });
     await shot(page, 'history-node');
+    // Each read changes the counters of the connection, which is no reason to read again.
+    const api = await app.api();
+    const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
+    const reads = async (): Promise<number> =>
+      (await api.call('requests.history', { connectionId, afterSeq: 0 })).filter(({ operation, path }) => operation === 'getData' && path === '/kept').length;
+    const before = await reads();
+    await page.waitForTimeout(1_500);
+    expect(await reads() - before).toBeLessThan(2);
     const undo = async (conflicts: string): Promise<void> => {
       await history.getByRole('button', { name: /^Saved \/kept/ }).first().click();
       await history.getByRole('button', { name: 'Undo', exact: true }).click();
       const dialog = page.getByRole('dialog', { name: 'Undo: kept' });
       await choose(dialog, 'A node that somebody has changed since', conflicts);
       await dialog.getByRole('button', { name: 'Undo', exact: true }).click();
-      await job(page, 'Undo').getByText('done', { exact: true }).waitFor();
+      await jobDone(page, 'Undo');
     };
     await undo('is left alone and reported');
     await job(page, 'Undo').getByRole('listbox', { name: 'Nodes of this job' }).getByText('changed since').waitFor();
@@ -108,7 +116,7 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     const undoing = page.getByRole('dialog', { name: 'Undo: branch' });
     await undoing.getByText('Puts back 1 node as it was.').waitFor();
     await undoing.getByRole('button', { name: 'Undo', exact: true }).click();
-    await job(page, 'Undo').getByText('done', { exact: true }).waitFor();
+    await jobDone(page, 'Undo');
     expect(await text('/branch')).toBe('top');
     expect(await other.children('/branch')).toEqual([]);
 
@@ -125,7 +133,7 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     await undoing.getByLabel(/^Type branch to confirm/).fill('branch');
     await shot(page, 'history-production');
     await go.click();
-    await job(page, 'Undo').getByText('done', { exact: true }).waitFor();
+    await jobDone(page, 'Undo');
     expect((await other.children('/branch')).sort()).toEqual(['a', 'b', 'c']);
     expect(await text('/branch/b')).toBe('b');
   });

@@ -91,6 +91,9 @@ describe('mistakes end with exit code 2 and one line', () => {
   });
 });
 
+/** Whoever starts it for the first time is told what starts with it. */
+const FIRST_START = /^zooscope: this is the first start: three servers with a sample tree are started[^\n]*\n$/;
+
 describe('serve', () => {
   test('prints one line, serves the local ensemble of the first run, and leaves nothing behind', async () => {
     const run = start(['serve', '--port', '0']);
@@ -107,7 +110,7 @@ describe('serve', () => {
     run.child.kill('SIGTERM');
     expect(await run.ended).toBe(0);
     expect(run.out()).toBe(`Zooscope: ${address}\n`);
-    expect(run.err()).toBe('');
+    expect(run.err()).toMatch(FIRST_START);
     expect(serverPids()).toStrictEqual([]);
   });
 
@@ -156,7 +159,9 @@ describe('open', () => {
   test('without a display says so in one line, and serves to the browser', async () => {
     const run = start(['open']);
     await untilServing(run);
-    expect(run.err()).toMatch(/^zooscope: there is no display for a window: serving to the browser instead\n$/);
+    const [why, ...more] = run.err().split(/(?<=\n)/);
+    expect(why).toBe('zooscope: there is no display for a window: serving to the browser instead\n');
+    expect(more.join('')).toMatch(FIRST_START);
     run.child.kill('SIGTERM');
     expect(await run.ended).toBe(0);
     expect(run.out()).toMatch(/^Zooscope: [^\n]+\n$/);
@@ -179,7 +184,9 @@ test('open shows the page in a browser where there is a display, by an address t
   const run = start(['open'], { DISPLAY: ':99', PATH, ELECTRON_SKIP_BINARY_DOWNLOAD: '1', ELECTRON_OVERRIDE_DIST_PATH: join(home, 'none') });
   const address = await untilServing(run);
   await vi.waitFor(() => expect(existsSync(opened)).toBe(true), { timeout: 10_000 });
-  expect(run.err()).toMatch(/^zooscope: Electron's program is not here and could not be fetched: serving to the browser instead\n$/);
+  const [why, ...more] = run.err().split(/(?<=\n)/);
+  expect(why).toBe("zooscope: Electron's program is not here and could not be fetched: serving to the browser instead\n");
+  expect(more.join('')).toMatch(FIRST_START);
   const [, url = ''] = /^--app=(\S+)\n$/.exec(readFileSync(opened, 'utf8')) ?? [];
   expect(new URL(url).origin).toBe(new URL(address).origin);
   expect(url).not.toBe(address);

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { en } from '../../src/view/i18n/en/index.ts';
 import { zhCn } from '../../src/view/i18n/zh-cn/index.ts';
 import { describeWith } from '../support/requirements.ts';
-import { faintTexts, namelessControls, unseenFocus } from './support/accessible.ts';
+import { faintTexts, axeFindings, unseenFocus } from './support/accessible.ts';
 import { shot } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';
 import { eventually, goTo, isConnected, panel, row, waitForText } from './support/workbench.ts';
@@ -61,6 +61,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
       expect(await faintTexts(page), part).toEqual([]);
     }
     await shot(page, 'zh-dark-watch');
+    await page.keyboard.press('ControlOrMeta+j');
     for (const name of [zhCn.panels.feed, zhCn.panels.cluster, zhCn.panels.requests]) {
       await page.getByRole('tab', { name, exact: true }).click();
       expect(await englishShown(page), name).toEqual([]);
@@ -94,7 +95,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
     await suite.other.create(path, '{"limit": 10}');
     const { page } = await suite.open(undefined, {}, { theme });
     const check = async (where: string): Promise<void> => {
-      expect(await namelessControls(page), where).toEqual([]);
+      expect(await axeFindings(page), where).toEqual([]);
       expect(await faintTexts(page), where).toEqual([]);
     };
     await goTo(page, path);

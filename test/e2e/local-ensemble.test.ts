@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWith } from '../support/requirements.ts';
-import { faintTexts, namelessControls } from './support/accessible.ts';
+import { faintTexts, axeFindings } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { gallery, launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import { eventually, goTo, isConnected, node, panel, paste, row, rowMenu, save, serverRow, sessionShown, toast, waitForText } from './support/workbench.ts';
@@ -46,7 +46,7 @@ describeWith(['chromium'], 'a local ensemble', () => {
     await lab(page).getByText('running', { exact: true }).waitFor();
     await gallery(app, page, 'lab-ensemble');
     expect(await faintTexts(page)).toEqual([]);
-    expect(await namelessControls(page)).toEqual([]);
+    expect(await axeFindings(page)).toEqual([]);
   });
 
   test('its leader is killed on the start page: the session survives, another leads, a write succeeds', async () => {
@@ -120,7 +120,8 @@ describeWith(['chromium'], 'a local ensemble', () => {
     await writeReadme(page, 'written after the second election');
     const [said, below] = await Promise.all([toast(page, 'Saved /readme').last().boundingBox(), area.boundingBox()]);
     if (said === null || below === null) throw new TypeError('the message or the panel is gone');
-    expect(said.y + said.height).toBeLessThan(below.y);
+    // Nothing that is read or typed lies under it.
+    expect(said.x + said.width).toBeLessThan(below.x);
     expect(await sessionShown(page)).toBe(session);
     const [next = 0] = await leading();
     await serverRow(page, `127.0.0.1:${next}`).getByRole('button', { name: /^Actions for server/ }).click();
@@ -140,7 +141,9 @@ describeWith(['chromium'], 'a local ensemble', () => {
   test('a second one runs beside it; both are stopped and one is started again with its data', async () => {
     const { page } = open;
     await toStart(page);
-    await page.getByRole('button', { name: 'Start a local server' }).click();
+    // With one there, no click makes a second by accident.
+    expect(await page.getByRole('button', { name: 'Start a local ensemble' }).count()).toBe(0);
+    await startAnother(page, 1);
     await isConnected(page);
     await toStart(page);
     await lab(page, 'Local server').getByText('standalone', { exact: true }).waitFor();
@@ -208,21 +211,23 @@ describeWith(['chromium'], 'a local ensemble', () => {
 
   test('reads the same in Chinese and in the dark', async () => {
     const { page } = open;
-    await page.getByRole('button', { name: 'Start a local ensemble' }).click();
+    await startAnother(page, 3);
     await isConnected(page);
     await toStart(page);
     for (const id of [1, 2, 3]) await server(page, id).getByText(/^(leader|follower)$/).waitFor();
     const api = await app.api();
     await api.call('settings.set', { theme: 'dark', language: 'zh-CN' });
     await page.getByRole('heading', { name: '本地服务器' }).waitFor();
-    await page.getByRole('button', { name: '启动本地集群' }).waitFor();
+    await page.getByRole('button', { name: '再启动一个…' }).waitFor();
     await shot(page, 'lab-zh-dark');
     expect(await faintTexts(page)).toEqual([]);
     await page.getByRole('button', { name: '“Local ensemble”的操作' }).click();
     await page.getByRole('menuitem', { name: '删除…' }).waitFor();
     await shot(page, 'lab-zh-dark-menu');
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: '启动本地服务器' }).click();
+    await page.getByRole('button', { name: '再启动一个…' }).click();
+    await page.getByRole('dialog').getByRole('radio', { name: '1', exact: true }).first().click();
+    await page.getByRole('dialog').getByRole('button', { name: '启动', exact: true }).click();
     await page.getByRole('status').getByText('已连接', { exact: true }).waitFor();
     const made = (await api.call('lab.list', {})).find(({ name }) => name === '本地服务器');
     // Its only server, ended from outside.
@@ -262,7 +267,7 @@ describeWith(['chromium'], 'a local ensemble', () => {
   test('one with options: a port that is taken is said before anything is made; it stays, and says so', async () => {
     const { page } = open;
     const [taken = 0] = await portsInList(page);
-    await page.getByRole('button', { name: 'Start with options…' }).click();
+    await page.getByRole('button', { name: 'Start another…' }).click();
     const dialog = page.getByRole('dialog', { name: 'New local ensemble' });
     await gallery(app, page, 'lab-options');
     await dialog.getByLabel('Name').fill('mine');
@@ -273,7 +278,7 @@ describeWith(['chromium'], 'a local ensemble', () => {
     await dialog.getByRole('alert').getByText(`port ${taken} is taken`).waitFor();
     await gallery(app, page, 'lab-options-port');
     expect(await faintTexts(page)).toEqual([]);
-    expect(await namelessControls(page)).toEqual([]);
+    expect(await axeFindings(page)).toEqual([]);
     await dialog.getByLabel('Client port of the first server').fill('');
     await dialog.getByRole('button', { name: 'Start', exact: true }).click();
     await page.getByRole('tab', { name: 'mine', selected: true }).waitFor();
@@ -321,8 +326,7 @@ describeWith(['chromium'], 'a local ensemble', () => {
     await page.getByRole('button', { name: 'Actions for mine', exact: true }).click();
     await page.getByRole('menuitemcheckbox', { name: 'Stay when Zooscope ends', checked: true }).click();
     await lab(page, 'mine').getByText('stops with Zooscope').waitFor();
-    await page.getByRole('button', { name: 'Start a local ensemble' }).waitFor();
-    await labMenu(page, 'Local ensemble', 'Start');
+    await lab(page).getByRole('button', { name: 'Start Local ensemble' }).click();
     await lab(page).getByRole('status').getByText('running', { exact: true }).waitFor();
   });
 
@@ -335,6 +339,13 @@ describeWith(['chromium'], 'a local ensemble', () => {
 });
 
 const toStart = (page: Page): Promise<void> => page.getByRole('button', { name: 'Start page' }).click();
+async function startAnother(page: Page, servers: number): Promise<void> {
+  await page.getByRole('button', { name: 'Start another…' }).click();
+  const dialog = page.getByRole('dialog', { name: 'New local ensemble' });
+  await dialog.getByRole('radiogroup', { name: 'Servers that vote' }).getByRole('radio', { name: String(servers) }).click();
+  await dialog.getByRole('button', { name: 'Start', exact: true }).click();
+  await dialog.waitFor({ state: 'detached' });
+}
 const section = (page: Page): Locator => page.getByRole('region', { name: 'Local servers' });
 const lab = (page: Page, name = 'Local ensemble'): Locator => section(page).getByRole('listitem', { name, exact: true });
 const server = (page: Page, id: number): Locator => lab(page).getByRole('listitem').filter({ hasText: `Server ${id}` });

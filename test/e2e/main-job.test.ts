@@ -42,10 +42,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three 
     await dialog.getByRole('button', { name: 'Test' }).click();
     await dialog.getByText('Everything works.').waitFor();
     const steps = await dialog.getByRole('region', { name: 'Test' }).getByRole('listitem').allTextContents();
-    const words = steps.map((step) => /^(Look up the name|Connect|Open a session|Authenticate|Read the root)/.exec(step)?.[1]);
-    expect(words.filter((word) => word === 'Connect')).toHaveLength(3);
-    expect(new Set(words)).toEqual(new Set(['Look up the name', 'Connect', 'Open a session', 'Authenticate', 'Read the root']));
-    for (const step of steps) expect(step).toMatch(/passed|skipped/);
+    // Of several servers each that can be reached takes one line; then one of them is tried to the end.
+    expect(steps.filter((step) => /^127\.0\.0\.1:\d+can be reached/.test(step))).toHaveLength(3);
+    expect(steps.slice(3).map((step) => /^(Open a session|Authenticate|Read the root).*(?:passed|skipped)/.exec(step)?.[1])).toEqual(['Open a session', 'Authenticate', 'Read the root']);
     await shot(page, 'connection-dialog-tested');
     await dialog.getByRole('button', { name: 'Save and open' }).click();
     await page.getByRole('tab', { name: 'orders', selected: true }).waitFor();
@@ -66,7 +65,14 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three 
 
   test('JSON is edited and saved', async () => {
     const { page } = open;
-    await node(page, '/a/b').getByRole('button', { name: 'Lay out JSON' }).click();
+    // Formatted to be read, the value is not edited.
+    await node(page, '/a/b').getByRole('radio', { name: 'Formatted' }).click();
+    await waitForText(page, '/a/b', /\n {2}"limit": 10/);
+    expect(await edited(page, '/a/b').count()).toBe(0);
+    await node(page, '/a/b').getByRole('radio', { name: 'As stored' }).click();
+    await waitForText(page, '/a/b', '{"limit": 10');
+    await node(page, '/a/b').getByRole('button', { name: 'Change the value, or take it from a file' }).click();
+    await page.getByRole('menuitem', { name: 'Lay out the value itself' }).click();
     await waitForText(page, '/a/b', /\n {2}"limit": 10/);
     await editor(page, '/a/b').focus();
     await page.keyboard.press('Control+Home');

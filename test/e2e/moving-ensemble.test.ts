@@ -99,10 +99,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemble of contain
     const [here, other] = left;
     await server(other).kill();
     await eventually(async () => expect(await server(here).mode()).toBe('read-only'));
-    // Sessions are a server's own where one without a quorum gives any, and it forgets them when it loses the quorum.
-    const banner = page.getByRole('alert');
-    await banner.filter({ hasText: 'The session expired' }).getByRole('button', { name: 'Reopen' }).click();
-    await banner.filter({ hasText: 'This server has lost its quorum' }).waitFor();
+    // Sessions are a server's own where one without a quorum gives any, and it forgets them when it loses the quorum: the
+    // app gets a new one by itself.
+    await page.getByRole('alert').filter({ hasText: 'This server has lost its quorum' }).waitFor();
     await page.getByRole('treeitem', { name: 'zookeeper' }).waitFor();
     await gallery(app, page, 'ensemble-read-only');
     await server(other).start();

@@ -6,10 +6,10 @@ import { gunzipSync } from 'node:zlib';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWith } from '../support/requirements.ts';
-import { faintTexts, namelessControls } from './support/accessible.ts';
+import { faintTexts, axeFindings } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { gallery, launchBrowser, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { choose, eventually, expand, goTo, isConnected, node, part, row, rowMenu, waitForText } from './support/workbench.ts';
+import { choose, eventually, expand, goTo, isConnected, jobDone, node, part, row, rowMenu, waitForText } from './support/workbench.ts';
 
 describeWith(['chromium'], 'an opened file', () => {
   let app: WebApp;
@@ -67,10 +67,10 @@ describeWith(['chromium'], 'an opened file', () => {
     await waitForText(page, '/greeting', '"hello": "file"');
     expect(await page.getByText(/Too large/).count()).toBe(0);
     const parts = page.getByRole('tablist', { name: 'Parts of the node' }).getByRole('tab');
-    expect(await parts.allTextContents()).toEqual(['Data', 'Stat', 'ACL']);
+    expect(await parts.allTextContents()).toEqual(['Children1', 'Data', 'Stat', 'ACL']);
     await gallery(app, page, 'file-node');
     expect(await faintTexts(page)).toEqual([]);
-    expect(await namelessControls(page)).toEqual([]);
+    expect(await axeFindings(page)).toEqual([]);
     await part(page, 'Stat');
     await node(page, '/greeting').getByText('czxid', { exact: true }).waitFor();
     await part(page, 'ACL');
@@ -96,14 +96,14 @@ describeWith(['chromium'], 'an opened file', () => {
     await copying.getByRole('button', { name: 'Preview' }).click();
     await copying.getByRole('button', { name: 'Copy 2 nodes' }).click();
     // What comes out of a file is an import.
-    await page.getByRole('region', { name: 'Import', exact: true }).getByText('done', { exact: true }).waitFor();
+    await jobDone(page, 'Import');
     await page.getByRole('tab', { name: 'Local ensemble' }).click();
     await row(page, '/from-file').waitFor();
   });
 
   test('is closed like a connection, and stays closed', async () => {
     const { page } = open;
-    await page.getByRole('button', { name: 'Close sample.jsonl.gz', includeHidden: true }).click();
+    await page.getByTitle('Close sample.jsonl.gz').click();
     await page.getByRole('tab', { name: 'sample.jsonl.gz' }).waitFor({ state: 'detached' });
     await page.reload();
     await isConnected(page);

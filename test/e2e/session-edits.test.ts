@@ -36,9 +36,45 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'what is typed and what
     expect((await suite.other.get('/large')).data.toString().slice(0, 3)).toBe('Axx');
     await edited(page, '/large').waitFor({ state: 'detached' });
     await page.keyboard.press('B');
-    await page.getByRole('button', { name: 'Close /large' }).click();
+    await page.getByTitle('Close /large').click();
     await ending(page, 'Close without saving?').getByRole('button', { name: 'Cancel' }).click();
     await edited(page, '/large').waitFor();
+  });
+
+  test('on production a save shows what changes first; the keyboard leaves the editor by Escape and Tab', async () => {
+    await suite.other.create('/limits', 'rate = 100\nburst = 20\n');
+    const { page, app } = await suite.open(undefined, { environment: 'production' });
+    await goTo(page, '/limits');
+    await waitForText(page, '/limits', 'rate');
+    await editor(page, '/limits').focus();
+    await page.keyboard.press('ControlOrMeta+Home');
+    await page.keyboard.type('base_');
+    await page.getByText('Escape, then Tab leaves').last().waitFor();
+    const question = page.getByRole('dialog', { name: 'Save limits?' });
+    await page.keyboard.press('ControlOrMeta+s');
+    await question.getByText('Now: version 0, 22 B').waitFor();
+    await question.getByText('base_rate').first().waitFor();
+    await gallery(app, page, 'production-save');
+    await page.keyboard.press('Escape');
+    await question.waitFor({ state: 'detached' });
+    expect((await suite.other.get('/limits')).data.toString()).toContain('\nburst');
+    expect((await suite.other.get('/limits')).data.toString()).not.toContain('base_');
+    await page.keyboard.type('line_');
+    await page.keyboard.press('ControlOrMeta+s');
+    await question.getByRole('button', { name: 'Save' }).and(page.locator(':focus')).waitFor();
+    await page.keyboard.press('Enter');
+    await toast(page, 'Saved /limits').waitFor();
+    expect((await suite.other.get('/limits')).data.toString()).toBe('base_line_rate = 100\nburst = 20\n');
+
+    const focused = page.locator(':focus');
+    expect(await editor(page, '/limits').and(focused).count()).toBe(1);
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Tab');
+    await eventually(async () => expect(await editor(page, '/limits').and(focused).count()).toBe(0));
+    expect(await edited(page, '/limits').count()).toBe(0);
+    await editor(page, '/limits').focus();
+    await page.keyboard.press('Tab');
+    await edited(page, '/limits').waitFor();
   });
 
   test('the palette begins with what harms nobody; closing names the ephemeral nodes that go', async () => {
@@ -52,7 +88,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'what is typed and what
     await page.getByRole('dialog', { name: 'Go to path' }).waitFor();
     await page.keyboard.press('Escape');
     expect(await sessionShown(page)).toBe(session);
-    await page.getByRole('button', { name: 'Close orders' }).click();
+    await page.getByTitle('Close orders').click();
     await ending(page, 'Close “orders”?').getByText('/lock-1').waitFor();
     await gallery(app, page, 'session-close');
     await ending(page, 'Close “orders”?').getByRole('button', { name: 'Close' }).click();

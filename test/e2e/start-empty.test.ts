@@ -3,7 +3,7 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWith } from '../support/requirements.ts';
-import { faintTexts, namelessControls } from './support/accessible.ts';
+import { faintTexts, axeFindings } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { gallery, launchBrowser, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import { isConnected } from './support/workbench.ts';
@@ -36,7 +36,7 @@ describeWith(['chromium'], 'a first page with nothing on it', () => {
     await page.getByRole('button', { name: 'Start with options…' }).waitFor();
     await gallery(app, page, 'start-nothing');
     expect(await faintTexts(page)).toEqual([]);
-    expect(await namelessControls(page)).toEqual([]);
+    expect(await axeFindings(page)).toEqual([]);
   });
 
   test('asks for options, and starts what was chosen', async () => {

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { describeWith } from '../support/requirements.ts';
 import { shot } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';
-import { choose, eventually, row, rowMenu, toast } from './support/workbench.ts';
+import { choose, eventually, jobDone, row, rowMenu, toast } from './support/workbench.ts';
 
 const WIDE = 700;
 const ANYONE = { perms: 31, scheme: 'world', id: 'anyone' };
@@ -17,7 +17,6 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree and a file',
   const suite = useSuite();
   const text = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString('utf8');
   const detail = (page: Page, kind: string): Locator => page.getByRole('region', { name: kind, exact: true });
-  const isDone = (page: Page, kind: string): Promise<void> => detail(page, kind).getByText('done', { exact: true }).waitFor();
 
   async function makeTree(top: string, each: number): Promise<void> {
     await suite.other.create(top, 'top');
@@ -27,7 +26,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree and a file',
     }
   }
 
-  /** Exports a subtree and shows its job. */
+  /** Begins to export a subtree. */
   async function exportTo(page: Page, path: string, file: string, rate = ''): Promise<void> {
     await row(page, path).waitFor();
     await rowMenu(page, path, 'Export…');
@@ -37,7 +36,6 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree and a file',
     await exporting.getByLabel('File on this machine').fill(file);
     await exporting.getByLabel('Nodes per second at most').fill(rate);
     await exporting.getByRole('button', { name: 'Export', exact: true }).click();
-    await detail(page, 'Export').waitFor();
   }
 
   test('compared with its export: what changed since is put back from the file, which itself is never written', async () => {
@@ -46,7 +44,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree and a file',
     await makeTree('/kept', 3);
     const file = join(app.home, 'kept.jsonl.gz');
     await exportTo(page, '/kept', file);
-    await isDone(page, 'Export');
+    await jobDone(page, 'Export');
     const before = readFileSync(file);
     await other.set('/kept/database/n-1', 'changed');
     await other.delete('/kept/database/n-2');
@@ -62,7 +60,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree and a file',
     await comparing.getByLabel('File on this machine').fill(file);
     await comparing.getByText(/^Zooscope export, /).waitFor();
     await comparing.getByRole('button', { name: 'Compare', exact: true }).click();
-    await isDone(page, 'Compare');
+    await detail(page, 'Compare').getByText('done', { exact: true }).waitFor();
     const differences = page.getByRole('tree', { name: 'Differences' });
     await differences.getByRole('treeitem', { name: 'limits, ACL' }).waitFor();
     await differences.getByRole('treeitem', { name: 'n-2, only in B' }).waitFor();
@@ -84,7 +82,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree and a file',
     await page.getByRole('button', { name: 'Apply to A…' }).click();
     const applying = page.getByRole('dialog', { name: 'Apply' });
     await applying.getByRole('button', { name: 'Apply 2 changes' }).click();
-    await isDone(page, 'Import');
+    await jobDone(page, 'Import');
     expect(await text('/kept/database/n-2')).toBe('value 2');
     expect((await other.getAcl('/kept/limits')).acl).toEqual([ANYONE]);
     expect(readFileSync(file).equals(before)).toBe(true);

@@ -1,13 +1,13 @@
 /** Subtrees as files and as copies, in the browser, on a real Apache server: out, away, back, compared, applied. */
 
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { describeWith } from '../support/requirements.ts';
 import { gallery, shot } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';
-import { choose, eventually, goTo, row, rowMenu, tree } from './support/workbench.ts';
+import { choose, eventually, goTo, jobDone, row, rowMenu, tree } from './support/workbench.ts';
 
 describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
   const suite = useSuite();
@@ -23,7 +23,6 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
 
   /** The job on screen, by the heading of its detail. */
   const detail = (page: Page, kind: string): Locator => page.getByRole('region', { name: kind, exact: true });
-  const isDone = (page: Page, kind: string): Promise<void> => detail(page, kind).getByText('done', { exact: true }).waitFor();
   const backToTree = (page: Page): Promise<void> => page.locator('header .tab').first().click();
 
   test('a subtree is exported, deleted, and imported again; the file of a stranger is refused by its line', async () => {
@@ -37,7 +36,15 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
     await shot(page, 'transfer-export');
     await exporting.getByLabel('File on this machine').fill(file);
     await exporting.getByRole('button', { name: 'Export', exact: true }).click();
-    await isDone(page, 'Export');
+    // The browser may run on another machine: it takes the file home.
+    const home = page.waitForEvent('download');
+    await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Download' }).click();
+    const taken = await home;
+    expect(taken.suggestedFilename()).toBe('away.jsonl.gz');
+    const brought = await taken.path();
+    expect(readFileSync(brought).equals(readFileSync(file))).toBe(true);
+    await page.getByRole('button', { name: /^Jobs and history/ }).click();
+    await detail(page, 'Export').getByText('done', { exact: true }).waitFor();
     await detail(page, 'Export').getByText('64 nodes').waitFor();
     await detail(page, 'Export').getByText('Nothing in it changed while it was read').waitFor();
     await shot(page, 'transfer-exported');
@@ -45,25 +52,36 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
     await backToTree(page);
     await suite.other.delete('/away', { recursive: true });
     await row(page, '/away').waitFor({ state: 'detached' });
-    await suite.other.create('/away', '');
-    await row(page, '/away').waitFor();
-    await rowMenu(page, '/away', 'Import here…');
-    const importing = page.getByRole('dialog', { name: 'Import into away' });
+    await suite.other.create('/back', '');
+    await row(page, '/back').waitFor();
+    await rowMenu(page, '/back', 'Import here…');
+    const importing = page.getByRole('dialog', { name: 'Import a file' });
+    const target = importing.getByRole('combobox', { name: 'Path' });
+    expect(await target.inputValue()).toBe('/back');
     const damaged = join(app.home, 'damaged.jsonl');
     writeFileSync(damaged, '{"format":"zooscope-export","version":7}\n');
     await importing.getByLabel('File on this machine').fill(damaged);
     await importing.getByText(/line 1: format version 7/).waitFor();
     await shot(page, 'transfer-import-refused');
-    await importing.getByLabel('File on this machine').fill(file);
+    const choosing = page.waitForEvent('filechooser');
+    await importing.getByRole('button', { name: 'Upload…' }).click();
+    await (await choosing).setFiles({ name: 'away.jsonl.gz', mimeType: 'application/gzip', buffer: readFileSync(brought) });
     await importing.getByText(/^Zooscope export, /).waitFor();
+    expect(await importing.getByLabel('File on this machine').inputValue()).toBe(join(app.home, 'exports', 'away-2.jsonl.gz'));
+    // Back to where it was, whatever node was chosen, unless a person wants it there.
+    await eventually(async () => expect(await target.inputValue()).toBe('/away'));
+    await gallery(app, page, 'transfer-import');
+    await importing.getByRole('button', { name: 'Here: /back/away' }).click();
+    expect(await target.inputValue()).toBe('/back/away');
+    await importing.getByRole('button', { name: 'Back to /away' }).click();
     await choose(importing, 'A node that is there and differs', 'is overwritten');
     await importing.getByRole('button', { name: 'Preview' }).click();
     await importing.getByText('Preview: nothing is written yet').waitFor();
     await importing.getByRole('button', { name: 'Import 64 nodes' }).waitFor();
-    expect(await suite.other.children('/away')).toEqual([]);
+    expect(await suite.other.exists('/away')).toBeNull();
     await shot(page, 'transfer-preview');
     await importing.getByRole('button', { name: 'Import 64 nodes' }).click();
-    await isDone(page, 'Import');
+    await jobDone(page, 'Import');
     expect(await text('/away/features/n-7')).toBe('value 7');
     expect(await text('/away')).toBe('top');
     await shot(page, 'transfer-report');
@@ -96,7 +114,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
     expect(await text('/onto/features')).toBe('theirs');
     await detail(page, 'Copy').getByRole('button', { name: 'Leave what differs…' }).click();
     await copying.getByRole('button', { name: 'Copy 41 nodes' }).click();
-    await isDone(page, 'Copy');
+    await jobDone(page, 'Copy');
     expect(await text('/onto/features')).toBe('theirs');
     expect(await text('/onto/features/n-7')).toBe('value 7');
   });
@@ -117,7 +135,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
     await comparing.getByRole('combobox', { name: 'Path' }).fill('/right');
     await comparing.getByRole('checkbox', { name: 'With ephemeral nodes' }).click();
     await comparing.getByRole('button', { name: 'Compare', exact: true }).click();
-    await isDone(page, 'Compare');
+    await detail(page, 'Compare').getByText('done', { exact: true }).waitFor();
     const differences = page.getByRole('tree', { name: 'Differences' });
     await differences.getByText('extra', { exact: true }).click();
     await differences.getByRole('treeitem', { name: 'limits, ACL' }).click();
@@ -142,7 +160,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
     await shot(page, 'transfer-apply');
     expect(await text('/right/features/n-3')).toBe('changed');
     await applying.getByRole('button', { name: 'Apply 3 changes' }).click();
-    await isDone(page, 'Copy');
+    await jobDone(page, 'Copy');
     expect(await text('/right/features/n-3')).toBe('value 3');
     expect(await text('/right/limits/n-4')).toBe('value 4');
     expect(await suite.other.exists('/right/database/extra')).toBeNull();
@@ -179,7 +197,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
     await job.getByRole('button', { name: 'Resume' }).click();
     await job.getByLabel('Nodes/s at most').fill('');
     await job.getByLabel('Nodes/s at most').press('Enter');
-    await isDone(page, 'Copy');
+    await jobDone(page, 'Copy');
     expect(await text('/source-copy/limits/n-19')).toBe('value 19');
   });
 
@@ -199,7 +217,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
     await undoing.getByText('Puts back 1,000 nodes').waitFor();
     await shot(page, 'history-undo');
     await undoing.getByRole('button', { name: 'Undo', exact: true }).click();
-    await isDone(page, 'Undo');
+    await jobDone(page, 'Undo');
     await detail(page, 'Undo').getByText('created').waitFor();
     expect((await suite.other.children('/thousand')).length).toBe(999);
     expect(await text('/thousand')).toBe('top');

@@ -5,7 +5,7 @@ import { describeWith } from '../support/requirements.ts';
 import { shot } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';
 import {
-  editor, expand, fillConnection, goTo, isConnected, node, noteBelow, row, saveButton, statusLine, waitForText,
+  editor, expand, fillConnection, goTo, isConnected, node, noteBelow, part, row, saveButton, statusLine, waitForText,
 } from './support/workbench.ts';
 
 const KEEPER = { perms: 31, scheme: 'auth', id: '' };
@@ -15,22 +15,39 @@ const ANYONE = { perms: 31, scheme: 'world', id: 'anyone' };
 describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'what may not be done', () => {
   const suite = useSuite();
 
-  test('a wrong password: the node is locked, and says what is needed', async () => {
+  test('a wrong password: the node is locked until the right one is added, there', async () => {
     const { other } = suite;
     await other.create('/secret', 'gold', { acl: [KEEPER] });
     const auth = [{ id: null, scheme: 'digest', user: 'keeper', secret: 'wrong' }];
-    const { page } = await suite.open(undefined, { auth });
+    const { page, app } = await suite.open(undefined, { auth });
     await goTo(page, '/secret');
     await page.getByText('No permission to read the data').waitFor();
     await shot(page, 'trouble-wrong-password');
-    await page.getByRole('button', { name: 'Show the ACL' }).click();
+    // Where the ACL is locked too, there is no way to it from here.
+    await page.getByText('and may not see its ACL either').waitFor();
+    expect(await page.getByRole('button', { name: 'Show the ACL' }).count()).toBe(0);
+    await part(page, 'ACL');
     await page.getByText('No permission to read the ACL').waitFor();
     await shot(page, 'trouble-wrong-password-acl');
 
-    // The right one opens it.
-    const right = await suite.open(undefined, { auth: [{ id: null, scheme: 'digest', user: 'keeper', secret: 'of-keys' }] });
-    await goTo(right.page, '/secret');
-    await waitForText(right.page, '/secret', 'gold');
+    await page.getByRole('button', { name: 'Add credentials…' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Add credentials' });
+    await dialog.getByLabel('User').fill('keeper');
+    await dialog.getByLabel('Password').fill('of keys');
+    await dialog.getByRole('button', { name: 'Add', exact: true }).click();
+    await dialog.getByText('/secret is still locked.').waitFor();
+    await shot(page, 'trouble-add-credentials');
+    await dialog.getByLabel('Password').fill('of-keys');
+    await dialog.getByRole('checkbox', { name: 'Save them with the connection' }).click();
+    await dialog.getByRole('button', { name: 'Add', exact: true }).click();
+    await dialog.waitFor({ state: 'detached' });
+    await page.getByRole('table', { name: 'ACL of /secret' }).waitFor();
+    await part(page, 'Data');
+    await waitForText(page, '/secret', 'gold');
+    // In the place of the wrong one, and no reason for another session.
+    const api = await app.api();
+    expect((await api.call('profiles.list', {}))[0]?.auth).toMatchObject([{ user: 'keeper', hasSecret: true }]);
+    expect((await api.call('connections.list', {}))[0]?.outdated).toBe(false);
   });
 
   test('credentials that the server refuses end the session, in the test and in the workbench', async () => {
@@ -59,6 +76,18 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'what may not be done',
     expect(await region.getByText('The host name is not known').count()).toBe(1);
     expect(await region.getByText('Nothing answers at this address').count()).toBe(1);
     await shot(page, 'trouble-unreachable-test');
+  });
+
+  test('a chroot that does not exist is named, and created there', async () => {
+    const { page } = await suite.open(`${suite.server.connectString}/team/app`);
+    const banner = page.getByRole('alert').filter({ hasText: 'The chroot /team/app does not exist' });
+    await banner.waitFor();
+    await shot(page, 'trouble-chroot');
+    await banner.getByRole('button', { name: 'Create it' }).click();
+    await banner.waitFor({ state: 'detached' });
+    await isConnected(page);
+    await suite.other.create('/team/app/first', '');
+    await row(page, '/first').waitFor();
   });
 
   test('an unreadable root: any other path still opens', async () => {

@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { afterEach, expect, test } from 'vitest';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { describeWith } from '../support/requirements.ts';
+import type { WebApp } from './support/app.ts';
 import { shot } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';
 import {
@@ -20,16 +21,16 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a failing network and 
   });
 
   /** The app on the server through a proxy, with a node open that has an edit. */
-  async function editing(path: string, sessionTimeoutMs = 30_000): Promise<{ page: Page; network: FaultProxy }> {
+  async function editing(path: string, sessionTimeoutMs = 30_000): Promise<{ page: Page; app: WebApp; network: FaultProxy }> {
     const network = await startFaultProxy({ port: suite.server.clientPort });
     proxy = network;
     await suite.other.create(path, 'as it was');
-    const { page } = await suite.open(network.connectString, { sessionTimeoutMs });
+    const { page, app } = await suite.open(network.connectString, { sessionTimeoutMs });
     await goTo(page, path);
     await waitForText(page, path, 'as it was');
     await paste(page, path, 'hours of typing');
     await edited(page, path).waitFor();
-    return { page, network };
+    return { page, app, network };
   }
 
   test('a dropped network is shown, keeps the edit, and comes back with the same session', async () => {
@@ -65,23 +66,35 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a failing network and 
     await shot(page, 'feed-gap');
   });
 
-  test('a session that expired says so, and reopens with the edit kept', async () => {
+  test('a session that expired says what went with it, or has a new one by itself; the edit is kept', async () => {
     const path = '/expiring';
-    const { page, network } = await editing(path, 2_000);
-    const session = await sessionShown(page);
-    expect(await suite.server.fourLetterWord('dump')).toContain(session);
-    await network.refuse();
-    network.cut();
-    await eventually(async () => expect(await suite.server.fourLetterWord('dump')).not.toContain(session));
-    await network.heal();
+    const { page, app, network } = await editing(path, 2_000);
+    const expire = async (): Promise<string> => {
+      const session = await sessionShown(page);
+      expect(await suite.server.fourLetterWord('dump')).toContain(session);
+      await network.refuse();
+      network.cut();
+      await eventually(async () => expect(await suite.server.fourLetterWord('dump')).not.toContain(session));
+      await network.heal();
+      return session;
+    };
+    const api = await app.api();
+    const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
+    await api.call('node.create', { connectionId, path: '/lock', kind: 'ephemeral', data: null, acl: null, ttlMs: null, parents: false });
+    const session = await expire();
     const banner = page.getByRole('alert').filter({ hasText: 'The session expired' });
-    await banner.waitFor();
+    await banner.getByText('Its ephemeral node is gone: /lock').waitFor();
     await waitForText(page, path, 'hours of typing');
     await shot(page, 'trouble-expired');
     await banner.getByRole('button', { name: 'Reopen' }).click();
     await isConnected(page);
     await banner.waitFor({ state: 'detached' });
     expect(await sessionShown(page)).not.toBe(session);
+    await waitForText(page, path, 'hours of typing');
+    // Now it owns nothing.
+    const second = await expire();
+    await eventually(async () => expect(await sessionShown(page)).not.toBe(second));
+    await isConnected(page);
     await waitForText(page, path, 'hours of typing');
     await save(page, path);
     expect((await suite.other.get(path)).data.toString('utf8')).toBe('hours of typing');
@@ -111,9 +124,16 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a failing network and 
     await network.refuse();
     const { page } = await suite.open(network.connectString);
     await statusLine(page).getByText(/^Connecting since/).waitFor();
-    await page.getByRole('alert').filter({ hasText: 'Not connected yet' }).getByText('connection refused').waitFor();
+    const middle = page.getByRole('region', { name: 'Not connected yet' });
+    await middle.getByText(/connection refused .* has tried since/).waitFor();
+    // Which layer it is, without being asked.
+    await middle.getByText('It fails here: Connect.').waitFor();
+    await middle.getByRole('button', { name: 'Test again' }).waitFor();
     await shot(page, 'trouble-connecting');
+    await middle.getByRole('button', { name: 'Edit the connection…' }).click();
+    await page.getByRole('dialog', { name: 'Edit connection' }).getByRole('button', { name: 'Cancel' }).click();
     await network.heal();
+    await middle.getByRole('button', { name: 'Try now' }).click();
     await isConnected(page);
     await row(page, '/zookeeper').waitFor();
   });

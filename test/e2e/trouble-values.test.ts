@@ -72,7 +72,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'values in danger', () 
     await waitForText(page, path, 'hours of typing');
     expect(await saveButton(page, path).isDisabled()).toBe(true);
     await shot(page, 'trouble-deleted-while-editing');
-    await page.getByRole('button', { name: 'Close /going' }).click();
+    await page.getByTitle('Close /going').click();
     const ask = page.getByRole('alertdialog', { name: 'Close without saving?' });
     await shot(page, 'close-without-saving');
     await ask.getByRole('button', { name: 'Cancel' }).click();
@@ -92,7 +92,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'values in danger', () 
     await paste(page, path, lines);
     const note = node(page, path).getByRole('alert').filter({ hasText: 'Too large to save: 2,000,000 bytes' });
     await note.waitFor({ timeout: 30_000 });
-    expect(await note.textContent()).toContain('jute.maxbuffer 1,048,575');
+    expect(await note.textContent()).toContain('where it is 1048575');
     expect(await saveButton(page, path).isDisabled()).toBe(true);
     await shot(page, 'trouble-too-large');
     expect(await text(path)).toBe('small');

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { choose, eventually, expand, fillConnection, isConnected, node, row } from './support/workbench.ts';
+import { choose, eventually, expand, fillConnection, isConnected, node, panel, row } from './support/workbench.ts';
 
 describeWith(['chromium'], 'the shell', () => {
   let app: WebApp;
@@ -34,6 +34,24 @@ describeWith(['chromium'], 'the shell', () => {
     await palette.waitFor({ state: 'detached' });
     expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe('dark');
     await shot(page, 'shell-dark');
+  });
+
+  test('the menus of the desktop stand behind one button: by keys alone, with keys and states, and back to where one was', async () => {
+    const { page } = open;
+    await row(page, '/readme').click();
+    const focused = (): Promise<string | undefined> => page.evaluate(() => (document.activeElement as HTMLElement | null)?.outerHTML.slice(0, 80));
+    const before = await focused();
+    await page.keyboard.press('F10');
+    await page.getByRole('menuitem', { name: 'File', exact: true }).waitFor();
+    await shot(page, 'shell-menu');
+    await page.keyboard.press('Escape');
+    await eventually(async () => expect(await focused()).toBe(before));
+    await page.keyboard.press('F10');
+    await page.getByRole('menuitem', { name: 'View', exact: true }).press('ArrowRight');
+    await page.getByRole('menuitem', { name: 'Show all commands Ctrl+Shift+P' }).waitFor();
+    await page.getByRole('menuitemcheckbox', { name: 'Theme: dark', checked: true }).waitFor();
+    await page.getByRole('menuitemcheckbox', { name: 'Theme: light', checked: false }).press('Enter');
+    await eventually(async () => expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe('light'));
   });
 
   test('going to a path completes it from the children of what is typed', async () => {
@@ -77,7 +95,7 @@ describeWith(['chromium'], 'the shell', () => {
     const { page } = open;
     await expand(page, '/queue');
     await row(page, '/readme').dblclick();
-    await page.getByRole('region', { name: 'Panel' }).getByRole('tab', { name: 'Requests' }).click();
+    await panel(page, 'Requests');
     const kept = (): Promise<string> => page.evaluate(() => Object.values(localStorage).join());
     await eventually(async () => expect(await kept()).toMatch(/"tabs":\[[^\]]*"\/readme".*"panel":"requests".*"expanded":\[[^\]]*"\/queue"/));
     await page.reload();
@@ -120,7 +138,7 @@ describeWith(['chromium'], 'the shell', () => {
     await dialog.getByLabel('Password').fill('secret');
     await dialog.getByRole('button', { name: 'Save', exact: true }).click();
     await dialog.waitFor({ state: 'detached' });
-    await page.getByRole('row', { name: /orders.*zk1,zk2:2182\/app/ }).waitFor();
+    await page.getByRole('row', { name: /orders.*zk1 \+1 \/app/ }).waitFor();
   });
 
   test('a saved password is never shown again', async () => {

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Api } from '../../src/view/api/api-client.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { eventually, expand, isConnected, noteBelow, row, tree } from './support/workbench.ts';
+import { gallery, launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { eventually, expand, goTo, isConnected, node, noteBelow, row, rowMenu, tree } from './support/workbench.ts';
 
 const WIDE = 3_000;
 const ASK_ABOVE = 1_000;
@@ -94,7 +94,8 @@ describeWith(['chromium'], 'the tree', () => {
 
   test('a single click previews, a double click keeps', async () => {
     const { page } = open;
-    const tabs = page.getByRole('tablist', { name: 'Open nodes' }).getByRole('tab');
+    // Beside those that a first start opens.
+    const tabs = page.getByRole('tablist', { name: 'Open nodes' }).getByRole('tab').filter({ hasNotText: /Overview|readme/ });
     await row(page, '/keys/bravo').click();
     await tabs.filter({ hasText: 'bravo' }).waitFor();
     await row(page, '/keys/alpha/two').click();
@@ -170,6 +171,102 @@ describeWith(['chromium'], 'the tree', () => {
     await eventually(async () => expect(await page.getByRole('treeitem').count()).toBe(13));
     await filter.press('Escape');
     await row(page, '/keys').waitFor();
+  });
+
+  test('children are chosen by keyboard alone, and deleted with one undo', async () => {
+    const { page } = open;
+    for (const name of ['a', 'b', 'c/below', 'd']) await create(`/many/${name}`);
+    await goTo(page, '/many');
+    const list = page.getByRole('listbox', { name: 'Children of /many' });
+    const chosen = async (): Promise<string[]> => (await list.getByRole('option', { selected: true }).allTextContents()).map((text) => text.trim().charAt(0));
+    await list.getByRole('option').nth(3).waitFor();
+    await list.focus();
+    for (const key of ['Home', 'ArrowDown', 'Shift+ArrowDown']) await page.keyboard.press(key);
+    expect(await chosen()).toEqual(['b', 'c']);
+    await page.keyboard.press('ControlOrMeta+a');
+    await page.keyboard.press('Home');
+    await page.keyboard.press('Space');
+    expect(await chosen()).toEqual(['b', 'c', 'd']);
+    await page.keyboard.press('Delete');
+    const deleting = page.getByRole('dialog', { name: 'Delete 3 nodes of many?' });
+    await gallery(app, page, 'children-delete');
+    await deleting.getByRole('button', { name: 'Delete 4 nodes' }).click();
+    await eventually(async () => expect((await list.getByRole('option').allTextContents()).length).toBe(1));
+    await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).click();
+    await page.getByRole('dialog', { name: 'Undo: many' }).getByRole('button', { name: 'Undo', exact: true }).click();
+    await page.locator('header .tab').first().click();
+    await eventually(async () => expect((await list.getByRole('option').allTextContents()).length).toBe(4));
+  });
+
+  test('F2 gives a node another name, which one click takes back', async () => {
+    const { page } = open;
+    await create('/before/child');
+    await row(page, '/before').click();
+    await page.keyboard.press('F2');
+    const renaming = page.getByRole('dialog', { name: 'Rename before' });
+    await renaming.getByText('Copies 2 nodes').waitFor();
+    await gallery(app, page, 'rename');
+    await renaming.getByLabel('Name').fill('be/hind');
+    await renaming.getByText('A name has no slash in it.').waitFor();
+    await renaming.getByLabel('Name').fill('behind');
+    await renaming.getByLabel('Name').press('Enter');
+    await node(page, '/behind').waitFor();
+    await row(page, '/before').waitFor({ state: 'detached' });
+    await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).last().click();
+    await node(page, '/before').waitFor();
+    await row(page, '/behind').waitFor({ state: 'detached' });
+  });
+
+  test('no name poses as another, and what is shown can be typed', async () => {
+    const { page } = open;
+    for (const name of ['\u202egpj.exe', 'lock', 'lock ', 'dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders', '_c_3f2a71-9b04-4c1e-8d55-write-lock-of-the-orders-table-0000000012']) await create(`/names/${name}`);
+    await row(page, '/names').dblclick();
+    await eventually(async () => expect(await row(page, '/names/\u202egpj.exe').getAttribute('aria-label')).toBe('\\u202egpj.exe'));
+    const sequence = await row(page, '/names/_c_3f2a71-9b04-4c1e-8d55-write-lock-of-the-orders-table-0000000012').getByText('0000000012', { exact: true }).boundingBox();
+    expect((sequence?.x ?? Infinity) + (sequence?.width ?? 0)).toBeLessThan((await tree(page).boundingBox())?.width ?? 0);
+    await goTo(page, '/names/lock\\u0020');
+    const opened = page.getByRole('tablist', { name: 'Open nodes' }).getByRole('tab', { selected: true });
+    expect((await opened.textContent())?.trim()).toBe('lock\\u0020');
+    await rowMenu(page, '/names/\u202egpj.exe', 'Delete…');
+    await page.getByRole('dialog', { name: '\\u202egpj.exe' }).getByText('/names/\\u202egpj.exe').waitFor();
+    await gallery(app, page, 'tree-names');
+    await page.keyboard.press('Escape');
+    const filter = page.getByRole('textbox', { name: 'Filters the names that are loaded' });
+    await filter.fill('10.0.0.7:20880');
+    await eventually(async () => expect(await page.getByRole('treeitem').count()).toBe(3));
+    await filter.press('Escape');
+  });
+
+  test('where no node is, it says so, and leads to the nearest one', async () => {
+    const { page } = open;
+    await goTo(page, '/keys/alpha/typo/x');
+    await page.getByText('There is no node at this path').waitFor();
+    expect(await row(page, '/keys/alpha/typo/x').count()).toBe(0);
+    await gallery(app, page, 'tree-no-node');
+    await page.getByRole('button', { name: 'Open /keys/alpha', exact: true }).click();
+    await node(page, '/keys/alpha').waitFor();
+  });
+
+  test('a node that was deleted and made again is there', async () => {
+    const { page } = open;
+    await create('/names/again');
+    await row(page, '/names/again').click();
+    await node(page, '/names/again').waitFor();
+    const at = { connectionId, path: '/names/again' };
+    const { token } = await api.call('node.deletePreview', { ...at, limit: 9, jobId: 'preview' });
+    await api.call('node.delete', { ...at, token, jobId: 'delete' });
+    await create('/names/again');
+    await eventually(async () => expect(await row(page, '/names/again').getAttribute('aria-label')).toBe('again'));
+  });
+
+  test('what was open is open after any reload', async () => {
+    const { page } = open;
+    const branches = ['/keys', '/keys/alpha', '/keys/beta', '/names'];
+    for (const path of branches) await expand(page, path);
+    await page.reload();
+    await page.waitForTimeout(100);
+    await page.reload();
+    for (const path of branches) await page.locator(`[data-key="${path}"][aria-expanded="true"]`).waitFor();
   });
 
   test('the browser had nothing to complain about', () => expect(open.complaints).toEqual([]));

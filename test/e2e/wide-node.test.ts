@@ -51,7 +51,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a node with 100,000 ch
   test('asks first, lists them with one request, and draws only what is in sight', async () => {
     const { page, app } = await suite.open();
     const api = await app.api();
-    await row(page, WIDE).getByLabel('100,000 children').waitFor();
+    await row(page, WIDE).getByTitle('100,000 children').waitFor();
     await row(page, WIDE).click();
     await tree(page).press('ArrowRight');
     const note = noteBelow(page, WIDE);

@@ -9,6 +9,7 @@ import { AddWatchMode, WatcherType } from '../../src/model/watch.ts';
 import { MultiError } from '../../src/client/multi-error.ts';
 import type { MultiOp, RequestRecord, StateChange } from '../../src/client/api.ts';
 import { topologies, type ServersHandle } from '../support/embedded.ts';
+import { apacheHas } from '../support/apache-releases.ts';
 import { bytes, codeOf, describeTopology, openClient, readyClient, recorder, text, until } from './client-support.ts';
 
 const digestOf = (pair: string): string => `${pair.split(':')[0]}:${createHash('sha1').update(pair).digest('base64')}`;
@@ -137,8 +138,8 @@ for (const topology of topologies) {
           { type: 2, request: { path: `${path}/s-0000000000`, version: -1 } },
           { type: 19, request: { path: `${path}/c`, data: null, acl: OPEN_ACL as Acl[], flags: 4 } },
         ]);
-        // The server goes by the flags: a create2 within a multi is answered as a create, without a Stat.
-        expect(results.map((result) => result.type)).toEqual([1, 1, 5, 13, 2, 15]);
+        const created = topology.kind === 'apache' && !apacheHas('create2InMulti') ? 1 : 15;
+        expect(results.map((result) => result.type)).toEqual([created, 1, 5, 13, 2, 15]);
         expect(results[1]).toMatchObject({ path: `${path}/s-0000000000` });
         expect((await zk.getData(path)).stat).toMatchObject({ mzxid: reply.zxid, czxid: reply.zxid, version: 1 });
         expect((await zk.multi([])).results).toEqual([]);
@@ -322,6 +323,31 @@ for (const topology of topologies) {
         expect(a.lines).toEqual([`DataWatchRemoved ${path}`, `PersistentWatchRemoved ${path}`]);
         expect(zk.load.watches).toBe(0);
         expect(await codeOf(zk.removeWatches(path, a.watcher, WatcherType.Any))).toBe('NoWatcher');
+      });
+
+      test.each([AddWatchMode.PERSISTENT, AddWatchMode.PERSISTENT_RECURSIVE])('a persistent watch of mode %i ends at the server, too, beside others at its path', async (mode) => {
+        const zk = await readyClient(at);
+        const writer = await readyClient(at);
+        const path = fresh();
+        await zk.create(path, null);
+        const [once, lasting] = [recorder(), recorder()];
+        await zk.getData(path, { watch: once.watcher });
+        await zk.addWatch(path, mode, lasting.watcher);
+        await zk.getChildren(path, { watch: once.watcher });
+        await zk.removeWatches(path, lasting.watcher, mode === AddWatchMode.PERSISTENT ? WatcherType.Persistent : WatcherType.PersistentRecursive);
+        const sent = async (): Promise<number> => {
+          await zk.sync(path);
+          const server = servers.servers.find(({ clientPort }) => clientPort === zk.server?.port);
+          const line = (await server!.fourLetterWord('cons')).split('\n').find((each) => each.includes(`sid=0x${zk.sessionId.toString(16)}`));
+          return Number(/sent=(\d+)/.exec(line ?? '')?.[1]);
+        };
+        const before = await sent();
+        for (let i = 0; i < 20; i++) await writer.create(`${path}/${i}`, null);
+        await writer.setData(path, bytes('1'), -1);
+        // One event for each watch that fires once, the answer to the sync, and perhaps to a ping.
+        expect((await sent()) - before).toBeLessThan(10);
+        expect(lasting.lines).toEqual([`PersistentWatchRemoved ${path}`]);
+        expect(once.lines).toEqual([`NodeChildrenChanged ${path}`, `NodeDataChanged ${path}`]);
       });
     });
 

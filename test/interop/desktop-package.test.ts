@@ -17,7 +17,7 @@ const { version } = JSON.parse(readFileSync(join(REPOSITORY, 'package.json'), 'u
 
 /** Stands before the fuses in Electron's program, followed by their version and number; from @electron/fuses. */
 const FUSES_BEGIN = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX';
-const MOST_ARCHIVE_BYTES = 9_000_000;
+const MOST_ARCHIVE_BYTES = 9_500_000;
 
 describeWith(['registry'], 'a desktop package', () => {
   let folder: string;
@@ -65,7 +65,7 @@ describeWith(['registry'], 'a desktop package', () => {
     const files = filesIn(archive);
     expect(files).toEqual(expect.arrayContaining([
       'bin/zooscope.js', 'out/main/main.js', 'out/main/cli.js', 'out/main/server.js', 'out/preload/preload.cjs', 'out/renderer/index.html',
-      'out/main/licences.md', 'out/preload/licences.md', 'out/renderer/licences.md', 'out/renderer/licences-monaco-editor.txt',
+      'out/main/licences.md', 'out/preload/licences.md', 'out/renderer/licences.md', 'out/renderer/licences-monaco-editor.txt', 'out/renderer/licences-fonts.txt',
       'node_modules/@napi-rs/keyring/LICENSE', 'resources/icon.png', 'docs/install.md',
     ]));
     expect(files.filter((file) => /^(src|test|scripts|bench|build)\/|\.map$|\.ts$|\.tsbuildinfo$/.test(file))).toEqual([]);

@@ -201,7 +201,7 @@ describeWith(['kazoo'], 'a member of three', () => {
     writeFileSync(file, `${other}\n`);
     expect(await refusal(victim)).toMatch(/EADDRINUSE|is taken|in use/);
     rmSync(file);
-    expect(await refusal(victim)).toMatch(/myid cannot be read: ENOENT/);
+    expect(await refusal(victim)).toMatch(/myid is not there: it has to hold the number of this server/);
     await goOn();
     writeFileSync(file, `${victim.id}\n`);
     await victim.start();

@@ -31,7 +31,8 @@ const epochOf = async (servers: ServersHandle): Promise<string> => /^Zxid: 0x(\w
 describeWith(['java', 'zookeeper', 'kazoo'], 'a session with more ephemerals than a transaction can name', () => {
   test.each([
     ['ours', ['embedded', 'embedded', 'embedded']],
-    ['two of Apache’s that follow ours', ['apache', 'embedded', 'apache']],
+    // Of equals the one with the highest id leads.
+    ['two of Apache’s that follow ours', ['apache', 'apache', 'embedded']],
   ] as const)('is closed, and nobody elects anew: %s', async (_who, kinds: readonly Kind[]) => {
     await using servers = await startMembers(kinds.map((kind) => ({ kind })));
     const leader = await leaderOfKind(servers, 'embedded');

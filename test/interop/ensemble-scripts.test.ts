@@ -1,12 +1,12 @@
 /** `zooscope ensemble` in scripts: for one command, and in the background. */
 
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
-import { temporaryDirectory } from '../support/process-guard.ts';
+import { guardProcess, temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
 import { CLI, launch, launchToEnd, processesOf, type Ready } from './ensemble-launcher-support.ts';
 import { until } from './ensemble-support.ts';
@@ -43,6 +43,13 @@ describeWith(['kazoo'], 'zooscope ensemble in a script', () => {
       expect(readFileSync(join(dir, 'launcher.log'), 'utf8')).toContain('server 3 (pid');
       const second = await launchToEnd(['--detach', '--dir', dir]);
       expect(second).toMatchObject({ code: 2, out: '', err: expect.stringContaining('end that one with --stop') });
+      // As docs/ensemble.md says: it is not the launcher's, and ends with the rest all the same.
+      const byHand = spawn(process.execPath, [CLI, 'server', ready.servers[2]?.config ?? ''], { stdio: ['ignore', 'pipe', 'inherit'] });
+      guardProcess(byHand);
+      let said = '';
+      byHand.stdout.setEncoding('utf8').on('data', (text: string) => (said += text));
+      await until('it serves', () => /^serving on /m.test(said));
+      expect(said).toMatch(/^(waiting for a quorum of server\.1, server\.2, server\.3; .*\n)?serving on 127\.0\.0\.1:\d+, data in .*\n$/);
     } finally {
       expect(await launchToEnd(['--stop', '--dir', dir])).toEqual({ code: 0, out: '', err: '' });
     }

@@ -57,8 +57,8 @@ describeWith(['registry'], 'installed by npm', () => {
   test('the packed file has the built app, docs and licences, and nothing that it was made of', () => {
     expect(statSync(packed).size).toBeLessThan(PACKED_BYTES_MAX);
     const names = run('tar', ['tzf', packed], folder).split('\n').map((name) => name.replace(/^package\//, ''));
-    expect(names).toEqual(expect.arrayContaining(['bin/zooscope.js', 'out/main/cli.js', 'out/main/server.js', 'out/renderer/index.html', 'out/main/licences.md', 'docs/transfer.md', 'LICENSE']));
-    expect(names.filter((name) => /^(src|test|scripts|bench)\/|\.map$|\.ts$/.test(name))).toEqual([]);
+    expect(names).toEqual(expect.arrayContaining(['bin/zooscope.js', 'out/main/cli.js', 'out/main/server.js', 'out/main/client.js', 'out/client-types/hosts/library/client.d.ts', 'out/renderer/index.html', 'out/main/licences.md', 'docs/transfer.md', 'LICENSE']));
+    expect(names.filter((name) => /^(src|test|scripts|bench)\/|\.map$|(?<!\.d)\.ts$/.test(name))).toEqual([]);
     expect(run('git', ['status', '--porcelain', 'package.json'], checkout)).toBe('');
   });
 

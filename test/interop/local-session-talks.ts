@@ -1,5 +1,6 @@
 /** Conversations about local sessions, for any ensemble that has them; the same lines must come of each. */
 
+import { apacheHas } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
 import type { Places, Role } from './ensemble-places.ts';
 import type { Talk } from './ensemble-talks.ts';
@@ -56,7 +57,10 @@ const ASKED: readonly (readonly [string, number, Uint8Array])[] = [
   ['multi that fails before', MULTI, ask.multi([2, ask.delete('/none')], [1, ask.create('/e', 'x', EPHEMERAL)])],
   ['multi that fails behind', MULTI, ask.multi([1, ask.create('/e', 'x', EPHEMERAL)], [13, ask.delete('/none', 1)])],
   ['multi without one', MULTI, ask.multi([1, ask.create('/m', 'x')], [2, ask.delete('/m')])],
-  ['multi with an unknown flag', MULTI, ask.multi([1, ask.create('/m', 'x', 99)], [1, ask.create('/e', 'x', EPHEMERAL)])],
+  // Before, the flag was the part's own fault, as in no later release.
+  ...(apacheHas('create2InMulti')
+    ? [['multi with an unknown flag', MULTI, ask.multi([1, ask.create('/m', 'x', 99)], [1, ask.create('/e', 'x', EPHEMERAL)])] as const]
+    : []),
 ];
 
 const asking = ([name, type, body]: (typeof ASKED)[number]): Talk => ({

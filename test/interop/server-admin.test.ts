@@ -2,10 +2,11 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
+import { apacheHas } from '../support/apache-releases.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { freePort } from '../support/ports.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWith, findPart } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 
 interface Side {
@@ -83,7 +84,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the AdminServer beside Apache’s'
     const [apache, ours] = await both('');
     const links = (text = ''): string[] => text.trimEnd().split('\n<br/>').map((link) => link.trim());
     const newer = ['restore', 'snapshot'].map((name) => `<a href="/commands/${name}">${name}</a>`);
-    expect(links(ours?.text).filter((link) => !newer.includes(link))).toEqual(links(apache?.text));
+    expect(links(ours?.text).filter((link) => apacheHas('stateCommands') || !newer.includes(link))).toEqual(links(apache?.text));
     expect(links(ours?.text)).toEqual(expect.arrayContaining(newer));
   });
 
@@ -115,7 +116,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the AdminServer beside Apache’s'
     for (const side of sides) {
       const environment = JSON.parse((await ask(side, 'environment')).text) as Record<string, string>;
       expect(environment).toMatchObject({ command: 'environment', error: null });
-      expect(environment['zookeeper.version']).toMatch(/^3\.8\./);
+      const release = side.name === 'embedded' ? '3.9.5' : (findPart('zookeeper')?.version ?? '');
+      expect(environment['zookeeper.version']?.startsWith(`${release}-`), environment['zookeeper.version']).toBe(true);
       expect(JSON.parse((await ask(side, 'system_properties')).text)).toMatchObject({ command: 'system_properties', error: null });
     }
   });

@@ -4,9 +4,13 @@
  * Must hold: no dependency on src/, which is what is judged.
  */
 
+import { apacheHas } from '../support/apache-releases.ts';
 import { connectRaw, connectRequestPayload, jute, type RawClient, type RawConnectOptions } from '../support/raw-client.ts';
 
 export const open = jute.vector([jute.acl(31, 'world', 'anyone')]);
+
+/** Which operations a multi has, by its body: what it is answered depends on them. */
+const partsOf = new WeakMap<Uint8Array, readonly number[]>();
 
 /** Request bodies, by operation. */
 export const ask = {
@@ -21,8 +25,11 @@ export const ask = {
   read: (path: string | null, watch = false) => Buffer.concat([jute.string(path), jute.bool(watch)]),
   path: (path: string | null) => jute.string(path),
   pathInt: (path: string, value: number) => Buffer.concat([jute.string(path), jute.int(value)]),
-  multi: (...ops: readonly (readonly [number, Uint8Array])[]) =>
-    Buffer.concat([...ops.flatMap(([type, body]) => [multiHeader(type, false), body]), multiHeader(-1, true)]),
+  multi: (...ops: readonly (readonly [number, Uint8Array])[]) => {
+    const body = Buffer.concat([...ops.flatMap(([type, part]) => [multiHeader(type, false), part]), multiHeader(-1, true)]);
+    partsOf.set(body, ops.map(([type]) => type));
+    return body;
+  },
   setWatches: (zxid: bigint, ...lists: readonly (readonly string[])[]) =>
     Buffer.concat([jute.long(zxid), ...lists.map((list) => jute.vector(list.map((path) => jute.string(path))))]),
   auth: (scheme: string, credential: string | null) =>
@@ -39,10 +46,13 @@ const PING_XID = -2;
 
 class Cursor {
   readonly bytes: Buffer;
+  readonly #asked: readonly number[];
   at = 0;
 
-  constructor(bytes: Buffer) {
+  /** @param asked of a multi's answer: the operations of its parts */
+  constructor(bytes: Buffer, asked: readonly number[] = []) {
     this.bytes = bytes;
+    this.#asked = asked;
   }
 
   int(): number {
@@ -92,7 +102,10 @@ class Cursor {
       const done = this.bytes[this.at++] !== 0;
       const err = this.int();
       if (done) return `<${parts.join('; ')}>`;
-      parts.push(`${type}/${err} ${this.part(type)}`.trim());
+      const part = this.part(type);
+      // Where Apache's server answers a create2 as a create, neither side's stat is written down.
+      const asCreate = type === 15 && this.#asked[parts.length] === 15 && !apacheHas('create2InMulti');
+      parts.push(asCreate ? `1/${err} ${part.split(' {')[0]}` : `${type}/${err} ${part}`.trim());
     }
   }
 
@@ -154,6 +167,7 @@ export class Talker {
   lastZxid = 0n;
   /** Of the last request. */
   xid = 0;
+  readonly #multis = new Map<number, readonly number[]>();
 
   constructor(name: string, raw: RawClient, lines: string[]) {
     this.name = name;
@@ -186,6 +200,7 @@ export class Talker {
   /** Sends without waiting. */
   send(type: number, body: Uint8Array = Buffer.alloc(0), xid?: number): number {
     const own = xid ?? ++this.xid;
+    this.#multis.set(own, partsOf.get(body) ?? []);
     this.raw.sendFrame(Buffer.concat([jute.int(own), jute.int(type), body]));
     return own;
   }
@@ -200,10 +215,12 @@ export class Talker {
       return null;
     }
     const xid = frame.readInt32BE(0);
-    const body = new Cursor(frame.subarray(16));
+    const body = new Cursor(frame.subarray(16), this.#multis.get(xid));
+    this.#multis.delete(xid);
     if (xid > 0 && frame.readBigInt64BE(4) > 0n) this.lastZxid = frame.readBigInt64BE(4);
     if (xid === -1) {
-      this.note(`event ${body.int()} state ${body.int()} ${body.text()} zxid ${frame.readBigInt64BE(4)}`);
+      const zxid = apacheHas('zxidInEvents') ? frame.readBigInt64BE(4) : 'of nobody';
+      this.note(`event ${body.int()} state ${body.int()} ${body.text()} zxid ${zxid}`);
     } else {
       const rest = body.body(type);
       const left = body.bytes.length - body.at;
@@ -264,5 +281,7 @@ export class Room {
 
 export interface Conversation {
   readonly name: string;
+  /** Both servers count transactions in their own ways from here on; it has to be the last. */
+  readonly ownZxids?: boolean;
   hold(room: Room): Promise<void>;
 }

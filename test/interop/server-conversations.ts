@@ -1,5 +1,6 @@
 /** What is asked of Apache's server and of ours: the usual, and what is most often got wrong. */
 
+import { apacheHas } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
 import { randomConversation } from './server-random-talk.ts';
 import { sessionConversation } from './server-session-talk.ts';
@@ -11,7 +12,7 @@ const ODD_PATHS = [
   '/zookeeper/config', '/zookeeper/mine', '/a\ud83d\ude00',
 ];
 
-const acl = (...entries: readonly (readonly [number, string, string])[]): Uint8Array =>
+const acl = (...entries: readonly (readonly [number, string | null, string | null])[]): Uint8Array =>
   jute.vector(entries.map(([perms, scheme, id]) => jute.acl(perms, scheme, id)));
 
 const BOB = 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=';
@@ -107,7 +108,8 @@ export const conversations: readonly Conversation[] = [
         acl([31, 'digest', 'a:b:c']), acl([31, 'digest', 'a:']), acl([31, 'digest', ':b']), acl([31, 'ip', '1.2.3']),
         acl([31, 'ip', '1.2.3.4/33']), acl([31, 'ip', '1.2.3.4/8']), acl([31, 'sasl', 'bob']), acl([31, 'nope', 'x']),
         acl([0, 'world', 'anyone']), acl([99, 'world', 'anyone']), acl([1, 'world', 'anyone'], [1, 'world', 'anyone']),
-        acl([31, 'super', '']), acl([1, 'x509', 'CN=a']), acl([31, 'ip', '127.0.0.1/32']),
+        acl([31, 'super', '']), acl([1, 'x509', 'CN=a']), acl([31, 'ip', '127.0.0.1/32']), acl([31, null, 'x']), acl([31, null, null]),
+        acl([31, 'digest', null]), acl([31, 'world', null]), acl([31, 'ip', null]), acl([31, 'auth', null]), acl([31, '', 'x']),
       ];
       for (const [at, list] of lists.entries()) {
         await a.do(1, ask.create(`/acl${at}`, 'x', 0, list));
@@ -193,7 +195,8 @@ export const conversations: readonly Conversation[] = [
       await a.do(14, ask.multi([1, ask.create('bad', '')], [1, ask.create('/ok', '')]));
       await a.do(14, ask.multi([1, ask.create('/x/s', '', 2)], [1, ask.create('/x/s', '', 2)], [15, ask.create('/x/e', '', 3)]));
       await a.do(14, ask.multi([1, ask.create('/x/cont', '', 4)], [15, ask.create('/x/cont15', '', 4)], [19, ask.create('/x/cont19', '', 4)]));
-      await a.do(14, ask.multi([1, ask.create('/x/bad', '', 9)]));
+      // What is wrong with one part's flags spoils the whole since create2 is told from create there.
+      if (apacheHas('create2InMulti')) await a.do(14, ask.multi([2, ask.delete('/nope')], [1, ask.create('/x/bad', '', 9)]));
       await a.do(14, ask.multi([21, ask.createTtl('/x/ttl', 5n)]));
       await a.do(14, ask.multi([4, ask.read('/x')]));
       await a.do(14, ask.multi([7, ask.setAcl('/x', open)]));
@@ -209,7 +212,7 @@ export const conversations: readonly Conversation[] = [
     name: 'requests that cannot be read',
     async hold(room) {
       const a = await room.join('a');
-      const ops = [1, 2, 3, 4, 5, 6, 7, 8, 9, 12, 14, 15, 17, 18, 19, 21, 22, 101, 103, 104, 105, 106];
+      const ops = [3, 4, 6, 8, 9, 12, 14, 17, 18, 22, 101, 103, 104, 105, 106];
       await each(ops, (op) => a.do(op));
       await each(ops, (op) => a.do(op, jute.int(-1)));
       await each(ops, (op) => a.do(op, jute.int(0x7fff_ffff)));
@@ -285,6 +288,27 @@ export const conversations: readonly Conversation[] = [
       await a.do(2, ask.delete('/w'));
     },
   },
+  ...(apacheHas('watchKinds') ? [{
+    name: 'several ways of watching one path',
+    async hold(room: Room) {
+      const [a, b] = [await room.join('a'), await room.join('b')];
+      const types = [1, 2, 3, 4, 5];
+      const watchAll = async (): Promise<void> => {
+        await each([4, 8], (op) => a.do(op, ask.read('/', true)));
+        await each([0, 1], (mode) => a.do(106, ask.pathInt('/', mode)));
+      };
+      await each(types, (type) => a.do(17, ask.pathInt('/', type)));
+      for (const type of types) {
+        await watchAll();
+        await b.do(17, ask.pathInt('/', type));
+        await each([18, 17, 18], (op) => a.do(op, ask.pathInt('/', type)));
+        await each(types, (other) => a.do(17, ask.pathInt('/', other)));
+        await changes(a, b);
+        await changes(a, b);
+      }
+      await a.do(18, ask.pathInt('/', 6));
+    },
+  }] : []),
   {
     name: 'watches registered again',
     async hold(room) {
@@ -436,9 +460,18 @@ export const randomConversations = seeds().flatMap((seed) => [
   randomConversation(seed, RANDOM_REQUESTS), sessionConversation(seed, RANDOM_REQUESTS),
 ]);
 
+const lastConversation: Conversation = {
+  name: 'writes that cannot be read',
+  ownZxids: apacheHas('unreadableWithoutZxid'),
+  async hold(room) {
+    const a = await room.join('a');
+    for (const body of [Buffer.alloc(0), jute.int(-1), jute.int(0x7fff_ffff)]) await each([1, 2, 5, 7, 15, 19, 21], (op) => a.do(op, body));
+  },
+};
+
 /** Conversations by chance alone when seeds are asked for: sessions that the others leave would expire meanwhile. */
 export const chosenConversations =
-  process.env['ZOOSCOPE_SEEDS'] === undefined ? [...conversations, ...randomConversations] : randomConversations;
+  process.env['ZOOSCOPE_SEEDS'] === undefined ? [...conversations, ...randomConversations, lastConversation] : randomConversations;
 
 /** Holds all conversations in one room, one after the other. */
 export async function holdAll(room: Room): Promise<Map<string, readonly string[]>> {
@@ -447,7 +480,8 @@ export async function holdAll(room: Room): Promise<Map<string, readonly string[]
     const from = room.lines.length;
     await conversation.hold(room);
     await room.leave();
-    out.set(conversation.name, room.lines.slice(from));
+    const lines = room.lines.slice(from);
+    out.set(conversation.name, conversation.ownZxids === true ? lines.map((line) => line.replace(/ zxid \d+/, '')) : lines);
   }
   return out;
 }

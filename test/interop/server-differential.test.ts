@@ -5,13 +5,14 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
+import { apacheHas } from '../support/apache-releases.ts';
 import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
 import { describeWith } from '../support/requirements.ts';
 import { Room } from './server-conversation.ts';
 import { chosenConversations, holdAll } from './server-conversations.ts';
 
 /** Debian's 3.8.0 has the later rule for watch events, but not the one for exists. */
-const asBefore384 = ['-Dzookeeper.zooscope.existsNeedsRead=false'];
+const asApache = [`-Dzookeeper.zooscope.existsNeedsRead=${apacheHas('existsNeedsRead')}`];
 
 describeWith(['java', 'zookeeper'], 'conversations with Apache ZooKeeper and with the embedded server', () => {
   let running: ServersHandle[] = [];
@@ -19,10 +20,10 @@ describeWith(['java', 'zookeeper'], 'conversations with Apache ZooKeeper and wit
   let embedded = new Map<string, readonly string[]>();
 
   beforeAll(async () => {
-    const jvm = ['-Dzookeeper.extendedTypesEnabled=true'];
-    // No session that a conversation leaves behind expires meanwhile: the moment would be each server's own.
+    // No container and no session that a conversation leaves behind goes meanwhile: the moment would be each server's own.
+    const jvm = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=3600000'];
     const config = { enforceQuota: 'true', tickTime: '6000' };
-    running = await Promise.all([startApacheStandalone({ config, jvm }), startEmbeddedStandalone({ config, jvm: [...jvm, ...asBefore384] })]);
+    running = await Promise.all([startApacheStandalone({ config, jvm }), startEmbeddedStandalone({ config, jvm: [...jvm, ...asApache] })]);
     const rooms = running.map((group) => new Room(group.server(1).host, group.server(1).clientPort));
     [apache, embedded] = (await Promise.all(rooms.map(holdAll))) as [typeof apache, typeof embedded];
   });

@@ -84,6 +84,8 @@ describe('the command line', () => {
     ['secureClientPort', '2281', /ssl\.keyStore\.location is not set/],
     ['tickTime', 'soon', /tickTime=soon: a whole number is needed/],
     ['clientPort', '70000', /clientPort=70000/],
+    ['clientPort', '2181 # clients', /clientPort=2181 # clients: a whole number is needed.*comments have lines of their own/],
+    ['initLimit', '5\nsyncLimit=2\nserver.1=a:1:2\nserver.2=b:1:2', /myid is not there: it has to hold the number of this server and nothing else, 1 for a:1, 2 for b:1$/m],
     ['snapCount', 'x', /zookeeper\.snapCount=x/],
     ['standaloneEnabled', 'maybe', /standaloneEnabled=maybe/],
   ])('refuses %s=%s', async (key, value, message) => {

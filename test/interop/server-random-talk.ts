@@ -1,5 +1,6 @@
 /** Conversations by chance: two connections, a handful of paths, every operation, the same for both servers. */
 
+import { apacheHas } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
 import { Dice, type Asked } from './server-dice.ts';
 import { ask, open, type Conversation, type Room, type Talker } from './server-conversation.ts';
@@ -16,12 +17,12 @@ class PathDice extends Dice {
     return this.pick(PATHS);
   }
 
-  /** What may also be a part of a multi. */
-  write(): Asked {
+  /** @param inMulti where older servers judge flags that there are not in another way */
+  write(inMulti = false): Asked {
     switch (this.below(7)) {
       case 0:
       case 1:
-        return [1, ask.create(this.path(), this.data(), this.pick([0, 0, 0, 1, 2, 3, 9]), this.pick(ACLS))];
+        return [1, ask.create(this.path(), this.data(), this.pick([0, 0, 0, 1, 2, 3, inMulti && !apacheHas('create2InMulti') ? 0 : 9]), this.pick(ACLS))];
       case 2:
         return [15, ask.create(this.path(), this.data(), this.pick([0, 2]), open)];
       case 3:
@@ -41,7 +42,7 @@ class PathDice extends Dice {
     const path = this.path();
     switch (this.below(12)) {
       case 0:
-        return [14, ask.multi(...Array.from({ length: this.below(4) }, () => this.write()))];
+        return [14, ask.multi(...Array.from({ length: this.below(4) }, () => this.write(true)))];
       case 1:
         return [7, ask.setAcl(path, this.pick(ACLS), this.version())];
       case 2:

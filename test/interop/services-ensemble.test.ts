@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheEnsemble } from '../support/apache.ts';
-import { describeWith } from '../support/requirements.ts';
+import { describeWith, requireParts } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import { text } from '../unit/services/harness.ts';
 import { startApp, until, type RealApp } from './services-app.ts';
@@ -32,7 +32,7 @@ describeWith(['java', 'zookeeper'], 'services on three Apache servers', () => {
     expect(status.servers.map(({ role }) => role).sort()).toEqual(['follower', 'follower', 'leader']);
     expect(status.servers.map(({ server }) => server).join()).toBe(apache.connectString);
     for (const server of status.servers) {
-      expect(server).toMatchObject({ reach: 'up', version: '3.8.0', refused: ['mntr'], failure: null, watchCount: null });
+      expect(server).toMatchObject({ reach: 'up', version: requireParts('zookeeper').zookeeper.version, refused: ['mntr'], failure: null, watchCount: null });
       expect(server.roundTripMs).toBeGreaterThanOrEqual(0);
       expect(server.nodeCount).toBeGreaterThanOrEqual(5);
     }

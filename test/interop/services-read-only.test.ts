@@ -80,6 +80,8 @@ describeWith(['java', 'zookeeper', 'openssl'], 'the app on what is left of an en
     // No read-only server takes up a session of the ensemble: it waits for the quorum, and keeps what it has.
     expect(await stateOf(before)).toMatchObject({ state: 'connecting', sessionId });
     expect((await app.call('node.read', { ...at, watch: false })).data).toEqual(text('x'));
+    // It has no leader to catch up with.
+    expect(await app.fail('node.read', { ...at, watch: false, newest: true })).toMatchObject({ code: 'NotReadOnly' });
     expect(await app.fail('node.write', { ...at, data: text('y'), version: 0 })).toMatchObject({ layer: 'session', code: 'NotReadOnly', hint: 'hint.noQuorum' });
     const { servers: rows } = await app.call('cluster.status', { connectionId });
     expect(rows.map(({ server, reach, role }) => [server, reach, role])).toEqual([
@@ -91,6 +93,9 @@ describeWith(['java', 'zookeeper', 'openssl'], 'the app on what is left of an en
     await until('both connected', async () => (await app.call('connections.list', {})).every(({ state }) => state === 'connected'), 40_000);
     expect((await stateOf(before))?.sessionId).toBe(sessionId);
     expect(await app.call('node.write', { ...at, data: text('y'), version: 0 })).toMatchObject({ kind: 'written' });
+    expect(await app.call('node.read', { ...at, watch: false, newest: true })).toMatchObject({ data: text('y'), newest: true });
+    const asked = await app.call('requests.history', { connectionId, afterSeq: 0 });
+    expect(asked.slice(-2).map(({ operation, result }) => [operation, result])).toEqual([['sync', 'Ok'], ['getData', 'Ok']]);
     await until('no server is read-only', async () => (await app.call('cluster.status', { connectionId })).servers.every(({ role }) => role === 'leader' || role === 'follower'));
     await app.call('connections.close', { connectionId });
   }, 120_000);

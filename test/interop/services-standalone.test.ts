@@ -5,8 +5,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seededRandom } from '../../src/base/random.ts';
 import { connectZooKeeper } from '../../src/client/connect-zookeeper.ts';
 import type { ProfileDraft } from '../../src/contract/connections.ts';
-import { OPEN_ACL, Perms } from '../../src/model/acl.ts';
+import { ANYONE, OPEN_ACL, Perms } from '../../src/model/acl.ts';
 import { parseSampleTree, writeSampleTree } from '../../src/services/lab/sample-tree.ts';
+import { apacheHas } from '../support/apache-releases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
 import { freePort } from '../support/ports.ts';
@@ -80,7 +81,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     await app.call('node.create', { ...plain, path: '/auth/open', data: text('open'), acl: null });
     const paths = ['/auth/locked', '/auth/open', '/auth/none'];
     const rows = () => app.call('tree.stats', { connectionId, paths });
-    expect((await rows()).map(({ locked, error }) => [locked, error])).toEqual([[true, null], [false, null], [null, 'NoNode']]);
+    const lockedRow = [true, apacheHas('existsNeedsRead') ? 'NoAuth' : null];
+    expect((await rows()).map(({ locked, error }) => [locked, error])).toEqual([lockedRow, [false, null], [null, 'NoNode']]);
     expect(await app.fail('node.read', { connectionId, path: '/auth/locked', watch: false })).toMatchObject({
       code: 'NoAuth', layer: 'permission', hint: 'hint.addAuth', path: '/auth/locked',
     });
@@ -144,6 +146,27 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     );
     expect((await other.children('/gone')).sort()).toEqual(['b', 'c']);
     await app.call('connections.close', { connectionId });
+  });
+
+  test('what may be deleted and not read goes, and what may be created below such a node comes', async () => {
+    const owner = await app.open(apache.connectString);
+    const connectionId = await app.open(apache.connectString);
+    await app.call('connections.addAuth', { connectionId: owner, scheme: 'digest', user: 'bob', secret: 'b' });
+    const bob = { perms: Perms.ALL, id: { scheme: 'digest', id: (await app.call('acl.digest', { user: 'bob', password: 'b' })).id } };
+    const create = { kind: 'persistent', data: text('x'), ttlMs: null, parents: true } as const;
+    for (const path of ['/hidden/one', '/hidden/full']) await app.call('node.create', { ...create, connectionId: owner, path, acl: [bob] });
+    await app.call('node.create', { ...create, connectionId: owner, path: '/hidden/full/below', acl: null });
+    await app.call('node.create', { ...create, connectionId: owner, path: '/drop', acl: [bob, { perms: Perms.CREATE, id: ANYONE }] });
+
+    const made = await app.call('node.create', { ...create, connectionId, path: '/drop/a/b', acl: null });
+    expect(made.createdParents).toEqual(['/drop/a']);
+    const { token, ...shown } = await app.call('node.deletePreview', { connectionId, path: '/hidden', limit: 100, jobId: 'p' });
+    // A server that shows their Stat shows that one of them has children, too.
+    expect(shown).toMatchObject(apacheHas('existsNeedsRead') ? { nodes: 3, staying: 0, unseen: 2 } : { nodes: 1, staying: 2, unseen: 0 });
+    const outcome = await app.call('node.delete', { connectionId, path: '/hidden', token, jobId: 'd' });
+    expect(outcome).toMatchObject({ deleted: 1, leftCount: 2 });
+    expect(await other.children('/hidden')).toEqual(['full']);
+    for (const each of [connectionId, owner]) await app.call('connections.close', { connectionId: each });
   });
 
   test('100,000 children: one listing beside an exists, and 5,000 of them deleted with a bounded pipeline', async () => {
@@ -214,7 +237,10 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     const connectionId = await app.open(apache.connectString);
     await other.create('/both', '0');
     const { watchId } = await app.call('watches.add', { connectionId, path: '/both', kind: 'persistent' });
-    expect((await app.fail('watches.add', { connectionId, path: '/both', kind: 'recursive' })).code).toBe('WatchConflict');
+    if (apacheHas('watchKinds')) {
+      const second = await app.call('watches.add', { connectionId, path: '/both', kind: 'recursive' });
+      await app.call('watches.remove', { connectionId, watchId: second.watchId });
+    } else expect((await app.fail('watches.add', { connectionId, path: '/both', kind: 'recursive' })).code).toBe('WatchConflict');
     for (let round = 1; round <= 3; round++) {
       await app.call('node.read', { connectionId, path: '/both', watch: true });
       await app.call('tree.children', { connectionId, path: '/both', wideAbove: null, watch: true });
@@ -265,7 +291,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     const stranger = createServer((socket) => socket.on('error', () => undefined).on('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')));
     await new Promise<void>((resolve) => stranger.listen(0, '127.0.0.1', resolve));
     expect(await walk(`127.0.0.1:${(stranger.address() as AddressInfo).port}`)).toEqual([
-      'name ok', 'socket ok', 'session failed NoSession', 'auth skipped', 'root skipped',
+      'name ok', 'socket ok', 'session failed SpeaksHttp', 'auth skipped', 'root skipped',
     ]);
     stranger.close();
 

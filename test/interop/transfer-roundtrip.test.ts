@@ -91,7 +91,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache serv
   describe('what is said of single nodes', () => {
     test('a dry run of a deletion counts, and leaves everything', async () => {
       const dry = await cliWell({ home }, 'delete', connect, '/ugly/kinds', '--recursive', '--dry-run');
-      expect(dry.out).toMatch(/remove {3}\/container 0\/child/);
+      expect(dry.out).toMatch(/remove {3}\/ugly\/kinds\/container 0\/child/);
       expect(differences(before, await walk(connect, '/ugly'))).toStrictEqual([]);
     });
 
@@ -122,12 +122,12 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache serv
 
       const diff = await cli({ home }, 'diff', file, connect, '/small');
       expect(diff).toMatchObject({ code: 1, out: expect.stringContaining('differs    /a  data\nonly in A  /b\nonly in B  /extra\n') });
-      await expect(cli({ home }, 'import', file, connect, '/small')).resolves.toMatchObject({ code: 3, out: expect.stringContaining('failed   /a') });
+      await expect(cli({ home }, 'import', file, connect, '/small')).resolves.toMatchObject({ code: 3, out: expect.stringContaining('failed   /small/a') });
       expect((await zk.get('/small/a')).data.toString()).toBe('two');
       await cliWell({ home }, 'import', file, connect, '/small', '--policy', 'skip');
       expect((await zk.get('/small/a')).data.toString()).toBe('two');
       expect((await zk.get('/small/b')).data).toHaveLength(0);
-      await expect(cli({ home }, 'import', file, connect, '/small', '--policy', 'unchanged')).resolves.toMatchObject({ code: 1, out: expect.stringContaining('left     /a  changed') });
+      await expect(cli({ home }, 'import', file, connect, '/small', '--policy', 'unchanged')).resolves.toMatchObject({ code: 1, out: expect.stringContaining('left     /small/a  changed') });
       await cliWell({ home }, 'import', file, connect, '/small', '--policy', 'overwrite', '--remove-extra');
       expect((await zk.get('/small/a')).data.toString()).toBe('one');
       expect(await zk.children('/small')).toStrictEqual(['a', 'b']);

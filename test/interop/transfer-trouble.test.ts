@@ -169,6 +169,16 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
       expect(text.out).toMatch(/left {5}\/\S.* unreadable/);
     });
 
+    test('what may be deleted and not read is deleted', async () => {
+      await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });
+      await zk.create('/shut', 'x', { acl: [{ perms: 31, scheme: 'digest', id: 'super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss=' }] });
+      await zk.create('/open', 'x');
+      await zk.create('/open/shut', 'x', { acl: [{ perms: 31, scheme: 'digest', id: 'super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss=' }] });
+      expect(await cli({ home, auth: null }, 'delete', connect, '/shut', '--recursive', '--yes')).toMatchObject({ code: 0 });
+      expect(await cli({ home, auth: null }, 'delete', connect, '/open', '--recursive', '--yes', '--ephemerals')).toMatchObject({ code: 0 });
+      expect([await zk.exists('/shut'), await zk.exists('/open')]).toEqual([null, null]);
+    });
+
     test('rights that are taken away half way: what is not done is named, and done when they are back', async () => {
       await exported();
       await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });

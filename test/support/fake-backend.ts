@@ -17,7 +17,11 @@ import type { Arrival } from '../../src/contract/window.ts';
 import type { CallOutcome } from '../../src/contract/wire-api.ts';
 import { serveView, type CallDoor, type ViewChannel } from '../../src/hosts/view-session.ts';
 import { fakeCluster, fakeFeed, fakeRequests, fakeSteps } from './fake-screens.ts';
+import { fakeConfiguration } from './fake-configuration.ts';
+import { fakeCoordination } from './fake-coordination.ts';
 import { fakeLabHandlers } from './fake-labs.ts';
+import { fakePractice } from './fake-practice.ts';
+import { fakeSessions } from './fake-sessions.ts';
 import { sampleProfiles, stateOf } from './fake-profiles.ts';
 import { fakeDifference, fakeEntries, fakeItems, fakeJob, fakeJobs, fakeOperations } from './fake-transfers.ts';
 import { sampleTree, type FakeNode, type FakeTree } from './fake-tree.ts';
@@ -27,6 +31,11 @@ import type { InferOutput } from 'valibot';
 export type Handlers = { [N in CommandName]: (params: Params<N>, signal: AbortSignal) => Result<N> | Promise<Result<N>> };
 
 /** A failure as a host would send it. */
+const FAKE_INHABITANTS: Result<'overview.inhabitants'>['inhabitants'] = [
+  { kind: 'locks', path: '/locks', locks: [{ name: 'nightly-report', holder: { who: 'worker-1', ephemeral: true }, waiting: 2 }], held: 1 },
+  { kind: 'election', path: '/election', leader: { who: 'scheduler-a', ephemeral: true }, standby: 1 },
+];
+
 export class FakeFailure extends Error {
   readonly failure: Failure;
 
@@ -220,6 +229,10 @@ export class FakeBackend {
       this.setState(connectionId, { state: 'connected', sessionId: 0x1000_0a3b_5c70_0fffn, reason: null });
       return this.states.get(connectionId) as ConnectionState;
     },
+    'connections.makeChroot': ({ connectionId }) => {
+      this.setState(connectionId, { chrootMissing: false });
+      return this.states.get(connectionId) as ConnectionState;
+    },
     'connections.list': () => [...this.states.values()],
     'connections.addAuth': () => null,
     'connections.needs': () => [],
@@ -235,6 +248,7 @@ export class FakeBackend {
       return { kind: 'listed', count, names: this.tree.vectorOf(node), stat, read: this.#read() };
     },
     'tree.stats': ({ paths }) => paths.map((path) => this.tree.rowStat(path)),
+    'node.briefs': ({ paths }) => paths.map(() => ({ stat: null, locked: null, error: null, value: { kind: 'none' } })),
     'node.read': ({ connectionId, path }) => {
       const node = this.#node(connectionId, path);
       if (node.locked) throw new FakeFailure('NoAuth', { ...refusals['NoAuth'], path });
@@ -266,13 +280,24 @@ export class FakeBackend {
       }));
       const bytes = all.reduce((sum, [, node]) => sum + node.stat.dataLength, 0);
       const ephemerals = all.filter(([, node]) => node.stat.ephemeralOwner !== 0n).length;
-      return { path, nodes: all.length, bytes, ephemerals, unreadable: [], truncated: false, sample, token: path };
+      return { path, nodes: all.length, bytes, ephemerals, staying: 0, unseen: 0, unreadable: [], truncated: false, sample, token: path };
     },
     'node.delete': ({ connectionId, path }) => {
       const deleted = this.#subtree(path).length;
       this.tree.remove(path);
       this.#stale(connectionId, parentPath(path) ?? '/');
       return { deleted, left: [], cancelled: false };
+    },
+    'node.renamePreview': ({ path }) => {
+      const all = this.#subtree(path);
+      return { nodes: all.length, ephemerals: all.filter(([, node]) => node.stat.ephemeralOwner !== 0n).length, itself: false, unreadable: 0, atOnce: true };
+    },
+    'node.rename': ({ connectionId, path, to }) => {
+      const all = this.#subtree(path);
+      for (const [at, node] of all) this.tree.put(to + at.slice(path.length), node.data);
+      this.tree.remove(path);
+      this.#stale(connectionId, parentPath(path) ?? '/');
+      return { nodes: all.length };
     },
     'acl.read': ({ path }) => this.#acl(path),
     'acl.write': ({ path, acl }) => {
@@ -354,6 +379,12 @@ export class FakeBackend {
     'window.unsaved': () => ({}),
     'window.showLogs': () => ({ shown: false }),
     'window.details': () => ({ text: null }),
+    'window.menus': () => ({}),
+    ...fakeSessions(),
+    ...fakeCoordination(),
+    ...fakeConfiguration(this.tree),
+    ...fakePractice(this),
+    'overview.inhabitants': () => ({ inhabitants: FAKE_INHABITANTS, children: 12 }),
     ...fakeLabHandlers(this),
   };
 

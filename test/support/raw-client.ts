@@ -49,7 +49,7 @@ export const jute = {
   string: (value: string | null): Buffer => jute.buffer(value === null ? null : Buffer.from(value, 'utf8')),
   vector: (items: readonly Uint8Array[] | null): Buffer =>
     items === null ? jute.int(-1) : Buffer.concat([jute.int(items.length), ...items]),
-  acl: (perms: number, scheme: string, id: string): Buffer =>
+  acl: (perms: number, scheme: string | null, id: string | null): Buffer =>
     Buffer.concat([jute.int(perms), jute.string(scheme), jute.string(id)]),
 } as const;
 

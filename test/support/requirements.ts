@@ -141,7 +141,9 @@ function findZooKeeper(): ZooKeeperPart | undefined {
   if (home) {
     const lib = join(home, 'lib');
     const version = jarVersion(lib);
-    if (version !== undefined) return { classpath: join(lib, '*'), version };
+    // With JLine, zkCli repeats what it is told between its answers.
+    const jars = version === undefined ? [] : readdirSync(lib).filter((name) => name.endsWith('.jar') && !name.startsWith('jline'));
+    if (version !== undefined) return { classpath: jars.map((name) => join(lib, name)).join(delimiter), version };
   }
   const debian = '/usr/share/java';
   const jars = [join(debian, 'zookeeper.jar'), join(debian, 'slf4j-simple.jar')];

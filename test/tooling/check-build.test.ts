@@ -5,6 +5,7 @@ const built = {
   'out/main/main.js': "import { app } from 'electron';\nimport './chunks/shared.js';\n",
   'out/main/cli.js': "import 'node:fs';\nimport './chunks/shared.js';\n",
   'out/main/server.js': '',
+  'out/main/client.js': '',
   'out/main/chunks/shared.js': "import './deep.js';\n",
   'out/main/chunks/deep.js': '',
   'out/preload/preload.cjs': '',

@@ -69,6 +69,7 @@ export class ClientConnection implements SocketHandler {
   #gone = false;
   #paused = false;
   #pumping = false;
+  #askedWord = false;
 
   constructor(start: ConnectionStart) {
     const { key, socket, owner } = start;
@@ -110,6 +111,11 @@ export class ClientConnection implements SocketHandler {
     this.pump();
   }
 
+  /** Who asks a four-letter word may close its sending side at once, as `nc` does, and still waits for the answer. */
+  onEnd(): boolean {
+    return this.#askedWord;
+  }
+
   onClose(): void {
     this.#ended = true;
     this.#gone = true;
@@ -124,6 +130,7 @@ export class ClientConnection implements SocketHandler {
       while (!this.#ended && !this.#heldUp()) {
         const next = this.#admission.next();
         if (next === null) break;
+        this.#askedWord = next.kind === 'word';
         this.#owner.admitted(this, next);
       }
     } finally {

@@ -1,5 +1,6 @@
 /** The ports for clients: in the clear, for TLS, or one for both (QuorumPeerConfig, NettyServerCnxnFactory). */
 
+import type { Clock } from '../../base/clock.ts';
 import type { Logger } from '../../base/logger.ts';
 import { readClientPortSettings, type ClientPortSettings } from '../config/client-port-settings.ts';
 import type { ZooCfg } from '../config/zoo-cfg.ts';
@@ -12,6 +13,7 @@ export interface ClientPortParts {
   readonly listen: Listen;
   readonly connections: ClientConnections;
   readonly stats: ServerStats;
+  readonly clock: Clock;
   readonly logger: Logger;
   readonly accept: (socket: ClientSocket, onSecurePort: boolean) => SocketHandler | null;
 }

@@ -18,7 +18,7 @@ import { operationLabel } from '../../wire/operations.ts';
 import type { ClientConnection } from './client-connection.ts';
 import type { ClientConnections } from './client-connections.ts';
 import type { Guards } from './guards.ts';
-import type { Admitted } from '../processors/admission.ts';
+import type { Admitted, AskedWord } from '../processors/admission.ts';
 import { connectResponse, decideAttachment, type AttachFacts } from '../processors/attach.ts';
 import type { AccessControl } from '../processors/auth/access-control.ts';
 import type { SaslServer } from '../processors/auth/sasl/sasl-server.ts';
@@ -49,8 +49,8 @@ export interface ClientRequestsParts {
   readonly readOnly: AttachFacts['readOnly'];
   /** Hands a request to the first stage. */
   readonly submit: (request: Request) => void;
-  /** The answer to a four-letter word, which may depend on the port that it is asked on. */
-  readonly answerWord: (word: string, onSecurePort: boolean) => Promise<string>;
+  /** The answer to a four-letter word. */
+  readonly answerWord: (asked: AskedWord) => Promise<string>;
 }
 
 /** Asks whether a session is alive, and has it count as heard of here. */
@@ -93,7 +93,7 @@ export class ClientRequests {
         return;
       case 'word':
         stats.count('bytes_received_count', WORD_BYTES);
-        void this.#word(connection, what.word);
+        void this.#word(connection, { ...what, onSecurePort: connection.onSecurePort });
         return;
       case 'close':
         this.#parts.logger.log('debug', 'connection closed', { remote: connection.remoteAddress, reason: what.reason });
@@ -327,8 +327,8 @@ export class ClientRequests {
     this.#send(connection, replyFrame(xid, 0n, 0, SaslToken, { token: reply }));
   }
 
-  async #word(connection: ClientConnection, word: string): Promise<void> {
-    const text = await this.#parts.answerWord(word, connection.onSecurePort);
+  async #word(connection: ClientConnection, asked: AskedWord): Promise<void> {
+    const text = await this.#parts.answerWord(asked);
     this.#parts.stats.packetsSent++;
     connection.sendText(encodeUtf8(text));
     connection.end();

@@ -4,7 +4,9 @@
  * than anybody else.
  */
 
+import type { Clock } from '../../base/clock.ts';
 import type { Logger } from '../../base/logger.ts';
+import { RepeatedLines } from '../../base/repeated-lines.ts';
 import type { ClientConnections } from './client-connections.ts';
 import type { HandshakeGate } from './listener.ts';
 import type { ServerStats } from '../processors/stats.ts';
@@ -12,6 +14,7 @@ import type { ServerStats } from '../processors/stats.ts';
 export interface HandshakeParts {
   readonly connections: ClientConnections;
   readonly stats: ServerStats;
+  readonly clock: Clock;
   readonly logger: Logger;
   readonly onSecurePort: boolean;
 }
@@ -19,6 +22,7 @@ export interface HandshakeParts {
 export class Handshakes implements HandshakeGate {
   readonly #max: number;
   readonly #parts: HandshakeParts;
+  readonly #lines: RepeatedLines;
   readonly #perAddress = new Map<string, number>();
   #outstanding = 0;
 
@@ -26,6 +30,7 @@ export class Handshakes implements HandshakeGate {
   constructor(max: number, parts: HandshakeParts) {
     this.#max = max;
     this.#parts = parts;
+    this.#lines = new RepeatedLines(parts.logger, () => parts.clock.monotonicMs());
   }
 
   get outstanding(): number {
@@ -48,16 +53,18 @@ export class Handshakes implements HandshakeGate {
     return true;
   }
 
-  end(remoteAddress: string, failed: string | null): void {
+  end(remoteAddress: string, failed: string | null, left: boolean): void {
     const { stats, logger } = this.#parts;
     this.#outstanding--;
-    const left = (this.#perAddress.get(remoteAddress) ?? 1) - 1;
-    if (left === 0) this.#perAddress.delete(remoteAddress);
-    else this.#perAddress.set(remoteAddress, left);
+    const others = (this.#perAddress.get(remoteAddress) ?? 1) - 1;
+    if (others === 0) this.#perAddress.delete(remoteAddress);
+    else this.#perAddress.set(remoteAddress, others);
     if (failed === null) return;
     stats.count('unsuccessful_handshake');
     stats.count('auth_failed_count');
-    logger.log('info', 'TLS handshake failed', { remote: remoteAddress, reason: failed });
+    const fields = { remote: remoteAddress, reason: failed };
+    if (left) logger.log('info', 'TLS handshake failed', fields);
+    else this.#lines.warn(remoteAddress, 'TLS handshake failed', fields);
   }
 
   reloaded(failed: string | null): void {

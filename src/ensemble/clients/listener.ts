@@ -33,6 +33,8 @@ export interface SocketHandler {
   onData(chunk: Uint8Array): void;
   /** Everything written has left. */
   onDrain(): void;
+  /** The other end says no more. @returns whether an answer to it is due; if not, or without this, the connection is closed */
+  onEnd?(): boolean;
   /** The connection is gone, whoever ended it. Called once. */
   onClose(): void;
 }
@@ -63,8 +65,9 @@ export interface HandshakeGate {
    * It is known who it is, or it is gone. Called once for each that was let in, before it is accepted.
    *
    * @param failed why it will not be accepted; null when it will be
+   * @param left it went by itself, as whoever only looks whether the port is open
    */
-  end(remoteAddress: string, failed: string | null): void;
+  end(remoteAddress: string, failed: string | null, left: boolean): void;
   /** Keys or certificates were replaced. @param failed why those from before go on being used; null when they do not */
   reloaded(failed: string | null): void;
 }

@@ -16,7 +16,7 @@ export interface HttpSettings {
 export interface StateCommandSettings {
   readonly snapshotEnabled: boolean;
   readonly restoreEnabled: boolean;
-  /** False only when serializeLastProcessedZxid.enabled=false says so: then neither works, as in Apache's server. */
+  /** serializeLastProcessedZxid.enabled: without it neither works, as in Apache's server. */
   readonly withLastZxid: boolean;
   /** admin.rateLimiterIntervalInMS: one call of each in so many ms. */
   readonly intervalMs: number;
@@ -71,7 +71,7 @@ function readStateCommands(keys: KeyReader): StateCommandSettings {
   return {
     snapshotEnabled: keys.flag('admin.snapshot.enabled'),
     restoreEnabled: keys.flag('admin.restore.enabled'),
-    withLastZxid: keys.flag('serializeLastProcessedZxid.enabled', true),
+    withLastZxid: keys.flag('serializeLastProcessedZxid.enabled'),
     intervalMs: keys.whole('admin.rateLimiterIntervalInMS'),
     restoreBytesMax: keys.whole('zooscope.restoreBytesMax'),
   };

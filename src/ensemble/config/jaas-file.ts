@@ -10,8 +10,12 @@ interface LoginModule {
   readonly options: ReadonlyMap<string, string>;
 }
 
-/** The login module whose options `user_<name>="<password>"` are the users. */
 const DIGEST_MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule';
+/**
+ * Login modules whose options `user_<name>="<password>"` are the users. Apache's server reads the options whatever the
+ * module is (SaslServerCallbackHandler), and people have Kafka's in the file that they share with it.
+ */
+const MODULES: ReadonlySet<string> = new Set([DIGEST_MODULE, 'org.apache.kafka.common.security.plain.PlainLoginModule']);
 const FLAGS: ReadonlySet<string> = new Set(['required', 'requisite', 'sufficient', 'optional']);
 const USER = 'user_';
 
@@ -52,50 +56,107 @@ export function saslLogin(text: string, section: string): { readonly user: strin
 }
 
 function refuseOthers(section: string, name: string): void {
-  if (name !== DIGEST_MODULE) throw new ConfigError(`the JAAS section ${section} names ${name}: only ${DIGEST_MODULE} is supported`);
+  if (!MODULES.has(name)) throw new ConfigError(`the JAAS section ${section} names ${name}: only ${DIGEST_MODULE} is supported`);
+}
+
+/**
+ * Looks whether a file can be read at all.
+ *
+ * @throws ConfigError with the line and what is wrong there
+ */
+export function checkJaas(text: string): void {
+  parseJaas(text);
+}
+
+interface Token {
+  readonly text: string;
+  /** From 1. */
+  readonly line: number;
+}
+
+/** Takes one token after the other. */
+class Tokens {
+  readonly #tokens: readonly Token[];
+  #at = 0;
+
+  constructor(text: string) {
+    this.#tokens = tokensOf(text);
+  }
+
+  get next(): string | undefined {
+    return this.#tokens[this.#at]?.text;
+  }
+
+  take(): string {
+    const token = this.#tokens[this.#at++];
+    if (token === undefined) throw this.#wrong('the file ends in the middle of a section');
+    return token.text;
+  }
+
+  /** @param what is there else, as in `a flag such as required` */
+  expect(isIt: (text: string) => boolean, what: string): string {
+    const { next } = this;
+    if (next !== undefined && !isIt(next)) throw this.#wrong(`${next} stands where ${what} is needed`, this.#tokens[this.#at]);
+    return this.take();
+  }
+
+  sign(wanted: '{' | '=' | '}'): void {
+    this.expect((text) => text === wanted, wanted);
+  }
+
+  /** The sign that is forgotten most; told at the line that it belongs to. */
+  semicolon(): void {
+    if (this.next !== ';') throw this.#wrong(`a ; is missing behind ${this.#before?.text ?? ''}`);
+    this.#at++;
+  }
+
+  get #before(): Token | undefined {
+    return this.#tokens[this.#at - 1] ?? this.#tokens.at(-1);
+  }
+
+  #wrong(what: string, at = this.#before): ConfigError {
+    return new ConfigError(`line ${at?.line ?? 1} of the JAAS file: ${what}`);
+  }
 }
 
 function parseJaas(text: string): Map<string, LoginModule[]> {
-  const tokens = tokensOf(text);
+  const tokens = new Tokens(text);
   const sections = new Map<string, LoginModule[]>();
-  let at = 0;
-  const take = (): string => {
-    const token = tokens[at++];
-    if (token === undefined) throw new ConfigError('the JAAS file ends in the middle of a section');
-    return token;
-  };
-  const expect = (wanted: string): void => {
-    const token = take();
-    if (token !== wanted) throw new ConfigError(`the JAAS file has ${token} where ${wanted} is needed`);
-  };
-  while (at < tokens.length) {
-    const section = take();
-    expect('{');
+  while (tokens.next !== undefined) {
+    const section = tokens.take();
+    tokens.sign('{');
     const modules: LoginModule[] = [];
-    while (tokens[at] !== '}') {
-      const name = take();
-      const flag = take();
-      if (!FLAGS.has(flag.toLowerCase())) throw new ConfigError(`the JAAS file has ${flag} where a flag such as required is needed`);
-      const options = new Map<string, string>();
-      while (tokens[at] !== ';') {
-        const key = take();
-        expect('=');
-        options.set(key, unquoted(take()));
-      }
-      expect(';');
-      modules.push({ name, options });
-    }
-    expect('}');
-    expect(';');
+    while (tokens.next !== '}') modules.push(readModule(tokens));
+    tokens.sign('}');
+    tokens.semicolon();
     sections.set(section, modules);
   }
   return sections;
 }
 
+function readModule(tokens: Tokens): LoginModule {
+  const name = tokens.take();
+  tokens.expect((text) => FLAGS.has(text.toLowerCase()), 'a flag such as required');
+  const options = new Map<string, string>();
+  while (tokens.next !== ';' && tokens.next !== '}') {
+    const key = tokens.take();
+    tokens.sign('=');
+    options.set(key, unquoted(tokens.take()));
+  }
+  tokens.semicolon();
+  return { name, options };
+}
+
 /** Words, quoted texts with their quotes, and the signs { } ; = without comments. */
-function tokensOf(text: string): string[] {
-  const pattern = /\/\/[^\n]*|\/\*[^]*?\*\/|"(?:[^"\\\n]|\\.)*"|[{};=]|[^\s{};="]+|\S/g;
-  return [...text.matchAll(pattern)].map(([token]) => token).filter((token) => !token.startsWith('//') && !token.startsWith('/*'));
+function tokensOf(text: string): Token[] {
+  const pattern = /\n|\/\/[^\n]*|\/\*[^]*?\*\/|"(?:[^"\\\n]|\\.)*"|[{};=]|[^\s{};="]+|\S/g;
+  const tokens: Token[] = [];
+  let line = 1;
+  for (const [token] of text.matchAll(pattern)) {
+    if (token === '\n' || token.startsWith('/*')) line += token.split('\n').length - 1;
+    else if (!token.startsWith('//')) tokens.push({ text: token, line });
+  }
+  return tokens;
 }
 
 function unquoted(token: string): string {

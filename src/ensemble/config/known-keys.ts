@@ -4,6 +4,7 @@ import { ConfigError } from './config-error.ts';
 import type { KeyRow } from './keys/key-row.ts';
 import { isPropertyKey, KEY_TABLES } from './keys/keys.ts';
 import { parseFlag } from './values.ts';
+import { AUTH_PROVIDER, PROVIDER_CLASSES } from './provider-classes.ts';
 import type { Properties } from './zoo-cfg.ts';
 
 const PREFIX = 'zookeeper.';
@@ -25,6 +26,26 @@ export function refuseMissingParts(properties: Properties): void {
     if ((isSwitch ? String(parseFlag(key, text)) : text) === standard) continue;
     throw new ConfigError(`${key}=${text}: not supported${isSwitch ? '' : `; there is only ${standard}`}`);
   }
+}
+
+/** A setting that is not heeded, and what follows from that. */
+export interface LeftOut {
+  readonly key: string;
+  readonly value: string;
+  readonly so: string;
+}
+
+/** What is set and not there, where a server can do without it: Apache's starts as well. */
+export function leftOutProperties(properties: Properties): LeftOut[] {
+  const rows = KEY_TABLES.flat().flatMap(({ key, standard, told, does }): LeftOut[] => {
+    const value = properties.get(PREFIX + key)?.trim();
+    return told !== true || value === undefined || value.toLowerCase() === standard ? [] : [{ key, value, so: does }];
+  });
+  const providers = [...properties].flatMap(([name, value]): LeftOut[] => {
+    if (!AUTH_PROVIDER.test(name) || PROVIDER_CLASSES.has(value.trim())) return [];
+    return [{ key: name.slice(PREFIX.length), value, so: 'nobody has an identity of its scheme, and no ACL can name one' }];
+  });
+  return [...rows, ...providers];
 }
 
 /** What the configuration sets and nothing here knows: most often a slip of the pen. Java's own properties are left alone. */

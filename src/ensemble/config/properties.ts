@@ -25,15 +25,15 @@ export function parseProperties(text: string): Map<string, string> {
 function* logicalLines(text: string): Generator<string> {
   const lines = text.split(/\r\n|\n|\r/);
   for (let i = 0; i < lines.length; i++) {
-    let line = trimStart(lines[i] as string);
-    if (line === '' || line.startsWith('#') || line.startsWith('!')) continue;
-    while (endsWithContinuation(line)) {
-      line = line.slice(0, -1);
-      i++;
-      if (i >= lines.length) break;
-      line += trimStart(lines[i] as string);
+    let part = trimStart(lines[i] as string);
+    if (part === '' || part.startsWith('#') || part.startsWith('!')) continue;
+    const parts: string[] = [];
+    while (endsWithContinuation(part)) {
+      // Joined once: a line that grows with each part is copied as often as there are parts.
+      parts.push(part.slice(0, -1));
+      part = trimStart(lines[++i] ?? '');
     }
-    yield line;
+    yield [...parts, part].join('');
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { ConfigError } from './config-error.ts';
 import { KeyReader } from './keys/key-reader.ts';
+import { AUTH_PROVIDER, X509_PROVIDER_CLASS } from './provider-classes.ts';
 import type { Properties } from './zoo-cfg.ts';
 
 export interface SecuritySettings {
@@ -13,8 +14,6 @@ export interface SecuritySettings {
   readonly enforcedSchemes: ReadonlySet<string> | null;
 }
 
-const X509_PROVIDER_CLASS = 'org.apache.zookeeper.server.auth.X509AuthenticationProvider';
-const AUTH_PROVIDER = /^zookeeper\.authProvider\./;
 const SCHEMES = 'zookeeper.enforce.auth.schemes';
 
 /**

@@ -6,10 +6,10 @@
 import type { Logger } from '../../base/logger.ts';
 import { readAdminSettings, type AdminSettings } from './admin-settings.ts';
 import { readClientPortSettings, type ClientPortSettings } from './client-port-settings.ts';
-import { unknownProperties } from './known-keys.ts';
+import { leftOutProperties, refuseMissingParts, unknownProperties } from './known-keys.ts';
 import { readMemberSettings, type MemberSettings } from './member-settings.ts';
 import { readQuorumSasl, type QuorumSaslSettings } from './quorum-sasl-settings.ts';
-import { readSettings, refuseUnsupportedProperties, type Settings } from './settings.ts';
+import { readSettings, type Settings } from './settings.ts';
 import type { ZooCfg } from './zoo-cfg.ts';
 
 /** What every server heeds. */
@@ -34,7 +34,8 @@ export interface PeerConfig extends ServerConfig {
 export function readServerConfig(cfg: ZooCfg, logger: Logger): ServerConfig {
   const { properties } = cfg;
   const settings = readSettings(properties);
-  refuseUnsupportedProperties(properties);
+  refuseMissingParts(properties);
+  for (const leftOut of leftOutProperties(properties)) logger.log('warn', 'a setting is left out: it is for something that this server does not have', { ...leftOut });
   for (const key of unknownProperties(properties)) logger.log('warn', 'a key that no server knows is passed over', { key });
   return { ...cfg, settings, admin: readAdminSettings(properties), clientPorts: readClientPortSettings(cfg) };
 }

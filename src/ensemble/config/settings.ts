@@ -2,7 +2,7 @@
 
 import { ConfigError } from './config-error.ts';
 import { KeyReader } from './keys/key-reader.ts';
-import { refuseMissingParts } from './known-keys.ts';
+import { AUTH_PROVIDER, SASL_PROVIDER_CLASS } from './provider-classes.ts';
 import { readSecuritySettings, type SecuritySettings } from './security-settings.ts';
 import { readThrottleSettings, type ThrottleSettings } from './throttle-settings.ts';
 import type { Properties } from './zoo-cfg.ts';
@@ -27,7 +27,7 @@ export interface Settings {
   /** fsync.warningthresholdms */
   readonly fsyncWarningMs: number;
   readonly trustEmptySnapshot: boolean;
-  /** serializeLastProcessedZxid.enabled; off here unless asked for, as in 3.8. */
+  /** serializeLastProcessedZxid.enabled */
   readonly snapshotsEndWithZxid: boolean;
   readonly extendedTypes: boolean;
   readonly digestEnabled: boolean;
@@ -66,13 +66,6 @@ export interface Settings {
 }
 
 const KIB = 1024;
-const SASL_PROVIDER_CLASS = 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider';
-const AUTH_PROVIDER = /^zookeeper\.authProvider\./;
-/** Those that authProvider.N may name; the first two are there without it. */
-const PROVIDER_CLASSES: ReadonlySet<string> = new Set([
-  'org.apache.zookeeper.server.auth.IPAuthenticationProvider', 'org.apache.zookeeper.server.auth.DigestAuthenticationProvider',
-  'org.apache.zookeeper.server.auth.X509AuthenticationProvider', SASL_PROVIDER_CLASS,
-]);
 
 /**
  * Reads the properties that this server knows; others are left alone.
@@ -140,16 +133,4 @@ function readCompression(text: string): Settings['snapshotCompression'] {
 function readWords(text: string | null, readOnlyMode: boolean): ReadonlySet<string> | 'all' {
   const words = (text ?? '').split(',').map((word) => word.trim()).filter((word) => word !== '');
   return words.includes('*') ? 'all' : new Set([...words, 'srvr', ...(readOnlyMode ? ['isro'] : [])]);
-}
-
-/**
- * Refuses properties whose effect an operator would rely on and not get.
- *
- * @throws ConfigError naming the property
- */
-export function refuseUnsupportedProperties(properties: Properties): void {
-  refuseMissingParts(properties);
-  for (const [name, value] of properties) {
-    if (AUTH_PROVIDER.test(name) && !PROVIDER_CLASSES.has(value.trim())) throw new ConfigError(`${name}=${value}: not supported yet`);
-  }
 }

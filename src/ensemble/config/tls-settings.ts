@@ -6,6 +6,7 @@
 import { ConfigError } from './config-error.ts';
 import { parseCipherSuites, parseTlsVersions, TLS_VERSIONS, type TlsVersion } from './tls-names.ts';
 import { KeyReader } from './keys/key-reader.ts';
+import { X509_PROVIDER_CLASS } from './provider-classes.ts';
 import { parseFlag } from './values.ts';
 import type { Properties } from './zoo-cfg.ts';
 
@@ -14,7 +15,6 @@ export interface StoreSettings {
   /** The key that names the file, for messages. */
   readonly key: string;
   readonly location: string;
-  readonly type: 'PEM' | 'PKCS12';
   readonly password: string;
   /** A file with the password, over `password`. */
   readonly passwordPath: string | null;
@@ -42,7 +42,6 @@ const PREFIX = 'zookeeper.ssl.';
 const DETECTION_MS = 5_000;
 /** Switches of what is not here. */
 const REFUSED_WHEN_TRUE = ['ssl.crl', 'ssl.ocsp', 'ssl.clientHostnameVerification'];
-const X509_PROVIDER_CLASS = 'org.apache.zookeeper.server.auth.X509AuthenticationProvider';
 
 /** What a port for TLS has, whoever comes to it. */
 export type PortTls = Omit<TlsSettings, 'handshakesMax' | 'reload'>;
@@ -109,28 +108,20 @@ function refuseUnsupported(properties: Properties): void {
 function readStore(prefix: string, name: 'keyStore' | 'trustStore', get: (name: string) => string | null): StoreSettings | null {
   const location = get(`${name}.location`);
   if (location === null) return null;
+  checkStoreType(`${prefix}${name}`, get(`${name}.type`));
   return {
     key: `${prefix}${name}.location`,
     location,
-    type: storeType(prefix, name, location, get(`${name}.type`)),
     password: get(`${name}.password`) ?? '',
     passwordPath: get(`${name}.passwordPath`),
   };
 }
 
-/** By KeyStoreFileType: what the key says, or what the file's name ends with. */
-function storeType(prefix: string, name: 'keyStore' | 'trustStore', location: string, given: string | null): 'PEM' | 'PKCS12' {
-  const type = given?.toUpperCase() ?? /\.(jks|pem|p12|bcfks)$/.exec(location)?.[1]?.toUpperCase().replace('P12', 'PKCS12');
-  if (type === 'PEM' || type === 'PKCS12') return type;
-  const key = `${prefix}${name}`;
-  if (type === 'JKS') {
-    throw new ConfigError(
-      `${key}.location=${location}: a JKS file cannot be read here; convert it with: `
-      + `keytool -importkeystore -srckeystore ${location} -destkeystore ${name}.p12 -deststoretype PKCS12`,
-    );
-  }
-  if (type === undefined) throw new ConfigError(`${key}.location=${location}: the name does not tell the type; set ${key}.type to PEM or PKCS12`);
-  throw new ConfigError(`${key}: the type ${type} is not supported; there are PEM and PKCS12`);
+/** By KeyStoreFileType. What a file is shows in what it holds: since Java 9 keytool writes PKCS#12 into what people call .jks. */
+const STORE_TYPES: ReadonlySet<string> = new Set(['PEM', 'PKCS12', 'JKS']);
+
+function checkStoreType(key: string, type: string | null): void {
+  if (type !== null && !STORE_TYPES.has(type.toUpperCase())) throw new ConfigError(`${key}.type=${type}: not supported; there are PEM, PKCS12 and JKS`);
 }
 
 function readClientAuth(prefix: string, text: string | null): TlsSettings['clientAuth'] {

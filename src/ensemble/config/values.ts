@@ -35,6 +35,21 @@ export function parsePropertyWhole(name: string, text: string, range: Partial<Ra
   return parseWhole(name, String(Number.parseInt(`${hex[1]}${hex[2]}`, 16)), range);
 }
 
+const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
+
+/**
+ * A time with its unit, such as `10m`, as Apache's server reads some since 3.10 (Time.parseTimeInterval).
+ *
+ * @param unit what a bare number counts
+ * @returns ms
+ * @throws ConfigError naming the key and the value
+ */
+export function parseInterval(key: string, text: string, unit: keyof typeof UNIT_MS): number {
+  const [, number = '', given = ''] = /^\s*([+-]?\d{1,10})(ms|[smhd])?\s*$/i.exec(text) ?? [];
+  if (number === '') throw new ConfigError(`${key}=${text}: a whole number is needed, with or without a unit: ms, s, m, h or d`);
+  return parseWhole(key, number) * UNIT_MS[(given === '' ? unit : given.toLowerCase()) as keyof typeof UNIT_MS];
+}
+
 /**
  * true or false, whatever the case.
  *

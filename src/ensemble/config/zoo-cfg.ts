@@ -6,7 +6,7 @@
 import { ConfigError } from './config-error.ts';
 import { parseProperties } from './properties.ts';
 import { keyRow } from './keys/keys.ts';
-import { parseFlag, parseWhole } from './values.ts';
+import { parseFlag, parseInterval, parseWhole } from './values.ts';
 
 /** Properties by their Java names, such as `zookeeper.snapCount` and `jute.maxbuffer`. */
 export type Properties = ReadonlyMap<string, string>;
@@ -32,7 +32,7 @@ export interface ZooCfg {
   readonly maxSessionTimeoutMs: number;
   readonly snapRetainCount: number;
   /** 0: off. */
-  readonly purgeIntervalHours: number;
+  readonly purgeIntervalMs: number;
   readonly reconfigEnabled: boolean;
   /** Sessions of a member's clients begin as its own business, without a transaction. A server standing alone never asks. */
   readonly localSessionsEnabled: boolean;
@@ -149,7 +149,7 @@ function readKeys(reader: Reader): Omit<ZooCfg, 'properties'> {
     minSessionTimeoutMs,
     maxSessionTimeoutMs,
     snapRetainCount: Math.max(SNAPSHOTS_KEPT_MIN, reader.whole('autopurge.snapRetainCount')),
-    purgeIntervalHours: Math.max(0, reader.whole('autopurge.purgeInterval')),
+    purgeIntervalMs: Math.max(0, parseInterval('autopurge.purgeInterval', reader.string('autopurge.purgeInterval') ?? '0', 'h')),
     reconfigEnabled: reader.flag('reconfigEnabled'),
     localSessionsEnabled: reader.flag('localSessionsEnabled'),
     localSessionsUpgradingEnabled: reader.flag('localSessionsUpgradingEnabled'),

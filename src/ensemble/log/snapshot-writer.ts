@@ -125,7 +125,7 @@ function writeNode(writer: JuteWriter, node: SnapshotNode): void {
 export interface SnapshotForm {
   readonly compression: Compression;
   readonly codecs: SnapshotCodecs;
-  /** serializeLastProcessedZxid.enabled; false unless said otherwise. */
+  /** serializeLastProcessedZxid.enabled; false in tests that do not say. */
   readonly withLastZxid?: boolean;
 }
 

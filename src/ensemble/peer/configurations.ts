@@ -26,6 +26,10 @@ export interface ConfigurationsOptions {
 export interface ConfigFiles {
   /** One that is proposed (`.dynamic.next`). */
   saveNext(text: string): void;
+  /** The one that was proposed last and is not in force yet; null: there is none. */
+  next(): string | null;
+  /** It was never decided. */
+  forgetNext(): void;
   /** One that is in force: `.dynamic.<version>`, which zoo.cfg names from now on. */
   saveCurrent(membership: Membership): void;
 }
@@ -35,6 +39,22 @@ export interface Activation {
   /** It must begin anew, with the designated leader or by an election. */
   readonly major: boolean;
   readonly previous: Membership;
+}
+
+/**
+ * What a server that starts has last seen (QuorumPeerConfig.parse). A leader's word counts as well as the log: Apache's
+ * leaders bring a configuration into force that their members acknowledged as they joined them, and never logged.
+ *
+ * @param logged the configuration that the log has last, committed or not
+ * @param next the one that was kept beside zoo.cfg
+ * @param lastZxid of the log: what it has gone past without was never decided
+ */
+export function lastSeenAtStart(logged: string | null, next: string | null, lastZxid: bigint): Membership | null {
+  const [fromLog = null, fromFile = null] = [logged, next].map((text) => {
+    const read = text === null ? '' : readAgreed(text);
+    return typeof read === 'string' ? null : read;
+  });
+  return fromFile !== null && fromFile.version > lastZxid && fromFile.version > (fromLog?.version ?? 0n) ? fromFile : fromLog;
 }
 
 export class Configurations {
@@ -110,6 +130,7 @@ export class Configurations {
     const seen = read !== null && read.version > this.#current.version ? read : this.#current;
     if (seen.version === this.#lastSeen.version) return;
     this.#lastSeen = seen;
+    this.#files?.forgetNext();
     this.#changed();
   }
 

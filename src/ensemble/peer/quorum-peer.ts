@@ -22,7 +22,6 @@ import type { Outcome } from '../replication/election/election-effects.ts';
 import { ELECTION_DEFAULTS } from '../replication/election/fast-leader-election.ts';
 import { observes, understood } from '../replication/election/memberships.ts';
 import type { PeerAuth } from '../replication/quorum/peer-auth.ts';
-import { readAgreed } from '../replication/quorum/agreed.ts';
 import { formatMembership, type Membership } from '../replication/quorum/membership.ts';
 import type { ZooKeeperServer, ZooKeeperServerParts } from '../zookeeper-server.ts';
 import { STATE } from '../../wire/quorum/notification.ts';
@@ -37,7 +36,7 @@ import { ObserverMasters } from './observer-masters.ts';
 import { ReadOnlyServer } from './read-only-server.ts';
 import { securedNetwork } from './secured-network.ts';
 import { StoredDatabase } from './stored-database.ts';
-import { Configurations, type ConfigFiles } from './configurations.ts';
+import { Configurations, lastSeenAtStart, type ConfigFiles } from './configurations.ts';
 import type { Designated, EpochView, PeerEpoch, PeerEpochLimits, PeerEpochParts } from './peer-epoch.ts';
 import { turnedAway } from './turned-away.ts';
 
@@ -60,6 +59,8 @@ export interface QuorumPeerOptions {
   readonly configFiles?: ConfigFiles;
   /** Told when the server cannot go on: the disk failed. Nothing is acknowledged any more. */
   readonly onFailure: (error: unknown) => void;
+  /** Told once: there is a quorum, and clients are served. */
+  readonly onServing?: () => void;
 }
 
 export interface QuorumPeerEnvironment extends ServerEnvironment {
@@ -200,13 +201,12 @@ export class QuorumPeer {
     await this.#stored.close();
   }
 
-  /** The tree remembers the configuration that was logged last, committed or not. */
   #makeConfigurations(): Configurations {
     const { membership, standaloneEnabled = true, configFiles = null } = this.#options;
     const { reconfigEnabled } = this.#config;
-    const logged = this.#stored.database.tree.node(CONFIG_PATH)?.data ?? null;
-    const remembered = logged === null || !reconfigEnabled ? null : readAgreed(decodeUtf8(logged));
-    const lastSeen = typeof remembered === 'string' ? null : remembered;
+    const { tree } = this.#stored.database;
+    const logged = tree.node(CONFIG_PATH)?.data ?? null;
+    const lastSeen = reconfigEnabled ? lastSeenAtStart(logged === null ? null : decodeUtf8(logged), configFiles?.next() ?? null, tree.lastZxid) : null;
     return new Configurations(membership, lastSeen, { reconfigEnabled, standaloneEnabled, logger: this.#environment.logger }, configFiles, (memberships) => this.#election.setMemberships(memberships));
   }
 
@@ -219,7 +219,7 @@ export class QuorumPeer {
     if (own !== undefined) await listenForElections(this.#electionNetwork, { host: onAllAddresses ? null : own.host, port: own.electionPort, attempts }, { clock, logger });
     const { words } = config.settings;
     this.#ports = await ClientPorts.open(config, config.clientPorts, {
-      listen, logger, stats: this.#stats, connections: this.#connections,
+      listen, clock, logger, stats: this.#stats, connections: this.#connections,
       accept: (socket, onSecurePort) => {
         if (this.#stopping) return null;
         const serving = this.#servingClients;
@@ -306,6 +306,7 @@ export class QuorumPeer {
     if (this.#served) return;
     this.#served = true;
     this.#epoch?.serving?.audit?.started();
+    this.#options.onServing?.();
   }
 
   #onEnded(reason: string, designated: Designated | null): void {

@@ -44,6 +44,9 @@ export function saslPeers(
   };
 }
 
+/** SecurityUtils.createSaslClient: such a server calls, and then says nothing. */
+const IN_FIPS_MODE = ". If it is Apache's 3.9.4 or later, it needs fips-mode=false for DIGEST-MD5";
+
 const packet = (status: AuthStatus, token: Uint8Array): Uint8Array => encodeAuthPacket({ status, token });
 const failed = (reason: string): AuthEnd => ({ passed: false, reason });
 
@@ -117,7 +120,7 @@ class CalledExchange implements AuthExchange {
   }
 
   giveUp(reason: string): AuthEnd {
-    if (this.#demanded) return failed(`it does not prove who it is (quorum.auth.serverRequireSasl): ${reason}`);
+    if (this.#demanded) return failed(`it does not prove who it is (quorum.auth.serverRequireSasl): ${reason}${IN_FIPS_MODE}`);
     return this.#pass();
   }
 

@@ -19,6 +19,7 @@ export function turnedAway(socket: ClientSocket, allowed: (word: string) => bool
       socket.end();
     },
     onDrain: () => undefined,
+    onEnd: () => begun.length === WORD_BYTES,
     onClose: () => undefined,
   };
 }

@@ -13,8 +13,17 @@ import { SaslToken } from '../../wire/operations/session.ts';
 import { WireError } from '../../model/errors.ts';
 import { Op } from './request.ts';
 
+/** A four-letter word as somebody asks it. */
+export interface AskedWord {
+  readonly word: string;
+  /** What came behind it; `stmk` has its mask there. */
+  readonly rest?: Uint8Array;
+  /** Where it was asked: words about connections tell of that port's alone. */
+  readonly onSecurePort?: boolean;
+}
+
 export type Admitted =
-  | { readonly kind: 'word'; readonly word: string }
+  | ({ readonly kind: 'word' } & AskedWord)
   | { readonly kind: 'connect'; readonly request: ConnectRequest }
   | { readonly kind: 'request'; readonly xid: number; readonly type: number; readonly body: Uint8Array }
   | { readonly kind: 'auth'; readonly xid: number; readonly packet: AuthPacket }
@@ -39,6 +48,7 @@ const NOT_FOR_CLIENTS: ReadonlySet<number> = new Set([Op.createSession, Op.delet
 const NOT_FOR_READERS: ReadonlySet<number> = new Set([Op.createSession]);
 
 const HEADER_BYTES = 8;
+const WORD_BYTES = 4;
 /** After these the connection has nothing more to say. */
 const LAST: ReadonlySet<Admitted['kind']> = new Set(['word', 'unknown', 'close']);
 
@@ -68,7 +78,7 @@ export class Admission {
     let bytes = chunk;
     if (this.#first !== null) {
       bytes = this.#first.length === 0 ? chunk : join(this.#first, chunk);
-      if (bytes.length < 4 || wordIn(bytes) !== null) {
+      if (bytes.length < WORD_BYTES || wordIn(bytes) !== null) {
         this.#first = bytes;
         return;
       }
@@ -93,7 +103,7 @@ export class Admission {
   #find(): Admitted | null {
     if (this.#first !== null) {
       const word = wordIn(this.#first);
-      return word === null ? null : { kind: 'word', word };
+      return word === null ? null : { kind: 'word', word, rest: this.#first.subarray(WORD_BYTES) };
     }
     const frame = this.#frames[this.#next];
     if (frame === undefined) {
@@ -131,7 +141,7 @@ function requestIn(frame: Uint8Array, unwanted: ReadonlySet<number>): Admitted {
 }
 
 function wordIn(bytes: Uint8Array): string | null {
-  if (bytes.length < 4) return null;
+  if (bytes.length < WORD_BYTES) return null;
   const word = String.fromCharCode(bytes[0] as number, bytes[1] as number, bytes[2] as number, bytes[3] as number);
   return WORDS.has(word) ? word : null;
 }

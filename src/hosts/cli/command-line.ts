@@ -1,10 +1,13 @@
 /** The command line: words in, one command out, or what to print and the exit code. */
 
-import { Command, CommanderError, InvalidArgumentError } from 'commander';
+import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
+import { ENVIRONMENTS, type ProfileEnvironment } from '../../contract/connections.ts';
 import { EXIT_USAGE } from '../exit-codes.ts';
 import { GUARD_WORD } from '../local-ensemble/guard-command.ts';
+import { addDemoCommand, type DemoCommand } from './demo/command.ts';
 import { addEnsembleCommand, type EnsembleCommand } from './ensemble/command.ts';
 import { accessOptions, NO_PASSWORDS, readAccess, type AccessOptions, type AccessText } from './access/access-options.ts';
+import { addLookCommands, LOOK_VERBS, type LookCommand } from './look/command.ts';
 import { readConnect } from './transfer/arguments.ts';
 import type { TransferCommand } from './transfer/typed-command.ts';
 import { addTransferCommands, TRANSFER_VERBS, type Environment } from './transfer/commands.ts';
@@ -12,22 +15,25 @@ import { addTransferCommands, TRANSFER_VERBS, type Environment } from './transfe
 export type CliCommand =
   /** `file`: an export to look into; as it was typed. */
   | { readonly kind: 'open'; readonly file?: string }
-  | { readonly kind: 'serve'; readonly host: string; readonly port: number | null; readonly connect: string | null; readonly access?: AccessText }
+  | { readonly kind: 'serve'; readonly host: string; readonly port: number | null; readonly connect: string | null; readonly environment?: ProfileEnvironment; readonly access?: AccessText }
   /** Everything behind the word `server`, as it was given. */
   | { readonly kind: 'server'; readonly argv: readonly string[] }
   /** Ends the servers of a launcher that was killed. Everything behind the word, as it was given. */
   | { readonly kind: 'ensemble-guard'; readonly argv: readonly string[] }
   | EnsembleCommand
+  | DemoCommand
   | TransferCommand
+  | LookCommand
   /** Nothing to run: help, the version, or a mistake. */
   | { readonly kind: 'end'; readonly exitCode: number; readonly out: string; readonly err: string };
 
-const COMMANDS = ['open', 'serve', 'server', 'ensemble', ...TRANSFER_VERBS];
+const COMMANDS = ['open', 'serve', 'server', 'ensemble', 'demo', ...TRANSFER_VERBS, ...LOOK_VERBS];
 
 interface ServeOptions extends AccessOptions {
   readonly host: string;
   readonly port?: number;
   readonly connect?: string;
+  readonly environment?: ProfileEnvironment;
 }
 
 /**
@@ -92,7 +98,11 @@ function createProgram(version: string, argv: readonly string[], env: Environmen
 
   addTransferCommands(program, argv, env, choose);
 
+  addLookCommands(program, argv, env, choose);
+
   addEnsembleCommand(program, readPort, choose);
+
+  addDemoCommand(program, choose);
 
   program
     .command('server')
@@ -108,9 +118,11 @@ function addServeCommand(program: Command, choose: (command: CliCommand) => void
     .option('--host <host>', 'name or address to listen on', readHost, '127.0.0.1')
     .option('--port <port>', 'port to listen on; 0 for any free one', readPort)
     .option('--connect <hosts>', 'open this ensemble at start: host:port,host:port/chroot', readConnect)
+    .addOption(new Option('--environment <which>', 'what it is marked as when it is new (production, unless it is on this machine)').choices(ENVIRONMENTS))
     .allowExcessArguments(false)
-    .action(({ host, port, connect, ...options }: ServeOptions) => {
-      choose({ kind: 'serve', host, port: port ?? null, connect: connect ?? null, ...accessOfServe(serve, connect, options) });
+    .action(({ host, port, connect, environment, ...options }: ServeOptions) => {
+      const marked = environment === undefined ? {} : { environment };
+      choose({ kind: 'serve', host, port: port ?? null, connect: connect ?? null, ...marked, ...accessOfServe(serve, connect, options) });
     });
   for (const option of accessOptions(false)) serve.addOption(option);
 }

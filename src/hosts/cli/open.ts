@@ -1,10 +1,12 @@
 /** `open`: the desktop app where it can be, else the browser, and one line that says why. */
 
+import { UsageError } from '../../model/errors.ts';
 import type { WebHost } from '../web/web-host.ts';
 import { openBrowser } from './browser.ts';
 import { runDesktop } from './desktop.ts';
 import { hasDisplay, type Machine } from './machine.ts';
 import { runServe, type ServeOptions } from './serve.ts';
+import { toldAddress } from './served-address.ts';
 
 export interface OpenOptions extends Pick<ServeOptions, 'files' | 'dataDirectory' | 'logger' | 'stdout' | 'stderr' | 'signal'> {
   readonly machine: Machine;
@@ -19,7 +21,20 @@ export async function runOpen(options: OpenOptions): Promise<number> {
   const end = await runDesktop({ machine, files, tell, signal, file: options.file });
   if (end.kind === 'ended') return end.exitCode;
   tell(`${end.what}: serving to the browser instead`);
-  return runServe({ ...options, host: '127.0.0.1', port: null, connect: null, ready: (host) => show(machine, host) });
+  try {
+    return await runServe({ ...options, host: '127.0.0.1', port: null, connect: null, ready: (host) => show(machine, host) });
+  } catch (error) {
+    if (!(error instanceof UsageError) || error.code !== 'AlreadyRunning') throw error;
+    throw await withAddress(error, options);
+  }
+}
+
+/** Where the app is, and what to do there. */
+async function withAddress(error: UsageError, { dataDirectory, file }: OpenOptions): Promise<UsageError> {
+  const address = await toldAddress(dataDirectory);
+  if (address === null) return error;
+  const there = file === undefined ? '' : `; choose "Open a file…" there for ${file}`;
+  return new UsageError(error.code, `Zooscope is already running at ${address}${there}`);
 }
 
 async function show(machine: Machine, host: WebHost): Promise<void> {

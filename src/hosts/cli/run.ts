@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
+import { oneLine } from '../../model/visible-text.ts';
 import { UsageError } from '../../model/errors.ts';
 import { dataDirectory } from '../../platform/data-directory.ts';
 import { appFiles } from '../app-files.ts';
@@ -12,6 +13,7 @@ import { readCommandLine } from './command-line.ts';
 import { thisMachine } from './machine.ts';
 import { runOpen } from './open.ts';
 import { runServe } from './serve.ts';
+import { printer, processTerminal } from './terminal.ts';
 
 const EXIT_FAILED = 1;
 
@@ -21,8 +23,11 @@ export async function runCli(argv: readonly string[]): Promise<number> {
   const command = readCommandLine(argv, files.version, process.env);
   // The desktop app may need them, and hands them on to nobody.
   const passwords = command.kind === 'open' ? process.env : takePasswords(process.env);
-  const stdout = (line: string): void => void process.stdout.write(line);
-  const stderr = (line: string): void => void process.stderr.write(line);
+  const streams = {
+    stdout: (text: string): void => void process.stdout.write(text),
+    stderr: (text: string): void => void process.stderr.write(text),
+  };
+  const [stdout, stderr] = [printer(streams.stdout), printer(streams.stderr)];
   if (command.kind === 'end') {
     stdout(command.out);
     stderr(command.err);
@@ -43,17 +48,25 @@ export async function runCli(argv: readonly string[]): Promise<number> {
   try {
     if (command.kind === 'transfer') {
       const { transferFromHere } = await import('./transfer/from-here.ts');
-      return await transferFromHere({ command, dataDirectory: home, logger, stdout, stderr, env: passwords });
+      return await transferFromHere({ command, dataDirectory: home, logger, ...streams, env: passwords });
+    }
+    if (command.kind === 'look') {
+      const { runLook } = await import('./look/run-look.ts');
+      return await runLook({ command, dataDirectory: home, logger, stdout, stderr, env: passwords, terminal: processTerminal(), signal: endSignal() });
     }
     if (command.kind === 'ensemble') {
       const { ensembleFromHere } = await import('./ensemble/from-here.ts');
       return await ensembleFromHere({ command, files, dataDirectory: home, stdout, stderr, signal: endSignal() });
     }
+    if (command.kind === 'demo') {
+      const { runDemo } = await import('./demo/run-demo.ts');
+      return await runDemo({ command, stderr, signal: endSignal() });
+    }
     const parts = { files, dataDirectory: home, logger, stdout, stderr, signal: endSignal() };
     return command.kind === 'open' ? await runOpen({ ...parts, machine: thisMachine(), ...fileOf(command.file) }) : await runServe({ ...parts, ...command, env: passwords });
   } catch (error) {
     if (!(error instanceof UsageError) && !isSystemError(error)) throw error;
-    stderr(`zooscope: ${error.message}\n`);
+    stderr(`zooscope: ${oneLine(error.message)}\n`);
     return EXIT_FAILED;
   }
 }

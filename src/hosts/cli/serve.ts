@@ -6,9 +6,11 @@ import { startWebHost, type WebHost } from '../web/web-host.ts';
 import { accessOf } from './access/open-access.ts';
 import { givenPasswords, type Environment } from './access/passwords.ts';
 import type { AccessText } from './access/access-options.ts';
+import { tellAddress } from './served-address.ts';
 import { openAppSecrets } from '../app-secrets.ts';
-import { composeApp, type StartWay } from '../compose.ts';
+import { composeApp, type App, type StartWay } from '../compose.ts';
 import type { AppFiles } from '../app-files.ts';
+import type { ProfileEnvironment } from '../../contract/connections.ts';
 import type { Logger } from '../../base/logger.ts';
 
 export interface ServeOptions {
@@ -19,6 +21,8 @@ export interface ServeOptions {
   /** Null: the usual one, or any free one when that is taken. */
   readonly port: number | null;
   readonly connect: string | null;
+  /** What it is marked as, should it be new. */
+  readonly environment?: ProfileEnvironment;
   /** An export to be opened instead; absolute. */
   readonly file?: string;
   /** How it is reached, or the saved connection that is opened instead. */
@@ -35,6 +39,9 @@ export interface ServeOptions {
 
 /** A fixed one keeps the page's origin, and with it the browser's memory of the app, from one start to the next. */
 export const USUAL_PORT = 7181;
+
+/** Said while it takes its seconds. */
+const FIRST_RUN = 'zooscope: this is the first start: three servers with a sample tree are started, to look around in. They end with Zooscope, and later start only when you open them\n';
 
 const WHY_NOT: Readonly<Record<string, string>> = {
   EADDRINUSE: 'the port is taken',
@@ -53,18 +60,20 @@ export async function runServe(options: ServeOptions): Promise<number> {
   const { files, dataDirectory, logger, signal } = options;
   const app = await composeApp({ host: 'web', files, dataDirectory, secrets: openAppSecrets({ dataDirectory, logger }), logger });
   try {
-    const host = await listen(options, app.openDoor);
+    const host = await listen(options, app);
     if (host === null) return 1;
     try {
       if (!isLoopback(options.host)) {
         options.stderr(`zooscope: warning: ${options.host} can be reached from other machines, and what passes is not encrypted\n`);
       }
       // Not waited for when the end comes first.
-      await Promise.race([app.chooseStart(options.connect, wayOf(options)), aborted(signal)]);
+      await Promise.race([app.chooseStart(options.connect, { ...wayOf(options), onFirstRun: () => options.stderr(FIRST_RUN) }), aborted(signal)]);
       if (!signal.aborted) {
+        const takeBack = await tellAddress(dataDirectory, host.url);
         options.stdout(`Zooscope: ${host.url}\n`);
         await options.ready?.(host);
         await aborted(signal);
+        await takeBack();
       }
     } finally {
       await host.close();
@@ -75,17 +84,18 @@ export async function runServe(options: ServeOptions): Promise<number> {
   return 0;
 }
 
-function wayOf({ access, env = {}, file }: ServeOptions): StartWay {
+function wayOf({ access, environment, env = {}, file }: ServeOptions): StartWay {
   if (file !== undefined) return { file };
-  if (access === undefined) return {};
+  const marked = environment === undefined ? {} : { environment };
+  if (access === undefined) return marked;
   const secrets = givenPasswords(env);
-  return access.connection === null ? { access: accessOf(access), secrets } : { connection: access.connection, secrets };
+  return access.connection === null ? { ...marked, access: accessOf(access), secrets } : { connection: access.connection, secrets };
 }
 
-async function listen(options: ServeOptions, openDoor: Parameters<typeof startWebHost>[0]['openDoor']): Promise<WebHost | null> {
+async function listen(options: ServeOptions, { openDoor, exportFolder }: App): Promise<WebHost | null> {
   const { files, host, logger } = options;
   const icon = join(files.resources, 'icon.png');
-  const start = (port: number): Promise<WebHost> => startWebHost({ openDoor, folder: files.view, icon, host, port, logger });
+  const start = (port: number): Promise<WebHost> => startWebHost({ openDoor, folder: files.view, exports: exportFolder, icon, host, port, logger });
   try {
     if (options.port !== null) return await start(options.port);
     return await start(USUAL_PORT).catch((error: unknown) => {

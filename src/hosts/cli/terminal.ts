@@ -1,8 +1,9 @@
-/** Questions on the terminal, where there is one. */
+/** What is printed, and questions on the terminal, where there is one. */
 
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { onCancel, type CancelSignal } from '../../base/signal.ts';
+import { harmless } from '../../model/visible-text.ts';
 
 export interface Terminal {
   /** Whether a person can be asked. */
@@ -14,13 +15,16 @@ export interface Terminal {
   say(text: string): void;
 }
 
+/** Prints text in which names and messages of others may stand. @param write to a stream */
+export const printer = (write: (text: string) => void) => (text: string): void => write(harmless(text));
+
 /** The terminal of this process: questions go to standard error. */
 export function processTerminal(): Terminal {
   return {
     isTty: process.stdin.isTTY && process.stderr.isTTY,
-    ask: (question, over) => askLine(question, false, over),
-    askHidden: (question, over) => askLine(question, true, over),
-    say: (text) => void process.stderr.write(text),
+    ask: (question, over) => askLine(harmless(question), false, over),
+    askHidden: (question, over) => askLine(harmless(question), true, over),
+    say: printer((text) => void process.stderr.write(text)),
   };
 }
 

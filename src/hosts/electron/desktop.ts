@@ -6,8 +6,9 @@
 import { join } from 'node:path';
 import { app, dialog, ipcMain, Menu, nativeTheme, powerMonitor, protocol, safeStorage, session, shell, type BrowserWindow } from 'electron';
 import type { Logger } from '../../base/logger.ts';
-import type { Arrival } from '../../contract/window.ts';
+import type { Arrival, PageMenu } from '../../contract/window.ts';
 import { nodeStore } from '../../platform/node-store.ts';
+import type { WindowDesk } from '../../services/app/window-desk.ts';
 import type { AppFiles } from '../app-files.ts';
 import { openAppSecrets } from '../app-secrets.ts';
 import { composeApp, type App } from '../compose.ts';
@@ -67,7 +68,7 @@ async function show(options: DesktopOptions): Promise<void> {
     await composed.close();
   });
   const own = composed.openDoor();
-  const texts = await speakAsTheApp(own);
+  const texts = await speakAsTheApp(own, composed.window);
 
   await composed.chooseStart(null);
   const window = await makeWindow({ preload: files.preload, icon: join(files.resources, 'icon.png'), store: nodeStore(join(dataDirectory, 'window.json')), logger });
@@ -128,12 +129,18 @@ function compose({ files, dataDirectory, logger, logFile }: DesktopOptions): Pro
 }
 
 /** Menus and questions of the system in the app's language, its frames in the app's theme. @returns the texts as they are now */
-async function speakAsTheApp(own: CallDoor): Promise<() => Texts> {
+async function speakAsTheApp(own: CallDoor, desk: WindowDesk): Promise<() => Texts> {
   let texts = textsIn('system', app.getPreferredSystemLanguages());
+  let menus: readonly PageMenu[] = [];
+  const showMenus = (): void => Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate({ platform: process.platform, texts, menus, choose: (command) => desk.choose(command) })));
+  desk.onMenus((now) => {
+    menus = now;
+    showMenus();
+  });
   await followSettings(own, ({ language, theme }) => {
     texts = textsIn(language, app.getPreferredSystemLanguages());
     nativeTheme.themeSource = theme;
-    Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(process.platform, texts)));
+    showMenus();
   });
   return () => texts;
 }

@@ -1,5 +1,6 @@
 /** What the system is told of jobs on many nodes: how far they are, and which ended. Pure. */
 
+import { visible } from '../../model/visible-text.ts';
 import type { TransferJob } from '../../contract/transfer.ts';
 
 export type Jobs = ReadonlyMap<string, TransferJob>;
@@ -33,6 +34,6 @@ export const newlyEnded = (now: Jobs, before: Jobs): readonly TransferJob[] =>
 
 /** The node that a job works on. */
 export function placeOf({ work }: TransferJob): string {
-  if (work.kind !== 'compare') return work.path;
-  return work.a.kind === 'live' ? work.a.path : work.a.file;
+  if (work.kind !== 'compare') return visible(work.path);
+  return visible(work.a.kind === 'live' ? work.a.path : work.a.file);
 }

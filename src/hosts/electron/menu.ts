@@ -4,20 +4,51 @@
  */
 
 import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron';
+import type { MenuEntry, PageMenu } from '../../contract/window.ts';
 import type { Texts } from './texts.ts';
 
 const SEPARATOR: MenuItemConstructorOptions = { type: 'separator' };
 
-/** @param platform process.platform: macOS takes the shortcuts of text fields from the menu, and has one of the app */
-export function menuTemplate(platform: string, texts: Texts): MenuItemConstructorOptions[] {
+export interface MenuOptions {
+  /** process.platform: macOS takes the shortcuts of text fields from the menu, and has one of the app. */
+  readonly platform: string;
+  readonly texts: Texts;
+  /** The page's commands; none before it has begun. */
+  readonly menus: readonly PageMenu[];
+  readonly choose: (command: string) => void;
+}
+
+/** The system's own items, with the page's commands around them. */
+export function menuTemplate({ platform, texts, menus, choose }: MenuOptions): MenuItemConstructorOptions[] {
+  const mac = platform === 'darwin';
   const quit: MenuItemConstructorOptions = { role: 'quit', label: texts.quit };
-  const first: MenuItemConstructorOptions = platform === 'darwin' ? { label: 'Zooscope', submenu: [...appItems(texts), SEPARATOR, quit] } : { label: texts.file, submenu: [quit] };
+  const of = (name: PageMenu['name']): MenuItemConstructorOptions[] => itemsOf(menus.find((menu) => menu.name === name), choose);
   const edit: MenuItemConstructorOptions[] = [
     { role: 'undo', label: texts.undo }, { role: 'redo', label: texts.redo }, SEPARATOR,
     { role: 'cut', label: texts.cut }, { role: 'copy', label: texts.copy }, { role: 'paste', label: texts.paste }, SEPARATOR,
     { role: 'selectAll', label: texts.selectAll },
   ];
-  const view: MenuItemConstructorOptions[] = [
+  const whole: { readonly label: string; readonly items: MenuItemConstructorOptions[] }[] = [
+    ...(mac ? [{ label: 'Zooscope', items: [...appItems(texts), SEPARATOR, quit] }] : []),
+    { label: texts.file, items: mac ? of('file') : lined(of('file'), [quit]) },
+    { label: texts.edit, items: edit },
+    { label: labelOf(menus, 'node'), items: of('node') },
+    { label: texts.view, items: lined(of('view'), sizeItems(texts)) },
+    { label: labelOf(menus, 'go'), items: of('go') },
+    { label: texts.window, items: [{ role: 'minimize', label: texts.minimize }] },
+    { label: labelOf(menus, 'help'), items: of('help') },
+  ];
+  return whole.filter(({ items }) => items.length > 0).map(({ label, items }) => ({ label, submenu: items }));
+}
+
+const labelOf = (menus: readonly PageMenu[], name: PageMenu['name']): string => menus.find((menu) => menu.name === name)?.label ?? '';
+
+/** Both, with a line between them. */
+const lined = (first: MenuItemConstructorOptions[], second: MenuItemConstructorOptions[]): MenuItemConstructorOptions[] =>
+  [...first, ...(first.length > 0 ? [SEPARATOR] : []), ...second];
+
+function sizeItems(texts: Texts): MenuItemConstructorOptions[] {
+  return [
     // Ctrl+0 is the page's own.
     { role: 'resetZoom', label: texts.actualSize, accelerator: 'CommandOrControl+num0' },
     { role: 'zoomIn', label: texts.zoomIn },
@@ -26,13 +57,25 @@ export function menuTemplate(platform: string, texts: Texts): MenuItemConstructo
     { role: 'zoomOut', label: texts.zoomOut }, SEPARATOR,
     { role: 'togglefullscreen', label: texts.fullScreen },
   ];
-  return [
-    first,
-    { label: texts.edit, submenu: edit },
-    { label: texts.view, submenu: view },
-    { label: texts.window, submenu: [{ role: 'minimize', label: texts.minimize }] },
-  ];
 }
+
+function itemsOf(menu: PageMenu | undefined, choose: (command: string) => void): MenuItemConstructorOptions[] {
+  return (menu?.groups ?? []).map((group) => group.map((entry) => itemOf(entry, choose))).reduce(lined, []);
+}
+
+/** The keys are only shown: the page takes them itself, so that a command never runs twice. */
+function itemOf({ command, label, keys, enabled, chosen }: MenuEntry, choose: (command: string) => void): MenuItemConstructorOptions {
+  return {
+    label: label.replaceAll('&', '&&'),
+    enabled,
+    ...(keys === null ? {} : { accelerator: acceleratorOf(keys), registerAccelerator: false }),
+    ...(chosen === null ? {} : { type: 'radio', checked: chosen }),
+    click: () => choose(command),
+  };
+}
+
+/** Electron's name of keys that are written as in the page. */
+const acceleratorOf = (keys: string): string => keys.replace('Mod', 'CommandOrControl').replace('Arrow', '');
 
 /** What macOS has in the menu of every app. */
 function appItems(texts: Texts): MenuItemConstructorOptions[] {

@@ -4,7 +4,7 @@
  */
 
 import { existsSync } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LabFiles } from '../../contract/lab.ts';
 import { reason } from '../../contract/reasons.ts';
@@ -13,7 +13,7 @@ import { openEnsembleDirectory } from '../../platform/local-ensemble/directory.t
 import type { PeerPorts } from '../../platform/local-ensemble/layout.ts';
 import { isPortFree, portTrouble } from '../../platform/local-ensemble/ports.ts';
 import { freeLoopbackPort, tailOf } from '../../platform/node-processes.ts';
-import { replaceFile } from '../../platform/node-store.ts';
+import { changeTextFile, readTextFile } from '../../platform/text-files.ts';
 import { readConfigFacts } from './read-config.ts';
 
 const PORT_LINE = /^\s*clientPort\s*[=:]\s*(\d+)\s*$/m;
@@ -47,7 +47,7 @@ export async function placesOf(dir: string): Promise<readonly Place[]> {
   try {
     const old = join(dir, 'zoo.cfg');
     if (existsSync(old)) {
-      const clientPort = portIn(await readFile(old, 'utf8'), old);
+      const clientPort = portIn(await readTextFile(old), old);
       return [{ id: 1, observer: false, directory: dir, configFile: old, logFile: join(dir, 'server.log'), clientPort, peers: null }];
     }
     // Opening makes what is not there; here, that is a loss to be told.
@@ -86,8 +86,7 @@ export async function settledPort({ id, configFile, clientPort }: Place, moves: 
     throw taken(`the client port ${clientPort} of server ${id} is taken by another program: end that, or change the line clientPort in ${configFile}`, why);
   }
   const port = await freeLoopbackPort(0);
-  const text = await readFile(configFile, 'utf8');
-  await replaceFile(configFile, text.replace(PORT_LINE, `clientPort=${port}`));
+  await changeTextFile(configFile, (text) => text.replace(PORT_LINE, `clientPort=${port}`));
   return port;
 }
 
@@ -117,9 +116,9 @@ export async function checkChosenPorts(first: number, count: number): Promise<vo
 /** What a person may want to read of a server. @throws UsageError LocalServerFailed */
 export async function filesOf({ configFile, logFile }: Place): Promise<LabFiles> {
   try {
-    const config = await readFile(configFile, 'utf8');
+    const config = await readTextFile(configFile);
     const dynamic = /^\s*dynamicConfigFile\s*[=:]\s*(\S.*)$/m.exec(config)?.[1]?.trim();
-    const members = dynamic === undefined ? '' : `\n# ${dynamic}\n${await readFile(dynamic, 'utf8')}`;
+    const members = dynamic === undefined ? '' : `\n# ${dynamic}\n${await readTextFile(dynamic)}`;
     const bytes = await stat(logFile).then(({ size }) => size, () => 0);
     return { configFile, config: `${config}${members}`, logFile, log: tailOf(logFile, LOG_BYTES_MAX), cut: bytes > LOG_BYTES_MAX };
   } catch (error) {

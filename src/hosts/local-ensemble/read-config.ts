@@ -1,14 +1,15 @@
 /** A zoo.cfg with its dynamic file, as far as the launcher has to know what it says. */
 
-import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { ConfigError } from '../../ensemble/config/config-error.ts';
 import { parseProperties } from '../../ensemble/config/properties.ts';
+import { withWordOnComments } from '../../ensemble/config/trailing-comments.ts';
 import { parseWhole } from '../../ensemble/config/values.ts';
 import { readAgreedFile } from '../../ensemble/replication/quorum/agreed.ts';
 import { isMembershipKey, parseMembership } from '../../ensemble/replication/quorum/membership.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { ConfigFacts } from '../../platform/local-ensemble/directory.ts';
+import { readTextFile } from '../../platform/text-files.ts';
 
 const PORT = { min: 0, max: 65_535 };
 
@@ -19,17 +20,16 @@ const PORT = { min: 0, max: 65_535 };
  */
 export async function readConfigFacts(file: string): Promise<ConfigFacts> {
   try {
-    const text = await readFile(file, 'utf8');
-    const entries = parseProperties(text);
+    const entries = parseProperties(await readTextFile(file));
     const dynamicFile = entries.get('dynamicConfigFile')?.trim();
-    const dynamic = dynamicFile === undefined ? null : await readFile(resolve(dynamicFile), 'utf8');
+    const dynamic = dynamicFile === undefined ? null : await readTextFile(resolve(dynamicFile));
     const dataDir = entries.get('dataDir')?.trim();
     if (dataDir === undefined || dataDir === '') throw new ConfigError('dataDir is not set');
     const port = entries.get('clientPort')?.trim();
     return { dataDir, clientPort: port === undefined ? null : parseWhole('clientPort', port, PORT), members: membersOf(entries, dynamic) };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
-    throw new UsageError('EnsembleDirectory', `${file}: ${error.message}`);
+    throw new UsageError('EnsembleDirectory', `${file}: ${withWordOnComments(error.message)}`);
   }
 }
 

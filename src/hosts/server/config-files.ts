@@ -4,9 +4,10 @@
  * force, which zoo.cfg names from then on; the zoo.cfg before is kept as `.bak`.
  */
 
-import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Logger } from '../../base/logger.ts';
+import { decodeTextFile, encodeTextFile } from '../../base/text-file.ts';
 import type { ConfigFiles } from '../../ensemble/peer/configurations.ts';
 import { formatForFile } from '../../ensemble/replication/quorum/agreed.ts';
 import { formatMembership } from '../../ensemble/replication/quorum/membership.ts';
@@ -17,6 +18,7 @@ import { propertyValue } from '../../platform/local-ensemble/layout.ts';
 const MEMBERSHIP_LINE = /^\s*(server\.|group|weight|dynamicConfigFile|peerType)/;
 const CLIENT_LINE = /^\s*(clientPort|clientPortAddress)\s*[=:\s]/;
 const SECURE_CLIENT_LINE = /^\s*(secureClientPort|secureClientPortAddress)\s*[=:\s]/;
+const PERMISSIONS = 0o777;
 const DYNAMIC_VERSION = /\.dynamic\.([0-9a-f]{1,16})$/i;
 
 /** The version that a dynamic file's name tells; 0 when it tells none. */
@@ -33,17 +35,27 @@ export function versionOfDynamicFile(name: string): bigint {
 export function configFilesOf(file: string, sid: bigint, logger: Logger): ConfigFiles {
   // zoo.cfg has to lead to the dynamic file wherever the server is started next.
   const configFile = resolve(file);
-  const attempt = (what: string, write: () => void): void => {
+  const attempt = (what: string, write: () => void, done = 'written'): void => {
     try {
       write();
     } catch (error) {
-      logger.log('error', `${what} could not be written`, { error });
+      logger.log('error', `${what} could not be ${done}`, { error });
     }
   };
   const next = `${configFile}.dynamic.next`;
   return {
     saveNext(text) {
-      attempt(next, () => writeWhole(next, `${text}\n`));
+      attempt(next, () => writeWhole(next, text));
+    },
+    next() {
+      let text: string | null = null;
+      attempt(next, () => {
+        if (existsSync(next)) text = readFileSync(next, 'utf8');
+      }, 'read');
+      return text;
+    },
+    forgetNext() {
+      attempt(next, () => rmSync(next, { force: true }), 'removed');
     },
     saveCurrent(membership) {
       const dynamic = `${configFile}.dynamic.${BigInt.asUintN(64, membership.version).toString(16)}`;
@@ -58,20 +70,24 @@ export function configFilesOf(file: string, sid: bigint, logger: Logger): Config
 
 /** @param own this server's line: where it says how clients find the server, zoo.cfg does not */
 function nameDynamicFile(configFile: string, dynamic: string, own: ServerSpec | undefined): void {
-  const before = readFileSync(configFile, 'utf8');
+  const bytes = readFileSync(configFile);
+  const before = decodeTextFile(bytes);
+  // It may hold passwords: who could not read it before cannot afterwards.
+  const mode = statSync(configFile).mode & PERMISSIONS;
   const inside = [MEMBERSHIP_LINE, ...(own?.client == null ? [] : [CLIENT_LINE]), ...(own?.secureClient == null ? [] : [SECURE_CLIENT_LINE])];
-  const kept = before.split('\n').filter((line) => !inside.some((kind) => kind.test(line)));
+  const kept = before.text.split('\n').filter((line) => !inside.some((kind) => kind.test(line)));
   while (kept.at(-1) === '') kept.pop();
-  writeWhole(`${configFile}.bak`, before);
-  writeWhole(configFile, `${[...kept, `dynamicConfigFile=${propertyValue(dynamic)}`].join('\n')}\n`);
+  const text = `${[...kept, `dynamicConfigFile=${propertyValue(dynamic)}`].join('\n')}\n`;
+  writeWhole(`${configFile}.bak`, bytes, mode);
+  writeWhole(configFile, encodeTextFile({ ...before, text }), mode);
 }
 
 /** All or nothing, and on disk when it returns. */
-function writeWhole(file: string, text: string): void {
+function writeWhole(file: string, content: string | Uint8Array, mode?: number): void {
   const temporary = `${file}.tmp`;
-  const handle = openSync(temporary, 'w');
+  const handle = openSync(temporary, 'w', mode);
   try {
-    writeSync(handle, text);
+    writeFileSync(handle, content);
     fsyncSync(handle);
   } finally {
     closeSync(handle);

@@ -23,17 +23,18 @@ const VERSION = 'version-2';
 /**
  * Takes the directories for this process alone; two servers on one directory would ruin it.
  *
+ * @param onStop called when `zooscope ensemble --stop` asks whoever has a directory to end
  * @throws UsageError one line, when one cannot be used or another server has it
  */
-export async function openDataDirectories(dataDir: string, dataLogDir: string): Promise<DataDirectories> {
+export async function openDataDirectories(dataDir: string, dataLogDir: string, onStop: () => void): Promise<DataDirectories> {
   const locks: InstanceLock[] = [];
   const release = async (): Promise<void> => {
     for (const lock of locks.splice(0)) await lock.release();
   };
   try {
-    const data = await takeDirectory('dataDir', dataDir, locks);
+    const data = await takeDirectory('dataDir', dataDir, locks, onStop);
     const sameDirectory = resolve(dataDir) === resolve(dataLogDir);
-    const log = sameDirectory ? data : await takeDirectory('dataLogDir', dataLogDir, locks);
+    const log = sameDirectory ? data : await takeDirectory('dataLogDir', dataLogDir, locks, onStop);
     const snapshots = await nodeStorage(data);
     return { snapshots, logs: log === data ? snapshots : await nodeStorage(log), snapshotDirectory: data, logDirectory: log, release };
   } catch (error) {
@@ -43,11 +44,11 @@ export async function openDataDirectories(dataDir: string, dataLogDir: string): 
   }
 }
 
-async function takeDirectory(key: string, directory: string, locks: InstanceLock[]): Promise<string> {
+async function takeDirectory(key: string, directory: string, locks: InstanceLock[], onStop: () => void): Promise<string> {
   try {
     await makeDirectory(directory);
     const real = await realpath(directory);
-    const lock = await takeInstanceLock(real);
+    const lock = await takeInstanceLock(real, onStop);
     if (lock === null) throw new UsageError('DataDirLocked', `${key}=${directory}: another server is using this directory`);
     locks.push(lock);
     return join(real, VERSION);

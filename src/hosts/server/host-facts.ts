@@ -9,6 +9,8 @@ const MIB = 1024 * 1024;
 export const hostFacts: HostFacts = {
   environment: () => [
     ['host.name', hostname()],
+    // Tools that read Apache's `envi` look for it.
+    ['java.version', `none (Node.js ${process.versions.node})`],
     ['node.version', process.version],
     ['node.home', process.execPath],
     ['os.name', type()],

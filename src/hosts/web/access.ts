@@ -10,7 +10,7 @@
  */
 
 import type { IncomingMessage } from 'node:http';
-import { ENTRY_HASH, KEY_PATH, SESSION_PATH, bearer, keyOfProtocols } from '../../contract/wire-api.ts';
+import { ENTRY_HASH, FILES_PATH, KEY_PATH, SESSION_PATH, bearer, keyOfProtocols } from '../../contract/wire-api.ts';
 import { newSecret, sameSecret } from './secret.ts';
 import { Tickets } from './tickets.ts';
 
@@ -39,8 +39,8 @@ export class Access {
   readonly #session = newSecret();
   readonly #key = newSecret();
   readonly #options: AccessOptions;
-  readonly #tickets = new Tickets();
-  readonly #codes = new Tickets();
+  readonly #tickets = new Tickets<true>();
+  readonly #codes = new Tickets<true>();
 
   constructor(options: AccessOptions) {
     this.#options = options;
@@ -53,7 +53,7 @@ export class Access {
 
   /** A token that lets in once, and soon: for an address that others may see, such as in the list of processes. */
   ticket(): string {
-    return this.#tickets.issue();
+    return this.#tickets.issue(true);
   }
 
   /** Judges a page, a file or a question of a page. @param url parsed, whatever base */
@@ -63,14 +63,16 @@ export class Access {
     const tokens = url.searchParams.getAll('token');
     if (url.pathname === '/' && tokens.length > 0) {
       const [token = ''] = tokens;
-      const right = tokens.length === 1 && (sameSecret(token, this.token) || this.#tickets.use(token));
+      const right = tokens.length === 1 && (sameSecret(token, this.token) || this.#tickets.use(token) === true);
       return right ? this.#enter() : refused(401, 'This address has expired.');
     }
     const unknown = this.#wrongCookie(message);
     if (unknown !== null) return unknown;
     const proof = message.headers.authorization ?? '';
     if (url.pathname === KEY_PATH) return this.#keyFor(proof);
-    if (url.pathname === SESSION_PATH && !sameSecret(proof, bearer(this.#key))) return refused(401, UNKNOWN);
+    // A download is opened by the browser, which sends no key: its code stands for one.
+    const needsKey = url.pathname === SESSION_PATH || (url.pathname === FILES_PATH && message.method === 'POST');
+    if (needsKey && !sameSecret(proof, bearer(this.#key))) return refused(401, UNKNOWN);
     return ALLOWED;
   }
 
@@ -83,12 +85,12 @@ export class Access {
   }
 
   #enter(): Verdict {
-    return { kind: 'enter', cookie: this.#setCookie(), location: `/${ENTRY_HASH}${this.#codes.issue()}` };
+    return { kind: 'enter', cookie: this.#setCookie(), location: `/${ENTRY_HASH}${this.#codes.issue(true)}` };
   }
 
   #keyFor(proof: string): Verdict {
     const scheme = bearer('');
-    const right = proof.startsWith(scheme) && this.#codes.use(proof.slice(scheme.length));
+    const right = proof.startsWith(scheme) && this.#codes.use(proof.slice(scheme.length)) === true;
     return right ? { kind: 'key', key: this.#key } : refused(401, UNKNOWN);
   }
 

@@ -12,11 +12,13 @@ import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { Logger } from '../../base/logger.ts';
-import { SESSION_PATH, SOCKET_PATH, VIEW_FRAME_BYTES_MAX } from '../../contract/wire-api.ts';
+import { FILES_PATH, SESSION_PATH, SOCKET_PATH, VIEW_FRAME_BYTES_MAX } from '../../contract/wire-api.ts';
 import { SECURITY_HEADERS } from '../security-headers.ts';
 import { listStaticFiles, type StaticFile, type StaticFiles } from '../static-files.ts';
 import { serveView, type OpenDoor } from '../view-session.ts';
+import { UsageError } from '../../model/errors.ts';
 import { Access } from './access.ts';
+import { FileDesk } from './file-desk.ts';
 import { refusalPage } from './refusal-page.ts';
 import { reachableHost } from './reachable-host.ts';
 import { CHANNEL_LIMITS, socketChannel, type ChannelLimits } from './socket-channel.ts';
@@ -25,6 +27,8 @@ export interface WebHostOptions {
   readonly openDoor: OpenDoor;
   /** The built view. */
   readonly folder: string;
+  /** Where files are kept that a browser brings, and from where it takes some; absent: it exchanges none. */
+  readonly exports?: string;
   /** A PNG for browsers that ask for the site's icon without being told of one. */
   readonly icon?: string;
   /** Name or address to listen on. */
@@ -48,7 +52,7 @@ export interface WebHost {
 }
 
 /** Browsers' windows at once; one more is turned away. */
-const VIEWS_MAX = 64;
+export const VIEWS_MAX = 64;
 /** RFC 6455, 7.4.1 */
 const GOING_AWAY = 1001;
 const GOODBYE_MS = 500;
@@ -60,7 +64,11 @@ const GOODBYE_MS = 500;
  */
 export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   const files = await filesOf(options);
-  const server = createServer({ maxHeaderSize: 16 * 1024, requireHostHeader: false });
+  const server = createServer({
+    maxHeaderSize: 16 * 1024, requireHostHeader: false,
+    // A large file may take long to arrive.
+    requestTimeout: 0,
+  });
   const port = await listen(server, options);
   const access = new Access({ host: options.host, port });
   const sockets = new WebSocketServer({
@@ -70,9 +78,10 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
     clientTracking: true,
   });
   const limits = { ...CHANNEL_LIMITS, ...options.limits };
+  const site: Site = { access, files, desk: options.exports === undefined ? null : new FileDesk(options.exports) };
 
   server.on('request', (message: IncomingMessage, response: ServerResponse) => {
-    void answer(message, response, access, files, options.logger);
+    void answer(message, response, site, options.logger);
   });
   server.on('upgrade', (message: IncomingMessage, stream: Duplex, head: Buffer) => {
     stream.on('error', () => stream.destroy());
@@ -137,17 +146,17 @@ function listen(server: Server, { host, port }: WebHostOptions): Promise<number>
   });
 }
 
-async function answer(
-  message: IncomingMessage,
-  response: ServerResponse,
-  access: Access,
-  files: StaticFiles,
-  logger: Logger,
-): Promise<void> {
+interface Site {
+  readonly access: Access;
+  readonly files: StaticFiles;
+  readonly desk: FileDesk | null;
+}
+
+async function answer(message: IncomingMessage, response: ServerResponse, site: Site, logger: Logger): Promise<void> {
   for (const [name, value] of Object.entries(SECURITY_HEADERS)) response.setHeader(name, value);
   response.setHeader('Cache-Control', 'no-store');
   try {
-    await route(message, response, access, files);
+    await route(message, response, site);
   } catch (error) {
     logger.log('warn', `an answer to ${message.method ?? ''} failed: ${String(error)}`);
     if (response.headersSent) response.destroy();
@@ -155,13 +164,16 @@ async function answer(
   }
 }
 
-async function route(message: IncomingMessage, response: ServerResponse, access: Access, files: StaticFiles): Promise<void> {
+async function route(message: IncomingMessage, response: ServerResponse, { access, files, desk }: Site): Promise<void> {
   const url = parsedUrl(message.url ?? '/');
   if (url === null) return sendPage(message, response, 400, 'Bad address', 'This address cannot be read.');
   const verdict = access.request(message, url);
   if (verdict.kind === 'refused') {
     const title = verdict.status === 401 ? 'Not let in' : 'Refused';
     return sendPage(message, response, verdict.status, title, verdict.reason);
+  }
+  if (desk !== null && url.pathname === FILES_PATH && (message.method === 'POST' || url.searchParams.has('code'))) {
+    return exchange(message, response, desk, url.searchParams);
   }
   if (message.method !== 'GET' && message.method !== 'HEAD') {
     response.setHeader('Allow', 'GET, HEAD');
@@ -182,6 +194,24 @@ async function route(message: IncomingMessage, response: ServerResponse, access:
   const file = files.get(url.pathname);
   if (file === undefined) return sendPage(message, response, 404, 'Nothing here', 'There is no such page.');
   return sendFile(message, response, file);
+}
+
+/** A file for the folder of exports, or one of it: as `FILES_PATH` says. */
+async function exchange(message: IncomingMessage, response: ServerResponse, desk: FileDesk, asked: URLSearchParams): Promise<void> {
+  if (message.method !== 'POST') {
+    if (await desk.give(asked.get('code') ?? '', response)) return undefined;
+    return sendPage(message, response, 404, 'Nothing here', 'This download was taken already, or its file is gone. Start it again in Zooscope.');
+  }
+  const taken = asked.get('take');
+  response.setHeader('Content-Type', 'text/plain; charset=utf-8');
+  try {
+    response.end(taken === null ? await desk.receive(message, asked.get('name') ?? '') : await desk.offer(taken));
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    // What still comes of the file is for nobody.
+    response.writeHead(409, { Connection: 'close' }).end(error.message);
+  }
+  return undefined;
 }
 
 /** Only a path: an absolute URL in the request line is for proxies. */

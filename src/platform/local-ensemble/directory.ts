@@ -4,12 +4,14 @@
  * left as it is.
  */
 
-import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { readdir, rm, writeFile } from 'node:fs/promises';
 import { isAbsolute, join, resolve } from 'node:path';
 import { UsageError } from '../../model/errors.ts';
 import { makeDirectory } from '../make-directory.ts';
 import { replaceFile } from '../node-store.ts';
-import { idOfName, pathsOf, shapeText, zooCfgText, type EnsembleShape, type PeerPorts, type ServerPlace } from './layout.ts';
+import { changeTextFile, readTextFile } from '../text-files.ts';
+import { idOfName, pathsOf, propertyValue, shapeText, zooCfgText, type EnsembleShape, type PeerPorts, type ServerPlace } from './layout.ts';
 import { freePorts, freePortsInRow } from './ports.ts';
 
 /** What a zoo.cfg, with its dynamic file, says. */
@@ -68,11 +70,18 @@ export async function openEnsembleDirectory(request: DirectoryRequest): Promise<
   const others = names.filter((name) => idOfName(name) === null);
   const ids = names.map(idOfName).filter((id) => id !== null).sort((a, b) => a - b);
   if (ids.length === 0) {
-    if (others.length > 0) throw refused(`${directory} holds other things (${others.slice(0, 3).join(', ')}) and no ensemble: choose an empty or a new directory`);
+    if (others.length > 0) throw refused(`${directory} holds other things (${others.slice(0, 3).join(', ')}) and no ensemble: choose an empty or a new directory${ofOneServer(directory, others)}`);
     return make(request);
   }
   if (await wasNeverStarted(directory, ids)) return make(request, ids);
   return takeUp(request, ids);
+}
+
+/** Somebody wants to run what Apache's server, or ours, has left there. */
+function ofOneServer(directory: string, names: readonly string[]): string {
+  const file = [...names, join('conf', 'zoo.cfg')].find((name) => name.endsWith('.cfg') && existsSync(join(directory, name)));
+  if (file !== undefined) return `. One server with its own configuration is started by: zooscope server ${join(directory, file)}`;
+  return names.includes('version-2') ? `. The data of one server are served by: zooscope server zoo.cfg, with dataDir=${propertyValue(directory)} in zoo.cfg` : '';
 }
 
 function refused(message: string): UsageError {
@@ -176,7 +185,7 @@ export async function checkIds(places: readonly ServerPlace[]): Promise<void> {
   for (const { id, dataDir, peers } of places) {
     if (peers === null) continue;
     const file = join(dataDir, 'myid');
-    const text = await readFile(file, 'utf8').catch((error: unknown) => {
+    const text = await readTextFile(file).catch((error: unknown) => {
       if (error instanceof Error && 'code' in error && error.code === 'ENOENT') throw refused(`${file} is not there: it has to hold ${id}, the number of this server`);
       throw error;
     });
@@ -186,9 +195,8 @@ export async function checkIds(places: readonly ServerPlace[]): Promise<void> {
 }
 
 async function moveClientPort({ configFile, clientPort }: ServerPlace): Promise<void> {
-  const text = await readFile(configFile, 'utf8');
-  const line = `clientPort=${clientPort}`;
-  if (!CLIENT_PORT_LINE.test(text)) throw refused(`${configFile}: there is no line clientPort=... to change`);
-  const changed = text.replace(CLIENT_PORT_LINE, line);
-  if (changed !== text) await replaceFile(configFile, changed);
+  await changeTextFile(configFile, (text) => {
+    if (!CLIENT_PORT_LINE.test(text)) throw refused(`${configFile}: there is no line clientPort=... to change`);
+    return text.replace(CLIENT_PORT_LINE, `clientPort=${clientPort}`);
+  });
 }

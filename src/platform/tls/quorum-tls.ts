@@ -16,6 +16,7 @@ import { RepeatedLines } from '../../base/repeated-lines.ts';
 import { watchStores } from './store-watch.ts';
 import { loadSecureOptions } from './stores.ts';
 import { tlsDoor, type TlsDoor } from './tls-door.ts';
+import { trustProblem } from './trust.ts';
 
 const IN_THE_CLEAR = 'it speaks in the clear, and this server takes TLS alone (sslQuorum without portUnification)';
 
@@ -105,7 +106,8 @@ export class QuorumTls {
   /** Opens a connection and makes sure who is at its other end. The caller limits the time by destroying the socket. */
   call({ host, port }: Endpoint, { onOpen, onFail }: TlsCall): TLSSocket {
     const { checksCalled, reverseLookup } = this.settings;
-    const socket = connect({ ...this.#options, host, port, rejectUnauthorized: false, checkServerIdentity: () => undefined });
+    const context = this.#options;
+    const socket = connect({ ...context, host, port, rejectUnauthorized: false, checkServerIdentity: () => undefined });
     socket.setNoDelay(true);
     let settled = false;
     let answered = false;
@@ -121,8 +123,9 @@ export class QuorumTls {
     socket.on('error', (error: Error & { readonly reason?: string }) => fail(answered ? handshakeReason(error) : socketReason(error)));
     socket.once('close', () => fail(answered ? 'the connection was closed during the TLS handshake' : 'the connection was closed'));
     socket.once('secureConnect', () => {
-      if (!socket.authorized) {
-        fail(`the server's certificate is not trusted (${String(socket.authorizationError)})`);
+      const distrust = trustProblem(socket, context);
+      if (distrust !== null) {
+        fail(`the server's certificate is not trusted (${distrust})`);
         return;
       }
       void (checksCalled ? this.#problemOf(socket, host, reverseLookup) : Promise.resolve(null)).then((problem) => {

@@ -5,10 +5,9 @@ import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { constants } from 'node:crypto';
 import { UsageError } from '../../model/errors.ts';
 import type { StoreSettings, TlsSettings } from '../../ensemble/config/tls-settings.ts';
+import { readTextFile } from '../text-files.ts';
 import { Unreadable, type KeyFileContents } from '../key-files/contents.ts';
-import { identityOf } from '../key-files/key-file.ts';
-import { isPem, readPem, textOf } from '../key-files/pem.ts';
-import { readPkcs12 } from '../key-files/pkcs12.ts';
+import { identityOf, readKeyFile } from '../key-files/key-file.ts';
 
 /**
  * Reads the files of a port for TLS.
@@ -59,11 +58,7 @@ async function readTrustStore(store: StoreSettings): Promise<string[]> {
 
 async function readStore(store: StoreSettings): Promise<KeyFileContents> {
   const [bytes, password] = [await readStoreFile(store), await readPassword(store)];
-  return use(store, () => {
-    if (store.type === 'PKCS12') return readPkcs12(bytes, password);
-    const text = textOf(bytes);
-    return isPem(text) ? readPem(text, password) : { certificates: [], keys: [] };
-  });
+  return use(store, () => readKeyFile(bytes, password === '' ? null : password));
 }
 
 /** Does something with what a file holds; what is wrong with it is told with its name. */
@@ -90,7 +85,7 @@ async function readStoreFile({ key, location }: StoreSettings): Promise<Buffer> 
 async function readPassword({ key, password, passwordPath }: StoreSettings): Promise<string> {
   if (passwordPath === null) return password;
   try {
-    return (await readFile(passwordPath, 'utf8')).replace(/\r?\n$/, '');
+    return (await readTextFile(passwordPath)).replace(/\r?\n$/, '');
   } catch (error) {
     throw new UsageError('Tls', `${key.replace('location', 'passwordPath')}=${passwordPath}: the file cannot be read (${codeOf(error)})`);
   }

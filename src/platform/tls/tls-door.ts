@@ -8,6 +8,7 @@ import { createServer, type SecureContextOptions, type TLSSocket } from 'node:tl
 import type { TlsListening, TlsPeer } from '../../ensemble/clients/listener.ts';
 import { withoutV4Prefix } from '../socket-address.ts';
 import { socketReason } from '../socket-reason.ts';
+import { trustProblem } from './trust.ts';
 
 /** As Netty's, on which Apache's port for TLS stands. */
 const HANDSHAKE_MS = 10_000;
@@ -26,7 +27,7 @@ export interface TlsDoor {
 interface Visitor {
   readonly socket: Socket;
   /** It is over, one way or the other. */
-  settle(failed: string | null): void;
+  settle(failed: string | null, left?: boolean): void;
   reason: string | null;
 }
 
@@ -47,11 +48,11 @@ export function tlsDoor(
 ): TlsDoor {
   const visitors = new Map<string, Visitor>();
   // Who has no certificate, or a bad one, is sent away below: a client that is only asked for one may come without.
-  const asks = settings.clientAuth !== 'none';
-  const server = createServer({ ...options, requestCert: asks, rejectUnauthorized: false });
+  let context = options;
+  const server = createServer({ ...options, requestCert: settings.clientAuth !== 'none', rejectUnauthorized: false });
   server.on('secureConnection', (socket) => {
     const visitor = visitors.get(keyOf(socket));
-    const { peer, refusal } = identify(socket, settings.clientAuth);
+    const { peer, refusal } = identify(socket, settings.clientAuth, context);
     judge(socket, refusal, check, (problem) => {
       visitor?.settle(problem);
       if (visitor === undefined || problem !== null || socket.destroyed) socket.destroy();
@@ -72,9 +73,9 @@ export function tlsDoor(
       return;
     }
     const address = withoutV4Prefix(socket.remoteAddress);
-    const visitor = welcome(socket, handshakeMs, (failed) => {
+    const visitor = welcome(socket, handshakeMs, (failed, left) => {
       if (visitors.get(key) === visitor) visitors.delete(key);
-      handshakes.end(address, failed);
+      handshakes.end(address, failed, left);
     });
     const key = keyOf(socket);
     visitors.set(key, visitor);
@@ -102,7 +103,10 @@ export function tlsDoor(
   };
   return {
     take,
-    renew: (renewed) => server.setSecureContext(renewed),
+    renew: (renewed) => {
+      context = renewed;
+      server.setSecureContext(renewed);
+    },
     close: () => {
       for (const { socket } of [...visitors.values()]) socket.destroy();
     },
@@ -120,16 +124,16 @@ function judge(socket: TLSSocket, refusal: string | null, check: DoorOptions['ch
   else decide(refusal);
 }
 
-function welcome(socket: Socket, handshakeMs: number, over: (failed: string | null) => void): Visitor {
+function welcome(socket: Socket, handshakeMs: number, over: (failed: string | null, left: boolean) => void): Visitor {
   let settled = false;
   const visitor: Visitor = {
     socket,
     reason: null,
-    settle(failed) {
+    settle(failed, left = false) {
       if (settled) return;
       settled = true;
       clearTimeout(timer);
-      over(failed);
+      over(failed, left);
     },
   };
   const timer = setTimeout(() => {
@@ -139,7 +143,7 @@ function welcome(socket: Socket, handshakeMs: number, over: (failed: string | nu
   socket.on('error', (error) => {
     visitor.reason ??= socketReason(error);
   });
-  socket.once('close', () => visitor.settle(visitor.reason ?? 'the connection was closed'));
+  socket.once('close', () => visitor.settle(visitor.reason ?? 'the connection was closed', visitor.reason === null));
   return visitor;
 }
 
@@ -147,14 +151,15 @@ function welcome(socket: Socket, handshakeMs: number, over: (failed: string | nu
 const keyOf = ({ remoteAddress, remotePort }: Socket): string => `${remoteAddress} ${remotePort}`;
 
 /** Like Java's trust manager: a certificate that is shown has to be a good one, also where none is needed. */
-function identify(socket: TLSSocket, clientAuth: TlsListening['settings']['clientAuth']): { peer: TlsPeer; refusal: string | null } {
+function identify(socket: TLSSocket, clientAuth: TlsListening['settings']['clientAuth'], context: SecureContextOptions): { peer: TlsPeer; refusal: string | null } {
   if (clientAuth === 'none') return { peer: { certificate: null }, refusal: null };
   const shown = socket.getPeerX509Certificate();
   if (shown === undefined) {
     return { peer: { certificate: null }, refusal: clientAuth === 'need' ? 'the client shows no certificate' : null };
   }
   const certificate = new Uint8Array(shown.raw);
-  return { peer: { certificate }, refusal: socket.authorized ? null : `the client's certificate is not trusted (${String(socket.authorizationError)})` };
+  const problem = trustProblem(socket, context);
+  return { peer: { certificate }, refusal: problem === null ? null : `the client's certificate is not trusted (${problem})` };
 }
 
 /** OpenSSL's reason, without the places in its source. */

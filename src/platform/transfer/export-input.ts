@@ -1,6 +1,6 @@
 /** An export in a file: as it is, or with gzip (or, where Node has it, zstd) taken off, told by its first bytes. */
 
-import { open, stat, type FileHandle } from 'node:fs/promises';
+import type { FileHandle } from 'node:fs/promises';
 import { Readable, type Transform } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { bytesBehind } from '../../base/bytes.ts';
@@ -10,6 +10,7 @@ import { CHUNK_BYTES, chunksOf, readAt } from './file-bytes.ts';
 import { fileFailure, systemCode } from './file-failure.ts';
 import { gzipMembers } from './gzip-members.ts';
 import { membersOf, unpackMember, type MemberFormat } from './packed-members.ts';
+import { openRegular } from './regular-file.ts';
 import { nodeZstd, zstdMembers } from './zstd-members.ts';
 
 const GZIP_MAGIC = [0x1f, 0x8b];
@@ -22,13 +23,6 @@ const ZSTD_MAGIC = [0x28, 0xb5, 0x2f, 0xfd];
  */
 export function fileExportInput(file: string): ExportInput {
   return { name: file, chunks: (from) => unpackedChunks(file, () => openRegular(file), from) };
-}
-
-/** Opening a pipe waits for whoever writes to it, and with it a thread that all files share. */
-async function openRegular(file: string): Promise<FileHandle> {
-  const found = await stat(file);
-  if (found.isFIFO() || found.isSocket() || found.isCharacterDevice()) throw new UsageError('FileFailed', `${file}: it is a pipe or a device, not a file`);
-  return open(file, 'r');
 }
 
 /** What an open file holds, unpacked. @param file as a person would name it @param from as in ExportInput */

@@ -1,7 +1,8 @@
 /**
  * An export being written: under `FILE.part` until it is whole, then under its own name, as one step.
  * Must hold: what `checkpoint` resolved survives a power cut; a file that is there already is replaced only when that
- * was asked for; whatever ends a run leaves FILE.part, with which the next one can go on.
+ * was asked for; whatever ends a run leaves FILE.part, with which the next one can go on, and nothing where that holds
+ * nothing of use.
  */
 
 import { link, open, rename, rm, stat, type FileHandle } from 'node:fs/promises';
@@ -12,6 +13,7 @@ import { makeDirectory } from '../make-directory.ts';
 import { bodyOf, type Body } from './bodies.ts';
 import { syncFolder, writeAt } from './file-bytes.ts';
 import { fileFailure, systemCode } from './file-failure.ts';
+import { openRegular, writtenPlace } from './regular-file.ts';
 
 /** So much is gathered before it is written, and packed to one member. */
 const GATHERED_BYTES = 1024 * 1024;
@@ -39,12 +41,15 @@ export function partOf(file: string): string {
 
 class FileExportOutput implements ExportOutput {
   readonly name: string;
-  readonly #file: string;
-  readonly #part: string;
+  /** Absolute; behind its links as soon as it was looked for. */
+  #file: string;
+  #placed = false;
   readonly #overwrite: boolean;
   readonly #body: Body;
   #handle: FileHandle | null = null;
   #at = 0;
+  /** More is in the file than the beginnings of a run that was refused. */
+  #hasContent = false;
   #gathered: Uint8Array[] = [];
   #gatheredBytes = 0;
   /** The writing of what was gathered before, while more is gathered. */
@@ -53,13 +58,18 @@ class FileExportOutput implements ExportOutput {
   constructor({ file, compression, overwrite }: ExportOutputOptions) {
     this.name = file;
     this.#file = resolve(file);
-    this.#part = partOf(this.#file);
     this.#overwrite = overwrite;
     this.#body = bodyOf(compression);
   }
 
+  /** Beside the file itself, since a name is not given across disks. */
+  get #part(): string {
+    return partOf(this.#file);
+  }
+
   async *kept(): AsyncGenerator<Uint8Array> {
-    const handle = await open(this.#part, 'r').catch((error: unknown) => {
+    await this.#doing(() => this.#place());
+    const handle = await openRegular(this.#part).catch((error: unknown) => {
       if (systemCode(error) === 'ENOENT') return null;
       throw fileFailure(this.name, error);
     });
@@ -75,10 +85,12 @@ class FileExportOutput implements ExportOutput {
 
   async begin(bytes: number): Promise<void> {
     await this.#doing(async () => {
+      await this.#place();
       await this.#refuseExisting();
       await makeDirectory(dirname(this.#file));
       // A new file, and not the old one made empty: whoever else may be writing to that does not write into ours.
       if (bytes === 0) await rm(this.#part, { force: true });
+      this.#hasContent = bytes > 0;
       const handle = await open(this.#part, bytes === 0 ? 'wx+' : 'r+', OWNER_ONLY);
       this.#handle = handle;
       if (bytes === 0) await syncFolder(dirname(this.#file));
@@ -107,7 +119,8 @@ class FileExportOutput implements ExportOutput {
       await this.#refuseOthers();
       await this.#handle?.close();
       this.#handle = null;
-      if (this.#overwrite) await rename(this.#part, this.#file);
+      // What stands there may be another thing by now.
+      if (this.#overwrite) await rename(this.#part, await writtenPlace(this.#file, this.name));
       else await this.#publishNew();
       await syncFolder(dirname(this.#file));
     });
@@ -115,9 +128,12 @@ class FileExportOutput implements ExportOutput {
 
   async close(): Promise<void> {
     const handle = this.#handle;
-    await this.#settle().catch(() => undefined);
+    if (handle === null) return;
+    const useless = !this.#hasContent && (await this.#isMine());
+    if (!useless) await this.#settle().catch(() => undefined);
     this.#handle = null;
-    await handle?.close().catch(() => undefined);
+    await handle.close().catch(() => undefined);
+    if (useless) await rm(this.#part, { force: true }).catch(() => undefined);
   }
 
   #gather(lines: Uint8Array): void {
@@ -133,6 +149,7 @@ class FileExportOutput implements ExportOutput {
     this.#gathered = [];
     this.#gatheredBytes = 0;
     if (parts.length === 0) return;
+    this.#hasContent = true;
     this.#writing = this.#body.pack(parts).then(async (bytes) => {
       const handle = this.#handle;
       if (handle === null) throw new UsageError('FileFailed', `${this.name}: not begun`);
@@ -149,6 +166,13 @@ class FileExportOutput implements ExportOutput {
     await this.#handle?.sync();
   }
 
+  /** Once: a job writes to one place from its beginning to its end. */
+  async #place(): Promise<void> {
+    if (this.#placed) return;
+    this.#file = await writtenPlace(this.#file, this.name);
+    this.#placed = true;
+  }
+
   async #refuseExisting(): Promise<void> {
     if (this.#overwrite) return;
     const there = await stat(this.#file).then(() => true, () => false);
@@ -157,10 +181,13 @@ class FileExportOutput implements ExportOutput {
 
   /** What stands under the name of the part is what was written here. */
   async #refuseOthers(): Promise<void> {
+    if (!(await this.#isMine())) throw new UsageError('FileFailed', `${this.name}: another export writes to it, too`);
+  }
+
+  async #isMine(): Promise<boolean> {
     const mine = await this.#handle?.stat({ bigint: true });
     const there = await stat(this.#part, { bigint: true }).catch(() => null);
-    if (mine?.ino === there?.ino && mine?.dev === there?.dev) return;
-    throw new UsageError('FileFailed', `${this.name}: another export writes to it, too`);
+    return mine?.ino === there?.ino && mine?.dev === there?.dev;
   }
 
   /** Gives the name unless another file has got it meanwhile. */
@@ -181,7 +208,8 @@ class FileExportOutput implements ExportOutput {
     try {
       await work();
     } catch (error) {
-      const left = this.#at > 0 || this.#handle !== null ? `${partOf(this.name)} holds what was written so far` : '';
+      const part = this.#file === resolve(this.name) ? partOf(this.name) : this.#part;
+      const left = this.#hasContent ? `${part} holds what was written so far` : '';
       throw fileFailure(this.name, error, left);
     }
   }

@@ -1,6 +1,6 @@
 /** What the system says of a file that does not do, for people. */
 
-import { UsageError } from '../../model/errors.ts';
+import { UsageError, type Reason } from '../../model/errors.ts';
 
 const REASONS: Readonly<Record<string, string>> = {
   ENOSPC: 'the disk is full',
@@ -15,6 +15,12 @@ const REASONS: Readonly<Record<string, string>> = {
   EISDIR: 'it is a folder',
   EIO: 'the disk failed',
   EMFILE: 'too many open files',
+};
+
+/** What is no fault of the disk: another file is to be chosen, or its rights are to be changed. */
+const OF_THE_NAME: Readonly<Record<string, string>> = {
+  ENOENT: 'reason.file.missing', ELOOP: 'reason.file.missing', ENOTDIR: 'reason.file.path', EISDIR: 'reason.file.folder',
+  EACCES: 'reason.file.right', EPERM: 'reason.file.right',
 };
 
 /** The system's code of an error, such as ENOENT; empty where there is none. */
@@ -33,5 +39,7 @@ export function fileFailure(name: string, error: unknown, left = ''): UsageError
   const code = systemCode(error);
   const reason = REASONS[code] ?? (error instanceof Error ? error.message : String(error));
   const detail = code === '' || REASONS[code] === undefined ? reason : `${reason} (${code})`;
-  return new UsageError('FileFailed', `${name}: ${detail}${left === '' ? '' : `; ${left}`}`);
+  const key = OF_THE_NAME[code];
+  const why: Reason | null = key === undefined || left !== '' ? null : { key, params: { file: name } };
+  return new UsageError('FileFailed', `${name}: ${detail}${left === '' ? '' : `; ${left}`}`, why);
 }

@@ -2,6 +2,7 @@
 
 import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
+import { setImmediate } from 'node:timers/promises';
 import type { Base64, TransferTools } from '../../transfer/ports.ts';
 
 const base64: Base64 = {
@@ -11,7 +12,7 @@ const base64: Base64 = {
     // Node passes over what is no base64; only what comes out the same is what RFC 4648 calls it, padding included.
     if (decoded.toString('base64') !== text) return null;
     // An array of its own: small buffers of Node share their memory.
-    return Uint8Array.from(decoded);
+    return new Uint8Array(decoded);
   },
 };
 
@@ -25,4 +26,5 @@ export const nodeTransferTools: TransferTools = {
     };
   },
   base64,
+  breathe: () => setImmediate(),
 };

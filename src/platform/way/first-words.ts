@@ -22,11 +22,21 @@ const TLS_HELLO = fromHex(`160301002d010000290303${'5a'.repeat(32)}000002c02b010
 const LOOK_MS = 2_000;
 const REMEMBERED_MS = 120_000;
 
-/** What came first; `end`: the server closed the connection instead; `unknown`: it cannot be reached, or takes its time. */
-export type Answer = 'tls' | 'plain' | 'end' | 'unknown';
+/**
+ * What came first; `plain`: neither TLS nor HTTP; `end`: the server closed the connection instead; `unknown`: it cannot be
+ * reached, or takes its time.
+ */
+export type Answer = 'tls' | 'http' | 'plain' | 'end' | 'unknown';
 
 /** A record of TLS: an alert or a handshake, and a major version of 3. No answer of ZooKeeper's begins so. */
 export const isTlsRecord = (bytes: Uint8Array): boolean => (bytes[0] === 0x15 || bytes[0] === 0x16) && bytes[1] === 3;
+
+/** The beginning of an answer to what is no request of HTTP: a status line, or a page alone, as to clients of HTTP/0.9. */
+const HTTP = /^(HTTP\/\d|<!DOCTYPE HTML|<html)/i;
+const HTTP_BYTES = 16;
+
+/** What a web server says to whoever does not speak HTTP. No answer of ZooKeeper's begins so. */
+export const isHttp = (bytes: Uint8Array): boolean => HTTP.test(String.fromCharCode(...bytes.subarray(0, HTTP_BYTES)));
 
 /** Looks at servers, and remembers for a while what was seen. */
 export class Looks {
@@ -34,8 +44,17 @@ export class Looks {
 
   /** Whether a port takes TLS and nothing else. One that takes both has another reason to be silent. */
   async wantsTls(dial: Dial, server: ServerAddress): Promise<boolean> {
-    if (await this.#look('greeting', dial, server, TLS_HELLO) !== 'tls') return false;
+    if (await this.#greet(dial, server) !== 'tls') return false;
     return ['end', 'tls'].includes(await this.ask('plain', dial, server));
+  }
+
+  /** Whether a port that says nothing speaks HTTP: many a web server waits for the end of a line, which a handshake does not have. */
+  async speaksHttp(dial: Dial, server: ServerAddress): Promise<boolean> {
+    return ['http', 'unknown'].includes(await this.#greet(dial, server)) && (await this.ask('plain', dial, server)) === 'http';
+  }
+
+  #greet(dial: Dial, server: ServerAddress): Promise<Answer> {
+    return this.#look('greeting', dial, server, TLS_HELLO);
   }
 
   /**
@@ -71,7 +90,7 @@ function answerTo(bytes: Uint8Array, dial: Dial, server: ServerAddress): Promise
       stream.write(bytes);
     });
     stream.once('data', (chunk: Buffer) => {
-      resolve(isTlsRecord(chunk) ? 'tls' : 'plain');
+      resolve(isTlsRecord(chunk) ? 'tls' : isHttp(chunk) ? 'http' : 'plain');
       stream.destroy();
     });
     stream.on('end', () => stream.destroy());
@@ -87,6 +106,8 @@ export interface Explained {
   readonly reason: string;
   readonly failure: WayFailure;
 }
+
+export const SPEAKS_HTTP: Explained = { reason: 'this port speaks HTTP, not ZooKeeper', failure: { layer: 'socket', code: 'SpeaksHttp' } };
 
 export interface Explaining {
   /** Asked when a server has ended a connection without a word. Null: there is nothing more to say. */

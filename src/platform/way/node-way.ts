@@ -8,7 +8,7 @@ import type { Random } from '../../base/random.ts';
 import type { Transport } from '../../client/transport.ts';
 import type { Way, WaySettings } from '../../services/ports.ts';
 import { DialError, type Dial, type DialRoute } from './dial.ts';
-import { explainingTransport, isTlsRecord, Looks } from './first-words.ts';
+import { explainingTransport, isHttp, isTlsRecord, Looks, SPEAKS_HTTP, type Explained } from './first-words.ts';
 import { mappedDial } from './mapped-dial.ts';
 import { tcpDial } from './tcp-dial.ts';
 import { LateStream } from './late-stream.ts';
@@ -65,11 +65,16 @@ const failed = (error: DialError): Duplex => new LateStream().destroy(error);
 /** Never around the tunnel that somebody has asked for. */
 const noTunnel: Dial = () => failed(new DialError('this app cannot open SSH tunnels', { layer: 'tunnel', code: 'NoTunnel' }));
 
+const judgeHttp = (chunk: Uint8Array): Explained | null => (isHttp(chunk) ? SPEAKS_HTTP : null);
+
 function inTheClear(dial: Dial): Transport {
   const looks = new Looks();
   return explainingTransport(dial, {
-    explain: async (server) => (await looks.wantsTls(dial, server) ? SPEAKS_TLS : null),
-    judge: (chunk) => (isTlsRecord(chunk) ? SPEAKS_TLS : null),
+    async explain(server) {
+      if (await looks.wantsTls(dial, server)) return SPEAKS_TLS;
+      return await looks.speaksHttp(dial, server) ? SPEAKS_HTTP : null;
+    },
+    judge: (chunk) => (isTlsRecord(chunk) ? SPEAKS_TLS : judgeHttp(chunk)),
     silentMs: SILENT_MS,
   });
 }
@@ -81,9 +86,11 @@ function overTls(dial: Dial, settings: TlsAccess, secrets: WaySettings['secrets'
   const secured = tlsDial({ dial, files, settings, looks });
   return explainingTransport(secured, {
     async explain(server) {
-      if (await looks.ask('secured', secured, server) !== 'end') return null;
+      const answer = await looks.ask('secured', secured, server);
+      if (answer !== 'end') return answer === 'http' ? SPEAKS_HTTP : null;
       return settings.certificateFile === null ? NEEDS_CERTIFICATE : REFUSED_CERTIFICATE;
     },
+    judge: judgeHttp,
     silentMs: null,
   });
 }

@@ -3,7 +3,7 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { Params, Result } from '../../contract/contract.ts';
 import { isMasked, type Acl } from '../../model/acl.ts';
-import { UsageError } from '../../model/errors.ts';
+import { UsageError, isAnswer } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
 import type { ReplyInfo } from '../../client/api.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
@@ -11,7 +11,7 @@ import type { OpenConnection } from '../connections/open-connection.ts';
 import { readInfoOf } from '../connections/read-info.ts';
 import type { HandlersOf } from '../context.ts';
 import type { Kept } from '../history/keep.ts';
-import { isAnswer, isConflict } from '../nodes/read-write.ts';
+import { isConflict } from '../nodes/read-write.ts';
 import { digestId } from './digest.ts';
 import { identitiesOf, type IdentityParts } from './identities.ts';
 import { rightsOf } from './rights.ts';

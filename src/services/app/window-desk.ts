@@ -5,7 +5,7 @@
  */
 
 import type { Clock } from '../../base/clock.ts';
-import type { Arrival } from '../../contract/window.ts';
+import type { Arrival, PageMenu } from '../../contract/window.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { HostWindow } from '../ports.ts';
 
@@ -19,6 +19,10 @@ export interface WindowDesk {
   arrive(arrival: Arrival): void;
   /** Asks the page, which may ask the person. A second call asks anew, and the first has the same answer. */
   mayClose(): Promise<Leave>;
+  /** Tells the page's menus whenever they change. One listener: the window. */
+  onMenus(listener: (menus: readonly PageMenu[]) => void): void;
+  /** Does what was chosen in one of them. */
+  choose(command: string): void;
   /** The page has gone with what was typed into it. */
   pageLost(): void;
 }
@@ -27,7 +31,7 @@ export interface WindowDesk {
 const ANSWER_MS = 3_000;
 const KEPT_MAX = 100;
 
-type WindowHandlers = HandlersOf<'window.arrivals' | 'window.leave' | 'window.unsaved' | 'window.showLogs' | 'window.details'>;
+type WindowHandlers = HandlersOf<'window.arrivals' | 'window.leave' | 'window.unsaved' | 'window.menus' | 'window.showLogs' | 'window.details'>;
 
 /** @param host what the window's system can do; left out where there is no window */
 export function createWindowDesk(clock: Clock, tell: Tell, host?: HostWindow): WindowDesk & { readonly handlers: WindowHandlers } {
@@ -35,6 +39,7 @@ export function createWindowDesk(clock: Clock, tell: Tell, host?: HostWindow): W
   let unsaved = 0;
   let waiting: readonly ((leave: Leave) => void)[] = [];
   let stopTimer: () => void = () => undefined;
+  let showMenus: (menus: readonly PageMenu[]) => void = () => undefined;
 
   const settle = (leave: Leave): void => {
     stopTimer();
@@ -59,6 +64,10 @@ export function createWindowDesk(clock: Clock, tell: Tell, host?: HostWindow): W
       tell('window.closing', {});
       return answer;
     },
+    onMenus(listener) {
+      showMenus = listener;
+    },
+    choose: (command) => tell('window.chosen', { command }),
     pageLost() {
       unsaved = 0;
       settle('silent');
@@ -76,6 +85,10 @@ export function createWindowDesk(clock: Clock, tell: Tell, host?: HostWindow): W
       },
       'window.unsaved': ({ edits }) => {
         unsaved = edits;
+        return {};
+      },
+      'window.menus': ({ menus }) => {
+        showMenus(menus);
         return {};
       },
       'window.showLogs': () => {

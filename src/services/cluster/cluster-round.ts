@@ -9,7 +9,8 @@ import type { AskServer } from '../ports.ts';
 import { withTimeout, type CancelSource } from '../../tasks/cancel.ts';
 import { mapPooled } from '../../tasks/pool.ts';
 import { parseConfig } from './parse-config.ts';
-import { askStatus, SERVER_TIMEOUT_MS, withFollowers, withLags, type RoundParts } from './server-round.ts';
+import { askStatus, SERVER_TIMEOUT_MS, withFollowers, type RoundParts } from './server-round.ts';
+import { compareReadings } from './two-readings.ts';
 
 const SERVERS_AT_ONCE_MAX = 16;
 
@@ -23,6 +24,8 @@ export interface Kept {
   members: ClusterStatus['members'];
   /** Of the connection when they were read: with another one they are others'. */
   connectString: string | null;
+  /** What the last round found. */
+  servers: readonly ServerStatus[];
   /** Who answered how in the last round. */
   picture: string;
 }
@@ -58,7 +61,9 @@ export async function askAll(parts: { readonly clock: Clock; readonly askServer:
     const [status, address] = [servers[leader], connection.servers[leader]];
     if (status !== undefined && address !== undefined) servers[leader] = await withFollowers(status, address, asking[leader] as RoundParts);
   }
-  return { connectionId: id, atMs: clock.wallMs(), servers: withLags(servers).map((status) => ({ ...status, observes: kept.observers.has(status.server) })), members: kept.members, takesWrites };
+  const compared = compareReadings(servers, kept.servers);
+  kept.servers = servers;
+  return { connectionId: id, atMs: clock.wallMs(), servers: compared.map((status) => ({ ...status, observes: kept.observers.has(status.server) })), members: kept.members, takesWrites };
 }
 
 /** Whether others than those who answered may be up: their leader knows. */

@@ -152,7 +152,7 @@ class Cluster implements ClusterService {
     const found = this.#watched.get(connectionId);
     if (found !== undefined) return found;
     const made: Watched = {
-      refused: new Map(), callers: new Map(), cancel: createCancel(), observers: new Set(), members: null, connectString: null, picture: '',
+      refused: new Map(), callers: new Map(), cancel: createCancel(), observers: new Set(), members: null, connectString: null, servers: [], picture: '',
       round: null, timer: null, again: false, moved: false, session: null,
     };
     this.#watched.set(connectionId, made);

@@ -139,15 +139,3 @@ function blankStatus(server: string, current: boolean, atMs: number): ServerStat
     watchCount: null, ephemerals: null, dataBytes: null, syncedFollowers: null, refused: [], failure: null,
   };
 }
-
-/** Fills in how far each server lags behind the highest zxid of the round; across epochs counters do not compare. */
-export function withLags(servers: readonly ServerStatus[]): ServerStatus[] {
-  const highest = servers.reduce<bigint | null>(
-    (max, { zxid }) => (zxid !== null && (max === null || zxid > max) ? zxid : max),
-    null,
-  );
-  return servers.map((status) => {
-    if (status.zxid === null || highest === null || epochOf(status.zxid) !== epochOf(highest)) return status;
-    return { ...status, lag: Number(highest - status.zxid) };
-  });
-}

@@ -14,12 +14,13 @@ import type { Needs } from '../profiles/needs.ts';
 import type { ProfilesService } from '../profiles/profiles-service.ts';
 import type { QuestionsService } from '../questions/questions-service.ts';
 import { newId } from '../util/ids.ts';
+import { makeChroot } from './chroot.ts';
 import { OpenConnection, type SessionSettings } from './open-connection.ts';
 import { ephemeralsOf } from './ending.ts';
 import { isOutdated } from './outdated.ts';
 import { heardTransport, helpOf, openWay, saslLoginOf } from './way.ts';
 
-const CONNECTIONS_MAX = 64;
+export const CONNECTIONS_MAX = 64;
 
 export interface ConnectionsService {
   /** @throws UsageError UnknownConnection */
@@ -33,6 +34,8 @@ export interface ConnectionsService {
   open(profileId: string): Promise<ConnectionState>;
   close(connectionId: string): Promise<void>;
   reopen(connectionId: string): Promise<ConnectionState>;
+  /** Makes the chroot of a connection, and opens a new session on it. @throws KeeperError, ConnectionLostError, CancelledError */
+  makeChroot(connectionId: string, signal: CancelSignal): Promise<ConnectionState>;
   /** What would end with the session. @throws UsageError UnknownConnection */
   ending(connectionId: string, signal: CancelSignal): Promise<SessionEnding>;
   list(): ConnectionState[];
@@ -137,6 +140,19 @@ class Connections implements ConnectionsService {
     return this.#once(connection.profile.id, () => this.#reopen(connection));
   }
 
+  async makeChroot(connectionId: string, signal: CancelSignal): Promise<ConnectionState> {
+    const { ports, openClient } = this.#parts;
+    const connection = this.get(connectionId);
+    const { transport, profile, credentials, waySettings, servers, client: { chroot } } = connection;
+    const openSession = (connectString: string): ZooKeeper => {
+      const options = clientOptionsOf({ ...ports, transport }, { ...profile, connectString, canBeReadOnly: false }, credentials);
+      return openClient({ ...options, sasl: saslLoginOf(ports, waySettings) });
+    };
+    await makeChroot(ports, { target: { servers, chroot }, openSession, log: (record) => connection.logRequest(record) }, signal);
+    connection.feed.addWrite('create', '/', null, chroot);
+    return this.reopen(connectionId);
+  }
+
   async close(connectionId: string): Promise<void> {
     const connection = this.#open.get(connectionId);
     if (connection === undefined) return;
@@ -172,7 +188,7 @@ class Connections implements ConnectionsService {
     const { ports, profiles, needs, tell, openClient } = this.#parts;
     const present = [...this.#open.values()].find((connection) => connection.profile.id === profileId);
     if (present !== undefined) return present.ended ? this.#reopen(present) : present.state();
-    if (this.#open.size >= CONNECTIONS_MAX) throw new UsageError('TooManyConnections', `${this.#open.size} connections are open`);
+    if (this.#open.size >= CONNECTIONS_MAX) throw new UsageError('TooManyConnections', `${this.#open.size} connections are open: close one of them`);
     const { settings, leftOut } = await this.#prepare(profileId);
     const connection = new OpenConnection({
       id: newId(ports.random), ports, tell,
@@ -184,6 +200,7 @@ class Connections implements ConnectionsService {
         });
         return client;
       },
+      renew: (id) => this.reopen(id),
     }, settings);
     this.#open.set(connection.id, connection);
     tellLeftOut(connection, leftOut);
@@ -208,7 +225,7 @@ class Connections implements ConnectionsService {
   async #compare(connection: OpenConnection): Promise<boolean> {
     const { profiles, needs } = this.#parts;
     const saved = (await profiles.list()).find(({ id }) => id === connection.profile.id);
-    const outdated = saved !== undefined && isOutdated(connection.settings, saved, await needs.secrets(saved).catch(missingAsNull));
+    const outdated = saved !== undefined && isOutdated(connection.settings, connection.added, saved, await needs.secrets(saved).catch(missingAsNull));
     connection.setOutdated(outdated);
     return outdated;
   }
@@ -250,10 +267,11 @@ function tellLeftOut(connection: OpenConnection, leftOut: readonly string[]): vo
 /** The handlers of `connections.*` that are about sessions; files are listed and closed beside them (../sources). */
 export function connectionHandlers(
   connections: ConnectionsService,
-): HandlersOf<'connections.open' | 'connections.reopen' | 'connections.ending' | 'connections.addAuth'> {
+): HandlersOf<'connections.open' | 'connections.reopen' | 'connections.makeChroot' | 'connections.ending' | 'connections.addAuth'> {
   return {
     'connections.open': ({ profileId }) => connections.open(profileId),
     'connections.reopen': ({ connectionId }) => connections.reopen(connectionId),
+    'connections.makeChroot': ({ connectionId }, { signal }) => connections.makeChroot(connectionId, signal),
     'connections.ending': ({ connectionId }, { signal }) => connections.ending(connectionId, signal),
     'connections.addAuth': async ({ connectionId, scheme, user, secret }, { signal }) => {
       const connection = connections.get(connectionId);

@@ -1,17 +1,18 @@
 /** What ends with a session: asked before it is closed or replaced. */
 
 import type { SessionEnding } from '../../contract/connections.ts';
+import { statIfShown } from '../../client/presence.ts';
 import { ZooError } from '../../model/errors.ts';
 import type { CancelSignal } from '../../base/signal.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { AskServer } from '../ports.ts';
 import { withTimeout } from '../../tasks/cancel.ts';
+import { briefOf } from './notes.ts';
 import type { OpenConnection } from './open-connection.ts';
 import { isAtLeast, serverVersion } from './server-version.ts';
 
 /** Somebody wants to close something: an answer that takes longer is not waited for. */
 const TIMEOUT_MS = 2_000;
-const FIRST_MAX = 50;
 
 /** The ephemeral nodes of a session, as the server lists them; else those that were created here and are there still. */
 export async function ephemeralsOf(askServer: AskServer, clock: Clock, connection: OpenConnection, signal: CancelSignal): Promise<SessionEnding['ephemerals']> {
@@ -21,7 +22,7 @@ export async function ephemeralsOf(askServer: AskServer, clock: Clock, connectio
   const answering = client.state === 'connected' || client.state === 'connectedReadOnly';
   const ask = (own: CancelSignal): Promise<readonly string[]> => listed(askServer, connection, created, own);
   const paths = answering ? await withTimeout(clock, TIMEOUT_MS, signal, ask, created).catch((error: unknown) => known(error, created)) : created;
-  return { count: paths.length, first: [...paths].sort().slice(0, FIRST_MAX) };
+  return briefOf(paths);
 }
 
 function known(error: unknown, created: readonly string[]): readonly string[] {
@@ -37,6 +38,7 @@ async function listed(askServer: AskServer, connection: OpenConnection, created:
     throw error;
   });
   if (isAtLeast(version, 3, 6)) return client.getEphemerals('/', { signal });
-  const found = await Promise.all(created.map(async (path) => ({ path, stat: (await client.exists(path, { signal })).stat })));
-  return found.filter(({ stat }) => stat?.ephemeralOwner === client.sessionId).map(({ path }) => path);
+  const found = await Promise.all(created.map(async (path) => ({ path, stat: await statIfShown(client, path, { signal }) })));
+  // One that does not show its owner was made here, and is there still.
+  return found.filter(({ stat }) => stat === undefined || stat?.ephemeralOwner === client.sessionId).map(({ path }) => path);
 }

@@ -1,5 +1,6 @@
 /** What is remembered about an open connection to save requests. All of it may be forgotten at any time. */
 
+import type { SessionEnding } from '../../contract/connections.ts';
 import type { Id } from '../../model/acl.ts';
 import { RecentMap } from '../util/recent-map.ts';
 
@@ -27,6 +28,12 @@ export interface CountNote {
 const PATHS_MAX = 20_000;
 const VALUES_MAX = 200;
 const EPHEMERALS_MAX = 1_000;
+const TOLD_MAX = 50;
+
+/** Ephemeral nodes for the view: how many, and the first of them. */
+export function briefOf(paths: readonly string[]): SessionEnding['ephemerals'] {
+  return { count: paths.length, first: [...paths].sort().slice(0, TOLD_MAX) };
+}
 
 export class ConnectionNotes {
   /** Whether rows are locked, by path. */
@@ -41,17 +48,29 @@ export class ConnectionNotes {
   /** Ephemeral nodes that were created here, for servers that cannot tell whose they are. */
   readonly ephemerals = new RecentMap<string, true>(EPHEMERALS_MAX);
 
+  /** A node is gone. */
+  deleted(path: string): void {
+    this.values.delete(path);
+    this.ephemerals.delete(path);
+  }
+
   /** New credentials change what may be read. */
   forgetRights(): void {
     this.locks.clear();
     this.identities = null;
   }
 
+  /** Behind a new connection may be another server, or the same one after an upgrade. */
+  forgetServers(): void {
+    this.versions.clear();
+    this.identities = null;
+  }
+
   forgetAll(): void {
     this.forgetRights();
+    this.forgetServers();
     this.counts.clear();
     this.values.clear();
-    this.versions.clear();
     this.ephemerals.clear();
   }
 }

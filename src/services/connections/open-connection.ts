@@ -1,6 +1,6 @@
 /**
  * One open connection: the session, its state as the view sees it, its feed, its command log and its watches.
- * Must hold: after an ended session it stays, with its last state, until it is reopened or closed; what one session
+ * Must hold: after an ended session it stays, with its last state, until it has a new one or is closed; what one session
  * left (watches, notes) is never taken for the next one's.
  */
 
@@ -12,15 +12,17 @@ import { UsageError } from '../../model/errors.ts';
 import { EventType, eventName } from '../../model/watch.ts';
 import type { Tell } from '../context.ts';
 import type { Ports, Way, WaySettings } from '../ports.ts';
-import type { Credentials } from '../profiles/credentials.ts';
+import { sameUser, type Credentials } from '../profiles/credentials.ts';
 import { plainData } from '../util/plain-bytes.ts';
 import { createThrottle, type Throttle } from '../../tasks/throttle.ts';
 import { PersonsWatches } from '../watches/persons-watches.ts';
+import { showsMissing } from './chroot.ts';
 import { newsOf } from './ensemble-servers.ts';
 import { EnsembleWatch } from './ensemble-watch.ts';
 import { EntrySender } from './entry-sender.ts';
 import { Feed } from './feed.ts';
-import { ConnectionNotes } from './notes.ts';
+import { ConnectionNotes, briefOf } from './notes.ts';
+import { Renewal } from './renewal.ts';
 import { needsPerson } from './way.ts';
 import { RequestLog } from './request-log.ts';
 import { StaleTeller } from './stale.ts';
@@ -37,6 +39,8 @@ export interface ConnectionParts {
   /** @param told of each attempt that ended on the way */
   readonly openWay: (settings: WaySettings, told: (failure: WayFailure) => void) => Way;
   readonly openSession: (transport: Transport, settings: SessionSettings) => ZooKeeper;
+  /** Reopens the connection, whose session expired. @throws Error what stands in the way */
+  readonly renew: (id: string) => Promise<unknown>;
 }
 
 /** What a session is opened with. */
@@ -79,6 +83,10 @@ export class OpenConnection {
   #outdated = false;
   /** No patience mends what ended the last attempt. */
   #needsPerson = false;
+  #chrootMissing = false;
+  readonly #renewal: Renewal;
+  /** The ephemeral nodes that went with the session when it expired. */
+  #lost: readonly string[] = [];
 
   constructor(parts: ConnectionParts, { profile, credentials, way }: SessionSettings) {
     const { id, ports, tell } = parts;
@@ -98,6 +106,7 @@ export class OpenConnection {
     this.#feedSender = new EntrySender(clock, this.feed, (entries) => tell('feed.entries', entries));
     this.#requestSender = new EntrySender(clock, this.requests, (entries) => tell('requests.entries', entries));
     this.#stateThrottle = createThrottle(clock, STATE_INTERVAL_MS, () => tell('connections.changed', this.state()));
+    this.#renewal = new Renewal({ ...ports, renew: () => parts.renew(id), ended: () => this.#stateThrottle.request() });
     this.#client = this.#openSession();
     this.#ensemble = this.#followEnsemble();
   }
@@ -142,6 +151,11 @@ export class OpenConnection {
     return [...this.#credentials, ...this.#added];
   }
 
+  /** Those that came while a session ran. */
+  get added(): readonly Credentials[] {
+    return this.#added;
+  }
+
   get readOnly(): boolean {
     return this.#profile.readOnly;
   }
@@ -163,9 +177,11 @@ export class OpenConnection {
       environment: profile.environment,
       readOnly: profile.readOnly,
       chroot: client.chroot,
+      ...(this.#chrootMissing ? { chrootMissing: true } : {}),
       servers: this.servers.map(formatServer),
       ensemble: newsOf(this.#ensemble, this.#saved),
-      state: client.state,
+      // To those who look on it is one outage.
+      state: this.#renewal.running && client.state === 'expired' ? 'connecting' : client.state,
       server: client.server === null ? null : formatServer(client.server),
       sessionId: client.sessionId,
       sessionTimeoutMs: client.sessionTimeoutMs,
@@ -175,6 +191,7 @@ export class OpenConnection {
       juteMaxBuffer: profile.juteMaxBuffer,
       outdated: this.#outdated,
       needsPerson: this.#needsPerson && client.state === 'connecting',
+      ...(this.#lost.length === 0 ? {} : { lostEphemerals: briefOf(this.#lost) }),
       load: { ...client.load },
       totals: { ...this.requests.totals },
     };
@@ -203,8 +220,9 @@ export class OpenConnection {
 
   /** Remembers credentials that were added to the running session, so that the next one has them too. */
   addCredentials(credentials: Credentials): void {
-    this.#added = [...this.#added, credentials];
+    this.#added = [...this.#added.filter((entry) => !sameUser(entry, credentials)), credentials];
     this.notes.forgetRights();
+    void this.watches.readAgain(this.#client);
   }
 
   /**
@@ -225,6 +243,8 @@ export class OpenConnection {
     this.#added = this.#added.filter((entry) => !credentials.some((other) => sameUser(other, entry)));
     this.#outdated = false;
     this.#needsPerson = false;
+    this.#chrootMissing = false;
+    this.#lost = [];
     this.#reason = null;
     this.#sinceMs = this.#parts.ports.clock.wallMs();
     this.#client = this.#openSession();
@@ -249,6 +269,7 @@ export class OpenConnection {
 
   async #endSession(): Promise<void> {
     const client = this.#client;
+    this.#renewal.stop();
     this.#ensemble.stop();
     await client.close();
     for (const unsubscribe of this.#unsubscribes) unsubscribe();
@@ -264,7 +285,10 @@ export class OpenConnection {
     this.#unsubscribes = [
       client.stateChanges.on((change) => this.#onStateChange(change)),
       client.watchEvents.on((event) => this.#onWatchEvent(event)),
-      client.requests.on((record) => this.logRequest(record)),
+      client.requests.on((record) => {
+        if (client.chroot !== '') this.#chrootMissing = showsMissing(record) ?? this.#chrootMissing;
+        this.logRequest(record);
+      }),
     ];
     return client;
   }
@@ -286,6 +310,7 @@ export class OpenConnection {
     const stands = change.state === 'connected' || change.state === 'connectedReadOnly';
     if (stands) {
       this.#needsPerson = false;
+      this.notes.forgetServers();
       this.#ensemble.stands();
     }
     if (stands && this.#lostAtMs !== null) {
@@ -301,8 +326,14 @@ export class OpenConnection {
       server: change.server === null ? null : formatServer(change.server),
       detail: change.reason,
     });
-    if (change.state === 'expired') this.watches.endAll();
+    if (change.state === 'expired') this.#onExpired();
     this.#stateThrottle.request();
+  }
+
+  #onExpired(): void {
+    this.watches.endAll();
+    this.#lost = this.notes.ephemerals.keys();
+    if (this.#lost.length === 0) this.#renewal.begin();
   }
 
   /** The client has told the watchers just before (client/api.ts), so that it is known whose watch it was. */
@@ -321,10 +352,11 @@ export class OpenConnection {
       zxid: event.zxid,
       server: server === null ? null : formatServer(server),
       watchId: watch?.watchId ?? null,
+      ...(watch === null ? {} : { watchKind: watch.kind }),
     };
     if (watch !== null && event.type === EventType.NodeDataChanged) this.#addDataChange(path, entry);
     else this.feed.add(entry);
-    if (event.type === EventType.NodeDeleted) this.notes.values.delete(path);
+    if (event.type === EventType.NodeDeleted) this.notes.deleted(path);
   }
 
   #addDataChange(path: string, entry: Parameters<Feed['addHeld']>[0]): void {
@@ -336,7 +368,7 @@ export class OpenConnection {
     const added = this.feed.addHeld(entry);
     const before = this.notes.values.get(path);
     void read.then((value) => {
-      if (value === null) {
+      if (value === null || value === 'refused') {
         this.feed.complete(added);
         return;
       }
@@ -344,8 +376,4 @@ export class OpenConnection {
       this.feed.complete({ ...added, after: plainData(value.data), ...(before === undefined ? {} : { before: plainData(before.data) }) });
     });
   }
-}
-
-function sameUser(a: Credentials, b: Credentials): boolean {
-  return a.scheme === b.scheme && a.user === b.user;
 }

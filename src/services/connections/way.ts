@@ -23,9 +23,9 @@ const TUNNEL_WEATHER: readonly string[] = [
   'BastionSilent', 'BastionRefused', 'BastionUnreachable', 'BastionClosed', 'TunnelCut', 'ServerRefused', 'ServerUnreachable',
 ];
 
-/** Whether a way ended at something that no patience mends: a certificate, a file, a login that was refused. */
+/** Whether a way ended at something that no patience mends: a certificate, a file, a login that was refused, a port of something else. */
 export function needsPerson({ layer, code }: WayFailure): boolean {
-  return layer === 'tls' || (layer === 'tunnel' && !TUNNEL_WEATHER.includes(code));
+  return layer === 'tls' || code === 'SpeaksHttp' || (layer === 'tunnel' && !TUNNEL_WEATHER.includes(code));
 }
 
 /** Who is asked on the way, and where a password goes that the person wants kept. */

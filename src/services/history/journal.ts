@@ -27,7 +27,7 @@ const INDEX_LINES_MIN = 1_000;
 type Operation = HistoryOperation;
 
 /** What an operation is begun with. */
-export type OperationFacts = Pick<Operation, 'ensemble' | 'profileId' | 'kind' | 'path'>;
+export type OperationFacts = Pick<Operation, 'ensemble' | 'profileId' | 'kind' | 'path' | 'below' | 'renamedTo'>;
 
 const IndexLine = v.union([
   v.object({ op: HistoryOperation }),

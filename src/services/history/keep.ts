@@ -7,7 +7,7 @@ import type { OpenConnection } from '../connections/open-connection.ts';
 import type { TransferTools } from '../../transfer/ports.ts';
 import { dataPrint } from '../../transfer/prints.ts';
 import { imageOf } from './image-of.ts';
-import type { Journal } from './journal.ts';
+import type { Journal, OpenOperation } from './journal.ts';
 
 /** What is about to be written, and over which version of which node. */
 export type Change = { readonly shown?: Pick<Stat, 'czxid' | 'ctime'> | undefined } & (
@@ -28,6 +28,27 @@ export interface Kept {
   whileKept<T>(connection: OpenConnection, path: string, change: Change, signal: CancelSignal, write: () => Promise<T>): Promise<T>;
 }
 
+/** Whether a write that failed may have taken effect: a refusal changed nothing; what was lost on the way may have. */
+export const mayHaveWritten = (error: unknown): boolean => !(error instanceof KeeperError || (error instanceof ZooError && error.retrySafe));
+
+/** Runs a write once what it changes is in the journal, which forgets it again when certainly nothing was written. */
+export async function whileRecorded<T>(
+  journal: Journal, about: Parameters<Journal['begin']>[0], keep: (operation: OpenOperation) => Promise<unknown>, write: () => Promise<T>,
+): Promise<T> {
+  const operation = await journal.begin(about);
+  await keep(operation);
+  let undoable = true;
+  try {
+    return await write();
+  } catch (error) {
+    undoable = mayHaveWritten(error);
+    throw error;
+  } finally {
+    await operation.end();
+    if (!undoable) await journal.forget([operation.operationId]);
+  }
+}
+
 export function createKept(journal: Journal, tools: TransferTools): Kept {
   return {
     async whileKept(connection, path, change, signal, write) {
@@ -38,19 +59,10 @@ export function createKept(journal: Journal, tools: TransferTools): Kept {
       if (image === null) feed.add({ kind: 'session', type: 'notKept', path, detail: 'it cannot be read, so History does not have it' });
       const fits = change.action === 'setData' ? image?.stat.version === change.version : image?.stat.aversion === change.aversion;
       if (image === null || !fits) return write();
-      let undoable = true;
-      const operation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: change.action, path });
-      await operation.keep([image], change.action === 'setData' ? dataPrint(tools, change.data) : null);
-      try {
-        return await write();
-      } catch (error) {
-        // A refusal changed nothing; what was lost on the way may have.
-        if (error instanceof KeeperError || (error instanceof ZooError && error.retrySafe)) undoable = false;
-        throw error;
-      } finally {
-        await operation.end();
-        if (!undoable) await journal.forget([operation.operationId]);
-      }
+      return whileRecorded(
+        journal, { ensemble: profile.name, profileId: profile.id, kind: change.action, path },
+        (operation) => operation.keep([image], change.action === 'setData' ? dataPrint(tools, change.data) : null), write,
+      );
     },
   };
 }

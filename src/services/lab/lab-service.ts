@@ -16,13 +16,14 @@ import type { AskServer, LocalServerStart, Ports } from '../ports.ts';
 import type { ProfilesService } from '../profiles/profiles-service.ts';
 import { newId } from '../util/ids.ts';
 import { localClient, localConnectString, type ClientParts } from './first-write.ts';
+import { LabClients } from './lab-clients.ts';
 import { keepProfile } from './lab-profile.ts';
 import { LabRun, type Fill } from './lab-run.ts';
 import { createRolePoll, type RolePoll } from './role-poll.ts';
 import { plantSampleTree } from './sample-tree.ts';
 
 const LAB_VERSION = 1;
-const LABS_MAX = 32;
+export const LABS_MAX = 32;
 
 const StoredEnsemble = v.object({
   labId: v.string(),
@@ -34,6 +35,8 @@ const StoredEnsemble = v.object({
   stays: v.optional(v.boolean(), false),
   /** A person chose the client ports: they are not moved. */
   ownPorts: v.optional(v.boolean(), false),
+  /** It was made with the sample tree, in which small clients live. */
+  clients: v.optional(v.boolean(), false),
 });
 const StoredLabs = v.object({ servers: v.array(StoredEnsemble) });
 type StoredEnsemble = v.InferOutput<typeof StoredEnsemble>;
@@ -79,6 +82,7 @@ export function createLab(parts: LabParts): LabService {
 interface Held {
   stored: StoredEnsemble;
   readonly run: LabRun;
+  readonly clients: LabClients;
 }
 
 class Labs implements LabService {
@@ -110,12 +114,12 @@ class Labs implements LabService {
     const { name, servers: voters, observers, clientPort, engine, stays, sampleTree } = options;
     if (voters === 1 && observers > 0) throw new UsageError('BadOptions', 'observers need at least two servers to observe');
     const { servers } = await this.#document.get();
-    if (servers.length >= LABS_MAX) throw new UsageError('TooManyLabs', `there are ${servers.length} local ensembles already`);
+    if (servers.length >= LABS_MAX) throw new UsageError('TooManyLabs', `there are ${servers.length} local ensembles already: delete one of them`);
     const zookeeper = await this.#checkedEngine(engine, options.zookeeper);
     const labId = newId(ports.random);
     const { dir } = await ports.localServers.create(labId, { servers: voters, observers, clientPort });
     const stored = await this.#keep({
-      labId, name: name ?? freeName(servers, voters), dir, profileId: '', engine, zookeeper, stays, ownPorts: clientPort !== null,
+      labId, name: name ?? freeName(servers, voters), dir, profileId: '', engine, zookeeper, stays, ownPorts: clientPort !== null, clients: sampleTree,
     });
     const held = await this.#hold(stored);
     return this.#start(held, sampleTree ? (signal) => this.#fillIn(held.run, signal) : null);
@@ -165,7 +169,7 @@ class Labs implements LabService {
 
   async stop(labId: string): Promise<Lab> {
     const held = await this.#find(labId);
-    await held.run.stop();
+    await this.#stop(held);
     return shown(held);
   }
 
@@ -173,15 +177,17 @@ class Labs implements LabService {
     const held = await this.#find(labId);
     await held.run[action](serverId);
     await this.#followPorts(held);
+    this.#enliven(held);
     return shown(held);
   }
 
   async remove(labId: string, typedName: string): Promise<void> {
     const { ports, profiles, tell, closeConnections } = this.#parts;
     const held = await this.#find(labId);
-    const { stored: { name, profileId, dir }, run } = held;
+    const { stored: { name, profileId, dir }, run, clients } = held;
     if (typedName !== name) throw new UsageError('NameMismatch', `the name is “${name}”, and another was typed`);
     await closeConnections(profileId);
+    await clients.stop();
     await run.close();
     try {
       await ports.localServers.remove(dir);
@@ -204,8 +210,24 @@ class Labs implements LabService {
     this.#poll.stop();
     const active = [...this.#known].filter(({ run }) => run.isActive);
     const { app, localServers } = this.#parts.ports;
-    await Promise.all(active.map(({ stored, run }) => (stored.stays && app.serversMayStay ? run.leave() : run.stop())));
+    await Promise.all(active.map((held) => (held.stored.stays && app.serversMayStay ? this.#leave(held) : this.#stop(held))));
     await localServers.close();
+  }
+
+  /** The clients first, so that what they hold ends with them and not with their sessions, at the next start. */
+  async #stop({ run, clients }: Held): Promise<void> {
+    await clients.stop();
+    await run.stop();
+  }
+
+  async #leave({ run, clients }: Held): Promise<void> {
+    await clients.stop();
+    await run.leave();
+  }
+
+  /** Servers that serve have their clients, if they were made so. */
+  #enliven({ stored, run: { state, connectString }, clients }: Held): void {
+    if (stored.clients && state === 'running' && connectString !== null) clients.start(connectString);
   }
 
   async #find(labId: string): Promise<Held> {
@@ -222,9 +244,10 @@ class Labs implements LabService {
     const run = new LabRun({
       ports, openClient, askServer, dir: stored.dir, how: () => howOf(held.stored), changed: (moved) => this.#changed(held, moved),
     });
-    const held: Held = { stored, run };
+    const held: Held = { stored, run, clients: new LabClients(ports.startSampleClients) };
     const loaded = run.load().then(() => {
       this.#known.add(held);
+      this.#enliven(held);
       // Those that were found running have a role to tell.
       this.#poll.moved();
       return held;
@@ -236,12 +259,14 @@ class Labs implements LabService {
   #changed(held: Held, moved: boolean): void {
     this.#parts.tell('lab.changed', shown(held));
     if (!moved) return;
+    if (!held.run.isActive) void held.clients.stop();
     this.#poll.moved();
     this.moved.emit(held.stored.profileId);
   }
 
   async #start(held: Held, fill: Fill | null): Promise<Lab> {
     await held.run.start(fill);
+    this.#enliven(held);
     await this.#followPorts(held);
     return shown(held);
   }
@@ -289,8 +314,8 @@ class Labs implements LabService {
   }
 }
 
-function shown({ stored: { labId, name, dir, profileId, engine, zookeeper, stays }, run }: Held): Lab {
-  return { labId, name, engine, zookeeper, stays, dataDir: dir, profileId, ...run.shown() };
+function shown({ stored: { labId, name, dir, profileId, engine, zookeeper, stays, clients }, run }: Held): Lab {
+  return { labId, name, engine, zookeeper, stays, clients, dataDir: dir, profileId, ...run.shown() };
 }
 
 function howOf({ engine, zookeeper, stays, ownPorts }: StoredEnsemble): LocalServerStart {

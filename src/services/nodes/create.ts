@@ -1,14 +1,14 @@
 /** Creating nodes of every kind, with their missing parents where that is asked for. */
 
 import type { CancelSignal } from '../../base/signal.ts';
+import { isThere } from '../../client/presence.ts';
 import type { Params, Result } from '../../contract/contract.ts';
 import { OPEN_ACL } from '../../model/acl.ts';
 import { CreateMode, isSequential, isTtl, TTL_MS_MAX } from '../../model/create-mode.ts';
-import { UsageError } from '../../model/errors.ts';
+import { UsageError, isAnswer } from '../../model/errors.ts';
 import { createPathProblem, parentPath, pathLineage } from '../../model/zpath.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { readInfoOf } from '../connections/read-info.ts';
-import { isAnswer } from './read-write.ts';
 
 type Kind = Params<'node.create'>['kind'];
 
@@ -80,8 +80,7 @@ async function missingAbove(connection: OpenConnection, path: string, signal: Ca
   const parent = parentPath(path);
   for (const ancestor of parent === null ? [] : pathLineage(parent).reverse()) {
     if (ancestor === '/') break;
-    const { stat } = await connection.client.exists(ancestor, { signal });
-    if (stat !== null) break;
+    if (await isThere(connection.client, ancestor, { signal })) break;
     missing.unshift(ancestor);
   }
   return missing;

@@ -3,12 +3,13 @@
  * stat along, and no data). Bounded in requests under way and in nodes.
  */
 
+import { isAnswer } from '../../model/errors.ts';
 import type { CancelSignal } from '../../base/signal.ts';
+import { findStat, isRefused } from '../../client/presence.ts';
 import type { Stat } from '../../model/stat.ts';
 import { joinPath } from '../../model/zpath.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { createCancel, throwIfCancelled } from '../../tasks/cancel.ts';
-import { isAnswer } from './read-write.ts';
 
 /** Requests of a walk under way at once. */
 const WALK_AT_ONCE_MAX = 32;
@@ -17,38 +18,43 @@ const NODES_MAX = 500_000;
 
 export interface PlannedNode {
   readonly path: string;
+  /** -1 for a node that does not show it: it goes whatever was done to it since. */
   readonly version: number;
-  readonly czxid: bigint;
+  /** Null where it is not shown either. */
+  readonly czxid: bigint | null;
   readonly ephemeral: boolean;
   readonly dataLength: number;
 }
 
 export interface Walk {
-  /** Parents before children. Without those whose stat could not be read. */
+  /** Parents before children. Without those of `closed`. */
   readonly planned: readonly PlannedNode[];
   /** Nodes that were found, readable or not. */
   readonly found: number;
   readonly unreadable: readonly string[];
+  /** Those of the unreadable that have children: nobody who cannot list these can delete them. */
+  readonly closed: readonly string[];
   /** There are more nodes than the limit: the plan is not whole. */
   readonly truncated: boolean;
 }
 
 /**
- * Walks a subtree.
+ * Walks one subtree, or several that stand side by side.
  *
+ * @param tops the topmost node of each
  * @param limit most nodes, the topmost included
  * @param onProgress told how many nodes have been looked at, of how many that are known
- * @throws KeeperError NoNode when the topmost node is not there; CancelledError; weather
+ * @throws KeeperError NoNode when the only topmost node is not there; CancelledError; weather
  */
 export async function walkSubtree(
   connection: OpenConnection,
-  path: string,
+  tops: readonly string[],
   limit: number,
   signal: CancelSignal,
   onProgress: (done: number, found: number) => void,
 ): Promise<Walk> {
   const walker = new Walker(connection, Math.min(limit, NODES_MAX), signal, onProgress);
-  return walker.run(path);
+  return walker.run(tops);
 }
 
 interface Looked {
@@ -64,7 +70,8 @@ class Walker {
   readonly #onProgress: (done: number, found: number) => void;
   readonly #planned: PlannedNode[] = [];
   readonly #unreadable: string[] = [];
-  #found = 1;
+  readonly #closed: string[] = [];
+  #found = 0;
   #done = 0;
   #truncated = false;
 
@@ -75,13 +82,17 @@ class Walker {
     this.#onProgress = onProgress;
   }
 
-  async run(top: string): Promise<Walk> {
+  async run(tops: readonly string[]): Promise<Walk> {
+    const [only = ''] = tops.length === 1 ? tops : [];
+    this.#found = tops.length;
+    this.#truncated = tops.length > this.#limit;
     // Level by level keeps parents before children without sorting.
-    for (let level = [top]; level.length > 0 && !this.#truncated; ) level = await this.#walkLevel(level, top);
+    for (let level = [...tops]; level.length > 0 && !this.#truncated; ) level = await this.#walkLevel(level, only);
     return {
       planned: this.#planned,
       found: this.#found,
       unreadable: this.#unreadable,
+      closed: this.#closed,
       truncated: this.#truncated,
     };
   }
@@ -114,10 +125,8 @@ class Walker {
     } else {
       const { stat, children, readable } = looked;
       if (!readable) this.#unreadable.push(path);
-      if (stat !== null) {
-        const ephemeral = stat.ephemeralOwner !== 0n;
-        this.#planned.push({ path, version: stat.version, czxid: stat.czxid, ephemeral, dataLength: stat.dataLength });
-      }
+      if (!readable && stat !== null && stat.numChildren > 0) this.#closed.push(path);
+      else this.#planned.push(stat === null ? unseen(path) : seen(path, stat));
       this.#found += children.length;
       if (this.#found > this.#limit) this.#truncated = true;
       else for (const name of children) below.push(joinPath(path, name));
@@ -132,19 +141,25 @@ class Walker {
       return { stat, children, readable: true };
     } catch (error) {
       if (isAnswer(error, 'NoNode') && !isTop) return null;
-      if (!isAnswer(error, 'NoAuth')) throw error;
+      if (!isRefused(error)) throw error;
     }
     return this.#lookFromOutside(path, signal);
   }
 
-  /** exists needs no permission before 3.8.4, and tells the version that the deletion needs. */
+  /** A deletion needs a right on the parent alone: a node that shows nothing of itself can go all the same. */
   async #lookFromOutside(path: string, signal: CancelSignal): Promise<Looked | null> {
     try {
-      const { stat } = await this.#connection.client.exists(path, { signal });
+      const { stat } = await findStat(this.#connection.client, path, { signal });
       return stat === null ? null : { stat, children: [], readable: false };
     } catch (error) {
-      if (isAnswer(error, 'NoAuth')) return { stat: null, children: [], readable: false };
+      if (isRefused(error)) return { stat: null, children: [], readable: false };
       throw error;
     }
   }
 }
+
+function seen(path: string, { version, czxid, ephemeralOwner, dataLength }: Stat): PlannedNode {
+  return { path, version, czxid, ephemeral: ephemeralOwner !== 0n, dataLength };
+}
+
+const unseen = (path: string): PlannedNode => ({ path, version: -1, czxid: null, ephemeral: false, dataLength: 0 });

@@ -6,10 +6,11 @@
 
 import type { Clock } from '../../base/clock.ts';
 import type { CancelSignal } from '../../base/signal.ts';
+import { isThere } from '../../client/presence.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import type { DeleteOutcome } from '../../contract/nodes.ts';
 import type { InferOutput } from 'valibot';
-import { ZooError } from '../../model/errors.ts';
+import { ZooError, isAnswer } from '../../model/errors.ts';
 import { parentPath } from '../../model/zpath.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { imageOf } from '../history/image-of.ts';
@@ -18,7 +19,6 @@ import { toFailure, makeFailure } from '../failure.ts';
 import { withTimeout } from '../../tasks/cancel.ts';
 import { mapPooled } from '../../tasks/pool.ts';
 import type { PlannedNode } from './delete-preview.ts';
-import { isAnswer } from './read-write.ts';
 
 type Outcome = InferOutput<typeof DeleteOutcome>;
 
@@ -37,7 +37,7 @@ const FIND_OUT_MS = 15_000;
  * Runs the deletion.
  *
  * @param planned parents before children, as the preview found them
- * @param unplanned nodes below that are not in the plan because they could not be read
+ * @param closed nodes that are not in the plan, because they have children that cannot be listed
  * @param onProgress told how many of the plan are through
  * @param journal where each node goes before it is deleted
  */
@@ -45,13 +45,13 @@ export async function deletePlanned(
   connection: OpenConnection,
   clock: Clock,
   planned: readonly PlannedNode[],
-  unplanned: readonly string[],
+  closed: readonly string[],
   signal: CancelSignal,
   onProgress: (done: number) => void,
   journal: OpenOperation,
 ): Promise<Outcome> {
   const run = new DeleteRun(connection, clock, planned, signal, onProgress, journal);
-  for (const path of unplanned) run.leaveUnreadable(path);
+  for (const path of closed) run.leaveClosed(path);
   return run.run();
 }
 
@@ -89,8 +89,8 @@ class DeleteRun {
     this.#journal = journal;
   }
 
-  leaveUnreadable(path: string): void {
-    this.#leave(path, makeFailure('answer', 'NoAuth', 'it could not be looked at, so it is left alone', path));
+  leaveClosed(path: string): void {
+    this.#leave(path, makeFailure('answer', 'NotEmpty', 'it has children that cannot be listed', path));
   }
 
   async run(): Promise<Outcome> {
@@ -130,7 +130,7 @@ class DeleteRun {
       await this.#journal.keep(images.filter((image) => image !== null));
       images.forEach((image, at) => {
         const { path, czxid } = nodes[at] as PlannedNode;
-        if (image !== null && image.stat.czxid !== czxid) this.#madeAnew.add(path);
+        if (image !== null && czxid !== null && image.stat.czxid !== czxid) this.#madeAnew.add(path);
       });
       return true;
     } catch (error) {
@@ -168,6 +168,7 @@ class DeleteRun {
     }
     try {
       await this.#connection.client.delete(path, version);
+      this.#connection.notes.deleted(path);
       this.#deleted++;
     } catch (error) {
       // Somebody else was quicker: that is what was wanted.
@@ -201,8 +202,7 @@ class DeleteRun {
   /** @returns null when that cannot be found out in time */
   async #lookAt(path: string): Promise<boolean | null> {
     if (this.#connection.ended) return null;
-    const look = async (signal: CancelSignal): Promise<boolean> =>
-      (await this.#connection.client.exists(path, { signal })).stat !== null;
+    const look = (signal: CancelSignal): Promise<boolean> => isThere(this.#connection.client, path, { signal });
     try {
       return await withTimeout(this.#clock, FIND_OUT_MS, undefined, look, null);
     } catch (error) {

@@ -6,6 +6,7 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { Params, Result } from '../../contract/contract.ts';
 import { UsageError } from '../../model/errors.ts';
+import { joinPath, parentPath, pathLineage, pathProblem } from '../../model/zpath.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { Tell } from '../context.ts';
 import type { Journal } from '../history/journal.ts';
@@ -27,6 +28,8 @@ interface Preview {
   readonly token: string;
   readonly connectionId: string;
   readonly path: string;
+  /** What goes below the node at `path`, which stays; null: the node itself. */
+  readonly only: readonly string[] | null;
   readonly walk: Walk;
   /** Monotonic, ms. */
   readonly expiresMs: number;
@@ -75,46 +78,66 @@ export function createDeletions(
   };
 
   return {
-    async preview({ connectionId, path, limit, jobId }, signal) {
-      if (SYSTEM_PATHS.includes(path)) throw new UsageError('BadPath', `${path} belongs to ZooKeeper and cannot be deleted`);
+    async preview({ connectionId, path, only = null, limit, jobId }, signal) {
+      const tops = topsOf(path, only);
       const connection = connections.get(connectionId);
-      let found = 1;
+      let found = tops.length;
       const progress = progressOf(jobId, () => found);
       const onProgress = (done: number, known: number): void => {
         found = known;
         progress.update(done);
       };
-      const walk = await walkSubtree(connection, path, limit, signal, onProgress).finally(progress.end);
+      const walk = await walkSubtree(connection, tops, limit, signal, onProgress).finally(progress.end);
       const token = walk.truncated ? '' : newId(random);
       const expiresMs = clock.monotonicMs() + PREVIEW_LIFE_MS;
-      if (!walk.truncated) previews = [...previews, { token, connectionId, path, walk, expiresMs }].slice(-PREVIEWS_MAX);
-      return shown(path, walk, token);
+      if (!walk.truncated) previews = [...previews, { token, connectionId, path, only, walk, expiresMs }].slice(-PREVIEWS_MAX);
+      return shown({ path, only, tops }, walk, token);
     },
     async run(params, signal) {
       const connection = connections.get(params.connectionId);
-      const { walk, path } = take(params);
+      const { walk, path, only } = take(params);
       const total = walk.planned.length;
       const progress = progressOf(params.jobId, () => total);
-      const planned = new Set(walk.planned.map((node) => node.path));
-      const unplanned = walk.unreadable.filter((entry) => !planned.has(entry));
       const { profile } = connection;
-      const operation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'delete', path });
-      const outcome = await deletePlanned(connection, clock, walk.planned, unplanned, signal, progress.update, operation).finally(progress.end);
+      const operation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'delete', path, ...(only === null ? {} : { below: true as const }) });
+      const outcome = await deletePlanned(connection, clock, walk.planned, walk.closed, signal, progress.update, operation).finally(progress.end);
       await operation.end();
       const { deleted, leftCount = 0 } = outcome;
-      const detail = deleted === 1 && leftCount === 0 ? null : `${deleted} nodes deleted, ${leftCount} left alone`;
-      if (deleted > 0) connection.feed.addWrite('delete', path, null, detail);
+      const detail = deleted === 1 && leftCount === 0 && only === null ? null : `${deleted} nodes deleted, ${leftCount} left alone`;
+      if (deleted > 0) connection.feed.addWrite(only === null ? 'delete' : 'deleteBelow', path, null, detail);
       return outcome;
     },
   };
 }
 
-function shown(path: string, walk: Walk, token: string): Result<'node.deletePreview'> {
-  const { planned, found, unreadable, truncated } = walk;
+/** The topmost nodes of a deletion, none below another. @throws UsageError BadPath */
+function topsOf(path: string, only: readonly string[] | null): string[] {
+  const chosen = new Set(only === null ? [path] : only.map((relative) => joinPath(path, relative)));
+  for (const top of chosen) {
+    if (SYSTEM_PATHS.includes(top)) throw new UsageError('BadPath', `${top} belongs to ZooKeeper and cannot be deleted`);
+    const problem = only === null ? null : pathProblem(top);
+    if (problem !== null) throw new UsageError('BadPath', `${top}: ${problem}`);
+  }
+  return [...chosen].filter((top) => !pathLineage(top).slice(0, -1).some((above) => chosen.has(above)));
+}
+
+interface Asked {
+  readonly path: string;
+  readonly only: readonly string[] | null;
+  readonly tops: readonly string[];
+}
+
+function shown({ path, only, tops }: Asked, walk: Walk, token: string): Result<'node.deletePreview'> {
+  const { unreadable, truncated } = walk;
+  const staying = stayingOf(walk, new Set(tops));
+  const planned = walk.planned.filter((node) => !staying.has(node.path));
   const sum = (of: (node: PlannedNode) => number): number => planned.reduce((total, node) => total + of(node), 0);
   return {
     path,
-    nodes: found,
+    ...(only === null ? {} : { only: [...only] }),
+    nodes: walk.found - staying.size,
+    staying: staying.size,
+    unseen: sum(({ version }) => (version < 0 ? 1 : 0)),
     bytes: sum((node) => node.dataLength),
     ephemerals: sum((node) => (node.ephemeral ? 1 : 0)),
     unreadable: unreadable.slice(0, UNREADABLE_SHOWN_MAX),
@@ -124,4 +147,13 @@ function shown(path: string, walk: Walk, token: string): Result<'node.deletePrev
       .map(({ path: at, ephemeral, dataLength, version }) => ({ path: at, ephemeral, dataLength, version })),
     token,
   };
+}
+
+/** Nodes with children that cannot be listed, and all that is above them. */
+function stayingOf({ closed }: Walk, tops: ReadonlySet<string>): Set<string> {
+  const staying = new Set<string>();
+  for (const path of closed) {
+    for (let at: string | null = path; at !== null && !staying.has(at); at = tops.has(at) ? null : parentPath(at)) staying.add(at);
+  }
+  return staying;
 }

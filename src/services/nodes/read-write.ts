@@ -1,9 +1,10 @@
 /** Reading and writing a node's data. A write names the version that was shown; a conflict brings what stands there now. */
 
 import type { CancelSignal } from '../../base/signal.ts';
+import { findStat } from '../../client/presence.ts';
 import type { Params } from '../../contract/contract.ts';
 import type { NodeValue, WriteOutcome } from '../../contract/nodes.ts';
-import { KeeperError } from '../../model/errors.ts';
+import { isAnswer } from '../../model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { OtherNode, type Kept } from '../history/keep.ts';
 import { readInfoOf } from '../connections/read-info.ts';
@@ -18,13 +19,24 @@ export async function readNode(connection: OpenConnection, path: string, watch: 
   return { path, data: plainData(data), stat, read: readInfoOf(reply) };
 }
 
+/**
+ * The same behind a `sync`. Whichever server answers the read, it has what the leader had then: a session is never let
+ * in by a server that has seen less than the session has.
+ *
+ * @throws KeeperError NotReadOnly from a server that has lost its quorum
+ */
+export async function readNewest(connection: OpenConnection, path: string, watch: boolean, signal: CancelSignal): Promise<NodeValue> {
+  await connection.client.sync(path, { signal });
+  return { ...await readNode(connection, path, watch, signal), newest: true };
+}
+
 /** The stat alone; null when there is no such node. */
 export async function readStat(
   connection: OpenConnection,
   path: string,
   signal: CancelSignal,
 ): Promise<Pick<NodeValue, 'stat' | 'read'> | null> {
-  const { stat, reply } = await connection.client.exists(path, { signal });
+  const { stat, reply } = await findStat(connection.client, path, { signal });
   return stat === null ? null : { stat, read: readInfoOf(reply) };
 }
 
@@ -60,8 +72,3 @@ export async function writeNode(
 
 /** Whether a write found something else than what was shown. */
 export const isConflict = (error: unknown): boolean => error instanceof OtherNode || isAnswer(error, 'BadVersion');
-
-/** Whether the server answered with this code. */
-export function isAnswer(error: unknown, code: string): error is KeeperError {
-  return error instanceof KeeperError && error.code === code;
-}

@@ -8,7 +8,7 @@ import type { ClientOptions, ZooKeeper } from '../../client/api.ts';
 import { formatConnectString, parseConnectString } from '../../client/connect-string.ts';
 import type { ProfileDraft, TestStep } from '../../contract/connections.ts';
 import { clientOptionsOf } from '../connections/connections-service.ts';
-import { hearRefusals, helpOf, openWay, saslLoginOf, type WayHelpers } from '../connections/way.ts';
+import { hearRefusals, helpOf, needsPerson, openWay, saslLoginOf, type WayHelpers } from '../connections/way.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { Ports } from '../ports.ts';
 import { accessSecretsOfDraft, credentialsOfDraft } from '../profiles/credentials.ts';
@@ -70,7 +70,7 @@ async function walk(
   }
   // Without credentials at first, so that a refused password is told from a session that never came.
   const connectString = formatConnectString({ ...target, servers: reached });
-  const { transport, refusals } = hearRefusals(ports.transport, reached.length, ({ layer, code }, reason) => (layer === 'tls' ? { code, reason } : null));
+  const { transport, refusals } = hearRefusals(ports.transport, reached.length, (failure, reason) => (needsPerson(failure) ? { code: failure.code, reason } : null));
   const misfit = new Promise<Misfit>((resolve) => {
     void refusals.then((all) => all?.slice(-1).forEach(resolve));
   });

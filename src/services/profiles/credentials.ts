@@ -13,6 +13,12 @@ export interface Credentials {
   readonly secret: string;
 }
 
+type User = Pick<Credentials, 'scheme' | 'user'>;
+
+export function sameUser(a: User, b: User): boolean {
+  return a.scheme === b.scheme && a.user === b.user;
+}
+
 /** The key of a profile's auth entry in the SecretStore. */
 export function secretKey(profileId: string, entryId: string): string {
   return `profile/${profileId}/auth/${entryId}`;

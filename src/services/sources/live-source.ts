@@ -4,7 +4,7 @@ import type { Clock } from '../../base/clock.ts';
 import { readAcl } from '../acl/acl-service.ts';
 import { identitiesOf, type IdentityParts } from '../acl/identities.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { readNode, readStat } from '../nodes/read-write.ts';
+import { readNewest, readNode, readStat } from '../nodes/read-write.ts';
 import { listChildren } from '../tree/children.ts';
 import { readRowStats } from '../tree/row-stats.ts';
 import type { Source } from './source.ts';
@@ -18,7 +18,7 @@ export function liveSource(parts: LiveParts, connection: OpenConnection): Source
   return {
     children: (path, wish, signal) => listChildren(connection, path, wish, nowMs(), signal),
     rows: (paths, signal) => readRowStats(connection, () => identitiesOf(parts, connection), paths, nowMs(), signal),
-    read: (path, watch, signal) => readNode(connection, path, watch, signal),
+    read: (path, watch, signal, newest) => (newest === true ? readNewest : readNode)(connection, path, watch, signal),
     stat: (path, signal) => readStat(connection, path, signal),
     acl: (path, signal) => readAcl(parts, connection, path, signal),
     side: (path) => ({ kind: 'live', connectionId: connection.id, path }),

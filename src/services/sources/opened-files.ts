@@ -15,7 +15,7 @@ import { fileSource, type FileName } from './file-source.ts';
 import type { Source } from './source.ts';
 
 /** Each is held in memory, without its data. */
-const FILES_MAX = 16;
+export const FILES_MAX = 16;
 const PROGRESS_INTERVAL_MS = 200;
 
 export interface OpenedFile {

@@ -21,8 +21,11 @@ export interface Source {
   children(path: string, wish: ListWish, signal: CancelSignal): Promise<Children>;
   /** One answer for each path, in the same order; a node that cannot be read says why and spoils no other. */
   rows(paths: readonly string[], signal: CancelSignal): Promise<RowStat[]>;
-  /** @param watch to be told when it changes, where the source can */
-  read(path: string, watch: boolean, signal: CancelSignal): Promise<NodeValue>;
+  /**
+   * @param watch to be told when it changes, where the source can
+   * @param newest as new as the source can tell; a file stands still
+   */
+  read(path: string, watch: boolean, signal: CancelSignal, newest?: boolean): Promise<NodeValue>;
   /** Null when there is no such node. */
   stat(path: string, signal: CancelSignal): Promise<Pick<NodeValue, 'stat' | 'read'> | null>;
   /** @throws UsageError NotInFile where it does not have the node's ACL */

@@ -5,6 +5,7 @@ import type { IdentityParts } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { Ports } from '../ports.ts';
+import { readBriefs } from '../nodes/brief.ts';
 import { liveSource } from './live-source.ts';
 import { OpenedFiles } from './opened-files.ts';
 import type { Source } from './source.ts';
@@ -47,14 +48,15 @@ export class Sources {
   }
 }
 
-type Names = 'tree.children' | 'tree.stats' | 'node.read' | 'node.stat' | 'acl.read' | 'connections.list' | 'connections.close' | 'connections.openFile';
+type Names = 'tree.children' | 'tree.stats' | 'node.briefs' | 'node.read' | 'node.stat' | 'acl.read' | 'connections.list' | 'connections.close' | 'connections.openFile';
 
 export function sourceHandlers(sources: Sources, connections: ConnectionsService): HandlersOf<Names> {
   const { files } = sources;
   return {
     'tree.children': ({ connectionId, path, wideAbove, watch }, { signal }) => sources.get(connectionId).children(path, { wideAbove, watch }, signal),
     'tree.stats': ({ connectionId, paths }, { signal }) => sources.get(connectionId).rows(paths, signal),
-    'node.read': ({ connectionId, path, watch }, { signal }) => sources.get(connectionId).read(path, watch, signal),
+    'node.briefs': ({ connectionId, paths }, { signal }) => readBriefs(sources.get(connectionId), paths, signal),
+    'node.read': ({ connectionId, path, watch, newest }, { signal }) => sources.get(connectionId).read(path, watch, signal, newest),
     'node.stat': ({ connectionId, path }, { signal }) => sources.get(connectionId).stat(path, signal),
     'acl.read': ({ connectionId, path }, { signal }) => sources.get(connectionId).acl(path, signal),
     'connections.list': () => [...connections.list(), ...files.list()],

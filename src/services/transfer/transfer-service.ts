@@ -22,7 +22,7 @@ import { splitOperation } from './split-operation.ts';
 import { connectionsOf, engineWork, filesOf, jobOptionsOf, withConnections, writtenBy, type WorkParts } from './works.ts';
 
 /** Each has up to two sessions and its own share of the servers. */
-const RUNNING_MAX = 4;
+export const RUNNING_MAX = 4;
 /** Ended jobs that are kept; previews go with the app. */
 const ENDED_MAX = 100;
 const PREVIEWS_MAX = 16;

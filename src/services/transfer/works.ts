@@ -79,7 +79,7 @@ export async function engineWork(parts: WorkParts, work: TransferWork, goesOn: b
     case 'export': {
       const file = absolute(parts.files, work.file);
       const output = parts.files.output({ file, compression: work.compression, overwrite: work.overwriteFile });
-      return { kind: 'export', from: await live(work.connectionId, work.path), to: goesOn ? output : anew(output) };
+      return { kind: 'export', from: await live(work.connectionId, work.path), to: goesOn ? output : anew(output), format: work.format, only: work.only };
     }
     case 'compare':
       return { kind: 'compare', a: await side(work.a), b: await side(work.b) };

@@ -5,6 +5,7 @@
 
 import type { Clock } from '../../base/clock.ts';
 import type { WatchedEvent, Watcher, ZooKeeper } from '../../client/api.ts';
+import { isRefused } from '../../client/presence.ts';
 import type { WatchInfo } from '../../contract/watches.ts';
 import { EventType } from '../../model/watch.ts';
 import { createThrottle, type Throttle } from '../../tasks/throttle.ts';
@@ -14,6 +15,8 @@ export const FEED_VALUE_BYTES_MAX = 4_096;
 const CHANGED_INTERVAL_MS = 250;
 /** Reads for the feed that may be under way at once; beyond that an event goes without its value. */
 const READS_MAX = 8;
+/** Watches that had their one event and are listed still, the newest ones. */
+const FIRED_MAX = 100;
 
 export interface PersonsWatch {
   readonly watchId: string;
@@ -23,7 +26,10 @@ export interface PersonsWatch {
   readonly setAtMs: number;
   readonly watcher: Watcher;
   events: number;
-  expired: boolean;
+  ended: 'expired' | 'fired' | null;
+  endedAtMs: number | null;
+  /** See WatchInfo. */
+  unread: boolean;
 }
 
 export interface NodeValueRead {
@@ -36,7 +42,7 @@ export class PersonsWatches {
   readonly #watches = new Map<string, PersonsWatch>();
   /** How many persistent and recursive watches stand at a path. */
   readonly #durable = new Map<string, number>();
-  readonly #fired = new WeakMap<WatchedEvent, PersonsWatch>();
+  readonly #owners = new WeakMap<WatchedEvent, PersonsWatch>();
   readonly #throttle: Throttle;
   readonly #clock: Clock;
   #reads = 0;
@@ -57,7 +63,9 @@ export class PersonsWatches {
       setAtMs: this.#clock.wallMs(),
       watcher: (event) => this.#onEvent(watch, event),
       events: 0,
-      expired: false,
+      ended: null,
+      endedAtMs: null,
+      unread: false,
     };
     return watch;
   }
@@ -82,12 +90,14 @@ export class PersonsWatches {
 
   /** The kinds of the watches that stand at exactly this path. */
   kindsAt(path: string): Set<WatchInfo['kind']> {
-    return new Set([...this.#watches.values()].filter((watch) => watch.path === path && !watch.expired).map(({ kind }) => kind));
+    return new Set([...this.#watches.values()].filter((watch) => watch.path === path && watch.ended === null).map(({ kind }) => kind));
   }
 
-  /** Lists a watch that is set. One that fired before the answer came has had its end already. */
+  /** Lists a watch that is set, in the place of one like it that had fired. */
   admit(watch: PersonsWatch): void {
-    if (!(watch.oneShot && watch.events > 0)) this.#watches.set(watch.watchId, watch);
+    for (const { watchId, path, kind } of this.#fired()) if (path === watch.path && kind === watch.kind) this.#watches.delete(watchId);
+    this.#watches.set(watch.watchId, watch);
+    for (const { watchId } of this.#fired().slice(0, -FIRED_MAX)) this.#watches.delete(watchId);
     this.#throttle.request();
   }
 
@@ -101,14 +111,14 @@ export class PersonsWatches {
 
   /** The session is over, and with it every watch: they stay in the list as ended. */
   endAll(): void {
-    for (const watch of this.#watches.values()) watch.expired = true;
+    for (const watch of this.#watches.values()) watch.ended ??= 'expired';
     this.#durable.clear();
     if (this.#watches.size > 0) this.#throttle.request();
   }
 
   /** Takes those that ended with their session out of the list, to be set again. */
   takeEnded(): PersonsWatch[] {
-    const ended = [...this.#watches.values()].filter(({ expired }) => expired);
+    const ended = [...this.#watches.values()].filter((watch) => watch.ended === 'expired');
     for (const { watchId } of ended) this.#watches.delete(watchId);
     return ended;
   }
@@ -124,27 +134,28 @@ export class PersonsWatches {
   }
 
   infoOf(watch: PersonsWatch): WatchInfo {
-    const { watchId, path, kind, oneShot, setAtMs, events } = watch;
-    return { watchId, connectionId: this.#connectionId, path, kind, oneShot, setAtMs, events, ended: watch.expired ? 'expired' : null };
+    const { watcher: _, ...info } = watch;
+    return { ...info, connectionId: this.#connectionId };
   }
 
+  /** Those that stand, or stood when their session ended. */
   get size(): number {
-    return this.#watches.size;
+    return this.#watches.size - this.#fired().length;
   }
 
   /** Whose watch the event was; null for the app's own. Answers once for an event. */
   takeFired(event: WatchedEvent): PersonsWatch | null {
-    const watch = this.#fired.get(event) ?? null;
-    this.#fired.delete(event);
+    const watch = this.#owners.get(event) ?? null;
+    this.#owners.delete(event);
     return watch;
   }
 
   /**
    * Reads a node's data for the feed. Gentle: few at once, none when the connection is busy.
    *
-   * @returns null when it is not read now; the promise gives null for what is too long or cannot be read
+   * @returns null when it is not read now; the promise gives null for what is too long or not there
    */
-  readValue(client: ZooKeeper, path: string): Promise<NodeValueRead | null> | null {
+  readValue(client: ZooKeeper, path: string): Promise<NodeValueRead | 'refused' | null> | null {
     if (this.#reads >= READS_MAX || client.load.queued > 0) return null;
     this.#reads++;
     return client
@@ -152,12 +163,27 @@ export class PersonsWatches {
       .then(({ data, stat }) =>
         (data?.length ?? 0) > FEED_VALUE_BYTES_MAX ? null : { data, mzxid: stat.mzxid },
       )
-      .catch(() => null)
+      .catch((error: unknown) => (isRefused(error) ? 'refused' : null))
       .finally(() => this.#reads--);
+  }
+
+  /** After new credentials: what could not be read may be readable now. */
+  async readAgain(client: ZooKeeper): Promise<void> {
+    for (const watch of [...this.#watches.values()].filter(({ unread }) => unread)) {
+      const read = this.readValue(client, watch.path);
+      if (read === null) return;
+      watch.unread = (await read) === 'refused';
+      this.#throttle.request();
+    }
   }
 
   stop(): void {
     this.#throttle.stop();
+  }
+
+  /** Oldest first. */
+  #fired(): PersonsWatch[] {
+    return [...this.#watches.values()].filter(({ ended }) => ended === 'fired');
   }
 
   #onEvent(watch: PersonsWatch, event: WatchedEvent): void {
@@ -165,8 +191,12 @@ export class PersonsWatches {
     if (event.type < EventType.NodeCreated || event.type > EventType.NodeChildrenChanged) return;
     watch.events++;
     // Several watches may see one event; the feed names the first.
-    if (!this.#fired.has(event)) this.#fired.set(event, watch);
-    if (watch.oneShot) this.#watches.delete(watch.watchId);
+    if (!this.#owners.has(event)) this.#owners.set(event, watch);
+    if (event.path === watch.path) watch.unread = false;
+    if (watch.oneShot) {
+      watch.ended = 'fired';
+      watch.endedAtMs = this.#clock.wallMs();
+    }
     this.#throttle.request();
   }
 }

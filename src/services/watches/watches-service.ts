@@ -3,19 +3,18 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { ZooKeeper } from '../../client/api.ts';
 import type { WatchInfo } from '../../contract/watches.ts';
-import { UsageError, ZooError } from '../../model/errors.ts';
+import { UsageError, ZooError, isAnswer } from '../../model/errors.ts';
 import { AddWatchMode, WatcherType } from '../../model/watch.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { isAtLeast, serverVersion } from '../connections/server-version.ts';
 import type { HandlersOf } from '../context.ts';
-import { isAnswer } from '../nodes/read-write.ts';
 import type { AskServer, Ports } from '../ports.ts';
 import { createCancel } from '../../tasks/cancel.ts';
 import { newId } from '../util/ids.ts';
 import { FEED_VALUE_BYTES_MAX, type PersonsWatch } from './persons-watches.ts';
 
-const WATCHES_MAX = 1_000;
+export const WATCHES_MAX = 1_000;
 
 /** Sets a watch. @throws UsageError TooManyWatches, WatchConflict; KeeperError NoNode (data, children), Unimplemented (before 3.6) */
 async function addWatch(
@@ -27,7 +26,7 @@ async function addWatch(
   signal: CancelSignal,
 ): Promise<WatchInfo> {
   const { watches, client } = connection;
-  if (watches.size >= WATCHES_MAX) throw new UsageError('TooManyWatches', `${watches.size} watches are set already`);
+  if (watches.size >= WATCHES_MAX) throw new UsageError('TooManyWatches', `${watches.size} watches are set already: stop one of them`);
   await refuseConflict(askServer, connection, path, kind);
   const watch = watches.prepare(watchId, path, kind);
   watches.begin(watch);
@@ -92,8 +91,9 @@ async function versionOrNull(askServer: AskServer, connection: OpenConnection): 
   }
 }
 
-async function setOnServer(connection: OpenConnection, { path, kind, watcher }: PersonsWatch, signal: CancelSignal): Promise<void> {
+async function setOnServer(connection: OpenConnection, watch: PersonsWatch, signal: CancelSignal): Promise<void> {
   const { client } = connection;
+  const { path, kind, watcher } = watch;
   switch (kind) {
     case 'data': {
       const { data, stat } = await client.getData(path, { watch: watcher, signal });
@@ -114,13 +114,15 @@ async function setOnServer(connection: OpenConnection, { path, kind, watcher }: 
       await client.addWatch(path, AddWatchMode.PERSISTENT_RECURSIVE, watcher, { signal });
       break;
   }
-  await readOldValue(connection, path);
+  await readOldValue(connection, watch);
 }
 
-/** The value that the feed shows as the old one when it changes; the watch is worth having without it. */
-async function readOldValue(connection: OpenConnection, path: string): Promise<void> {
+/** The value that the feed shows as the old one when it changes; without the right to it the watch may hear nothing. */
+async function readOldValue(connection: OpenConnection, watch: PersonsWatch): Promise<void> {
+  const { path } = watch;
   const value = await connection.watches.readValue(connection.client, path);
-  if (value !== null) noteValue(connection, path, value.data, value.mzxid);
+  if (value === 'refused') watch.unread = true;
+  else if (value !== null) noteValue(connection, path, value.data, value.mzxid);
 }
 
 function noteValue({ notes }: OpenConnection, path: string, data: Uint8Array | null, mzxid: bigint): void {
@@ -132,16 +134,15 @@ const TYPES: Readonly<Record<WatchInfo['kind'], WatcherType>> = {
   data: WatcherType.Data,
   exists: WatcherType.Data,
   children: WatcherType.Children,
-  // Servers before 3.9 do not know the types of their own for these.
-  persistent: WatcherType.Any,
-  recursive: WatcherType.Any,
+  persistent: WatcherType.Persistent,
+  recursive: WatcherType.PersistentRecursive,
 };
 
 async function removeWatch(connection: OpenConnection, watchId: string, signal: CancelSignal): Promise<void> {
   const watch = connection.watches.find(watchId);
   if (watch === undefined) throw new UsageError('UnknownWatch', `there is no watch ${watchId}`);
-  if (!watch.expired && !connection.ended) await removeFromServer(connection.client, watch, signal);
-  if (!watch.expired) connection.watches.end(watch);
+  if (watch.ended === null && !connection.ended) await removeFromServer(connection.client, watch, signal);
+  if (watch.ended === null) connection.watches.end(watch);
   connection.watches.remove(watchId);
   if (!watch.oneShot) connection.stale.uncovered(watch.path);
 }

@@ -7,29 +7,28 @@
 import { encodeUtf8 } from '../../base/text.ts';
 import { joinPath, pathProblem } from '../../model/zpath.ts';
 import { badExport } from '../format/layout.ts';
+import { LineSplitter } from '../format/lines.ts';
 import { relativePath } from '../order.ts';
 import type { NodeRecord } from '../record.ts';
-import { foreignRecord, impliedRecord, inOrder, type ForeignNode } from './in-order.ts';
+import { exactText } from './bytes.ts';
+import { foreignRecord, impliedRecord, type ForeignNode, type ReadPieces } from './in-order.ts';
 
 /** What zkui gives people without its admin role for nodes whose names hold "password" or "pwd". */
-const WITHHELD = 'SOPA/PIPA BLACKLISTED VALUE';
+export const WITHHELD = 'SOPA/PIPA BLACKLISTED VALUE';
 
-/**
- * Reads one. Nodes whose value zkui withheld are as if only their parents' children list spoke of them.
- *
- * @returns its nodes below `/`, in order
- * @throws UsageError BadExport with the line and the reason
- */
-export function readZkui(text: string): NodeRecord[] {
-  const nodes: ForeignNode[] = [];
-  text.split('\n').forEach((raw, index) => {
-    const line = raw.endsWith('\r') ? raw.slice(0, -1) : raw;
-    if (line.trim() === '' || line.trimStart().startsWith('#')) return;
-    nodes.push({ record: recordOf(line, index + 1), line: index + 1 });
+/** Its nodes below `/`, as they come. Those whose value zkui withheld are as if only their parents' children list spoke of them. */
+export const zkuiPieces: ReadPieces = () => {
+  const lines = new LineSplitter();
+  let line = 0;
+  const nodesOf = (texts: readonly Uint8Array[]): ForeignNode[] => texts.flatMap((bytes) => {
+    const text = exactText(bytes, ++line).replace(/\r?\n?$/, '');
+    return text.trim() === '' || text.trimStart().startsWith('#') ? [] : [{ record: recordOf(text, line), line }];
   });
-  if (nodes.length === 0) throw badExport(0, 'no node in it');
-  return inOrder(nodes);
-}
+  return {
+    push: (chunk) => nodesOf(lines.push(chunk)),
+    end: () => nodesOf([lines.rest()]),
+  };
+};
 
 /** The first two signs of equality are what zkui itself goes by when it imports. */
 function recordOf(line: string, number: number): NodeRecord {

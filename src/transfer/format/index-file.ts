@@ -9,6 +9,8 @@ import type { CancelSignal } from '../../base/signal.ts';
 import { decodeUtf8 } from '../../base/text.ts';
 import { UsageError } from '../../model/errors.ts';
 import { throwIfCancelled } from '../../tasks/cancel.ts';
+import { readForeign, type ForeignFormat } from '../foreign/foreign.ts';
+import { SLICE } from '../foreign/in-order.ts';
 import type { ExportInput, TransferTools } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import type { FileFacts } from '../source.ts';
@@ -16,7 +18,7 @@ import { asWritten } from './as-written.ts';
 import type { ExportHeader } from './layout.ts';
 import { LineSplitter } from './lines.ts';
 import { NodeIndex, type IndexedNode } from './node-index.ts';
-import { factsOfHeader, readForeign, sniff } from './open.ts';
+import { factsOfHeader, sniff } from './open.ts';
 import { fieldsOf, LineProblem, parseNode } from './parse.ts';
 import { ExportReader, type ExportPart } from './read.ts';
 
@@ -47,7 +49,7 @@ export async function indexFile(
   onNodes: (nodes: number) => void,
 ): Promise<IndexedFile> {
   const format = await sniff(input);
-  return format === 'zooscope' ? indexOwn(input, tools, signal, onNodes) : indexForeign(input, tools, format, onNodes);
+  return format === 'zooscope' ? indexOwn(input, tools, signal, onNodes) : indexForeign(input, tools, format, signal, onNodes);
 }
 
 async function indexOwn(
@@ -93,12 +95,19 @@ async function* counted(chunks: AsyncIterable<Uint8Array>, told: (bytes: number)
 async function indexForeign(
   input: ExportInput,
   tools: TransferTools,
-  format: 'zk_shell' | 'zkui',
+  format: ForeignFormat,
+  signal: CancelSignal | undefined,
   onNodes: (nodes: number) => void,
 ): Promise<IndexedFile> {
-  const { facts, records } = await readForeign(input, tools, format);
+  const { facts, records } = await readForeign(asWritten(input.chunks()), tools, format, (nodes) => {
+    throwIfCancelled(signal);
+    onNodes(nodes);
+  });
   const index = new NodeIndex();
-  records.forEach((record, i) => index.add(record, i));
+  for (let from = 0; from < records.length; from += SLICE) {
+    records.slice(from, from + SLICE).forEach((record, i) => index.add(record, from + i));
+    await tools.breathe();
+  }
   index.end();
   onNodes(index.size);
   return fileOf(facts, index, (_path, position) => Promise.resolve(records[position] as NodeRecord));

@@ -5,9 +5,7 @@
 
 import { concatBytes } from '../../base/bytes.ts';
 import { decodeUtf8 } from '../../base/text.ts';
-import { wholeText } from '../foreign/whole-text.ts';
-import { readZkShell } from '../foreign/zk-shell.ts';
-import { readZkui } from '../foreign/zkui.ts';
+import { readForeign } from '../foreign/foreign.ts';
 import type { ExportInput, TransferTools } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import type { CheckedFile, CheckFile, FileFacts } from '../source.ts';
@@ -24,23 +22,11 @@ const BATCH = 500;
 export const checkFile: CheckFile = async (input, tools, onNodes) => {
   const format = await sniff(input);
   if (format === 'zooscope') return checkOwn(input, tools, onNodes);
-  const { facts, records } = await readForeign(input, tools, format);
+  const { facts, records } = await readForeign(asWritten(input.chunks()), tools, format, onNodes);
   onNodes(records.length);
   const bytes = records.reduce((sum, { data }) => sum + (data?.length ?? 0), 0);
   return { facts, nodes: records.length, bytes, records: () => batches(records) };
 };
-
-/** Reads all of another program's export. @throws UsageError BadExport, FileFailed */
-export async function readForeign(
-  input: ExportInput,
-  tools: TransferTools,
-  format: 'zk_shell' | 'zkui',
-): Promise<{ readonly facts: FileFacts; readonly records: readonly NodeRecord[] }> {
-  const text = await wholeText(asWritten(input.chunks()));
-  const records = format === 'zkui' ? readZkui(text) : readZkShell(text, tools.base64);
-  const facts: FileFacts = { format, source: null, root: '/', atMs: null, zxid: null, kinds: false, acls: format === 'zk_shell' };
-  return { facts, records };
-}
 
 /** What an export of ours says of itself. */
 export function factsOfHeader({ source, root, atMs, zxid, options }: ExportHeader): FileFacts {
@@ -60,9 +46,11 @@ export async function sniff(input: ExportInput): Promise<FileFacts['format']> {
   const text = decodeUtf8(concatBytes(parts)).trimStart();
   // An object whose first key is a path; the header of an export of ours begins with another.
   if (/^\{\s*("\/|\}?$|\})/.test(text)) return 'zk_shell';
+  // A list of trees, or of none.
+  if (/^\[\s*(\{|\]|$)/.test(text)) return 'zoonavigator';
   if (text.startsWith('{')) return 'zooscope';
   if (/^(#|\/[^\n]*=|-\/)/.test(text)) return 'zkui';
-  throw badExport(1, 'neither an export of Zooscope nor one of zk_shell (JSON) or zkui (path=name=value)');
+  throw badExport(1, 'neither an export of Zooscope nor one of zk_shell or ZooNavigator (JSON), or zkui (path=name=value)');
 }
 
 async function checkOwn(input: ExportInput, tools: TransferTools, onNodes: (nodes: number) => void): Promise<CheckedFile> {

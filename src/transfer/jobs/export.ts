@@ -9,20 +9,22 @@ import { ExportReader } from '../format/read.ts';
 import { headerLine, nodeLine, trailerLine } from '../format/write.ts';
 import type { ExportOutput, Sha256 } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { openSide } from '../read-side.ts';
+import { leadsTo, openSide } from '../read-side.ts';
 import type { JobRun } from '../run.ts';
 import { isLeft, type RecordSource, type SourceEntry } from '../source.ts';
+import { noteLeft } from './export-notes.ts';
 
 /** What is lost by a crash: so many nodes, or so much time, ms. */
 const MARK_NODES = 1_000;
 const MARK_MS = 500;
 const MARK_MS_MAX = 5_000;
 
-export async function runExport(run: JobRun, { from, to }: Extract<Work, { kind: 'export' }>, checkpoint: Checkpoint | null): Promise<void> {
+export async function runExport(run: JobRun, { from, to, only = null }: Extract<Work, { kind: 'export' }>, checkpoint: Checkpoint | null): Promise<void> {
   const { acl, ephemerals, dryRun } = run.options;
+  const within = leadsTo(only);
   if (dryRun) {
-    const { source, nodesTotal } = await openSide(run, from, { data: false, acl, ephemerals, needsRoot: true });
-    run.begin('running', nodesTotal);
+    const { source, nodesTotal } = await openSide(run, from, { data: false, acl, ephemerals, needsRoot: true, within });
+    run.begin('running', only === null ? nodesTotal : null);
     for await (const batch of source.read(null)) for (const entry of batch) await takeNote(run, entry);
     run.zxidAfter = await run.endpoint(from).syncedZxid(from.path);
     return;
@@ -30,8 +32,8 @@ export async function runExport(run: JobRun, { from, to }: Extract<Work, { kind:
   try {
     const begun = await goOn(run, to, checkpoint);
     const since = begun === null ? null : run.zxidBefore;
-    const { source, nodesTotal } = await openSide(run, from, { data: true, acl, ephemerals, needsRoot: true, since });
-    run.begin('running', nodesTotal, begun?.nodes ?? 0);
+    const { source, nodesTotal } = await openSide(run, from, { data: true, acl, ephemerals, needsRoot: true, since, within });
+    run.begin('running', only === null ? nodesTotal : null, begun?.nodes ?? 0);
     const writer = new ExportWriter(run, to, begun?.sum ?? run.deps.tools.sha256(), begun?.bytes ?? 0);
     if (begun === null) await writer.begin(from, source);
     await writer.nodes(source.read(begun?.last ?? null));
@@ -174,14 +176,8 @@ class ExportWriter {
 
 /** Counts a node. What is of interest, or all in a dry run, is told of. */
 function note(run: JobRun, entry: SourceEntry): void {
+  if (isLeft(entry)) return noteLeft(run, entry);
   const { path, kind } = entry;
-  if (isLeft(entry)) {
-    const dull = { action: 'leave', differences: [], dataLength: 0 } as const;
-    run.report.add({ ...dull, path, kind, reason: entry.left, message: entry.message }, true);
-    run.meter.at = path;
-    run.touch();
-    return;
-  }
   const dataLength = lengthOf(entry);
   const { dryRun } = run.options;
   if (entry.changed) run.report.changed++;

@@ -1,10 +1,11 @@
 /** A target made like a source: import, copy, restore, and "apply these". */
 
-import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError, UsageError } from '../../model/errors.ts';
+import { isThere } from '../../client/presence.ts';
+import { UsageError } from '../../model/errors.ts';
 import { parentPath } from '../../model/zpath.ts';
 import type { Choice, LiveSide, Policy, Side, Work } from '../api.ts';
 import type { Checkpoint } from '../job-log.ts';
+import { absolutePath } from '../order.ts';
 import { leadsTo, onlyChosen, openSide, type OpenSide } from '../read-side.ts';
 import { overlapOf, refuseSystem, shareServer } from '../rules.ts';
 import type { JobRun } from '../run.ts';
@@ -19,7 +20,7 @@ import { writeStrategy } from '../write/strategy.ts';
 
 export async function runWrite(run: JobRun, work: Extract<Work, { kind: 'write' }>, from: Checkpoint | null): Promise<void> {
   const removeExtra = work.removeExtra && removes(work.policy);
-  await refuseTarget(run, work.from, work.to, removeExtra);
+  await refuseTarget(run, work.from, work.to, removeExtra, work.only);
   const source = await openSource(run, work.from, work.only);
   run.begin('running', work.only === null ? source.nodesTotal : null, from?.nodes ?? 0);
   await writeAll(run, source, { to: work.to, policy: work.policy, removeExtra, only: work.only, from });
@@ -29,34 +30,37 @@ export async function runWrite(run: JobRun, work: Extract<Work, { kind: 'write' 
 /** Nothing is taken away by those who asked that what is there stays. */
 const removes = (policy: Policy): boolean => policy === 'overwrite' || policy === 'unchanged';
 
-/** @throws UsageError SystemPath, IntoItself; KeeperError NoNode, the target's parent; as Endpoint.prepare */
-export async function refuseTarget(run: JobRun, from: Side, to: LiveSide, removesNodes: boolean): Promise<void> {
+/** @throws UsageError SystemPath, IntoItself, NoNode (the target's parent); as Endpoint.prepare */
+export async function refuseTarget(run: JobRun, from: Side, to: LiveSide, removesNodes: boolean, only: readonly Choice[] | null = null): Promise<void> {
   const client = await run.prepare(to);
   refuseSystem(client, to.path);
   await refuseOrphan(run, to);
-  if (from.kind === 'live') await refuseOverlap(run, from, to, removesNodes);
+  if (from.kind === 'live') await refuseOverlap(run, from, to, removesNodes, only);
 }
 
 /** @throws UsageError IntoItself */
-async function refuseOverlap(run: JobRun, from: LiveSide, to: LiveSide, removesNodes: boolean): Promise<void> {
+async function refuseOverlap(run: JobRun, from: LiveSide, to: LiveSide, removesNodes: boolean, only: readonly Choice[] | null): Promise<void> {
   const ends = [{ endpoint: run.endpoint(from), side: from }, { endpoint: run.endpoint(to), side: to }] as const;
   const target = { client: await run.prepare(to), path: to.path };
   // Before anything else is done with the source: how its session begins tells whether it is the target's ensemble.
   const same = await isSameEnsemble(...ends);
   const source = { client: await run.prepare(from), path: from.path };
-  const overlap = same || shareServer(source, target) ? overlapOf(source, target, removesNodes) : null;
-  if (overlap !== null) throw new UsageError('IntoItself', overlap);
+  if (!same && !shareServer(source, target)) return;
+  for (const relative of topsOf(only)) {
+    const overlap = overlapOf({ ...source, path: absolutePath(source.path, relative) }, { ...target, path: absolutePath(target.path, relative) }, removesNodes);
+    if (overlap !== null) throw new UsageError('IntoItself', overlap);
+  }
 }
 
-/** The target's parent must be there. A session that may not look at it finds out when it writes. */
+/** What is copied as a whole: chosen subtrees may go to a place beside them that is below the same root. */
+const topsOf = (only: readonly Choice[] | null): readonly string[] => (only?.every(({ below }) => below) === true ? only.map(({ path }) => path) : ['']);
+
+/** The target's parent must be there. */
 async function refuseOrphan(run: JobRun, to: LiveSide): Promise<void> {
   const parent = parentPath(to.path);
   if (parent === null) return;
-  const { stat } = await run.endpoint(to).read('read', (client) => client.exists(parent)).catch((error: unknown) => {
-    if (error instanceof KeeperError && error.number === ErrorCode.NoAuth) return { stat: undefined };
-    throw error;
-  });
-  if (stat === null) throw new KeeperError(ErrorCode.NoNode, parent);
+  if (await run.endpoint(to).read('read', (client) => isThere(client, parent))) return;
+  throw new UsageError('NoNode', `${parent} does not exist, so that nothing can be put below it: create it first`, { key: 'reason.noParent', params: { path: parent } });
 }
 
 export function openSource(run: JobRun, side: Side, only: readonly Choice[] | null = null): Promise<OpenSide> {

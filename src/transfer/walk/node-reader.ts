@@ -3,6 +3,7 @@
  * data, many small ones in one multiRead. An answer that a node cannot be read is a result here, not a failure.
  */
 
+import { findStat } from '../../client/presence.ts';
 import type { MultiReadOp, MultiResult, ZooKeeper } from '../../client/api.ts';
 import { isMasked, type Acl } from '../../model/acl.ts';
 import { ErrorCode, errorText } from '../../model/error-code.ts';
@@ -73,7 +74,7 @@ export class NodeReader {
         const { stat, acl } = await this.#endpoint.read('read', (client) => client.getACL(path));
         return { absent: null, stat, acl, masked: isMasked(acl) };
       }
-      const { stat } = await this.#endpoint.read('read', (client) => client.exists(path));
+      const { stat } = await this.#endpoint.read('read', (client) => findStat(client, path));
       return stat === null ? VANISHED : { absent: null, stat, acl: null, masked: false };
     } catch (error) {
       return absentBy(error);

@@ -203,7 +203,7 @@ export class Lookup {
   #finish(query: Query, b: SourceEntry | null): void {
     query.b = b;
     query.state = 'done';
-    query.place.there = b === null || isLeft(b) ? 'no' : 'yes';
+    query.place.there = b === null || (isLeft(b) && b.left !== 'unreadable') ? 'no' : 'yes';
   }
 
   #ask<T>(asked: Promise<T>, got: (answer: T) => void): void {

@@ -40,7 +40,9 @@ export function decide(path: string, want: SourceEntry | null, now: SourceEntry 
   if (isEphemeralKind(want)) return leave('ephemeral', 'an ephemeral node belongs to the session that made it', true);
   if (now === null) return { action: 'create', differences: [], reason: null, message: null, blocks: false, stops: false };
   if (isLeft(now)) {
-    return now.left === 'ephemeral' ? leave('kindDiffers', 'the target has an ephemeral node there', true) : leave(now.left, now.message, true);
+    if (now.left === 'ephemeral') return leave('kindDiffers', 'the target has an ephemeral node there', true);
+    // Who may not read a node may still create below it.
+    return leave(now.left, now.message, now.left !== 'unreadable');
   }
   return decideBoth(path, want, now, rules);
 }

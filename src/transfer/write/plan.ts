@@ -52,7 +52,7 @@ export interface WriteStep {
   readonly path: string;
   act: Act;
   note: Note;
-  /** Of the node that is meant; null: it is the job's own. */
+  /** Of the node that is meant; null: it is the job's own, or does not show it. */
   czxid: bigint | null;
   /** Memory that it holds, bytes. */
   readonly bytes: number;

@@ -20,8 +20,8 @@ import { imagesFor, stateKey } from './before.ts';
 import { existsError, type Decision } from './decide.ts';
 import type { Look, Note, NoteStep, Step, WriteStep } from './plan.ts';
 import { PostStack, type Waiting } from './post-stack.ts';
-import { assumeData, lookAgain } from './redo.ts';
-import { requestBytes, type Act } from './step.ts';
+import { assumeData, lookAgain, unreadRecord } from './redo.ts';
+import { ANY_VERSION, requestBytes, type Act } from './step.ts';
 import type { Strategy } from './strategy.ts';
 
 /** At least this many nodes lie between two places to go on from. */
@@ -169,7 +169,7 @@ export class Planner {
     const now = b === null || isLeft(b) ? null : b;
     const note = noteOf(decision, want ?? now);
     const { action } = decision;
-    if (action === 'remove' && now !== null) this.#remove(out, relative, note, now);
+    if (action === 'remove' && b !== null) this.#remove(out, relative, note, b);
     else if (action === 'create' && want !== null) this.#create(out, relative, note, want, hasChildren);
     else if (action === 'change' && want !== null && now !== null) this.#change(out, relative, note, decision, want, now, hasChildren);
     else {
@@ -178,15 +178,17 @@ export class Planner {
     }
   }
 
-  #remove(out: Batch, relative: string, note: Note, now: NodeRecord): void {
-    const version = now.stat?.version ?? 0;
+  #remove(out: Batch, relative: string, note: Note, b: SourceEntry): void {
+    const now = isLeft(b) ? unreadRecord(b) : b;
+    const version = now.stat?.version ?? ANY_VERSION;
     const act: Act = { kind: 'remove', version };
     const path = absolutePath(this.#options.root, relative);
     if (path === '/') {
       out.steps.push(noteStep(relative, { ...note, action: 'leave', reason: 'system', message: 'the root stays' }, true, false));
       return;
     }
-    if (!this.#options.dryRun) out.images.push(...this.#imagesFor(path, act, now));
+    // What cannot be read cannot be kept.
+    if (!this.#options.dryRun && !isLeft(b)) out.images.push(...this.#imagesFor(path, act, now));
     this.#stack.push({ relative, act: 'remove', version, acl: null, former: { ...now, data: null }, note, second: false, blocked: false });
   }
 

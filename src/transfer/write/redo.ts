@@ -3,11 +3,12 @@
  * is there now. Out: it is done, or it stays as it is, or what is to be done instead.
  */
 
+import type { Stat } from '../../model/stat.ts';
 import { equalData, sameAcls, type NodeRecord } from '../record.ts';
 import { isLeft, type LeftNode, type SourceEntry } from '../source.ts';
 import type { Decision } from './decide.ts';
 import type { Look, Note } from './plan.ts';
-import { DONE, type Act } from './step.ts';
+import { ANY_VERSION, DONE, type Act } from './step.ts';
 
 /** What was planned, and the rules by which it is decided anew. */
 export interface Planned {
@@ -25,9 +26,10 @@ export function lookAgain({ act, note, former, decideAnew }: Planned, lost: bool
   const assumed = act.kind === 'create' && lost && seen !== null && isLeft(seen) ? assumeData(seen, act.want.data) : null;
   const now = assumed ?? seen;
   if (lost && tookPlace(act, former, now)) return { ...look, outcome: DONE };
-  if (act.kind === 'remove' && now !== null && !isLeft(now)) {
-    const same = former !== null && now.stat?.czxid === former.stat?.czxid && now.stat?.version === act.version;
-    if (same) return { ...look, act, now };
+  if (act.kind === 'remove' && now !== null && (!isLeft(now) || now.left === 'unreadable')) {
+    if (isLeft(now) ? isStill(act.version, former, now.head?.stat ?? null) : isStill(act.version, former, now.stat)) {
+      return { ...look, act, now: isLeft(now) ? null : now };
+    }
     return { ...look, outcome: { kind: 'refused', action: 'leave', reason: 'changed', message: 'it was changed meanwhile', blocks: false } };
   }
   const ours = lost && now !== null && !isLeft(now) && (former === null ? isFresh(act, now) : isOneStepOn(act, former, now));
@@ -40,10 +42,21 @@ export function lookAgain({ act, note, former, decideAnew }: Planned, lost: bool
   return { ...look, act: anew.act, note: { ...note, action, reason, message, differences }, now: now === null || isLeft(now) ? null : now };
 }
 
+/** Whether a node may be the one that was to be removed. @param stat null: it does not show it, and the version decides */
+function isStill(version: number, former: NodeRecord | null, stat: Stat | null): boolean {
+  if (version === ANY_VERSION || stat === null) return true;
+  return former !== null && stat.czxid === former.stat?.czxid && stat.version === version;
+}
+
+/** What is known of a node that cannot be read. */
+export function unreadRecord({ path, kind, head }: LeftNode): NodeRecord {
+  return { path, kind, ttlMs: null, data: null, acl: head?.acl ?? null, aclMasked: head?.aclMasked ?? false, stat: head?.stat ?? null, changed: false };
+}
+
 /** A node whose data cannot be read, as what it would be if it were that data; null where its length says otherwise. */
-export function assumeData({ path, kind, head }: LeftNode, data: Uint8Array | null): NodeRecord | null {
-  if (head?.stat.dataLength !== (data?.length ?? 0)) return null;
-  return { path, kind, ttlMs: null, data, acl: head.acl, aclMasked: head.aclMasked, stat: head.stat, changed: false };
+export function assumeData(node: LeftNode, data: Uint8Array | null): NodeRecord | null {
+  if (node.head?.stat.dataLength !== (data?.length ?? 0)) return null;
+  return { ...unreadRecord(node), data };
 }
 
 /** Found as it should be: by our own request, if that was on its way, else by another's. */

@@ -3,12 +3,16 @@
  * that was seen; when its reply is lost the node is looked at again before anything else is sent for it.
  */
 
+import { statIfShown } from '../../client/presence.ts';
 import { ErrorCode } from '../../model/error-code.ts';
 import { CancelledError, ConnectionLostError, KeeperError, ZooError } from '../../model/errors.ts';
 import type { Acl } from '../../model/acl.ts';
 import { isPassing, isWeather, type Endpoint } from '../endpoint.ts';
 import type { ItemAction, ItemReason } from '../api.ts';
 import { modeOf, type NodeRecord } from '../record.ts';
+
+/** Of a node that does not show its own. */
+export const ANY_VERSION = -1;
 
 /** What is sent. */
 export type Act =
@@ -34,9 +38,10 @@ export const DONE: Outcome = { kind: 'done', reason: null, message: null };
  * node from another that has its name since: both begin at 0, and nothing else can be checked by the server
  * (PrepRequestProcessor.checkAndIncVersion). Between a look and a write whole minutes can lie, for a parent that waits
  * for its children, and in a job that pauses. So the node is looked at once more, right before: what is left is the
- * time between two requests. Looks and writes go in the order of the calls.
+ * time between two requests. Looks and writes go in the order of the calls. A node that does not show its Stat to this
+ * session goes by its version alone.
  *
- * @param czxid of the node that is meant; null: it is the job's own
+ * @param czxid of the node that is meant; null: it is the job's own, or does not show it
  */
 export function perform(endpoint: Endpoint, path: string, act: Act, czxid: bigint | null): Promise<Outcome> {
   if (act.kind === 'create') return create(endpoint, path, act.want, act.acl);
@@ -47,9 +52,9 @@ export function perform(endpoint: Endpoint, path: string, act: Act, czxid: bigin
 async function ifItIs(endpoint: Endpoint, path: string, act: Exclude<Act, { kind: 'create' }>, czxid: bigint): Promise<Outcome> {
   const removes = act.kind === 'remove';
   try {
-    const { stat } = await endpoint.now('read', (client) => client.exists(path));
+    const stat = await endpoint.now('read', (client) => statIfShown(client, path));
     if (stat === null) return removes ? DONE : { kind: 'again', error: new KeeperError(ErrorCode.NoNode, path) };
-    if (stat.czxid !== czxid) {
+    if (stat !== undefined && stat.czxid !== czxid) {
       return removes ? left('changed', 'it was deleted and made anew meanwhile') : { kind: 'again', error: new KeeperError(ErrorCode.BadVersion, path) };
     }
   } catch (error) {

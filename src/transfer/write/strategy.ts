@@ -2,8 +2,7 @@
 
 import type { Acl } from '../../model/acl.ts';
 import type { NodeRecord } from '../record.ts';
-import { isEphemeralKind } from '../record.ts';
-import { isLeft, type SourceEntry } from '../source.ts';
+import { isLeft, type LeftNode, type SourceEntry } from '../source.ts';
 import { changedAcl } from './acl-rules.ts';
 import { decide, leave, type Decision, type Rules } from './decide.ts';
 
@@ -37,19 +36,33 @@ export function writeStrategy(rules: Rules): Strategy {
   };
 }
 
-/** Removes what is there. @param kept whether what is removed is kept for an undo, and so read whole */
+/**
+ * Removes what is there. A removal needs a right on the parent alone: what may not be read goes, too, unless it has
+ * children, which cannot be listed then. One that does not even show whether it is ephemeral goes where ephemerals do,
+ * or where it is the node that was named.
+ *
+ * @param kept whether what is removed is kept for an undo, and so read whole
+ */
 export function deleteStrategy(ephemerals: boolean, kept: boolean): Strategy {
   return {
     childrenFirst: true,
     data: kept,
     acl: kept,
-    choose(_path, _a, b) {
+    choose(path, _a, b) {
       if (b === null || (isLeft(b) && b.left === 'vanished')) return null;
-      if (isLeft(b)) return { decision: leave(b.left, b.message, true), want: null };
-      if (isEphemeralKind(b) && !ephemerals) return { decision: leave('ephemeral', null, true), want: null };
+      if (b.kind === 'ephemeral' && !ephemerals) return { decision: leave('ephemeral', null, true), want: null };
+      if (isLeft(b)) return { decision: removeUnread(b, ephemerals || path === ''), want: null };
       return { decision: plain('remove'), want: null };
     },
   };
+}
+
+/** @param unseen whether it goes without showing what it is */
+function removeUnread({ left, message, head }: LeftNode, unseen: boolean): Decision {
+  if (left !== 'unreadable' || (head !== undefined && head.stat.numChildren > 0)) return leave(left, message, true);
+  if (head === undefined && !unseen) return leave(left, 'it does not show whether it is ephemeral', true);
+  const how = head === undefined ? 'it shows no version: it is removed as it is now' : 'it is removed unread';
+  return { ...plain('remove'), reason: left, message: how };
 }
 
 /** Changes ACLs. Where an ACL came masked it is left: writing it would lock out whoever is behind the masked ids. */

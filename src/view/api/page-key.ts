@@ -16,10 +16,11 @@ export interface KeyPage {
   fetch(url: string, init: RequestInit): Promise<Response>;
 }
 
+/** Only where the storage is full or forbidden: good until this page is left. */
+const unstored = new WeakMap<KeyPage, string>();
+
 export class PageKey {
   readonly #page: KeyPage;
-  /** Only where the storage is full or forbidden: good until this page is left. */
-  #unstored: string | null = null;
 
   constructor(page: KeyPage) {
     this.#page = page;
@@ -27,7 +28,8 @@ export class PageKey {
 
   /** Null when this origin has none. Read anew each time, since another tab may have been let in meanwhile. */
   get current(): string | null {
-    if (this.#unstored !== null) return this.#unstored;
+    const own = unstored.get(this.#page);
+    if (own !== undefined) return own;
     try {
       return this.#page.localStorage.getItem(STORED_AS);
     } catch {
@@ -64,7 +66,7 @@ export class PageKey {
     try {
       this.#page.localStorage.setItem(STORED_AS, key);
     } catch {
-      this.#unstored = key;
+      unstored.set(this.#page, key);
     }
   }
 }

@@ -6,7 +6,8 @@
  */
 
 import {
-  ArrowLeftRight, ChevronsDownUp, Copy, Download, Eye, FilePlus2, FolderInput, GitCompare, History, KeyRound, RefreshCw, Trash2, Upload,
+  ChevronsDownUp, CloudDownload, Copy, Download, Eye, FilePlus2, FolderInput, GitCompare, History, KeyRound, ListChecks, MoveRight, PencilLine, RefreshCw,
+  SlidersHorizontal,  Trash2, Upload,
 } from '@lucide/vue';
 import type { Component } from 'vue';
 
@@ -37,8 +38,8 @@ export interface CommandRow {
   /** Red in menus. */
   readonly danger?: boolean;
   /**
-   * The menu and, after the colon, the group in it: a line stands between groups. Only `node` is drawn so far; the others
-   * are for the desktop's menu, which has only the system's own items (hosts/electron/menu.ts).
+   * The menu and, after the colon, the group in it: a line stands between groups. `node` is also the menu of each node;
+   * all of them are in the desktop's menu bar (stores/menus.ts, hosts/electron/menu.ts), and in a browser behind one button.
    */
   readonly menu?: `${MenuName}:${string}`;
 }
@@ -64,24 +65,29 @@ export const COMMANDS = table({
   settings: { menu: 'file:settings' },
 
   refreshBranch: { icon: RefreshCw, treeKeys: ['F5', 'Mod+R'], menu: 'node:read' },
+  readNewest: { live: true, icon: CloudDownload, keys: ['Shift+F5'], when: onNode, menu: 'node:read' },
   createChild: { live: true, icon: FilePlus2, treeKeys: ['Insert'], when: writable, menu: 'node:change' },
+  renameNode: { live: true, icon: PencilLine, treeKeys: ['F2'], when: movable, menu: 'node:change' },
   watchNode: { live: true, icon: Eye, when: onNode, menu: 'node:change' },
   deleteNode: { live: true, icon: Trash2, treeKeys: ['Delete', 'Mod+Backspace'], when: movable, destroys: true, danger: true, menu: 'node:change' },
   exportNode: { live: true, icon: Download, when: onNode, menu: 'node:subtree' },
   importNode: { live: true, icon: Upload, when: writable, destroys: true, menu: 'node:subtree' },
   copyNode: { icon: FolderInput, when: onNode, menu: 'node:subtree' },
-  moveNode: { live: true, icon: ArrowLeftRight, when: movable, destroys: true, menu: 'node:subtree' },
+  moveNode: { live: true, icon: MoveRight, when: movable, destroys: true, menu: 'node:subtree' },
   compareNode: { icon: GitCompare, when: onNode, menu: 'node:subtree' },
   setAclBelow: { live: true, icon: KeyRound, when: writable, destroys: true, menu: 'node:subtree' },
+  asConfiguration: { icon: SlidersHorizontal, when: onNode, menu: 'node:subtree' },
   subtreeHistory: { live: true, icon: History, when: onNode, menu: 'node:subtree' },
   copyPath: { icon: Copy, keys: ['Mod+Shift+C'], when: onNode, menu: 'node:copy' },
   copyName: { when: onNode, menu: 'node:copy' },
   collapseAll: { icon: ChevronsDownUp, menu: 'node:tree' },
 
+  /** Opens the menus where the system has none: it stands in none of them. */
+  showMenu: { keys: ['F10'] },
   showPalette: { keys: ['Mod+Shift+P', 'F1'], menu: 'view:commands' },
   refresh: { keys: ['F5', 'Mod+R'], menu: 'view:commands' },
   togglePanel: { keys: ['Mod+J'], menu: 'view:panel' },
-  showJobs: { icon: ArrowLeftRight, menu: 'view:activity' },
+  showJobs: { icon: ListChecks, menu: 'view:activity' },
   showHistory: { icon: History, menu: 'view:activity' },
   themeSystem: { menu: 'view:theme' },
   themeLight: { menu: 'view:theme' },

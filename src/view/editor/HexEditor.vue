@@ -219,7 +219,7 @@ defineExpose({ focus: () => scroller.value?.focus() });
   position: relative;
   overflow: auto;
   background: var(--bg-sheet);
-  font-size: 12.5px;
+  font-size: var(--text-md);
   line-height: 20px;
   cursor: text;
 }

@@ -52,6 +52,8 @@ function create(): void {
     hideUnchangedRegions: { enabled: affordable },
     wordWrap: 'off',
     folding: false,
+    // It stands in dialogs, where Escape closes them: Tab is the way out.
+    tabFocusMode: true,
   });
   told = modified.value;
   comparison = made.createViewModel(models);

@@ -4,12 +4,14 @@
  * editor would change, so it must come `readOnly`). Large texts are told at most five times a second: call `flush`
  * before using the text, or `settleEdits`. Must hold: mounting, theming and language changes never change the text.
  */
-import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
 import { onSettleEdits } from '../base/pending-edits.ts';
+import { useText } from '../i18n/use-text.ts';
 import { editorGuards } from './value/view-mode.ts';
 import { sharedOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
+import { letTabLeave, type KeyboardState } from './tab-leaves.ts';
 
 const { language = 'plaintext', readOnly = false, wrap = false, label, placeholder = '', readOnlyReason = '', problem = null } = defineProps<{
   language?: string | undefined;
@@ -24,7 +26,7 @@ const { language = 'plaintext', readOnly = false, wrap = false, label, placehold
   readOnlyReason?: string | undefined;
 }>();
 const text = defineModel<string>({ required: true });
-const emit = defineEmits<{ ready: []; cursor: [position: { line: number; column: number }] }>();
+const emit = defineEmits<{ ready: []; cursor: [position: { line: number; column: number }]; keyboard: [state: KeyboardState] }>();
 
 const TOLD_AT_ONCE_UNITS = 200_000;
 const TOLD_EVERY_MS = 200;
@@ -32,6 +34,9 @@ const TOLD_EVERY_MS = 200;
 const EARLY_UNITS_MAX = 8_000;
 
 const firstGuards = () => editorGuards(text.value);
+const { t } = useText();
+const wayOut = useId();
+const leaving = ref<boolean>(false);
 const host = useTemplateRef<HTMLDivElement>('host');
 const { monaco, failed } = useMonaco();
 const instance = shallowRef<editor.IStandaloneCodeEditor | null>(null);
@@ -105,6 +110,12 @@ function create(): void {
     if (!readOnly && !putting) changed();
   });
   made.onDidChangeCursorPosition(({ position }) => emit('cursor', { line: position.lineNumber, column: position.column }));
+  letTabLeave(made, host.value, (state) => {
+    leaving.value = state === 'leaving';
+    emit('keyboard', state);
+  });
+  // The editor's own field is not ours to draw.
+  host.value.querySelector('[role=textbox]')?.setAttribute('aria-describedby', wayOut);
   instance.value = made;
   emit('ready');
 }
@@ -183,6 +194,8 @@ defineExpose({
     <template v-else>
       <div ref="host" class="surface" :aria-busy="instance === null" />
       <pre v-if="instance === null" class="early mono" aria-hidden="true">{{ text.slice(0, EARLY_UNITS_MAX) }}</pre>
+      <p :id="wayOut" hidden>{{ readOnly ? '' : t('node.data.wayOut') }}</p>
+      <p class="sr-only" role="status">{{ leaving && !readOnly ? t('node.data.leaving') : '' }}</p>
     </template>
   </div>
 </template>
@@ -201,13 +214,23 @@ defineExpose({
   inset: 0;
 }
 
+/* Why nothing can be typed stands below the line: above the first one it would cover the tools that it speaks of. */
+.surface :deep(.monaco-editor-overlaymessage) {
+  translate: 0 48px;
+  pointer-events: none;
+}
+
+.surface :deep(.monaco-editor-overlaymessage .anchor) {
+  display: none;
+}
+
 .early {
   position: absolute;
   inset: 0;
   margin: 0;
   padding: 6px 0 0 54px;
   overflow: hidden;
-  font-size: 12.5px;
+  font-size: var(--text-md);
   line-height: 19px;
   pointer-events: none;
 }

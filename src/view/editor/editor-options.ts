@@ -9,8 +9,8 @@ export function sharedOptions(): editor.IEditorOptions & editor.IGlobalEditorOpt
   return {
     theme: MONACO_THEME,
     fontFamily: tokenValue('--font-mono'),
-    fontSize: 12.5,
-    lineHeight: 19,
+    fontSize: 13,
+    lineHeight: 20,
     fontLigatures: false,
     minimap: { enabled: false },
     scrollBeyondLastLine: false,

@@ -3,6 +3,7 @@
 import { shallowRef, type ShallowRef } from 'vue';
 import { useText } from '../i18n/use-text.ts';
 import type { Monaco } from './monaco-type.ts';
+import { tokenValue } from '../theme/theme.ts';
 import { followTheme } from './monaco-theme.ts';
 
 let loading: Promise<Monaco> | null = null;
@@ -18,7 +19,10 @@ export function loadMonaco(): Promise<Monaco> {
 
 async function load(): Promise<Monaco> {
   if (useText().language.value === 'zh-CN') await import('monaco-editor/nls/lang/zh-cn');
+  // It measures letters once: the font has to be there by then.
+  const font = document.fonts.load(`13px ${tokenValue('--font-mono')}`).catch(() => undefined);
   const { monaco } = await import('./monaco-setup.ts');
+  await font;
   followTheme(monaco);
   return monaco;
 }

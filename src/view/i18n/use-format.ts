@@ -10,6 +10,8 @@ export interface Format {
   readonly bytes: (value: number) => string;
   /** 850 µs, 4 ms, 1.2 s, 3 min */
   readonly duration: (ms: number) => string;
+  /** How long something has been so, without more detail than anybody reads: 37 s, 6 min, 2 h 14 min, 11 d */
+  readonly span: (ms: number) => string;
   /** 14:03:27 */
   readonly time: (atMs: number) => string;
   /** 21 Nov 2026 */
@@ -65,6 +67,15 @@ function duration(ms: number): string {
   return `${short.format(ms / 3_600_000)} h`;
 }
 
+function span(ms: number): string {
+  const seconds = Math.max(1, Math.round(ms / 1000));
+  const [minutes, hours] = [Math.floor(seconds / 60), Math.floor(seconds / 3600)];
+  if (seconds < 120) return `${seconds} s`;
+  if (hours === 0) return `${minutes} min`;
+  if (hours < 48) return minutes % 60 === 0 ? `${hours} h` : `${hours} h ${minutes % 60} min`;
+  return `${formats.value.plain.format(Math.floor(hours / 24))} d`;
+}
+
 function shortTime(atMs: number, nowMs: number): string {
   const { minute, dayMinute, day } = formats.value;
   const [at, now] = [new Date(atMs), new Date(nowMs)];
@@ -83,6 +94,7 @@ const format: Format = {
   number: (value) => formats.value.plain.format(value),
   bytes,
   duration,
+  span,
   time: (atMs) => formats.value.time.format(atMs),
   date: (atMs) => formats.value.day.format(atMs),
   dateTime: (atMs) => formats.value.dateTime.format(atMs),

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Jobs on many nodes, running and ended, and the history of what was overwritten and deleted. */
-import { ArrowLeftRight, History } from '@lucide/vue';
+import { History, ListChecks } from '@lucide/vue';
 import { computed, watchEffect } from 'vue';
 import EmptyState from '../components/base/EmptyState.vue';
 import Tabs from '../components/base/Tabs.vue';
@@ -16,7 +16,7 @@ const activity = useActivityStore();
 const transfers = useTransfersStore();
 
 const tabs = computed(() => [
-  { value: 'jobs' as const, label: t('transfer.tabs.jobs'), icon: ArrowLeftRight, note: transfers.running > 0 ? String(transfers.running) : undefined },
+  { value: 'jobs' as const, label: t('transfer.tabs.jobs'), icon: ListChecks, note: transfers.running > 0 ? String(transfers.running) : undefined },
   { value: 'history' as const, label: t('transfer.tabs.history'), icon: History },
 ]);
 const chosen = computed(() => transfers.list.find(({ jobId }) => jobId === activity.jobId));
@@ -39,7 +39,7 @@ watchEffect(() => {
           <JobDetail v-if="chosen" :job="chosen" />
           <EmptyState v-else :title="t('transfer.job.choose')" />
         </div>
-        <EmptyState v-else :icon="ArrowLeftRight" :title="t('transfer.job.none')" :text="t('transfer.job.noneText')" />
+        <EmptyState v-else :icon="ListChecks" :title="t('transfer.job.none')" :text="t('transfer.job.noneText')" />
       </template>
       <template #history><HistoryView /></template>
     </Tabs>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The first page: saved connections, and servers on this machine. */
 import { FolderOpen, Play, Plus, Search, SlidersHorizontal, Unplug, Waypoints } from '@lucide/vue';
-import { computed, ref } from 'vue';
+import { computed, ref, useTemplateRef } from 'vue';
 import type { Profile } from '../../contract/connections.ts';
 import Button from '../components/base/Button.vue';
 import EmptyState from '../components/base/EmptyState.vue';
@@ -36,6 +36,7 @@ const busyId = ref<string | null>(null);
 const openIds = computed(() => new Set(connections.list.map(({ profileId }) => profileId)));
 /** Local servers have their own list. */
 const saved = computed(() => store.profiles.filter(({ labId }) => labId === null));
+const labSection = useTemplateRef<InstanceType<typeof LabSection>>('labSection');
 /** From the page with nothing on it, whose place the list of servers takes. */
 const asksOptions = ref<boolean>(false);
 /** The very first time: one question, asked once. */
@@ -56,11 +57,6 @@ async function open(profile: Profile): Promise<void> {
   }
 }
 
-function edit(profile: Profile): void {
-  const savedAuth = profile.auth.filter(({ hasSecret }) => hasSecret).map(({ id }) => id);
-  dialogs.open({ kind: 'connection', draft: draftOf(profile), savedAuth });
-}
-
 /** A copy has no secrets: they are not read back from where they are kept. */
 function duplicate(profile: Profile): void {
   const draft = draftOf(profile);
@@ -76,8 +72,10 @@ function openFile(): void {
   dialogs.open({ kind: 'openFile', file: null });
 }
 
+/** One click makes the first one; for another, somebody has to mean it. */
 async function startLocal(servers: 1 | 3): Promise<void> {
   if (lab.creating !== null) return;
+  if (lab.labs.length > 0) return labSection.value?.ask(servers);
   try {
     const made = await lab.create({ ...DEFAULT_OPTIONS, servers });
     await workbench.openProfile(made.profileId);
@@ -112,7 +110,7 @@ useCommand('startLocalServer', () => void startLocal(1), () => lab.creating === 
             <Button size="small" @click="store.load">{{ t('common.retry') }}</Button>
           </ErrorNote>
           <div v-else-if="!store.loaded" class="waiting"><Spinner :label="t('common.loading')" /></div>
-          <EmptyState v-else-if="saved.length === 0" class="first" :icon="Unplug" :title="t('start.emptyTitle')" :text="t('start.emptyText')">
+          <EmptyState v-else-if="saved.length === 0" class="first" :icon="Unplug" :title="t('start.emptyTitle')" :text="t(lab.labs.length === 0 ? 'start.emptyText' : 'start.emptyTextLocal')">
             <template v-if="nothing">
               <Button variant="primary" :icon="Waypoints" @click="startLocal(3)">{{ t('lab.startEnsemble') }}</Button>
               <Button :icon="Play" @click="startLocal(1)">{{ t('lab.startServer') }}</Button>
@@ -133,7 +131,7 @@ useCommand('startLocalServer', () => void startLocal(1), () => lab.creating === 
               :open-ids="openIds"
               :busy-id="busyId"
               @open="open"
-              @edit="edit"
+              @edit="(profile) => dialogs.editProfile(profile)"
               @duplicate="duplicate"
               @copy="copy"
               @remove="(profile) => dialogs.open({ kind: 'removeProfile', profileId: profile.id })"
@@ -141,7 +139,7 @@ useCommand('startLocalServer', () => void startLocal(1), () => lab.creating === 
           </template>
         </section>
         <aside>
-          <LabSection v-if="!nothing" :asks-at-once="asksOptions" @create="startLocal" />
+          <LabSection v-if="!nothing" ref="labSection" :asks-at-once="asksOptions" @create="startLocal" />
           <SecretPlace class="secrets" />
         </aside>
       </div>
@@ -174,7 +172,7 @@ header {
 }
 
 h1 {
-  font-size: var(--text-xl);
+  font-size: var(--text-lg);
   font-weight: var(--weight-strong);
   line-height: var(--line-tight);
 }

@@ -3,6 +3,7 @@
 import { computed, shallowRef, watch } from 'vue';
 import type { ConnectionState } from '../../contract/connections.ts';
 import Splitter from '../components/base/Splitter.vue';
+import ToastArea from '../components/base/ToastArea.vue';
 import { useCommand } from '../components/base/use-command.ts';
 import FileBanner from '../components/files/FileBanner.vue';
 import FileStatus from '../components/files/FileStatus.vue';
@@ -14,11 +15,15 @@ import PathBar from '../components/workbench/PathBar.vue';
 import SessionBanner from '../components/workbench/SessionBanner.vue';
 import StatusBar from '../components/workbench/StatusBar.vue';
 import { useEndSession } from '../components/workbench/use-end-session.ts';
+import ViewList from '../components/workbench/ViewList.vue';
 import { viewsOf } from '../components/workbench/views.ts';
+import UnreachedView from '../components/connection/UnreachedView.vue';
+import { useUnreached } from '../components/connection/use-unreached.ts';
 import { useText } from '../i18n/use-text.ts';
 import { useConnectionsStore } from '../stores/connections.ts';
 import { useDialogsStore } from '../stores/dialogs.ts';
-import { draftOf, useProfilesStore } from '../stores/profiles.ts';
+import { TREE_PX } from '../stores/layout.ts';
+import { useProfilesStore } from '../stores/profiles.ts';
 import { useTreeStore } from '../stores/tree.ts';
 import { useWorkbenchStore } from '../stores/workbench.ts';
 
@@ -41,14 +46,15 @@ watch(
   },
 );
 
+/** Nothing of it was ever seen: the middle says why. */
+const unreached = useUnreached(() => connection.value);
+
 /** The panel below tells of a session and its servers. */
 const isLive = (): boolean => connection.value?.source === undefined;
 
 function edit(): void {
   const profile = profiles.byId(connection.value?.profileId ?? '');
-  if (profile === undefined) return;
-  const savedAuth = profile.auth.filter(({ hasSecret }) => hasSecret).map(({ id }) => id);
-  dialogs.open({ kind: 'connection', draft: draftOf(profile), savedAuth });
+  if (profile !== undefined) dialogs.editProfile(profile);
 }
 
 function togglePanel(): void {
@@ -69,17 +75,26 @@ useCommand('refresh', () => void tree.of(connectionId).refreshAll());
 
 <template>
   <div v-if="connection && desk" class="workbench" :class="connection.environment">
-    <div v-if="connection.environment === 'production'" class="band" role="note">{{ t('workbench.productionBand', { name: connection.name }) }}</div>
+    <div v-if="connection.environment === 'production'" class="band" role="note"><span class="sr-only">{{ t('workbench.productionBand', { name: connection.name }) }}</span></div>
     <FileBanner v-if="connection.source" :connection-id="connectionId" :source="connection.source" />
-    <SessionBanner v-else :connection="connection" @edit="edit" />
+    <SessionBanner v-else-if="!unreached" :connection="connection" @edit="edit" />
     <PathBar :connection-id="connectionId" />
     <div class="panes">
-      <Splitter v-model="desk.treeShare" direction="horizontal" :label="t('common.resize')" :min="14" :max="60">
-        <template #first><TreePane :connection="connection" /></template>
+      <Splitter v-model="desk.treePx" direction="horizontal" unit="px" :label="t('common.resize')" :min="TREE_PX.min" :max="TREE_PX.max">
+        <template #first>
+          <div class="side">
+            <ViewList :connection="connection" />
+            <TreePane class="tree" :connection="connection" />
+            <ToastArea />
+          </div>
+        </template>
         <template #second>
           <NodeArea v-if="connection.source" :connection-id="connectionId" />
           <Splitter v-else v-model="desk.panelShare" direction="vertical" of="second" :label="t('common.resize')" :min="12" :max="80" :single="!desk.panelOpen">
-            <template #first><NodeArea :connection-id="connectionId" /></template>
+            <template #first>
+              <UnreachedView v-if="unreached" :connection="connection" @edit="edit" />
+              <NodeArea v-else :connection-id="connectionId" />
+            </template>
             <template #second><PanelArea :connection-id="connectionId" /></template>
           </Splitter>
         </template>
@@ -99,13 +114,20 @@ useCommand('refresh', () => void tree.of(connectionId).refreshAll());
 
 .band {
   flex: none;
-  height: 18px;
+  height: 3px;
   background: var(--env-production-solid);
-  color: white;
-  font-size: var(--text-xs);
-  font-weight: var(--weight-strong);
-  line-height: 18px;
-  text-align: center;
+}
+
+.side {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+  background: var(--bg-sunken);
+}
+
+.tree {
+  flex: 1;
+  min-height: 0;
 }
 
 .panes {

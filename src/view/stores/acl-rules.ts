@@ -5,10 +5,34 @@ import { Perms, equalIds, type Acl, type Id } from '../../model/acl.ts';
 export const SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as const;
 
 /** Why a server would refuse an entry (PrepRequestProcessor.fixupACL), or who will be locked out by it. */
-export type EntryProblem = 'scheme' | 'worldId' | 'digestId' | 'digestMasked' | 'ipId' | 'emptyId' | 'noPerms' | 'double' | 'authUnknown';
+export type EntryProblem = 'scheme' | 'worldId' | 'digestId' | 'digestMasked' | 'digestPassword' | 'ipId' | 'emptyId' | 'noPerms' | 'double' | 'authUnknown';
 
 /** Problems with which saving makes no sense; the others are warnings. */
-export const BLOCKING: ReadonlySet<EntryProblem> = new Set(['scheme', 'worldId', 'digestId', 'digestMasked', 'ipId', 'emptyId', 'authUnknown']);
+const BLOCKING: ReadonlySet<EntryProblem> = new Set(['scheme', 'worldId', 'digestId', 'digestMasked', 'digestPassword', 'ipId', 'emptyId', 'authUnknown']);
+
+/**
+ * Whether a list cannot be saved.
+ *
+ * @param stood what the node has now: a password that somebody wrote into it is no reason to keep the rest from being changed
+ */
+export function isBlocked(acl: readonly Acl[], identities: readonly string[] | null, stood: readonly Acl[] = []): boolean {
+  return acl.length === 0 || acl.some(({ id }, index) => {
+    const problem = entryProblem(acl, index, identities);
+    if (problem === 'digestPassword' && stood.some((other) => equalIds(other.id, id))) return false;
+    return problem !== null && BLOCKING.has(problem);
+  });
+}
+
+/** Base64 of what the digests of DigestAuthenticationProvider.digestAlg give: 16 (MD5) to 64 bytes (SHA-512). */
+const HASH = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+const HASH_LENGTHS: ReadonlySet<number> = new Set([24, 28, 40, 44, 64, 88]);
+
+/** User and password of a digest id that has the password where its hash belongs; else null. */
+export function passwordIn({ scheme, id }: Id): { readonly user: string; readonly password: string } | null {
+  const [, user, password] = (scheme === 'digest' ? /^([^:]+):(.+)$/s.exec(id) : null) ?? [];
+  if (user === undefined || password === undefined || password === 'x') return null;
+  return HASH_LENGTHS.has(password.length) && HASH.test(password) ? null : { user, password };
+}
 
 /**
  * What is wrong with one entry of a list, or null.
@@ -33,6 +57,7 @@ function idProblem({ scheme, id }: Id, identities: readonly string[] | null): En
       return identities !== null && !identities.some(isAuthenticated) ? 'authUnknown' : null;
     case 'digest':
       if (/^[^:]+:x$/.test(id)) return 'digestMasked';
+      if (passwordIn({ scheme, id }) !== null) return 'digestPassword';
       return /^[^:]+:[^:]+$/.test(id) ? null : 'digestId';
     case 'ip':
       return isIpPattern(id) ? null : 'ipId';

@@ -9,7 +9,7 @@ import { onTabClosed } from './closed-tabs.ts';
 import { useConnectionsStore } from './connections.ts';
 
 export { entriesOf, type AclDoc } from './acl-doc.ts';
-export { BLOCKING, SCHEMES, entryProblem, holdsAfter, locksOut, type EntryProblem } from './acl-rules.ts';
+export { SCHEMES, entryProblem, holdsAfter, isBlocked, locksOut, passwordIn, type EntryProblem } from './acl-rules.ts';
 
 const keyOf = (connectionId: string, path: string): string => `${connectionId}\n${path}`;
 

@@ -27,9 +27,15 @@ export const useActivityStore = defineStore('activity', () => {
     if (id !== null) operationId.value = id;
   }
 
+  /** @param hasJobs whether there is any job to see; without one, what can be undone is looked for */
+  function show(hasJobs: boolean): void {
+    if (hasJobs) showJob(null);
+    else showHistory();
+  }
+
   function hide(): void {
     shown.value = false;
   }
 
-  return { shown, tab, jobId, operationId, path, showJob, showHistory, hide };
+  return { shown, tab, jobId, operationId, path, show, showJob, showHistory, hide };
 });

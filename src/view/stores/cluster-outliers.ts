@@ -8,7 +8,7 @@ export type Outlier = 'lag' | 'epoch' | 'latency' | 'roundTrip' | 'outstanding' 
 const LAG_MIN = 100;
 /** Requests taken and not answered that a healthy server does not have. */
 const OUTSTANDING_MIN = 10;
-/** Milliseconds below which a difference means nothing: the mean of a server's whole life, beside idle ones at 0. */
+/** Milliseconds below which a difference means nothing. */
 const LATENCY_MS_MIN = 20;
 const ROUND_TRIP_MS_MIN = 20;
 /** A figure this many times the middle one stands out. */
@@ -27,7 +27,8 @@ export function outliersOf(server: ServerStatus, all: readonly ServerStatus[]): 
   const epochBegins = leader?.counter === 0;
   if (leader?.epoch != null && server.epoch !== null && server.epoch !== leader.epoch && !epochBegins) found.add('epoch');
   if ((server.outstanding ?? 0) >= OUTSTANDING_MIN) found.add('outstanding');
-  if (standsOut(server.latencyMs?.avg, up.map(({ latencyMs }) => latencyMs?.avg), LATENCY_MS_MIN)) found.add('latency');
+  // Whoever did little lately is known by its whole life, and is itself not called slow for that.
+  if (standsOut(server.recentLatencyMs, up.map(({ recentLatencyMs, latencyMs }) => recentLatencyMs ?? latencyMs?.avg), LATENCY_MS_MIN)) found.add('latency');
   if (standsOut(server.roundTripMs, up.map(({ roundTripMs }) => roundTripMs), ROUND_TRIP_MS_MIN)) found.add('roundTrip');
   if (differsInVersion(server, up)) found.add('version');
   if (leader?.nodeCount != null && server.nodeCount !== null) {

@@ -1,7 +1,7 @@
 /** Open connections and files: their state as the app tells it, in the order in which they were opened. */
 
 import { defineStore } from 'pinia';
-import { computed, shallowRef } from 'vue';
+import { computed, shallowRef, watch, type Ref } from 'vue';
 import type { ConnectionState, SessionEnding } from '../../contract/connections.ts';
 import { ENSEMBLE_ABILITIES, type SourceAbilities } from '../../contract/sources.ts';
 import { backend } from './backend.ts';
@@ -18,6 +18,25 @@ export function healthOf({ state, sessionId }: ConnectionState): Health {
 /** What can be done with it besides reading; all of it where nothing is known. */
 export const abilitiesOf = (state: ConnectionState | undefined): SourceAbilities => state?.source?.can ?? ENSEMBLE_ABILITIES;
 
+/**
+ * The sessions that stand, by connection. Another map only when one comes, goes or is another: states are told with
+ * every few requests, for their counters, and whoever reads again at each of them reads without end.
+ */
+function standingOf(states: readonly ConnectionState[], before: ReadonlyMap<string, bigint> | undefined): ReadonlyMap<string, bigint> {
+  const now = new Map(states.filter((state) => healthOf(state) === 'fine').map(({ connectionId, sessionId }) => [connectionId, sessionId]));
+  const isSame = before?.size === now.size && [...now].every(([id, session]) => before.get(id) === session);
+  return isSame ? before : now;
+}
+
+/** Those that stood once since this page knows them: what was read of them is still there to be looked at. */
+function seenOnce(standing: Readonly<Ref<ReadonlyMap<string, bigint>>>): Readonly<Ref<ReadonlySet<string>>> {
+  const seen = shallowRef<ReadonlySet<string>>(new Set());
+  watch(standing, (now) => {
+    if ([...now.keys()].some((id) => !seen.value.has(id))) seen.value = new Set([...seen.value, ...now.keys()]);
+  }, { immediate: true, flush: 'sync' });
+  return seen;
+}
+
 /** Opens an export; `onNodes` hears how many nodes were gone through. @throws ApiError */
 async function readFile(file: string, edited: boolean, onNodes: (nodes: number) => void, signal: AbortSignal): Promise<ConnectionState> {
   const stop = backend().on('connections.openingFile', (told) => {
@@ -33,6 +52,7 @@ async function readFile(file: string, edited: boolean, onNodes: (nodes: number) 
 export const useConnectionsStore = defineStore('connections', () => {
   const byId = shallowRef<ReadonlyMap<string, ConnectionState>>(new Map());
   const list = computed(() => [...byId.value.values()]);
+  const standing = computed<ReadonlyMap<string, bigint>>((before) => standingOf(list.value, before));
   const closedListeners = new Set<(connectionId: string) => void>();
 
   function take(state: ConnectionState): ConnectionState {
@@ -41,9 +61,8 @@ export const useConnectionsStore = defineStore('connections', () => {
   }
 
   function drop(connectionId: string): void {
-    if (!byId.value.has(connectionId)) return;
     const next = new Map(byId.value);
-    next.delete(connectionId);
+    if (!next.delete(connectionId)) return;
     byId.value = next;
     for (const listener of closedListeners) listener(connectionId);
   }
@@ -85,9 +104,9 @@ export const useConnectionsStore = defineStore('connections', () => {
   }
 
   /** @throws ApiError */
-  async function reopen(connectionId: string): Promise<void> {
-    take(await backend().call('connections.reopen', { connectionId }));
-  }
+  const reopen = async (connectionId: string): Promise<void> => void take(await backend().call('connections.reopen', { connectionId }));
+  /** Makes the chroot that is missing, and goes on there. @throws ApiError */
+  const makeChroot = async (connectionId: string): Promise<void> => void take(await backend().call('connections.makeChroot', { connectionId }));
 
   /** What would end with the session. @throws ApiError */
   const ending = (connectionId: string): Promise<SessionEnding> => backend().call('connections.ending', { connectionId });
@@ -98,5 +117,5 @@ export const useConnectionsStore = defineStore('connections', () => {
     return () => closedListeners.delete(listener);
   }
 
-  return { byId, list, start, open, openFile, close, reopen, ending, onClosed };
+  return { byId, list, standing, seen: seenOnce(standing), start, open, openFile, close, reopen, makeChroot, ending, onClosed };
 });

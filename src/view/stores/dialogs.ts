@@ -5,9 +5,10 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
-import type { ProfileDraft, SessionEnding } from '../../contract/connections.ts';
+import type { Profile, ProfileDraft, SessionEnding } from '../../contract/connections.ts';
 import type { HistoryOperation } from '../../contract/history.ts';
 import type { TransferWork } from '../../contract/transfer.ts';
+import { draftOf } from './profiles.ts';
 
 export type DialogRequest =
   | {
@@ -34,13 +35,17 @@ export type DialogRequest =
       readonly what: 'export' | 'import' | 'copy' | 'move' | 'compare' | 'setAcl' | 'delete';
       readonly connectionId: string;
       readonly path: string;
+      /** Only these below the path, relative, each with all below it. */
+      readonly only?: readonly string[] | undefined;
       /** A work that is whole: only its preview is shown. */
       readonly ready?: Exclude<TransferWork, { kind: 'export' | 'compare' }> | undefined;
     }
   | { readonly kind: 'undo'; readonly connectionId: string; readonly operation: HistoryOperation; readonly indexes: readonly number[] | null }
   /** Shown by components/node: */
   | { readonly kind: 'createNode'; readonly connectionId: string; readonly parent: string; readonly name?: string | undefined }
-  | { readonly kind: 'deleteNode'; readonly connectionId: string; readonly path: string }
+  /** `only`: these below the path, relative, in place of the node itself. */
+  | { readonly kind: 'deleteNode'; readonly connectionId: string; readonly path: string; readonly only?: readonly string[] | undefined }
+  | { readonly kind: 'renameNode'; readonly connectionId: string; readonly path: string }
   | { readonly kind: 'watchNode'; readonly connectionId: string; readonly path: string };
 
 export const useDialogsStore = defineStore('dialogs', () => {
@@ -50,9 +55,15 @@ export const useDialogsStore = defineStore('dialogs', () => {
     current.value = request;
   }
 
+  /** Asks for the settings of a saved connection. @param filled in other than they are saved */
+  function editProfile(profile: Profile, filled: Partial<ProfileDraft> = {}, atAddresses?: boolean): void {
+    const savedAuth = profile.auth.filter(({ hasSecret }) => hasSecret).map(({ id }) => id);
+    open({ kind: 'connection', draft: { ...draftOf(profile), ...filled }, savedAuth, atAddresses });
+  }
+
   function close(): void {
     current.value = null;
   }
 
-  return { current, open, close };
+  return { current, open, editProfile, close };
 });

@@ -6,6 +6,7 @@ import type { ApacheFound, EngineName, Lab, LabFiles, LabOptions, LabServer } fr
 import { useText } from '../i18n/use-text.ts';
 import { windowShown } from '../base/window-shown.ts';
 import { backend, failureOf } from './backend.ts';
+import { DEFAULT_LAYOUT, loadLayout, saveLayout } from './layout.ts';
 
 /** What one click makes. */
 export const DEFAULT_OPTIONS: LabOptions = {
@@ -47,6 +48,12 @@ function labCalls(take: (lab: Lab) => Lab, drop: (labId: string) => void) {
   };
 }
 
+/** Where small clients live in a sample tree, what it says of itself is open beside the overview when it is seen first. */
+function layOutReadme({ clients, profileId }: Lab): void {
+  if (clients !== true || profileId === '' || loadLayout(profileId) !== DEFAULT_LAYOUT) return;
+  saveLayout(profileId, { ...DEFAULT_LAYOUT, tabs: ['overview', '/readme'], active: 'overview', recent: ['/readme'] });
+}
+
 /** @param base in the person's language */
 function freeName(labs: readonly Lab[], base: string): string {
   const taken = new Set(labs.map(({ name }) => name));
@@ -65,6 +72,7 @@ export const useLabStore = defineStore('lab', () => {
   let viewers = 0;
 
   function take(lab: Lab): Lab {
+    if (!byId.value.has(lab.labId)) layOutReadme(lab);
     byId.value = new Map(byId.value).set(lab.labId, lab);
     return lab;
   }

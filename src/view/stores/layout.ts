@@ -1,14 +1,15 @@
 /** How a person left the workbench of a connection: kept for each profile in the browser's storage, in one small entry. */
 
 import { isView } from '../base/tab-set.ts';
+import { NATURAL, type NameOrder } from '../base/tree/name-order.ts';
 import { VIEW_NAMES, type ViewName } from '../i18n/command-name.ts';
 
 export interface Layout {
   /** Paths of nodes and names of views. */
   readonly tabs: readonly string[];
   readonly active: string | null;
-  /** Percent of the width that the tree takes. */
-  readonly treeShare: number;
+  /** Pixels of the width that the tree takes. */
+  readonly treePx: number;
   /** Percent of the height that the panel takes. */
   readonly panelShare: number;
   readonly panelOpen: boolean;
@@ -16,20 +17,31 @@ export interface Layout {
   readonly expanded: readonly string[];
   /** Paths opened directly, shown as roots of their own. */
   readonly roots: readonly string[];
+  /** Of the tree. */
+  readonly order: NameOrder;
   readonly recent: readonly string[];
+  /** The node below which something was last copied or moved. */
+  readonly lastFolder: string | null;
 }
 
 export const DEFAULT_LAYOUT: Layout = {
   tabs: [],
   active: null,
-  treeShare: 26,
+  treePx: 280,
   panelShare: 32,
-  panelOpen: true,
+  panelOpen: false,
   panel: 'feed',
   expanded: ['/'],
   roots: [],
+  order: NATURAL,
   recent: [],
+  lastFolder: null,
 };
+
+/** The narrowest and the widest tree. */
+export const TREE_PX = { min: 180, max: 720 } as const;
+/** Where `treeShare` is kept in place of `treePx`: percent of the window, and this many unless a person moved the divider. */
+const OLD_SHARE_DEFAULT = 26;
 
 const TABS_MAX = 20;
 const PATHS_MAX = 100;
@@ -54,18 +66,34 @@ function usable(kept: Record<string, unknown>): Layout {
   const known = (tab: string): boolean => !isView(tab) || VIEW_NAMES.some((name) => name === tab);
   const share = (value: unknown, or: number): number => (typeof value === 'number' && value >= 5 && value <= 95 ? value : or);
   const tabs = strings(kept['tabs'], []).filter(known).slice(0, TABS_MAX);
+  const expanded = paths(kept['expanded'], PATHS_MAX, []);
   const panel = VIEW_NAMES.find((name) => name === kept['panel']);
   return {
     tabs,
     active: tabs.find((path) => path === kept['active']) ?? tabs[0] ?? null,
-    treeShare: share(kept['treeShare'], DEFAULT_LAYOUT.treeShare),
+    treePx: treePxOf(kept),
     panelShare: share(kept['panelShare'], DEFAULT_LAYOUT.panelShare),
     panelOpen: typeof kept['panelOpen'] === 'boolean' ? kept['panelOpen'] : DEFAULT_LAYOUT.panelOpen,
     panel: panel ?? DEFAULT_LAYOUT.panel,
-    expanded: paths(kept['expanded'], PATHS_MAX, DEFAULT_LAYOUT.expanded),
+    expanded: expanded.length === 0 ? DEFAULT_LAYOUT.expanded : expanded,
     roots: paths(kept['roots'], PATHS_MAX, []),
+    order: orderOf(kept['order']),
     recent: paths(kept['recent'], PATHS_MAX, []),
+    lastFolder: paths([kept['lastFolder']], 1, [])[0] ?? null,
   };
+}
+
+/** As it was left; what was a share of the window is as wide as it is in this one. */
+function treePxOf({ treePx, treeShare }: Record<string, unknown>): number {
+  const within = (px: number): number => Math.min(TREE_PX.max, Math.max(TREE_PX.min, Math.round(px)));
+  if (typeof treePx === 'number' && Number.isFinite(treePx)) return within(treePx);
+  if (typeof treeShare !== 'number' || treeShare < 5 || treeShare > 95 || treeShare === OLD_SHARE_DEFAULT) return DEFAULT_LAYOUT.treePx;
+  return within((treeShare / 100) * (globalThis.innerWidth ?? 1_280));
+}
+
+function orderOf(kept: unknown): NameOrder {
+  const { by, ignoreCase, descending } = (kept ?? {}) as Partial<Record<keyof NameOrder, unknown>>;
+  return { by: by === 'codeUnit' ? by : 'natural', ignoreCase: ignoreCase === true, descending: descending === true };
 }
 
 /** Keeps the layout of a profile; a full or forbidden storage is no reason to stop anybody. */

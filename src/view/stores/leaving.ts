@@ -3,6 +3,7 @@
 import { defineStore } from 'pinia';
 import { shallowRef, watch } from 'vue';
 import type { LeaveAnswer } from '../../contract/window.ts';
+import { visible } from '../../model/visible-text.ts';
 import { useAppStore } from './app.ts';
 import { backend } from './backend.ts';
 import { useConnectionsStore } from './connections.ts';
@@ -36,7 +37,7 @@ export const useLeavingStore = defineStore('leaving', () => {
   async function ephemerals(): Promise<Losses['ephemerals']> {
     const all = await Promise.all(connections.list.map(async ({ connectionId, name }) => {
       const ending = await connections.ending(connectionId).catch(() => null);
-      return { count: ending?.ephemerals.count ?? 0, first: (ending?.ephemerals.first ?? []).map((path) => `${name} ${path}`) };
+      return { count: ending?.ephemerals.count ?? 0, first: (ending?.ephemerals.first ?? []).map((path) => `${visible(name)} ${visible(path)}`) };
     }));
     return { count: all.reduce((sum, { count }) => sum + count, 0), first: all.flatMap(({ first }) => first) };
   }
@@ -47,7 +48,7 @@ export const useLeavingStore = defineStore('leaving', () => {
     looking = true;
     const gone = await ephemerals();
     looking = false;
-    const edits = connections.list.flatMap(({ connectionId, name }) => unsaved.of(connectionId).map((path) => `${name} ${path}`));
+    const edits = connections.list.flatMap(({ connectionId, name }) => unsaved.of(connectionId).map((path) => `${visible(name)} ${visible(path)}`));
     const dialog = dialogs.current?.kind === 'connection' || dialogs.current?.kind === 'createNode';
     const jobs = transfers.list.filter(isRunning);
     if (edits.length > 0 || dialog || jobs.length > 0 || gone.count > 0) losses.value = { edits, dialog, jobs, ephemerals: gone };

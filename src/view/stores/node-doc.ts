@@ -95,7 +95,9 @@ export function edited(doc: NodeDoc, data: NodeData): NodeDoc {
 /** A Stat came without data. Only what does not speak of the data is taken from it, unless the data is the same. */
 export function afterStat(doc: NodeDoc, stat: Stat, read: ReadInfo): NodeDoc {
   if (doc.base === null || !sameWrite(doc.base.stat, stat)) return doc;
-  return { ...doc, base: { ...doc.base, stat, read } };
+  // An ordinary read says nothing of the leader.
+  const { newest: _newest, ...base } = doc.base;
+  return { ...doc, base: { ...base, stat, read } };
 }
 
 /** A save ended. What was typed while it ran stays an edit, on top of what was saved. */
@@ -117,7 +119,8 @@ export function afterWrite(doc: NodeDoc, sent: NodeData, outcome: WriteOutcome):
 /** The edit is given up for what the server has, or for what was read. */
 export function reverted(doc: NodeDoc): NodeDoc {
   const value = doc.theirs ?? doc.base;
-  return value === null ? doc : { ...rebased(doc, value), refreshes: doc.refreshes + 1 };
+  // What was read before is no news.
+  return value === null ? doc : { ...rebased(doc, value), refreshes: doc.refreshes + (doc.theirs === null ? 0 : 1) };
 }
 
 /** The edit goes on from what the server has now: the next save carries its version. For after a comparison. */

@@ -3,7 +3,7 @@
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
 import type { Params, Result } from '../../contract/contract.ts';
-import type { DeletePreview } from '../../contract/nodes.ts';
+import type { DeletePreview, RenamePreview } from '../../contract/nodes.ts';
 import type { Stat } from '../../model/stat.ts';
 import { backend } from './backend.ts';
 
@@ -60,9 +60,10 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
     }
   }
 
-  /** Counts what a deletion would take. @throws ApiError */
-  function preview(connectionId: string, path: string, jobId: string, signal: AbortSignal): Promise<DeletePreview> {
-    return run(jobId, () => backend().call('node.deletePreview', { connectionId, path, limit: DELETE_NODES_MAX, jobId }, { signal }));
+  /** Counts what a deletion would take. @param only these below the path, relative; null: the node itself @throws ApiError */
+  function preview(connectionId: string, path: string, only: readonly string[] | null, jobId: string, signal: AbortSignal): Promise<DeletePreview> {
+    const which = only === null ? { path } : { path, only: [...only] };
+    return run(jobId, () => backend().call('node.deletePreview', { connectionId, ...which, limit: DELETE_NODES_MAX, jobId }, { signal }));
   }
 
   /** Deletes what a preview showed. When cancelled it resolves with what was done until then, where the app can tell. @throws ApiError */
@@ -70,5 +71,11 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
     return run(jobId, () => backend().call('node.delete', { connectionId, path, token, jobId }, { signal }));
   }
 
-  return { progress, newJobId, create, statOf, preview, remove };
+  /** What goes along with a node that is renamed. @throws ApiError */
+  const renamePreview = (connectionId: string, path: string, signal: AbortSignal): Promise<RenamePreview> => backend().call('node.renamePreview', { connectionId, path }, { signal });
+
+  /** @param to the whole new path @throws ApiError */
+  const rename = async (connectionId: string, path: string, to: string): Promise<void> => void (await backend().call('node.rename', { connectionId, path, to }));
+
+  return { progress, newJobId, create, statOf, preview, remove, renamePreview, rename };
 });

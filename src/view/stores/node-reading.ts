@@ -2,6 +2,7 @@
 
 import { parentPath } from '../../model/zpath.ts';
 import type { EventPayload } from '../../contract/contract.ts';
+import type { NodeValue } from '../../contract/nodes.ts';
 import { settleEdits } from '../base/pending-edits.ts';
 import { useAppStore } from './app.ts';
 import { backend, failureOf, isCancelled } from './backend.ts';
@@ -20,21 +21,29 @@ export interface NodeReading {
   readonly release: (connectionId: string, path: string) => void;
   /** Reads a node, leaving a watch. What comes never replaces an edit. */
   readonly read: (connectionId: string, path: string) => Promise<void>;
+  /** The same, once the server has caught up with the leader; shows the node where it is not open yet. @returns null where it failed */
+  readonly readNewest: (connectionId: string, path: string) => Promise<NodeValue | null>;
   readonly onStale: (event: EventPayload<'tree.stale'>) => void;
 }
 
 export function createNodeReading(nodes: NodeDocs): NodeReading {
-  const read = (connectionId: string, path: string): Promise<void> => readNode(nodes, connectionId, path);
+  const read = async (connectionId: string, path: string): Promise<void> => void await readNode(nodes, connectionId, path);
   const rereadSoon = (doc: NodeDoc): void => scheduleReread(nodes, doc, read);
 
   return {
     read,
+    readNewest(connectionId, path) {
+      nodes.keep(connectionId, path);
+      if (nodes.doc(connectionId, path) === null) nodes.put(newDoc(connectionId, path));
+      return readNode(nodes, connectionId, path, true);
+    },
     open(connectionId, path) {
       const own = nodes.keep(connectionId, path);
       own.users++;
       own.active++;
       if (nodes.doc(connectionId, path) === null) nodes.put(newDoc(connectionId, path));
-      if (nodes.doc(connectionId, path)?.base === null) void read(connectionId, path);
+      const doc = nodes.doc(connectionId, path);
+      if (doc?.base === null && doc.busy !== 'reading') void read(connectionId, path);
     },
     setActive(connectionId, path, active) {
       const own = nodes.upkeep(connectionId, path);
@@ -65,21 +74,23 @@ export function createNodeReading(nodes: NodeDocs): NodeReading {
   };
 }
 
-async function readNode(nodes: NodeDocs, connectionId: string, path: string): Promise<void> {
+async function readNode(nodes: NodeDocs, connectionId: string, path: string, newest = false): Promise<NodeValue | null> {
   const own = nodes.upkeep(connectionId, path);
-  if (own === undefined) return;
+  if (own === undefined) return null;
   const ticket = ++own.readTicket;
   own.readAtMs = Date.now();
   own.behind = false;
   nodes.change(connectionId, path, (before) => (before.busy === 'idle' ? { ...before, busy: 'reading' } : before));
   try {
-    const value = await backend().call('node.read', { connectionId, path, watch: true });
-    if (ticket !== own.readTicket) return;
+    const value = await backend().call('node.read', { connectionId, path, watch: true, ...(newest ? { newest } : {}) });
+    if (ticket !== own.readTicket) return value;
     // What was typed a moment ago is an edit, and not to be replaced.
     settleEdits();
     nodes.change(connectionId, path, (before) => afterRead(before, value));
+    return value;
   } catch (thrown) {
     if (ticket === own.readTicket) nodes.change(connectionId, path, (before) => afterReadFailure(before, failureOf(thrown)));
+    return null;
   }
 }
 

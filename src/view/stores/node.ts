@@ -8,7 +8,7 @@ import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
 import { backend } from './backend.ts';
 import { onTabClosed } from './closed-tabs.ts';
-import { healthOf, useConnectionsStore } from './connections.ts';
+import { useConnectionsStore } from './connections.ts';
 import { isDirty } from './node-doc.ts';
 import { createNodeDocs } from './node-docs.ts';
 import { createNodeReading } from './node-reading.ts';
@@ -30,19 +30,24 @@ export const useNodeStore = defineStore('node', () => {
     return found !== null && isDirty(found);
   }
 
+  /** Reads what this session was not let at, after it got other credentials. */
+  async function readDenied(connectionId: string): Promise<void> {
+    const denied = nodes.of(connectionId).filter(({ failure }) => failure?.code === 'NoAuth');
+    await Promise.all(denied.map(({ path }) => reading.read(connectionId, path)));
+  }
+
   backend().on('tree.stale', reading.onStale);
   connections.onClosed((connectionId) => {
     for (const entry of nodes.of(connectionId)) nodes.forget(connectionId, entry.path);
   });
   // What changed while there was no connection told nobody: read again what is open.
   watch(
-    () => connections.byId,
+    () => connections.standing,
     (now, before) => {
-      for (const [id, state] of now) {
-        const was = before.get(id);
-        const back = was !== undefined && healthOf(was) !== 'fine' && healthOf(state) === 'fine';
+      for (const [id, session] of now) {
+        if (before.get(id) === session) continue;
         // An edit is compared at once, whatever is refreshed by itself: a new session may be one to another ensemble.
-        if (back) for (const entry of nodes.of(id)) {
+        for (const entry of nodes.of(id)) {
           if (isDirty(entry)) void reading.read(id, entry.path);
           else reading.onStale({ connectionId: id, path: entry.path, what: 'created' });
         }
@@ -54,5 +59,5 @@ export const useNodeStore = defineStore('node', () => {
     if (isNodeDirty(connectionId, path)) writing.revert(connectionId, path);
   });
 
-  return { docs, dirtyDocs, doc, isNodeDirty, ...reading, ...writing };
+  return { docs, dirtyDocs, doc, isNodeDirty, readDenied, ...reading, ...writing };
 });

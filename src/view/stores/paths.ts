@@ -5,7 +5,7 @@
 
 import { defineStore } from 'pinia';
 import type { Failure } from '../../contract/shapes.ts';
-import { sortNames } from '../base/tree/name-order.ts';
+import { NATURAL, sortNames } from '../base/tree/name-order.ts';
 import { parseNames } from '../base/tree/names.ts';
 import { backend, failureOf } from './backend.ts';
 import { useTreeStore } from './tree.ts';
@@ -28,7 +28,7 @@ export const usePathsStore = defineStore('paths', () => {
     try {
       const answer = await backend().call('tree.children', { connectionId, path, wideAbove: WIDE_ABOVE, watch: false }, { signal });
       if (answer.kind === 'wide') return { kind: 'wide', count: answer.count };
-      return { kind: 'names', names: sortNames(parseNames(answer.names), 'natural') };
+      return { kind: 'names', names: sortNames(parseNames(answer.names), NATURAL) };
     } catch (thrown) {
       return { kind: 'failed', failure: failureOf(thrown) };
     }

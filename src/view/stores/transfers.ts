@@ -4,6 +4,7 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { Params, Result } from '../../contract/contract.ts';
 import type { ExportFileInfo, TransferAction, TransferItem, TransferJob, TransferNode, TransferWork } from '../../contract/transfer.ts';
+import { downloadFile, uploadFile } from '../api/host-files.ts';
 import { backend } from './backend.ts';
 
 export type { TransferAction, TransferItem, TransferJob, TransferNode, TransferSide, TransferWork } from '../../contract/transfer.ts';
@@ -112,5 +113,5 @@ export const useTransfersStore = defineStore('transfers', () => {
   /** An event may have told a newer state meanwhile. */
   const known = (job: TransferJob): TransferJob => byId.value.get(job.jobId) ?? take(job);
 
-  return { byId, list, running, start, read, write, ended, items, difference, control, setRate, suggestFile, files, fileInfo, chooseFile };
+  return { byId, list, running, start, read, write, ended, items, difference, control, setRate, suggestFile, files, fileInfo, chooseFile, upload: uploadFile, download: downloadFile };
 });

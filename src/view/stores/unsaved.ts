@@ -4,6 +4,7 @@ import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import { settleEdits } from '../base/pending-edits.ts';
 import { useAclStore } from './acl.ts';
+import { useConfigurationStore } from './configuration.ts';
 import { useConnectionsStore } from './connections.ts';
 import { useNodeStore } from './node.ts';
 import { useWorkbenchStore } from './workbench.ts';
@@ -13,9 +14,11 @@ export const useUnsavedStore = defineStore('unsaved', () => {
   const acls = useAclStore();
   const workbench = useWorkbenchStore();
   const connections = useConnectionsStore();
+  const configurations = useConfigurationStore();
 
   function isUnsaved(connectionId: string, path: string): boolean {
     settleEdits();
+    if (path === 'configuration') return configurations.of(connectionId).edits.size > 0;
     const dirty = nodes.isNodeDirty(connectionId, path) || acls.isAclDirty(connectionId, path);
     // The tab learns it with the next drawing, and may be asked before.
     workbench.setDirty(connectionId, path, dirty);
@@ -23,7 +26,8 @@ export const useUnsavedStore = defineStore('unsaved', () => {
   }
 
   const of = (connectionId: string): readonly string[] =>
-    workbench.tabsOf(connectionId).map(({ path }) => path).filter((path) => isUnsaved(connectionId, path));
+    workbench.tabsOf(connectionId).filter(({ path }) => isUnsaved(connectionId, path))
+      .flatMap(({ path }) => (path === 'configuration' ? [...configurations.of(connectionId).edits.keys()] : [path]));
 
   const any = (): boolean => connections.list.some(({ connectionId }) => of(connectionId).length > 0);
 

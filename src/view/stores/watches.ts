@@ -30,10 +30,14 @@ export const useWatchesStore = defineStore('watches', () => {
 
   const of = (connectionId: string): readonly WatchInfo[] => byConnection.value.get(connectionId) ?? [];
 
+  /** Without those that had their one event. */
+  const standing = (connectionId: string): readonly WatchInfo[] => of(connectionId).filter(({ ended }) => ended !== 'fired');
+
   /** @throws ApiError */
   async function add(connectionId: string, path: string, kind: WatchKind): Promise<void> {
     const added = await backend().call('watches.add', { connectionId, path, kind });
-    if (!of(connectionId).some(({ watchId }) => watchId === added.watchId)) put(connectionId, [...of(connectionId), added]);
+    if (of(connectionId).some(({ watchId }) => watchId === added.watchId)) return;
+    put(connectionId, [...of(connectionId).filter((watch) => watch.path !== path || watch.kind !== kind || watch.ended !== 'fired'), added]);
   }
 
   /** @throws ApiError */
@@ -42,5 +46,5 @@ export const useWatchesStore = defineStore('watches', () => {
     put(connectionId, of(connectionId).filter((watch) => watch.watchId !== watchId));
   }
 
-  return { byConnection, track, of, add, remove };
+  return { byConnection, track, of, standing, add, remove };
 });

@@ -9,6 +9,7 @@ import type { ConnectionState } from '../../contract/connections.ts';
 import {
   canGo, closeOthers, closeTab, goInHistory, isView, keepTab, markDirty, neighbour, NO_TABS, openTab, type Tab, type TabSet,
 } from '../base/tab-set.ts';
+import type { NameOrder } from '../base/tree/name-order.ts';
 import { useActivityStore } from './activity.ts';
 import { useConnectionsStore } from './connections.ts';
 import type { ViewName } from '../i18n/command-name.ts';
@@ -19,15 +20,18 @@ export interface Desk {
   readonly connectionId: string;
   readonly profileId: string;
   set: TabSet;
-  treeShare: number;
+  treePx: number;
   panelShare: number;
   panelOpen: boolean;
   panel: ViewName;
   /** Kept for the tree, which writes them (stores/tree.ts). */
   expanded: readonly string[];
   roots: readonly string[];
+  order: NameOrder;
   /** Paths opened lately, newest first. */
   recent: readonly string[];
+  /** The node below which something was last copied or moved. */
+  lastFolder: string | null;
 }
 
 const RECENT_MAX = 30;
@@ -35,19 +39,19 @@ const SAVE_AFTER_MS = 400;
 
 function deskOf({ connectionId, profileId }: ConnectionState): Desk {
   const kept = loadLayout(profileId);
-  const { treeShare, panelShare, panelOpen, panel, expanded, roots, recent } = kept;
+  const { treePx, panelShare, panelOpen, panel, expanded, roots, order, recent, lastFolder } = kept;
   const opened = kept.tabs.reduce((set, path) => openTab(set, path, true), NO_TABS);
   const set = kept.active === null ? opened : openTab(opened, kept.active, true);
   return {
-    connectionId, profileId, treeShare, panelShare, panelOpen, panel, expanded, roots, recent,
+    connectionId, profileId, treePx, panelShare, panelOpen, panel, expanded, roots, order, recent, lastFolder,
     set: { ...set, history: kept.active === null ? [] : [kept.active], at: kept.active === null ? -1 : 0 },
   };
 }
 
 function keep(desk: Desk): void {
-  const { profileId, set, treeShare, panelShare, panelOpen, panel, expanded, roots, recent } = desk;
+  const { profileId, set, treePx, panelShare, panelOpen, panel, expanded, roots, order, recent, lastFolder } = desk;
   const tabs = set.tabs.filter((tab) => !tab.preview).map((tab) => tab.path);
-  saveLayout(profileId, { tabs, active: set.active, treeShare, panelShare, panelOpen, panel, expanded, roots, recent });
+  saveLayout(profileId, { tabs, active: set.active, treePx, panelShare, panelOpen, panel, expanded, roots, order, recent, lastFolder });
 }
 
 /** What can be done with the tabs of a desk. */

@@ -3,13 +3,13 @@
 import { Perms } from '../../model/acl.ts';
 import { buffer, int, long, nullableVector, record, ustring, type Infer } from '../jute/codec.ts';
 import { operation } from '../operation.ts';
-import { AclRecord } from '../records/shared.ts';
+import { WantedAcl } from '../records/shared.ts';
 import { Create2Response } from './create2.ts';
 
 export const CreateTtlRequest = record('CreateTTLRequest', {
   path: ustring,
   data: buffer,
-  acl: nullableVector(AclRecord),
+  acl: nullableVector(WantedAcl),
   flags: int,
   ttl: long,
 });

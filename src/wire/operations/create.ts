@@ -3,13 +3,13 @@
 import { Perms } from '../../model/acl.ts';
 import { buffer, int, nullableVector, record, ustring, type Infer } from '../jute/codec.ts';
 import { operation } from '../operation.ts';
-import { AclRecord } from '../records/shared.ts';
+import { WantedAcl } from '../records/shared.ts';
 
 /** Flags are those of CreateMode. create, create2 and createContainer share the record. */
 export const CreateRequest = record('CreateRequest', {
   path: ustring,
   data: buffer,
-  acl: nullableVector(AclRecord),
+  acl: nullableVector(WantedAcl),
   flags: int,
 });
 export type CreateRequest = Infer<typeof CreateRequest>;

@@ -3,10 +3,10 @@
 import { Perms } from '../../model/acl.ts';
 import { int, nullableVector, record, ustring, type Infer } from '../jute/codec.ts';
 import { operation } from '../operation.ts';
-import { AclRecord } from '../records/shared.ts';
+import { WantedAcl } from '../records/shared.ts';
 import { StatResponse } from './exists.ts';
 
-export const SetAclRequest = record('SetACLRequest', { path: ustring, acl: nullableVector(AclRecord), version: int });
+export const SetAclRequest = record('SetACLRequest', { path: ustring, acl: nullableVector(WantedAcl), version: int });
 export type SetAclRequest = Infer<typeof SetAclRequest>;
 
 export const setAcl = operation({

@@ -2,6 +2,7 @@
 
 import type { Acl, Id } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
+import { WireError } from '../../model/errors.ts';
 import { int, lenientUstring, record, ustring, type Codec } from '../jute/codec.ts';
 
 export const STAT_BYTES = 68;
@@ -45,3 +46,16 @@ export const StatRecord: Codec<Stat> = {
 export const IdRecord: Codec<Id> = record('Id', { scheme: ustring, id: lenientUstring });
 
 export const AclRecord: Codec<Acl> = record('ACL', { perms: int, id: IdRecord });
+
+/**
+ * An ACL entry that somebody wants to set. Apache's server refuses one without a scheme as invalid, as it does the empty
+ * scheme, and stumbles over one without an id unless that is to be filled in (PrepRequestProcessor.fixupACL).
+ */
+export const WantedAcl: Codec<Acl> = {
+  ...AclRecord,
+  read(r) {
+    const [perms, scheme, id] = [r.int(), r.ustring(), r.ustring()];
+    if (id === null && scheme !== null && scheme !== 'auth') throw new WireError(`an ACL entry of the scheme ${scheme} without an id`);
+    return { perms, id: { scheme: scheme ?? '', id: id ?? '' } };
+  },
+};

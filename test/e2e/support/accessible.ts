@@ -1,27 +1,18 @@
-/** What can be judged of a page without a person: names of controls, contrast of texts, whether the focus can be seen. */
+/** What can be judged of a page without a person: what axe finds, contrast of texts, whether the focus can be seen. */
 
+import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 
-/** Controls without a name that a screen reader could speak, as short descriptions. */
-export function namelessControls(page: Page): Promise<string[]> {
-  return page.evaluate(() => {
-    const selector = 'button, a[href], input, select, textarea, [role=button], [role=tab], [role=checkbox], [role=radio], [role=combobox], '
-      + '[role=treeitem], [role=menuitem], [role=option], [role=textbox], [role=dialog], [role=alertdialog], [role=tree], [role=tablist]';
-    const textOf = (element: Element): string =>
-      [...element.childNodes].map((node) => {
-        if (node.nodeType === Node.TEXT_NODE) return node.textContent ?? '';
-        if (!(node instanceof Element) || node.getAttribute('aria-hidden') === 'true') return '';
-        return node.getAttribute('aria-label') ?? textOf(node);
-      }).join(' ').trim();
-    const nameOf = (element: Element): string => {
-      const by = (element.getAttribute('aria-labelledby') ?? '').split(' ').map((id) => document.getElementById(id)?.textContent ?? '').join(' ').trim();
-      const labels = 'labels' in element ? [...((element as HTMLInputElement).labels ?? [])].map((label) => label.textContent ?? '').join(' ').trim() : '';
-      return by || (element.getAttribute('aria-label') ?? '') || labels || textOf(element) || (element.getAttribute('title') ?? '');
-    };
-    return [...document.querySelectorAll(selector)]
-      .filter((element) => element.checkVisibility() && element.closest('[aria-hidden=true]') === null && !element.closest('.monaco-editor'))
-      .filter((element) => nameOf(element).trim() === '')
-      .map((element) => element.outerHTML.slice(0, 160));
+/** What axe finds wrong on the page, as short descriptions. The editor is Monaco's own. */
+export async function axeFindings(page: Page): Promise<string[]> {
+  await page.evaluate(axe.source);
+  return page.evaluate(async () => {
+    const { violations } = await (globalThis as unknown as { axe: { run: typeof axe.run } }).axe.run({ exclude: ['.monaco-editor'] }, {
+      resultTypes: ['violations'],
+      // A menu stands over the page and belongs to no part of it.
+      rules: { region: { enabled: false } },
+    });
+    return violations.flatMap(({ id, help, nodes }) => nodes.map(({ html }) => `${id}: ${help}: ${html.slice(0, 160)}`));
   });
 }
 

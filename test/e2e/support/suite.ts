@@ -37,7 +37,8 @@ export function useSuite(): Suite {
     await servers?.stopAll();
   });
   afterEach(async () => {
-    const complaints = pages.flatMap((one) => one.complaints);
+    // A page whose app was ended on purpose goes on trying to reach it.
+    const complaints = pages.flatMap((one) => one.complaints).filter((text) => !text.includes('ERR_CONNECTION_REFUSED'));
     for (const page of pages.splice(0)) await page.close();
     for (const app of apps.splice(0)) await app.stop();
     expect(complaints).toEqual([]);

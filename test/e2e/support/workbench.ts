@@ -114,7 +114,8 @@ export const editor = (page: Page, path: string): Locator => page.getByRole('tex
 export async function editorText(page: Page, path: string): Promise<string> {
   const lines = node(page, path).locator('.view-lines .view-line');
   const placed = await lines.evaluateAll((all) =>
-    all.map((line) => ({ top: parseFloat((line as HTMLElement).style.top), text: line.textContent ?? '' })),
+    // An editor that shows the same value in another layout is there, and not on screen.
+    all.filter((line) => (line as HTMLElement).offsetParent !== null).map((line) => ({ top: parseFloat((line as HTMLElement).style.top), text: line.textContent ?? '' })),
   );
   return placed
     .sort((a, b) => a.top - b.top)
@@ -123,7 +124,12 @@ export async function editorText(page: Page, path: string): Promise<string> {
 }
 
 export async function waitForText(page: Page, path: string, text: string | RegExp, timeout?: number): Promise<void> {
-  await editor(page, path).waitFor({ state: 'attached' });
+  const field = node(page, path).getByRole('textbox', { name: `Data of ${path}` });
+  await eventually(async () => {
+    // A node with children and no value opens on its children.
+    if (await node(page, path).getByRole('tab', { name: /^Children/, selected: true }).isVisible()) await part(page, 'Data');
+    await field.waitFor({ state: 'attached', timeout: 1_000 });
+  });
   await eventually(async () => {
     const shown = await editorText(page, path);
     if (typeof text === 'string') expect(shown).toContain(text);
@@ -173,4 +179,19 @@ export async function choose(within: Page | Locator, label: string, value: strin
   await trigger.click();
   const page = 'page' in within ? within.page() : within;
   await page.getByRole('option', { name: value, exact: true }).click();
+}
+
+/**
+ * Waits for the end of a job and opens it. One that is soon done is only told of, and the person stays where they are.
+ *
+ * @param kind the heading of its detail, e.g. `Export`
+ */
+export async function jobDone(page: Page, kind: string): Promise<Locator> {
+  const detail = page.getByRole('region', { name: kind, exact: true });
+  const told = page.getByRole('list', { name: 'Notifications' }).getByRole('listitem').filter({ hasText: /^\s*(Exported|Imported|Copied|Moved|Deleted|Put back|Set the ACL of) / });
+  await told.or(detail.getByText('done', { exact: true })).first().waitFor();
+  if (await told.count() > 0) await told.last().getByRole('button', { name: 'Dismiss' }).click();
+  await page.getByRole('button', { name: /^Jobs and history/ }).click();
+  await detail.getByText('done', { exact: true }).waitFor();
+  return detail;
 }

@@ -216,6 +216,7 @@ describe('a connection', () => {
     ['a reply out of turn', (link: ReturnType<FakeNet['links']['at']>) => link!.reply(2, 1n, 0, dataReply), ConnectionLostError, /xid 2 where 1 is due/],
     ['a body cut short', (link: ReturnType<FakeNet['links']['at']>) => link!.reply(1, 1n, 0, rawPart(new Uint8Array(9))), WireError, /truncated/],
     ['a negative length', (link: ReturnType<FakeNet['links']['at']>) => link!.send(new Uint8Array([255, 0, 0, 0])), ConnectionLostError, /not ZooKeeper's protocol/],
+    ['a reply above the limit', (link: ReturnType<FakeNet['links']['at']>) => link!.send(new Uint8Array([16, 0, 0, 1])), ConnectionLostError, /268435457 bytes; the limit is 268435456/],
     ['an unasked reply to credentials', (link: ReturnType<FakeNet['links']['at']>) => link!.reply(-4, 0n, 0), ConnectionLostError, /credentials/],
   ])('%s drops the connection', async (_name, misbehave, type, message) => {
     const { zk, net, accept } = openWorld();

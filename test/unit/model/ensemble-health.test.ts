@@ -100,7 +100,7 @@ describe('the health of an ensemble', () => {
   });
 
   test('members that the connection does not name', () => {
-    expect(judge('F', { members: members(3) })).toBe('atLeast 1/3 good');
+    expect(judge('F', { members: members(3) })).toBe('atLeast 2/3 good');
     expect(judge('L3', { members: members(3) })).toBe('all 3/3 good');
     expect(judge('L2', { members: members(3) })).toBe('last 2/3 warning');
     expect(judge('-', { members: members(3) })).toBe('adrift 1/3 warning');

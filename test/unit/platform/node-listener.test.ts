@@ -46,3 +46,33 @@ it('tells of a drain after a large write that the system took at once', async ()
   expect(drains).toBeGreaterThanOrEqual(rounds - 1);
   expect(accepted).not.toBeNull();
 });
+
+it('keeps a connection whose other end says no more for as long as an answer to it is due', async () => {
+  listener = await nodeListen({ host: '127.0.0.1', port: 0, backlog: -1 }, (socket) => {
+    let due = false;
+    return {
+      onData(chunk) {
+        due = chunk[0] === 'w'.charCodeAt(0);
+        setTimeout(() => {
+          socket.write(new Uint8Array(1 << 20));
+          socket.end();
+        }, 30);
+      },
+      onDrain: () => undefined,
+      onEnd: () => due,
+      onClose: () => undefined,
+    };
+  });
+  const received: number[] = [];
+  for (const word of ['word', 'request']) {
+    const peer = connect({ host: '127.0.0.1', port: listener.port });
+    let bytes = 0;
+    peer.on('data', (chunk: Uint8Array) => {
+      bytes += chunk.length;
+    });
+    peer.end(word);
+    await once(peer, 'close');
+    received.push(bytes);
+  }
+  expect(received).toEqual([1 << 20, 0]);
+});

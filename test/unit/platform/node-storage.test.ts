@@ -1,6 +1,6 @@
 /** A data directory on real files. */
 
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { nodeStorage } from '../../../src/platform/node-storage.ts';
@@ -16,6 +16,15 @@ describe('a directory', () => {
     mkdirSync(join(directory, 'sub'));
     writeFileSync(join(directory, 'log.1'), 'x');
     expect(await storage.list()).toEqual(['log.1']);
+  });
+
+  test.runIf(process.platform !== 'win32')('can be read by its owner alone, or by the group that it is open to', async () => {
+    const directory = join(temporaryDirectory(), 'version-2');
+    const modeOf = (name = ''): string => (statSync(join(directory, name)).mode & 0o777).toString(8);
+    await (await nodeStorage(directory)).writeWhole('snapshot.1', [bytes('x')]);
+    chmodSync(directory, 0o755);
+    await (await nodeStorage(directory)).writeWhole('snapshot.2', [bytes('x')]);
+    expect([modeOf('snapshot.1'), modeOf('snapshot.2'), modeOf()]).toEqual(['600', '640', '755']);
   });
 
   test('what an earlier process left unfinished is removed when it is opened', async () => {

@@ -109,6 +109,24 @@ describe('cluster.status', () => {
     expect(h.told('cluster.changed').length).toBe(1);
   });
 
+  test('two rounds tell who is behind and who is slow: no leader lags, and an idle server is as quick as it was', async () => {
+    const h = createHarness();
+    const tell = (server: string, role: string, zxid: string, avg: string, sent: number) =>
+      h.words.set(`${server} srvr`, report(role, zxid, `0/${avg}/900`).replace('Sent: 119', `Sent: ${sent}`));
+    const connectionId = await h.open({ connectString: three });
+    const round = async () => (await h.call('cluster.status', { connectionId })).servers;
+    tell('zk1:2181', 'leader', '0x100000100', '1.5', 1_000);
+    tell('zk2:2181', 'follower', '0x100000400', '80.25', 1_000);
+    tell('zk3:2181', 'follower', '0x100000100', '2.5', 1_000);
+    expect(column(await round(), 'lag')).toEqual([0, 0, 0x300]);
+    tell('zk1:2181', 'leader', '0x100000900', '1.5', 1_002);
+    tell('zk2:2181', 'follower', '0x100000500', '80.25', 1_002);
+    tell('zk3:2181', 'follower', '0x100000200', '12.0833', 1_200);
+    const servers = await round();
+    expect(column(servers, 'lag')).toEqual([0, 0, 0x200]);
+    expect(column(servers, 'recentLatencyMs').map((ms) => ms && Math.round(ms))).toEqual([null, null, 60]);
+  });
+
   test('down, silent and not serving are told apart, and spoil nothing', async () => {
     const h = createHarness();
     answering(h, [['zk1:2181', 'follower', '0x1']]);

@@ -46,6 +46,33 @@ describe('opening', () => {
   });
 });
 
+describe('a chroot', () => {
+  test('that is missing is told when the root was asked for; making it makes what is above it too, and opens it anew', async () => {
+    const h = createHarness();
+    // The fake keeps no chroots apart.
+    h.ensemble.before = (_operation, path, client) => {
+      if (client.chroot !== '' && path === '/') h.ensemble.node('/team/app');
+    };
+    const connectionId = await h.open({ connectString: 'zk1:2181/team/app' });
+    await h.clock.advance(300);
+    expect((await h.call('connections.list', {}))[0]?.chrootMissing).toBeUndefined();
+    expect(await h.fail('node.read', { connectionId, path: '/', watch: false })).toMatchObject({ code: 'NoNode' });
+    expect((await h.call('connections.list', {}))[0]?.chrootMissing).toBe(true);
+
+    const state = await h.call('connections.makeChroot', { connectionId });
+    expect(state.chrootMissing).toBeUndefined();
+    expect([...h.ensemble.nodes.keys()]).toEqual(expect.arrayContaining(['/team', '/team/app']));
+    expect(h.clients.map(({ chroot, closed }) => [chroot, closed])).toEqual([['/team/app', true], ['', true], ['/team/app', false]]);
+  });
+
+  test('is not made on a connection that is read-only', async () => {
+    const h = createHarness();
+    const connectionId = await h.open({ connectString: 'zk1:2181/app', readOnly: true });
+    expect(await h.fail('connections.makeChroot', { connectionId })).toMatchObject({ code: 'ReadOnlyConnection' });
+    expect(h.clients).toHaveLength(1);
+  });
+});
+
 describe('states', () => {
   test('are told a few times a second, however much happens', async () => {
     const h = createHarness();
@@ -78,22 +105,50 @@ describe('states', () => {
     expect(feed.map(({ seq }) => seq)).toEqual([1, 2, 3, 4]);
   });
 
-  test('an expired session stays until it is reopened under the same id', async () => {
+  test('an expired session that owned nothing is replaced by itself, and nobody sees it end', async () => {
+    const h = createHarness();
+    const connectionId = await h.open();
+    await h.clock.advance(300);
+    const ephemeral = { connectionId, path: '/mine', kind: 'ephemeral', data: null, acl: null, ttlMs: null, parents: false } as const;
+    await h.call('node.create', ephemeral);
+    const { token } = await h.call('node.deletePreview', { connectionId, path: '/mine', limit: 10, jobId: 'p' });
+    await h.call('node.delete', { connectionId, path: '/mine', token, jobId: 'd' });
+    h.client.expire();
+    await settle();
+    await h.clock.advance(300);
+    expect(h.clients.length).toBe(2);
+    expect((await h.call('connections.list', {}))[0]).toMatchObject({ connectionId, state: 'connected' });
+    expect(h.told('connections.changed').map(({ state }) => state)).not.toContain('expired');
+    // An ensemble that ends every session at once gets the next one later.
+    h.client.expire();
+    await settle();
+    expect(h.clients.length).toBe(2);
+    expect((await h.call('connections.list', {}))[0]?.state).toBe('connecting');
+    await h.clock.advance(10_000);
+    expect(h.clients.length).toBe(3);
+    expect((await h.call('connections.list', {}))[0]?.state).toBe('connected');
+  });
+
+  test('one that owned ephemeral nodes stays, says which are gone, and is reopened under the same id', async () => {
     const h = createHarness();
     const connectionId = await h.open({ auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'a' }] });
     await h.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'b' });
+    await h.call('node.create', { connectionId, path: '/mine', kind: 'ephemeral', data: null, acl: null, ttlMs: null, parents: false });
     h.client.expire();
     await h.clock.advance(300);
-    expect((await h.call('connections.list', {}))[0]).toMatchObject({ state: 'expired', reason: 'the session has expired' });
+    expect((await h.call('connections.list', {}))[0]).toMatchObject({
+      state: 'expired', reason: 'the session has expired', lostEphemerals: { count: 1, first: ['/mine'] },
+    });
     expect(await h.fail('node.stat', { connectionId, path: '/' })).toMatchObject({ code: 'SessionExpired', layer: 'session', hint: 'hint.reopen' });
     const state = await h.call('connections.reopen', { connectionId });
     await settle();
     expect(state.connectionId).toBe(connectionId);
+    expect(state.lostEphemerals).toBeUndefined();
     expect(h.clients.length).toBe(2);
     expect(h.client.options.auth?.map(({ auth }) => new TextDecoder().decode(auth))).toEqual(['ann:a', 'bob:b']);
     expect(await h.call('node.stat', { connectionId, path: '/' })).not.toBeNull();
     const feed = await h.call('feed.history', { connectionId, afterSeq: 0 });
-    expect(feed.map(({ type }) => type)).toEqual(['connected', 'addAuth', 'expired', 'newSession', 'connected']);
+    expect(feed.map(({ type }) => type)).toEqual(['connected', 'addAuth', 'create', 'expired', 'newSession', 'connected']);
   });
 
   test('opening the profile of an ended connection gives it a new session', async () => {

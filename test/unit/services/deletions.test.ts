@@ -53,7 +53,12 @@ describe('the preview', () => {
     const h = createHarness();
     const connectionId = await subtree(h);
     h.ensemble.put('/t/locked', 'x', nobody);
-    expect(await preview(h, connectionId)).toMatchObject({ nodes: 8, unreadable: ['/t/locked'] });
+    expect(await preview(h, connectionId)).toMatchObject({ nodes: 8, unreadable: ['/t/locked'], staying: 0, unseen: 0 });
+    // What lies below nobody can say, so that it stays, and what is above it.
+    h.ensemble.put('/t/locked/below');
+    expect(await preview(h, connectionId)).toMatchObject({ nodes: 6, unreadable: ['/t/locked'], staying: 2, unseen: 0 });
+    h.ensemble.guardsExists = true;
+    expect(await preview(h, connectionId)).toMatchObject({ nodes: 8, unreadable: ['/t/locked'], staying: 0, unseen: 1 });
   });
 
   test('can be cancelled, and refuses what belongs to ZooKeeper', async () => {
@@ -82,6 +87,26 @@ describe('the deletion', () => {
     const feed = await h.call('feed.history', { connectionId, afterSeq: 0 });
     expect(feed.filter(({ kind }) => kind === 'write')).toMatchObject([{ type: 'delete', path: '/t' }]);
     expect(h.told('node.progress').at(-1)).toEqual({ jobId: 'delete', done: 7, total: 7 });
+  });
+
+  test('takes chosen children with all below them, as one operation, and leaves their parent', async () => {
+    const h = createHarness();
+    const connectionId = await subtree(h);
+    const shown = await h.call('node.deletePreview', { connectionId, path: '/t', only: ['a', 'a/1', 'c'], limit: 1_000, jobId: 'look' });
+    expect(shown).toMatchObject({ path: '/t', nodes: 4, staying: 0 });
+    expect(await run(h, connectionId, shown.token)).toMatchObject({ deleted: 4, left: [] });
+    expect(left(h)).toEqual(['/t', '/t/b', '/t/b/1']);
+    const { operations } = await h.call('history.list', { profileId: null, path: '/t/c', below: false, from: 0, count: 10 });
+    expect(operations).toMatchObject([{ kind: 'delete', path: '/t', below: true, nodes: 4 }]);
+  });
+
+  test('refuses what is no path below the node, and what belongs to ZooKeeper', async () => {
+    const h = createHarness();
+    const connectionId = await subtree(h);
+    for (const [path, name] of [['/t', '/a'], ['/t', ''], ['/t', '..'], ['/', 'zookeeper'], ['/zookeeper', 'quota']] as const) {
+      const { code } = await h.fail('node.deletePreview', { connectionId, path, only: [name], limit: 1_000, jobId: 'look' });
+      expect(code, `${path} ${name}`).toBe('BadPath');
+    }
   });
 
   test('a token works once, for its path and connection, for ten minutes', async () => {
@@ -118,15 +143,17 @@ describe('the deletion', () => {
     expect(outcome.leftCount).toBe(5);
   });
 
-  test('a node that could not be looked at is left, with its ancestors', async () => {
+  test.each([false, true])('a node that may not be read goes, unless it has children; exists asks for READ: %s', async (guarded) => {
     const h = createHarness();
-    h.ensemble.guardsExists = true;
+    h.ensemble.guardsExists = guarded;
     const connectionId = await subtree(h);
     h.ensemble.put('/t/b/locked', 'x', nobody);
+    h.ensemble.put('/t/a/full', 'x', nobody);
+    h.ensemble.put('/t/a/full/below');
     const { token } = await preview(h, connectionId);
     const outcome = await run(h, connectionId, token);
-    expect(left(h)).toEqual(['/t', '/t/b', '/t/b/locked']);
-    expect(outcome.left.map(({ path }) => path).sort()).toEqual(['/t', '/t/b', '/t/b/locked']);
+    expect(left(h)).toEqual(['/t', '/t/a', '/t/a/full', '/t/a/full/below']);
+    expect(outcome.left.map(({ path, failure }) => `${path} ${failure.code}`).sort()).toEqual(['/t NotEmpty', '/t/a NotEmpty', '/t/a/full NotEmpty']);
   });
 
   test('a cancelled one says how far it came', async () => {

@@ -27,6 +27,13 @@ interface FakeNode {
 
 type Kind = 'data' | 'child' | 'persistent' | 'recursive';
 
+/** Names as a server sends them: their number, then the length and the UTF-8 of each. */
+export function namesVector(names: readonly string[]): Uint8Array<ArrayBuffer> {
+  const vector = (length: number): number[] => [24, 16, 8, 0].map((shift) => (length >>> shift) & 255);
+  const encoder = new TextEncoder();
+  return Uint8Array.from([...vector(names.length), ...names.flatMap((name) => [...vector(encoder.encode(name).length), ...encoder.encode(name)])]);
+}
+
 const later = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 export class FakeEnsemble {
@@ -195,25 +202,28 @@ export class FakeZooKeeper implements ZooKeeper {
   }
 
   create: ZooKeeper['create'] = (path, data, options = {}) =>
-    this.#request('create', path, options, () => {
-      const parent = parentPath(path) as string;
-      const mode = options.mode ?? CreateMode.PERSISTENT;
-      this.#need(parent, Perms.CREATE);
-      const created = isSequential(mode) ? path + formatSequence(this.ensemble.node(parent).created) : path;
-      if (this.ensemble.nodes.has(created)) throw new KeeperError(ErrorCode.NodeExists, created);
-      this.ensemble.add(created, data, options.acl ?? OPEN_ACL, isEphemeral(mode) ? this.sessionId : 0n);
-      return { path: created, stat: this.ensemble.node(created).stat };
-    });
+    this.#request('create', path, options, () => this.#add(path, data, options.mode ?? CreateMode.PERSISTENT, options.acl ?? OPEN_ACL));
+
+  #add(path: string, data: Uint8Array | null, mode: CreateMode, acl: readonly Acl[]): { path: string; stat: Stat } {
+    const parent = parentPath(path) as string;
+    this.#need(parent, Perms.CREATE);
+    const created = isSequential(mode) ? path + formatSequence(this.ensemble.node(parent).created) : path;
+    if (this.ensemble.nodes.has(created)) throw new KeeperError(ErrorCode.NodeExists, created);
+    this.ensemble.add(created, data, acl, isEphemeral(mode) ? this.sessionId : 0n);
+    return { path: created, stat: this.ensemble.node(created).stat };
+  }
 
   delete: ZooKeeper['delete'] = (path, version, options = {}) =>
-    this.#request('delete', path, options, () => {
-      this.#need(parentPath(path) as string, Perms.DELETE);
-      const { stat } = this.ensemble.node(path);
-      if (version !== -1 && version !== stat.version) throw new KeeperError(ErrorCode.BadVersion, path);
-      if (stat.numChildren > 0) throw new KeeperError(ErrorCode.NotEmpty, path);
-      this.ensemble.remove(path);
-      return {};
-    }).then(() => undefined);
+    this.#request('delete', path, options, () => this.#remove(path, version)).then(() => undefined);
+
+  #remove(path: string, version: number): object {
+    this.#need(parentPath(path) as string, Perms.DELETE);
+    const { stat } = this.ensemble.node(path);
+    if (version !== -1 && version !== stat.version) throw new KeeperError(ErrorCode.BadVersion, path);
+    if (stat.numChildren > 0) throw new KeeperError(ErrorCode.NotEmpty, path);
+    this.ensemble.remove(path);
+    return {};
+  }
 
   exists: ZooKeeper['exists'] = (path, options = {}) =>
     this.#request('exists', path, options, () => {
@@ -232,11 +242,12 @@ export class FakeZooKeeper implements ZooKeeper {
     });
 
   setData: ZooKeeper['setData'] = (path, data, version, options = {}) =>
-    this.#request('setData', path, options, () => {
-      this.#need(path, Perms.WRITE);
-      if (version !== -1 && version !== this.ensemble.node(path).stat.version) throw new KeeperError(ErrorCode.BadVersion, path);
-      return { stat: this.ensemble.set(path, data) };
-    });
+    this.#request('setData', path, options, () => ({ stat: this.#set(path, data, version) }));
+  #set(path: string, data: Uint8Array | null, version: number): Stat {
+    this.#need(path, Perms.WRITE);
+    if (version !== -1 && version !== this.ensemble.node(path).stat.version) throw new KeeperError(ErrorCode.BadVersion, path);
+    return this.ensemble.set(path, data);
+  }
 
   getACL: ZooKeeper['getACL'] = (path, options = {}) =>
     this.#request('getACL', path, options, () => {
@@ -267,7 +278,7 @@ export class FakeZooKeeper implements ZooKeeper {
 
   getChildrenRaw: ZooKeeper['getChildrenRaw'] = async (path, options = {}) => {
     const { children, stat, reply } = await this.#request('getChildren2', path, options, () => this.#list(path, options.watch));
-    return { names: new TextEncoder().encode(children.join('\n')), count: children.length, stat, reply };
+    return { names: namesVector(children), count: children.length, stat, reply };
   };
 
   addWatch: ZooKeeper['addWatch'] = (path, mode, watch, options = {}) =>
@@ -305,13 +316,32 @@ export class FakeZooKeeper implements ZooKeeper {
     }).then(() => undefined);
 
   sync: ZooKeeper['sync'] = () => this.#unsupported();
-  /** Of checks only, none of which fails. */
+  /** Of checks, none of which fails, of creates and deletes: all of them, or none. */
   multi: ZooKeeper['multi'] = (ops, options = {}) => {
-    if (ops.some(({ type }) => type !== 13)) return this.#unsupported();
-    return this.#request('multi', null, options, () => ({ results: ops.map(() => ({ type: 13 as const })) }));
+    if (ops.some(({ type }) => ![1, 2, 5, 13].includes(type))) return this.#unsupported();
+    return this.#request('multi', null, options, () => {
+      const before = new Map([...this.ensemble.nodes].map(([path, node]) => [path, { ...node }]));
+      try {
+        for (const op of ops) {
+          if (op.type === 1) this.#add(op.request.path, op.request.data, op.request.flags as CreateMode, op.request.acl ?? OPEN_ACL);
+          else if (op.type === 2) this.#remove(op.request.path, op.request.version);
+          else if (op.type === 5) this.#set(op.request.path, op.request.data, op.request.version);
+        }
+      } catch (error) {
+        this.ensemble.nodes.clear();
+        for (const [path, node] of before) this.ensemble.nodes.set(path, node);
+        throw error;
+      }
+      return { results: ops.map(() => ({ type: 13 as const })) };
+    });
   };
   multiRead: ZooKeeper['multiRead'] = () => this.#unsupported();
-  getEphemerals: ZooKeeper['getEphemerals'] = () => this.#unsupported();
+  getEphemerals: ZooKeeper['getEphemerals'] = async (prefix, options = {}) => {
+    const { paths } = await this.#request('getEphemerals', prefix, options, () => ({
+      paths: [...this.ensemble.nodes].filter(([path, { stat }]) => path.startsWith(prefix) && stat.ephemeralOwner === this.sessionId).map(([path]) => path),
+    }));
+    return paths;
+  };
   getAllChildrenNumber: ZooKeeper['getAllChildrenNumber'] = () => this.#unsupported();
   getConfig: ZooKeeper['getConfig'] = (options) => this.getData('/zookeeper/config', options);
   updateServerList = (servers: ZooKeeper['servers']): void => {

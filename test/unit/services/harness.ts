@@ -220,6 +220,8 @@ export interface Harness {
   readonly stores: Record<StoreName, MemoryStore>;
   readonly secrets: ReturnType<typeof memorySecrets>;
   readonly localServers: FakeLocalServers;
+  /** Where the small clients of sample trees live. */
+  readonly sampleClients: Set<string>;
   readonly sockets: Map<string, 'open' | 'refuse' | 'silent'>;
   readonly transport: ReturnType<typeof fakeTransport>;
   readonly names: Map<string, Lookup>;
@@ -259,6 +261,7 @@ export function createHarness(options: HarnessOptions = {}): Harness {
   const stores = { profiles: memoryStore(), settings: memoryStore(), lab: memoryStore(), ...options.stores };
   const secrets = memorySecrets();
   const localServers = options.localServers ?? fakeLocalServers();
+  const sampleClients = new Set<string>();
   const sockets = new Map<string, 'open' | 'refuse' | 'silent'>();
   const transport = fakeTransport(sockets);
   const names = new Map<string, Lookup>();
@@ -276,6 +279,10 @@ export function createHarness(options: HarnessOptions = {}): Harness {
     openStore: (name) => stores[name],
     secrets,
     localServers,
+    startSampleClients(connectString) {
+      sampleClients.add(connectString);
+      return { stop: async () => void sampleClients.delete(connectString) };
+    },
     transport,
     resolver: { lookup: async (host) => names.get(host) ?? { ok: true, addresses: ['10.0.0.1'] } },
     digests: nodeDigests,
@@ -286,6 +293,8 @@ export function createHarness(options: HarnessOptions = {}): Harness {
     transfer,
     readResource: async (name) => readFileSync(new URL(`../../../resources/${name}`, import.meta.url), 'utf8'),
     askServer,
+    // AdminServers answer as servers do: by address and command.
+    askAdmin: askServer,
     openClient(clientOptions) {
       const client = new FakeZooKeeper(ensemble, clientOptions);
       clients.push(client);
@@ -300,7 +309,7 @@ export function createHarness(options: HarnessOptions = {}): Harness {
   let calls = 0;
 
   const harness: Harness = {
-    transfer, ports, services, dispatcher, clock, ensemble, clients, stores, secrets, localServers, sockets, transport, names, words, asked, events,
+    transfer, ports, services, dispatcher, clock, ensemble, clients, stores, secrets, localServers, sampleClients, sockets, transport, names, words, asked, events,
     get client() {
       return clients.at(-1) as FakeZooKeeper;
     },

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { ApacheFound, Lab } from '../../../src/contract/lab.ts';
 import { labOptions } from '../../support/lab-options.ts';
 import { settle } from './fake-clock.ts';
-import { createHarness, type FakeLocalServer, type Harness } from './harness.ts';
+import { createHarness, memoryStore, type FakeLocalServer, type Harness } from './harness.ts';
 
 const plain = labOptions();
 const three = labOptions({ servers: 3 });
@@ -61,6 +61,50 @@ describe('the end of the app', () => {
     expect((await starting).ok).toBe(false);
     expect(running(h)).toHaveLength(3);
     expect(h.clock.timers).toBe(0);
+  });
+});
+
+describe('the small clients of the sample tree', () => {
+  const places = (h: Harness): string[] => [...h.sampleClients];
+
+  test('live while its servers run, and while the app does', async () => {
+    const h = createHarness();
+    await h.call('lab.create', labOptions());
+    expect(places(h)).toEqual([]);
+    const { labId, connectString, clients } = await h.call('lab.create', labOptions({ servers: 3, sampleTree: true, stays: true }));
+    expect([clients, places(h)]).toEqual([true, [connectString]]);
+    await h.call('lab.killServer', { labId, serverId: 3 });
+    expect(places(h)).toEqual([connectString]);
+    await h.call('lab.stop', { labId });
+    expect(places(h)).toEqual([]);
+    await h.call('lab.startServer', { labId, serverId: 1 });
+    expect(places(h)).toEqual([]);
+    await h.call('lab.startServer', { labId, serverId: 2 });
+    expect(places(h)).toEqual([connectString]);
+    for (const serverId of [1, 2]) await h.call('lab.killServer', { labId, serverId });
+    expect(places(h)).toEqual([]);
+    await h.call('lab.start', { labId });
+    await h.services.close();
+    expect([places(h), running(h).length]).toEqual([[], 3]);
+    const later = createHarness({ stores: h.stores, localServers: h.localServers });
+    await later.call('lab.list', {});
+    expect(places(later)).toEqual([connectString]);
+    await later.call('lab.remove', { labId, typedName: 'Local ensemble' });
+    expect(places(later)).toEqual([]);
+  });
+
+  test('are none in an ensemble that an earlier release stored', async () => {
+    const h = createHarness();
+    await h.call('lab.create', labOptions({ sampleTree: true }));
+    await h.services.close();
+    const stored = await h.stores.lab.load();
+    const { servers: [server], ...rest } = (stored as { value: { servers: Record<string, unknown>[] } }).value;
+    const { clients, ...old } = server!;
+    expect(clients).toBe(true);
+    const later = createHarness({ stores: { ...h.stores, lab: memoryStore({ kind: 'document', value: { ...rest, servers: [old] } }) } });
+    const { labId } = (await only(later))!;
+    await later.call('lab.start', { labId });
+    expect(places(later)).toEqual([]);
   });
 });
 

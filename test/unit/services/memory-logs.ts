@@ -99,8 +99,9 @@ export interface MemoryTransfer extends TransferPorts {
   readonly files: MemoryFiles;
   readonly jobs: MemoryLogs;
   readonly history: MemoryLogs;
+  readonly sessions: MemoryLogs;
 }
 
 export function memoryTransfer(): MemoryTransfer {
-  return { tools: nodeTransferTools, files: memoryFiles(), jobs: memoryLogs(), history: memoryLogs() };
+  return { tools: nodeTransferTools, files: memoryFiles(), jobs: memoryLogs(), history: memoryLogs(), sessions: memoryLogs() };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { ConnectionLostError } from '../../../src/model/errors.ts';
-import { Perms, type Acl } from '../../../src/model/acl.ts';
+import { ANYONE, Perms, type Acl } from '../../../src/model/acl.ts';
 import { createHarness, text } from './harness.ts';
 
 const readOnlyAcl: Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
@@ -119,6 +119,15 @@ describe('node.create', () => {
     expect((await h.call('node.create', { ...create, parents: true })).createdParents).toEqual(['/a/b', '/a/b/c']);
     const feed = await h.call('feed.history', { connectionId, afterSeq: 0 });
     expect(feed.filter(({ kind }) => kind === 'write').map(({ path }) => path)).toEqual(['/a/b', '/a/b/c', '/a/b/c/d']);
+  });
+
+  test('parents are made below a node that lets this session create and not read', async () => {
+    const h = createHarness();
+    h.ensemble.guardsExists = true;
+    const connectionId = await h.open();
+    h.ensemble.put('/drop', null, [{ perms: Perms.CREATE, id: ANYONE }]);
+    const create = { connectionId, path: '/drop/b/c', kind: 'persistent', ...plain, parents: true } as const;
+    expect((await h.call('node.create', create)).createdParents).toEqual(['/drop/b']);
   });
 
   test('what cannot be is refused with the reason', async () => {

@@ -128,6 +128,12 @@ describe('settings', () => {
     expect(await h.call('app.info', {})).toMatchObject({ host: 'web', startProfileId: null });
     const id = await h.services.profileFor('zk9:2181/app');
     expect(await h.services.profileFor(' zk9:2181/app ')).toBe(id);
+    const marked = async (...[connect, environment]: readonly ['zk9:2181/app' | 'localhost,127.0.0.1:2182' | 'zk8', 'staging'?]) => {
+      const made = await h.services.profileFor(connect, undefined, environment);
+      return (await h.call('profiles.list', {})).find((profile) => profile.id === made)?.environment;
+    };
+    // Nobody said what it is: then it is handled with care.
+    expect([await marked('zk9:2181/app'), await marked('localhost,127.0.0.1:2182'), await marked('zk8', 'staging')]).toEqual(['production', 'local', 'staging']);
     h.services.setStart({ profileId: id, file: null });
     expect((await h.call('app.info', {})).startProfileId).toBe(id);
   });

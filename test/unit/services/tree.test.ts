@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { Perms, type Acl } from '../../../src/model/acl.ts';
 import { settle } from './fake-clock.ts';
-import { createHarness, text } from './harness.ts';
+import { namesVector } from './fake-zookeeper.ts';
+import { createHarness } from './harness.ts';
 
 const onlyBob: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=' } }];
 
@@ -11,7 +12,7 @@ describe('tree.children', () => {
     const connectionId = await h.open();
     for (let i = 0; i < 3; i++) h.ensemble.put(`/a/n${i}`);
     const listed = await h.call('tree.children', { connectionId, path: '/a', wideAbove: null, watch: false });
-    expect(listed).toMatchObject({ kind: 'listed', count: 3, names: text('n0\nn1\nn2'), read: { server: 'zk1:2181' } });
+    expect(listed).toMatchObject({ kind: 'listed', count: 3, names: namesVector(['n0', 'n1', 'n2']), read: { server: 'zk1:2181' } });
     expect([...h.client.counts]).toEqual([['getChildren2', 1]]);
   });
 

@@ -1,6 +1,10 @@
+import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { settle } from './fake-clock.ts';
+import { Perms } from '../../../src/model/acl.ts';
 import { createHarness, text, type Harness } from './harness.ts';
+
+const digestOf = (pair: string): string => `${pair.split(':')[0] as string}:${createHash('sha1').update(pair).digest('base64')}`;
 
 const feedOf = async (h: Harness, connectionId: string) =>
   (await h.call('feed.history', { connectionId, afterSeq: 0 })).filter(({ kind }) => kind === 'watch');
@@ -16,10 +20,21 @@ describe('watches', () => {
     h.ensemble.put('/a', 'two');
     h.ensemble.put('/a', 'three');
     await settle();
-    expect(await h.call('watches.list', { connectionId })).toEqual([]);
+    const fired = { ...watch, events: 1, ended: 'fired', endedAtMs: h.clock.wallMs() };
+    expect(await h.call('watches.list', { connectionId })).toEqual([fired]);
     expect(await feedOf(h, connectionId)).toMatchObject([
-      { type: 'NodeDataChanged', path: '/a', watchId: watch.watchId, before: text('one'), after: text('three') },
+      { type: 'NodeDataChanged', path: '/a', watchId: watch.watchId, watchKind: 'data', before: text('one'), after: text('three') },
     ]);
+    // One like it takes its place; it is no part of what a new session sets again.
+    const again = await h.call('watches.add', { connectionId, path: '/a', kind: 'data' });
+    expect(await h.call('watches.list', { connectionId })).toEqual([again]);
+    h.ensemble.put('/a', 'four');
+    h.client.expire();
+    await h.call('connections.reopen', { connectionId });
+    await settle();
+    expect(await h.call('watches.list', { connectionId })).toMatchObject([{ watchId: again.watchId, ended: 'fired' }]);
+    await h.call('watches.remove', { connectionId, watchId: again.watchId });
+    expect(await h.call('watches.list', { connectionId })).toEqual([]);
   });
 
   test('a persistent watch goes on, each value the next one\'s old one', async () => {
@@ -41,6 +56,17 @@ describe('watches', () => {
     expect(feed.every((entry) => entry.watchId === watchId)).toBe(true);
     await h.clock.advance(500);
     expect(h.told('watches.changed').at(-1)).toMatchObject({ connectionId, watches: [{ watchId, events: 3 }] });
+  });
+
+  test('on a node that may not be read it says so, until an event or new credentials prove otherwise', async () => {
+    const h = createHarness();
+    const connectionId = await h.open();
+    h.ensemble.put('/mine', 'x', [{ perms: Perms.ALL, id: { scheme: 'digest', id: digestOf('bob:pw') } }]);
+    const add = (kind: 'persistent' | 'recursive' | 'exists', path = '/mine') => h.call('watches.add', { connectionId, path, kind });
+    expect([(await add('exists')).unread, (await add('persistent')).unread, (await add('persistent', '/')).unread]).toEqual([true, true, false]);
+    await h.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'pw' });
+    await settle();
+    expect((await h.call('watches.list', { connectionId })).map(({ unread }) => unread)).toEqual([false, false, false]);
   });
 
   test('a recursive watch sees what is below; another\'s event is not its own', async () => {
@@ -66,7 +92,7 @@ describe('watches', () => {
     h.ensemble.put('/soon');
     expect(await feedOf(h, connectionId)).toMatchObject([{ type: 'NodeCreated', path: '/soon', watchId }]);
     expect((await h.fail('watches.add', { connectionId, path: '/never', kind: 'data' })).code).toBe('NoNode');
-    expect(await h.call('watches.list', { connectionId })).toEqual([]);
+    expect(await h.call('watches.list', { connectionId })).toMatchObject([{ path: '/soon', ended: 'fired' }]);
   });
 
   test('long values stay out of the feed', async () => {
@@ -159,6 +185,21 @@ describe('reads beside a persistent watch', () => {
     await h.call('watches.add', { connectionId, path: '/', kind: 'recursive' });
     const outcome = await h.dispatcher.call('second', 'watches.add', { connectionId, path: '/a', kind: 'data' });
     expect(outcome).toMatchObject(allowed ? { ok: true } : { ok: false, failure: { code: 'WatchConflict', hint: 'hint.olderServer' } });
+  });
+
+  test('a server that was upgraded under the connection is asked for its version again', async () => {
+    const h = createHarness();
+    const told = (version: string) => h.words.set('zk1:2181 srvr', `Zookeeper version: ${version}-x, built on y\nMode: standalone\n`);
+    told('3.8.0');
+    const connectionId = await h.open();
+    h.ensemble.put('/a');
+    await h.call('watches.add', { connectionId, path: '/a', kind: 'persistent' });
+    const second = { connectionId, path: '/a', kind: 'data' } as const;
+    expect((await h.fail('watches.add', second)).code).toBe('WatchConflict');
+    told('3.9.5');
+    h.client.change('connecting', 'it restarts');
+    h.client.connect();
+    expect(await h.call('watches.add', second)).toMatchObject({ kind: 'data', ended: null });
   });
 });
 

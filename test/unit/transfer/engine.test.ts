@@ -174,6 +174,27 @@ describe('policies', () => {
     expect([...keeper.dump('/b').keys()]).toEqual(['', 'x', 'y', 'y/1']);
   });
 
+  test('chosen subtrees go to a place beside them, and not into themselves', async () => {
+    const keeper = empty();
+    for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/kept']) keeper.put(path, 'v');
+    const copy = (...names: string[]) => runJob({
+      kind: 'write', from: liveAt(keeper.source(), '/a'), to: liveAt(keeper.source(), '/a/kept'), ...writeOptions, only: names.map((path) => ({ path, below: true })),
+    });
+    expect((await copy('x', 'y')).end.state).toBe('done');
+    expect([...keeper.dump('/a/kept').keys()]).toEqual(['', 'x', 'x/1', 'y']);
+    expect((await copy('x', 'kept')).end.failure?.code).toBe('IntoItself');
+  });
+
+  test('an export of chosen nodes holds them below their root, and asks for no others', async () => {
+    const keeper = empty();
+    for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/y/1', '/b']) keeper.put(path, 'v');
+    const file = new MemoryFile();
+    const { end } = await runJob({ kind: 'export', from: liveAt(keeper.source(), '/a'), to: file, only: [{ path: 'x', below: true }] });
+    expect(end).toMatchObject({ state: 'done', progress: { nodes: 3, nodesTotal: 3 } });
+    await runJob({ kind: 'write', from: fileSide(file), to: liveAt(keeper.source(), '/c'), ...writeOptions });
+    expect([...keeper.dump('/c').keys()]).toEqual(['', 'x', 'x/1']);
+  });
+
   test('a node that appears meanwhile is judged by the policy', async () => {
     const keeper = both();
     let done = false;
@@ -312,6 +333,42 @@ describe('delete', () => {
     await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, { ephemerals: true });
     expect(keeper.nodes.has('/a')).toBe(false);
   });
+
+  test.each([false, true])('what may not be read goes all the same, unless it has children; exists asks for READ: %s', async (guarded) => {
+    const keeper = empty();
+    keeper.guardsExists = guarded;
+    keeper.put('/a', 'v');
+    keeper.put('/a/closed', 'x', ALL_ALICE);
+    keeper.put('/a/full', 'x', ALL_ALICE);
+    keeper.put('/a/full/below', 'y');
+    const { items, images } = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, { ephemerals: true });
+    expect([...keeper.dump('/a').keys()]).toEqual(['', 'full', 'full/below']);
+    expect(itemsAt(items, 'closed')).toEqual(['remove unreadable']);
+    expect(itemsAt(items, 'full')).toEqual(['leave hasChildren']);
+    // What was not read is not kept as if it had been empty.
+    expect(images.map(({ path }) => path)).not.toContain('/a/closed');
+  });
+
+  test('one that does not show whether it is ephemeral goes when it was named, or ephemerals do', async () => {
+    const keeper = empty();
+    keeper.guardsExists = true;
+    keeper.put('/a', 'v');
+    keeper.put('/a/closed', 'x', ALL_ALICE);
+    const below = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, { acl: false });
+    expect(itemsAt(below.items, 'closed')).toEqual(['leave unreadable']);
+    const named = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a/closed') }, { acl: false });
+    expect(itemsAt(named.items, '')).toEqual(['remove unreadable']);
+    expect(keeper.nodes.has('/a/closed')).toBe(false);
+  });
+
+  test('a right to set the ACL shows the version, which is then asked for', async () => {
+    const keeper = empty();
+    keeper.guardsExists = true;
+    keeper.put('/a', 'v', [{ perms: 16, id: { scheme: 'world', id: 'anyone' } }]);
+    keeper.after = (operation) => void (operation === 'getACL' && keeper.set('/a', null));
+    const { items } = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') });
+    expect(itemsAt(items, '')).toEqual(['leave changed']);
+  });
 });
 
 describe('a node that somebody deleted and made anew while a job was on its way to it', () => {
@@ -430,7 +487,19 @@ describe('refusals', () => {
   test('the parent of the target must be there', async () => {
     const keeper = keeperWith(15, 20);
     const { end } = await runJob({ kind: 'write', from: liveAt(keeper.source(), '/src'), to: liveAt(keeper.source(), '/no/such'), ...writeOptions });
-    expect(end).toMatchObject({ state: 'stopped', failure: { code: 'NoNode', path: '/no' } });
+    expect(end).toMatchObject({ state: 'stopped', failure: { code: 'NoNode', reason: { key: 'reason.noParent', params: { path: '/no' } } } });
+  });
+
+  test('a parent that may not be read will do, and so will a node that is there', async () => {
+    const keeper = keeperWith(15, 20);
+    keeper.guardsExists = true;
+    keeper.put('/drop', 'box', [{ perms: 4, id: { scheme: 'world', id: 'anyone' } }]);
+    await runJob({ kind: 'write', from: liveAt(keeper.source({ ids: [ALICE] }), '/src'), to: liveAt(keeper.source({ ids: [ALICE] }), '/drop/new'), ...writeOptions });
+    expect(keeper.dump('/drop/new')).toEqual(copyable(keeper, '/src'));
+    const { items } = await runJob({ kind: 'write', from: liveAt(keeper.source({ ids: [ALICE] }), '/src'), to: liveAt(keeper.source({ ids: [ALICE] }), '/drop'), ...writeOptions });
+    expect(itemsAt(items, '')).toEqual(['leave unreadable']);
+    const [first] = [...copyable(keeper, '/src').keys()].filter((path) => path !== '');
+    expect(keeper.nodes.has(`/drop/${first as string}`)).toBe(true);
   });
 
   test('below a node that could not be made one cause is told, not thousands', async () => {

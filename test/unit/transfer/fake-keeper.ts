@@ -49,6 +49,8 @@ export class FakeKeeper {
   fault: (operation: string, path: string, session: FakeSession) => Fault = () => null;
   /** Called behind each request that was carried out. */
   after: (operation: string, path: string) => void = () => undefined;
+  /** Whether exists asks for READ, as since 3.8.4 and 3.9.2. */
+  guardsExists = false;
   /** Sessions are transactions, unless they are local ones. */
   sessionsCount = true;
   readonly random: Random;
@@ -232,7 +234,9 @@ export class FakeSession implements ZooKeeper {
   exists(path: string) {
     return this.#ask('exists', path, () => {
       const real = this.#real(path);
-      return { stat: this.keeper.nodes.has(real) ? this.keeper.statOf(real) : null };
+      if (!this.keeper.nodes.has(real)) return { stat: null };
+      if (this.keeper.guardsExists) this.#need(real, Perms.READ);
+      return { stat: this.keeper.statOf(real) };
     });
   }
 

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../src/base/text.ts';
 import { OPEN_ACL } from '../../../src/model/acl.ts';
 import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
-import { wholeText } from '../../../src/transfer/foreign/whole-text.ts';
+import { bounded } from '../../../src/transfer/foreign/bytes.ts';
+import { zkuiLine } from '../../../src/transfer/foreign/zkui-line.ts';
 import { checkFile } from '../../../src/transfer/format/open.ts';
 import type { NodeRecord } from '../../../src/transfer/record.ts';
 import type { CheckedFile } from '../../../src/transfer/source.ts';
@@ -51,7 +52,48 @@ describe('zk_shell', () => {
   });
 });
 
+describe('ZooNavigator', () => {
+  const node = (path: string, data: string, permissions = ['create', 'read', 'write', 'delete', 'admin']): object =>
+    ({ acl: [{ id: 'anyone', scheme: 'world', permissions }], path, data });
+
+  test('trees with their nodes, each top at its name', async () => {
+    const text = JSON.stringify([
+      { h: node('/app', ''), t: [{ h: node('/app/b', 'AAE=', ['read']), t: [] }, { h: node('/app/a', 'w7w='), t: [{ h: node('/app/a/"]}', ''), t: [] }] }] },
+      { h: node('/zoo', ''), t: [] },
+    ]);
+    expect(await open(text)).toMatchObject({ facts: { format: 'zoonavigator', source: null, root: '/', acls: true } });
+    expect(await recordsOf(text)).toStrictEqual([
+      implied(''),
+      record('app', { acl: OPEN_ACL }),
+      record('app/a', { acl: OPEN_ACL, data: encodeUtf8('ü') }),
+      record('app/a/"]}', { acl: OPEN_ACL }),
+      record('app/b', { acl: [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }], data: Uint8Array.of(0, 1) }),
+      record('zoo', { acl: OPEN_ACL }),
+    ]);
+  });
+
+  test.each([
+    ['[{"h": {"path": "/a", "data": "", "acl": []}, "t": [\n', /^line 2: truncated/],
+    ['[\n{"h": {"path": "/a", "data": "?", "acl": []}, "t": []}]', /^line 2: \/a: data: not base64$/],
+    ['[{"h": {"path": "/a", "data": "", "acl": [{"scheme": "ip", "id": "", "permissions": ["fly"]}]}, "t": []}]', /^line 1: \/a: acl: fly is no permission$/],
+    ['[]', /^line 1: no node in it$/],
+  ])('refuses %j', async (text, message) => {
+    await expect(open(text)).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(message) });
+  });
+});
+
 describe('zkui', () => {
+  test.each([
+    ['/app/db', 'jdbc:x?a=b&c=d\nüñ\t', null], ['/top', '', null], ['/a/b', null, null],
+    ['/a=b/c', '', 'equalsSign'], ['/a', Uint8Array.of(0xff), 'notText'], ['/a', 'one\r\n', 'lineEnds'], ['/a', 'C:\\new', 'lineEnds'],
+  ])('%s with %j is written so that it comes back, or not at all', async (path, value, unfit) => {
+    const data = typeof value === 'string' ? encodeUtf8(value) : value;
+    const found = zkuiLine(path, data);
+    if (!('line' in found)) return expect(found.unfit).toBe(unfit);
+    expect(unfit).toBeNull();
+    expect((await recordsOf(found.line)).at(-1)).toStrictEqual(record(path.slice(1), { data: data ?? new Uint8Array(0) }));
+  });
+
   test('leaves, with their parents', async () => {
     const text = [
       '#App Config Dashboard (ACD) dump created on :Sat Jan 03 10:00:00 UTC 2026',
@@ -84,10 +126,23 @@ describe('zkui', () => {
 
 test.each([
   ['', /^empty$/],
-  ['hello', /^line 1: neither an export of Zooscope nor one of zk_shell/],
+  ['hello', /^line 1: neither an export of Zooscope nor one of zk_shell or ZooNavigator/],
   ['{"a": 1}\n', /^line 1: not the header of an export$/],
 ])('what is no export at all is refused: %j', async (text, message) => {
   await expect(open(text)).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(message) });
+});
+
+test.each([
+  ['zk_shell', '{"/ä": {"content": "AAE=", "acls": []}}'], ['zoonavigator', '[{"h": {"path": "/ä", "data": "AAE=", "acl": []}, "t": []}]'], ['zkui', '/=ä=x\r\n'],
+])('%s with a byte order mark, and as UTF-16', async (format, text) => {
+  const plain = await recordsOf(text);
+  for (const bytes of [encodeUtf8(`\ufeff${text}`), new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le')), new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le').swap16())]) {
+    const file = await open(bytes);
+    expect(file.facts.format).toBe(format);
+    const found: NodeRecord[] = [];
+    for await (const batch of file.records()) found.push(...batch);
+    expect(found).toStrictEqual(plain);
+  }
 });
 
 test('what is no UTF-8 is refused with its line', async () => {
@@ -96,5 +151,8 @@ test('what is no UTF-8 is refused with its line', async () => {
 });
 
 test('a foreign file that is longer than the limit is refused', async () => {
-  await expect(wholeText(inputOf(new Uint8Array(11), 5).chunks(), 10)).rejects.toMatchObject({ code: 'BadExport', message: expect.stringContaining('longer than 10 bytes') });
+  const all = async (): Promise<void> => {
+    for await (const _chunk of bounded(inputOf(new Uint8Array(11), 5).chunks(), 10)) continue;
+  };
+  await expect(all()).rejects.toMatchObject({ code: 'BadExport', message: expect.stringContaining('longer than 10 bytes') });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Acl } from '../../../src/model/acl.ts';
 import { Perms } from '../../../src/model/acl.ts';
-import { entryProblem, holdsAfter, locksOut } from '../../../src/view/stores/acl-rules.ts';
+import { entryProblem, holdsAfter, isBlocked, locksOut, passwordIn } from '../../../src/view/stores/acl-rules.ts';
 
 const entry = (scheme: string, id: string, perms = 31): Acl => ({ perms, id: { scheme, id } });
 
@@ -13,7 +13,9 @@ describe('entries', () => {
     [entry('digest', 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U='), null],
     [entry('digest', 'bob'), 'digestId'],
     [entry('digest', 'bob:x'), 'digestMasked'],
-    [entry('digest', 'a:b:c'), 'digestId'],
+    [entry('digest', 'carl:secret'), 'digestPassword'],
+    [entry('digest', 'carl:se:cret'), 'digestPassword'],
+    [entry('digest', `bob:${'0a'.repeat(21)}0=`), null],
     [entry('ip', '10.0.0.1'), null],
     [entry('ip', '10.0.0.0/8'), null],
     [entry('ip', '10.0.0.0/33'), 'ipId'],
@@ -25,6 +27,15 @@ describe('entries', () => {
     [entry('mine', 'x'), null],
     [entry('world', 'anyone', 0), 'noPerms'],
   ])('%j: %s', (acl, problem) => expect(entryProblem([acl], 0, null)).toBe(problem));
+
+  it('keeps a password from being saved where a hash belongs, unless it stands there already', () => {
+    const open = [entry('world', 'anyone'), entry('digest', 'carl:secret')];
+    expect(passwordIn(open[1]!.id)).toEqual({ user: 'carl', password: 'secret' });
+    expect(passwordIn({ scheme: 'digest', id: 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=' })).toBeNull();
+    expect(isBlocked(open, null)).toBe(true);
+    expect(isBlocked(open, null, [entry('digest', 'carl:secret', Perms.READ)])).toBe(false);
+    expect(isBlocked([], null)).toBe(true);
+  });
 
   it('finds doubles, and auth without an identity', () => {
     expect(entryProblem([entry('world', 'anyone'), entry('world', 'anyone')], 1, null)).toBe('double');

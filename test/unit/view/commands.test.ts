@@ -9,15 +9,15 @@ import { nameOfCommand } from '../../../src/view/i18n/command-name.ts';
 import { i18n } from '../../../src/view/i18n/i18n.ts';
 
 describe('commands', () => {
-  test('each stands in one menu, once', () => {
+  test('each stands in one menu, once, but for the one that opens them', () => {
     const inMenus = (['file', 'node', 'view', 'go', 'help'] as const).flatMap((menu) => menuGroups(menu).flat());
-    expect(inMenus.toSorted()).toEqual([...COMMAND_IDS].toSorted());
+    expect(inMenus.toSorted()).toEqual(COMMAND_IDS.filter((id) => id !== 'showMenu').toSorted());
   });
 
   test('nothing is changed on a read-only connection, and the root stays', () => {
     const possible = (path: string | null, readOnly: boolean): string[] => COMMAND_IDS.filter((id) => commandRow(id)?.when !== undefined && canDo(id, { path, readOnly }));
-    expect(possible('/a', true)).toEqual(['watchNode', 'exportNode', 'copyNode', 'compareNode', 'subtreeHistory', 'copyPath', 'copyName']);
-    expect(possible('/a', false).filter((id) => !possible('/', false).includes(id))).toEqual(['deleteNode', 'moveNode']);
+    expect(possible('/a', true)).toEqual(['readNewest', 'watchNode', 'exportNode', 'copyNode', 'compareNode', 'asConfiguration', 'subtreeHistory', 'copyPath', 'copyName']);
+    expect(possible('/a', false).filter((id) => !possible('/', false).includes(id))).toEqual(['renameNode', 'deleteNode', 'moveNode']);
     expect(possible(null, false)).toEqual([]);
   });
 });
@@ -30,7 +30,7 @@ describe('views', () => {
       expect(i18n.global.te(nameOfCommand(command))).toBe(true);
       for (const key of keys) expect(taken.filter((other) => other === key)).toEqual([key]);
     }
-    expect(viewsOf(undefined, 'panel').map(({ command }) => command)).toEqual(['showFeed', 'showCluster', 'showRequests']);
+    expect(viewsOf(undefined, 'panel').map(({ command }) => command)).toEqual(['showFeed', 'showCluster', 'showRequests', 'showPractice']);
   });
 
   test('one is a tab like a node, and no node is taken for one', () => {

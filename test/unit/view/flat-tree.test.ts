@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { FlatTree, NOTE_ROW, type Place } from '../../../src/view/base/tree/flat-tree.ts';
 import type { Note } from '../../../src/view/base/tree/listing.ts';
-import { compareNames } from '../../../src/view/base/tree/name-order.ts';
+import { compareNames, NATURAL } from '../../../src/view/base/tree/name-order.ts';
 
 /** The same tree, done the plain way: objects, and every row made anew each time. */
 class Twin {
@@ -117,10 +117,23 @@ describe('the flat tree', () => {
     expect(tree.rowCount).toBe(6);
   });
 
+  test.each([
+    ['10.0.0.7:20880', ['dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders']],
+    ['dubbo://', ['dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders', 'dubbo%3a%2f%2fother']],
+    ['%2F', ['dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders']],
+    ['100%', ['100%']],
+  ])('a filter for %s finds URL-encoded names by what they say', (query, found) => {
+    const tree = new FlatTree();
+    tree.setRoots(['/']);
+    list(tree, '/', ['100%', 'dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders', 'dubbo%3a%2f%2fother', '%zz:']);
+    tree.setQuery(query);
+    expect(rowsOf(tree).slice(1)).toEqual(found.map((name) => `1 /${name}`));
+  });
+
   test('another order keeps expansion and marks', () => {
     const tree = sample();
     tree.know(placeOf(tree, '/b/n-9'), 2, 4, 5);
-    tree.setOrder('codeUnit');
+    tree.setOrder({ ...NATURAL, by: 'codeUnit' });
     expect(rowsOf(tree)).toEqual(['0 /', '1 /a', '1 /b', '2 /b/n-10', '2 /b/n-9', '1 /c']);
     const { listing, index } = placeOf(tree, '/b/n-9');
     expect([listing.marks[index], listing.counts[index], listing.askedAtMs[index]]).toEqual([3, 4, 5]);
@@ -159,7 +172,7 @@ function step(tree: FlatTree, twin: Twin, pick: (below: number) => number): stri
       const old = node.children ?? [];
       node.children = names
         .map((name) => old.find((child) => child.name === name) ?? twinNode(name))
-        .sort((a, b) => compareNames(a.name, b.name, 'natural'));
+        .sort((a, b) => compareNames(a.name, b.name, NATURAL));
       node.note = note;
       return `list ${path}: ${names.join(' ')} ${note?.kind}`;
     }

@@ -3,11 +3,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse as parseVue } from 'vue/compiler-sfc';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { HINTS } from '../../../src/contract/hints.ts';
 import { REASONS } from '../../../src/contract/reasons.ts';
+import { ErrorCode, errorText } from '../../../src/model/error-code.ts';
+import { socketReason } from '../../../src/platform/socket-reason.ts';
+import { causeIn } from '../../../src/view/i18n/causes.ts';
 import { en } from '../../../src/view/i18n/en/index.ts';
 import { i18n, languageFor } from '../../../src/view/i18n/i18n.ts';
+import { zhCauses } from '../../../src/view/i18n/zh-cn/causes.ts';
 import { zhCn } from '../../../src/view/i18n/zh-cn/index.ts';
 
 const VIEW = join(import.meta.dirname, '../../../src/view');
@@ -44,6 +48,23 @@ describe('messages', () => {
     }
   });
 
+  test('every one compiles: a sign of the format that is meant as text stands in quotes', () => {
+    const told = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+    const complaintsOf = (text: string): number => {
+      told.mockClear();
+      i18n.global.mergeLocaleMessage('en', { probe: text });
+      i18n.global.t('probe', {}, { plural: 2, locale: 'en' });
+      return told.mock.calls.length;
+    };
+    try {
+      expect(complaintsOf('what stands before the @, and more')).toBeGreaterThan(0);
+      const bad = [...english, ...chinese].filter(([, text]) => text !== '' && complaintsOf(text) > 0);
+      expect(bad).toEqual([]);
+    } finally {
+      told.mockRestore();
+    }
+  });
+
   test('no English sentence was left in the Chinese', () => {
     const left = [...english].filter(([key, text]) => chinese.get(key) === text && /[a-z]+ [a-z]+ [a-z]+/i.test(text));
     expect(left.map(([key]) => key)).toEqual([]);
@@ -62,10 +83,46 @@ describe('messages', () => {
     for (const name of REASONS) expect(english.has(`reason.${name}`), name).toBe(true);
   });
 
+  test('every row of the live feed has a word', () => {
+    const told = sourcesOf('services').flatMap((text) => [...text.matchAll(/feed\.add(Write\(|\(\{ kind: 'session', type: )'(\w+)'/g)]);
+    expect(told.length).toBeGreaterThan(5);
+    for (const [, how, type] of told) expect(english.has(`panels.feedPanel.${how === 'Write(' ? 'wrote' : 'types'}.${type}`), type).toBe(true);
+  });
+
   test('the language follows the first one that is known', () => {
     expect(languageFor(['zh-TW', 'en'])).toBe('zh-CN');
     expect(languageFor(['de', 'en-GB', 'zh'])).toBe('en');
     expect(languageFor(['de'])).toBe('en');
+  });
+});
+
+/** The sources below a folder of src, but those of the view's texts. */
+function sourcesOf(folder: string): string[] {
+  const files = readdirSync(join(VIEW, '..', folder), { recursive: true, encoding: 'utf8' });
+  return files.filter((file) => file.endsWith('.ts') && !file.includes('i18n')).map((file) => readFileSync(join(VIEW, '..', folder, file), 'utf8'));
+}
+
+describe('technical causes', () => {
+  const inChinese = (cause: string): string => causeIn('zh-CN', cause);
+  const codes = ['ECONNREFUSED', 'ECONNRESET', 'EPIPE', 'ETIMEDOUT', 'EHOSTUNREACH', 'ENETUNREACH', 'ENETDOWN', 'EACCES', 'ENOTFOUND', 'EAI_AGAIN'];
+
+  test('what sockets and servers answer is said in Chinese', () => {
+    for (const code of codes) expect(inChinese(socketReason(Object.assign(new Error(code), { code }))), code).toMatch(/\p{Script=Han}/u);
+    for (const code of Object.values(ErrorCode)) expect(inChinese(errorText(code)), errorText(code)).toMatch(/\p{Script=Han}/u);
+  });
+
+  test('a cause within another one is found; names and what is not known stay', () => {
+    expect(inChinese('zk1:2181: connection refused (nothing listens there)')).toBe('zk1:2181: 连接被拒绝（该端口没有程序在监听）');
+    expect(inChinese('the connection was lost before the reply came: [::1]:2181: nothing was heard for 20 ms')).toBe('收到响应前连接中断：[::1]:2181: 20 毫秒内没有收到任何数据');
+    expect(inChinese('zk1: the name is not known (ENOTFOUND)')).toBe('zk1: 名称未知 (ENOTFOUND)');
+    expect(inChinese('ENOENT: no such file, open /a')).toBe('ENOENT: no such file, open /a');
+    expect(causeIn('en', 'the connection was reset')).toBe('the connection was reset');
+  });
+
+  test('none is there for what nobody says any more', () => {
+    const sources = ['client', 'contract', 'hosts', 'model', 'platform', 'recipes', 'services', 'transfer', 'view/api'].flatMap(sourcesOf).join('\n');
+    const parts = Object.keys(zhCauses).flatMap((english) => english.split(/\{\w+\}/)).map((part) => part.trim());
+    expect(parts.filter((part) => part !== '' && !sources.includes(part))).toEqual([]);
   });
 });
 

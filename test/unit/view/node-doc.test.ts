@@ -23,6 +23,8 @@ describe('an open node', () => {
     expect(shown(doc)).toBe('two');
     expect(doc.refreshes).toBe(1);
     expect(afterRead(doc, valueOf('two', 2)).refreshes).toBe(1);
+    // To go back to what was read is no news.
+    expect(reverted(edited(doc, bytesOf('mine'))).refreshes).toBe(1);
   });
 
   it('keeps an edit whatever is read, and holds the other value beside it', () => {

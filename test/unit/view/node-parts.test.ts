@@ -3,8 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import type { ServerStatus } from '../../../src/contract/cluster.ts';
 import type { AclValue } from '../../../src/contract/nodes.ts';
+import { partToOpen, rememberPart } from '../../../src/view/components/node/last-part.ts';
 import {
-  isSequentialKind, newPathProblem, parentOfTyped, sequentialPath, ttlMsOf, typedPath,
+  isSequentialKind, newPathProblem, parentOfTyped, renamedPath, sequentialPath, ttlMsOf, typedPath,
 } from '../../../src/view/components/node/new-node.ts';
 import { changedLines } from '../../../src/view/components/panels/line-diff.ts';
 import { aclAfterRead, aclAfterWrite, aclEdited, aclReverted, entriesOf, NEW_ACL_DOC } from '../../../src/view/stores/acl-doc.ts';
@@ -48,6 +49,17 @@ describe('a new node', () => {
   });
 });
 
+describe('the part that a node opens at', () => {
+  it('is the one looked at last on this connection, and the children where there is no value', () => {
+    expect(partToOpen('a', false, true)).toBe('data');
+    rememberPart('a', 'acl');
+    expect([partToOpen('a', false, true), partToOpen('a', true, true), partToOpen('b', false, true)]).toEqual(['acl', 'acl', 'data']);
+    expect(partToOpen('a', true, false)).toBe('children');
+    rememberPart('a', 'children');
+    expect([partToOpen('a', true, true), partToOpen('a', false, true)]).toEqual(['children', 'data']);
+  });
+});
+
 describe('lines that differ', () => {
   const marks = (before: string, after: string) => {
     const found = changedLines(before.split(' '), after.split(' '));
@@ -84,8 +96,10 @@ describe('outliers of a cluster', () => {
     expect(among({ lag: 3 })).toEqual([]);
     expect(among({ epoch: 6 })).toEqual(['epoch']);
     expect(among({ outstanding: 400 })).toEqual(['outstanding']);
-    expect(among({ latencyMs: { min: 0, avg: 80, max: 900 } })).toEqual(['latency']);
-    expect(among({ latencyMs: { min: 0, avg: 8, max: 60 } })).toEqual([]);
+    expect(among({ recentLatencyMs: 80 })).toEqual(['latency']);
+    expect(among({ recentLatencyMs: 8 })).toEqual([]);
+    // Slow once, and idle since.
+    expect(among({ latencyMs: { min: 0, avg: 80, max: 900 } })).toEqual([]);
     expect(among({ roundTripMs: 300 })).toEqual(['roundTrip']);
     expect(among({ version: '3.6.0' })).toEqual(['version']);
     expect(among({ nodeCount: 5 })).toEqual(['nodes']);
@@ -134,4 +148,11 @@ describe('an ACL under edit', () => {
     const edited = aclEdited(aclAfterRead(NEW_ACL_DOC, value(open, 0)), readable);
     expect(aclEdited(edited, open).draft).toBeNull();
   });
+});
+
+it.each([
+  ['/a/b', ' c ', 'fits', '/a/c'], ['/b', 'c', 'fits', '/c'], ['/a/b', 'b', 'same', '/a/b'], ['/a/b', '', 'same', '/a/b'],
+  ['/a/b', 'c/d', 'slash', '/a/c/d'], ['/a/b', '..', 'bad', '/a/..'],
+] as const)('%s under the name “%s”: %s', (path, name, kind, renamed) => {
+  expect(renamedPath(path, name)).toEqual({ kind, path: renamed });
 });

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { PROFILE_DEFAULTS, type Profile } from '../../../src/contract/connections.ts';
 import {
   canGo, closeOthers, closeTab, goInHistory, HISTORY_MAX, keepTab, markDirty, neighbour, NO_TABS, openTab, type TabSet,
@@ -167,8 +167,8 @@ describe('saved connections on the start page', () => {
   const shown = (profiles: readonly Profile[], search: string): string[] =>
     groupProfiles(profiles, search, titles, collator).map(({ title, profiles: list }) => `${title}: ${list.map(({ name }) => name).join(' ')}`);
 
-  test('stand in groups, the recent ones first', () => {
-    expect(shown(many, '')).toEqual(['Recent: a b9', 'A: a', 'B: b9 b10', 'Rest: x y z']);
+  test('stand in groups, the recent ones first and only there', () => {
+    expect(shown(many, '')).toEqual(['Recent: a b9', 'B: b10', 'Rest: x y z']);
   });
 
   test('a few need no list of recent ones', () => expect(shown(many.slice(0, 3), '')).toEqual(['A: a', 'B: b9 b10']));
@@ -191,14 +191,22 @@ describe('the layout that is kept', () => {
 
   test('comes back as it was left', () => {
     const storage = storageOf(null);
-    const layout = { ...DEFAULT_LAYOUT, tabs: ['/a', '/b'], active: '/b', treeShare: 33, panel: 'cluster' as const, expanded: ['/', '/a'] };
+    const layout = { ...DEFAULT_LAYOUT, tabs: ['/a', '/b'], active: '/b', treePx: 333, panel: 'cluster' as const, expanded: ['/', '/a'], order: { by: 'codeUnit', ignoreCase: true, descending: true } as const };
     saveLayout('p1', layout, storage);
     expect(loadLayout('p1', storage)).toEqual(layout);
   });
 
-  test.each([null, '', 'not json', '7', '{"tabs": "x", "treeShare": 400, "panel": "none", "expanded": [1, "no"]}'])('from %j comes something usable', (text) => {
+  test.each([null, '', 'not json', '7', '{"tabs": "x", "treePx": "wide", "treeShare": 400, "panel": "none", "expanded": [1, "no"], "order": "up"}', '{"expanded": []}'])('from %j comes something usable', (text) => {
     const layout = loadLayout('p1', storageOf(text));
-    expect(layout).toMatchObject({ tabs: [], active: null, treeShare: DEFAULT_LAYOUT.treeShare, panel: DEFAULT_LAYOUT.panel });
+    expect(layout).toMatchObject({ tabs: [], active: null, treePx: DEFAULT_LAYOUT.treePx, panel: DEFAULT_LAYOUT.panel, expanded: ['/'], order: DEFAULT_LAYOUT.order });
+  });
+
+  test.each([
+    ['{"treeShare": 26}', 280], ['{"treeShare": 40}', 512], ['{"treeShare": 90}', 720], ['{"treePx": 9000}', 720], ['{"treePx": 20}', 180],
+  ])('the tree is as wide as %s says, in pixels', (text, px) => {
+    vi.stubGlobal('innerWidth', 1_280);
+    expect(loadLayout('p1', storageOf(text)).treePx).toBe(px);
+    vi.unstubAllGlobals();
   });
 
   test('grows no further than its limits', () => {

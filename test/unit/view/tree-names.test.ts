@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { compareNames, findName, sortNames } from '../../../src/view/base/tree/name-order.ts';
+import { compareNames, findName, NATURAL, sortNames, type NameOrder } from '../../../src/view/base/tree/name-order.ts';
 import { NamesError, parseNames } from '../../../src/view/base/tree/names.ts';
 
 /** A jute vector of names, written plainly. */
@@ -57,20 +57,34 @@ describe('names of a listing', () => {
   });
 });
 
+const BY_UNIT: NameOrder = { ...NATURAL, by: 'codeUnit' };
+const ORDERS: readonly NameOrder[] = [NATURAL, BY_UNIT].flatMap((order) => [order, { ...order, ignoreCase: true }, { ...order, ignoreCase: true, descending: true }]);
+
 describe('the order of siblings', () => {
   test('natural: by the text, then by the number at the end', () => {
-    expect(sortNames(['n-10', 'n-9', 'n', 'a10', 'n-', 'a9b', 'b', 'n-09', 'n-009'], 'natural')).toEqual([
+    expect(sortNames(['n-10', 'n-9', 'n', 'a10', 'n-', 'a9b', 'b', 'n-09', 'n-009'], NATURAL)).toEqual([
       'a10', 'a9b', 'b', 'n', 'n-', 'n-009', 'n-09', 'n-9', 'n-10',
     ]);
   });
 
-  test('by code unit: as plain text', () => {
-    expect(sortNames(['n-10', 'n-9', 'N', '节', 'n'], 'codeUnit')).toEqual(['N', 'n', 'n-10', 'n-9', '节']);
+  test('natural: sequential nodes in the order in which they were made, behind the others', () => {
+    const made = ['_c_9f-read-0000000001', 'write-0000000002', '_c_0a-read-0000000010', 'b-0000000010'];
+    expect(sortNames([...made].reverse().concat('z', 'time-16000000000'), NATURAL)).toEqual(['time-16000000000', 'z', ...made]);
   });
 
-  test.each(['natural', 'codeUnit'] as const)('%s: the fast sort agrees with comparing one by one', (order) => {
-    const pick = chance(order.length);
-    const texts = ['', 'n-', 'lock-', 'a', 'x1y', '9', 'ü'];
+  test('without regard to capitals, and from the end', () => {
+    const names = ['b', 'C', 'a', 'B', 'n-10', 'N-9'];
+    expect(sortNames(names, { ...NATURAL, ignoreCase: true })).toEqual(['a', 'B', 'b', 'C', 'N-9', 'n-10']);
+    expect(sortNames(names, { ...NATURAL, descending: true })).toEqual(['n-10', 'b', 'a', 'N-9', 'C', 'B']);
+  });
+
+  test('by code unit: as plain text', () => {
+    expect(sortNames(['n-10', 'n-9', 'N', '节', 'n'], BY_UNIT)).toEqual(['N', 'n', 'n-10', 'n-9', '节']);
+  });
+
+  test.each(ORDERS)('%j: the fast sort agrees with comparing one by one', (order) => {
+    const pick = chance(ORDERS.indexOf(order));
+    const texts = ['', 'n-', 'lock-', 'Lock-', 'LOCK-', 'a', 'x1y', '9', 'ü'];
     const names = new Set<string>();
     for (let i = 0; i < 3_000; i++) {
       const digits = pick(4) === 0 ? '' : String(pick(10 ** (1 + pick(9)))).padStart(1 + pick(20), '0');
@@ -82,12 +96,12 @@ describe('the order of siblings', () => {
 
   test('numbers beyond what a double holds still have one order', () => {
     const names = ['x99999999999999999999', 'x00000000000000000001', 'x99999999999999999998', 'x999999999999999', 'x999999999999998'];
-    const sorted = sortNames(names, 'natural');
-    expect(sorted).toEqual([...names].sort((a, b) => compareNames(a, b, 'natural')));
+    const sorted = sortNames(names, NATURAL);
+    expect(sorted).toEqual([...names].sort((a, b) => compareNames(a, b, NATURAL)));
     expect(new Set(sorted)).toEqual(new Set(names));
   });
 
-  test.each(['natural', 'codeUnit'] as const)('%s: every name is found where it stands, and no other', (order) => {
+  test.each(ORDERS)('%j: every name is found where it stands, and no other', (order) => {
     const sorted = sortNames(Array.from({ length: 500 }, (_, i) => `n-${(i * 7919) % 1_000}`), order);
     sorted.forEach((name, at) => expect(findName(sorted, name, order)).toBe(at));
     expect(findName(sorted, 'n-1001', order)).toBe(-1);

@@ -1,6 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Result } from '../../../src/contract/contract.ts';
+import { Mark } from '../../../src/view/base/tree/listing.ts';
+import { rowView } from '../../../src/view/components/tree/row-view.ts';
 import { provideBackend } from '../../../src/view/stores/backend.ts';
+import { pathMeant } from '../../../src/view/stores/tree/existence.ts';
 import { TreeSession } from '../../../src/view/stores/tree/tree-session.ts';
 import { FakeTree } from '../../support/fake-tree.ts';
 import { failed, fakeApi, type FakeApi } from './fake-api.ts';
@@ -12,6 +15,8 @@ interface Bench {
   readonly nodes: FakeTree;
   readonly tree: TreeSession;
   readonly kept: { expanded: readonly string[]; roots: readonly string[] };
+  /** What was kept as expanded, each time. */
+  readonly keeps: (readonly string[])[];
   live: boolean;
 }
 
@@ -32,14 +37,15 @@ beforeEach(() => {
   const nodes = new FakeTree();
   for (const path of ['/a/x', '/a/y', '/b', '/c/deep/er', '/e']) nodes.put(path);
   const kept: Bench['kept'] = { expanded: [], roots: [] };
+  const keeps: Bench['keeps'] = [];
   api.answer('tree.children', ({ path, wideAbove }) => children(nodes, path, wideAbove));
   api.answer('tree.stats', ({ paths }) => paths.map((path) => nodes.rowStat(path)));
   provideBackend(api);
   const tree = new TreeSession({
     connectionId: 'c1', wideAbove: () => WIDE_ABOVE, live: () => bench.live, isConnected: () => true,
-    keep: (expanded, roots) => Object.assign(kept, { expanded, roots }),
+    keep: (now) => keeps.push(Object.assign(kept, now).expanded),
   });
-  bench = { api, nodes, tree, kept, live: true };
+  bench = { api, nodes, tree, kept, keeps, live: true };
 });
 afterEach(() => bench.tree.stop());
 
@@ -75,6 +81,15 @@ describe('a tree session', () => {
     bench.tree.stale({ path: '/a', what: 'children' });
     await bench.tree.expand(at('/a'));
     expect(rows()).toContain('/a/z');
+  });
+
+  test('what comes while a filter hides everything is there after it', async () => {
+    await bench.tree.start(['/'], []);
+    bench.tree.setQuery('no such name');
+    bench.nodes.put('/new');
+    bench.tree.stale({ path: '/', what: 'children' });
+    bench.tree.setQuery('');
+    await vi.waitFor(() => expect(rows()).toContain('/new'));
   });
 
   test('without live updates, opening again always asks', async () => {
@@ -159,7 +174,52 @@ describe('a tree session', () => {
   });
 });
 
+describe('opening what was left open', () => {
+  const LEFT = ['/', '/a', '/c', '/c/deep'];
+
+  test('is kept whole at any moment, also when a person opens another node meanwhile', async () => {
+    const opening = bench.tree.start(LEFT, []);
+    await vi.waitFor(() => expect(rows()).toContain('/b'));
+    await bench.tree.expand(at('/b'));
+    await opening;
+    expect(bench.keeps.length).toBeGreaterThan(1);
+    for (const kept of bench.keeps) expect(kept).toEqual(expect.arrayContaining(LEFT));
+    expect(rows()).toContain('/c/deep/er');
+  });
+
+  test('goes on when the connection is back', async () => {
+    const node = bench.nodes.find('/c');
+    if (node === undefined) expect.unreachable();
+    node.failsWith = 'ConnectionLoss';
+    await bench.tree.start(LEFT, []);
+    bench.tree.collapse(at('/a'));
+    expect(bench.kept.expanded).toEqual(['/', '/c', '/c/deep']);
+    node.failsWith = null;
+    bench.tree.recover();
+    await vi.waitFor(() => expect(rows()).toContain('/c/deep/er'));
+  });
+
+  test('leaves out what is gone, and what a person closes first', async () => {
+    bench.nodes.remove('/a');
+    const opening = bench.tree.start(['/', '/a', '/c', '/c/deep'], []);
+    await vi.waitFor(() => expect(rows()).toContain('/c'));
+    bench.tree.collapse(at('/c'));
+    await opening;
+    await bench.tree.expand(at('/b'));
+    expect(bench.kept.expanded).toEqual(['/', '/b']);
+  });
+});
+
 describe('changes told by watches', () => {
+  test('a node that was deleted and made again is there', async () => {
+    await bench.tree.start(['/', '/a'], []);
+    bench.tree.stale({ path: '/a', what: 'deleted' });
+    expect(rows()).toContain('(gone)');
+    bench.tree.stale({ path: '/', what: 'children' });
+    await vi.waitFor(() => expect(rows()).toContain('/a/x'));
+    expect((at('/a').listing.marks[at('/a').index] ?? 0) & Mark.gone).toBe(0);
+  });
+
   test('a listed node is listed again; expansion and cursor stay', async () => {
     await bench.tree.start(['/', '/c', '/c/deep'], []);
     bench.tree.select('/c/deep/er');
@@ -222,6 +282,14 @@ describe('showing a path', () => {
     expect(bench.tree.cursor.value).toBe('/c/deep/er');
   });
 
+  test('a node that has come since its parent was listed is shown where it belongs, and not as a root of its own', async () => {
+    await bench.tree.start(['/'], []);
+    bench.nodes.put('/bb');
+    await bench.tree.reveal('/bb');
+    expect(rows()).toEqual(['/', '/a', '/b', '/bb', '/c', '/e']);
+    expect(bench.kept.roots).toEqual([]);
+  });
+
   test('a path below what cannot be listed becomes a root of its own, and is kept', async () => {
     bench.nodes.root.failsWith = 'NoAuth';
     await bench.tree.start(['/'], []);
@@ -230,6 +298,33 @@ describe('showing a path', () => {
     expect(bench.kept.roots).toEqual(['/c/deep']);
     bench.tree.removeRoot('/c/deep');
     expect(rows()).toEqual(['/', '(denied)']);
+  });
+
+  test.each([
+    ['/app/prod/c/deep', '/c/deep'],
+    ['/app/prod', '/'],
+    ['/app/prod/never', '/app/prod/never'],
+    ['/a/x', '/a/x'],
+  ])('%s means %s where the chroot is /app/prod', async (given, meant) => {
+    expect(await pathMeant('c1', '/app/prod', given)).toBe(meant);
+  });
+
+  test('with the chroot in front, a node that is there by that very path comes first', async () => {
+    bench.nodes.put('/a/a/x');
+    expect(await pathMeant('c1', '/a', '/a/a/x')).toBe('/a/a/x');
+  });
+
+  test('where no node is, it shows the way as far as it goes', async () => {
+    await bench.tree.start(['/'], []);
+    await bench.tree.reveal('/c/deep/typo/x');
+    expect(bench.kept.roots).toEqual([]);
+    expect(bench.tree.cursor.value).toBe('/c/deep');
+  });
+
+  test('a root of its own goes with the next refresh when its node is gone', async () => {
+    await bench.tree.start(['/'], ['/c/deep', '/c/never']);
+    await bench.tree.refreshAll();
+    expect(bench.kept.roots).toEqual(['/c/deep']);
   });
 });
 
@@ -263,6 +358,43 @@ describe('counts of the rows on screen', () => {
     await vi.waitFor(() => expect(countOf()).toBe(1));
     expect(calls('tree.stats')).toHaveLength(asked + 1);
     clock.mockRestore();
+  });
+
+  test('one that is known to be wrong is not shown, and asked for again', async () => {
+    bench.tree.showing(0, 4);
+    const countOf = (path: string): number | null => rowView(bench.tree, bench.tree.rowOf(path)).count;
+    await vi.waitFor(() => expect(countOf('/c')).toBe(1));
+    bench.nodes.put('/c/more');
+    bench.tree.stale({ path: '/c', what: 'children' });
+    expect(countOf('/c')).toBeNull();
+    bench.tree.showing(0, 4);
+    await vi.waitFor(() => expect(countOf('/c')).toBe(2));
+  });
+
+  test('come with a node that was read elsewhere; what it lists is then asked for when it is opened', async () => {
+    await bench.tree.expand(at('/c'));
+    bench.tree.collapse(at('/c'));
+    bench.nodes.put('/c/more');
+    const asked = calls('tree.stats').length;
+    bench.tree.learn('/c', { numChildren: 2, ephemeralOwner: 0n });
+    expect(rowView(bench.tree, bench.tree.rowOf('/c')).count).toBe(2);
+    expect(calls('tree.stats')).toHaveLength(asked);
+    await bench.tree.expand(at('/c'));
+    expect(rows()).toContain('/c/more');
+  });
+
+  test('are asked for again, and closed branches listed again when they are opened, after another session began', async () => {
+    await bench.tree.expand(at('/c'));
+    bench.tree.collapse(at('/c'));
+    bench.tree.showing(0, 4);
+    await vi.waitFor(() => expect(rowView(bench.tree, bench.tree.rowOf('/a')).count).toBe(2));
+    bench.nodes.put('/a/z');
+    bench.nodes.put('/c/more');
+    await bench.tree.refreshAll();
+    bench.tree.showing(0, 4);
+    await vi.waitFor(() => expect(rowView(bench.tree, bench.tree.rowOf('/a')).count).toBe(3));
+    await bench.tree.expand(at('/c'));
+    expect(rows()).toContain('/c/more');
   });
 
   test('are cancelled when their rows have left the screen', async () => {

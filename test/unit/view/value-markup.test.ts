@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { formatJson, jsonProblem, minifyJson } from '../../../src/view/editor/value/json-text.ts';
+import { formatXml, minifyXml } from '../../../src/view/editor/value/xml-layout.ts';
 import { xmlProblem } from '../../../src/view/editor/value/xml-text.ts';
 
 describe('JSON', () => {
@@ -68,6 +69,28 @@ describe('XML', () => {
     ['<a b=1/>', 'attribute'], ['<a b="1" b="2"/>', 'doubled'], ['<a>&nope</a>', 'reference'], ['<a><!-- x</a>', 'comment'],
     ['<a/>\n<?xml version="1.0"?>', 'declaration'], ['<1/>', 'tag'],
   ])('%s: %s', (text, fault) => expect(xmlProblem(text)?.fault).toBe(fault));
+
+  it('is laid out by elements alone: what an element says stays as it is', () => {
+    const line = '<?xml version="1.0"?><!-- one --><a x="1>0"><b>text</b><c/><d> two <i>three</i> </d><e> </e><f><g/></f><h xml:space="preserve"> <j/> </h><k></k></a>';
+    const laidOut = `<?xml version="1.0"?>
+<!-- one -->
+<a x="1>0">
+  <b>text</b>
+  <c/>
+  <d> two <i>three</i> </d>
+  <e> </e>
+  <f>
+    <g/>
+  </f>
+  <h xml:space="preserve"> <j/> </h>
+  <k></k>
+</a>`;
+    expect(formatXml(line)).toBe(laidOut);
+    expect(minifyXml(laidOut)).toBe(line);
+    expect(formatXml(laidOut, '\r\n')).toBe(laidOut.replaceAll('\n', '\r\n'));
+    expect(formatXml('<a><![CDATA[<x>]]><b/></a>')).toBe('<a><![CDATA[<x>]]><b/></a>');
+    expect(formatXml('<a><b></a>')).toBeNull();
+  });
 
   it('says where', () => expect(xmlProblem('<a>\n <b>\n </c>\n</a>')).toMatchObject({ line: 3, column: 2 }));
 });

@@ -49,6 +49,7 @@ describe('path completion', () => {
     ['/', { parent: '/', prefix: '' }],
     ['/ka', { parent: '/', prefix: 'ka' }],
     ['/a/b/', { parent: '/a/b', prefix: '' }],
+    ['/a\\u0020/b', { parent: '/a ', prefix: 'b' }],
     ['a', null],
     ['//x', null],
     ['', null],
@@ -61,7 +62,7 @@ describe('path completion', () => {
     expect(completions(names, { parent: '/a', prefix: '' }, 2)).toEqual(['/a/backup', '/a/kafka']);
   });
 
-  test.each([['  /a//b/ ', '/a/b'], ['a/b', '/a/b'], ['/', '/'], ['', '/']])('%j is meant as %s', (typed, path) => {
+  test.each([['  /a//b/ ', '/a/b'], ['a/b', '/a/b'], ['/', '/'], ['', '/'], ['/lock\\u0020 ', '/lock '], ['/\\u202egpj.exe', '/\u202egpj.exe']])('%j is meant as %s', (typed, path) => {
     expect(tidyPath(typed)).toBe(path);
   });
 });

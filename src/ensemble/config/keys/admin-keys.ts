@@ -1,6 +1,6 @@
 /** Keys about administration. */
 
-import { flag, port, refused, refusedByPart, text, whole, withoutEffect, type KeyRow } from './key-row.ts';
+import { flag, leftOut, port, refused, refusedByPart, text, whole, withoutEffect, type KeyRow } from './key-row.ts';
 
 export const ADMINISTRATION: readonly KeyRow[] = [
   text('4lw.commands.whitelist', 'srvr', '`*`: all words; `srvr` may be asked whatever stands here'),
@@ -27,7 +27,7 @@ export const ADMINISTRATION: readonly KeyRow[] = [
   withoutEffect('metricsProvider.workerShutdownTimeoutMs', null, ''),
   flag('audit.enable', 'false', 'see below'),
   refused('audit.impl.class', 'org.apache.zookeeper.audit.Slf4jAuditLogger', 'any other class is'),
-  refused('pathStats.enabled', 'false', '`true` is'),
+  leftOut('pathStats.enabled', 'false', 'requests are not counted by their paths'),
   withoutEffect('pathStats.slotCapacity', null, ''),
   withoutEffect('pathStats.slotDuration', null, ''),
   withoutEffect('pathStats.maxDepth', null, ''),

@@ -21,7 +21,7 @@ export const PLACES: readonly KeyRow[] = [
 export const LIMITS: readonly KeyRow[] = [
   whole('maxClientCnxns', '60', 'connections from one address, for each port; 0 or less: no limit', { named: 'in file' }),
   hexWhole('maxCnxns', '0', 'connections in all; 0: no limit', { min: 0 }),
-  hexWhole('jute.maxbuffer', '1048575', 'bytes of a request, also as `0x200000`; the property has no `zookeeper.` before it. Apache’s server does not see it in zoo.cfg, ours does', { min: 1024, named: 'both' }),
+  hexWhole('jute.maxbuffer', '1048575', 'bytes of a request, also as `0x200000`; the property has no `zookeeper.` before it. Apache’s server does not see it in zoo.cfg, ours does', { min: 1, named: 'both' }),
   withoutEffect('jute.maxbuffer.extrasize', null, 'entries of the log may be as long as `jute.maxbuffer` and their own fields need'),
   hexWhole('globalOutstandingLimit', '1000', 'requests in hand above which connections with requests of their own are not read. The voters of an ensemble have it together: of three each takes half, of five a quarter; an observer has all of it', { min: 1 }),
   hexWhole('nio.sessionlessCnxnTimeout', '10000', 'ms that a connection may be without a session', { min: 1 }),

@@ -1,6 +1,6 @@
 /** Keys about log, snapshots and nodes. */
 
-import { flag, hexWhole, refused, text, whole, withoutEffect, yesNo, type KeyRow } from './key-row.ts';
+import { flag, hexWhole, leftOut, refused, text, whole, withoutEffect, yesNo, type KeyRow } from './key-row.ts';
 
 export const LOG: readonly KeyRow[] = [
   hexWhole('snapCount', '100000', 'a snapshot after half of so many transactions, and up to as much again by chance', { min: 0 }),
@@ -13,10 +13,10 @@ export const LOG: readonly KeyRow[] = [
   withoutEffect('maxWriteQueuePollTime', null, 'likewise'),
   withoutEffect('maxBatchSize', null, 'likewise; at most 1000 transactions for one sync'),
   whole('autopurge.snapRetainCount', '3', 'at least 3', { named: 'in file' }),
-  whole('autopurge.purgeInterval', '0', 'hours; 0 or less: off', { named: 'in file' }),
+  text('autopurge.purgeInterval', '0', 'hours, or with a unit as from 3.10 on: `90s`, `10m`, `2d`; 0 or less: off', { named: 'in file' }),
   text('snapshot.compression.method', null, '`gz`, `snappy`, or nothing. A word that Apache’s server takes for nothing is refused'),
   flag('snapshot.trust.empty', 'false', 'start from logs without a snapshot'),
-  flag('serializeLastProcessedZxid.enabled', null, '`true`: every snapshot ends with the last zxid, as from 3.9 on; `false`: none does, and `snapshot` and `restore` are off. Without the key only the snapshots that are asked for end with it'),
+  flag('serializeLastProcessedZxid.enabled', 'true', 'every snapshot ends with the last zxid, which servers before 3.9 pass over; `false`: none does, and `snapshot` and `restore` are off'),
   flag('digest.enabled', 'true', 'digests of the tree in log and snapshots, and their comparison'),
   flag('closeSessionTxn.enabled', 'true', 'the end of a session names its ephemerals in the log'),
   refused('datadir.autocreate', 'true', '`false` is'),
@@ -26,7 +26,7 @@ export const LOG: readonly KeyRow[] = [
 
 export const NODES: readonly KeyRow[] = [
   flag('extendedTypesEnabled', 'false', 'TTL nodes'),
-  refused('emulate353TTLNodes', 'false', '`true` is: TTL nodes of 3.5.3 only'),
+  leftOut('emulate353TTLNodes', 'false', 'TTL nodes that a server of 3.5.3 made stay when their time is up'),
   hexWhole('znode.container.checkIntervalMs', '60000', 'with and without `zookeeper.`; Apache’s server does not see it in zoo.cfg', { min: 1, named: 'both' }),
   hexWhole('znode.container.maxPerMinute', '10000', 'likewise', { min: 1, named: 'both' }),
   hexWhole('znode.container.maxNeverUsedIntervalMs', '0', 'likewise; 0: containers that never had a child stay (3.10 takes them away after 5 minutes)', { min: 0, named: 'both' }),

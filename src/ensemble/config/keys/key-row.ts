@@ -24,6 +24,8 @@ export interface KeyRow {
    * file`: zoo.cfg has a place for it, and it is no property.
    */
   readonly named?: 'alone' | 'both' | 'in file';
+  /** Without effect, but not without a word in the log where it is set: whoever did may count on it. */
+  readonly told?: true;
   /** It is refused only where the part is on that it belongs to, by that part's reader. */
   readonly byPart?: true;
 }
@@ -43,5 +45,7 @@ export const flag = heeded('flag');
 export const yesNo = heeded('yesNo');
 /** It tunes or watches a part that is built in another way here. What it says is not even read. */
 export const withoutEffect = passedOver('no effect');
+/** It belongs to something that is not here and that a server can do without. */
+export const leftOut: MakeRow = (key, standard, does) => ({ ...withoutEffect(key, standard, does), told: true });
 export const refused = passedOver('refused');
 export const refusedByPart: MakeRow = (key, standard, does, { named } = {}) => ({ ...refused(key, standard, does), byPart: true, ...(named === undefined ? {} : { named }) });

@@ -6,7 +6,7 @@ export const BETWEEN_MEMBERS: readonly KeyRow[] = [
   flag('sslQuorum', 'false', 'members are called over TLS, and must come over TLS unless `portUnification`'),
   flag('portUnification', 'false', 'members may come over TLS or in the clear'),
   flag('sslQuorumReloadCertFiles', 'false', 'keys and certificates that are put in place of others are read anew'),
-  text('ssl.quorum.keyStore.location', null, 'PEM or PKCS#12; a JKS file is refused with the command that converts it. Needed, as the trust store is: Apache’s server starts without and fails at every handshake'),
+  text('ssl.quorum.keyStore.location', null, 'PEM, PKCS#12 or JKS, whatever its name ends with. Needed, as the trust store is: Apache’s server starts without and fails at every handshake'),
   text('ssl.quorum.keyStore.type', null, ''),
   text('ssl.quorum.keyStore.password', null, ''),
   text('ssl.quorum.keyStore.passwordPath', null, ''),

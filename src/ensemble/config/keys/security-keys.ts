@@ -3,7 +3,7 @@
 import { flag, refused, refusedByPart, text, whole, withoutEffect, type KeyRow } from './key-row.ts';
 
 export const IDENTITIES: readonly KeyRow[] = [
-  text('authProvider.N', null, 'Apache’s own providers for ip, digest, sasl and x509; other classes are refused'),
+  text('authProvider.N', null, 'Apache’s own providers for ip, digest, sasl and x509. Another class is left out, which the log says: nobody has an identity of its scheme, and no ACL can name one'),
   flag('DigestAuthenticationProvider.enabled', 'true', ''),
   text('DigestAuthenticationProvider.digestAlg', 'SHA1', ''),
   text('DigestAuthenticationProvider.superDigest', null, ''),
@@ -19,7 +19,7 @@ export const IDENTITIES: readonly KeyRow[] = [
   text('superUser', null, 'also `superUser.1` and so on'),
   text('letAnySaslUserDoX', null, ''),
   flag('enableEagerACLCheck', 'false', '`true`: a member refuses writes of its clients that their ACLs forbid, as it sees them, without a transaction. Answers stay in order, which Apache’s do not', { of: 'ensemble' }),
-  withoutEffect('ensembleAuthName', null, 'it belongs to a provider that is not here and is refused by its class'),
+  withoutEffect('ensembleAuthName', null, 'it belongs to a provider that is not here'),
   withoutEffect('kinit', null, 'Kerberos is refused in the JAAS file'),
   withoutEffect('requireKerberosConfig', null, 'likewise'),
   withoutEffect('security.auth_to_local', null, 'likewise'),
@@ -30,7 +30,7 @@ export const IDENTITIES: readonly KeyRow[] = [
 ];
 
 export const TLS: readonly KeyRow[] = [
-  text('ssl.keyStore.location', null, 'PEM or PKCS#12; a JKS file is refused with the command that converts it'),
+  text('ssl.keyStore.location', null, 'PEM, PKCS#12 or JKS, whatever its name ends with'),
   text('ssl.keyStore.type', null, ''),
   text('ssl.keyStore.password', null, ''),
   text('ssl.keyStore.passwordPath', null, ''),

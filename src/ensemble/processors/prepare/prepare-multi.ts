@@ -16,8 +16,9 @@ import { prepareDelete } from './prepare-delete.ts';
 import { refuse } from './refusal.ts';
 import { prepareSetData } from './prepare-set-data.ts';
 
-/** @throws KeeperError MarshallingError for a part that is two things at once; nothing of the multi is left then */
+/** @throws KeeperError MarshallingError when one part cannot be read; nothing of the multi is left then */
 export function prepareMulti(context: PrepareContext, ops: readonly MultiOp[]): TxnBody {
+  if (ops.some(isUnreadable)) refuse(ErrorCode.MarshallingError);
   const parts: TxnBody[] = [];
   let failed = false;
   context.outstanding.begin();
@@ -44,11 +45,11 @@ function preparePart(context: PrepareContext, op: MultiOp): TxnBody {
     case Op.create:
     case Op.create2:
     case Op.createContainer:
-      return prepareCreate(context, createType(op.request.flags), op.request);
+      return prepareCreate(context, createType(op.type, op.request.flags), op.request);
     case Op.createTtl:
       return hasTtl(op.request.flags)
         ? prepareCreate(context, op.type, op.request, op.request.ttl)
-        : prepareCreate(context, createType(op.request.flags), op.request);
+        : prepareCreate(context, createType(op.type, op.request.flags), op.request);
     case Op.delete:
       return prepareDelete(context, op.request);
     case Op.setData:
@@ -58,15 +59,18 @@ function preparePart(context: PrepareContext, op: MultiOp): TxnBody {
   }
 }
 
+/** A create with flags that there are not, or with those of a TTL node and no time to live (MultiOperationRecord.deserialize). */
+function isUnreadable(op: MultiOp): boolean {
+  if (op.type !== Op.create && op.type !== Op.create2 && op.type !== Op.createContainer) return false;
+  return !isCreateMode(op.request.flags) || isTtl(op.request.flags);
+}
+
 /**
- * Within a multi the flags alone say what kind of create it is (MultiOperationRecord, Op.create): create2 is a plain
- * create there, and so is createTTL without the flags of a TTL node.
+ * Within a multi the flags of a container make one of any create, and createTTL without those of a TTL node is a plain
+ * create (Op.create). So is create2, although Apache's later servers log it as such: those before 3.8.2 would not apply it.
  */
-function createType(flags: number): number {
-  if (flags === CreateMode.CONTAINER) return Op.createContainer;
-  // Such a part has no time to live; Apache's server fails the whole request.
-  if (hasTtl(flags)) return refuse(ErrorCode.MarshallingError);
-  return Op.create;
+function createType(type: number, flags: number): number {
+  return type === Op.createContainer || flags === CreateMode.CONTAINER ? Op.createContainer : Op.create;
 }
 
 const hasTtl = (flags: number): boolean => isCreateMode(flags) && isTtl(flags);

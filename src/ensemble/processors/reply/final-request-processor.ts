@@ -71,7 +71,7 @@ export class FinalRequestProcessor {
     return this.#reply(request, () => {
       // The leader does not know a local session, and says that it has expired; this server knows better (FinalRequestProcessor).
       if (request.ephemeralRefusal !== undefined && result.type !== Op.multi) throw new KeeperError(request.ephemeralRefusal);
-      return writeAnswer(result);
+      return writeAnswer(result, request);
     });
   }
 
@@ -91,7 +91,9 @@ export class FinalRequestProcessor {
         event.acl !== null &&
         !this.#parts.access.allows(event.acl, Perms.READ, identities);
       if (hidden) continue;
-      if (frame === null || last?.type !== event.type || last.path !== event.path) frame = eventFrame(event.type, event.path);
+      if (frame === null || last?.type !== event.type || last.path !== event.path || last.zxid !== event.zxid) {
+        frame = eventFrame(event.type, event.path, event.zxid);
+      }
       last = event;
       this.#parts.events.sendEvent(event.connection, frame);
     }

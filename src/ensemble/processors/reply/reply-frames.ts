@@ -27,17 +27,15 @@ export function replyFrame<T>(xid: number, zxid: bigint, err: number, codec: Cod
   return writer.finish();
 }
 
-/** What servers up to 3.8 put where later ones name the transaction (WatcherEvent’s header). */
-const NO_ZXID_IN_EVENT = -1n;
 /** KeeperState.SyncConnected: what the server always says. */
 const SYNC_CONNECTED = 3;
 
-/** A watch event. */
-export function eventFrame(type: number, path: string): Uint8Array {
+/** A watch event. @param zxid of the transaction that caused it; -1: none did (NIOServerCnxn.process) */
+export function eventFrame(type: number, path: string, zxid: bigint): Uint8Array {
   const writer = new JuteWriter(HEADER_BYTES + 12 + path.length * 2);
   writer.int(0);
   writer.int(Xid.NOTIFICATION);
-  writer.long(NO_ZXID_IN_EVENT);
+  writer.long(zxid);
   writer.int(0);
   writer.int(type);
   writer.int(SYNC_CONNECTED);

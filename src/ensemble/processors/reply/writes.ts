@@ -3,23 +3,33 @@
 import { invariant } from '../../../base/invariant.ts';
 import { KeeperError } from '../../../model/errors.ts';
 import { Op, OPERATIONS } from '../../../wire/operations.ts';
-import { MultiResponse, type MultiResult } from '../../../wire/operations/multi.ts';
+import { MultiRequest, MultiResponse, type MultiResult } from '../../../wire/operations/multi.ts';
 import type { ApplyResult } from '../../tree/tree-reader.ts';
-import { answer, type Answer } from './reply-tools.ts';
+import type { Request } from '../request.ts';
+import { answer, bodyOf, type Answer } from './reply-tools.ts';
 
 /** @throws KeeperError when the write was refused */
-export function writeAnswer(result: ApplyResult): Answer {
+export function writeAnswer(result: ApplyResult, request: Request): Answer {
   if (result.type === Op.error) throw new KeeperError(result.err);
-  if (result.type === Op.multi) return answer(MultiResponse, result.parts.map(multiResult));
+  if (result.type === Op.multi) return answer(MultiResponse, multiResults(result.parts, request));
   // What applying gave has the fields of the record that answers it.
   const response = OPERATIONS.get(result.type)?.response ?? null;
   return response === null ? null : answer(response, result);
 }
 
-function multiResult(part: ApplyResult): MultiResult {
+/**
+ * The log has a plain create for a create2 within a multi, since members before 3.8.2 know no other there: what was
+ * asked for says whether the stat is wanted.
+ */
+function multiResults(parts: readonly ApplyResult[], request: Request): MultiResult[] {
+  const asked = parts.some(({ type }) => type === Op.create) ? bodyOf(MultiRequest, request) : [];
+  return parts.map((part, at) => multiResult(part, asked[at]?.type === Op.create2));
+}
+
+function multiResult(part: ApplyResult, withStat: boolean): MultiResult {
   switch (part.type) {
     case Op.create:
-      return { type: Op.create, path: part.path };
+      return withStat ? { type: Op.create2, path: part.path, stat: part.stat } : { type: Op.create, path: part.path };
     case Op.create2:
     case Op.createContainer:
     case Op.createTtl:

@@ -55,11 +55,11 @@ function readSpecPartly(sid: bigint, value: string): ServerSpec | null {
   return typeof spec === 'string' ? null : spec;
 }
 
-/** What a dynamic file holds: a configuration without its version, which the file's name tells. */
+/** What a dynamic file holds: a configuration without its version, which the file's name tells, and no line end behind it. */
 export function formatForFile(membership: Membership): string {
   const lines = formatMembership(membership).split('\n').filter((line) => !line.startsWith('version='));
   const whole = membership.unread === null && [...membership.members.values()].every(({ unreadClients }) => unreadClients === null);
-  return `${[...(whole ? [] : [MARK]), ...lines].join('\n')}\n`;
+  return [...(whole ? [] : [MARK]), ...lines].join('\n');
 }
 
 /**

@@ -3,13 +3,18 @@
 import { formatServer } from '../../../client/connect-string.ts';
 import type { Connection, ConnectionEvents, ServerAddress, Transport, WayFailure } from '../../../client/transport.ts';
 import type { FailureCode } from '../../../model/failure-codes.ts';
+import { nodeClock } from '../../../platform/node-clock.ts';
 import { hearRefusals, needsPerson } from '../../../services/connections/way.ts';
 import { createTrouble, type Trouble } from './trouble.ts';
+
+/** Whoever is there answers sooner, but for a server at the end of its strength. */
+const SILENT_MS = 1_000;
 
 const FILES = 'look at --ca, --cert and --key';
 const HELP: Readonly<Partial<Record<FailureCode, string>>> = {
   SpeaksTls: 'say --tls',
   SpeaksPlain: 'leave --tls, --ca, --cert and --key out, or name the port for TLS',
+  SpeaksHttp: 'name the port for clients, which is often 2181',
   CertificateUntrusted: '--ca FILE names the authority that signed it',
   CertificateSelfSigned: '--ca FILE takes the certificate itself',
   CertificateName: 'use a name of the certificate in the connect string',
@@ -78,13 +83,30 @@ export function listening(transport: Transport, servers: number, typed: boolean)
 /** Connects, and notes what is wrong with the way. */
 function noting(transport: Transport, trouble: Trouble, server: ServerAddress, events: ConnectionEvents): Connection {
   let speaks = false;
+  let opened = false;
+  const watch = (): (() => void) => nodeClock.after(SILENT_MS, () => trouble.ended(formatServer(server), opened ? 'connected, and no answer yet' : 'no connection yet', false));
+  let unwatch = watch();
   const end = (): void => {
+    unwatch();
     if (speaks) trouble.fallsSilent();
     speaks = false;
   };
   const connection = transport.connect(server, {
     ...events,
+    onStep(step) {
+      if (step.layer === 'tunnel') {
+        // A person may be answering questions.
+        unwatch();
+        unwatch = step.waits === true ? () => undefined : watch();
+      }
+      events.onStep?.(step);
+    },
+    onOpen() {
+      opened = true;
+      events.onOpen();
+    },
     onData(chunk) {
+      unwatch();
       if (!speaks) trouble.speaks();
       speaks = true;
       events.onData(chunk);

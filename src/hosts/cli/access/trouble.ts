@@ -6,7 +6,7 @@ export interface Trouble {
   /** One that spoke is no more. */
   fallsSilent(): void;
   /**
-   * A way has ended.
+   * A way has ended, or leads nowhere yet.
    *
    * @param server as people write it
    * @param named whether the reason says by itself where it ended, as that of a tunnel does

@@ -7,6 +7,7 @@
 import { spawn } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { harmless } from '../../../model/visible-text.ts';
 
 type Line = { readonly out: string } | { readonly err: string };
 
@@ -37,7 +38,7 @@ export function detachedOutput(directory: string): Output | null {
     },
     stderr(line) {
       if (process.connected) send({ err: line });
-      else appendFileSync(join(directory, LOG_NAME), `${new Date().toISOString()} ${line}`);
+      else appendFileSync(join(directory, LOG_NAME), harmless(`${new Date().toISOString()} ${line}`), { mode: 0o600 });
     },
   };
 }

@@ -17,6 +17,7 @@ import { EXIT_USAGE } from '../../exit-codes.ts';
 import type { EnsembleCommand } from './command.ts';
 import type { Engine } from '../../local-ensemble/engines.ts';
 import { readConfigFacts } from '../../local-ensemble/read-config.ts';
+import { checkServersByHand, stopCommand } from './by-hand.ts';
 import { plantSample, waitForWrite } from './clients.ts';
 import { runCommand } from './run-command.ts';
 import { endText, jsonLine, peopleLines, startFailure, systemText, usualName } from './launcher-report.ts';
@@ -90,6 +91,7 @@ async function inDirectory(directory: string, engine: Engine, options: RunEnsemb
     }
     await checkLeft(opened);
     if (!opened.fresh) await checkIds(opened.places);
+    await checkServersByHand(directory, opened.places);
     await checkPorts(opened.places);
     await opened.write();
     return await new Launch(directory, opened, engine, guard, options).run();
@@ -186,7 +188,7 @@ class Launch {
       stdout(jsonLine(this.#servers, this.#engine.name));
       return;
     }
-    const howToStop = command.mode?.kind === 'detach' ? `zooscope ensemble --stop --dir ${JSON.stringify(this.#directory)}` : 'Ctrl-C';
+    const howToStop = command.mode?.kind === 'detach' ? stopCommand(this.#directory) : 'Ctrl-C';
     stderr(peopleLines(this.#servers, shape, this.#engine.name, this.#directory, howToStop));
     stdout(`${connectStringOf(places)}\n`);
   }

@@ -1,6 +1,7 @@
 /** The words of transfer commands, each read and checked: sides, credentials, numbers. */
 
 import { InvalidArgumentError } from 'commander';
+import { readVisible } from '../../../model/visible-text.ts';
 import { connectProblem, readConnectString } from '../../../model/connect-string.ts';
 import { pathProblem } from '../../../model/zpath.ts';
 import { POLICIES, type Policy } from '../../../transfer/api.ts';
@@ -9,18 +10,19 @@ import { SAVED, type AuthText, type FileText, type LiveText, type SideText } fro
 
 const REQUEST_BYTES_MAX = 0x7fff_ffff;
 
-/** A connect string. @returns it as every client of ZooKeeper reads it @throws InvalidArgumentError */
+/** A connect string, its chroot maybe as it was shown. @returns it as every client of ZooKeeper reads it @throws InvalidArgumentError */
 export function readConnect(text: string): string {
-  const reading = readConnectString(text);
+  const reading = readConnectString(readVisible(text));
   if (reading.ok) return reading.text;
   throw new InvalidArgumentError(`${connectProblem(reading.fault)}.`);
 }
 
-/** The path of a node. @throws InvalidArgumentError */
+/** The path of a node, maybe as it was shown (`\u202e`). @throws InvalidArgumentError */
 export function readPath(text: string): string {
-  const problem = pathProblem(text);
+  const path = readVisible(text);
+  const problem = pathProblem(path);
   if (problem !== null) throw new InvalidArgumentError(`'${text}': ${problem}.`);
-  return text;
+  return path;
 }
 
 /** A subtree of an ensemble, which may be that of a saved connection. @throws InvalidArgumentError */

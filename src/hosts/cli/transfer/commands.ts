@@ -2,7 +2,7 @@
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { JUTE_MAX_BUFFER_DEFAULT } from '../../../wire/framing.ts';
-import type { Policy } from '../../../transfer/api.ts';
+import type { ExportFormat, Policy } from '../../../transfer/api.ts';
 import type { ExportCompression } from '../../../transfer/ports.ts';
 import {
   fileText, readAuths, readAuthVariable, readBytes, readLive, readPart, readPolicy, readRate, readSeconds, readSides,
@@ -26,6 +26,7 @@ interface Options extends AccessOptions {
   readonly gzip?: true;
   readonly zstd?: true;
   readonly overwriteFile?: true;
+  readonly format?: ExportFormat;
   readonly policy?: Policy;
   readonly removeExtra?: true;
   readonly part?: string;
@@ -95,16 +96,18 @@ function addReading(add: Add): void {
         new Option('-o, --output <file>', 'the file; - for standard output').makeOptionMandatory(),
         new Option('--gzip', 'compress it (the default when its name ends with .gz)'),
         new Option('--zstd', 'compress it with zstd (the default when its name ends with .zst); needs Node 22.15').conflicts('gzip'),
+        new Option('--format <format>', 'zkui: lines of path=name=value, to be edited; it holds text alone, no ACLs and kinds').choices(['zkui']),
         new Option('--overwrite-file', 'replace the file if it is there'),
         new Option('--ephemerals', 'take ephemeral nodes along'),
         dataDir(),
       ],
     },
-    ([connect = '', path = ''], { output = '', gzip, zstd, overwriteFile, json }) => {
+    ([connect = '', path = ''], { output = '', gzip, zstd, overwriteFile, format, json }) => {
       if (output === '-' && json === true) throw new InvalidArgumentError('--json does not go with -o -: standard output is the export.');
       return {
         verb: 'export', from: readLive(connect, path), file: output,
         compression: compressionOf(output, gzip === true, zstd === true), overwriteFile: overwriteFile === true,
+        ...(format === undefined ? {} : { format }),
       };
     },
   );

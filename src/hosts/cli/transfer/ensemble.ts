@@ -3,6 +3,7 @@
 import { connectZooKeeper } from '../../../client/connect-zookeeper.ts';
 import { formatServer, parseConnectString } from '../../../client/connect-string.ts';
 import { fourLetterWord } from '../../../client/four-letter.ts';
+import { isThere } from '../../../client/presence.ts';
 import type { AuthInfo } from '../../../client/api.ts';
 import { encodeUtf8 } from '../../../base/text.ts';
 import type { Logger } from '../../../base/logger.ts';
@@ -19,9 +20,11 @@ import { saslLoginOf } from '../../../services/connections/way.ts';
 import type { Way, WaySettings } from '../../../services/ports.ts';
 import type { EndpointSource } from '../../../transfer/endpoint.ts';
 import { listening } from '../access/help.ts';
+import { withTimeout } from '../../../tasks/cancel.ts';
 import type { AuthText } from './typed-command.ts';
 
 const VERSION_TIMEOUT_MS = 3_000;
+const CHROOT_TIMEOUT_MS = 5_000;
 /** A transfer keeps up to this many requests under way, and a few of its own besides. */
 const IN_FLIGHT_MAX = 512;
 
@@ -41,6 +44,8 @@ export interface EnsembleOptions {
 export interface EnsembleSource extends EndpointSource {
   /** Why it is not reached just now, in one line; null where the way to it gave no reason. */
   trouble(): string | null;
+  /** The chroot of its connect string where there is no such node; null where it is there, or there is none. */
+  missingChroot(): Promise<string | null>;
 }
 
 /** What a job opens for one of its sides. */
@@ -82,6 +87,14 @@ export async function ensembleSource(options: EnsembleOptions, logger: Logger): 
       return client;
     },
     close: (client) => client.close(),
+    async missingChroot() {
+      const { chroot } = parseConnectString(connect);
+      if (chroot === '') return null;
+      const client = connectZooKeeper({ connectString: connect, sessionTimeoutMs, auth: packets, sasl, transport, clock: nodeClock, random: nodeRandom, logger });
+      const looked = withTimeout(nodeClock, CHROOT_TIMEOUT_MS, undefined, (signal) => isThere(client, '/', { signal }), true);
+      const there = await looked.catch(() => true).finally(() => client.close());
+      return there ? null : chroot;
+    },
     async multiRead({ server }) {
       if (server === null) return false;
       // Unknown operations end the connection, so that the version decides; a server that hides it gets single reads.

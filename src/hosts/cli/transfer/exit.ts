@@ -1,5 +1,6 @@
 /** How a job's end becomes the exit code of the command (docs/transfer.md). */
 
+import { UsageError, type ZooError } from '../../../model/errors.ts';
 import type { JobEnd } from '../../../transfer/api.ts';
 import { EXIT_USAGE } from '../../exit-codes.ts';
 
@@ -29,6 +30,9 @@ const AT_OTHERS = ['Exists', 'MoveIncomplete'];
 /** Whether a job ended, or in a dry run would, at nodes that differ. */
 export const endsAtOthers = ({ failure }: JobEnd): boolean => failure !== null && AT_OTHERS.includes(failure.code);
 
+/** A pipe, a device or a folder stands where a file was named: no disk is to blame, and nothing changes with time. */
+const isNoFile = (failure: ZooError): boolean => failure instanceof UsageError && ['reason.file.device', 'reason.file.folder'].includes(failure.reason?.key ?? '');
+
 export interface EndFacts {
   readonly end: JobEnd;
   readonly isDiff: boolean;
@@ -49,7 +53,7 @@ export function exitCodeOf({ end, isDiff, dryRun, readsFile, skipped, withoutAcl
   if (state === 'stopped' || state === 'cancelled') {
     // A file that is changed while it is imported is refused half way: that is no refusal of what was asked for.
     const begun = counts.create + counts.change + counts.remove > 0;
-    const refused = failure !== null && (USAGE_CODES.includes(failure.code) || (readsFile && failure.code === 'FileFailed'));
+    const refused = failure !== null && (USAGE_CODES.includes(failure.code) || (readsFile && failure.code === 'FileFailed') || isNoFile(failure));
     if (refused && !begun) return EXIT_USAGE;
     return resumable ? EXIT_STOPPED : EXIT_FAILED;
   }

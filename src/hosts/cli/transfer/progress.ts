@@ -1,16 +1,24 @@
 /** Progress for people: one line that is written over on a terminal, a line now and then elsewhere. */
 
+import { harmless, oneLine } from '../../../model/visible-text.ts';
 import type { JobProgress } from '../../../transfer/api.ts';
-import { bytesText, countText, nodesText, oneLine, timeText } from './text-format.ts';
+import { bytesText, countText, nodesText, timeText } from './text-format.ts';
 
 /** Between two lines where they stay. */
 const SPARSE_MS = 10_000;
 
+/** A connection is always waited for at first; one that was refused is no matter of patience. */
 const BEGINS_MS = 2_000;
+const REFUSED_MS = 1_000;
+/** A server that is only busy answers something before. */
+const SILENCE_TOLD_MS = 5_000;
 
 export interface ProgressLine {
-  /** @param trouble why an ensemble that is waited for is not reached, where that is known */
-  show(progress: JobProgress, trouble: string | null): void;
+  /**
+   * @param trouble why an ensemble that is waited for is not reached, where that is known
+   * @param silentMs for how long nothing has come
+   */
+  show(progress: JobProgress, trouble: string | null, silentMs?: number): void;
   /** Takes the line away, so that something else can be printed. */
   clear(): void;
 }
@@ -18,6 +26,7 @@ export interface ProgressLine {
 export interface ProgressLineOptions {
   /** A terminal that can be written over, and its columns; null for none. */
   readonly columns: number | null;
+  /** As it is: the line steers the terminal. */
   readonly write: (text: string) => void;
   readonly nowMs: () => number;
 }
@@ -30,8 +39,8 @@ export function progressLine({ columns, write, nowMs }: ProgressLineOptions): Pr
   let written = '';
   let told: string | null = null;
   return {
-    show(progress, trouble) {
-      const text = progressText(progress, trouble);
+    show(progress, trouble, silentMs = 0) {
+      const text = harmless(progressText(progress, trouble, silentMs));
       const waits = progress.state === 'waiting';
       if (columns !== null) {
         const line = text.slice(0, Math.max(1, columns - 1));
@@ -46,11 +55,10 @@ export function progressLine({ columns, write, nowMs }: ProgressLineOptions): Pr
         shownAtMs = nowMs();
         return;
       }
-      // A connection is always waited for at first.
-      const begins = progress.nodes === 0 && progress.elapsedMs < BEGINS_MS;
       const why = waits ? trouble : null;
+      const begins = progress.nodes === 0 && progress.elapsedMs < (why === null ? BEGINS_MS : REFUSED_MS);
       const changed = !begins && ((progress.state !== state && (waits || state === 'waiting')) || (why !== null && why !== told));
-      state = progress.state;
+      if (!begins) state = progress.state;
       if (!changed && (nowMs() - shownAtMs < SPARSE_MS || (waits && text === written))) return;
       shownAtMs = nowMs();
       written = text;
@@ -69,7 +77,7 @@ const PHASES: Readonly<Record<JobProgress['phase'], string>> = {
 };
 
 /** One line, without its end. What is wrong comes first, since a terminal may be narrow; nothing moves meanwhile. */
-export function progressText(progress: JobProgress, trouble: string | null): string {
+export function progressText(progress: JobProgress, trouble: string | null, silentMs = 0): string {
   const { state, phase, nodes, nodesTotal, bytes, nodesPerSecond, remainingMs, counts } = progress;
   const share = nodesTotal === null || nodesTotal === 0 ? '' : ` of ${countText(nodesTotal)} (${Math.floor((nodes / nodesTotal) * 100)}%)`;
   if (state === 'waiting' && trouble !== null) {
@@ -83,6 +91,7 @@ export function progressText(progress: JobProgress, trouble: string | null): str
     remainingMs === null || phase === 'finished' ? '' : `${timeText(remainingMs)} left`,
     counts.leave > 0 ? `${countText(counts.leave)} left out` : '',
     counts.fail > 0 ? `${countText(counts.fail)} failed` : '',
+    state === 'running' && silentMs >= SILENCE_TOLD_MS ? `no answer for ${timeText(silentMs)}` : '',
     state === 'waiting' ? 'waiting for the ensemble' : state === 'paused' ? 'paused' : '',
   ];
   return parts.filter((text) => text !== '').join(', ');

@@ -4,6 +4,7 @@
  */
 
 import type { Logger } from '../../../base/logger.ts';
+import { oneLine } from '../../../model/visible-text.ts';
 import { UsageError } from '../../../model/errors.ts';
 import { nodeClock } from '../../../platform/node-clock.ts';
 import { STANDARD_STREAM } from '../../../platform/transfer/standard-streams.ts';
@@ -11,16 +12,17 @@ import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
 import type { CreateJob, Job, JobEnd, JobItem } from '../../../transfer/api.ts';
 import { EDITED_REASON } from '../../../transfer/format/layout.ts';
 import { EXIT_USAGE } from '../../exit-codes.ts';
-import type { Terminal } from '../terminal.ts';
+import { printer, type Terminal } from '../terminal.ts';
 import { confirmDelete } from './ask.ts';
 import type { TransferCommand, TransferTask } from './typed-command.ts';
 import { exitCodeOf } from './exit.ts';
+import { hearInterruption } from './interruption.ts';
 import { openJobFolder, type JobFolder } from './job-folder.ts';
 import { jsonReport } from './json-report.ts';
 import { progressLine } from './progress.ts';
 import { textReport } from './text-report.ts';
 import { openSides, type Sides } from './sides.ts';
-import { oneLine } from './text-format.ts';
+import { createSilence } from './silence.ts';
 import { jobOptionsOf, workOf } from './work.ts';
 
 export interface RunTransferOptions {
@@ -30,6 +32,7 @@ export interface RunTransferOptions {
   readonly dataDirectory: string;
   readonly logger: Logger;
   readonly stdout: (text: string) => void;
+  /** As it is, since progress steers the terminal. */
   readonly stderr: (text: string) => void;
   /** Columns of the terminal that standard error is; null when it is none. */
   readonly columns: number | null;
@@ -42,10 +45,16 @@ export interface RunTransferOptions {
   readonly exitNow: (exitCode: number) => void;
 }
 
+interface RunOptions extends RunTransferOptions {
+  /** Standard error for what is no text. */
+  readonly steer: (text: string) => void;
+}
+
 const nowMs = (): number => nodeClock.monotonicMs();
 
 /** Runs it. @returns the exit code */
-export async function runTransfer(options: RunTransferOptions): Promise<number> {
+export async function runTransfer(given: RunTransferOptions): Promise<number> {
+  const options: RunOptions = { ...given, stdout: printer(given.stdout), stderr: printer(given.stderr), steer: given.stderr };
   const { command, stdout, stderr } = options;
   try {
     const sides = await openSides(options);
@@ -57,13 +66,14 @@ export async function runTransfer(options: RunTransferOptions): Promise<number> 
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     if (command.settings.json) jsonReport(stdout, nowMs).refused(error.code, error.message);
-    stderr(`zooscope: ${error.message}\n`);
+    stderr(`zooscope: ${oneLine(error.message)}\n`);
     return EXIT_USAGE;
   }
 }
 
-async function runOn(sides: Sides, options: RunTransferOptions): Promise<number> {
+async function runOn(sides: Sides, options: RunOptions): Promise<number> {
   await confirm(options);
+  sayLimits(options);
   const folder = await folderOf(options);
   if (folder === null) return (await runJob(sides, options, null)).exitCode;
   let keep = true;
@@ -82,6 +92,12 @@ async function confirm({ command: { task, settings }, terminal }: RunTransferOpt
   if (!terminal.isTty) throw new UsageError('NotConfirmed', 'a deletion needs --yes where nobody can be asked (--dry-run shows what would go)');
   const { connect, path } = task.at;
   if (!(await confirmDelete(terminal, connect, path))) throw new UsageError('NotConfirmed', 'that is not its name: nothing was deleted');
+}
+
+/** What the format cannot hold is said before anything is written. */
+function sayLimits({ command: { task, settings }, stderr }: RunTransferOptions): void {
+  if (task.verb !== 'export' || task.format !== 'zkui' || settings.quiet) return;
+  stderr(`zooscope: zkui's format has no ACLs and kinds, and null is empty in it; values that are no text are left out${settings.dryRun ? '' : ' (--dry-run lists them)'}\n`);
 }
 
 /** Where the run is written down; null for one that has nothing to go on with. */
@@ -113,11 +129,21 @@ function withTrouble(end: JobEnd, trouble: string | null): JobEnd {
   return { ...end, failure: new UsageError('Unreachable', `${end.failure.message}; ${trouble}`) };
 }
 
-/** The file can be taken as it is, by a word that nobody finds in the refusal alone. */
-function withAdvice(end: JobEnd): JobEnd {
+/** Below a chroot that does not exist no node does: the person may have meant another one. */
+async function withChroot(end: JobEnd, sides: Sides): Promise<JobEnd> {
+  const { failure } = end;
+  if (failure?.code !== 'NoNode') return end;
+  const chroot = await sides.missingChroot();
+  return chroot === null ? end : { ...end, failure: new UsageError('NoNode', `the chroot ${chroot} does not exist: ${failure.message}`) };
+}
+
+/** What helps is an option, which nobody finds in the refusal alone. */
+function withAdvice(end: JobEnd, isExport: boolean): JobEnd {
   const { failure } = end;
   if (failure?.code === 'BadExport' && failure.message === 'empty') return { ...end, failure: new UsageError(failure.code, 'the file is empty: it is no export') };
-  if (!(failure instanceof UsageError) || failure.reason?.key !== EDITED_REASON) return end;
+  if (!(failure instanceof UsageError)) return end;
+  if (isExport && failure.reason?.key === 'reason.file.device') return { ...end, failure: new UsageError(failure.code, `${failure.message} (-o - writes to standard output)`, failure.reason) };
+  if (failure.reason?.key !== EDITED_REASON) return end;
   return { ...end, failure: new UsageError(failure.code, `${failure.message}. If it was changed on purpose, --edited takes it as it is`, failure.reason) };
 }
 
@@ -127,15 +153,16 @@ interface Outcome {
   readonly keep: boolean;
 }
 
-async function runJob(sides: Sides, options: RunTransferOptions, folder: JobFolder | null): Promise<Outcome> {
-  const { command, createJob, stdout, stderr, columns, onSignal, exitNow } = options;
+async function runJob(sides: Sides, options: RunOptions, folder: JobFolder | null): Promise<Outcome> {
+  const { command, createJob, stdout, stderr, steer, columns } = options;
   const { task, settings } = command;
   const goesOn = folder !== null && folder.interrupted && settings.resume === 'go-on';
   const work = await workOf(sides, goesOn);
-  const line = progressLine({ columns, write: stderr, nowMs });
+  const line = progressLine({ columns, write: steer, nowMs });
   const machine = settings.json ? jsonReport(stdout, nowMs) : null;
   const report = machine ?? textReport({ task, dryRun: settings.dryRun, write: streams(task) ? stderr : stdout });
   const count = { skipped: 0, withoutAcl: 0 };
+  const silence = createSilence(nowMs);
   const job: Job = createJob(work, jobOptionsOf(settings), {
     clock: nodeClock,
     tools: nodeTransferTools,
@@ -148,21 +175,25 @@ async function runJob(sides: Sides, options: RunTransferOptions, folder: JobFold
       report.items(items);
     },
     onProgress(progress) {
+      silence.see(progress);
       machine?.progress(progress);
-      if (!settings.quiet) line.show(progress, sides.trouble());
+      if (!settings.quiet) line.show(progress, sides.trouble(), silence.ms());
     },
   });
-  let interrupted: number | null = null;
-  const stopListening = onSignal((exitCode) => {
-    if (interrupted !== null) return exitNow(exitCode);
-    interrupted = exitCode;
+  const interruption = hearInterruption(options, silence, () => {
     line.clear();
     stderr('zooscope: ending when what is under way is finished (again: at once)\n');
     sides.stopAsking();
     job.cancel();
   });
   try {
-    const end = withAdvice(withTrouble(await job.run(), sides.trouble()));
+    const ended = await Promise.race([job.run(), interruption.inVain]);
+    const interrupted = interruption.exitCode();
+    if (ended === null) {
+      stderr('zooscope: no answer comes any more: ending without it\n');
+      return { exitCode: interrupted ?? EXIT_USAGE, keep: folder !== null && (await folder.holdsProgress()) };
+    }
+    const end = withAdvice(await withChroot(withTrouble(ended, sides.trouble()), sides), task.verb === 'export');
     // A run that wrote down no more than what it is leaves nothing to go on with, and is simply run again.
     const keep = end.state !== 'done' && end.resumable && folder !== null && (await folder.holdsProgress());
     line.clear();
@@ -173,6 +204,6 @@ async function runJob(sides: Sides, options: RunTransferOptions, folder: JobFold
     if (end.failure !== null && end.state === 'stopped') stderr(`zooscope: ${oneLine(end.failure.message)}\n`);
     return { exitCode, keep };
   } finally {
-    stopListening();
+    interruption.stop();
   }
 }

@@ -32,6 +32,8 @@ export interface Sides {
   source(side: LiveText, which: SideName): Promise<EndpointSource>;
   /** Why an ensemble of the command is not reached just now, and which of two; null where no way gave a reason. */
   trouble(): string | null;
+  /** The first chroot of the command's ensembles that does not exist; null where there is none. */
+  missingChroot(): Promise<string | null>;
   /** Takes back what a person is being asked on the way: the command is to end. */
   stopAsking(): void;
   /** Ends tunnels. */
@@ -73,6 +75,13 @@ export async function openSides(options: SidesOptions): Promise<Sides> {
       return source;
     },
     trouble: () => troubleOf(sources.FROM?.trouble() ?? null, sources.TO?.trouble() ?? null, from !== null && to !== null),
+    async missingChroot() {
+      for (const source of [sources.FROM, sources.TO]) {
+        const chroot = (await source?.missingChroot()) ?? null;
+        if (chroot !== null) return chroot;
+      }
+      return null;
+    },
     stopAsking: () => over.abort(),
     close: () => ways.forEach((way) => way.close()),
   };

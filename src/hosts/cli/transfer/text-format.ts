@@ -1,4 +1,4 @@
-/** Numbers, times and failures as people read them on a terminal. */
+/** Numbers and times as people read them on a terminal. */
 
 const UNITS = ['bytes', 'kB', 'MB', 'GB', 'TB'];
 
@@ -30,17 +30,4 @@ export function timeText(ms: number): string {
   const hours = Math.floor(seconds / 3600);
   const rest = `${hours > 0 ? two(Math.floor(seconds / 60) % 60) : Math.floor(seconds / 60)}:${two(seconds % 60)}`;
   return hours > 0 ? `${hours}:${rest}` : rest;
-}
-
-/** What a message of others may hold of line ends is no line end here. */
-export function oneLine(text: string): string {
-  return text.replace(/\s*[\r\n]+\s*/g, ' | ');
-}
-
-/** Characters that would break a line or turn its direction: a name that holds them is not to look like another. */
-const DECEIVING = /[\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/g;
-
-/** A path on a terminal: what deceives stands as its number. */
-export function pathText(path: string): string {
-  return path.replace(DECEIVING, (each) => `\\u${each.charCodeAt(0).toString(16)}`);
 }

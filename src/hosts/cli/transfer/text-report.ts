@@ -1,10 +1,12 @@
 /** The report on standard output, for people: what becomes of single nodes where that is worth a line, then the sums. */
 
-import type { JobEnd, JobItem } from '../../../transfer/api.ts';
+import { oneLine, visible } from '../../../model/visible-text.ts';
 import { formatId } from '../../../model/zxid.ts';
+import type { JobEnd, JobItem } from '../../../transfer/api.ts';
+import { absolutePath } from '../../../transfer/order.ts';
 import { endsAtOthers } from './exit.ts';
 import type { SideText, TransferTask } from './typed-command.ts';
-import { bytesText, countText, nodesText, oneLine, pathText, timeText } from './text-format.ts';
+import { bytesText, countText, nodesText, timeText } from './text-format.ts';
 
 export interface Report {
   items(items: readonly JobItem[]): void;
@@ -36,7 +38,7 @@ export function textReport({ task, dryRun, write }: ReportOptions): Report {
 
 function lineOf(item: JobItem, task: TransferTask, dryRun: boolean): string | null {
   const { action, path, differences, reason, message, dataLength, kind } = item;
-  const name = pathText(`/${path}`);
+  const name = visible(absolutePath(rootOf(task), path));
   if (action === 'fail') return `failed   ${name}  ${why(reason, message)}`;
   if (action === 'leave') return NOT_LISTED.includes(reason ?? '') ? null : `left     ${name}  ${why(reason, message)}`;
   if (action === 'same') return null;
@@ -50,9 +52,15 @@ function lineOf(item: JobItem, task: TransferTask, dryRun: boolean): string | nu
   return `${action.padEnd(7)}  ${name}  ${bytesText(dataLength)}${behind}`;
 }
 
+/** Where the nodes are that the lines name: what is written, or read by an export; of two that are compared both. */
+function rootOf(task: TransferTask): string {
+  if (task.verb === 'diff') return '/';
+  if (task.verb === 'export') return task.from.path;
+  return task.verb === 'delete' ? task.at.path : task.to.path;
+}
+
 function why(reason: string | null, message: string | null): string {
-  const parts = [reason, message === null ? null : oneLine(message)].filter((text) => text !== null);
-  return pathText(parts.join(': '));
+  return [reason, message === null ? null : oneLine(message)].filter((text) => text !== null).join(': ');
 }
 
 function endLines(end: JobEnd, task: TransferTask, dryRun: boolean, goesOn: boolean): string[] {
@@ -85,10 +93,10 @@ function countsText(task: TransferTask, counts: JobEnd['progress']['counts']): s
 }
 
 const sideText = (side: SideText): string =>
-  side.kind === 'file' ? `${side.file}${side.part === '' ? '' : ` (${side.part})`}` : `${side.connect} ${side.path}`;
+  side.kind === 'file' ? `${visible(side.file)}${side.part === '' ? '' : ` (${visible(side.part)})`}` : `${side.connect} ${visible(side.path)}`;
 
 function titleOf(task: TransferTask): string {
-  if (task.verb === 'export') return `export ${sideText(task.from)} to ${task.file}`;
+  if (task.verb === 'export') return `export ${sideText(task.from)} to ${visible(task.file)}`;
   if (task.verb === 'delete') return `delete ${sideText(task.at)}`;
   if (task.verb === 'diff') return `diff A ${sideText(task.a)}, B ${sideText(task.b)}`;
   return `${task.verb} ${sideText(task.from)} to ${sideText(task.to)}`;

@@ -1,6 +1,6 @@
 /** What a command of transfers was asked for, word for word: the command line read, nothing opened yet. */
 
-import type { Policy } from '../../../transfer/api.ts';
+import type { ExportFormat, Policy } from '../../../transfer/api.ts';
 import type { ExportCompression } from '../../../transfer/ports.ts';
 import type { AccessText } from '../access/access-options.ts';
 
@@ -23,7 +23,7 @@ export interface AuthText {
 
 /** What is done with what. The first side is read, the second is written. */
 export type TransferTask =
-  | { readonly verb: 'export'; readonly from: LiveText; readonly file: string; readonly compression: ExportCompression; readonly overwriteFile: boolean }
+  | { readonly verb: 'export'; readonly from: LiveText; readonly file: string; readonly compression: ExportCompression; readonly overwriteFile: boolean; readonly format?: ExportFormat }
   | { readonly verb: 'import'; readonly from: FileText; readonly to: LiveText; readonly policy: Policy; readonly removeExtra: boolean }
   | { readonly verb: 'copy'; readonly from: LiveText; readonly to: LiveText; readonly policy: Policy; readonly removeExtra: boolean }
   | { readonly verb: 'move'; readonly from: LiveText; readonly to: LiveText; readonly policy: Policy }

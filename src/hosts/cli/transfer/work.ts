@@ -33,7 +33,7 @@ export async function workOf(sides: Sides, goesOn: boolean): Promise<Work> {
     case 'export': {
       const { file, compression } = task;
       const output = file === STANDARD_STREAM ? streamExportOutput(process.stdout, compression) : fileExportOutput({ file, compression, overwrite: task.overwriteFile });
-      return { kind: 'export', from: await from(task.from), to: goesOn ? output : anew(output) };
+      return { kind: 'export', from: await from(task.from), to: goesOn ? output : anew(output), format: task.format };
     }
     case 'import':
       return { kind: 'write', from: await fileSide(task.from), to: await to(task.to), policy: task.policy, removeExtra: task.removeExtra, only: null };

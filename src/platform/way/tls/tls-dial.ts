@@ -10,7 +10,7 @@ import { connect as connectTls, type TLSSocket } from 'node:tls';
 import type { ServerAddress } from '../../../client/transport.ts';
 import type { CertificateReport } from '../../../model/certificate.ts';
 import { DialError, type Dial } from '../dial.ts';
-import type { Looks } from '../first-words.ts';
+import { SPEAKS_HTTP, type Looks } from '../first-words.ts';
 import { LateStream } from '../late-stream.ts';
 import { reportOf, sentChain, verdictOn } from './certificate-report.ts';
 import { certificateError, closedAfterAll, ENDED, handshakeError, isTlsError, SPEAKS_PLAIN, TOO_SLOW } from './tls-failures.ts';
@@ -136,10 +136,13 @@ class Handshake {
     // Also where the server refuses the client: to a stranger no certificate has to be shown.
     if (report !== null && report.problem !== null && !report.accepted) return certificateError(report, this.#options.settings.trustFile !== null);
     if (failed === null || failed instanceof DialError) return failed;
-    if (failed !== 'ended' && isTlsError(failed)) return handshakeError(failed, { hasOwn: this.#keys.hasOwn, report });
+    const error = failed !== 'ended' && isTlsError(failed) ? handshakeError(failed, { hasOwn: this.#keys.hasOwn, report }) : null;
+    if (error !== null && error.failure.code !== 'SpeaksPlain') return error;
     if (report !== null) return closedAfterAll(report, this.#keys.hasOwn);
     const { dial, looks } = this.#options;
-    const { reason, failure } = await looks.ask('plain', dial, this.#server) === 'plain' ? SPEAKS_PLAIN : ENDED;
+    const answer = await looks.ask('plain', dial, this.#server);
+    if (error !== null && answer !== 'http') return error;
+    const { reason, failure } = answer === 'http' ? SPEAKS_HTTP : answer === 'plain' ? SPEAKS_PLAIN : ENDED;
     return new DialError(reason, failure);
   }
 }

@@ -6,7 +6,8 @@
 
 import { isWithin, joinPath } from '../../../model/zpath.ts';
 import { Mark, newListing, renameAll, UNKNOWN_COUNT, type Listing, type Note } from './listing.ts';
-import { compareNames, findName, sortNames, type NameOrder } from './name-order.ts';
+import { nameFilter } from './name-filter.ts';
+import { compareNames, findName, NATURAL, sameOrder, sortNames, type NameOrder } from './name-order.ts';
 import { RowList } from './row-list.ts';
 
 /** A node in the tree: one name of a listing. */
@@ -26,7 +27,7 @@ export class FlatTree {
   #order: NameOrder;
   #query = '';
 
-  constructor(order: NameOrder = 'natural') {
+  constructor(order: NameOrder = NATURAL) {
     this.#order = order;
     this.roots.expanded = true;
   }
@@ -181,14 +182,25 @@ export class FlatTree {
     listing.marks[index] = (listing.marks[index] ?? 0) & ~Mark.known;
   }
 
-  /** The same for all of a node's children. */
+  /** How many children it has is not what was read: it is asked again, and left out until then. */
+  miscounted(place: Place): void {
+    this.unknow(place);
+    place.listing.counts[place.index] = UNKNOWN_COUNT;
+  }
+
+  /** The same as `unknow` for all of a node's children. */
   unknowAll({ marks }: Listing): void {
     for (let i = 0; i < marks.length; i++) marks[i] = (marks[i] as number) & ~Mark.known;
   }
 
+  /** The same for those of a node's children that were gone: they may be there again. */
+  unknowGone({ marks }: Listing): void {
+    for (let i = 0; i < marks.length; i++) if (((marks[i] as number) & Mark.gone) !== 0) marks[i] = (marks[i] as number) & ~Mark.known;
+  }
+
   /** Sorts everything that is listed anew. */
   setOrder(order: NameOrder): void {
-    if (order === this.#order) return;
+    if (sameOrder(order, this.#order)) return;
     this.#order = order;
     const sort = (listing: Listing): void => {
       reorder(listing, order);
@@ -199,8 +211,7 @@ export class FlatTree {
   }
 
   /**
-   * Shows only names that hold `query`, and what leads to them; all with an empty one. Capitals count when the
-   * query has some.
+   * Shows only names that hold `query` (name-filter.ts), and what leads to them; all with an empty one.
    */
   setQuery(query: string): void {
     if (query === this.#query) return;
@@ -235,8 +246,7 @@ export class FlatTree {
       this.#fill(roots, 0);
       return;
     }
-    const sensitive = this.#query !== this.#query.toLowerCase();
-    this.#fillMatching(roots, sensitive ? (name) => name : (name) => name.toLowerCase());
+    this.#fillMatching(roots, nameFilter(this.#query));
   }
 
   /** Makes a change to one listing, and to the rows where it is shown. */
@@ -284,15 +294,15 @@ export class FlatTree {
   }
 
   /** The same with a filter. @returns whether a row was added */
-  #fillMatching(listing: Listing, fold: (name: string) => string): boolean {
+  #fillMatching(listing: Listing, fits: (name: string) => boolean): boolean {
     const before = this.#rows.length;
     const { names, open } = listing;
     for (let index = 0; index < names.length; index++) {
-      const matches = fold(names[index] as string).includes(this.#query);
+      const matches = fits(names[index] as string);
       const child = open.size === 0 ? undefined : open.get(index);
       if (child?.expanded === true) {
         this.#rows.push(listing.id, index);
-        if (!this.#fillMatching(child, fold) && !matches) this.#rows.pop();
+        if (!this.#fillMatching(child, fits) && !matches) this.#rows.pop();
       } else if (matches) {
         this.#rows.push(listing.id, index);
       }

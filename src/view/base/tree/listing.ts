@@ -50,7 +50,7 @@ export function newListing(id: number, path: string, parent: Listing | null, ind
 }
 
 /**
- * Gives a listing new names, and carries over what is known of those that stay.
+ * Gives a listing new names, and carries over what is known of those that stay. One that was gone is there again.
  *
  * @param compare the order of both old and new names
  * @returns the listings of children that are gone
@@ -68,9 +68,12 @@ export function renameAll(listing: Listing, names: readonly string[], compare: (
     const b = names[j] as string;
     const way = a === b ? 0 : compare(a, b);
     if (way === 0) {
-      counts[j] = listing.counts[i] as number;
-      marks[j] = listing.marks[i] as number;
-      askedAtMs[j] = listing.askedAtMs[i] as number;
+      const known = listing.marks[i] as number;
+      if ((known & Mark.gone) === 0) {
+        counts[j] = listing.counts[i] as number;
+        marks[j] = known;
+        askedAtMs[j] = listing.askedAtMs[i] as number;
+      }
       if (wanted.has(i)) moved.set(i, j);
     }
     if (way <= 0) i++;

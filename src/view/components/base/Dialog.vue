@@ -15,14 +15,18 @@ const { width = 480, description = undefined, persistent = false } = defineProps
 const open = defineModel<boolean>('open', { required: true });
 const { t } = useText();
 const body = useTemplateRef<HTMLElement>('body');
+const footer = useTemplateRef<HTMLElement>('footer');
 const CONTROLS = ['input', 'textarea', 'select', '[role=combobox]', '[role=radio][tabindex="0"]'].map((name) => `${name}:not(:disabled)`).join(', ');
 
-/** To the first thing to fill in or choose, where there is one; else where the primitive puts it. */
+/**
+ * To what is marked with `data-first`, else to the first thing to fill in or choose; without one to the button that changes
+ * nothing, Cancel. Never to the cross.
+ */
 function focusFirst(event: Event): void {
-  const first = body.value?.querySelector<HTMLElement>(CONTROLS);
-  if (first === null || first === undefined) return;
   event.preventDefault();
-  first.focus();
+  const dialog = event.target as HTMLElement;
+  const first = dialog.querySelector<HTMLElement>('[data-first]') ?? body.value?.querySelector<HTMLElement>(CONTROLS);
+  (first ?? footer.value?.querySelector<HTMLElement>('.secondary:not(:disabled)') ?? dialog).focus();
 }
 
 function keepWhenPersistent(event: Event): void {
@@ -50,7 +54,7 @@ function keepWhenPersistent(event: Event): void {
           <DialogDescription v-if="description" class="description">{{ description }}</DialogDescription>
           <slot />
         </div>
-        <footer v-if="$slots['footer']"><slot name="footer" /></footer>
+        <footer v-if="$slots['footer']" ref="footer"><slot name="footer" /></footer>
       </DialogContent>
     </DialogPortal>
   </DialogRoot>

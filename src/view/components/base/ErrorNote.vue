@@ -2,6 +2,7 @@
 /** A failure, whole: what happened, which layer failed, its code, what to try; copyable. The slot offers actions. */
 import { Check, CircleX, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
+import { harmless, visible } from '../../../model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { failureText } from './failure-text.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -15,15 +16,15 @@ const { failure, title = undefined, compact = false } = defineProps<{
   compact?: boolean | undefined;
 }>();
 
-const { t, any } = useText();
-/** The code in the person's language; the message, which is in English and has the details, follows it. */
+const { t, any, cause: inWords } = useText();
+/** The code in the person's language; the message, which has the details, follows it. */
 const known = computed(() => any(`error.${failure.code}`));
 /** The message itself in the person's language, where it is known in parts. */
 const reason = computed(() => (failure.reason === undefined ? undefined : any(failure.reason.key, failure.reason.params)));
-const cause = computed(() => failure.reason?.params['cause'] ?? '');
-const heading = computed(() => title ?? reason.value ?? known.value ?? failure.message);
+const cause = computed(() => harmless(String(failure.reason?.params['cause'] ?? '')));
+const heading = computed(() => title ?? reason.value ?? known.value ?? inWords(failure.message));
 /** An answer of a server is its code and its path, which are shown anyway: its message would say them again. */
-const message = computed(() => (failure.kind === 'answer' && known.value !== undefined ? undefined : failure.message));
+const message = computed(() => (failure.kind === 'answer' && known.value !== undefined ? undefined : inWords(failure.message)));
 const detail = computed(() => {
   if (reason.value !== undefined) return title === undefined ? undefined : reason.value;
   const parts = [title === undefined ? undefined : known.value, message.value].filter((part) => part !== undefined && part !== heading.value);
@@ -50,7 +51,7 @@ async function copy(): Promise<void> {
       <p class="meta">
         <span>{{ layer }}</span>
         <span class="mono">{{ failure.code }}</span>
-        <span v-if="failure.path" class="mono path">{{ failure.path }}</span>
+        <span v-if="failure.path" class="mono path">{{ visible(failure.path) }}</span>
       </p>
       <div v-if="$slots['default']" class="actions"><slot /></div>
     </div>

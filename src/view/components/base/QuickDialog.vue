@@ -8,7 +8,11 @@ const { ownFocus = false } = defineProps<{
   /** What is in it takes the focus itself. */
   ownFocus?: boolean | undefined;
 }>();
-const emit = defineEmits<{ close: [] }>();
+const emit = defineEmits<{
+  close: [];
+  /** It has gone, and the focus is about to go back to where it was: `preventDefault` keeps it from that. */
+  left: [event: Event];
+}>();
 
 function onFocus(event: Event): void {
   if (ownFocus) event.preventDefault();
@@ -19,7 +23,7 @@ function onFocus(event: Event): void {
   <DialogRoot open @update:open="emit('close')">
     <DialogPortal>
       <DialogOverlay class="scrim" />
-      <DialogContent class="quick" aria-describedby="" @open-auto-focus="onFocus">
+      <DialogContent class="quick" aria-describedby="" @open-auto-focus="onFocus" @close-auto-focus="emit('left', $event)">
         <DialogTitle class="sr-only">{{ title }}</DialogTitle>
         <slot />
       </DialogContent>

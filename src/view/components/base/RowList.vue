@@ -28,7 +28,7 @@ const { count, rowPx, itemOf, keyOf = undefined, active, role, steers = true } =
 const emit = defineEmits<{
   /** A row is to become the active one: by a key, or by being pressed. */
   activate: [at: number];
-  click: [item: Item, at: number];
+  click: [item: Item, at: number, event: MouseEvent];
   dblclick: [item: Item, at: number];
   /** The first and the last row on screen, whenever they change. */
   shown: [first: number, last: number];
@@ -55,9 +55,9 @@ const activeId = computed(() => (keyOf === undefined && rows.value.some(({ at })
 
 watch(() => [view.onScreen.value.first, view.onScreen.value.last] as const, ([first, last]) => emit('shown', first, last), { immediate: true });
 
-function onClick(item: Item, at: number): void {
+function onClick(item: Item, at: number, event: MouseEvent): void {
   if (keyOf === undefined) emit('activate', at);
-  emit('click', item, at);
+  emit('click', item, at, event);
 }
 
 function onKey(event: KeyboardEvent): void {
@@ -102,7 +102,7 @@ defineExpose({ focus: () => scroller.value?.focus(), reveal: view.reveal, scroll
         v-bind="attributes?.(item, at)"
         :style="{ transform: `translateY(${view.yOf(at)}px)`, height: `${heightOf(at)}px` }"
         @pointerdown="keyOf === undefined || emit('activate', at)"
-        @click="onClick(item, at)"
+        @click="onClick(item, at, $event)"
         @dblclick="emit('dblclick', item, at)"
       >
         <slot :item="item" :at="at" />

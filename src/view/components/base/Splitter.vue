@@ -1,53 +1,65 @@
 <script setup lang="ts">
 /**
- * Two panes with a divider that pointer and arrow keys move. Sizes are percentages of the whole;
- * `v-model` is the share of the pane named by `of`. A collapsed second pane leaves the first alone, still mounted.
+ * Two panes with a divider that pointer and arrow keys move. `v-model` is the size of the pane named by `of`, which is
+ * asked for by it alone: in pixels it keeps them when the window grows, else it is a percentage of the whole. A collapsed
+ * second pane leaves the first alone, still mounted.
  */
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui';
-import { useId } from 'vue';
+import { computed, onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from 'vue';
 
-const { direction, of = 'first', min = 10, max = 90, single = false } = defineProps<{
+/** What one press of an arrow key moves the divider by. */
+const KEY_PX = 16;
+/** Smaller differences come from rounding. */
+const NOTICED = { '%': 0.05, px: 0.5 } as const;
+
+const { direction, of = 'first', unit = '%', min = 10, max = 90, single = false } = defineProps<{
   direction: 'horizontal' | 'vertical';
   label: string;
   of?: 'first' | 'second' | undefined;
+  unit?: '%' | 'px' | undefined;
+  /** Of the pane named by `of`, in its unit. */
   min?: number | undefined;
   max?: number | undefined;
   single?: boolean | undefined;
 }>();
-const share = defineModel<number>({ required: true });
+const size = defineModel<number>({ required: true });
 const id = useId();
+const frame = useTemplateRef<HTMLElement>('frame');
+const framePx = ref<number>(1_000);
+const keyStep = computed(() => (KEY_PX / Math.max(KEY_PX, framePx.value)) * 100);
+
+/** The other pane takes what is left. */
+function sizeOf(pane: 'first' | 'second'): Record<string, unknown> {
+  if (pane === of) return { defaultSize: size.value, minSize: min, maxSize: max, sizeUnit: unit };
+  return unit === 'px' ? { minSize: 10 } : { minSize: 100 - max };
+}
 
 function onLayout(sizes: number[]): void {
-  const size = sizes[of === 'first' ? 0 : 1];
-  if (sizes.length === 2 && size !== undefined && Math.abs(size - share.value) > 0.05) share.value = size;
+  const now = sizes[of === 'first' ? 0 : 1];
+  if (sizes.length === 2 && now !== undefined && Math.abs(now - size.value) > NOTICED[unit]) size.value = now;
 }
+
+const observer = new ResizeObserver(([entry]) => {
+  if (entry !== undefined) framePx.value = direction === 'horizontal' ? entry.contentRect.width : entry.contentRect.height;
+});
+onMounted(() => frame.value && observer.observe(frame.value));
+onBeforeUnmount(() => observer.disconnect());
 </script>
 
 <template>
-  <SplitterGroup :id="id" class="splitter" :direction="direction" @layout="onLayout">
-    <SplitterPanel
-      :id="`${id}-first`"
-      class="pane"
-      :order="1"
-      :default-size="of === 'first' ? share : 100 - share"
-      :min-size="of === 'first' ? min : 100 - max"
-      :max-size="single ? 100 : of === 'first' ? max : 100 - min"
-    >
-      <slot name="first" />
-    </SplitterPanel>
-    <template v-if="!single">
-      <SplitterResizeHandle :id="`${id}-handle`" class="handle" :class="direction" :aria-label="label" />
-      <SplitterPanel
-        :id="`${id}-second`"
-        class="pane"
-        :order="2"
-        :default-size="of === 'second' ? share : 100 - share"
-        :min-size="of === 'second' ? min : 100 - max"
-      >
-        <slot name="second" />
+  <div ref="frame" class="splitter">
+    <SplitterGroup :id="id" :direction="direction" :keyboard-resize-by="keyStep" @layout="onLayout">
+      <SplitterPanel :id="`${id}-first`" class="pane" :order="1" v-bind="sizeOf('first')">
+        <slot name="first" />
       </SplitterPanel>
-    </template>
-  </SplitterGroup>
+      <template v-if="!single">
+        <SplitterResizeHandle :id="`${id}-handle`" class="handle" :class="direction" :aria-label="label" />
+        <SplitterPanel :id="`${id}-second`" class="pane" :order="2" v-bind="sizeOf('second')">
+          <slot name="second" />
+        </SplitterPanel>
+      </template>
+    </SplitterGroup>
+  </div>
 </template>
 
 <style scoped>

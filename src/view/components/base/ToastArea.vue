@@ -1,29 +1,52 @@
 <script setup lang="ts">
-/** Short messages in the corner, spoken politely; failures stay until dismissed. */
+/** Short messages, spoken politely; failures stay until dismissed. They have a place of their own: nothing that is typed or read lies under them. */
 import { CircleCheck, CircleX, Info, X } from '@lucide/vue';
-import { storeToRefs } from 'pinia';
+import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { useToastsStore } from '../../stores/toasts.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import { useToastsStore, type Toast } from '../../stores/toasts.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ErrorNote from './ErrorNote.vue';
 
-const { panelShare = 0 } = defineProps<{
-  /** Percent of the height between the bars that the panel at the bottom takes. */
-  panelShare?: number | undefined;
+const { floats = false } = defineProps<{
+  /** In the corner of the window, where it has no column for them. */
+  floats?: boolean | undefined;
 }>();
 const store = useToastsStore();
-const { toasts } = storeToRefs(store);
+const connections = useConnectionsStore();
+const workbench = useWorkbenchStore();
+const toasts = computed(() =>
+  store.toasts.filter(({ connectionId, failure }) => connectionId === undefined || failure !== undefined || connectionId === workbench.shownId),
+);
+const nameOf = ({ connectionId }: Toast): string | undefined =>
+  connectionId === undefined || connections.list.length < 2 ? undefined : connections.byId.get(connectionId)?.name;
 const { t } = useText();
 const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
 </script>
 
 <template>
-  <ol class="toasts" :style="{ '--share': panelShare / 100 }" aria-live="polite" :aria-label="t('common.notifications')">
+  <ol
+    class="toasts"
+    :class="{ floats }"
+    aria-live="polite"
+    :aria-label="t('common.notifications')"
+    @pointerenter="store.held = true"
+    @pointerleave="store.held = false"
+    @focusin="store.held = true"
+    @focusout="store.held = false"
+  >
     <li v-for="toast in toasts" :key="toast.id" class="toast" :class="toast.tone">
-      <ErrorNote v-if="toast.failure" class="note" :failure="toast.failure" :title="toast.text" />
+      <div v-if="toast.failure" class="note">
+        <p v-if="nameOf(toast)" class="of truncate">{{ nameOf(toast) }}</p>
+        <ErrorNote :failure="toast.failure" :title="toast.text" />
+      </div>
       <template v-else>
         <component :is="icons[toast.tone]" class="icon" :size="15" aria-hidden="true" />
         <div class="said">
-          <p class="selectable">{{ toast.text }}</p>
+          <p class="selectable">
+            <span v-if="nameOf(toast)" class="of truncate">{{ nameOf(toast) }}</span>
+            {{ toast.text }}
+          </p>
           <button v-if="toast.action" type="button" class="action" @click="store.act(toast.id)">{{ toast.action.label }}</button>
         </div>
       </template>
@@ -36,17 +59,25 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
 
 <style scoped>
 .toasts {
-  position: fixed;
-  right: var(--s-4);
-  /* The bars are 96 pixels high; beside a very high panel there is no other place. */
-  bottom: min(40px + (100vh - 96px) * var(--share), 55vh);
-  z-index: var(--layer-toast);
   display: flex;
+  flex: none;
   flex-direction: column;
   gap: var(--s-2);
-  width: 380px;
-  max-width: calc(100vw - 32px);
-  pointer-events: none;
+  max-height: 60%;
+  overflow: auto;
+}
+
+.toasts:not(:empty) {
+  padding: var(--s-2);
+}
+
+.floats {
+  position: fixed;
+  right: var(--s-2);
+  bottom: var(--s-2);
+  z-index: var(--layer-toast);
+  width: 396px;
+  max-width: calc(100vw - 16px);
 }
 
 .toast {
@@ -57,8 +88,10 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
   border: 1px solid var(--line-strong);
   border-radius: var(--radius-m);
   background: var(--bg-raised);
+}
+
+.floats .toast {
   box-shadow: var(--shadow-raised);
-  pointer-events: auto;
 }
 
 .toast:has(.note) {
@@ -82,8 +115,18 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
 }
 
 .said p {
-  flex: 1 1 200px;
+  flex: 1 1 160px;
   min-width: 0;
+}
+
+.of {
+  display: block;
+  color: var(--text-muted);
+  font-size: var(--text-xs);
+}
+
+.note .of {
+  padding: var(--s-2) var(--s-3) 0;
 }
 
 .icon {

@@ -30,6 +30,7 @@ import EnvironmentPicker from './EnvironmentPicker.vue';
 import TestSteps from './TestSteps.vue';
 import { useConnectionTest } from './use-connection-test.ts';
 import { usePasted } from './use-pasted.ts';
+import { useTestByItself } from './use-test-by-itself.ts';
 
 const { draft, savedAuth, atAddresses = false } = defineProps<{
   draft: ProfileDraft;
@@ -59,6 +60,7 @@ const asking = ref<boolean>(false);
 const saving = ref<'save' | 'open' | null>(null);
 const saveFailure = shallowRef<Failure | null>(null);
 const test = useConnectionTest();
+const { idle, planned } = useTestByItself(form, test);
 const pasted = usePasted(form);
 /** Credentials whose secret was saved and is not there: a host without a keychain forgets them when it ends. */
 const needs = shallowRef<readonly Need[]>([]);
@@ -157,8 +159,8 @@ function close(): void {
 </script>
 
 <template>
-  <Dialog open :width="test.ran.value ? 1120 : 640" persistent :title="form.id === null ? t('connection.newTitle') : t('connection.editTitle')" @update:open="close">
-    <div class="columns" :class="{ tested: test.ran.value }">
+  <Dialog open :width="1056" persistent :title="form.id === null ? t('connection.newTitle') : t('connection.editTitle')" @update:open="close">
+    <div class="columns">
       <form ref="body" class="form" @submit.prevent="save(true)">
         <div @paste="pasted.onPaste" @keydown.enter="submit">
           <TextField
@@ -205,7 +207,15 @@ function close(): void {
         <ErrorNote v-if="saveFailure" :failure="saveFailure" :title="t('start.saveFailed')" />
         <button type="submit" hidden />
       </form>
-      <TestSteps v-if="test.ran.value" class="test-column" :steps="test.steps.value" :running="test.running.value" :failure="test.failure.value" @accept="accept" />
+      <TestSteps
+        class="test-column"
+        :steps="test.steps.value"
+        :running="test.running.value"
+        :failure="test.failure.value"
+        :planned="planned"
+        :idle="idle"
+        @accept="accept"
+      />
     </div>
     <template #footer>
       <Button v-if="test.running.value" class="try" :icon="Square" @click="test.stop">{{ t('connection.testStop') }}</Button>
@@ -226,10 +236,10 @@ function close(): void {
 </template>
 
 <style scoped>
-.columns.tested {
+.columns {
   display: grid;
-  grid-template-columns: 608px minmax(0, 1fr);
-  gap: var(--s-5);
+  grid-template-columns: minmax(0, 576px) minmax(0, 1fr);
+  gap: var(--s-6);
 }
 
 .test-column {
@@ -245,7 +255,7 @@ function close(): void {
 }
 
 @media (width < 1000px) {
-  .columns.tested {
+  .columns {
     grid-template-columns: minmax(0, 1fr);
   }
 }

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** One question that is asked on the way to a server. It goes away by itself when it is answered elsewhere or taken back. */
 import { computed, ref } from 'vue';
+import { harmless } from '../../../model/visible-text.ts';
 import type { Question } from '../../../contract/questions.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useQuestionsStore } from '../../stores/questions.ts';
@@ -57,11 +58,11 @@ async function answer(given: string | null): Promise<void> {
 
       <template v-else>
         <p v-if="question.kind === 'notice' && question.text.includes('user presence')">{{ t('question.touch') }}</p>
-        <p class="words selectable" :class="{ muted: question.kind === 'notice' }">{{ question.text }}</p>
+        <p class="words selectable" :class="{ muted: question.kind === 'notice' }">{{ harmless(question.text) }}</p>
       </template>
     </form>
     <template #footer>
-      <Button variant="ghost" @click="answer(null)">{{ t('common.cancel') }}</Button>
+      <Button @click="answer(null)">{{ t('common.cancel') }}</Button>
       <Button v-if="question.kind === 'hostKey'" variant="primary" :busy="busy" @click="answer('yes')">{{ t('question.trust') }}</Button>
       <template v-else-if="question.kind === 'confirm'">
         <Button :disabled="busy" @click="answer('no')">{{ t('question.no') }}</Button>

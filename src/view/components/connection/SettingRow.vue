@@ -31,7 +31,7 @@ const model = defineModel<Value>({ required: true });
 }
 
 .label {
-  line-height: var(--control-small);
+  line-height: var(--control);
 }
 
 .content {
@@ -43,7 +43,7 @@ const model = defineModel<Value>({ required: true });
 .choices {
   display: flex;
   align-self: flex-start;
-  height: var(--control-small);
+  height: var(--control);
   border: 1px solid var(--line-field);
   border-radius: var(--radius-m);
   background: var(--bg-field);
@@ -53,8 +53,7 @@ const model = defineModel<Value>({ required: true });
   padding: 0 var(--s-3);
   border-inline-start: 1px solid var(--line);
   color: var(--text-muted);
-  font-size: var(--text-sm);
-  line-height: 22px;
+  line-height: 26px;
 }
 
 .choice:first-child {

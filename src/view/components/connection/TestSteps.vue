@@ -1,7 +1,10 @@
 <script setup lang="ts">
-/** The layers of a connection test as they are walked: each with its state, time, and what to try where it failed. */
+/**
+ * The layers of a connection test as they are walked: each with its state, time, and what to try where it failed. Of several
+ * servers, those that hold nothing to learn take one line.
+ */
 import { CircleCheck, CircleMinus, CircleX, TriangleAlert } from '@lucide/vue';
-import { computed, nextTick, useTemplateRef, watch } from 'vue';
+import { computed } from 'vue';
 import type { TestStep } from '../../../contract/connections.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -9,72 +12,80 @@ import { useText } from '../../i18n/use-text.ts';
 import ErrorNote from '../base/ErrorNote.vue';
 import Spinner from '../base/Spinner.vue';
 import CertificatePanel from './CertificatePanel.vue';
+import { serversOf, verdictOf } from './test-lines.ts';
 
-const { steps, running, failure } = defineProps<{
+const { steps, running, failure, planned = [], idle = undefined } = defineProps<{
   steps: readonly TestStep[];
   running: boolean;
   /** The test itself could not run. */
   failure: Failure | null;
+  /** The layers that there will be: their place is kept before anything was tried. */
+  planned?: readonly TestStep['step'][];
+  /** Says when it begins, while nothing was tried. */
+  idle?: string | undefined;
 }>();
 const emit = defineEmits<{ accept: [server: string, fingerprint: string] }>();
-const { t, count } = useText();
+const { t, any, cause, count } = useText();
 const { duration } = useFormat();
-const section = useTemplateRef<HTMLElement>('section');
 const icons = { ok: CircleCheck, warning: TriangleAlert, failed: CircleX, skipped: CircleMinus } as const;
 
-/** The way to each server by itself, then what was tried on one of them. */
-const groups = computed(() => {
-  const byServer = new Map<string | null, TestStep[]>();
-  for (const entry of steps) byServer.set(entry.server, [...(byServer.get(entry.server) ?? []), entry]);
-  return [...byServer].sort(([a], [b]) => Number(a === null) - Number(b === null));
-});
-
+const servers = computed(() => serversOf(steps));
+const isIdle = computed(() => steps.length === 0 && !running && failure === null);
 const verdict = computed(() => {
-  if (running) return null;
-  const failed = steps.find(({ outcome }) => outcome === 'failed');
-  const reached = steps.some(({ step, outcome }) => step === 'session' && (outcome === 'ok' || outcome === 'warning'));
-  // One server of several that cannot be reached is a warning: the session was opened on another.
-  if (failed !== undefined && (!reached || failed.step === 'auth' || failed.step === 'root')) {
-    return { tone: 'failed', text: t('connection.testFailedAt', { step: t(`connection.steps.${failed.step}`) }) };
-  }
-  const warned = failed !== undefined || steps.some(({ outcome }) => outcome === 'warning');
-  return warned ? { tone: 'warning', text: t('connection.testWarned') } : { tone: 'ok', text: t('connection.testPassed') };
+  if (running || failure !== null || steps.length === 0) return null;
+  const { tone, step } = verdictOf(steps);
+  if (step !== null) return { tone, text: t('connection.testFailedAt', { step: t(`connection.steps.${step}`) }) };
+  return { tone, text: t(tone === 'warning' ? 'connection.testWarned' : 'connection.testPassed') };
 });
 
 /** What was seen. */
 function wordsOf({ said, detail }: TestStep): string {
-  if (said === null) return detail;
+  if (said === null) return cause(detail);
   const { key, values } = said;
   return key === 'children' ? count('connection.said.children', Number(values['n'])) : t(`connection.said.${key}`, values);
 }
-
-// The outcome stands below the lines, which may be more than fit.
-watch(verdict, () => void nextTick(() => section.value?.scrollIntoView({ block: 'end' })));
 </script>
 
 <template>
-  <section ref="section" class="test" :aria-label="t('connection.testTitle')" aria-live="polite">
+  <section class="test" :aria-label="t('connection.testTitle')" aria-live="polite">
+    <p class="head">
+      <span class="title">{{ t('connection.testTitle') }}</span>
+      <span v-if="verdict" class="verdict" :class="verdict.tone">{{ verdict.text }}</span>
+    </p>
     <ErrorNote v-if="failure" :failure="failure" :title="t('connection.testFailed')" />
-    <ol v-for="[server, entries] in groups" :key="server ?? ''" :aria-label="server ?? undefined">
-      <li v-if="server" role="presentation" class="server mono truncate" :title="server">{{ server }}</li>
-      <li v-for="entry in entries" :key="entry.step" :class="entry.outcome">
-        <Spinner v-if="entry.outcome === 'running'" class="icon" :size="13" />
-        <component :is="icons[entry.outcome]" v-else class="icon" :size="14" aria-hidden="true" />
-        <span class="step">{{ t(`connection.steps.${entry.step}`) }}</span>
-        <span class="detail truncate" :title="wordsOf(entry)">{{ entry.failure ? '' : wordsOf(entry) }}</span>
-        <span class="sr-only">{{ t(`connection.outcomes.${entry.outcome}`) }}</span>
-        <span class="took numeric">{{ entry.tookMs === null ? '' : duration(entry.tookMs) }}</span>
-        <ErrorNote v-if="entry.failure && (!entry.certificate || entry.certificate.problem === null || entry.certificate.accepted)" class="failure" :failure="entry.failure" />
-        <CertificatePanel
-          v-if="entry.certificate && entry.server"
-          class="failure"
-          :report="entry.certificate"
-          :server="entry.server"
-          @accept="emit('accept', entry.server, $event)"
-        />
+    <template v-if="isIdle">
+      <ol aria-hidden="true">
+        <li v-for="step in planned" :key="step" class="skipped"><CircleMinus class="icon" :size="14" /><span class="step">{{ t(`connection.steps.${step}`) }}</span></li>
+      </ol>
+      <p class="idle">{{ idle }}</p>
+    </template>
+    <ol v-for="{ server, entries, brief } in servers" :key="server ?? ''" :aria-label="server ?? undefined">
+      <li v-if="brief" class="brief" :class="brief.outcome">
+        <component :is="icons[brief.outcome]" class="icon" :size="14" aria-hidden="true" />
+        <span class="mono truncate" :title="server ?? undefined">{{ server }}</span>
+        <span class="detail truncate">{{ brief.code ? any(`error.${brief.code}`) : t('connection.reached') }}</span>
+        <span class="took numeric">{{ duration(brief.tookMs) }}</span>
       </li>
+      <template v-else>
+        <li v-if="server" role="presentation" class="server mono truncate" :title="server">{{ server }}</li>
+        <li v-for="entry in entries" :key="entry.step" :class="entry.outcome">
+          <Spinner v-if="entry.outcome === 'running'" class="icon" :size="13" />
+          <component :is="icons[entry.outcome]" v-else class="icon" :size="14" aria-hidden="true" />
+          <span class="step">{{ t(`connection.steps.${entry.step}`) }}</span>
+          <span class="detail truncate" :title="wordsOf(entry)">{{ entry.failure ? '' : wordsOf(entry) }}</span>
+          <span class="sr-only">{{ t(`connection.outcomes.${entry.outcome}`) }}</span>
+          <span class="took numeric">{{ entry.tookMs === null ? '' : duration(entry.tookMs) }}</span>
+          <ErrorNote v-if="entry.failure && (!entry.certificate || entry.certificate.problem === null || entry.certificate.accepted)" class="failure" :failure="entry.failure" />
+          <CertificatePanel
+            v-if="entry.certificate && entry.server"
+            class="failure"
+            :report="entry.certificate"
+            :server="entry.server"
+            @accept="emit('accept', entry.server, $event)"
+          />
+        </li>
+      </template>
     </ol>
-    <p v-if="verdict && !failure" class="verdict" :class="verdict.tone">{{ verdict.text }}</p>
   </section>
 </template>
 
@@ -138,8 +149,37 @@ ol + ol {
   margin: 2px 0 6px;
 }
 
-.verdict {
+.head {
+  display: flex;
+  align-items: baseline;
+  justify-content: space-between;
+  gap: var(--s-3);
+  min-height: 22px;
+}
+
+.title {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+.idle {
   margin-top: var(--s-2);
+  color: var(--text-faint);
+  font-size: var(--text-sm);
+}
+
+.brief {
+  grid-template-columns: 18px minmax(112px, auto) minmax(0, 1fr) 60px;
+}
+
+/* Servers below each other, as in a table. */
+ol:has(.brief) + ol:has(.brief) {
+  margin-top: 0;
+  padding-top: 0;
+  border-top: 0;
+}
+
+.verdict {
   font-weight: var(--weight-medium);
 }
 

@@ -74,7 +74,8 @@ export function formOf(draft: ProfileDraft, savedAuth: readonly string[], kept: 
     access: accessFormOf(draft.access),
     before: draft.access,
     kept,
-    name: draft.name,
+    // A name that came from the servers goes with them.
+    name: draft.name === nameOfServers(draft.connectString) ? '' : draft.name,
     group: draft.group ?? '',
     colour: draft.colour,
     environment: draft.environment,

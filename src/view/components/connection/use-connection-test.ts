@@ -5,6 +5,7 @@ import type { ProfileDraft, TestStep } from '../../../contract/connections.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { failureOf, isCancelled } from '../../stores/backend.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
+import { testedPart } from './harmless-test.ts';
 
 export function useConnectionTest() {
   const profiles = useProfilesStore();
@@ -13,11 +14,14 @@ export function useConnectionTest() {
   const failure = shallowRef<Failure | null>(null);
   const ran = ref<boolean>(false);
   let abort: AbortController | null = null;
+  /** What was tested last, as text. */
+  let tested = '';
 
   async function run(draft: ProfileDraft): Promise<void> {
     abort?.abort();
     const mine = new AbortController();
     abort = mine;
+    tested = testedPart(draft);
     steps.value = [];
     failure.value = null;
     running.value = true;
@@ -39,6 +43,17 @@ export function useConnectionTest() {
     abort?.abort();
   }
 
+  /** Takes away what was found, unless it was found of this draft: answers of another server would stand beside a new one. */
+  function forgetOther(draft: ProfileDraft | null): void {
+    if (!ran.value || (draft !== null && testedPart(draft) === tested)) return;
+    stop();
+    abort = null;
+    steps.value = [];
+    failure.value = null;
+    running.value = false;
+    ran.value = false;
+  }
+
   onBeforeUnmount(stop);
-  return { steps, running, failure, ran, run, stop };
+  return { steps, running, failure, ran, run, stop, forgetOther };
 }

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 /** The status line of an opened file: which one it is, and how much is in it. */
 import { Lock } from '@lucide/vue';
+import { visible } from '../../../model/visible-text.ts';
 import type { StillSource } from '../../../contract/sources.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
+import RunningJobs from '../workbench/RunningJobs.vue';
 
 const { source } = defineProps<{ source: StillSource }>();
 const { t, count } = useText();
@@ -11,14 +13,15 @@ const { bytes } = useFormat();
 </script>
 
 <template>
-  <footer role="region" class="status" :aria-label="t('workbench.status')">
-    <span class="mono truncate selectable">{{ source.file }}</span>
+  <section class="status" :aria-label="t('workbench.status')">
+    <span class="mono truncate selectable">{{ visible(source.file) }}</span>
     <span class="read-only"><Lock :size="11" aria-hidden="true" />{{ t('common.readOnly') }}</span>
     <span class="gap" />
+    <RunningJobs />
     <span class="numeric">{{ count('file.nodes', source.nodes) }}</span>
     <span class="numeric">{{ bytes(source.bytes) }}</span>
     <span>{{ t(`transfer.form.formats.${source.format}`) }}</span>
-  </footer>
+  </section>
 </template>
 
 <style scoped>
@@ -39,7 +42,7 @@ const { bytes } = useFormat();
 
 .mono {
   color: var(--text);
-  font-size: 11.5px;
+  font-size: var(--text-xs);
 }
 
 .read-only {

@@ -17,7 +17,7 @@ export interface HealthText {
 type Brief = 'count' | 'stopped' | 'electing' | 'none' | 'down' | 'mute' | 'single';
 
 const BRIEF: Readonly<Record<Verdict, Brief | null>> = {
-  all: 'count', brittle: 'count', stands: 'count', last: 'count', seen: 'count', atLeast: 'count', uneven: 'count',
+  all: 'count', brittle: 'count', stands: 'count', last: 'count', seen: 'count', atLeast: 'single', uneven: 'count',
   electing: 'electing', adrift: 'electing', singleLeaderless: 'electing', stopped: 'stopped', none: 'none', mute: 'mute',
   member: 'single', single: 'single', singleDown: 'down', singleHangs: 'down', singleMute: null, apart: null, unknown: null,
 };

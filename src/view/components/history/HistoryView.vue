@@ -16,6 +16,7 @@ import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Spinner from '../base/Spinner.vue';
 import TextField from '../base/TextField.vue';
+import { useOnScreen } from '../base/use-on-screen.ts';
 import OperationDetail from './OperationDetail.vue';
 import OperationRow from './OperationRow.vue';
 
@@ -32,6 +33,7 @@ const toasts = useToastsStore();
 
 const SHOWN_MAX = 500;
 const READ_AFTER_MS = 150;
+const onScreen = useOnScreen();
 const page = shallowRef<HistoryPage | null>(null);
 const failure = shallowRef<Failure | null>(null);
 const forgetting = ref<boolean>(false);
@@ -65,9 +67,9 @@ async function read(): Promise<void> {
     failure.value = failureOf(thrown);
   }
 }
-watch([path, () => of?.profileId, () => history.version], () => {
+watch([path, () => of?.profileId, () => history.version, onScreen], () => {
   clearTimeout(timer);
-  timer = setTimeout(() => void read(), READ_AFTER_MS);
+  if (onScreen.value) timer = setTimeout(() => void read(), READ_AFTER_MS);
 });
 void read();
 onBeforeUnmount(() => clearTimeout(timer));

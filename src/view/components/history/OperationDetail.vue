@@ -2,6 +2,7 @@
 /** What one operation took: the nodes, the chosen one as it was beside what stands there now, and undo. */
 import { Undo2 } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -13,7 +14,9 @@ import { useNodeNowStore } from '../../stores/node-now.ts';
 import type { TransferNode } from '../../stores/transfers.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
+import { useOnScreen } from '../base/use-on-screen.ts';
 import NodeSides from '../transfer/NodeSides.vue';
+import { kindOf, placeOf } from './operation-words.ts';
 
 const { operation } = defineProps<{ operation: HistoryOperation }>();
 const { t, count } = useText();
@@ -29,7 +32,11 @@ const failure = shallowRef<Failure | null>(null);
 const chosen = ref<number>(0);
 const was = shallowRef<TransferNode | null>(null);
 const now = shallowRef<TransferNode | null>(null);
-const connection = computed(() => connections.list.find(({ profileId }) => profileId === operation.profileId));
+/** Its id alone: the rest changes with every request, those made here too. */
+const connectionId = computed(() => connections.list.find(({ profileId }) => profileId === operation.profileId)?.connectionId);
+/** What is there now can be read, and is read again with another session. */
+const session = computed(() => connections.standing.get(connectionId.value ?? ''));
+const onScreen = useOnScreen();
 const entry = computed<HistoryEntry | undefined>(() => page.value?.entries.find(({ index }) => index === chosen.value));
 
 async function more(): Promise<void> {
@@ -49,40 +56,44 @@ watch(() => operation.state, async () => {
   await more();
 });
 
-watch([entry, connection], async ([at]) => {
+let asked = 0;
+watch([entry, session, onScreen], async ([at, stands, shown], [before]) => {
+  // What was read stays in sight while there is no session.
+  if (!shown || (at === before && stands === undefined)) return;
+  const mine = ++asked;
   was.value = null;
   now.value = null;
   if (at === undefined) return;
   try {
     const former = await history.value(operation.operationId, at.index);
-    const present = connection.value === undefined ? null : await nodeNow.read(connection.value.connectionId, at.path);
-    if (entry.value !== at) return;
+    const present = connectionId.value === undefined || stands === undefined ? null : await nodeNow.read(connectionId.value, at.path);
+    if (mine !== asked) return;
     was.value = former;
     now.value = present;
     failure.value = null;
   } catch (thrown) {
-    failure.value = failureOf(thrown);
+    if (mine === asked) failure.value = failureOf(thrown);
   }
 }, { immediate: true });
 
 function undo(indexes: readonly number[] | null): void {
-  if (connection.value !== undefined) dialogs.open({ kind: 'undo', connectionId: connection.value.connectionId, operation, indexes });
+  if (connectionId.value !== undefined) dialogs.open({ kind: 'undo', connectionId: connectionId.value, operation, indexes });
 }
 </script>
 
 <template>
-  <section class="operation" :aria-label="operation.path">
+  <section class="operation" :aria-label="visible(operation.path)">
     <header>
-      <h2>{{ t(`history.kinds.${operation.kind}`) }}</h2>
-      <span class="mono truncate muted">{{ operation.path }}</span>
+      <h2>{{ t(`history.kinds.${kindOf(operation)}`) }}</h2>
+      <span class="mono truncate muted">{{ placeOf(operation) }}</span>
       <span class="muted small numeric">{{ operation.ensemble }}, {{ dateTime(operation.atMs) }}</span>
       <span class="fill" />
-      <Button v-if="entry && operation.nodes > 1" size="small" :disabled="!connection || entry.undone" @click="undo([entry.index])">{{ t('history.undoOne') }}</Button>
-      <Button size="small" variant="primary" :icon="Undo2" :disabled="!connection || operation.state === 'undone'" @click="undo(null)">
+      <Button v-if="entry && operation.nodes > 1" size="small" :disabled="!connectionId || entry.undone" @click="undo([entry.index])">{{ t('history.undoOne') }}</Button>
+      <Button size="small" variant="primary" :icon="Undo2" :disabled="!connectionId || operation.state === 'undone'" @click="undo(null)">
         {{ operation.nodes > 1 ? t('history.undoAll') : t('history.undo') }}
       </Button>
     </header>
-    <p v-if="!connection" class="line">{{ t('history.notConnected', { name: operation.ensemble }) }}</p>
+    <p v-if="!connectionId" class="line">{{ t('history.notConnected', { name: operation.ensemble }) }}</p>
     <p v-if="operation.state !== 'done'" class="line">{{ t(`history.states.${operation.state}`) }}</p>
     <ErrorNote v-if="failure" class="note" :failure="failure" :title="t('history.failed')" />
     <div class="entries" role="listbox" :aria-label="t('history.entries')">
@@ -96,7 +107,7 @@ function undo(indexes: readonly number[] | null): void {
         :aria-selected="each.index === chosen"
         @click="chosen = each.index"
       >
-        <span class="mono truncate" :title="each.path">{{ each.path }}</span>
+        <span class="mono truncate" :title="visible(each.path)">{{ visible(each.path) }}</span>
         <span class="small muted">{{ each.undone ? t('history.undone') : t(`history.actions.${each.action}`) }}</span>
         <span class="small muted numeric">{{ bytes(each.dataLength) }}</span>
       </button>

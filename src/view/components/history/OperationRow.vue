@@ -4,6 +4,7 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import type { HistoryOperation } from '../../stores/history.ts';
+import { kindOf, placeOf } from './operation-words.ts';
 
 const { operation, chosen } = defineProps<{ operation: HistoryOperation; chosen: boolean }>();
 const { t, count } = useText();
@@ -14,8 +15,8 @@ const app = useAppStore();
 <template>
   <button type="button" class="operation" :class="{ chosen, undone: operation.state === 'undone' }" :aria-current="chosen || undefined">
     <span class="line">
-      <span class="kind">{{ t(`history.kinds.${operation.kind}`) }}</span>
-      <span class="path mono truncate">{{ operation.path }}</span>
+      <span class="kind">{{ t(`history.kinds.${kindOf(operation)}`) }}</span>
+      <span class="path mono truncate">{{ placeOf(operation) }}</span>
     </span>
     <span class="line small">
       <span class="ensemble truncate">{{ operation.ensemble }}</span>

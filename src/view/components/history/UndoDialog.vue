@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Asks before something is put back: what, and what becomes of nodes that somebody has changed since. */
 import { computed, ref, shallowRef } from 'vue';
+import { isTyped, visible } from '../../../model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { nodeName } from '../../../model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useActivityStore } from '../../stores/activity.ts';
 import { failureOf } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useHistoryStore, type HistoryOperation } from '../../stores/history.ts';
@@ -13,12 +13,13 @@ import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
+import { useJobEnd } from '../transfer/use-job-end.ts';
 
 const { connectionId, operation, indexes } = defineProps<{ connectionId: string; operation: HistoryOperation; indexes: readonly number[] | null }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const history = useHistoryStore();
-const activity = useActivityStore();
+const showEnd = useJobEnd();
 const connections = useConnectionsStore();
 
 const conflicts = ref<'leave' | 'overwrite'>('leave');
@@ -30,7 +31,7 @@ const connection = computed(() => connections.byId.get(connectionId));
 const nodes = computed(() => indexes?.length ?? operation.nodes);
 /** More than one node on production: the name has to be typed, as for everything that goes down a subtree. */
 const asksName = computed(() => connection.value?.environment === 'production' && nodes.value > 1);
-const may = computed(() => connection.value?.readOnly === false && (!asksName.value || typed.value === name.value));
+const may = computed(() => connection.value?.readOnly === false && (!asksName.value || isTyped(typed.value, name.value)));
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
 async function undo(): Promise<void> {
@@ -39,7 +40,7 @@ async function undo(): Promise<void> {
   failure.value = null;
   try {
     const job = await history.undo(connectionId, operation.operationId, indexes, conflicts.value);
-    activity.showJob(job.jobId);
+    await showEnd(job);
     emit('close');
   } catch (thrown) {
     failure.value = failureOf(thrown);
@@ -51,7 +52,7 @@ async function undo(): Promise<void> {
 
 <template>
   <Dialog v-model:open="open" :title="t('history.undoTitle', { path: name })" :width="500">
-    <p class="mono path">{{ operation.path }}</p>
+    <p class="path"><strong>{{ connection?.name }}</strong> <span class="mono">{{ visible(operation.path) }}</span></p>
     <p>{{ count('history.undoText', nodes) }} {{ t('history.ephemeral') }}</p>
     <p v-if="connection?.readOnly" class="problem">{{ t('history.readOnly') }}</p>
     <Select
@@ -60,7 +61,7 @@ async function undo(): Promise<void> {
       :label="t('history.conflicts')"
       :options="(['leave', 'overwrite'] as const).map((value) => ({ value, label: t(`history.conflictChoices.${value}`) }))"
     />
-    <TextField v-if="asksName" v-model="typed" class="field" mono :label="t('transfer.preview.typeName', { name, connection: connection?.name ?? '' })" @keydown.enter="undo" />
+    <TextField v-if="asksName" v-model="typed" class="field" mono :label="t('transfer.preview.typeName', { name: visible(name), connection: connection?.name ?? '' })" @keydown.enter="undo" />
     <ErrorNote v-if="failure" class="field" :failure="failure" :title="t('history.undoFailed')" />
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>

@@ -10,6 +10,7 @@ import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
 import Spinner from '../base/Spinner.vue';
 import type { MenuItem } from '../base/menu-item.ts';
+import Button from '../base/Button.vue';
 import HealthLine from '../health/HealthLine.vue';
 import LabFailure from './LabFailure.vue';
 import LabServerRow from './LabServerRow.vue';
@@ -56,6 +57,7 @@ const menu = computed<MenuItem[]>(() => {
       <span v-else class="state" :class="lab.state" aria-hidden="true" />
       <button type="button" class="name truncate" :title="lab.name" :disabled="starting" @click="emit('open')">{{ lab.name }}</button>
       <span class="what" :class="state" role="status">{{ what }}</span>
+      <Button v-if="!starting && !runs" size="small" :icon="Play" :aria-label="t('lab.startOne', { name: lab.name })" @click="emit('start')">{{ t('lab.start') }}</Button>
       <IconButton v-if="cancellable" size="small" :icon="X" :label="t('lab.cancelStart', { name: lab.name })" @click="emit('cancel')" />
       <Menu :items="menu" align="end">
         <IconButton size="small" :icon="Ellipsis" :label="t('lab.actionsOf', { name: lab.name })" />

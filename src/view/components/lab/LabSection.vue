@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Local servers and ensembles: made with one click, listed with the role of each server. */
-import { Play, SlidersHorizontal, Waypoints } from '@lucide/vue';
+import { Play, Plus, SlidersHorizontal, Waypoints } from '@lucide/vue';
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue';
 import type { Lab, LabOptions } from '../../../contract/lab.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf } from '../../stores/backend.ts';
-import { isSaidInList, useLabStore } from '../../stores/lab.ts';
+import { DEFAULT_OPTIONS, isSaidInList, useLabStore } from '../../stores/lab.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
@@ -29,8 +29,8 @@ const workbench = useWorkbenchStore();
 const stopping = ref<Lab | null>(null);
 const removing = ref<Lab | null>(null);
 const switching = ref<Lab | null>(null);
-/** Whether the options are asked for. */
-const asking = ref<boolean>(asksAtOnce);
+/** Asks for the options, beginning with so many servers. */
+const asking = ref<number | null>(asksAtOnce ? DEFAULT_OPTIONS.servers : null);
 const refused = shallowRef<Failure | null>(null);
 const knownFolder = computed(() => store.labs.find(({ zookeeper }) => zookeeper !== null)?.zookeeper ?? null);
 /** Before it is in the list. */
@@ -62,21 +62,21 @@ async function create(options: LabOptions): Promise<void> {
   refused.value = null;
   try {
     const { profileId } = await store.create(options);
-    asking.value = false;
+    asking.value = null;
     await workbench.openProfile(profileId);
   } catch (thrown) {
-    if (asking.value) refused.value = failureOf(thrown);
+    if (asking.value !== null) refused.value = failureOf(thrown);
     else toasts.fail(t('lab.createFailed'), thrown);
   }
 }
 
-function ask(on: boolean): void {
-  asking.value = on;
+function ask(servers: number | null): void {
+  asking.value = servers;
   refused.value = null;
 }
 
 watch(() => store.labs.length, (now, before) => {
-  if (now > before) asking.value = false;
+  if (now > before) asking.value = null;
 });
 
 async function copy(text: string): Promise<void> {
@@ -84,6 +84,7 @@ async function copy(text: string): Promise<void> {
   toasts.say(t('common.copied'));
 }
 
+defineExpose({ ask });
 onMounted(store.look);
 onBeforeUnmount(store.leave);
 </script>
@@ -91,14 +92,14 @@ onBeforeUnmount(store.leave);
 <template>
   <section :aria-label="t('lab.title')">
     <h2>{{ t('lab.title') }}</h2>
-    <div class="buttons">
-      <Button variant="primary" :icon="Waypoints" :busy="store.creating !== null && store.creating.servers > 1" :disabled="store.creating !== null" :title="t('lab.startEnsembleText')" @click="emit('create', 3)">
+    <div v-if="store.labs.length === 0" class="buttons">
+      <Button :icon="Waypoints" :busy="store.creating !== null && store.creating.servers > 1" :disabled="store.creating !== null" :title="t('lab.startEnsembleText')" @click="emit('create', 3)">
         {{ t('lab.startEnsemble') }}
       </Button>
       <Button :icon="Play" :busy="store.creating?.servers === 1" :disabled="store.creating !== null" :title="t('lab.startServerText')" @click="emit('create', 1)">
         {{ t('lab.startServer') }}
       </Button>
-      <Button variant="ghost" :icon="SlidersHorizontal" :disabled="store.creating !== null" @click="ask(true)">{{ t('lab.withOptions') }}</Button>
+      <Button variant="ghost" :icon="SlidersHorizontal" :disabled="store.creating !== null" @click="ask(DEFAULT_OPTIONS.servers)">{{ t('lab.withOptions') }}</Button>
     </div>
     <ul v-if="store.labs.length > 0 || making">
       <LabCard
@@ -120,7 +121,9 @@ onBeforeUnmount(store.leave);
       </li>
     </ul>
     <p v-else class="note">{{ t('lab.empty') }}</p>
-    <p class="note small">{{ t('lab.stopWithApp') }}</p>
+    <!-- Where there is one, it is started at its own button: another one is made on purpose. -->
+    <Button v-if="store.labs.length > 0" class="another" size="small" :icon="Plus" :disabled="store.creating !== null" @click="ask(DEFAULT_OPTIONS.servers)">{{ t('lab.another') }}</Button>
+    <p class="note aside">{{ t('lab.stopWithApp') }}</p>
     <ConfirmDialog
       :open="stopping !== null"
       :title="t('lab.stopTitle', { name: stopping?.name ?? '' })"
@@ -129,7 +132,7 @@ onBeforeUnmount(store.leave);
       @update:open="stopping = null"
       @confirm="stop"
     />
-    <NewLabDialog v-if="asking" :busy="store.creating !== null" :failure="refused" :known-folder="knownFolder" @create="create" @close="ask(false)" />
+    <NewLabDialog v-if="asking !== null" :asked="asking" :busy="store.creating !== null" :failure="refused" :known-folder="knownFolder" @create="create" @close="ask(null)" />
     <EngineDialog v-if="switching" :lab="switching" @close="switching = null" />
     <RemoveLabDialog v-if="removing" :lab="removing" @close="removing = null" />
   </section>
@@ -150,7 +153,7 @@ h2 {
   color: var(--text-muted);
 }
 
-.small {
+.aside {
   padding: var(--s-2) 0;
   color: var(--text-faint);
   font-size: var(--text-sm);
@@ -161,6 +164,10 @@ h2 {
   flex-direction: column;
   gap: var(--s-2);
   padding: var(--s-3) 0 var(--s-2);
+}
+
+.another {
+  margin-top: var(--s-3);
 }
 
 .making {

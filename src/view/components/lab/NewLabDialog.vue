@@ -15,11 +15,13 @@ import TextField from '../base/TextField.vue';
 import EnginePicker from './EnginePicker.vue';
 import StaysChoice from './StaysChoice.vue';
 
-const { busy, failure, knownFolder } = defineProps<{
+const { busy, failure, knownFolder, asked } = defineProps<{
   busy: boolean;
   failure: Failure | null;
   /** Where Apache ZooKeeper is, as it was chosen for another one. */
   knownFolder: string | null;
+  /** So many servers are chosen at first. */
+  asked: number;
 }>();
 const emit = defineEmits<{ create: [options: LabOptions]; close: [] }>();
 const { t } = useText();
@@ -27,7 +29,7 @@ const { t } = useText();
 const NAME_MAX = 200;
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const name = ref<string>('');
-const servers = ref<number>(DEFAULT_OPTIONS.servers);
+const servers = ref<number>(asked);
 const observers = ref<number>(DEFAULT_OPTIONS.observers);
 const port = ref<string>('');
 const engine = ref<EngineName>(DEFAULT_OPTIONS.engine);

@@ -2,6 +2,7 @@
 /** The log of a local server as it grows, and its configuration: for reading. */
 import { Copy } from '@lucide/vue';
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
 import type { LabFiles } from '../../../contract/lab.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -88,7 +89,7 @@ void read();
           <pre class="text mono selectable" tabindex="0" :aria-label="t('lab.configuration')">{{ files?.config }}</pre>
         </template>
       </Tabs>
-      <p class="file mono selectable">{{ shown.file }}</p>
+      <p class="file mono selectable">{{ visible(shown.file) }}</p>
     </div>
   </Dialog>
 </template>

@@ -1,6 +1,6 @@
 /** What can be done with one local server: the same on the start page and in the cluster panel. */
 
-import { FileText, Pause, Play, RotateCw, Square, Zap } from '@lucide/vue';
+import { FileText, Pause, Play, RotateCw, Square, OctagonX } from '@lucide/vue';
 import type { Lab, LabServer } from '../../../contract/lab.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
@@ -37,7 +37,7 @@ export function useServerMenu(shown: boolean): (lab: Lab, server: LabServer) => 
       { kind: 'separator', id: 's1' },
       // Windows has no such signal.
       ...(app.info?.platform === 'win32' ? [] : [pause]),
-      { id: 'kill', label: t('lab.killServerAction'), icon: Zap, danger: true, disabled: !runs, run: run('killServer', t('lab.killFailed')) },
+      { id: 'kill', label: t('lab.killServerAction'), icon: OctagonX, danger: true, disabled: !runs, run: run('killServer', t('lab.killFailed')) },
       { kind: 'separator', id: 's2' },
       { id: 'files', label: t('lab.filesAction'), icon: FileText, run: () => dialogs.open({ kind: 'serverFiles', labId, serverId: id }) },
     ];

@@ -2,27 +2,40 @@
 /** A node's ACL: what this session may do by it, and its entries, edited as a table and saved with its version. */
 import { Ellipsis, Lock, Plus, RotateCcw, Save, UserPlus } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { OPEN_ACL, type Acl } from '../../../model/acl.ts';
+import { OPEN_ACL, formatAcl, type Acl } from '../../../model/acl.ts';
+import { visible } from '../../../model/visible-text.ts';
+import { nodeName } from '../../../model/zpath.ts';
+import { fromText } from '../../editor/value/text-form.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { BLOCKING, entriesOf, entryProblem, locksOut, useAclStore } from '../../stores/acl.ts';
+import { entriesOf, isBlocked, locksOut, useAclStore } from '../../stores/acl.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Badge from '../base/Badge.vue';
 import Button from '../base/Button.vue';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
+import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
 import type { MenuItem } from '../base/menu-item.ts';
 import Spinner from '../base/Spinner.vue';
 import { useCommand } from '../base/use-command.ts';
 import { ACL_TEMPLATES, type AclTemplate } from './acl-templates.ts';
+import AddCredentials from './AddCredentials.vue';
 import AclRights from './AclRights.vue';
 import AclTable from './AclTable.vue';
 import DigestDialog from './DigestDialog.vue';
 import NoteBar from './NoteBar.vue';
+import PartTools from './PartTools.vue';
+import SaveReview from './SaveReview.vue';
 import type { NodeAccess } from './use-node-access.ts';
 
-const { connectionId, path, access } = defineProps<{ connectionId: string; path: string; access: NodeAccess }>();
+const { connectionId, path, access, gone } = defineProps<{
+  connectionId: string;
+  path: string;
+  access: NodeAccess;
+  /** The node was deleted, which is said above. */
+  gone: boolean;
+}>();
 const { t } = useText();
 const acls = useAclStore();
 const toasts = useToastsStore();
@@ -36,17 +49,14 @@ const entries = computed({
 const dirty = computed(() => doc.value?.draft != null);
 const readOnly = computed(() => access.readOnly || base.value?.masked === true);
 const identities = computed(() => base.value?.identities ?? null);
-const blocked = computed(
-  () =>
-    entries.value.length === 0 ||
-    entries.value.some((_, index) => {
-      const problem = entryProblem(entries.value, index, identities.value);
-      return problem !== null && BLOCKING.has(problem);
-    }),
-);
+const blocked = computed(() => isBlocked(entries.value, identities.value, base.value?.acl));
 const lockOut = computed(() => dirty.value && base.value !== null && locksOut(base.value.rights.admin, entries.value, identities.value));
-const canSave = computed(() => dirty.value && !blocked.value && !readOnly.value && access.canWrite && doc.value?.busy === 'idle' && !doc.value.gone);
+const canSave = computed(() => dirty.value && !blocked.value && !readOnly.value && access.canWrite && doc.value?.busy === 'idle' && !doc.value.gone && !gone);
 const asking = ref<boolean>(false);
+/** On production what changes is shown before it is saved. */
+const reviewing = ref<boolean>(false);
+/** One entry a line, as zkCli writes them. */
+const linesOf = (acl: readonly Acl[]): Uint8Array => fromText(acl.map(formatAcl).join('\n'), false);
 const addingUser = ref<boolean>(false);
 
 const templates = computed<MenuItem[]>(() =>
@@ -65,11 +75,18 @@ function add(entry: Acl): void {
 
 async function write(over: boolean): Promise<void> {
   asking.value = false;
-  if (await acls.save(connectionId, path, over)) toasts.say(t('node.acl.saved', { path }));
+  reviewing.value = false;
+  if (await acls.save(connectionId, path, over)) toasts.say(t('node.acl.saved', { path }), 'success', undefined, connectionId);
 }
 
 function save(): void {
-  if (!canSave.value) return;
+  if (!canSave.value || reviewing.value) return;
+  if (access.production && !doc.value?.theirs) reviewing.value = true;
+  else confirm();
+}
+
+function confirm(): void {
+  reviewing.value = false;
   if (lockOut.value) asking.value = true;
   else void write(false);
 }
@@ -81,7 +98,7 @@ useCommand('save', save);
 <template>
   <div class="acl-tab">
     <template v-if="doc && base">
-      <div class="toolbar">
+      <PartTools>
         <template v-if="!readOnly">
           <Button size="small" variant="ghost" :icon="Plus" @click="add({ perms: 31, id: { scheme: 'world', id: 'anyone' } })">
             {{ t('node.acl.add') }}
@@ -89,23 +106,26 @@ useCommand('save', save);
           <Button size="small" variant="ghost" :icon="UserPlus" @click="addingUser = true">{{ t('node.acl.addDigest') }}</Button>
           <Menu :items="templates"><Button size="small" variant="ghost" :icon="Ellipsis">{{ t('node.acl.templates') }}</Button></Menu>
         </template>
-        <span class="fill" />
         <Badge v-if="access.readOnly" :title="access.whyReadOnly">{{ t('node.data.readOnly') }}</Badge>
         <span class="version numeric">{{ t('node.acl.version', { version: base.stat.aversion }) }}</span>
         <span v-if="dirty" class="edited"><span class="dot" aria-hidden="true" />{{ t('node.acl.edited') }}</span>
-        <Button v-if="dirty" size="small" variant="ghost" :icon="RotateCcw" @click="acls.revert(connectionId, path)">{{ t('node.acl.revert') }}</Button>
-        <Button v-if="!readOnly" size="small" variant="primary" :icon="Save" :busy="doc.busy === 'saving'" :disabled="!canSave" @click="save">
+        <IconButton v-if="dirty" :icon="RotateCcw" :label="t('node.acl.revert')" @click="acls.revert(connectionId, path)" />
+        <Button v-if="!readOnly" size="small" :variant="dirty ? 'primary' : 'secondary'" :icon="Save" :busy="doc.busy === 'saving'" :disabled="!canSave" @click="save">
           {{ t('node.acl.save') }}
         </Button>
-      </div>
-      <NoteBar v-if="doc.gone" tone="danger" :text="t('node.acl.gone')" />
-      <NoteBar v-if="base.masked" tone="warning" :text="t('node.acl.masked')" />
+      </PartTools>
+      <NoteBar v-if="doc.gone && !gone" tone="danger" :text="t('node.acl.gone')" />
+      <NoteBar v-if="base.masked" tone="warning" :text="t('node.acl.masked')">
+        <AddCredentials small :connection-id="connectionId" :path="path" @added="acls.read(connectionId, path)" />
+      </NoteBar>
       <NoteBar v-if="lockOut" tone="warning" :text="t('node.acl.lockOut')" />
       <NoteBar v-if="entries.length === 0" tone="danger" :text="t('node.acl.empty')">
         <Button size="small" @click="add(OPEN_ACL[0] as Acl)">{{ t('node.acl.add') }}</Button>
       </NoteBar>
       <div class="body">
-        <ErrorNote v-if="doc.failure" class="failure" :failure="doc.failure" :title="t('node.acl.saveFailed')" />
+        <ErrorNote v-if="doc.failure" class="failure" :failure="doc.failure" :title="t('node.acl.saveFailed')">
+          <AddCredentials v-if="doc.failure.code === 'NoAuth'" small :connection-id="connectionId" :path="path" @added="acls.read(connectionId, path)" />
+        </ErrorNote>
         <section v-if="doc.theirs && dirty" class="conflict">
           <NoteBar tone="danger" class="lead" :text="t('node.acl.conflict')" />
           <h3>{{ t('node.acl.theirs') }}</h3>
@@ -124,6 +144,7 @@ useCommand('save', save);
       </div>
     </template>
     <EmptyState v-else-if="doc?.failure?.code === 'NoAuth'" :icon="Lock" :title="t('node.acl.deniedTitle')" :text="t('node.acl.deniedText')">
+      <AddCredentials primary :connection-id="connectionId" :path="path" @added="acls.read(connectionId, path)" />
       <Button @click="acls.read(connectionId, path)">{{ t('common.retry') }}</Button>
     </EmptyState>
     <div v-else-if="doc?.failure" class="body">
@@ -133,6 +154,17 @@ useCommand('save', save);
     </div>
     <EmptyState v-else :title="t('node.reading')"><Spinner /></EmptyState>
     <DigestDialog v-model:open="addingUser" @add="add({ perms: 31, id: { scheme: 'digest', id: $event } })" />
+    <SaveReview
+      v-if="reviewing"
+      :title="t('review.aclTitle', { name: visible(nodeName(path)) || '/' })"
+      :connection-name="access.connectionName"
+      :before="linesOf(base?.acl ?? [])"
+      :after="linesOf(entries)"
+      :before-label="t('review.aclNow')"
+      :after-label="t('review.aclAfter')"
+      @save="confirm"
+      @back="reviewing = false"
+    />
     <ConfirmDialog
       v-model:open="asking"
       :title="t('node.acl.lockOutTitle')"
@@ -149,20 +181,6 @@ useCommand('save', save);
   flex-direction: column;
   height: 100%;
   min-height: 0;
-}
-
-.toolbar {
-  display: flex;
-  flex: none;
-  align-items: center;
-  gap: var(--s-1);
-  height: 34px;
-  padding: 0 var(--s-2);
-  border-bottom: 1px solid var(--line);
-}
-
-.fill {
-  flex: 1;
 }
 
 .version,
@@ -187,6 +205,8 @@ useCommand('save', save);
 }
 
 .body {
+  /* A button stays near its text, however wide the window is. */
+  max-width: 880px;
   flex: 1;
   min-height: 0;
   padding: var(--s-3) var(--s-4) var(--s-4);

@@ -1,9 +1,12 @@
 <script setup lang="ts">
 /** The entries of an ACL as a table: scheme, id, five permissions, order. Used for a node's ACL and for a new node's. */
-import { ArrowDown, ArrowUp, Trash2 } from '@lucide/vue';
+import { ArrowDown, ArrowUp, KeyRound, Trash2 } from '@lucide/vue';
+import { visible } from '../../../model/visible-text.ts';
 import { Perms, type Acl } from '../../../model/acl.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { SCHEMES, entryProblem } from '../../stores/acl.ts';
+import { SCHEMES, entryProblem, passwordIn, useAclStore } from '../../stores/acl.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import IconButton from '../base/IconButton.vue';
 import Select from '../base/Select.vue';
@@ -18,6 +21,8 @@ const { readOnly = false, identities = null, label } = defineProps<{
 }>();
 const acl = defineModel<readonly Acl[]>({ required: true });
 const { t, any } = useText();
+const acls = useAclStore();
+const toasts = useToastsStore();
 
 const PERMS = [
   ['read', Perms.READ],
@@ -63,6 +68,19 @@ function placeholder(scheme: string): string {
   return any(`node.acl.${scheme}Placeholder`) ?? '';
 }
 
+/** Puts the hash in the place of the password. */
+async function hash(index: number): Promise<void> {
+  const id = acl.value[index]?.id;
+  const typed = id === undefined ? null : passwordIn(id);
+  if (typed === null) return;
+  try {
+    const made = await acls.digest(typed.user, typed.password);
+    if (acl.value[index]?.id === id) set(index, { id: { scheme: 'digest', id: made } });
+  } catch (thrown) {
+    toasts.fail(t('node.digest.failed'), thrown);
+  }
+}
+
 function problemText(index: number): string | undefined {
   const problem = entryProblem(acl.value, index, identities);
   return problem === null ? undefined : t(`node.acl.problem.${problem}`);
@@ -96,7 +114,7 @@ function problemText(index: number): string | undefined {
           />
         </td>
         <td class="id">
-          <span v-if="readOnly" class="mono selectable">{{ entry.id.id }}</span>
+          <span v-if="readOnly" class="mono selectable">{{ visible(entry.id.id) }}</span>
           <TextField
             v-else
             mono
@@ -108,6 +126,7 @@ function problemText(index: number): string | undefined {
             :problem="problemText(index)"
             @update:model-value="set(index, { id: { scheme: entry.id.scheme, id: $event } })"
           />
+          <Button v-if="!readOnly && passwordIn(entry.id)" class="hash" size="small" :icon="KeyRound" @click="hash(index)">{{ t('node.acl.hash') }}</Button>
         </td>
         <td v-for="[name, bit] in PERMS" :key="name" class="perm">
           <Checkbox
@@ -172,6 +191,10 @@ td.id .mono {
 .perm {
   width: 52px;
   text-align: center;
+}
+
+.hash {
+  margin-top: var(--s-1);
 }
 
 td.perm {

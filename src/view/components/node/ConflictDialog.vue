@@ -4,6 +4,7 @@
  * refused, or when asked for. Nothing is lost whatever is chosen last: closing it goes back to the edit.
  */
 import { computed, defineAsyncComponent, ref, watch } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
 import { hexLines } from '../../editor/value/hex-text.ts';
 import { editableAsText, fromText, readText } from '../../editor/value/text-form.ts';
 import { detect } from '../../editor/value/value-kind.ts';
@@ -84,7 +85,8 @@ function cancel(): void {
 
 async function overwrite(): Promise<void> {
   if (await nodes.overwrite(doc.connectionId, doc.path)) {
-    toasts.say(t('node.data.saved', { path: doc.path, version: nodes.doc(doc.connectionId, doc.path)?.base?.stat.version ?? '' }));
+    const version = nodes.doc(doc.connectionId, doc.path)?.base?.stat.version ?? '';
+    toasts.say(t('node.data.saved', { path: doc.path, version }), 'success', undefined, doc.connectionId);
   }
 }
 
@@ -95,7 +97,7 @@ watch(theirsVersion, (now) => {
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :width="1080" :title="t('node.conflict.title', { name: nodeName(doc.path) || '/' })">
+  <Dialog v-model:open="open" persistent :width="1080" :title="t('node.conflict.title', { name: visible(nodeName(doc.path)) || '/' })">
     <p class="text">
       {{ again ? t('node.conflict.again', { theirs: theirsVersion }) : t('node.conflict.text', {
         base: doc.base?.stat.version ?? '', theirs: theirsVersion, time: dateTime(Number(doc.conflict?.stat.mtime ?? 0n)),
@@ -126,10 +128,11 @@ watch(theirsVersion, (now) => {
     </div>
     <NoteBar v-if="tooLarge" tone="danger" :text="t('node.data.tooLarge', {
       size: mine?.length ?? 0, over: (mine?.length ?? 0) - access.dataBytesMax, limit: access.juteMaxBuffer,
+      needed: access.juteMaxBuffer + (mine?.length ?? 0) - access.dataBytesMax,
     })" />
     <ErrorNote v-if="doc.failure" class="failure" :failure="doc.failure" :title="t('node.banner.saveFailed')" />
     <template #footer>
-      <Button variant="ghost" @click="cancel">{{ t('node.conflict.cancel') }}</Button>
+      <Button @click="cancel">{{ t('node.conflict.cancel') }}</Button>
       <Button @click="nodes.revert(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>
       <Button
         v-if="!access.readOnly"

@@ -6,10 +6,11 @@ import { OPEN_ACL, type Acl } from '../../../model/acl.ts';
 import { jsonProblem } from '../../editor/value/json-text.ts';
 import { fromText } from '../../editor/value/text-form.ts';
 import { createDataBytesMax } from '../../editor/value/value-size.ts';
+import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { usePathProblem } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { BLOCKING, entryProblem } from '../../stores/acl.ts';
+import { isBlocked } from '../../stores/acl.ts';
 import { failureOf } from '../../stores/backend.ts';
 import { useNodeStore } from '../../stores/node.ts';
 import { NODE_KINDS, useNodeJobsStore, type NodeKind } from '../../stores/node-jobs.ts';
@@ -25,7 +26,7 @@ import TextField from '../base/TextField.vue';
 import { ACL_TEMPLATES } from './acl-templates.ts';
 import AclTable from './AclTable.vue';
 import {
-  isSequentialKind, isTtlKind, newPathProblem, parentOfTyped, sequentialPath, TTL_DAYS_MAX, TTL_UNITS, ttlMsOf, typedPath, type TtlUnit,
+  isSequentialKind, isTtlKind, meantPath, newPathProblem, parentOfTyped, sequentialPath, TTL_DAYS_MAX, TTL_UNITS, ttlMsOf, typedPath, type TtlUnit,
 } from './new-node.ts';
 import { useNodeAccess } from './use-node-access.ts';
 
@@ -50,7 +51,7 @@ const workbench = useWorkbenchStore();
 const DATA_MODES = ['null', 'empty', 'text', 'json'] as const;
 const ACLS = ['open', 'readOnly', 'creator', 'own'] as const;
 
-const path = ref<string>(`${parent === '/' ? '' : parent}/${name}`);
+const path = ref<string>(visible(`${parent === '/' ? '' : parent}/${name}`));
 const kind = ref<NodeKind>('persistent');
 const ttl = ref<string>('1');
 const ttlUnit = ref<TtlUnit>('h');
@@ -80,7 +81,7 @@ const pathProblem = computed(() => {
 });
 const pathHint = computed(() => {
   if (pathFault.value !== null) return undefined;
-  if (sequential.value) return t('node.create.preview', { path: expected.value || `${path.value.trim()}…` });
+  if (sequential.value) return t('node.create.preview', { path: expected.value || `${meantPath(path.value)}…` });
   return undefined;
 });
 const ttlMs = computed(() => (withTtl.value ? ttlMsOf(ttl.value, ttlUnit.value) : null));
@@ -95,9 +96,7 @@ const dataProblem = computed(() => {
     what: t('node.data.problemAt', { line: found.line, column: found.column, what: t(`node.data.jsonProblem.${found.fault}`) }),
   });
 });
-const aclBlocked = computed(
-  () => acl.value.length === 0 || acl.value.some((_, index) => BLOCKING.has(entryProblem(acl.value, index, null) ?? 'noPerms')),
-);
+const aclBlocked = computed(() => isBlocked(acl.value, null));
 const ready = computed(() => pathFault.value === null && ttlProblem.value === undefined && over.value <= 0 && !aclBlocked.value && access.value.canWrite && !busy.value);
 
 /** The number that the server would give now; another client may be quicker. */
@@ -108,7 +107,7 @@ watch([path, sequential], async () => {
   const above = sequential.value ? parentOfTyped(path.value) : null;
   if (above === null) return;
   const stat = await jobs.statOf(connectionId, above);
-  if (mine === asked && stat !== null) expected.value = sequentialPath(path.value.trim(), stat);
+  if (mine === asked && stat !== null) expected.value = sequentialPath(meantPath(path.value), stat);
 });
 
 async function create(): Promise<void> {
@@ -132,7 +131,7 @@ async function create(): Promise<void> {
     // It may be open already, as a node that does not exist.
     void nodes.read(connectionId, made.path);
     void tree.of(connectionId).showCreated(made.path);
-    toasts.say(t('node.create.created', { path: made.path }));
+    toasts.say(t('node.create.created', { path: made.path }), 'success', undefined, connectionId);
     emit('close');
   } catch (thrown) {
     failure.value = failureOf(thrown);
@@ -199,7 +198,7 @@ const optionsOf = <V extends string>(values: readonly V[], label: (value: V) => 
       <ErrorNote v-if="failure" :failure="failure" :title="t('node.create.failed')" />
     </form>
     <template #footer>
-      <Button variant="ghost" @click="emit('close')">{{ t('common.cancel') }}</Button>
+      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <button type="submit" form="create-node" hidden />
       <Button variant="primary" :busy="busy" :disabled="!ready" @click="create">{{ t('node.create.submit') }}</Button>
     </template>

@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { asNumber } from '../../editor/value/value-kind.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
+import { useCommandsStore } from '../../stores/commands.ts';
 import type { NodeData } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
 import NoteBar from './NoteBar.vue';
@@ -13,6 +14,7 @@ import type { ValueView } from './use-value-view.ts';
 const { view, data, access } = defineProps<{ view: ValueView; data: NodeData; access: NodeAccess; tooLarge: boolean }>();
 const NO_BYTES = new Uint8Array(0);
 const { t } = useText();
+const commands = useCommandsStore();
 const { number, bytes } = useFormat();
 
 const note = computed(() => view.shown.value.note);
@@ -35,9 +37,12 @@ const binaryText = computed(() => {
     v-if="tooLarge && data"
     tone="danger"
     :text="t('node.data.tooLarge', {
-      size: number(data.length), over: number(data.length - access.dataBytesMax), limit: number(access.juteMaxBuffer),
+      size: number(data.length), over: number(data.length - access.dataBytesMax), limit: access.juteMaxBuffer,
+      needed: access.juteMaxBuffer + data.length - access.dataBytesMax,
     })"
-  />
+  >
+    <Button size="small" @click="commands.run('editConnection')">{{ t('node.data.settings') }}</Button>
+  </NoteBar>
   <NoteBar v-if="data === null" :text="t('node.data.isNull')">
     <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.put(NO_BYTES)">{{ t('node.data.setEmpty') }}</Button>
   </NoteBar>

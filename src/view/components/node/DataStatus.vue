@@ -16,6 +16,8 @@ const { view, data, access } = defineProps<{
   cursor: string;
   tooLarge: boolean;
   problem: ShownProblem | null;
+  /** How the keyboard leaves the editor; empty while it is not there. */
+  wayOut: string;
 }>();
 const emit = defineEmits<{ goTo: [line: number, column: number] }>();
 const { t } = useText();
@@ -42,7 +44,9 @@ const sizeTitle = computed(() => t('node.data.sizeTitle', { max: number(access.d
       <TriangleAlert :size="12" aria-hidden="true" />
       <span class="truncate">{{ problem.text }}</span>
     </button>
+    <slot />
     <span class="fill" />
+    <span v-if="wayOut" aria-hidden="true">{{ wayOut }}</span>
     <span v-if="cursor" class="numeric">{{ cursor }}</span>
     <span v-if="!access.can.write" class="numeric">{{ bytes(size) }}</span>
     <Tooltip v-else side="top" :text="sizeTitle">

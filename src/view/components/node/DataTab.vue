@@ -1,13 +1,16 @@
 <script setup lang="ts">
 /** A node's data: shown in the way that suits it, edited, saved with the version that was read. */
-import { AlignLeft, Ellipsis, RotateCcw, Save, Search, Shrink, WrapText } from '@lucide/vue';
+import { FileCog, RotateCcw, Save, Search, WrapText } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue';
 import { settleEdits } from '../../base/pending-edits.ts';
 import HexEditor from '../../editor/HexEditor.vue';
-import { formatJson, minifyJson } from '../../editor/value/json-text.ts';
+import type { KeyboardState } from '../../editor/tab-leaves.ts';
+import { minifyJson } from '../../editor/value/json-text.ts';
 import { VIEW_MODES, languageOf, type ViewMode } from '../../editor/value/view-mode.ts';
+import { minifyXml } from '../../editor/value/xml-layout.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
+import { visible } from '../../../model/visible-text.ts';
 import { nodeName } from '../../../model/zpath.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { dataOf, isDirty, useNodeStore, type NodeDoc } from '../../stores/node.ts';
@@ -23,8 +26,12 @@ import { useUndoAction } from '../history/use-undo-action.ts';
 import DataNotes from './DataNotes.vue';
 import DataStatus from './DataStatus.vue';
 import { chooseFile, saveAsFile } from './files.ts';
+import LookSwitch from './LookSwitch.vue';
+import PartTools from './PartTools.vue';
+import ReadInfo from './ReadInfo.vue';
+import SaveReview from './SaveReview.vue';
 import type { NodeAccess } from './use-node-access.ts';
-import { useValueView } from './use-value-view.ts';
+import { layoutOf, useValueView } from './use-value-view.ts';
 
 const MonacoEditor = defineAsyncComponent(() => import('../../editor/MonacoEditor.vue'));
 
@@ -37,14 +44,17 @@ const { bytes } = useFormat();
 const nodes = useNodeStore();
 const toasts = useToastsStore();
 const undoAction = useUndoAction();
-const editor = useTemplateRef<InstanceType<typeof import('../../editor/MonacoEditor.vue')['default']>>('editor');
+type Editor = InstanceType<typeof import('../../editor/MonacoEditor.vue')['default']>;
+const storedEditor = useTemplateRef<Editor>('storedEditor');
+const readingEditor = useTemplateRef<Editor>('readingEditor');
+const editor = computed(() => readingEditor.value ?? storedEditor.value);
 const hexEditor = useTemplateRef<InstanceType<typeof HexEditor>>('hexEditor');
 
 /** As the store has it: what is told while a key is handled is not in `doc` before the next drawing. */
 const latest = computed(() => nodes.doc(doc.connectionId, doc.path) ?? doc);
 const data = computed(() => dataOf(latest.value));
 const view = useValueView(() => data.value, (next) => nodes.edit(doc.connectionId, doc.path, next));
-const { shown, text } = view;
+const { shown, text, look, formatted } = view;
 /** What was typed belongs to the way in which it was shown. */
 const mode = computed({
   get: () => view.mode.value,
@@ -54,7 +64,15 @@ const mode = computed({
   },
 });
 const wrap = ref<boolean>(false);
-const cursor = ref<string>('');
+const cursor = ref<{ readonly line: number; readonly column: number } | { readonly offset: number } | null>(null);
+const cursorText = computed(() => {
+  const at = cursor.value;
+  if (at === null) return '';
+  return 'offset' in at ? t('node.data.offset', { offset: `0x${at.offset.toString(16)}` }) : t('node.data.cursor', at);
+});
+const keyboard = ref<KeyboardState>('away');
+/** How the keyboard leaves the editor, told while it is there. */
+const wayOut = computed(() => (keyboard.value === 'away' || textReadOnly.value ? '' : t(keyboard.value === 'leaving' ? 'node.data.leaving' : 'node.data.wayOut')));
 
 const dirty = computed(() => isDirty(latest.value));
 const size = computed(() => data.value?.length ?? 0);
@@ -62,7 +80,7 @@ const tooLarge = computed(() => size.value > access.dataBytesMax);
 const textReadOnly = computed(() => access.readOnly || shown.value.textLocked);
 const canSave = computed(() => dirty.value && !tooLarge.value && access.canWrite && latest.value.busy !== 'saving' && !latest.value.gone);
 const isHex = computed(() => shown.value.mode === 'hex');
-const isJson = computed(() => shown.value.mode === 'json');
+const layout = computed(() => layoutOf(shown.value.mode));
 
 const modeOptions = computed(() =>
   VIEW_MODES.map((value) => ({
@@ -79,7 +97,8 @@ const autoMode = computed<ViewMode>(() => {
 
 const problem = computed(() => {
   const found = view.problem.value;
-  if (found === null) return null;
+  // In another layout it is valid, and its lines are others.
+  if (found === null || formatted.value !== null) return null;
   const what = found.kind === 'json' ? t(`node.data.jsonProblem.${found.problem.fault}`) : t(`node.data.xmlProblem.${found.problem.fault}`);
   const { line, column } = found.problem;
   return { line, column, text: t('node.data.problemAt', { line, column, what }) };
@@ -88,22 +107,35 @@ const problem = computed(() => {
 /** A save was asked for while another one ran: what was typed since is saved behind it. */
 let again = false;
 
+/** What would be saved is on screen, to be said yes to. */
+const reviewing = ref<boolean>(false);
+
+/** Saves, or asks first on production. What somebody changed meanwhile needs no question: the save is refused, and shows it. */
 async function save(): Promise<void> {
   settleEdits();
+  if (reviewing.value) return;
+  if (access.production && canSave.value && latest.value.theirs === null) reviewing.value = true;
+  else await write();
+}
+
+async function write(): Promise<void> {
+  reviewing.value = false;
   again = latest.value.busy === 'saving';
   if (!canSave.value) return;
   if (await nodes.save(doc.connectionId, doc.path)) {
     view.detectAgain();
     const version = nodes.doc(doc.connectionId, doc.path)?.base?.stat.version ?? '';
-    toasts.say(t('node.data.saved', { path: doc.path, version }), 'success', undoAction(doc.connectionId, doc.path));
+    toasts.say(t('node.data.saved', { path: doc.path, version }), 'success', undoAction(doc.connectionId, doc.path), doc.connectionId);
   }
   if (again) await save();
 }
 
-function reshape(how: (text: string, lineBreak?: string) => string | null): void {
+/** Changes the value itself, as an edit. */
+function reshape(how: ((text: string, lineBreak?: string) => string | null) | null): void {
   settleEdits();
-  const next = how(text.value, text.value.includes('\r\n') ? '\r\n' : '\n');
-  if (next === null) return toasts.say(t('node.data.notJson'), 'info');
+  const next = how?.(text.value, text.value.includes('\r\n') ? '\r\n' : '\n') ?? null;
+  if (next === null) return toasts.say(t('node.data.notLaidOut', { mode: t(`node.data.modes.${shown.value.mode}`) }), 'info');
+  look.value = 'stored';
   view.typed(next);
 }
 
@@ -112,7 +144,7 @@ async function load(): Promise<void> {
     const file = await chooseFile();
     if (file === null) return;
     view.put(file.bytes);
-    toasts.say(t('node.data.loaded', { name: file.name, size: bytes(file.bytes.length) }), 'info');
+    toasts.say(t('node.data.loaded', { name: file.name, size: bytes(file.bytes.length) }), 'info', undefined, doc.connectionId);
   } catch (thrown) {
     toasts.fail(t('node.data.loadFailed'), thrown);
   }
@@ -129,6 +161,11 @@ function download(): void {
 }
 
 const menu = computed<MenuItem[]>(() => [
+  ...(layout.value === null || access.readOnly ? [] : [
+    { id: 'format', label: t('node.data.format'), disabled: textReadOnly.value, run: () => reshape(layout.value) },
+    { id: 'minify', label: t('node.data.minify'), disabled: textReadOnly.value, run: () => reshape(shown.value.mode === 'json' ? (value) => minifyJson(value) : minifyXml) },
+    { kind: 'separator' as const, id: 's0' },
+  ]),
   { id: 'null', label: t('node.data.setNull'), disabled: access.readOnly || data.value === null, run: () => view.put(null) },
   { id: 'empty', label: t('node.data.setEmpty'), disabled: access.readOnly || data.value?.length === 0, run: () => view.put(new Uint8Array(0)) },
   { kind: 'separator', id: 's1' },
@@ -139,17 +176,13 @@ const menu = computed<MenuItem[]>(() => [
   { id: 'download', label: t('node.data.saveFile'), disabled: data.value === null, run: download },
 ]);
 
-function showCursor(position: { line: number; column: number }): void {
-  cursor.value = t('node.data.cursor', position);
-}
-
 function focus(): void {
   if (isHex.value) hexEditor.value?.focus();
   else editor.value?.focus();
 }
 
 watch(isHex, () => {
-  cursor.value = '';
+  cursor.value = null;
 });
 useCommand('save', () => void save());
 useCommand('focusNode', focus);
@@ -158,26 +191,20 @@ const saveKeys = useCommandsStore().keysShown('save');
 
 <template>
   <div class="data-tab">
-    <div class="toolbar">
+    <PartTools>
       <Select v-model="mode" class="mode" hide-label size="small" :label="t('node.data.mode')" :options="modeOptions" />
+      <LookSwitch v-if="layout" v-model="look" />
       <template v-if="!isHex">
         <IconButton :icon="WrapText" :label="t('node.data.wrap')" :pressed="wrap" :disabled="view.longLine.value" @click="wrap = !wrap" />
         <IconButton :icon="Search" :label="t('node.data.find')" @click="editor?.find()" />
       </template>
-      <template v-if="isJson">
-        <IconButton :icon="AlignLeft" :label="t('node.data.format')" :disabled="textReadOnly" @click="reshape(formatJson)" />
-        <IconButton :icon="Shrink" :label="t('node.data.minify')" :disabled="textReadOnly" @click="reshape((value) => minifyJson(value))" />
-      </template>
-      <Menu :items="menu"><IconButton :icon="Ellipsis" :label="t('common.more')" /></Menu>
-      <span class="fill" />
+      <Menu :items="menu"><IconButton :icon="FileCog" :label="t('node.data.more')" /></Menu>
       <Badge v-if="access.readOnly" :title="access.whyReadOnly">{{ t('node.data.readOnly') }}</Badge>
       <span v-if="dirty" class="edited"><span class="dot" aria-hidden="true" />{{ t('node.data.edited') }}</span>
-      <Button v-if="dirty" variant="ghost" size="small" :icon="RotateCcw" :disabled="doc.busy === 'saving'" @click="nodes.revert(doc.connectionId, doc.path)">
-        {{ t('node.data.revert') }}
-      </Button>
+      <IconButton v-if="dirty" :icon="RotateCcw" :label="t('node.data.revert')" :disabled="doc.busy === 'saving'" @click="nodes.revert(doc.connectionId, doc.path)" />
       <Button
         v-if="!access.readOnly"
-        variant="primary"
+        :variant="dirty ? 'primary' : 'secondary'"
         size="small"
         :icon="Save"
         :busy="doc.busy === 'saving'"
@@ -187,7 +214,7 @@ const saveKeys = useCommandsStore().keysShown('save');
       >
         {{ t('node.data.save') }}
       </Button>
-    </div>
+    </PartTools>
     <DataNotes :view="view" :data="data" :access="access" :too-large="tooLarge" />
     <HexEditor
       v-if="isHex"
@@ -197,12 +224,26 @@ const saveKeys = useCommandsStore().keysShown('save');
       :read-only="access.readOnly"
       :label="t('node.data.editor', { path: doc.path })"
       @update:model-value="view.hexEdited"
-      @cursor="cursor = t('node.data.offset', { offset: `0x${$event.toString(16)}` })"
+      @cursor="cursor = { offset: $event }"
       @refused="toasts.say(t('node.data.pasteNotHex'), 'info')"
     />
+    <!-- One of its own, so that what is laid out here gets into nobody's undo. -->
     <MonacoEditor
-      v-else
-      ref="editor"
+      v-if="!isHex && formatted !== null"
+      ref="readingEditor"
+      class="editor"
+      :model-value="formatted"
+      :language="languageOf(shown.mode)"
+      read-only
+      :read-only-reason="t('node.data.formattedLocked')"
+      :wrap="wrap"
+      :label="t('node.data.formattedOf', { path: doc.path })"
+      @cursor="cursor = $event"
+    />
+    <MonacoEditor
+      v-if="!isHex"
+      v-show="formatted === null"
+      ref="storedEditor"
       class="editor"
       :model-value="text"
       :language="languageOf(shown.mode)"
@@ -213,9 +254,27 @@ const saveKeys = useCommandsStore().keysShown('save');
       :label="t('node.data.editor', { path: doc.path })"
       :placeholder="textReadOnly ? '' : data === null ? t('node.data.nullPlaceholder') : t('node.data.emptyPlaceholder')"
       @update:model-value="view.typed"
-      @cursor="showCursor"
+      @cursor="cursor = $event"
+      @keyboard="keyboard = $event"
     />
-    <DataStatus :view="view" :data="data" :access="access" :cursor="cursor" :too-large="tooLarge" :problem="problem" @go-to="(line, column) => editor?.goTo(line, column)" />
+    <DataStatus
+      :view="view" :data="data" :access="access" :cursor="cursorText" :too-large="tooLarge" :problem="problem" :way-out="wayOut"
+      @go-to="(line, column) => editor?.goTo(line, column)"
+    >
+      <ReadInfo v-if="doc.base" :connection-id="doc.connectionId" :value="doc.base" :access="access" />
+    </DataStatus>
+    <SaveReview
+      v-if="reviewing"
+      :problem="problem?.text"
+      :title="t('review.title', { name: visible(nodeName(doc.path)) || '/' })"
+      :connection-name="access.connectionName"
+      :before="doc.base?.data ?? null"
+      :after="data"
+      :before-label="t('review.now', { version: doc.base?.stat.version ?? '', size: bytes(doc.base?.data?.length ?? 0) })"
+      :after-label="t('review.after', { size: bytes(size) })"
+      @save="write"
+      @back="reviewing = false"
+    />
   </div>
 </template>
 
@@ -227,28 +286,8 @@ const saveKeys = useCommandsStore().keysShown('save');
   min-height: 0;
 }
 
-.toolbar {
-  display: flex;
-  flex: none;
-  align-items: center;
-  gap: 2px;
-  height: 34px;
-  padding: 0 var(--s-2);
-  border-bottom: 1px solid var(--line);
-}
-
 .mode {
-  width: 148px;
-  margin-right: var(--s-1);
-}
-
-.fill {
-  flex: 1;
-}
-
-.toolbar > .edited,
-.toolbar > .button {
-  margin-left: var(--s-1);
+  width: 140px;
 }
 
 .edited {

@@ -1,17 +1,19 @@
 <script setup lang="ts">
 /**
- * Deletes a node and all below it: first counts what would go and shows it, then deletes exactly that, and says what
+ * Deletes a node, or chosen ones below it, each with all below: first counts what would go and shows it, then deletes exactly that, and says what
  * was left. Must hold: nothing is deleted that was not counted here; on production the name has to be typed.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { isTyped, visible } from '../../../model/visible-text.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { nodeName } from '../../../model/zpath.ts';
+import { joinPath, nodeName } from '../../../model/zpath.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf, isCancelled } from '../../stores/backend.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { DELETE_NODES_MAX, useNodeJobsStore, type DeletionReport } from '../../stores/node-jobs.ts';
+import { useNodeStore } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import Button from '../base/Button.vue';
@@ -25,16 +27,25 @@ import NoteBar from './NoteBar.vue';
 import { useUndoAction } from '../history/use-undo-action.ts';
 import { useNodeAccess } from './use-node-access.ts';
 
-const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
+const { connectionId, path, only = undefined } = defineProps<{
+  connectionId: string;
+  path: string;
+  /** These below the path, relative, in place of the node itself. */
+  only?: readonly string[] | undefined;
+}>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const { number, bytes } = useFormat();
 const jobs = useNodeJobsStore();
+const nodes = useNodeStore();
 const toasts = useToastsStore();
 const tree = useTreeStore();
 const dialogs = useDialogsStore();
 const undoAction = useUndoAction();
 const access = useNodeAccess(() => connectionId, () => path);
+
+/** The tree lists a parent again for the first of its children. */
+const TOLD_MAX = 100;
 
 const phase = ref<'counting' | 'ready' | 'deleting' | 'done'>('counting');
 const preview = shallowRef<DeletePreview | null>(null);
@@ -47,10 +58,12 @@ const nameField = useTemplateRef<InstanceType<typeof TextField>>('nameField');
 let abort = new AbortController();
 
 const name = computed(() => nodeName(path) || '/');
+const tops = computed(() => only?.map((relative) => joinPath(path, relative)) ?? [path]);
+const title = computed(() => (only === undefined ? t('node.delete.title', { name: visible(name.value) }) : count('node.delete.titleMany', only.length, { name: visible(name.value) })));
 const progress = computed(() => jobs.progress.get(jobId.value) ?? null);
 const mayDelete = computed(
-  () => phase.value === 'ready' && preview.value !== null && !preview.value.truncated && access.value.canWrite
-    && (!access.value.production || typed.value === name.value),
+  () => phase.value === 'ready' && preview.value !== null && preview.value.nodes > 0 && !preview.value.truncated && access.value.canWrite
+    && (!access.value.production || isTyped(typed.value, name.value)),
 );
 const share = computed(() => {
   const total = progress.value?.total ?? preview.value?.nodes ?? 0;
@@ -64,7 +77,7 @@ async function countNodes(): Promise<void> {
   abort = new AbortController();
   jobId.value = jobs.newJobId();
   try {
-    preview.value = await jobs.preview(connectionId, path, jobId.value, abort.signal);
+    preview.value = await jobs.preview(connectionId, path, only ?? null, jobId.value, abort.signal);
     phase.value = 'ready';
   } catch (thrown) {
     if (!isCancelled(thrown)) failure.value = failureOf(thrown);
@@ -78,19 +91,24 @@ async function remove(): Promise<void> {
   stopping.value = false;
   abort = new AbortController();
   jobId.value = jobs.newJobId();
+  const leave = tree.leaving(connectionId, tops.value);
   try {
     const outcome = await jobs.remove(connectionId, path, preview.value.token, jobId.value, abort.signal);
     report.value = outcome;
     phase.value = 'done';
     if (outcome.left.length === 0 && !outcome.cancelled && !outcome.stopped) {
-      toasts.say(t('node.delete.toast', { path }), 'success', undoAction(connectionId, path));
+      const said = only === undefined ? t('node.delete.toast', { path }) : count('node.delete.toastMany', only.length, { path });
+      toasts.say(said, 'success', undoAction(connectionId, path), connectionId);
+      leave();
       emit('close');
     }
   } catch (thrown) {
     failure.value = failureOf(thrown);
     phase.value = 'done';
   }
-  tree.nodeChanged(connectionId, path);
+  for (const top of tops.value.slice(0, TOLD_MAX)) tree.nodeChanged(connectionId, top);
+  // No watch told of what this session may not read.
+  void nodes.readDenied(connectionId);
 }
 
 function stop(): void {
@@ -118,23 +136,28 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :title="t('node.delete.title', { name })" :width="560">
-    <p class="path mono selectable">{{ path }}</p>
+  <Dialog v-model:open="open" persistent :title="title" :width="560">
+    <p class="path mono selectable">{{ visible(path) }}</p>
     <div v-if="phase === 'counting' && !failure" class="busy" role="status">
       <Spinner />
       <span>{{ t('node.delete.counting') }}</span>
       <span v-if="progress" class="numeric muted">{{ count('node.delete.counted', progress.total ?? progress.done) }}</span>
     </div>
     <template v-if="preview && phase !== 'counting' && phase !== 'done'">
-      <NoteBar v-if="preview.truncated" tone="warning" :text="t('node.delete.truncated', { max: number(DELETE_NODES_MAX) })">
-        <Button size="small" @click="asJob">{{ t('node.delete.asJob') }}</Button>
+      <NoteBar v-if="preview.truncated" tone="warning" :text="t(only ? 'node.delete.truncatedMany' : 'node.delete.truncated', { max: number(DELETE_NODES_MAX) })">
+        <Button v-if="!only" size="small" @click="asJob">{{ t('node.delete.asJob') }}</Button>
       </NoteBar>
       <template v-else>
-        <p class="what">{{ count('node.delete.what', preview.nodes, { bytes: bytes(preview.bytes) }) }}</p>
+        <p v-if="preview.nodes > 0" class="what">
+          {{ count(preview.unseen === preview.nodes ? 'node.delete.whatUnseen' : 'node.delete.what', preview.nodes, { bytes: bytes(preview.bytes) }) }}
+        </p>
         <p v-if="preview.ephemerals > 0" class="warn">{{ count('node.delete.ephemerals', preview.ephemerals) }}</p>
-        <p v-if="preview.unreadable.length > 0" class="warn">{{ count('node.delete.unreadable', preview.unreadable.length) }}</p>
-        <DeleteSample :preview="preview" />
-        <p class="muted">{{ t('node.delete.noUndo') }}</p>
+        <p v-if="preview.unseen > 0" class="warn">{{ count('node.delete.unseen', preview.unseen) }}</p>
+        <p v-if="preview.staying > 0" class="warn">{{ count('node.delete.staying', preview.staying) }}</p>
+        <template v-if="preview.nodes > 0">
+          <DeleteSample :preview="preview" />
+          <p class="muted">{{ t(preview.unreadable.includes(preview.path) ? 'node.delete.notKept' : 'node.delete.noUndo') }}</p>
+        </template>
       </template>
     </template>
     <TextField
@@ -143,7 +166,7 @@ onBeforeUnmount(() => {
       v-model="typed"
       class="typed"
       mono
-      :label="t('node.delete.typeName', { name })"
+      :label="t('node.delete.typeName', { name: visible(name) })"
       @keydown.enter="remove"
     />
     <div v-if="phase === 'deleting'" class="busy" role="status">

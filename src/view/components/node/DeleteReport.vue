@@ -1,13 +1,14 @@
 <script setup lang="ts">
 /** What a deletion did, and what it left alone and why. */
 import { computed } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { DeletionReport } from '../../stores/node-jobs.ts';
 import ErrorNote from '../base/ErrorNote.vue';
 
 const { report } = defineProps<{ report: DeletionReport }>();
-const { t, any, count } = useText();
+const { t, any, cause, count } = useText();
 const { number } = useFormat();
 const leftCount = computed(() => report.leftCount ?? report.left.length);
 </script>
@@ -22,8 +23,8 @@ const leftCount = computed(() => report.leftCount ?? report.left.length);
       <p>{{ count('node.delete.left', leftCount) }}</p>
       <ul tabindex="0">
         <li v-for="row in report.left" :key="row.path">
-          <span class="mono selectable">{{ row.path }}</span>
-          <span class="why">{{ any(`error.${row.failure.code}`) ?? row.failure.message }}</span>
+          <span class="mono selectable">{{ visible(row.path) }}</span>
+          <span class="why">{{ any(`error.${row.failure.code}`) ?? cause(row.failure.message) }}</span>
         </li>
       </ul>
       <p v-if="leftCount > report.left.length">{{ t('node.delete.leftMore', { n: number(leftCount - report.left.length) }) }}</p>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The first of the nodes that a deletion would take, as an indented list. */
 import { computed } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
 import { nodeName } from '../../../model/zpath.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -11,7 +12,7 @@ const { preview } = defineProps<{ preview: DeletePreview }>();
 const { t } = useText();
 const { number, bytes } = useFormat();
 
-const rootDepth = computed(() => preview.path.split('/').length);
+const rootDepth = computed(() => Math.min(...preview.sample.map(({ path }) => path.split('/').length)));
 const rows = computed(() =>
   preview.sample.map((row) => ({ ...row, name: nodeName(row.path), depth: Math.max(0, row.path.split('/').length - rootDepth.value) })),
 );
@@ -21,10 +22,10 @@ const rows = computed(() =>
   <div class="sample" tabindex="0" :aria-label="t('node.delete.sample')" role="group">
     <ul>
       <li v-for="row in rows" :key="row.path" :style="{ paddingLeft: `${8 + Math.min(row.depth, 12) * 14}px` }">
-        <span class="mono truncate" :title="row.path">{{ row.name }}</span>
+        <span class="mono truncate" :title="visible(row.path)">{{ visible(row.name) }}</span>
         <Badge v-if="row.ephemeral" tone="warning">{{ t('node.delete.ephemeral') }}</Badge>
         <span class="fill" />
-        <span class="size numeric">{{ bytes(row.dataLength) }}</span>
+        <span class="size numeric">{{ row.version < 0 ? t('common.unknown') : bytes(row.dataLength) }}</span>
       </li>
     </ul>
     <p v-if="preview.nodes > rows.length" class="more">{{ t('node.delete.sampleMore', { n: number(preview.nodes - rows.length) }) }}</p>

@@ -59,7 +59,7 @@ function add(): void {
       <ErrorNote v-if="failure" :failure="failure" :title="t('node.digest.failed')" />
     </form>
     <template #footer>
-      <Button variant="ghost" @click="open = false">{{ t('common.cancel') }}</Button>
+      <Button @click="open = false">{{ t('common.cancel') }}</Button>
       <button type="submit" form="digest-form" hidden />
       <Button variant="primary" :disabled="id === ''" @click="add">{{ t('node.digest.add') }}</Button>
     </template>

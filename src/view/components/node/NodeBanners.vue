@@ -3,28 +3,24 @@
 import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { isDirty, useNodeStore, type NodeDoc } from '../../stores/node.ts';
-import { useTreeStore } from '../../stores/tree.ts';
+import { dataOf, isDirty, useNodeStore, type NodeDoc } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
+import AddCredentials from './AddCredentials.vue';
 import NoteBar from './NoteBar.vue';
-import type { NodeAccess } from './use-node-access.ts';
+import { DEFAULT_JUTE_MAX_BUFFER } from './use-node-access.ts';
 
-const { doc, access } = defineProps<{ doc: NodeDoc; access: NodeAccess }>();
+const { doc } = defineProps<{ doc: NodeDoc }>();
 const { t } = useText();
-const { time } = useFormat();
+const { bytes, time } = useFormat();
 const nodes = useNodeStore();
-
-const tree = useTreeStore();
-
-async function createAgain(): Promise<void> {
-  if (await nodes.createAgain(doc.connectionId, doc.path)) tree.nodeChanged(doc.connectionId, doc.path);
-}
 
 const FLASH_MS = 2_400;
 
 const dirty = computed(() => isDirty(doc));
 const theirs = computed(() => (dirty.value && !doc.theirsSeen ? doc.theirs : null));
+/** The connection broke off over it, and no server says why. */
+const perhapsTooLarge = computed(() => dirty.value && doc.failure?.code === 'ConnectionLoss' && (dataOf(doc)?.length ?? 0) >= DEFAULT_JUTE_MAX_BUFFER);
 const flash = ref<boolean>(false);
 let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -39,20 +35,8 @@ onBeforeUnmount(() => clearTimeout(timer));
 </script>
 
 <template>
-  <NoteBar v-if="doc.gone" tone="danger" :text="dirty ? t('node.banner.deletedEdited') : t('node.banner.deleted')">
-    <Button
-      v-if="!access.readOnly"
-      size="small"
-      :disabled="!access.canWrite"
-      :busy="doc.busy === 'saving'"
-      :title="t('node.banner.createAgainTitle')"
-      @click="createAgain"
-    >
-      {{ t('node.banner.createAgain') }}
-    </Button>
-  </NoteBar>
   <NoteBar
-    v-else-if="theirs"
+    v-if="theirs"
     tone="warning"
     :text="t('node.banner.changed', { version: theirs.stat.version, time: time(Number(theirs.stat.mtime)) })"
   >
@@ -63,8 +47,10 @@ onBeforeUnmount(() => clearTimeout(timer));
   <NoteBar v-else-if="doc.stale" tone="warning" :text="t('node.banner.stale')">
     <Button size="small" @click="nodes.read(doc.connectionId, doc.path)">{{ t('node.banner.showNow') }}</Button>
   </NoteBar>
+  <NoteBar v-if="perhapsTooLarge" tone="warning" :text="t('node.banner.perhapsTooLarge', { size: bytes(dataOf(doc)?.length ?? 0) })" />
   <div v-if="doc.failure && doc.base" class="failure">
     <ErrorNote :failure="doc.failure" :title="dirty ? t('node.banner.saveFailed') : t('node.banner.readFailed')">
+      <AddCredentials v-if="doc.failure.code === 'NoAuth'" small :connection-id="doc.connectionId" :path="doc.path" />
       <Button size="small" @click="nodes.dismissFailure(doc.connectionId, doc.path)">{{ t('common.dismiss') }}</Button>
     </ErrorNote>
   </div>

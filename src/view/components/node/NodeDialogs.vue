@@ -1,10 +1,11 @@
 <script setup lang="ts">
-/** The dialogs that create, delete and watch nodes, shown when stores/dialogs.ts asks for them. Mounted once. */
+/** The dialogs that create, rename, delete and watch nodes, shown when stores/dialogs.ts asks for them. Mounted once. */
 import { onMounted } from 'vue';
 import { loadMonaco } from '../../editor/load-monaco.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import CreateDialog from './CreateDialog.vue';
 import DeleteDialog from './DeleteDialog.vue';
+import RenameDialog from './RenameDialog.vue';
 import WatchDialog from './WatchDialog.vue';
 
 const dialogs = useDialogsStore();
@@ -23,6 +24,13 @@ onMounted(() => requestIdleCallback(() => void loadMonaco().catch(() => undefine
   />
   <DeleteDialog
     v-else-if="dialogs.current?.kind === 'deleteNode'"
+    :connection-id="dialogs.current.connectionId"
+    :path="dialogs.current.path"
+    :only="dialogs.current.only"
+    @close="dialogs.close()"
+  />
+  <RenameDialog
+    v-else-if="dialogs.current?.kind === 'renameNode'"
     :connection-id="dialogs.current.connectionId"
     :path="dialogs.current.path"
     @close="dialogs.close()"

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** One open node: its data, Stat, ACL and watches, and what must be known about all of them. */
-import { Ellipsis, FileQuestionMark, Lock, RefreshCw, Unplug } from '@lucide/vue';
-import { computed, onActivated, onBeforeUnmount, onDeactivated, ref, watch } from 'vue';
-import type { NodeValue } from '../../../contract/nodes.ts';
+import { Ellipsis, FileQuestionMark, Lock, RefreshCw } from '@lucide/vue';
+import { computed, onActivated, onBeforeUnmount, onDeactivated, provide, ref, useTemplateRef, watch } from 'vue';
 import { nodeName, parentPath } from '../../../model/zpath.ts';
+import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
@@ -19,22 +19,29 @@ import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
 import Spinner from '../base/Spinner.vue';
 import Tabs from '../base/Tabs.vue';
+import Term from '../base/Term.vue';
 import { useCommand } from '../base/use-command.ts';
 import HistoryView from '../history/HistoryView.vue';
+import NearestNode from '../tree/NearestNode.vue';
+import AddCredentials from './AddCredentials.vue';
 import AclTab from './AclTab.vue';
+import ChildrenTab from './ChildrenTab.vue';
 import ConflictDialog from './ConflictDialog.vue';
 import DataTab from './DataTab.vue';
+import GoneBar from './GoneBar.vue';
 import NodeBanners from './NodeBanners.vue';
 import StatTab from './StatTab.vue';
 import WatchTab from './WatchTab.vue';
-import { lastPart, type NodePart } from './last-part.ts';
+import { partToOpen, rememberPart, type NodePart } from './last-part.ts';
+import { PART_TOOLS } from './part-tools.ts';
+import ReadInfo from './ReadInfo.vue';
 import { useNodeAccess } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 
 const { t } = useText();
-const { time, dateTime } = useFormat();
+const { number } = useFormat();
 const nodes = useNodeStore();
 const acls = useAclStore();
 const workbench = useWorkbenchStore();
@@ -44,6 +51,7 @@ const nodeCommands = useNodeCommands();
 const access = useNodeAccess(() => connectionId, () => path);
 
 const doc = computed(() => nodes.doc(connectionId, path));
+const childCount = computed(() => doc.value?.base?.stat.numChildren ?? 0);
 const allTabs = computed(() => [
   { value: 'data' as const, label: t('node.tabs.data') },
   { value: 'stat' as const, label: t('node.tabs.stat') },
@@ -52,37 +60,43 @@ const allTabs = computed(() => [
   { value: 'history' as const, label: t('node.tabs.history') },
 ]);
 /** Nothing happens to a node of a file. */
-const tabs = computed(() => (access.value.can.write ? allTabs.value : allTabs.value.slice(0, 3)));
-const firstPart = (): NodePart => tabs.value.find(({ value }) => value === lastPart.value)?.value ?? 'data';
-const part = ref<NodePart>(firstPart());
+const partTabs = computed(() => (access.value.can.write ? allTabs.value : allTabs.value.slice(0, 3)));
+const tabs = computed(() => [
+  ...(childCount.value > 0 ? [{ value: 'children' as const, label: t('node.tabs.children'), note: number(childCount.value) }] : []),
+  ...partTabs.value,
+]);
+/** Null until it is known what there is to see. */
+const part = ref<NodePart | null>(null);
+/** The last child may go while they are looked at. */
+const shownPart = computed<NodePart>(() => tabs.value.find(({ value }) => value === part.value)?.value ?? 'data');
+const tools = useTemplateRef<HTMLElement>('tools');
+provide(PART_TOOLS, tools);
 const profileId = computed(() => connections.byId.get(connectionId)?.profileId);
 const menu = computed(() => nodeCommands.menu({ connectionId, path }, access.value.readOnly, false));
 const ephemeral = computed(() => (doc.value?.base?.stat.ephemeralOwner ?? 0n) !== 0n);
 const missing = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoNode');
 const denied = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoAuth');
-const readInfo = computed(() => {
-  const base = doc.value?.base;
-  if (!base) return '';
-  const { source } = connections.byId.get(connectionId) ?? {};
-  if (source !== undefined) return fileInfo(base, source.atMs);
-  const params = { version: base.stat.version, time: time(base.read.atMs), server: base.read.server };
-  return access.value.connected ? t('node.readInfo', params) : t('node.staleInfo', params);
-});
+/** It may be seen with ADMIN alone, and by anybody on old servers. */
+const aclShown = computed(() => acls.doc(connectionId, path)?.base != null);
 
-function fileInfo({ noStat, stat, read }: NodeValue, atMs: number | null): string {
-  const file = read.server;
-  if (noStat === true || atMs === null) return t('file.readInfoForeign', { file });
-  return t('file.readInfo', { version: stat.version, time: dateTime(Number(stat.mtime)), file });
-}
-
+/** How often somebody asked to read again: the table of children follows. */
+const refreshed = ref<number>(0);
 function refresh(): void {
+  refreshed.value++;
   void nodes.read(connectionId, path);
   if (part.value === 'acl') void acls.read(connectionId, path);
 }
 
-watch(part, (now) => {
-  lastPart.value = now;
-});
+function choose(now: NodePart): void {
+  part.value = now;
+  rememberPart(connectionId, now);
+}
+watch(() => doc.value?.base != null, (isRead) => {
+  if (isRead) part.value ??= partToOpen(connectionId, childCount.value > 0, (doc.value?.base?.data?.length ?? 0) > 0);
+}, { immediate: true });
+watch(denied, (isDenied) => {
+  if (isDenied && access.value.can.acls) void acls.read(connectionId, path);
+}, { immediate: true });
 watch(
   () => nodes.isNodeDirty(connectionId, path) || acls.isAclDirty(connectionId, path),
   (dirty) => workbench.setDirty(connectionId, path, dirty),
@@ -95,29 +109,34 @@ onBeforeUnmount(() => {
   acls.release(connectionId, path);
 });
 useCommand('refresh', refresh);
+useCommand('readNewest', () => nodeCommands.run('readNewest', { connectionId, path }), () => access.value.can.watch);
 </script>
 
 <template>
   <section class="node-view" :aria-label="t('node.label', { path })">
+    <h2 class="sr-only">{{ visible(path) }}</h2>
     <template v-if="doc">
-      <Tabs v-model="part" :label="t('node.tabs.label')" :tabs="tabs">
+      <Tabs :model-value="shownPart" :label="t('node.tabs.label')" :tabs="tabs" @update:model-value="choose">
         <template #end>
-          <span class="fill" />
-          <Badge v-if="ephemeral">{{ t('node.delete.ephemeral') }}</Badge>
-          <span v-if="readInfo" class="read-info numeric truncate selectable" :class="{ old: !access.connected }">
-            <Unplug v-if="!access.connected" :size="12" aria-hidden="true" />{{ readInfo }}
-          </span>
-          <Spinner v-if="doc.busy === 'reading'" />
-          <IconButton v-else-if="access.can.watch" size="small" :icon="RefreshCw" :label="t('node.readAgain')" @click="refresh" />
-          <Menu :items="menu" align="end">
-            <IconButton size="small" :icon="Ellipsis" :label="t('node.actions')" />
-          </Menu>
+          <div class="end">
+            <Badge v-if="ephemeral"><Term word="ephemeral">{{ t('node.delete.ephemeral') }}</Term></Badge>
+            <ReadInfo v-if="doc.base && (shownPart === 'children' || shownPart === 'stat')" :connection-id="connectionId" :value="doc.base" :access="access" />
+            <div ref="tools" class="tools" />
+            <Spinner v-if="doc.busy === 'reading'" />
+            <IconButton v-else-if="access.can.watch" size="small" :icon="RefreshCw" :label="t('node.readAgain')" @click="refresh" />
+            <Menu :items="menu" align="end">
+              <IconButton size="small" :icon="Ellipsis" :label="t('node.actions')" />
+            </Menu>
+          </div>
         </template>
+        <template #children><ChildrenTab :connection-id="connectionId" :path="path" :refreshed="refreshed" /></template>
         <template #data>
           <div class="part">
-            <NodeBanners :doc="doc" :access="access" />
+            <GoneBar :doc="doc" :access="access" />
+            <NodeBanners :doc="doc" />
             <DataTab v-if="doc.base" :doc="doc" :access="access" />
             <EmptyState v-else-if="missing" :icon="FileQuestionMark" :title="t('node.gone.title')" :text="t('node.gone.text', { path })">
+              <NearestNode :connection-id="connectionId" :path="path" />
               <Button
                 v-if="!access.readOnly && path !== '/'"
                 @click="dialogs.open({ kind: 'createNode', connectionId, parent: parentPath(path) ?? '/', name: nodeName(path) })"
@@ -126,8 +145,9 @@ useCommand('refresh', refresh);
               </Button>
               <Button @click="refresh">{{ t('common.retry') }}</Button>
             </EmptyState>
-            <EmptyState v-else-if="denied" :icon="Lock" :title="t('node.denied.title')" :text="t('node.denied.text')">
-              <Button @click="part = 'acl'">{{ t('node.denied.showAcl') }}</Button>
+            <EmptyState v-else-if="denied" :icon="Lock" :title="t('node.denied.title')" :text="t(aclShown ? 'node.denied.text' : 'node.denied.textLocked')">
+              <AddCredentials primary :connection-id="connectionId" :path="path" />
+              <Button v-if="aclShown" @click="choose('acl')">{{ t('node.denied.showAcl') }}</Button>
               <Button @click="refresh">{{ t('common.retry') }}</Button>
             </EmptyState>
             <div v-else-if="doc.failure" class="failure">
@@ -139,13 +159,19 @@ useCommand('refresh', refresh);
           </div>
         </template>
         <template #stat>
-          <EmptyState v-if="doc.base?.noStat" :title="t('file.noStatTitle')" :text="t('file.noStatText')" />
-          <StatTab v-else-if="doc.base" :stat="doc.base.stat" :path="path" :session-id="access.sessionId" />
-          <div v-else-if="doc.failure" class="failure"><ErrorNote :failure="doc.failure" :title="t('node.failedTitle')" /></div>
+          <div class="part">
+            <GoneBar :doc="doc" :access="access" />
+            <EmptyState v-if="doc.base?.noStat" :title="t('file.noStatTitle')" :text="t('file.noStatText')" />
+            <StatTab v-else-if="doc.base" :connection-id="connectionId" :stat="doc.base.stat" :path="path" :session-id="access.sessionId" />
+            <div v-else-if="doc.failure" class="failure"><ErrorNote :failure="doc.failure" :title="t('node.failedTitle')" /></div>
+          </div>
         </template>
         <template #acl>
-          <AclTab v-if="access.can.acls" :connection-id="connectionId" :path="path" :access="access" />
-          <EmptyState v-else :title="t('file.noAclsTitle')" :text="t('file.noAclsText')" />
+          <div class="part">
+            <GoneBar :doc="doc" :access="access" />
+            <AclTab v-if="access.can.acls" :connection-id="connectionId" :path="path" :access="access" :gone="doc.gone" />
+            <EmptyState v-else :title="t('file.noAclsTitle')" :text="t('file.noAclsText')" />
+          </div>
         </template>
         <template #watch><WatchTab :connection-id="connectionId" :path="path" /></template>
         <template #history><HistoryView v-if="profileId" :of="{ profileId, path }" /></template>
@@ -162,21 +188,36 @@ useCommand('refresh', refresh);
   background: var(--bg-sheet);
 }
 
-.fill {
-  flex: 1;
+/* What does not fit beside the parts goes below them, and nothing is cut off. */
+.node-view > :deep(.tabs > .bar) {
+  flex-wrap: wrap;
+  gap: 0 var(--s-2);
+  height: auto;
+  min-height: 30px;
 }
 
-.read-info {
+.node-view > :deep(.tabs > .bar > .list) {
+  flex: 1 0 auto;
+  height: 29px;
+}
+
+.end {
   display: flex;
   align-items: center;
-  gap: 4px;
+  gap: var(--s-2);
   min-width: 0;
-  color: var(--text-faint);
-  font-size: var(--text-xs);
+  height: 29px;
+  margin-inline-start: auto;
 }
 
-.old {
-  color: var(--warning);
+.tools {
+  display: flex;
+  align-items: center;
+  gap: 3px;
+}
+
+.tools:empty {
+  display: none;
 }
 
 .part {

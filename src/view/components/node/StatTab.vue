@@ -7,13 +7,18 @@ import { nodeName, splitSequence } from '../../../model/zpath.ts';
 import { counterOf, epochOf, formatId } from '../../../model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import { useSessionsStore } from '../../stores/sessions.ts';
 import Badge from '../base/Badge.vue';
 import IconButton from '../base/IconButton.vue';
+import Term from '../base/Term.vue';
 import Tooltip from '../base/Tooltip.vue';
 
-const { stat, path, sessionId } = defineProps<{ stat: Stat; path: string; sessionId: bigint }>();
+const { connectionId, stat, path, sessionId } = defineProps<{ connectionId: string; stat: Stat; path: string; sessionId: bigint }>();
 const { t } = useText();
 const { number, bytes, dateTime } = useFormat();
+const connections = useConnectionsStore();
+const sessions = useSessionsStore();
 
 type Field = keyof Stat;
 interface Row {
@@ -22,6 +27,8 @@ interface Row {
   readonly also: string;
   readonly copy: string;
   readonly mine?: boolean;
+  /** What its value is an example of. */
+  readonly word?: 'epoch' | 'ephemeral';
 }
 
 function count(field: 'version' | 'cversion' | 'aversion' | 'numChildren' | 'dataLength'): Row {
@@ -32,7 +39,7 @@ function count(field: 'version' | 'cversion' | 'aversion' | 'numChildren' | 'dat
 function zxid(field: 'czxid' | 'mzxid' | 'pzxid'): Row {
   const value = stat[field];
   const also = t('node.stat.zxid', { epoch: epochOf(value), counter: number(counterOf(value)) });
-  return { field, value: formatId(value), also, copy: formatId(value) };
+  return { field, value: formatId(value), also, copy: formatId(value), word: 'epoch' };
 }
 
 function date(field: 'ctime' | 'mtime'): Row {
@@ -46,8 +53,10 @@ function date(field: 'ctime' | 'mtime'): Row {
 const owner = computed<Row>(() => {
   const value = stat.ephemeralOwner;
   const id = formatId(value);
-  return { field: 'ephemeralOwner', value: id, also: value === 0n ? t('node.stat.notEphemeral') : '', copy: id, mine: value !== 0n && value === sessionId };
+  return { field: 'ephemeralOwner', value: id, also: value === 0n ? t('node.stat.notEphemeral') : '', copy: id, word: 'ephemeral', mine: value !== 0n && value === sessionId };
 });
+/** A file has no clients. */
+const hasClient = computed(() => stat.ephemeralOwner !== 0n && connections.byId.get(connectionId)?.source?.can.servers !== false);
 const groups = computed(() => [
   { name: 'data' as const, rows: [count('dataLength'), count('version'), date('mtime'), zxid('mzxid')] },
   { name: 'children' as const, rows: [count('numChildren'), count('cversion'), zxid('pzxid')] },
@@ -55,6 +64,9 @@ const groups = computed(() => [
   { name: 'node' as const, rows: [date('ctime'), zxid('czxid'), owner.value] },
 ]);
 const sequence = computed(() => splitSequence(nodeName(path))?.sequence);
+
+const ZXIDS: ReadonlySet<Field> = new Set(['czxid', 'mzxid', 'pzxid']);
+const explained = (field: Field): string => `${t(`node.stat.fields.${field}`)}${ZXIDS.has(field) ? ` ${t('word.zxid')}` : ''}`;
 
 const copied = ref<string>('');
 async function copy(field: string, text: string): Promise<void> {
@@ -70,12 +82,16 @@ async function copy(field: string, text: string): Promise<void> {
         <tr class="group"><th colspan="4" scope="rowgroup">{{ t(`node.stat.groups.${group.name}`) }}</th></tr>
         <tr v-for="row in group.rows" :key="row.field">
           <th scope="row" class="field mono">
-            <Tooltip side="right" :text="t(`node.stat.fields.${row.field}`)"><span tabindex="0">{{ row.field }}</span></Tooltip>
+            <Tooltip side="right" :text="explained(row.field)"><span tabindex="0">{{ row.field }}</span></Tooltip>
           </th>
           <td class="value selectable">
             <span class="mono main">{{ row.value }}</span>
             <Badge v-if="row.mine" tone="accent">{{ t('node.stat.thisSession') }}</Badge>
-            <span v-if="row.also" class="also numeric">{{ row.also }}</span>
+            <button v-if="row.field === 'ephemeralOwner' && hasClient" type="button" class="link" @click="sessions.show(connectionId, stat.ephemeralOwner)">{{ t('sessions.owner') }}</button>
+            <span v-if="row.also" class="also numeric">
+              <Term v-if="row.word" :word="row.word">{{ row.also }}</Term>
+              <template v-else>{{ row.also }}</template>
+            </span>
           </td>
           <td class="tool">
             <IconButton

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Turns watches on a node on and off without opening it. */
 import { computed } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
 import { nodeName } from '../../../model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
@@ -14,8 +15,8 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 </script>
 
 <template>
-  <Dialog v-model:open="open" :title="t('node.watch.title', { name: nodeName(path) || '/' })" :width="560">
-    <p class="path mono selectable">{{ path }}</p>
+  <Dialog v-model:open="open" :title="t('node.watch.title', { name: visible(nodeName(path)) || '/' })" :width="560">
+    <p class="path mono selectable">{{ visible(path) }}</p>
     <WatchControls :connection-id="connectionId" :path="path" />
     <template #footer><Button @click="emit('close')">{{ t('common.close') }}</Button></template>
   </Dialog>

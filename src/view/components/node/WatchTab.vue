@@ -32,7 +32,7 @@ const events = computed(() => {
   return found;
 });
 
-feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.historyFailed'), thrown));
+feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.historyFailed'), thrown, connectionId));
 </script>
 
 <template>
@@ -59,6 +59,8 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
 }
 
 .body {
+  /* A button stays near its text, however wide the window is. */
+  max-width: 880px;
   flex: 1;
   min-height: 0;
   padding: var(--s-3) var(--s-4) var(--s-4);

@@ -5,22 +5,21 @@ export interface ChosenFile {
   readonly bytes: Uint8Array<ArrayBuffer>;
 }
 
-/** Asks for one file. @returns null when none was chosen. @throws DOMException when it cannot be read */
-export function chooseFile(): Promise<ChosenFile | null> {
-  return new Promise((resolve, reject) => {
+/** Asks for one file. @returns null when none was chosen */
+export function pickFile(): Promise<File | null> {
+  return new Promise((resolve) => {
     const input = document.createElement('input');
     input.type = 'file';
     input.addEventListener('cancel', () => resolve(null));
-    input.addEventListener('change', () => {
-      const file = input.files?.[0];
-      if (file === undefined) return resolve(null);
-      file.arrayBuffer().then(
-        (buffer) => resolve({ name: file.name, bytes: new Uint8Array(buffer) }),
-        (error: unknown) => reject(error instanceof Error ? error : new DOMException(String(error))),
-      );
-    });
+    input.addEventListener('change', () => resolve(input.files?.[0] ?? null));
     input.click();
   });
+}
+
+/** The same, read whole. @throws DOMException when it cannot be read */
+export async function chooseFile(): Promise<ChosenFile | null> {
+  const file = await pickFile();
+  return file === null ? null : { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) };
 }
 
 /** Hands bytes over as a download. */

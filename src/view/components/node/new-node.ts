@@ -1,7 +1,8 @@
 /** What a person fills in to create a node, and what comes of it. Pure. */
 
 import { TTL_MS_MAX } from '../../../model/create-mode.ts';
-import { createPathProblem, formatSequence, parentPath } from '../../../model/zpath.ts';
+import { readVisible } from '../../../model/visible-text.ts';
+import { createPathProblem, formatSequence, joinPath, parentPath } from '../../../model/zpath.ts';
 
 export const TTL_UNITS = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000, d: 86_400_000 } as const;
 export type TtlUnit = keyof typeof TTL_UNITS;
@@ -20,9 +21,12 @@ export function ttlMsOf(text: string, unit: TtlUnit): bigint | null {
   return ms >= 1 && BigInt(ms) <= TTL_MS_MAX ? BigInt(ms) : null;
 }
 
+/** Blanks around it were not meant; one that is stands as its number, as everywhere. */
+export const meantPath = (text: string): string => readVisible(text.trim());
+
 /** A path as typed, without a slash at its end where that would be an empty name; a sequential node may have none but its number. */
 export function typedPath(text: string, sequential: boolean): string {
-  const path = text.trim();
+  const path = meantPath(text);
   return !sequential && path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path;
 }
 
@@ -34,7 +38,7 @@ export function typedPath(text: string, sequential: boolean): string {
  */
 export function newPathProblem(text: string, parent: string, sequential: boolean): { readonly kind: 'unnamed' | 'bad'; readonly path: string } | null {
   const prefix = parent === '/' ? '/' : `${parent}/`;
-  if (!sequential && (text.trim() === prefix || text.trim() === parent || text.trim() === '')) return { kind: 'unnamed', path: '' };
+  if (!sequential && [prefix, parent, ''].includes(meantPath(text))) return { kind: 'unnamed', path: '' };
   const path = typedPath(text, sequential);
   return createPathProblem(path, sequential) === null ? null : { kind: 'bad', path: sequential ? `${path}1` : path };
 }
@@ -50,6 +54,19 @@ export function sequentialPath(path: string, stat: { readonly cversion: number; 
 
 /** The parent of what is typed, for asking for its Stat; null while that is no path. */
 export function parentOfTyped(text: string): string | null {
-  const path = text.trim();
+  const path = meantPath(text);
   return createPathProblem(path, true) === null ? parentPath(`${path}1`) : null;
+}
+
+/**
+ * The path of a node under the name that is typed, checked as that of a new one.
+ *
+ * @returns `same`: nothing to be done yet; `slash`: that would be another place
+ */
+export function renamedPath(path: string, typed: string): { readonly kind: 'fits' | 'same' | 'slash' | 'bad'; readonly path: string } {
+  const name = meantPath(typed);
+  const renamed = joinPath(parentPath(path) ?? '/', name);
+  if (name === '' || renamed === path) return { kind: 'same', path };
+  if (name.includes('/')) return { kind: 'slash', path: renamed };
+  return { kind: createPathProblem(renamed, false) === null ? 'fits' : 'bad', path: renamed };
 }

@@ -26,13 +26,14 @@ export interface NodeAccess {
   readonly dataBytesMax: number;
 }
 
-const DEFAULT_JUTE_MAX_BUFFER = 1_048_575;
+/** What servers take unless they are told otherwise, bytes. */
+export const DEFAULT_JUTE_MAX_BUFFER = 1_048_575;
 
 export function useNodeAccess(connectionId: () => string, path: () => string): ComputedRef<NodeAccess> {
   const text = useText();
   const connections = useConnectionsStore();
   const app = useAppStore();
-  return computed(() => {
+  return computed<NodeAccess>((before) => {
     const state = connections.byId.get(connectionId());
     // What the page has lost the app for, it cannot know to be connected.
     const reached = app.link.kind !== 'lost' && app.link.kind !== 'closed';
@@ -43,7 +44,7 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
     const chroot = state?.chroot ?? '';
     const sentPath = chroot === '' || chroot === '/' ? path() : `${chroot}${path() === '/' ? '' : path()}`;
     const juteMaxBuffer = state?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER;
-    return {
+    const now = {
       readOnly,
       whyReadOnly: readOnly ? text.t(!can.write ? 'file.readOnly' : serverReadOnly ? 'node.data.readOnlyServer' : 'node.data.readOnlyConnection') : '',
       can,
@@ -57,5 +58,11 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
       // What is never sent has no limit.
       dataBytesMax: can.write ? dataBytesMax(sentPath, juteMaxBuffer) : Number.POSITIVE_INFINITY,
     };
+    return before !== undefined && isSame(before, now) ? before : now;
   });
+}
+
+/** States are told with every few requests, for their counters: what is drawn from this would be drawn anew each time. */
+function isSame(a: NodeAccess, b: NodeAccess): boolean {
+  return (Object.keys(b) as (keyof NodeAccess)[]).every((key) => a[key] === b[key]);
 }

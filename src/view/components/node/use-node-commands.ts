@@ -6,12 +6,16 @@
 import { nodeName } from '../../../model/zpath.ts';
 import { canDo, commandRow, isForStill, menuGroups, type NodeCommandId } from '../../base/commands.ts';
 import { useText } from '../../i18n/use-text.ts';
+import { useAclStore } from '../../stores/acl.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
+import { useConfigurationStore } from '../../stores/configuration.ts';
 import { abilitiesOf, useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useNodeStore } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
 import type { MenuItem } from '../base/menu-item.ts';
 import type { TransferKind } from '../transfer/transfer-form.ts';
 
@@ -37,15 +41,29 @@ export function useNodeCommands(): NodeCommands {
   const commands = useCommandsStore();
   const toasts = useToastsStore();
   const trees = useTreeStore();
+  const workbench = useWorkbenchStore();
+  const nodes = useNodeStore();
+  const acls = useAclStore();
+  const configurations = useConfigurationStore();
 
   const transfer = (what: TransferKind) => (node: Node): void => dialogs.open({ kind: 'transfer', what, ...node });
   async function copy(text: string): Promise<void> {
     await navigator.clipboard.writeText(text);
     toasts.say(t('common.copied'));
   }
+  async function readNewest(connectionId: string, path: string): Promise<void> {
+    workbench.openNode(connectionId, path);
+    if (connections.byId.get(connectionId)?.state === 'connectedReadOnly') return toasts.say(t('node.newest.noLeader'), 'info', undefined, connectionId);
+    const value = await nodes.readNewest(connectionId, path);
+    if (value === null) return;
+    if (acls.doc(connectionId, path) !== null) void acls.read(connectionId, path);
+    toasts.say(t('node.newest.done', { path, version: value.stat.version, server: value.read.server }), 'success', undefined, connectionId);
+  }
   const does: Readonly<Record<NodeCommandId, (node: Node) => void>> = {
     refreshBranch: ({ connectionId, path }) => void trees.of(connectionId).refresh(path),
+    readNewest: ({ connectionId, path }) => void readNewest(connectionId, path),
     createChild: ({ connectionId, path }) => dialogs.open({ kind: 'createNode', connectionId, parent: path }),
+    renameNode: (node) => dialogs.open({ kind: 'renameNode', ...node }),
     watchNode: (node) => dialogs.open({ kind: 'watchNode', ...node }),
     deleteNode: (node) => dialogs.open({ kind: 'deleteNode', ...node }),
     exportNode: transfer('export'),
@@ -54,6 +72,7 @@ export function useNodeCommands(): NodeCommands {
     moveNode: transfer('move'),
     compareNode: transfer('compare'),
     setAclBelow: transfer('setAcl'),
+    asConfiguration: ({ connectionId, path }) => configurations.show(connectionId, path),
     subtreeHistory: ({ path }) => activity.showHistory(path),
     copyPath: ({ path }) => void copy(path),
     copyName: ({ path }) => void copy(nodeName(path)),
@@ -61,9 +80,9 @@ export function useNodeCommands(): NodeCommands {
   };
 
   function item(id: NodeCommandId, node: Node, readOnly: boolean, tree: boolean): MenuItem {
-    const { icon, danger, treeKeys } = commandRow(id) ?? {};
+    const { icon, danger, keys, treeKeys } = commandRow(id) ?? {};
     return {
-      id, icon, danger, label: any(`tree.menu.${id}`) ?? t(`command.${id}`), keys: tree && treeKeys ? commands.keysShown(id) : undefined,
+      id, icon, danger, label: any(`tree.menu.${id}`) ?? t(`command.${id}`), keys: (tree ? treeKeys : keys) ? commands.keysShown(id) : undefined,
       disabled: !canDo(id, { path: node.path, readOnly }), run: () => does[id](node),
     };
   }

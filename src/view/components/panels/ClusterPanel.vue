@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The servers of the connect string, each asked for itself: who leads, who lags, who does not answer and why. */
 import { RefreshCw, ServerOff } from '@lucide/vue';
-import { computed, onActivated, onBeforeUnmount, onDeactivated, onMounted } from 'vue';
+import { computed } from 'vue';
 import type { ServerStatus } from '../../../contract/cluster.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -13,7 +13,9 @@ import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import IconButton from '../base/IconButton.vue';
 import Spinner from '../base/Spinner.vue';
+import Term from '../base/Term.vue';
 import Tooltip from '../base/Tooltip.vue';
+import { whileOnScreen } from '../base/use-on-screen.ts';
 import ClusterRow from './ClusterRow.vue';
 import EnsembleNews from './EnsembleNews.vue';
 import { CLUSTER_COLUMNS, NUMERIC_COLUMNS } from './cluster-columns.ts';
@@ -47,24 +49,14 @@ const pace = computed(() => {
   return every === 0 ? t('panels.clusterPanel.byHand') : t('panels.clusterPanel.every', { time: duration(every) });
 });
 
-let looking = false;
-function look(on: boolean): void {
-  if (looking === on) return;
-  looking = on;
-  if (on) cluster.look(connectionId);
-  else cluster.leave(connectionId);
-}
-onMounted(() => look(true));
-onActivated(() => look(true));
-onDeactivated(() => look(false));
-onBeforeUnmount(() => look(false));
+whileOnScreen(() => cluster.look(connectionId), () => cluster.leave(connectionId));
 </script>
 
 <template>
   <section class="cluster-panel" :aria-label="t('panels.clusterPanel.label', { name })">
     <div class="toolbar">
       <span v-if="servers.length > 0" :class="{ short: up < servers.length }">
-        {{ t('panels.clusterPanel.quorum', { up, all: servers.length }) }}
+        <Term word="quorum">{{ t('panels.clusterPanel.quorum', { up, all: servers.length }) }}</Term>
       </span>
       <span v-if="summary" class="mono summary" :class="{ none: !leader }">{{ summary }}</span>
       <span class="fill" />
@@ -150,9 +142,27 @@ onBeforeUnmount(() => look(false));
   outline-offset: -2px;
 }
 
+/* Columns keep their places while roles and figures change. */
 table {
-  min-width: 100%;
+  width: max(100%, 1190px);
+  table-layout: fixed;
   white-space: nowrap;
+}
+
+th.server {
+  width: 260px;
+}
+
+th.role {
+  width: 96px;
+}
+
+th.zxid {
+  width: 112px;
+}
+
+th.version {
+  width: 84px;
 }
 
 th {
@@ -174,6 +184,36 @@ th.numeric {
 
 /* The counter is the second half of the zxid, which stays. */
 @container (max-width: 1160px) {
+  table {
+    width: max(100%, 900px);
+  }
+
+  th.server {
+    width: 208px;
+  }
+
+  th.role {
+    width: 80px;
+  }
+
+  th.zxid {
+    width: 86px;
+  }
+
+  th.version {
+    width: 52px;
+  }
+
+  th.epoch,
+  th.lag {
+    width: 46px;
+  }
+
+  th.connections,
+  th.outstanding {
+    width: 78px;
+  }
+
   th {
     padding-inline: 5px;
   }

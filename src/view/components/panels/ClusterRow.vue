@@ -11,11 +11,12 @@ import { useLabStore } from '../../stores/lab.ts';
 import Badge from '../base/Badge.vue';
 import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
+import Term from '../base/Term.vue';
 import { useServerMenu } from '../lab/use-server-menu.ts';
 import { CLUSTER_COLUMNS } from './cluster-columns.ts';
 
 const { server, all, profileId } = defineProps<{ server: ServerStatus; all: readonly ServerStatus[]; profileId: string }>();
-const { t, any, count } = useText();
+const { t, any, cause, count } = useText();
 const { number, duration } = useFormat();
 const labs = useLabStore();
 const menuOf = useServerMenu(false);
@@ -42,16 +43,17 @@ const show = (value: number | null): string => (value === null ? '–' : number(
 
 const latency = computed(() => {
   const value = server.latencyMs;
-  if (value === null) return '–';
-  const one = (ms: number): string => number(Math.round(ms * 100) / 100);
-  return t('panels.clusterPanel.latencyValue', { min: one(value.min), avg: one(value.avg), max: one(value.max) });
+  if (value === null) return { shown: '–', range: undefined };
+  // Below ten, tenths tell servers apart.
+  const avg = number(value.avg < 10 ? Math.round(value.avg * 10) / 10 : Math.round(value.avg));
+  return { shown: t('panels.clusterPanel.latencyValue', { avg }), range: t('panels.clusterPanel.latencyRange', { min: number(value.min), max: number(value.max) }) };
 });
 const why = computed(() => {
   const known = local.value?.server.failure?.reason;
   const ended = known === undefined || endedHere.value !== 'failed' ? undefined : any(known.key, known.params);
   if (endedHere.value !== null) return ended ?? t(`lab.endedHere.${endedHere.value}`);
   if (server.failure !== null) {
-    const message = any(`error.${server.failure.code}`) ?? server.failure.message;
+    const message = any(`error.${server.failure.code}`) ?? cause(server.failure.message);
     const hint = server.failure.hint === null ? undefined : any(server.failure.hint);
     return hint === undefined ? message : t('panels.clusterPanel.failureHint', { message, hint });
   }
@@ -68,7 +70,7 @@ const refused = computed(() => (server.refused.length === 0 ? '' : t('panels.clu
     <th scope="row" class="server">
       <span class="cell">
         <span class="light" :class="[reach, { rests, degraded: server.role === 'read-only' }]" :title="t(`panels.clusterPanel.reach.${reach}`)" />
-        <span class="mono selectable">{{ server.server }}</span>
+        <span class="mono selectable truncate" :title="server.server">{{ server.server }}</span>
         <span v-if="answers && outliers.size > 0" class="mark" :title="odd"><TriangleAlert :size="13" aria-hidden="true" /><span class="sr-only">{{ odd }}</span></span>
         <Badge v-if="server.current" tone="accent" :icon="MapPin" :title="t('panels.clusterPanel.here')"><span class="here">{{ t('panels.clusterPanel.here') }}</span></Badge>
         <Menu v-if="local" :items="menuOf(local.lab, local.server)">
@@ -81,14 +83,17 @@ const refused = computed(() => (server.refused.length === 0 ? '' : t('panels.clu
       <td class="role">
         <span class="cell">
           <Crown v-if="server.role === 'leader'" class="crown" :size="13" aria-hidden="true" />
-          <span :class="{ strong: server.role === 'leader', degraded: server.role === 'read-only' }" :title="synced">{{ server.role === null ? t('common.unknown') : t(`panels.clusterPanel.roles.${server.role}`) }}</span>
+          <span :class="{ strong: server.role === 'leader', degraded: server.role === 'read-only' }" :title="synced">
+            <Term v-if="server.role === 'observer'" word="observer">{{ t('panels.clusterPanel.roles.observer') }}</Term>
+            <template v-else>{{ server.role === null ? t('common.unknown') : t(`panels.clusterPanel.roles.${server.role}`) }}</template>
+          </span>
         </span>
       </td>
       <td class="mono selectable">{{ server.zxid === null ? '–' : formatId(server.zxid) }}</td>
       <td class="figure" :class="{ odd: titleOf('epoch') }" :title="titleOf('epoch')">{{ show(server.epoch) }}</td>
       <td class="figure counter">{{ show(server.counter) }}</td>
       <td class="figure" :class="{ odd: titleOf('lag') }" :title="titleOf('lag')">{{ show(server.lag) }}</td>
-      <td class="figure" :class="{ odd: titleOf('latency') }" :title="titleOf('latency')">{{ latency }}</td>
+      <td class="figure" :class="{ odd: titleOf('latency') }" :title="[titleOf('latency'), latency.range].filter(Boolean).join(', ')">{{ latency.shown }}</td>
       <td class="figure" :class="{ odd: titleOf('roundTrip') }" :title="titleOf('roundTrip')">
         {{ server.roundTripMs === null ? '–' : duration(server.roundTripMs) }}
       </td>

@@ -1,35 +1,39 @@
 <script setup lang="ts">
 /** One entry of the feed on one line: when, what, where. */
-import { CirclePlus, Eraser, Link2, Link2Off, Pencil, Trash2, TriangleAlert, Zap } from '@lucide/vue';
+import { CircleDot, CirclePlus, Eraser, Link2, Link2Off, Pencil, Trash2, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
 import { formatId } from '../../../model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { FeedEntry } from '../../stores/feed.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import { toneOf, whatOf, type Tone } from './feed-text.ts';
+import { toneOf, whatOf, whoseOf, type Tone } from './feed-text.ts';
 
 const { entry, showPath = true } = defineProps<{ entry: FeedEntry; showPath?: boolean | undefined }>();
 const text = useText();
-const { t } = text;
+const { t, cause } = text;
 const { time, dateTime } = useFormat();
 const workbench = useWorkbenchStore();
 
 const tone = computed(() => toneOf(entry));
-const icons: Record<Tone, typeof Zap> = {
-  plain: Zap, created: CirclePlus, deleted: Trash2, changed: Zap, session: Link2, bad: Link2Off, gap: TriangleAlert, write: Pencil,
+const icons: Record<Tone, typeof CircleDot> = {
+  plain: CircleDot, created: CirclePlus, deleted: Trash2, changed: CircleDot, session: Link2, bad: Link2Off, gap: TriangleAlert, write: Pencil,
 };
 const icon = computed(() => (entry.type.endsWith('Removed') ? Eraser : icons[tone.value]));
 const ms = computed(() => String(entry.atMs % 1000).padStart(3, '0'));
 const where = computed(() => {
   const { detail, server } = entry;
-  if (server === null || entry.path !== null || detail?.includes(server)) return detail ?? '';
-  return detail === null ? server : `${detail} · ${server}`;
+  const whose = whoseOf(entry, text);
+  if (whose !== null) return whose;
+  const said = detail === null ? '' : cause(detail);
+  if (server === null || entry.path !== null || detail?.includes(server)) return said;
+  return said === '' ? server : `${said} · ${server}`;
 });
 </script>
 
 <template>
-  <div class="feed-line" :class="tone">
+  <div class="feed-line" :class="[tone, { yours: entry.watchId !== null }]">
     <time class="numeric" :title="dateTime(entry.atMs)">{{ time(entry.atMs) }}<span class="ms">.{{ ms }}</span></time>
     <component :is="icon" class="icon" :size="13" aria-hidden="true" />
     <span class="what" :title="entry.type">{{ whatOf(entry, text) }}</span>
@@ -40,7 +44,7 @@ const where = computed(() => {
       :title="t('panels.feedPanel.open', { path: entry.path })"
       @click="workbench.openNode(entry.connectionId, entry.path)"
     >
-      {{ entry.path }}
+      {{ visible(entry.path) }}
     </button>
     <slot />
     <span class="detail truncate" :title="where">{{ tone === 'gap' ? t('panels.feedPanel.gapText') : where }}</span>
@@ -92,6 +96,10 @@ time {
   flex: 1 1 0;
   min-width: 0;
   color: var(--text-muted);
+}
+
+.yours .detail {
+  color: var(--accent);
 }
 
 .zxid {

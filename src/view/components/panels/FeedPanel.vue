@@ -27,7 +27,7 @@ const toasts = useToastsStore();
 
 const LINE_PX = 24;
 const VALUES_PX = 132;
-const KINDS = ['all', 'watch', 'session', 'write'] as const;
+const KINDS = ['all', 'yours', 'watch', 'session', 'write'] as const;
 
 const kind = ref<(typeof KINDS)[number]>('all');
 const pathFilter = ref<string>('');
@@ -49,7 +49,7 @@ const options = computed(() => KINDS.map((value) => ({ value, label: t(`panels.f
 /** Holes and gaps pass every filter: nobody knows what would have been in them. */
 function passes(row: FeedRow): boolean {
   if (isMissing(row) || row.kind === 'gap') return true;
-  if (kind.value !== 'all' && row.kind !== kind.value) return false;
+  if (kind.value === 'yours' ? row.watchId === null : kind.value !== 'all' && row.kind !== kind.value) return false;
   return pathFilter.value === '' || (row.path?.includes(pathFilter.value) ?? false);
 }
 const rows = computed(() => {
@@ -76,7 +76,7 @@ function pause(): void {
   frozen.value = frozen.value === null ? live.value : null;
 }
 
-feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.historyFailed'), thrown));
+feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.historyFailed'), thrown, connectionId));
 </script>
 
 <template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** One request on one line, in the grid of RequestsPanel. */
 import { computed } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { RequestEntry } from '../../stores/requests.ts';
@@ -28,7 +29,7 @@ const ms = computed(() => String(entry.atMs % 1000).padStart(3, '0'));
       :title="t('panels.requestsPanel.open', { path: entry.path })"
       @click="workbench.openNode(entry.connectionId, entry.path)"
     >
-      {{ entry.path }}
+      {{ visible(entry.path) }}
     </button>
     <span v-else />
     <span class="result truncate" :title="any(`error.${entry.result}`)">{{ entry.result }}</span>

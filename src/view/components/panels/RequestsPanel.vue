@@ -50,7 +50,7 @@ function open(row: RequestRow): void {
   if (!isMissing(row) && row.path !== null) workbench.openNode(connectionId, row.path);
 }
 
-requests.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.historyFailed'), thrown));
+requests.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.historyFailed'), thrown, connectionId));
 </script>
 
 <template>

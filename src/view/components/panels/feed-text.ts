@@ -24,8 +24,15 @@ export function toneOf({ kind, type }: FeedEntry): Tone {
 /** What happened, in a few words; a type that is not known here is shown as it came. */
 export function whatOf({ kind, type }: FeedEntry, text: Text): string {
   if (kind === 'gap') return text.t('panels.feedPanel.gap');
-  const word = text.any(`panels.feedPanel.types.${type}`) ?? type;
-  return kind === 'write' ? text.t('panels.feedPanel.write', { type: word }) : word;
+  return text.any(`panels.feedPanel.${kind === 'write' ? 'wrote' : 'types'}.${type}`) ?? type;
+}
+
+/** Whose watch an event came to, as a few words; null for what is no watch event. */
+export function whoseOf({ kind, watchId, watchKind }: FeedEntry, { t }: Text): string | null {
+  if (kind !== 'watch') return null;
+  if (watchId === null || watchKind === undefined) return t('panels.feedPanel.apps');
+  const once = watchKind !== 'persistent' && watchKind !== 'recursive';
+  return t(once ? 'panels.feedPanel.yoursGone' : 'panels.feedPanel.yours', { kind: t(`node.watch.kinds.${watchKind}`) });
 }
 
 export const hasValues = (entry: FeedEntry): boolean => entry.before !== undefined || entry.after !== undefined;

@@ -41,12 +41,10 @@ export function useEnsembleNews(connectionId: () => string): EnsembleNewsUse {
     try {
       const places = await cluster.places(connectionId());
       if (profile.value === undefined) return;
-      const draft = draftOf(profile.value);
-      const savedAuth = profile.value.auth.filter(({ hasSecret }) => hasSecret).map(({ id }) => id);
-      const access = { ...draft.access, addresses: [...draft.access.addresses, ...places] };
-      dialogs.open({ kind: 'connection', draft: { ...draft, access }, savedAuth, atAddresses: true });
+      const { access } = profile.value;
+      dialogs.editProfile(profile.value, { access: { ...access, addresses: [...access.addresses, ...places] } }, true);
     } catch (thrown) {
-      toasts.fail(t('panels.clusterPanel.news.enterFailed'), thrown);
+      toasts.fail(t('panels.clusterPanel.news.enterFailed'), thrown, connectionId());
     }
   }
 
@@ -55,9 +53,9 @@ export function useEnsembleNews(connectionId: () => string): EnsembleNewsUse {
     if (profile.value === undefined || connectString == null) return;
     try {
       await profiles.save({ ...draftOf(profile.value), connectString });
-      toasts.say(t('panels.clusterPanel.news.takenOver'));
+      toasts.say(t('panels.clusterPanel.news.takenOver'), 'success', undefined, connectionId());
     } catch (thrown) {
-      toasts.fail(t('panels.clusterPanel.news.takeOverFailed'), thrown);
+      toasts.fail(t('panels.clusterPanel.news.takeOverFailed'), thrown, connectionId());
     }
   }
 
@@ -80,7 +78,7 @@ export function useUnknownNamesNote(connectionId: () => string): void {
     const profileId = connections.byId.get(connectionId())?.profileId ?? '';
     if (text === '' || !sayOnce(`names.${profileId}`, (news.value?.unknownNames ?? []).join())) return;
     const action = { label: t('panels.clusterPanel.news.enter'), run: () => void enterAddresses() };
-    shown = toasts.note(t('panels.clusterPanel.news.unknownNote', { unknown: text }), action);
+    shown = toasts.note(t('panels.clusterPanel.news.unknownNote', { unknown: text }), action, connectionId());
   }, { immediate: true });
   onScopeDispose(dismiss);
 }

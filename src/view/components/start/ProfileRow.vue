@@ -3,6 +3,7 @@
 import { Copy, Ellipsis, FilePen, FolderOpen, Link2, Lock, Trash2 } from '@lucide/vue';
 import { computed } from 'vue';
 import type { Profile } from '../../../contract/connections.ts';
+import { briefConnectString } from '../../base/connect-string.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
@@ -16,7 +17,13 @@ import Spinner from '../base/Spinner.vue';
 import type { MenuItem } from '../base/menu-item.ts';
 import HealthLine from '../health/HealthLine.vue';
 
-const { profile } = defineProps<{ profile: Profile; isOpen: boolean; busy: boolean }>();
+const { profile } = defineProps<{
+  profile: Profile;
+  /** Named where it does not stand under it. */
+  group: string | null;
+  isOpen: boolean;
+  busy: boolean;
+}>();
 const emit = defineEmits<{ open: []; edit: []; duplicate: []; remove: []; copy: [] }>();
 const { t } = useText();
 const { ago, dateTime } = useFormat();
@@ -46,11 +53,12 @@ const menu = computed<MenuItem[]>(() => [
           <Spinner v-if="busy" :size="10" />
           <ColourDot v-else :colour="profile.colour" :size="9" />
           <span class="truncate">{{ profile.name }}</span>
+          <span v-if="group" class="of truncate">{{ group }}</span>
         </button>
         <span v-if="isOpen" class="is-open">{{ t('start.opened') }}</span>
       </td>
       <td class="servers">
-        <span class="mono truncate" :title="profile.connectString">{{ profile.connectString }}</span>
+        <span class="mono truncate" :title="profile.connectString">{{ briefConnectString(profile.connectString) }}</span>
         <HealthLine v-if="ensemble" class="ensemble" :view="ensemble" />
       </td>
       <td class="environment">
@@ -95,6 +103,12 @@ td {
   border-radius: var(--radius-s);
   font-weight: var(--weight-medium);
   vertical-align: middle;
+}
+
+.of {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+  font-weight: 400;
 }
 
 .name:has(.is-open) .open {

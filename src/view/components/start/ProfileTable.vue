@@ -42,6 +42,7 @@ const { t } = useText();
         v-for="profile in group.profiles"
         :key="profile.id"
         :profile="profile"
+        :group="group.key === 'recent' ? profile.group : null"
         :is-open="openIds.has(profile.id)"
         :busy="busyId === profile.id"
         @open="emit('open', profile)"

@@ -1,4 +1,4 @@
-/** Saved connections as the start page shows them: filtered, the recent ones first, the rest by group. */
+/** Saved connections as the start page shows them: filtered, the recent ones first, the rest by group. Each stands in one place. */
 
 import type { Profile } from '../../../contract/connections.ts';
 
@@ -9,7 +9,7 @@ export interface ProfileGroup {
 }
 
 const RECENT_MAX = 4;
-/** With fewer connections than this, a list of recent ones only repeats them. */
+/** Fewer connections than this are seen at a glance as they are. */
 const RECENT_FROM = 6;
 
 export interface GroupTitles {
@@ -23,14 +23,17 @@ export function matchesSearch(profile: Profile, search: string): boolean {
   return search.toLowerCase().split(/\s+/).every((word) => text.includes(word));
 }
 
+function recentOf(profiles: readonly Profile[]): readonly Profile[] {
+  if (profiles.length < RECENT_FROM) return [];
+  const opened = profiles.filter(({ lastOpenedMs }) => lastOpenedMs !== null);
+  return opened.sort((a, b) => (b.lastOpenedMs ?? 0) - (a.lastOpenedMs ?? 0)).slice(0, RECENT_MAX);
+}
+
 /** @param collator orders names and groups in the person's language */
 export function groupProfiles(profiles: readonly Profile[], search: string, titles: GroupTitles, collator: Intl.Collator): ProfileGroup[] {
-  const found = profiles.filter((profile) => matchesSearch(profile, search)).sort((a, b) => collator.compare(a.name, b.name));
-  const groups: ProfileGroup[] = [];
-  if (search.trim() === '' && profiles.length >= RECENT_FROM) {
-    const recent = profiles.filter(({ lastOpenedMs }) => lastOpenedMs !== null).sort((a, b) => (b.lastOpenedMs ?? 0) - (a.lastOpenedMs ?? 0));
-    if (recent.length > 0) groups.push({ key: 'recent', title: titles.recent, profiles: recent.slice(0, RECENT_MAX) });
-  }
+  const recent = search.trim() === '' ? recentOf(profiles) : [];
+  const found = profiles.filter((profile) => matchesSearch(profile, search) && !recent.includes(profile)).sort((a, b) => collator.compare(a.name, b.name));
+  const groups: ProfileGroup[] = recent.length === 0 ? [] : [{ key: 'recent', title: titles.recent, profiles: recent }];
   const names = [...new Set(found.flatMap(({ group }) => (group === null ? [] : [group])))].sort((a, b) => collator.compare(a, b));
   for (const name of names) groups.push({ key: `group ${name}`, title: name, profiles: found.filter(({ group }) => group === name) });
   const rest = found.filter(({ group }) => group === null);

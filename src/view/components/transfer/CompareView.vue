@@ -5,6 +5,7 @@
  */
 import { ArrowLeft, ArrowRight, ChevronDown, ChevronRight, RefreshCw, X } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { chosenNodes, hasTickAbove, isTicked, type ChosenNode } from '../../base/difference-choice.ts';
 import { differenceRows, type DifferenceRow } from '../../base/difference-tree.ts';
@@ -256,13 +257,13 @@ async function again(): Promise<void> {
             :model-value="isTicked(ticked, row.path)"
             @click.stop
             @update:model-value="(on) => tick(row.path, on)" />
-          <span class="name mono truncate" :class="row.item?.action" :title="row.path || undefined">{{ row.name }}</span>
+          <span class="name mono truncate" :class="row.item?.action" :title="visible(row.path) || undefined">{{ visible(row.name) }}</span>
           <span class="what truncate" :class="{ numeric: row.item === null }">{{ whatOf(row) }}</span>
         </RowList>
       </div>
       <div class="sides">
         <div v-if="one" class="one">
-          <span class="mono truncate selectable path">{{ one.path || t('transfer.items.root') }}</span>
+          <span class="mono truncate selectable path">{{ visible(one.path) || t('transfer.items.root') }}</span>
           <Button size="small" :icon="ArrowLeft" :disabled="!writable(work?.a)" :title="whyNot(work?.a)" @click="applyOne('a')">{{ t('transfer.compare.oneToA') }}</Button>
           <Button size="small" :icon="ArrowRight" :disabled="!writable(work?.b)" :title="whyNot(work?.b)" @click="applyOne('b')">{{ t('transfer.compare.oneToB') }}</Button>
         </div>

@@ -1,21 +1,25 @@
 <script setup lang="ts">
-/** A file on the machine where Zooscope runs: typed, chosen with the system's dialog where there is one, or of the folder for exports. */
-import { computed, ref, shallowRef, watch } from 'vue';
+/**
+ * A file on the machine where Zooscope runs: typed, chosen with the system's dialog where there is one, brought by the
+ * browser, or of the folder for exports.
+ */
+import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { failureOf } from '../../stores/backend.ts';
+import { failureOf, isCancelled } from '../../stores/backend.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useArrivalsStore } from '../../stores/arrivals.ts';
 import { useTransfersStore, type ExportFiles } from '../../stores/transfers.ts';
 import Button from '../base/Button.vue';
 import TextField from '../base/TextField.vue';
+import { pickFile } from '../node/files.ts';
 
 const { mode } = defineProps<{ mode: 'open' | 'save' }>();
 const file = defineModel<string>({ required: true });
 /** The system's dialog has asked whether the file may be replaced: nobody has to answer twice. */
 const emit = defineEmits<{ replace: [agreed: boolean] }>();
 const { t } = useText();
-const { bytes, dateTime } = useFormat();
+const { bytes, dateTime, number } = useFormat();
 const transfers = useTransfersStore();
 const app = useAppStore();
 const arrivals = useArrivalsStore();
@@ -24,6 +28,10 @@ const SHOWN_MAX = 6;
 const found = shallowRef<ExportFiles | null>(null);
 const problem = ref<string>('');
 const hasDialog = computed(() => app.info?.host === 'electron');
+const uploads = computed(() => mode === 'open' && app.info?.host === 'web');
+/** How much of a file has come from the browser; null: none is on its way. */
+const arrived = ref<number | null>(null);
+let stop: AbortController | null = null;
 const recent = computed(() => found.value?.files.slice(0, SHOWN_MAX) ?? []);
 
 let agreed: string | null = null;
@@ -47,8 +55,31 @@ async function browse(): Promise<void> {
   }
 }
 
+/** Brings a file from the browser's machine. @param chosen null: none was chosen */
+async function bring(chosen: File | null): Promise<void> {
+  if (chosen === null || arrived.value !== null) return;
+  stop = new AbortController();
+  problem.value = '';
+  arrived.value = 0;
+  try {
+    file.value = await transfers.upload(chosen, (part) => (arrived.value = part), stop.signal);
+  } catch (thrown) {
+    if (!isCancelled(thrown)) problem.value = failureOf(thrown).message;
+  } finally {
+    arrived.value = null;
+  }
+}
+const upload = async (): Promise<void> => bring(await pickFile());
+onBeforeUnmount(() => stop?.abort());
+
 /** The window does not take what this field has taken. */
 function onDrop(event: DragEvent): void {
+  const [brought] = event.dataTransfer?.files ?? [];
+  if (uploads.value && brought !== undefined) {
+    event.preventDefault();
+    void bring(brought);
+    return;
+  }
   const [dropped] = mode === 'open' ? arrivals.pathsOf(event.dataTransfer?.files ?? []) : [];
   if (dropped === undefined) return;
   event.preventDefault();
@@ -62,10 +93,12 @@ const nameOf = (path: string): string => path.slice(Math.max(path.lastIndexOf('/
 </script>
 
 <template>
-  <div class="file" @drop="onDrop">
+  <div class="file" @dragover="uploads && $event.preventDefault()" @drop="onDrop">
     <div class="row">
       <TextField v-model="file" class="name" mono :label="t('transfer.form.file')" :hint="t('transfer.form.fileHint')" :problem="problem || undefined" />
       <Button v-if="hasDialog" class="browse" @click="browse">{{ t('transfer.form.browse') }}</Button>
+      <Button v-if="uploads && arrived === null" class="browse" :title="t('transfer.form.uploadHint')" @click="upload">{{ t('transfer.form.upload') }}</Button>
+      <Button v-else-if="uploads" class="browse numeric" @click="stop?.abort()">{{ t('transfer.form.uploading', { part: number(Math.floor(100 * (arrived ?? 0))) }) }}</Button>
     </div>
     <div v-if="recent.length > 0" class="recent">
       <p class="caption truncate">{{ t('transfer.form.recentFiles', { folder: found?.folder ?? '' }) }}</p>

@@ -2,6 +2,7 @@
 /** One node of a job: what is done with it, where it is, what differs or why it was left. */
 import { CircleMinus, CirclePlus, CircleX, Equal, Pencil, SkipForward } from '@lucide/vue';
 import { computed } from 'vue';
+import { harmless, visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { TransferItem } from '../../stores/transfers.ts';
@@ -22,8 +23,8 @@ const name = computed(() => (item.path === '' ? t('transfer.items.root') : item.
     <component :is="ICONS[item.action]" :size="13" aria-hidden="true" />
     <span class="truncate">{{ t(`transfer.${words}.${item.action}`) }}</span>
   </span>
-  <span class="path mono" :title="item.path"><span class="parent">{{ parent }}</span><span class="name">{{ name }}</span></span>
-  <span class="what truncate" :title="item.message ?? undefined">{{ what(item) }}</span>
+  <span class="path mono" :title="visible(item.path)"><span class="parent">{{ visible(parent) }}</span><span class="name">{{ visible(name) }}</span></span>
+  <span class="what truncate" :title="item.message === null ? undefined : harmless(item.message)">{{ harmless(what(item)) }}</span>
   <span class="size numeric">{{ item.dataLength > 0 ? bytes(item.dataLength) : '' }}</span>
 </template>
 

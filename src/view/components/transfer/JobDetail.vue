@@ -21,6 +21,7 @@ import OtherPolicy from './OtherPolicy.vue';
 import { saveAsFile } from '../node/files.ts';
 import { useItemWhat } from './item-what.ts';
 import { readRate } from './transfer-form.ts';
+import { useDownload } from './use-download.ts';
 import { below, endsAtOthers, kindOfJob, nodeOfJob, pathsOfJob } from './job-words.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
@@ -32,6 +33,7 @@ const workbench = useWorkbenchStore();
 const activity = useActivityStore();
 const toasts = useToastsStore();
 const what = useItemWhat();
+const download = useDownload();
 
 /** Work on one subtree, from nowhere and to nowhere. */
 const ONE_PLACE = { delete: true, setAcl: true, undo: true } as const;
@@ -113,6 +115,7 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
       <Button v-if="job.state === 'running' || job.state === 'waiting'" size="small" :icon="Pause" @click="control('pause')">{{ t('transfer.job.pause') }}</Button>
       <Button v-if="canResume(job)" size="small" :variant="endsAtOthers(job) ? 'secondary' : 'primary'" :icon="Play" @click="control('resume')">{{ t('transfer.job.resume') }}</Button>
       <Button v-if="running" size="small" :icon="Square" @click="control('cancel')">{{ t('transfer.job.cancel') }}</Button>
+      <Button v-if="download.isOffered(job)" size="small" variant="primary" :icon="Download" @click="download.take(job)">{{ t('transfer.job.download') }}</Button>
       <Button v-if="job.operationId !== null" size="small" :icon="Undo2" @click="activity.showHistory('', job.operationId)">{{ t('transfer.job.undo') }}</Button>
       <Button v-if="!running" size="small" variant="ghost" :icon="Trash2" @click="control('forget')">{{ t('transfer.job.forget') }}</Button>
     </header>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** How far a job is: a bar where the end is known, the numbers, the node that it is at. */
 import { computed } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { isRunning, type TransferJob } from '../../stores/transfers.ts';
@@ -43,7 +44,7 @@ const numbers = computed(() => {
     <p class="numbers numeric">
       <span v-for="part in numbers" :key="part">{{ part }}</span>
     </p>
-    <p v-if="running && job.at !== null" class="at mono truncate">{{ job.at }}</p>
+    <p v-if="running && job.at !== null" class="at mono truncate">{{ visible(job.at) }}</p>
   </div>
 </template>
 

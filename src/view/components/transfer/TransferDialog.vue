@@ -4,10 +4,10 @@
  * then the job itself. Must hold: nothing is written that was not previewed; on production the name has to be typed.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
+import { isTyped, visible } from '../../../model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { nodeName } from '../../../model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useActivityStore } from '../../stores/activity.ts';
 import { failureOf } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { isRunning, useTransfersStore, type TransferWork } from '../../stores/transfers.ts';
@@ -15,17 +15,21 @@ import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
+import { useOtherEnd } from './use-other-end.ts';
 import PreviewPane from './PreviewPane.vue';
 import TransferFields from './TransferFields.vue';
 import { routeOfJob } from './job-words.ts';
-import { mayRemoveExtra, newForm, otherPath, readRate, workOf, type TransferForm, type TransferKind } from './transfer-form.ts';
+import { mayRemoveExtra, newForm, readRate, workOf, type TransferForm, type TransferKind } from './transfer-form.ts';
+import { useJobEnd } from './use-job-end.ts';
 
 type WritingWork = Exclude<TransferWork, { kind: 'export' | 'compare' }>;
 
-const { kind, connectionId, path, ready = null } = defineProps<{
+const { kind, connectionId, path, only = undefined, ready = null } = defineProps<{
   kind: TransferKind;
   connectionId: string;
   path: string;
+  /** Of an export or a copy: these below the path, relative. */
+  only?: readonly string[] | undefined;
   /** A work that is whole: its preview is made at once. */
   ready?: WritingWork | null | undefined;
 }>();
@@ -33,17 +37,12 @@ const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const transfers = useTransfersStore();
 const connections = useConnectionsStore();
-const activity = useActivityStore();
+const showEnd = useJobEnd();
 
-const here = connections.byId.get(connectionId);
-/** What comes out of a file goes, unless a person says otherwise, to where it was. */
-const fromFile = here?.source === undefined ? null : {
-  otherId: connections.list.find((state) => !state.readOnly)?.connectionId ?? '',
-  otherPath: `${here.chroot}${path === '/' ? '' : path}` || '/',
-};
-const form = ref<TransferForm>(newForm(connectionId, path, kind, fromFile));
+const other = useOtherEnd({ kind, connectionId, path, many: only !== undefined });
+const form = ref<TransferForm>(newForm({ otherId: other.id, otherPath: other.pathAt(other.id) }));
 watch(() => form.value.otherId, (now, before) => {
-  const suggested = (id: string): string => fromFile?.otherPath ?? otherPath(kind, path, id === connectionId);
+  const suggested = other.pathAt;
   // What was typed stays.
   if (form.value.otherPath === suggested(before)) form.value.otherPath = suggested(now);
 });
@@ -60,7 +59,7 @@ const reads = computed(() => kind === 'export' || kind === 'compare');
 const name = computed(() => nodeName(path) || '/');
 const asked = computed<TransferWork | null>(() => {
   const { value } = form;
-  return workOf(kind, connectionId, path, mayRemoveExtra(value) ? value : { ...value, removeExtra: false });
+  return workOf(kind, connectionId, path, mayRemoveExtra(value) ? value : { ...value, removeExtra: false }, only ?? null);
 });
 const preview = computed(() => (previewId.value === null ? undefined : transfers.byId.get(previewId.value)));
 const changes = computed(() => (preview.value === undefined ? 0 : preview.value.counts.create + preview.value.counts.change + preview.value.counts.remove));
@@ -68,14 +67,14 @@ const targetName = computed(() => (work.value === null ? '' : nodeName(work.valu
 const target = computed(() => connections.byId.get(work.value?.connectionId ?? ''));
 const production = computed(() => target.value?.environment === 'production');
 const mayWrite = computed(
-  () => preview.value?.state === 'done' && changes.value > 0 && (!production.value || typed.value === targetName.value) && target.value?.readOnly === false,
+  () => preview.value?.state === 'done' && changes.value > 0 && (!production.value || isTyped(typed.value, targetName.value)) && target.value?.readOnly === false,
 );
 /** What the button says that it does: a work that came whole is a part of a comparison, or a deletion. */
 const does = computed(() => {
   if (kind === 'import' || kind === 'move' || kind === 'setAcl' || kind === 'delete') return kind;
   return isPart ? 'apply' : 'copy';
 });
-const titleKey = computed(() => (isPart ? t('transfer.compare.apply') : t(`transfer.titles.${kind}`, { name: name.value })));
+const titleKey = computed(() => (isPart ? t('transfer.compare.apply') : t(`transfer.titles.${kind}`, { name: only === undefined ? visible(name.value) : count('transfer.chosenNodes', only.length) })));
 
 async function trying(run: () => Promise<void>): Promise<void> {
   busy.value = true;
@@ -96,7 +95,7 @@ function begin(): Promise<void> {
     if (wanted === null || refused.value) return;
     if (wanted.kind === 'export' || wanted.kind === 'compare') {
       const job = await transfers.read(wanted, false, readRate(form.value.rate));
-      activity.showJob(job.jobId);
+      await showEnd(job);
       emit('close');
       return;
     }
@@ -121,7 +120,8 @@ function write(): Promise<void> {
   return trying(async () => {
     if (!mayWrite.value || work.value === null) return;
     const job = await transfers.write(work.value, previewId.value, readRate(form.value.rate));
-    activity.showJob(job.jobId);
+    if (ready === null) other.remember(work.value);
+    await showEnd(job);
     emit('close');
   });
 }
@@ -150,16 +150,16 @@ if (kind === 'export') {
 
 <template>
   <Dialog v-model:open="open" persistent :title="titleKey" :width="work === null ? 620 : 860">
-    <p v-if="!preview" class="path mono selectable">{{ path }}</p>
-    <p v-else class="path route selectable">
+    <p v-if="!preview && kind !== 'import'" class="path mono selectable">{{ visible(path) }}</p>
+    <p v-else-if="preview" class="path route selectable">
       <span v-for="(end, i) in routeOfJob(preview)" :key="i" class="end">
         <span v-if="i > 0" aria-hidden="true">→</span>
         <strong v-if="end.name">{{ end.name }}</strong>
-        <span class="mono">{{ end.place }}</span>
+        <span class="mono">{{ visible(end.place) }}</span>
       </span>
     </p>
     <form v-if="work === null" @submit.prevent="begin">
-      <TransferFields v-model="form" :kind="kind" @refused="refused = $event" />
+      <TransferFields v-model="form" :kind="kind" :path="path" :many="only !== undefined" @refused="refused = $event" />
     </form>
     <template v-else>
       <p class="nothing-yet">{{ t('transfer.preview.title') }}</p>
@@ -169,7 +169,7 @@ if (kind === 'export') {
         v-model="typed"
         class="typed"
         mono
-        :label="t('transfer.preview.typeName', { name: targetName, connection: target?.name ?? '' })"
+        :label="t('transfer.preview.typeName', { name: visible(targetName), connection: target?.name ?? '' })"
         @keydown.enter="write"
       />
     </template>

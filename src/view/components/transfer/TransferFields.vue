@@ -3,31 +3,47 @@
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { ExportFileInfo } from '../../../contract/transfer.ts';
 import type { Failure } from '../../../contract/shapes.ts';
+import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf } from '../../stores/backend.ts';
 import { useAppStore } from '../../stores/app.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
 import { useTransfersStore } from '../../stores/transfers.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import FileField from './FileField.vue';
+import ImportTarget from './ImportTarget.vue';
 import LiveSideFields from './LiveSideFields.vue';
-import { ACL_MODES, compressionOf, COMPRESSIONS, mayRemoveExtra, POLICIES, readAclText, withEnding, type TransferForm, type TransferKind } from './transfer-form.ts';
+import { ACL_MODES, compressionOf, COMPRESSIONS, EXPORT_FORMATS, importPlaces, mayRemoveExtra, otherPlaces, POLICIES, readAclText, withEnding, withFormat, type TransferForm, type TransferKind } from './transfer-form.ts';
 
-const { kind } = defineProps<{ kind: TransferKind }>();
+const { kind, path, many = false } = defineProps<{
+  kind: TransferKind;
+  /** The node that was chosen. */
+  path: string;
+  /** Several nodes below it go, and keep their names. */
+  many?: boolean | undefined;
+}>();
 const form = defineModel<TransferForm>({ required: true });
 /** Says whether the file that is named was refused. */
 const emit = defineEmits<{ refused: [is: boolean] }>();
 const { t } = useText();
 const { bytes, dateTime } = useFormat();
 const transfers = useTransfersStore();
+const connections = useConnectionsStore();
 
 const app = useAppStore();
 const compressions = computed(() => COMPRESSIONS.filter((value) => value !== 'zstd' || app.info?.zstd === true));
 watch(() => form.value.compression, (compression) => {
   form.value.file = withEnding(form.value.file, compression);
+});
+
+watch(() => form.value.format, (format) => {
+  form.value.file = withFormat(form.value.file, format);
 });
 
 // The name decides, as on the command line.
@@ -49,6 +65,20 @@ const infoText = computed(() => {
   const { format, bytes: size, atMs, source, root } = info.value;
   const what = { format: t(`transfer.form.formats.${format}`), size: bytes(size) };
   return atMs === null ? t('transfer.form.infoForeign', what) : t('transfer.form.info', { ...what, time: dateTime(atMs), source: source ?? '', root: root ?? '' });
+});
+
+const places = computed(() => (kind === 'import' && info.value !== null ? importPlaces(info.value, path, connections.byId.get(form.value.otherId)?.chroot ?? '') : null));
+/** Back to where it was, unless a person has said otherwise. */
+watch(() => places.value?.original ?? path, (now, before) => {
+  if (form.value.otherPath === before) form.value.otherPath = now;
+});
+
+const workbench = useWorkbenchStore();
+/** Who names a folder mostly means the node's own name below it. */
+const proposed = computed(() => {
+  if (many || (kind !== 'copy' && kind !== 'move')) return [];
+  const { otherId, otherPath } = form.value;
+  return otherPlaces(path, otherPath, workbench.desk(otherId)?.lastFolder ?? null);
 });
 
 const asked = ref<string>('');
@@ -81,6 +111,10 @@ async function look(file: string): Promise<void> {
       :options="(['live', 'file'] as const).map((value) => ({ value, label: t(`transfer.form.sides.${value}`) }))"
     />
     <FileField v-if="kind === 'export' || readsFile" v-model="form.file" :mode="kind === 'export' ? 'save' : 'open'" @replace="form.overwriteFile = $event" />
+    <template v-if="kind === 'export'">
+      <Select v-model="form.format" :label="t('transfer.form.format')" :options="EXPORT_FORMATS.map((value) => ({ value, label: t(`transfer.form.exportFormats.${value}`) }))" />
+      <p v-if="form.format === 'zkui'" class="info">{{ t('transfer.form.zkuiLimits') }}</p>
+    </template>
     <Select
       v-if="kind === 'export'"
       v-model="form.compression"
@@ -89,12 +123,17 @@ async function look(file: string): Promise<void> {
     />
     <p v-if="infoText" class="info">{{ infoText }}</p>
     <ErrorNote v-if="badFile" :failure="badFile" :title="t('transfer.form.badFile')" />
+    <ImportTarget v-if="kind === 'import'" v-model:connection-id="form.otherId" v-model:path="form.otherPath" :places="places" />
     <LiveSideFields
       v-if="kind === 'copy' || kind === 'move' || (kind === 'compare' && form.against === 'live')"
       v-model:connection-id="form.otherId"
       v-model:path="form.otherPath"
       :writing="writes"
     />
+    <p v-if="many && kind === 'copy'" class="info">{{ t('transfer.form.manyBelow') }}</p>
+    <div v-if="proposed.length > 0" class="places">
+      <Button v-for="place in proposed" :key="place" size="small" @click="form.otherPath = place">{{ t('transfer.form.placeAt', { path: visible(place) }) }}</Button>
+    </div>
     <template v-if="kind === 'setAcl'">
       <Select v-model="form.mode" :label="t('transfer.form.mode')" :options="ACL_MODES.map((value) => ({ value, label: t(`transfer.form.modes.${value}`) }))" />
       <TextField v-model="form.aclText" mono :rows="3" :label="t('transfer.form.aclText')" :hint="t('transfer.form.aclTextHint')" :problem="aclProblem" />
@@ -106,7 +145,7 @@ async function look(file: string): Promise<void> {
       :options="POLICIES.map((value) => ({ value, label: t(`transfer.form.policies.${value}`) }))"
     />
     <div v-if="kind !== 'setAcl'" class="checks">
-      <Checkbox v-model="form.acl" :label="t('transfer.form.acl')" :hint="writes ? t('transfer.form.aclHint') : undefined" />
+      <Checkbox v-if="form.format !== 'zkui'" v-model="form.acl" :label="t('transfer.form.acl')" :hint="writes ? t('transfer.form.aclHint') : undefined" />
       <Checkbox
         v-if="kind === 'export' || kind === 'compare'"
         v-model="form.ephemerals"
@@ -139,6 +178,13 @@ async function look(file: string): Promise<void> {
   color: var(--text-muted);
   font-size: var(--text-sm);
   overflow-wrap: anywhere;
+}
+
+.places {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--s-2);
+  margin-top: calc(-1 * var(--s-1));
 }
 
 .checks {

@@ -1,5 +1,6 @@
 /** What a job is called, and where it works. */
 
+import { visible } from '../../../model/visible-text.ts';
 import type { TransferJob, TransferSide } from '../../stores/transfers.ts';
 
 export type JobKind = 'export' | 'import' | 'copy' | 'move' | 'delete' | 'setAcl' | 'compare' | 'undo';
@@ -14,21 +15,9 @@ const fileName = (file: string): string => file.slice(Math.max(file.lastIndexOf(
 /** A path, or the name of a file. */
 export const placeOf = (side: TransferSide): string => (side.kind === 'file' ? fileName(side.file) : side.path);
 
-/** The sides by path or file name, source first. */
-export function pathsOfJob({ work }: TransferJob): string {
-  switch (work.kind) {
-    case 'export':
-      return `${work.path} → ${fileName(work.file)}`;
-    case 'compare':
-      return `${placeOf(work.a)} ↔ ${placeOf(work.b)}`;
-    case 'write':
-    case 'move':
-      return `${placeOf(work.from)} → ${work.path}`;
-    case 'delete':
-    case 'setAcl':
-    case 'undo':
-      return work.path;
-  }
+/** The sides by path or file name, source first; for people. */
+export function pathsOfJob(job: TransferJob): string {
+  return routeOfJob(job).map(({ place }) => visible(place)).join(job.work.kind === 'compare' ? ' ↔ ' : ' → ');
 }
 
 /** Where a job takes from, and where it writes: the ensemble's name, where one is known, and the path or the file. */

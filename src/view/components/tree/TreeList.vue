@@ -1,9 +1,10 @@
 <script setup lang="ts">
 /** The rows of the tree: what each shows and is called, what the pointer and the keys do, and which counts are asked for. */
 import { computed, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
 import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { TreeSession } from '../../stores/tree.ts';
+import { pathOfKey, type TreeSession } from '../../stores/tree.ts';
 import RowList from '../base/RowList.vue';
 import { rowView, type RowView } from './row-view.ts';
 import { treeKeys } from './tree-keys.ts';
@@ -50,14 +51,15 @@ function itemOf(row: number): RowView {
 function spoken(view: RowView): string | undefined {
   if (view.note !== null) return undefined;
   const marks = [
+    view.decoded !== null && visible(view.decoded),
     view.ephemeral && t('tree.marks.ephemeral'),
     view.locked && t('tree.marks.locked'),
     watched.has(view.path) && t('tree.marks.watched'),
-    view.gone && t('tree.marks.gone'),
+    view.gone && t(view.ofRoot ? 'tree.marks.missing' : 'tree.marks.gone'),
     view.stale && t('tree.marks.stale'),
     view.count !== null && view.count > 0 && count('tree.children', view.count),
   ];
-  return [view.name, ...marks.filter((mark) => mark !== false)].join(', ');
+  return [visible(view.name), ...marks.filter((mark) => mark !== false)].join(', ');
 }
 
 const attributesOf = (view: RowView): Record<string, unknown> => {
@@ -108,8 +110,11 @@ function onRowClick(view: RowView): void {
   if (view.note === null) emit('open', view.path, false);
 }
 
+/** Opens the node to stay, and its branch; an open branch it closes. */
 function onDoubleClick(view: RowView): void {
-  if (view.note === null) emit('open', view.path, true);
+  if (view.note !== null) return;
+  emit('open', view.path, true);
+  if (view.expandable) onToggle(view);
 }
 
 function onToggle(view: RowView): void {
@@ -122,7 +127,7 @@ function onToggle(view: RowView): void {
 function onContextMenu(event: MouseEvent): void {
   const row = (event.target as Element).closest('[data-key]')?.getAttribute('data-key') ?? tree.cursor.value;
   if (row !== null) tree.point(row);
-  emit('menu', row === null ? null : row.replace(/\/\/note$/, ''));
+  emit('menu', row === null ? null : pathOfKey(row));
 }
 
 /** Whoever comes back to the window looks at it: counts that have grown old meanwhile are asked for again. */
@@ -171,6 +176,11 @@ defineExpose({ focus: () => list.value?.focus() });
 .tree {
   flex: 1;
   contain: strict;
+  scrollbar-gutter: stable;
+}
+
+.tree:hover {
+  --guide: var(--line-strong);
 }
 
 .tree:focus-visible {

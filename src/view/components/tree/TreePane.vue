@@ -2,12 +2,14 @@
 /** The left pane: filter, options, the tree, its context menu. */
 import { ArrowDown01, ChevronsDownUp, Ellipsis, ListTree, PanelRightOpen, RefreshCw, Search, X } from '@lucide/vue';
 import { computed, ref, useTemplateRef, watch } from 'vue';
+import { readVisible } from '../../../model/visible-text.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { canDo, isForStill } from '../../base/commands.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { abilitiesOf, healthOf } from '../../stores/connections.ts';
-import { useTreeStore } from '../../stores/tree.ts';
+import { useNodeStore } from '../../stores/node.ts';
+import { pathOfKey, useTreeStore } from '../../stores/tree.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ContextMenu from '../base/ContextMenu.vue';
@@ -26,13 +28,14 @@ const { t, count } = useText();
 const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
 const watches = useWatchesStore();
+const nodes = useNodeStore();
 
 const id = computed(() => connection.connectionId);
 const tree = useTreeStore().of(connection.connectionId);
 const list = useTemplateRef<{ focus: () => void }>('list');
 const filterInput = useTemplateRef<HTMLInputElement>('filterInput');
 const selected = computed(() => workbench.activePath(id.value));
-const watched = computed(() => new Set(watches.of(id.value).map(({ path }) => path)));
+const watched = computed(() => new Set(watches.standing(id.value).map(({ path }) => path)));
 const rowCount = computed(() => {
   void tree.version.value;
   return tree.model.rowCount;
@@ -50,11 +53,15 @@ watch(filter, (text) => {
 /** Whoever goes on into the tree means what stands in the field. */
 function filterNow(): void {
   clearTimeout(timer);
-  const query = filter.value.trim();
+  const query = readVisible(filter.value.trim());
   if (query !== tree.model.query) tree.setQuery(query);
 }
 watch(selected, (path) => {
   if (path !== null) tree.follow(path);
+});
+/** Whoever reads the open node has its number of children with it. */
+watch(() => (selected.value === null ? undefined : nodes.doc(id.value, selected.value)?.base?.stat), (stat) => {
+  if (stat !== undefined && selected.value !== null) tree.learn(selected.value, stat);
 });
 
 function open(path: string, keep: boolean): void {
@@ -73,7 +80,7 @@ const nodeCommands = useNodeCommands();
 const menuPath = ref<string | null>(null);
 const target = (): string | null => {
   const key = tree.cursor.value;
-  return key === null ? null : key.replace(/\/\/note$/, '');
+  return key === null ? null : pathOfKey(key);
 };
 
 const menu = computed<MenuItem[]>(() => {
@@ -95,8 +102,11 @@ const options = computed<MenuItem[]>(() => {
     { id: 'refresh', label: t('tree.refreshAll'), icon: RefreshCw, run: () => void tree.refreshAll() },
     { id: 'collapse', label: t('tree.collapseAll'), icon: ChevronsDownUp, run: () => tree.collapseAll() },
     { kind: 'separator', id: 's1' },
-    { id: 'natural', label: t('tree.sortNatural'), checked: order === 'natural', run: () => tree.setOrder('natural') },
-    { id: 'unit', label: t('tree.sortCodeUnit'), checked: order === 'codeUnit', run: () => tree.setOrder('codeUnit') },
+    { id: 'natural', label: t('tree.sortNatural'), checked: order.by === 'natural', run: () => tree.setOrder({ ...order, by: 'natural' }) },
+    { id: 'unit', label: t('tree.sortCodeUnit'), checked: order.by === 'codeUnit', run: () => tree.setOrder({ ...order, by: 'codeUnit' }) },
+    { kind: 'separator', id: 's2' },
+    { id: 'case', label: t('tree.sortIgnoreCase'), checked: order.ignoreCase, run: () => tree.setOrder({ ...order, ignoreCase: !order.ignoreCase }) },
+    { id: 'descending', label: t('tree.sortDescending'), checked: order.descending, run: () => tree.setOrder({ ...order, descending: !order.descending }) },
   ];
 });
 

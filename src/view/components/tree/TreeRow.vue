@@ -2,6 +2,8 @@
 /** One row: indent, twisty, name, marks, child count; or a note in the place of children. */
 import { ChevronRight, CircleAlert, Eye, Lock, RefreshCw, Zap } from '@lucide/vue';
 import { computed } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import NodeName from '../base/NodeName.vue';
 import Spinner from '../base/Spinner.vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -13,13 +15,14 @@ const emit = defineEmits<{ toggle: []; note: [] }>();
 const { t, any } = useText();
 const { number } = useFormat();
 
-const expandable = computed(() => view.count !== 0 && !view.ephemeral && !view.gone);
+const title = computed(() => [view.path, view.decoded].filter((text) => text !== null).map(visible).join('\n'));
 const noteText = computed(() => {
   const { note } = view;
   if (note === null) return '';
   if (note.kind === 'wide') return t('tree.wide', { count: number(note.count) });
   if (note.kind === 'stale') return t('tree.changed');
   if (note.kind === 'failed') return t('tree.failed', { why: any(`error.${note.why}`) ?? note.why });
+  if (note.kind === 'gone' && view.ofRoot) return t('tree.missing');
   return t(note.kind === 'denied' && view.path === '/' ? 'tree.rootLocked' : `tree.${note.kind}`);
 });
 const action = computed(() => {
@@ -36,17 +39,20 @@ const action = computed(() => {
     <template v-if="view.note === null">
       <span class="twisty" aria-hidden="true" @click.stop="emit('toggle')" @dblclick.stop>
         <Spinner v-if="view.loading" :size="11" />
-        <ChevronRight v-else-if="expandable" class="chevron" :class="{ open: view.expanded, unknown: view.count === null }" :size="14" />
+        <ChevronRight v-else-if="view.expandable" class="chevron" :class="{ open: view.expanded, unknown: view.count === null }" :size="14" />
       </span>
-      <span class="name mono truncate" :title="view.path"
-        ><span v-if="view.path === '/' && chroot" class="chroot">{{ chroot }}</span>{{ view.stem }}<span class="sequence">{{ view.sequence }}</span></span>
+      <span class="name" :title="title">
+        <span v-if="view.path === '/' && chroot" class="chroot mono truncate">{{ visible(chroot) }}</span>
+        <NodeName :class="{ encoded: view.decoded }" :name="view.name" />
+        <span v-if="view.decoded" class="decoded mono truncate">{{ visible(view.decoded) }}</span>
+      </span>
       <span class="marks">
         <RefreshCw v-if="view.stale" class="stale" :size="12" :aria-label="t('tree.marks.stale')" />
         <Eye v-if="watched" class="watched" :size="12" :aria-label="t('tree.marks.watched')" />
         <Zap v-if="view.ephemeral" class="ephemeral" :size="12" :aria-label="t('tree.marks.ephemeral')" />
         <Lock v-if="view.locked" class="lock" :size="12" :aria-label="t('tree.marks.locked')" />
-        <span v-if="view.gone" class="word">{{ t('tree.marks.gone') }}</span>
-        <span v-if="view.count" class="count numeric" :aria-label="t('tree.childrenExact', { n: number(view.count) })">{{ number(view.count) }}</span>
+        <span v-if="view.gone" class="word">{{ t(view.ofRoot ? 'tree.marks.missing' : 'tree.marks.gone') }}</span>
+        {{ ' ' }}<span v-if="view.count" class="count numeric" aria-hidden="true" :title="t('tree.childrenExact', { n: number(view.count) })">{{ number(view.count) }}</span>
       </span>
     </template>
     <template v-else>
@@ -66,6 +72,8 @@ const action = computed(() => {
   align-items: center;
   height: var(--row);
   padding-inline: calc((var(--level) - 1) * 12px + 4px) var(--s-2);
+  /* A line below the twisty of each node above; the tree gives it a colour. */
+  background: repeating-linear-gradient(to right, var(--guide, transparent) 0 1px, transparent 1px 12px) no-repeat 12px 0 / calc((var(--level) - 1) * 12px) 100%;
 }
 
 .twisty {
@@ -93,12 +101,26 @@ const action = computed(() => {
 .name {
   flex: 0 1 auto;
   min-width: 24px;
-  white-space: pre;
+}
+
+span.name {
+  display: flex;
 }
 
 .chroot,
-.sequence {
+.decoded {
   color: var(--text-faint);
+}
+
+/* What it says tells more than how it is written. */
+.encoded {
+  flex: 0 8 auto;
+  min-width: 56px;
+}
+
+.decoded {
+  flex: 0 1 auto;
+  margin-inline-start: var(--s-2);
 }
 
 .marks {

@@ -1,8 +1,8 @@
 /** What one row of the tree shows. In: the tree and a row's number. Out: plain values for the template. */
 
-import { nodeName, splitSequence } from '../../../model/zpath.ts';
 import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
 import { Mark, UNKNOWN_COUNT, type Note } from '../../base/tree/listing.ts';
+import { decodedName } from '../../base/tree/name-filter.ts';
 import type { TreeSession } from '../../stores/tree.ts';
 
 export interface RowView {
@@ -15,9 +15,8 @@ export interface RowView {
   readonly setSize: number;
   readonly note: Note | null;
   readonly name: string;
-  /** The name without its sequence number, and the number's digits. */
-  readonly stem: string;
-  readonly sequence: string;
+  /** What a URL-encoded name says. */
+  readonly decoded: string | null;
   readonly expanded: boolean;
   readonly loading: boolean;
   /** Null when it is not known whether it has children. */
@@ -26,7 +25,10 @@ export interface RowView {
   readonly locked: boolean;
   readonly gone: boolean;
   readonly stale: boolean;
-  readonly isRoot: boolean;
+  /** It may have children to show. */
+  readonly expandable: boolean;
+  /** Of a root, or the note below it: nobody has listed it, so that it may never have been there. */
+  readonly ofRoot: boolean;
 }
 
 /** What a row shows now. */
@@ -37,8 +39,9 @@ export function rowView(tree: TreeSession, row: number): RowView {
   const key = tree.keyOf(place);
   const base = {
     row, key, level: listing.depth + 1, position: index + 1, setSize: listing.names.length,
-    stem: '', sequence: '', expanded: false, loading: false, count: null,
-    ephemeral: false, locked: false, gone: false, stale: false, isRoot: listing.depth === 0,
+    decoded: null, expanded: false, loading: false, count: null,
+    ephemeral: false, locked: false, gone: false, stale: false, expandable: false,
+    ofRoot: listing.depth === (index === NOTE_ROW ? 1 : 0),
   };
   if (index === NOTE_ROW) return { ...base, path: listing.path, position: 1, setSize: 1, note: listing.note, name: '' };
   const path = model.pathOf(place);
@@ -46,16 +49,17 @@ export function rowView(tree: TreeSession, row: number): RowView {
   const marks = listing.marks[index] ?? 0;
   const count = listing.counts[index] ?? UNKNOWN_COUNT;
   const name = listing.names[index] ?? '';
-  const sequence = splitSequence(nodeName(name)) === null ? '' : name.slice(-10);
+  const ephemeral = (marks & Mark.ephemeral) !== 0;
+  const gone = (marks & Mark.gone) !== 0;
   return {
-    ...base, path, name, note: null, sequence,
-    stem: sequence === '' ? name : name.slice(0, -10),
+    ...base, path, name, note: null, ephemeral, gone,
+    decoded: decodedName(name),
     expanded: own?.expanded ?? false,
     loading: tree.loading.has(path),
-    count: count === UNKNOWN_COUNT ? null : count,
-    ephemeral: (marks & Mark.ephemeral) !== 0,
+    // One that has changed since is worse than none.
+    count: count === UNKNOWN_COUNT || own?.note?.kind === 'stale' ? null : count,
     locked: (marks & Mark.locked) !== 0 || own?.note?.kind === 'denied',
-    gone: (marks & Mark.gone) !== 0,
     stale: own?.note?.kind === 'stale',
+    expandable: count !== 0 && !ephemeral && !gone,
   };
 }

@@ -1,7 +1,7 @@
 /** What keys do in the tree (the ARIA tree pattern). In: a key press. Out: where the cursor goes, or what is done. */
 
 import type { TreeSession } from '../../stores/tree.ts';
-import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
+import { NOTE_ROW, type Place } from '../../base/tree/flat-tree.ts';
 import { typeaheadRow, TYPEAHEAD_PAUSE_MS } from '../../base/tree/typeahead.ts';
 
 export interface TreeKeyActions {
@@ -41,6 +41,15 @@ function typing(tree: TreeSession): { readonly letter: (letter: string, current:
     return row;
   };
   return { letter, end };
+}
+
+/** Branches that one press of `*` opens. */
+const SIBLINGS_MAX = 30;
+
+async function expandSiblings(tree: TreeSession, { listing }: Place): Promise<void> {
+  const closed = listing.names.map((_name, index) => ({ listing, index }))
+    .filter((sibling) => !tree.model.isExpanded(sibling) && (listing.counts[sibling.index] ?? 0) > 0);
+  for (const sibling of closed.slice(0, SIBLINGS_MAX)) await tree.expand(sibling);
 }
 
 /** Keys that end a typed word; Shift and its like are a part of typing. */
@@ -100,7 +109,7 @@ export function treeKeys(tree: TreeSession, { page, open, note }: TreeKeyActions
       return true;
     }
     if (key === '*') {
-      void tree.expandSiblings(model.at(row));
+      void expandSiblings(tree, model.at(row));
       return true;
     }
     return key.length === 1 && key !== '/' ? goTo(typed.letter(key, row)) : false;

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 /** The dialogs that belong to no page: shown when stores/dialogs.ts asks for them. */
 import { computed, ref } from 'vue';
+import { isView } from '../../base/tab-set.ts';
+import type { ViewName } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useLeavingStore } from '../../stores/leaving.ts';
@@ -37,7 +39,7 @@ const question = computed(() => {
   if (request?.kind === 'closeTab') {
     const { connectionId, path } = request;
     return {
-      title: t('workbench.closeTabTitle'), text: t('workbench.closeTabText', { path }), confirm: t('workbench.discard'),
+      title: t('workbench.closeTabTitle'), text: t('workbench.closeTabText', { path: isView(path) ? t(`view.${path as ViewName}.name`) : path }), confirm: t('workbench.discard'),
       doing: '', run: async () => workbench.closeTab(connectionId, path),
     };
   }
@@ -85,6 +87,7 @@ async function answer(): Promise<void> {
     :kind="current.what"
     :connection-id="current.connectionId"
     :path="current.path"
+    :only="current.only"
     :ready="current.ready"
     @close="dialogs.close"
   />

@@ -2,6 +2,7 @@
 /** Says what ends with a session, by name, before it is closed or replaced. */
 import { computed, ref } from 'vue';
 import type { SessionEnding } from '../../../contract/connections.ts';
+import { visible } from '../../../model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -26,7 +27,7 @@ const busy = ref<boolean>(false);
 
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
 const dirty = computed(() => workbench.tabsOf(connectionId).filter((tab) => tab.dirty).map(({ path }) => path));
-const watching = computed(() => watches.of(connectionId).length);
+const watching = computed(() => watches.standing(connectionId).length);
 const losses = computed(() => [
   ...(renew || dirty.value.length === 0 ? [] : [{ id: 'edits', title: count('workbench.ending.edits', dirty.value.length), paths: dirty.value, all: dirty.value.length }]),
   ...(ephemerals.count === 0 ? [] : [{ id: 'ephemerals', title: count('workbench.ending.ephemerals', ephemerals.count), paths: ephemerals.first, all: ephemerals.count }]),
@@ -41,7 +42,7 @@ async function end(): Promise<void> {
   try {
     await (renew ? connections.reopen(connectionId) : connections.close(connectionId));
   } catch (thrown) {
-    toasts.fail(t(renew ? 'workbench.reopenFailed' : 'workbench.closeFailed'), thrown);
+    toasts.fail(t(renew ? 'workbench.reopenFailed' : 'workbench.closeFailed'), thrown, connectionId);
   } finally {
     busy.value = false;
     emit('close');
@@ -59,6 +60,6 @@ async function end(): Promise<void> {
     @update:open="emit('close')"
     @confirm="end"
   >
-    <LossList v-for="loss in losses" :key="loss.id" :title="loss.title" :names="loss.paths" :all="loss.all" />
+    <LossList v-for="loss in losses" :key="loss.id" :title="loss.title" :names="loss.paths.map(visible)" :all="loss.all" />
   </ConfirmDialog>
 </template>

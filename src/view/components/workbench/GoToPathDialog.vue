@@ -2,6 +2,7 @@
 /** Go to a path by typing it, from anywhere. */
 import { computed, nextTick, onMounted, useTemplateRef } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
+import { useCommandsStore } from '../../stores/commands.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import QuickDialog from '../base/QuickDialog.vue';
@@ -10,15 +11,24 @@ import PathField from './PathField.vue';
 const { connectionId } = defineProps<{ connectionId: string }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
+const commands = useCommandsStore();
 const workbench = useWorkbenchStore();
 const tree = useTreeStore();
 const field = useTemplateRef<{ focus: () => void }>('field');
 const start = computed(() => workbench.activePath(connectionId) ?? '/');
 const recent = computed(() => workbench.desk(connectionId)?.recent.slice(0, 15) ?? []);
 
+/** Whoever goes somewhere goes on from there. */
+let went = false;
+function onLeft(event: Event): void {
+  if (!went) return;
+  event.preventDefault();
+  commands.run('focusTree');
+}
+
 function go(path: string): void {
-  workbench.openNode(connectionId, path);
-  void tree.of(connectionId).reveal(path);
+  went = true;
+  void tree.goTo(connectionId, path);
   emit('close');
 }
 
@@ -26,7 +36,7 @@ onMounted(() => void nextTick(() => field.value?.focus()));
 </script>
 
 <template>
-  <QuickDialog own-focus :title="t('workbench.goToPathTitle')" @close="emit('close')">
+  <QuickDialog own-focus :title="t('workbench.goToPathTitle')" @close="emit('close')" @left="onLeft">
     <PathField ref="field" inline :connection-id="connectionId" :path="start" :label="t('workbench.goToPathTitle')" :recent="recent" @go="go" @leave="emit('close')" />
   </QuickDialog>
 </template>

@@ -7,7 +7,7 @@ import { useAppStore } from '../../stores/app.ts';
 import Banner from '../base/Banner.vue';
 import Button from '../base/Button.vue';
 
-const { t } = useText();
+const { t, cause } = useText();
 const app = useAppStore();
 const shown = computed(() => app.link.kind === 'lost' || app.link.kind === 'closed');
 </script>
@@ -16,7 +16,7 @@ const shown = computed(() => app.link.kind === 'lost' || app.link.kind === 'clos
   <Banner v-if="shown" :icon="CloudOff" tone="warning">
     <strong>{{ t('workbench.hostLostTitle') }}</strong>
     {{ app.link.kind === 'closed' ? t('workbench.hostClosedText') : t('workbench.hostLostRetry') }}
-    <span v-if="app.link.reason" class="aside">{{ app.link.reason }}</span>
+    <span v-if="app.link.reason" class="aside">{{ cause(app.link.reason) }}</span>
     <template #actions>
       <Button v-if="app.link.kind === 'lost'" size="small" @click="app.reconnect">{{ t('workbench.reconnectNow') }}</Button>
     </template>

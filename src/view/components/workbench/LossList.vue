@@ -6,6 +6,7 @@ const SHOWN_MAX = 6;
 
 const { title, names, all } = defineProps<{
   title: string;
+  /** As people see them. */
   names: readonly string[];
   /** How many there are, with those that have no name here. */
   all: number;

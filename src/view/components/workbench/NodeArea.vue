@@ -6,21 +6,24 @@ import { isView } from '../../base/tab-set.ts';
 import type { ViewName } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
 import NodeTabs from './NodeTabs.vue';
-import { VIEWS } from './views.ts';
+import { HOME_VIEW, VIEWS, viewsOf } from './views.ts';
 
 /** This many stay as they are when another tab is chosen. */
 const KEPT_MAX = 12;
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
+const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
 const NodeView = defineAsyncComponent(() => import('../node/NodeView.vue'));
-const active = computed(() => workbench.activeTab(connectionId));
+const home = computed(() => (viewsOf(connections.byId.get(connectionId)).some(({ name }) => name === HOME_VIEW) ? HOME_VIEW : null));
+const active = computed(() => workbench.activeTab(connectionId) ?? home.value);
 const shown = computed(() => {
   const path = active.value;
   if (path === null) return null;

@@ -2,6 +2,7 @@
 /** The open nodes and views of a connection as tabs; a preview is in italics, a dot says that edits are not saved. */
 import { X } from '@lucide/vue';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
 import { nodeName } from '../../../model/zpath.ts';
 import { isView, type Tab } from '../../base/tab-set.ts';
 import type { ViewName } from '../../i18n/command-name.ts';
@@ -11,6 +12,7 @@ import { useTreeStore } from '../../stores/tree.ts';
 import { useUnsavedStore } from '../../stores/unsaved.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ContextMenu from '../base/ContextMenu.vue';
+import NodeName from '../base/NodeName.vue';
 import type { MenuItem } from '../base/menu-item.ts';
 import { useCommand } from '../base/use-command.ts';
 import { VIEWS } from './views.ts';
@@ -27,7 +29,7 @@ const tabs = computed(() => workbench.tabsOf(connectionId));
 const active = computed(() => workbench.activeTab(connectionId));
 
 /** What a tab shows: a path, or what a view is called. */
-const called = (path: string): string => (isView(path) ? t(`view.${path as ViewName}.name`) : path);
+const called = (path: string): string => (isView(path) ? t(`view.${path as ViewName}.name`) : visible(path));
 
 /** The name, with the parent's where another tab has the same. */
 function title({ path }: Tab): string {
@@ -110,11 +112,11 @@ useCommand('previousTab', () => workbench.step(connectionId, -1), () => tabs.val
         @contextmenu="menuPath = tab.path"
       >
         <component :is="VIEWS[tab.path as ViewName].icon" v-if="isView(tab.path)" :size="14" aria-hidden="true" />
-        <span class="name truncate" :class="{ mono: !isView(tab.path) }">{{ title(tab) }}</span>
+        <span v-if="isView(tab.path)" class="name truncate">{{ title(tab) }}</span>
+        <NodeName v-else class="name" :name="title(tab)" />
         <span v-if="tab.dirty" class="sr-only">{{ t('workbench.unsaved') }}</span>
-        <button type="button" class="close" tabindex="-1" :aria-label="t('workbench.closeTab', { path: called(tab.path) })" @click.stop="close(tab.path)">
-          <X :size="13" aria-hidden="true" />
-        </button>
+        <!-- For the pointer; keys have a command of their own. -->
+        <span class="close" aria-hidden="true" :title="t('workbench.closeTab', { path: isView(tab.path) ? called(tab.path) : tab.path })" @click.stop="close(tab.path)"><X :size="13" /></span>
       </div>
     </div>
   </ContextMenu>

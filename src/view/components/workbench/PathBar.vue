@@ -26,8 +26,7 @@ const parent = computed(() => (path.value === null ? null : parentPath(path.valu
 const recent = computed(() => workbench.desk(connectionId)?.recent.slice(0, 12) ?? []);
 
 function go(to: string): void {
-  workbench.openNode(connectionId, to);
-  void tree.of(connectionId).reveal(to);
+  void tree.goTo(connectionId, to);
 }
 
 function goUp(): void {

@@ -4,6 +4,7 @@
  * Enter goes there, Escape gives up.
  */
 import { computed, nextTick, ref, toRef, useId, useTemplateRef, watch } from 'vue';
+import { readVisible, visible } from '../../../model/visible-text.ts';
 import { pathProblem } from '../../../model/zpath.ts';
 import { tidyPath } from '../../base/path-completion.ts';
 import { usePathProblem } from '../../i18n/use-path-problem.ts';
@@ -30,7 +31,7 @@ const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
 const listbox = useTemplateRef<HTMLElement>('listbox');
 
-const typed = ref<string>(path);
+const typed = ref<string>(visible(path));
 const focused = ref<boolean>(false);
 /** Something was typed since the field got the focus. */
 const edited = ref<boolean>(false);
@@ -45,23 +46,28 @@ const problem = computed(() => {
 });
 
 watch(toRef(() => path), (next) => {
-  if (!focused.value) typed.value = next;
+  if (!focused.value) typed.value = visible(next);
 });
 watch(choices, () => {
   chosen.value = -1;
 });
 
-function go(to: string): void {
-  const target = tidyPath(to);
+/** The path that was typed. One with a blank at its end is meant where there is one. */
+function typedPath(): string {
+  const exact = readVisible(typed.value);
+  return offered.value.includes(exact) ? exact : tidyPath(typed.value);
+}
+
+function go(target: string): void {
   if (pathProblem(target) !== null) return;
-  typed.value = target;
+  typed.value = visible(target);
   edited.value = false;
   input.value?.blur();
   emit('go', target);
 }
 
 function complete(to: string): void {
-  typed.value = `${to}/`;
+  typed.value = `${visible(to)}/`;
   edited.value = true;
   void nextTick(() => input.value?.setSelectionRange(typed.value.length, typed.value.length));
 }
@@ -91,10 +97,10 @@ function onKey(event: KeyboardEvent): void {
       choose(-1);
       break;
     case 'Enter':
-      go(choices.value[chosen.value] ?? typed.value);
+      go(choices.value[chosen.value] ?? typedPath());
       break;
     case 'Escape':
-      typed.value = path;
+      typed.value = visible(path);
       edited.value = false;
       input.value?.blur();
       emit('leave');
@@ -116,7 +122,7 @@ function onFocus(): void {
 function onBlur(): void {
   focused.value = false;
   edited.value = false;
-  if (!keep) typed.value = path;
+  if (!keep) typed.value = visible(path);
 }
 
 if (keep) {
@@ -169,7 +175,7 @@ defineExpose({ focus: () => input.value?.focus() });
           @mousedown.prevent
           @click="go(choice)"
         >
-          {{ choice }}
+          {{ visible(choice) }}
         </li>
       </ul>
       <p v-if="note" class="note">{{ note }}</p>
@@ -188,7 +194,7 @@ defineExpose({ focus: () => input.value?.focus() });
   display: flex;
   align-items: center;
   gap: var(--s-1);
-  height: 26px;
+  height: var(--control);
   padding: 0 var(--s-2);
   border: 1px solid var(--line-field);
   border-radius: var(--radius-m);

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /** Says what has ended or is degraded, above everything else of a connection, and offers the way back. */
-import { KeyRound, Settings2, TimerOff, TriangleAlert, Unplug } from '@lucide/vue';
+import { FolderX, KeyRound, Settings2, TimerOff, TriangleAlert, Unplug } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, watch, type Component } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
+import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
@@ -17,10 +18,11 @@ import { useEndSession } from './use-end-session.ts';
 
 /** A connection that comes back sooner is not worth a line that moves everything down. */
 const SHOW_LOST_AFTER_MS = 1_000;
+const LOST_SHOWN_MAX = 3;
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const emit = defineEmits<{ edit: [] }>();
-const { t } = useText();
+const { t, cause, count } = useText();
 const { time } = useFormat();
 const connections = useConnectionsStore();
 const labs = useLabStore();
@@ -60,12 +62,20 @@ watch(
   { immediate: true },
 );
 
+/** It would have a new session by now, had nothing gone with the last one. */
+const lostText = computed(() => {
+  const { count: all, first } = connection.lostEphemerals ?? { count: 0, first: [] };
+  if (all === 0) return '';
+  const more = all > LOST_SHOWN_MAX ? [count('workbench.ending.more', all - LOST_SHOWN_MAX)] : [];
+  return count('workbench.expiredLost', all, { paths: [...first.slice(0, LOST_SHOWN_MAX).map(visible), ...more].join(t('health.list')) }) + t('health.sentences');
+});
+
 const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: string; text: string } | null>(() => {
   switch (connection.state) {
     case 'connecting': {
       if (!lost.value) return null;
       const wasThere = healthOf(connection) === 'lost';
-      const reason = connection.reason ?? '';
+      const reason = connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reason);
       const said = t(wasThere ? 'workbench.lostText' : 'workbench.waitingText', { reason });
       return {
         icon: Unplug, tone: 'warning', title: t(wasThere ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
@@ -73,7 +83,7 @@ const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: st
       };
     }
     case 'expired':
-      return { icon: TimerOff, tone: 'danger', title: t('workbench.expiredTitle'), text: t('workbench.expiredText') };
+      return { icon: TimerOff, tone: 'danger', title: t('workbench.expiredTitle'), text: `${lostText.value}${t('workbench.expiredText')}` };
     case 'authFailed':
       return { icon: KeyRound, tone: 'danger', title: t('workbench.authFailedTitle'), text: t('workbench.authFailedText') };
     case 'closed':
@@ -81,6 +91,10 @@ const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: st
     case 'connectedReadOnly':
       return { icon: TriangleAlert, tone: 'warning', title: t('workbench.readOnlyServerTitle'), text: t('workbench.readOnlyServerText') };
     default:
+      if (connection.chrootMissing === true) {
+        const text = t(connection.readOnly ? 'workbench.chrootMissingReadOnly' : 'workbench.chrootMissingText');
+        return { icon: FolderX, tone: 'warning', title: t('workbench.chrootMissingTitle', { chroot: visible(connection.chroot) }), text };
+      }
       return connection.outdated ? { icon: Settings2, tone: 'warning', title: t('workbench.outdatedTitle'), text: t('workbench.outdatedText') } : null;
   }
 });
@@ -91,6 +105,19 @@ const ensemble = computed(() => {
 });
 const ended = computed(() => banner.value?.tone === 'danger');
 const outdated = computed(() => connection.state === 'connected' && connection.outdated);
+
+const chrootMissing = computed(() => connection.state === 'connected' && connection.chrootMissing === true);
+
+async function makeChroot(): Promise<void> {
+  busy.value = true;
+  try {
+    await connections.makeChroot(connection.connectionId);
+  } catch (thrown) {
+    toasts.fail(t('workbench.chrootFailed', { chroot: visible(connection.chroot) }), thrown, connection.connectionId);
+  } finally {
+    busy.value = false;
+  }
+}
 
 /** Why it failed is said on the start page as well, which is not on screen. */
 async function startServers(): Promise<void> {
@@ -108,7 +135,7 @@ async function reopen(): Promise<void> {
   try {
     await connections.reopen(connection.connectionId);
   } catch (thrown) {
-    toasts.fail(t('workbench.reopenFailed'), thrown);
+    toasts.fail(t('workbench.reopenFailed'), thrown, connection.connectionId);
   } finally {
     busy.value = false;
   }
@@ -119,13 +146,14 @@ useCommand('reopenConnection', () => void reopen(), () => ended.value || outdate
 
 <template>
   <Banner v-if="banner" :icon="banner.icon" :tone="banner.tone">
-    <strong>{{ banner.title }}</strong> <span v-if="!outdated" class="aside">{{ t('workbench.since', { time: time(connection.sinceMs) }) }}</span> <!-- Said by itself to those who hear the window (HealthNews).
+    <strong>{{ banner.title }}</strong> <span v-if="!outdated && !chrootMissing" class="aside">{{ t('workbench.since', { time: time(connection.sinceMs) }) }}</span> <!-- Said by itself to those who hear the window (HealthNews).
     --><strong v-if="ensemble" aria-hidden="true">{{ ensemble }}{{ t('health.sentences') }}</strong>{{ banner.text }}
     <template #actions>
-      <Button v-if="connection.state === 'authFailed' || connection.needsPerson" size="small" @click="emit('edit')">{{ t('command.editConnection') }}</Button>
+      <Button v-if="connection.state === 'authFailed' || connection.needsPerson || chrootMissing" size="small" @click="emit('edit')">{{ t('command.editConnection') }}</Button>
       <Button v-if="!ended && connection.state === 'connecting' && notServing !== null" size="small" variant="primary" :busy="notServing === 'starting'" @click="startServers">
         {{ t('lab.bannerStart') }}
       </Button>
+      <Button v-if="chrootMissing && !connection.readOnly" size="small" variant="primary" :busy="busy" @click="makeChroot">{{ t('workbench.makeChroot') }}</Button>
       <Button v-if="ended || outdated || connection.needsPerson" size="small" variant="primary" :busy="busy" @click="reopen">{{ t('workbench.reopen') }}</Button>
     </template>
   </Banner>

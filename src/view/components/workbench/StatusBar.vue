@@ -14,9 +14,10 @@ import { useToastsStore } from '../../stores/toasts.ts';
 import Spinner from '../base/Spinner.vue';
 import Tooltip from '../base/Tooltip.vue';
 import HealthLine from '../health/HealthLine.vue';
+import RunningJobs from './RunningJobs.vue';
 
 const { connection } = defineProps<{ connection: ConnectionState; panelOpen: boolean }>();
-const { t, count } = useText();
+const { t, cause, count } = useText();
 const { time, duration, bytes, number } = useFormat();
 const toasts = useToastsStore();
 const app = useAppStore();
@@ -50,11 +51,11 @@ async function copySession(): Promise<void> {
 </script>
 
 <template>
-  <footer role="region" class="status" :class="[connection.environment, health]" :aria-label="t('workbench.status')">
+  <section class="status" :class="[connection.environment, health]" :aria-label="t('workbench.status')">
     <span class="state" role="status">
       <Spinner v-if="health === 'waiting' || health === 'lost'" :size="10" />
       <span v-else class="lamp" :class="health" aria-hidden="true" />
-      <Tooltip :text="connection.reason ? `${since}: ${connection.reason}` : since" side="top">
+      <Tooltip :text="connection.reason ? `${since}: ${cause(connection.reason)}` : since" side="top">
         <span>{{ health === 'fine' ? word : since }}</span>
       </Tooltip>
       <span v-if="connection.server" class="mono">{{ connection.server }}</span>
@@ -66,6 +67,7 @@ async function copySession(): Promise<void> {
     <span v-if="connection.sessionId !== 0n" class="extra">{{ t('workbench.timeout', { time: duration(connection.sessionTimeoutMs) }) }}</span>
     <span v-if="connection.readOnly" class="read-only"><Lock :size="11" aria-hidden="true" />{{ t('common.readOnly') }}</span>
     <span class="gap" />
+    <RunningJobs />
     <span v-if="connection.load.queued > 0">{{ t('workbench.queued', { n: number(connection.load.queued) }) }}</span>
     <span v-if="connection.load.inFlight > 0">{{ t('workbench.inFlight', { n: number(connection.load.inFlight) }) }}</span>
     <span class="numeric">{{ count('workbench.watches', connection.load.watches) }}</span>
@@ -78,7 +80,7 @@ async function copySession(): Promise<void> {
         <PanelBottom :size="13" aria-hidden="true" />
       </button>
     </Tooltip>
-  </footer>
+  </section>
 </template>
 
 <style scoped>
@@ -98,7 +100,7 @@ async function copySession(): Promise<void> {
 }
 
 .status .mono {
-  font-size: 11.5px;
+  font-size: var(--text-xs);
 }
 
 .state {

@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** The top of the window: the start page, one tab for each open connection, settings. */
-import { ArrowLeftRight, FileText, House, Lock, Plus, Settings, Unplug, X } from '@lucide/vue';
+import { FileText, History, House, Lock, Plus, Settings, Unplug, X } from '@lucide/vue';
 import { computed } from 'vue';
-import type { Settings as AppSettings } from '../../../contract/app.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
@@ -10,6 +9,7 @@ import { useAppStore } from '../../stores/app.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
 import { useHealthStore } from '../../stores/health.ts';
+import { useMenusStore } from '../../stores/menus.ts';
 import { useTransfersStore } from '../../stores/transfers.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import EnvironmentBadge from '../base/EnvironmentBadge.vue';
@@ -18,8 +18,9 @@ import Menu from '../base/Menu.vue';
 import Spinner from '../base/Spinner.vue';
 import HealthMark from '../health/HealthMark.vue';
 import TabHealth from '../health/TabHealth.vue';
-import type { MenuItem } from '../base/menu-item.ts';
+import AppMenu from './AppMenu.vue';
 import { useEndSession } from './use-end-session.ts';
+import { useMenuRows } from './use-menu-rows.ts';
 
 const { t, count } = useText();
 const app = useAppStore();
@@ -30,25 +31,12 @@ const activity = useActivityStore();
 const transfers = useTransfersStore();
 const ensembles = useHealthStore();
 const endSession = useEndSession();
+const menus = useMenusStore();
+const rowsOf = useMenuRows();
 
-const themes: readonly AppSettings['theme'][] = ['system', 'light', 'dark'];
-const languages: readonly AppSettings['language'][] = ['system', 'en', 'zh-CN'];
-const settings = computed<MenuItem[]>(() => [
-  { kind: 'heading', id: 'h1', label: t('start.theme') },
-  ...themes.map((theme) => ({
-    id: `theme ${theme}`, label: t(`start.themes.${theme}`), checked: app.settings.theme === theme,
-    run: () => void app.change({ theme }, t('common.settings')),
-  })),
-  { kind: 'separator', id: 's1' },
-  { kind: 'heading', id: 'h2', label: t('start.language') },
-  ...languages.map((language) => ({
-    id: `language ${language}`, label: t(`start.languages.${language}`), checked: app.settings.language === language,
-    run: () => void app.change({ language }, t('common.settings')),
-  })),
-  { kind: 'separator', id: 's2' },
-  { id: 'all', label: t('command.settings'), run: () => void commands.run('settings') },
-  { id: 'palette', label: t('command.showPalette'), keys: commands.keysShown('showPalette'), run: () => void commands.run('showPalette') },
-]);
+const THEMES = ['themeSystem', 'themeLight', 'themeDark'] as const;
+const LANGUAGES = ['languageSystem', 'languageEnglish', 'languageChinese'] as const;
+const settings = computed(() => rowsOf([THEMES, LANGUAGES, ['settings', 'showPalette'] as const].map((group) => group.map(menus.entry))));
 
 function close({ connectionId }: ConnectionState): void {
   void endSession.close(connectionId);
@@ -62,6 +50,7 @@ function onKey(event: KeyboardEvent): void {
 
 <template>
   <header class="top">
+    <span v-if="app.info?.host === 'web'" class="menus"><AppMenu /></span>
     <button
       type="button"
       class="home"
@@ -95,15 +84,8 @@ function onKey(event: KeyboardEvent): void {
         <TabHealth :view="ensembles.of(connection.connectionId)" />
         <Lock v-if="connection.readOnly" class="lock" :size="12" :aria-label="t('common.readOnly')" />
         <EnvironmentBadge v-if="!connection.source" :environment="connection.environment" />
-        <button
-          type="button"
-          class="close"
-          tabindex="-1"
-          :aria-label="t('workbench.closeConnection', { name: connection.name })"
-          @click.stop="close(connection)"
-        >
-          <X :size="13" aria-hidden="true" />
-        </button>
+        <!-- For the pointer; keys have a command of their own. -->
+        <span class="close" aria-hidden="true" :title="t('workbench.closeConnection', { name: connection.name })" @click.stop="close(connection)"><X :size="13" /></span>
       </div>
     </div>
     <IconButton
@@ -121,9 +103,9 @@ function onKey(event: KeyboardEvent): void {
       :aria-label="transfers.running > 0 ? `${t('transfer.openPage')}: ${count('transfer.running', transfers.running)}` : t('transfer.openPage')"
       :aria-current="activity.shown ? 'page' : undefined"
       :title="t('transfer.openPage')"
-      @click="activity.showJob(null)"
+      @click="activity.show(transfers.list.length > 0)"
     >
-      <ArrowLeftRight :size="15" aria-hidden="true" />
+      <History :size="15" aria-hidden="true" />
       <span v-if="transfers.running > 0" class="running numeric" aria-hidden="true">{{ transfers.running }}</span>
     </button>
     <Menu :items="settings" align="end">
@@ -141,6 +123,11 @@ function onKey(event: KeyboardEvent): void {
   padding-inline-end: var(--s-2);
   border-bottom: 1px solid var(--line);
   background: var(--bg-chrome);
+}
+
+.menus {
+  flex: none;
+  padding-inline-start: var(--s-2);
 }
 
 .home {
@@ -271,7 +258,7 @@ function onKey(event: KeyboardEvent): void {
   border-radius: 7px;
   background: var(--accent);
   color: var(--text-on-accent);
-  font-size: 10px;
+  font-size: var(--text-xs);
   line-height: 14px;
   text-align: center;
 }

@@ -26,11 +26,11 @@ export function useEndSession(): EndSession {
         // A file has no session, and nothing that could be lost with it.
         if (connections.byId.get(connectionId)?.source !== undefined) return await connections.close(connectionId);
         const { ephemerals } = await connections.ending(connectionId);
-        const loses = unsaved.of(connectionId).length > 0 || watches.of(connectionId).length > 0 || ephemerals.count > 0;
+        const loses = unsaved.of(connectionId).length > 0 || watches.standing(connectionId).length > 0 || ephemerals.count > 0;
         if (loses) dialogs.open({ kind: 'endSession', connectionId, renew: false, ephemerals });
         else await connections.close(connectionId);
       } catch (thrown) {
-        toasts.fail(t('workbench.closeFailed'), thrown);
+        toasts.fail(t('workbench.closeFailed'), thrown, connectionId);
       }
     },
     async renew(connectionId) {
@@ -41,7 +41,7 @@ export function useEndSession(): EndSession {
         if (ephemerals.count > 0) dialogs.open({ kind: 'endSession', connectionId, renew: true, ephemerals });
         else await connections.reopen(connectionId);
       } catch (thrown) {
-        toasts.fail(t('workbench.reopenFailed'), thrown);
+        toasts.fail(t('workbench.reopenFailed'), thrown, connectionId);
       }
     },
   };

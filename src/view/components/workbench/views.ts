@@ -4,10 +4,12 @@
  * A view gets the `connectionId`, and is loaded when it is shown first.
  */
 
-import { Activity, Network, ScrollText } from '@lucide/vue';
+import { Activity, FlaskConical, Gauge, Lock, Network, ScrollText, Server, SlidersHorizontal, Users } from '@lucide/vue';
 import { defineAsyncComponent, type Component } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
+import { useConfigurationStore } from '../../stores/configuration.ts';
 import { showing, VIEW_NAMES, type CommandId, type ViewName } from '../../i18n/command-name.ts';
+import { mayPractise } from '../practice/may-practise.ts';
 
 export interface ViewRow {
   readonly icon: Component;
@@ -16,6 +18,8 @@ export interface ViewRow {
   readonly component: Component;
   /** Keys that show it, written as in base/commands.ts; no command there may have them. */
   readonly keys?: readonly string[];
+  /** Whether there is something to show in it: until then it is left out above the tree, and can be opened all the same. */
+  readonly found?: (connectionId: string) => boolean;
   /** Whether a connection has it; without this, each has. */
   readonly when?: (connection: ConnectionState) => boolean;
 }
@@ -24,10 +28,22 @@ export interface ViewRow {
 const hasServers = ({ source }: ConnectionState): boolean => source?.can.servers !== false;
 
 export const VIEWS: Readonly<Record<ViewName, ViewRow>> = {
+  overview: { icon: Gauge, place: 'tab', when: hasServers, component: defineAsyncComponent(() => import('../overview/OverviewView.vue')) },
+  sessions: { icon: Users, place: 'tab', when: hasServers, component: defineAsyncComponent(() => import('../sessions/SessionsView.vue')) },
+  locks: { icon: Lock, place: 'tab', component: defineAsyncComponent(() => import('../locks/LocksView.vue')) },
+  services: { icon: Server, place: 'tab', component: defineAsyncComponent(() => import('../services/ServicesView.vue')) },
+  configuration: {
+    icon: SlidersHorizontal, place: 'tab', component: defineAsyncComponent(() => import('../configuration/ConfigurationView.vue')),
+    found: (connectionId) => useConfigurationStore().places(connectionId).length > 0 || useConfigurationStore().of(connectionId).here !== null,
+  },
   feed: { icon: Activity, place: 'panel', when: hasServers, component: defineAsyncComponent(() => import('../panels/FeedPanel.vue')) },
   cluster: { icon: Network, place: 'panel', when: hasServers, component: defineAsyncComponent(() => import('../panels/ClusterPanel.vue')) },
   requests: { icon: ScrollText, place: 'panel', when: hasServers, component: defineAsyncComponent(() => import('../panels/RequestsPanel.vue')) },
+  practice: { icon: FlaskConical, place: 'panel', when: mayPractise, component: defineAsyncComponent(() => import('../practice/PracticePanel.vue')) },
 };
+
+/** Shown where no tab is open. */
+export const HOME_VIEW: ViewName = 'overview';
 
 export interface View extends ViewRow {
   readonly name: ViewName;

@@ -37,11 +37,15 @@ export function parseHex(text: string): Uint8Array | null {
   return out;
 }
 
-/** Bytes as lines of 16, each with its offset and characters; cut after `bytesMax`. For comparing, not for editing. */
-export function hexLines(bytes: Uint8Array, bytesMax: number): string {
+/**
+ * Bytes as lines of 16, each with its offset and characters; cut after `bytesMax`. For comparing, not for editing.
+ *
+ * @param from an offset where a line begins
+ */
+export function hexLines(bytes: Uint8Array, bytesMax: number, from = 0): string {
   const out: string[] = [];
-  const end = Math.min(bytes.length, bytesMax);
-  for (let at = 0; at < end; at += ROW_BYTES) {
+  const end = Math.min(bytes.length, from + bytesMax);
+  for (let at = from; at < end; at += ROW_BYTES) {
     const row = bytes.subarray(at, Math.min(at + ROW_BYTES, end));
     out.push(`${formatOffset(at)}  ${hexDump(row).padEnd(ROW_BYTES * 3)} ${[...row].map(asciiOf).join('')}`);
   }

@@ -34,6 +34,11 @@ export function jsonProblem(text: string): JsonProblem | null {
   return fault === null ? null : { ...fault, ...lineAndColumn(text, fault.at) };
 }
 
+/** Deeper levels stand below each other: thousands of them would be more space than text. */
+const INDENT_DEPTH_MAX = 100;
+
+export const indentOf = (depth: number): string => '  '.repeat(Math.min(depth, INDENT_DEPTH_MAX));
+
 /** The same JSON with two spaces of indent and \n; null when the text is no JSON. Tokens are copied, not rewritten. */
 export function formatJson(text: string, lineBreak = '\n'): string | null {
   const out: string[] = [];
@@ -44,7 +49,7 @@ export function formatJson(text: string, lineBreak = '\n'): string | null {
     const closes = kind === '}' || kind === ']';
     if (closes) depth--;
     const afterOpen = before === '{' || before === '[';
-    if (closes ? !afterOpen : afterOpen || before === ',') out.push(lineBreak, '  '.repeat(depth));
+    if (closes ? !afterOpen : afterOpen || before === ',') out.push(lineBreak, indentOf(depth));
     if (before === ':') out.push(' ');
     out.push(text.slice(start, end));
     if (opens) depth++;

@@ -3,6 +3,7 @@
 import type { OwnCommandId } from '../../base/commands.ts';
 
 export const command = {
+  showMenu: 'Open the menu',
   showPalette: 'Show all commands',
   goToPath: 'Go to path…',
   newConnection: 'New connection…',
@@ -17,6 +18,7 @@ export const command = {
   filterTree: 'Filter the tree by name',
   focusNode: 'Focus the open node',
   refresh: 'Refresh',
+  readNewest: 'Read the newest, through the leader',
   refreshBranch: 'Refresh this branch of the tree',
   back: 'Go back',
   forward: 'Go forward',
@@ -25,6 +27,7 @@ export const command = {
   copyName: 'Copy the name',
   createChild: 'Create a child…',
   deleteNode: 'Delete…',
+  renameNode: 'Rename…',
   watchNode: 'Watch…',
   collapseAll: 'Collapse all',
   closeTab: 'Close the tab',
@@ -40,6 +43,7 @@ export const command = {
   moveNode: 'Move the subtree to…',
   compareNode: 'Compare the subtree with…',
   setAclBelow: 'Set the ACL of the subtree…',
+  asConfiguration: 'Show the subtree as configuration',
   subtreeHistory: 'Show the history of the subtree',
   themeSystem: 'Theme: as the system',
   themeLight: 'Theme: light',

@@ -25,5 +25,13 @@ export const common = {
   name: 'Name',
   path: 'Path',
   resize: 'Resize the panes',
+  chosen: '{n} chosen | {n} chosen',
+  chosenActions: 'What can be done to the chosen rows',
+  chooseAll: 'Choose all',
+  chooseNone: 'Choose none',
   appName: 'Zooscope',
+  moreRows: 'Show more; {n} row is not shown | Show more; {n} rows are not shown',
+  noRows: 'No rows',
+  /** How bad a finding is. */
+  tone: { wrong: 'Wrong', risky: 'Risky', note: 'To know' },
 };

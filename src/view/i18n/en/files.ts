@@ -3,7 +3,7 @@
 export const file = {
   open: 'Open a file…',
   title: 'Open an export',
-  text: 'Look into an export without importing it: of Zooscope, zk_shell or zkui, packed or not. Nothing is written.',
+  text: 'Look into an export without importing it: of Zooscope, zk_shell, ZooNavigator or zkui, packed or not. Nothing is written.',
   begin: 'Open',
   reading: '{n} node read | {n} nodes read',
   failed: 'The file cannot be opened',

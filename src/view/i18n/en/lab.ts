@@ -7,7 +7,7 @@ export const lab = {
   startEnsembleText: 'Three servers that elect a leader',
   startServer: 'Start a local server',
   startServerText: 'One alone',
-  stopWithApp: 'They run when you start or open them.',
+  stopWithApp: 'They run when you start or open them. At its very first start Zooscope makes one with a sample tree, to look around in.',
   withOptions: 'Start with options…',
   state: {
     stopped: 'stopped',
@@ -37,6 +37,8 @@ export const lab = {
   zxidTitle: 'zxid {zxid}, process {pid}',
   open: 'Open',
   start: 'Start',
+  startOne: 'Start {name}',
+  another: 'Start another…',
   startAll: 'Start all',
   stop: 'Stop…',
   delete: 'Delete…',

@@ -23,6 +23,7 @@ export const start = {
   noMatchText: 'Names, groups and servers are searched.',
   emptyTitle: 'No connections yet',
   emptyText: 'Connect to an ensemble you have, or start one here: it needs no Java and comes with a small sample tree.',
+  emptyTextLocal: 'Those that you save stand here. Your local servers are beside them.',
   openFailed: 'The connection could not be opened',
   saveFailed: 'The connection could not be saved',
   removeFailed: 'The connection could not be removed',

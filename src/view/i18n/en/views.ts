@@ -3,7 +3,13 @@
 import { panels } from './panels.ts';
 
 export const view = {
+  overview: { name: 'Overview', show: 'Show the overview' },
+  sessions: { name: 'Sessions', show: 'Show the sessions' },
+  locks: { name: 'Locks', show: 'Show who holds locks' },
+  services: { name: 'Services', show: 'Show the services' },
+  configuration: { name: 'Configuration', show: 'Show the configuration' },
   feed: { name: panels.feed, show: 'Show the live feed' },
   cluster: { name: panels.cluster, show: 'Show the cluster' },
   requests: { name: panels.requests, show: 'Show the request log' },
+  practice: { name: 'Try it', show: 'Try locks, elections, queues and services' },
 };

@@ -4,6 +4,7 @@ import type { Same } from '../same.ts';
 import type { command as en } from '../en/commands.ts';
 
 export const command: Same<typeof en> = {
+  showMenu: '打开菜单',
   showPalette: '显示所有命令',
   goToPath: '转到路径…',
   newConnection: '新建连接…',
@@ -18,6 +19,7 @@ export const command: Same<typeof en> = {
   filterTree: '按名称筛选树',
   focusNode: '聚焦到打开的节点',
   refresh: '刷新',
+  readNewest: '经由 leader 读取最新内容',
   refreshBranch: '刷新树的此分支',
   back: '后退',
   forward: '前进',
@@ -26,6 +28,7 @@ export const command: Same<typeof en> = {
   copyName: '复制名称',
   createChild: '创建子节点…',
   deleteNode: '删除…',
+  renameNode: '重命名…',
   watchNode: '监视…',
   collapseAll: '全部折叠',
   closeTab: '关闭标签页',
@@ -41,6 +44,7 @@ export const command: Same<typeof en> = {
   moveNode: '移动子树到…',
   compareNode: '比较子树…',
   setAclBelow: '设置子树的 ACL…',
+  asConfiguration: '将子树显示为配置',
   subtreeHistory: '显示子树的历史',
   themeSystem: '主题：跟随系统',
   themeLight: '主题：浅色',

@@ -28,5 +28,12 @@ export const common: Same<typeof en> = {
   name: '名称',
   path: '路径',
   resize: '调整面板大小',
+  chosen: '已选 {n} 项',
+  chosenActions: '对所选行的操作',
+  chooseAll: '全选',
+  chooseNone: '取消选择',
   appName: 'Zooscope',
+  moreRows: '显示更多（还有 {n} 行未显示）',
+  noRows: '没有内容',
+  tone: { wrong: '有问题', risky: '有风险', note: '供参考' },
 };

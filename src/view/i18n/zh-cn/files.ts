@@ -6,7 +6,7 @@ import type { Same } from '../same.ts';
 export const file: Same<typeof en> = {
   open: '打开文件…',
   title: '打开导出文件',
-  text: '无需导入即可查看导出文件：支持 Zooscope、zk_shell 和 zkui 的格式，压缩与否均可。不会写入任何内容。',
+  text: '无需导入即可查看导出文件：支持 Zooscope、zk_shell、ZooNavigator 和 zkui 的格式，压缩与否均可。不会写入任何内容。',
   begin: '打开',
   reading: '已读取 {n} 个节点',
   failed: '无法打开此文件',

@@ -5,23 +5,32 @@ import type { en } from '../en/index.ts';
 import { access } from './access.ts';
 import { command } from './commands.ts';
 import { common } from './common.ts';
+import { configuration } from './configuration.ts';
 import { connection } from './connection.ts';
+import { finding, locks, services } from './coordination.ts';
 import { desktop } from './desktop.ts';
 import { error, hint, layer, reason } from './failures.ts';
 import { file } from './files.ts';
 import { health } from './health.ts';
 import { lab } from './lab.ts';
+import { login } from './login.ts';
 import { node } from './node.ts';
+import { overview } from './overview.ts';
 import { panels } from './panels.ts';
 import { keeping } from './keeping.ts';
+import { practice } from './practice.ts';
 import { question } from './question.ts';
+import { review } from './review.ts';
+import { rename } from './rename.ts';
+import { sessions } from './sessions.ts';
 import { settings } from './settings.ts';
 import { start } from './start.ts';
 import { history, transfer } from './transfer.ts';
 import { tree } from './tree.ts';
 import { view } from './views.ts';
+import { word } from './words.ts';
 import { workbench } from './workbench.ts';
 
 export const zhCn: Same<typeof en> = {
-  access, command, common, connection, desktop, error, file, health, hint, history, keeping, lab, layer, node, panels, question, reason, settings, start, transfer, tree, view, workbench,
+  access, command, common, configuration, connection, desktop, error, file, finding, health, hint, history, keeping, lab, layer, locks, login, node, overview, panels, practice, question, reason, rename, review, services, sessions, settings, start, transfer, tree, view, word, workbench,
 };

@@ -10,7 +10,7 @@ export const lab: Same<typeof en> = {
   startEnsembleText: '三台服务器，选举出一个 leader',
   startServer: '启动本地服务器',
   startServerText: '单独一台',
-  stopWithApp: '启动或打开时才会运行。',
+  stopWithApp: '启动或打开时才会运行。Zooscope 首次启动时会创建一个带示例树的集群，供你随意浏览。',
   withOptions: '按选项启动…',
   state: {
     stopped: '已停止',
@@ -39,6 +39,8 @@ export const lab: Same<typeof en> = {
   zxidTitle: 'zxid {zxid}，进程 {pid}',
   open: '打开',
   start: '启动',
+  startOne: '启动 {name}',
+  another: '再启动一个…',
   startAll: '全部启动',
   stop: '停止…',
   delete: '删除…',

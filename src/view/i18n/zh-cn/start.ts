@@ -26,6 +26,7 @@ export const start: Same<typeof en> = {
   noMatchText: '可搜索名称、分组和服务器。',
   emptyTitle: '还没有连接',
   emptyText: '连接到已有的集群，或在这里启动一个：无需 Java，附带一棵小型示例树。',
+  emptyTextLocal: '您保存的连接会显示在这里，本地服务器列在旁边。',
   openFailed: '连接未能打开',
   saveFailed: '连接未能保存',
   removeFailed: '连接未能移除',

@@ -5,7 +5,13 @@ import type { view as en } from '../en/views.ts';
 import { panels } from './panels.ts';
 
 export const view: Same<typeof en> = {
+  overview: { name: '概览', show: '显示概览' },
+  sessions: { name: '会话', show: '显示会话' },
+  locks: { name: '锁', show: '显示锁的持有者' },
+  services: { name: '服务', show: '显示服务' },
+  configuration: { name: '配置', show: '显示配置' },
   feed: { name: panels.feed, show: '显示实时动态' },
   cluster: { name: panels.cluster, show: '显示集群' },
   requests: { name: panels.requests, show: '显示请求日志' },
+  practice: { name: '试用', show: '试用锁、选举、队列和服务' },
 };

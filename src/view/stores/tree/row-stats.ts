@@ -1,10 +1,11 @@
 /**
  * Child counts and marks of the rows on screen. In: which rows are shown. Out: `tree.stats` calls, once scrolling has
  * settled; one call at a time, cancelled when its rows have left the screen. Nothing is asked twice within FRESH_MS, and
- * nothing at all while nobody touches the tree.
+ * nothing at all while nobody touches the tree, but for once after a connection was made.
  */
 
 import type { Result } from '../../../contract/contract.ts';
+import type { Stat } from '../../../model/stat.ts';
 import { NOTE_ROW, type FlatTree, type Place } from '../../base/tree/flat-tree.ts';
 import { Mark, UNKNOWN_COUNT } from '../../base/tree/listing.ts';
 import { backend } from '../backend.ts';
@@ -13,6 +14,11 @@ const SETTLE_MS = 80;
 const PATHS_MAX = 60;
 /** A count older than this is asked for again when the tree is next touched: no watch stands for it. */
 const FRESH_MS = 30_000;
+/**
+ * After a connection is made, or made again, counts are asked for once more when this has passed: in an ensemble that
+ * was started again, ephemeral nodes of sessions from before still stand, and go when those expire.
+ */
+const SETTLED_AFTER_MS = 45_000;
 
 type RowStat = Result<'tree.stats'>[number];
 
@@ -30,6 +36,7 @@ export class RowStats {
   #first = 0;
   #last = -1;
   #timer: ReturnType<typeof setTimeout> | null = null;
+  #settling: ReturnType<typeof setTimeout> | undefined;
   #running: { readonly paths: ReadonlySet<string>; readonly abort: AbortController } | null = null;
   #stopped = false;
 
@@ -50,8 +57,41 @@ export class RowStats {
     this.show(this.#first, this.#last);
   }
 
+  /** Says that a connection was made. */
+  settle(): void {
+    clearTimeout(this.#settling);
+    this.#settling = setTimeout(() => this.touch(), SETTLED_AFTER_MS);
+  }
+
+  /** Everything that is known of rows may have grown old unheard. */
+  askAgain(): void {
+    const { model, change } = this.#options;
+    change(() => {
+      model.unknowAll(model.roots);
+      for (const listing of model.listings()) model.unknowAll(listing);
+    });
+    this.touch();
+    this.settle();
+  }
+
+  /** Takes what was read of a node elsewhere. @returns whether its children are as many as were listed, if they were */
+  learn(path: string, stat: Pick<Stat, 'numChildren' | 'ephemeralOwner'>): boolean {
+    const { model, change } = this.#options;
+    const place = model.locate(path);
+    if (place === null) return true;
+    const { listing, index } = place;
+    const before = { marks: listing.marks[index] ?? 0, count: listing.counts[index] };
+    const marks = (before.marks & Mark.locked) | (stat.ephemeralOwner === 0n ? 0 : Mark.ephemeral);
+    const know = (): void => model.know(place, marks, stat.numChildren, performance.now());
+    if (before.count === stat.numChildren && (before.marks & ~Mark.known) === marks) know();
+    else change(know);
+    const own = model.listingOf(place);
+    return own === undefined || own.note?.kind === 'wide' || own.names.length === stat.numChildren;
+  }
+
   stop(): void {
     this.#stopped = true;
+    clearTimeout(this.#settling);
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#running?.abort.abort();
   }

@@ -7,17 +7,31 @@
 import { reactive, shallowRef } from 'vue';
 import type { EventPayload, Result } from '../../../contract/contract.ts';
 import type { Failure } from '../../../contract/shapes.ts';
+import type { Stat } from '../../../model/stat.ts';
 import { isWithin, parentPath, pathLineage } from '../../../model/zpath.ts';
-import { FlatTree, NOTE_ROW, type Place } from '../../base/tree/flat-tree.ts';
-import { Mark, UNKNOWN_COUNT, type Note } from '../../base/tree/listing.ts';
+import { FlatTree, type Place } from '../../base/tree/flat-tree.ts';
+import { Mark, UNKNOWN_COUNT } from '../../base/tree/listing.ts';
 import type { NameOrder } from '../../base/tree/name-order.ts';
 import { parseNames } from '../../base/tree/names.ts';
 import { backend, failureOf } from '../backend.ts';
 import { rowsMoved } from './anchor.ts';
+import { mayExist } from './existence.ts';
+import { noteOfAnswer, noteOfFailure } from './notes.ts';
+import { openWay } from './open-way.ts';
 import { Relister } from './relister.ts';
+import { Restoring } from './restoring.ts';
+import { keyOf, pathOfKey, rowOf } from './row-keys.ts';
 import { RowStats } from './row-stats.ts';
 
 const EXPANDED_KEPT_MAX = 100;
+
+/** What a person finds again in the tree. */
+export interface KeptTree {
+  readonly expanded: readonly string[];
+  /** Beside `/`. */
+  readonly roots: readonly string[];
+  readonly order: NameOrder;
+}
 
 export interface TreeSessionOptions {
   readonly connectionId: string;
@@ -26,12 +40,13 @@ export interface TreeSessionOptions {
   /** Whether to be told of changes. */
   readonly live: () => boolean;
   readonly isConnected: () => boolean;
-  /** Keeps what is expanded, and the roots beside `/`. */
-  readonly keep: (expanded: readonly string[], roots: readonly string[]) => void;
+  readonly order?: NameOrder;
+  /** Keeps what has changed; always whole. */
+  readonly keep: (kept: Partial<KeptTree>) => void;
 }
 
 export class TreeSession {
-  readonly model = new FlatTree();
+  readonly model: FlatTree;
   /** Counts the changes of the rows. */
   readonly version = shallowRef(0);
   /** The key of the row that the keyboard is on. */
@@ -45,6 +60,7 @@ export class TreeSession {
   readonly #options: TreeSessionOptions;
   readonly #stats: RowStats;
   readonly #relister: Relister;
+  readonly #restoring: Restoring;
   readonly #listings = new Map<string, { readonly done: Promise<void>; readonly abort: AbortController }>();
   /** Listed without a watch, or whose watch has fired: to be listed again when they are expanded. */
   readonly #stale = new Set<string>();
@@ -56,6 +72,8 @@ export class TreeSession {
 
   constructor(options: TreeSessionOptions) {
     this.#options = options;
+    this.model = new FlatTree(options.order);
+    this.#restoring = new Restoring(this.model, (path) => this.#open(path));
     this.#stats = new RowStats({
       connectionId: options.connectionId,
       model: this.model,
@@ -74,14 +92,10 @@ export class TreeSession {
   async start(expanded: readonly string[], roots: readonly string[]): Promise<void> {
     if (this.#started) return;
     this.#started = true;
+    this.#restoring.begin(expanded);
     this.#setRoots(roots);
-    for (const path of expanded) {
-      const place = this.model.locate(path);
-      if (place === null || this.model.isExpanded(place)) continue;
-      await this.list(path);
-      const listed = this.model.locate(path);
-      if (listed !== null) this.#change(() => this.model.expand(listed));
-    }
+    this.#stats.settle();
+    await this.#restoring.goOn();
   }
 
   stop(): void {
@@ -96,20 +110,8 @@ export class TreeSession {
     this.#stats.show(first, last);
   }
 
-  /** The key of a row: its path, or for a note the path and a word that no path can hold. */
-  keyOf(place: Place): string {
-    return place.index === NOTE_ROW ? `${place.listing.path}//note` : this.model.pathOf(place);
-  }
-
-  /** The row of a key, or -1. */
-  rowOf(key: string): number {
-    const path = key.endsWith('//note') ? key.slice(0, -6) : key;
-    const place = this.model.locate(path);
-    if (place === null) return -1;
-    if (path === key) return this.model.rowOf(place);
-    const listing = this.model.listingOf(place);
-    return listing === undefined ? -1 : this.model.rowOf({ listing, index: NOTE_ROW });
-  }
+  readonly keyOf = (place: Place): string => keyOf(this.model, place);
+  readonly rowOf = (key: string): number => rowOf(this.model, key);
 
   /** Puts the cursor on a row, and the row on screen. */
   select(key: string): void {
@@ -144,17 +146,22 @@ export class TreeSession {
       // What is known is on screen at once; it is asked for again unless a watch still stands for it.
       if (!this.#stale.has(path)) return this.#keep();
     }
+    await this.#open(path);
+    this.#keep();
+  }
+
+  async #open(path: string): Promise<void> {
     await this.list(path);
     const listed = this.model.locate(path);
     if (listed !== null) this.#change(() => this.model.expand(listed));
-    this.#keep();
   }
 
   collapse(place: Place): void {
     const path = this.model.pathOf(place);
+    this.#restoring.closed(path);
     this.#change(() => this.model.collapse(place));
     const cursor = this.cursor.value;
-    if (cursor !== null && cursor !== path && isWithin(cursor.replace(/\/\/note$/, ''), path)) this.cursor.value = path;
+    if (cursor !== null && cursor !== path && isWithin(pathOfKey(cursor), path)) this.cursor.value = path;
     this.#keep();
   }
 
@@ -163,21 +170,9 @@ export class TreeSession {
     else void this.expand(place);
   }
 
-  /** Expands the node and its siblings (the `*` key), at most `max` of them. */
-  async expandSiblings(place: Place, max = 30): Promise<void> {
-    const { listing } = place;
-    for (let index = 0, opened = 0; index < listing.names.length && opened < max; index++) {
-      const sibling = { listing, index };
-      if (this.model.isExpanded(sibling) || (listing.counts[index] ?? 0) <= 0) continue;
-      opened++;
-      await this.expand(sibling);
-    }
-  }
-
   collapseAll(): void {
-    this.#change(() => {
-      this.model.collapseAll();
-    });
+    this.#restoring.closed('/');
+    this.#change(() => this.model.collapseAll());
     this.cursor.value = '/';
     this.#keep();
   }
@@ -185,9 +180,7 @@ export class TreeSession {
   /** Lists a node, whatever its width. */
   async listAnyway(path: string): Promise<void> {
     this.#agreed.add(path);
-    await this.list(path);
-    const place = this.model.locate(path);
-    if (place !== null) this.#change(() => this.model.expand(place));
+    await this.#open(path);
   }
 
   /** Lists a node again, and forgets what is known of its children. */
@@ -203,13 +196,20 @@ export class TreeSession {
     else this.#stale.add(path);
   }
 
-  /** Lists everything that is expanded again, top down. */
+  /** Lists everything that is expanded again, top down; the rest when it is opened. */
   async refreshAll(): Promise<void> {
+    for (const listing of this.model.listings()) {
+      if (!listing.expanded) this.#stale.add(listing.path);
+    }
+    this.#stats.askAgain();
+    const there = await mayExist(this.#options.connectionId, this.#extraRoots);
+    if (there.includes(false)) this.#setRoots(this.#extraRoots.filter((_root, i) => there[i]));
     for (const path of this.model.expandedPaths(EXPANDED_KEPT_MAX)) await this.refresh(path);
   }
 
   /** The connection is back: what failed meanwhile is listed again. */
   recover(): void {
+    this.#stats.askAgain();
     for (const { path, note, expanded } of this.model.listings()) {
       if (expanded && note?.kind === 'failed') this.#relister.request(path);
     }
@@ -217,6 +217,7 @@ export class TreeSession {
 
   setOrder(order: NameOrder): void {
     this.#change(() => this.model.setOrder(order));
+    this.#options.keep({ order });
   }
 
   setQuery(query: string): void {
@@ -228,21 +229,18 @@ export class TreeSession {
 
   /**
    * Shows a node in the tree, listing its ancestors where needed. Where one of them cannot be listed, or is wide, the
-   * node becomes a root of its own.
+   * node becomes a root of its own. Where there is no such node, the way to it is shown as far as it goes.
    */
   async reveal(path: string): Promise<void> {
     await this.showCreated(path);
-    if (this.model.locate(path) === null) this.#setRoots([...this.#extraRoots, path]);
-    this.select(path);
+    if (this.model.locate(path) === null && (await mayExist(this.#options.connectionId, [path]))[0] === true) this.#setRoots([...this.#extraRoots, path]);
+    this.select(pathLineage(path).findLast((ancestor) => this.model.locate(ancestor) !== null) ?? '/');
   }
 
   /** Opens the tree down to a node that was just created; where it cannot be listed, the tree stays as it is. */
   async showCreated(path: string): Promise<void> {
     if (this.model.query !== '') this.setQuery('');
-    for (const ancestor of pathLineage(path).slice(0, -1)) {
-      const place = this.model.locate(ancestor);
-      if (place !== null && !this.model.isExpanded(place)) await this.expand(place);
-    }
+    await openWay(this, path);
     this.follow(path);
   }
 
@@ -269,14 +267,22 @@ export class TreeSession {
       return;
     }
     const listing = this.model.listingOf(place);
-    if (listing === undefined) return;
-    this.#stale.add(path);
-    if (!listing.expanded || this.model.rowOf(place) === -1) return;
+    if (listing !== undefined) this.#stale.add(path);
+    if (listing?.expanded !== true || (this.model.query === '' && this.model.rowOf(place) === -1)) {
+      this.#change(() => this.model.miscounted(place));
+      return;
+    }
     if (listing.names.length > this.#options.wideAbove()) {
       this.#change(() => this.model.setNote(listing, { kind: 'stale' }));
+      this.model.unknowGone(listing);
     } else {
       this.#relister.request(path);
     }
+  }
+
+  /** A node was read elsewhere: its number of children need not be asked for. */
+  learn(path: string, stat: Pick<Stat, 'numChildren' | 'ephemeralOwner'>): void {
+    if (!this.#stats.learn(path, stat)) this.#stale.add(path);
   }
 
   /** A node was created, changed or deleted here: its parent is listed again, if it is on screen. */
@@ -284,11 +290,8 @@ export class TreeSession {
     const parent = parentPath(path);
     if (parent === null) return;
     this.stale({ path: parent, what: 'children' });
-    // A parent that is not open shows its number of children all the same.
-    for (const changed of [parent, path]) {
-      const place = this.model.locate(changed);
-      if (place !== null) this.#change(() => this.model.unknow(place));
-    }
+    const place = this.model.locate(path);
+    if (place !== null) this.#change(() => this.model.unknow(place));
   }
 
   /** Lists a node: one call, however many children; what is on screen stays until the answer is there. */
@@ -323,23 +326,21 @@ export class TreeSession {
 
   #take(path: string, answer: Result<'tree.children'>): void {
     const names = answer.kind === 'listed' ? parseNames(answer.names) : [];
-    const note: Note | null =
-      answer.kind === 'wide' ? { kind: 'wide', count: answer.count } : names.length === 0 ? { kind: 'empty' } : null;
+    const note = noteOfAnswer(answer);
     this.#change(() => {
       const place = this.model.locate(path);
       if (place === null) return;
       this.model.setChildren(place, names, note);
-      const marks = (place.listing.marks[place.index] ?? 0) & ~Mark.gone;
-      place.listing.marks[place.index] = marks;
+      place.listing.marks[place.index] = (place.listing.marks[place.index] ?? 0) & ~Mark.gone;
       place.listing.counts[place.index] = answer.count;
+      // Deleted and made again: what they list is another matter.
+      for (const child of this.model.listingOf(place)?.open.values() ?? []) if (child.expanded && child.note?.kind === 'gone') this.#relister.request(child.path);
     });
+    void this.#restoring.goOn();
   }
 
   #refused(path: string, failure: Failure): void {
-    const note: Note =
-      failure.code === 'NoAuth' ? { kind: 'denied' }
-      : failure.code === 'NoNode' ? { kind: 'gone' }
-      : { kind: 'failed', why: failure.code };
+    const note = noteOfFailure(failure);
     this.#change(() => {
       const place = this.model.locate(path);
       if (place === null) return;
@@ -352,6 +353,7 @@ export class TreeSession {
   }
 
   #markGone(place: Place, path: string): void {
+    this.#stale.add(path);
     this.#change(() => {
       this.model.know(place, Mark.gone, UNKNOWN_COUNT, performance.now());
       if (this.model.listingOf(place) !== undefined) this.model.setChildren(place, [], { kind: 'gone' });
@@ -380,7 +382,9 @@ export class TreeSession {
   }
 
   #keep(): void {
-    this.#options.keep(this.model.expandedPaths(EXPANDED_KEPT_MAX), this.#extraRoots);
+    if (!this.#started) return;
+    const expanded = new Set([...this.model.expandedPaths(EXPANDED_KEPT_MAX), ...this.#restoring.left]);
+    this.#options.keep({ expanded: [...expanded].slice(0, EXPANDED_KEPT_MAX), roots: this.#extraRoots });
   }
 
   /** Makes a change of the model; whatever comes or goes above, the rows on screen stay where they are. */

@@ -51,7 +51,7 @@ export interface Desktop {
   /** The arguments of all that was told under a name. */
   toldOf(what: string): (readonly unknown[])[];
   /** An event of the system, such as `app` `second-instance`. */
-  emit(of: 'app' | 'powerMonitor' | 'nativeTheme' | 'notification' | 'window', event: string, ...args: unknown[]): void;
+  emit(of: 'app' | 'powerMonitor' | 'nativeTheme' | 'menuBar' | 'notification' | 'window', event: string, ...args: unknown[]): void;
   contents(event: string, ...args: unknown[]): void;
   clickClose(): void;
   crash(reason?: string): Promise<void>;

@@ -129,9 +129,20 @@ export const protocol = {
 export const ipcMain = new EventEmitter();
 export const powerMonitor = new EventEmitter();
 export const nativeTheme = Object.assign(new EventEmitter(), { shouldUseDarkColors: false, themeSource: 'system' });
+interface MenuItem {
+  readonly label?: string;
+  readonly submenu?: readonly MenuItem[];
+  readonly click?: () => void;
+}
+/** A person chooses in the menu bar: `click`, with the item's label. */
+const menuBar = new EventEmitter();
+const everyItem = (items: readonly MenuItem[]): readonly MenuItem[] => items.flatMap((item) => [item, ...everyItem(item.submenu ?? [])]);
 export const Menu = {
-  buildFromTemplate: (template: unknown) => ({ template, popup: () => tell('popup', template) }),
-  setApplicationMenu: (menu: { template: unknown }) => tell('menu', menu.template),
+  buildFromTemplate: (template: readonly MenuItem[]) => ({ template, popup: () => tell('popup', template) }),
+  setApplicationMenu(menu: { template: readonly MenuItem[] }) {
+    menuBar.removeAllListeners().on('click', (_event, label: string) => everyItem(menu.template).find((item) => item.label === label)?.click?.());
+    tell('menu', menu.template);
+  },
 };
 export const shell = {
   openExternal: (url: string) => ask<void>('openExternal', url),
@@ -275,7 +286,7 @@ export class BrowserWindow extends EventEmitter {
   flashFrame = (on: boolean): void => tell('flash', on);
 }
 
-const parts: Readonly<Record<string, EventEmitter>> = { app, powerMonitor, nativeTheme };
+const parts: Readonly<Record<string, EventEmitter>> = { app, powerMonitor, nativeTheme, menuBar };
 
 process.on('message', (message: ToMain) => {
   if (message.kind === 'request') void serve(message);

@@ -9,7 +9,7 @@ import { silentLogger, type Logger } from '../../../../src/base/logger.ts';
 import type { ZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
 import { QuorumPeer, type QuorumPeerEnvironment } from '../../../../src/ensemble/peer/quorum-peer.ts';
 import type { StoredDatabase } from '../../../../src/ensemble/peer/stored-database.ts';
-import { makeMembership, type Membership } from '../../../../src/ensemble/replication/quorum/membership.ts';
+import { formatMembership, makeMembership, type Membership } from '../../../../src/ensemble/replication/quorum/membership.ts';
 import type { ServerSpec } from '../../../../src/ensemble/replication/quorum/server-spec.ts';
 import { nodeDigests } from '../../../../src/platform/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/node-gzip.ts';
@@ -70,6 +70,8 @@ export class SimMember {
   readonly #rate: number;
   /** What zoo.cfg names as the configuration in force, once it was reconfigured. */
   #saved: Membership | null = null;
+  /** The file beside it with the one that is proposed. */
+  #next: string | null = null;
   #stalledUntilMs = 0;
   #backlog: (() => void)[] = [];
 
@@ -104,9 +106,17 @@ export class SimMember {
       config: this.#config, configText: '', jaas: null, sid: this.sid, initLimit, syncLimit, standaloneEnabled,
       membership: this.#known(),
       configFiles: {
-        saveNext: () => undefined,
+        saveNext: (text: string) => {
+          if (!life.over) this.#next = text;
+        },
+        next: () => this.#next,
+        forgetNext: () => {
+          if (!life.over) this.#next = null;
+        },
         saveCurrent: (saved: Membership) => {
-          if (!life.over) this.#saved = saved;
+          if (life.over) return;
+          this.#saved = saved;
+          if (this.#next === formatMembership(saved)) this.#next = null;
         },
       },
       onFailure: (error: unknown) => this.#failed(life, error),

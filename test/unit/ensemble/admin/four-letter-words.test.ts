@@ -44,6 +44,9 @@ describe('the four-letter words', () => {
     expect(await harness.word('srst')).toBe('Server stats reset.\n');
     expect(await harness.word('srvr')).toContain('Received: 1\nSent: 1\n');
     expect(await harness.word('orst')).toBe('');
+    expect(await harness.word('stmk')).toBe('');
+    expect(await harness.word('stmk\0\0\0\0\0\0\u0001\u0002')).toBe('258');
+    expect(await harness.word('gtmk')).toBe('258');
   });
 
   test('mntr', async () => {
@@ -66,6 +69,6 @@ describe('the four-letter words', () => {
     const harness = await Harness.start({ config: { '4lw.commands.whitelist': 'srvr, ruok' } });
     expect(await harness.word('ruok')).toBe('imok');
     expect(await harness.word('mntr')).toBe('mntr is not executed because it is not in the whitelist.\n');
-    expect(await answerWord('dump', harness.server.view, new Set())).toBe('dump is not executed because it is not in the whitelist.\n');
+    expect(await answerWord({ word: 'dump' }, harness.server.view, new Set())).toBe('dump is not executed because it is not in the whitelist.\n');
   });
 });

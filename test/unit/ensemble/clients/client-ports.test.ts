@@ -8,6 +8,7 @@ import { parseZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
 import { ClientConnections } from '../../../../src/ensemble/clients/client-connections.ts';
 import type { ListenOptions } from '../../../../src/ensemble/clients/listener.ts';
 import { ServerStats } from '../../../../src/ensemble/processors/stats.ts';
+import { TestClock } from '../server/harness.ts';
 
 const stores = 'ssl.keyStore.location=/k.pem\nssl.trustStore.location=/t.pem\n';
 
@@ -19,7 +20,7 @@ async function open(text: string) {
   const connections = new ClientConnections({ perAddress: config.maxClientCnxns, all: 0 });
   const accepted: boolean[] = [];
   const ports = await ClientPorts.open(config, readClientPortSettings(config), {
-    connections, stats, logger: silentLogger,
+    connections, stats, clock: new TestClock(), logger: silentLogger,
     listen: (options, accept) => {
       if (options.port === 7) return Promise.reject(new Error('it is in use'));
       const place = { ...options, closed: false };
@@ -81,8 +82,8 @@ describe('ports for clients', () => {
     if (gate === undefined) throw new Error('no gate');
     expect(['a', 'a', 'a', 'a', 'b', 'b'].map((address) => gate.begin(address))).toEqual([true, true, true, false, true, false]);
     expect(portsOf(ports).handshakes).toBe(4);
-    gate.end('a', 'nonsense');
-    gate.end('b', null);
+    gate.end('a', 'nonsense', false);
+    gate.end('b', null, false);
     expect(portsOf(ports).handshakes).toBe(2);
     expect(gate.begin('a')).toBe(true);
     const counters = new Map<string, number>(stats.counters());

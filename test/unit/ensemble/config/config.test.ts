@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseProperties } from '../../../../src/ensemble/config/properties.ts';
+import { keysWithComments, withWordOnComments } from '../../../../src/ensemble/config/trailing-comments.ts';
 import { readSettings } from '../../../../src/ensemble/config/settings.ts';
 import { parseZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
 
@@ -28,6 +29,11 @@ describe('properties text', () => {
     expect(Object.fromEntries(parseProperties(text))).toEqual(expected);
   });
 
+  test('a line of very many parts, without copying it for each', () => {
+    const parts = 200_000;
+    expect(parseProperties(`a=${'  xxxxxxxx\\\n'.repeat(parts)}`).get('a')).toHaveLength(parts * 8);
+  });
+
   test('a broken escape', () => {
     expect(() => parseProperties('a=\\u12')).toThrow('malformed \\u escape');
   });
@@ -37,7 +43,7 @@ describe('zoo.cfg', () => {
   test('has defaults for all but two keys', () => {
     expect(parseZooCfg(base)).toMatchObject({
       dataDir: '/data', dataLogDir: '/data', tickMs: 3000, clientPort: 2181, clientPortAddress: null, maxClientCnxns: 60,
-      minSessionTimeoutMs: 6000, maxSessionTimeoutMs: 60_000, snapRetainCount: 3, purgeIntervalHours: 0,
+      minSessionTimeoutMs: 6000, maxSessionTimeoutMs: 60_000, snapRetainCount: 3, purgeIntervalMs: 0,
       clientPortListenBacklog: -1, reconfigEnabled: false,
     });
   });
@@ -60,7 +66,7 @@ snapCount=7
     const cfg = parseZooCfg(text, new Map([['zookeeper.snapCount', '9'], ['zookeeper.skipACL', 'yes']]));
     expect(cfg).toMatchObject({
       dataLogDir: '/logs', tickMs: 500, clientPortAddress: '127.0.0.1', maxClientCnxns: 0, minSessionTimeoutMs: 100,
-      maxSessionTimeoutMs: 10_000, snapRetainCount: 3, purgeIntervalHours: 24,
+      maxSessionTimeoutMs: 10_000, snapRetainCount: 3, purgeIntervalMs: 86_400_000,
     });
     // As in Apache's server, the file wins over -D.
     expect(Object.fromEntries(cfg.properties)).toEqual({
@@ -70,11 +76,18 @@ snapCount=7
 
   test('takes numbers below 0 for no limit and for off where Apache\'s server does', () => {
     expect(parseZooCfg(`${base}maxClientCnxns=-1\nautopurge.purgeInterval=-1\nautopurge.snapRetainCount=-1`))
-      .toMatchObject({ maxClientCnxns: 0, purgeIntervalHours: 0, snapRetainCount: 3 });
+      .toMatchObject({ maxClientCnxns: 0, purgeIntervalMs: 0, snapRetainCount: 3 });
+  });
+
+  test.each([
+    ['2', 7_200_000], ['10m', 600_000], ['90S', 90_000], ['1500ms', 1_500], ['2d', 172_800_000], ['0m', 0],
+  ])('reads autopurge.purgeInterval=%s as from 3.10 on', (text, purgeIntervalMs) => {
+    expect(parseZooCfg(`${base}autopurge.purgeInterval=${text}`)).toMatchObject({ purgeIntervalMs });
   });
 
   test.each([
     ['clientPort=1', 'dataDir is not set'],
+    [`${base}autopurge.purgeInterval=2x`, 'autopurge.purgeInterval=2x: a whole number is needed, with or without a unit'],
     ['dataDir=/d', 'clientPort is not set'],
     [`${base}tickTime=x`, 'tickTime=x: a whole number is needed'],
     [`${base}tickTime=0`, 'tickTime=0: must be between'],
@@ -101,6 +114,18 @@ snapCount=7
   });
 });
 
+describe('comments behind values', () => {
+  test('are found in every key but passwords', () => {
+    const text = '# c\ndataDir=/d # data\nclientPort=2181\t# clients\nssl.keyStore.password=a #b\na=b#c\nserver.1=h:1:2 # one\n';
+    expect(keysWithComments(text)).toEqual(['dataDir', 'clientPort', 'server.1']);
+  });
+
+  test('are spoken of where they spoil a value', () => {
+    expect(withWordOnComments('clientPort=2181 # x: a whole number is needed')).toMatch(/needed\. .*comments have lines of their own$/);
+    expect(withWordOnComments('clientPort=2181#: a whole number is needed')).toBe('clientPort=2181#: a whole number is needed');
+  });
+});
+
 describe('settings', () => {
   const settings = (entries: Record<string, string>) => readSettings(new Map(Object.entries(entries)));
 
@@ -108,7 +133,7 @@ describe('settings', () => {
     expect(settings({ 'jute.maxbuffer': '0x200000' }).requestBytesMax).toBe(0x200000);
     expect(settings({ 'zookeeper.snapCount': ' #FF ' }).snapCount).toBe(255);
     expect(() => settings({ 'jute.maxbuffer': '0xg' })).toThrow('jute.maxbuffer=0xg: a whole number is needed');
-    expect(() => settings({ 'jute.maxbuffer': '-0x200000' })).toThrow('must be between 1024');
+    expect(() => settings({ 'jute.maxbuffer': '-0x200000' })).toThrow('must be between 1 ');
   });
 
   test('have the defaults of Apache\'s server', () => {

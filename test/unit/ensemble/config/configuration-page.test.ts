@@ -7,10 +7,10 @@ import { ConfigError } from '../../../../src/ensemble/config/config-error.ts';
 import { readMemberSettings } from '../../../../src/ensemble/config/member-settings.ts';
 import type { KeyRow } from '../../../../src/ensemble/config/keys/key-row.ts';
 import { KEY_TABLES } from '../../../../src/ensemble/config/keys/keys.ts';
-import { unknownProperties } from '../../../../src/ensemble/config/known-keys.ts';
+import { leftOutProperties, refuseMissingParts, unknownProperties } from '../../../../src/ensemble/config/known-keys.ts';
 import { readQuorumSasl } from '../../../../src/ensemble/config/quorum-sasl-settings.ts';
 import { readQuorumTls } from '../../../../src/ensemble/config/quorum-tls-settings.ts';
-import { readSettings, refuseUnsupportedProperties } from '../../../../src/ensemble/config/settings.ts';
+import { readSettings } from '../../../../src/ensemble/config/settings.ts';
 import { readTlsSettings } from '../../../../src/ensemble/config/tls-settings.ts';
 import { parseZooCfg, zooCfgKeys } from '../../../../src/ensemble/config/zoo-cfg.ts';
 
@@ -90,7 +90,7 @@ function written(): string {
 function read(key: string, value: string): void {
   const { properties } = parseZooCfg(`${BASE}${key}=${value}\n`);
   readSettings(properties);
-  refuseUnsupportedProperties(properties);
+  refuseMissingParts(properties);
   readAdminSettings(properties);
   readTlsSettings(properties);
   readQuorumTls(properties);
@@ -157,6 +157,12 @@ describe('docs/server-configuration.md', () => {
 
   test.each(ENSEMBLE_ONLY.filter((key) => key !== 'leaderServes'))('%s is refused by name when it cannot be read', (key) => {
     expect(() => readMemberSettings(new Map([[WHOLE.has(key) ? key : `zookeeper.${key}`, 'x']]))).toThrow(`${key}=x`);
+  });
+
+  test('tells of what is set and can be done without, and of nothing else', () => {
+    const told = (text: string): string[] => leftOutProperties(parseZooCfg(`${BASE}${text}`).properties).map(({ key, value }) => `${key}=${value}`);
+    expect(told('emulate353TTLNodes=true\nauthProvider.1=my.Provider\nbitHashCacheSize=5')).toEqual(['emulate353TTLNodes=true', 'authProvider.1=my.Provider']);
+    expect(told('emulate353TTLNodes=false\nauthProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider')).toEqual([]);
   });
 
   test('leaves no key of the list unknown, and a slip of the pen is', () => {

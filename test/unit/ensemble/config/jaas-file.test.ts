@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { saslLogin, saslUsers } from '../../../../src/ensemble/config/jaas-file.ts';
+import { checkJaas, saslLogin, saslUsers } from '../../../../src/ensemble/config/jaas-file.ts';
 
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule';
 
@@ -21,13 +21,26 @@ describe('the users of a JAAS file', () => {
 
   test.each([
     ['Server { com.sun.security.auth.module.Krb5LoginModule required; };', 'names com.sun.security.auth.module.Krb5LoginModule'],
-    [`Server { ${MODULE} needed; };`, 'has needed where a flag'],
+    [`Server { ${MODULE} needed; };`, 'needed stands where a flag'],
     [`Server { ${MODULE} required user_a "x"; };`, 'where = is needed'],
     [`Server { ${MODULE} required user_a="x; };`, 'quote that is not closed'],
     [`Server { ${MODULE} required`, 'ends in the middle'],
-    [`Server { ${MODULE} required; }`, 'ends in the middle'],
   ])('%s is refused', (text, why) => {
     expect(() => saslUsers(text, 'Server', null)).toThrow(why);
+  });
+
+  test('may stand in the options of Kafka\'s module', () => {
+    const text = 'Server { org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="b" user_a="b"; };';
+    expect([...(saslUsers(text, 'Server', null) ?? [])]).toEqual([['a', 'b']]);
+  });
+
+  test.each([
+    [`Server {\n ${MODULE} required\n /* two\n lines */ user_a="b"\n\n};\n`, 'line 4 of the JAAS file: a ; is missing behind "b"'],
+    [`Server {\n ${MODULE} required user_a="b";\n}\n`, 'line 3 of the JAAS file: a ; is missing behind }'],
+    [`// c\nServer {\n ${MODULE} required;\n}\nClient {\n};`, 'line 4 of the JAAS file: a ; is missing behind }'],
+    [`Server {\n ${MODULE}\n user_a="b";\n};`, 'line 3 of the JAAS file: user_a stands where a flag such as required is needed'],
+  ])('say in which line a sign is missing: %j', (text, message) => {
+    expect(() => checkJaas(text)).toThrow(message);
   });
 });
 

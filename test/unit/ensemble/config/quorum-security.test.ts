@@ -24,7 +24,7 @@ describe('TLS between members', () => {
   test('has its own stores and names, not those of the client port', () => {
     const settings = read(readQuorumTls, `${STORES}sslQuorum=true\nssl.keyStore.location=client.pem\nssl.quorum.clientAuth=want\nssl.quorum.protocol=TLSv1.2`);
     expect(settings?.tls).toMatchObject({
-      keyStore: { location: 'k.pem', type: 'PEM', key: 'ssl.quorum.keyStore.location' }, trustStore: { type: 'PKCS12' }, clientAuth: 'want', versions: ['TLSv1.2'], reload: false,
+      keyStore: { location: 'k.pem', key: 'ssl.quorum.keyStore.location' }, clientAuth: 'want', versions: ['TLSv1.2'], reload: false,
     });
     expect(settings).toMatchObject({ checksCalled: true, checksCallers: true, reverseLookup: true });
   });
@@ -37,7 +37,7 @@ describe('TLS between members', () => {
   test.each([
     ['sslQuorum=true', 'ssl.quorum.keyStore.location is not set'],
     ['sslQuorum=true\nssl.quorum.keyStore.location=k.pem', 'ssl.quorum.trustStore.location is not set'],
-    [`portUnification=true\n${STORES}ssl.quorum.keyStore.location=k.jks`, 'ssl.quorum.keyStore.location=k.jks: a JKS file cannot be read here; convert it'],
+    [`portUnification=true\n${STORES}ssl.quorum.keyStore.type=BCFKS`, 'ssl.quorum.keyStore.type=BCFKS: not supported'],
     [`sslQuorum=true\n${STORES}ssl.quorum.crl=true`, 'ssl.quorum.crl=true: not supported'],
     [`sslQuorum=true\n${STORES}ssl.quorum.protocol=SSLv3`, 'ssl.quorum.protocol'],
     ['sslQuorum=yes', 'sslQuorum=yes: true or false'],

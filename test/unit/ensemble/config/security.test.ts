@@ -12,8 +12,8 @@ const tls = (keys: Record<string, string>) => readTlsSettings(properties({ ...st
 describe('TLS', () => {
   test('defaults', () => {
     expect(tls({})).toEqual({
-      keyStore: { key: 'ssl.keyStore.location', location: '/k.pem', type: 'PEM', password: '', passwordPath: null },
-      trustStore: { key: 'ssl.trustStore.location', location: '/t.p12', type: 'PKCS12', password: '', passwordPath: null },
+      keyStore: { key: 'ssl.keyStore.location', location: '/k.pem', password: '', passwordPath: null },
+      trustStore: { key: 'ssl.trustStore.location', location: '/t.p12', password: '', passwordPath: null },
       clientAuth: 'need', versions: ['TLSv1.2', 'TLSv1.3'], ciphers: null, detectionTimeoutMs: 5000, handshakesMax: 0, reload: false,
     });
   });
@@ -24,7 +24,7 @@ describe('TLS', () => {
       'ssl.ciphersuites': 'TLS_AES_128_GCM_SHA256, TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA384', 'ssl.handshakeDetectionTimeoutMillis': '0',
       'netty.server.outstandingHandshake.limit': '-1', 'ssl.crl': 'false', 'ssl.hostnameVerification': 'true', 'ssl.authProvider': 'x509',
     })).toMatchObject({
-      keyStore: { type: 'PKCS12', password: 'a', passwordPath: '/p' }, clientAuth: 'want', versions: ['TLSv1.2'],
+      keyStore: { password: 'a', passwordPath: '/p' }, clientAuth: 'want', versions: ['TLSv1.2'],
       ciphers: 'TLS_AES_128_GCM_SHA256:ECDHE-RSA-AES256-SHA384', detectionTimeoutMs: 5000, handshakesMax: 0,
     });
     expect(tls({ 'ssl.enabledProtocols': 'TLSv1.3', 'ssl.protocol': 'TLSv1.2' }).versions).toEqual(['TLSv1.3']);
@@ -34,10 +34,7 @@ describe('TLS', () => {
   test.each<[Record<string, string>, string]>([
     [{ 'ssl.keyStore.location': '' }, 'ssl.keyStore.location is not set'],
     [{ 'ssl.trustStore.location': '' }, 'ssl.trustStore.location is not set: no client could'],
-    [{ 'ssl.keyStore.location': '/k.jks' }, 'ssl.keyStore.location=/k.jks: a JKS file cannot be read here; convert it with: keytool -importkeystore -srckeystore /k.jks -destkeystore keyStore.p12 -deststoretype PKCS12'],
-    [{ 'ssl.trustStore.type': 'JKS' }, 'keytool -importkeystore -srckeystore /t.p12 -destkeystore trustStore.p12'],
-    [{ 'ssl.keyStore.location': '/k.bcfks' }, 'ssl.keyStore: the type BCFKS is not supported'],
-    [{ 'ssl.keyStore.location': '/key' }, 'ssl.keyStore.location=/key: the name does not tell the type'],
+    [{ 'ssl.keyStore.type': 'BCFKS' }, 'ssl.keyStore.type=BCFKS: not supported; there are PEM, PKCS12 and JKS'],
     [{ 'ssl.clientAuth': 'perhaps' }, 'ssl.clientAuth=perhaps: need, want or none is needed'],
     [{ 'ssl.enabledProtocols': 'TLSv1.2,TLSv1.1' }, 'ssl.enabledProtocols: the protocol TLSv1.1 is not supported'],
     [{ 'ssl.protocol': 'SSLv3' }, 'ssl.protocol: the protocol SSLv3 is not supported'],

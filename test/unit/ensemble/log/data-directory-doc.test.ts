@@ -134,7 +134,7 @@ async function refusalOf(snapshots: MemoryDisk, logs: MemoryDisk): Promise<strin
 describe('refusals', () => {
   const documented = rowsBelow('What is refused, and what to do').map(([quoted]) => words(quoted)[0] as string);
   /** Said before the directory is opened (hosts/server). */
-  const ours = documented.filter((quoted) => !quoted.startsWith('dataDir='));
+  const ours = documented.filter((quoted) => !/^dataDir=|myid/.test(quoted));
 
   test('each that is documented is one that is tried here', () => {
     const tried = [...Object.keys(refusals), ...Object.keys(misplaced)];

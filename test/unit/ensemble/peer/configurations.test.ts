@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/base/text.ts';
-import { Configurations } from '../../../../src/ensemble/peer/configurations.ts';
+import { Configurations, lastSeenAtStart } from '../../../../src/ensemble/peer/configurations.ts';
 import type { Memberships } from '../../../../src/ensemble/replication/election/memberships.ts';
 import { formatMembership, parseMembershipText, type Membership } from '../../../../src/ensemble/replication/quorum/membership.ts';
 
@@ -61,6 +61,20 @@ describe('one that was proposed and cut out of the log again', () => {
     configurations.relearn(text(membership('1 2 3', 1)));
     configurations.see(membership('1 2', 4));
     expect(configurations.lastSeen.version).toBe(4n);
+  });
+});
+
+describe('what a server that starts has last seen', () => {
+  const text = (version: number): string => formatMembership(membership('1 2 3', version));
+  test.each([
+    ['the log alone', text(5), null, 5n, 5n],
+    ['a later one that was kept beside zoo.cfg, and not logged yet', text(5), text(9), 8n, 9n],
+    ['one that the log has gone past without it', text(5), text(9), 9n, 5n],
+    ['one that is no configuration', text(5), 'x', 5n, 5n],
+    ['the first one, of which no log tells', null, text(9), 0n, 9n],
+    ['nothing', null, null, 0n, undefined],
+  ])('%s', (_name, logged, next, lastZxid, version) => {
+    expect(lastSeenAtStart(logged, next, lastZxid)?.version).toBe(version);
   });
 });
 

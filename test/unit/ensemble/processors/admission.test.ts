@@ -32,7 +32,7 @@ describe.each([1, 3, 7, 10_000])('bytes in pieces of %i', (pieceBytes) => {
   });
 
   test('a word, and nothing after it', () => {
-    expect(admit(Buffer.concat([Buffer.from('ruok\r\nruok'), connect]), pieceBytes)).toEqual([{ kind: 'word', word: 'ruok' }]);
+    expect(admit(Buffer.concat([Buffer.from('ruok\r\nruok'), connect]), pieceBytes)).toMatchObject([{ kind: 'word', word: 'ruok' }]);
   });
 
   test('four letters that are no word', () => {

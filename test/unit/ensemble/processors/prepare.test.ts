@@ -156,9 +156,11 @@ describe('multi', () => {
   test('the flags say what a create is; a TTL needs its own kind of part', () => {
     const bench = new Bench();
     const kinds = bench.run(14, ask.multi([1, ask.create('/a', '', 4)], [15, ask.create('/b', '', 4)], [19, ask.create('/c', '')], [21, ask.createTtl('/d', 5n)]));
-    expect(parts(kinds.txn.body)).toEqual(['19 /a', '19 /b', '1 /c', '21 /d']);
-    const bad = bench.prepare(14, ask.multi([1, ask.create('/e', '')], [1, ask.create('/f', '', 5)]));
-    expect(bad.body).toEqual({ type: -1, err: -5 });
+    expect(parts(kinds.txn.body)).toEqual(['19 /a', '19 /b', '19 /c', '21 /d']);
+    for (const flags of [5, 9]) {
+      const bad = bench.prepare(14, ask.multi([2, ask.delete('/nope')], [1, ask.create('/f', '', flags)]));
+      expect(bad.body).toEqual({ type: -1, err: -5 });
+    }
     expect(bench.code(1, ask.create('/e', ''))).toBe(0);
     expect(bench.database.digestMismatches).toBe(0);
   });

@@ -51,7 +51,7 @@ describe('a configuration that members have agreed on', () => {
       const read = agreed(...text);
       expect({ ...readAgreedFile(formatForFile(read), read.version), verifier: null }).toEqual({ ...read, verifier: null });
     }
-    expect(formatForFile(agreed(...lines))).toBe(`${lines.join('\n')}\n`);
+    expect(formatForFile(agreed(...lines))).toBe(lines.join('\n'));
     expect(readAgreedFile('server.1=a:1:2:chief\n', 7n)).toBeNull();
   });
 });

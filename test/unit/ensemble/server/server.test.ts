@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { JuteReader } from '../../../../src/wire/jute/jute-reader.ts';
+import { MultiResponse } from '../../../../src/wire/operations/multi.ts';
 import { ask } from '../../../interop/server-conversation.ts';
 import { jute } from '../../../support/raw-client.ts';
 import { memoryDisk } from '../log/memory-disk.ts';
@@ -21,7 +23,7 @@ describe('time', () => {
     expect(silent.closed).toBe(true);
     expect(lively.closed).toBe(false);
     const [event] = lively.replies();
-    expect(event).toMatchObject({ xid: -1, zxid: -1n });
+    expect(event).toMatchObject({ xid: -1, zxid: 4n });
     expect((await lively.do(3, exists('/mine'))).err).toBe(-101);
   });
 
@@ -248,6 +250,37 @@ describe('who may see what, since 3.8.4', () => {
       await b.do(1, ask.create('/locked', '', 0, locked));
       expect(a.replies()).toHaveLength(seen);
     }
+  });
+});
+
+describe('as since 3.9', () => {
+  test('an event names its transaction; one that was missed names none', async () => {
+    const harness = await Harness.start();
+    const [a, b] = [await join(harness), await join(harness)];
+    await a.do(106, ask.pathInt('/', 1));
+    await b.do(1, ask.create('/x', ''));
+    await b.do(5, ask.setData('/x', 'y'));
+    a.ask(101, ask.setWatches(0n, ['/x'], [], []));
+    await settle();
+    expect(a.replies().map(({ xid, zxid }) => [xid, zxid])).toEqual([[-1, 3n], [-1, 4n], [-1, -1n], [2, 4n]]);
+  });
+
+  test('create2 within a multi is answered with the stat, and create is not', async () => {
+    const harness = await Harness.start();
+    const client = await join(harness);
+    const { body } = await client.do(14, ask.multi([1, ask.create('/a', '')], [15, ask.create('/b', '')], [2, ask.delete('/a')]));
+    const results = MultiResponse.read(new JuteReader(new Uint8Array(body)));
+    expect(results).toEqual([{ type: 1, path: '/a' }, { type: 15, path: '/b', stat: expect.objectContaining({ czxid: 2n, version: 0 }) }, { type: 2 }]);
+  });
+
+  test('an ACL entry without a scheme is not valid, one without an id cannot be read', async () => {
+    const harness = await Harness.start();
+    const client = await join(harness);
+    const codes: number[] = [];
+    for (const [scheme, id] of [[null, 'x'], [null, null], ['digest', null], ['world', null]] as const) {
+      codes.push((await client.do(1, ask.create('/x', '', 0, jute.vector([jute.acl(31, scheme, id)])))).err);
+    }
+    expect(codes).toEqual([-114, -114, -5, -5]);
   });
 });
 

@@ -52,3 +52,22 @@ describe('a mistake costs exit code 2 and one line', () => {
     expect((result as { err: string }).err).toMatch(/^zooscope: [^\n]+\n$/);
   });
 });
+
+describe('commands that look', () => {
+  test.each([
+    [['who', 'zk1', '/app/lock'], { verb: 'who', of: { path: '/app/lock' }, watches: false }],
+    [['who', 'zk1', '0x1000a1f3c5e0003', '--watches'], { verb: 'who', of: { session: 0x1000a1f3c5e0003n }, watches: true }],
+    [['locks', 'zk1'], { verb: 'locks', path: null, rate: null }],
+    [['locks', 'zk1/app', '/jobs', '--rate', '500'], { verb: 'locks', path: '/jobs', rate: 500 }],
+    [['locks', '--connection', 'orders'], { verb: 'locks', path: null, rate: null }],
+    [['who', '--connection', 'orders', '/app'], { verb: 'who', of: { path: '/app' }, watches: false }],
+    [['sessions', 'zk1'], { verb: 'sessions', watches: false, everything: false, further: false }],
+    [['sessions', '--connection', 'orders', '--further'], { verb: 'sessions', watches: false, everything: false, further: true }],
+  ])('%j', (argv, task) => expect(readCommandLine(argv, '1')).toMatchObject({ kind: 'look', task }));
+
+  test.each([[['who', 'zk1', 'worker'], /neither a path .* nor a session/], [['who', 'zk1'], /missing required argument/], [['sessions', 'zk1', '/a'], /too many arguments/], [['locks', 'zk1', 'a'], /'a': /], [['locks'], /missing required argument/]])('%j is refused', (argv, message) => {
+    const command = readCommandLine(argv, '1');
+    expect(command).toMatchObject({ kind: 'end', exitCode: 2 });
+    expect('err' in command && command.err).toMatch(message);
+  });
+});

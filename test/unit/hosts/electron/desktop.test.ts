@@ -26,7 +26,7 @@ vi.mock('../../../../src/hosts/compose.ts', () => ({
         onEvent: () => () => undefined,
         close: () => undefined,
       }),
-      window: { unsaved: 0, arrive: () => undefined, mayClose: () => Promise.resolve('leave'), pageLost: () => undefined },
+      window: { unsaved: 0, arrive: () => undefined, mayClose: () => Promise.resolve('leave'), onMenus: () => undefined, choose: () => undefined, pageLost: () => undefined },
       chooseStart: (connect: string | null) => {
         app.chosen.push(connect);
         return Promise.resolve();

@@ -9,6 +9,7 @@ import { silentLogger } from '../../../../src/base/logger.ts';
 import { appSchemeHandler, isOurPage, START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
 import { argumentsAfter, arrivalsIn, collectArrivals } from '../../../../src/hosts/electron/arrivals.ts';
 import { lockDownPages, lockDownSession, mayOpenOutside } from '../../../../src/hosts/electron/lock-down.ts';
+import type { PageMenu } from '../../../../src/contract/window.ts';
 import { menuTemplate } from '../../../../src/hosts/electron/menu.ts';
 import { formerDesktopSecrets, safeStorageKeychain } from '../../../../src/hosts/electron/secrets.ts';
 import { textsIn } from '../../../../src/hosts/electron/texts.ts';
@@ -229,12 +230,31 @@ describe('the menus', () => {
     items.flatMap((item) => [item, ...(Array.isArray(item.submenu) ? everyItem(item.submenu) : [])]);
 
   test.each(['darwin', 'linux', 'win32'])('of %s close no window, load no page anew, and are in the language of the app', (platform) => {
-    const items = everyItem(menuTemplate(platform, textsIn('zh-CN', [])));
+    const items = everyItem(menuTemplate({ platform, texts: textsIn('zh-CN', []), menus: [], choose: () => undefined }));
     // Those of Electron hold others, with English names and with keys of their own.
     const barred = ['close', 'reload', 'forceReload', 'appMenu', 'fileMenu', 'editMenu', 'viewMenu', 'windowMenu'];
     expect(items.filter(({ role }) => barred.includes(role ?? ''))).toStrictEqual([]);
     const english = items.filter(({ type, label }) => type !== 'separator' && !/\p{Script=Han}/u.test(label ?? ''));
     expect(english.map(({ label }) => label)).toStrictEqual(platform === 'darwin' ? ['Zooscope'] : []);
+  });
+
+  test('offer what the page can do, by its keys, which stay the page’s own', () => {
+    const asked: string[] = [];
+    const save = { command: 'save', label: 'Save & close', keys: 'Mod+Alt+ArrowLeft', enabled: false, chosen: null };
+    const dark = { command: 'themeDark', label: 'Dark', keys: null, enabled: true, chosen: true };
+    const menus: PageMenu[] = [{ name: 'file', label: 'File', groups: [[save], [dark]] }, { name: 'go', label: 'Go', groups: [] }];
+    const [file, ...others] = menuTemplate({ platform: 'linux', texts: textsIn('en', []), menus, choose: (command) => asked.push(command) });
+    const items = file?.submenu as MenuItemConstructorOptions[];
+    for (const item of items) (item.click as (() => void) | undefined)?.();
+    expect(asked).toStrictEqual(['save', 'themeDark']);
+    expect(items.map(({ click: _click, ...item }) => item)).toStrictEqual([
+      { label: 'Save && close', enabled: false, accelerator: 'CommandOrControl+Alt+Left', registerAccelerator: false },
+      { type: 'separator' },
+      { label: 'Dark', enabled: true, type: 'radio', checked: true },
+      { type: 'separator' },
+      { role: 'quit', label: 'Quit' },
+    ]);
+    expect(others.map(({ label }) => label)).toStrictEqual(['Edit', 'View', 'Window']);
   });
 });
 

@@ -22,13 +22,27 @@ function keysAfter(before: string, members: string, sid: bigint): ReadonlyMap<st
   return parseProperties(readFileSync(file, 'utf8'));
 }
 
+test('what is proposed is kept beside zoo.cfg until it is in force or given up', () => {
+  const file = join(directory, 'zoo.cfg');
+  writeFileSync(file, 'dataDir=/d\n');
+  const files = configFilesOf(file, 1n, silentLogger);
+  const text = 'server.1=a:1:2:participant\nversion=5';
+  expect(files.next()).toBe(null);
+  for (const settle of [() => files.saveCurrent(parseMembershipText(text)), () => files.forgetNext()]) {
+    files.saveNext(text);
+    expect([files.next(), readFileSync(`${file}.dynamic.next`, 'utf8')]).toEqual([text, text]);
+    settle();
+    expect(files.next()).toBe(null);
+  }
+});
+
 describe('zoo.cfg, when a reconfiguration is in force', () => {
   const members = 'server.1=a:1:2:participant\nserver.2=b:1:2:participant\nserver.12=c:1:2:observer;0.0.0.0:7';
 
   test('leads to the dynamic file from wherever the server is started', () => {
     const keys = keysAfter('dataDir=/d\nclientPort=5\nserver.1=a:1:2\nserver.2=b:1:2\npeerType=participant\n', members, 1n);
     expect(keys.get('dynamicConfigFile')).toBe(join(directory, 'zoo.cfg.dynamic.100000002'));
-    expect(readFileSync(keys.get('dynamicConfigFile') ?? '', 'utf8')).toBe(`${members}\n`);
+    expect(readFileSync(keys.get('dynamicConfigFile') ?? '', 'utf8')).toBe(members);
     expect([...keys.keys()].sort()).toEqual(['clientPort', 'dataDir', 'dynamicConfigFile']);
   });
 

@@ -110,3 +110,12 @@ test('one that was never whole is made anew; one with data is not touched', asyn
   await expect(make()).rejects.toThrow(`${config(1)}: it speaks of servers none`);
   expect(existsSync(join(directory, 'server-2', 'data', 'version-2'))).toBe(true);
 });
+
+test.each([
+  ['version-2', /zooscope server zoo\.cfg, with dataDir=/],
+  ['zoo_sample.cfg', /zooscope server .*zoo_sample\.cfg$/],
+  ['photos', /choose an empty or a new directory$/],
+])('says how one server is started where there is %s', async (name, message) => {
+  mkdirSync(join(directory, name), { recursive: true });
+  await expect(open()).rejects.toThrow(message);
+});

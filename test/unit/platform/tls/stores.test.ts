@@ -1,6 +1,7 @@
 /** Keys and certificates from files: what is read, and what is said about what cannot be. */
 
-import { readFileSync } from 'node:fs';
+import { copyFileSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { connect, createServer } from 'node:tls';
 import { beforeAll, expect, test } from 'vitest';
 import { readTlsSettings } from '../../../../src/ensemble/config/tls-settings.ts';
@@ -50,6 +51,12 @@ describeWith(['openssl'], 'stores of keys and certificates', () => {
     if (more[1] !== 'NONE') expect(() => readPkcs12(readFileSync(trust), 'wrong')).toThrow('the password is wrong');
   });
 
+  test('PKCS#12 under the name that people give it, as keytool writes it', async () => {
+    const store = join(dirname(own.pemFile), 'server.jks');
+    copyFileSync(p12(own, 'secret', 'key'), store);
+    expect(await load({ 'ssl.keyStore.location': store, 'ssl.keyStore.type': 'JKS', 'ssl.keyStore.password': 'secret' })).toMatchObject({ cert: own.certificate });
+  });
+
   test('who has signed the server\'s own certificate is not trusted for that: Java has the trust store alone for it', async () => {
     const store = p12(own, 'secret', 'key', ['-certfile', authority.own.certificateFile]);
     const trust = new Authority('/CN=Somebody else').own.certificateFile;
@@ -89,8 +96,8 @@ describeWith(['openssl'], 'stores of keys and certificates', () => {
     ['a missing password of a key', () => ({ 'ssl.keyStore.location': locked.pemFile }), /its key needs a password$/],
     ['a wrong password of a PKCS#12 key store', () => ({ 'ssl.keyStore.location': p12(own, 'secret', 'key'), 'ssl.keyStore.password': 'wrong' }), /the password is wrong$/],
     ['a PKCS#12 key store without a key', () => ({ 'ssl.keyStore.location': p12(own, 'secret', 'certificates'), 'ssl.keyStore.password': 'secret' }), /a private key and its certificates are needed in it$/],
-    ['no PKCS#12 at all', () => ({ 'ssl.keyStore.location': authority.file('x.p12', 'hello') }), /it is no PKCS#12 file$/],
-    ['a trust store with nothing in it', () => ({ 'ssl.trustStore.location': authority.file('empty.pem', 'nothing') }), /no certificate is in it$/],
+    ['no store at all', () => ({ 'ssl.keyStore.location': authority.file('x.p12', 'hello') }), /it is neither PEM nor PKCS#12 nor JKS$/],
+    ['a trust store with nothing in it', () => ({ 'ssl.trustStore.location': authority.file('empty.pem', '') }), /it is empty$/],
     ['a trust store with a damaged certificate', () => ({ 'ssl.trustStore.location': authority.file('bad.pem', '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n') }), /a certificate in it is damaged$/],
   ])('%s is told in one line', async (_name, keys, message) => {
     const failure = await load(keys()).catch((error: unknown) => error);

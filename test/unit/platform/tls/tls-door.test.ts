@@ -94,6 +94,31 @@ describeWith(['openssl'], 'the door of a port for TLS', () => {
     expect(door.ends).toEqual([null, null]);
   });
 
+  const NAME = '/O=Zooscope tests/CN=everybody';
+
+  /** As Apache's gencerts.sh makes them: all of one name, RSA keys, and version 1 unless there are extensions. */
+  function namesake(file: string, signer: string | null, extensions = ''): { key: Buffer; cert: Buffer } {
+    const [key = '', request = '', certificate = ''] = ['key', 'csr', 'crt'].map((end) => authority.file(`${file}.${end}`));
+    authority.openssl(['req', '-new', '-newkey', 'rsa:2048', '-nodes', '-keyout', key, '-subj', NAME, '-out', request]);
+    const by = signer === null ? ['-signkey', key] : ['-CA', authority.file(`${signer}.crt`), '-CAkey', authority.file(`${signer}.key`), '-CAcreateserial'];
+    const more = extensions === '' ? [] : ['-extfile', authority.file(`${file}.ext`, extensions)];
+    authority.openssl(['x509', '-req', '-in', request, ...by, ...more, '-out', certificate]);
+    return { key: readFileSync(key), cert: readFileSync(certificate) };
+  }
+
+  test('a client of the name of its authority is let in where nothing but the signature is to be judged', async () => {
+    namesake('root', null);
+    const forger = namesake('forger', null);
+    const door = await openDoor({ 'ssl.trustStore.location': authority.file('root.crt'), 'ssl.trustStore.type': 'PEM' });
+    expect(await echo(come(door.port, namesake('client', 'root')), 'hello')).toBe('hello');
+    expect(door.guests).toEqual(['CN=everybody,O=Zooscope tests']);
+    const others = [namesake('forged', 'forger'), forger, namesake('limited', 'root', 'authorityKeyIdentifier=none\nsubjectKeyIdentifier=none\nbasicConstraints=CA:FALSE')];
+    for (const guest of others) await closed(come(door.port, guest));
+    await expect.poll(() => door.ends).toEqual([
+      null, expect.stringContaining('none of the trusted authorities'), expect.stringContaining('DEPTH_ZERO_SELF_SIGNED_CERT'), expect.stringContaining('give it a name of its own'),
+    ]);
+  });
+
   test('what does not begin as TLS is sent away with a reason', async () => {
     const door = await openDoor();
     const plain = come(door.port, null);
@@ -151,7 +176,7 @@ describeWith(['openssl'], 'the door of a port for TLS', () => {
     expect(await nameOf()).toBe('CN=renewed');
     authority.file('renewed.pem', 'nothing');
     await expect.poll(() => door.reloads, { timeout: 5_000 }).toHaveLength(2);
-    expect(door.reloads[1]).toMatch(/a private key and its certificates are needed in it$/);
+    expect(door.reloads[1]).toMatch(/it is neither PEM nor PKCS#12 nor JKS$/);
     expect(await nameOf()).toBe('CN=renewed');
     expect(await echo(early, 'still here')).toBe('still here');
   });

@@ -1,5 +1,8 @@
+import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync, existsSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, truncateSync, writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as zlib from 'node:zlib';
@@ -118,14 +121,59 @@ describe.each(kinds)('an export in a file, compression %s', (compression) => {
     await expect(output().begin(5)).rejects.toMatchObject({ code: 'FileFailed' });
   });
 
-  test('closing leaves what was written, to go on with', async () => {
+  test('closing leaves what was written, to go on with, and nothing of what was refused at its beginning', async () => {
     const out = output();
     await out.begin(0);
     await out.write(bytesOf(100));
+    await out.checkpoint();
     await out.close();
     await out.close();
     expect(await all(output().kept())).toHaveLength(100);
     expect(existsSync(file)).toBe(false);
+    const refused = output();
+    await refused.begin(0);
+    await refused.write(bytesOf(100));
+    await refused.close();
+    expect(existsSync(partOf(file))).toBe(false);
+  });
+});
+
+describe('links, pipes and folders under the name of an export', () => {
+  const write = async (name: string, overwrite = true): Promise<void> => {
+    const out = fileExportOutput({ file: join(folder, name), compression: 'none', overwrite });
+    try {
+      await out.begin(0);
+      await out.write(Uint8Array.of(1));
+      await out.finish();
+    } finally {
+      await out.close();
+    }
+  };
+
+  test('a link stays, and the file behind it is written, also where there is none yet', async () => {
+    mkdirSync(join(folder, 'disk'));
+    writeFileSync(join(folder, 'disk', 'real'), 'old');
+    symlinkSync('disk', join(folder, 'way'));
+    symlinkSync('way/real', join(folder, 'link'));
+    symlinkSync('way/../disk/later', join(folder, 'dangling'));
+    await expect(write('link', false)).rejects.toMatchObject({ code: 'FileExists' });
+    await write('link');
+    await write('dangling', false);
+    expect(readdirSync(join(folder, 'disk')).sort()).toStrictEqual(['later', 'real']);
+    for (const name of ['disk/real', 'disk/later']) expect(readFileSync(join(folder, name))).toStrictEqual(Buffer.of(1));
+    for (const name of ['link', 'dangling']) expect(lstatSync(join(folder, name)).isSymbolicLink()).toBe(true);
+  });
+
+  test('what is no file is refused, to be written and to be read, and stays what it is', async () => {
+    mkdirSync(join(folder, 'folder'));
+    await expect(write('folder')).rejects.toMatchObject({ code: 'FileFailed', reason: { key: 'reason.file.folder' } });
+    if (process.platform === 'win32') return;
+    execFileSync('mkfifo', [join(folder, 'pipe')]);
+    const refusal = { code: 'FileFailed', reason: { key: 'reason.file.device' } };
+    await expect(write('pipe')).rejects.toMatchObject(refusal);
+    // More than there are threads for files: none of them waits for a writer.
+    await Promise.all(Array.from({ length: 8 }, () => expect(all(fileExportInput(join(folder, 'pipe')).chunks())).rejects.toMatchObject(refusal)));
+    expect(lstatSync(join(folder, 'pipe')).isFIFO()).toBe(true);
   });
 });
 

@@ -181,6 +181,22 @@ describeWith(['openssl'], 'TLS to a server', () => {
     expect((await ask(await secured(own(server)), null)).code).toBe('SpeaksTls');
   });
 
+  test('a port that speaks HTTP, however it answers to what is none', async () => {
+    const atOnce = (socket: Socket): void => void socket.once('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
+    // Go's and Python's wait for the end of a line; the second sends a page alone.
+    const byLine = (answer: string) => (socket: Socket): void => void socket.on('data', (bytes: Buffer) => {
+      if (bytes.includes('\n')) socket.end(answer);
+    });
+    const outcomes = await Promise.all([
+      ask(await plain(atOnce), null),
+      ask(await plain(atOnce)),
+      ask(await secured(own(server), atOnce)),
+      ask(await plain(byLine('HTTP/1.1 400 Bad Request\r\n\r\n')), null),
+      ask(await plain(byLine('<!DOCTYPE HTML>\n')), null),
+    ]);
+    expect(outcomes.map(({ code, text }) => [code, text])).toEqual(outcomes.map(() => ['SpeaksHttp', '']));
+  });
+
   test('who closes in the clear for another reason is not taken for TLS', async () => {
     const { reason, failure } = await ask(await plain((socket) => socket.on('data', () => socket.end())), null);
     expect([reason, failure]).toEqual([null, undefined]);

@@ -108,12 +108,13 @@ const taking = (): readonly string[] => {
     return command.kind === 'end' ? command.out : '';
   };
   const names = [...help('--help').matchAll(/^ {2}([a-z]+) /gm)].map(([, name = '']) => name);
-  return names.map((name) => help(name, '--help')).filter((text) => /<connect>|<hosts>|<sides\.\.\.>/.test(text));
+  // `demo` goes to servers of this machine alone.
+  return names.filter((name) => name !== 'demo').map((name) => help(name, '--help')).filter((text) => /<connect>|<hosts>|<sides\.\.\.>/.test(text));
 };
 
 test('every command that takes a connect string takes the options', () => {
   const helps = taking();
-  expect(helps.map((text) => text.split(' ')[2])).toStrictEqual(['serve', 'export', 'diff', 'import', 'copy', 'move', 'delete']);
+  expect(helps.map((text) => text.split(' ')[2])).toStrictEqual(['serve', 'export', 'diff', 'import', 'copy', 'move', 'delete', 'sessions', 'who', 'locks']);
   for (const option of ['--tls', '--ca <file>', '--cert <file>', '--key <file>', '--sasl <user>', '--ssh <[user@]host>', '--connection <name>']) {
     for (const text of helps) expect(text).toContain(`  ${option} `);
   }

@@ -107,7 +107,7 @@ describe('the exit code', () => {
       onItems([leave, leave]);
       return end({ progress: progress({ counts: { ...NO_COUNTS, leave: 2 }, leftOut: { exists: 2 } }) });
     });
-    expect(result).toMatchObject({ code: 0, out: expect.stringContaining('left     /a/b  exists') });
+    expect(result).toMatchObject({ code: 0, out: expect.stringContaining('left     /y/a/b  exists') });
   });
 });
 
@@ -223,8 +223,8 @@ test('the report names what failed, and sums up', async () => {
       progress: progress({ nodes: 12_345, bytes: 2_500_000, elapsedMs: 61_000, counts: { ...NO_COUNTS, create: 12_000, fail: 1, leave: 344 }, leftOut: { ephemeral: 344 }, sessionsLost: 1 }),
     });
   });
-  expect(result.out).toBe(`failed   /a/b  NoAuth: not authorised | at all
-create   /a/b  aclMasked
+  expect(result.out).toBe(`failed   /y/a/b  NoAuth: not authorised | at all
+create   /y/a/b  aclMasked
 copy a:1 /x to b:2 /y: stopped
   12,345 nodes, 2.5 MB, in 1:01, 202/s
   12,000 created, 344 left, 1 failed
@@ -242,7 +242,7 @@ test('a dry run and a comparison list every node that differs', async () => {
     onItems([item({}), item({ action: 'change', path: 'c', differences: ['data', 'acl'] }), item({ action: 'remove', path: '', kind: 'ttl' }), item({ action: 'same' })]);
     return end();
   };
-  expect((await run([...COPY, '--dry-run'], play)).out).toContain('create   /a/b  3 bytes\nchange   /c  3 bytes  data, acl\nremove   /  3 bytes  ttl\ncopy');
+  expect((await run([...COPY, '--dry-run'], play)).out).toContain('create   /y/a/b  3 bytes\nchange   /y/c  3 bytes  data, acl\nremove   /y  3 bytes  ttl\ncopy');
   expect((await run(['diff', 'f', 'a', '/x'], play)).out).toContain('only in B  /a/b\ndiffers    /c  data, acl\nonly in A  /  ttl\ndiff A f, B a /x: done');
 });
 

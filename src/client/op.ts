@@ -1,0 +1,21 @@
+/** The parts of a `multi`, as Apache's `Op` makes them. */
+
+import type { MultiOp } from './api.ts';
+import { OPEN_ACL, type Acl } from '../model/acl.ts';
+import { CreateMode } from '../model/create-mode.ts';
+
+interface CreateOpOptions {
+  /** Without a time to live. Default PERSISTENT. */
+  readonly mode?: Exclude<CreateMode, 4 | 5 | 6>;
+  readonly acl?: readonly Acl[];
+}
+
+export const Op = {
+  create: (path: string, data: Uint8Array | null, { mode = CreateMode.PERSISTENT, acl = OPEN_ACL }: CreateOpOptions = {}): MultiOp =>
+    ({ type: 1, request: { path, data, acl: [...acl], flags: mode } }),
+  /** @param version -1 for any */
+  delete: (path: string, version: number): MultiOp => ({ type: 2, request: { path, version } }),
+  /** @param version -1 for any */
+  setData: (path: string, data: Uint8Array | null, version: number): MultiOp => ({ type: 5, request: { path, data, version } }),
+  check: (path: string, version: number): MultiOp => ({ type: 13, request: { path, version } }),
+} as const;

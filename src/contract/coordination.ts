@@ -1,0 +1,94 @@
+/** Locks, elections, semaphores, queues, groups and services that clients keep in nodes: who has them, and who waits. */
+
+import * as v from 'valibot';
+import { command } from './define.ts';
+import { Finding } from './finding.ts';
+import { ConnectionRef, Count, Id64, ZPath } from './shapes.ts';
+
+/** One that takes part, by its node. What no server tells is null. */
+export const Participant = v.object({
+  node: ZPath,
+  /** The session that the node goes with. */
+  session: v.nullable(Id64),
+  /** Its node is persistent, and stays whoever lives. */
+  lasting: v.nullable(v.boolean()),
+  /** Of the client, `host:port`. */
+  address: v.nullable(v.string()),
+  /** The server that it is connected to. */
+  server: v.nullable(v.string()),
+  connected: v.nullable(v.boolean()),
+  /** When its session ends if it stays silent, wall clock, ms. */
+  expiresAtMs: v.nullable(v.number()),
+  /** What its node says of it. */
+  who: v.nullable(v.string()),
+  /** When it made its node, wall clock of the servers, ms. A holder has waited and held since. Null where it is not known. */
+  sinceMs: v.nullable(v.number()),
+  /** Of a lock that readers share. */
+  mode: v.nullable(v.picklist(['read', 'write'])),
+  /** Of a service: where it is offered, and what the instance says of itself. */
+  instance: v.nullable(v.object({
+    id: v.string(),
+    address: v.string(),
+    /** False: it takes no requests just now. */
+    enabled: v.boolean(),
+    says: v.array(v.object({ name: v.string(), value: v.string() })),
+  })),
+});
+export type Participant = v.InferOutput<typeof Participant>;
+
+export const COORDINATION_KINDS = ['lock', 'readWriteLock', 'semaphore', 'election', 'lease', 'barrier', 'queue', 'group', 'service'] as const;
+export const Coordination = v.object({
+  path: ZPath,
+  kind: v.picklist(COORDINATION_KINDS),
+  /** The class or product that names nodes so; null: many do. */
+  madeBy: v.nullable(v.string()),
+  /** Those who have it, lead, take part or offer it; the first of them where there are more than were asked for. */
+  holders: v.array(Participant),
+  holdersTotal: Count,
+  /** In the order in which they get it; the first of them where there are more than were asked for. */
+  waiting: v.array(Participant),
+  waitingTotal: Count,
+  /** How many may have it at once; null: the nodes do not tell. */
+  limit: v.nullable(Count),
+  /** It ends by itself then, wall clock, ms. */
+  untilMs: v.nullable(v.number()),
+  /** How long one has it on average, by the nodes that were ever made there; null before there were ten. */
+  usualMs: v.nullable(v.number()),
+});
+export type Coordination = v.InferOutput<typeof Coordination>;
+
+export const CoordinationReport = v.object({
+  found: v.array(Coordination),
+  findings: v.array(Finding),
+  /** Below which paths it looked. */
+  places: v.array(ZPath),
+  /** Nodes that this session may not read. */
+  unreadable: v.array(ZPath),
+  unreadableTotal: Count,
+  /** Requests that it took. */
+  requests: Count,
+  /** Whether it stopped at its bound, and there may be more. */
+  more: v.boolean(),
+  /** Wall clock, ms. */
+  atMs: v.number(),
+});
+export type CoordinationReport = v.InferOutput<typeof CoordinationReport>;
+
+export const coordinationCommands = {
+  /** Looks at well-known paths (`path` null), or below a path, with at most a thousand requests. */
+  'coordination.find': command('read', v.object({ connectionId: v.string(), path: v.nullable(ZPath) }), CoordinationReport),
+  /** One of them, with all who wait up to a thousand. `watch`: `tree.stale` tells when its nodes come and go. Null: there is none. */
+  'coordination.read': command('read', v.object({ connectionId: v.string(), path: ZPath, watch: v.boolean() }), v.nullable(CoordinationReport)),
+  /** What going through everything below a path takes: its nodes, in one request. Null where the server cannot count them. */
+  'coordination.cost': command('read', v.object({ connectionId: v.string(), path: ZPath }), v.object({ nodes: v.nullable(Count) })),
+  /** Goes through every node below a path, in sessions of its own; progress by `coordination.progress`. Cancellable. */
+  'coordination.search': command(
+    'read',
+    v.object({ ...ConnectionRef.entries, path: ZPath, searchId: v.string(), nodesPerSecondMax: v.nullable(v.number()) }),
+    CoordinationReport,
+  ),
+};
+
+export const coordinationEvents = {
+  'coordination.progress': v.object({ searchId: v.string(), nodes: Count, found: Count }),
+};

@@ -1,0 +1,59 @@
+/** What each of the small clients works with, and the little that all of them do. */
+
+import type { Clock } from '../../../base/clock.ts';
+import { below, type Random } from '../../../base/random.ts';
+import type { CancelSignal } from '../../../base/signal.ts';
+import type { ZooKeeper } from '../../../client/api.ts';
+import { isAnswer } from '../../../model/errors.ts';
+import { pathLineage } from '../../../model/zpath.ts';
+import { createCancel, pause, throwIfCancelled } from '../../../tasks/cancel.ts';
+import type { Span } from './cast.ts';
+
+export interface Hand {
+  readonly client: ZooKeeper;
+  readonly clock: Clock;
+  readonly random: Random;
+  /** Comes with the end of the session, and with the end of all. */
+  readonly signal: CancelSignal;
+}
+
+/** A number of a span, by chance. */
+export const within = (random: Random, [least, end]: Span): number => least + below(random, end - least);
+
+/** @throws CancelledError */
+export const rest = ({ clock, random, signal }: Hand, span: Span): Promise<void> => pause(clock, within(random, span), signal);
+
+/** Waits until a node is gone, for so long at most. It is read again only when something happened to it. @throws ZooError */
+export async function untilGone({ client, clock, signal }: Hand, path: string, withinMs: number): Promise<void> {
+  const deadlineMs = clock.monotonicMs() + withinMs;
+  for (;;) {
+    const event = createCancel(signal);
+    try {
+      // Not `exists`: on a node that is gone it would leave a watch behind.
+      await client.getData(path, { watch: () => event.cancel(), signal });
+      await pause(clock, deadlineMs - clock.monotonicMs(), event.signal);
+      return;
+    } catch (error) {
+      if (isAnswer(error, 'NoNode')) return;
+      throwIfCancelled(signal);
+      if (!event.signal.aborted) throw error;
+    } finally {
+      event.release();
+    }
+  }
+}
+
+/** Does it, after making the folder where there is none: somebody may have deleted it. @throws ZooError */
+export async function inFolder<T>({ client, signal }: Hand, folder: string, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!isAnswer(error, 'NoNode')) throw error;
+  }
+  for (const path of pathLineage(folder).slice(1)) {
+    await client.create(path, null, { signal }).catch((error: unknown) => {
+      if (!isAnswer(error, 'NodeExists')) throw error;
+    });
+  }
+  return work();
+}

@@ -1,0 +1,77 @@
+/** `zooscope locks`: who holds what, and who waits, in one ensemble. */
+
+import { isThere } from '../../../client/presence.ts';
+import type { CoordinationReport } from '../../../contract/coordination.ts';
+import { ErrorCode } from '../../../model/error-code.ts';
+import { KeeperError } from '../../../model/errors.ts';
+import { nodeClock } from '../../../platform/node-clock.ts';
+import { parseSrvr } from '../../../services/cluster/parse-srvr.ts';
+import { isAtLeast } from '../../../services/connections/server-version.ts';
+import { findKnown, readOne, searchAll, type About } from '../../../services/coordination/finder.ts';
+import { nodesOfEndpoint } from '../../../services/coordination/nodes.ts';
+import { findSessions } from '../../../services/sessions/find-sessions.ts';
+import { Endpoint } from '../../../transfer/endpoint.ts';
+import { JUTE_MAX_BUFFER_DEFAULT } from '../../../wire/framing.ts';
+import { countText } from '../transfer/text-format.ts';
+import { jsonLine } from './json.ts';
+import { lockFields, locksNotes, locksTable, queueTable } from './locks-text.ts';
+import type { OneEnsemble } from './one-ensemble.ts';
+
+/** There is more than was looked at, or something may not be read. */
+const EXIT_NOT_ALL = 1;
+const VERSION_TIMEOUT_MS = 3_000;
+/** Between two words on how far it is. */
+const PROGRESS_EVERY_MS = 5_000;
+
+export interface LocksOptions {
+  /** Null: well-known paths. */
+  readonly path: string | null;
+  /** Nodes a second at most. */
+  readonly rate: number | null;
+  readonly json: boolean;
+  readonly stdout: (text: string) => void;
+  readonly stderr: (text: string) => void;
+  readonly signal: AbortSignal;
+}
+
+/** @returns the exit code @throws what an export throws */
+export async function listLocks(ensemble: OneEnsemble, options: LocksOptions): Promise<number> {
+  const { path, json, stdout, stderr, signal } = options;
+  const endpoint = endpointOf(ensemble, signal);
+  const about: About = { signal, nowMs: nodeClock.wallMs(), findPlaces: (sessions, own) => findSessions(ensemble.asking, sessions, own) };
+  const one = path === null ? null : await readOne(nodesOfEndpoint(endpoint), path, false, about);
+  const report = one ?? (path === null ? await findKnown(nodesOfEndpoint(endpoint), null, about) : await search(endpoint, path, options, about));
+  if (json) for (const found of report.found) stdout(jsonLine(lockFields(found, report.findings)));
+  else if (one?.found[0] !== undefined) stdout(queueTable(one.found[0], report.atMs));
+  else if (report.found.length > 0) stdout(locksTable(report));
+  stderr(locksNotes(report, path));
+  return report.more || report.unreadableTotal > 0 ? EXIT_NOT_ALL : 0;
+}
+
+async function search(endpoint: Endpoint, path: string, { rate, stderr }: LocksOptions, about: About): Promise<CoordinationReport> {
+  const client = await endpoint.prepare();
+  if (!(await isThere(client, path))) throw new KeeperError(ErrorCode.NoNode, path);
+  // Servers that know multiRead count, too: both came with 3.6.
+  const total = endpoint.multiRead ? await client.getAllChildrenNumber(path) : null;
+  if (total !== null) stderr(`going through ${countText(total + 1)} nodes below ${path}\n`);
+  let told = nodeClock.monotonicMs();
+  const onProgress = (nodes: number, found: number): void => {
+    if (nodeClock.monotonicMs() - told < PROGRESS_EVERY_MS) return;
+    told = nodeClock.monotonicMs();
+    stderr(`${countText(nodes)} nodes, ${countText(found)} found\n`);
+  };
+  return searchAll(endpoint, { path, nodesPerSecondMax: rate, onProgress }, about);
+}
+
+/** The session of the command as an end of a transfer; whoever opened it closes it. */
+function endpointOf({ connect, client, asking }: OneEnsemble, signal: AbortSignal): Endpoint {
+  return new Endpoint({
+    name: connect, requestBytesMax: JUTE_MAX_BUFFER_DEFAULT, identities: [],
+    open: () => Promise.resolve(client),
+    close: () => Promise.resolve(),
+    async multiRead({ server }) {
+      if (server === null) return false;
+      return isAtLeast(parseSrvr(await asking.ask(server, 'srvr', { timeoutMs: VERSION_TIMEOUT_MS }))?.version ?? null, 3, 6);
+    },
+  }, nodeClock, signal);
+}

@@ -1,0 +1,106 @@
+/**
+ * The one ensemble of a command that looks: a session, and questions to each server by the same way. Must hold: servers can
+ * be asked although no session stands; nothing is saved.
+ */
+
+import { join } from 'node:path';
+import { decodeUtf8 } from '../../../base/text.ts';
+import type { Logger } from '../../../base/logger.ts';
+import type { CancelSignal } from '../../../base/signal.ts';
+import { adminCommand } from '../../../client/admin-command.ts';
+import type { ZooKeeper } from '../../../client/api.ts';
+import { parseConnectString } from '../../../client/connect-string.ts';
+import { fourLetterWord } from '../../../client/four-letter.ts';
+import { direct } from '../../../contract/access.ts';
+import { ZooError } from '../../../model/errors.ts';
+import { nodeClock } from '../../../platform/node-clock.ts';
+import { nodeRandom } from '../../../platform/node-random.ts';
+import { nodeStore } from '../../../platform/node-store.ts';
+import { nodeWays } from '../../../platform/way/node-way.ts';
+import { sshHost, sshTunnels } from '../../../platform/way/ssh/ssh-route.ts';
+import type { Asking } from '../../../services/sessions/asking.ts';
+import { withTimeout } from '../../../tasks/cancel.ts';
+import { JUTE_MAX_BUFFER_DEFAULT } from '../../../wire/framing.ts';
+import { openAppSecrets } from '../../app-secrets.ts';
+import { openAccess } from '../access/open-access.ts';
+import { passwordsOf, type Environment } from '../access/passwords.ts';
+import { openedAt } from '../access/saved-passwords.ts';
+import type { Terminal } from '../terminal.ts';
+import { ensembleSource } from '../transfer/ensemble.ts';
+import { terminalAsker } from '../way-questions.ts';
+import type { LookText } from './command.ts';
+
+const SESSION_TIMEOUT_MS = 30_000;
+
+export interface OneEnsemble {
+  /** As it was typed, or saved. */
+  readonly connect: string;
+  readonly client: ZooKeeper;
+  /** Whether the session came to stand in time. */
+  readonly stands: boolean;
+  readonly asking: Asking;
+  /** Why it is not reached, in one line; null where no reason is known. */
+  trouble(): string | null;
+  close(): Promise<void>;
+}
+
+export interface OpenParts {
+  /** The app's directory. */
+  readonly dataDirectory: string;
+  readonly env: Environment;
+  readonly terminal: Terminal;
+  readonly logger: Logger;
+  readonly signal: CancelSignal;
+}
+
+/** @throws UsageError for what cannot be opened as it was said; CancelledError */
+export async function openEnsemble(at: LookText, { dataDirectory, env, terminal, logger, signal }: OpenParts): Promise<OneEnsemble> {
+  const side = at.access === null ? null : await openAccess(at.access, at.connect, {
+    store: nodeStore(join(dataDirectory, 'profiles.json')),
+    secrets: openedAt(terminal, openAppSecrets({ dataDirectory, logger })),
+    passwords: passwordsOf(env, terminal)('FROM'),
+    hasAuth: at.auth.length > 0,
+  });
+  const connect = side?.profile?.connectString ?? at.connect;
+  const ask = terminalAsker(terminal);
+  const settings = { ...(side?.way ?? { name: connect, access: direct(), secrets: {} }), ...(ask === undefined ? {} : { ask }) };
+  const way = nodeWays({ random: nodeRandom, openTunnel: sshTunnels(sshHost(dataDirectory)) })(settings);
+  const limits = { sessionTimeoutMs: SESSION_TIMEOUT_MS, requestBytesMax: side?.profile?.juteMaxBuffer ?? JUTE_MAX_BUFFER_DEFAULT };
+  const source = await ensembleSource({ connect, auth: [...(side?.auth ?? []), ...at.auth], ...limits, way, settings, typed: side?.profile == null }, logger);
+  const client = await source.open();
+  const close = async (): Promise<void> => {
+    await client.close();
+    way.close();
+  };
+  try {
+    const stands = await withTimeout(nodeClock, at.timeoutMs, signal, (own) => client.ready({ signal: own }).then(() => true), false).catch((error: unknown) => {
+      // A login that is refused says why; servers may tell something all the same.
+      if (error instanceof ZooError && error.code !== 'Cancelled') return false;
+      throw error;
+    });
+    return { connect, client, stands, asking: askingBy(way.transport, connect, client, stands), trouble: () => client.failure?.message ?? source.trouble(), close };
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}
+
+function askingBy(transport: Parameters<typeof fourLetterWord>[0], connect: string, client: ZooKeeper, stands: boolean): Asking {
+  return {
+    clock: nodeClock,
+    servers: parseConnectString(connect).servers,
+    ask: (server, word, options) => fourLetterWord(transport, nodeClock, server, word, options),
+    askAdmin: (server, command, options) => adminCommand(transport, nodeClock, server, command, options),
+    refused: new Map(),
+    async config() {
+      if (!stands) return '';
+      try {
+        const { data } = await client.getConfig();
+        return data === null ? '' : decodeUtf8(data);
+      } catch (error) {
+        if (error instanceof ZooError) return '';
+        throw error;
+      }
+    },
+  };
+}

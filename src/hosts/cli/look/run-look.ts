@@ -1,0 +1,137 @@
+/** One command that looks at an ensemble, to its end. */
+
+import { setMaxListeners } from 'node:events';
+import { join } from 'node:path';
+import { CancelledError, KeeperError, UsageError, ZooError } from '../../../model/errors.ts';
+import { oneLine, visible } from '../../../model/visible-text.ts';
+import { formatId } from '../../../model/zxid.ts';
+import { nodeClock } from '../../../platform/node-clock.ts';
+import { nodeRandom } from '../../../platform/node-random.ts';
+import { installNodeText } from '../../../platform/node-text.ts';
+import { nodeLogFolder } from '../../../platform/transfer/log-folder.ts';
+import { ClientBook } from '../../../services/sessions/client-book.ts';
+import { RememberedSessions } from '../../../services/sessions/remembered.ts';
+import { EXIT_USAGE, signalExitCode } from '../../exit-codes.ts';
+import type { LookCommand, LookTask } from './command.ts';
+import { listLocks } from './locks.ts';
+import { openEnsemble, type OneEnsemble, type OpenParts } from './one-ensemble.ts';
+import { jsonLine } from './json.ts';
+import { lastText, peopleText, sessionsNotes, sessionsTable, sessionText } from './text.ts';
+
+const EXIT_TOLD = 0;
+const EXIT_NOT_KNOWN = 1;
+/** Each request that is under way listens to the signal; Node suspects a leak above 10. */
+const SIGNAL_LISTENERS_MAX = 1_000;
+
+export interface LookOptions extends OpenParts {
+  readonly command: LookCommand;
+  readonly stdout: (text: string) => void;
+  readonly stderr: (text: string) => void;
+  readonly signal: AbortSignal;
+}
+
+/** @returns the exit code */
+export async function runLook(options: LookOptions): Promise<number> {
+  const { command: { task, at }, stderr, signal } = options;
+  installNodeText();
+  setMaxListeners(SIGNAL_LISTENERS_MAX, signal);
+  const say = (message: string): void => stderr(`zooscope: ${oneLine(message)}\n`);
+  try {
+    const ensemble = await openEnsemble(at, options);
+    try {
+      return await look(task, ensemble, options, say);
+    } finally {
+      await ensemble.close();
+    }
+  } catch (error) {
+    if (error instanceof CancelledError) return signalExitCode('SIGINT');
+    if (!(error instanceof ZooError)) throw error;
+    const path = pathOf(task);
+    say(error instanceof KeeperError && error.code === 'NoNode' && path !== null ? `${visible(path)} does not exist` : error.message);
+    return error instanceof UsageError ? EXIT_USAGE : EXIT_NOT_KNOWN;
+  }
+}
+
+type Report = Awaited<ReturnType<ClientBook['list']>>;
+const pathOf = (task: LookTask): string | null => (task.verb === 'locks' ? task.path : task.verb === 'who' && 'path' in task.of ? task.of.path : null);
+
+type Say = (message: string) => void;
+
+function look(task: LookTask, ensemble: OneEnsemble, options: LookOptions, say: Say): Promise<number> {
+  if (task.verb === 'locks') return tellLocks(task, ensemble, options, say);
+  const memory = new RememberedSessions({ folder: nodeLogFolder(join(options.dataDirectory, 'sessions')), clock: nodeClock, random: nodeRandom, logger: options.logger });
+  const book = new ClientBook({
+    asking: () => ensemble.asking, client: () => ensemble.client,
+    // The app remembers; a command only reads it.
+    memory: { see: () => Promise.resolve(), find: (session, servers) => memory.find(session, servers) },
+  });
+  if (task.verb === 'sessions') return listSessions(task, book, ensemble, options, say);
+  return 'path' in task.of ? tellNode(task.of.path, task.watches, book, ensemble, options, say) : tellSession(task.of.session, task.watches, book, ensemble, options, say);
+}
+
+/** Servers may tell something although no session stands. */
+const isUnreached = ({ stands }: OneEnsemble, { servers }: Report): boolean => !stands && servers.every(({ connections }) => connections === null);
+function unreached(ensemble: OneEnsemble): string {
+  const trouble = ensemble.trouble();
+  return `${ensemble.connect} is not reached${trouble === null ? '' : `: ${trouble}`}`;
+}
+
+async function tellLocks({ path, rate }: LookTask & { verb: 'locks' }, ensemble: OneEnsemble, { command, stdout, stderr, signal }: LookOptions, say: Say): Promise<number> {
+  if (!ensemble.stands) {
+    say(unreached(ensemble));
+    return EXIT_NOT_KNOWN;
+  }
+  return listLocks(ensemble, { path, rate, json: command.at.json, stdout, stderr, signal });
+}
+
+async function listSessions(
+  { watches, everything, further }: LookTask & { verb: 'sessions' }, book: ClientBook, ensemble: OneEnsemble, { command, stdout, stderr, signal }: LookOptions, say: Say,
+): Promise<number> {
+  if (watches) await book.listWatches(signal);
+  const report = await book.list({ everything, further }, signal);
+  if (isUnreached(ensemble, report)) {
+    say(unreached(ensemble));
+    return EXIT_NOT_KNOWN;
+  }
+  if (command.at.json) for (const session of report.sessions) stdout(jsonLine({ ...session }));
+  else if (report.sessions.length > 0) stdout(sessionsTable(report));
+  stderr(sessionsNotes(report));
+  return EXIT_TOLD;
+}
+
+async function tellNode(path: string, watches: boolean, book: ClientBook, ensemble: OneEnsemble, { command, stdout, signal }: LookOptions, say: Say): Promise<number> {
+  if (!ensemble.stands) {
+    say(unreached(ensemble));
+    return EXIT_NOT_KNOWN;
+  }
+  const people = await book.people(path, watches, signal);
+  const all = people.owner === null ? [] : book.belongings(people.owner.session).nodes;
+  const nodes = all.length === 0 ? (people.owner?.nodes ?? []) : all;
+  if (command.at.json) stdout(jsonLine({ path, kind: people.owner === null ? 'persistent' : 'ephemeral', owner: people.owner === null ? null : { ...people.owner, nodes }, watchers: people.watchers, setting: people.setting }));
+  else stdout(peopleText(people, nodes, ensemble.asking.clock.wallMs()));
+  return EXIT_TOLD;
+}
+
+async function tellSession(session: bigint, watches: boolean, book: ClientBook, ensemble: OneEnsemble, { command, stdout, stderr, signal }: LookOptions, say: Say): Promise<number> {
+  if (watches) await book.listWatches(signal);
+  const report = await book.list({}, signal);
+  const found = report.sessions.find((each) => each.session === session);
+  if (isUnreached(ensemble, report)) {
+    say(unreached(ensemble));
+    return EXIT_NOT_KNOWN;
+  }
+  const last = found === undefined ? await book.remembered(session) : null;
+  if (last !== null) {
+    stdout(command.at.json ? jsonLine({ session, connected: false, last }) : `${formatId(session)} was ${lastText(last)}\n`);
+    return EXIT_TOLD;
+  }
+  if (found === undefined) {
+    const all = report.servers.every(({ toldBy }) => toldBy !== null);
+    say(all ? `there is no session ${formatId(session)}: it has ended` : `nothing is known of the session ${formatId(session)}`);
+    stderr(sessionsNotes(report));
+    return EXIT_NOT_KNOWN;
+  }
+  const { nodes, watched } = book.belongings(session);
+  stdout(command.at.json ? jsonLine({ ...found, nodes, watched }) : sessionText(found, nodes, watched, report.atMs));
+  return EXIT_TOLD;
+}

@@ -1,0 +1,88 @@
+/**
+ * The client as a package of its own, `zooscope/client`: a session to an ensemble on Node's sockets, and the recipes that
+ * people build on it. Its page is docs/client.md.
+ */
+
+import type { CancelSignal } from '../../base/signal.ts';
+import type { AuthInfo, ZooKeeper } from '../../client/api.ts';
+import { connectZooKeeper } from '../../client/connect-zookeeper.ts';
+import { direct } from '../../contract/access.ts';
+import type { Acl } from '../../model/acl.ts';
+import { nodeClock } from '../../platform/node-clock.ts';
+import { nodeRandom } from '../../platform/node-random.ts';
+import { nodeWays } from '../../platform/way/node-way.ts';
+import { count } from '../../recipes/client/counter.ts';
+import { standForElection, takeLock, type Candidate } from '../../recipes/client/lock.ts';
+import type { Held, PlaceOptions } from '../../recipes/client/place.ts';
+import { openQueue, type Queue } from '../../recipes/client/queue.ts';
+import { register, type Instance, type Registration } from '../../recipes/client/registration.ts';
+import type { Parts } from '../../recipes/client/steady.ts';
+
+export type {
+  AuthInfo, CallOptions, ClientState, CreateOptions, MultiOp, MultiReadOp, MultiResult, ReadOptions, ReplyInfo, StateChange, WatchedEvent, Watcher, WithStat, ZooKeeper,
+} from '../../client/api.ts';
+export type { Acl, Candidate, Held, Instance, PlaceOptions, Queue, Registration };
+export type { Hold } from '../../recipes/client/place.ts';
+export type { QueueEntry } from '../../recipes/client/queue.ts';
+export { Op } from '../../client/op.ts';
+export { CreateMode } from '../../model/create-mode.ts';
+export { AddWatchMode, EventType, KeeperState, WatcherType } from '../../model/watch.ts';
+export { AuthFailedError, CancelledError, ConnectionLostError, KeeperError, SessionExpiredError, UsageError, WireError, ZooError } from '../../model/errors.ts';
+
+/** Files of TLS: PEM, PKCS#12 or JKS; each may have a password. */
+export interface TlsOptions {
+  /** Authorities to trust. Default: the system's. */
+  readonly trustFile?: string;
+  readonly certificateFile?: string;
+  readonly keyFile?: string;
+  readonly passwords?: { readonly trustFile?: string; readonly certificateFile?: string; readonly keyFile?: string };
+}
+
+export interface ConnectOptions {
+  /** Default 30,000. */
+  readonly sessionTimeoutMs?: number;
+  /** Sent on each connection before anything else, e.g. `{ scheme: 'digest', auth: Buffer.from('user:password') }`. */
+  readonly auth?: readonly AuthInfo[];
+  readonly tls?: TlsOptions;
+  /** Whether a server that has lost its quorum will do. Default false. */
+  readonly canBeReadOnly?: boolean;
+  readonly signal?: CancelSignal;
+}
+
+/**
+ * Opens a session and waits for it.
+ *
+ * @param connectString as everywhere in ZooKeeper: `zk1:2181,zk2:2181/chroot`
+ * @throws UsageError; AuthFailedError; CancelledError when the signal came first
+ */
+export async function connect(connectString: string, { tls, signal, ...options }: ConnectOptions = {}): Promise<ZooKeeper> {
+  const { trustFile = null, certificateFile = null, keyFile = null, passwords = {} } = tls ?? {};
+  const access = { ...direct(), tls: tls === undefined ? null : { trustFile, certificateFile, keyFile, accepted: [] } };
+  const { transport } = nodeWays({ random: nodeRandom })({ name: connectString, access, secrets: passwords });
+  const client = connectZooKeeper({ connectString, transport, clock: nodeClock, random: nodeRandom, ...options });
+  try {
+    await client.ready({ signal });
+  } catch (error) {
+    await client.close();
+    throw error;
+  }
+  return client;
+}
+
+/** Of the nodes that a recipe makes. */
+export interface NodeOptions {
+  /** Default: open to everybody. */
+  readonly acl?: readonly Acl[];
+}
+
+const partsOf = (client: ZooKeeper, { acl }: NodeOptions): Parts => ({ client, random: nodeRandom, acl });
+
+const lock = (client: ZooKeeper, path: string, options: PlaceOptions & NodeOptions = {}): Promise<Held> => takeLock(partsOf(client, options), path, options);
+const stand = (client: ZooKeeper, path: string, options: PlaceOptions & NodeOptions = {}): Promise<Candidate> => standForElection(partsOf(client, options), path, options);
+const queue = (client: ZooKeeper, path: string, options: NodeOptions = {}): Queue => openQueue(partsOf(client, options), path);
+const add = (client: ZooKeeper, path: string, by: bigint, options: NodeOptions & { readonly signal?: CancelSignal } = {}): Promise<bigint> =>
+  count(partsOf(client, options), path, by, options);
+const enlist = (client: ZooKeeper, base: string, service: string, instance: Instance, options: NodeOptions = {}): Promise<Registration> =>
+  register(partsOf(client, options), base, service, instance, Date.now());
+
+export { add as count, enlist as register, lock as takeLock, queue as openQueue, stand as standForElection };

@@ -1,0 +1,50 @@
+/**
+ * Where the data are when dataDir has letters beyond ASCII. Apache's server reads zoo.cfg as Latin-1 (Properties.load),
+ * so that `/data/zoë` in UTF-8 is `/data/zoÃ«` to it. Must hold: nobody who changes from that server to this one, on
+ * the same zoo.cfg, finds an empty tree.
+ */
+
+import { readdir } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { decodeLatin1 } from '../../base/text-file.ts';
+import type { Logger } from '../../base/logger.ts';
+import { parseProperties } from '../../ensemble/config/properties.ts';
+import type { ZooCfg } from '../../ensemble/config/zoo-cfg.ts';
+import { propertyValue } from '../../platform/local-ensemble/layout.ts';
+
+const DATA = /^(snapshot|log)\./;
+
+/**
+ * The configuration with the directories in which the data are.
+ *
+ * @param bytes of zoo.cfg
+ * @param logger told of every directory that the two servers take for different ones
+ */
+export async function withDataPlaces(config: ZooCfg, bytes: Uint8Array, logger: Logger): Promise<ZooCfg> {
+  const inJava = parseProperties(decodeLatin1(bytes));
+  const placeOf = (key: 'dataDir' | 'dataLogDir'): Promise<string> => settle(key, config[key], inJava.get(key)?.trim() ?? config[key], logger);
+  const dataDir = await placeOf('dataDir');
+  return { ...config, dataDir, dataLogDir: config.dataLogDir === config.dataDir ? dataDir : await placeOf('dataLogDir') };
+}
+
+async function settle(key: string, own: string, theirs: string, logger: Logger): Promise<string> {
+  if (own === theirs) return own;
+  const warn = (what: string, used: string): void => {
+    logger.log('warn', `${key}: Apache's server reads its letters beyond ASCII otherwise. ${what}. Both servers mean ${resolve(used)} with this line: ${key}=${propertyValue(used)}`);
+  };
+  if (!(await holdsData(theirs))) {
+    warn(`It would begin an empty tree in ${resolve(theirs)}`, own);
+    return own;
+  }
+  if (await holdsData(own)) {
+    warn(`There are data in ${resolve(own)}, which are used, and others in ${resolve(theirs)}`, own);
+    return own;
+  }
+  warn(`Its data in ${resolve(theirs)} are used`, theirs);
+  return theirs;
+}
+
+async function holdsData(directory: string): Promise<boolean> {
+  const names = await readdir(join(directory, 'version-2')).catch(() => []);
+  return names.some((name) => DATA.test(name));
+}

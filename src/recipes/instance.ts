@@ -1,0 +1,71 @@
+/**
+ * What an instance of a service says of itself: Curator's JSON (ServiceInstance), Dubbo's address in a node's name, and
+ * JSON of one's own with an address and a port.
+ */
+
+import { decodeUtf8 } from '../base/text.ts';
+import { readName } from './names.ts';
+import type { RecipeNode } from './node.ts';
+import { readObject } from './who.ts';
+
+export interface Instance {
+  /** Null: many write it so. */
+  readonly madeBy: 'Curator' | 'Dubbo' | null;
+  readonly id: string;
+  /** `host:port`, or as much of it as is said. */
+  readonly address: string;
+  /** False: it takes no requests just now. */
+  readonly enabled: boolean;
+  /** Wall clock, ms; null where it is not said. */
+  readonly registeredMs: number | null;
+  /** Of the payload, or the address' query; each as text. */
+  readonly says: readonly (readonly [name: string, value: string])[];
+}
+
+/** Null: that is no instance of a service. */
+export function readInstance({ name, value }: RecipeNode): Instance | null {
+  if (/^\w+%3A%2F%2F/i.test(name)) return readDubbo(name);
+  if (value == null) return null;
+  const fields = readObject(decodeUtf8(value).trim());
+  if (fields === null) return null;
+  if (typeof fields['name'] !== 'string' || typeof fields['id'] !== 'string' || !('address' in fields || 'uriSpec' in fields)) return readPlain(name, fields);
+  const { id, address, port, sslPort, enabled, registrationTimeUTC: at, payload } = fields;
+  const shown = port ?? sslPort;
+  return {
+    madeBy: 'Curator', id,
+    address: `${typeof address === 'string' ? address : ''}${typeof shown === 'number' ? `:${shown}` : ''}`,
+    enabled: enabled !== false,
+    registeredMs: typeof at === 'number' ? at : null,
+    says: flat(payload),
+  };
+}
+
+/** Only under a name that no recipe gives: whoever waits for a lock may say its address, too. */
+function readPlain(name: string, { address, host = address, port, ...payload }: Readonly<Record<string, unknown>>): Instance | null {
+  if (typeof host !== 'string' || !Number.isInteger(port) || (readName(name)?.row ?? null) !== null) return null;
+  return { madeBy: null, id: name, address: `${host}:${String(port)}`, enabled: true, registeredMs: null, says: flat(payload) };
+}
+
+/** The fields of a payload, nested ones by their path; Java's class is of no interest. */
+function flat(payload: unknown, above = ''): [string, string][] {
+  if (payload === null || payload === undefined) return [];
+  if (typeof payload !== 'object' || Array.isArray(payload)) return [[above === '' ? 'payload' : above, typeof payload === 'string' ? payload : JSON.stringify(payload)]];
+  return Object.entries(payload).flatMap(([name, value]) => (name === '@class' ? [] : flat(value, above === '' ? name : `${above}.${name}`)));
+}
+
+/** `dubbo://10.0.0.1:20880/com.Api?version=1.0`, percent-encoded. */
+function readDubbo(name: string): Instance | null {
+  let url: string;
+  try {
+    url = decodeURIComponent(name);
+  } catch {
+    return null;
+  }
+  const [, address = '', query = ''] = /^\w+:\/\/([^/?]*)[^?]*\??(.*)$/s.exec(url) ?? [];
+  const says = query.split('&').flatMap((pair): [string, string][] => {
+    const at = pair.indexOf('=');
+    return at < 1 ? [] : [[pair.slice(0, at), pair.slice(at + 1)]];
+  });
+  const stamp = Number(says.find(([key]) => key === 'timestamp')?.[1] ?? Number.NaN);
+  return { madeBy: 'Dubbo', id: address, address, enabled: !says.some(([key, value]) => key === 'disabled' && value === 'true'), registeredMs: Number.isFinite(stamp) ? stamp : null, says };
+}

@@ -1,0 +1,152 @@
+/**
+ * Tells which recipe a folder is, who has it and who waits, from its nodes alone. In: the names of its children, and as
+ * much of their stats and values as was read. Out: the recipe, or null. Must hold: the order is that of the sequence
+ * numbers, never of names; what was not read is taken for unknown, and `wants` says what would tell.
+ */
+
+import { decodeUtf8 } from '../base/text.ts';
+import { readInstance } from './instance.ts';
+import { isLasting, placeOf, recogniseLine } from './line.ts';
+import { LEADER_NODES, readName, type NameRow } from './names.ts';
+import type { Folder, Recipe, RecipeNode } from './node.ts';
+import { inOrder } from './order.ts';
+import { readObject, whoOf } from './who.ts';
+
+export interface RecogniseOptions {
+  /** How many may hold it at once, where somebody knows: Curator's first InterProcessSemaphore looks like a lock. */
+  readonly limit?: number | null;
+}
+
+export function recognise(folder: Folder, { limit = null }: RecogniseOptions = {}): Recipe | null {
+  return leaderNode(folder) ?? lease(folder) ?? curatorSemaphore(folder) ?? lockingQueue(folder) ?? doubleBarrier(folder) ?? service(folder)
+    ?? recogniseLine(folder, limit) ?? queue(folder) ?? kazooSemaphore(folder) ?? members(folder);
+}
+
+const NOBODY = { madeBy: null, holders: [], waiting: [], limit: null, rivals: false, ephemeral: true, untilMs: null, wants: [] } as const;
+
+function leaderNode({ path, stat, value }: Folder): Recipe | null {
+  const found = LEADER_NODES.find((each) => each.path.test(path));
+  if (found === undefined) return null;
+  return { ...NOBODY, kind: 'election', madeBy: found.madeBy, limit: 1, holders: [{ node: '', mode: null, stat: stat ?? null, who: whoOf(value) }] };
+}
+
+/** kazoo's NonBlockingLease: a persistent node with its holder and its end in UTC. */
+function lease({ children }: Folder): Recipe | null {
+  const node = children.find(({ name }) => name === 'lease_holder');
+  if (node === undefined) return null;
+  const { end } = (node.value == null ? null : readObject(decodeUtf8(node.value))) ?? {};
+  return { ...NOBODY, kind: 'lease', madeBy: 'kazoo NonBlockingLease', limit: 1, ephemeral: false, holders: [placeOf(node)], untilMs: typeof end === 'string' ? readUtc(end) : null };
+}
+
+/** `2026-01-02T03:04:05`, maybe with a fraction: ms since 1970, by the days of years that begin in March; null: no time. */
+function readUtc(text: string): number | null {
+  const match = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)/.exec(text);
+  if (match === null) return null;
+  const [, year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = match.map(Number);
+  const [marchYear, marchMonth] = month > 2 ? [year, month - 3] : [year - 1, month + 9];
+  const leapDays = Math.floor(marchYear / 4) - Math.floor(marchYear / 100) + Math.floor(marchYear / 400);
+  const days = marchYear * 365 + leapDays + Math.floor((153 * marchMonth + 2) / 5) + day - 1 - DAYS_TO_1970;
+  return (((days * 24 + hour) * 60 + minute) * 60 + second) * 1000;
+}
+
+/** From the first of March of the year 0. */
+const DAYS_TO_1970 = 719_468;
+
+const hasOnly = (children: readonly RecipeNode[], ...names: readonly string[]): boolean =>
+  children.length === names.length && children.every(({ name }) => names.includes(name));
+
+const ordered = (nodes: readonly RecipeNode[]): RecipeNode[] =>
+  inOrder(nodes.flatMap((node) => {
+    const sequence = readName(node.name)?.sequence ?? null;
+    return sequence === null ? [] : [{ ...node, sequence }];
+  }));
+
+/**
+ * Curator's InterProcessSemaphoreV2. Whoever takes a place has the lock in `locks` meanwhile, and makes its node in
+ * `leases` before there is room: with more than one lease, the last one is that of the first who waits.
+ */
+function curatorSemaphore({ children, beside }: Folder): Recipe | null {
+  if (!hasOnly(children, 'locks', 'leases')) return null;
+  const [leases, locks] = [beside?.['/leases'], beside?.['/locks']];
+  const base = { ...NOBODY, kind: 'semaphore', madeBy: 'Curator InterProcessSemaphoreV2' } as const;
+  if (leases === undefined || locks === undefined) return { ...base, wants: ['/leases', '/locks'] };
+  if (leases.some(({ name }) => readName(name)?.row?.role !== 'lease')) return null;
+  const [held, line] = [ordered(leases), ordered(locks)];
+  const isFull = line.length > 0 && held.length > 1;
+  const settled = line.length > 0 && held.length === 1 ? 1 : 0;
+  return {
+    ...base, limit: isFull ? held.length - 1 : null,
+    holders: (isFull ? held.slice(0, -1) : held).map((node) => placeOf(node, '/leases')),
+    waiting: line.slice(settled).map((node) => placeOf(node, '/locks')),
+  };
+}
+
+/** kazoo's LockingQueue: a node in `taken` for each entry that somebody works on. */
+function lockingQueue({ children, beside }: Folder): Recipe | null {
+  if (!hasOnly(children, 'entries', 'taken')) return null;
+  const [entries, taken] = [beside?.['/entries'], beside?.['/taken']];
+  const base = { ...NOBODY, kind: 'queue', madeBy: 'kazoo LockingQueue', ephemeral: false } as const;
+  if (entries === undefined || taken === undefined) return { ...base, wants: ['/entries', '/taken'] };
+  const inWork = new Set(taken.map(({ name }) => name));
+  return {
+    ...base,
+    holders: ordered(taken).map((node) => placeOf(node, '/taken')),
+    waiting: inQueue(entries.filter(({ name }) => !inWork.has(name))).map((node) => placeOf(node, '/entries')),
+  };
+}
+
+function doubleBarrier({ children }: Folder): Recipe | null {
+  const inside = children.filter(({ name }) => name !== 'ready');
+  if (inside.length === 0 || inside.length === children.length) return null;
+  if (inside.some((node) => isLasting(node) || readName(node.name)?.sequence != null)) return null;
+  return { ...NOBODY, kind: 'barrier', madeBy: 'DoubleBarrier', holders: inside.map((node) => placeOf(node)) };
+}
+
+/** Items in the order in which they are taken: by their priority or time, then by their number. */
+function inQueue(nodes: readonly RecipeNode[]): RecipeNode[] {
+  const rank = new Map(nodes.map(({ name }) => [name, readName(name)?.rank ?? '']));
+  const of = ({ name }: RecipeNode): string => rank.get(name) ?? '';
+  return ordered(nodes).sort((a, b) => (of(a) < of(b) ? -1 : of(a) > of(b) ? 1 : 0));
+}
+
+const rowsOf = (children: readonly RecipeNode[], role: NameRow['role']): (NameRow & { node: RecipeNode })[] =>
+  children.flatMap((node) => {
+    const row = readName(node.name)?.row ?? null;
+    return row?.role === role ? [{ ...row, node }] : [];
+  });
+
+function queue({ children }: Folder): Recipe | null {
+  const items = rowsOf(children, 'item');
+  if (items.length === 0) return null;
+  return { ...NOBODY, kind: 'queue', madeBy: items[0]?.madeBy ?? null, ephemeral: false, waiting: inQueue(items.map(({ node }) => node)).map((node) => placeOf(node)) };
+}
+
+const HEX_NAME = /^[0-9a-f]{32}$/;
+
+/** kazoo's Semaphore: its own value is how many may hold it, and those who wait have a lock beside it. */
+function kazooSemaphore({ children, value, beside }: Folder): Recipe | null {
+  if (children.length === 0 || !children.every(({ name }) => HEX_NAME.test(name)) || children.some(isLasting)) return null;
+  const limit = value == null ? Number.NaN : Number(decodeUtf8(value));
+  if (value !== undefined && !(Number.isInteger(limit) && limit > 0)) return null;
+  const line = beside?.['-__lock__'];
+  // Whoever has the lock beside it looks for room.
+  const waiting = ordered(line ?? []).map((node) => placeOf(node, '-__lock__'));
+  return {
+    ...NOBODY, kind: 'semaphore', madeBy: 'kazoo Semaphore', limit: Number.isInteger(limit) ? limit : null,
+    holders: children.map((node) => placeOf(node)), waiting, wants: line === undefined ? ['-__lock__'] : [],
+  };
+}
+
+/** Instances of a service, whose names may be sequential: what they say tells them from a line. */
+function service({ children }: Folder): Recipe | null {
+  const instance = children.map(readInstance).find((each) => each !== null);
+  return instance == null ? null : { ...NOBODY, kind: 'service', madeBy: instance.madeBy, holders: children.map((node) => placeOf(node)) };
+}
+
+/** Nodes of sessions side by side: members of a group. */
+function members({ children }: Folder): Recipe | null {
+  const [named] = rowsOf(children, 'member');
+  if (named !== undefined) return { ...NOBODY, kind: 'group', madeBy: named.madeBy, holders: rowsOf(children, 'member').map(({ node }) => placeOf(node)) };
+  const isGroup = children.length > 0 && children.every(({ name, stat }) => stat !== undefined && stat.ephemeralOwner !== 0n && readName(name)?.sequence == null);
+  return isGroup ? { ...NOBODY, kind: 'group', holders: children.map((node) => placeOf(node)) } : null;
+}

@@ -1,0 +1,64 @@
+/** Who a node belongs to, as its value says: a name, an address, a few fields of JSON, or Hadoop's own record. */
+
+import { decodeUtf8 } from '../base/text.ts';
+
+/** A value this long says more than a name. */
+const WHO_LENGTH_MAX = 60;
+const JSON_LENGTH_MAX = 4_096;
+/** Of a JSON object, the first of these that is there. */
+const NAMING_FIELDS = ['holder', 'name', 'hostname', 'host', 'address', 'id'] as const;
+
+/** Null: it says nothing that is short and can be read. */
+export function whoOf(value: Uint8Array | null | undefined): string | null {
+  if (value == null || value.length === 0 || value.length > JSON_LENGTH_MAX) return null;
+  const text = decodeUtf8(value).trim();
+  if (text.startsWith('{')) return whoInJson(text);
+  // kazoo's Semaphore gives the lock beside it its identifier as Python writes bytes.
+  return short(text.replace(/^b'(.*)'$/, '$1')) ?? whoInRecord(value);
+}
+
+const short = (text: string): string | null => (text.length <= WHO_LENGTH_MAX && /^[^\p{C}{\uFFFD]+$/u.test(text) ? text : null);
+
+function whoInJson(text: string): string | null {
+  const fields = readObject(text);
+  if (fields === null) return null;
+  const broker = fields['brokerid'];
+  if (typeof broker === 'number') return `broker ${broker}`;
+  const found = NAMING_FIELDS.map((name) => fields[name]).find((field) => typeof field === 'string' && field !== '');
+  return typeof found === 'string' ? short(found) : null;
+}
+
+/** The fields of a JSON object; null for any other text. */
+export function readObject(text: string): Readonly<Record<string, unknown>> | null {
+  try {
+    const read: unknown = JSON.parse(text);
+    return typeof read === 'object' && read !== null && !Array.isArray(read) ? (read as Record<string, unknown>) : null;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * The most telling text of a protobuf record that has short texts: of Hadoop's ActiveNodeInfo its third, the host; of
+ * YARN's ActiveRMInfoProto its second, the id of the resource manager.
+ */
+function whoInRecord(value: Uint8Array): string | null {
+  const texts = new Map<number, string>();
+  let at = 0;
+  while (at < value.length) {
+    const key = value[at++] as number;
+    const kind = key & 7;
+    if (kind === 0) {
+      while (at < value.length && (value[at] as number) >= 0x80) at++;
+      at++;
+      continue;
+    }
+    const length = value[at++] ?? 0x80;
+    if (kind !== 2 || key >= 0x80 || length >= 0x80 || at + length > value.length) return null;
+    const text = short(decodeUtf8(value, at, at + length));
+    if (text === null) return null;
+    texts.set(key >> 3, text);
+    at += length;
+  }
+  return texts.get(3) ?? texts.get(2) ?? texts.get(1) ?? null;
+}

@@ -1,0 +1,48 @@
+/**
+ * What only two readings of the same servers tell: how far one is behind, and how quick it has been since. Servers answer
+ * at different moments, and their averages are those of their whole lives. Pure.
+ */
+
+import type { ServerStatus } from '../../contract/cluster.ts';
+import { epochOf } from '../../model/zxid.ts';
+
+/** Fewer requests say nothing; the questions of a round are among them. */
+const REQUESTS_MIN = 10;
+/** By how much a mean may be off because averages are rounded, ms. */
+const ERROR_MS_MAX = 5;
+/** Averages have four decimals since 3.6, and none before. */
+const ROUNDED_TO = 0.0001;
+
+/** @param before the round before this one; empty for a first one */
+export function compareReadings(now: readonly ServerStatus[], before: readonly ServerStatus[]): ServerStatus[] {
+  const last = new Map(before.map((status) => [status.server, status]));
+  const reached = reachedBy(now, before);
+  return now.map((status) => ({ ...status, lag: lagOf(status, reached), recentLatencyMs: latencySince(last.get(status.server), status) }));
+}
+
+/** Where everybody should be: where somebody was a round ago. In a first round, or a new epoch, where somebody is. */
+function reachedBy(now: readonly ServerStatus[], before: readonly ServerStatus[]): bigint | null {
+  const [highest, former] = [highestOf(now), highestOf(before)];
+  return highest !== null && former !== null && epochOf(former) === epochOf(highest) ? former : highest;
+}
+
+const highestOf = (servers: readonly ServerStatus[]): bigint | null =>
+  servers.reduce<bigint | null>((max, { zxid }) => (zxid !== null && (max === null || zxid > max) ? zxid : max), null);
+
+/** Nobody is ahead of a leader: others only answered later. Across epochs counters do not compare. */
+function lagOf({ zxid, role }: ServerStatus, reached: bigint | null): number | null {
+  if (zxid === null || reached === null || epochOf(zxid) !== epochOf(reached)) return null;
+  return role === 'leader' || zxid > reached ? 0 : Number(reached - zxid);
+}
+
+/** The mean of the requests between two readings, ms; null where there were too few, or it cannot be told exactly enough. */
+function latencySince(before: ServerStatus | undefined, now: ServerStatus): number | null {
+  const [first, second] = [before?.latencyMs?.avg, now.latencyMs?.avg];
+  const [sentBefore, sent] = [before?.sent, now.sent];
+  // An average that stands still: nothing was measured.
+  if (first === undefined || second === undefined || sentBefore == null || sent === null || first === second) return null;
+  const requests = sent - sentBefore;
+  const roundedTo = Number.isInteger(first) && Number.isInteger(second) ? 1 : ROUNDED_TO;
+  if (requests < REQUESTS_MIN || (roundedTo * sent) / requests > ERROR_MS_MAX) return null;
+  return Math.max(0, (second * sent - first * sentBefore) / requests);
+}

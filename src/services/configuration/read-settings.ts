@@ -1,0 +1,89 @@
+/**
+ * All values below a path. In: nodes to be asked for one at a time. Out: those that hold a value or have no children.
+ * Must hold: no more nodes are looked at than was said, few at a time; what is long is not read.
+ */
+
+import type { CancelSignal } from '../../base/signal.ts';
+import type { Setting, SettingsReport } from '../../contract/configuration.ts';
+import { ErrorCode } from '../../model/error-code.ts';
+import { KeeperError } from '../../model/errors.ts';
+import { joinPath } from '../../model/zpath.ts';
+import { mapPooled } from '../../tasks/pool.ts';
+import type { Nodes } from '../coordination/nodes.ts';
+import { plainData } from '../util/plain-bytes.ts';
+
+/** Longer values are told by their size. */
+export const VALUE_BYTES_MAX = 64 * 1024;
+/** Of all values together: those behind are told by their size, too. */
+const BYTES_MAX = 16 * 1024 * 1024;
+const AT_ONCE_MAX = 16;
+/** The servers' own nodes are nobody's settings. */
+const SYSTEM = '/zookeeper';
+
+type Found = Pick<SettingsReport, 'settings' | 'nodes' | 'requests' | 'more'>;
+
+/** @throws KeeperError NoNode where the path is not there; weather; CancelledError */
+export async function readSettings(nodes: Nodes, root: string, nodesMax: number, signal: CancelSignal): Promise<Found> {
+  const reading = new Reading(nodes);
+  let [more, looked] = [false, 0];
+  for (let level: string[] = [root]; level.length > 0;) {
+    const taken = level.slice(0, nodesMax - looked);
+    more ||= taken.length < level.length;
+    looked += taken.length;
+    const below = await mapPooled(taken, AT_ONCE_MAX, signal, (path) => reading.look(path, nodesMax));
+    level = below.flat();
+    if (looked === 1 && reading.gone === 1) throw new KeeperError(ErrorCode.NoNode, root);
+  }
+  return { settings: reading.settings, nodes: looked - reading.gone, requests: reading.requests, more: more || reading.tooWide };
+}
+
+class Reading {
+  readonly #nodes: Nodes;
+  #bytes = 0;
+  readonly settings: Setting[] = [];
+  requests = 0;
+  /** Not there, or deleted between two requests. */
+  gone = 0;
+  /** A node has more children than may be looked at. */
+  tooWide = false;
+
+  constructor(nodes: Nodes) {
+    this.#nodes = nodes;
+  }
+
+  /** @returns its children */
+  async look(path: string, childrenMax: number): Promise<string[]> {
+    const stat = await this.#ask(() => this.#nodes.stat(path));
+    if (stat === null) this.gone++;
+    if (stat === null || stat === 'denied') {
+      if (stat !== null) this.settings.push({ path, stat: null, value: { kind: 'denied' } });
+      return [];
+    }
+    const isLong = stat.dataLength > VALUE_BYTES_MAX || this.#bytes + stat.dataLength > BYTES_MAX;
+    if (isLong) this.settings.push({ path, stat, value: { kind: 'long' } });
+    else if (stat.dataLength > 0 || stat.numChildren === 0) {
+      this.#bytes += stat.dataLength;
+      const read = await this.#ask(() => this.#nodes.read(path));
+      if (read === 'denied') this.settings.push({ path, stat, value: { kind: 'denied' } });
+      else if (read !== null) this.settings.push({ path, stat: read.stat, value: { kind: 'read', data: plainData(read.data) } });
+    }
+    if (stat.numChildren === 0) return [];
+    if (stat.numChildren > childrenMax) {
+      this.tooWide = true;
+      return [];
+    }
+    const names = await this.#ask(() => this.#nodes.names(path, false));
+    if (names === null || names === 'denied') return [];
+    return Array.from({ length: names.count }, (_, index) => joinPath(path, names.at(index))).filter((child) => child !== SYSTEM);
+  }
+
+  async #ask<T>(request: () => Promise<T>): Promise<T | 'denied' | null> {
+    this.requests++;
+    try {
+      return await request();
+    } catch (error) {
+      if (!(error instanceof KeeperError)) throw error;
+      return error.code === 'NoAuth' ? 'denied' : null;
+    }
+  }
+}

@@ -1,0 +1,131 @@
+/** Looks at one folder: is it a lock, an election, a queue? Reads no more than is needed to say who has it and who is next. */
+
+import type { Coordination, Participant } from '../../contract/coordination.ts';
+import type { Stat } from '../../model/stat.ts';
+import { mapPooled } from '../../tasks/pool.ts';
+import { nodeName } from '../../model/zpath.ts';
+import { readInstance } from '../../recipes/instance.ts';
+import { LEADER_NODES } from '../../recipes/names.ts';
+import type { Folder, Place, Recipe, RecipeNode } from '../../recipes/node.ts';
+import { recognise } from '../../recipes/recognise.ts';
+import type { Listed, NodeReader } from './nodes.ts';
+
+export interface LookWish {
+  /** So many of those who have it are read, and of those who wait. */
+  readonly holdersMax: number;
+  readonly waitingMax: number;
+  readonly watch: boolean;
+  /** Wall clock, ms. */
+  readonly nowMs: number;
+}
+
+export type Looked =
+  | { readonly kind: 'found'; readonly found: Found }
+  /** A folder of other folders, or of nodes that are none of ours; `names` null: too many. */
+  | { readonly kind: 'folder'; readonly stat: Stat; readonly names: readonly string[] | null };
+
+export interface Found {
+  readonly coordination: Coordination;
+  readonly recipe: Recipe;
+  /** Other nodes that belong to it: they are not told as locks of their own. */
+  readonly covers: readonly string[];
+}
+
+const AT_ONCE_MAX = 16;
+/** Fewer were made there than say how long one has it. */
+const MADE_MIN = 10;
+
+/** @returns null for a node that is not there, or may not be read */
+export async function lookAt(reader: NodeReader, path: string, wish: LookWish): Promise<Looked | null> {
+  const listed = await reader.list(path, wish.watch);
+  if (listed === null) return null;
+  const { stat, names } = listed;
+  const folder = await folderOf(reader, path, listed);
+  const first = folder && recognise(folder);
+  if (folder === null || first === null) return { kind: 'folder', stat, names };
+  const read = await readPlaces(reader, path, [...first.holders.slice(0, wish.holdersMax), ...first.waiting.slice(0, wish.waitingMax)]);
+  const recipe = recognise(filled(folder, read));
+  if (recipe === null) return { kind: 'folder', stat, names };
+  return { kind: 'found', found: { recipe, covers: Object.keys(folder.beside ?? {}).map((behind) => path + behind), coordination: coordinationOf(path, stat, recipe, read, wish) } };
+}
+
+/** As much of a folder as tells what it is; null for one that is none of ours at a glance. */
+async function folderOf(reader: NodeReader, path: string, { stat, names }: Listed): Promise<Folder | null> {
+  if (LEADER_NODES.some((each) => each.path.test(path))) {
+    const own = await reader.read(path);
+    return own && { path, stat: own.stat, value: own.data, children: [] };
+  }
+  if (names === null || names.length === 0) return null;
+  const folder: Folder = { path, stat, children: names.map((name) => ({ name })) };
+  const guess = recognise(folder);
+  if (guess === null) return withFirst(reader, folder);
+  if (guess.wants.length === 0) return folder;
+  const beside: Record<string, readonly RecipeNode[]> = {};
+  for (const behind of guess.wants) beside[behind] = ((await reader.list(path + behind))?.names ?? []).map((name) => ({ name }));
+  // A semaphore of kazoo's has its limit as its value; Curator's folders have none that counts.
+  const value = guess.wants.includes('-__lock__') ? (await reader.read(path))?.data : undefined;
+  return { ...folder, beside, value };
+}
+
+/** Names alone do not tell members of a group, and instances of a service: what the first one is, the others are. */
+async function withFirst(reader: NodeReader, folder: Folder): Promise<Folder | null> {
+  const [first] = folder.children;
+  const read = first && (await reader.read(`${folder.path === '/' ? '' : folder.path}/${first.name}`));
+  if (first == null || read == null || read.stat.numChildren > 0) return null;
+  const known = { name: first.name, stat: read.stat, value: read.data };
+  if (recognise({ ...folder, children: [known] }) === null) return null;
+  return { ...folder, children: folder.children.map((child) => (child === first ? known : { ...child, stat: read.stat })) };
+}
+
+type Values = ReadonlyMap<string, { readonly stat: Stat; readonly data: Uint8Array | null }>;
+
+async function readPlaces(reader: NodeReader, path: string, places: readonly Place[]): Promise<Values> {
+  const above = path === '/' ? '' : path;
+  const wanted = places.filter(({ node }) => node !== '');
+  const read = await mapPooled(wanted, AT_ONCE_MAX, undefined, async ({ node }) => [node, await reader.read(above + node)] as const);
+  return new Map(read.flatMap(([node, value]) => (value === null ? [] : [[node, value] as const])));
+}
+
+function filled(folder: Folder, values: Values): Folder {
+  const fill = (behind: string) => (child: RecipeNode): RecipeNode => {
+    const value = values.get(`${behind}/${child.name}`);
+    return value === undefined ? child : { name: child.name, stat: value.stat, value: value.data };
+  };
+  const beside = Object.fromEntries(Object.entries(folder.beside ?? {}).map(([behind, children]) => [behind, children.map(fill(behind))]));
+  return { ...folder, children: folder.children.map(fill('')), ...(folder.beside === undefined ? {} : { beside }) };
+}
+
+function coordinationOf(path: string, stat: Stat, recipe: Recipe, read: Values, { holdersMax, waitingMax, nowMs }: LookWish): Coordination {
+  const { kind, madeBy, holders, waiting, limit, untilMs } = recipe;
+  const participant = participantAt(path === '/' ? '' : path, read);
+  // The server counts creations, and reports twice as many less those that are there (DataNode.copyStat).
+  const made = (stat.cversion + stat.numChildren) / 2;
+  const inLine = kind === 'lock' || kind === 'readWriteLock';
+  return {
+    path, kind, madeBy, limit, untilMs,
+    holders: holders.slice(0, holdersMax).map(participant), holdersTotal: holders.length,
+    waiting: waiting.slice(0, waitingMax).map(participant), waitingTotal: waiting.length,
+    usualMs: inLine && made >= MADE_MIN ? Math.max(0, Math.round((nowMs - Number(stat.ctime)) / made)) : null,
+  };
+}
+
+const participantAt = (above: string, read: Values) => (place: Place): Participant => {
+  const { node, mode, who } = place;
+  // Of a group, the one that was read stood for the others.
+  const stat = node === '' ? place.stat : (read.get(node)?.stat ?? null);
+  return {
+    node: above + node, mode, who: node === '' || read.has(node) ? who : null,
+    session: stat === null || stat.ephemeralOwner === 0n ? null : stat.ephemeralOwner,
+    lasting: stat === null ? null : stat.ephemeralOwner === 0n,
+    sinceMs: stat === null ? null : Number(stat.ctime),
+    address: null, server: null, connected: null, expiresAtMs: null,
+    instance: instanceAt(node, read),
+  };
+};
+
+function instanceAt(node: string, read: Values): Participant['instance'] {
+  const found = readInstance({ name: nodeName(node), value: read.get(node)?.data });
+  if (found === null) return null;
+  const { id, address, enabled, says } = found;
+  return { id, address, enabled, says: says.map(([name, value]) => ({ name, value })) };
+}

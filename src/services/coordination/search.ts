@@ -1,0 +1,87 @@
+/**
+ * Goes through every node below a path, and looks closer where something belongs to a session or is named as recipes
+ * name it. In: an end of a transfer. Must hold: what is in memory are the open folders and what was found, however many
+ * nodes there are.
+ */
+
+import type { CancelSignal } from '../../base/signal.ts';
+import { isWithin, joinPath, nodeName, parentPath } from '../../model/zpath.ts';
+import { LEADER_NODES, readName } from '../../recipes/names.ts';
+import { mapPooled } from '../../tasks/pool.ts';
+import type { Control } from '../../transfer/control.ts';
+import type { Endpoint } from '../../transfer/endpoint.ts';
+import { isLeft, type SourceEntry } from '../../transfer/source.ts';
+import { LiveWalk } from '../../transfer/walk/live-walk.ts';
+import type { Findable } from './find.ts';
+import { lookAt, type Found, type LookWish } from './look.ts';
+import type { NodeReader } from './nodes.ts';
+
+/** More are not kept. */
+export const FOUND_MAX = 10_000;
+const EMPTY_MAX = 100_000;
+const AT_ONCE_MAX = 16;
+
+export interface SearchParts {
+  readonly endpoint: Endpoint;
+  readonly reader: NodeReader;
+  readonly wish: LookWish;
+  readonly control: Control;
+  readonly onProgress: (nodes: number, found: number) => void;
+}
+
+/** @throws as the walk of an export; CancelledError */
+export async function searchBelow(root: string, { endpoint, reader, wish, control, onProgress }: SearchParts, signal: CancelSignal): Promise<Findable> {
+  await endpoint.prepare();
+  const walk = new LiveWalk(endpoint, root, { ephemerals: true, acl: false, data: false, within: null, kinds: null, since: null });
+  const [found, empty]: [Found[], string[]] = [[], []];
+  const seen = new Seen();
+  let nodes = 0;
+  const look = async (paths: readonly string[]): Promise<void> => {
+    await mapPooled(paths.slice(0, FOUND_MAX - found.length), AT_ONCE_MAX, signal, async (path) => {
+      const looked = await lookAt(reader, path, wish);
+      if (looked?.kind === 'found') found.push(looked.found);
+    });
+  };
+  for await (const batch of walk.read(null)) {
+    for (let taken = 0; taken < batch.length;) taken += await control.grant(batch.length - taken);
+    const candidates: string[] = [];
+    for (const entry of batch) {
+      const path = entry.path === '' ? root : joinPath(root, entry.path);
+      candidates.push(...seen.see(path, entry));
+      if (!isLeft(entry) && isEmptied(entry) && empty.length < EMPTY_MAX) empty.push(path);
+      if (isLeft(entry) && entry.left === 'unreadable') reader.note(path);
+    }
+    nodes += batch.length;
+    await look(candidates);
+    onProgress(nodes, found.length);
+    if (found.length >= FOUND_MAX) break;
+  }
+  return { found, empty, more: found.length >= FOUND_MAX };
+}
+
+const isEmptied = ({ stat }: Exclude<SourceEntry, { left: unknown }>): boolean =>
+  stat !== null && stat.numChildren === 0 && stat.cversion > 0 && stat.ephemeralOwner === 0n;
+
+/** Folders that were named already, as long as the walk is where they may be named again. */
+class Seen {
+  #open: { readonly folder: string; readonly scope: string }[] = [];
+
+  /** Folders that a node makes worth a look. */
+  see(path: string, entry: SourceEntry): string[] {
+    this.#open = this.#open.filter(({ scope }) => isWithin(path, scope));
+    const parent = parentPath(path);
+    if (parent === null || !isSign(nodeName(path), entry)) return [];
+    if (LEADER_NODES.some((each) => each.path.test(path))) return [path];
+    // Some have their nodes one folder further down: Curator's semaphore, kazoo's queue.
+    const above = /\/(?:leases|locks|entries|taken)$/.test(parent) ? parentPath(parent) : null;
+    const fresh = [...(above === null ? [] : [above]), parent].filter((folder) => !this.#open.some((each) => each.folder === folder));
+    this.#open.push(...fresh.map((folder) => ({ folder, scope: above ?? parent })));
+    return fresh;
+  }
+}
+
+function isSign(name: string, entry: SourceEntry): boolean {
+  if (name === 'lease_holder' || (!isLeft(entry) && entry.stat !== null && entry.stat.ephemeralOwner !== 0n)) return true;
+  const row = readName(name)?.row;
+  return row != null && row.role !== 'id';
+}

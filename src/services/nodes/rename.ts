@@ -1,0 +1,82 @@
+/**
+ * A node under another name. ZooKeeper has no such request: what is small enough is copied and deleted in one
+ * transaction, so that others see either all of it here or all of it there. Must hold: each node is deleted at the
+ * version that was copied, and is in the journal before.
+ */
+
+import type { CancelSignal } from '../../base/signal.ts';
+import type { MultiOp } from '../../client/api.ts';
+import { Op } from '../../client/op.ts';
+import type { Params, Result } from '../../contract/contract.ts';
+import { UsageError } from '../../model/errors.ts';
+import { isWithin, parentPath, pathProblem } from '../../model/zpath.ts';
+import { mapPooled } from '../../tasks/pool.ts';
+import type { BeforeImage } from '../../transfer/api.ts';
+import type { OpenConnection } from '../connections/open-connection.ts';
+import { imageOf } from '../history/image-of.ts';
+import type { Journal } from '../history/journal.ts';
+import { whileRecorded } from '../history/keep.ts';
+import { walkSubtree, type Walk } from './delete-preview.ts';
+
+/** What one transaction may hold: it goes to every server as one packet, which jute.maxbuffer bounds (1 MB as delivered). */
+export const RENAMED_NODES_MAX = 500;
+const BYTES_MAX = 400_000;
+const READS_AT_ONCE_MAX = 16;
+const SYSTEM_PATHS = ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
+
+/** @throws UsageError BadPath; KeeperError NoNode */
+export async function previewRename(connection: OpenConnection, { path }: Params<'node.renamePreview'>, signal: CancelSignal): Promise<Result<'node.renamePreview'>> {
+  const walk = await look(connection, path, signal);
+  const ephemeral = walk.planned.filter((node) => node.ephemeral);
+  return {
+    nodes: walk.found,
+    ephemerals: ephemeral.length,
+    itself: ephemeral.some((node) => node.path === path),
+    unreadable: walk.unreadable.length,
+    atOnce: fits(walk),
+  };
+}
+
+/**
+ * Renames a node within its parent. Ephemeral nodes belong to their sessions: they are deleted, and not made anew.
+ *
+ * @throws UsageError BadPath, TooLargeAtOnce, NotCopied (something of it cannot be copied), FileFailed (the journal);
+ *   KeeperError NodeExists; BadVersion, NotEmpty (changed meanwhile): nothing was done
+ */
+export async function renameNode(connection: OpenConnection, journal: Journal, { path, to }: Params<'node.rename'>, signal: CancelSignal): Promise<Result<'node.rename'>> {
+  const problem = pathProblem(to);
+  if (problem !== null || parentPath(to) !== parentPath(path) || isWithin(to, path)) throw new UsageError('BadPath', `${to}: ${problem ?? 'it is no other name below the same node'}`);
+  const walk = await look(connection, path, signal);
+  if (!fits(walk)) throw new UsageError('TooLargeAtOnce', `${path} is too large to be renamed in one transaction: move it`);
+  const images = await mapPooled(walk.planned, READS_AT_ONCE_MAX, signal, (node) => imageOf(connection.client, node.path, 'delete', signal));
+  const whole = images.filter((image) => image !== null && image.acl !== null && !image.aclMasked) as BeforeImage[];
+  if (whole.length < walk.found || whole[0]?.kind === 'ephemeral') throw new UsageError('NotCopied', `${path}: this session cannot copy all of it`);
+  const { profile, client, feed, notes } = connection;
+  return whileRecorded(journal, { ensemble: profile.name, profileId: profile.id, kind: 'transfer', path, renamedTo: to }, (operation) => operation.keep(whole), async () => {
+    const { reply } = await client.multi(opsOf(whole, path, to), { signal });
+    for (const image of whole) notes.deleted(image.path);
+    feed.addWrite('rename', path, reply, to);
+    return { nodes: whole.length };
+  });
+}
+
+function look(connection: OpenConnection, path: string, signal: CancelSignal): Promise<Walk> {
+  if (SYSTEM_PATHS.includes(path)) throw new UsageError('BadPath', `${path} belongs to ZooKeeper and has its name for good`);
+  return walkSubtree(connection, [path], RENAMED_NODES_MAX, signal, () => undefined);
+}
+
+function fits({ planned, truncated }: Walk): boolean {
+  let bytes = 0;
+  // Each goes with its path twice, and an ACL.
+  for (const { path, dataLength } of planned) bytes += dataLength + 3 * path.length + 100;
+  return !truncated && bytes <= BYTES_MAX;
+}
+
+/** New nodes from the top down, then the old ones from the bottom up. @param images parents before children */
+function opsOf(images: readonly BeforeImage[], from: string, to: string): MultiOp[] {
+  const kept = images.filter(({ kind }) => kind !== 'ephemeral');
+  return [
+    ...kept.map(({ path, data, acl }) => Op.create(to + path.slice(from.length), data, { acl: acl ?? [] })),
+    ...images.toReversed().map(({ path, stat }) => Op.delete(path, stat.version)),
+  ];
+}

@@ -1,0 +1,150 @@
+/**
+ * Tells what lives in an ensemble: locks, elections, services, queues, configuration, products. In: a source. Out: what
+ * was recognised, in the order of importance. Must hold: only well-known paths are read, at most READS_MAX of them; wide
+ * nodes are counted and not listed; what cannot be read is left out.
+ */
+
+import { decodeUtf8 } from '../../base/text.ts';
+import type { CancelSignal } from '../../base/signal.ts';
+import type { NodeValue } from '../../contract/nodes.ts';
+import type { Inhabitant } from '../../contract/overview.ts';
+import { KeeperError } from '../../model/errors.ts';
+import { joinPath } from '../../model/zpath.ts';
+import { recognise } from '../../recipes/recognise.ts';
+import { whoOf } from '../../recipes/who.ts';
+import { NameList } from '../../transfer/walk/name-list.ts';
+import type { Source } from '../sources/source.ts';
+import { KAFKA_ROOTS, PRODUCTS, WELL_KNOWN } from './well-known.ts';
+
+/** Of an ensemble that has everything; a usual one takes a third of it. */
+const READS_MAX = 40;
+/** More children than this are counted and not listed. */
+const LISTED_MAX = 2_000;
+const LOCKS_LOOKED_AT_MAX = 5;
+const LOCKS_SHOWN = 3;
+const SERVICES_SHOWN = 3;
+
+interface Listed {
+  readonly count: number;
+  /** Null: too many to be listed. */
+  readonly names: readonly string[] | null;
+}
+
+/** Reads nodes until it has read enough. */
+class Reader {
+  readonly #source: Source;
+  readonly #signal: CancelSignal;
+  #left = READS_MAX;
+
+  constructor(source: Source, signal: CancelSignal) {
+    this.#source = source;
+    this.#signal = signal;
+  }
+
+  /** Null where it cannot be read, or enough was. */
+  async list(path: string): Promise<Listed | null> {
+    const children = await this.#try(() => this.#source.children(path, { wideAbove: LISTED_MAX, watch: false }, this.#signal));
+    if (children === null) return null;
+    if (children.kind === 'wide') return { count: children.count, names: null };
+    const list = new NameList(children.names, children.count);
+    return { count: list.count, names: Array.from({ length: list.count }, (_, index) => list.at(index)) };
+  }
+
+  read = (path: string): Promise<NodeValue | null> => this.#try(() => this.#source.read(path, false, this.#signal));
+
+  async #try<T>(work: () => Promise<T>): Promise<T | null> {
+    if (this.#left-- <= 0) return null;
+    try {
+      return await work();
+    } catch (error) {
+      if (error instanceof KeeperError) return null;
+      throw error;
+    }
+  }
+}
+
+/** @throws what the source throws, beside the answers of a server */
+export async function findInhabitants(source: Source, signal: CancelSignal): Promise<{ inhabitants: Inhabitant[]; children: number }> {
+  const reader = new Reader(source, signal);
+  const root = await reader.list('/');
+  const names = new Set(root?.names);
+  const found: (Inhabitant | null)[] = [];
+  if (names.has('brokers')) found.push(await kafkaAt(reader, '/'));
+  for (const name of KAFKA_ROOTS) if (names.has(name)) found.push(await kafkaAt(reader, `/${name}`));
+  for (const { product, path } of PRODUCTS) if (names.has(path.slice(1))) found.push({ kind: 'product', path, product });
+  for (const [kind, look] of Object.entries(LOOKS) as [keyof typeof WELL_KNOWN, Look][]) {
+    for (const name of WELL_KNOWN[kind]) if (names.has(name)) found.push(await look(reader, `/${name}`));
+  }
+  return { inhabitants: found.filter((one) => one !== null), children: root?.count ?? 0 };
+}
+
+type Look = (reader: Reader, path: string) => Promise<Inhabitant | null>;
+
+const LOOKS: Readonly<Record<keyof typeof WELL_KNOWN, Look>> = {
+  locks: locksAt,
+  election: electionAt,
+  services: servicesAt,
+  async queue(reader, path) {
+    const listed = await reader.list(path);
+    return listed === null || listed.count === 0 ? null : { kind: 'queue', path, waiting: listed.count };
+  },
+  async config(reader, path) {
+    const listed = await reader.list(path);
+    return listed === null || listed.count === 0 ? null : { kind: 'config', path, entries: listed.count };
+  },
+};
+
+/** Who takes part in a lock or an election, the one who has it first; empty where it is none. */
+function lineAt(path: string, names: readonly string[]): readonly string[] {
+  const recipe = recognise({ path, children: names.map((name) => ({ name })) });
+  if (recipe === null || recipe.wants.length > 0 || !['lock', 'readWriteLock', 'election'].includes(recipe.kind)) return [];
+  return [...recipe.holders, ...recipe.waiting].map(({ node }) => node.slice(1));
+}
+
+/** Who stands first: as its value says, if that is a short text, else its name. */
+async function firstOf(reader: Reader, path: string, name: string): Promise<{ who: string; ephemeral: boolean }> {
+  const node = await reader.read(joinPath(path, name));
+  return { who: whoOf(node?.data) ?? name, ephemeral: node !== null && node.stat.ephemeralOwner !== 0n };
+}
+
+async function locksAt(reader: Reader, path: string): Promise<Inhabitant | null> {
+  const listed = await reader.list(path);
+  if (listed === null) return null;
+  const names = listed.names ?? [];
+  // A lock of its own, with no folder of locks around it.
+  const own = lineAt(path, names);
+  const looked = own.length > 0 ? [''] : names.slice(0, LOCKS_LOOKED_AT_MAX);
+  const queues: { readonly name: string; readonly at: string; readonly line: readonly string[] }[] = [];
+  for (const name of looked) {
+    const at = name === '' ? path : joinPath(path, name);
+    const line = name === '' ? own : lineAt(at, (await reader.list(at))?.names ?? []);
+    if (line.length > 0) queues.push({ name, at, line });
+  }
+  const shown = queues.toSorted((a, b) => b.line.length - a.line.length).slice(0, LOCKS_SHOWN);
+  const locks = [];
+  for (const { name, at, line } of shown) locks.push({ name, holder: await firstOf(reader, at, line[0] as string), waiting: line.length - 1 });
+  return { kind: 'locks', path, locks, held: listed.names === null || (own.length === 0 && looked.length < names.length) ? null : queues.length };
+}
+
+async function electionAt(reader: Reader, path: string): Promise<Inhabitant | null> {
+  const line = lineAt(path, (await reader.list(path))?.names ?? []);
+  const [first] = line;
+  return first === undefined ? null : { kind: 'election', path, leader: await firstOf(reader, path, first), standby: line.length - 1 };
+}
+
+async function servicesAt(reader: Reader, path: string): Promise<Inhabitant | null> {
+  const listed = await reader.list(path);
+  if (listed === null || listed.count === 0) return null;
+  const services = [];
+  for (const name of (listed.names ?? []).slice(0, SERVICES_SHOWN)) services.push({ name, instances: (await reader.list(joinPath(path, name)))?.count ?? 0 });
+  return { kind: 'services', path, services, more: listed.count - services.length };
+}
+
+async function kafkaAt(reader: Reader, path: string): Promise<Inhabitant | null> {
+  const brokers = await reader.list(joinPath(path, 'brokers/ids'));
+  if (brokers === null) return null;
+  const topics = await reader.list(joinPath(path, 'brokers/topics'));
+  const controller = await reader.read(joinPath(path, 'controller'));
+  const id = controller?.data == null ? undefined : /"brokerid"\s*:\s*(-?\d+)/.exec(decodeUtf8(controller.data))?.[1];
+  return { kind: 'kafka', path, brokers: brokers.count, topics: topics?.count ?? null, controller: id ?? null };
+}

@@ -1,0 +1,213 @@
+/**
+ * One who takes part. In: what a person has it do. Out: how it stands, told at each change.
+ * Must hold: it has a session while it waits or has something, and none otherwise; what it once had never comes back.
+ */
+
+import type { Clock } from '../../base/clock.ts';
+import type { Random } from '../../base/random.ts';
+import type { CancelSignal } from '../../base/signal.ts';
+import type { ClientState, ZooKeeper } from '../../client/api.ts';
+import type { PracticeClient } from '../../contract/practice.ts';
+import { CancelledError, SessionExpiredError, UsageError } from '../../model/errors.ts';
+import { changed, type Parts } from '../../recipes/client/steady.ts';
+import { createCancel, pause, type CancelSource } from '../../tasks/cancel.ts';
+import { toFailure } from '../failure.ts';
+import { TAKE, type LastingRecipe, type Taken } from './taking.ts';
+
+const LOOK_AGAIN_MS = 1_000;
+
+export interface Session {
+  readonly client: ZooKeeper;
+  /** Ends it, and its way to the servers. Safe to call twice. */
+  close(): Promise<void>;
+}
+
+export interface ParticipantParts {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly openSession: () => Promise<Session>;
+  /** A session that lives on when this one's is dropped. */
+  readonly observer: () => ZooKeeper;
+  readonly told: () => void;
+}
+
+/** From the wish to have something until it is given back, or lost. */
+interface Stay {
+  readonly cancel: CancelSource;
+  session: Session | null;
+  taken: Taken | null;
+}
+
+const NOTHING = { node: null, ahead: null, entry: null } as const;
+
+export class Participant {
+  readonly #parts: ParticipantParts;
+  #shown: PracticeClient;
+  #stay: Stay | null = null;
+  #errands = 0;
+  readonly #closing = createCancel();
+  /** Watches for the end of a session that was dropped. */
+  #wake: CancelSource | null = null;
+
+  constructor(parts: ParticipantParts, { recipe, who, path }: Pick<PracticeClient, 'recipe' | 'who' | 'path'>) {
+    this.#parts = parts;
+    this.#shown = {
+      recipe, who, path, ...NOTHING, state: 'idle', sinceMs: parts.clock.wallMs(), session: null, sessionTimeoutMs: 0, fence: null, number: null, failure: null,
+    };
+  }
+
+  get shown(): PracticeClient {
+    return this.#shown;
+  }
+
+  /** How many it has, or is about to have. */
+  get sessions(): number {
+    return this.#errands + (this.#stay === null ? 0 : 1);
+  }
+
+  /** Asks for it. It does nothing while it waits or has it. */
+  begin(recipe: LastingRecipe, path: string, name: string): void {
+    if (this.#stay !== null) return;
+    this.#wake?.cancel();
+    const stay: Stay = { cancel: createCancel(), session: null, taken: null };
+    this.#stay = stay;
+    this.#to({ ...NOTHING, state: 'connecting', path, session: null, fence: null, failure: null });
+    this.#take(stay, recipe, path, name).catch((error: unknown) => this.#failed(stay, error));
+  }
+
+  /** Gives back what it has, or waits no more. @throws what kept it from saying so; it ends all the same */
+  async end(): Promise<void> {
+    this.#wake?.cancel();
+    const stay = this.#stay;
+    if (stay === null) return;
+    this.#stay = null;
+    try {
+      // Without a connection it would wait for one: the end of the session does the same.
+      if (stay.session?.client.state === 'connected') await stay.taken?.giveBack();
+    } catch (error) {
+      if (!(error instanceof SessionExpiredError)) throw error;
+    } finally {
+      stay.cancel.cancel();
+      this.#to({ ...NOTHING, state: 'idle', session: null });
+      await stay.session?.close();
+    }
+  }
+
+  /** Ends all that it does, for good. */
+  async close(): Promise<void> {
+    this.#closing.cancel();
+    await this.end();
+  }
+
+  /** Drops the connection without a goodbye, as a process that is killed. */
+  crash(): void {
+    const stay = this.#stay;
+    if (stay === null) return;
+    this.#stay = null;
+    stay.session?.client.abandon();
+    stay.cancel.cancel();
+    void stay.session?.close();
+    const left = stay.taken?.passing ?? this.#shown.node;
+    if (left === null) {
+      this.#to({ ...NOTHING, state: 'idle', session: null });
+      return;
+    }
+    this.#wake = createCancel();
+    this.#to({ state: 'crashed', ahead: null, sinceMs: this.#parts.clock.wallMs() });
+    this.#watchEnd(left, this.#wake.signal).catch(() => undefined);
+  }
+
+  /** Does something that is done at once, in the session that it has or in one for this alone. Failures are told. */
+  async errand(path: string, run: (parts: Parts, signal: CancelSignal) => Promise<Partial<PracticeClient>>): Promise<void> {
+    const { openSession, random } = this.#parts;
+    const present = this.#stay?.session ?? null;
+    this.#errands++;
+    let own: Session | null = null;
+    try {
+      own = present === null ? await openSession() : null;
+      const client = (present ?? own)?.client as ZooKeeper;
+      this.#to({ ...(await run({ client, random }, this.#closing.signal)), failure: null, ...(this.#stay === null ? { path } : {}) });
+    } catch (error) {
+      if (!(error instanceof CancelledError)) this.#to({ failure: toFailure(error, path) });
+    } finally {
+      this.#errands--;
+      await own?.close();
+    }
+  }
+
+  async #take(stay: Stay, recipe: LastingRecipe, path: string, name: string): Promise<void> {
+    const { clock, random, openSession } = this.#parts;
+    const { signal } = stay.cancel;
+    const session = await openSession();
+    stay.session = session;
+    if (signal.aborted) {
+      await session.close();
+      return;
+    }
+    const { client } = session;
+    client.stateChanges.on(({ state }) => this.#stateChanged(stay, state));
+    await client.ready({ signal });
+    this.#to({ session: client.sessionId, sessionTimeoutMs: client.sessionTimeoutMs });
+    const taken = await TAKE[recipe]({
+      parts: { client, random }, path, name, signal, who: this.#shown.who, nowMs: clock.wallMs(),
+      waits: (node, ahead) => {
+        if (this.#stay !== stay || stay.taken !== null) return;
+        this.#to({ node, ahead, ...(this.#shown.state === 'waits' ? {} : { state: 'waits', sinceMs: clock.wallMs() }) });
+      },
+      deleted: () => this.#lost(stay, client.state === 'connected' ? 'deleted' : 'over'),
+    });
+    if (this.#stay !== stay) return;
+    stay.taken = taken;
+    const { node, fence, entry } = taken;
+    this.#to({ state: 'has', sinceMs: clock.wallMs(), node, fence, entry, ahead: null });
+  }
+
+  #failed(stay: Stay, error: unknown): void {
+    if (error instanceof CancelledError || this.#stay !== stay) return;
+    if (error instanceof SessionExpiredError) this.#lost(stay, 'over');
+    else if (error instanceof UsageError && error.code === 'PlaceLost') this.#lost(stay, 'deleted');
+    else {
+      this.#lost(stay, 'idle');
+      this.#to({ failure: toFailure(error, this.#shown.path) });
+    }
+  }
+
+  #stateChanged(stay: Stay, state: ClientState): void {
+    if (this.#stay !== stay) return;
+    if (state === 'expired') this.#lost(stay, 'over');
+    else if (state === 'connected' && this.#shown.state === 'unsure') this.#to({ state: 'has' });
+    else if (state === 'connecting' && this.#shown.state === 'has') this.#to({ state: 'unsure' });
+  }
+
+  #lost(stay: Stay, state: 'over' | 'deleted' | 'idle'): void {
+    if (this.#stay !== stay) return;
+    this.#stay = null;
+    stay.cancel.cancel();
+    void stay.session?.close();
+    this.#to({ ...NOTHING, state, session: null });
+  }
+
+  /** @param node what the session has left behind: it goes with it */
+  async #watchEnd(node: string, signal: CancelSignal): Promise<void> {
+    const { clock, random, observer } = this.#parts;
+    for (let isThere = true; isThere;) {
+      const client = observer();
+      try {
+        await changed({ client, random }, signal, async (options) => {
+          isThere = (await client.exists(node, options)).stat !== null;
+          return isThere;
+        });
+      } catch (error) {
+        if (signal.aborted) throw error;
+        // That session may have been replaced.
+        await pause(clock, LOOK_AGAIN_MS, signal);
+      }
+    }
+    this.#to({ ...NOTHING, state: 'over', session: null });
+  }
+
+  #to(part: Partial<PracticeClient>): void {
+    this.#shown = { ...this.#shown, ...part };
+    this.#parts.told();
+  }
+}

@@ -1,0 +1,104 @@
+/**
+ * People try locks and their like on a local ensemble. In: what each of two clients is to do. Out: how they stand.
+ * Must hold: nothing of it reaches an ensemble that is not marked as local; all ends with the connection, and with the app.
+ */
+
+import { encodeUtf8 } from '../../base/text.ts';
+import { PRACTICE_SESSIONS_MAX, type PracticeClient } from '../../contract/practice.ts';
+import { UsageError } from '../../model/errors.ts';
+import { count } from '../../recipes/client/counter.ts';
+import { openQueue } from '../../recipes/client/queue.ts';
+import type { ConnectionsService } from '../connections/connections-service.ts';
+import type { OpenConnection } from '../connections/open-connection.ts';
+import type { HandlersOf, Tell } from '../context.ts';
+import { endpointSourceOf, type SessionParts } from '../transfer/job-sessions.ts';
+import { Participant, type Session } from './participant.ts';
+
+/** Long enough to see that a crashed client is waited for, short enough to see what comes then. */
+const SESSION_TIMEOUT_MS = 10_000;
+
+export interface PracticeParts extends SessionParts {
+  readonly connections: ConnectionsService;
+  readonly tell: Tell;
+}
+
+type Names = 'practice.list' | 'practice.begin' | 'practice.end' | 'practice.crash' | 'practice.put' | 'practice.count';
+type Who = Pick<PracticeClient, 'recipe' | 'who'>;
+
+export interface PracticeService {
+  readonly handlers: HandlersOf<Names>;
+  /** Resolves when all sessions have ended. */
+  close(): Promise<void>;
+}
+
+export function createPractice(parts: PracticeParts): PracticeService {
+  const { connections, tell, ports: { clock, random } } = parts;
+  const groups = new Map<string, Map<string, Participant>>();
+
+  const clientsOf = (connectionId: string): PracticeClient[] => [...(groups.get(connectionId)?.values() ?? [])].map(({ shown }) => shown);
+  const find = (connectionId: string, { recipe, who }: Who): Participant | undefined => groups.get(connectionId)?.get(`${recipe} ${who}`);
+
+  /** One that may begin something. @throws UsageError NotLocal, TooManyParticipants, UnknownConnection */
+  function enter(connectionId: string, { recipe, who }: Who, path: string): Participant {
+    const connection = connections.get(connectionId);
+    if (connection.profile.environment !== 'local') throw new UsageError('NotLocal', 'locks and their like are tried on local ensembles alone');
+    const sessions = [...groups.values()].flatMap((group) => [...group.values()]).reduce((sum, each) => sum + each.sessions, 0);
+    if (sessions >= PRACTICE_SESSIONS_MAX) throw new UsageError('TooManyParticipants', `${sessions} clients take part: let one of them end`);
+    const present = find(connectionId, { recipe, who });
+    if (present !== undefined) return present;
+    const group = groups.get(connectionId) ?? new Map<string, Participant>();
+    groups.set(connectionId, group);
+    const made = new Participant({
+      clock, random,
+      openSession: () => openSession(parts, connection),
+      observer: () => connection.client,
+      told: () => groups.get(connectionId) === group && tell('practice.changed', { connectionId, clients: clientsOf(connectionId) }),
+    }, { recipe, who, path });
+    group.set(`${recipe} ${who}`, made);
+    return made;
+  }
+
+  async function leave(connectionId: string): Promise<void> {
+    const group = groups.get(connectionId);
+    groups.delete(connectionId);
+    await Promise.allSettled([...(group?.values() ?? [])].map((each) => each.close()));
+  }
+  connections.onClosed((connectionId) => void leave(connectionId));
+
+  return {
+    handlers: {
+      'practice.list': ({ connectionId }) => clientsOf(connectionId),
+      'practice.begin'({ connectionId, recipe, who, path, name }) {
+        enter(connectionId, { recipe, who }, path).begin(recipe, path, name);
+        return null;
+      },
+      async 'practice.end'({ connectionId, ...one }) {
+        await find(connectionId, one)?.end();
+        return null;
+      },
+      'practice.crash'({ connectionId, ...one }) {
+        find(connectionId, one)?.crash();
+        return null;
+      },
+      async 'practice.put'({ connectionId, who, path, text }) {
+        await enter(connectionId, { recipe: 'queue', who }, path).errand(path, async (own, signal) => {
+          await openQueue(own, path).put(encodeUtf8(text), { signal });
+          return {};
+        });
+        return null;
+      },
+      async 'practice.count'({ connectionId, who, path }) {
+        await enter(connectionId, { recipe: 'counter', who }, path).errand(path, async (own, signal) => ({ number: await count(own, path, 1n, { signal }) }));
+        return null;
+      },
+    },
+    close: async () => void (await Promise.all([...groups.keys()].map(leave))),
+  };
+}
+
+/** As the connection's own, but for the time after which a silent client is given up. */
+async function openSession(parts: SessionParts, connection: OpenConnection): Promise<Session> {
+  const source = await endpointSourceOf({ ...parts, openClient: (options) => parts.openClient({ ...options, sessionTimeoutMs: SESSION_TIMEOUT_MS }) }, connection);
+  const client = await source.open();
+  return { client, close: () => source.close(client) };
+}

@@ -1,0 +1,91 @@
+/**
+ * Asks the servers of one ensemble about their clients, in the app and on the command line alike. Must hold: a word that a
+ * server refused is not put to it again unless a person asks anew; nobody is guessed to have an AdminServer on this machine,
+ * where its usual port belongs to anybody.
+ */
+
+import type { Clock } from '../../base/clock.ts';
+import type { CancelSignal } from '../../base/signal.ts';
+import { formatServer } from '../../client/connect-string.ts';
+import type { ServerAddress } from '../../client/transport.ts';
+import { CancelledError, ConnectionLostError, ZooError } from '../../model/errors.ts';
+import { isLoopback } from '../../model/server-names.ts';
+import { noted } from '../cluster/cluster-round.ts';
+import { isRefused } from '../cluster/parse-srvr.ts';
+import { SERVER_TIMEOUT_MS } from '../cluster/server-round.ts';
+import type { OpenConnection } from '../connections/open-connection.ts';
+import type { AskServer } from '../ports.ts';
+import { parseAdmin } from './parse-admin.ts';
+
+/** Of Apache's AdminServer, unless its zoo.cfg says otherwise. */
+export const ADMIN_PORT = 8080;
+
+export interface Asking {
+  readonly clock: Clock;
+  readonly servers: readonly ServerAddress[];
+  /** Four-letter words, by the way of the connection. */
+  readonly ask: AskServer;
+  /** Commands of an AdminServer, whose address it gets. */
+  readonly askAdmin: AskServer;
+  /** The ensemble's configuration; empty where there is none, or it cannot be read. */
+  readonly config: () => Promise<string>;
+  /** What each server refused, by server; an AdminServer that is not there is the word `admin`. */
+  readonly refused: Map<string, Set<string>>;
+}
+
+const refusals = new WeakMap<OpenConnection, Asking['refused']>();
+
+const nobody: AskServer = ({ host }) => Promise.reject(new ConnectionLostError(`${host}: its AdminServer is not asked`, false));
+
+/**
+ * Of an open connection; each question stands in its command log.
+ *
+ * @param askAdmin left out: AdminServers are not asked
+ */
+export function askingOf(connection: OpenConnection, askServer: AskServer, clock: Clock, askAdmin = nobody): Asking {
+  const refused = refusals.get(connection) ?? new Map<string, Set<string>>();
+  refusals.set(connection, refused);
+  return {
+    clock, refused,
+    servers: connection.servers,
+    ask: noted(askServer, connection, clock),
+    askAdmin: askAdmin === nobody ? nobody : noted(askAdmin, connection, clock),
+    config: () => connection.config(),
+  };
+}
+
+export function refusedBy({ refused }: Asking, server: ServerAddress): Set<string> {
+  const name = formatServer(server);
+  const words = refused.get(name) ?? new Set<string>();
+  refused.set(name, words);
+  return words;
+}
+
+/** @returns null when the server refuses the word, cannot be reached, or serves nobody @throws CancelledError */
+export async function askWord(asking: Asking, server: ServerAddress, word: string, signal: CancelSignal | undefined): Promise<string | null> {
+  const refused = refusedBy(asking, server);
+  if (refused.has(word)) return null;
+  const text = await answerTo(() => asking.ask(server, word, { timeoutMs: SERVER_TIMEOUT_MS, signal }));
+  if (text !== null && isRefused(text)) refused.add(word);
+  return text === null || isRefused(text) || /not currently serving requests/.test(text) ? null : text;
+}
+
+/** The fields of an AdminServer's answer. @returns null where there is none @throws CancelledError */
+export async function askAdmin(asking: Asking, server: ServerAddress, command: string, signal: CancelSignal | undefined): Promise<ReturnType<typeof parseAdmin>> {
+  const refused = refusedBy(asking, server);
+  const alone = asking.servers.filter(({ host }) => host === server.host).length === 1;
+  if (asking.askAdmin === nobody || refused.has('admin') || isLoopback(server.host) || !alone) return null;
+  const text = await answerTo(() => asking.askAdmin({ host: server.host, port: ADMIN_PORT }, command, { timeoutMs: SERVER_TIMEOUT_MS, signal }));
+  const fields = text === null ? null : parseAdmin(text);
+  if (fields === null) refused.add('admin');
+  return fields;
+}
+
+async function answerTo(ask: () => Promise<string>): Promise<string | null> {
+  try {
+    return await ask();
+  } catch (error) {
+    if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
+    return null;
+  }
+}

@@ -1,0 +1,50 @@
+/**
+ * Tells where the owners of nodes are: the machine of a lock's holder, whether it is connected, when it ends. In: session
+ * ids, such as `ephemeralOwner` of stats. Out: a place for each of them. Must hold: servers are asked no more questions for
+ * many sessions than for one; what no server tells is null.
+ */
+
+import type { CancelSignal } from '../../base/signal.ts';
+import { askClients, type ClientsRound } from './ask-clients.ts';
+import type { Asking } from './asking.ts';
+import type { ClientConnection } from './parse-cons.ts';
+
+export interface SessionPlace {
+  readonly session: bigint;
+  /** Of its client, as in `10.0.5.17:40112`; null without a connection, and where no server tells. */
+  readonly address: string | null;
+  /** Where it is connected: host:port as in the connect string. */
+  readonly server: string | null;
+  /** Whether it has a connection now; null: not every server tells, so that it may have one. */
+  readonly connected: boolean | null;
+  /** When it ends if it stays silent, by the wall clock here, ms; null where no server tells. A session that lives moves it on. */
+  readonly expiresAtMs: number | null;
+}
+
+/**
+ * Finds sessions.
+ *
+ * @param asking `askingOf` an open connection
+ * @returns an entry for each id that was asked for
+ * @throws CancelledError
+ */
+export async function findSessions(asking: Asking, sessions: readonly bigint[], signal?: CancelSignal): Promise<ReadonlyMap<bigint, SessionPlace>> {
+  if (sessions.length === 0) return new Map();
+  const round = await askClients(asking, false, signal);
+  const connected = connectionsBySession(round);
+  return new Map(sessions.map((session) => [session, placeOf(session, connected.get(session), round)]));
+}
+
+export type Connected = ClientConnection & { readonly server: string };
+
+/** The connection of each session that has one. */
+export const connectionsBySession = ({ servers }: ClientsRound): ReadonlyMap<bigint, Connected> =>
+  new Map(servers.flatMap(({ server, clients }) => clients.flatMap((client) => (client.session === null ? [] : [[client.session, { ...client, server }] as const]))));
+
+export const placeOf = (session: bigint, at: Connected | undefined, { dump, whole }: ClientsRound): SessionPlace => ({
+  session,
+  address: at?.address ?? null,
+  server: at?.server ?? null,
+  connected: at !== undefined ? true : whole ? false : null,
+  expiresAtMs: dump?.expiresAtMs.get(session) ?? null,
+});

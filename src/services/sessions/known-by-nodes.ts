@@ -1,0 +1,82 @@
+/**
+ * Finds who owns what by reading nodes, where no server tells. In: a session's client. Out: the ephemeral nodes seen, with
+ * what their values say. Must hold: at most so many nodes are read, those nearest to the root first; a wide node is
+ * sampled; no watch is left.
+ */
+
+import type { CancelSignal } from '../../base/signal.ts';
+import type { ZooKeeper } from '../../client/api.ts';
+import { KeeperError } from '../../model/errors.ts';
+import { joinPath } from '../../model/zpath.ts';
+import { mapPooled } from '../../tasks/pool.ts';
+import { KAFKA_ROOTS, PRODUCTS, WELL_KNOWN } from '../overview/well-known.ts';
+import { sayingOf, type Saying } from './who-of.ts';
+
+const READS_MAX = 300;
+const FURTHER_READS_MAX = 5_000;
+const AT_ONCE_MAX = 16;
+/** Of the children of one node. */
+const SAMPLED_MAX = 100;
+/** Of the nodes below these, none has an owner. */
+const OWNERLESS = ['zookeeper', ...WELL_KNOWN.config];
+
+export type NodeReader = Pick<ZooKeeper, 'getData' | 'getChildren'>;
+
+export interface KnownByNodes {
+  readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
+  readonly sayings: ReadonlyMap<bigint, Saying>;
+  /** Below the root. */
+  readonly looked: readonly string[];
+}
+
+/**
+ * Reads.
+ *
+ * @param further goes below every node, and reads thousands
+ * @throws what the client throws, beside the answers of a server
+ */
+export async function readOwners(client: NodeReader, further: boolean, signal?: CancelSignal): Promise<KnownByNodes> {
+  const ephemerals = new Map<bigint, string[]>();
+  const sayings = new Map<bigint, Saying>();
+  const names = (await childrenOf(client, '/', signal)).filter((name) => !OWNERLESS.includes(name));
+  const looked = (further ? names : names.filter((name) => USUAL.has(name))).map((name) => `/${name}`);
+  let left = further ? FURTHER_READS_MAX : READS_MAX;
+  let level: readonly string[] = looked;
+  while (level.length > 0 && left > 0) {
+    const now = level.slice(0, left);
+    left -= now.length;
+    const below = await mapPooled(now, AT_ONCE_MAX, signal, async (path) => {
+      const node = await orNull(() => client.getData(path, { signal }));
+      if (node === null) return [];
+      const owner = node.stat.ephemeralOwner;
+      if (owner !== 0n) {
+        ephemerals.set(owner, [...(ephemerals.get(owner) ?? []), path]);
+        sayings.set(owner, { ...sayingOf(node.data), ...withoutNulls(sayings.get(owner)) });
+      }
+      if (node.stat.numChildren === 0) return [];
+      return (await childrenOf(client, path, signal)).slice(0, SAMPLED_MAX).map((name) => joinPath(path, name));
+    });
+    level = below.flat();
+  }
+  return { ephemerals, sayings, looked };
+}
+
+const USUAL: ReadonlySet<string> = new Set([
+  ...WELL_KNOWN.locks, ...WELL_KNOWN.election, ...WELL_KNOWN.services, ...KAFKA_ROOTS, 'brokers', 'controller', 'live_nodes',
+  ...PRODUCTS.map(({ path }) => path.split('/')[1] ?? ''),
+]);
+
+const withoutNulls = (saying: Saying | undefined): Partial<Saying> =>
+  Object.fromEntries(Object.entries(saying ?? {}).filter(([, value]) => value !== null));
+
+const childrenOf = async (client: NodeReader, path: string, signal: CancelSignal | undefined): Promise<readonly string[]> =>
+  (await orNull(() => client.getChildren(path, { signal })))?.children ?? [];
+
+async function orNull<T>(read: () => Promise<T>): Promise<T | null> {
+  try {
+    return await read();
+  } catch (error) {
+    if (error instanceof KeeperError) return null;
+    throw error;
+  }
+}

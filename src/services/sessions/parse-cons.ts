@@ -1,0 +1,61 @@
+/**
+ * Reads what `cons` answers (ServerCnxn.dumpConnectionInfo), of releases from 3.4 on. A connection may have no session:
+ * the one that asks is among them. What a line does not say is null.
+ */
+
+import { formatServer } from '../../client/connect-string.ts';
+import { parseId } from '../../model/zxid.ts';
+
+/** One connection of a client to one server. */
+export interface ClientConnection {
+  /** As in `10.0.5.17:40112`, IPv6 in brackets. */
+  readonly address: string;
+  /** Null for one without a session. */
+  readonly session: bigint | null;
+  /** Such as `GETD`; the server's own words. */
+  readonly lastOperation: string | null;
+  /** When the connection was made, by the server's wall clock, ms. */
+  readonly sinceMs: number | null;
+  readonly timeoutMs: number | null;
+  readonly received: number | null;
+  readonly sent: number | null;
+  readonly queued: number | null;
+  readonly avgLatencyMs: number | null;
+}
+
+const LINE = /^\s*(?:[^\s/]*)\/(.+):(\d{1,5})\[\d*\]\((.*)\)\s*$/;
+
+/** The connections that an answer lists; lines of another kind are passed over. */
+export function parseCons(text: string): ClientConnection[] {
+  return text.split('\n').flatMap((line) => {
+    const match = LINE.exec(line);
+    if (match === null) return [];
+    const [, host = '', port = '', inner = ''] = match;
+    return [{ address: clientAddress(host, Number(port)), ...figuresOf(inner) }];
+  });
+}
+
+/** Java writes an IPv6 address with brackets since its release 14, and without before. */
+export const clientAddress = (host: string, port: number): string => formatServer({ host: host.replace(/^\[(.*)\]$/, '$1').replace(/^0(:0){6}:1$/, '::1'), port });
+
+function figuresOf(inner: string): Omit<ClientConnection, 'address'> {
+  const values = new Map(inner.split(',').map((pair) => {
+    const at = pair.indexOf('=');
+    return [pair.slice(0, at), pair.slice(at + 1)];
+  }));
+  const count = (key: string): number | null => {
+    const text = values.get(key);
+    return text !== undefined && /^\d{1,15}$/.test(text) ? Number(text) : null;
+  };
+  const session = parseId(values.get('sid') ?? '');
+  return {
+    session: session === 0n ? null : session,
+    lastOperation: values.get('lop') ?? null,
+    sinceMs: count('est'),
+    timeoutMs: count('to'),
+    received: count('recved'),
+    sent: count('sent'),
+    queued: count('queued'),
+    avgLatencyMs: count('avglat'),
+  };
+}

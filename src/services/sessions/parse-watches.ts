@@ -1,0 +1,42 @@
+/** Reads what `wchc`, `wchp` and `wchs` answer (WatchesReport, WatchesPathReport, WatchesSummary): data watches only, as servers tell no others. */
+
+import { parseId } from '../../model/zxid.ts';
+
+/** The paths that each session watches (`wchc`). */
+export function parseWatchesBySession(text: string): Map<bigint, string[]> {
+  const found = new Map<bigint, string[]>();
+  let paths: string[] | null = null;
+  for (const line of text.split('\n')) {
+    if (line.startsWith('\t')) paths?.push(line.slice(1));
+    else {
+      const session = line.startsWith('0x') ? parseId(line) : null;
+      paths = session === null ? null : [];
+      if (session !== null && paths !== null) found.set(session, paths);
+    }
+  }
+  return found;
+}
+
+/** The sessions that watch each path (`wchp`). */
+export function parseWatchesByPath(text: string): Map<string, bigint[]> {
+  const found = new Map<string, bigint[]>();
+  let sessions: bigint[] | null = null;
+  for (const line of text.split('\n')) {
+    const session = line.startsWith('\t') ? parseId(line) : null;
+    if (session !== null) sessions?.push(session);
+    else if (line.startsWith('/')) found.set(line, (sessions = []));
+  }
+  return found;
+}
+
+export interface WatchSummary {
+  readonly connections: number;
+  readonly paths: number;
+  readonly watches: number;
+}
+
+/** @returns null when the answer is none */
+export function parseWatchSummary(text: string): WatchSummary | null {
+  const match = /^(\d+) connections watching (\d+) paths\s+Total watches:(\d+)/.exec(text);
+  return match === null ? null : { connections: Number(match[1]), paths: Number(match[2]), watches: Number(match[3]) };
+}

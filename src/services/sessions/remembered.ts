@@ -1,0 +1,144 @@
+/**
+ * Sessions that were seen, by day, so that one that is gone can still be named. Must hold: each process adds to a log of its
+ * own, so that none spoils another's; a week is kept, and so many lines of a day; what cannot be written or read is missed
+ * without harm.
+ */
+
+import * as v from 'valibot';
+import type { Clock } from '../../base/clock.ts';
+import type { Logger } from '../../base/logger.ts';
+import type { Random } from '../../base/random.ts';
+import type { LastSeen } from '../../contract/sessions.ts';
+import { ZooError } from '../../model/errors.ts';
+import { formatId, parseId } from '../../model/zxid.ts';
+import type { AppendLog } from '../../transfer/ports.ts';
+import type { LogFolder } from '../ports.ts';
+import { newId } from '../util/ids.ts';
+
+export const REMEMBERED_DAYS = 7;
+/** Of one day and process: more are not written down. */
+const LINES_MAX = 50_000;
+/** A session that stays is written down this often, so that a crash loses little of its time. */
+const AGAIN_MS = 5 * 60_000;
+const DAY_MS = 86_400_000;
+/** In memory; the oldest are forgotten beyond it. */
+const KNOWN_MAX = 200_000;
+
+const Line = v.object({ session: v.string(), address: v.string(), server: v.string(), who: v.nullable(v.string()), atMs: v.number() });
+
+export interface SeenSession {
+  readonly session: bigint;
+  readonly address: string;
+  readonly server: string;
+  readonly who: string | null;
+}
+
+export interface RememberedParts {
+  readonly folder: LogFolder;
+  readonly clock: Pick<Clock, 'wallMs'>;
+  readonly random: Random;
+  readonly logger: Logger;
+}
+
+export class RememberedSessions {
+  readonly #parts: RememberedParts;
+  readonly #known = new Map<string, LastSeen>();
+  /** When each was written down last. */
+  readonly #written = new Map<string, LastSeen>();
+  #log: { readonly day: string; readonly log: AppendLog; lines: number } | null = null;
+  #loading: Promise<void> | null = null;
+  #writing: Promise<void> = Promise.resolve();
+
+  constructor(parts: RememberedParts) {
+    this.#parts = parts;
+  }
+
+  /** Notes who is connected now, of these servers. Resolves when it is written; never rejects. */
+  see(sessions: readonly SeenSession[], servers: readonly string[]): Promise<void> {
+    const atMs = this.#parts.clock.wallMs();
+    const now = new Set(sessions.map(keyOf));
+    const due: [string, LastSeen][] = [];
+    // Those who went: until when they were there.
+    for (const [key, written] of this.#written) {
+      const last = this.#known.get(key);
+      if (now.has(key) || last === undefined || !servers.includes(last.server)) continue;
+      if (last.atMs !== written.atMs) due.push([key, last]);
+      this.#written.delete(key);
+    }
+    for (const one of sessions) {
+      const key = keyOf(one);
+      const seen = { address: one.address, server: one.server, who: one.who, atMs };
+      const before = this.#written.get(key);
+      this.#keep(key, seen);
+      if (before?.address === seen.address && before.who === seen.who && atMs - before.atMs < AGAIN_MS) continue;
+      this.#written.set(key, seen);
+      due.push([key, seen]);
+    }
+    if (due.length > 0) this.#writing = this.#writing.then(() => this.#write(due, atMs));
+    return this.#writing;
+  }
+
+  /** Where a session of one of these servers was seen last. Never rejects. */
+  async find(session: bigint, servers: readonly string[]): Promise<LastSeen | null> {
+    await (this.#loading ??= this.#load());
+    return servers.map((server) => this.#known.get(keyOf({ session, server }))).filter((seen) => seen !== undefined).sort((one, other) => other.atMs - one.atMs)[0] ?? null;
+  }
+
+  async #write(due: readonly (readonly [string, LastSeen])[], atMs: number): Promise<void> {
+    const day = dayOf(atMs);
+    try {
+      if (this.#log?.day !== day) {
+        await this.#log?.log.close();
+        this.#log = { day, log: this.#parts.folder.log(`${day}.${newId(this.#parts.random)}`), lines: 0 };
+        await this.#forget(atMs);
+      }
+      const lines = due.slice(0, LINES_MAX - this.#log.lines).map(([key, seen]) => JSON.stringify({ session: key.split(' ')[0], ...seen }));
+      this.#log.lines += lines.length;
+      if (lines.length > 0) await this.#log.log.append(lines);
+    } catch (error) {
+      this.#missed(error);
+    }
+  }
+
+  async #forget(atMs: number): Promise<void> {
+    const oldest = dayOf(atMs - (REMEMBERED_DAYS - 1) * DAY_MS);
+    for (const name of await this.#parts.folder.names()) if (name < oldest) await this.#parts.folder.remove(name);
+  }
+
+  async #load(): Promise<void> {
+    try {
+      for (const name of await this.#parts.folder.names()) {
+        const log = this.#parts.folder.log(name);
+        for await (const text of log.read()) this.#take(text);
+        await log.close();
+      }
+    } catch (error) {
+      this.#missed(error);
+    }
+  }
+
+  #take(text: string): void {
+    const line = v.safeParse(v.pipe(v.string(), v.parseJson(), Line), text);
+    const session = line.success ? parseId(line.output.session) : null;
+    if (!line.success || session === null) return;
+    const { address, server, who, atMs } = line.output;
+    const key = keyOf({ session, server });
+    if ((this.#known.get(key)?.atMs ?? 0) < atMs) this.#keep(key, { address, server, who, atMs });
+  }
+
+  #keep(key: string, seen: LastSeen): void {
+    this.#known.delete(key);
+    this.#known.set(key, seen);
+    const [oldest] = this.#known.keys();
+    if (this.#known.size > KNOWN_MAX && oldest !== undefined) this.#known.delete(oldest);
+  }
+
+  #missed(error: unknown): void {
+    if (!(error instanceof ZooError)) throw error;
+    this.#parts.logger.log('warn', 'sessions are not remembered', { reason: error.message });
+  }
+}
+
+const keyOf = ({ session, server }: Pick<SeenSession, 'session' | 'server'>): string => `${formatId(session)} ${server}`;
+/** Days since 1970, in five digits until 2243, so that names sort by age. */
+const dayOf = (atMs: number): string => String(Math.floor(atMs / DAY_MS)).padStart(5, '0');

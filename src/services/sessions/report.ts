@@ -1,0 +1,98 @@
+/** Puts together what servers and nodes tell of each session. Pure. */
+
+import type { ClientSession, SessionsReport } from '../../contract/sessions.ts';
+import type { ClientsRound } from './ask-clients.ts';
+import { connectionsBySession, placeOf, type Connected } from './find-sessions.ts';
+import { whoOf, type Saying } from './who-of.ts';
+
+export const SESSIONS_MAX = 5_000;
+const NODES_SHOWN = 5;
+/** What the table is made of, with `ruok`, which health checks ask for: the line replaces the one that is there. */
+const WANTED = ['srvr', 'ruok', 'mntr', 'cons', 'dump', 'wchs'];
+const FOR_WATCHES = ['wchc', 'wchp'];
+
+export interface Owned {
+  readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
+  /** Null: servers told of all of them. */
+  readonly looked: readonly string[] | null;
+}
+
+export interface Seen {
+  readonly round: ClientsRound;
+  readonly before: ClientsRound | null;
+  readonly owned: Owned | null;
+  readonly watches: { readonly atMs: number; readonly bySession: ReadonlyMap<bigint, readonly string[]> } | null;
+  readonly sayings: ReadonlyMap<bigint, Saying>;
+  /** The session that asks. */
+  readonly own: bigint;
+  readonly chroot: string;
+}
+
+export function reportOf(seen: Seen): Omit<SessionsReport, 'connectionId'> {
+  const { round, owned, watches } = seen;
+  const connected = connectionsBySession(round);
+  const ids = new Set([...connected.keys(), ...(round.dump?.expiresAtMs.keys() ?? []), ...(round.dump?.timeoutMs.keys() ?? []), ...(owned?.ephemerals.keys() ?? [])]);
+  const before = seen.before === null ? null : connectionsBySession(seen.before);
+  const sessions = [...ids].map((session) => sessionOf(session, seen, connected, before)).sort(inOrder);
+  return {
+    atMs: round.atMs,
+    servers: round.servers.map(({ server, connections, watches: kept, toldBy, refused }) => ({ server, connections, watches: kept, toldBy, refused: [...refused] })),
+    sessions: sessions.slice(0, SESSIONS_MAX),
+    more: Math.max(0, sessions.length - SESSIONS_MAX),
+    nodesBy: owned === null ? null : owned.looked === null ? 'servers' : 'reading',
+    looked: [...(owned?.looked ?? [])],
+    dumpLeft: round.dumpLeft,
+    watchesAtMs: watches?.atMs ?? null,
+    setting: settingFor(round, false),
+  };
+}
+
+/** Those who are in trouble, then those who ask the most. */
+function inOrder(one: ClientSession, other: ClientSession): number {
+  const gone = ({ connected }: ClientSession): number => (connected === false ? 0 : 1);
+  const load = ({ perSecond, requests }: ClientSession): number => perSecond ?? requests ?? 0;
+  return gone(one) - gone(other) || load(other) - load(one) || (one.session < other.session ? -1 : 1);
+}
+
+/** All that is known of one session, which may be none any more. */
+export function sessionOf(
+  session: bigint, { round, before: earlier, owned, watches, sayings, own }: Seen,
+  connected = connectionsBySession(round), before = earlier === null ? null : connectionsBySession(earlier),
+): ClientSession {
+  const at = connected.get(session);
+  const nodes = owned?.ephemerals.get(session) ?? [];
+  const saying = sayings.get(session);
+  return {
+    ...placeOf(session, at, round),
+    who: whoOf(nodes, saying),
+    says: saying?.machine ?? null,
+    beganOn: round.members.get(Number(BigInt.asUintN(64, session) >> 56n)) ?? null,
+    sinceMs: at?.sinceMs ?? null,
+    lastOperation: at?.lastOperation ?? null,
+    requests: at?.received ?? null,
+    perSecond: rateOf(before?.get(session), at, earlier?.atMs ?? 0, round.atMs),
+    timeoutMs: at?.timeoutMs ?? round.dump?.timeoutMs.get(session) ?? null,
+    ephemerals: owned === null ? null : nodes.length,
+    nodes: nodes.slice(0, NODES_SHOWN),
+    watches: watches === null ? null : (watches.bySession.get(session)?.length ?? 0),
+    last: null,
+    own: session === own,
+  };
+}
+
+/** Of the same connection: another one counts from zero. */
+function rateOf(before: Connected | undefined, now: Connected | undefined, beforeMs: number, nowMs: number): number | null {
+  if (before?.received == null || now?.received == null || before.address !== now.address || nowMs <= beforeMs || now.received < before.received) return null;
+  return ((now.received - before.received) * 1_000) / (nowMs - beforeMs);
+}
+
+/**
+ * The line of zoo.cfg that would make servers tell what they do not.
+ *
+ * @param watches whether lists of watches are missed
+ */
+export function settingFor({ servers }: ClientsRound, watches: boolean): string | null {
+  const missed = servers.some(({ toldBy, refused }) => (toldBy === null && refused.includes('cons')) || (toldBy === 'cons' && refused.includes('dump')));
+  if (!missed && !watches) return null;
+  return `4lw.commands.whitelist=${[...WANTED, ...(watches ? FOR_WATCHES : [])].join(',')}`;
+}

@@ -1,0 +1,50 @@
+/** Names a session by what it owns: the paths of its nodes, and what their values say. Pure. */
+
+import { decodeUtf8 } from '../../base/text.ts';
+
+export interface Saying {
+  /** A short name. */
+  readonly name: string | null;
+  /** A host or an address. */
+  readonly machine: string | null;
+}
+
+/** A longer value is no name. */
+const NAME_LENGTH_MAX = 40;
+/** Nor is one read to its end for the sake of a name. */
+const READ_BYTES_MAX = 16 * 1024;
+
+const IP = String.raw`\d{1,3}(?:\.\d{1,3}){3}`;
+const ADDRESS = new RegExp(`^(${IP})(?::\\d{1,5})?$`);
+/** As Kafka, Curator's services and many others write it. */
+const HOST_FIELD = /"(?:host|address|hostname|ip)"\s*:\s*"([^"\\]{1,253})"/;
+
+/** What a node's value says of its owner. */
+export function sayingOf(data: Uint8Array | null): Saying {
+  const text = data === null || data.length > READ_BYTES_MAX ? '' : decodeUtf8(data).trim();
+  const address = ADDRESS.exec(text)?.[1];
+  if (address !== undefined) return { name: null, machine: address };
+  const isName = text.length > 0 && text.length <= NAME_LENGTH_MAX && /^[\p{L}\p{N}][\p{L}\p{N} ._:@/()-]*$/u.test(text) && /\p{L}/u.test(text);
+  return { name: isName ? text : null, machine: HOST_FIELD.exec(text)?.[1] ?? null };
+}
+
+/** Nodes that only one kind of client makes, with the name that people have for it. */
+const KINDS: readonly (readonly [path: RegExp, name: string])[] = [
+  [/\/brokers\/ids\/(-?\d+)$/, 'Kafka broker $1'],
+  [/\/live_nodes\/([^/]+?)_[^/]*$/, 'Solr $1'],
+  [/^\/hbase[^/]*\/rs\/([^/,]+)[^/]*$/, 'HBase region server $1'],
+  [/^\/hbase[^/]*\/master$/, 'HBase master'],
+  [/\/ActiveStandbyElectorLock$/, 'Hadoop, active'],
+  [/\/(?:ledgers|bookies)\/available\/([^/]+)$/, 'BookKeeper $1'],
+  [/\/(?:services?|discovery|registry)\/([^/]+)\/[^/]+$/, '$1'],
+  [/\/members?\/([^/]+)$/, '$1'],
+];
+
+/** @returns null where nothing names it */
+export function whoOf(paths: readonly string[], saying: Saying | undefined): string | null {
+  for (const [pattern, name] of KINDS) {
+    const match = paths.map((path) => pattern.exec(path)).find((found) => found !== null);
+    if (match) return name.replace('$1', match[1] ?? '');
+  }
+  return saying?.name ?? null;
+}

@@ -1,0 +1,204 @@
+/**
+ * A large JSON text in pieces that are parsed one by one, as its chunks come: parsed as a whole it would hold up
+ * everything else. In: chunks. Out: values, each with its key and its line. Must hold: what is no JSON as a whole is
+ * refused, with the line that shows it.
+ */
+
+import { concatBytes } from '../../base/bytes.ts';
+import { badExport } from '../format/layout.ts';
+import { exactText } from './bytes.ts';
+
+export interface JsonPiece {
+  /** Null in a list. */
+  readonly key: string | null;
+  readonly value: unknown;
+  /** Where its key stands, or in a list its beginning. */
+  readonly line: number;
+}
+
+/** Whether a container is gone into, and not parsed as one. @param depth containers around it @param key null in a list */
+export type GoInto = (depth: number, key: string | null) => boolean;
+
+const [LINE_FEED, QUOTE, COMMA, COLON, BACKSLASH] = [0x0a, 0x22, 0x2c, 0x3a, 0x5c];
+const [OPEN_LIST, CLOSE_LIST, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
+
+const isSpace = (byte: number): boolean => byte === 0x20 || byte === LINE_FEED || byte === 0x09 || byte === 0x0d;
+
+/** What may come next between the pieces; `first...` also ends an empty container. */
+type Awaited = 'value' | 'firstValue' | 'key' | 'firstKey' | 'colon' | 'next' | 'nothing';
+
+export class JsonPieces {
+  readonly #goInto: GoInto;
+  /** How each container that was gone into ends. */
+  readonly #ends: number[] = [];
+  #awaited: Awaited = 'value';
+  #key: string | null = null;
+  #line = 1;
+  #pieceLine = 1;
+  readonly #taken = new TakenValue();
+
+  constructor(goInto: GoInto) {
+    this.#goInto = goInto;
+  }
+
+  /** @throws UsageError BadExport */
+  push(chunk: Uint8Array): JsonPiece[] {
+    const out: JsonPiece[] = [];
+    for (let at = 0; at < chunk.length; ) {
+      if (this.#taken.isOpen) {
+        const end = this.#taken.take(chunk, at);
+        if (end === null) break;
+        at = end;
+        this.#endPiece(out);
+        continue;
+      }
+      const byte = chunk[at] as number;
+      if (byte === LINE_FEED) this.#line++;
+      if (isSpace(byte) || this.#step(byte)) at++;
+    }
+    return out;
+  }
+
+  /** No more chunks. @throws UsageError BadExport when it is not whole */
+  end(): void {
+    if (this.#awaited !== 'nothing') throw badExport(this.#line + this.#taken.lines, 'truncated: its JSON ends too early');
+  }
+
+  #endPiece(out: JsonPiece[]): void {
+    const { bytes, lines } = this.#taken.close();
+    const value = this.#parse(bytes);
+    this.#line += lines;
+    if (this.#awaited === 'key' || this.#awaited === 'firstKey') {
+      this.#key = value as string;
+      this.#awaited = 'colon';
+      return;
+    }
+    out.push({ key: this.#key, value, line: this.#pieceLine });
+    this.#endValue();
+  }
+
+  #parse(bytes: Uint8Array): unknown {
+    const text = exactText(bytes, this.#line);
+    try {
+      return JSON.parse(text);
+    } catch {
+      return this.#refuse();
+    }
+  }
+
+  /** @returns whether the sign is done with; else a value begins with it */
+  #step(byte: number): boolean {
+    const awaited = this.#awaited;
+    const isFirst = awaited === 'firstValue' || awaited === 'firstKey';
+    if ((isFirst || awaited === 'next') && byte === this.#ends.at(-1)) {
+      this.#ends.pop();
+      this.#endValue();
+      return true;
+    }
+    if (awaited === 'value' || awaited === 'firstValue') return this.#beginValue(byte);
+    if (awaited === 'key' || awaited === 'firstKey') {
+      if (byte !== QUOTE) this.#refuse();
+      this.#pieceLine = this.#line;
+      this.#taken.open();
+      return false;
+    }
+    if (byte !== (awaited === 'colon' ? COLON : awaited === 'next' ? COMMA : null)) this.#refuse();
+    this.#awaited = awaited === 'colon' || this.#ends.at(-1) === CLOSE_LIST ? 'value' : 'key';
+    return true;
+  }
+
+  #beginValue(byte: number): boolean {
+    if (this.#ends.at(-1) === CLOSE_LIST || this.#ends.length === 0) {
+      this.#key = null;
+      this.#pieceLine = this.#line;
+    }
+    const isContainer = byte === OPEN_OBJECT || byte === OPEN_LIST;
+    if (!isContainer || !this.#goInto(this.#ends.length, this.#key)) {
+      this.#taken.open();
+      return false;
+    }
+    this.#ends.push(byte === OPEN_LIST ? CLOSE_LIST : CLOSE_OBJECT);
+    this.#awaited = byte === OPEN_LIST ? 'firstValue' : 'firstKey';
+    return true;
+  }
+
+  #endValue(): void {
+    this.#awaited = this.#ends.length === 0 ? 'nothing' : 'next';
+  }
+
+  #refuse(): never {
+    throw badExport(this.#line, 'no JSON');
+  }
+}
+
+/** One value from its first byte to its last, over any number of chunks. Whether it is JSON is for its parser to say. */
+class TakenValue {
+  isOpen = false;
+  /** Line ends in it so far. */
+  lines = 0;
+  #parts: Uint8Array[] = [];
+  #depth = 0;
+  #inText = false;
+  /** The last chunk ended within a text behind a backslash that escapes what comes. */
+  #escapes = false;
+
+  open(): void {
+    this.isOpen = true;
+    this.lines = 0;
+  }
+
+  close(): { readonly bytes: Uint8Array; readonly lines: number } {
+    const bytes = this.#parts.length === 1 ? (this.#parts[0] as Uint8Array) : concatBytes(this.#parts);
+    this.#parts = [];
+    this.isOpen = false;
+    return { bytes, lines: this.lines };
+  }
+
+  /** @returns behind its last byte; null when it goes on in the next chunk */
+  take(chunk: Uint8Array, from: number): number | null {
+    const end = this.#endIn(chunk, from);
+    // Whoever gives chunks may use their memory again.
+    this.#parts.push(end === null ? chunk.slice(from) : chunk.subarray(from, end));
+    return end;
+  }
+
+  #endIn(chunk: Uint8Array, from: number): number | null {
+    for (let at = from; at < chunk.length; at++) {
+      if (this.#inText) {
+        at = this.#endOfText(chunk, at);
+        if (at < 0) return null;
+        this.#inText = false;
+        if (this.#depth === 0) return at + 1;
+        continue;
+      }
+      const byte = chunk[at] as number;
+      if (byte === QUOTE) this.#inText = true;
+      else if (byte === OPEN_OBJECT || byte === OPEN_LIST) this.#depth++;
+      else if (this.#depth === 0) {
+        if (byte === COMMA || byte === CLOSE_OBJECT || byte === CLOSE_LIST || isSpace(byte)) return at;
+      } else if (byte === LINE_FEED) this.lines++;
+      else if ((byte === CLOSE_OBJECT || byte === CLOSE_LIST) && --this.#depth === 0) return at + 1;
+    }
+    return null;
+  }
+
+  /** The quote that ends a text; below 0 when it goes on in the next chunk. */
+  #endOfText(chunk: Uint8Array, from: number): number {
+    let at = from;
+    if (this.#escapes) at++;
+    this.#escapes = false;
+    for (;;) {
+      const quote = chunk.indexOf(QUOTE, at);
+      const end = quote < 0 ? chunk.length : quote;
+      let slashes = 0;
+      while (end - slashes > at && chunk[end - slashes - 1] === BACKSLASH) slashes++;
+      const isEscaped = slashes % 2 === 1;
+      if (quote < 0) {
+        this.#escapes = isEscaped;
+        return -1;
+      }
+      if (!isEscaped) return quote;
+      at = quote + 1;
+    }
+  }
+}

@@ -1,0 +1,28 @@
+<script setup lang="ts">
+/** The name of a node, or a path that ends with it. Where there is no room for all of it, a sequence number stays in sight. */
+import { computed } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import { nodeName, splitSequence } from '../../../model/zpath.ts';
+
+const SEQUENCE_DIGITS = 10;
+
+const { name } = defineProps<{ name: string }>();
+const stemEnd = computed(() => name.length - (splitSequence(nodeName(name)) === null ? 0 : SEQUENCE_DIGITS));
+</script>
+
+<template>
+  <span class="node-name mono"
+    ><span class="stem truncate">{{ visible(name.slice(0, stemEnd)) }}</span><span v-if="stemEnd < name.length" class="sequence">{{ name.slice(stemEnd) }}</span></span>
+</template>
+
+<style scoped>
+.node-name {
+  display: flex;
+  min-width: 0;
+}
+
+.sequence {
+  flex: none;
+  color: var(--text-faint);
+}
+</style>

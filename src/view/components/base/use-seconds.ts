@@ -1,0 +1,13 @@
+/** The wall clock, each second while a component is shown: for what is counted down. */
+
+import { onScopeDispose, readonly, ref, type Ref } from 'vue';
+import { windowShown } from '../../base/window-shown.ts';
+
+export function useSeconds(): Readonly<Ref<number>> {
+  const nowMs = ref<number>(Date.now());
+  const timer = setInterval(() => {
+    if (windowShown.value) nowMs.value = Date.now();
+  }, 1_000);
+  onScopeDispose(() => clearInterval(timer));
+  return readonly(nowMs);
+}

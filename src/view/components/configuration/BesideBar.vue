@@ -1,0 +1,91 @@
+<script setup lang="ts">
+/** What the settings are compared with: the same subtree of another connection or open export, or another one of this. */
+import { X } from '@lucide/vue';
+import { computed, onMounted, ref, watch } from 'vue';
+import { useText } from '../../i18n/use-text.ts';
+import { useConfigurationStore } from '../../stores/configuration.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import Checkbox from '../base/Checkbox.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import IconButton from '../base/IconButton.vue';
+import Select from '../base/Select.vue';
+import TextField from '../base/TextField.vue';
+import ReadingAbout from './ReadingAbout.vue';
+import { samePathIn } from './same-path.ts';
+
+const { connectionId, root } = defineProps<{ connectionId: string; root: string }>();
+const onlyDiffering = defineModel<boolean>('onlyDiffering', { required: true });
+const emit = defineEmits<{ end: [] }>();
+const { t } = useText();
+const store = useConfigurationStore();
+const connections = useConnectionsStore();
+
+const reading = computed(() => store.of(connectionId).beside);
+const options = computed(() => connections.list.map(({ connectionId: value, name }) => ({ value, label: name })));
+const pathIn = (id: string): string => samePathIn(root, connections.byId.get(connectionId), connections.byId.get(id));
+const first = (): { readonly id: string; readonly path: string } => {
+  const known = store.of(connectionId).beside;
+  if (known !== null) return { id: known.connectionId, path: known.path };
+  const id = connections.list.find((each) => each.connectionId !== connectionId)?.connectionId ?? connectionId;
+  return { id, path: pathIn(id) };
+};
+const chosen = ref<string>(first().id);
+const path = ref<string>(first().path);
+
+function compare(): void {
+  const isItself = chosen.value === connectionId && path.value === root;
+  const isThere = reading.value?.connectionId === chosen.value && reading.value.path === path.value;
+  if (path.value.startsWith('/') && !isItself && !isThere) store.compare(connectionId, { connectionId: chosen.value, path: path.value });
+}
+watch(chosen, (id) => {
+  path.value = pathIn(id);
+  compare();
+});
+onMounted(compare);
+</script>
+
+<template>
+  <div class="bar" role="group" :aria-label="t('configuration.beside')">
+    <span>{{ t('configuration.beside') }}</span>
+    <Select v-model="chosen" class="connection" hide-label :label="t('configuration.beside')" :options="options" />
+    <TextField v-model="path" class="path" mono hide-label :label="t('configuration.besidePath')" @keydown.enter="compare" @change="compare" />
+    <Checkbox v-model="onlyDiffering" :label="t('configuration.onlyDiffering')" />
+    <div class="about">
+      <ReadingAbout v-if="reading" :reading="reading" @read="store.read(connectionId, 'beside', $event)" />
+      <IconButton class="end" size="small" :icon="X" :label="t('configuration.endCompare')" @click="emit('end')" />
+    </div>
+  </div>
+  <ErrorNote v-if="reading?.failure" compact :failure="reading.failure" :title="t('configuration.failed', { path: reading.path })" />
+</template>
+
+<style scoped>
+.bar {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--s-2) var(--s-3);
+  margin-bottom: var(--s-3);
+}
+
+.connection {
+  flex: 0 1 150px;
+  min-width: 100px;
+}
+
+.path {
+  flex: 0 1 150px;
+  min-width: 90px;
+}
+
+.about {
+  display: flex;
+  flex: 1 0 100%;
+  align-items: center;
+  gap: var(--s-3);
+  color: var(--text-muted);
+}
+
+.end {
+  margin-inline-start: auto;
+}
+</style>

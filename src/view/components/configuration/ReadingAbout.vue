@@ -1,0 +1,30 @@
+<script setup lang="ts">
+/** When settings were read, what it cost, and that there are more of them. */
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { NODES_MOST, type Reading } from '../../stores/configuration.ts';
+
+defineProps<{ reading: Reading }>();
+/** With how many nodes at most; undefined: as many as before. */
+const emit = defineEmits<{ read: [nodesMax?: number] }>();
+const { t, count } = useText();
+const { time, number } = useFormat();
+</script>
+
+<template>
+  <template v-if="reading.report">
+    <span>{{ t('configuration.read', { time: time(reading.report.atMs) }) }}</span>
+    <span>{{ count('configuration.cost', reading.report.requests) }}</span>
+    <span v-if="reading.report.more" class="partly">{{ t('configuration.more', { n: number(reading.report.nodes) }) }}</span>
+    <button v-if="reading.report.more && reading.nodesMax < NODES_MOST" type="button" class="link" :disabled="reading.busy" @click="emit('read', NODES_MOST)">
+      {{ t('configuration.further', { n: number(NODES_MOST) }) }}
+    </button>
+  </template>
+  <button type="button" class="link" :disabled="reading.busy" @click="emit('read')">{{ t(reading.busy ? 'common.loading' : 'configuration.again') }}</button>
+</template>
+
+<style scoped>
+.partly {
+  color: var(--warning);
+}
+</style>

@@ -1,0 +1,102 @@
+<script setup lang="ts">
+/**
+ * Every edit as a difference, before all are written together. Must hold: nothing is written that is not shown here; what
+ * somebody else changed meanwhile waits for a decision; on production the name has to be typed.
+ */
+import { computed, ref, shallowRef } from 'vue';
+import { isTyped, visible } from '../../../model/visible-text.ts';
+import { nodeName } from '../../../model/zpath.ts';
+import type { Failure } from '../../../contract/shapes.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { failureOf } from '../../stores/backend.ts';
+import { useConfigurationStore } from '../../stores/configuration.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import Button from '../base/Button.vue';
+import Dialog from '../base/Dialog.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import TextField from '../base/TextField.vue';
+import { useUndoAction } from '../history/use-undo-action.ts';
+import { useNodeAccess } from '../node/use-node-access.ts';
+import SettingChange from './SettingChange.vue';
+
+const { connectionId } = defineProps<{ connectionId: string }>();
+const emit = defineEmits<{ close: [] }>();
+const { t, count } = useText();
+const store = useConfigurationStore();
+const toasts = useToastsStore();
+const undoAction = useUndoAction();
+
+const edits = computed(() => [...store.of(connectionId).edits.values()]);
+const root = computed(() => store.of(connectionId).here?.path ?? '/');
+const access = useNodeAccess(() => connectionId, () => root.value);
+const name = computed(() => nodeName(root.value) || '/');
+const undecided = computed(() => edits.value.some(({ theirs }) => theirs !== undefined));
+const typed = ref<string>('');
+const busy = ref<boolean>(true);
+const late = ref<boolean>(false);
+const failure = shallowRef<Failure | null>(null);
+const may = computed(() => !busy.value && access.value.canWrite && !undecided.value && edits.value.length > 0 && (!access.value.production || isTyped(typed.value, name.value)));
+const open = computed({ get: () => true, set: (next) => next || emit('close') });
+
+async function trying(run: () => Promise<void>): Promise<void> {
+  busy.value = true;
+  failure.value = null;
+  try {
+    await run();
+  } catch (thrown) {
+    failure.value = failureOf(thrown);
+  } finally {
+    busy.value = false;
+  }
+}
+
+const apply = (): Promise<void> => trying(async () => {
+  const { written, path, changed } = await store.write(connectionId);
+  if (written > 0) toasts.say(count('configuration.change.done', written), 'success', undoAction(connectionId, path), connectionId);
+  late.value = changed.length > 0;
+  if (changed.length === 0) emit('close');
+});
+function giveUp(path: string): void {
+  store.giveUp(connectionId, [path]);
+  if (edits.value.length === 0) emit('close');
+}
+void trying(() => store.check(connectionId));
+</script>
+
+<template>
+  <Dialog v-model:open="open" persistent :width="760" :title="count('configuration.change.title', edits.length, { name: access.connectionName })" :description="t('configuration.change.text')">
+    <p v-if="late" class="notice" role="alert">{{ t('configuration.change.late') }}</p>
+    <ul class="changes">
+      <SettingChange v-for="edit in edits" :key="edit.path" :edit="edit" :root="root" @give-up="giveUp(edit.path)" @keep-mine="store.keepMine(connectionId, edit.path)" />
+    </ul>
+    <p v-if="undecided" class="notice">{{ t('configuration.change.open') }}</p>
+    <TextField
+      v-else-if="access.production"
+      v-model="typed"
+      class="name"
+      mono
+      :label="t('transfer.preview.typeName', { name: visible(name), connection: access.connectionName })"
+      @keydown.enter="may && apply()"
+    />
+    <ErrorNote v-if="failure" :failure="failure" :title="t('configuration.change.failed')" />
+    <template #footer>
+      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
+      <Button variant="primary" :disabled="!may" :busy="busy" @click="apply">{{ count('configuration.change.apply', edits.length) }}</Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+.changes {
+  border-top: 1px solid var(--line);
+}
+
+.notice {
+  margin: var(--s-2) 0;
+  color: var(--warning);
+}
+
+.name {
+  margin-top: var(--s-3);
+}
+</style>

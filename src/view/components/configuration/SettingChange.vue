@@ -1,0 +1,110 @@
+<script setup lang="ts">
+/** One edit as the lines that differ; and, where somebody else changed the node meanwhile, what they made of it. */
+import { X } from '@lucide/vue';
+import { computed, ref } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import { isWithin } from '../../../model/zpath.ts';
+import { detect } from '../../editor/value/value-kind.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import type { SettingData, SettingEdit } from '../../stores/setting-edits.ts';
+import Button from '../base/Button.vue';
+import IconButton from '../base/IconButton.vue';
+import { changedLines } from '../panels/line-diff.ts';
+import { isSecret } from './setting-rows.ts';
+
+/** Of each side. */
+const LINES_SHOWN = 12;
+
+const { edit, root } = defineProps<{ edit: SettingEdit; root: string }>();
+const emit = defineEmits<{ giveUp: []; keepMine: [] }>();
+const { t, count } = useText();
+const { bytes, time } = useFormat();
+const revealed = ref<boolean>(false);
+
+const name = computed(() => (isWithin(edit.path, root) && edit.path !== root ? edit.path.slice(root === '/' ? 1 : root.length + 1) : edit.path));
+const hidden = computed(() => isSecret(name.value) && !revealed.value);
+
+function linesOf(data: SettingData): readonly string[] {
+  const { kind, form } = detect(data);
+  if (kind === 'binary') return [t('configuration.change.binary', { size: bytes(data?.length ?? 0) })];
+  return form === null ? [] : visible(form.text).split(/\r\n?|\n/);
+}
+const sides = computed(() => {
+  const [before, after] = [linesOf(edit.before.data), linesOf(edit.data)];
+  const changed = changedLines(before, after);
+  return [
+    { side: 'before' as const, sign: '-', lines: before.filter((_, at) => changed.before.has(at)) },
+    { side: 'after' as const, sign: '+', lines: after.filter((_, at) => changed.after.has(at)) },
+  ].filter(({ lines }) => lines.length > 0);
+});
+</script>
+
+<template>
+  <li :aria-label="edit.path">
+    <header>
+      <span class="mono truncate" :title="visible(edit.path)">{{ visible(name) }}</span>
+      <IconButton size="small" :icon="X" :label="t('configuration.change.leaveOut', { path: edit.path })" @click="emit('giveUp')" />
+    </header>
+    <p v-if="hidden" class="muted">{{ t('configuration.change.hidden') }} <button type="button" class="link" @click="revealed = true">{{ t('configuration.detail.show') }}</button></p>
+    <template v-else>
+      <div v-for="{ side, sign, lines } in sides" :key="side" class="mono selectable lines" :class="side" role="group" :aria-label="t(`configuration.change.${side}`)">
+        <div v-for="(line, at) in lines.slice(0, LINES_SHOWN)" :key="at"><span aria-hidden="true">{{ `${sign} ` }}</span>{{ line }}</div>
+        <div v-if="lines.length > LINES_SHOWN" class="muted">{{ count('configuration.change.lines', lines.length - LINES_SHOWN) }}</div>
+      </div>
+    </template>
+    <div v-if="edit.theirs !== undefined" class="theirs" role="group" :aria-label="t('configuration.change.keepTheirs')">
+      <p>{{ edit.theirs === null ? t('configuration.change.gone') : t('configuration.change.theirs', { time: time(Number(edit.theirs.stat.mtime)) }) }}</p>
+      <div v-if="edit.theirs && !hidden" class="mono selectable lines"><div v-for="(line, at) in linesOf(edit.theirs.data).slice(0, LINES_SHOWN)" :key="at">{{ line }}</div></div>
+      <p class="choices">
+        <Button size="small" @click="emit('giveUp')">{{ t('configuration.change.keepTheirs') }}</Button>
+        <Button v-if="edit.theirs" size="small" @click="emit('keepMine')">{{ t('configuration.change.keepMine') }}</Button>
+      </p>
+    </div>
+  </li>
+</template>
+
+<style scoped>
+li {
+  padding: var(--s-2) 0;
+  border-bottom: 1px solid var(--line);
+}
+
+header {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  font-weight: var(--weight-medium);
+}
+
+.lines {
+  padding: 1px var(--s-2);
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+
+.before {
+  background: var(--danger-soft);
+}
+
+.after {
+  background: var(--success-soft);
+}
+
+.muted {
+  color: var(--text-muted);
+}
+
+.theirs {
+  margin-top: var(--s-2);
+  padding: var(--s-2);
+  border-radius: var(--radius-m);
+  background: var(--warning-soft);
+}
+
+.choices {
+  display: flex;
+  gap: var(--s-2);
+  margin-top: var(--s-2);
+}
+</style>

@@ -1,0 +1,163 @@
+<script setup lang="ts">
+/** One setting beside the table: its value to be edited, the same one elsewhere, and who watches it. */
+import { computed, defineAsyncComponent } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import { nodeName } from '../../../model/zpath.ts';
+import { jsonProblem } from '../../editor/value/json-text.ts';
+import { editableAsText, fromText, readText } from '../../editor/value/text-form.ts';
+import { detect } from '../../editor/value/value-kind.ts';
+import { languageOf, shownMode } from '../../editor/value/view-mode.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useConfigurationStore } from '../../stores/configuration.ts';
+import { isSameData } from '../../stores/setting-edits.ts';
+import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Button from '../base/Button.vue';
+import { useNodeAccess } from '../node/use-node-access.ts';
+import DetailPart from '../view/DetailPart.vue';
+import SideDetail from '../view/SideDetail.vue';
+import SettingWatchers from './SettingWatchers.vue';
+import { pathOf, type SettingRow } from './setting-rows.ts';
+
+const MonacoEditor = defineAsyncComponent(() => import('../../editor/MonacoEditor.vue'));
+
+const { connectionId, root, row, hidden, besideName } = defineProps<{
+  connectionId: string;
+  root: string;
+  row: SettingRow;
+  /** It is a secret that nobody has asked for. */
+  hidden: boolean;
+  besideName: string;
+}>();
+const emit = defineEmits<{ reveal: []; close: [] }>();
+const { t } = useText();
+const { bytes, dateTime, number } = useFormat();
+const store = useConfigurationStore();
+const dialogs = useDialogsStore();
+const workbench = useWorkbenchStore();
+const access = useNodeAccess(() => connectionId, () => root);
+
+const path = computed(() => pathOf(root, row.name));
+const edit = computed(() => store.of(connectionId).edits.get(path.value));
+const stored = computed(() => (row.here?.value.kind === 'read' ? row.here.value.data : null));
+const data = computed(() => (edit.value === undefined ? stored.value : edit.value.data));
+const before = computed(() => detect(edit.value?.before.data ?? stored.value));
+const language = computed(() => languageOf(shownMode('auto', detect(data.value), data.value?.length ?? 0).mode));
+
+/** Why it cannot be edited here. */
+const locked = computed(() => {
+  const value = row.here?.value;
+  if (value === undefined) return t('configuration.detail.missing');
+  if (value.kind !== 'read') return t(`configuration.detail.${value.kind}`);
+  if (before.value.kind === 'binary') return t('configuration.detail.binary');
+  return before.value.form === null || editableAsText(before.value.form.lineEnding) ? null : t('configuration.detail.lineEndings');
+});
+const text = computed({
+  get: () => (data.value === null ? '' : (readText(data.value)?.text ?? '')),
+  set: (typed) => store.edit(connectionId, path.value, fromText(typed, before.value.form?.bom === true) as Uint8Array<ArrayBuffer>),
+});
+const problem = computed(() => (before.value.kind === 'json' && edit.value !== undefined && jsonProblem(text.value) !== null));
+
+const there = computed(() => (row.there?.value.kind === 'read' ? row.there.value.data : null));
+const thereText = computed(() => {
+  if (row.there === null) return t('configuration.detail.missing');
+  if (row.there.value.kind !== 'read') return t(`configuration.line.${row.there.value.kind}`);
+  const { kind, form } = detect(there.value);
+  return kind === 'binary' ? t('configuration.line.binary') : form === null ? t('configuration.line.none') : visible(form.text);
+});
+const canTake = computed(() => access.value.canWrite && row.here?.value.kind === 'read' && row.there?.value.kind === 'read' && !isSameData(data.value, there.value));
+/** A node that is missing here comes by a copy, which has a preview of its own. */
+const canCopy = computed(() => access.value.canWrite && row.here === null && row.there !== null);
+function copyHere(): void {
+  const from = store.of(connectionId).beside;
+  if (from === null || row.there === null) return;
+  dialogs.open({
+    kind: 'transfer', what: 'copy', connectionId: from.connectionId, path: row.there.path,
+    ready: {
+      kind: 'write', from: { kind: 'live', connectionId: from.connectionId, path: row.there.path }, connectionId, path: path.value,
+      ephemerals: false, acl: false, policy: 'skip', removeExtra: false, only: null,
+    },
+  });
+}
+
+const facts = computed(() => {
+  const stat = row.here?.stat;
+  return stat == null ? [] : [
+    { label: t('configuration.detail.size'), text: bytes(stat.dataLength) },
+    { label: t('configuration.detail.changed'), text: dateTime(Number(stat.mtime)) },
+    { label: t('configuration.detail.version'), text: number(stat.version) },
+  ];
+});
+</script>
+
+<template>
+  <SideDetail :title="visible(nodeName(path)) || '/'" :address="visible(path)" @close="emit('close')">
+    <template v-if="row.here" #address>
+      <button type="button" class="link open" @click="workbench.openNode(connectionId, path)">{{ t('configuration.detail.openNode') }}</button>
+    </template>
+    <DetailPart :title="t('configuration.detail.value')" :note="edit ? t('configuration.edited') : undefined">
+      <p v-if="locked" class="muted">{{ locked }}</p>
+      <template v-else-if="hidden">
+        <p class="muted">{{ t('configuration.detail.hidden') }}</p>
+        <Button size="small" @click="emit('reveal')">{{ t('configuration.detail.show') }}</Button>
+      </template>
+      <MonacoEditor
+        v-else
+        v-model="text"
+        class="editor"
+        wrap
+        :language="language"
+        :read-only="!access.canWrite"
+        :read-only-reason="access.whyReadOnly"
+        :label="t('configuration.detail.label', { path })"
+      />
+      <p v-if="problem" class="problem">{{ t('configuration.detail.badJson') }}</p>
+      <Button v-if="edit" size="small" @click="store.giveUp(connectionId, [path])">{{ t('configuration.detail.giveUp') }}</Button>
+    </DetailPart>
+    <DetailPart v-if="besideName" :title="t('configuration.detail.there', { name: besideName })">
+      <pre v-if="!hidden && row.there" class="mono selectable there" tabindex="0">{{ thereText }}</pre>
+      <p v-else class="muted">{{ row.there ? t('configuration.line.hidden') : thereText }}</p>
+      <Button v-if="canTake" size="small" @click="store.edit(connectionId, path, there)">{{ t('configuration.detail.takeOver') }}</Button>
+      <Button v-if="canCopy" size="small" @click="copyHere">{{ t('configuration.detail.copyNode') }}</Button>
+    </DetailPart>
+    <DetailPart v-if="facts.length > 0" :facts="facts" />
+    <SettingWatchers v-if="row.here && access.can.servers" :connection-id="connectionId" :path="path" />
+  </SideDetail>
+</template>
+
+<style scoped>
+.open {
+  flex: none;
+}
+
+.muted {
+  margin-bottom: var(--s-2);
+  color: var(--text-muted);
+}
+
+.editor {
+  height: clamp(88px, 28vh, 320px);
+  margin-bottom: var(--s-2);
+  overflow: hidden;
+  border: 1px solid var(--line-field);
+  border-radius: var(--radius-m);
+}
+
+.problem {
+  margin-bottom: var(--s-2);
+  color: var(--warning);
+}
+
+.there {
+  max-height: 200px;
+  margin: 0 0 var(--s-2);
+  padding: var(--s-2);
+  overflow: auto;
+  border: 1px solid var(--line);
+  border-radius: var(--radius-m);
+  background: var(--bg-sunken);
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,138 @@
+<script setup lang="ts">
+/** In the place of everything a connection would show: what stands between it and its servers, layer by layer, and what can be done. */
+import { Pencil, Plug, RotateCw, Square } from '@lucide/vue';
+import { computed, onBeforeUnmount, onMounted, ref } from 'vue';
+import type { ConnectionState } from '../../../contract/connections.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useClusterStore } from '../../stores/cluster.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useHealthStore } from '../../stores/health.ts';
+import { draftOf, useProfilesStore } from '../../stores/profiles.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import Button from '../base/Button.vue';
+import { useHealthText } from '../health/use-health-text.ts';
+import { isHarmless } from './harmless-test.ts';
+import TestSteps from './TestSteps.vue';
+import { useConnectionTest } from './use-connection-test.ts';
+
+const { connection } = defineProps<{ connection: ConnectionState }>();
+const emit = defineEmits<{ edit: [] }>();
+const { t, cause } = useText();
+const { time } = useFormat();
+const cluster = useClusterStore();
+const connections = useConnectionsStore();
+const dialogs = useDialogsStore();
+const ensembles = useHealthStore();
+const profiles = useProfilesStore();
+const toasts = useToastsStore();
+const { line } = useHealthText();
+const test = useConnectionTest();
+const busy = ref<boolean>(false);
+
+const profile = computed(() => profiles.byId(connection.profileId));
+/** The ensemble as a whole, unless the reason lies with this connection alone. */
+const title = computed(() => {
+  const view = connection.needsPerson ? null : ensembles.of(connection.connectionId);
+  return view?.health.tone === 'bad' ? line(view) : t('workbench.waitingTitle');
+});
+const reason = computed(() => (connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reason)));
+
+async function runTest(): Promise<void> {
+  if (profile.value !== undefined) await test.run(draftOf(profile.value));
+}
+
+/** What this connection does anyway, again and again: only told by its layers. */
+function look(): void {
+  if (profile.value !== undefined && isHarmless(profile.value)) void runTest();
+}
+
+/** There is no session yet that could be lost. */
+async function tryNow(): Promise<void> {
+  busy.value = true;
+  try {
+    await connections.reopen(connection.connectionId);
+    look();
+  } catch (thrown) {
+    toasts.fail(t('workbench.reopenFailed'), thrown, connection.connectionId);
+  } finally {
+    busy.value = false;
+  }
+}
+
+/** It is saved where everything else of the connection is. */
+function accept(server: string, fingerprint: string): void {
+  const { tls = null } = profile.value?.access ?? {};
+  if (profile.value === undefined || tls === null) return;
+  const accepted = [...tls.accepted.filter((entry) => entry.server !== server), { server, fingerprint }];
+  dialogs.editProfile(profile.value, { access: { ...profile.value.access, tls: { ...tls, accepted } } });
+}
+
+onMounted(() => {
+  cluster.look(connection.connectionId);
+  look();
+});
+onBeforeUnmount(() => cluster.leave(connection.connectionId));
+</script>
+
+<template>
+  <section class="unreached" tabindex="0" :aria-label="t('workbench.waitingTitle')">
+    <div class="content">
+      <div role="alert">
+        <h2>{{ title }}</h2>
+        <p class="selectable">{{ t('workbench.waitingSince', { reason, time: time(connection.sinceMs) }) }}</p>
+      </div>
+      <div class="actions">
+        <Button variant="primary" :icon="RotateCw" :busy="busy" @click="tryNow">{{ t('workbench.reconnectNow') }}</Button>
+        <Button :icon="Pencil" @click="emit('edit')">{{ t('command.editConnection') }}</Button>
+        <Button v-if="test.running.value" :icon="Square" @click="test.stop">{{ t('connection.testStop') }}</Button>
+        <Button v-else :icon="Plug" @click="runTest">{{ t(test.ran.value ? 'connection.testAgain' : 'connection.test') }}</Button>
+      </div>
+      <TestSteps v-if="test.ran.value" class="steps" :steps="test.steps.value" :running="test.running.value" :failure="test.failure.value" @accept="accept" />
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.unreached {
+  display: flex;
+  height: 100%;
+  padding: var(--s-6);
+  overflow: auto;
+  background: var(--bg-sheet);
+}
+
+.unreached:focus-visible {
+  outline-offset: -2px;
+}
+
+/* In the middle, and from the top where there is more than fits. */
+.content {
+  width: 100%;
+  max-width: 560px;
+  margin: auto;
+}
+
+h2 {
+  font-size: var(--text-lg);
+  font-weight: var(--weight-strong);
+  line-height: 26px;
+}
+
+p {
+  color: var(--text-muted);
+  overflow-wrap: anywhere;
+}
+
+.steps {
+  margin-top: var(--s-6);
+}
+
+.actions {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--s-2);
+  margin-top: var(--s-4);
+}
+</style>

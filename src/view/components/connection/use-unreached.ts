@@ -1,0 +1,31 @@
+/**
+ * Whether a connection was never there since it was opened: nothing of it can be looked at, and the middle of the window
+ * says why. Servers of this app say themselves why they do not answer.
+ */
+
+import { computed, onBeforeUnmount, ref, watch, type Ref } from 'vue';
+import type { ConnectionState } from '../../../contract/connections.ts';
+import { healthOf, useConnectionsStore } from '../../stores/connections.ts';
+import { useLabStore } from '../../stores/lab.ts';
+
+/** Most servers answer sooner. */
+const SHOWN_AFTER_MS = 1_000;
+
+export function useUnreached(connection: () => ConnectionState | undefined): Readonly<Ref<boolean>> {
+  const connections = useConnectionsStore();
+  const labs = useLabStore();
+  const shown = ref<boolean>(false);
+  const waits = computed(() => {
+    const state = connection();
+    if (state === undefined || state.source !== undefined || healthOf(state) !== 'waiting') return false;
+    return !connections.seen.has(state.connectionId) && labs.labs.every(({ profileId }) => profileId !== state.profileId);
+  });
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  watch(waits, (now) => {
+    clearTimeout(timer);
+    shown.value = false;
+    if (now) timer = setTimeout(() => (shown.value = true), SHOWN_AFTER_MS);
+  }, { immediate: true });
+  onBeforeUnmount(() => clearTimeout(timer));
+  return shown;
+}

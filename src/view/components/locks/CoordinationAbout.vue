@@ -1,0 +1,44 @@
+<script setup lang="ts">
+/** The line under the title of Locks and of Services: where it comes from, what it cost, what was left out, and the way further. */
+import { computed } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import { useCoordinationStore } from '../../stores/coordination.ts';
+
+/** More paths than these are told by their number of requests alone. */
+const PLACES_SHOWN = 4;
+
+const { connectionId } = defineProps<{ connectionId: string }>();
+const emit = defineEmits<{ further: [] }>();
+const { t, count } = useText();
+const { number, time } = useFormat();
+const store = useCoordinationStore();
+const connections = useConnectionsStore();
+
+const facts = computed(() => store.of(connectionId));
+const isLive = computed(() => connections.byId.get(connectionId)?.state === 'connected' && facts.value.searched === null && facts.value.failure === null);
+const places = computed(() => {
+  const all = facts.value.report?.places ?? [];
+  return [...all.slice(0, PLACES_SHOWN).map(visible), ...(all.length > PLACES_SHOWN ? ['…'] : [])].join(t('health.list'));
+});
+</script>
+
+<template>
+  <template v-if="facts.search">
+    <span>{{ t('locks.below', { path: facts.search.path }) }}</span>
+    <span>{{ t('locks.searching', { nodes: number(facts.search.nodes), found: number(facts.search.found) }) }}</span>
+    <button type="button" class="link" @click="store.stopSearch(connectionId)">{{ t('locks.stop') }}</button>
+  </template>
+  <template v-else-if="facts.report">
+    <span>{{ isLive ? t('locks.live') : t('locks.asOf', { time: time(facts.report.atMs) }) }}</span>
+    <span v-if="facts.searched !== null">{{ t('locks.searched', { path: facts.searched }) }}</span>
+    <span v-else-if="places === ''">{{ t('locks.noPlaces') }}</span>
+    <span v-else>{{ count('locks.places', facts.report.requests, { places }) }}</span>
+    <span v-if="facts.report.unreadableTotal > 0" :title="facts.report.unreadable.map(visible).join('\n')">{{ count('locks.unreadable', facts.report.unreadableTotal) }}</span>
+    <span v-if="facts.report.more">{{ t('locks.more') }}</span>
+    <button v-if="facts.searched !== null" type="button" class="link" @click="store.leaveSearch(connectionId)">{{ t('locks.back') }}</button>
+    <button type="button" class="link" @click="emit('further')">{{ t('locks.further') }}</button>
+  </template>
+</template>

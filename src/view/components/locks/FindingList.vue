@@ -1,0 +1,45 @@
+<script setup lang="ts">
+/** What is odd about locks or services, the worst first; each leads to what it is about. */
+import { useText } from '../../i18n/use-text.ts';
+import type { Finding } from '../../stores/coordination.ts';
+import { useDialogsStore } from '../../stores/dialogs.ts';
+import FindingRow from '../view/FindingRow.vue';
+import { useFindingText } from './use-finding-text.ts';
+
+const { connectionId, findings, places, nowMs, canWrite } = defineProps<{
+  connectionId: string;
+  findings: readonly Finding[];
+  places: readonly string[];
+  nowMs: number;
+  canWrite: boolean;
+}>();
+const emit = defineEmits<{ show: [finding: Finding] }>();
+const { t } = useText();
+const textOf = useFindingText();
+const dialogs = useDialogsStore();
+
+const deletes = (finding: Finding): boolean => finding.repair === 'delete' && canWrite;
+function repair(finding: Finding): void {
+  if (deletes(finding) && finding.subject.kind === 'node') dialogs.open({ kind: 'deleteNode', connectionId, path: finding.subject.path });
+  else emit('show', finding);
+}
+</script>
+
+<template>
+  <ul class="findings" :aria-label="t('locks.findings')">
+    <FindingRow
+      v-for="finding in findings"
+      :key="`${finding.code} ${JSON.stringify(finding.paths)} ${finding.subject.kind === 'node' ? finding.subject.path : ''}`"
+      :tone="finding.tone"
+      v-bind="textOf(finding, places, nowMs)"
+      :repair="t(deletes(finding) ? 'finding.repair.delete' : 'finding.repair.open')"
+      @repair="repair(finding)"
+    />
+  </ul>
+</template>
+
+<style scoped>
+.findings {
+  margin-bottom: var(--s-5);
+}
+</style>

@@ -1,0 +1,79 @@
+<script setup lang="ts">
+/** One lock beside the table: its queue as it is now, how it usually is, and what can be done, with what follows. */
+import { computed } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useOneLock, type Coordination } from '../../stores/coordination.ts';
+import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Button from '../base/Button.vue';
+import { useNodeAccess } from '../node/use-node-access.ts';
+import DetailPart from '../view/DetailPart.vue';
+import SideDetail from '../view/SideDetail.vue';
+import { groupOf, lockName, nameOf } from './lock-rows.ts';
+import QueueList from './QueueList.vue';
+
+const { connectionId, listed, places, nowMs } = defineProps<{
+  connectionId: string;
+  /** As the table has it, with the first of those who wait. */
+  listed: Coordination;
+  places: readonly string[];
+  nowMs: number;
+}>();
+const emit = defineEmits<{ close: [] }>();
+const { t } = useText();
+const { span, dateTime } = useFormat();
+const dialogs = useDialogsStore();
+const workbench = useWorkbenchStore();
+const access = useNodeAccess(() => connectionId, () => listed.path);
+const whole = useOneLock(connectionId, () => listed.path);
+
+const lock = computed(() => whole.value ?? listed);
+const holder = computed(() => lock.value.holders[0] ?? null);
+const heading = computed(() => t(lock.value.kind === 'queue' ? 'locks.detail.items' : groupOf(lock.value) === 'others' ? 'locks.detail.members' : 'locks.detail.queue'));
+const facts = computed(() => [
+  ...(lock.value.usualMs === null ? [] : [{ label: t('locks.detail.usually'), text: t('locks.detail.usual', { time: span(lock.value.usualMs) }) }]),
+  ...(lock.value.untilMs === null ? [] : [{ label: t('locks.detail.until'), text: dateTime(lock.value.untilMs) }]),
+  ...(lock.value.madeBy === null ? [] : [{ label: t('locks.detail.madeBy'), text: lock.value.madeBy }]),
+]);
+/** Only what one has, and others want, can be broken. */
+const canBreak = computed(() => access.value.canWrite && holder.value !== null && groupOf(lock.value) !== 'others');
+const consequence = computed(() => {
+  const [next] = lock.value.waiting;
+  const who = holder.value === null ? '' : nameOf(holder.value);
+  return next === undefined ? t('locks.detail.breakNone', { who }) : t('locks.detail.breakNext', { who, next: nameOf(next) });
+});
+
+const open = (path: string): void => workbench.openNode(connectionId, path);
+function breakIt(): void {
+  if (holder.value !== null) dialogs.open({ kind: 'deleteNode', connectionId, path: holder.value.node });
+}
+</script>
+
+<template>
+  <SideDetail :title="visible(lockName(listed.path, places))" :address="visible(listed.path)" @close="emit('close')">
+    <template #address><button type="button" class="link open" @click="open(listed.path)">{{ t('locks.detail.openNode') }}</button></template>
+    <DetailPart :title="heading"><QueueList :lock="lock" :now-ms="nowMs" @open="open" /></DetailPart>
+    <DetailPart v-if="facts.length > 0" :title="t('locks.detail.about')" :facts="facts" />
+    <DetailPart v-if="canBreak" :title="t('locks.detail.ifUrgent')">
+      <p class="consequence">{{ consequence }}</p>
+      <Button class="harmful" size="small" @click="breakIt">{{ t('locks.detail.break') }}</Button>
+    </DetailPart>
+  </SideDetail>
+</template>
+
+<style scoped>
+.open {
+  flex: none;
+}
+
+.consequence {
+  margin-bottom: var(--s-2);
+  color: var(--text-muted);
+}
+
+.harmful {
+  color: var(--danger);
+}
+</style>

@@ -1,0 +1,165 @@
+<script setup lang="ts">
+/** Who holds what, and who waits: findings first, then a table of locks, elections, queues and groups, one with its queue beside it. */
+import { computed, ref } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import { parentPath } from '../../../model/zpath.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useCoordinationStore, type Coordination, type Finding } from '../../stores/coordination.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import ErrorNote from '../base/ErrorNote.vue';
+import { whileOnScreen } from '../base/use-on-screen.ts';
+import { useSeconds } from '../base/use-seconds.ts';
+import { useNodeAccess } from '../node/use-node-access.ts';
+import TryButton from '../practice/TryButton.vue';
+import DataTable from '../view/DataTable.vue';
+import FilterField from '../view/FilterField.vue';
+import type { Column } from '../view/table-rows.ts';
+import ViewPage from '../view/ViewPage.vue';
+import CoordinationAbout from './CoordinationAbout.vue';
+import DeadlockDetail from './DeadlockDetail.vue';
+import FindingList from './FindingList.vue';
+import { concerns, findingsOf, groupOf, inUrgency, longestWaitMs, machineOf, matching, nameOf } from './lock-rows.ts';
+import LockDetail from './LockDetail.vue';
+import SearchDialog from './SearchDialog.vue';
+
+const { connectionId } = defineProps<{ connectionId: string }>();
+const { t, count } = useText();
+const { span, number } = useFormat();
+const store = useCoordinationStore();
+const workbench = useWorkbenchStore();
+const access = useNodeAccess(() => connectionId, () => '/');
+const nowMs = useSeconds();
+
+const typed = ref<string>('');
+const selected = ref<string | null>(null);
+/** The locks of a deadlock that is shown. */
+const ringPaths = ref<readonly string[]>([]);
+const searching = ref<boolean>(false);
+
+const facts = computed(() => store.of(connectionId));
+const places = computed(() => facts.value.report?.places ?? []);
+const findings = computed(() => (facts.value.report === null ? [] : findingsOf(facts.value.report, false)));
+const all = computed(() => (facts.value.report?.found ?? []).filter((one) => groupOf(one) !== null));
+const rows = computed(() => inUrgency(matching(all.value, typed.value), findings.value, facts.value.report?.atMs ?? 0));
+/** Gone with the deadlock itself. */
+const ring = computed(() => findings.value.find(({ code, paths }) => code === 'deadlock' && paths.some((path) => ringPaths.value.includes(path))));
+const shown = computed(() => all.value.find(({ path }) => path === selected.value));
+
+const title = computed(() => {
+  if (facts.value.report === null) return t('locks.title.reading');
+  if (all.value.length === 0) return t(facts.value.search === null ? 'locks.title.none' : 'locks.title.reading');
+  const locks = all.value.filter((one) => groupOf(one) === 'locks');
+  const held = count('locks.title.held', locks.filter(({ holdersTotal }) => holdersTotal > 0).length);
+  const waiting = locks.reduce((sum, { waitingTotal }) => sum + waitingTotal, 0);
+  return waiting === 0 ? held : count('locks.title.waits', waiting, { held });
+});
+
+const isGone = ({ holders }: Coordination): boolean => holders[0]?.connected === false;
+const isStuck = (one: Coordination): boolean => findings.value.some((each) => each.code === 'deadlock' && concerns(each, one));
+function holderText(one: Coordination): string {
+  const { kind, holders: [holder], holdersTotal, limit } = one;
+  if (kind === 'queue' && holdersTotal === 0) return '';
+  if (holder === undefined) return t('locks.free');
+  const who = visible(nameOf(holder));
+  if (isGone(one)) return t('locks.gone', { who });
+  if (isStuck(one)) return t('locks.deadlock', { who });
+  if (kind === 'semaphore' && limit !== null && limit > 1) return t('locks.taken', { n: number(holdersTotal), limit: number(limit) });
+  if (holdersTotal === 1) return who;
+  return count(holder.mode === 'read' ? 'locks.readers' : 'locks.members', holdersTotal);
+}
+function machineText({ holders }: Coordination): string {
+  const machines = new Set(holders.map(machineOf).filter((machine) => machine !== ''));
+  return machines.size > 1 ? count('locks.machines', machines.size) : ([...machines][0] ?? '');
+}
+const heldMs = ({ holders, kind }: Coordination): number => (holders[0]?.sinceMs == null || kind === 'queue' ? -1 : nowMs.value - holders[0].sinceMs);
+const spanText = (ms: number): string => (ms < 0 ? '' : span(ms));
+
+const columns = computed((): Column<Coordination>[] => [
+  { key: 'path', label: t('locks.column.path'), width: 'minmax(110px, 2fr)', mono: true, compare: (a, b) => (a.path < b.path ? -1 : 1) },
+  { key: 'kind', label: t('locks.column.kind'), width: '76px', spare: true, text: ({ kind }) => t(`locks.kind.${kind}`) },
+  { key: 'holder', label: t('locks.column.holder'), width: 'minmax(132px, 1.4fr)' },
+  { key: 'machine', label: t('locks.column.machine'), width: 'minmax(90px, 1fr)', mono: true, spare: true, text: machineText },
+  { key: 'held', label: t('locks.column.heldFor'), width: '80px', numeric: true, text: (one) => spanText(heldMs(one)), compare: (a, b) => heldMs(b) - heldMs(a) },
+  { key: 'waiting', label: t('locks.column.waiting'), width: '64px', numeric: true, text: ({ waitingTotal }) => (waitingTotal === 0 ? '' : number(waitingTotal)), compare: (a, b) => b.waitingTotal - a.waitingTotal },
+  { key: 'longest', label: t('locks.column.longest'), width: '80px', numeric: true, text: (one) => spanText(longestWaitMs(one, nowMs.value)), compare: (a, b) => longestWaitMs(b, nowMs.value) - longestWaitMs(a, nowMs.value) },
+]);
+const groupName = (one: Coordination): string => t(`locks.group.${groupOf(one) ?? 'others'}`);
+const parentOf = (path: string): string => {
+  const parent = parentPath(path) ?? '';
+  return visible(parent === '/' ? '/' : `${parent}/`);
+};
+
+function choose(path: string | null): void {
+  ringPaths.value = [];
+  selected.value = path;
+}
+/** To the lock that a finding is about, or to its node where it is none of the table. */
+function show(finding: Finding): void {
+  const about = all.value.find((one) => concerns(finding, one));
+  if (finding.code !== 'deadlock') choose(about?.path ?? null);
+  else {
+    selected.value = null;
+    ringPaths.value = finding.paths;
+  }
+  if (about === undefined && finding.subject.kind === 'node') workbench.openNode(connectionId, finding.subject.path);
+}
+
+whileOnScreen(() => store.look(connectionId), () => store.leave(connectionId));
+</script>
+
+<template>
+  <ViewPage :label="t('view.locks.name')" :title="title">
+    <template #tools>
+      <FilterField v-if="all.length > 0" v-model="typed" :label="t('locks.filter')" />
+      <TryButton :connection-id="connectionId" recipe="lock" />
+    </template>
+    <template #about><CoordinationAbout :connection-id="connectionId" @further="searching = true" /></template>
+
+    <ErrorNote v-if="facts.failure" :failure="facts.failure" :title="t('locks.failed')" />
+    <FindingList
+      v-if="findings.length > 0"
+      :connection-id="connectionId"
+      :findings="findings"
+      :places="places"
+      :now-ms="nowMs"
+      :can-write="access.canWrite"
+      @show="show"
+    />
+    <DataTable
+      v-if="all.length > 0"
+      :selected="selected"
+      :label="t('view.locks.name')"
+      :columns="columns"
+      :rows="rows"
+      :key-of="({ path }) => path"
+      :group-of="groupName"
+      @update:selected="choose"
+    >
+      <template #path="{ row }"><span class="parent">{{ parentOf(row.path) }}</span>{{ visible(row.path.slice(row.path.lastIndexOf('/') + 1)) }}</template>
+      <template #holder="{ row }"><span :class="{ wrong: isGone(row) || isStuck(row), free: row.holdersTotal === 0 }">{{ holderText(row) }}</span></template>
+    </DataTable>
+    <p v-else-if="facts.report && !facts.search" class="nothing">{{ t('locks.where') }}</p>
+
+    <template #detail>
+      <DeadlockDetail v-if="ring" :connection-id="connectionId" :finding="ring" :found="all" :places="places" @close="ringPaths = []" />
+      <LockDetail v-else-if="shown" :key="shown.path" :connection-id="connectionId" :listed="shown" :places="places" :now-ms="nowMs" @close="selected = null" />
+      <SearchDialog v-if="searching" :connection-id="connectionId" @close="searching = false" />
+    </template>
+  </ViewPage>
+</template>
+
+<style scoped>
+.nothing {
+  color: var(--text-muted);
+}
+
+.parent,
+.free {
+  color: var(--text-faint);
+}
+
+.wrong {
+  color: var(--danger);
+}
+</style>

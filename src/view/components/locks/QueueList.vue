@@ -1,0 +1,111 @@
+<script setup lang="ts">
+/** One lock as a line of people: who has it on top, then those who wait, in their order. */
+import { Lock } from '@lucide/vue';
+import { visible } from '../../../model/visible-text.ts';
+import { formatId } from '../../../model/zxid.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import type { Coordination, Participant } from '../../stores/coordination.ts';
+import { groupOf, nameOf } from './lock-rows.ts';
+
+const { lock, nowMs } = defineProps<{ lock: Coordination; nowMs: number }>();
+const emit = defineEmits<{ open: [path: string] }>();
+const { t, count } = useText();
+const { span } = useFormat();
+
+const since = ({ sinceMs }: Participant): string => (sinceMs === null ? t('common.unknown') : span(nowMs - sinceMs));
+const left = ({ expiresAtMs }: Participant): string | null => (expiresAtMs === null ? null : span(expiresAtMs - nowMs));
+/** What stands under a name. */
+const whereOf = ({ address, session }: Participant): string => [address, session === null ? null : formatId(session)].filter((part) => part !== null).join(' · ');
+
+function sayingOf(one: Participant, at: number, holds: boolean): string {
+  const params = { who: visible(nameOf(one)), time: since(one) };
+  if (!holds) return t(at === 0 ? 'locks.detail.next' : 'locks.detail.waits', params);
+  return t(groupOf(lock) === 'others' ? 'locks.detail.member' : lock.kind === 'election' ? 'locks.detail.leads' : 'locks.detail.holds', params);
+}
+</script>
+
+<template>
+  <ol class="queue">
+    <li v-for="(one, at) in [...lock.holders, ...lock.waiting]" :key="one.node" :class="{ holds: at < lock.holders.length }">
+      <span class="mark numeric"><Lock v-if="at < lock.holders.length" :size="11" aria-hidden="true" /><template v-else>{{ at - lock.holders.length + 1 }}</template></span>
+      <div class="says">
+        <button type="button" class="name" :title="visible(one.node)" @click="emit('open', one.node)">{{ sayingOf(one, at - (at < lock.holders.length ? 0 : lock.holders.length), at < lock.holders.length) }}</button>
+        <p class="mono where">{{ whereOf(one) }}</p>
+        <p v-if="one.connected === false" class="gone"><span>{{ t('locks.detail.noConnection') }}</span><strong v-if="left(one)">{{ t('locks.detail.endsIn', { time: left(one) ?? '' }) }}</strong></p>
+        <p v-else-if="one.lasting && lock.kind !== 'queue' && lock.kind !== 'lease'" class="gone">{{ t('locks.detail.lasting') }}</p>
+      </div>
+    </li>
+  </ol>
+  <p v-if="lock.waitingTotal > lock.waiting.length" class="more">{{ count('locks.detail.moreWait', lock.waitingTotal - lock.waiting.length) }}</p>
+</template>
+
+<style scoped>
+li {
+  position: relative;
+  display: flex;
+  gap: var(--s-2);
+  padding-bottom: var(--s-3);
+}
+
+li:not(:last-child)::before {
+  position: absolute;
+  top: 18px;
+  bottom: 0;
+  left: 8px;
+  border-inline-start: 1px solid var(--line-strong);
+  content: "";
+}
+
+.mark {
+  display: flex;
+  flex: none;
+  align-items: center;
+  justify-content: center;
+  width: 17px;
+  height: 17px;
+  border: 1px solid var(--line-strong);
+  border-radius: 50%;
+  font-size: var(--text-xs);
+}
+
+.holds .mark {
+  border-color: var(--accent);
+  background: var(--accent);
+  color: var(--text-on-accent);
+}
+
+.says {
+  flex: 1;
+  min-width: 0;
+}
+
+.name {
+  text-align: start;
+  overflow-wrap: anywhere;
+}
+
+.name:hover {
+  text-decoration: underline;
+}
+
+.holds .name {
+  font-weight: var(--weight-strong);
+}
+
+.where {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+.gone {
+  display: flex;
+  justify-content: space-between;
+  color: var(--danger);
+  font-size: var(--text-sm);
+}
+
+.more {
+  color: var(--text-muted);
+}
+</style>

@@ -1,0 +1,66 @@
+<script setup lang="ts">
+/** Before everything below a path is gone through: which path, how many nodes that are, and how fast. */
+import { computed, ref, watch } from 'vue';
+import { readVisible } from '../../../model/visible-text.ts';
+import { pathProblem } from '../../../model/zpath.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useCoordinationStore } from '../../stores/coordination.ts';
+import Button from '../base/Button.vue';
+import Dialog from '../base/Dialog.vue';
+import TextField from '../base/TextField.vue';
+
+const ASK_AFTER_MS = 300;
+
+const { connectionId } = defineProps<{ connectionId: string }>();
+const emit = defineEmits<{ close: [] }>();
+const { t, count } = useText();
+const store = useCoordinationStore();
+const open = computed({ get: () => true, set: (next) => next || emit('close') });
+
+const typed = ref<string>('/');
+const rate = ref<string>('');
+const path = computed(() => readVisible(typed.value.trim()));
+const isPath = computed(() => pathProblem(path.value) === null);
+/** Undefined while it is asked. */
+const nodes = ref<number | null | undefined>(undefined);
+const cost = computed(() => (nodes.value === undefined ? '' : nodes.value === null ? t('locks.search.costUnknown') : count('locks.search.cost', nodes.value)));
+
+watch(path, (wanted, _before, onCleanup) => {
+  nodes.value = undefined;
+  if (!isPath.value) return;
+  const timer = setTimeout(() => {
+    void store.costOf(connectionId, wanted).catch(() => null).then((answer) => {
+      if (path.value === wanted) nodes.value = answer;
+    });
+  }, ASK_AFTER_MS);
+  onCleanup(() => clearTimeout(timer));
+}, { immediate: true });
+
+function start(): void {
+  if (!isPath.value) return;
+  const perSecond = Number(rate.value);
+  void store.search(connectionId, path.value, perSecond > 0 ? perSecond : null);
+  emit('close');
+}
+</script>
+
+<template>
+  <Dialog v-model:open="open" :title="t('locks.search.title')" :width="460">
+    <form class="form" @submit.prevent="start">
+      <TextField v-model="typed" :label="t('locks.search.path')" mono :hint="cost" />
+      <TextField v-model="rate" :label="t('locks.search.rate')" type="number" :hint="t('locks.search.rateHint')" />
+    </form>
+    <template #footer>
+      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
+      <Button variant="primary" :disabled="!isPath" @click="start">{{ t('locks.search.start') }}</Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+.form {
+  display: flex;
+  flex-direction: column;
+  gap: var(--s-3);
+}
+</style>

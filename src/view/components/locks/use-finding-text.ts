@@ -1,0 +1,43 @@
+/** Findings about locks and services in words. */
+
+import { visible } from '../../../model/visible-text.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText, type TextParams } from '../../i18n/use-text.ts';
+import type { Finding } from '../../stores/coordination.ts';
+import { lockName } from './lock-rows.ts';
+
+export interface FindingWords {
+  readonly title: string;
+  readonly text: string;
+}
+
+/** @returns what a finding says now: ends are counted down */
+export function useFindingText(): (finding: Finding, places: readonly string[], nowMs: number) => FindingWords {
+  const { any, t, count } = useText();
+  const { span } = useFormat();
+  const wordsOf = (facts: Finding['facts']): TextParams => {
+    const spans = Object.entries(facts).filter(([name]) => name.endsWith('Ms') && !name.endsWith('AtMs'));
+    return { ...facts, ...Object.fromEntries(spans.map(([name, ms]) => [name.slice(0, -2), span(Number(ms))])) };
+  };
+  return ({ code, subject, facts }, places, nowMs) => {
+    const node = subject.kind === 'node' ? subject.path : '';
+    const path = String(facts['path'] ?? node);
+    const params = { ...wordsOf(facts), path, name: visible(lockName(path, places)), node: visible(node) };
+    switch (code) {
+      case 'holderGone': {
+        const endsAtMs = facts['expiresAtMs'];
+        const key = endsAtMs === undefined ? 'unknown' : facts['next'] === undefined ? 'ends' : 'next';
+        const time = span(Number(endsAtMs ?? 0) - nowMs);
+        return { title: t('finding.holderGone.title', params), text: t(`finding.holderGone.${key}`, { ...params, time }) };
+      }
+      case 'deadlock': {
+        const clients = Number(facts['clients'] ?? 2);
+        return { title: clients > 2 ? count('finding.deadlock.more', clients) : t('finding.deadlock.title', params), text: t('finding.deadlock.text') };
+      }
+      case 'emptyFolders':
+        return { title: count('finding.emptyFolders.title', Number(facts['count'] ?? 0), params), text: t('finding.emptyFolders.text') };
+      default:
+        return { title: any(`finding.${code}.title`, params) ?? code, text: any(`finding.${code}.text`, params) ?? '' };
+    }
+  };
+}

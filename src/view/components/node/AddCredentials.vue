@@ -1,0 +1,115 @@
+<script setup lang="ts">
+/** A button, for wherever a node is locked, that asks for credentials and tells when the session has them. */
+import { KeyRound } from '@lucide/vue';
+import { computed, reactive, ref, shallowRef, watch } from 'vue';
+import type { Failure } from '../../../contract/shapes.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { failureOf } from '../../stores/backend.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import { useCredentialsStore } from '../../stores/credentials.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import Button from '../base/Button.vue';
+import Checkbox from '../base/Checkbox.vue';
+import Dialog from '../base/Dialog.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import Select from '../base/Select.vue';
+import TextField from '../base/TextField.vue';
+import SecretPlace from '../keeping/SecretPlace.vue';
+
+const { connectionId, path, small = false, primary = false } = defineProps<{
+  connectionId: string;
+  path: string;
+  small?: boolean | undefined;
+  primary?: boolean | undefined;
+}>();
+const emit = defineEmits<{ added: [] }>();
+const { t } = useText();
+const connections = useConnectionsStore();
+const credentials = useCredentialsStore();
+const toasts = useToastsStore();
+
+const open = ref<boolean>(false);
+const form = reactive({ kind: 'digest' as 'digest' | 'other', scheme: '', user: '', secret: '', keep: false });
+const busy = ref<boolean>(false);
+const failure = shallowRef<Failure | null>(null);
+/** They were taken, and the node is as locked as before. */
+const still = ref<boolean>(false);
+const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
+const isDigest = computed(() => form.kind === 'digest');
+const userProblem = computed(() => (form.user.includes(':') ? t('connection.problem.colon') : undefined));
+const ready = computed(() => form.secret !== '' && (isDigest.value ? form.user !== '' && userProblem.value === undefined : form.scheme.trim() !== ''));
+const kinds = computed(() => [
+  { value: 'digest' as const, label: 'digest' },
+  { value: 'other' as const, label: t('connection.otherScheme') },
+]);
+
+watch(open, () => {
+  Object.assign(form, { user: '', secret: '', keep: false });
+  failure.value = null;
+  still.value = false;
+});
+
+async function add(): Promise<void> {
+  if (!ready.value || busy.value) return;
+  busy.value = true;
+  failure.value = null;
+  still.value = false;
+  const given = { scheme: isDigest.value ? 'digest' : form.scheme.trim(), user: isDigest.value ? form.user : '', secret: form.secret };
+  try {
+    still.value = !(await credentials.add(connectionId, path, given));
+    if (still.value) return;
+    if (form.keep) await credentials.keep(connectionId, given).catch((thrown: unknown) => toasts.fail(t('login.notKept'), thrown));
+    open.value = false;
+    emit('added');
+  } catch (thrown) {
+    failure.value = failureOf(thrown);
+  } finally {
+    busy.value = false;
+  }
+}
+</script>
+
+<template>
+  <Button :size="small ? 'small' : undefined" :variant="primary ? 'primary' : undefined" :icon="KeyRound" @click="open = true">{{ t('login.offer') }}</Button>
+  <Dialog v-model:open="open" :title="t('login.title')" :description="t('login.text', { name })" :width="420">
+    <form class="form" @submit.prevent="add">
+      <div class="who">
+        <Select v-model="form.kind" :label="t('connection.scheme')" :options="kinds" />
+        <TextField v-if="isDigest" v-model="form.user" mono :label="t('connection.user')" :problem="userProblem" />
+        <TextField v-else v-model="form.scheme" mono :label="t('connection.schemeName')" />
+      </div>
+      <TextField v-model="form.secret" type="password" :label="t(isDigest ? 'connection.password' : 'connection.authText')" />
+      <Checkbox v-model="form.keep" :label="t('login.keep')" />
+      <SecretPlace v-if="form.keep" />
+      <p v-if="still" class="still" role="alert">{{ t('login.still', { path }) }}</p>
+      <ErrorNote v-if="failure" :failure="failure" :title="t('login.failed')" />
+      <button type="submit" hidden />
+    </form>
+    <template #footer>
+      <Button @click="open = false">{{ t('common.cancel') }}</Button>
+      <Button variant="primary" :busy="busy" :disabled="!ready" @click="add">{{ t('login.add') }}</Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+.form {
+  display: flex;
+  flex-direction: column;
+  gap: var(--s-3);
+}
+
+.who {
+  display: grid;
+  grid-template-columns: 112px minmax(0, 1fr);
+  gap: var(--s-2);
+  align-items: start;
+}
+
+.still {
+  padding: var(--s-2) var(--s-3);
+  border-radius: var(--radius-m);
+  background: var(--warning-soft);
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,338 @@
+<script setup lang="ts">
+/**
+ * The children of a node as a table: what each holds in a line, how large, when changed. A click opens one; with a key
+ * held, or on its box, it chooses rows to do something to all of them.
+ */
+import { ArrowDown, ArrowUp, Lock, Zap } from '@lucide/vue';
+import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { joinPath } from '../../../model/zpath.ts';
+import { visible } from '../../../model/visible-text.ts';
+import { canDo, type NodeCommandId } from '../../base/commands.ts';
+import { commandFor } from '../../base/key-bindings.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useAppStore } from '../../stores/app.ts';
+import { SORTED_MAX, SORTINGS, useChildrenTable, type Brief, type Sorting } from '../../stores/children.ts';
+import { isMac } from '../../stores/commands.ts';
+import { useTreeStore } from '../../stores/tree.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Button from '../base/Button.vue';
+import EmptyState from '../base/EmptyState.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import RowList from '../base/RowList.vue';
+import Spinner from '../base/Spinner.vue';
+import TextField from '../base/TextField.vue';
+import { useOnScreen } from '../base/use-on-screen.ts';
+import ChoiceBox from '../view/ChoiceBox.vue';
+import ChosenBar from '../view/ChosenBar.vue';
+import { useChosenChildren } from './use-chosen-children.ts';
+import { useManyCommands } from './use-many-commands.ts';
+import { useNodeAccess } from './use-node-access.ts';
+import { NODE_COMMANDS, useNodeCommands } from './use-node-commands.ts';
+
+const ROW_PX = 30;
+/** Those whose keys work on a row; the others are the tree's, or the open node's. */
+const OF_ROWS: readonly NodeCommandId[] = ['renameNode', 'deleteNode'];
+
+const { connectionId, path, refreshed = 0 } = defineProps<{
+  connectionId: string;
+  path: string;
+  /** Grows whenever somebody asks to read again. */
+  refreshed?: number | undefined;
+}>();
+const { t, count } = useText();
+const { bytes, shortTime, dateTime, number } = useFormat();
+const app = useAppStore();
+const tree = useTreeStore();
+const workbench = useWorkbenchStore();
+const table = useChildrenTable(connectionId, path, useOnScreen());
+const { order, filter, failure, isWide } = table;
+const active = ref<number>(-1);
+const list = useTemplateRef<{ scrollTo: (offset: number) => void }>('list');
+
+const names = computed(() => table.names.value ?? []);
+const chosen = useChosenChildren(names, active);
+const access = useNodeAccess(() => connectionId, () => path);
+const nodeCommands = useNodeCommands();
+const manyCommands = useManyCommands();
+const forChosen = computed(() => manyCommands(connectionId, chosen.names.value.map((name) => joinPath(path, name)), access.value.readOnly));
+/** The first and the last row on screen; others may come to stand there. */
+const range = shallowRef<readonly [number, number]>([0, -1]);
+watch([names, range], () => table.show(names.value.slice(range.value[0], range.value[1] + 1)));
+const sortable = computed(() => table.count.value <= SORTED_MAX);
+
+function sort(by: Sorting): void {
+  // The largest and the newest are what is looked for.
+  const descending = order.value.by === by ? !order.value.descending : by !== 'name';
+  order.value = { by, descending };
+  if (by !== 'name') table.show(names.value);
+  list.value?.scrollTo(0);
+}
+
+const sorted = (by: Sorting): 'ascending' | 'descending' | undefined =>
+  (order.value.by === by ? (order.value.descending ? 'descending' : 'ascending') : undefined);
+
+function valueOf(brief: Brief | undefined): string {
+  const { value, stat } = brief ?? {};
+  if (value === undefined) return '';
+  if (value.kind === 'none') return (stat?.numChildren ?? 0) > 0 ? count('node.children.wide', stat?.numChildren ?? 0) : '';
+  return value.kind === 'text' ? visible(value.text) : t(`node.children.${value.kind}`);
+}
+
+function open(name: string | undefined, keep: boolean): void {
+  if (name === undefined) return;
+  workbench.openNode(connectionId, joinPath(path, name), keep);
+  void tree.of(connectionId).reveal(joinPath(path, name));
+}
+
+function onClick(name: string, event: MouseEvent): void {
+  if (!chosen.click(name, event)) open(name, false);
+}
+
+/** Commands of a node mean the chosen ones, else the one that the keyboard is on. */
+function onCommand(event: KeyboardEvent): boolean {
+  const command = commandFor(event, isMac, ['tree', 'global']);
+  const many = forChosen.value.find(({ id }) => id === command);
+  if (chosen.names.value.length > 0 && many !== undefined) {
+    if (many.disabled !== true) many.run();
+    return true;
+  }
+  const [only, second] = chosen.names.value;
+  if (second !== undefined) return false;
+  const name = only ?? names.value[active.value];
+  const id = NODE_COMMANDS.find((each) => each === command);
+  if (name === undefined || id === undefined || !OF_ROWS.includes(id)) return false;
+  const node = { connectionId, path: joinPath(path, name) };
+  if (canDo(id, { path: node.path, readOnly: access.value.readOnly }) && access.value.can.write) nodeCommands.run(id, node);
+  return true;
+}
+
+function onKey(event: KeyboardEvent): void {
+  if (event.key === 'Enter') open(names.value[active.value], true);
+  else if (!chosen.key(event) && !onCommand(event)) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
+watch(() => refreshed, () => void table.list(table.names.value !== null));
+</script>
+
+<template>
+  <div class="children">
+    <div class="bar">
+      <TextField v-model="filter" class="filter" type="search" hide-label :label="t('node.children.filter')" :placeholder="t('node.children.filter')" />
+      <span v-if="filter" class="found numeric">{{ count('node.children.found', names.length) }}</span>
+    </div>
+    <ErrorNote v-if="failure" compact :failure="failure" :title="t('node.children.failed')"><Button size="small" @click="table.list()">{{ t('common.retry') }}</Button></ErrorNote>
+    <EmptyState v-if="isWide && table.names.value === null" :title="count('node.children.wide', table.count.value)">
+      <Button @click="table.list(true)">{{ t('node.children.listAll') }}</Button>
+    </EmptyState>
+    <template v-else-if="table.names.value">
+      <div class="head row">
+        <button
+          type="button"
+          class="choose"
+          role="checkbox"
+          :aria-checked="chosen.state.value === 'some' ? 'mixed' : chosen.state.value === 'all'"
+          :aria-label="t('common.chooseAll')"
+          :disabled="names.length === 0"
+          @click="chosen.toggleAll()"
+        >
+          <ChoiceBox :state="chosen.state.value" />
+        </button>
+        <button
+          v-for="by in SORTINGS"
+          :key="by"
+          type="button"
+          :class="by"
+          :aria-pressed="order.by === by"
+          :disabled="by !== 'name' && !sortable"
+          :title="by !== 'name' && !sortable ? t('node.children.notSortable', { most: number(SORTED_MAX) }) : undefined"
+          @click="sort(by)"
+        >
+          {{ t(`node.children.${by}`) }}<component :is="sorted(by) === 'descending' ? ArrowDown : ArrowUp" v-if="sorted(by)" :size="12" aria-hidden="true" />
+        </button>
+        <span class="value">{{ t('node.children.value') }}</span>
+      </div>
+      <RowList
+        ref="list"
+        v-slot="{ item }"
+        class="list"
+        role="listbox"
+        aria-multiselectable="true"
+        :label="t('node.children.label', { path })"
+        :count="names.length"
+        :row-px="ROW_PX"
+        :item-of="(at: number) => names[at] ?? ''"
+        :active="active"
+        :attributes="(name: string) => ({ 'aria-selected': chosen.has(name) })"
+        @activate="active = $event"
+        @click="(name: string, _at: number, event: MouseEvent) => onClick(name, event)"
+        @dblclick="(name: string) => open(name, true)"
+        @shown="(first: number, last: number) => (range = [first, last])"
+        @keydown="onKey"
+      >
+        <span class="row">
+          <span class="choose" @click.stop="chosen.toggle(item)" @dblclick.stop><ChoiceBox :state="chosen.has(item) ? 'all' : 'none'" /></span>
+          <span class="name mono truncate" :title="visible(item)">
+            {{ visible(item) }}
+            <Zap v-if="(table.briefOf(item)?.stat?.ephemeralOwner ?? 0n) !== 0n" class="sign" :size="12" role="img" :aria-label="t('node.delete.ephemeral')" />
+            <Lock v-if="table.briefOf(item)?.locked" class="sign" :size="12" aria-hidden="true" />
+          </span>
+          <span class="value mono truncate" :class="table.briefOf(item)?.value.kind">{{ valueOf(table.briefOf(item)) }}</span>
+          <span class="size numeric">{{ table.briefOf(item)?.stat?.dataLength ? bytes(table.briefOf(item)?.stat?.dataLength ?? 0) : '' }}</span>
+          <span class="changed numeric" :title="table.briefOf(item)?.stat ? dateTime(Number(table.briefOf(item)?.stat?.mtime)) : undefined">
+            {{ table.briefOf(item)?.stat ? shortTime(Number(table.briefOf(item)?.stat?.mtime), app.nowMs) : '' }}
+          </span>
+        </span>
+      </RowList>
+      <ChosenBar v-if="chosen.names.value.length > 0" :count="chosen.names.value.length" :items="forChosen" @clear="chosen.clear()" />
+    </template>
+    <EmptyState v-else-if="!failure" :title="t('node.reading')"><Spinner /></EmptyState>
+  </div>
+</template>
+
+<style scoped>
+.children {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+  min-height: 0;
+  container-type: inline-size;
+}
+
+.bar {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: var(--s-3);
+  padding: var(--s-2) var(--s-4);
+}
+
+.filter {
+  width: 240px;
+}
+
+.found {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+.row {
+  display: grid;
+  grid-template-columns: 14px minmax(110px, 3fr) minmax(0, 5fr) 72px 104px;
+  gap: var(--s-3);
+  align-items: center;
+  width: 100%;
+  height: 100%;
+  padding: 0 var(--s-4);
+  border-bottom: 1px solid var(--line);
+}
+
+.head {
+  flex: none;
+  /* As wide as the rows, beside their scroll bar. */
+  overflow: hidden;
+  scrollbar-gutter: stable;
+  height: 26px;
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+  font-weight: var(--weight-medium);
+}
+
+.head > * {
+  display: flex;
+  grid-row: 1;
+  align-items: center;
+  gap: 3px;
+}
+
+.choose {
+  display: flex;
+  grid-column: 1;
+  align-items: center;
+  height: 100%;
+  /* Easier to hit than it is large. */
+  margin-inline: calc(-1 * var(--s-3));
+  padding-inline: var(--s-3);
+}
+
+.name {
+  grid-column: 2;
+}
+
+.value {
+  grid-column: 3;
+}
+
+.size {
+  grid-column: 4;
+}
+
+.changed {
+  grid-column: 5;
+}
+
+/* As beside them. */
+.row .numeric {
+  font-size: var(--text-sm);
+}
+
+.size,
+.changed {
+  justify-content: end;
+  text-align: end;
+}
+
+.head button:hover:enabled {
+  color: var(--text);
+}
+
+.list {
+  flex: 1;
+  min-height: 0;
+  scrollbar-gutter: stable;
+}
+
+.list:focus-visible {
+  outline: none;
+}
+
+.list:focus :deep(.active) {
+  outline: 1px solid var(--focus);
+  outline-offset: -1px;
+}
+
+.value,
+.size,
+.changed {
+  color: var(--text-muted);
+}
+
+/* Not what the node holds, but what it is. */
+.none,
+.long,
+.binary,
+.denied {
+  color: var(--text-faint);
+  font-family: var(--font-ui);
+}
+
+.sign {
+  display: inline-block;
+  margin-inline-start: 4px;
+  color: var(--text-faint);
+  vertical-align: -1px;
+}
+
+@container (max-width: 520px) {
+  .row {
+    grid-template-columns: 14px minmax(110px, 1fr) minmax(0, 1fr);
+  }
+
+  .size,
+  .changed {
+    display: none;
+  }
+}
+</style>

@@ -1,0 +1,53 @@
+<script setup lang="ts">
+/** Which version of a node is shown, when it was read, and from where. */
+import { Unplug } from '@lucide/vue';
+import { computed } from 'vue';
+import type { NodeValue } from '../../../contract/nodes.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import type { NodeAccess } from './use-node-access.ts';
+
+const { connectionId, value, access } = defineProps<{ connectionId: string; value: NodeValue; access: NodeAccess }>();
+const { t } = useText();
+const { time, dateTime } = useFormat();
+const connections = useConnectionsStore();
+
+const text = computed(() => {
+  const { stat, read, newest } = value;
+  const { source } = connections.byId.get(connectionId) ?? {};
+  if (source !== undefined) return fileText(source.atMs);
+  const params = { version: stat.version, time: time(read.atMs), server: read.server };
+  if (!access.connected) return t('node.staleInfo', params);
+  return t(newest === true ? 'node.newestInfo' : 'node.readInfo', params);
+});
+
+function fileText(atMs: number | null): string {
+  const file = value.read.server;
+  if (value.noStat === true || atMs === null) return t('file.readInfoForeign', { file });
+  return t('file.readInfo', { version: value.stat.version, time: dateTime(Number(value.stat.mtime)), file });
+}
+</script>
+
+<template>
+  <span class="read-info" :class="{ old: !access.connected }">
+    <Unplug v-if="!access.connected" :size="12" aria-hidden="true" />
+    <span class="numeric truncate selectable" :title="text">{{ text }}</span>
+  </span>
+</template>
+
+<style scoped>
+.read-info {
+  display: flex;
+  flex: 0 1 auto;
+  align-items: center;
+  gap: 4px;
+  min-width: 0;
+  color: var(--text-muted);
+  font-size: var(--text-xs);
+}
+
+.old {
+  color: var(--warning);
+}
+</style>

@@ -1,0 +1,133 @@
+<script setup lang="ts">
+/**
+ * What a save is about to change, asked on production before it is written: Enter saves, Escape goes back to the edit.
+ * Nothing is sent from here, so a save carries the version that it would carry without the question.
+ */
+import { computed, defineAsyncComponent, shallowRef } from 'vue';
+import { lineMeasures } from '../../editor/value/text-form.ts';
+import { valueDifference, type UnseenChange } from '../../editor/value/value-difference.ts';
+import { languageOf } from '../../editor/value/view-mode.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import Button from '../base/Button.vue';
+import Dialog from '../base/Dialog.vue';
+
+const MonacoDiff = defineAsyncComponent(() => import('../../editor/MonacoDiff.vue'));
+
+const { before, after } = defineProps<{
+  title: string;
+  connectionName: string;
+  before: Uint8Array | null;
+  after: Uint8Array | null;
+  beforeLabel: string;
+  afterLabel: string;
+  /** What is wrong with it, if anything is: it can be saved all the same. */
+  problem?: string | undefined;
+}>();
+const emit = defineEmits<{ save: []; back: [] }>();
+const { t } = useText();
+const { number } = useFormat();
+const LINE_PX = 20;
+/** The labels, the space around the text, and a scroll bar. */
+const AROUND_PX = 56;
+const open = computed({ get: () => true, set: (next) => next || emit('back') });
+
+/** As they are when it is asked: nothing moves under the eyes of who decides. */
+const difference = shallowRef(valueDifference(before, after));
+
+/** As high as its lines, where they fit. */
+const height = computed(() => {
+  const found = difference.value;
+  const lines = found.kind === 'text' ? Math.max(lineMeasures(found.before).lines, lineMeasures(found.after).lines) : 0;
+  return `min(${lines * LINE_PX + AROUND_PX}px, 48vh)`;
+});
+
+function wordsOf({ lineEnding, bom }: UnseenChange): string[] {
+  const name = (ending: 'none' | 'lf' | 'crlf' | 'cr' | 'mixed'): string => t(`node.data.lineEndings.${ending}`);
+  return [
+    ...(lineEnding === null ? [] : [t('review.lineEnding', { from: name(lineEnding.from), to: name(lineEnding.to) })]),
+    ...(bom === null ? [] : [t(`review.bom.${bom}`)]),
+  ];
+}
+
+const notes = computed<readonly string[]>(() => {
+  const found = difference.value;
+  if (found.kind === 'none') return [t(after === null ? 'review.nothing.toNull' : 'review.nothing.toEmpty')];
+  if (found.kind === 'place') return [t('review.place', { at: number(found.at) })];
+  const laidOut = found.kind === 'text' && found.laidOut;
+  return [...(found.kind === 'form' ? [t('review.sameText')] : []), ...wordsOf(found.unseen), ...(laidOut ? [t('review.laidOut')] : [])];
+});
+</script>
+
+<template>
+  <Dialog v-model:open="open" persistent :width="difference.kind === 'text' ? 960 : 640" :title="title" :description="t('review.text', { connection: connectionName })">
+    <!-- There is nothing to type here: Enter means the same wherever the focus is in the difference. -->
+    <div v-if="difference.kind === 'text'" class="frame" :style="{ height }" @keydown.enter.capture.prevent.stop="emit('save')">
+      <MonacoDiff
+        class="diff"
+        read-only
+        :original="difference.before"
+        :modified="difference.after"
+        :language="languageOf(difference.language)"
+        :original-label="beforeLabel"
+        :modified-label="afterLabel"
+      />
+    </div>
+    <dl v-else class="sides">
+      <template v-for="side in (['before', 'after'] as const)" :key="side">
+        <dt>{{ side === 'before' ? beforeLabel : afterLabel }}</dt>
+        <dd v-if="difference.kind === 'place'"><pre class="mono selectable">{{ difference[side] || t('review.ends') }}</pre></dd>
+      </template>
+    </dl>
+    <p v-if="problem" class="problem" role="alert">{{ t('review.problem', { problem }) }}</p>
+    <p v-for="note in notes" :key="note" class="note">{{ note }}</p>
+    <template #footer>
+      <span class="keys">{{ t('review.keys') }}</span>
+      <Button @click="emit('back')">{{ t('review.back') }}</Button>
+      <Button data-first variant="primary" @click="emit('save')">{{ t('review.save') }}</Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+.problem {
+  margin-top: var(--s-2);
+  color: var(--warning);
+  font-weight: var(--weight-medium);
+}
+
+.frame {
+  overflow: hidden;
+  border: 1px solid var(--line);
+  border-radius: var(--radius-m);
+}
+
+.diff {
+  height: 100%;
+}
+
+dt {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+dd {
+  margin: var(--s-1) 0 var(--s-3);
+  padding: var(--s-2);
+  overflow: auto;
+  border: 1px solid var(--line);
+  border-radius: var(--radius-m);
+  background: var(--bg-sunken);
+  font-size: var(--text-sm);
+}
+
+.note {
+  margin-top: var(--s-2);
+}
+
+.keys {
+  flex: 1;
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+</style>

@@ -1,0 +1,45 @@
+/**
+ * What can be done to several nodes at once, wherever they are chosen: those commands of one node (use-node-commands.ts)
+ * that many can be given to. Each is one act, with one undo.
+ */
+
+import { canDo, commandRow, isForStill, type NodeCommandId } from '../../base/commands.ts';
+import { together } from '../../base/together.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { abilitiesOf, useConnectionsStore } from '../../stores/connections.ts';
+import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import type { MenuAction } from '../base/menu-item.ts';
+
+/** In the order of their bar. */
+const FOR_MANY = ['copyPath', 'exportNode', 'copyNode', 'deleteNode'] as const satisfies readonly NodeCommandId[];
+
+/** @returns the commands for nodes of one connection; `paths`: without the root, none below another */
+export function useManyCommands(): (connectionId: string, paths: readonly string[], readOnly: boolean) => MenuAction[] {
+  const { t, any } = useText();
+  const connections = useConnectionsStore();
+  const dialogs = useDialogsStore();
+  const toasts = useToastsStore();
+
+  async function copy(paths: readonly string[]): Promise<void> {
+    await navigator.clipboard.writeText(paths.join('\n'));
+    toasts.say(t('common.copied'));
+  }
+  const transfer = (what: 'export' | 'copy') => (connectionId: string, paths: readonly string[]): void =>
+    dialogs.open({ kind: 'transfer', what, connectionId, ...together(paths) });
+  const does: Readonly<Record<(typeof FOR_MANY)[number], (connectionId: string, paths: readonly string[]) => void>> = {
+    copyPath: (_connectionId, paths) => void copy(paths),
+    exportNode: transfer('export'),
+    copyNode: transfer('copy'),
+    deleteNode: (connectionId, paths) => dialogs.open({ kind: 'deleteNode', connectionId, ...together(paths) }),
+  };
+
+  return (connectionId, paths, readOnly) => {
+    const changes = abilitiesOf(connections.byId.get(connectionId)).write;
+    return FOR_MANY.filter((id) => changes || isForStill(id)).map((id) => {
+      const { icon, danger } = commandRow(id) ?? {};
+      const label = any(`tree.many.${id}`) ?? any(`tree.menu.${id}`) ?? t(`command.${id}`);
+      return { id, icon, danger, label, disabled: !canDo(id, { path: paths[0] ?? null, readOnly }), run: () => does[id](connectionId, paths) };
+    });
+  };
+}

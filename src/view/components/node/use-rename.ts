@@ -1,0 +1,52 @@
+/** A node gets another name: its tab, the tree and an undo go with it. */
+
+import { isWithin, nodeName, parentPath } from '../../../model/zpath.ts';
+import { isView } from '../../base/tab-set.ts';
+import type { ViewName } from '../../i18n/command-name.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useNodeJobsStore } from '../../stores/node-jobs.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import { useTreeStore } from '../../stores/tree.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+
+/** @returns renames in one transaction; `to` is the whole new path. @throws ApiError */
+export function useRename(): (connectionId: string, path: string, to: string) => Promise<void> {
+  const { t } = useText();
+  const jobs = useNodeJobsStore();
+  const toasts = useToastsStore();
+  const tree = useTreeStore();
+  const workbench = useWorkbenchStore();
+
+  /** What was open of the old name is open of the new one. */
+  function follow(connectionId: string, path: string, to: string): void {
+    const renamed = (old: string): string => to + old.slice(path.length);
+    const active = workbench.activeTab(connectionId);
+    const moved = workbench.tabsOf(connectionId).filter((tab) => !isView(tab.path) && isWithin(tab.path, path) && !tab.dirty);
+    for (const tab of moved) {
+      workbench.openNode(connectionId, renamed(tab.path), !tab.preview);
+      workbench.closeTab(connectionId, tab.path);
+    }
+    if (moved.length === 0 || active === null) return;
+    if (isView(active)) workbench.openView(connectionId, active as ViewName);
+    else workbench.openNode(connectionId, moved.some((tab) => tab.path === active) ? renamed(active) : active);
+  }
+
+  async function undo(connectionId: string, path: string, to: string): Promise<void> {
+    try {
+      await rename(connectionId, to, path, false);
+    } catch (thrown) {
+      toasts.fail(t('rename.failed'), thrown, connectionId);
+    }
+  }
+
+  async function rename(connectionId: string, path: string, to: string, undoable: boolean): Promise<void> {
+    await jobs.rename(connectionId, path, to);
+    follow(connectionId, path, to);
+    tree.nodeChanged(connectionId, to);
+    void tree.of(connectionId).list(parentPath(to) ?? '/').then(() => tree.of(connectionId).follow(to));
+    const action = undoable ? { label: t('history.undoToast'), run: () => void undo(connectionId, path, to) } : undefined;
+    toasts.say(t('rename.done', { from: nodeName(path), to: nodeName(to) }), 'success', action, connectionId);
+  }
+
+  return (connectionId, path, to) => rename(connectionId, path, to, true);
+}

@@ -1,0 +1,227 @@
+<script setup lang="ts">
+/** The first thing of a connection: how its servers are, what it is used for, what changes, and where one was. */
+import { computed, onMounted, watch } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useClusterStore } from '../../stores/cluster.ts';
+import { useConfigurationStore } from '../../stores/configuration.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import { isMissing, useFeedStore, type FeedEntry } from '../../stores/feed.ts';
+import { useHealthStore } from '../../stores/health.ts';
+import { useOverviewStore, type Inhabitant } from '../../stores/overview.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Badge from '../base/Badge.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import Term from '../base/Term.vue';
+import { useOnScreen, whileOnScreen } from '../base/use-on-screen.ts';
+import HealthLine from '../health/HealthLine.vue';
+import { whatOf } from '../panels/feed-text.ts';
+import TryButton from '../practice/TryButton.vue';
+import ViewPage from '../view/ViewPage.vue';
+import OverviewLine from './OverviewLine.vue';
+import ServerCard from './ServerCard.vue';
+import { useInhabitantText } from './use-inhabitant-text.ts';
+
+const CHANGES_SHOWN = 6;
+const RECENT_SHOWN = 5;
+
+const { connectionId } = defineProps<{ connectionId: string }>();
+const text = useText();
+const { t, count } = text;
+const { bytes, time } = useFormat();
+const cluster = useClusterStore();
+const connections = useConnectionsStore();
+const feed = useFeedStore();
+const health = useHealthStore();
+const configurations = useConfigurationStore();
+const overview = useOverviewStore();
+const workbench = useWorkbenchStore();
+const { nameOf, textOf } = useInhabitantText();
+
+const connection = computed(() => connections.byId.get(connectionId));
+const isUp = computed(() => connection.value?.state === 'connected');
+const servers = computed(() => cluster.of(connectionId).status?.servers ?? []);
+const healthView = computed(() => health.of(connectionId));
+const facts = computed(() => overview.of(connectionId));
+
+/** Of the server that leads, or else of one that tells it. */
+const figures = computed(() => {
+  const up = servers.value.filter(({ reach }) => reach === 'up');
+  const told = up.find(({ role }) => role === 'leader') ?? up[0];
+  const sessions = up.reduce((sum, server) => sum + (server.connections ?? 0), 0);
+  return [
+    ...(told?.nodeCount == null ? [] : [{ text: count('overview.facts.nodes', told.nodeCount), word: 'znode' as const }]),
+    ...(told?.dataBytes == null ? [] : [{ text: t('overview.facts.bytes', { size: bytes(told.dataBytes) }), word: null }]),
+    ...(up.some((server) => server.connections !== null) ? [{ text: count('overview.facts.sessions', sessions), word: 'session' as const }] : []),
+    ...(told?.version == null ? [] : [{ text: t('overview.facts.version', { version: told.version }), word: null }]),
+  ];
+});
+
+interface Change {
+  readonly key: string;
+  readonly atMs: number;
+  readonly path: string;
+  readonly what: string;
+}
+const isChange = (entry: FeedEntry): boolean => entry.path !== null && (entry.kind === 'watch' || entry.kind === 'write');
+const changes = computed(() => {
+  const found: Change[] = facts.value.news.map(({ atMs, inhabitant }) => ({ key: `${atMs} ${inhabitant.path}`, atMs, path: inhabitant.path, what: textOf(inhabitant) }));
+  // From the end: a long feed grows with each change.
+  const { rows } = feed.log(connectionId);
+  for (let at = rows.length - 1, told = 0; at >= 0 && told < CHANGES_SHOWN; at--) {
+    const entry = rows[at];
+    if (entry === undefined || isMissing(entry) || !isChange(entry)) continue;
+    told++;
+    found.push({ key: String(entry.seq), atMs: entry.atMs, path: entry.path ?? '', what: whatOf(entry, text) });
+  }
+  return found.sort((one, other) => other.atMs - one.atMs).slice(0, CHANGES_SHOWN);
+});
+const recent = computed(() => workbench.desk(connectionId)?.recent.slice(0, RECENT_SHOWN) ?? []);
+
+const open = (path: string): void => workbench.openNode(connectionId, path);
+/** Who has it and who waits stands in a view of its own. */
+function openInhabitant({ kind, path }: Inhabitant): void {
+  if (kind === 'locks' || kind === 'election') workbench.openView(connectionId, 'locks');
+  else if (kind === 'services') workbench.openView(connectionId, 'services');
+  else if (kind === 'config') configurations.show(connectionId, path);
+  else open(path);
+}
+
+const onScreen = useOnScreen();
+whileOnScreen(() => {
+  for (const store of [cluster, overview]) store.look(connectionId);
+}, () => {
+  for (const store of [cluster, overview]) store.leave(connectionId);
+});
+watch(isUp, (up) => {
+  if (up && onScreen.value) void overview.refresh(connectionId);
+});
+onMounted(() => void feed.track(connectionId).catch(() => undefined));
+</script>
+
+<template>
+  <ViewPage v-if="connection" :label="t('view.overview.name')" :title="connection.name">
+    <template #badge><Badge :tone="connection.environment">{{ t(`connection.environments.${connection.environment}`) }}</Badge></template>
+    <template #tools><TryButton :connection-id="connectionId" /></template>
+    <template #about>
+      <HealthLine v-if="healthView" :view="healthView" />
+      <span v-else>{{ t('overview.asking') }}</span>
+      <span v-for="{ text: figure, word } in figures" :key="figure"><Term v-if="word" :word="word">{{ figure }}</Term><template v-else>{{ figure }}</template></span>
+    </template>
+
+    <ul v-if="servers.length > 0" class="cards" :aria-label="t('overview.servers')">
+      <ServerCard
+        v-for="server in servers"
+        :key="server.server"
+        :server="server"
+        :series="overview.seriesOf(connectionId, server.server)"
+        :profile-id="connection.profileId"
+      />
+    </ul>
+
+    <div class="columns">
+      <div class="column">
+        <section :aria-label="t('overview.lives')">
+          <h3>{{ t('overview.lives') }}</h3>
+          <ErrorNote v-if="facts.failure && !facts.inhabitants" compact :failure="facts.failure" :title="t('overview.livesFailed')" />
+          <ul v-else-if="facts.inhabitants && facts.inhabitants.length > 0">
+            <OverviewLine v-for="one in facts.inhabitants" :key="one.path" :path="one.path" @open="openInhabitant(one)">
+              <span class="kind">{{ nameOf(one) }}</span><span class="truncate says">{{ textOf(one) }}</span>
+            </OverviewLine>
+          </ul>
+          <p v-else class="none">{{ facts.inhabitants ? t('overview.livesNothing') : t('overview.unread') }}</p>
+        </section>
+        <section v-if="recent.length > 0" :aria-label="t('overview.recent')">
+          <h3>{{ t('overview.recent') }}</h3>
+          <ul><OverviewLine v-for="path in recent" :key="path" @open="open(path)"><span class="mono truncate path">{{ visible(path) }}</span></OverviewLine></ul>
+        </section>
+      </div>
+      <section class="column" :aria-label="t('overview.changes')">
+        <h3>{{ t('overview.changes') }}<button type="button" class="link" @click="workbench.showPanel(connectionId, 'feed')">{{ t('overview.openFeed') }}</button></h3>
+        <ul v-if="changes.length > 0">
+          <OverviewLine v-for="change in changes" :key="change.key" fresh @open="open(change.path)">
+            <span class="mono at">{{ time(change.atMs) }}</span><span class="mono truncate where">{{ visible(change.path) }}</span><span class="truncate what">{{ change.what }}</span>
+          </OverviewLine>
+        </ul>
+        <p v-else class="none">{{ t('overview.changesNothing') }}</p>
+      </section>
+    </div>
+  </ViewPage>
+</template>
+
+<style scoped>
+h3 {
+  display: flex;
+  align-items: baseline;
+  justify-content: space-between;
+  height: 26px;
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+  font-weight: var(--weight-strong);
+}
+
+.cards {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
+  gap: var(--s-3);
+  max-width: 1240px;
+}
+
+.columns {
+  display: grid;
+  grid-template-columns: 5fr 4fr;
+  gap: var(--s-6);
+  max-width: 1240px;
+  margin-top: var(--s-5);
+}
+
+.column,
+.column section {
+  min-width: 0;
+}
+
+.column section + section {
+  margin-top: var(--s-5);
+}
+
+.kind {
+  flex: none;
+  width: 104px;
+  font-weight: var(--weight-medium);
+}
+
+.says,
+.path {
+  flex: 1;
+}
+
+.says,
+.at,
+.what {
+  color: var(--text-muted);
+}
+
+.at {
+  flex: none;
+}
+
+.where {
+  flex: 0 1 auto;
+}
+
+.what {
+  flex: 1;
+  text-align: end;
+}
+
+.none {
+  color: var(--text-faint);
+}
+
+@container page (max-width: 720px) {
+  .columns {
+    grid-template-columns: 1fr;
+  }
+}
+</style>

@@ -1,0 +1,143 @@
+<script setup lang="ts">
+/** One server: its role, how quick it answers, and, where it runs here, what can be done with it. */
+import { Ellipsis } from '@lucide/vue';
+import { computed } from 'vue';
+import type { ServerStatus } from '../../../contract/cluster.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useLabStore } from '../../stores/lab.ts';
+import IconButton from '../base/IconButton.vue';
+import Menu from '../base/Menu.vue';
+import Term from '../base/Term.vue';
+import { useServerMenu } from '../lab/use-server-menu.ts';
+import SparkLine from './SparkLine.vue';
+
+const { server, series, profileId } = defineProps<{ server: ServerStatus; series: readonly number[]; profileId: string }>();
+const { t, count, any, cause } = useText();
+const { duration } = useFormat();
+const labs = useLabStore();
+const menuOf = useServerMenu(false);
+
+const local = computed(() => labs.serverAt(profileId, server.server));
+const state = computed(() => local.value?.server.state ?? 'running');
+const answers = computed(() => server.reach === 'up' && state.value === 'running');
+/** It ended because somebody wanted that. */
+const rests = computed(() => state.value === 'stopped' || state.value === 'killed');
+const leads = computed(() => answers.value && server.role === 'leader');
+
+const role = computed(() => {
+  if (!answers.value) return state.value === 'running' ? t(`panels.clusterPanel.reach.${server.reach}`) : t(`lab.endedHere.${state.value}`);
+  return server.role === null ? '' : t(`panels.clusterPanel.roles.${server.role}`);
+});
+const here = computed(() => (answers.value && server.current ? `${role.value === '' ? '' : ' · '}${t('overview.here')}` : ''));
+const explained = computed(() => (answers.value && (server.role === 'leader' || server.role === 'follower' || server.role === 'observer') ? server.role : null));
+const why = computed(() => (answers.value || rests.value || server.failure === null ? undefined : (server.failure.code === 'ConnectionLost' ? cause(server.failure.message) : any(`error.${server.failure.code}`) ?? server.failure.message)));
+
+/** As in the server's menu: stopped to see an election, and started again. */
+function act(what: 'start' | 'stop'): void {
+  if (local.value === null) return;
+  const action = menuOf(local.value.lab, local.value.server).find(({ id }) => id === what);
+  if (action !== undefined && 'run' in action) action.run();
+}
+</script>
+
+<template>
+  <li class="card" :class="{ leads, gone: !answers && !rests }">
+    <div class="row">
+      <strong class="name truncate" :class="{ mono: !local }" :title="server.server">{{ local ? t('overview.server', { id: local.server.id }) : server.server }}</strong>
+      <span class="role"><Term v-if="explained" :word="explained">{{ role }}</Term><template v-else>{{ role }}</template>{{ here }}</span>
+    </div>
+    <span v-if="local" class="mono address">{{ server.server }}</span>
+    <SparkLine v-if="answers" :values="series" />
+    <p v-else class="why" :title="why">{{ why }}</p>
+    <div class="row foot numeric">
+      <span>{{ server.roundTripMs === null || !answers ? '–' : duration(server.roundTripMs) }}</span>
+      <span class="fill" />
+      <span v-if="answers && server.connections !== null">{{ count('overview.facts.sessions', server.connections) }}</span>
+      <button v-if="local && leads" type="button" class="act" @click="act('stop')">{{ t('overview.stopLeader') }}</button>
+      <button v-if="local && rests" type="button" class="act" @click="act('start')">{{ t('overview.startAgain') }}</button>
+      <Menu v-if="local" :items="menuOf(local.lab, local.server)">
+        <IconButton size="small" :icon="Ellipsis" :label="t('lab.actionsOfServer', { id: local.server.id, name: local.lab.name })" />
+      </Menu>
+    </div>
+  </li>
+</template>
+
+<style scoped>
+.card {
+  display: flex;
+  flex-direction: column;
+  gap: 4px;
+  min-width: 0;
+  padding: 10px var(--s-3) 8px;
+  border: 1px solid var(--line);
+  border-radius: var(--radius-l);
+  transition: border-color 240ms, background-color 240ms;
+}
+
+.leads {
+  border-color: var(--accent);
+  background: linear-gradient(var(--accent-soft), transparent);
+}
+
+.row {
+  display: flex;
+  align-items: center;
+  gap: var(--s-2);
+  min-width: 0;
+}
+
+.name {
+  flex: 1;
+  font-weight: var(--weight-strong);
+}
+
+.role {
+  flex: none;
+  color: var(--text-muted);
+  font-size: var(--text-xs);
+}
+
+.leads .role {
+  color: var(--accent);
+  font-size: var(--text-sm);
+  font-weight: var(--weight-medium);
+}
+
+.gone .role {
+  color: var(--danger);
+}
+
+.address,
+.foot,
+.why {
+  color: var(--text-muted);
+}
+
+.foot,
+.why {
+  font-size: var(--text-xs);
+}
+
+.why {
+  height: 28px;
+  overflow: hidden;
+}
+
+.foot {
+  height: 24px;
+}
+
+.fill {
+  flex: 1;
+}
+
+.act {
+  color: var(--accent);
+  font-weight: var(--weight-medium);
+}
+
+.act:hover {
+  text-decoration: underline;
+}
+</style>

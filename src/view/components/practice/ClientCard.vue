@@ -1,0 +1,161 @@
+<script setup lang="ts">
+/** One of the two who take part: how it stands, by which node and session, and what it can do now. */
+import { computed, ref } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { usePracticeStore, type PracticeRecipe, type PracticeWho } from '../../stores/practice.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Button from '../base/Button.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import { isAtIt } from './practice-words.ts';
+
+const { connectionId, who, recipe, path, canBegin, nowMs } = defineProps<{
+  connectionId: string;
+  who: PracticeWho;
+  recipe: PracticeRecipe;
+  path: string;
+  /** False while the path is none. */
+  canBegin: boolean;
+  nowMs: number;
+}>();
+const { t, count } = useText();
+const { span, number } = useFormat();
+const practice = usePracticeStore();
+const workbench = useWorkbenchStore();
+const toasts = useToastsStore();
+
+const client = computed(() => practice.of(connectionId).clients.find((each) => each.who === who && each.recipe === recipe));
+const state = computed(() => client.value?.state ?? 'idle');
+const active = computed(() => client.value !== undefined && isAtIt(client.value) && state.value !== 'crashed');
+const busy = ref<boolean>(false);
+/** The last entry that it put into a queue. */
+const put = ref<string | null>(null);
+
+const sentence = computed(() => {
+  const { value: one } = client;
+  if (recipe === 'counter') return one?.number == null ? t('practice.countsNothing') : t('practice.counted', { n: number(one.number) });
+  if (put.value !== null && state.value === 'idle') return t('practice.hasPut', { entry: put.value });
+  if (one === undefined) return t('practice.state.idle');
+  const time = span(Math.max(0, nowMs - one.sinceMs));
+  if (one.state === 'has') return t(`practice.has.${recipe}`, { time, entry: visible(one.entry ?? '') });
+  if (one.state === 'waits') return one.ahead === null ? t('practice.state.waitsForEntry', { time }) : count('practice.state.comesNext', one.ahead, { time });
+  if (one.state !== 'crashed') return t(`practice.state.${one.state}`);
+  const leftMs = one.sinceMs + one.sessionTimeoutMs - nowMs;
+  return leftMs > 0 ? t('practice.state.crashed', { time: span(leftMs) }) : t('practice.state.crashedEnds');
+});
+const hex = (id: bigint): string => `0x${BigInt.asUintN(64, id).toString(16)}`;
+const session = computed(() => (client.value?.session == null ? null : hex(client.value.session)));
+const fence = computed(() => (client.value?.fence == null || recipe !== 'lock' ? null : hex(client.value.fence)));
+/** Without the id in front by which its maker finds it again: what counts in a line is the number behind. */
+const nodeName = computed(() => {
+  const path = client.value?.node;
+  return path == null ? null : visible(path.slice(path.lastIndexOf('/') + 1).replace(/^_c_[0-9a-f-]{36}-/, '…'));
+});
+
+async function run(work: (actions: ReturnType<typeof practice.actions>) => Promise<unknown>): Promise<void> {
+  busy.value = true;
+  try {
+    await work(practice.actions(connectionId, who));
+  } catch (thrown) {
+    toasts.fail(t('practice.failed'), thrown);
+  } finally {
+    busy.value = false;
+  }
+}
+const putEntry = (): Promise<void> => run(async (actions) => {
+  const entry = t('practice.entry', { n: practice.nextEntry() });
+  await actions.put(path, entry);
+  put.value = client.value?.failure == null ? entry : null;
+});
+</script>
+
+<template>
+  <section class="card" :class="[state, { counts: recipe === 'counter' }]" :aria-label="t(`practice.who.${who}`)">
+    <p class="head"><span class="name">{{ t(`practice.who.${who}`) }}</span><span v-if="session" class="mono selectable session">{{ session }}</span></p>
+    <p class="state" role="status">{{ sentence }}</p>
+    <p v-if="nodeName || fence" class="facts">
+      <span v-if="client?.node" class="truncate">{{ t('practice.node') }} <button type="button" class="link mono" @click="workbench.openNode(connectionId, client.node)">{{ nodeName }}</button></span>
+      <span v-if="fence">{{ t('practice.fence') }} <span class="mono selectable">{{ fence }}</span></span>
+    </p>
+    <ErrorNote v-if="client?.failure" compact :failure="client.failure" />
+    <div class="actions">
+      <Button v-if="recipe === 'counter'" size="small" :busy="busy" :disabled="!canBegin" @click="run((actions) => actions.count(path))">{{ t('practice.add') }}</Button>
+      <template v-else>
+        <Button v-if="!active" size="small" :disabled="!canBegin || busy" @click="run((actions) => actions.begin(recipe, path, t(`practice.who.${who}`)))">{{ t(`practice.begin.${recipe}`) }}</Button>
+        <template v-else>
+          <Button size="small" :disabled="busy" @click="run((actions) => actions.end(recipe))">{{ state === 'has' || state === 'unsure' ? t(`practice.end.${recipe}`) : t('practice.stop') }}</Button>
+          <Button v-if="client?.node" size="small" :disabled="busy" @click="run((actions) => actions.crash(recipe))">{{ t('practice.crash') }}</Button>
+        </template>
+        <Button v-if="recipe === 'queue'" size="small" :disabled="!canBegin || busy" @click="putEntry">{{ t('practice.put') }}</Button>
+      </template>
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.card {
+  display: flex;
+  flex-direction: column;
+  gap: 3px;
+  min-width: 0;
+  min-height: 111px;
+  padding: var(--s-2) var(--s-3);
+  border: 1px solid var(--line);
+  border-radius: var(--radius-l);
+}
+
+.card.has {
+  border-color: var(--accent);
+  background: linear-gradient(var(--accent-soft), transparent);
+}
+
+.head,
+.facts {
+  display: flex;
+  gap: var(--s-4);
+  min-width: 0;
+}
+
+.head {
+  justify-content: space-between;
+}
+
+.name {
+  font-weight: var(--weight-strong);
+}
+
+.session,
+.facts {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+.state {
+  font-variant-numeric: tabular-nums;
+}
+
+.idle .state,
+.over .state {
+  color: var(--text-muted);
+}
+
+.crashed .state,
+.deleted .state,
+.unsure .state {
+  color: var(--danger);
+}
+
+.counts .state {
+  color: var(--text);
+}
+
+.actions {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--s-2);
+  margin-top: auto;
+  padding-top: var(--s-1);
+}
+</style>

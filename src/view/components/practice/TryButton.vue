@@ -1,0 +1,36 @@
+<script setup lang="ts">
+/** The way from a view to trying out what it shows; there on local ensembles alone. */
+import { computed } from 'vue';
+import { useText } from '../../i18n/use-text.ts';
+import { useConnectionsStore } from '../../stores/connections.ts';
+import { usePracticeStore, type PracticeRecipe } from '../../stores/practice.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Button from '../base/Button.vue';
+import { mayPractise } from './may-practise.ts';
+
+const { connectionId, recipe = undefined } = defineProps<{
+  connectionId: string;
+  /** Chosen at once; absent: what was tried last. */
+  recipe?: 'lock' | 'service' | undefined;
+}>();
+const { t } = useText();
+const connections = useConnectionsStore();
+const practice = usePracticeStore();
+const workbench = useWorkbenchStore();
+
+const isThere = computed(() => {
+  const connection = connections.byId.get(connectionId);
+  return connection !== undefined && mayPractise(connection);
+});
+const label = computed(() => t(recipe === 'lock' ? 'practice.tryLock' : recipe === 'service' ? 'practice.tryService' : 'practice.tryAny'));
+
+function show(): void {
+  const chosen: PracticeRecipe | undefined = recipe;
+  if (chosen !== undefined) practice.choose(connectionId, chosen);
+  workbench.showPanel(connectionId, 'practice');
+}
+</script>
+
+<template>
+  <Button v-if="isThere" size="small" @click="show">{{ label }}</Button>
+</template>

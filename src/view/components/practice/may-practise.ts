@@ -1,0 +1,5 @@
+/** Where locks and their like can be tried out: nobody else's work may wait for them. */
+
+import type { ConnectionState } from '../../../contract/connections.ts';
+
+export const mayPractise = ({ environment, readOnly, source }: ConnectionState): boolean => environment === 'local' && !readOnly && source === undefined;

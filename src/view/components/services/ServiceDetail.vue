@@ -1,0 +1,89 @@
+<script setup lang="ts">
+/** One instance of a service: whether it lives, what it says of itself, and taking it out. */
+import { computed, ref, watch } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import { formatId } from '../../../model/zxid.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import type { Coordination, Participant } from '../../stores/coordination.ts';
+import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Button from '../base/Button.vue';
+import { useNodeAccess } from '../node/use-node-access.ts';
+import DetailPart from '../view/DetailPart.vue';
+import SideDetail from '../view/SideDetail.vue';
+import { isSecret, serviceName, stateOf } from './service-rows.ts';
+
+const { connectionId, service, instance } = defineProps<{ connectionId: string; service: Coordination; instance: Participant }>();
+const emit = defineEmits<{ close: [] }>();
+const { t } = useText();
+const { dateTime } = useFormat();
+const dialogs = useDialogsStore();
+const workbench = useWorkbenchStore();
+const access = useNodeAccess(() => connectionId, () => instance.node);
+
+const shownSecrets = ref<ReadonlySet<string>>(new Set());
+watch(() => instance.node, () => {
+  shownSecrets.value = new Set();
+});
+const facts = computed(() => [
+  { label: t('services.detail.state'), text: t(`services.state.${stateOf(instance)}`) },
+  ...(instance.session === null ? [] : [{ label: t('services.detail.session'), text: formatId(instance.session), mono: true }]),
+  ...(instance.sinceMs === null ? [] : [{ label: t('services.detail.registered'), text: dateTime(instance.sinceMs) }]),
+  ...(instance.lasting === null ? [] : [{ label: t('services.detail.kind'), text: t(instance.lasting ? 'services.detail.lasting' : 'services.detail.dynamic') }]),
+  ...(service.madeBy === null ? [] : [{ label: t('services.detail.madeBy'), text: service.madeBy }]),
+]);
+const says = computed(() => instance.instance?.says ?? []);
+const isHidden = (name: string): boolean => isSecret(name) && !shownSecrets.value.has(name);
+</script>
+
+<template>
+  <SideDetail :title="visible(serviceName(service))" :address="visible(instance.instance?.address ?? instance.node)" @close="emit('close')">
+    <DetailPart :facts="facts" />
+    <DetailPart v-if="says.length > 0" :title="t('services.detail.says')">
+      <dl>
+        <template v-for="{ name, value } in says" :key="name">
+          <dt>{{ visible(name) }}</dt>
+          <dd v-if="isHidden(name)">{{ t('services.detail.hidden') }} <button type="button" class="link" @click="shownSecrets = new Set([...shownSecrets, name])">{{ t('services.detail.show') }}</button></dd>
+          <dd v-else class="selectable">{{ visible(value) }}</dd>
+        </template>
+      </dl>
+    </DetailPart>
+    <DetailPart>
+      <p v-if="access.canWrite" class="after">{{ t('services.detail.afterwards') }}</p>
+      <div class="buttons">
+        <Button size="small" @click="workbench.openNode(connectionId, instance.node)">{{ t('services.detail.openNode') }}</Button>
+        <Button v-if="access.canWrite" size="small" class="harmful" @click="dialogs.open({ kind: 'deleteNode', connectionId, path: instance.node })">{{ t('services.detail.takeOut') }}</Button>
+      </div>
+    </DetailPart>
+  </SideDetail>
+</template>
+
+<style scoped>
+dl {
+  display: grid;
+  grid-template-columns: 108px 1fr;
+  line-height: 22px;
+}
+
+dt,
+.after {
+  color: var(--text-muted);
+}
+
+dt,
+dd {
+  min-width: 0;
+  overflow-wrap: anywhere;
+}
+
+.buttons {
+  display: flex;
+  gap: var(--s-2);
+  margin-top: var(--s-2);
+}
+
+.harmful {
+  color: var(--danger);
+}
+</style>

@@ -1,0 +1,106 @@
+<script setup lang="ts">
+/** All that is known of one client: where it is, what is its own, what it watches. Each node is a link. */
+import { computed } from 'vue';
+import type { ClientSession } from '../../../contract/sessions.ts';
+import { visible } from '../../../model/visible-text.ts';
+import { formatId } from '../../../model/zxid.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useSessionsStore } from '../../stores/sessions.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Button from '../base/Button.vue';
+import DetailPart from '../view/DetailPart.vue';
+import SideDetail from '../view/SideDetail.vue';
+
+const { connectionId, session, client } = defineProps<{
+  connectionId: string;
+  session: bigint;
+  /** Null: nobody knows it any more. */
+  client: ClientSession | null;
+}>();
+const { t } = useText();
+const { number, duration, dateTime } = useFormat();
+const sessions = useSessionsStore();
+const workbench = useWorkbenchStore();
+
+const facts = computed(() => sessions.of(connectionId));
+const last = computed(() => client?.last ?? facts.value.last);
+const title = computed(() => {
+  if (client === null) return last.value?.who ?? t('sessions.detail.ended');
+  return client.who ?? t(client.own ? 'sessions.thisWindow' : 'sessions.unknownWho');
+});
+const rows = computed(() => {
+  const all: [label: string, text: string | null | undefined, mono?: boolean][] = [
+    [t('sessions.detail.session'), formatId(session), true],
+    [t('sessions.detail.connected'), connected(client)],
+    [t('sessions.detail.was'), last.value && t('sessions.detail.wasAt', { address: last.value.address, server: last.value.server, time: dateTime(last.value.atMs) })],
+    [t('sessions.detail.began'), client?.server === null ? client.beganOn : null],
+    [t('sessions.detail.says'), client?.says, true],
+    [t('sessions.detail.timeout'), client?.timeoutMs == null ? null : duration(client.timeoutMs)],
+    [t('sessions.detail.last'), client?.lastOperation, true],
+    [t('sessions.detail.requests'), client?.requests == null ? null : number(client.requests)],
+  ];
+  return all.flatMap(([label, text, mono]) => (text ? [{ label, text, mono }] : []));
+});
+
+function connected(of: ClientSession | null): string | null {
+  if (of === null) return null;
+  if (of.server === null) return of.connected === false ? t('sessions.gone') : null;
+  return of.sinceMs === null ? of.server : t('sessions.detail.since', { server: of.server, time: dateTime(of.sinceMs) });
+}
+
+const open = (path: string): void => workbench.openNode(connectionId, path);
+</script>
+
+<template>
+  <SideDetail :title="title" :address="client?.address ?? undefined" @close="sessions.select(connectionId, null)">
+    <p v-if="!client && !last" class="muted">{{ t('sessions.detail.endedUnknown') }}</p>
+    <DetailPart :facts="rows" />
+    <template v-if="client">
+      <DetailPart :title="t('sessions.detail.nodes')" :note="client.ephemerals === null ? undefined : number(client.ephemerals)">
+        <ul v-if="facts.belongings && facts.belongings.nodes.length > 0" class="paths">
+          <li v-for="path in facts.belongings.nodes" :key="path"><button type="button" class="mono truncate" :title="visible(path)" @click="open(path)">{{ visible(path) }}</button></li>
+        </ul>
+        <p v-else class="muted">{{ t(client.ephemerals === null ? 'sessions.detail.nodesUnknown' : 'sessions.detail.noNodes') }}</p>
+      </DetailPart>
+      <DetailPart :title="t('sessions.detail.watches')" :note="client.watches === null ? undefined : number(client.watches)">
+        <ul v-if="facts.belongings?.watched && facts.belongings.watched.length > 0" class="paths">
+          <li v-for="path in facts.belongings.watched" :key="path"><button type="button" class="mono truncate" :title="visible(path)" @click="open(path)">{{ visible(path) }}</button></li>
+        </ul>
+        <p v-else-if="facts.belongings?.watched" class="muted">{{ t('sessions.detail.noWatches') }}</p>
+        <template v-else>
+          <p class="muted">{{ t('sessions.detail.warning') }}</p>
+          <Button size="small" class="list" :busy="facts.busy === 'watches'" @click="sessions.listWatches(connectionId)">{{ t('sessions.detail.list') }}</Button>
+        </template>
+      </DetailPart>
+      <p v-if="!client.own" class="muted">{{ t('sessions.detail.cannotEnd') }}</p>
+    </template>
+  </SideDetail>
+</template>
+
+<style scoped>
+.muted {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+.paths li {
+  display: flex;
+  align-items: center;
+  height: 26px;
+  border-bottom: 1px solid var(--line);
+}
+
+.paths button {
+  max-width: 100%;
+}
+
+.paths button:hover {
+  color: var(--accent);
+  text-decoration: underline;
+}
+
+.list {
+  margin-top: var(--s-2);
+}
+</style>

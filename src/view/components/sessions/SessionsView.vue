@@ -1,0 +1,178 @@
+<script setup lang="ts">
+/** Who is connected to the ensemble, from where, and what is theirs. It asks while somebody looks. */
+import { computed, ref } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import { formatId } from '../../../model/zxid.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useSessionsStore, type ClientSession } from '../../stores/sessions.ts';
+import ErrorNote from '../base/ErrorNote.vue';
+import Select from '../base/Select.vue';
+import { whileOnScreen } from '../base/use-on-screen.ts';
+import { useSeconds } from '../base/use-seconds.ts';
+import DataTable from '../view/DataTable.vue';
+import FilterField from '../view/FilterField.vue';
+import ViewPage from '../view/ViewPage.vue';
+import { isFound, loadOf, machineOf, machinesOf, sharesOf } from './session-text.ts';
+import SessionDetail from './SessionDetail.vue';
+import SessionsNotes from './SessionsNotes.vue';
+import { useSessionColumns } from './use-session-columns.ts';
+
+type Grouping = 'load' | 'machine' | 'server';
+
+const DAY_MS = 86_400_000;
+
+const { connectionId } = defineProps<{ connectionId: string }>();
+const { t, count } = useText();
+const { number, duration, time } = useFormat();
+const sessions = useSessionsStore();
+
+const typed = ref('');
+const by = ref<Grouping>('load');
+const nowMs = useSeconds();
+const facts = computed(() => sessions.of(connectionId));
+const report = computed(() => facts.value.report);
+const all = computed(() => report.value?.sessions ?? []);
+const rows = computed(() => (typed.value.trim() === '' ? all.value : all.value.filter((one) => isFound(one, typed.value))));
+const columns = useSessionColumns(() => report.value);
+const tellers = computed(() => report.value?.servers.filter(({ toldBy }) => toldBy !== null).length ?? 0);
+const busiest = computed(() => Math.max(1, ...all.value.map(loadOf)));
+const shares = computed(() => sharesOf(all.value));
+const groupings = computed(() => [{ value: 'load', label: t('sessions.byLoad') }, { value: 'machine', label: t('sessions.byMachine') }, { value: 'server', label: t('sessions.byServer') }] as const);
+
+const title = computed(() => {
+  if (report.value === null) return t('sessions.asking');
+  const { servers, more } = report.value;
+  const known = all.value.length + more;
+  if (tellers.value > 0) return count('sessions.title', known, { machines: count('sessions.machines', machinesOf(all.value)) });
+  return count('sessions.partly', servers.reduce((sum, { connections }) => sum + (connections ?? 0), 0), { known: count('sessions.known', known) });
+});
+
+const answers = computed(() => {
+  const servers = report.value?.servers.length ?? 0;
+  if (tellers.value === servers) return count('sessions.answered', servers);
+  return tellers.value === 0 ? count('sessions.noneTells', servers) : count('sessions.tell', servers, { told: tellers.value });
+});
+
+const groupOf = computed(() => {
+  if (by.value === 'load') return undefined;
+  if (by.value === 'server') return ({ server, beganOn }: ClientSession): string => server ?? beganOn ?? t('sessions.elsewhere');
+  return (one: ClientSession): string => {
+    const machine = machineOf(one);
+    const share = Math.round((shares.value.get(machine ?? '') ?? 0) * 100);
+    const name = machine === null ? t('sessions.noneSaid') : visible(machine);
+    return tellers.value === 0 ? name : t('sessions.share', { machine: name, share: `${share} %` });
+  };
+});
+
+const selected = computed({
+  get: () => (facts.value.selected === null ? null : formatId(facts.value.selected)),
+  set: (id) => void sessions.select(connectionId, id === null ? null : (all.value.find(({ session }) => formatId(session) === id)?.session ?? null)),
+});
+const client = computed(() => all.value.find(({ session }) => session === facts.value.selected) ?? null);
+
+const endOf = ({ expiresAtMs }: ClientSession): string =>
+  (expiresAtMs === null ? t('sessions.endsSoon') : t('sessions.endsIn', { span: duration(Math.max(0, Math.round((expiresAtMs - nowMs.value) / 1000) * 1000)) }));
+
+/** In whole seconds, and in days from the second on. */
+const ageOf = (ms: number): string => (ms >= 2 * DAY_MS ? count('sessions.days', Math.floor(ms / DAY_MS)) : duration(Math.max(0, Math.floor(ms / 1_000) * 1_000)));
+
+whileOnScreen(() => sessions.look(connectionId), () => sessions.leave(connectionId));
+</script>
+
+<template>
+  <ViewPage :label="t('view.sessions.name')" :title="title">
+    <template #tools>
+      <FilterField v-model="typed" :label="t('sessions.filter')" />
+      <Select v-if="tellers > 0" v-model="by" size="small" :label="t('sessions.by')" hide-label :options="groupings" />
+    </template>
+    <template v-if="report" #about>
+      <span>{{ answers }}</span>
+      <span>{{ t('sessions.read', { time: time(report.atMs) }) }}</span>
+      <button type="button" class="link" :disabled="facts.busy !== null" @click="sessions.refresh(connectionId, { anew: true })">{{ t('sessions.again') }}</button>
+    </template>
+
+    <ErrorNote v-if="facts.failure" compact :failure="facts.failure" :title="t('sessions.failed')" />
+    <template v-if="report">
+      <SessionsNotes :report="report" />
+      <p v-if="report.nodesBy === 'reading'" class="looked">
+        <span>{{ report.looked.length === 0 ? t('sessions.lookedNowhere') : t('sessions.looked', { paths: report.looked.map(visible).join(', ') }) }}</span>
+        <button type="button" class="link" :title="t('sessions.furtherCost')" :disabled="facts.busy !== null" @click="sessions.refresh(connectionId, { further: true })">{{ t('sessions.further') }}</button>
+      </p>
+      <p v-if="all.length === 0" class="looked">{{ t('sessions.none') }}</p>
+      <DataTable
+        v-else
+        v-model:selected="selected"
+        :label="t('view.sessions.name')"
+        :columns="columns"
+        :rows="rows"
+        :key-of="({ session }) => formatId(session)"
+        :group-of="groupOf"
+      >
+        <template #who="{ row }">
+          <strong v-if="row.who">{{ visible(row.who) }}</strong>
+          <span v-else class="muted">{{ t(row.own ? 'sessions.thisWindow' : 'sessions.unknownWho') }}</span>
+        </template>
+        <template #machine="{ row }"><span :class="{ muted: !row.address }">{{ row.address ?? visible(machineOf(row) ?? t('sessions.noneSaid')) }}</span></template>
+        <template #since="{ row }">
+          <span v-if="row.connected === false" class="wrong">{{ t('sessions.gone') }}</span>
+          <template v-else>{{ row.sinceMs === null ? '' : ageOf(report.atMs - row.sinceMs) }}</template>
+        </template>
+        <template #load="{ row }">
+          <span v-if="row.connected === false" class="wrong">{{ endOf(row) }}</span>
+          <span v-else-if="row.requests !== null" class="load">
+            <span class="bar" aria-hidden="true"><span :style="{ width: `${(loadOf(row) / busiest) * 100}%` }" /></span>
+            <span class="figure">{{ number(Math.round(loadOf(row) * 10) / 10) }}</span>
+          </span>
+        </template>
+      </DataTable>
+      <p v-if="report.more > 0" class="looked">{{ count('sessions.more', report.more) }}</p>
+    </template>
+    <template #detail><SessionDetail v-if="facts.selected !== null" :connection-id="connectionId" :session="facts.selected" :client="client" /></template>
+  </ViewPage>
+</template>
+
+<style scoped>
+strong {
+  font-weight: var(--weight-medium);
+}
+
+.muted,
+.looked {
+  color: var(--text-muted);
+}
+
+.looked {
+  display: flex;
+  gap: var(--s-3);
+  padding: var(--s-1) 0;
+}
+
+.wrong {
+  color: var(--danger);
+}
+
+.load {
+  display: inline-flex;
+  gap: var(--s-2);
+  align-items: center;
+}
+
+.figure {
+  min-width: 40px;
+}
+
+.bar {
+  width: 44px;
+  height: 4px;
+  border-radius: 2px;
+  background: var(--line);
+}
+
+.bar span {
+  display: block;
+  height: 100%;
+  border-radius: inherit;
+  background: var(--text-faint);
+}
+</style>

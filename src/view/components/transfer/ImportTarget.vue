@@ -1,0 +1,50 @@
+<script setup lang="ts">
+/** Where the nodes of a file go: the whole path of the node at its top, and the places that suggest themselves. */
+import { computed } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import { useText } from '../../i18n/use-text.ts';
+import Button from '../base/Button.vue';
+import LiveSideFields from './LiveSideFields.vue';
+import type { ImportPlaces } from './transfer-form.ts';
+
+const { places } = defineProps<{
+  /** Null while no file is known. */
+  places: ImportPlaces | null;
+}>();
+const connectionId = defineModel<string>('connectionId', { required: true });
+const path = defineModel<string>('path', { required: true });
+const { t } = useText();
+
+const others = computed(() => {
+  if (places === null) return [];
+  const { original, below } = places;
+  const all = [{ what: 'original' as const, to: original }, { what: 'below' as const, to: below }];
+  return all.filter(({ to }, i) => to !== path.value && all.findIndex((each) => each.to === to) === i);
+});
+</script>
+
+<template>
+  <div class="target">
+    <LiveSideFields v-model:connection-id="connectionId" v-model:path="path" writing />
+    <p class="note">{{ t('transfer.form.becomes', { path: visible(path) }) }}</p>
+    <div v-if="others.length > 0" class="others">
+      <Button v-for="{ what, to } in others" :key="what" size="small" @click="path = to">{{ t(`transfer.form.places.${what}`, { path: visible(to) }) }}</Button>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.note {
+  margin-top: var(--s-1);
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+  overflow-wrap: anywhere;
+}
+
+.others {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--s-2);
+  margin-top: var(--s-2);
+}
+</style>

@@ -1,0 +1,42 @@
+/**
+ * What is shown of a job that was just started: nothing but a message when it is soon done and nothing was left, else the
+ * page of jobs. Whoever copies six nodes stays where they are.
+ */
+
+import { useText } from '../../i18n/use-text.ts';
+import { useActivityStore } from '../../stores/activity.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import { useTransfersStore, type TransferJob } from '../../stores/transfers.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import { kindOfJob } from './job-words.ts';
+import { useDownload } from './use-download.ts';
+
+const SOON_MS = 2_000;
+
+/** @returns waits until it is known which of both, and shows it */
+export function useJobEnd(): (job: TransferJob) => Promise<void> {
+  const { t, count } = useText();
+  const activity = useActivityStore();
+  const toasts = useToastsStore();
+  const transfers = useTransfersStore();
+  const download = useDownload();
+  const workbench = useWorkbenchStore();
+  /** What is said of a connection stands over that one only: of another one it is for everybody. */
+  const isShown = (connectionId: string): boolean => !activity.shown && workbench.shownId === connectionId;
+
+  return async ({ jobId, nodesPerSecondMax }) => {
+    const late = new Promise<null>((resolve) => {
+      setTimeout(() => resolve(null), SOON_MS);
+    });
+    // Who asked for a slow one wants to see it.
+    const job = nodesPerSecondMax === null ? await Promise.race([transfers.ended(jobId), late]) : null;
+    const show = (): void => activity.showJob(jobId);
+    // Who opens the page of jobs next finds this one.
+    activity.jobId = jobId;
+    if (job?.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > 0) return show();
+    const { create, change, remove } = job.counts;
+    const says = count(`transfer.job.ended.${kindOfJob(job)}`, create + change + remove);
+    const action = download.isOffered(job) ? { label: t('transfer.job.download'), run: () => download.take(job) } : { label: t('transfer.job.show'), run: show };
+    toasts.say(says, 'success', action, isShown(job.work.connectionId) ? job.work.connectionId : undefined);
+  };
+}

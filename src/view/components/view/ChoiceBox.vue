@@ -1,0 +1,32 @@
+<script setup lang="ts">
+/** The box of a row that can be chosen. The row says to assistive technology whether it is, and takes the keys. */
+import { Check, Minus } from '@lucide/vue';
+
+const { state } = defineProps<{ state: 'all' | 'some' | 'none' }>();
+</script>
+
+<template>
+  <span class="box" :class="{ ticked: state !== 'none' }" aria-hidden="true">
+    <component :is="state === 'some' ? Minus : Check" v-if="state !== 'none'" :size="11" :stroke-width="3" />
+  </span>
+</template>
+
+<style scoped>
+.box {
+  display: flex;
+  flex: none;
+  align-items: center;
+  justify-content: center;
+  width: 14px;
+  height: 14px;
+  border: 1px solid var(--line-field);
+  border-radius: var(--radius-s);
+  background: var(--bg-field);
+}
+
+.ticked {
+  border-color: var(--accent);
+  background: var(--accent);
+  color: var(--text-on-accent);
+}
+</style>

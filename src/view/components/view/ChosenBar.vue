@@ -1,0 +1,60 @@
+<script setup lang="ts">
+/** Below a list in which rows are chosen: how many, then what can be done to all of them, what destroys last. */
+import { X } from '@lucide/vue';
+import { computed } from 'vue';
+import { useText } from '../../i18n/use-text.ts';
+import Button from '../base/Button.vue';
+import IconButton from '../base/IconButton.vue';
+import type { MenuAction } from '../base/menu-item.ts';
+
+const { count, items } = defineProps<{ count: number; items: readonly MenuAction[] }>();
+const emit = defineEmits<{ clear: [] }>();
+const text = useText();
+const ordered = computed(() => [...items].sort((a, b) => Number(a.danger === true) - Number(b.danger === true)));
+</script>
+
+<template>
+  <div class="chosen" role="toolbar" :aria-label="text.t('common.chosenActions')">
+    <span class="count numeric" role="status">{{ text.count('common.chosen', count) }}</span>
+    <Button
+      v-for="item in ordered"
+      :key="item.id"
+      size="small"
+      :icon="item.icon"
+      :class="{ destroys: item.danger }"
+      :disabled="item.disabled"
+      @click="item.run()"
+    >
+      {{ item.label }}
+    </Button>
+    <span class="fill" />
+    <IconButton size="small" :icon="X" :label="text.t('common.chooseNone')" @click="emit('clear')" />
+  </div>
+</template>
+
+<style scoped>
+.chosen {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: var(--s-2);
+  height: 40px;
+  padding: 0 var(--s-4);
+  border-top: 1px solid var(--line);
+  background: var(--bg-chrome);
+}
+
+.count {
+  margin-inline-end: var(--s-2);
+  font-weight: var(--weight-medium);
+  white-space: nowrap;
+}
+
+.destroys:enabled {
+  color: var(--danger);
+}
+
+.fill {
+  flex: 1;
+}
+</style>

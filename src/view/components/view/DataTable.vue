@@ -1,0 +1,239 @@
+<script setup lang="ts" generic="Row">
+/**
+ * A table for tens to thousands of things: sorted by its heads, in groups if wished, one row chosen by click or keys.
+ * In: columns and rows. The first cell of a row is its button, so that Tab, arrows and Enter do all that a pointer does.
+ */
+import { ArrowDown, ArrowUp, ChevronDown, ChevronRight } from '@lucide/vue';
+import { computed, ref, useTemplateRef } from 'vue';
+import { useText } from '../../i18n/use-text.ts';
+import { firstOf, inGroups, inOrder, nextOrder, type Column, type Order } from './table-rows.ts';
+
+/** More rows at once are a burden for the window and help nobody. */
+const PAGE = 200;
+
+const { columns, rows, keyOf, groupOf = undefined, first = null, toneOf = undefined, counts = undefined } = defineProps<{
+  /** What the rows are, spoken. */
+  label: string;
+  columns: readonly Column<Row>[];
+  /** In the order that is best without anybody's choice. */
+  rows: readonly Row[];
+  keyOf: (row: Row) => string;
+  /** The name of the group that a row stands in. */
+  groupOf?: ((row: Row) => string) | undefined;
+  /** Whether a row counts beside its group's name; all do without this. */
+  counts?: ((row: Row) => boolean) | undefined;
+  /** How it is sorted at first. */
+  first?: Order | null | undefined;
+  /** `changed` flashes once. */
+  toneOf?: ((row: Row) => 'changed' | 'faint' | null) | undefined;
+}>();
+const selected = defineModel<string | null>('selected', { default: null });
+defineSlots<Record<string, (props: { row: Row }) => unknown>>();
+const { t, count } = useText();
+
+const order = ref<Order | null>(first);
+const most = ref(PAGE);
+const closed = ref<ReadonlySet<string>>(new Set());
+const table = useTemplateRef<HTMLElement>('table');
+
+const sorted = computed(() => inOrder(rows, columns, order.value));
+const groups = computed(() => (groupOf === undefined ? [{ name: '', rows: sorted.value }] : inGroups(sorted.value, groupOf)));
+const sizes = computed(() => new Map(groups.value.map((group) => [group.name, counts === undefined ? group.rows.length : group.rows.filter(counts).length])));
+const open = computed(() => groups.value.map((group) => (closed.value.has(group.name) ? { name: group.name, rows: [] } : group)));
+const shown = computed(() => firstOf(open.value, most.value));
+const hidden = computed(() => Math.max(0, open.value.reduce((sum, group) => sum + group.rows.length, 0) - most.value));
+const template = computed(() => ({
+  '--columns': columns.map(({ width }) => width).join(' '),
+  '--columns-narrow': columns.filter(({ spare }) => spare !== true).map(({ width }) => width).join(' '),
+}));
+
+const sortOf = (column: Column<Row>): 'ascending' | 'descending' | undefined =>
+  (order.value?.key !== column.key ? undefined : order.value.reversed ? 'descending' : 'ascending');
+
+function toggle(name: string): void {
+  const next = new Set(closed.value);
+  if (!next.delete(name)) next.add(name);
+  closed.value = next;
+}
+
+function choose(row: Row): void {
+  const key = keyOf(row);
+  selected.value = selected.value === key ? null : key;
+}
+
+/** Arrow keys go from row to row, as in a list. */
+function onKey(event: KeyboardEvent): void {
+  const step = { ArrowDown: 1, ArrowUp: -1, Home: -Infinity, End: Infinity }[event.key];
+  if (step === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+  const buttons = [...(table.value?.querySelectorAll<HTMLElement>('[data-row]') ?? [])];
+  const at = buttons.indexOf(document.activeElement as HTMLElement);
+  if (at < 0) return;
+  event.preventDefault();
+  buttons[Math.min(Math.max(0, at + step), buttons.length - 1)]?.focus();
+}
+</script>
+
+<template>
+  <div ref="table" class="table" role="table" :aria-label="label" :aria-rowcount="rows.length + 1" :style="template" @keydown="onKey">
+    <div class="row head" role="row">
+      <span
+        v-for="column in columns"
+        :key="column.key"
+        role="columnheader"
+        :class="{ numeric: column.numeric, spare: column.spare }"
+        :aria-sort="sortOf(column)"
+      >
+        <button v-if="column.compare" type="button" class="sorter" @click="order = nextOrder(order, column.key)">
+          {{ column.label }}<component :is="sortOf(column) === 'descending' ? ArrowUp : ArrowDown" v-if="sortOf(column)" :size="12" aria-hidden="true" />
+        </button>
+        <template v-else>{{ column.label }}</template>
+      </span>
+    </div>
+    <template v-for="group in shown" :key="group.name">
+      <div v-if="groupOf" class="group" role="row">
+        <span role="rowheader"><button type="button" :aria-expanded="!closed.has(group.name)" @click="toggle(group.name)">
+          <component :is="closed.has(group.name) ? ChevronRight : ChevronDown" :size="14" aria-hidden="true" />
+          <span class="truncate">{{ group.name }}</span><span class="size numeric">{{ sizes.get(group.name) }}</span>
+        </button></span>
+      </div>
+      <div
+        v-for="row in group.rows"
+        :key="keyOf(row)"
+        class="row item"
+        :class="[toneOf?.(row), { selected: keyOf(row) === selected, within: groupOf }]"
+        role="row"
+        @click="choose(row)"
+      >
+        <span
+          v-for="(column, at) in columns"
+          :key="column.key"
+          class="cell truncate"
+          role="cell"
+          :class="{ numeric: column.numeric, mono: column.mono, spare: column.spare }"
+        >
+          <button v-if="at === 0" type="button" class="opener truncate" data-row :aria-pressed="keyOf(row) === selected" @click.stop="choose(row)">
+            <slot :name="column.key" :row="row">{{ column.text?.(row) }}</slot>
+          </button>
+          <slot v-else :name="column.key" :row="row">{{ column.text?.(row) }}</slot>
+        </span>
+      </div>
+    </template>
+    <button v-if="hidden > 0" type="button" class="link more" @click="most += PAGE">{{ count('common.moreRows', hidden) }}</button>
+    <p v-if="rows.length === 0" class="none">{{ t('common.noRows') }}</p>
+  </div>
+</template>
+
+<style scoped>
+/* Rows reach past the text on both sides, so that a mark does not touch the letters. */
+.row {
+  display: grid;
+  grid-template-columns: var(--columns);
+  gap: var(--s-3);
+  align-items: center;
+  height: var(--row-list);
+  margin: 0 -8px;
+  padding: 0 8px;
+  border-bottom: 1px solid var(--line);
+}
+
+.head {
+  height: 26px;
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+  font-weight: var(--weight-medium);
+  white-space: nowrap;
+}
+
+.sorter {
+  display: inline-flex;
+  align-items: center;
+  gap: 3px;
+}
+
+.sorter:hover {
+  color: var(--text);
+}
+
+.numeric {
+  text-align: end;
+}
+
+.opener {
+  display: block;
+  width: 100%;
+  height: 100%;
+}
+
+.item {
+  border-radius: var(--radius-s);
+}
+
+.item:hover {
+  background: var(--bg-hover);
+}
+
+.selected {
+  background: var(--bg-selected);
+}
+
+.item:has(.opener:focus-visible) {
+  outline: 2px solid var(--focus);
+  outline-offset: -2px;
+}
+
+.opener:focus-visible {
+  outline: none;
+}
+
+.faint {
+  color: var(--text-faint);
+}
+
+.changed {
+  animation: flash 800ms ease-out;
+}
+
+@keyframes flash {
+  from {
+    background: color-mix(in oklab, var(--changed) 24%, transparent);
+  }
+}
+
+.group button {
+  display: flex;
+  align-items: center;
+  gap: var(--s-1);
+  width: 100%;
+  height: var(--row-list);
+  font-weight: var(--weight-medium);
+}
+
+.size {
+  margin-inline-start: var(--s-1);
+  color: var(--text-muted);
+  font-weight: normal;
+}
+
+.within .cell:first-child {
+  padding-inline-start: 18px;
+}
+
+.more {
+  height: var(--row-list);
+}
+
+.none {
+  padding: var(--s-2) 0;
+  color: var(--text-faint);
+}
+
+@container page (max-width: 700px) {
+  .row {
+    grid-template-columns: var(--columns-narrow);
+  }
+
+  .spare {
+    display: none;
+  }
+}
+</style>

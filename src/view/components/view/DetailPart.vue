@@ -1,0 +1,52 @@
+<script setup lang="ts">
+/** A part of a detail: a heading with a figure, facts as pairs, and what else stands in the slot. */
+const { title = undefined, note = undefined, facts = [] } = defineProps<{
+  title?: string | undefined;
+  note?: string | undefined;
+  facts?: readonly { readonly label: string; readonly text: string; readonly mono?: boolean | undefined }[] | undefined;
+}>();
+</script>
+
+<template>
+  <section>
+    <h4 v-if="title"><span>{{ title }}</span><span v-if="note" class="note numeric">{{ note }}</span></h4>
+    <dl v-if="facts.length > 0">
+      <template v-for="fact in facts" :key="fact.label">
+        <dt>{{ fact.label }}</dt>
+        <dd class="selectable" :class="{ mono: fact.mono }">{{ fact.text }}</dd>
+      </template>
+    </dl>
+    <slot />
+  </section>
+</template>
+
+<style scoped>
+h4 {
+  display: flex;
+  justify-content: space-between;
+  height: 26px;
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+  font-weight: var(--weight-strong);
+}
+
+.note {
+  font-weight: normal;
+}
+
+dl {
+  display: grid;
+  grid-template-columns: 108px 1fr;
+  line-height: 22px;
+}
+
+dt {
+  color: var(--text-muted);
+}
+
+dd {
+  min-width: 0;
+  line-height: 22px;
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,72 @@
+<script setup lang="ts">
+/** Something odd in one sentence, under it what follows from it, and at the right the one thing to do. */
+import { CircleAlert, Info, TriangleAlert } from '@lucide/vue';
+import { useText } from '../../i18n/use-text.ts';
+
+const { tone, title, text = undefined, repair = undefined } = defineProps<{
+  /** Wrong by now; risky; only to know. */
+  tone: 'wrong' | 'risky' | 'note';
+  title: string;
+  text?: string | undefined;
+  repair?: string | undefined;
+}>();
+const emit = defineEmits<{ repair: [] }>();
+const { t } = useText();
+const ICONS = { wrong: CircleAlert, risky: TriangleAlert, note: Info } as const;
+</script>
+
+<template>
+  <li class="finding">
+    <component :is="ICONS[tone]" class="sign" :class="tone" :size="15" :stroke-width="1.75" role="img" :aria-label="t(`common.tone.${tone}`)" />
+    <div class="says selectable">
+      <p><slot>{{ title }}</slot></p>
+      <p v-if="text" class="text">{{ text }}</p>
+    </div>
+    <button v-if="repair" type="button" class="link" @click="emit('repair')">{{ repair }}</button>
+    <slot name="end" />
+  </li>
+</template>
+
+<style scoped>
+.finding {
+  display: flex;
+  gap: var(--s-2);
+  min-height: 44px;
+  padding: 5px 0;
+  border-bottom: 1px solid var(--line);
+}
+
+.sign {
+  flex: none;
+  width: 20px;
+  margin-top: 2px;
+}
+
+.wrong {
+  color: var(--danger);
+}
+
+.risky {
+  color: var(--warning);
+}
+
+.note {
+  color: var(--text-muted);
+}
+
+.says {
+  flex: 1;
+  min-width: 0;
+  overflow-wrap: anywhere;
+}
+
+.text {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+.link {
+  flex: none;
+  align-self: center;
+}
+</style>

@@ -1,0 +1,64 @@
+<script setup lang="ts">
+/** What is known of the chosen row, beside the table. Escape closes it; what can be done stands last. */
+import { X } from '@lucide/vue';
+import { useText } from '../../i18n/use-text.ts';
+import IconButton from '../base/IconButton.vue';
+
+const { title, address = undefined } = defineProps<{
+  title: string;
+  /** A path, an address, an id: what the title is a name for. */
+  address?: string | undefined;
+}>();
+const emit = defineEmits<{ close: [] }>();
+const { t } = useText();
+</script>
+
+<template>
+  <aside class="detail" tabindex="-1" :aria-label="title" @keydown.esc.stop="emit('close')">
+    <header>
+      <h3 class="selectable">{{ title }}</h3>
+      <IconButton :icon="X" size="small" :label="t('common.close')" @click="emit('close')" />
+    </header>
+    <p v-if="address || $slots['address']" class="address">
+      <span class="mono selectable">{{ address }}</span><slot name="address" />
+    </p>
+    <slot />
+  </aside>
+</template>
+
+<style scoped>
+.detail {
+  display: flex;
+  flex: 0 0 372px;
+  flex-direction: column;
+  gap: var(--s-5);
+  max-width: 45%;
+  padding: 18px var(--s-5);
+  border-inline-start: 1px solid var(--line);
+  overflow: auto;
+}
+
+header {
+  display: flex;
+  align-items: flex-start;
+  justify-content: space-between;
+  gap: var(--s-2);
+}
+
+h3 {
+  min-width: 0;
+  font-size: var(--text-lg);
+  font-weight: var(--weight-strong);
+  line-height: 26px;
+  overflow-wrap: anywhere;
+}
+
+.address {
+  display: flex;
+  gap: var(--s-3);
+  justify-content: space-between;
+  margin-top: calc(-1 * var(--s-4));
+  color: var(--text-muted);
+  overflow-wrap: anywhere;
+}
+</style>

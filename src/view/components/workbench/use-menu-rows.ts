@@ -1,0 +1,19 @@
+/** Commands as rows of a menu in the page: as their table has them, with their keys, whether they can be done, and what is chosen. */
+
+import type { MenuEntry } from '../../../contract/window.ts';
+import { useCommandsStore, type CommandId } from '../../stores/commands.ts';
+import { useMenusStore } from '../../stores/menus.ts';
+import type { MenuItem } from '../base/menu-item.ts';
+
+/** @returns rows for groups of commands, with a line between groups */
+export function useMenuRows(): (groups: readonly (readonly MenuEntry[])[]) => MenuItem[] {
+  const commands = useCommandsStore();
+  const menus = useMenusStore();
+  const rowOf = ({ command, label, enabled, chosen }: MenuEntry): MenuItem => ({
+    id: command, label, keys: commands.keysShown(command as CommandId), disabled: !enabled, checked: chosen ?? undefined, run: () => menus.run(command),
+  });
+  return (groups) => groups.filter((group) => group.length > 0).flatMap((group, at) => [
+    ...(at === 0 ? [] : [{ kind: 'separator' as const, id: `line ${at}` }]),
+    ...group.map(rowOf),
+  ]);
+}

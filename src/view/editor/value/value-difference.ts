@@ -1,0 +1,98 @@
+/**
+ * What a save changes, in the form that tells it best. In: the value before and after. Out: two texts to put side by
+ * side, or, where those would say nothing or cost too much, the first place that differs. Pure.
+ */
+
+import { formatJson } from './json-text.ts';
+import { ROW_BYTES, hexLines } from './hex-text.ts';
+import { lineMeasures, withLineEnding, type LineEnding, type TextForm } from './text-form.ts';
+import { detect, type Detected, type TextKind } from './value-kind.ts';
+import { editorGuards } from './view-mode.ts';
+import { formatXml } from './xml-layout.ts';
+
+/** What two texts side by side do not show. */
+export interface UnseenChange {
+  readonly lineEnding: { readonly from: LineEnding; readonly to: LineEnding } | null;
+  readonly bom: 'added' | 'removed' | null;
+}
+
+export type ValueDifference =
+  | {
+    readonly kind: 'text';
+    readonly before: string;
+    readonly after: string;
+    readonly language: TextKind;
+    /** Both are shown with one thing a line, though they are stored in long lines. */
+    readonly laidOut: boolean;
+    readonly unseen: UnseenChange;
+  }
+  /** One is null or empty, and the other is too. */
+  | { readonly kind: 'none' }
+  /** The same text, stored in another way. */
+  | { readonly kind: 'form'; readonly unseen: UnseenChange }
+  | {
+    readonly kind: 'place';
+    /** The offset of the first byte that differs. */
+    readonly at: number;
+    /** The rows of bytes from there. */
+    readonly before: string;
+    readonly after: string;
+  };
+
+type Data = Uint8Array | null;
+
+/** Lines longer than this are laid out, where the value has a layout. */
+const READABLE_LINE_UNITS = 160;
+const SHOWN_BYTES = 3 * ROW_BYTES;
+
+const isNothing = (data: Data): boolean => data === null || data.length === 0;
+const NO_TEXT: TextForm = { text: '', bom: false, lineEnding: 'none' };
+
+export function valueDifference(before: Data, after: Data): ValueDifference {
+  if (isNothing(before) && isNothing(after)) return { kind: 'none' };
+  const [old, next] = [detect(before), detect(after)];
+  return asTexts(old, next) ?? firstPlace(before ?? new Uint8Array(0), after ?? new Uint8Array(0));
+}
+
+/** Null where one of them is no text, or too large to be compared by lines. */
+function asTexts(old: Detected, next: Detected): ValueDifference | null {
+  const [from, to] = [textOf(old), textOf(next)];
+  if (from === null || to === null) return null;
+  const unseen = unseenChange(from, to);
+  if (withLineEnding(from.text, 'lf') === withLineEnding(to.text, 'lf')) return { kind: 'form', unseen };
+  const laidOut = inReadableLines(old, next);
+  const [a, b] = laidOut ?? [from.text, to.text];
+  if (!editorGuards(a).language || !editorGuards(b).language) return null;
+  const kind = to.text === '' ? old.kind : next.kind;
+  const language = kind === 'null' || kind === 'empty' || kind === 'binary' ? 'text' : kind;
+  return { kind: 'text', before: a, after: b, language, laidOut: laidOut !== null, unseen };
+}
+
+function textOf({ kind, form }: Detected): TextForm | null {
+  if (kind === 'binary') return null;
+  return form ?? NO_TEXT;
+}
+
+function unseenChange(from: TextForm, to: TextForm): UnseenChange {
+  const bothHave = from.lineEnding !== 'none' && to.lineEnding !== 'none';
+  return {
+    lineEnding: bothHave && from.lineEnding !== to.lineEnding ? { from: from.lineEnding, to: to.lineEnding } : null,
+    bom: from.bom === to.bom || from.text === '' || to.text === '' ? null : to.bom ? 'added' : 'removed',
+  };
+}
+
+/** Both laid out, where they are of one kind, have long lines, and still differ. */
+function inReadableLines(old: Detected, next: Detected): readonly [string, string] | null {
+  const format = old.kind !== next.kind ? null : next.kind === 'json' ? formatJson : next.kind === 'xml' ? formatXml : null;
+  const [from, to] = [old.form?.text ?? '', next.form?.text ?? ''];
+  if (format === null || Math.max(lineMeasures(from).longest, lineMeasures(to).longest) <= READABLE_LINE_UNITS) return null;
+  const [a, b] = [format(from), format(to)];
+  return a === null || b === null || a === b ? null : [a, b];
+}
+
+function firstPlace(before: Uint8Array, after: Uint8Array): ValueDifference {
+  let at = 0;
+  while (at < before.length && at < after.length && before[at] === after[at]) at++;
+  const from = at - (at % ROW_BYTES);
+  return { kind: 'place', at, before: hexLines(before, SHOWN_BYTES, from), after: hexLines(after, SHOWN_BYTES, from) };
+}

@@ -1,0 +1,12 @@
+/** Credentials for a session that runs. */
+
+export const login = {
+  offer: 'Add credentials…',
+  title: 'Add credentials',
+  text: 'They join those of the running session of “{name}”.',
+  keep: 'Save them with the connection',
+  add: 'Add',
+  failed: 'The credentials were not added',
+  still: '{path} is still locked. ZooKeeper takes a wrong password without a word: check it, or try another user.',
+  notKept: 'They work, and were not saved with the connection',
+};

@@ -1,0 +1,15 @@
+/** Credentials for a session that runs. */
+
+import type { Same } from '../same.ts';
+import type { login as en } from '../en/login.ts';
+
+export const login: Same<typeof en> = {
+  offer: '添加凭据…',
+  title: '添加凭据',
+  text: '将加入“{name}”当前会话已有的凭据。',
+  keep: '随连接一起保存',
+  add: '添加',
+  failed: '凭据未能添加',
+  still: '{path} 仍无权访问。ZooKeeper 不会提示密码错误：请检查密码，或换一个用户。',
+  notKept: '凭据已生效，但未能随连接保存',
+};

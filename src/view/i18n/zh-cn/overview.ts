@@ -1,0 +1,41 @@
+/** The overview of a connection, and the list of its views. */
+
+import type { Same } from '../same.ts';
+import type { overview as en } from '../en/overview.ts';
+
+export const overview: Same<typeof en> = {
+  views: '视图',
+  asking: '正在询问各服务器',
+  facts: { nodes: '{n} 个节点', bytes: '数据 {size}', sessions: '{n} 个会话', version: 'ZooKeeper {version}' },
+  servers: '服务器',
+  server: '服务器 {id}',
+  here: '当前连接',
+  line: '最近的响应时间：{least} 至 {most}',
+  stopLeader: '停止 leader',
+  startAgain: '重新启动',
+  lives: '这里有什么',
+  livesNothing: '没有 Zooscope 按名称认识的内容。全部内容见左侧的树。',
+  livesFailed: '无法读取这里有什么',
+  unread: '连接建立后读取。',
+  changes: '看到的变化',
+  changesNothing: '暂无。已打开的节点、左侧列出的内容以及您监视的内容发生变化时，会显示在这里。',
+  openFeed: '打开动态',
+  recent: '继续',
+  kind: { locks: '锁', election: '选举', services: '服务', queue: '队列', config: '配置', kafka: 'Kafka' },
+  is: {
+    lock: '{name}：由 {holder} 持有 | {name}：由 {holder} 持有，{n} 个在等待 | {name}：由 {holder} 持有，{n} 个在等待',
+    lockOwn: '由 {holder} 持有 | 由 {holder} 持有，{n} 个在等待 | 由 {holder} 持有，{n} 个在等待',
+    moreLocks: '另有 {n} 个被持有',
+    noLocks: '没有锁被持有',
+    manyLocks: '数量太多，未逐一查看',
+    election: '{leader} 为 leader | {leader} 为 leader，{n} 个候补 | {leader} 为 leader，{n} 个候补',
+    queue: '{n} 项在等待',
+    config: '{n} 项',
+    service: '{name} {n}',
+    moreServices: '另有 {n} 个',
+    brokers: '{n} 个 broker',
+    topics: '{n} 个主题',
+    controller: 'broker {id} 是控制器',
+    product: '按节点名称识别',
+  },
+};

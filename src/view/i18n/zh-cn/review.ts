@@ -1,0 +1,25 @@
+/** What a save changes, shown before it is written where a mistake costs most. */
+
+import type { Same } from '../same.ts';
+import type { review as en } from '../en/review.ts';
+
+export const review: Same<typeof en> = {
+  title: '保存 {name}？',
+  aclTitle: '保存 {name} 的 ACL？',
+  text: '{connection} 是生产环境。以下是将要更改的内容。',
+  now: '当前：版本 {version}，{size}',
+  after: '保存后：{size}',
+  aclNow: '当前',
+  aclAfter: '保存后',
+  laidOut: '两侧均已排版以便阅读，保存的仍是你输入的内容。',
+  lineEnding: '行尾由 {from} 改为 {to}。',
+  bom: { added: '将添加字节顺序标记。', removed: '将去掉字节顺序标记。' },
+  sameText: '文本不变。',
+  nothing: { toNull: '“空”将变为 null：节点不再有任何数据。', toEmpty: 'null 将变为“空”：零字节。' },
+  place: '第一处差异位于字节 {at}。',
+  ends: '（在此之前结束）',
+  problem: '内容有错误。{problem}',
+  keys: '按 Enter 保存，按 Esc 返回编辑',
+  save: '保存',
+  back: '继续编辑',
+};

@@ -1,0 +1,153 @@
+/**
+ * The children of one node as a table: names at once, what they hold for the rows on screen. Kept current by the watch
+ * that the listing leaves.
+ */
+
+import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
+import type { Brief } from '../../contract/nodes.ts';
+import type { Failure } from '../../contract/shapes.ts';
+import { readVisible } from '../../model/visible-text.ts';
+import { joinPath, nodeName, parentPath } from '../../model/zpath.ts';
+import { nameFilter } from '../base/tree/name-filter.ts';
+import { NATURAL, sortNames } from '../base/tree/name-order.ts';
+import { parseNames } from '../base/tree/names.ts';
+import { useAppStore } from './app.ts';
+import { backend, failureOf, isCancelled } from './backend.ts';
+
+export type { Brief } from '../../contract/nodes.ts';
+
+export const SORTINGS = ['name', 'size', 'changed'] as const;
+export type Sorting = (typeof SORTINGS)[number];
+export interface Order {
+  readonly by: Sorting;
+  readonly descending: boolean;
+}
+
+/** As many are asked about in one call. */
+const AT_ONCE = 50;
+/** Changes of a busy node come in storms: it is listed again this often at most, and the first time at once. */
+const RELIST_AFTER_MS = 1_000;
+const GATHER_MS = 40;
+/** So many can be sorted by what only the nodes themselves tell: each is read for it. */
+export const SORTED_MAX = 500;
+
+export interface ChildrenTable {
+  /** Names in order; null until they are listed. */
+  readonly names: ComputedRef<readonly string[] | null>;
+  readonly order: ShallowRef<Order>;
+  readonly filter: ShallowRef<string>;
+  /** How many there are in all, also when they are too many to be listed unasked. */
+  readonly count: ShallowRef<number>;
+  readonly isWide: ShallowRef<boolean>;
+  readonly failure: ShallowRef<Failure | null>;
+  briefOf(name: string): Brief | undefined;
+  /** Asks what these hold, unless that is known: those on screen, whenever they are others. */
+  show(names: readonly string[]): void;
+  /** @param all also when there are very many */
+  list(all?: boolean): Promise<void>;
+}
+
+/** Those that a filter leaves, in an order; `listed` is in that of their names. */
+function arranged(listed: readonly string[], briefs: ReadonlyMap<string, Brief>, { by, descending }: Order, filter: string): readonly string[] {
+  const found = listed.filter(nameFilter(readVisible(filter.trim())));
+  const figure = (name: string): number => {
+    const stat = briefs.get(name)?.stat;
+    if (stat == null) return -1;
+    return by === 'size' ? stat.dataLength : Number(stat.mtime);
+  };
+  if (by !== 'name') found.sort((a, b) => figure(a) - figure(b));
+  return descending ? found.reverse() : found;
+}
+
+/** Has children listed again that came or went: once for many changes, and not while nobody looks. */
+function useChanges(connectionId: string, path: string, onScreen: Readonly<Ref<boolean>>, relist: () => void, reread: (name: string) => void): void {
+  let stale = false;
+  let relistedAtMs = -Infinity;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const soon = (): void => {
+    if (!stale || !onScreen.value || timer !== undefined) return;
+    timer = setTimeout(() => {
+      timer = undefined;
+      if (!onScreen.value) return;
+      stale = false;
+      relistedAtMs = performance.now();
+      relist();
+    }, Math.max(GATHER_MS, relistedAtMs + RELIST_AFTER_MS - performance.now()));
+  };
+  const stop = backend().on('tree.stale', (change) => {
+    if (change.connectionId !== connectionId) return;
+    if (parentPath(change.path) === path) reread(nodeName(change.path));
+    if (change.path !== path || change.what !== 'children') return;
+    stale = true;
+    soon();
+  });
+  watch(onScreen, soon);
+  onScopeDispose(() => {
+    stop();
+    clearTimeout(timer);
+  });
+}
+
+/** To be called in the setup of a component, with which it ends. @param isShown whether that is on screen */
+export function useChildrenTable(connectionId: string, path: string, isShown: Readonly<Ref<boolean>>): ChildrenTable {
+  const app = useAppStore();
+  const listed = shallowRef<readonly string[] | null>(null);
+  const briefs = shallowRef<ReadonlyMap<string, Brief>>(new Map());
+  const order = shallowRef<Order>({ by: 'name', descending: false });
+  const filter = shallowRef('');
+  const count = shallowRef(0);
+  const isWide = shallowRef(false);
+  const failure = shallowRef<Failure | null>(null);
+  const asked = new Set<string>();
+
+  const names = computed(() => (listed.value === null ? null : arranged(listed.value, briefs.value, order.value, filter.value)));
+
+  async function ask(wanted: readonly string[]): Promise<void> {
+    const fresh = wanted.filter((name) => !asked.has(name));
+    for (const name of fresh) asked.add(name);
+    for (let at = 0; at < fresh.length; at += AT_ONCE) {
+      const some = fresh.slice(at, at + AT_ONCE);
+      try {
+        const found = await backend().call('node.briefs', { connectionId, paths: some.map((name) => joinPath(path, name)) });
+        briefs.value = new Map([...briefs.value, ...some.map((name, index) => [name, found[index] as Brief] as const)]);
+      } catch (thrown) {
+        for (const name of some) asked.delete(name);
+        if (!isCancelled(thrown)) failure.value = failureOf(thrown);
+        return;
+      }
+    }
+  }
+
+  /** @param anew what is known of them is read again, too; else only what has come since */
+  async function read(all: boolean, anew: boolean): Promise<void> {
+    try {
+      const wideAbove = all ? null : app.settings.wideNodeChildren;
+      const found = await backend().call('tree.children', { connectionId, path, wideAbove, watch: app.settings.liveRefresh });
+      count.value = found.count;
+      isWide.value = found.kind === 'wide';
+      if (found.count > SORTED_MAX && order.value.by !== 'name') order.value = { by: 'name', descending: false };
+      failure.value = null;
+      if (found.kind !== 'listed') return;
+      listed.value = sortNames(parseNames(found.names), NATURAL);
+      const there = new Set(listed.value);
+      for (const name of asked) if (anew || !there.has(name)) asked.delete(name);
+      // In an order of their own all are needed; else those on screen are asked for by whoever shows them.
+      if (order.value.by !== 'name') void ask(listed.value);
+    } catch (thrown) {
+      if (!isCancelled(thrown)) failure.value = failureOf(thrown);
+    }
+  }
+
+  /** Told by whoever watches a child: the tree, where it is open there, or its own tab. */
+  const reread = (name: string): void => {
+    if (asked.delete(name)) void ask([name]);
+  };
+  useChanges(connectionId, path, isShown, () => void read(false, false), reread);
+  // Nobody watches what a child has below it: whoever comes back sees it as it is.
+  watch(isShown, (shown) => {
+    if (shown && listed.value !== null) void read(isWide.value, true);
+  });
+  const list = (all = false): Promise<void> => read(all, true);
+  void list();
+  return { names, order, filter, count, isWide, failure, list, briefOf: (name) => briefs.value.get(name), show: (shown) => void ask(shown) };
+}

@@ -1,0 +1,49 @@
+/** What is known of the settings of each connection, and waits to be written. Replaced whole with each change. */
+
+import { shallowRef } from 'vue';
+import type { SettingsReport } from '../../contract/configuration.ts';
+import type { Failure } from '../../contract/shapes.ts';
+import type { SettingEdits } from './setting-edits.ts';
+
+/** One subtree as it was read last. */
+export interface Reading {
+  readonly connectionId: string;
+  readonly path: string;
+  readonly report: SettingsReport | null;
+  readonly failure: Failure | null;
+  readonly busy: boolean;
+  readonly nodesMax: number;
+}
+
+export interface Configuration {
+  readonly here: Reading | null;
+  /** What it is compared with. */
+  readonly beside: Reading | null;
+  readonly edits: SettingEdits;
+}
+
+const NOTHING: Configuration = { here: null, beside: null, edits: new Map() };
+
+export interface Configurations {
+  readonly all: () => ReadonlyMap<string, Configuration>;
+  readonly of: (connectionId: string) => Configuration;
+  readonly put: (connectionId: string, part: Partial<Configuration>) => void;
+  readonly forget: (connectionId: string) => void;
+}
+
+/** @param onEdited told after edits came or went */
+export function createConfigurations(onEdited: (connectionId: string, edits: SettingEdits) => void): Configurations {
+  const all = shallowRef<ReadonlyMap<string, Configuration>>(new Map());
+  const of = (connectionId: string): Configuration => all.value.get(connectionId) ?? NOTHING;
+  return {
+    all: () => all.value,
+    of,
+    put(connectionId, part) {
+      all.value = new Map(all.value).set(connectionId, { ...of(connectionId), ...part });
+      if (part.edits !== undefined) onEdited(connectionId, part.edits);
+    },
+    forget(connectionId) {
+      all.value = new Map([...all.value].filter(([id]) => id !== connectionId));
+    },
+  };
+}

@@ -1,0 +1,180 @@
+/**
+ * Who holds what on each connection, for the views of locks and services: read while one of them is looked at. What a
+ * person searched for stays until it is left.
+ */
+
+import { defineStore } from 'pinia';
+import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue';
+import type { Coordination, CoordinationReport } from '../../contract/coordination.ts';
+import type { Failure } from '../../contract/shapes.ts';
+import { windowShown } from '../base/window-shown.ts';
+import { backend, failureOf, isCancelled } from './backend.ts';
+import { useConnectionsStore } from './connections.ts';
+
+export type { Coordination, CoordinationReport, Participant } from '../../contract/coordination.ts';
+export type { Finding } from '../../contract/finding.ts';
+
+export interface CoordinationFacts {
+  /** Null until it is read. */
+  readonly report: CoordinationReport | null;
+  readonly failure: Failure | null;
+  /** What was searched below a path; null: well-known paths are looked at, again and again. */
+  readonly searched: string | null;
+  /** A search that runs. */
+  readonly search: { readonly path: string; readonly nodes: number; readonly found: number } | null;
+}
+
+const NOTHING: CoordinationFacts = { report: null, failure: null, searched: null, search: null };
+/** Of local servers, where one tries things out; others are somebody's at work. */
+const AGAIN_LOCAL_MS = 3_000;
+const AGAIN_MS = 15_000;
+/** Where there is much to read, it is read less often: so long for each request. */
+const REST_MS = 100;
+
+export const useCoordinationStore = defineStore('coordination', () => {
+  const connections = useConnectionsStore();
+  const byConnection = shallowRef<ReadonlyMap<string, CoordinationFacts>>(new Map());
+  const searches = new Map<string, { readonly searchId: string; readonly abort: AbortController }>();
+  let searchCount = 0;
+
+  const of = (connectionId: string): CoordinationFacts => byConnection.value.get(connectionId) ?? NOTHING;
+  const put = (connectionId: string, part: Partial<CoordinationFacts>): void => {
+    byConnection.value = new Map(byConnection.value).set(connectionId, { ...of(connectionId), ...part });
+  };
+
+  connections.onClosed((connectionId) => {
+    searches.get(connectionId)?.abort.abort();
+    rounds.end(connectionId);
+    byConnection.value = new Map([...byConnection.value].filter(([id]) => id !== connectionId));
+  });
+  backend().on('coordination.progress', ({ searchId, nodes, found }) => {
+    for (const [connectionId, each] of searches) {
+      const { search } = of(connectionId);
+      if (each.searchId === searchId && search !== null) put(connectionId, { search: { ...search, nodes, found } });
+    }
+  });
+
+  async function refresh(connectionId: string): Promise<void> {
+    if (connections.byId.get(connectionId)?.state !== 'connected' || of(connectionId).searched !== null) return;
+    try {
+      const report = await backend().call('coordination.find', { connectionId, path: null });
+      if (of(connectionId).searched === null) put(connectionId, { report, failure: null });
+    } catch (thrown) {
+      if (!isCancelled(thrown)) put(connectionId, { failure: failureOf(thrown) });
+    }
+  }
+
+  const rounds = createRounds(refresh, (connectionId) => {
+    const { report } = of(connectionId);
+    const isLocal = connections.byId.get(connectionId)?.environment === 'local';
+    return isLocal ? AGAIN_LOCAL_MS : Math.max(AGAIN_MS, (report?.requests ?? 0) * REST_MS);
+  });
+
+  /** Nodes that a search would go through; null where the server does not count them. @throws ApiError */
+  const costOf = async (connectionId: string, path: string): Promise<number | null> =>
+    (await backend().call('coordination.cost', { connectionId, path })).nodes;
+
+  /** Goes through everything below a path. */
+  async function search(connectionId: string, path: string, nodesPerSecondMax: number | null): Promise<void> {
+    searches.get(connectionId)?.abort.abort();
+    const own = { searchId: `search-${++searchCount}`, abort: new AbortController() };
+    searches.set(connectionId, own);
+    put(connectionId, { search: { path, nodes: 0, found: 0 }, failure: null });
+    try {
+      const report = await backend().call('coordination.search', { connectionId, path, searchId: own.searchId, nodesPerSecondMax }, { signal: own.abort.signal });
+      put(connectionId, { report, searched: path });
+    } catch (thrown) {
+      if (!isCancelled(thrown)) put(connectionId, { failure: failureOf(thrown) });
+    }
+    if (searches.get(connectionId) !== own) return;
+    searches.delete(connectionId);
+    put(connectionId, { search: null });
+  }
+
+  const stopSearch = (connectionId: string): void => searches.get(connectionId)?.abort.abort();
+
+  /** Leaves what was searched, for the well-known paths. */
+  function leaveSearch(connectionId: string): void {
+    put(connectionId, { searched: null });
+    void refresh(connectionId);
+  }
+
+  return { of, look: rounds.look, leave: rounds.leave, refresh, costOf, search, stopSearch, leaveSearch };
+});
+
+interface Rounds {
+  /** Reads now and again, until as many have left as looked. */
+  readonly look: (connectionId: string) => void;
+  readonly leave: (connectionId: string) => void;
+  readonly end: (connectionId: string) => void;
+}
+
+/** Reads again while somebody looks and the window can be seen. @param restMsOf how long it rests after a reading */
+function createRounds(refresh: (connectionId: string) => Promise<void>, restMsOf: (connectionId: string) => number): Rounds {
+  const looking = new Map<string, { views: number; timer: ReturnType<typeof setTimeout> | undefined }>();
+  async function round(connectionId: string): Promise<void> {
+    const own = looking.get(connectionId);
+    if (own === undefined) return;
+    if (windowShown.value) await refresh(connectionId);
+    if (looking.get(connectionId) === own) own.timer = setTimeout(() => void round(connectionId), restMsOf(connectionId));
+  }
+  const end = (connectionId: string): void => {
+    clearTimeout(looking.get(connectionId)?.timer);
+    looking.delete(connectionId);
+  };
+  return {
+    look(connectionId) {
+      const present = looking.get(connectionId);
+      if (present !== undefined) {
+        present.views++;
+        return;
+      }
+      looking.set(connectionId, { views: 1, timer: undefined });
+      void round(connectionId);
+    },
+    leave(connectionId) {
+      const present = looking.get(connectionId);
+      if (present !== undefined && --present.views === 0) end(connectionId);
+    },
+    end,
+  };
+}
+
+/** Changes come in storms where a lock is busy. */
+const REREAD_AFTER_MS = 250;
+
+/**
+ * One lock with all who wait, kept current by a watch on its nodes while a component shows it.
+ *
+ * @param pathOf null: none is shown
+ */
+export function useOneLock(connectionId: string, pathOf: () => string | null): ShallowRef<Coordination | null> {
+  const one = shallowRef<Coordination | null>(null);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  async function read(): Promise<void> {
+    const path = pathOf();
+    if (path === null) return;
+    try {
+      const report = await backend().call('coordination.read', { connectionId, path, watch: true });
+      if (pathOf() === path) one.value = report?.found[0] ?? null;
+    } catch {
+      // The view beside it shows what fails; what was read stays.
+    }
+  }
+  const stop = backend().on('tree.stale', (change) => {
+    if (change.connectionId !== connectionId || change.path !== pathOf() || timer !== undefined) return;
+    timer = setTimeout(() => {
+      timer = undefined;
+      void read();
+    }, REREAD_AFTER_MS);
+  });
+  watch(pathOf, () => {
+    one.value = null;
+    void read();
+  }, { immediate: true });
+  onScopeDispose(() => {
+    stop();
+    clearTimeout(timer);
+  });
+  return one;
+}

@@ -1,0 +1,68 @@
+/** The commands as menus, from their table: for the desktop's menu bar, which the system draws, and in a browser for the one behind its button. */
+
+import { defineStore } from 'pinia';
+import { computed, watch } from 'vue';
+import type { MenuEntry, PageMenu } from '../../contract/window.ts';
+import { menuGroups, type OwnCommandId } from '../base/commands.ts';
+import { keysOf } from '../base/key-bindings.ts';
+import { nameOfCommand, showing, VIEW_NAMES, type CommandId } from '../i18n/command-name.ts';
+import { useText } from '../i18n/use-text.ts';
+import { useAppStore } from './app.ts';
+import { backend } from './backend.ts';
+import { useCommandsStore } from './commands.ts';
+import { useDialogsStore } from './dialogs.ts';
+import { useSecretsStore } from './secrets.ts';
+
+const MENUS = ['file', 'node', 'view', 'go', 'help'] as const;
+
+export const useMenusStore = defineStore('menus', () => {
+  const { t } = useText();
+  const app = useAppStore();
+  const commands = useCommandsStore();
+  const dialogs = useDialogsStore();
+  const secrets = useSecretsStore();
+
+  /** As with keys: whoever is asked something answers first. */
+  const free = computed(() => dialogs.current === null && secrets.question === null);
+
+  /** Whether a command that chooses one of several is the one in force; null for any other. */
+  function chosen(id: CommandId): boolean | null {
+    const { theme, language } = app.settings;
+    const choices: Partial<Record<OwnCommandId, boolean>> = {
+      themeSystem: theme === 'system', themeLight: theme === 'light', themeDark: theme === 'dark',
+      languageSystem: language === 'system', languageEnglish: language === 'en', languageChinese: language === 'zh-CN',
+    };
+    return choices[id as OwnCommandId] ?? null;
+  }
+
+  const entry = (id: CommandId): MenuEntry => ({
+    command: id,
+    label: t(nameOfCommand(id)),
+    keys: keysOf(id) ?? null,
+    enabled: free.value && commands.available.includes(id),
+    chosen: chosen(id),
+  });
+
+  /** What helps with a report is the desktop's: a browser has nothing under Help. */
+  const names = computed(() => MENUS.filter((name) => name !== 'help' || app.info?.host === 'electron'));
+
+  const menus = computed((): readonly PageMenu[] => names.value.map((name) => {
+    const groups: readonly (readonly CommandId[])[] = [...(name === 'view' ? [VIEW_NAMES.map(showing)] : []), ...menuGroups(name)];
+    return { name, label: t(`workbench.menus.${name}`), groups: groups.map((group) => group.map(entry)) };
+  }));
+
+  function run(command: string): void {
+    if (free.value) commands.run(command as CommandId);
+  }
+
+  /** Keeps the system's menus current, once the app is known to have some. */
+  function start(): void {
+    backend().on('window.chosen', ({ command }) => run(command));
+    const asText = computed(() => (app.info?.host === 'electron' ? JSON.stringify(menus.value) : null));
+    watch(asText, (now) => {
+      if (now !== null) void backend().call('window.menus', { menus: [...menus.value] as PageMenu[] }).catch(() => undefined);
+    }, { immediate: true });
+  }
+
+  return { menus, entry, run, start };
+});

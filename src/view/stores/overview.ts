@@ -1,0 +1,91 @@
+/** What each connection is used for, and how quick its servers answered lately: read while somebody looks at its overview. */
+
+import { defineStore } from 'pinia';
+import { shallowRef } from 'vue';
+import type { Inhabitant } from '../../contract/overview.ts';
+import type { Failure } from '../../contract/shapes.ts';
+import { windowShown } from '../base/window-shown.ts';
+import { backend, failureOf, isCancelled } from './backend.ts';
+import { useConnectionsStore } from './connections.ts';
+
+export type { Inhabitant } from '../../contract/overview.ts';
+
+export interface OverviewFacts {
+  readonly inhabitants: readonly Inhabitant[] | null;
+  readonly failure: Failure | null;
+  /** What was another thing in the reading before, newest first. */
+  readonly news: readonly News[];
+}
+
+export interface News {
+  readonly atMs: number;
+  readonly inhabitant: Inhabitant;
+}
+
+const NOTHING: OverviewFacts = { inhabitants: null, failure: null, news: [] };
+/** Of local servers, where one tries things out; others are somebody's at work. */
+const AGAIN_LOCAL_MS = 3_000;
+const AGAIN_MS = 60_000;
+/** Answers of each server that the line shows. */
+const SERIES_MAX = 40;
+const NEWS_MAX = 10;
+
+/** What both readings have, and in the second tells something else. */
+function newsBetween(before: readonly Inhabitant[] | null, after: readonly Inhabitant[], atMs: number): News[] {
+  const known = new Map(before?.map((one) => [one.path, JSON.stringify(one)]));
+  return after.filter((one) => known.has(one.path) && known.get(one.path) !== JSON.stringify(one)).map((inhabitant) => ({ atMs, inhabitant }));
+}
+
+export const useOverviewStore = defineStore('overview', () => {
+  const connections = useConnectionsStore();
+  const byConnection = shallowRef<ReadonlyMap<string, OverviewFacts>>(new Map());
+  /** Round trips in ms, oldest first, by connection and server. */
+  const series = shallowRef<ReadonlyMap<string, readonly number[]>>(new Map());
+  const timers = new Map<string, ReturnType<typeof setInterval>>();
+
+  const of = (connectionId: string): OverviewFacts => byConnection.value.get(connectionId) ?? NOTHING;
+  const put = (connectionId: string, part: Partial<OverviewFacts>): void => {
+    byConnection.value = new Map(byConnection.value).set(connectionId, { ...of(connectionId), ...part });
+  };
+  const keyOf = (connectionId: string, server: string): string => `${connectionId} ${server}`;
+  const seriesOf = (connectionId: string, server: string): readonly number[] => series.value.get(keyOf(connectionId, server)) ?? [];
+
+  backend().on('cluster.changed', ({ connectionId, servers }) => {
+    const next = new Map(series.value);
+    for (const { server, roundTripMs } of servers) {
+      if (roundTripMs !== null) next.set(keyOf(connectionId, server), [...seriesOf(connectionId, server), roundTripMs].slice(-SERIES_MAX));
+    }
+    series.value = next;
+  });
+
+  function leave(connectionId: string): void {
+    clearInterval(timers.get(connectionId));
+    timers.delete(connectionId);
+  }
+  connections.onClosed((connectionId) => {
+    leave(connectionId);
+    byConnection.value = new Map([...byConnection.value].filter(([id]) => id !== connectionId));
+    series.value = new Map([...series.value].filter(([key]) => !key.startsWith(`${connectionId} `)));
+  });
+
+  async function refresh(connectionId: string): Promise<void> {
+    if (connections.byId.get(connectionId)?.state !== 'connected') return;
+    try {
+      const { inhabitants } = await backend().call('overview.inhabitants', { connectionId });
+      const { inhabitants: before, news } = of(connectionId);
+      put(connectionId, { inhabitants, failure: null, news: [...newsBetween(before, inhabitants, Date.now()), ...news].slice(0, NEWS_MAX) });
+    } catch (thrown) {
+      if (!isCancelled(thrown)) put(connectionId, { failure: failureOf(thrown) });
+    }
+  }
+
+  /** Keeps it current until `leave`, while the window can be seen. */
+  function look(connectionId: string): void {
+    leave(connectionId);
+    const isLocal = connections.byId.get(connectionId)?.environment === 'local';
+    timers.set(connectionId, setInterval(() => windowShown.value && void refresh(connectionId), isLocal ? AGAIN_LOCAL_MS : AGAIN_MS));
+    void refresh(connectionId);
+  }
+
+  return { of, seriesOf, look, leave, refresh };
+});

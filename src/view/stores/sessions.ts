@@ -1,0 +1,108 @@
+/** The clients of each connection's ensemble: asked for while somebody looks at them, and kept as they were. */
+
+import { defineStore } from 'pinia';
+import { shallowRef } from 'vue';
+import type { Params, Result } from '../../contract/contract.ts';
+import type { SessionsReport } from '../../contract/sessions.ts';
+import type { Failure } from '../../contract/shapes.ts';
+import { windowShown } from '../base/window-shown.ts';
+import { backend, failureOf, isCancelled } from './backend.ts';
+import { useConnectionsStore } from './connections.ts';
+import { useWorkbenchStore } from './workbench.ts';
+
+export type { ClientSession, SessionsReport } from '../../contract/sessions.ts';
+
+export interface SessionsFacts {
+  readonly report: SessionsReport | null;
+  readonly failure: Failure | null;
+  /** What a person waits for. */
+  readonly busy: 'list' | 'watches' | null;
+  readonly selected: bigint | null;
+  /** All that the selected one has. */
+  readonly belongings: Result<'sessions.belongings'> | null;
+  /** Where the selected one was seen, if it has ended. */
+  readonly last: Result<'sessions.remembered'>;
+}
+
+type Wish = Omit<Params<'sessions.list'>, 'connectionId'>;
+
+const NOTHING: SessionsFacts = { report: null, failure: null, busy: null, selected: null, belongings: null, last: null };
+const AGAIN_MS = 10_000;
+
+/** What one session has, or where it was if nobody knows it any more. */
+async function readOne(connectionId: string, session: bigint, report: SessionsReport | null): Promise<Pick<SessionsFacts, 'belongings' | 'last'>> {
+  const params = { connectionId, session };
+  if (report?.sessions.some((each) => each.session === session) === true) return { belongings: await backend().call('sessions.belongings', params), last: null };
+  return { belongings: null, last: await backend().call('sessions.remembered', params) };
+}
+
+export const useSessionsStore = defineStore('sessions', () => {
+  const connections = useConnectionsStore();
+  const workbench = useWorkbenchStore();
+  const byConnection = shallowRef<ReadonlyMap<string, SessionsFacts>>(new Map());
+  const timers = new Map<string, ReturnType<typeof setInterval>>();
+  const asking = new Set<string>();
+
+  const of = (connectionId: string): SessionsFacts => byConnection.value.get(connectionId) ?? NOTHING;
+  const put = (connectionId: string, part: Partial<SessionsFacts>): void => {
+    if (connections.byId.has(connectionId)) byConnection.value = new Map(byConnection.value).set(connectionId, { ...of(connectionId), ...part });
+  };
+
+  const leave = (connectionId: string): void => clearInterval(timers.get(connectionId));
+  connections.onClosed((connectionId) => {
+    leave(connectionId);
+    byConnection.value = new Map([...byConnection.value].filter(([id]) => id !== connectionId));
+  });
+
+  /** One round at a time; what a person asks for goes on to be shown as theirs. */
+  async function refresh(connectionId: string, wish: Wish = {}): Promise<void> {
+    const byHand = Object.keys(wish).length > 0;
+    if (asking.has(connectionId) && !byHand) return;
+    asking.add(connectionId);
+    if (byHand) put(connectionId, { busy: 'list' });
+    try {
+      put(connectionId, { report: await backend().call('sessions.list', { connectionId, ...wish }), failure: null });
+      await readBelongings(connectionId);
+    } catch (thrown) {
+      if (!isCancelled(thrown)) put(connectionId, { failure: failureOf(thrown) });
+    } finally {
+      asking.delete(connectionId);
+      if (byHand) put(connectionId, { busy: null });
+    }
+  }
+
+  async function readBelongings(connectionId: string): Promise<void> {
+    const { selected, report } = of(connectionId);
+    if (selected === null) return;
+    const part = await readOne(connectionId, selected, report);
+    if (of(connectionId).selected === selected) put(connectionId, part);
+  }
+
+  /** Keeps it current until `leave`, while the window can be seen. */
+  function look(connectionId: string): void {
+    leave(connectionId);
+    timers.set(connectionId, setInterval(() => windowShown.value && void refresh(connectionId), AGAIN_MS));
+    void refresh(connectionId);
+  }
+
+  async function select(connectionId: string, session: bigint | null): Promise<void> {
+    put(connectionId, { selected: session, belongings: null, last: null });
+    await readBelongings(connectionId).catch((thrown: unknown) => put(connectionId, { failure: failureOf(thrown) }));
+  }
+
+  /** Opens the view with one of them selected, as the owner of a node. */
+  const show = (connectionId: string, session: bigint): void => {
+    void select(connectionId, session);
+    workbench.openView(connectionId, 'sessions');
+  };
+
+  /** Lists all watches, which servers may feel. */
+  async function listWatches(connectionId: string): Promise<void> {
+    put(connectionId, { busy: 'watches' });
+    await backend().call('sessions.watches', { connectionId }).catch((thrown: unknown) => put(connectionId, { failure: failureOf(thrown) }));
+    await refresh(connectionId, {});
+    put(connectionId, { busy: null });
+  }
+
+  return { of, look, leave, refresh, select, show, listWatches };
+});

@@ -1,0 +1,84 @@
+/** How settings are edited, looked at again before they are written, and written together. */
+
+import type { Setting, SettingsOutcome } from '../../contract/configuration.ts';
+import { settleEdits } from '../base/pending-edits.ts';
+import { backend, failureOf } from './backend.ts';
+import type { Configurations } from './configuration-state.ts';
+import { nowOf, reconciled, withEdit, withMine, withoutEdits, type SettingData, type SettingNow } from './setting-edits.ts';
+
+const READS_AT_ONCE = 8;
+
+export interface SettingWriting {
+  readonly edit: (connectionId: string, path: string, data: SettingData) => void;
+  readonly giveUp: (connectionId: string, paths: Iterable<string>) => void;
+  /** The edit goes over what somebody else wrote meanwhile, and over nothing newer. */
+  readonly keepMine: (connectionId: string, path: string) => void;
+  /** Reads the edited nodes again, so that what is reviewed is what will be written over. @throws ApiError */
+  readonly check: (connectionId: string) => Promise<void>;
+  /** Writes all edits together. @returns what became of them @throws ApiError, after which some may have been written */
+  readonly write: (connectionId: string) => Promise<SettingsOutcome>;
+  readonly isWriting: (connectionId: string) => boolean;
+}
+
+export function createSettingWriting(state: Configurations): SettingWriting {
+  const { of, put } = state;
+  const writing = new Set<string>();
+
+  async function check(connectionId: string): Promise<void> {
+    settleEdits();
+    const paths = [...of(connectionId).edits.keys()];
+    const found = new Map<string, SettingNow | null>();
+    for (let at = 0; at < paths.length; at += READS_AT_ONCE) {
+      await Promise.all(paths.slice(at, at + READS_AT_ONCE).map(async (path) => found.set(path, await valueNow(connectionId, path))));
+    }
+    take(state, connectionId, found);
+  }
+
+  return {
+    check,
+    isWriting: (connectionId) => writing.has(connectionId),
+    giveUp: (connectionId, paths) => put(connectionId, { edits: withoutEdits(of(connectionId).edits, paths) }),
+    keepMine: (connectionId, path) => put(connectionId, { edits: withMine(of(connectionId).edits, path) }),
+    edit(connectionId, path, data) {
+      const { edits, here } = of(connectionId);
+      const setting = here?.report?.settings.find((each) => each.path === path);
+      const now = edits.get(path)?.before ?? (setting === undefined ? null : nowOf(setting));
+      if (now !== null) put(connectionId, { edits: withEdit(edits, path, now, data) });
+    },
+    async write(connectionId) {
+      const edits = [...of(connectionId).edits.values()];
+      writing.add(connectionId);
+      try {
+        return await backend().call('configuration.write', {
+          connectionId,
+          changes: edits.map(({ path, data, before: { stat: { version, czxid, ctime } } }) => ({ path, data, version, shown: { czxid, ctime } })),
+        });
+      } finally {
+        // What was written is no edit any more, also where the answer was lost on the way.
+        await check(connectionId).catch(() => undefined);
+        writing.delete(connectionId);
+      }
+    },
+  };
+}
+
+/** What stands in a few nodes now, in the table and beside their edits. */
+function take({ of, put }: Configurations, connectionId: string, found: ReadonlyMap<string, SettingNow | null>): void {
+  const { here, edits } = of(connectionId);
+  const settings = here?.report?.settings.flatMap((setting): Setting[] => {
+    const now = found.get(setting.path);
+    return now === undefined ? [setting] : now === null ? [] : [{ path: setting.path, stat: now.stat, value: { kind: 'read', data: now.data } }];
+  });
+  const table = here?.report == null || settings === undefined ? {} : { here: { ...here, report: { ...here.report, settings } } };
+  put(connectionId, { ...table, edits: reconciled(edits, found) });
+}
+
+/** Null: it is gone. */
+async function valueNow(connectionId: string, path: string): Promise<SettingNow | null> {
+  try {
+    return await backend().call('node.read', { connectionId, path, watch: false });
+  } catch (thrown) {
+    if (failureOf(thrown).code === 'NoNode') return null;
+    throw thrown;
+  }
+}

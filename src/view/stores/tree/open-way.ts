@@ -1,0 +1,23 @@
+/** Opens what leads to a path, from the top. In: the tree. Must hold: nothing is listed beside the way. */
+
+import { pathLineage } from '../../../model/zpath.ts';
+import type { FlatTree, Place } from '../../base/tree/flat-tree.ts';
+
+interface Tree {
+  readonly model: FlatTree;
+  expand(place: Place): Promise<void>;
+  refresh(path: string): Promise<void>;
+}
+
+export async function openWay(tree: Tree, path: string): Promise<void> {
+  const { model } = tree;
+  const lineage = pathLineage(path);
+  for (const [at, next] of lineage.slice(1).entries()) {
+    const ancestor = lineage[at] as string;
+    const place = model.locate(ancestor);
+    if (place === null) continue;
+    if (!model.isExpanded(place)) await tree.expand(place);
+    // It may have come since its parent was listed.
+    else if (model.locate(next) === null && model.listingOf(place)?.note == null) await tree.refresh(ancestor);
+  }
+}

@@ -1,0 +1,111 @@
+/** Somebody is woken because a job does not run: who has the lock, is that client alive, who waits; and breaking it. */
+
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { startApacheStandalone } from '../support/apache.ts';
+import { startKazoo, type KazooClient } from '../support/kazoo.ts';
+import { describeWith } from '../support/requirements.ts';
+import type { ServersHandle } from '../support/server-group.ts';
+import { axeFindings, faintTexts } from './support/accessible.ts';
+import { startApp, type WebApp } from './support/app.ts';
+import { gallery, launchBrowser, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { isConnected } from './support/workbench.ts';
+
+const INSTANCE = (name: string, id: string, port: number): string =>
+  JSON.stringify({ name, id, address: '10.0.3.17', port, payload: { '@class': 'X', version: '5.1.0', zone: 'eu-west-1b', 'api-key': 'k-123' }, serviceType: 'DYNAMIC', enabled: true });
+
+/** Two that wait for each other, one that waits for a client that will be killed, two services. */
+const SCENE = `
+import threading, time
+clients = {}
+for name in ['worker-3', 'worker-9', 'worker-4', 'worker-2']:
+    clients[name] = KazooClient(hosts=args['hosts'], timeout=10)
+    clients[name].start(timeout=20)
+def lock(path, name, blocks=True):
+    one = clients[name].Lock(path, name)
+    threading.Thread(target=one.acquire, daemon=True).start() if blocks else one.acquire()
+    time.sleep(0.1)
+    return one
+kept = [lock('/locks/invoices/4711', 'worker-3', False), lock('/locks/stock/88', 'worker-9', False), lock('/locks/price-import', 'worker-2', False)]
+kept += [lock('/locks/stock/88', 'worker-3'), lock('/locks/invoices/4711', 'worker-9'), lock('/locks/nightly-report', 'worker-4'), lock('/locks/nightly-report', 'worker-2')]
+for service in args['services']:
+    zk.create('/services/' + service['name'] + '/' + service['id'], service['value'].encode(), ephemeral=service['lives'], makepath=True)
+zk.create('/services/inventory/gone', b'', makepath=True)
+zk.delete('/services/inventory/gone')
+threading.Thread(target=zk.Election('/election/scheduler', 'scheduler-a').run, args=(lambda: time.sleep(600),), daemon=True).start()
+`;
+
+describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', () => {
+  let group: ServersHandle;
+  let app: WebApp;
+  let browser: Browser;
+  let open: OpenPage;
+  let kazoo: KazooClient;
+
+  shotWhenFailed(() => open?.page);
+  beforeAll(async () => {
+    [group, browser] = await Promise.all([startApacheStandalone(), launchBrowser()]);
+    const victim = await startKazoo(group.connectString, { timeoutSeconds: 10 });
+    await victim.run("lock = zk.Lock('/locks/nightly-report', 'worker-7'); lock.acquire()");
+    kazoo = await startKazoo(group.connectString);
+    const services = [['payment', '9f2c41d0', 8443, true], ['payment', 'legacy-1', 8080, false], ['catalogue', 'b7710ae3', 8443, true]] as const;
+    await kazoo.run(SCENE, { hosts: group.connectString, services: services.map(([name, id, port, lives]) => ({ name, id, lives, value: INSTANCE(name, id, port) })) });
+    app = await startApp(group.connectString);
+    open = await openPage(browser, app.url, { width: 1440, height: 900 });
+    await isConnected(open.page);
+    await victim.kill();
+  });
+  afterAll(async () => {
+    await kazoo?.kill();
+    await browser?.close();
+    await app?.stop();
+    await group?.stopAll();
+  });
+
+  test('says who has what and what is wrong, counts down a dead holder, and follows the queue', async () => {
+    const { page } = open;
+    await page.keyboard.press('Control+Shift+P');
+    await page.keyboard.type('Show who holds locks');
+    await page.keyboard.press('Enter');
+    await page.getByRole('heading', { name: '4 locks held, 4 clients wait' }).waitFor();
+    await page.getByText('nightly-report is held by a client that is gone').waitFor();
+    await page.getByRole('button', { name: '/locks/nightly-report' }).click();
+    const detail = page.getByRole('complementary', { name: 'nightly-report' });
+    await detail.getByText('No connection to any server').waitFor();
+    await gallery(app, page, 'locks');
+    expect(await faintTexts(page)).toEqual([]);
+    expect(await axeFindings(page)).toEqual([]);
+    // Its session ends: the next one has it, without anybody's doing.
+    await detail.getByRole('button', { name: /^worker-4 has it/ }).waitFor({ timeout: 20_000 });
+    await page.getByText(/^Deadlock: worker-\d and worker-\d wait for each other$/).waitFor();
+  });
+
+  test('a deadlock is shown as a ring, and breaking a lock goes through the preview of every deletion', async () => {
+    const { page } = open;
+    await page.getByRole('listitem').filter({ hasText: 'Deadlock:' }).getByRole('button', { name: 'Show' }).click();
+    const ring = page.getByRole('complementary', { name: 'Deadlock' });
+    await ring.getByRole('button', { name: 'waits for stock/88' }).waitFor();
+    await gallery(app, page, 'locks-deadlock');
+    await ring.getByRole('button', { name: 'Break stock/88…' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('button', { name: /^Delete/ }).click();
+    await dialog.waitFor({ state: 'hidden' });
+    await page.getByText(/^Deadlock/).first().waitFor({ state: 'hidden' });
+  });
+
+  test('services: who offers them, what lives, what a value is called that nobody should see', async () => {
+    const { page } = open;
+    await page.keyboard.press('Control+Shift+P');
+    await page.keyboard.type('Show the services');
+    await page.keyboard.press('Enter');
+    await page.getByRole('heading', { name: '3 services, 3 instances' }).waitFor();
+    await page.getByText('inventory has no instance').waitFor();
+    await page.getByRole('button', { name: /9f2c41d0/ }).click();
+    const detail = page.getByRole('complementary', { name: 'payment' });
+    await detail.getByText('eu-west-1b').waitFor();
+    expect(await detail.getByText('k-123').count()).toBe(0);
+    await gallery(app, page, 'services');
+    expect(await faintTexts(page)).toEqual([]);
+    expect(await axeFindings(page)).toEqual([]);
+  });
+});

@@ -1,0 +1,80 @@
+/** `zooscope/client` as somebody's program has it: the example of its page, run on Apache's server, with the built module. */
+
+import { execFile } from 'node:child_process';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { startApacheStandalone } from '../support/apache.ts';
+import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
+import { describeWith } from '../support/requirements.ts';
+import type { ServersHandle } from '../support/server-group.ts';
+import { standForElection, takeLock } from '../../src/recipes/client/lock.ts';
+import { register } from '../../src/recipes/client/registration.ts';
+import { nodeRandom, readyClient, text, until } from './client-support.ts';
+
+const REPOSITORY = join(import.meta.dirname, '../..');
+const run = promisify(execFile);
+
+describeWith(['java', 'zookeeper'], 'the client as a module', () => {
+  let servers: ServersHandle;
+  let folder: string;
+
+  beforeAll(async () => {
+    servers = await startApacheStandalone();
+    folder = temporaryDirectory();
+    mkdirSync(join(folder, 'node_modules'));
+    symlinkSync(REPOSITORY, join(folder, 'node_modules', 'zooscope'));
+  }, 60_000);
+  afterAll(async () => {
+    await servers?.stopAll();
+    removeTemporaryDirectory(folder);
+  });
+
+  test('the example of its page runs as it stands there', async () => {
+    const [, example = ''] = /```js\n([\s\S]*?)```/.exec(readFileSync(join(REPOSITORY, 'docs/client.md'), 'utf8')) ?? [];
+    writeFileSync(join(folder, 'example.mjs'), example);
+    const env = { ...process.env, ZK: servers.connectString };
+    for (const runs of [1, 2]) {
+      const { stdout } = await run(process.execPath, ['example.mjs'], { cwd: folder, env });
+      expect(stdout).toMatch(new RegExp(`^/locks/nightly-report/_c_[-0-9a-f]{36}-lock-\\d{10} is held\nworking on to: anna\nruns so far: ${runs}\n$`));
+    }
+  });
+
+  test('a lock goes on to who waits when its holder is gone, and says so to a holder whose node was deleted', async () => {
+    const [one, two] = await Promise.all([readyClient(servers.connectString), readyClient(servers.connectString)]);
+    const first = await takeLock({ client: one, random: nodeRandom }, '/locks/shared');
+    const stop = new AbortController();
+    const given = takeLock({ client: two, random: nodeRandom }, '/locks/shared', { signal: stop.signal });
+    await until('the second stands in line', async () => (await one.getChildren('/locks/shared')).children.length === 2);
+    stop.abort();
+    await expect(given).rejects.toMatchObject({ code: 'Cancelled' });
+    await until('who gave up leaves the line', async () => (await one.getChildren('/locks/shared')).children.length === 1);
+    const second = takeLock({ client: two, random: nodeRandom }, '/locks/shared');
+    await one.delete(first.path, -1);
+    const held = await second;
+    expect(held.fence > first.fence).toBe(true);
+    await until('the first one hears of it', () => first.hold === 'lost');
+    await Promise.all([one.close(), two.close()]);
+    expect(held.hold).toBe('lost');
+  });
+
+  test('a candidate tells how many come first; an instance that was deleted registers again', async () => {
+    const zk = await readyClient(servers.connectString);
+    const parts = { client: zk, random: nodeRandom };
+    const leader = await standForElection(parts, '/election');
+    const next = await standForElection(parts, '/election');
+    await leader.leads();
+    expect([await leader.ahead(), await next.ahead()]).toEqual([0, 1]);
+    await leader.release();
+    await next.leads();
+
+    const { path, close } = await register(parts, '/services', 'mail', { id: 'a', address: '10.0.0.1', port: 25 }, 1_700_000_000_000);
+    await zk.delete(path, -1);
+    await until('it is back', async () => (await zk.exists(path)).stat !== null);
+    expect(JSON.parse(text((await zk.getData(path)).data) ?? '')).toMatchObject({ name: 'mail', id: 'a', address: '10.0.0.1', port: 25, serviceType: 'DYNAMIC' });
+    await close();
+    expect((await zk.exists(path)).stat).toBeNull();
+    await zk.close();
+  });
+});

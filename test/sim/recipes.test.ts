@@ -1,0 +1,120 @@
+/**
+ * Locks, elections, queues and counters under lost answers and ended sessions.
+ * ZOOSCOPE_SEEDS: how many runs. ZOOSCOPE_SEED: one of them.
+ */
+
+import { expect, test } from 'vitest';
+import { below } from '../../src/base/random.ts';
+import { decodeUtf8, encodeUtf8 } from '../../src/base/text.ts';
+import { count } from '../../src/recipes/client/counter.ts';
+import { standForElection, takeLock } from '../../src/recipes/client/lock.ts';
+import type { Held } from '../../src/recipes/client/place.ts';
+import { openQueue, type QueueEntry } from '../../src/recipes/client/queue.ts';
+import { RecipesWorld, type Actor } from './recipes-world.ts';
+
+const only = process.env['ZOOSCOPE_SEED'];
+const seeds = only === undefined ? Array.from({ length: Number(process.env['ZOOSCOPE_SEEDS'] ?? 40) }, (_, at) => at + 1) : [Number(only)];
+const STEPS = 6_000;
+
+/** Runs each seed and names the one that breaks. */
+async function everySeed(run: (seed: number) => Promise<void>): Promise<void> {
+  for (const seed of seeds) {
+    await run(seed).catch((error: unknown) => {
+      throw new Error(`seed ${seed}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+    });
+  }
+}
+
+test.each([['a lock', takeLock], ['a leader', async (...args: Parameters<typeof takeLock>) => {
+  const candidate = await standForElection(...args);
+  await candidate.leads();
+  return candidate;
+}]] as const)('%s is held by one living session at a time, and each later one has a larger fence', async (_name, take) => {
+  let [taken, cuts, lost] = [0, 0, 0];
+  await everySeed(async (seed) => {
+    const world = new RecipesWorld(seed);
+    const holders = new Map<Held, bigint>();
+    let fence = 0n;
+    const actor: Actor = async (parts) => {
+      const held = await take(parts, '/locks/one', {});
+      for (const [other, session] of holders) {
+        if (other.hold !== 'released' && world.lives(session)) throw new TypeError(`two have it: ${other.path} and ${held.path}`);
+      }
+      if (held.fence <= fence) throw new TypeError('a fence that does not grow');
+      fence = held.fence;
+      holders.set(held, parts.client.sessionId);
+      taken++;
+      await world.pause(below(world.random, 400));
+      await held.release();
+      holders.delete(held);
+    };
+    await world.run(STEPS, [actor, actor, actor]);
+    cuts += world.cuts;
+    lost += world.sessionsLost;
+  });
+  if (only === undefined) expect(Math.min(taken / seeds.length / 10, cuts / seeds.length / 10, lost / 10)).toBeGreaterThan(1);
+}, 600_000);
+
+const nameOf = ({ data }: QueueEntry): string => decodeUtf8(data ?? new Uint8Array(0));
+
+test('every entry of a queue is worked on to its end, also when workers are lost', async () => {
+  let sum = 0;
+  await everySeed(async (seed) => {
+    const world = new RecipesWorld(seed);
+    const put: string[] = [];
+    const done = new Set<string>();
+    let named = 0;
+    const producer: Actor = async (parts) => {
+      const name = `${named++}`;
+      await openQueue(parts, '/queue').put(encodeUtf8(name));
+      put.push(name);
+      await world.pause(50);
+    };
+    const worker: Actor = async (parts) => {
+      const stop = new AbortController();
+      const timer = world.clock.after(2_000, () => stop.abort());
+      const entry = await openQueue(parts, '/queue').take({ signal: stop.signal }).catch((error: unknown) => {
+        if (stop.signal.aborted) return null;
+        throw error;
+      });
+      timer();
+      if (entry === null) return;
+      await world.pause(below(world.random, 100));
+      // From here on another one may work on it again, but it was worked on.
+      done.add(nameOf(entry));
+      await entry.done();
+    };
+    // What the last ones left is taken by who comes after them. Nothing is lost, and what a lost session put may be there.
+    const drain: Actor = async (parts) => {
+      const queue = openQueue(parts, '/queue');
+      while ((await parts.client.getChildren('/queue/entries')).children.length > 0) {
+        const entry = await queue.take();
+        await entry.done();
+        done.add(nameOf(entry));
+      }
+    };
+    await world.run(STEPS, [producer, worker, worker], drain);
+    expect(put.filter((name) => !done.has(name))).toEqual([]);
+    sum += put.length;
+  });
+  if (only === undefined) expect(sum / seeds.length).toBeGreaterThan(5);
+}, 600_000);
+
+test('a counter counts each addition once', async () => {
+  await everySeed(async (seed) => {
+    const world = new RecipesWorld(seed);
+    let [sure, lost] = [0n, 0n];
+    const actor: Actor = async (parts) => {
+      lost++;
+      await count(parts, '/counter', 1n);
+      lost--;
+      sure++;
+      await world.pause(20);
+    };
+    let counted = 0n;
+    await world.run(STEPS, [actor, actor, actor], async (parts) => void (counted = await count(parts, '/counter', 0n)));
+    // What a session had asked for that was lost may have been counted, or not.
+    expect(counted >= sure && counted <= sure + lost, `${counted} counted, ${sure} sure, ${lost} lost`).toBe(true);
+    expect(sure > 5n).toBe(true);
+  });
+}, 600_000);

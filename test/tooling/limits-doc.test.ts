@@ -1,0 +1,65 @@
+/** docs/limits.md says what the code does. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { IN_FLIGHT_MAX_DEFAULT, QUEUED_MAX_DEFAULT } from '../../src/client/engine.ts';
+import { BYTES_MAX_DEFAULT } from '../../src/client/four-letter.ts';
+import { REPLY_BYTES_MAX } from '../../src/client/link.ts';
+import { FEED_ENTRIES_MAX, REQUEST_ENTRIES_MAX } from '../../src/contract/watches.ts';
+import { VIEW_FRAME_BYTES_MAX } from '../../src/contract/wire-api.ts';
+import { VIEWS_MAX } from '../../src/hosts/web/web-host.ts';
+import { CONNECT_STRING_MAX } from '../../src/model/connect-string.ts';
+import { CONNECTIONS_MAX } from '../../src/services/connections/connections-service.ts';
+import { FIND_REQUESTS_MAX } from '../../src/services/coordination/finder.ts';
+import { FOUND_MAX } from '../../src/services/coordination/search.ts';
+import { HISTORY_BYTES_MAX, HISTORY_OPERATIONS_MAX } from '../../src/services/history/journal.ts';
+import { LABS_MAX } from '../../src/services/lab/lab-service.ts';
+import { RENAMED_NODES_MAX } from '../../src/services/nodes/rename.ts';
+import { SESSIONS_MAX } from '../../src/services/sessions/report.ts';
+import { FILES_MAX } from '../../src/services/sources/opened-files.ts';
+import { ITEMS_MAX } from '../../src/services/transfer/job-items.ts';
+import { RUNNING_MAX } from '../../src/services/transfer/transfer-service.ts';
+import { WATCHES_MAX } from '../../src/services/watches/watches-service.ts';
+import { INDEXED_NODES_MAX } from '../../src/transfer/format/index-file.ts';
+import { WINDOW_MAX } from '../../src/transfer/pace.ts';
+import { DELETE_NODES_MAX } from '../../src/view/stores/node-jobs.ts';
+import { NODES_FIRST } from '../../src/view/stores/setting-reading.ts';
+import { JUTE_MAX_BUFFER_DEFAULT } from '../../src/wire/framing.ts';
+
+const number = (value: number): string => value.toLocaleString('en');
+const mebibytes = (bytes: number): string => `${number(bytes / 1024 ** 2)} MiB`;
+
+/** The second column of each row, by its first words. */
+const LIMITS: Readonly<Record<string, string>> = {
+  'open connections': number(CONNECTIONS_MAX),
+  'opened files': number(FILES_MAX),
+  'nodes of a file that is browsed': number(INDEXED_NODES_MAX),
+  'windows of `serve`': number(VIEWS_MAX),
+  'jobs that run at once': number(RUNNING_MAX),
+  'nodes of a job that are listed singly': number(ITEMS_MAX),
+  'watches of yours on one connection': number(WATCHES_MAX),
+  'nodes that a deletion counts and deletes by itself': number(DELETE_NODES_MAX),
+  'nodes that are renamed in one transaction': number(RENAMED_NODES_MAX),
+  'requests of a look for locks at the usual paths': number(FIND_REQUESTS_MAX),
+  'locks that a search keeps': number(FOUND_MAX),
+  'nodes that the configuration view looks at unasked': number(NODES_FIRST),
+  'local ensembles': number(LABS_MAX),
+  'what a window sends the app at once, such as a value': mebibytes(VIEW_FRAME_BYTES_MAX),
+  'sessions that are listed': number(SESSIONS_MAX),
+  History: `${mebibytes(HISTORY_BYTES_MAX)}, ${number(HISTORY_OPERATIONS_MAX)} operations`,
+  'rows of the feed, and of the requests, of one connection': number(Math.max(FEED_ENTRIES_MAX, REQUEST_ENTRIES_MAX)),
+  'connect string': `${number(CONNECT_STRING_MAX)} characters`,
+  request: `${number(JUTE_MAX_BUFFER_DEFAULT)} bytes, or the connection's \`jute.maxbuffer\``,
+  'reply, such as the names of a node\'s children': mebibytes(REPLY_BYTES_MAX),
+  'answer to a four-letter word': mebibytes(BYTES_MAX_DEFAULT),
+  'requests of a session that are under way': number(IN_FLIGHT_MAX_DEFAULT),
+  'requests that wait': number(QUEUED_MAX_DEFAULT),
+  'requests of a job that are under way': number(WINDOW_MAX),
+};
+
+test('every limit of the manual is that of the code', () => {
+  const text = readFileSync(join(import.meta.dirname, '../../docs/limits.md'), 'utf8');
+  const rows = [...text.matchAll(/^\| (.+?) \| (.+?) \|/gm)].map(([, what = '', most = '']) => [what, most] as const);
+  expect(Object.fromEntries(rows.filter(([what]) => !['what', '---'].includes(what)))).toEqual(LIMITS);
+});

@@ -1,0 +1,154 @@
+/** The small clients on a tree in memory and a clock that the test moves. */
+
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { seededRandom } from '../../../../../src/base/random.ts';
+import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
+import { QUEUE, SETTING, STANDING } from '../../../../../src/hosts/cli/demo/cast.ts';
+import { consumeOnce, produceOnce, tuneOnce } from '../../../../../src/hosts/cli/demo/errands.ts';
+import type { Hand } from '../../../../../src/hosts/cli/demo/hand.ts';
+import { live } from '../../../../../src/hosts/cli/demo/live.ts';
+import { standOnce, takeOver } from '../../../../../src/hosts/cli/demo/standing.ts';
+import { ConnectionLostError } from '../../../../../src/model/errors.ts';
+import { inSequence } from '../../../../../src/model/zpath.ts';
+import { nodeHash } from '../../../../../src/platform/node-hash.ts';
+import { parseSampleTree, writeSampleTree } from '../../../../../src/services/lab/sample-tree.ts';
+import { createCancel, type CancelSource } from '../../../../../src/tasks/cancel.ts';
+import { fakeClock, type FakeClock } from '../../../services/fake-clock.ts';
+import { FakeEnsemble, FakeZooKeeper } from '../../../services/fake-zookeeper.ts';
+import { fakeTransport } from '../../../services/harness.ts';
+
+const LOCK = '/locks/nightly-report';
+const workers = STANDING.filter(({ folder }) => folder === LOCK);
+
+let ensemble: FakeEnsemble;
+let clock: FakeClock;
+let end: CancelSource;
+let clients: FakeZooKeeper[];
+let lives: Promise<void>[];
+
+beforeEach(() => {
+  [ensemble, clock, end, clients, lives] = [new FakeEnsemble(), fakeClock(), createCancel(), [], []];
+});
+afterEach(async () => {
+  end.cancel();
+  await Promise.all(lives);
+  expect([clock.timers, clients.every(({ closed }) => closed)]).toEqual([0, true]);
+});
+
+const random = seededRandom(7);
+function openClient(): FakeZooKeeper {
+  const client = new FakeZooKeeper(ensemble, { connectString: '127.0.0.1:2181', transport: fakeTransport(new Map()), clock, random });
+  client.connect();
+  clients.push(client);
+  return client;
+}
+const begin = (...doings: ((hand: Hand) => Promise<void>)[]): void => void lives.push(...doings.map((doing) => live({ openClient, clock, random, signal: end.signal }, doing)));
+const stand = (all: typeof STANDING): void => begin(...all.map((who) => (hand: Hand) => standOnce(hand, who)));
+const text = (path: string): string => new TextDecoder().decode(ensemble.node(path).data ?? new Uint8Array());
+const line = (folder: string): string[] => inSequence(ensemble.children(folder)).map((name) => text(`${folder}/${name}`));
+
+/** Who was first at each second. */
+async function watched(folder: string, seconds: number): Promise<(string | undefined)[]> {
+  const seen = [];
+  for (let second = 0; second < seconds; second++) {
+    await clock.advance(1_000);
+    seen.push(line(folder)[0]);
+  }
+  return seen;
+}
+
+test('three workers hold the lock in turns, 15 to 30 seconds each, with few requests', async () => {
+  stand(workers);
+  const seen = await watched(LOCK, 180);
+  const turns = seen.filter((who, second) => who !== seen[second - 1]);
+  expect(turns.slice(0, 6)).toEqual(['worker-1', 'worker-2', 'worker-3', 'worker-1', 'worker-2', 'worker-3']);
+  expect(turns.length).toBeGreaterThanOrEqual(180 / 31);
+  expect(turns.length).toBeLessThanOrEqual(180 / 15 + 1);
+  const requests = clients.flatMap(({ counts }) => [...counts.values()]).reduce((sum, count) => sum + count, 0);
+  expect(requests / 180).toBeLessThan(1);
+});
+
+test('whoever loses its node stands behind the others; a folder that was deleted is made again', async () => {
+  stand(workers);
+  await clock.advance(1_000);
+  ensemble.remove(`${LOCK}/${inSequence(ensemble.children(LOCK))[0]}`);
+  await clock.advance(5_000);
+  expect(line(LOCK)).toEqual(['worker-2', 'worker-3', 'worker-1']);
+  ensemble.remove('/locks');
+  await clock.advance(10_000);
+  expect(line(LOCK).sort()).toEqual(['worker-1', 'worker-2', 'worker-3']);
+});
+
+test('a connection that is lost with the answer leaves no second node', async () => {
+  ensemble.put(LOCK);
+  let lost = 0;
+  ensemble.before = (operation, path, client) => {
+    if (operation !== 'create' || lost++ > 0) return;
+    ensemble.add(`${path}0000000000`, new TextEncoder().encode('worker-1'), [], client.sessionId);
+    throw new ConnectionLostError('the leader was killed', false);
+  };
+  stand(workers.slice(0, 1));
+  await clock.advance(5_000);
+  expect([lost, line(LOCK)]).toEqual([1, ['worker-1']]);
+});
+
+test('an expired session is followed by another', async () => {
+  stand(workers.slice(0, 1));
+  await clock.advance(1_000);
+  ensemble.remove(`${LOCK}/${ensemble.children(LOCK)[0]}`);
+  clients[0]?.expire();
+  await clock.advance(2_000);
+  expect([clients.length, line(LOCK)]).toEqual([2, ['worker-1']]);
+});
+
+test('instances of services wait for nobody', async () => {
+  stand(STANDING.filter(({ folder }) => folder.startsWith('/services')));
+  await clock.advance(1_000);
+  expect(['catalogue', 'payment'].map((name) => ensemble.children(`/services/${name}`).length)).toEqual([2, 1]);
+});
+
+test('what the sample tree has in their places goes, also that of earlier releases; the rest stays', async () => {
+  const client = openClient();
+  const sample = readFileSync(new URL('../../../../../resources/sample-tree.json', import.meta.url), 'utf8');
+  await writeSampleTree(client, await parseSampleTree(sample, nodeHash));
+  expect(line(LOCK)).toEqual(['worker-1', 'worker-2', 'worker-3']);
+  ensemble.put(`${LOCK}/lock-0000000007`, 'worker-2 (waits for the one before)');
+  ensemble.put(`${LOCK}/lock-0000000008`, 'worker-20');
+  const others = ensemble.nodes.size - 3 - 2 - 3 - 1;
+  await takeOver(client, STANDING);
+  expect([line(LOCK), ensemble.children('/election'), ensemble.children('/services/catalogue'), ensemble.nodes.size]).toEqual([['worker-20'], [], [], others]);
+  await client.close();
+});
+
+describe('lasting nodes', () => {
+  test('the queue is never empty and never long, and jobs of others stay', async () => {
+    ensemble.put('/queue/job-0000000000', 'mine');
+    begin(produceOnce, consumeOnce);
+    const lengths = new Set<number>();
+    for (let minute = 0; minute < 60; minute++) {
+      await clock.advance(60_000);
+      lengths.add(ensemble.children(QUEUE.folder).length);
+    }
+    expect(text('/queue/job-0000000000')).toBe('mine');
+    expect([Math.min(...lengths) >= QUEUE.atLeast, Math.max(...lengths) <= QUEUE.atMost, lengths.size > 1]).toEqual([true, true, true]);
+  });
+
+  test('the setting changes until somebody writes another text', async () => {
+    begin(tuneOnce);
+    await watched('/', 60);
+    expect(text(SETTING.path)).toMatch(SETTING.form);
+    expect(ensemble.node(SETTING.path).stat.version).toBeGreaterThanOrEqual(4);
+    ensemble.put(SETTING.path, 'mine');
+    await watched('/', 60);
+    expect(text(SETTING.path)).toBe('mine');
+  });
+});
+
+test('the command takes servers of this machine, and nothing else', () => {
+  const read = (...argv: string[]) => readCommandLine(['demo', ...argv], '1.2.3');
+  expect(read('localhost:2181,[::1]:2182/app')).toStrictEqual({ kind: 'demo', connect: 'localhost:2181,[::1]:2182/app', exitWithParent: false });
+  for (const [hosts, problem] of [['127.0.0.1:2181,zk.example.org', 'zk.example.org may be'], ['127.0.0.1.example.org', 'this machine'], ['', 'at least one server']] as const) {
+    expect(read(hosts)).toMatchObject({ kind: 'end', exitCode: 2, out: '', err: expect.stringContaining(problem) });
+  }
+});

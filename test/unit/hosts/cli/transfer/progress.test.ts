@@ -1,0 +1,33 @@
+/** What a command that is not on a terminal says while it runs. */
+
+import { expect, test } from 'vitest';
+import { progressLine } from '../../../../../src/hosts/cli/transfer/progress.ts';
+import type { JobProgress } from '../../../../../src/transfer/api.ts';
+
+const COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
+
+/** Shows a state each 250 ms, and gives what was written with the second in which it was. */
+function during(ms: number, at: (elapsedMs: number) => { readonly state: JobProgress['state']; readonly trouble?: string; readonly nodes?: number }): string[] {
+  const written: string[] = [];
+  let nowMs = 0;
+  const line = progressLine({ columns: null, write: (text) => written.push(`${nowMs / 1_000} ${text.trim()}`), nowMs: () => nowMs });
+  for (; nowMs <= ms; nowMs += 250) {
+    const { state, trouble, nodes = 0 } = at(nowMs);
+    const progress = { state, phase: 'running', nodes, nodesTotal: null, bytes: 0, nodesPerSecond: 0, remainingMs: null, elapsedMs: nowMs, counts: COUNTS, leftOut: {}, sessionsLost: 0 };
+    line.show(progress as unknown as JobProgress, trouble ?? null);
+  }
+  return written;
+}
+
+test('an ensemble that does not answer is told within two seconds, with the reason as soon as there is one', () => {
+  const told = during(9_000, (ms) => ({ state: 'waiting', ...(ms < 5_000 ? {} : { trouble: 'a:1: refused' }) }));
+  expect(told).toEqual(['2 zooscope: 0 nodes, 0/s, waiting for the ensemble', '5 zooscope: waiting: a:1: refused']);
+});
+
+test('one that refuses is told after a second', () => {
+  expect(during(4_000, () => ({ state: 'waiting', trouble: 'a:1: refused' }))).toEqual(['1 zooscope: waiting: a:1: refused']);
+});
+
+test('one that answers soon is no news', () => {
+  expect(during(9_000, (ms) => (ms < 1_000 ? { state: 'waiting' } : { state: 'running', nodes: ms }))).toEqual([]);
+});

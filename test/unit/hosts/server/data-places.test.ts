@@ -1,0 +1,54 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { parseZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
+import { withDataPlaces } from '../../../../src/hosts/server/data-places.ts';
+
+let folder = '';
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'zooscope-places-'));
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+
+/** A data directory that a server has left. */
+function plant(name: string): string {
+  const directory = join(folder, name);
+  mkdirSync(join(directory, 'version-2'), { recursive: true });
+  writeFileSync(join(directory, 'version-2', 'snapshot.0'), '');
+  return directory;
+}
+
+/** Where the data are taken from, and what is said about it. */
+async function settled(lines: string): Promise<{ dataDir: string; dataLogDir: string; said: readonly string[] }> {
+  const text = `clientPort=1\n${lines}`;
+  const said: string[] = [];
+  const { dataDir, dataLogDir } = await withDataPlaces(parseZooCfg(text), Buffer.from(text), { log: (_level, message) => void said.push(message) });
+  return { dataDir, dataLogDir, said };
+}
+
+describe('a dataDir with letters beyond ASCII', () => {
+  test('is the one in which Apache\'s server has its data', async () => {
+    const theirs = plant('zoÃ«');
+    const { dataDir, dataLogDir, said } = await settled(`dataDir=${join(folder, 'zoë')}`);
+    expect([dataDir, dataLogDir]).toEqual([theirs, theirs]);
+    expect(said).toEqual([expect.stringContaining(`Its data in ${theirs} are used`)]);
+  });
+
+  test('is the one that it names where that has data, and the others are named', async () => {
+    const own = plant('zoë');
+    expect(await settled(`dataDir=${own}`)).toMatchObject({ dataDir: own, said: [expect.stringContaining('would begin an empty tree')] });
+    plant('zoÃ«');
+    expect(await settled(`dataDir=${own}`)).toMatchObject({ dataDir: own, said: [expect.stringContaining(`others in ${join(folder, 'zoÃ«')}`)] });
+  });
+
+  test('means one place to both servers where it is escaped', async () => {
+    const own = plant('zoë');
+    expect(await settled(`dataDir=${join(folder, 'zo\\u00eb')}`)).toMatchObject({ dataDir: own, said: [] });
+  });
+
+  test('has its logs where they are', async () => {
+    const [data, logs] = [plant('data'), plant('lÃ¶g')];
+    expect(await settled(`dataDir=${data}\ndataLogDir=${join(folder, 'lög')}`)).toMatchObject({ dataDir: data, dataLogDir: logs });
+  });
+});

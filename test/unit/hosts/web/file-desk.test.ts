@@ -1,0 +1,98 @@
+/** Files that a browser brings to the folder for exports, and takes from there. */
+
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { silentLogger } from '../../../../src/base/logger.ts';
+import { bearer } from '../../../../src/contract/wire-api.ts';
+import { startWebHost, type WebHost } from '../../../../src/hosts/web/web-host.ts';
+import { fakeDoors } from '../../../contract/fake-door.ts';
+import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
+import { enterWeb } from '../../../support/web-page.ts';
+
+let folder: string;
+let exports: string;
+let host: WebHost;
+let cookie: string;
+let key: string;
+
+beforeEach(async () => {
+  folder = temporaryDirectory();
+  exports = join(folder, 'exports');
+  const view = join(folder, 'view');
+  mkdirSync(view);
+  writeFileSync(join(view, 'index.html'), '<!doctype html>');
+  host = await startWebHost({ openDoor: fakeDoors().open, folder: view, exports, host: '127.0.0.1', port: 0, logger: silentLogger });
+  ({ cookie, key } = await enterWeb(host.url));
+});
+afterEach(async () => {
+  await host.close();
+  removeTemporaryDirectory(folder);
+});
+
+interface Said {
+  readonly status: number;
+  readonly text: string;
+}
+
+async function post(asked: Record<string, string>, body: string | null = null, authorization = bearer(key)): Promise<Said> {
+  const answer = await fetch(`${host.origin}/files?${new URLSearchParams(asked).toString()}`, { method: 'POST', body, headers: { cookie, authorization } });
+  return { status: answer.status, text: await answer.text() };
+}
+const download = (code: string, headers: Record<string, string> = { cookie }): Promise<Response> => fetch(`${host.origin}/files?code=${code}`, { headers });
+
+describe('a file that is brought', () => {
+  test('lies in the folder under its name, or the next free one, and replaces nothing', async () => {
+    const first = join(exports, '配置 a.jsonl.gz');
+    expect(await post({ name: '配置 a.jsonl.gz' }, 'one')).toStrictEqual({ status: 200, text: first });
+    expect((await post({ name: '配置 a.jsonl.gz' }, 'two')).text).toBe(join(exports, '配置 a-2.jsonl.gz'));
+    expect(readFileSync(first, 'utf8')).toBe('one');
+    expect(readdirSync(exports).sort()).toStrictEqual(['配置 a-2.jsonl.gz', '配置 a.jsonl.gz']);
+  });
+
+  test('never leaves the folder, whatever it is called', async () => {
+    for (const [name, kept] of [['../../up.jsonl', 'up.jsonl'], ['C:\\Users\\a\\b.txt', 'b.txt'], ['..', 'export'], ['a\u0000b', 'a-b'], ['', 'export-2']] as const) {
+      expect(await post({ name }, 'x')).toStrictEqual({ status: 200, text: join(exports, kept) });
+    }
+  });
+
+  test('is refused without the key of the page, and with no folder to put it in', async () => {
+    expect((await post({ name: 'a' }, 'x', '')).status).toBe(401);
+    writeFileSync(exports, 'a file in its place');
+    expect(await post({ name: 'a.jsonl' }, 'x')).toMatchObject({ status: 409, text: expect.stringContaining('a.jsonl: ') });
+  });
+
+  test('that does not arrive whole leaves nothing', async () => {
+    const head = ['POST /files?name=half.jsonl HTTP/1.1', `host: 127.0.0.1:${host.port}`, `cookie: ${cookie}`, `authorization: ${bearer(key)}`, 'content-length: 100', '', 'half'];
+    const socket = connect(host.port, '127.0.0.1', () => socket.write(head.join('\r\n')));
+    await vi.waitFor(() => expect(readdirSync(exports)).toHaveLength(1));
+    socket.destroy();
+    await vi.waitFor(() => expect(readdirSync(exports)).toHaveLength(0));
+  });
+});
+
+describe('a file that is taken', () => {
+  beforeEach(() => {
+    mkdirSync(exports);
+    writeFileSync(join(exports, "it's 节点.jsonl"), 'whole');
+    writeFileSync(join(folder, 'secret'), 'outside');
+    symlinkSync(join(folder, 'secret'), join(exports, 'link.jsonl'));
+  });
+
+  test('comes once for each code, as a download with its name', async () => {
+    const { text: code } = await post({ take: join(exports, "it's 节点.jsonl") });
+    expect((await download(code, {})).status).toBe(401);
+    const answer = await download(code);
+    expect(await answer.text()).toBe('whole');
+    expect(answer.headers.get('content-disposition')).toBe("attachment; filename=\"export\"; filename*=UTF-8''it%27s%20%E8%8A%82%E7%82%B9.jsonl");
+    expect((await download(code)).status).toBe(404);
+  });
+
+  test('is one of the folder, also behind a link', async () => {
+    for (const file of [join(folder, 'secret'), join(exports, '..', 'secret'), join(exports, 'link.jsonl'), exports, join(exports, 'none')]) {
+      expect(await post({ take: file })).toMatchObject({ status: 409 });
+    }
+    expect((await post({ take: join(exports, "it's 节点.jsonl") }, null, '')).status).toBe(401);
+  });
+});

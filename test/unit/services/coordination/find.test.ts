@@ -1,0 +1,96 @@
+/** What is found below well-known paths, what is odd about it, and what that costs. */
+
+import { expect, test } from 'vitest';
+import type { CoordinationReport } from '../../../../src/contract/coordination.ts';
+import { findBelow } from '../../../../src/services/coordination/find.ts';
+import { NodeReader } from '../../../../src/services/coordination/nodes.ts';
+import { placesBelow } from '../../../../src/services/coordination/places.ts';
+import { reportOf } from '../../../../src/services/coordination/report.ts';
+import type { SessionPlace } from '../../../../src/services/sessions/find-sessions.ts';
+import { guarded, hex } from '../../recipes/nodes.ts';
+import { Tree, type TreeNode } from './tree.ts';
+
+const NOW_MS = 10_000_000;
+const { signal } = new AbortController();
+
+interface Given {
+  readonly requestsMax?: number;
+  readonly sessions?: readonly (Partial<SessionPlace> & { readonly session: bigint })[];
+}
+
+async function find(nodes: Readonly<Record<string, TreeNode | bigint | string>>, { requestsMax = 1_000, sessions = [] }: Given = {}): Promise<CoordinationReport> {
+  const tree = new Tree({ '/': {}, ...nodes });
+  const reader = new NodeReader(tree, requestsMax);
+  const places = placesBelow((await reader.list('/'))?.names ?? []);
+  const wish = { holdersMax: 50, waitingMax: 20, watch: false, nowMs: NOW_MS };
+  const at = new Map(sessions.map((each) => [each.session, { address: null, server: null, connected: null, expiresAtMs: null, ...each }]));
+  return reportOf(await findBelow(reader, places, wish, 4, signal), { reader, places, findPlaces: () => Promise.resolve(at), nowMs: NOW_MS, signal });
+}
+
+const said = ({ found }: CoordinationReport): unknown => found.map(({ path, kind, holders, waitingTotal }) => [path, kind, holders.map(({ who }) => who), waitingTotal]);
+const told = ({ findings }: CoordinationReport): unknown => findings.map(({ code, tone, facts }) => ({ code, tone, facts }));
+
+test('locks at any depth, elections, groups and services; nothing else is read', async () => {
+  const report = await find({
+    [`/locks/invoices/4711/${guarded(9, 'lock-0000000001')}`]: { session: 1n, value: 'worker-3' },
+    [`/locks/invoices/4711/${guarded(1, 'lock-0000000002')}`]: { session: 2n, value: 'worker-9' },
+    [`/locks/slots/leases/${guarded(9, 'lease-0000000001')}`]: { session: 1n, value: 'worker-1' }, '/locks/slots/locks': {},
+    [`/semaphores/s`]: { value: '1' }, [`/semaphores/s/${hex(1)}`]: { session: 4n, value: 'a' }, [`/semaphores/s-__lock__/${hex(2)}__lock__0000000001`]: { session: 5n, value: 'b' },
+    '/controller': { session: 7n, value: '{"version":1,"brokerid":2}' }, '/brokers/ids/1': { session: 7n, value: '{"host":"k1"}' },
+    '/services/pay/9f': { session: 6n, value: '{"name":"pay","id":"9f","address":"10.0.0.1","port":1}' }, '/config/secret': 'x',
+  });
+  expect(said(report)).toStrictEqual([
+    ['/brokers/ids', 'group', ['k1'], 0], ['/controller', 'election', ['broker 2'], 0],
+    ['/locks/invoices/4711', 'lock', ['worker-3'], 1], ['/locks/slots', 'semaphore', ['worker-1'], 0],
+    ['/semaphores/s', 'semaphore', ['a'], 1], ['/services/pay', 'service', ['pay'], 0],
+  ]);
+  expect(report).toMatchObject({ findings: [], more: false });
+});
+
+test('it stops at its bound, says so, and names what it may not read', async () => {
+  const many = Object.fromEntries(Array.from({ length: 3_000 }, (_, index) => [`/locks/l${index}/x-0000000001`, 5n]));
+  const report = await find({ ...many, '/election': { locked: true } }, { requestsMax: 200 });
+  expect(report).toMatchObject({ more: true, unreadable: ['/election'], unreadableTotal: 1 });
+  expect(report.requests).toBe(200);
+  expect(report.found.length).toBeGreaterThan(50);
+});
+
+test('a holder without a connection, with its end and who comes next', async () => {
+  const nodes = { '/locks/a/x-lock-0000000001': { session: 1n, value: 'worker-7' }, '/locks/a/x-lock-0000000002': { session: 2n, value: 'worker-4' } };
+  const gone = { session: 1n, connected: false, expiresAtMs: NOW_MS + 12_000 };
+  expect(told(await find(nodes, { sessions: [gone] }))).toStrictEqual([
+    { code: 'holderGone', tone: 'wrong', facts: { path: '/locks/a', who: 'worker-7', waiting: 1, expiresAtMs: NOW_MS + 12_000, next: 'worker-4' } },
+  ]);
+  // What no server tells is no finding.
+  expect(told(await find(nodes, { sessions: [{ ...gone, connected: null }] }))).toStrictEqual([]);
+});
+
+test('a persistent node in a line blocks it; a deadlock; two libraries at one lock', async () => {
+  const report = await find({
+    '/locks/a/x-lock-0000000001': { value: 'script' }, '/locks/a/x-lock-0000000002': 2n,
+    '/locks/b/x-lock-0000000001': 3n, '/locks/b/x-lock-0000000002': 4n, '/locks/c/x-lock-0000000001': 4n, '/locks/c/x-lock-0000000002': 3n,
+    '/locks/d/x-lock-0000000001': 5n, [`/locks/d/${hex(1)}__lock__0000000002`]: 6n,
+  });
+  expect(report.findings.map(({ code, subject, paths }) => [code, subject, paths])).toStrictEqual([
+    ['lastingNode', { kind: 'node', path: '/locks/a/x-lock-0000000001' }, []],
+    ['twoHolders', { kind: 'node', path: '/locks/d' }, ['/locks/d/x-lock-0000000001', `/locks/d/${hex(1)}__lock__0000000002`]],
+    ['deadlock', { kind: 'node', path: '/locks/c' }, ['/locks/c', '/locks/b']],
+  ]);
+});
+
+test('held far beyond its usual time, but only while others wait', async () => {
+  const lock = { '/locks/a': { made: 1_000, ctimeMs: 0 }, '/locks/a/x-lock-0000000001': { session: 1n, ctimeMs: NOW_MS - 3_600_000 } };
+  expect(told(await find(lock))).toStrictEqual([]);
+  expect(told(await find({ ...lock, '/locks/a/x-lock-0000000002': 2n }))).toStrictEqual([
+    { code: 'heldLong', tone: 'risky', facts: { path: '/locks/a', who: '0x1', heldMs: 3_600_000, usualMs: 10_000, waiting: 1 } },
+  ]);
+});
+
+test('empty folders that pile up, and a service without an instance', async () => {
+  const empty = Object.fromEntries(Array.from({ length: 41 }, (_, index) => [`/locks/carts/${index}`, { made: 1 }]));
+  const instance = { session: 6n, value: '{"name":"pay","id":"9f","address":"10.0.0.1","port":1}' };
+  expect(told(await find({ ...empty, '/services/pay/9f': instance, '/services/stock': { made: 2 } }))).toStrictEqual([
+    { code: 'noInstance', tone: 'wrong', facts: { path: '/services/stock' } },
+    { code: 'emptyFolders', tone: 'note', facts: { path: '/locks/carts', count: 41 } },
+  ]);
+});
