@@ -2,10 +2,12 @@
 /** Who watches a node's data, asked of the servers only when a person wants to know: it costs them something. */
 import { computed, ref, shallowRef } from 'vue';
 import { visible } from '../../../model/visible-text.ts';
+import { formatId } from '../../../model/zxid.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf } from '../../stores/backend.ts';
 import { useConfigurationStore } from '../../stores/configuration.ts';
+import { useSessionsStore } from '../../stores/sessions.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import DetailPart from '../view/DetailPart.vue';
@@ -13,6 +15,7 @@ import DetailPart from '../view/DetailPart.vue';
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t } = useText();
 const store = useConfigurationStore();
+const sessions = useSessionsStore();
 const people = shallowRef<Awaited<ReturnType<typeof store.watchersOf>> | null>(null);
 const failure = shallowRef<Failure | null>(null);
 const busy = ref<boolean>(false);
@@ -33,18 +36,18 @@ async function ask(): Promise<void> {
 
 <template>
   <DetailPart :title="t('configuration.detail.watchers')">
-    <template v-if="people === null">
-      <p class="muted">{{ t('configuration.detail.askCost') }}</p>
-      <Button size="small" :busy="busy" @click="ask">{{ t('configuration.detail.ask') }}</Button>
-    </template>
+    <p v-if="people === null" class="muted">{{ t('configuration.detail.askCost') }}</p>
     <p v-else-if="watchers === null" class="muted">{{ t('configuration.detail.untold') }}</p>
     <p v-else-if="watchers.length === 0" class="muted">{{ t('configuration.detail.nobody') }}</p>
     <ul v-else>
-      <li v-for="{ session, who, address } in watchers" :key="String(session)">
-        <span class="truncate">{{ visible(who ?? `0x${BigInt.asUintN(64, session).toString(16)}`) }}</span><span class="mono address">{{ address }}</span>
+      <li v-for="{ session, who, address, own } in watchers" :key="String(session)">
+        <button type="button" class="link truncate" :title="t('sessions.owner')" @click="sessions.show(connectionId, session)">{{ own ? t('sessions.thisWindow') : visible(who ?? formatId(session)) }}</button>
+        <span class="mono address">{{ address }}</span>
       </li>
     </ul>
     <p v-if="people?.setting" class="muted selectable">{{ t('configuration.detail.setting', { line: people.setting }) }}</p>
+    <p v-if="watchers !== null" class="muted">{{ t('sessions.dataWatchesOnly') }}</p>
+    <Button size="small" :busy="busy" @click="ask">{{ t('configuration.detail.ask') }}</Button>
     <ErrorNote v-if="failure" compact :failure="failure" :title="t('configuration.detail.watchers')" />
   </DetailPart>
 </template>

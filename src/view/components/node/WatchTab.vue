@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Watches on one node: turned on and off, and what they saw. */
+/** Watches on one node: turned on and off, what they saw, and which other clients have one. */
 import { Eye, Radio } from '@lucide/vue';
 import { computed } from 'vue';
 import { isWithin } from '../../../model/zpath.ts';
@@ -8,6 +8,7 @@ import { isMissing, useFeedStore, type FeedEntry } from '../../stores/feed.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import EmptyState from '../base/EmptyState.vue';
+import SettingWatchers from '../configuration/SettingWatchers.vue';
 import FeedLine from '../panels/FeedLine.vue';
 import NoteBar from './NoteBar.vue';
 import WatchControls from './WatchControls.vue';
@@ -41,6 +42,7 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
     <div class="body">
       <h3><Eye :size="14" aria-hidden="true" />{{ t('node.watch.heading') }}</h3>
       <WatchControls :connection-id="connectionId" :path="path" />
+      <SettingWatchers :key="path" class="watchers" :connection-id="connectionId" :path="path" />
       <h3><Radio :size="14" aria-hidden="true" />{{ t('node.watch.recent') }}</h3>
       <ul v-if="events.length > 0" class="events" :aria-label="t('node.watch.recent')">
         <li v-for="event in events" :key="event.seq"><FeedLine :entry="event" :show-path="event.path !== path" /></li>
@@ -79,6 +81,10 @@ h3 {
 
 h3:first-child {
   margin-top: 0;
+}
+
+.watchers {
+  margin-top: var(--s-4);
 }
 
 .events li {

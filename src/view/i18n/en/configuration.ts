@@ -49,7 +49,7 @@ export const configuration = {
     missing: 'There is no such node.',
     watchers: 'Who watches it',
     ask: 'Ask the servers',
-    askCost: 'Each lists all its watches for that, which can slow it down while it has many.',
+    askCost: 'Each server lists all its watches for that, which can slow it down while it has many.',
     nobody: 'Nobody',
     untold: 'No server tells.',
     setting: 'This line in zoo.cfg lets them tell: {line}',

@@ -53,5 +53,6 @@ export const sessions = {
     cannotEnd: 'Nobody can end the session of another client.',
     ended: 'This session has ended', endedUnknown: 'No server names this session. It has ended, or its server does not tell.',
   },
+  dataWatchesOnly: 'Servers list watches on data only, not those on children.',
   owner: 'Show this client',
 };

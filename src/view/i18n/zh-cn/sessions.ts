@@ -56,5 +56,6 @@ export const sessions: Same<typeof en> = {
     cannotEnd: '无法结束其他客户端的会话。',
     ended: '该会话已结束', endedUnknown: '没有服务器提到该会话。它已结束，或其服务器没有说明。',
   },
+  dataWatchesOnly: '服务器只列出对数据的监视，不列出对子节点的监视。',
   owner: '显示该客户端',
 };
