@@ -25,7 +25,7 @@ export const Participant = v.object({
   sinceMs: v.nullable(v.number()),
   /** Of a lock that readers share. */
   mode: v.nullable(v.picklist(['read', 'write'])),
-  /** Of a service: where it is offered, and what the instance says of itself. */
+  /** Of a service: where it is offered, and what the instance says of itself. Of a table of names: the name as `id`, and its addresses. */
   instance: v.nullable(v.object({
     id: v.string(),
     address: v.string(),
@@ -36,7 +36,7 @@ export const Participant = v.object({
 });
 export type Participant = v.InferOutput<typeof Participant>;
 
-export const COORDINATION_KINDS = ['lock', 'readWriteLock', 'semaphore', 'election', 'lease', 'barrier', 'queue', 'group', 'service'] as const;
+export const COORDINATION_KINDS = ['lock', 'readWriteLock', 'semaphore', 'election', 'lease', 'barrier', 'queue', 'group', 'service', 'nameTable', 'sequence'] as const;
 export const Coordination = v.object({
   path: ZPath,
   kind: v.picklist(COORDINATION_KINDS),
@@ -45,7 +45,7 @@ export const Coordination = v.object({
   /** Those who have it, lead, take part or offer it; the first of them where there are more than were asked for. */
   holders: v.array(Participant),
   holdersTotal: Count,
-  /** In the order in which they get it; the first of them where there are more than were asked for. */
+  /** In the order in which they get it, of a service its consumers; the first of them where there are more than were asked for. */
   waiting: v.array(Participant),
   waitingTotal: Count,
   /** How many may have it at once; null: the nodes do not tell. */
@@ -54,6 +54,8 @@ export const Coordination = v.object({
   untilMs: v.nullable(v.number()),
   /** How long one has it on average, by the nodes that were ever made there; null before there were ten. */
   usualMs: v.nullable(v.number()),
+  /** Of a sequence: the number that its next node gets. */
+  nextNumber: v.optional(Count),
 });
 export type Coordination = v.InferOutput<typeof Coordination>;
 
@@ -65,6 +67,8 @@ export const CoordinationReport = v.object({
   /** Nodes that this session may not read. */
   unreadable: v.array(ZPath),
   unreadableTotal: Count,
+  /** The line of zoo.cfg by which servers would tell where holders are and whether they live; null where nothing is missing. */
+  setting: v.nullable(v.string()),
   /** Requests that it took. */
   requests: Count,
   /** Whether it stopped at its bound, and there may be more. */

@@ -11,6 +11,7 @@ import { readObject } from './who.ts';
 export interface Instance {
   /** Null: many write it so. */
   readonly madeBy: 'Curator' | 'Dubbo' | null;
+  /** Of Dubbo's, which have none, the application. */
   readonly id: string;
   /** `host:port`, or as much of it as is said. */
   readonly address: string;
@@ -67,5 +68,6 @@ function readDubbo(name: string): Instance | null {
     return at < 1 ? [] : [[pair.slice(0, at), pair.slice(at + 1)]];
   });
   const stamp = Number(says.find(([key]) => key === 'timestamp')?.[1] ?? Number.NaN);
-  return { madeBy: 'Dubbo', id: address, address, enabled: !says.some(([key, value]) => key === 'disabled' && value === 'true'), registeredMs: Number.isFinite(stamp) ? stamp : null, says };
+  const enabled = !says.some(([key, value]) => (key === 'disabled' && value === 'true') || (key === 'enabled' && value === 'false'));
+  return { madeBy: 'Dubbo', id: says.find(([key]) => key === 'application')?.[1] ?? '', address, enabled, registeredMs: Number.isFinite(stamp) ? stamp : null, says };
 }

@@ -3,7 +3,7 @@
 import { readName, type NameRow } from './names.ts';
 import type { Folder, Place, Recipe, RecipeNode } from './node.ts';
 import { inOrder } from './order.ts';
-import { whoOf } from './who.ts';
+import { claimsLead, whoOf } from './who.ts';
 
 interface InLine extends RecipeNode {
   readonly row: NameRow | null;
@@ -16,7 +16,7 @@ const ELECTION = /elect|leader|master|latch/i;
 const LOCK = /lock|mutex|semaphore/i;
 
 export const placeOf = ({ name, stat, value }: RecipeNode, above = '', mode: Place['mode'] = null): Place =>
-  ({ node: `${above}/${name}`, mode, stat: stat ?? null, who: whoOf(value) });
+  ({ node: `${above}/${name}`, mode, stat: stat ?? null, who: whoOf(value), claimsLead: claimsLead(value) });
 
 /** Whether a node is known to belong to no session. */
 export const isLasting = ({ stat }: RecipeNode | Place): boolean => stat != null && stat.ephemeralOwner === 0n;

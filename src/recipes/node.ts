@@ -19,7 +19,7 @@ export interface Folder {
   readonly beside?: Readonly<Record<string, readonly RecipeNode[]>>;
 }
 
-export const RECIPE_KINDS = ['lock', 'readWriteLock', 'semaphore', 'election', 'lease', 'barrier', 'queue', 'group', 'service'] as const;
+export const RECIPE_KINDS = ['lock', 'readWriteLock', 'semaphore', 'election', 'lease', 'barrier', 'queue', 'group', 'service', 'nameTable', 'sequence'] as const;
 export type RecipeKind = (typeof RECIPE_KINDS)[number];
 
 /** One that takes part. */
@@ -31,6 +31,8 @@ export interface Place {
   readonly stat: Stat | null;
   /** What its value says of it, where that is short and readable. */
   readonly who: string | null;
+  /** Its value says that it leads the others. */
+  readonly claimsLead: boolean;
 }
 
 export interface Recipe {
@@ -39,7 +41,7 @@ export interface Recipe {
   readonly madeBy: string | null;
   /** Those who have it, lead, take part, or are being worked on, in their order. */
   readonly holders: readonly Place[];
-  /** In the order in which they get it. */
+  /** In the order in which they get it; of a service, its consumers. */
   readonly waiting: readonly Place[];
   /** How many may hold it at once; null: not known from the nodes. */
   readonly limit: number | null;
@@ -52,3 +54,6 @@ export interface Recipe {
   /** What has to be read to be sure, as in `Folder.beside`, and was not given. */
   readonly wants: readonly string[];
 }
+
+/** What a recipe says where it does not say more. */
+export const NOBODY = { madeBy: null, holders: [], waiting: [], limit: null, rivals: false, ephemeral: true, untilMs: null, wants: [] } as const;

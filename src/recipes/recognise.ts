@@ -8,7 +8,8 @@ import { decodeUtf8 } from '../base/text.ts';
 import { readInstance } from './instance.ts';
 import { isLasting, placeOf, recogniseLine } from './line.ts';
 import { LEADER_NODES, readName, type NameRow } from './names.ts';
-import type { Folder, Recipe, RecipeNode } from './node.ts';
+import { recogniseNameTable, recogniseSequence } from './naming.ts';
+import { NOBODY, type Folder, type Recipe, type RecipeNode } from './node.ts';
 import { inOrder } from './order.ts';
 import { readObject, whoOf } from './who.ts';
 
@@ -18,16 +19,15 @@ export interface RecogniseOptions {
 }
 
 export function recognise(folder: Folder, { limit = null }: RecogniseOptions = {}): Recipe | null {
-  return leaderNode(folder) ?? lease(folder) ?? curatorSemaphore(folder) ?? lockingQueue(folder) ?? doubleBarrier(folder) ?? service(folder)
-    ?? recogniseLine(folder, limit) ?? queue(folder) ?? kazooSemaphore(folder) ?? members(folder);
+  return leaderNode(folder) ?? lease(folder) ?? curatorSemaphore(folder) ?? lockingQueue(folder) ?? dubboInterface(folder) ?? doubleBarrier(folder) ?? service(folder)
+    ?? recogniseLine(folder, limit) ?? queue(folder) ?? kazooSemaphore(folder) ?? members(folder) ?? recogniseSequence(folder) ?? recogniseNameTable(folder);
 }
-
-const NOBODY = { madeBy: null, holders: [], waiting: [], limit: null, rivals: false, ephemeral: true, untilMs: null, wants: [] } as const;
 
 function leaderNode({ path, stat, value }: Folder): Recipe | null {
   const found = LEADER_NODES.find((each) => each.path.test(path));
-  if (found === undefined) return null;
-  return { ...NOBODY, kind: 'election', madeBy: found.madeBy, limit: 1, holders: [{ node: '', mode: null, stat: stat ?? null, who: whoOf(value) }] };
+  // What ever had children is a folder that happens to be called so.
+  if (found === undefined || (stat?.cversion ?? 0) !== 0) return null;
+  return { ...NOBODY, kind: 'election', madeBy: found.madeBy, limit: 1, holders: [{ node: '', mode: null, stat: stat ?? null, who: whoOf(value), claimsLead: false }] };
 }
 
 /** kazoo's NonBlockingLease: a persistent node with its holder and its end in UTC. */
@@ -137,14 +137,30 @@ function kazooSemaphore({ children, value, beside }: Folder): Recipe | null {
   };
 }
 
+const DUBBO_FOLDERS = ['providers', 'consumers', 'routers', 'configurators'];
+
+/** An interface of Dubbo's: who offers it and who calls it stand in folders of their own (ZookeeperRegistry). */
+function dubboInterface({ path, children, beside }: Folder): Recipe | null {
+  if (children.length === 0 || !children.every(({ name }) => DUBBO_FOLDERS.includes(name))) return null;
+  const base = { ...NOBODY, kind: 'service', madeBy: 'Dubbo' } as const;
+  const [providers, consumers] = [beside?.['/providers'], beside?.['/consumers']];
+  if (providers === undefined || consumers === undefined) return { ...base, wants: ['/providers', '/consumers'] };
+  const all = [...providers, ...consumers];
+  if (all.length === 0 ? !path.includes('/dubbo/') : all.some((node) => readInstance(node)?.madeBy !== 'Dubbo')) return null;
+  return { ...base, holders: providers.map((node) => placeOf(node, '/providers')), waiting: consumers.map((node) => placeOf(node, '/consumers')) };
+}
+
 /** Instances of a service, whose names may be sequential: what they say tells them from a line. */
-function service({ children }: Folder): Recipe | null {
+function service({ path, children }: Folder): Recipe | null {
   const instance = children.map(readInstance).find((each) => each !== null);
+  // Dubbo names its consumers and its rules as it names providers.
+  if (instance?.madeBy === 'Dubbo' && /\/(?:consumers|routers|configurators)$/.test(path)) return null;
   return instance == null ? null : { ...NOBODY, kind: 'service', madeBy: instance.madeBy, holders: children.map((node) => placeOf(node)) };
 }
 
 /** Nodes of sessions side by side: members of a group. */
-function members({ children }: Folder): Recipe | null {
+function members({ path, children }: Folder): Recipe | null {
+  if (children.every(({ name }) => LEADER_NODES.some((each) => each.path.test(`${path}/${name}`)))) return null;
   const [named] = rowsOf(children, 'member');
   if (named !== undefined) return { ...NOBODY, kind: 'group', madeBy: named.madeBy, holders: rowsOf(children, 'member').map(({ node }) => placeOf(node)) };
   const isGroup = children.length > 0 && children.every(({ name, stat }) => stat !== undefined && stat.ephemeralOwner !== 0n && readName(name)?.sequence == null);

@@ -28,6 +28,17 @@ function whoInJson(text: string): string | null {
   return typeof found === 'string' ? short(found) : null;
 }
 
+const LEADING = /^(?:leader|master|primary)$/i;
+
+/** Whether a member calls itself the leader: by that word alone, or as its role in JSON, as Patroni's do. */
+export function claimsLead(value: Uint8Array | null | undefined): boolean {
+  if (value == null || value.length > JSON_LENGTH_MAX) return false;
+  const text = decodeUtf8(value).trim();
+  if (!text.startsWith('{')) return LEADING.test(text);
+  const { role, state, leader, isLeader } = readObject(text) ?? {};
+  return leader === true || isLeader === true || [role, state].some((word) => typeof word === 'string' && LEADING.test(word));
+}
+
 /** The fields of a JSON object; null for any other text. */
 export function readObject(text: string): Readonly<Record<string, unknown>> | null {
   try {

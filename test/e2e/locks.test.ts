@@ -107,5 +107,9 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', ()
     await gallery(app, page, 'services');
     expect(await faintTexts(page)).toEqual([]);
     expect(await axeFindings(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Register…' }).click();
+    await page.getByRole('dialog').getByLabel('Address').fill('10.0.3.17:8443');
+    await page.keyboard.press('Enter');
+    await page.getByText('payment has 10.0.3.17:8443 registered 2 times').waitFor();
   });
 });

@@ -53,7 +53,7 @@ function report(all: readonly Coordination[]): CoordinationReport {
   const paths = all.map(({ path }) => path);
   return {
     found: [...all], findings: findings.filter(({ subject }) => subject.kind === 'node' && paths.includes(subject.path)),
-    places: ['/locks', '/election', '/services'], unreadable: [], unreadableTotal: 0, requests: 46, more: false, atMs: Date.now(),
+    places: ['/locks', '/election', '/services'], unreadable: [], unreadableTotal: 0, setting: null, requests: 46, more: false, atMs: Date.now(),
   };
 }
 

@@ -35,7 +35,7 @@ export function coordinationHandlers(parts: CoordinationParts): HandlersOf<Names
     return {
       signal, nowMs: clock.wallMs(),
       // A file has no servers that could tell.
-      findPlaces: (sessions, own) => (connection === undefined ? Promise.resolve(new Map()) : findSessions(askingOf(connection, askServer, clock, askAdmin), sessions, own)),
+      findPlaces: (sessions, own) => (connection === undefined ? Promise.resolve({ at: new Map(), setting: null }) : findSessions(askingOf(connection, askServer, clock, askAdmin), sessions, own)),
     };
   };
   return {

@@ -1,6 +1,7 @@
 /**
  * Finds locks and their like below some paths, level by level. In: paths, and a reader with its bound. Out: what was
- * found, and folders that have nothing in them any more. Must hold: what was found is not gone into.
+ * found, and folders that have nothing in them any more. Must hold: what was found is not gone into; the paths take turns,
+ * so that a thousand locks do not hide the services.
  */
 
 import type { CancelSignal } from '../../base/signal.ts';
@@ -8,12 +9,13 @@ import { joinPath } from '../../model/zpath.ts';
 import { mapPooled } from '../../tasks/pool.ts';
 import { lookAt, type Found, type LookWish } from './look.ts';
 import type { NodeReader } from './nodes.ts';
+import { isEmptyFolder } from './places.ts';
 
 const AT_ONCE_MAX = 16;
 
 export interface Findable {
   readonly found: readonly Found[];
-  /** Folders that had children once. */
+  /** Folders with nothing in them. */
   readonly empty: readonly string[];
   /** There was more than it may look at. */
   readonly more: boolean;
@@ -24,22 +26,17 @@ export async function findBelow(reader: NodeReader, places: readonly string[], w
   const found: Found[] = [];
   const empty: string[] = [];
   let more = false;
-  let level = places;
-  for (let depth = 0; level.length > 0; depth++) {
-    if (depth > depthMax || reader.isSpent) {
-      more = true;
-      break;
-    }
-    const next: string[] = [];
-    await mapPooled(level, AT_ONCE_MAX, signal, async (path) => {
+  const queues = places.map((path) => [{ path, depth: 0 }]);
+  while (!reader.isSpent && queues.some((queue) => queue.length > 0)) {
+    const turn = queues.flatMap((queue) => queue.splice(0, queues.length === 1 ? queue.length : AT_ONCE_MAX).map((next) => ({ ...next, queue })));
+    await mapPooled(turn, AT_ONCE_MAX, signal, async ({ path, depth, queue }) => {
       const looked = await lookAt(reader, path, wish);
       if (looked?.kind === 'found') found.push(looked.found);
       if (looked?.kind !== 'folder') return;
-      if (looked.names === null) more = true;
-      else if (looked.names.length > 0) for (const name of looked.names) next.push(joinPath(path, name));
-      else if (looked.stat.cversion > 0 && looked.stat.ephemeralOwner === 0n) empty.push(path);
+      if (looked.names === null || (depth === depthMax && looked.names.length > 0)) more = true;
+      else if (looked.names.length > 0) for (const name of looked.names) queue.push({ path: joinPath(path, name), depth: depth + 1 });
+      else if (isEmptyFolder(path, looked.stat)) empty.push(path);
     });
-    level = next;
   }
   return { found, empty, more: more || reader.isSpent };
 }

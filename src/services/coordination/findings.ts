@@ -5,7 +5,7 @@
 
 import type { Coordination, Participant } from '../../contract/coordination.ts';
 import type { Finding } from '../../contract/finding.ts';
-import { parentPath } from '../../model/zpath.ts';
+import { nodeName, parentPath } from '../../model/zpath.ts';
 import { findDeadlocks, type Held } from '../../recipes/deadlock.ts';
 import type { Found } from './look.ts';
 
@@ -35,9 +35,10 @@ const RANK = { wrong: 0, risky: 1, note: 2 } as const;
 
 export function findingsOf({ found, empty, nowMs }: Judged): Finding[] {
   const all = [
-    ...found.flatMap((one) => [...gone(one.coordination), ...lasting(one), ...rivals(one), ...heldLong(one.coordination, nowMs)]),
+    ...found.flatMap((one) => [...gone(one.coordination), ...lasting(one), ...rivals(one), ...twoLeaders(one), ...heldLong(one.coordination, nowMs)]),
     ...deadlocks(found.map(({ coordination }) => coordination)),
-    ...emptyFolders(empty), ...emptyServices(found),
+    ...emptyFolders(empty),
+    ...found.flatMap(({ coordination: one }) => (one.kind === 'service' ? [...unserved(one), ...registeredTwice(one)] : [])),
   ];
   return all.sort((a, b) => RANK[a.tone] - RANK[b.tone]);
 }
@@ -63,11 +64,11 @@ function gone({ path, kind, holders, waiting, waitingTotal }: Coordination): Fin
 function lasting({ recipe, coordination: { path, kind, holders, waiting, waitingTotal } }: Found): Finding[] {
   if (!recipe.ephemeral) return [];
   const held = holders.filter((each) => each.lasting === true);
-  const left = waiting.filter((each) => each.lasting === true);
+  const left = kind === 'service' ? [] : waiting.filter((each) => each.lasting === true);
   const blocks = held.length > 0 && EXCLUSIVE.includes(kind);
   return [...held, ...left].slice(0, PATHS_MAX).map((each) => {
     const code = kind === 'service' ? 'lastingInstance' : 'lastingNode';
-    return { ...finding(code, blocks ? 'wrong' : 'risky', each.node, { path, who: nameOf(each), waiting: waitingTotal, ...(each.sinceMs === null ? {} : { sinceAtMs: each.sinceMs }) }), repair: 'delete' as const };
+    return { ...finding(code, blocks ? 'wrong' : 'risky', each.node, { path, who: each.instance?.address || nameOf(each), waiting: waitingTotal, ...(each.sinceMs === null ? {} : { sinceAtMs: each.sinceMs }) }), repair: 'delete' as const };
   });
 }
 
@@ -78,12 +79,21 @@ function rivals({ recipe, coordination: { path, holders } }: Found): Finding[] {
   return [finding('twoHolders', 'wrong', path, { path, who: nameOf(one), other: nameOf(other), madeBy: recipe.madeBy ?? '' }, { paths: holders.map(({ node }) => node) })];
 }
 
+/** Members that each say of themselves that they lead. Those of different shards may do so rightly. */
+function twoLeaders({ recipe, coordination: { path, kind, holders } }: Found): Finding[] {
+  if (kind !== 'group' && kind !== 'service') return [];
+  const paths = holders.filter((_, at) => recipe.holders[at]?.claimsLead).map(({ node }) => node);
+  const [who, other] = paths.map(nodeName);
+  return who === undefined || other === undefined ? [] : [finding('twoLeaders', 'risky', path, { path, who, other }, { paths })];
+}
+
 function heldLong({ path, holders, waiting, waitingTotal, usualMs }: Coordination, nowMs: number): Finding[] {
   const [holder] = holders;
   const [next] = waiting;
   if (usualMs === null || holder?.sinceMs == null || next === undefined) return [];
   const heldMs = nowMs - holder.sinceMs;
-  if (heldMs < Math.max(HELD_LONG_MIN_MS, usualMs * TIMES_USUAL)) return [];
+  // The age of its node has its wait in it, in a line that was about as long as it is now.
+  if (heldMs < Math.max(HELD_LONG_MIN_MS, usualMs * (TIMES_USUAL + waitingTotal))) return [];
   return [finding('heldLong', 'risky', path, { path, who: nameOf(holder), heldMs, usualMs, waiting: waitingTotal })];
 }
 
@@ -111,7 +121,33 @@ function emptyFolders(empty: readonly string[]): Finding[] {
     .map(([path, paths]) => finding('emptyFolders', 'note', path, { path, count: paths.length }, { paths: paths.slice(0, PATHS_MAX) }));
 }
 
-function emptyServices(found: readonly Found[]): Finding[] {
-  return found.filter(({ coordination: { kind, holdersTotal } }) => kind === 'service' && holdersTotal === 0)
-    .map(({ coordination: { path } }) => finding('noInstance', 'wrong', path, { path }));
+const said = ({ instance }: Participant, wanted: string): string => instance?.says.find(({ name }) => name === wanted)?.value ?? '';
+
+/** By version and group, as Dubbo's UrlUtils.isMatch. */
+const serves = (provider: Participant, consumer: Participant): boolean =>
+  provider.instance?.enabled === true && ['*', said(provider, 'version')].includes(said(consumer, 'version'))
+  && said(consumer, 'group').split(',').some((group) => group === '*' || group === said(provider, 'group'));
+
+/** Consumers that find nobody; else a service that nobody offers. */
+function unserved({ path, madeBy, holders, holdersTotal, waiting, waitingTotal }: Coordination): Finding[] {
+  if (holders.length < holdersTotal) return [];
+  const left = waiting.filter((consumer) => !holders.some((provider) => serves(provider, consumer)));
+  const [first] = left;
+  // Dubbo keeps the folders of an interface for ever, and its consumers would stand here.
+  if (first === undefined) return holdersTotal === 0 ? [finding('noInstance', madeBy === 'Dubbo' ? 'note' : 'wrong', path, { path })] : [];
+  const who = `${first.instance?.id ?? ''} ${first.instance?.address ?? ''}`.trim();
+  return [finding('noProvider', 'wrong', path, { path, who, count: holdersTotal === 0 ? waitingTotal : left.length }, { paths: left.slice(0, PATHS_MAX).map(({ node }) => node) })];
+}
+
+/** One address and port in several nodes, the oldest first. One port of Dubbo's may offer several versions and groups. */
+function registeredTwice({ path, madeBy, holders }: Coordination): Finding[] {
+  const byAddress = new Map<string, Participant[]>();
+  for (const one of holders.toSorted((a, b) => (a.sinceMs ?? 0) - (b.sinceMs ?? 0))) {
+    if (one.instance?.enabled !== true || !/.:\d+$/.test(one.instance.address)) continue;
+    const offer = madeBy === 'Dubbo' ? [nodeName(one.node).split('%', 1), said(one, 'version'), said(one, 'group')] : [];
+    const key = JSON.stringify([one.instance.address, offer]);
+    byAddress.set(key, [...(byAddress.get(key) ?? []), one]);
+  }
+  return [...byAddress.values()].filter((same) => same.length > 1).map((same) =>
+    finding('registeredTwice', 'risky', path, { path, address: same[0]?.instance?.address ?? '', count: same.length }, { paths: same.slice(0, PATHS_MAX).map(({ node }) => node) }));
 }

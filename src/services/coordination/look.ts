@@ -6,6 +6,7 @@ import { mapPooled } from '../../tasks/pool.ts';
 import { nodeName } from '../../model/zpath.ts';
 import { readInstance } from '../../recipes/instance.ts';
 import { LEADER_NODES } from '../../recipes/names.ts';
+import { readAddresses } from '../../recipes/naming.ts';
 import type { Folder, Place, Recipe, RecipeNode } from '../../recipes/node.ts';
 import { recognise } from '../../recipes/recognise.ts';
 import type { Listed, NodeReader } from './nodes.ts';
@@ -34,34 +35,49 @@ export interface Found {
 const AT_ONCE_MAX = 16;
 /** Fewer were made there than say how long one has it. */
 const MADE_MIN = 10;
+/** Of the names that a sequence has given. */
+const NEWEST_SHOWN = 5;
 
 /** @returns null for a node that is not there, or may not be read */
 export async function lookAt(reader: NodeReader, path: string, wish: LookWish): Promise<Looked | null> {
   const listed = await reader.list(path, wish.watch);
   if (listed === null) return null;
   const { stat, names } = listed;
-  const folder = await folderOf(reader, path, listed);
+  const folder = await folderOf(reader, path, listed, wish.watch);
   const first = folder && recognise(folder);
   if (folder === null || first === null) return { kind: 'folder', stat, names };
-  const read = await readPlaces(reader, path, [...first.holders.slice(0, wish.holdersMax), ...first.waiting.slice(0, wish.waitingMax)]);
-  const recipe = recognise(filled(folder, read));
+  let read = await readPlaces(reader, path, shownOf(first, wish));
+  let recipe = recognise(filled(folder, read));
+  // By its names it was a line, of which others are shown than of what it is.
+  if (recipe !== null && recipe.kind !== first.kind) {
+    read = new Map([...read, ...(await readPlaces(reader, path, shownOf(recipe, wish).filter(({ node }) => !read.has(node))))]);
+    recipe = recognise(filled(folder, read));
+  }
   if (recipe === null) return { kind: 'folder', stat, names };
   return { kind: 'found', found: { recipe, covers: Object.keys(folder.beside ?? {}).map((behind) => path + behind), coordination: coordinationOf(path, stat, recipe, read, wish) } };
 }
 
+const holdersShown = ({ kind, holders }: Recipe, { holdersMax }: LookWish): readonly Place[] => holders.slice(0, kind === 'sequence' ? NEWEST_SHOWN : holdersMax);
+const shownOf = (recipe: Recipe, wish: LookWish): Place[] => [...holdersShown(recipe, wish), ...recipe.waiting.slice(0, wish.waitingMax)];
+
 /** As much of a folder as tells what it is; null for one that is none of ours at a glance. */
-async function folderOf(reader: NodeReader, path: string, { stat, names }: Listed): Promise<Folder | null> {
-  if (LEADER_NODES.some((each) => each.path.test(path))) {
+async function folderOf(reader: NodeReader, path: string, { stat, names }: Listed, watch: boolean): Promise<Folder | null> {
+  if (stat.cversion === 0 && LEADER_NODES.some((each) => each.path.test(path))) {
     const own = await reader.read(path);
     return own && { path, stat: own.stat, value: own.data, children: [] };
   }
-  if (names === null || names.length === 0) return null;
+  if (names === null || names.length === 0) return { path, stat, children: [] };
   const folder: Folder = { path, stat, children: names.map((name) => ({ name })) };
   const guess = recognise(folder);
   if (guess === null) return withFirst(reader, folder);
   if (guess.wants.length === 0) return folder;
   const beside: Record<string, readonly RecipeNode[]> = {};
-  for (const behind of guess.wants) beside[behind] = ((await reader.list(path + behind))?.names ?? []).map((name) => ({ name }));
+  for (const behind of guess.wants) {
+    const below = (await reader.list(path + behind, watch))?.names;
+    // What is there and was not read is not empty.
+    if (below == null && names.includes(behind.slice(1))) return null;
+    beside[behind] = (below ?? []).map((name) => ({ name }));
+  }
   // A semaphore of kazoo's has its limit as its value; Curator's folders have none that counts.
   const value = guess.wants.includes('-__lock__') ? (await reader.read(path))?.data : undefined;
   return { ...folder, beside, value };
@@ -95,21 +111,23 @@ function filled(folder: Folder, values: Values): Folder {
   return { ...folder, children: folder.children.map(fill('')), ...(folder.beside === undefined ? {} : { beside }) };
 }
 
-function coordinationOf(path: string, stat: Stat, recipe: Recipe, read: Values, { holdersMax, waitingMax, nowMs }: LookWish): Coordination {
+function coordinationOf(path: string, stat: Stat, recipe: Recipe, read: Values, wish: LookWish): Coordination {
+  const { waitingMax, nowMs } = wish;
   const { kind, madeBy, holders, waiting, limit, untilMs } = recipe;
-  const participant = participantAt(path === '/' ? '' : path, read);
+  const participant = participantAt(path === '/' ? '' : path, read, kind);
   // The server counts creations, and reports twice as many less those that are there (DataNode.copyStat).
-  const made = (stat.cversion + stat.numChildren) / 2;
+  const made = (stat.cversion + stat.numChildren) >>> 1;
   const inLine = kind === 'lock' || kind === 'readWriteLock';
   return {
     path, kind, madeBy, limit, untilMs,
-    holders: holders.slice(0, holdersMax).map(participant), holdersTotal: holders.length,
+    holders: holdersShown(recipe, wish).map(participant), holdersTotal: kind === 'sequence' ? stat.numChildren : holders.length,
     waiting: waiting.slice(0, waitingMax).map(participant), waitingTotal: waiting.length,
     usualMs: inLine && made >= MADE_MIN ? Math.max(0, Math.round((nowMs - Number(stat.ctime)) / made)) : null,
+    ...(kind === 'sequence' ? { nextNumber: made } : {}),
   };
 }
 
-const participantAt = (above: string, read: Values) => (place: Place): Participant => {
+const participantAt = (above: string, read: Values, kind: Recipe['kind']) => (place: Place): Participant => {
   const { node, mode, who } = place;
   // Of a group, the one that was read stood for the others.
   const stat = node === '' ? place.stat : (read.get(node)?.stat ?? null);
@@ -119,9 +137,12 @@ const participantAt = (above: string, read: Values) => (place: Place): Participa
     lasting: stat === null ? null : stat.ephemeralOwner === 0n,
     sinceMs: stat === null ? null : Number(stat.ctime),
     address: null, server: null, connected: null, expiresAtMs: null,
-    instance: instanceAt(node, read),
+    instance: kind === 'nameTable' ? nameAt(node, read) : instanceAt(node, read),
   };
 };
+
+const nameAt = (node: string, read: Values): Participant['instance'] =>
+  ({ id: nodeName(node), address: readAddresses(read.get(node)?.data)?.join(', ') ?? '', enabled: true, says: [] });
 
 function instanceAt(node: string, read: Values): Participant['instance'] {
   const found = readInstance({ name: nodeName(node), value: read.get(node)?.data });

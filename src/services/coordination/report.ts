@@ -3,14 +3,16 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { Coordination, CoordinationReport, Participant } from '../../contract/coordination.ts';
 import { parentPath } from '../../model/zpath.ts';
-import type { SessionPlace } from '../sessions/find-sessions.ts';
+import { NOBODY } from '../../recipes/node.ts';
+import type { SessionPlace, SessionPlaces } from '../sessions/find-sessions.ts';
 import type { Findable } from './find.ts';
 import { findingsOf } from './findings.ts';
 import type { Found } from './look.ts';
 import type { NodeReader } from './nodes.ts';
+import { isServiceFolder } from './places.ts';
 
 /** Tells of sessions where their clients are; of a file nobody can. */
-export type FindPlaces = (sessions: readonly bigint[], signal: CancelSignal) => Promise<ReadonlyMap<bigint, SessionPlace>>;
+export type FindPlaces = (sessions: readonly bigint[], signal: CancelSignal) => Promise<SessionPlaces>;
 
 export interface ReportParts {
   readonly reader: NodeReader;
@@ -27,13 +29,13 @@ export async function reportOf({ found: all, empty, more }: Findable, { reader, 
   const services = emptyServices(own, empty);
   const idle = new Set(services.map(({ coordination }) => coordination.path));
   const sessions = new Set(own.flatMap(({ coordination: { holders, waiting } }) => [...holders, ...waiting].flatMap(({ session }) => session ?? [])));
-  const at = await findPlaces([...sessions], signal);
+  const { at, setting } = await findPlaces([...sessions], signal);
   const found = [...own, ...services].map((one): Found => ({ ...one, coordination: placed(one.coordination, at) }));
   return {
     found: found.map(({ coordination }) => coordination).sort((a, b) => (a.path < b.path ? -1 : 1)),
     findings: findingsOf({ found, empty: empty.filter((path) => !idle.has(path) && !covered.has(path)), nowMs }),
     places: [...places], unreadable: [...reader.unreadable], unreadableTotal: reader.unreadableTotal,
-    requests: reader.requests, more, atMs: nowMs,
+    setting, requests: reader.requests, more, atMs: nowMs,
   };
 }
 
@@ -47,13 +49,13 @@ function placed(coordination: Coordination, at: ReadonlyMap<bigint, SessionPlace
   return { ...coordination, holders: coordination.holders.map(place), waiting: coordination.waiting.map(place) };
 }
 
-/** An empty folder beside services is a service that nobody offers. */
+/** An empty folder beside Curator's services, or where services usually are, is a service that nobody offers. */
 function emptyServices(found: readonly Found[], empty: readonly string[]): Found[] {
-  const bases = new Map(found.filter(({ coordination }) => coordination.kind === 'service').map((one) => [parentPath(one.coordination.path), one]));
-  return empty.flatMap((path) => {
-    const beside = bases.get(parentPath(path));
-    if (beside === undefined) return [];
-    const none = { holders: [], holdersTotal: 0, waiting: [], waitingTotal: 0 };
-    return [{ ...beside, covers: [], recipe: { ...beside.recipe, holders: [], waiting: [] }, coordination: { ...beside.coordination, ...none, path } }];
+  const bases = new Set(found.filter(({ recipe }) => recipe.madeBy === 'Curator').map(({ coordination }) => parentPath(coordination.path)));
+  return empty.flatMap((path): Found[] => {
+    const madeBy = bases.has(parentPath(path)) ? 'Curator' : null;
+    if (madeBy === null && !isServiceFolder(path)) return [];
+    const none = { holders: [], holdersTotal: 0, waiting: [], waitingTotal: 0, limit: null, untilMs: null, usualMs: null };
+    return [{ covers: [], recipe: { ...NOBODY, kind: 'service', madeBy }, coordination: { ...none, path, kind: 'service', madeBy } }];
   });
 }

@@ -7,6 +7,7 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import { isWithin, joinPath, nodeName, parentPath } from '../../model/zpath.ts';
 import { LEADER_NODES, readName } from '../../recipes/names.ts';
+import { isBelowNaming, recogniseSequence } from '../../recipes/naming.ts';
 import { mapPooled } from '../../tasks/pool.ts';
 import type { Control } from '../../transfer/control.ts';
 import type { Endpoint } from '../../transfer/endpoint.ts';
@@ -15,6 +16,7 @@ import { LiveWalk } from '../../transfer/walk/live-walk.ts';
 import type { Findable } from './find.ts';
 import { lookAt, type Found, type LookWish } from './look.ts';
 import type { NodeReader } from './nodes.ts';
+import { isEmptyFolder, isServiceFolder } from './places.ts';
 
 /** More are not kept. */
 export const FOUND_MAX = 10_000;
@@ -48,7 +50,10 @@ export async function searchBelow(root: string, { endpoint, reader, wish, contro
     for (const entry of batch) {
       const path = entry.path === '' ? root : joinPath(root, entry.path);
       candidates.push(...seen.see(path, entry));
-      if (!isLeft(entry) && isEmptied(entry) && empty.length < EMPTY_MAX) empty.push(path);
+      if (!isLeft(entry) && entry.stat !== null && isEmptyFolder(path, entry.stat)) {
+        if (recogniseSequence({ path, stat: entry.stat, children: [] }) !== null) candidates.push(path);
+        else if (empty.length < EMPTY_MAX) empty.push(path);
+      }
       if (isLeft(entry) && entry.left === 'unreadable') reader.note(path);
     }
     nodes += batch.length;
@@ -59,9 +64,6 @@ export async function searchBelow(root: string, { endpoint, reader, wish, contro
   return { found, empty, more: found.length >= FOUND_MAX };
 }
 
-const isEmptied = ({ stat }: Exclude<SourceEntry, { left: unknown }>): boolean =>
-  stat !== null && stat.numChildren === 0 && stat.cversion > 0 && stat.ephemeralOwner === 0n;
-
 /** Folders that were named already, as long as the walk is where they may be named again. */
 class Seen {
   #open: { readonly folder: string; readonly scope: string }[] = [];
@@ -70,10 +72,10 @@ class Seen {
   see(path: string, entry: SourceEntry): string[] {
     this.#open = this.#open.filter(({ scope }) => isWithin(path, scope));
     const parent = parentPath(path);
-    if (parent === null || !isSign(nodeName(path), entry)) return [];
+    if (parent === null || !(isSign(nodeName(path), entry) || isBelowNaming(path) || isServiceFolder(parent))) return [];
     if (LEADER_NODES.some((each) => each.path.test(path))) return [path];
-    // Some have their nodes one folder further down: Curator's semaphore, kazoo's queue.
-    const above = /\/(?:leases|locks|entries|taken)$/.test(parent) ? parentPath(parent) : null;
+    // Some have their nodes one folder further down: Curator's semaphore, kazoo's queue, Dubbo.
+    const above = /\/(?:leases|locks|entries|taken|providers|consumers)$/.test(parent) ? parentPath(parent) : null;
     const fresh = [...(above === null ? [] : [above]), parent].filter((folder) => !this.#open.some((each) => each.folder === folder));
     this.#open.push(...fresh.map((folder) => ({ folder, scope: above ?? parent })));
     return fresh;

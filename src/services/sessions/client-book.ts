@@ -15,7 +15,8 @@ import { watchersOf, watchesBySession } from './ask-watches.ts';
 import type { Asking } from './asking.ts';
 import { readOwners } from './known-by-nodes.ts';
 import type { RememberedSessions } from './remembered.ts';
-import { reportOf, sessionOf, settingFor, type Owned, type Seen } from './report.ts';
+import { reportOf, sessionOf, type Owned, type Seen } from './report.ts';
+import { settingFor } from './setting.ts';
 import { sayingOf, type Saying } from './who-of.ts';
 
 /** Values read in one round to learn the names of clients. */

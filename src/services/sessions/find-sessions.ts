@@ -8,6 +8,7 @@ import type { CancelSignal } from '../../base/signal.ts';
 import { askClients, type ClientsRound } from './ask-clients.ts';
 import type { Asking } from './asking.ts';
 import type { ClientConnection } from './parse-cons.ts';
+import { settingFor } from './setting.ts';
 
 export interface SessionPlace {
   readonly session: bigint;
@@ -21,6 +22,12 @@ export interface SessionPlace {
   readonly expiresAtMs: number | null;
 }
 
+export interface SessionPlaces {
+  readonly at: ReadonlyMap<bigint, SessionPlace>;
+  /** The line of zoo.cfg that gives the rest; null where nothing is missing. */
+  readonly setting: string | null;
+}
+
 /**
  * Finds sessions.
  *
@@ -28,11 +35,11 @@ export interface SessionPlace {
  * @returns an entry for each id that was asked for
  * @throws CancelledError
  */
-export async function findSessions(asking: Asking, sessions: readonly bigint[], signal?: CancelSignal): Promise<ReadonlyMap<bigint, SessionPlace>> {
-  if (sessions.length === 0) return new Map();
+export async function findSessions(asking: Asking, sessions: readonly bigint[], signal?: CancelSignal): Promise<SessionPlaces> {
+  if (sessions.length === 0) return { at: new Map(), setting: null };
   const round = await askClients(asking, false, signal);
   const connected = connectionsBySession(round);
-  return new Map(sessions.map((session) => [session, placeOf(session, connected.get(session), round)]));
+  return { at: new Map(sessions.map((session) => [session, placeOf(session, connected.get(session), round)])), setting: settingFor(round, false) };
 }
 
 export type Connected = ClientConnection & { readonly server: string };

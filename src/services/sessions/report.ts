@@ -3,13 +3,11 @@
 import type { ClientSession, SessionsReport } from '../../contract/sessions.ts';
 import type { ClientsRound } from './ask-clients.ts';
 import { connectionsBySession, placeOf, type Connected } from './find-sessions.ts';
+import { settingFor } from './setting.ts';
 import { whoOf, type Saying } from './who-of.ts';
 
 export const SESSIONS_MAX = 5_000;
 const NODES_SHOWN = 5;
-/** What the table is made of, with `ruok`, which health checks ask for: the line replaces the one that is there. */
-const WANTED = ['srvr', 'ruok', 'mntr', 'cons', 'dump', 'wchs'];
-const FOR_WATCHES = ['wchc', 'wchp'];
 
 export interface Owned {
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
@@ -84,15 +82,4 @@ export function sessionOf(
 function rateOf(before: Connected | undefined, now: Connected | undefined, beforeMs: number, nowMs: number): number | null {
   if (before?.received == null || now?.received == null || before.address !== now.address || nowMs <= beforeMs || now.received < before.received) return null;
   return ((now.received - before.received) * 1_000) / (nowMs - beforeMs);
-}
-
-/**
- * The line of zoo.cfg that would make servers tell what they do not.
- *
- * @param watches whether lists of watches are missed
- */
-export function settingFor({ servers }: ClientsRound, watches: boolean): string | null {
-  const missed = servers.some(({ toldBy, refused }) => (toldBy === null && refused.includes('cons')) || (toldBy === 'cons' && refused.includes('dump')));
-  if (!missed && !watches) return null;
-  return `4lw.commands.whitelist=${[...WANTED, ...(watches ? FOR_WATCHES : [])].join(',')}`;
 }

@@ -7,6 +7,7 @@ import { defineStore } from 'pinia';
 import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue';
 import type { Coordination, CoordinationReport } from '../../contract/coordination.ts';
 import type { Failure } from '../../contract/shapes.ts';
+import { isWithin } from '../../model/zpath.ts';
 import { windowShown } from '../base/window-shown.ts';
 import { backend, failureOf, isCancelled } from './backend.ts';
 import { useConnectionsStore } from './connections.ts';
@@ -140,41 +141,48 @@ function createRounds(refresh: (connectionId: string) => Promise<void>, restMsOf
   };
 }
 
-/** Changes come in storms where a lock is busy. */
+/** Changes come in storms where a lock is busy: it rests so long, and longer for each request that a long queue took. */
 const REREAD_AFTER_MS = 250;
+const REREAD_REST_MS = 10;
 
 /**
  * One lock with all who wait, kept current by a watch on its nodes while a component shows it.
  *
- * @param pathOf null: none is shown
+ * @param listedOf as the table has it, always at one path. That a client lost its connection changes no node, and is learnt from there
  */
-export function useOneLock(connectionId: string, pathOf: () => string | null): ShallowRef<Coordination | null> {
+export function useOneLock(connectionId: string, listedOf: () => Coordination): ShallowRef<Coordination | null> {
+  const { path } = listedOf();
   const one = shallowRef<Coordination | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
+  let [busy, stale, requests] = [false, false, 0];
   async function read(): Promise<void> {
-    const path = pathOf();
-    if (path === null) return;
+    [busy, stale] = [true, false];
     try {
       const report = await backend().call('coordination.read', { connectionId, path, watch: true });
-      if (pathOf() === path) one.value = report?.found[0] ?? null;
+      one.value = report?.found[0] ?? { ...listedOf(), holders: [], holdersTotal: 0, waiting: [], waitingTotal: 0 };
+      requests = report?.requests ?? 0;
     } catch {
       // The view beside it shows what fails; what was read stays.
     }
+    busy = false;
+    if (stale) readSoon();
+  }
+  function readSoon(): void {
+    stale = true;
+    if (busy) return;
+    busy = true;
+    timer = setTimeout(() => void read(), Math.max(REREAD_AFTER_MS, requests * REREAD_REST_MS));
   }
   const stop = backend().on('tree.stale', (change) => {
-    if (change.connectionId !== connectionId || change.path !== pathOf() || timer !== undefined) return;
-    timer = setTimeout(() => {
-      timer = undefined;
-      void read();
-    }, REREAD_AFTER_MS);
+    // Semaphores and queues have their nodes in folders below or beside their own.
+    if (change.connectionId === connectionId && (isWithin(change.path, path) || change.path === `${path}-__lock__`)) readSoon();
   });
-  watch(pathOf, () => {
-    one.value = null;
-    void read();
-  }, { immediate: true });
+  watch(() => [...listedOf().holders, ...listedOf().waiting].map(({ node, session, address }) => `${node} ${session} ${address}`).join(), readSoon);
   onScopeDispose(() => {
     stop();
+    stale = false;
     clearTimeout(timer);
   });
+  void read();
   return one;
 }

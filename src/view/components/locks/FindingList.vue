@@ -1,10 +1,15 @@
 <script setup lang="ts">
 /** What is odd about locks or services, the worst first; each leads to what it is about. */
+import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import type { Finding } from '../../stores/coordination.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import FindingRow from '../view/FindingRow.vue';
 import { useFindingText } from './use-finding-text.ts';
+
+/** More at first would push the table off the screen. */
+const SHOWN_FIRST = 5;
+const SHOWN_MORE = 50;
 
 const { connectionId, findings, places, nowMs, canWrite } = defineProps<{
   connectionId: string;
@@ -14,9 +19,10 @@ const { connectionId, findings, places, nowMs, canWrite } = defineProps<{
   canWrite: boolean;
 }>();
 const emit = defineEmits<{ show: [finding: Finding] }>();
-const { t } = useText();
+const { t, count } = useText();
 const textOf = useFindingText();
 const dialogs = useDialogsStore();
+const most = ref(SHOWN_FIRST);
 
 const deletes = (finding: Finding): boolean => finding.repair === 'delete' && canWrite;
 function repair(finding: Finding): void {
@@ -28,18 +34,23 @@ function repair(finding: Finding): void {
 <template>
   <ul class="findings" :aria-label="t('locks.findings')">
     <FindingRow
-      v-for="finding in findings"
+      v-for="finding in findings.slice(0, most)"
       :key="`${finding.code} ${JSON.stringify(finding.paths)} ${finding.subject.kind === 'node' ? finding.subject.path : ''}`"
       :tone="finding.tone"
       v-bind="textOf(finding, places, nowMs)"
       :repair="t(deletes(finding) ? 'finding.repair.delete' : 'finding.repair.open')"
       @repair="repair(finding)"
     />
+    <li v-if="findings.length > most"><button type="button" class="link more" @click="most += SHOWN_MORE">{{ count('common.moreRows', findings.length - most) }}</button></li>
   </ul>
 </template>
 
 <style scoped>
 .findings {
   margin-bottom: var(--s-5);
+}
+
+.more {
+  height: var(--row-list);
 }
 </style>

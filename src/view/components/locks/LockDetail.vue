@@ -6,6 +6,7 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useOneLock, type Coordination } from '../../stores/coordination.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useSessionsStore } from '../../stores/sessions.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import { useNodeAccess } from '../node/use-node-access.ts';
@@ -25,9 +26,10 @@ const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const { span, dateTime } = useFormat();
 const dialogs = useDialogsStore();
+const sessions = useSessionsStore();
 const workbench = useWorkbenchStore();
 const access = useNodeAccess(() => connectionId, () => listed.path);
-const whole = useOneLock(connectionId, () => listed.path);
+const whole = useOneLock(connectionId, () => listed);
 
 const lock = computed(() => whole.value ?? listed);
 const holder = computed(() => lock.value.holders[0] ?? null);
@@ -54,7 +56,7 @@ function breakIt(): void {
 <template>
   <SideDetail :title="visible(lockName(listed.path, places))" :address="visible(listed.path)" @close="emit('close')">
     <template #address><button type="button" class="link open" @click="open(listed.path)">{{ t('locks.detail.openNode') }}</button></template>
-    <DetailPart :title="heading"><QueueList :lock="lock" :now-ms="nowMs" @open="open" /></DetailPart>
+    <DetailPart :title="heading"><QueueList :lock="lock" :now-ms="nowMs" :has-servers="access.can.servers" @open="open" @client="sessions.show(connectionId, $event)" /></DetailPart>
     <DetailPart v-if="facts.length > 0" :title="t('locks.detail.about')" :facts="facts" />
     <DetailPart v-if="canBreak" :title="t('locks.detail.ifUrgent')">
       <p class="consequence">{{ consequence }}</p>

@@ -12,6 +12,7 @@ import { whileOnScreen } from '../base/use-on-screen.ts';
 import { useSeconds } from '../base/use-seconds.ts';
 import { useNodeAccess } from '../node/use-node-access.ts';
 import TryButton from '../practice/TryButton.vue';
+import MissingSetting from '../sessions/MissingSetting.vue';
 import DataTable from '../view/DataTable.vue';
 import FilterField from '../view/FilterField.vue';
 import type { Column } from '../view/table-rows.ts';
@@ -84,6 +85,7 @@ const columns = computed((): Column<Coordination>[] => [
   { key: 'waiting', label: t('locks.column.waiting'), width: '64px', numeric: true, text: ({ waitingTotal }) => (waitingTotal === 0 ? '' : number(waitingTotal)), compare: (a, b) => b.waitingTotal - a.waitingTotal },
   { key: 'longest', label: t('locks.column.longest'), width: '80px', numeric: true, text: (one) => spanText(longestWaitMs(one, nowMs.value)), compare: (a, b) => longestWaitMs(b, nowMs.value) - longestWaitMs(a, nowMs.value) },
 ]);
+const toldColumns = computed(() => columns.value.filter(({ key }) => key !== 'machine' || all.value.some((one) => machineText(one) !== '')));
 const groupName = (one: Coordination): string => t(`locks.group.${groupOf(one) ?? 'others'}`);
 const parentOf = (path: string): string => {
   const parent = parentPath(path) ?? '';
@@ -126,11 +128,12 @@ whileOnScreen(() => store.look(connectionId), () => store.leave(connectionId));
       :can-write="access.canWrite"
       @show="show"
     />
+    <MissingSetting v-if="facts.report?.setting" :title="t('locks.untold.title')" :text="t('locks.untold.text')" :setting="facts.report.setting" />
     <DataTable
       v-if="all.length > 0"
       :selected="selected"
       :label="t('view.locks.name')"
-      :columns="columns"
+      :columns="toldColumns"
       :rows="rows"
       :key-of="({ path }) => path"
       :group-of="groupName"

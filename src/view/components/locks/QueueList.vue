@@ -8,8 +8,8 @@ import { useText } from '../../i18n/use-text.ts';
 import type { Coordination, Participant } from '../../stores/coordination.ts';
 import { groupOf, nameOf } from './lock-rows.ts';
 
-const { lock, nowMs } = defineProps<{ lock: Coordination; nowMs: number }>();
-const emit = defineEmits<{ open: [path: string] }>();
+const { lock, nowMs } = defineProps<{ lock: Coordination; nowMs: number; hasServers: boolean }>();
+const emit = defineEmits<{ open: [path: string]; client: [session: bigint] }>();
 const { t, count } = useText();
 const { span } = useFormat();
 
@@ -31,7 +31,8 @@ function sayingOf(one: Participant, at: number, holds: boolean): string {
       <span class="mark numeric"><Lock v-if="at < lock.holders.length" :size="11" aria-hidden="true" /><template v-else>{{ at - lock.holders.length + 1 }}</template></span>
       <div class="says">
         <button type="button" class="name" :title="visible(one.node)" @click="emit('open', one.node)">{{ sayingOf(one, at - (at < lock.holders.length ? 0 : lock.holders.length), at < lock.holders.length) }}</button>
-        <p class="mono where">{{ whereOf(one) }}</p>
+        <p v-if="hasServers && one.session !== null" class="mono where"><button type="button" class="client" :title="t('sessions.owner')" @click="emit('client', one.session)">{{ whereOf(one) }}</button></p>
+        <p v-else class="mono where">{{ whereOf(one) }}</p>
         <p v-if="one.connected === false" class="gone"><span>{{ t('locks.detail.noConnection') }}</span><strong v-if="left(one)">{{ t('locks.detail.endsIn', { time: left(one) ?? '' }) }}</strong></p>
         <p v-else-if="one.lasting && lock.kind !== 'queue' && lock.kind !== 'lease'" class="gone">{{ t('locks.detail.lasting') }}</p>
       </div>
@@ -85,6 +86,12 @@ li:not(:last-child)::before {
   overflow-wrap: anywhere;
 }
 
+.client {
+  color: var(--accent);
+  text-align: start;
+}
+
+.client:hover,
 .name:hover {
   text-decoration: underline;
 }

@@ -7,7 +7,7 @@ export type LockGroup = 'locks' | 'elections' | 'others';
 
 const GROUPS: Readonly<Record<Coordination['kind'], LockGroup | null>> = {
   lock: 'locks', readWriteLock: 'locks', semaphore: 'locks', lease: 'locks', election: 'elections',
-  barrier: 'others', queue: 'others', group: 'others', service: null,
+  barrier: 'others', queue: 'others', group: 'others', service: null, nameTable: null, sequence: null,
 };
 
 export const groupOf = ({ kind }: Coordination): LockGroup | null => GROUPS[kind];
@@ -36,7 +36,7 @@ export const concerns = ({ subject, facts, paths }: Finding, { path }: Coordinat
 export function matching(found: readonly Coordination[], typed: string): readonly Coordination[] {
   const wanted = typed.trim().toLowerCase();
   if (wanted === '') return found;
-  const words = (one: Participant): string[] => [one.who ?? '', one.address ?? '', one.instance?.address ?? '', ...(one.instance?.says.map(({ value }) => value) ?? [])];
+  const words = (one: Participant): string[] => [one.who ?? '', one.address ?? '', one.instance?.address ?? '', one.instance?.id ?? '', ...(one.instance?.says.map(({ value }) => value) ?? [])];
   return found.filter(({ path, holders, waiting }) => [path, ...holders.flatMap(words), ...waiting.flatMap(words)].some((word) => word.toLowerCase().includes(wanted)));
 }
 

@@ -35,7 +35,8 @@ export function useFindingText(): (finding: Finding, places: readonly string[], 
         return { title: clients > 2 ? count('finding.deadlock.more', clients) : t('finding.deadlock.title', params), text: t('finding.deadlock.text') };
       }
       case 'emptyFolders':
-        return { title: count('finding.emptyFolders.title', Number(facts['count'] ?? 0), params), text: t('finding.emptyFolders.text') };
+      case 'noProvider':
+        return { title: count(`finding.${code}.title`, Number(facts['count'] ?? 0), params), text: t(`finding.${code}.text`, params) };
       default:
         return { title: any(`finding.${code}.title`, params) ?? code, text: any(`finding.${code}.text`, params) ?? '' };
     }

@@ -7,18 +7,20 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { Coordination, Participant } from '../../stores/coordination.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useSessionsStore } from '../../stores/sessions.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import { useNodeAccess } from '../node/use-node-access.ts';
 import DetailPart from '../view/DetailPart.vue';
 import SideDetail from '../view/SideDetail.vue';
-import { isSecret, serviceName, stateOf } from './service-rows.ts';
+import { balancingOf, isConsumer, isSecret, serviceName, stateOf } from './service-rows.ts';
 
 const { connectionId, service, instance } = defineProps<{ connectionId: string; service: Coordination; instance: Participant }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const { dateTime } = useFormat();
 const dialogs = useDialogsStore();
+const sessions = useSessionsStore();
 const workbench = useWorkbenchStore();
 const access = useNodeAccess(() => connectionId, () => instance.node);
 
@@ -29,10 +31,12 @@ watch(() => instance.node, () => {
 const facts = computed(() => [
   { label: t('services.detail.state'), text: t(`services.state.${stateOf(instance)}`) },
   ...(instance.session === null ? [] : [{ label: t('services.detail.session'), text: formatId(instance.session), mono: true }]),
+  ...(instance.address === null ? [] : [{ label: t('locks.column.machine'), text: instance.address, mono: true }]),
   ...(instance.sinceMs === null ? [] : [{ label: t('services.detail.registered'), text: dateTime(instance.sinceMs) }]),
   ...(instance.lasting === null ? [] : [{ label: t('services.detail.kind'), text: t(instance.lasting ? 'services.detail.lasting' : 'services.detail.dynamic') }]),
   ...(service.madeBy === null ? [] : [{ label: t('services.detail.madeBy'), text: service.madeBy }]),
 ]);
+const offers = computed(() => !isConsumer({ service, instance }));
 const says = computed(() => instance.instance?.says ?? []);
 const isHidden = (name: string): boolean => isSecret(name) && !shownSecrets.value.has(name);
 </script>
@@ -49,11 +53,16 @@ const isHidden = (name: string): boolean => isSecret(name) && !shownSecrets.valu
         </template>
       </dl>
     </DetailPart>
+    <DetailPart v-if="offers && service.madeBy !== null" :title="t('services.choice.title')">
+      <p>{{ service.madeBy === 'Dubbo' ? t('services.choice.dubbo', { rule: visible(balancingOf(instance)) }) : t('services.choice.curator') }}</p>
+      <p class="after">{{ t('services.choice.unmeasured') }}</p>
+    </DetailPart>
     <DetailPart>
-      <p v-if="access.canWrite" class="after">{{ t('services.detail.afterwards') }}</p>
+      <p v-if="access.canWrite && offers" class="after">{{ t('services.detail.afterwards') }}</p>
       <div class="buttons">
         <Button size="small" @click="workbench.openNode(connectionId, instance.node)">{{ t('services.detail.openNode') }}</Button>
-        <Button v-if="access.canWrite" size="small" class="harmful" @click="dialogs.open({ kind: 'deleteNode', connectionId, path: instance.node })">{{ t('services.detail.takeOut') }}</Button>
+        <Button v-if="instance.session !== null && access.can.servers" size="small" @click="sessions.show(connectionId, instance.session)">{{ t('sessions.owner') }}</Button>
+        <Button v-if="access.canWrite && offers" size="small" class="harmful" @click="dialogs.open({ kind: 'deleteNode', connectionId, path: instance.node })">{{ t('services.detail.takeOut') }}</Button>
       </div>
     </DetailPart>
   </SideDetail>
@@ -62,7 +71,8 @@ const isHidden = (name: string): boolean => isSecret(name) && !shownSecrets.valu
 <style scoped>
 dl {
   display: grid;
-  grid-template-columns: 108px 1fr;
+  grid-template-columns: fit-content(55%) 1fr;
+  column-gap: var(--s-3);
   line-height: 22px;
 }
 
@@ -79,6 +89,7 @@ dd {
 
 .buttons {
   display: flex;
+  flex-wrap: wrap;
   gap: var(--s-2);
   margin-top: var(--s-2);
 }

@@ -6,6 +6,7 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCoordinationStore, type Finding } from '../../stores/coordination.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import { whileOnScreen } from '../base/use-on-screen.ts';
 import { useSeconds } from '../base/use-seconds.ts';
@@ -15,16 +16,19 @@ import { findingsOf, matching } from '../locks/lock-rows.ts';
 import SearchDialog from '../locks/SearchDialog.vue';
 import { useNodeAccess } from '../node/use-node-access.ts';
 import TryButton from '../practice/TryButton.vue';
+import MissingSetting from '../sessions/MissingSetting.vue';
 import DataTable from '../view/DataTable.vue';
 import FilterField from '../view/FilterField.vue';
 import type { Column } from '../view/table-rows.ts';
 import ViewPage from '../view/ViewPage.vue';
-import { instanceRows, serviceName, stateOf, versionOf, type InstanceRow } from './service-rows.ts';
+import NamingTables from './NamingTables.vue';
+import RegisterDialog from './RegisterDialog.vue';
+import { instanceRows, isConsumer, serviceNames, shareOf, stateOf, versionOf, type InstanceRow } from './service-rows.ts';
 import ServiceDetail from './ServiceDetail.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
-const { span } = useFormat();
+const { span, number } = useFormat();
 const store = useCoordinationStore();
 const workbench = useWorkbenchStore();
 const access = useNodeAccess(() => connectionId, () => '/');
@@ -33,10 +37,13 @@ const nowMs = useSeconds();
 const typed = ref<string>('');
 const selected = ref<string | null>(null);
 const searching = ref<boolean>(false);
+const registering = ref<boolean>(false);
 
 const facts = computed(() => store.of(connectionId));
 const findings = computed(() => (facts.value.report === null ? [] : findingsOf(facts.value.report, true)));
 const services = computed(() => (facts.value.report?.found ?? []).filter(({ kind }) => kind === 'service'));
+const naming = computed(() => (facts.value.report?.found ?? []).filter(({ kind }) => kind === 'nameTable' || kind === 'sequence'));
+const names = computed(() => serviceNames(services.value));
 const rows = computed(() => instanceRows(matching(services.value, typed.value)));
 const keyOf = ({ service, instance }: InstanceRow): string => instance?.node ?? service.path;
 const shown = computed(() => rows.value.find((row) => keyOf(row) === selected.value));
@@ -48,16 +55,33 @@ const title = computed(() => {
   return count('services.title.instances', instances, { services: count('services.title.all', services.value.length) });
 });
 const sinceMs = ({ instance }: InstanceRow): number => (instance?.sinceMs == null ? -1 : nowMs.value - instance.sinceMs);
+function shareText(row: InstanceRow): string {
+  if (isConsumer(row)) return t('services.consumer');
+  const share = row.instance && shareOf(row.service, row.instance);
+  return share === null ? '' : `${Math.round(share * 100)} %`;
+}
 const columns = computed((): Column<InstanceRow>[] => [
   { key: 'instance', label: t('services.column.instance'), width: 'minmax(140px, 2fr)' },
   { key: 'version', label: t('services.column.version'), width: 'minmax(60px, 1fr)', spare: true, text: ({ instance }) => (instance === null ? '' : visible(versionOf(instance))) },
+  { key: 'share', label: t('services.column.share'), width: '100px', numeric: true, text: shareText },
   { key: 'since', label: t('services.column.since'), width: '80px', numeric: true, text: (row) => (sinceMs(row) < 0 ? '' : span(sinceMs(row))), compare: (a, b) => sinceMs(b) - sinceMs(a) },
   { key: 'state', label: t('services.column.state'), width: 'minmax(100px, 1fr)' },
 ]);
-const groupOf = ({ service }: InstanceRow): string => visible(serviceName(service));
+function groupOf({ service }: InstanceRow): string {
+  const { holders, holdersTotal, path } = service;
+  const name = visible(names.value.get(service) ?? path);
+  return holders.length === holdersTotal ? name : `${name} (${t('services.partly', { shown: number(holders.length), total: number(holdersTotal) })})`;
+}
 
-function show({ subject }: Finding): void {
-  if (subject.kind === 'node') workbench.openNode(connectionId, subject.path);
+/** To the instance that a finding is about, else to its node. */
+function show({ subject, paths: [first] }: Finding): void {
+  if (first !== undefined) [typed.value, selected.value] = ['', first];
+  else if (subject.kind === 'node') workbench.openNode(connectionId, subject.path);
+}
+
+function showNew(path: string): void {
+  selected.value = path;
+  void store.refresh(connectionId);
 }
 
 whileOnScreen(() => store.look(connectionId), () => store.leave(connectionId));
@@ -66,12 +90,13 @@ whileOnScreen(() => store.look(connectionId), () => store.leave(connectionId));
 <template>
   <ViewPage :label="t('view.services.name')" :title="title">
     <template #tools>
-      <FilterField v-if="services.length > 0" v-model="typed" :label="t('services.filter')" />
+      <FilterField v-if="services.length + naming.length > 0" v-model="typed" :label="t('services.filter')" />
+      <Button v-if="access.canWrite" size="small" @click="registering = true">{{ t('services.register.open') }}</Button>
       <TryButton :connection-id="connectionId" recipe="service" />
     </template>
     <template #about><CoordinationAbout :connection-id="connectionId" @further="searching = true" /></template>
 
-    <ErrorNote v-if="facts.failure" :failure="facts.failure" :title="t('locks.failed')" />
+    <ErrorNote v-if="facts.failure" :failure="facts.failure" :title="t('services.failed')" />
     <FindingList
       v-if="findings.length > 0"
       :connection-id="connectionId"
@@ -81,17 +106,20 @@ whileOnScreen(() => store.look(connectionId), () => store.leave(connectionId));
       :can-write="access.canWrite"
       @show="show"
     />
-    <DataTable v-if="services.length > 0" v-model:selected="selected" :label="t('view.services.name')" :columns="columns" :rows="rows" :key-of="keyOf" :group-of="groupOf" :counts="(row: InstanceRow) => row.instance !== null">
+    <MissingSetting v-if="facts.report?.setting" :title="t('locks.untold.title')" :text="t('locks.untold.text')" :setting="facts.report.setting" />
+    <DataTable v-if="services.length > 0" v-model:selected="selected" :label="t('view.services.name')" :columns="columns" :rows="rows" :key-of="keyOf" :group-of="groupOf" :counts="(row: InstanceRow) => row.instance !== null && !isConsumer(row)">
       <template #instance="{ row }">
-        <span v-if="row.instance" class="mono">{{ visible(row.instance.instance?.address || row.instance.node) }} <span class="id">{{ visible(row.instance.instance?.id ?? '') }}</span></span>
+        <span v-if="row.instance" class="mono">{{ visible(row.instance.instance?.address || row.instance.node) }} <span v-if="row.instance.instance?.id !== row.instance.instance?.address" class="id">{{ visible(row.instance.instance?.id ?? '') }}</span></span>
         <span v-else class="wrong">{{ t('services.none') }}</span>
       </template>
       <template #state="{ row }"><span v-if="row.instance" class="state" :class="stateOf(row.instance)">{{ t(`services.state.${stateOf(row.instance)}`) }}</span></template>
     </DataTable>
     <p v-else-if="facts.report && !facts.search" class="nothing">{{ t('services.where') }}</p>
+    <NamingTables :found="matching(naming, typed)" @open="workbench.openNode(connectionId, $event)" />
 
     <template #detail>
       <ServiceDetail v-if="shown?.instance" :connection-id="connectionId" :service="shown.service" :instance="shown.instance" @close="selected = null" />
+      <RegisterDialog v-if="registering" :connection-id="connectionId" :services="services" :first="shown?.service.path ?? '/services/'" @registered="showNew" @close="registering = false" />
       <SearchDialog v-if="searching" :connection-id="connectionId" @close="searching = false" />
     </template>
   </ViewPage>

@@ -5,7 +5,7 @@ export const practice = {
   what: 'What to try',
   path: 'Path',
   tryLock: 'Try a lock…',
-  tryService: 'Register one…',
+  tryService: 'Try a service…',
   tryAny: 'Try a lock, a queue…',
   failed: 'This could not be done',
   recipe: { lock: 'Lock', election: 'Election', queue: 'Queue', counter: 'Counter', service: 'Service' },

@@ -8,7 +8,7 @@ export const practice: Same<typeof en> = {
   what: '试用内容',
   path: '路径',
   tryLock: '试用锁…',
-  tryService: '注册一个…',
+  tryService: '试用服务…',
   tryAny: '试用锁、队列…',
   failed: '无法完成此操作',
   recipe: { lock: '锁', election: '选举', queue: '队列', counter: '计数器', service: '服务' },

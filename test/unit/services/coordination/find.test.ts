@@ -24,7 +24,7 @@ async function find(nodes: Readonly<Record<string, TreeNode | bigint | string>>,
   const places = placesBelow((await reader.list('/'))?.names ?? []);
   const wish = { holdersMax: 50, waitingMax: 20, watch: false, nowMs: NOW_MS };
   const at = new Map(sessions.map((each) => [each.session, { address: null, server: null, connected: null, expiresAtMs: null, ...each }]));
-  return reportOf(await findBelow(reader, places, wish, 4, signal), { reader, places, findPlaces: () => Promise.resolve(at), nowMs: NOW_MS, signal });
+  return reportOf(await findBelow(reader, places, wish, 4, signal), { reader, places, findPlaces: () => Promise.resolve({ at, setting: null }), nowMs: NOW_MS, signal });
 }
 
 const said = ({ found }: CoordinationReport): unknown => found.map(({ path, kind, holders, waitingTotal }) => [path, kind, holders.map(({ who }) => who), waitingTotal]);
@@ -49,10 +49,12 @@ test('locks at any depth, elections, groups and services; nothing else is read',
 
 test('it stops at its bound, says so, and names what it may not read', async () => {
   const many = Object.fromEntries(Array.from({ length: 3_000 }, (_, index) => [`/locks/l${index}/x-0000000001`, 5n]));
-  const report = await find({ ...many, '/election': { locked: true } }, { requestsMax: 200 });
+  const report = await find({ ...many, '/hadoop-ha/ns/ActiveStandbyElectorLock': 6n, '/election': { locked: true } }, { requestsMax: 200 });
   expect(report).toMatchObject({ more: true, unreadable: ['/election'], unreadableTotal: 1 });
   expect(report.requests).toBe(200);
   expect(report.found.length).toBeGreaterThan(50);
+  // The many do not use up what the few need.
+  expect(report.found[0]?.path).toBe('/hadoop-ha/ns/ActiveStandbyElectorLock');
 });
 
 test('a holder without a connection, with its end and who comes next', async () => {
@@ -84,6 +86,9 @@ test('held far beyond its usual time, but only while others wait', async () => {
   expect(told(await find({ ...lock, '/locks/a/x-lock-0000000002': 2n }))).toStrictEqual([
     { code: 'heldLong', tone: 'risky', facts: { path: '/locks/a', who: '0x1', heldMs: 3_600_000, usualMs: 10_000, waiting: 1 } },
   ]);
+  // In so long a line, an hour is what everybody waits.
+  const line = Object.fromEntries(Array.from({ length: 400 }, (_, index) => [`/locks/a/x-lock-0000000${index + 100}`, 2n]));
+  expect(told(await find({ ...lock, ...line }))).toStrictEqual([]);
 });
 
 test('empty folders that pile up, and a service without an instance', async () => {
@@ -93,4 +98,49 @@ test('empty folders that pile up, and a service without an instance', async () =
     { code: 'noInstance', tone: 'wrong', facts: { path: '/services/stock' } },
     { code: 'emptyFolders', tone: 'note', facts: { path: '/locks/carts', count: 41 } },
   ]);
+});
+
+const dubbo = (service: string, folder: string, url: string): string => `/dubbo/${service}/${folder}/${encodeURIComponent(url)}`;
+
+test("Dubbo's consumers belong to their interface, and miss a provider by version and group", async () => {
+  const report = await find({
+    [dubbo('a.Stock', 'providers', 'dubbo://p:1/a.Stock?version=1&group=eu')]: 1n, [dubbo('a.Stock', 'providers', 'dubbo://p:1/a.Stock?version=3')]: 1n,
+    [dubbo('a.Stock', 'consumers', 'consumer://c1/a.Stock?version=*&group=us,eu')]: 2n, [dubbo('a.Stock', 'consumers', 'consumer://c2/a.Stock?version=1&application=shop')]: 3n,
+    [dubbo('a.Stock', 'configurators', 'override://0.0.0.0/a.Stock?weight=5')]: {},
+    [dubbo('a.Tax', 'consumers', 'consumer://c1/a.Tax')]: 2n,
+    [dubbo('a.Closed', 'consumers', 'consumer://c1/a.Closed')]: 2n, '/dubbo/a.Closed/providers': { locked: true },
+  });
+  expect(said(report)).toStrictEqual([['/dubbo/a.Closed/consumers', 'group', [null], 0], ['/dubbo/a.Stock', 'service', [null, null], 2], ['/dubbo/a.Tax', 'service', [], 1]]);
+  expect(report.findings.map(({ code, facts }) => `${code} ${facts['who']} ${facts['count']}`).sort()).toStrictEqual(['noProvider c1 1', 'noProvider shop c2 1']);
+});
+
+test("registered twice, two that say they lead, a service that was only looked for; Kafka's empty folders are none", async () => {
+  const instance = (port: number, ctimeMs: number): TreeNode => ({ session: 6n, ctimeMs, value: JSON.stringify({ name: 'pay', id: 'x', address: 'h', port }) });
+  const member = (role: string): TreeNode => ({ session: 7n, value: JSON.stringify({ role }) });
+  const { findings } = await find({
+    '/services/pay/new': instance(1, 9), '/services/pay/old': instance(1, 5), '/services/pay/other': instance(2, 5), '/discovery/wanted': {}, '/discovery/readme': 'text',
+    '/groups/db/a': member('master'), '/groups/db/b': member('replica'), '/groups/db/c': member('primary'), '/groups/fine/a': member('master'), '/groups/fine/b': member('replica'),
+    '/members/brokers/ids/1': { session: 7n, value: '{"host":"k1","port":1}' }, '/members/brokers/topics': { made: 1 },
+  });
+  expect(findings.map(({ code, facts, paths }) => [code, facts['path'], paths])).toStrictEqual([
+    ['noInstance', '/discovery/wanted', []], ['twoLeaders', '/groups/db', ['/groups/db/a', '/groups/db/c']], ['registeredTwice', '/services/pay', ['/services/pay/old', '/services/pay/new']],
+  ]);
+});
+
+test('tables of names, and sequences with their newest names, also when the nodes are deleted', async () => {
+  const ids = Object.fromEntries(Array.from({ length: 40 }, (_, index) => [`/ids/order/id-${String(index).padStart(10, '0')}`, { ctimeMs: index }]));
+  const { found, findings } = await find({
+    ...ids, '/ids/user': { made: 7 }, '/dns/app/db': '10.0.1.5:5432,db2:5432', '/dns/app/cache': 'fd00::3', '/dns/notes/a': '10.0.0.1', '/dns/notes/b': '12:30', '/queue/job-0000000001': 'x',
+  });
+  expect(found).toMatchObject([
+    { path: '/dns/app', kind: 'nameTable', holders: [{ instance: { id: 'cache', address: 'fd00::3' } }, { instance: { id: 'db', address: '10.0.1.5:5432, db2:5432' } }] },
+    { path: '/ids/order', kind: 'sequence', nextNumber: 40, holdersTotal: 40, holders: [39, 38, 37, 36, 35].map((sinceMs) => ({ sinceMs })) },
+    { path: '/ids/user', kind: 'sequence', nextNumber: 7 },
+    { path: '/queue', kind: 'queue', waitingTotal: 1 },
+  ]);
+  expect(findings).toStrictEqual([]);
+});
+
+test("a lock that is called like Kafka's controller is a lock", async () => {
+  expect(await find({ '/locks/controller/x-lock-0000000001': 5n })).toMatchObject({ found: [{ kind: 'lock' }], findings: [] });
 });

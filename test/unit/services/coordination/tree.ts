@@ -37,7 +37,7 @@ export class Tree implements Nodes {
   #stat(path: string, node: TreeNode): ReturnType<typeof statOf> {
     const numChildren = this.#children.get(path)?.length ?? 0;
     const made = Math.max(node.made ?? 0, numChildren);
-    return statOf({ numChildren, cversion: made * 2 - numChildren, ephemeralOwner: node.session ?? 0n, ctime: BigInt(node.ctimeMs ?? 0) });
+    return statOf({ numChildren, dataLength: node.value?.length ?? 0, cversion: made * 2 - numChildren, ephemeralOwner: node.session ?? 0n, ctime: BigInt(node.ctimeMs ?? 0) });
   }
 
   #get(path: string): TreeNode {

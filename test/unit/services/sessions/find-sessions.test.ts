@@ -27,7 +27,7 @@ function asking(allowed: readonly string[], config = '') {
 test('the machine, the server and the end of each session, for one question to each server and one to the leader', async () => {
   const from = asking(['cons', 'dump']);
   const [own, other, gone] = [first?.session ?? 0n, last?.session ?? 0n, 0x77n];
-  const found = await findSessions(from, [own, other, gone]);
+  const { at: found } = await findSessions(from, [own, other, gone]);
   expect(found.get(own)).toMatchObject({ address: first?.address, server: 'zk-1:2181', connected: true });
   expect(found.get(other)).toMatchObject({ address: last?.address, server: 'zk-3:2181', connected: true });
   expect(found.get(other)?.expiresAtMs).toBeTypeOf('number');
@@ -37,7 +37,8 @@ test('the machine, the server and the end of each session, for one question to e
 
 test('where servers tell nothing, or one of them is not asked, nobody is said to be gone', async () => {
   const nothing = { session: 7n, address: null, server: null, connected: null, expiresAtMs: null };
-  expect((await findSessions(asking([]), [7n])).get(7n)).toEqual(nothing);
+  expect((await findSessions(asking([]), [7n])).at.get(7n)).toEqual(nothing);
+  expect((await findSessions(asking([]), [7n])).setting).toMatch(/^4lw.commands.whitelist=.*cons,dump/);
   const more = 'server.1=zk-1:2888:3888;2181\nserver.2=zk-2:2888:3888;2181\nserver.3=zk-3:2888:3888;2181';
-  expect((await findSessions(asking(['cons'], more), [7n])).get(7n)).toEqual(nothing);
+  expect((await findSessions(asking(['cons'], more), [7n])).at.get(7n)).toEqual(nothing);
 });

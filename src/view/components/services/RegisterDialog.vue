@@ -1,0 +1,106 @@
+<script setup lang="ts">
+/** Registers an instance that does not do so itself. The node is shown before it is written. */
+import { computed, ref, shallowRef } from 'vue';
+import type { Failure } from '../../../contract/shapes.ts';
+import { readVisible, visible } from '../../../model/visible-text.ts';
+import { usePathProblem } from '../../i18n/use-path-problem.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { failureOf } from '../../stores/backend.ts';
+import type { Coordination } from '../../stores/coordination.ts';
+import { useNodeJobsStore } from '../../stores/node-jobs.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import { useTreeStore } from '../../stores/tree.ts';
+import Button from '../base/Button.vue';
+import Checkbox from '../base/Checkbox.vue';
+import Dialog from '../base/Dialog.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import TextField from '../base/TextField.vue';
+import { useNodeAccess } from '../node/use-node-access.ts';
+import DetailPart from '../view/DetailPart.vue';
+import { newInstance } from './new-instance.ts';
+
+const { connectionId, services, first } = defineProps<{
+  connectionId: string;
+  services: readonly Coordination[];
+  /** The folder to begin with. */
+  first: string;
+}>();
+const emit = defineEmits<{ close: []; registered: [path: string] }>();
+const { t } = useText();
+const whyBad = usePathProblem();
+const jobs = useNodeJobsStore();
+const toasts = useToastsStore();
+const tree = useTreeStore();
+const access = useNodeAccess(() => connectionId, () => '/');
+const open = computed({ get: () => true, set: (next) => next || emit('close') });
+
+const typed = ref<string>(visible(first));
+const address = ref<string>('');
+const lasting = ref<boolean>(true);
+const tried = ref<boolean>(false);
+const busy = ref<boolean>(false);
+const failure = shallowRef<Failure | null>(null);
+
+const isForeign = ({ madeBy, holdersTotal }: Coordination): boolean => madeBy === null && holdersTotal > 0;
+const suggestions = computed(() => services.filter((one) => !isForeign(one)).map(({ path }) => visible(path)));
+const folder = computed(() => readVisible(typed.value.trim()));
+const known = computed(() => services.find(({ path }) => path === folder.value));
+const folderProblem = computed(() => {
+  if (folder.value.endsWith('/')) return t('services.register.needsName');
+  return known.value !== undefined && isForeign(known.value) ? t('services.register.foreign') : (whyBad(folder.value) ?? undefined);
+});
+const addressHint = computed(() => t(known.value?.madeBy === 'Dubbo' ? 'services.register.likeDubbo' : 'services.register.likeCurator'));
+const node = computed(() => {
+  const made = folderProblem.value === undefined ? newInstance({ folder: folder.value, address: address.value, lasting: lasting.value }, Date.now()) : null;
+  return made !== null && made.madeBy === (known.value?.madeBy ?? made.madeBy) ? made : null;
+});
+const preview = computed(() => (node.value === null ? [] : [
+  { label: t('services.register.node'), text: visible(node.value.path), mono: true },
+  ...(node.value.value === '' ? [] : [{ label: t('services.register.value'), text: visible(node.value.value), mono: true }]),
+]));
+
+async function register(): Promise<void> {
+  tried.value = true;
+  if (node.value === null || busy.value || !access.value.canWrite) return;
+  busy.value = true;
+  failure.value = null;
+  try {
+    const { path, value } = node.value;
+    const { createdParents } = await jobs.create({ connectionId, path, kind: lasting.value ? 'persistent' : 'ephemeral', data: new TextEncoder().encode(value), acl: null, ttlMs: null, parents: true });
+    for (const added of [...createdParents, path]) tree.nodeChanged(connectionId, added);
+    toasts.say(t('node.create.created', { path }), 'success', undefined, connectionId);
+    emit('registered', path);
+    emit('close');
+  } catch (thrown) {
+    failure.value = failureOf(thrown);
+  } finally {
+    busy.value = false;
+  }
+}
+</script>
+
+<template>
+  <Dialog v-model:open="open" persistent :title="t('services.register.title', { name: access.connectionName })" :width="560">
+    <form class="form" @submit.prevent="register">
+      <TextField v-model="typed" mono :label="t('services.register.folder')" :suggestions="suggestions" :problem="tried ? folderProblem : undefined" />
+      <TextField v-model="address" mono :label="t('services.register.address')" :hint="addressHint" :problem="tried && !folderProblem && !node ? addressHint : undefined" />
+      <Checkbox v-model="lasting" :label="t('services.register.lasting')" :hint="t('services.register.lastingHint')" />
+      <DetailPart v-if="node" :facts="preview" />
+      <p>{{ t('services.register.afterwards') }}</p>
+      <ErrorNote v-if="failure" :failure="failure" :title="t('node.create.failed')" />
+      <button type="submit" hidden />
+    </form>
+    <template #footer>
+      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
+      <Button variant="primary" :busy="busy" :disabled="!access.canWrite" @click="register">{{ t('services.register.submit') }}</Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+.form {
+  display: flex;
+  flex-direction: column;
+  gap: var(--s-3);
+}
+</style>
