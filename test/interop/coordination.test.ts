@@ -1,13 +1,15 @@
 /**
- * Locks and their like as kazoo's own clients make them on an Apache server: who we say has one is who believes to have it,
+ * Locks and their like as kazoo's and Curator's own clients make them on an Apache server: who we say has one is who believes to have it,
  * while it changes; a deadlock; a holder whose process was killed.
  */
 
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { Coordination } from '../../src/contract/coordination.ts';
 import { below, seededRandom } from '../../src/base/random.ts';
+import { newInstance } from '../../src/view/components/services/new-instance.ts';
 import { zooscope } from '../e2e/hosts-support.ts';
 import { startApacheStandalone } from '../support/apache.ts';
+import { startCurator, type Curator } from '../support/curator.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
@@ -161,5 +163,47 @@ time.sleep(0.5)
     expect(endsInMs).toBeGreaterThan(-1_500);
     expect(endsInMs).toBeLessThan(6_000);
     await vi.waitFor(async () => expect(line(await read('/locks/report'))).toStrictEqual([['worker-4'], []]), { timeout: 15_000 });
+  });
+
+  describeWith(['curator'], "Curator's own recipes", () => {
+    let curator: Curator;
+    const soon = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 15_000, interval: 20 });
+    beforeAll(async () => {
+      curator = startCurator(group.connectString);
+      await curator.ask('holders', 'a', '/');
+    });
+    afterAll(() => curator?.kill());
+
+    test.each([
+      ['/c/mutex', 'lock', ['mutex']], ['/c/rw', 'readWriteLock', ['read', 'read', 'write']], ['/c/one', 'semaphore', ['semaphoreMutex']],
+      ['/c/two', 'semaphore', ['semaphore']], ['/c/first', 'election', ['latch']], ['/c/leader', 'election', ['selector']],
+    ])('%s, %s: the holders are those who believe so, and one that comes back stands last', async (path, kind, recipes) => {
+      let asked: string[] = [];
+      for (const [step, name] of [...'abcdaabc'].entries()) {
+        const leaves = asked.includes(name);
+        await curator.ask(leaves ? 'release' : (recipes[step % recipes.length] as string), name, path);
+        asked = leaves ? asked.filter((each) => each !== name) : [...asked, name];
+        await soon(async () => {
+          const [believed, found] = [await curator.ask('holders', name, path), await read(path)];
+          expect([found?.kind, line(found)]).toStrictEqual([kind, [asked.filter((each) => believed.includes(each)), asked.filter((each) => !believed.includes(each))]]);
+        });
+      }
+    });
+
+    test.each([['member', 'group'], ['barrier', 'barrier'], ['queue', 'queue']])('%s is told as %s', async (recipe, kind) => {
+      for (const name of 'ab') await curator.ask(recipe, name, `/c/${recipe}`);
+      await soon(async () => {
+        const found = await read(`/c/${recipe}`);
+        expect([found?.kind, (line(found) as string[][]).flat().sort()]).toStrictEqual([kind, ['a', 'b']]);
+      });
+    });
+
+    test('we read its instance, and it finds one that was registered by hand', async () => {
+      await curator.ask('service', 'a', '/c');
+      await soon(async () => expect(await read('/c/pay')).toMatchObject({ kind: 'service', madeBy: 'Curator', holders: [{ connected: true, instance: { address: 'a:1' } }] }));
+      const { path = '', value = '' } = newInstance({ folder: '/c/pay', address: 'legacy:8080', lasting: true }, Date.now()) ?? {};
+      await kazoo.create(path, value);
+      expect(await curator.ask('instances', 'b', '/c')).toStrictEqual(['a:1', 'legacy:8080']);
+    });
   });
 });

@@ -9,7 +9,7 @@ import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, test } from 'vitest';
 
-export type PartName = 'java' | 'zookeeper' | 'chromium' | 'kazoo' | 'openssl' | 'sshd' | 'registry';
+export type PartName = 'java' | 'zookeeper' | 'chromium' | 'kazoo' | 'curator' | 'openssl' | 'sshd' | 'registry';
 
 export interface JavaPart {
   readonly command: string;
@@ -44,6 +44,8 @@ export interface Parts {
   readonly zookeeper: ZooKeeperPart;
   readonly chromium: ChromiumPart;
   readonly kazoo: KazooPart;
+  /** Its jars, without ZooKeeper's. */
+  readonly curator: { readonly classpath: string };
   readonly openssl: OpensslPart;
   readonly sshd: SshdPart;
   /** That of npm, from which packages come. */
@@ -54,6 +56,7 @@ const hints: Readonly<Record<PartName, string>> = {
   java: 'Java not found (put java on PATH or set JAVA_HOME; on Debian: apt install default-jre-headless)',
   zookeeper:
     'Apache ZooKeeper not found (set ZOOKEEPER_HOME to an unpacked release; on Debian: apt install zookeeper)',
+  curator: 'Apache Curator not found (on Debian: apt install libcurator-recipes-java libcurator-discovery-java)',
   chromium: 'Chromium not found (set CHROMIUM_PATH or put chromium or google-chrome on PATH)',
   openssl: 'the openssl command not found (put it on PATH; on Debian: apt install openssl)',
   sshd: 'sshd, ssh or ssh-keygen not found (on Debian: apt install openssh-server openssh-client)',
@@ -66,6 +69,7 @@ const finders: { readonly [Name in PartName]: () => Parts[Name] | undefined } = 
   zookeeper: findZooKeeper,
   chromium: findChromium,
   kazoo: findKazoo,
+  curator: findCurator,
   openssl: findOpenssl,
   sshd: findSshd,
   registry: () => (spawnSync('npm', ['ping'], { stdio: 'ignore', shell: process.platform === 'win32' }).status === 0 ? {} : undefined),
@@ -178,6 +182,12 @@ function findKazoo(): KazooPart | undefined {
     if (spawnSync(python, ['-c', 'import kazoo'], { stdio: 'ignore' }).status === 0) return { python };
   }
   return undefined;
+}
+
+function findCurator(): Parts['curator'] | undefined {
+  const names = ['curator-client', 'curator-framework', 'curator-recipes', 'curator-x-discovery', 'guava', 'jackson-core', 'jackson-databind', 'jackson-annotations'];
+  const jars = names.map((name) => `/usr/share/java/${name}.jar`);
+  return jars.every((jar) => existsSync(jar)) ? { classpath: jars.join(delimiter) } : undefined;
 }
 
 function findOpenssl(): OpensslPart | undefined {
