@@ -12,7 +12,7 @@ export async function* bounded(chunks: AsyncIterable<Uint8Array>, bytesMax = FOR
   let length = 0;
   for await (const chunk of chunks) {
     length += chunk.length;
-    if (length > bytesMax) throw badExport(0, `longer than ${bytesMax} bytes, the most that is read of another program's export`);
+    if (length > bytesMax) throw badExport(0, `longer than ${bytesMax} bytes, the most that is read of another program's export, or of one that has to be sorted`);
     yield chunk;
   }
 }

@@ -9,7 +9,6 @@ import type { CancelSignal } from '../../base/signal.ts';
 import { decodeUtf8 } from '../../base/text.ts';
 import { UsageError } from '../../model/errors.ts';
 import { throwIfCancelled } from '../../tasks/cancel.ts';
-import { readForeign, type ForeignFormat } from '../foreign/foreign.ts';
 import { SLICE } from '../foreign/in-order.ts';
 import type { ExportInput, TransferTools } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
@@ -18,9 +17,10 @@ import { asWritten } from './as-written.ts';
 import type { ExportHeader } from './layout.ts';
 import { LineSplitter } from './lines.ts';
 import { NodeIndex, type IndexedNode } from './node-index.ts';
-import { factsOfHeader, sniff } from './open.ts';
+import { factsOfHeader, readIntoMemory, sniff } from './open.ts';
 import { fieldsOf, LineProblem, parseNode } from './parse.ts';
 import { ExportReader, type ExportPart } from './read.ts';
+import { needsSorting } from './unordered.ts';
 
 /** Each takes some 150 bytes of memory. */
 export const INDEXED_NODES_MAX = 4_000_000;
@@ -49,7 +49,14 @@ export async function indexFile(
   onNodes: (nodes: number) => void,
 ): Promise<IndexedFile> {
   const format = await sniff(input);
-  return format === 'zooscope' ? indexOwn(input, tools, signal, onNodes) : indexForeign(input, tools, format, signal, onNodes);
+  if (format === 'zooscope') {
+    try {
+      return await indexOwn(input, tools, signal, onNodes);
+    } catch (error) {
+      if (!needsSorting(input, error)) throw error;
+    }
+  }
+  return indexInMemory(input, tools, format, signal, onNodes);
 }
 
 async function indexOwn(
@@ -91,15 +98,15 @@ async function* counted(chunks: AsyncIterable<Uint8Array>, told: (bytes: number)
   }
 }
 
-/** Another program's export is held in memory as a whole, within the bounds of its reader. */
-async function indexForeign(
+/** Another program's export, or one that has to be sorted, is held in memory as a whole, within the bounds of its reader. */
+async function indexInMemory(
   input: ExportInput,
   tools: TransferTools,
-  format: ForeignFormat,
+  format: FileFacts['format'],
   signal: CancelSignal | undefined,
   onNodes: (nodes: number) => void,
 ): Promise<IndexedFile> {
-  const { facts, records } = await readForeign(asWritten(input.chunks()), tools, format, (nodes) => {
+  const { facts, records } = await readIntoMemory(input, tools, format, (nodes) => {
     throwIfCancelled(signal);
     onNodes(nodes);
   });

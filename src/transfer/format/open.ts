@@ -12,6 +12,7 @@ import type { CheckedFile, CheckFile, FileFacts } from '../source.ts';
 import { asWritten } from './as-written.ts';
 import { badExport, type ExportHeader } from './layout.ts';
 import { readExport } from './read.ts';
+import { needsSorting, readUnordered } from './unordered.ts';
 
 /** So many bytes tell the format, white space before them included. */
 const SNIFFED_BYTES = 4096;
@@ -21,12 +22,30 @@ const BATCH = 500;
 /** Finds out a file's format and goes through it to its end. See CheckFile. */
 export const checkFile: CheckFile = async (input, tools, onNodes) => {
   const format = await sniff(input);
-  if (format === 'zooscope') return checkOwn(input, tools, onNodes);
-  const { facts, records } = await readForeign(asWritten(input.chunks()), tools, format, onNodes);
+  if (format === 'zooscope') {
+    try {
+      return await checkOwn(input, tools, onNodes);
+    } catch (error) {
+      if (!needsSorting(input, error)) throw error;
+    }
+  }
+  const { facts, records } = await readIntoMemory(input, tools, format, onNodes);
   onNodes(records.length);
   const bytes = records.reduce((sum, { data }) => sum + (data?.length ?? 0), 0);
   return { facts, nodes: records.length, bytes, records: () => batches(records) };
 };
+
+/** Reads a file whose nodes stand in any order, and sorts them. @throws UsageError BadExport, FileFailed; what `onNodes` throws */
+export async function readIntoMemory(
+  input: ExportInput,
+  tools: TransferTools,
+  format: FileFacts['format'],
+  onNodes: (nodes: number) => void,
+): Promise<{ readonly facts: FileFacts; readonly records: readonly NodeRecord[] }> {
+  if (format !== 'zooscope') return readForeign(asWritten(input.chunks()), tools, format, onNodes);
+  const { header, records } = await readUnordered(input, tools, onNodes);
+  return { facts: factsOfHeader(header), records };
+}
 
 /** What an export of ours says of itself. */
 export function factsOfHeader({ source, root, atMs, zxid, options }: ExportHeader): FileFacts {
@@ -48,6 +67,7 @@ export async function sniff(input: ExportInput): Promise<FileFacts['format']> {
   if (/^\{\s*("\/|\}?$|\})/.test(text)) return 'zk_shell';
   // A list of trees, or of none.
   if (/^\[\s*(\{|\]|$)/.test(text)) return 'zoonavigator';
+  if (/^\{\n[^]*"zooscope-export"/.test(text)) throw badExport(1, 'an export that was laid out: each object needs one line (jq -c writes it so)');
   if (text.startsWith('{')) return 'zooscope';
   if (/^(#|\/[^\n]*=|-\/)/.test(text)) return 'zkui';
   throw badExport(1, 'neither an export of Zooscope nor one of zk_shell or ZooNavigator (JSON), or zkui (path=name=value)');

@@ -5,6 +5,7 @@
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
+import { exactText } from '../foreign/bytes.ts';
 import { compareRelative, isAtOrBelow, parentOf } from '../order.ts';
 import type { ExportInput, Sha256, TransferTools } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
@@ -46,11 +47,15 @@ export async function checkExport(
   return { header, trailer };
 }
 
+/** Is handed each node with the number of its line. */
+type Collect = (node: NodeRecord, line: number) => void;
+
 /** The reader itself, for those who bring the chunks. */
 export class ExportReader {
   readonly #tools: TransferTools;
   readonly #sum: Sha256;
   readonly #edited: boolean;
+  readonly #collect: Collect | null;
   readonly #lines = new LineSplitter();
   #line = 0;
   #header: ExportHeader | null = null;
@@ -65,8 +70,12 @@ export class ExportReader {
   /** Bytes up to the end of the last line that came. */
   position = 0;
 
-  /** @param edited as in ExportInput */
-  constructor(tools: TransferTools, edited = false) {
+  /**
+   * @param edited as in ExportInput
+   * @param collect for who sorts the nodes: their order and their parents are not looked at then
+   */
+  constructor(tools: TransferTools, edited = false, collect: Collect | null = null) {
+    this.#collect = collect;
     this.#tools = tools;
     this.#edited = edited;
     this.#sum = tools.sha256();
@@ -118,7 +127,7 @@ export class ExportReader {
 
   /** No more chunks. @returns what came last, where an editor took its line end away @throws UsageError BadExport when it is not whole */
   end(): ExportPart[] {
-    if (this.#lines.held > 0 && (this.#ended || this.#isTrailer(decodeUtf8(this.#lines.rest())))) return this.push(LINE_END);
+    if (this.#lines.held > 0 && (this.#ended || isWholeTrailer(decodeUtf8(this.#lines.rest())))) return this.push(LINE_END);
     if (this.#ended) return [];
     const at = this.#line + 1;
     if (this.#header === null && this.#lines.held === 0) throw badExport(0, 'empty');
@@ -126,15 +135,12 @@ export class ExportReader {
     throw badExport(at, `truncated: the export ends here without its trailer${this.#edited ? `; where that was taken away on purpose, a last line ${TRAILER_START}} stands for it` : ''}`);
   }
 
-  /** One that is not cut off, as far as that can be told without its line end. */
-  #isTrailer(text: string): boolean {
-    return text.startsWith(TRAILER_START) && (this.#edited ? /\}\s*$/ : /"\}\s*$/).test(text);
-  }
-
   #take(line: Uint8Array): ExportPart | { readonly kind: 'node'; readonly node: NodeRecord } {
     if (this.#ended) throw badExport(this.#line, 'something stands behind the trailer');
     try {
-      const taken = this.#parse(decodeUtf8(line, 0, line.length - 1), line);
+      // Without the checksum nothing else tells that an editor has saved it in a code page.
+      const text = this.#edited ? exactText(line.subarray(0, -1), this.#line) : decodeUtf8(line, 0, line.length - 1);
+      const taken = this.#parse(text, line);
       this.takenBytes += line.length;
       return taken;
     } catch (error) {
@@ -151,8 +157,11 @@ export class ExportReader {
       return { kind: 'header', header };
     }
     if (text.startsWith(TRAILER_START)) return { kind: 'trailer', trailer: this.#endWith(text) };
-    const node = parseNode(fieldsOf(text), this.#tools.base64);
-    this.#checkPlace(node.path);
+    const fields = fieldsOf(text);
+    if (isTrailer(fields)) return { kind: 'trailer', trailer: this.#endWith(text) };
+    const node = parseNode(fields, this.#tools.base64);
+    if (this.#collect === null) this.#checkPlace(node.path);
+    else this.#collect(node, this.#line);
     this.#sum.update(line);
     this.nodes++;
     this.bytes += node.data?.length ?? 0;
@@ -166,7 +175,8 @@ export class ExportReader {
     if (last === null) {
       if (path !== '') throw badExport(this.#line, 'the first node is not the root of the export');
     } else {
-      if (compareRelative(last, path) >= 0) throw badExport(this.#line, `${path}: out of order`);
+      if (last === path) throw badExport(this.#line, `${path}: out of order, it is there twice`);
+      if (compareRelative(last, path) > 0) throw editedExport(this.#line, `${path}: out of order`);
       // What came before in this order, and holds the parent, can only be the parent or below it.
       if (!isAtOrBelow(last, parentOf(path) ?? '')) throw badExport(this.#line, `${path}: its parent is missing`);
     }
@@ -187,6 +197,19 @@ export class ExportReader {
     this.#sum.update(encodeUtf8(covered));
     if (this.#sum.hex() !== sha256) throw editedExport(this.#line, 'edited: the checksum does not match what stands above');
     return trailer;
+  }
+}
+
+/** A script that edits an export writes its lines anew: with blanks (Python's json), or with sorted keys (jq -S). */
+const isTrailer = (fields: ReturnType<typeof fieldsOf>): boolean => fields['path'] === undefined && fields['end'] === true;
+
+/** Whether a last line without its line end is the trailer, and not cut off. */
+function isWholeTrailer(text: string): boolean {
+  try {
+    return isTrailer(fieldsOf(text));
+  } catch (error) {
+    if (error instanceof LineProblem) return false;
+    throw error;
   }
 }
 

@@ -98,6 +98,8 @@ describe('a file that was changed on purpose', () => {
   test.each([
     ['a value', text.replace('"one"', '"another host"'), 2],
     ['a node more, and a blank line', [lines[0], lines[1], lines[2], '', '{"path":"b","text":"new"}', lines[3], ''].join('\n'), 3],
+    ["by Python's json, which writes blanks", text.replaceAll('":', '": '), 2],
+    ['by jq -S, and without a last line end', text.replace('"end":true,"nodes":2', '"nodes":2,"end":true').trimEnd(), 2],
     ['a node less', [lines[0], lines[1], lines[3], ''].join('\n'), 1],
   ])('is refused with the way on, and taken when that is said: %s', async (_what, changed, count) => {
     await expect(check(changed)).rejects.toMatchObject({ code: 'BadExport', reason: { key: 'reason.editedExport' } });
@@ -111,6 +113,38 @@ describe('a file that was changed on purpose', () => {
     ['a node whose parent went', [lines[0], lines[1], '{"path":"c/d","text":""}', lines[3], ''].join('\n'), /its parent is missing/],
   ])('damage is damage all the same: %s', async (_what, changed, message) => {
     await expect(edited(changed)).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(message), reason: null });
+  });
+
+  test('saved in a code page, it is refused: its letters would arrive as others', async () => {
+    const bytes = Buffer.from(text.replace('"two"', '"zo\u00eb"'), 'latin1');
+    await expect(checkExport({ ...inputOf(bytes), edited: true }, tools)).rejects.toStrictEqual(refused(3, /not UTF-8/));
+  });
+
+  test('laid out by jq, it is named for what it is', async () => {
+    const laidOut = lines.map((line) => JSON.stringify(JSON.parse(line), null, 2)).join('\n');
+    await expect(checkFile(inputOf(encodeUtf8(laidOut)), tools, () => undefined)).rejects.toStrictEqual(refused(1, /an export that was laid out/));
+  });
+
+  describe('in the names of its nodes', () => {
+    const hosts = exportOf(['', 'db1', 'db1/port', 'db2', 'db2/port'].map((path) => record(path))).text.replaceAll('db1', 'pg1');
+    const open = (changed: string, edited = true) => checkFile({ ...inputOf(encodeUtf8(changed), 50), edited }, tools, () => undefined);
+
+    test('is refused with the way on, and sorted when that is said', async () => {
+      await expect(open(hosts, false)).rejects.toMatchObject({ message: 'line 5: db2: out of order', reason: { key: 'reason.editedExport' } });
+      const file = await open(hosts);
+      const paths: string[] = [];
+      for await (const batch of file.records()) paths.push(...batch.map(({ path }) => path));
+      expect(paths).toEqual(['', 'db2', 'db2/port', 'pg1', 'pg1/port']);
+      expect(file).toMatchObject({ nodes: 5, facts: { format: 'zooscope', root: HEADER.root } });
+    });
+
+    test.each([
+      ['a node twice', hosts.replace('db2/port', 'pg1'), 6, /.pg1 is there twice/],
+      ['a missing parent', hosts.replace('db2/port', 'db3/port'), 0, /db3 is missing/],
+      ['cut off', hosts.slice(0, hosts.indexOf('{"end"')), 7, /truncated/],
+    ])('damage behind the edit is found: %s', async (_what, changed, line, message) => {
+      await expect(open(changed)).rejects.toStrictEqual(refused(line, message));
+    });
   });
 });
 

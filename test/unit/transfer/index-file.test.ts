@@ -92,6 +92,14 @@ test('other programs’ exports: no stat, and parents that only their children t
   expect((await file.read('app/db/port', port, undefined)).data).toEqual(encodeUtf8('5432'));
 });
 
+test('one whose nodes were given other names is sorted', async () => {
+  const { text } = exportOf([record(''), record('a', { data: encodeUtf8('one') }), record('b')]);
+  const file = await open({ ...inputOf(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))), edited: true });
+  const [root, renamed] = [file.find(''), file.find('c')];
+  expect(root && file.childNames(root)).toEqual(['b', 'c']);
+  expect(renamed && (await file.read('c', renamed, undefined)).data).toEqual(encodeUtf8('one'));
+});
+
 test('damage is told with its line, before anything is shown', async () => {
   const { text } = exportOf([record(''), record('a'), record('b')]);
   await expect(open(inputOf(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))))).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(/^line 4: b: out of order/) });
