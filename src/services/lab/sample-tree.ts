@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { fromHex } from '../../base/bytes.ts';
 import { encodeUtf8 } from '../../base/text.ts';
 import type { ZooKeeper } from '../../client/api.ts';
+import { isThere } from '../../client/presence.ts';
 import { OPEN_ACL, parsePerms, type Acl } from '../../model/acl.ts';
 import { CreateMode } from '../../model/create-mode.ts';
 import { KeeperError, UsageError } from '../../model/errors.ts';
@@ -86,7 +87,7 @@ export async function parseSampleTree(text: string, hash: Hash): Promise<SampleN
 export async function plantSampleTree(client: ZooKeeper, text: string, hash: Hash): Promise<boolean> {
   const nodes = await parseSampleTree(text, hash);
   const [first] = nodes;
-  if (first === undefined || (await client.exists(first.path)).stat !== null) return false;
+  if (first === undefined || (await isThere(client, first.path))) return false;
   await writeSampleTree(client, nodes);
   return true;
 }

@@ -60,7 +60,7 @@ export function deleteStrategy(ephemerals: boolean, kept: boolean): Strategy {
 /** @param unseen whether it goes without showing what it is */
 function removeUnread({ left, message, head }: LeftNode, unseen: boolean): Decision {
   if (left !== 'unreadable' || (head !== undefined && head.stat.numChildren > 0)) return leave(left, message, true);
-  if (head === undefined && !unseen) return leave(left, 'it does not show whether it is ephemeral', true);
+  if (head === undefined && !unseen) return leave(left, 'it does not show whether it is ephemeral: it goes when ephemerals are deleted, too', true);
   const how = head === undefined ? 'it shows no version: it is removed as it is now' : 'it is removed unread';
   return { ...plain('remove'), reason: left, message: how };
 }

@@ -3,12 +3,15 @@
 import { silentLogger } from '../../../base/logger.ts';
 import { onCancel } from '../../../base/signal.ts';
 import { connectZooKeeper } from '../../../client/connect-zookeeper.ts';
+import { isThere } from '../../../client/presence.ts';
+import { direct } from '../../../contract/access.ts';
 import { CancelledError, UsageError } from '../../../model/errors.ts';
 import { nodeClock } from '../../../platform/node-clock.ts';
 import { nodeRandom } from '../../../platform/node-random.ts';
 import { installNodeText } from '../../../platform/node-text.ts';
-import { nodeTransport } from '../../../platform/node-transport.ts';
+import { nodeWays } from '../../../platform/way/node-way.ts';
 import { createCancel } from '../../../tasks/cancel.ts';
+import { tellWaiting } from '../access/waiting.ts';
 import { QUEUE, SETTING, STANDING } from './cast.ts';
 import type { DemoCommand } from './command.ts';
 import { consumeOnce, produceOnce, tuneOnce } from './errands.ts';
@@ -32,7 +35,7 @@ export async function runDemo({ command: { connect, exitWithParent }, stderr, si
   const end = createCancel(signal);
   const stop = (): void => end.cancel();
   if (exitWithParent) process.stdin.on('end', stop).on('close', stop).on('error', stop).resume();
-  const transport = nodeTransport({ random: nodeRandom });
+  const { transport } = nodeWays({ random: nodeRandom })({ name: connect, access: direct(), secrets: {} });
   const world: World = {
     openClient: () => connectZooKeeper({
       connectString: connect, sessionTimeoutMs: SESSION_TIMEOUT_MS, transport, clock: nodeClock, random: nodeRandom, logger: silentLogger,
@@ -53,16 +56,18 @@ export async function runDemo({ command: { connect, exitWithParent }, stderr, si
 }
 
 /** Waits for the servers, saying why they are not reached, and makes room. */
-async function prepare({ openClient, signal }: World, connect: string, stderr: (text: string) => void): Promise<void> {
+async function prepare({ openClient, clock, signal }: World, connect: string, stderr: (text: string) => void): Promise<void> {
   const client = openClient();
   client.stateChanges.on(({ state, reason }) => {
     if (state === 'connecting' && reason !== null) stderr(`${reason}; trying again\n`);
   });
+  const stopTelling = tellWaiting(client, () => null, clock, (line) => stderr(`${line}\n`));
   try {
     await client.ready({ signal });
-    if ((await client.exists('/', { signal })).stat === null) throw new UsageError('BadConnectString', `there is no node ${client.chroot} for ${connect} to begin at: create it first`);
+    if (!(await isThere(client, '/', { signal }))) throw new UsageError('BadConnectString', `there is no node ${client.chroot} for ${connect} to begin at: create it first`);
     await takeOver(client, STANDING);
   } finally {
+    stopTelling();
     await client.close();
   }
 }

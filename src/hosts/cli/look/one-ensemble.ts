@@ -6,13 +6,14 @@
 import { join } from 'node:path';
 import { decodeUtf8 } from '../../../base/text.ts';
 import type { Logger } from '../../../base/logger.ts';
-import type { CancelSignal } from '../../../base/signal.ts';
+import { onCancel, type CancelSignal } from '../../../base/signal.ts';
 import { adminCommand } from '../../../client/admin-command.ts';
 import type { ZooKeeper } from '../../../client/api.ts';
 import { parseConnectString } from '../../../client/connect-string.ts';
 import { fourLetterWord } from '../../../client/four-letter.ts';
 import { direct } from '../../../contract/access.ts';
 import { ZooError } from '../../../model/errors.ts';
+import { oneLine } from '../../../model/visible-text.ts';
 import { nodeClock } from '../../../platform/node-clock.ts';
 import { nodeRandom } from '../../../platform/node-random.ts';
 import { nodeStore } from '../../../platform/node-store.ts';
@@ -25,6 +26,7 @@ import { openAppSecrets } from '../../app-secrets.ts';
 import { openAccess } from '../access/open-access.ts';
 import { passwordsOf, type Environment } from '../access/passwords.ts';
 import { openedAt } from '../access/saved-passwords.ts';
+import { tellWaiting } from '../access/waiting.ts';
 import type { Terminal } from '../terminal.ts';
 import { ensembleSource } from '../transfer/ensemble.ts';
 import { terminalAsker } from '../way-questions.ts';
@@ -50,11 +52,13 @@ export interface OpenParts {
   readonly env: Environment;
   readonly terminal: Terminal;
   readonly logger: Logger;
+  /** Is told what is waited for. */
+  readonly stderr: (text: string) => void;
   readonly signal: CancelSignal;
 }
 
 /** @throws UsageError for what cannot be opened as it was said; CancelledError */
-export async function openEnsemble(at: LookText, { dataDirectory, env, terminal, logger, signal }: OpenParts): Promise<OneEnsemble> {
+export async function openEnsemble(at: LookText, { dataDirectory, env, terminal, logger, stderr, signal }: OpenParts): Promise<OneEnsemble> {
   const side = at.access === null ? null : await openAccess(at.access, at.connect, {
     store: nodeStore(join(dataDirectory, 'profiles.json')),
     secrets: openedAt(terminal, openAppSecrets({ dataDirectory, logger })),
@@ -68,7 +72,12 @@ export async function openEnsemble(at: LookText, { dataDirectory, env, terminal,
   const limits = { sessionTimeoutMs: SESSION_TIMEOUT_MS, requestBytesMax: side?.profile?.juteMaxBuffer ?? JUTE_MAX_BUFFER_DEFAULT };
   const source = await ensembleSource({ connect, auth: [...(side?.auth ?? []), ...at.auth], ...limits, way, settings, typed: side?.profile == null }, logger);
   const client = await source.open();
+  const stopTelling = tellWaiting(client, () => source.trouble(), nodeClock, (line) => stderr(`zooscope: ${oneLine(line)}\n`));
+  // Whatever waits for an answer ends with the session, also where the server gives none.
+  const stopHearing = onCancel(signal, () => void client.close());
   const close = async (): Promise<void> => {
+    stopTelling();
+    stopHearing();
     await client.close();
     way.close();
   };
@@ -78,7 +87,7 @@ export async function openEnsemble(at: LookText, { dataDirectory, env, terminal,
       if (error instanceof ZooError && error.code !== 'Cancelled') return false;
       throw error;
     });
-    return { connect, client, stands, asking: askingBy(way.transport, connect, client, stands), trouble: () => client.failure?.message ?? source.trouble(), close };
+    return { connect, client, stands, asking: askingBy(way.transport, connect, client, stands), trouble: () => source.misfit() ?? client.failure?.message ?? source.trouble(), close };
   } catch (error) {
     await close();
     throw error;

@@ -2,6 +2,7 @@
 
 import { setMaxListeners } from 'node:events';
 import { join } from 'node:path';
+import { isThere } from '../../../client/presence.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '../../../model/errors.ts';
 import { oneLine, visible } from '../../../model/visible-text.ts';
 import { formatId } from '../../../model/zxid.ts';
@@ -39,12 +40,17 @@ export async function runLook(options: LookOptions): Promise<number> {
   try {
     const ensemble = await openEnsemble(at, options);
     try {
-      return await look(task, ensemble, options, say);
+      if (await lacksChroot(task, ensemble, signal)) {
+        say(`the chroot ${visible(ensemble.client.chroot)} does not exist`);
+        return EXIT_NOT_KNOWN;
+      }
+      const exitCode = await look(task, ensemble, options, say);
+      return signal.aborted ? signalExitCode('SIGINT') : exitCode;
     } finally {
       await ensemble.close();
     }
   } catch (error) {
-    if (error instanceof CancelledError) return signalExitCode('SIGINT');
+    if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError)) return signalExitCode('SIGINT');
     if (!(error instanceof ZooError)) throw error;
     const path = pathOf(task);
     say(error instanceof KeeperError && error.code === 'NoNode' && path !== null ? `${visible(path)} does not exist` : error.message);
@@ -54,6 +60,12 @@ export async function runLook(options: LookOptions): Promise<number> {
 
 type Report = Awaited<ReturnType<ClientBook['list']>>;
 const pathOf = (task: LookTask): string | null => (task.verb === 'locks' ? task.path : task.verb === 'who' && 'path' in task.of ? task.of.path : null);
+
+/** Below a chroot that does not exist nothing is found, which would look like an answer. Sessions are told without nodes. */
+async function lacksChroot(task: LookTask, { client, stands }: OneEnsemble, signal: AbortSignal): Promise<boolean> {
+  const readsNodes = task.verb === 'locks' || pathOf(task) !== null;
+  return readsNodes && stands && client.chroot !== '' && !(await isThere(client, '/', { signal }));
+}
 
 type Say = (message: string) => void;
 

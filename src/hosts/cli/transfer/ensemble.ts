@@ -44,6 +44,8 @@ export interface EnsembleOptions {
 export interface EnsembleSource extends EndpointSource {
   /** Why it is not reached just now, in one line; null where the way to it gave no reason. */
   trouble(): string | null;
+  /** What no patience mends, such as a port that speaks HTTP, with what helps; null where nothing of the kind was found. */
+  misfit(): string | null;
   /** The chroot of its connect string where there is no such node; null where it is there, or there is none. */
   missingChroot(): Promise<string | null>;
 }
@@ -63,6 +65,7 @@ export async function ensembleSource(options: EnsembleOptions, logger: Logger): 
     identities: await identitiesOf(auth),
     // What no patience mends is said by `open`.
     trouble: () => (misfit === null ? first.trouble() : null),
+    misfit: () => misfit,
     async open() {
       if (misfit !== null) throw new UsageError('Unreachable', misfit);
       const client = connectZooKeeper({

@@ -1,0 +1,36 @@
+/** What a command without a line of progress says while it waits for an ensemble. */
+
+import type { Clock } from '../../../base/clock.ts';
+import type { ZooKeeper } from '../../../client/api.ts';
+import { timeText } from '../transfer/text-format.ts';
+
+const LOOK_EVERY_MS = 1_000;
+/** A busy server answers sooner; also the time between two such lines. */
+const SILENT_LOOKS = 10;
+
+/**
+ * Says why no session stands, once for each reason, and that a server answers its pings and no request.
+ *
+ * @param trouble why the ensemble is not reached just now; null where no reason is known
+ * @returns what ends it
+ */
+export function tellWaiting(client: Pick<ZooKeeper, 'state' | 'load' | 'requests'>, trouble: () => string | null, clock: Clock, say: (line: string) => void): () => void {
+  const told = new Set<string>();
+  let silentLooks = 0;
+  const stopHearing = client.requests.on(() => (silentLooks = 0));
+  const look = (): void => {
+    const reason = client.state === 'connecting' ? trouble() : null;
+    if (reason !== null && !told.has(reason)) {
+      told.add(reason);
+      say(`waiting: ${reason}`);
+    }
+    silentLooks = client.load.inFlight > 0 ? silentLooks + 1 : 0;
+    if (silentLooks > 0 && silentLooks % SILENT_LOOKS === 0) say(`waiting: connected, and no answer for ${timeText(silentLooks * LOOK_EVERY_MS)}`);
+    stopLooking = clock.after(LOOK_EVERY_MS, look);
+  };
+  let stopLooking = clock.after(LOOK_EVERY_MS, look);
+  return () => {
+    stopLooking();
+    stopHearing();
+  };
+}

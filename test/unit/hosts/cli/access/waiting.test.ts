@@ -1,0 +1,97 @@
+/** Commands that look, at servers that do not answer as they should. */
+
+import { once } from 'node:events';
+import { createServer, type AddressInfo, type Socket } from 'node:net';
+import { expect, onTestFinished, test } from 'vitest';
+import { Emitter } from '../../../../../src/base/emitter.ts';
+import { silentLogger } from '../../../../../src/base/logger.ts';
+import type { ClientState, RequestRecord } from '../../../../../src/client/api.ts';
+import { tellWaiting } from '../../../../../src/hosts/cli/access/waiting.ts';
+import { readCommandLine } from '../../../../../src/hosts/cli/command-line.ts';
+import { runDemo } from '../../../../../src/hosts/cli/demo/run-demo.ts';
+import { runLook } from '../../../../../src/hosts/cli/look/run-look.ts';
+import { ErrorCode } from '../../../../../src/model/error-code.ts';
+import { temporaryDirectory } from '../../../../support/process-guard.ts';
+import { fakeClock } from '../../../services/fake-clock.ts';
+
+const CLOSE_SESSION = -11;
+const terminal = { isTty: false, ask: () => Promise.resolve(null), askHidden: () => Promise.resolve(null), say: () => undefined };
+
+async function listen(serve: (socket: Socket) => void): Promise<string> {
+  const server = createServer((socket) => serve(socket.on('error', () => undefined))).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+function frameOf(...ints: number[]): Buffer {
+  const frame = Buffer.alloc(4 + 4 * ints.length);
+  [4 * ints.length, ...ints].forEach((value, i) => frame.writeInt32BE(value, 4 * i));
+  return frame;
+}
+
+/** Gives sessions, and answers each request with that code; null: not at all. */
+const answering = (code: () => number | null): Promise<string> => listen((socket) => socket.once('data', (first: Buffer) => {
+  // A four-letter word.
+  if (first[0] !== 0) return void socket.end();
+  socket.write(frameOf(0, 30_000, 0, 1, 16, 0, 0, 0, 0));
+  socket.on('data', (bytes: Buffer) => {
+    for (let at = 0; at < bytes.length; at += 4 + bytes.readInt32BE(at)) {
+      if (bytes.readInt32BE(at + 8) === CLOSE_SESSION) return void socket.end();
+      const err = code();
+      if (err !== null) socket.write(frameOf(bytes.readInt32BE(at + 4), 0, 1, err));
+    }
+  });
+}));
+
+async function look(argv: readonly string[], signal = new AbortController().signal): Promise<{ exitCode: number; said: string }> {
+  const command = readCommandLine(argv, '0');
+  if (command.kind !== 'look') throw new TypeError(JSON.stringify(command));
+  let said = '';
+  const print = (text: string): void => void (said += text);
+  const exitCode = await runLook({ command, dataDirectory: temporaryDirectory(), env: {}, terminal, logger: silentLogger, signal, stdout: print, stderr: print });
+  return { exitCode, said };
+}
+
+test('a reason is said after a second, once; silence after ten, counted from the last answer', async () => {
+  const [clock, said] = [fakeClock(), [] as string[]];
+  const client = { state: 'connecting' as ClientState, load: { inFlight: 0, queued: 0, watches: 0 }, requests: new Emitter<RequestRecord>() };
+  const stop = tellWaiting(client, () => 'refused', clock, (line) => said.push(line));
+  await clock.advance(1_000);
+  expect(said.splice(0)).toEqual(['waiting: refused']);
+  await clock.advance(20_000);
+  [client.state, client.load.inFlight] = ['connected', 1];
+  await clock.advance(9_000);
+  client.requests.emit({} as RequestRecord);
+  await clock.advance(9_000);
+  expect(said).toEqual([]);
+  await clock.advance(1_000);
+  expect(said).toEqual(['waiting: connected, and no answer for 0:10']);
+  stop();
+  expect(clock.timers).toBe(0);
+});
+
+test('a port that speaks HTTP is named', async () => {
+  const server = await listen((socket) => socket.once('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')));
+  expect(await look(['locks', server])).toEqual({ exitCode: 1, said: expect.stringContaining('this port speaks HTTP') });
+});
+
+test.each([['locks'], ['who', '/a']])('%s names a chroot that does not exist', async (verb, ...rest) => {
+  const server = await answering(() => ErrorCode.NoNode);
+  expect(await look([verb, `${server}/app`, ...rest])).toEqual({ exitCode: 1, said: expect.stringContaining('zooscope: the chroot /app does not exist\n') });
+});
+
+test.each([['locks'], ['sessions'], ['who', '/a']])('one signal ends %s while no request is answered', async (verb, ...rest) => {
+  const end = new AbortController();
+  const server = await answering(() => {
+    end.abort();
+    return null;
+  });
+  expect(await look([verb, server, ...rest], end.signal)).toMatchObject({ exitCode: 130 });
+});
+
+test('the small clients begin below a root that may not be read', async () => {
+  const end = new AbortController();
+  const command = { kind: 'demo', connect: await answering(() => ErrorCode.NoAuth), exitWithParent: false } as const;
+  expect(await runDemo({ command, stderr: () => end.abort(), signal: end.signal })).toBe(0);
+});
