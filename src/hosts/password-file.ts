@@ -1,10 +1,11 @@
 /** Files that hold a password, as people save them. */
 
 import { readFileSync } from 'node:fs';
+import { decodeTextFile } from '../base/text-file.ts';
 import { UsageError } from '../model/errors.ts';
 
 /**
- * The lines of a small file: UTF-8, or UTF-16 where it begins with the mark of that, as Windows PowerShell writes it.
+ * The lines of a small file: UTF-8, or what editors and PowerShell make of it.
  *
  * @param what names the file in the error @throws UsageError FileFailed
  */
@@ -15,8 +16,7 @@ export function linesOf(file: string, what: string): readonly string[] {
   } catch (error) {
     throw new UsageError('FileFailed', `${what}: ${error instanceof Error ? error.message : String(error)}`);
   }
-  const text = bytes[0] === 0xff && bytes[1] === 0xfe ? bytes.toString('utf16le') : bytes.toString('utf8');
-  return text.replace(/^\ufeff/, '').split(/\r?\n/);
+  return decodeTextFile(bytes).text.split(/\r?\n/);
 }
 
 /** The first line of a file that holds a password; blanks count, they may belong to it. @throws UsageError FileFailed */

@@ -41,6 +41,12 @@ for path, data in (('/app/db', b'host=db-7\\n'), ('/app/bytes', bytes(range(256)
   const shell = (line: string): { readonly status: number | null; readonly stdout: string; readonly stderr: string } =>
     spawnSync('/bin/bash', ['-c', `set -o pipefail; ${line}`, process.execPath, CLI, connect, home], { encoding: 'utf8', env: { ...process.env, ZOOSCOPE_HOME: home } });
 
+  test('leaves no copy behind when its import is ended while the pipe is read', () => {
+    const ended = shell(`mkdir "$3/tmp"; mkfifo "$3/pipe"; TMPDIR="$3/tmp" "$0" "$1" import "$3/pipe" "$2" /never &
+      for try in $(seq 600); do [ -e "$3"/tmp/*/export ] && break; sleep 0.1; done; kill $!; wait $!; echo $? $(ls "$3/tmp")`);
+    expect(ended.stdout).toBe('143\n');
+  });
+
   test('goes through pipes, packed or not', async () => {
     const zooscope = '"$0" "$1"';
     const piped = shell(`${zooscope} export "$2" /app -o - --gzip | ${zooscope} import - "$2" /piped`);

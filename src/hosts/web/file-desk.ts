@@ -16,6 +16,8 @@ import { Tickets } from './tickets.ts';
 
 const NAMES_TRIED_MAX = 1_000;
 const NAME_BYTES_MAX = 200;
+/** As exports that are written here: what they hold may be open to few on their servers. */
+const OWNER_ONLY = 0o600;
 
 export class FileDesk {
   readonly #folder: string;
@@ -33,7 +35,7 @@ export class FileDesk {
     try {
       await mkdir(this.#folder, { recursive: true });
       await this.#checkRoom(Number(message.headers['content-length'] ?? 0));
-      await pipeline(message, createWriteStream(part, { flags: 'wx' }));
+      await pipeline(message, createWriteStream(part, { flags: 'wx', mode: OWNER_ONLY }));
       return await this.#name(part, plainName(name));
     } catch (error) {
       throw fileFailure(name, error);

@@ -1,7 +1,7 @@
 /** Finds a Java runtime: JAVA_HOME, PATH, and where systems keep one. */
 
 import { execFile } from 'node:child_process';
-import { join } from 'node:path';
+import { resolve } from 'node:path';
 import { isExecutable, onPath, variable, type Found, type Surroundings } from './search.ts';
 
 const RUNS_WITHIN_MS = 20_000;
@@ -26,7 +26,7 @@ export async function findJava(surroundings: Surroundings): Promise<Found<Java>>
   const home = variable(surroundings, 'JAVA_HOME');
   const candidates: string[] = [];
   if (home === null) looked.push('JAVA_HOME is not set');
-  else candidates.push(join(home, 'bin', name));
+  else candidates.push(resolve(home, 'bin', name));
   const onIt = onPath(surroundings, name);
   if (onIt.length === 0) looked.push(`there is no ${name} on PATH`);
   candidates.push(...onIt, ...(USUAL[surroundings.platform] ?? []));

@@ -1,7 +1,7 @@
 /** Finds Apache ZooKeeper's jars: a chosen folder, ZOOKEEPER_HOME, zkServer.sh on PATH, Debian's package, Homebrew's. */
 
 import { existsSync, readdirSync } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, dirname, join, resolve } from 'node:path';
 import { onPath, variable, type Found, type Surroundings } from './search.ts';
 
 export interface ZooKeeperJars {
@@ -38,7 +38,8 @@ export function findZooKeeper(surroundings: Surroundings, chosen: string | null)
 function firstOf(folders: readonly string[], before: readonly string[]): Found<ZooKeeperJars> {
   const looked = [...before];
   for (const folder of folders) {
-    const classpath = classpathOf(folder);
+    // Servers run in directories of their own.
+    const classpath = classpathOf(resolve(folder));
     if (classpath !== null) return { found: { classpath: classpath.join(delimiter), folder, version: versionIn(folder) }, looked };
     looked.push(existsSync(folder) ? `${folder} has no zookeeper jar, nor has its lib` : `${folder} is not there`);
   }

@@ -4,7 +4,7 @@
  * is put away for a file.
  */
 
-import { open, readlink, realpath, stat, type FileHandle } from 'node:fs/promises';
+import { open, readFile, readlink, realpath, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { Stats } from 'node:fs';
 import { UsageError } from '../../model/errors.ts';
@@ -17,6 +17,12 @@ const LINKS_MAX = 40;
 export async function openRegular(file: string): Promise<FileHandle> {
   refuseOthers(file, await stat(file));
   return open(file, 'r');
+}
+
+/** All of a small file. @throws UsageError FileFailed for pipes and devices; the system's error */
+export async function readRegular(file: string): Promise<Buffer> {
+  refuseOthers(file, await stat(file));
+  return readFile(file);
 }
 
 /**

@@ -16,6 +16,7 @@ import { fileFailure } from './file-failure.ts';
 export const STANDARD_STREAM = '-';
 const INPUT_NAME = 'standard input';
 const OUTPUT_NAME = 'standard output';
+const END_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
  * What comes through a pipe, kept in a temporary file: it is gone through twice, first to check it.
@@ -25,12 +26,21 @@ const OUTPUT_NAME = 'standard output';
  */
 export async function pipedExportInput(source: Readable): Promise<ExportInput> {
   const folder = await mkdtemp(join(tmpdir(), 'zooscope-input-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  const remove = (): void => rmSync(folder, { recursive: true, force: true });
+  process.once('exit', remove);
+  // Nobody else hears signals yet, and a process that one ends has no 'exit'.
+  const end = (signal: NodeJS.Signals): void => {
+    remove();
+    process.kill(process.pid, signal);
+  };
+  for (const signal of END_SIGNALS) process.once(signal, end);
   const file = join(folder, 'export');
   try {
     await pipeline(source, createWriteStream(file, { mode: 0o600 }));
   } catch (error) {
     throw fileFailure(INPUT_NAME, error);
+  } finally {
+    for (const signal of END_SIGNALS) process.off(signal, end);
   }
   return { name: INPUT_NAME, chunks: (from) => unpackedChunks(INPUT_NAME, () => open(file, 'r'), from) };
 }

@@ -1,11 +1,11 @@
 /** The files of a connection's TLS settings, as Node's TLS takes them. They are read again when they have changed. */
 
-import { readFile } from 'node:fs/promises';
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
 import type { WaySettings } from '../../../services/ports.ts';
 import { Unreadable, type KeyFileContents } from '../../key-files/contents.ts';
 import { identityOf, readKeyFile, type Identity } from '../../key-files/key-file.ts';
 import { fileSignature } from '../../tls/store-watch.ts';
+import { readRegular } from '../../transfer/regular-file.ts';
 import { DialError } from '../dial.ts';
 import { systemAuthorities } from './authorities.ts';
 
@@ -35,6 +35,8 @@ const NAMES: Readonly<Record<TlsFileName, string>> = {
   certificateFile: 'the file with the client certificate',
   keyFile: 'the file with the key of the client certificate',
 };
+
+const NOT_READ: Readonly<Record<string, string>> = { ENOENT: 'it is not there', FileFailed: 'it is a folder, a pipe or a device, not a file' };
 
 export class TlsFiles {
   readonly #settings: TlsAccess;
@@ -108,7 +110,7 @@ export class TlsFiles {
   async #use<T>(name: TlsFileName, make: (contents: KeyFileContents) => T): Promise<T> {
     const file = this.#settings[name] as string;
     try {
-      return make(readKeyFile(await readFile(file), this.#secrets[name] ?? null));
+      return make(readKeyFile(await readRegular(file), this.#secrets[name] ?? null));
     } catch (error) {
       // The disk may do better the next time; what is in the file stays as it is.
       if (!(error instanceof Unreadable)) this.#signature = null;
@@ -120,6 +122,6 @@ export class TlsFiles {
 function failure(name: TlsFileName, file: string | null, error: unknown): TlsFileError {
   const known = error instanceof Unreadable;
   const { code } = error as { readonly code?: string };
-  const reason = known ? error.message : code === 'ENOENT' ? 'it is not there' : `it cannot be read (${code ?? 'unknown error'})`;
+  const reason = known ? error.message : (NOT_READ[code ?? ''] ?? `it cannot be read (${code ?? 'unknown error'})`);
   return new TlsFileError(name, `${NAMES[name]}, ${file ?? ''}: ${reason}`, known && error.password ? 'TlsFilePassword' : 'TlsFile');
 }

@@ -1,6 +1,6 @@
 /** Files that a browser brings to the folder for exports, and takes from there. */
 
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -43,6 +43,10 @@ async function post(asked: Record<string, string>, body: string | null = null, a
 const download = (code: string, headers: Record<string, string> = { cookie }): Promise<Response> => fetch(`${host.origin}/files?code=${code}`, { headers });
 
 describe('a file that is brought', () => {
+  test.skipIf(process.platform === 'win32')('can be read by its owner alone', async () => {
+    expect(statSync((await post({ name: 'a.jsonl' }, 'one')).text).mode & 0o777).toBe(0o600);
+  });
+
   test('lies in the folder under its name, or the next free one, and replaces nothing', async () => {
     const first = join(exports, '配置 a.jsonl.gz');
     expect(await post({ name: '配置 a.jsonl.gz' }, 'one')).toStrictEqual({ status: 200, text: first });

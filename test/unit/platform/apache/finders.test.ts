@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, dirname, join, relative } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { apacheEngine } from '../../../../src/hosts/local-ensemble/engines.ts';
 import { findJava } from '../../../../src/platform/apache/java.ts';
@@ -24,6 +24,14 @@ function put(file: string, text = '', mode = 0o644): string {
 const program = (file: string, exitCode: number): string => put(file, `#!/bin/sh\nexit ${exitCode}\n`, 0o755);
 /** A system of which nothing usual is known. */
 const bare = (env: Record<string, string> = {}) => ({ env: { PATH: '', ...env }, platform: 'plan9' });
+
+test('folders that are named from here are found from the directory of a server, too', async () => {
+  const java = program('bin/java', 0);
+  put('lib/zookeeper-3.9.5.jar');
+  const fromHere = relative(process.cwd(), home);
+  expect(findZooKeeper(bare(), fromHere).found?.classpath).toBe(join(home, 'lib', '*'));
+  expect((await findJava(bare({ JAVA_HOME: fromHere }))).found?.file).toBe(java);
+});
 
 describe('Java', () => {
   test('JAVA_HOME comes before PATH, and one that does not run is passed over', async () => {

@@ -25,6 +25,7 @@ test('a side has its own before what is for both, a value goes before a file', (
 
 test.each([
   ['as Notepad saves it', '\ufeffpass word \r\n'],
+  ['as big-endian UTF-16', Buffer.from('\ufeffpass word \r\n', 'utf16le').swap16()],
   ['as PowerShell writes it', Buffer.from('\ufeffpass word \r\n', 'utf16le')],
   ['without an end of line', 'pass word '],
 ])('a file %s', (name, bytes) => {
