@@ -150,11 +150,11 @@ export const transferCommands = {
   ),
   /** Running ones first, then by their start, newest first. */
   'transfer.list': command('read', v.object({}), v.array(TransferJob)),
-  /** A page of a job's report or preview, in the order of the tree; `actions` null for all. */
+  /** A page of a job's report or preview, in the order of the tree; `actions` null for all. `cutAt`: the job had more items than so many, which are kept. */
   'transfer.items': command(
     'read',
     v.object({ jobId: v.string(), actions: v.nullable(v.array(TransferAction)), from: Count, count: v.pipe(Count, v.maxValue(1_000)) }),
-    v.object({ items: v.array(TransferItem), total: Count }),
+    v.object({ items: v.array(TransferItem), total: Count, cutAt: v.optional(Count) }),
   ),
   /** Both sides of one node of a comparison, or of a preview (a: what is written, b: what stands there), read now. */
   'transfer.difference': command(

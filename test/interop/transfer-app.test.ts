@@ -227,7 +227,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', (
     const slow = (i: number): AnyTransferWork => ({ ...intoItself, path: `/busy-copy-${i}` }) as AnyTransferWork;
     const running: string[] = [];
     for (let i = 0; i < 4; i++) running.push((await app.call('transfer.write', { connectionId, work: slow(i) as never, previewId: null, nodesPerSecondMax: 5 })).jobId);
-    expect((await app.fail('transfer.write', { connectionId, work: slow(4) as never, previewId: null, nodesPerSecondMax: 5 })).code).toBe('TooManyJobs');
+    expect(await app.fail('transfer.write', { connectionId, work: slow(4) as never, previewId: null, nodesPerSecondMax: 5 }))
+      .toMatchObject({ code: 'TooManyJobs', reason: { key: 'reason.limit.jobs', params: { most: 4 } } });
     expect((await app.fail('transfer.control', { jobId: running[0]!, action: 'forget' })).code).toBe('JobRuns');
     for (const jobId of running) await app.call('transfer.control', { jobId, action: 'cancel' });
     for (const jobId of running) expect(await ended(app, jobId)).toMatchObject({ state: 'cancelled', resumable: true });

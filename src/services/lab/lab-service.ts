@@ -114,7 +114,9 @@ class Labs implements LabService {
     const { name, servers: voters, observers, clientPort, engine, stays, sampleTree } = options;
     if (voters === 1 && observers > 0) throw new UsageError('BadOptions', 'observers need at least two servers to observe');
     const { servers } = await this.#document.get();
-    if (servers.length >= LABS_MAX) throw new UsageError('TooManyLabs', `there are ${servers.length} local ensembles already: delete one of them`);
+    if (servers.length >= LABS_MAX) {
+      throw new UsageError('TooManyLabs', `there are ${servers.length} local ensembles already: delete one of them`, { key: 'reason.limit.ensembles', params: { most: LABS_MAX } });
+    }
     const zookeeper = await this.#checkedEngine(engine, options.zookeeper);
     const labId = newId(ports.random);
     const { dir } = await ports.localServers.create(labId, { servers: voters, observers, clientPort });

@@ -48,7 +48,9 @@ export class OpenedFiles {
     const bytes = await files.bytes(file);
     const present = this.#present(file, bytes);
     if (present !== undefined) return present.state;
-    if (this.#open.size >= FILES_MAX) throw new UsageError('TooManyConnections', `${this.#open.size} files are open: close one of them`);
+    if (this.#open.size >= FILES_MAX) {
+      throw new UsageError('TooManyConnections', `${this.#open.size} files are open: close one of them`, { key: 'reason.limit.files', params: { most: FILES_MAX } });
+    }
     let nodes = 0;
     const progress = createThrottle(this.#ports.clock, PROGRESS_INTERVAL_MS, () => this.#tell('connections.openingFile', { file, nodes }));
     try {

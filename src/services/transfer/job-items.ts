@@ -8,10 +8,12 @@ export const ITEMS_MAX = 200_000;
 
 export class JobItems {
   #items: TransferItem[] = [];
+  #cut = false;
   #sorted: TransferItem[] | null = null;
   #byActions: { readonly key: string; readonly items: readonly TransferItem[] } | null = null;
 
   add(items: readonly TransferItem[]): void {
+    this.#cut ||= this.#items.length + items.length > ITEMS_MAX;
     for (const item of items) if (this.#items.length < ITEMS_MAX) this.#items.push(item);
     this.#sorted = null;
     this.#byActions = null;
@@ -19,13 +21,14 @@ export class JobItems {
 
   clear(): void {
     this.#items = [];
+    this.#cut = false;
     this.#sorted = null;
     this.#byActions = null;
   }
 
-  page(actions: readonly TransferAction[] | null, from: number, count: number): { items: TransferItem[]; total: number } {
+  page(actions: readonly TransferAction[] | null, from: number, count: number): { items: TransferItem[]; total: number; cutAt?: number } {
     const items = this.#of(actions);
-    return { items: items.slice(from, from + count), total: items.length };
+    return { items: items.slice(from, from + count), total: items.length, ...(this.#cut ? { cutAt: ITEMS_MAX } : {}) };
   }
 
   /** What was left or failed, in order; at most `max`. */

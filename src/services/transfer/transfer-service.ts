@@ -108,7 +108,7 @@ export class TransferService {
     return entry.record;
   }
 
-  async items(jobId: string, actions: readonly TransferAction[] | null, from: number, count: number): Promise<{ items: TransferItem[]; total: number }> {
+  async items(jobId: string, actions: readonly TransferAction[] | null, from: number, count: number): Promise<{ items: TransferItem[]; total: number; cutAt?: number }> {
     const entry = await this.#entry(jobId);
     if (entry.itemsOnDisk) {
       entry.itemsOnDisk = false;
@@ -149,7 +149,9 @@ export class TransferService {
   async #beginning(begin: () => Promise<void>): Promise<void> {
     if (this.#closed) throw closing();
     const running = [...this.#entries.values()].filter(({ job }) => job !== null).length + this.#beginnings;
-    if (running >= RUNNING_MAX) throw new UsageError('TooManyJobs', `${running} jobs are running: wait for one of them, or cancel it`);
+    if (running >= RUNNING_MAX) {
+      throw new UsageError('TooManyJobs', `${running} jobs are running: wait for one of them, or cancel it`, { key: 'reason.limit.jobs', params: { most: RUNNING_MAX } });
+    }
     this.#beginnings++;
     try {
       await begin();

@@ -26,7 +26,9 @@ async function addWatch(
   signal: CancelSignal,
 ): Promise<WatchInfo> {
   const { watches, client } = connection;
-  if (watches.size >= WATCHES_MAX) throw new UsageError('TooManyWatches', `${watches.size} watches are set already: stop one of them`);
+  if (watches.size >= WATCHES_MAX) {
+    throw new UsageError('TooManyWatches', `${watches.size} watches are set already: stop one of them`, { key: 'reason.limit.watches', params: { most: WATCHES_MAX } });
+  }
   await refuseConflict(askServer, connection, path, kind);
   const watch = watches.prepare(watchId, path, kind);
   watches.begin(watch);

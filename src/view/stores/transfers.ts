@@ -22,7 +22,7 @@ export function canResume({ state, resumable }: TransferJob): boolean {
 }
 
 /** @throws ApiError */
-const items = (jobId: string, actions: readonly TransferAction[] | null, from: number, count: number): Promise<{ items: TransferItem[]; total: number }> =>
+const items = (jobId: string, actions: readonly TransferAction[] | null, from: number, count: number): Promise<{ items: TransferItem[]; total: number; cutAt?: number | undefined }> =>
   backend().call('transfer.items', { jobId, actions: actions === null ? null : [...actions], from, count });
 
 /** Both sides of a node, read now. @throws ApiError */

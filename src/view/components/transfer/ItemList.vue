@@ -37,6 +37,7 @@ const PAGE = 200;
 const pages = reactive(new Map<number, readonly TransferItem[]>());
 const asking = new Set<number>();
 const total = ref<number | null>(null);
+const cutAt = ref<number>();
 const failure = ref<Failure | null>(null);
 const active = ref<number>(0);
 let generation = 0;
@@ -48,10 +49,11 @@ async function load(page: number): Promise<void> {
   asking.add(page);
   const mine = generation;
   try {
-    const { items, total: all } = await transfers.items(jobId, actions, page * PAGE, PAGE);
+    const { items, total: all, cutAt: cut } = await transfers.items(jobId, actions, page * PAGE, PAGE);
     if (mine !== generation) return;
     pages.set(page, items);
     total.value = all;
+    cutAt.value = cut;
     failure.value = null;
     if (chooseFirst && chosen.value === null && page === 0) choose(0);
   } catch (thrown) {
@@ -121,6 +123,7 @@ function onEnter(): void {
       <ItemRow v-if="item" :item="item" :words="words" />
       <span v-else class="path faint">{{ number(at + 1) }}</span>
     </RowList>
+    <p v-if="cutAt !== undefined" class="cut">{{ t('reason.limit.items', { most: number(cutAt) }) }}</p>
   </div>
 </template>
 
@@ -142,6 +145,12 @@ function onEnter(): void {
 
 .failure {
   margin: var(--s-2);
+}
+
+.cut {
+  margin: var(--s-2) var(--s-3);
+  color: var(--text-faint);
+  font-size: var(--text-xs);
 }
 
 .rows {

@@ -205,13 +205,21 @@ export const hint = {
 
 /** What a message says, where the app knows it in parts. */
 export const reason = {
-  editedExport: 'The file was changed since it was exported: its counts or its checksum no longer fit (line {line})',
+  editedExport: 'The file was changed since it was exported: its order, its counts or its checksum no longer fit (line {line})',
   file: {
     missing: 'There is no file {file}',
     path: 'A part of the path {file} is no folder',
     folder: '{file} is a folder',
     device: '{file} is a pipe or a device, not a file',
     right: 'This user has no right to {file}',
+  },
+  limit: {
+    connections: 'At most {most} connections can be open: close one of them.',
+    files: 'At most {most} files can be open: close one of them.',
+    watches: 'A connection has at most {most} watches: stop one of them.',
+    jobs: 'At most {most} jobs run at once: wait for one of them, or cancel it.',
+    ensembles: 'There can be at most {most} local ensembles: delete one of them.',
+    items: 'A job lists its first {most} nodes. The others are in its sums alone.',
   },
   noParent: 'There is no node {path} to put it below',
   existsData: '{path} is there already, and its data differs.',

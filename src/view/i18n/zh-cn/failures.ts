@@ -205,13 +205,21 @@ export const hint: Same<typeof enHint> = {
 };
 
 export const reason: Same<typeof enReason> = {
-  editedExport: '文件在导出后被修改过：第 {line} 行的计数或校验和不符',
+  editedExport: '文件在导出后被修改过：第 {line} 行的顺序、计数或校验和不符',
   file: {
     missing: '没有文件 {file}',
     path: '路径 {file} 中有一部分不是文件夹',
     folder: '{file} 是文件夹',
     device: '{file} 是管道或设备，不是文件',
     right: '当前用户无权访问 {file}',
+  },
+  limit: {
+    connections: '最多可打开 {most} 个连接：请先关闭一个。',
+    files: '最多可打开 {most} 个文件：请先关闭一个。',
+    watches: '每个连接最多 {most} 个监视：请先停止一个。',
+    jobs: '最多同时运行 {most} 个任务：请等待或取消其中一个。',
+    ensembles: '最多可有 {most} 个本地集群：请先删除一个。',
+    items: '任务只列出前 {most} 个节点，其余仅计入总数。',
   },
   noParent: '没有可作为上级的节点 {path}',
   existsData: '{path} 已存在，且数据不同。',
