@@ -140,3 +140,20 @@ export function formatSequence(sequence: number): string {
   const text = Math.abs(sequence).toString();
   return sequence < 0 ? `-${text.padStart(9, '0')}` : text.padStart(10, '0');
 }
+
+/** The deepest node at or above all of them. */
+export function topOf(paths: readonly string[]): string {
+  let top = paths[0] ?? '/';
+  while (!paths.every((path) => isWithin(path, top))) top = parentPath(top) ?? '/';
+  return top;
+}
+
+/** What a URL-encoded name says (`dubbo%3A%2F%2F10.0.0.7` is `dubbo://10.0.0.7`); null for any other name. */
+export function decodedName(name: string): string | null {
+  if (!/%[\da-f]{2}/i.test(name)) return null;
+  try {
+    return decodeURIComponent(name);
+  } catch {
+    return null;
+  }
+}

@@ -7,7 +7,7 @@ import type { CancelSignal } from '../../base/signal.ts';
 import { Op } from '../../client/op.ts';
 import type { SettingChange, SettingsOutcome } from '../../contract/configuration.ts';
 import { isAnswer } from '../../model/errors.ts';
-import { isWithin, parentPath } from '../../model/zpath.ts';
+import { topOf } from '../../model/zpath.ts';
 import { mapPooled } from '../../tasks/pool.ts';
 import type { BeforeImage } from '../../transfer/api.ts';
 import type { TransferTools } from '../../transfer/ports.ts';
@@ -126,11 +126,4 @@ function* inTransactions(all: readonly Ready[]): Generator<readonly Ready[]> {
     bytes += size;
   }
   yield some;
-}
-
-/** The deepest node at or above all of them. */
-function topOf(paths: readonly string[]): string {
-  let top = paths[0] ?? '/';
-  while (!paths.every((path) => isWithin(path, top))) top = parentPath(top) ?? '/';
-  return top;
 }

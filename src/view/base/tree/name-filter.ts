@@ -1,14 +1,6 @@
 /** Which names a filter leaves. Names that were URL-encoded, to hold a slash or a colon, are found by what they say, too. */
 
-/** What a URL-encoded name says (`dubbo%3A%2F%2F10.0.0.7` is `dubbo://10.0.0.7`); null for any other name. */
-export function decodedName(name: string): string | null {
-  if (!/%[\da-f]{2}/i.test(name)) return null;
-  try {
-    return decodeURIComponent(name);
-  } catch {
-    return null;
-  }
-}
+import { decodedName } from '../../../model/zpath.ts';
 
 /** Text of these characters alone is the same in both forms. */
 const SAME_WHEN_ENCODED = /^[\w.~-]*$/;

@@ -1,0 +1,125 @@
+/**
+ * Whether a node fits a filter, by as much as is known of it. Must hold: a verdict that was given on a part of a node
+ * stands whatever the rest is, so that nothing has to be read once there is one.
+ */
+
+import type { Acl } from '../model/acl.ts';
+import type { Stat } from '../model/stat.ts';
+import { decodedName, isWithin, nodeName, splitSequence, topOf } from '../model/zpath.ts';
+import { conditionsOf, type Bound, type Condition, type Filter } from './filter.ts';
+import { fieldsAt, fieldText, parseJson } from './json-path.ts';
+import type { Span } from './text-pattern.ts';
+
+/** Null: it depends on what is not known. */
+export type Verdict = boolean | null;
+
+/** Null is what is not known of it. */
+export interface Candidate {
+  readonly path: string;
+  readonly kind: 'persistent' | 'ephemeral' | 'container' | 'ttl' | null;
+  readonly stat: Stat | null;
+  readonly acl: readonly Acl[] | null;
+  /** The value; empty where there is none. */
+  readonly text: string | null;
+  /** Of the value, for sources without stats. */
+  readonly bytes?: number | undefined;
+}
+
+export interface Circumstances {
+  readonly nowMs: number;
+  /** How far the person's clock is ahead of UTC. */
+  readonly zoneMinutes: number;
+  /** The sessions of each machine that the filter names. */
+  readonly sessionsOf: ReadonlyMap<string, ReadonlySet<bigint>>;
+}
+
+function combined(filter: Filter, judge: (condition: Condition) => Verdict): Verdict {
+  if (!('of' in filter)) return judge(filter);
+  if (filter.on === 'not') {
+    const inner = combined(filter.of[0], judge);
+    return inner === null ? null : !inner;
+  }
+  const deciding = filter.on === 'any';
+  let verdict: Verdict = !deciding;
+  for (const each of filter.of) {
+    const one = combined(each, judge);
+    if (one === deciding) return deciding;
+    if (one === null) verdict = null;
+  }
+  return verdict;
+}
+
+export const verdictOn = (filter: Filter, node: Candidate, around: Circumstances): Verdict => combined(filter, (condition) => meets(condition, node, around));
+
+/** Whether the node at a path, or anything below it, can fit. */
+export const mayLeadTo = (filter: Filter, path: string): boolean =>
+  combined(filter, (condition) => (condition.on !== 'below' ? null : isWithin(path, condition.path) || (isWithin(condition.path, path) ? null : false))) !== false;
+
+/** The deepest node at or below which everything lies that fits. */
+export function rootOf(filter: Filter): string {
+  if (filter.on === 'below') return filter.path;
+  if (filter.on === 'any') return topOf(filter.of.map(rootOf));
+  return filter.on === 'all' ? filter.of.map(rootOf).reduce((deepest, root) => (root.length > deepest.length ? root : deepest), '/') : '/';
+}
+
+/** Where a value has what the filter looks for. */
+export function placeIn(filter: Filter, text: string): Span | null {
+  for (const condition of conditionsOf(filter, true)) {
+    const place = inValue(condition, text);
+    if (place !== null) return place;
+  }
+  return null;
+}
+
+function meets(condition: Condition, { path, kind, stat, acl, text, bytes }: Candidate, around: Circumstances): Verdict {
+  switch (condition.on) {
+    case 'name': case 'path': {
+      const name = condition.on === 'name' ? nodeName(path) : path;
+      if (condition.pattern.find(name) !== null) return true;
+      const decoded = condition.pattern.how === 'differs' ? null : decodedName(name);
+      return decoded !== null && condition.pattern.find(decoded) !== null;
+    }
+    case 'below': return isWithin(path, condition.path);
+    case 'value': case 'field': {
+      const value = text ?? (stat?.dataLength === 0 ? '' : null);
+      return value === null ? null : inValue(condition, value) !== null;
+    }
+    case 'kind': return condition.kind === 'sequential' ? splitSequence(nodeName(path)) !== null : kind && kind === condition.kind;
+    case 'dataLength': case 'numChildren': case 'version': {
+      const amount = stat?.[condition.on] ?? (condition.on === 'dataLength' ? bytes : undefined);
+      return amount === undefined ? null : holds(amount, condition.bound);
+    }
+    case 'ctime': case 'mtime': {
+      const { moment } = condition;
+      const atMs = 'agoMs' in moment ? around.nowMs - moment.agoMs : moment.atMs - (moment.local ? around.zoneMinutes * 60_000 : 0);
+      return stat && (Number(stat[condition.on]) < atMs) === condition.before;
+    }
+    case 'session': return stat && stat.ephemeralOwner === condition.session;
+    case 'machine': return stat && around.sessionsOf.get(condition.address)?.has(stat.ephemeralOwner) === true;
+    case 'acl': return acl && acl.some((entry) => (entry.perms & condition.perms) === condition.perms && namesOf(entry).includes(condition.who));
+  }
+}
+
+/** What people call an entry: `digest:carl:hash` is `digest`, `carl` and `digest:carl`, too. */
+function namesOf({ id: { scheme, id } }: Acl): string[] {
+  const user = scheme === 'digest' ? id.replace(/:.*/, '') : id;
+  return [scheme, id, user, `${scheme}:${id}`, `${scheme}:${user}`];
+}
+
+function holds(amount: number, { is, than }: Bound): boolean {
+  if (is === '!=') return amount !== than;
+  return amount === than ? is.endsWith('=') : is.startsWith(amount < than ? '<' : '>');
+}
+
+function inValue(condition: Condition, text: string): Span | null {
+  if (condition.on === 'value') return condition.pattern.find(text);
+  if (condition.on !== 'field') return null;
+  const { path, test } = condition;
+  const root = parseJson(text);
+  const field = (root === null ? [] : fieldsAt(root, path)).find((each) => {
+    if (test === null) return true;
+    const value = fieldText(text, each);
+    return 'find' in test ? test.find(value) !== null : value.trim() !== '' && !Number.isNaN(Number(value)) && holds(Number(value), test);
+  });
+  return field === undefined ? null : { start: field.offset, end: field.offset + field.length };
+}

@@ -1,0 +1,29 @@
+/** What may come next in a filter that is being typed. */
+
+import { FILTER_KINDS, RIGHTS, WHENS, WORDS } from './filter.ts';
+import { parseFilter } from './parse-filter.ts';
+import type { Expected } from './problem.ts';
+import { tokensOf } from './tokens.ts';
+
+export interface Offers {
+  /** Where the word begins that one of them takes the place of. */
+  readonly start: number;
+  readonly words: readonly string[];
+  /** A path is being typed there: its names are the tree's to offer. */
+  readonly isPath: boolean;
+}
+
+const CHOICES: Readonly<Partial<Record<Expected, readonly string[]>>> = {
+  condition: Object.keys(WORDS), bracket: Object.keys(WORDS), kind: FILTER_KINDS, when: WHENS, right: RIGHTS,
+};
+
+/** @param typed up to the caret */
+export function offersFor(typed: string): Offers {
+  const last = tokensOf(typed).at(-1);
+  const start = last?.end === typed.length && last.kind !== 'sign' ? last.start : typed.length;
+  const begun = typed.slice(start).toLowerCase();
+  const { problem } = parseFilter(typed.slice(0, start));
+  const expected = problem === null ? 'condition' : problem.start === start ? problem.expected : null;
+  const words = (expected === null ? [] : CHOICES[expected] ?? []).filter((word) => word.startsWith(begun) && word !== begun);
+  return { start, words, isPath: expected === 'path' };
+}

@@ -1,0 +1,38 @@
+/** What is wrong with a filter, and where. */
+
+/** What should have stood there, for the command line; the window has the same keys in its languages. */
+export const EXPECTED = {
+  condition: 'a condition, such as name *.json',
+  word: 'one of name, value, below, path, kind, size, children, changed, created, age, owner, acl, version',
+  text: 'a text to look for; one with blanks or signs stands in quotes',
+  quote: 'a closing quote',
+  bracket: 'a closing bracket',
+  expression: 'a regular expression in the syntax of RE2, in quotes, without back references and lookaround',
+  jsonPath: 'a JSON path, such as $.db.hosts[0]',
+  path: 'a path, such as /config',
+  kind: 'persistent, ephemeral, sequential, container or ttl',
+  number: 'a number, such as > 1000',
+  size: 'a size, such as > 100 kB',
+  when: 'within, before or after',
+  age: '> or < and a time, such as > 30 d',
+  moment: 'a time such as 10 min, 2 h or 30 d, or a date such as 2026-01-31',
+  owner: 'a session such as 0x1000a1f3c5e0003, or the IP address of a client',
+  right: 'read, write, create, delete or admin',
+  shorter: 'at most 2,000 characters',
+} as const;
+export type Expected = keyof typeof EXPECTED;
+
+export class FilterProblem extends Error {
+  override readonly name = 'FilterProblem';
+  readonly expected: Expected;
+  /** The place in the text; both are its length where something is missing at the end. */
+  readonly start: number;
+  readonly end: number;
+
+  constructor(expected: Expected, { start, end }: { readonly start: number; readonly end: number }) {
+    super(`expected ${EXPECTED[expected]}`);
+    this.expected = expected;
+    this.start = start;
+    this.end = end;
+  }
+}
