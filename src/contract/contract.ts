@@ -9,10 +9,13 @@ import { coordinationCommands, coordinationEvents } from './coordination.ts';
 import type { ParamsOf, ResultOf } from './define.ts';
 import { historyCommands, historyEvents } from './history.ts';
 import { labCommands, labEvents } from './lab.ts';
+import { manyCommands } from './many.ts';
 import { nodeCommands, nodeEvents } from './nodes.ts';
 import { overviewCommands } from './overview.ts';
 import { practiceCommands, practiceEvents } from './practice.ts';
 import { questionCommands, questionEvents } from './questions.ts';
+import { quotaCommands } from './quotas.ts';
+import { searchCommands, searchEvents } from './search.ts';
 import { secretCommands, secretEvents } from './secrets.ts';
 import { sessionCommands } from './sessions.ts';
 import { transferCommands, transferEvents } from './transfer.ts';
@@ -33,6 +36,9 @@ export const COMMANDS = {
   ...sessionCommands,
   ...coordinationCommands,
   ...configurationCommands,
+  ...searchCommands,
+  ...manyCommands,
+  ...quotaCommands,
   ...practiceCommands,
   ...questionCommands,
   ...windowCommands,
@@ -49,6 +55,7 @@ export const EVENTS = {
   ...transferEvents,
   ...historyEvents,
   ...coordinationEvents,
+  ...searchEvents,
   ...practiceEvents,
   ...questionEvents,
   ...windowEvents,

@@ -4,6 +4,7 @@
  * connection's guard has allowed it; whatever is thrown behind the door comes out as a Failure.
  */
 
+import { setMaxListeners } from 'node:events';
 import * as v from 'valibot';
 import { COMMANDS, type CommandName, type Params } from '../contract/contract.ts';
 import type { Command } from '../contract/define.ts';
@@ -52,6 +53,8 @@ export function createDispatcher(services: Services, options: DispatcherOptions 
       const refused = refuse(callId) ?? authorise(services, name, params);
       if (refused !== null) return { ok: false, failure: refused };
       const abort = new AbortController();
+      // Each request that is under way listens to it; Node suspects a leak above 10.
+      setMaxListeners(Infinity, abort.signal);
       running.set(callId, abort);
       try {
         return await carryOut(services, name as CommandName, params, { signal: abort.signal, caller });

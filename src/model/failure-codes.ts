@@ -31,7 +31,7 @@ export type TlsCode =
 type RequestCode =
   | 'BadConnectString' | 'BadPath' | 'InvalidPath' | 'BadTtl' | 'BadOptions' | 'BadWord' | 'RequestTooLarge' | 'QueueFull'
   | 'WatchConflict' | 'MaskedAcl' | 'NameMismatch' | 'PreviewUnknown' | 'SystemPath' | 'RootRefused' | 'IntoItself'
-  | 'Exists' | 'MoveIncomplete' | 'ReadOnlyConnection' | 'InvalidParams' | 'NotANumber' | 'NotLocal';
+  | 'Exists' | 'MoveIncomplete' | 'ReadOnlyConnection' | 'InvalidParams' | 'NotANumber' | 'NotLocal' | 'KindsUnknown' | 'ClientsUnknown';
 
 type LocalServerCode =
   | 'UnknownLab' | 'BadLabId' | 'TooManyLabs' | 'LabRuns' | 'PortTaken' | 'NoFreePort' | 'NoZooKeeper' | 'NoJava'

@@ -156,6 +156,8 @@ const ROWS: Readonly<Record<FailureCode, Row>> = {
   FileFailed: row('app', 'hint.checkDisk'),
   FileExists: row('request', 'hint.chooseOtherName'),
   Unreachable: row('socket', 'hint.checkServer'),
+  KindsUnknown: row('request', null),
+  ClientsUnknown: row('request', null),
   NotInFile: row('request', 'hint.checkFile'),
   TooManyNodes: row('request', null),
   NotCopied: row('request', null),

@@ -28,6 +28,7 @@ import { labHandlers } from './lab/lab-handlers.ts';
 import { createLab, type LabService } from './lab/lab-service.ts';
 import { coordinationHandlers } from './coordination/coordination-handlers.ts';
 import { overviewHandlers } from './overview/overview-handlers.ts';
+import { manyHandlers } from './many/many-handlers.ts';
 import { createDeletions } from './nodes/deletions.ts';
 import { nodeHandlers } from './nodes/nodes-service.ts';
 import type { AccessSecrets, AskServer, Ports } from './ports.ts';
@@ -40,6 +41,8 @@ import { createNeeds } from './profiles/needs.ts';
 import { createProfiles, profileHandlers, type ProfilesService } from './profiles/profiles-service.ts';
 import { createPractice } from './practice/practice-service.ts';
 import { createQuestions, questionHandlers } from './questions/questions-service.ts';
+import { quotaHandlers } from './quotas/quota-handlers.ts';
+import { Walks } from './search/walks.ts';
 import { sessionHandlers } from './sessions/sessions-service.ts';
 import { Sources, sourceHandlers } from './sources/sources.ts';
 import { transferHandlers } from './transfer/handlers.ts';
@@ -132,8 +135,8 @@ export function createServices(ports: Ports): Services {
     ...connectionHandlers(connections), ...questionHandlers(questions),
     ...sourceHandlers(sources, connections), ...overviewHandlers(sources), ...coordinationHandlers({ ...jobParts, askAdmin: adminAskerOf(ports), sources, tell }),
     ...nodeHandlers(connections, deletions, kept, journal), ...configurationHandlers({ ports, connections, sources, journal }),
-    ...aclHandlers(connections, identityParts, kept),
-    ...watchHandlers(connections, ports, askServer),
+    ...aclHandlers(connections, identityParts, kept), ...manyHandlers({ ...jobParts, sources }), ...quotaHandlers(connections, kept, journal),
+    ...watchHandlers(connections, ports, askServer), ...new Walks({ ...jobParts, askAdmin: adminAskerOf(ports), sources, tell }).handlers,
     ...clusterHandlers(cluster), ...labHandlers(lab), ...sessionHandlers({ ports, askServer, askAdmin: adminAskerOf(ports), connections }),
     ...transferHandlers(transfers, connections, sources, ports), ...historyHandlers({ ...jobParts, transfers }), ...practice.handlers,
   };

@@ -148,6 +148,15 @@ export class Endpoint {
     });
   }
 
+  /** The nodes at and below a path; null where the servers do not count them, which came with multiRead. */
+  async countAt(path: string): Promise<number | null> {
+    if (!this.multiRead) return null;
+    return this.read('bulk', (client) => client.getAllChildrenNumber(path)).then((below) => below + 1, (error: unknown) => {
+      if (error instanceof KeeperError) return null;
+      throw error;
+    });
+  }
+
   /** Ends the session, if it has one. Never rejects. */
   async close(): Promise<void> {
     const client = this.#client;

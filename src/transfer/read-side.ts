@@ -60,7 +60,7 @@ async function openFile(run: JobRun, side: FileSide): Promise<OpenSide> {
 }
 
 /** The part of a file that is meant, from behind a node on. */
-async function* partOf(
+export async function* partOf(
   batches: AsyncIterable<readonly SourceEntry[]>,
   below: string,
   after: string | null,

@@ -103,14 +103,8 @@ export class JobRun {
   }
 
   /** How many nodes a live subtree has, where its servers tell it (3.6 and later). */
-  async countOf(side: LiveSide): Promise<number | null> {
-    const endpoint = this.endpoint(side);
-    if (!endpoint.multiRead) return null;
-    const count = endpoint.read('bulk', (client) => client.getAllChildrenNumber(side.path));
-    return count.then((below) => below + 1).catch((error: unknown) => {
-      if (error instanceof KeeperError) return null;
-      throw error;
-    });
+  countOf(side: LiveSide): Promise<number | null> {
+    return this.endpoint(side).countAt(side.path);
   }
 
   /** A node is through. */

@@ -17,6 +17,7 @@ import type { Arrival } from '../../src/contract/window.ts';
 import type { CallOutcome } from '../../src/contract/wire-api.ts';
 import { serveView, type CallDoor, type ViewChannel } from '../../src/hosts/view-session.ts';
 import { fakeCluster, fakeFeed, fakeRequests, fakeSteps } from './fake-screens.ts';
+import { makeFailure } from '../../src/services/failure.ts';
 import { fakeConfiguration } from './fake-configuration.ts';
 import { fakeCoordination } from './fake-coordination.ts';
 import { fakeLabHandlers } from './fake-labs.ts';
@@ -127,7 +128,8 @@ export class FakeBackend {
       await wait(this.delayMs, abort.signal);
       const refused = this.refuse.get(name);
       if (refused !== undefined) return { ok: false, failure: refused };
-      const handler = this.handlers[name] as (params: never, signal: AbortSignal) => unknown;
+      const handler = this.handlers[name] as ((params: never, signal: AbortSignal) => unknown) | undefined;
+      if (handler === undefined) return { ok: false, failure: makeFailure('usage', 'UnknownCommand', `the made-up backend has no ${name}`) };
       return { ok: true, value: await handler(params as never, abort.signal) };
     } catch (thrown) {
       if (thrown instanceof FakeFailure) return { ok: false, failure: thrown.failure };
@@ -170,7 +172,8 @@ export class FakeBackend {
     return found;
   }
 
-  readonly handlers: Handlers = {
+  /** What walks or changes many nodes is tested on real servers alone. */
+  readonly handlers: Partial<Handlers> & Omit<Handlers, `${'walk' | 'search' | 'space' | 'many' | 'quota'}.${string}`> = {
     'app.info': () => this.info,
     'app.notices': () => [],
     'secrets.state': () => this.secrets,

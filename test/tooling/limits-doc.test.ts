@@ -12,6 +12,12 @@ import { VIEWS_MAX } from '../../src/hosts/web/web-host.ts';
 import { CONNECT_STRING_MAX } from '../../src/model/connect-string.ts';
 import { CONNECTIONS_MAX } from '../../src/services/connections/connections-service.ts';
 import { FIND_REQUESTS_MAX } from '../../src/services/coordination/finder.ts';
+import { MANY_BYTES_MAX, MANY_NODES_MAX } from '../../src/contract/many.ts';
+import { HITS_MAX } from '../../src/contract/search.ts';
+import { FILTER_LENGTH_MAX } from '../../src/filter/parse-filter.ts';
+import { QUOTA_FOLDERS_MAX } from '../../src/services/quotas/quota-handlers.ts';
+import { SAMPLE_NODES_MAX } from '../../src/services/search/sample-space.ts';
+import { WALKS_MAX } from '../../src/services/search/walks.ts';
 import { FOUND_MAX } from '../../src/services/coordination/search.ts';
 import { HISTORY_BYTES_MAX, HISTORY_OPERATIONS_MAX } from '../../src/services/history/journal.ts';
 import { LABS_MAX } from '../../src/services/lab/lab-service.ts';
@@ -44,6 +50,12 @@ const LIMITS: Readonly<Record<string, string>> = {
   'requests of a look for locks at the usual paths': number(FIND_REQUESTS_MAX),
   'locks that a search keeps': number(FOUND_MAX),
   'nodes that the configuration view looks at unasked': number(NODES_FIRST),
+  'searches and measurings that run at once': number(WALKS_MAX),
+  filter: `${number(FILTER_LENGTH_MAX)} characters`,
+  'hits that the window lists': number(HITS_MAX),
+  'one change of values or ACLs': `${number(MANY_NODES_MAX)} nodes, ${mebibytes(MANY_BYTES_MAX)}`,
+  'nodes that a sample of Space reads': number(SAMPLE_NODES_MAX),
+  'folders of quotas that one look lists': number(QUOTA_FOLDERS_MAX),
   'local ensembles': number(LABS_MAX),
   'what a window sends the app at once, such as a value': mebibytes(VIEW_FRAME_BYTES_MAX),
   'sessions that are listed': number(SESSIONS_MAX),

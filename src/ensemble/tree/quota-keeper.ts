@@ -4,7 +4,8 @@
  */
 
 import { NONE, type NodeId, type NodeRecords } from './node-records.ts';
-import { countedPath, limitedPath, movedQuota, QuotaPaths, quotaStats, statsPath } from './quota.ts';
+import { countedPath, limitedPath, movedQuota, quotaStats, statsPath } from '../../model/quota-nodes.ts';
+import { QuotaPaths } from './quota-paths.ts';
 
 export interface QuotaNodes {
   readonly store: NodeRecords;

@@ -6,6 +6,7 @@
 
 import type { Clock } from '../../base/clock.ts';
 import type { CancelSignal } from '../../base/signal.ts';
+import { Op } from '../../client/op.ts';
 import { isThere } from '../../client/presence.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import type { DeleteOutcome } from '../../contract/nodes.ts';
@@ -40,6 +41,7 @@ const FIND_OUT_MS = 15_000;
  * @param closed nodes that are not in the plan, because they have children that cannot be listed
  * @param onProgress told how many of the plan are through
  * @param journal where each node goes before it is deleted
+ * @param together nodes that were chosen together go in one transaction, where they fit into one and none has changed
  */
 export async function deletePlanned(
   connection: OpenConnection,
@@ -49,10 +51,11 @@ export async function deletePlanned(
   signal: CancelSignal,
   onProgress: (done: number) => void,
   journal: OpenOperation,
+  together: boolean,
 ): Promise<Outcome> {
   const run = new DeleteRun(connection, clock, planned, signal, onProgress, journal);
   for (const path of closed) run.leaveClosed(path);
-  return run.run();
+  return run.run(together && closed.length === 0);
 }
 
 class DeleteRun {
@@ -93,13 +96,15 @@ class DeleteRun {
     this.#leave(path, makeFailure('answer', 'NotEmpty', 'it has children that cannot be listed', path));
   }
 
-  async run(): Promise<Outcome> {
+  async run(together: boolean): Promise<Outcome> {
     // One session's requests are carried out in the order sent, so that going through the plan backwards puts
     // every child before its parent, however many are under way.
     let end = this.#planned.length;
     while (end > 0 && this.#stopped === null && !this.#signal.aborted) {
       const start = this.#batchStart(end);
-      if (await this.#keep(this.#planned.slice(start, end))) end = await this.#deleteBatch(start, end);
+      if (!(await this.#keep(this.#planned.slice(start, end)))) continue;
+      const isWhole = end - start === this.#planned.length;
+      end = together && isWhole && (await this.#deleteAsOne()) ? 0 : await this.#deleteBatch(start, end);
     }
     await this.#findOutUnknown();
     return {
@@ -138,6 +143,25 @@ class DeleteRun {
       if (error.kind !== 'cancelled') this.#stopped ??= toFailure(error);
       return false;
     }
+  }
+
+  /** @returns false when it was refused: nothing is deleted, and one by one it shows which node stands in the way */
+  async #deleteAsOne(): Promise<boolean> {
+    if (this.#madeAnew.size > 0 || this.#signal.aborted) return false;
+    try {
+      await this.#connection.client.multi(this.#planned.toReversed().map(({ path, version }) => Op.delete(path, version)));
+      for (const { path } of this.#planned) this.#connection.notes.deleted(path);
+      this.#deleted = this.#planned.length;
+    } catch (error) {
+      if (!(error instanceof ZooError)) throw error;
+      if (error.kind !== 'weather' || error.retrySafe) return false;
+      this.#stopped = toFailure(error);
+      // What became of one became of all.
+      if ((await this.#lookAt((this.#planned[0] as PlannedNode).path)) === false) this.#deleted = this.#planned.length;
+      else for (const { path } of this.#planned) this.#leave(path, toFailure(error, path));
+    }
+    this.#onProgress(this.#planned.length);
+    return true;
   }
 
   /** @returns how many of the plan are still to be tried */

@@ -100,7 +100,7 @@ export function createDeletions(
       const progress = progressOf(params.jobId, () => total);
       const { profile } = connection;
       const operation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'delete', path, ...(only === null ? {} : { below: true as const }) });
-      const outcome = await deletePlanned(connection, clock, walk.planned, walk.closed, signal, progress.update, operation).finally(progress.end);
+      const outcome = await deletePlanned(connection, clock, walk.planned, walk.closed, signal, progress.update, operation, only !== null).finally(progress.end);
       await operation.end();
       const { deleted, leftCount = 0 } = outcome;
       const detail = deleted === 1 && leftCount === 0 && only === null ? null : `${deleted} nodes deleted, ${leftCount} left alone`;

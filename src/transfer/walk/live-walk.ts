@@ -18,8 +18,8 @@ import { Marker, Slot, SlotList } from './slots.ts';
 export interface WalkOptions {
   readonly ephemerals: boolean;
   readonly acl: boolean;
-  /** False: only what Stat and ACL say is read, and every record's data is null. */
-  readonly data: boolean;
+  /** False, for all nodes or for one: only what Stat and ACL say is read, and the record's data is null. */
+  readonly data: boolean | ((path: string, head: Head) => boolean);
   /** Whether a node, or anything below it, is of interest; null: all are. The rest is not even looked at. */
   readonly within: ((relative: string) => boolean) | null;
   readonly kinds: KindTeller | null;
@@ -249,7 +249,8 @@ export class LiveWalk implements RecordSource {
       this.#leave(slot, 'ephemeral', null);
       return;
     }
-    if (slot.silent || !this.#options.data) slot.dataPart = 'have';
+    const { data } = this.#options;
+    if (slot.silent || !(typeof data === 'boolean' ? data : data(slot.path, head))) slot.dataPart = 'have';
     const leads = this.#after !== null && isAtOrBelow(this.#after, slot.relative);
     const needsNames = head.stat.numChildren > 0 && (!slot.silent || leads);
     if (!needsNames && slot.namesPart === 'none') slot.namesPart = 'have';

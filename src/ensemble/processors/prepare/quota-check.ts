@@ -2,7 +2,7 @@
 
 import { ErrorCode } from '../../../model/error-code.ts';
 import { pathLineage } from '../../../model/zpath.ts';
-import { limitsPath, parseQuota, statsPath } from '../../tree/quota.ts';
+import { limitsPath, parseQuota, statsPath } from '../../../model/quota-nodes.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import type { PrepareContext } from './prepare-context.ts';
 import { refuse } from './refusal.ts';

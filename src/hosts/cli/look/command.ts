@@ -83,7 +83,7 @@ export function addLookCommands(program: Command, argv: readonly string[], env: 
 
 const watchesOption = (): Option => new Option('--watches', 'also ask who watches what: with many watches this slows the servers down');
 
-const sharedOptions = (): Option[] => [
+export const sharedOptions = (): Option[] => [
   // Read later: what commander says of a wrong word repeats it, and this may be a password.
   new Option('--auth <scheme:credentials>', 'such as digest:user:password; may be given again; or ZOOSCOPE_AUTH, one a line')
     .argParser((text: string, earlier: readonly string[] = []) => [...earlier, text]),
@@ -93,7 +93,7 @@ const sharedOptions = (): Option[] => [
 ];
 
 /** @throws InvalidArgumentError */
-function lookTextOf(connect: string, options: Options, env: Environment): LookText {
+export function lookTextOf(connect: string, options: Options, env: Environment): LookText {
   return {
     connect: connect === SAVED ? connect : readConnect(connect),
     access: readAccess(options, ''),

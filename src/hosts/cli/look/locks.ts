@@ -1,5 +1,6 @@
 /** `zooscope locks`: who holds what, and who waits, in one ensemble. */
 
+import type { CancelSignal } from '../../../base/signal.ts';
 import { isThere } from '../../../client/presence.ts';
 import type { CoordinationReport } from '../../../contract/coordination.ts';
 import { ErrorCode } from '../../../model/error-code.ts';
@@ -64,7 +65,7 @@ async function search(endpoint: Endpoint, path: string, { rate, stderr }: LocksO
 }
 
 /** The session of the command as an end of a transfer; whoever opened it closes it. */
-function endpointOf({ connect, client, asking }: OneEnsemble, signal: AbortSignal): Endpoint {
+export function endpointOf({ connect, client, asking }: OneEnsemble, signal: CancelSignal): Endpoint {
   return new Endpoint({
     name: connect, requestBytesMax: JUTE_MAX_BUFFER_DEFAULT, identities: [],
     open: () => Promise.resolve(client),

@@ -74,6 +74,8 @@ export const error = {
   FileFailed: 'The disk refused',
   FileExists: 'The file is there already',
   Unreachable: 'The ensemble could not be reached',
+  KindsUnknown: 'Containers and TTL nodes cannot be told from persistent ones here',
+  ClientsUnknown: 'It is not known which sessions this machine has',
   NotInFile: 'The file does not have this node',
   NotCopied: 'This session cannot copy all of the node',
   TooLargeAtOnce: 'It is too large for one transaction',

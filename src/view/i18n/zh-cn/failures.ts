@@ -75,6 +75,8 @@ export const error: Same<typeof enError> = {
   FileFailed: '磁盘操作被拒绝',
   FileExists: '文件已存在',
   Unreachable: '无法连接到集群',
+  KindsUnknown: '此处无法区分容器节点、TTL 节点与持久节点',
+  ClientsUnknown: '无法得知这台机器有哪些会话',
   NotInFile: '文件中没有此节点',
   NotCopied: '此会话无法复制该节点的全部内容',
   TooLargeAtOnce: '内容太多，无法放入一个事务',

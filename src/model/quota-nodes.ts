@@ -3,10 +3,10 @@
  * running counts as text. The counts are each server's own: no version, no zxid, no watch.
  */
 
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
-import { parentPath } from '../../model/zpath.ts';
+import { decodeUtf8, encodeUtf8 } from '../base/text.ts';
+import { isWithin } from './zpath.ts';
 
-const QUOTA_ROOT = '/zookeeper/quota';
+export const QUOTA_ROOT = '/zookeeper/quota';
 const LIMITS_NAME = 'zookeeper_limits';
 const STATS_NAME = 'zookeeper_stats';
 
@@ -29,6 +29,9 @@ export function limitedPath(nodePath: string): string | null {
 export function countedPath(nodePath: string): string | null {
   return subject(nodePath, STATS_NAME);
 }
+
+/** Whose quota somebody means who stands at a node: its own, unless it holds the limits or counts of another. */
+export const quotaSubject = (nodePath: string): string => limitedPath(nodePath) ?? countedPath(nodePath) ?? nodePath;
 
 function subject(nodePath: string, name: string): string | null {
   if (!nodePath.startsWith(`${QUOTA_ROOT}/`) || !nodePath.endsWith(`/${name}`)) return null;
@@ -55,47 +58,20 @@ export function movedQuota(data: Uint8Array | null, bytes: number, count: number
   const values = parseQuota(data);
   values.set('count', (values.get('count') ?? -1) + count);
   values.set('bytes', (values.get('bytes') ?? -1) + bytes);
-  return formatFields(values);
+  return formatQuota(values);
 }
 
 /** The stats node's content for these numbers. */
 export function quotaStats(bytes: number, count: number): Uint8Array {
-  return formatFields(new Map([['count', count], ['bytes', bytes]]));
+  return formatQuota(new Map([['count', count], ['bytes', bytes]]));
 }
 
 /** Count and bytes come first, and an odd `=` hides the rest from parsers before 3.7. */
-function formatFields(values: ReadonlyMap<string, number>): Uint8Array {
+export function formatQuota(values: ReadonlyMap<string, number>): Uint8Array {
   const rest = [...values.keys()].filter((key) => key !== 'count' && key !== 'bytes').sort();
   const tail = rest.length === 0 ? '' : `=${rest.map((key) => `;${key}=${values.get(key) ?? -1}`).join('')}`;
   return encodeUtf8(`count=${values.get('count') ?? -1},bytes=${values.get('bytes') ?? -1}${tail}`);
 }
 
-/** The paths that have a limits node. */
-export class QuotaPaths {
-  readonly #paths = new Set<string>();
-
-  get size(): number {
-    return this.#paths.size;
-  }
-
-  add(path: string): void {
-    this.#paths.add(path);
-  }
-
-  delete(path: string): void {
-    this.#paths.delete(path);
-  }
-
-  clear(): void {
-    this.#paths.clear();
-  }
-
-  /** The deepest path with a quota at or above this one. */
-  above(path: string): string | undefined {
-    if (this.#paths.size === 0) return undefined;
-    for (let at: string | null = path; at !== null && at !== '/'; at = parentPath(at)) {
-      if (this.#paths.has(at)) return at;
-    }
-    return undefined;
-  }
-}
+/** Servers look for none on the root, and zkCli refuses their own nodes (SetQuotaCommand). */
+export const mayHaveQuota = (path: string): boolean => path !== '/' && !isWithin(path, '/zookeeper');

@@ -1,0 +1,37 @@
+/** One change to many nodes: they are read, the view shows each difference, and what was shown is written. */
+
+import * as v from 'valibot';
+import { command } from './define.ts';
+import { AclShape, Count, Data, FailureShape, Id64, StatShape, Version, ZPath } from './shapes.ts';
+
+export const MANY_NODES_MAX = 5_000;
+/** Of the values that are read for one change. */
+export const MANY_BYTES_MAX = 16 * 1024 * 1024;
+
+const upToMany = <S extends v.GenericSchema>(each: S) => v.pipe(v.array(each), v.minLength(1), v.maxLength(MANY_NODES_MAX));
+
+export const OneOfMany = v.variant('kind', [
+  v.object({ kind: v.literal('value'), path: ZPath, stat: StatShape, data: Data }),
+  v.object({ kind: v.literal('acl'), path: ZPath, stat: StatShape, acl: v.array(AclShape) }),
+  /** beyond: MANY_BYTES_MAX were read before it. */
+  v.object({ kind: v.picklist(['gone', 'denied', 'beyond']), path: ZPath }),
+]);
+export type OneOfMany = v.InferOutput<typeof OneOfMany>;
+
+export const manyCommands = {
+  /** One request for each node, a few at a time. `identities` of the session, as in `acl.read`. Cancellable. */
+  'many.read': command(
+    'read',
+    v.object({ connectionId: v.string(), paths: upToMany(ZPath), part: v.picklist(['value', 'acl']) }),
+    v.object({ nodes: v.array(OneOfMany), identities: v.nullable(v.array(v.string())) }),
+  ),
+  /**
+   * Gives all one ACL, as one operation of History. A `multi` cannot hold `setACL`: nothing is written when one of them is not
+   * as it was shown, and one that is refused after that is left while the others are written.
+   */
+  'many.writeAcl': command(
+    'write',
+    v.object({ connectionId: v.string(), acl: v.pipe(v.array(AclShape), v.minLength(1)), nodes: upToMany(v.object({ path: ZPath, aversion: Version, czxid: Id64 })) }),
+    v.object({ written: Count, path: ZPath, changed: v.array(ZPath), refused: v.array(FailureShape) }),
+  ),
+};

@@ -1,0 +1,70 @@
+/** Walks that only read: a search by a filter, and the measuring of what fills a tree. */
+
+import * as v from 'valibot';
+import { command } from './define.ts';
+import { Count, StatShape, ZPath } from './shapes.ts';
+
+/** More are counted, and not told. */
+export const HITS_MAX = 10_000;
+
+export const Hit = v.object({
+  path: ZPath,
+  /** Null where the source does not tell it. */
+  stat: v.nullable(StatShape),
+  /** What was looked for in the value, with what stands around it on its line. */
+  excerpt: v.nullable(v.object({ before: v.string(), match: v.string(), after: v.string() })),
+});
+export type Hit = v.InferOutput<typeof Hit>;
+
+export const WalkCounts = v.object({
+  nodes: Count,
+  found: Count,
+  /** Values that had to be read. */
+  values: Count,
+  /** Nodes that may not be read, and so hide an answer or children; and the first of them. */
+  unreadable: Count,
+  unreadablePaths: v.array(v.string()),
+});
+export type WalkCounts = v.InferOutput<typeof WalkCounts>;
+
+export const noCounts = (): WalkCounts => ({ nodes: 0, found: 0, values: 0, unreadable: 0, unreadablePaths: [] });
+
+/** A node with all below it. `bytes` are those of the values, as quotas count them. */
+export const Subtree = v.object({ path: ZPath, bytes: Count, nodes: Count, ephemerals: Count });
+export type Subtree = v.InferOutput<typeof Subtree>;
+
+/** What has to fit into one reply: a value, or the names of a node's children. */
+export const Bulk = v.object({ path: ZPath, bytes: Count, children: Count });
+export type Bulk = v.InferOutput<typeof Bulk>;
+
+export const SpaceReport = v.object({
+  total: Subtree,
+  /** The largest by bytes and by nodes, each with all above it; without the total. */
+  subtrees: v.array(Subtree),
+  values: v.array(Bulk),
+  lists: v.array(Bulk),
+  /** From a sample of `counts.nodes` nodes. */
+  estimated: v.boolean(),
+  counts: WalkCounts,
+});
+export type SpaceReport = v.InferOutput<typeof SpaceReport>;
+
+const Rate = v.nullable(v.pipe(v.number(), v.minValue(1)));
+/** `walkId`: chosen by the view, to know the walk's events by. */
+const walk = { connectionId: v.string(), walkId: v.string(), nodesPerSecondMax: Rate };
+
+export const searchCommands = {
+  /** Nodes at and below a path, by one request; null where the source cannot count them. */
+  'walk.cost': command('read', v.object({ connectionId: v.string(), path: ZPath }), v.object({ nodes: v.nullable(Count) })),
+  /** Nothing happens to one that has ended. */
+  'walk.steer': command('read', v.object({ walkId: v.string(), paused: v.boolean(), nodesPerSecondMax: Rate }), v.null()),
+  /** Hits come as events, all before the result. Cancellable. */
+  'search.run': command('read', v.object({ ...walk, filter: v.string(), zoneMinutes: v.number() }), WalkCounts),
+  /** `sample`: of an ensemble only some nodes are read; a file is always counted. Cancellable. */
+  'space.measure': command('read', v.object({ ...walk, path: ZPath, sample: v.boolean() }), SpaceReport),
+};
+
+export const searchEvents = {
+  /** `hits`: those since the last event; `waiting`: for a connection. */
+  'walk.progress': v.object({ walkId: v.string(), counts: WalkCounts, hits: v.array(Hit), waiting: v.boolean() }),
+};

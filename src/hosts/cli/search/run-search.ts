@@ -1,0 +1,117 @@
+/** `find` or `du`, to its end. Must hold: standard output has nothing but results; a reader that leaves ends the walk. */
+
+import { onCancel } from '../../../base/signal.ts';
+import { isThere } from '../../../client/presence.ts';
+import { noCounts, type WalkCounts } from '../../../contract/search.ts';
+import type { Filter } from '../../../filter/filter.ts';
+import { rootOf } from '../../../filter/matcher.ts';
+import { CancelledError, isAnswer, UsageError, ZooError } from '../../../model/errors.ts';
+import { harmless, oneLine, visible } from '../../../model/visible-text.ts';
+import { nodeClock } from '../../../platform/node-clock.ts';
+import { nodeRandom } from '../../../platform/node-random.ts';
+import { installNodeText } from '../../../platform/node-text.ts';
+import { fileExportInput } from '../../../platform/transfer/export-input.ts';
+import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
+import { findNodes } from '../../../services/search/find-nodes.ts';
+import { fileGround, liveGround, type Ground, type Walking } from '../../../services/search/ground.ts';
+import { sessionsOfMachines } from '../../../services/search/machines.ts';
+import { measureSpace } from '../../../services/search/measure-space.ts';
+import { sampleSpace } from '../../../services/search/sample-space.ts';
+import type { Asking } from '../../../services/sessions/asking.ts';
+import { Control } from '../../../transfer/control.ts';
+import { JUTE_MAX_BUFFER_DEFAULT } from '../../../wire/framing.ts';
+import { EXIT_USAGE, signalExitCode } from '../../exit-codes.ts';
+import { endpointOf } from '../look/locks.ts';
+import { openEnsemble, type OpenParts } from '../look/one-ensemble.ts';
+import { countText, nodesText } from '../transfer/text-format.ts';
+import type { SearchCommand } from './command.ts';
+import { filterOf, hitLine, spaceLines, spaceNotes, unreadableNote } from './search-text.ts';
+
+const EXIT_NOT_ALL = 1;
+const PROGRESS_EVERY_MS = 5_000;
+/** Fewer nodes are through before anybody has read what they cost. */
+const COST_SAID_FROM = 10_000;
+
+export interface SearchOptions extends OpenParts {
+  readonly command: SearchCommand;
+  readonly stdout: NodeJS.WritableStream;
+  readonly signal: AbortSignal;
+}
+
+/** @returns the exit code */
+export async function runSearch(options: SearchOptions): Promise<number> {
+  const { command: { task, at, file, path, rate }, stderr, signal } = options;
+  const filter = filterOf(path, task.verb === 'find' ? task.filters : []);
+  if (typeof filter === 'string') {
+    stderr(filter);
+    return EXIT_USAGE;
+  }
+  installNodeText();
+  const control = new Control(nodeClock, rate, () => undefined);
+  onCancel(signal, () => control.cancel());
+  try {
+    if (file !== null) return await goThrough(await fileGround({ ...fileExportInput(file.name), edited: file.edited }, nodeTransferTools, control), null, filter, control, options);
+    const ensemble = await openEnsemble(at, options);
+    try {
+      if (!ensemble.stands) throw new UsageError('Unreachable', `${ensemble.connect} cannot be reached: ${ensemble.trouble() ?? 'no server answered'}`);
+      const { client } = ensemble;
+      if (client.chroot !== '' && !(await isThere(client, '/'))) throw new UsageError('BadPath', `the chroot ${visible(client.chroot)} does not exist`);
+      return await goThrough(await liveGround(endpointOf(ensemble, control.signal)), ensemble.asking, filter, control, options);
+    } finally {
+      control.cancel();
+      await ensemble.close();
+    }
+  } catch (error) {
+    if (!(error instanceof ZooError)) throw error;
+    if (signal.aborted) return signalExitCode('SIGINT');
+    // Enough was found, or nobody reads on.
+    if (error instanceof CancelledError) return 0;
+    stderr(`zooscope: ${isAnswer(error, 'NoNode') ? `${visible(rootOf(filter))} does not exist` : oneLine(error.message)}\n`);
+    return EXIT_NOT_ALL;
+  }
+}
+
+async function goThrough(ground: Ground, asking: Asking | null, filter: Filter, control: Control, { command, stdout, stderr }: SearchOptions): Promise<number> {
+  const { task, at: { json }, path, quiet } = command;
+  const counts = noCounts();
+  const lines: string[] = [];
+  const flush = (): Promise<void> => new Promise((resolve) => stdout.write(harmless(lines.splice(0).join('')), (error) => {
+    if (error) control.cancel();
+    resolve();
+  }));
+  const tell = quiet || (task.verb === 'du' && task.sample) ? null : await progressOf(ground, rootOf(filter), counts, stderr);
+  const walking: Walking = {
+    ground, control, counts,
+    async onStep() {
+      tell?.();
+      if (lines.length > 0) await flush();
+    },
+  };
+  if (task.verb === 'find') {
+    const around = { nowMs: nodeClock.wallMs(), zoneMinutes: -new Date().getTimezoneOffset(), sessionsOf: await sessionsOfMachines(filter, asking, control.signal) };
+    await findNodes(walking, filter, around, (hit) => {
+      if (counts.found <= task.limit) lines.push(hitLine(hit, json));
+      if (counts.found >= task.limit) control.cancel();
+    });
+    if (counts.found === 0 && !quiet) stderr(`nothing found in ${nodesText(counts.nodes)}\n`);
+  } else {
+    const report = await (task.sample ? sampleSpace(walking, path, nodeRandom, task.depth) : measureSpace(walking, path, task.depth));
+    lines.push(spaceLines(report, task, json));
+    await flush();
+    stderr(spaceNotes(report, task, ground.endpoint?.requestBytesMax ?? JUTE_MAX_BUFFER_DEFAULT));
+  }
+  stderr(unreadableNote(counts));
+  return counts.unreadable > 0 ? EXIT_NOT_ALL : 0;
+}
+
+/** Says what it will cost. @returns what says, now and then, how far it is */
+async function progressOf({ endpoint }: Ground, root: string, counts: WalkCounts, stderr: (text: string) => void): Promise<() => void> {
+  const total = (await endpoint?.countAt(root)) ?? 0;
+  if (total >= COST_SAID_FROM) stderr(`going through ${nodesText(total)} at ${visible(root)}, a small request each; --rate slows it down\n`);
+  let toldMs = nodeClock.monotonicMs();
+  return () => {
+    if (nodeClock.monotonicMs() - toldMs < PROGRESS_EVERY_MS) return;
+    toldMs = nodeClock.monotonicMs();
+    stderr(`${nodesText(counts.nodes)}${counts.found > 0 ? `, ${countText(counts.found)} found` : ''}\n`);
+  };
+}

@@ -1,0 +1,42 @@
+/** Reads the nodes of one change to many, and writes it. */
+
+import { MANY_BYTES_MAX, type OneOfMany } from '../../contract/many.ts';
+import { isAnswer } from '../../model/errors.ts';
+import { mapPooled } from '../../tasks/pool.ts';
+import type { ConnectionsService } from '../connections/connections-service.ts';
+import type { HandlersOf } from '../context.ts';
+import type { Journal } from '../history/journal.ts';
+import type { Sources } from '../sources/sources.ts';
+import { writeAcls } from './write-acls.ts';
+
+const AT_ONCE_MAX = 16;
+
+export interface ManyParts {
+  readonly connections: ConnectionsService;
+  readonly sources: Sources;
+  readonly journal: Journal;
+}
+
+export const manyHandlers = ({ connections, sources, journal }: ManyParts): HandlersOf<'many.read' | 'many.writeAcl'> => ({
+  async 'many.read'({ connectionId, paths, part }, { signal }) {
+    const source = sources.get(connectionId);
+    let bytes = 0;
+    let identities: string[] | null = null;
+    const read = async (path: string): Promise<OneOfMany> => {
+      if (part === 'acl') {
+        const value = await source.acl(path, signal);
+        identities = value.identities;
+        return { kind: part, path, stat: value.stat, acl: value.acl };
+      }
+      const value = bytes > MANY_BYTES_MAX ? null : await source.read(path, false, signal);
+      bytes += value?.data?.length ?? 0;
+      return value === null || bytes > MANY_BYTES_MAX ? { kind: 'beyond', path } : { kind: part, path, stat: value.stat, data: value.data };
+    };
+    const nodes = await mapPooled(paths, AT_ONCE_MAX, signal, (path) => read(path).catch((error: unknown): OneOfMany => {
+      if (!isAnswer(error, 'NoNode', 'NoAuth')) throw error;
+      return { kind: error.code === 'NoNode' ? 'gone' : 'denied', path };
+    }));
+    return { nodes, identities };
+  },
+  'many.writeAcl': (params, { signal }) => writeAcls(connections.get(params.connectionId), journal, params, signal),
+});

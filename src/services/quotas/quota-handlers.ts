@@ -1,0 +1,105 @@
+/** Quotas, read and written as zkCli's `listquota`, `setquota` and `delquota` do: servers check nothing of it. */
+
+import type { CancelSignal } from '../../base/signal.ts';
+import type { MultiOp, ZooKeeper } from '../../client/api.ts';
+import { Op } from '../../client/op.ts';
+import { isThere } from '../../client/presence.ts';
+import type { Params, Result } from '../../contract/contract.ts';
+import type { Quota } from '../../contract/quotas.ts';
+import { ErrorCode } from '../../model/error-code.ts';
+import { isAnswer, KeeperError, UsageError } from '../../model/errors.ts';
+import { formatQuota, limitedPath, limitsPath, mayHaveQuota, parseQuota, QUOTA_ROOT, quotaStats, statsPath } from '../../model/quota-nodes.ts';
+import { joinPath, pathLineage } from '../../model/zpath.ts';
+import { mapPooled } from '../../tasks/pool.ts';
+import type { ConnectionsService } from '../connections/connections-service.ts';
+import type { OpenConnection } from '../connections/open-connection.ts';
+import type { HandlersOf } from '../context.ts';
+import { imageOf } from '../history/image-of.ts';
+import type { Journal } from '../history/journal.ts';
+import { whileRecorded, type Kept } from '../history/keep.ts';
+
+/** Folders below /zookeeper/quota that one look lists. */
+export const QUOTA_FOLDERS_MAX = 500;
+const AT_ONCE_MAX = 16;
+
+export function quotaHandlers(connections: ConnectionsService, kept: Kept, journal: Journal): HandlersOf<'quota.list' | 'quota.write'> {
+  const unrooted = (connectionId: string): OpenConnection => {
+    const connection = connections.get(connectionId);
+    if (connection.client.chroot.length > 1) throw new UsageError('BadPath', `quotas stand in ${QUOTA_ROOT}, outside the chroot: connect without it`);
+    return connection;
+  };
+  return {
+    'quota.list': ({ connectionId, path }, { signal }) => listQuotas(unrooted(connectionId).client, path, signal),
+    'quota.write': (params, { signal }) => writeQuota(unrooted(params.connectionId), kept, journal, params, signal).then(() => null),
+  };
+}
+
+function unlessMissing(error: unknown): null {
+  if (isAnswer(error, 'NoNode')) return null;
+  throw error;
+}
+
+async function readQuota(client: ZooKeeper, path: string, signal: CancelSignal): Promise<Quota | null> {
+  const node = await client.getData(limitsPath(path), { signal }).catch(unlessMissing);
+  if (node === null) return null;
+  const [limits, used] = [parseQuota(node.data), parseQuota((await client.getData(statsPath(path), { signal }).catch(unlessMissing))?.data ?? null)];
+  const of = (fields: ReadonlyMap<string, number>, key: string): number | null => ((fields.get(key) ?? -1) < 0 ? null : fields.get(key) ?? null);
+  return {
+    path, mzxid: node.stat.mzxid,
+    limits: { count: of(limits, 'count'), bytes: of(limits, 'bytes'), countHardLimit: of(limits, 'countHardLimit'), byteHardLimit: of(limits, 'byteHardLimit') },
+    used: { count: of(used, 'count'), bytes: of(used, 'bytes') },
+  };
+}
+
+async function listQuotas(client: ZooKeeper, path: string, signal: CancelSignal): Promise<Result<'quota.list'>> {
+  const limited = pathLineage(path).slice(1, -1);
+  let [level, room] = [[path === '/' ? QUOTA_ROOT : QUOTA_ROOT + path], QUOTA_FOLDERS_MAX];
+  while (level.length > 0 && room >= 0) {
+    const lists = await mapPooled(level.slice(0, room), AT_ONCE_MAX, signal, async (folder) =>
+      (await client.getChildren(folder, { signal }).catch(unlessMissing))?.children.map((name) => joinPath(folder, name)) ?? []);
+    room -= level.length;
+    limited.push(...lists.flat().flatMap((node) => limitedPath(node) ?? []));
+    level = lists.flat().filter((node) => !/\/zookeeper_(?:limits|stats)$/.test(node));
+  }
+  const quotas = await mapPooled(limited.sort(), AT_ONCE_MAX, signal, (each) => readQuota(client, each, signal));
+  return { quotas: quotas.filter((quota) => quota !== null), more: room < 0 };
+}
+
+async function writeQuota(connection: OpenConnection, kept: Kept, journal: Journal, { path, limits, shown }: Params<'quota.write'>, signal: CancelSignal): Promise<void> {
+  if (!mayHaveQuota(path)) throw new UsageError('SystemPath', `${path} cannot have a quota`);
+  const { client, feed, profile } = connection;
+  const node = limitsPath(path);
+  const present = await client.getData(node, { signal }).catch(unlessMissing);
+  if ((present?.stat.mzxid ?? null) !== shown) throw new KeeperError(ErrorCode.BadVersion, node);
+  const fields = new Map(Object.entries(limits).flatMap(([key, limit]) => (limit === null ? [] : [[key, limit] as const])));
+  const data = formatQuota(fields);
+  if (present === null) {
+    if (fields.size > 0) feed.addWrite('create', node, (await client.multi(await creation(client, path, data, signal), { signal })).reply, null);
+    return;
+  }
+  const { version } = present.stat;
+  if (fields.size > 0) {
+    const { reply } = await kept.whileKept(connection, node, { action: 'setData', version, data }, signal, () => client.setData(node, data, version, { signal }));
+    feed.addWrite('setData', node, reply, null);
+    return;
+  }
+  const images = (await Promise.all([node, statsPath(path)].map((each) => imageOf(client, each, 'delete', signal)))).filter((image) => image !== null);
+  const { reply } = await whileRecorded(
+    journal, { ensemble: profile.name, profileId: profile.id, kind: 'delete', path: QUOTA_ROOT + path, below: true }, (operation) => operation.keep(images),
+    () => client.multi(images.map((image) => Op.delete(image.path, image.path === node ? version : -1)), { signal }),
+  );
+  feed.addWrite('delete', node, reply, null);
+}
+
+/** The stats node comes last: servers count the subtree when it is made (DataTree.createNode). */
+async function creation(client: ZooKeeper, path: string, limits: Uint8Array, signal: CancelSignal): Promise<MultiOp[]> {
+  if (!(await isThere(client, path, { signal }))) throw new KeeperError(ErrorCode.NoNode, path);
+  const [other] = (await listQuotas(client, path, signal)).quotas;
+  if (other !== undefined) throw new UsageError('Exists', `${other.path} has a quota, and one cannot lie within another`);
+  const ops: MultiOp[] = [];
+  for (const folder of pathLineage(path).slice(1).map((each) => QUOTA_ROOT + each)) {
+    if (ops.length > 0 || !(await isThere(client, folder, { signal }))) ops.push(Op.create(folder, null));
+  }
+  if (ops.length === 0 && (await isThere(client, statsPath(path), { signal }))) ops.push(Op.delete(statsPath(path), -1));
+  return [...ops, Op.create(limitsPath(path), limits), Op.create(statsPath(path), quotaStats(0, 0))];
+}

@@ -1,0 +1,58 @@
+/** The nodes that fit a filter, told as they are found. Must hold: a value is read only where name, stat and ACL do not decide. */
+
+import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
+import type { Hit } from '../../contract/search.ts';
+import { conditionsOf, readsValues, type Filter } from '../../filter/filter.ts';
+import { mayLeadTo, placeIn, rootOf, verdictOn, type Candidate, type Circumstances } from '../../filter/matcher.ts';
+import { UsageError } from '../../model/errors.ts';
+import { absolutePath } from '../../transfer/order.ts';
+import { isLeft, type LeftHead } from '../../transfer/source.ts';
+import { noteUnreadable, visitAll, type Walking } from './ground.ts';
+
+/** Characters of each part of an excerpt. */
+const EXCERPT_MAX = 160;
+
+/** @throws UsageError KindsUnknown, NotInFile where the source cannot answer the filter; as visitAll */
+export async function findNodes(walking: Walking, filter: Filter, around: Circumstances, onHit: (hit: Hit) => void): Promise<void> {
+  const { ground, counts } = walking;
+  const conditions = conditionsOf(filter);
+  if (!ground.kinds && conditions.some((each) => each.on === 'kind' && (each.kind === 'container' || each.kind === 'ttl'))) {
+    throw new UsageError('KindsUnknown', 'servers show containers and TTL nodes as persistent ones: search an export that was made with --data-dir');
+  }
+  const acl = conditions.some(({ on }) => on === 'acl');
+  if (acl && !ground.acls) throw new UsageError('NotInFile', 'the file has no ACLs');
+  const root = rootOf(filter);
+  const values = readsValues(filter);
+  await visitAll(walking, root, {
+    acl,
+    data: values && ((path, head) => verdictOn(filter, byHead(path, head), around) === null),
+    within: (relative) => mayLeadTo(filter, absolutePath(root, relative)),
+  }, (path, entry) => {
+    let node: Candidate = isLeft(entry) ? byHead(path, entry.head) : { path, kind: entry.kind, stat: entry.stat, acl: entry.acl, text: null, bytes: entry.data?.length ?? 0 };
+    let verdict = verdictOn(filter, node, around);
+    if (verdict === null && values && !isLeft(entry)) {
+      counts.values++;
+      node = { ...node, text: entry.data === null ? '' : decodeUtf8(entry.data).replace(/^\ufeff/, '') };
+      verdict = verdictOn(filter, node, around);
+    }
+    if (verdict === null || isLeft(entry)) noteUnreadable(counts, path);
+    if (verdict !== true) return;
+    counts.found++;
+    onHit({ path, stat: node.stat, excerpt: node.text === null ? null : excerptOf(filter, node.text) });
+  });
+}
+
+function byHead(path: string, head: Pick<LeftHead, 'stat' | 'acl'> | undefined): Candidate {
+  if (head === undefined) return { path, kind: null, stat: null, acl: null, text: null };
+  return { path, kind: head.stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral', stat: head.stat, acl: head.acl, text: null };
+}
+
+function excerptOf(filter: Filter, text: string): Hit['excerpt'] {
+  const place = placeIn(filter, text);
+  if (place === null) return null;
+  const { start } = place;
+  const end = Math.min(place.end, start + EXCERPT_MAX);
+  // A copy: a slice would keep the whole value in memory, and may end in half a character.
+  const part = (from: number, to: number): string => decodeUtf8(encodeUtf8(text.slice(Math.max(0, from), to)));
+  return { before: part(start - EXCERPT_MAX, start).replace(/^[^]*[\r\n]/, ''), match: part(start, end), after: part(end, end + EXCERPT_MAX).replace(/[\r\n][^]*/, '') };
+}

@@ -1,0 +1,83 @@
+/** What a search or a measuring goes over: an ensemble or a file, at the pace that a person sets. */
+
+import type { WalkCounts } from '../../contract/search.ts';
+import { ErrorCode } from '../../model/error-code.ts';
+import { KeeperError } from '../../model/errors.ts';
+import { throwIfCancelled } from '../../tasks/cancel.ts';
+import type { Control } from '../../transfer/control.ts';
+import type { Endpoint } from '../../transfer/endpoint.ts';
+import { checkFile } from '../../transfer/format/open.ts';
+import { absolutePath, relativePath } from '../../transfer/order.ts';
+import type { ExportInput, TransferTools } from '../../transfer/ports.ts';
+import { partOf } from '../../transfer/read-side.ts';
+import { isLeft, type SourceEntry } from '../../transfer/source.ts';
+import { LiveWalk, type WalkOptions } from '../../transfer/walk/live-walk.ts';
+
+const UNREADABLE_NAMED_MAX = 20;
+
+/** What is needed of the nodes; a file gives all that it has. */
+type Needs = Pick<WalkOptions, 'acl' | 'data' | 'within'>;
+
+export interface Ground {
+  /** Null for a file. */
+  readonly endpoint: Endpoint | null;
+  /** As in RecordSource. */
+  readonly kinds: boolean;
+  readonly acls: boolean;
+  entries(root: string, needs: Needs): AsyncIterable<readonly SourceEntry[]>;
+}
+
+export interface Walking {
+  readonly ground: Ground;
+  readonly control: Control;
+  /** Counted up while it goes. */
+  readonly counts: WalkCounts;
+  /** After every few nodes. The walk waits for it, so that a slow reader holds it back. */
+  readonly onStep: () => void | Promise<void>;
+}
+
+/** @throws as Endpoint.prepare */
+export async function liveGround(endpoint: Endpoint): Promise<Ground> {
+  await endpoint.prepare();
+  return { endpoint, kinds: false, acls: true, entries: (root, needs) => new LiveWalk(endpoint, root, { ...needs, ephemerals: true, kinds: null, since: null }).read(null) };
+}
+
+/** @throws UsageError BadExport, FileFailed; CancelledError */
+export async function fileGround(input: ExportInput, tools: TransferTools, { signal }: Control): Promise<Ground> {
+  const checked = await checkFile(input, tools, () => throwIfCancelled(signal));
+  return {
+    endpoint: null, kinds: checked.facts.kinds, acls: checked.facts.acls,
+    async *entries(root) {
+      for await (const batch of partOf(checked.records(), relativePath('/', root), null)) {
+        yield batch;
+        await tools.breathe();
+      }
+    },
+  };
+}
+
+/**
+ * Visits every node at and below the root, a node before its children; `/zookeeper` only from within.
+ *
+ * @throws KeeperError NoNode for the root; as RecordSource.read
+ */
+export async function visitAll({ ground, control, counts, onStep }: Walking, root: string, needs: Needs, visit: (path: string, entry: SourceEntry) => void): Promise<void> {
+  for await (const batch of ground.entries(root, needs)) {
+    for (let at = 0; at < batch.length;) {
+      for (const end = at + (await control.grant(batch.length - at)); at < end; at++) {
+        const entry = batch[at] as SourceEntry;
+        if (isLeft(entry) && entry.left !== 'unreadable') {
+          if (entry.path === '') throw new KeeperError(ErrorCode.NoNode, root);
+          continue;
+        }
+        counts.nodes++;
+        visit(absolutePath(root, entry.path), entry);
+      }
+      await onStep();
+    }
+  }
+}
+
+export function noteUnreadable(counts: WalkCounts, path: string): void {
+  if (counts.unreadable++ < UNREADABLE_NAMED_MAX) counts.unreadablePaths.push(path);
+}

@@ -1,0 +1,31 @@
+/** A node knows the session of its owner; only servers know from which machine that is connected. */
+
+import type { CancelSignal } from '../../base/signal.ts';
+import { conditionsOf, type Filter } from '../../filter/filter.ts';
+import type { Circumstances } from '../../filter/matcher.ts';
+import { UsageError } from '../../model/errors.ts';
+import { ipMatches } from '../../model/ip-address.ts';
+import { splitAddress } from '../../model/server-names.ts';
+import { askClients } from '../sessions/ask-clients.ts';
+import type { Asking } from '../sessions/asking.ts';
+import { connectionsBySession } from '../sessions/find-sessions.ts';
+
+/**
+ * The sessions of the machines that a filter names. Nobody is asked where it names none.
+ *
+ * @param asking null for a file
+ * @throws UsageError ClientsUnknown unless every server that serves tells its clients; CancelledError
+ */
+export async function sessionsOfMachines(filter: Filter, asking: Asking | null, signal: CancelSignal): Promise<Circumstances['sessionsOf']> {
+  const machines = conditionsOf(filter).flatMap((each) => (each.on === 'machine' ? [each.address] : []));
+  if (machines.length === 0) return new Map();
+  if (asking === null) throw new UsageError('ClientsUnknown', 'a file does not know the machines of sessions: name the owner by its session');
+  const round = await askClients(asking, false, signal);
+  const silent = round.servers.filter(({ toldBy }) => toldBy === null);
+  if (silent.length === round.servers.length || silent.some(({ connections }) => connections !== null)) {
+    throw new UsageError('ClientsUnknown', `${silent.map(({ server }) => server).join(', ')}: add cons to 4lw.commands.whitelist, or name the owner by its session`);
+  }
+  const connected = [...connectionsBySession(round)];
+  const sessionsOf = (machine: string): bigint[] => connected.filter(([, { address }]) => ipMatches(splitAddress(address)?.host ?? '', machine) === true).map(([session]) => session);
+  return new Map(machines.map((machine) => [machine, new Set(sessionsOf(machine))]));
+}

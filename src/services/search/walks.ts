@@ -1,0 +1,124 @@
+/** Searches and measurings of open sources: each in a session of its own, so that browsing is not slowed, and ended with its view. */
+
+import { onCancel, type CancelSignal } from '../../base/signal.ts';
+import type { Params } from '../../contract/contract.ts';
+import { HITS_MAX, noCounts, type Hit } from '../../contract/search.ts';
+import { parseFilter } from '../../filter/parse-filter.ts';
+import { isAnswer, UsageError } from '../../model/errors.ts';
+import { createThrottle } from '../../tasks/throttle.ts';
+import { Control } from '../../transfer/control.ts';
+import { Endpoint } from '../../transfer/endpoint.ts';
+import type { ConnectionsService } from '../connections/connections-service.ts';
+import { isAtLeast, serverVersion } from '../connections/server-version.ts';
+import type { HandlersOf, Tell } from '../context.ts';
+import type { AskServer, Ports } from '../ports.ts';
+import { askingOf } from '../sessions/asking.ts';
+import type { Sources } from '../sources/sources.ts';
+import { endpointSourceOf, type SessionParts } from '../transfer/job-sessions.ts';
+import { findNodes } from './find-nodes.ts';
+import { fileGround, liveGround, type Walking } from './ground.ts';
+import { sessionsOfMachines } from './machines.ts';
+import { measureSpace } from './measure-space.ts';
+import { sampleSpace } from './sample-space.ts';
+
+export const WALKS_MAX = 4;
+const PROGRESS_INTERVAL_MS = 150;
+/** More in one event would cost the window a frame. */
+const HITS_AT_ONCE_MAX = 500;
+
+export interface WalksParts extends SessionParts {
+  readonly ports: Ports;
+  readonly askAdmin: AskServer;
+  readonly connections: ConnectionsService;
+  readonly sources: Sources;
+  readonly tell: Tell;
+}
+
+type Asked = Pick<Params<'search.run'>, 'connectionId' | 'walkId' | 'nodesPerSecondMax'>;
+
+export class Walks {
+  readonly #parts: WalksParts;
+  readonly #running = new Map<Control, Asked>();
+
+  constructor(parts: WalksParts) {
+    this.#parts = parts;
+    parts.connections.onClosed((closed) => {
+      for (const [control, { connectionId }] of this.#running) if (connectionId === closed) control.cancel();
+    });
+  }
+
+  readonly handlers: HandlersOf<'walk.cost' | 'walk.steer' | 'search.run' | 'space.measure'> = {
+    'walk.cost': async ({ connectionId, path }, { signal }) => ({ nodes: await this.#count(connectionId, path, signal) }),
+    'walk.steer': ({ walkId, paused, nodesPerSecondMax }) => {
+      const [control] = [...this.#running].find(([, asked]) => asked.walkId === walkId) ?? [];
+      control?.setNodesPerSecondMax(nodesPerSecondMax);
+      if (paused) control?.pause();
+      else control?.resume();
+      return null;
+    },
+    'search.run': (params, { signal }) => {
+      const { ports: { clock }, connections, askServer, askAdmin } = this.#parts;
+      const { filter, problem } = parseFilter(params.filter);
+      if (filter === null) throw new UsageError('InvalidParams', `the filter, at character ${problem.start + 1}: ${problem.message}`);
+      const connection = connections.find(params.connectionId);
+      return this.#walk(params, signal, async (walking, onHit) => {
+        const sessionsOf = await sessionsOfMachines(filter, connection === undefined ? null : askingOf(connection, askServer, clock, askAdmin), signal);
+        await findNodes(walking, filter, { nowMs: clock.wallMs(), zoneMinutes: params.zoneMinutes, sessionsOf }, onHit);
+        return walking.counts;
+      });
+    },
+    'space.measure': (params, { signal }) =>
+      this.#walk(params, signal, (walking) => (params.sample ? sampleSpace(walking, params.path, this.#parts.ports.random) : measureSpace(walking, params.path))),
+  };
+
+  async #count(connectionId: string, path: string, signal: CancelSignal): Promise<number | null> {
+    const { connections, sources, askServer } = this.#parts;
+    const file = sources.files.find(connectionId);
+    if (file !== undefined) return path === '/' ? file.state.source?.nodes ?? null : null;
+    const connection = connections.get(connectionId);
+    if (!isAtLeast(await serverVersion(askServer, connection), 3, 6)) return null;
+    try {
+      return (await connection.client.getAllChildrenNumber(path, { signal })) + 1;
+    } catch (error) {
+      if (isAnswer(error, 'NoAuth')) return null;
+      throw error;
+    }
+  }
+
+  async #walk<T>(asked: Asked, signal: CancelSignal, work: (walking: Walking, onHit: (hit: Hit) => void) => Promise<T>): Promise<T> {
+    const { ports: { clock, transfer }, connections, sources, tell } = this.#parts;
+    const side = sources.get(asked.connectionId).side('/');
+    if ([...this.#running.keys()].filter(({ cancelled }) => !cancelled).length >= WALKS_MAX) {
+      throw new UsageError('TooManyJobs', `${WALKS_MAX} searches and measurings run already: stop one`);
+    }
+    const control = new Control(clock, asked.nodesPerSecondMax, () => undefined);
+    const counts = noCounts();
+    const hits: Hit[] = [];
+    let waiting = false;
+    const send = (): void => tell('walk.progress', { walkId: asked.walkId, counts: { ...counts }, hits: hits.splice(0), waiting });
+    const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, send);
+    const onWaiting = (now: boolean): void => {
+      waiting = now;
+      throttle.request();
+    };
+    const release = onCancel(signal, () => control.cancel());
+    this.#running.set(control, asked);
+    let endpoint: Endpoint | undefined;
+    try {
+      const ground = side.kind === 'file'
+        ? await fileGround({ ...transfer.files.input(side.file), edited: side.edited === true }, transfer.tools, control)
+        : await liveGround(endpoint = new Endpoint(await endpointSourceOf(this.#parts, connections.get(asked.connectionId)), clock, control.signal, { onWaiting }));
+      return await work({ ground, control, counts, onStep: () => throttle.request() }, (hit) => {
+        if (counts.found <= HITS_MAX && (hits.push(hit) >= HITS_AT_ONCE_MAX || counts.found === 1)) send();
+      });
+    } finally {
+      throttle.stop();
+      send();
+      release();
+      // Reads that are still under way must not open another session.
+      control.cancel();
+      this.#running.delete(control);
+      await endpoint?.close();
+    }
+  }
+}
