@@ -6,10 +6,11 @@
  */
 
 import {
-  ChevronsDownUp, CloudDownload, Copy, Download, Eye, FilePlus2, FolderInput, GitCompare, History, KeyRound, ListChecks, MoveRight, PencilLine, RefreshCw,
-  SlidersHorizontal,  Trash2, Upload,
+  ChartPie, ChevronsDownUp, CloudDownload, Copy, Download, Eye, FilePlus2, FolderInput, GitCompare, History, KeyRound, ListChecks, MoveRight, PencilLine, RefreshCw,
+  Ruler, Search, SlidersHorizontal, Star, Trash2, Upload,
 } from '@lucide/vue';
 import type { Component } from 'vue';
+import { mayHaveQuota, quotaSubject } from '../../model/quota-nodes.ts';
 
 /** What a command is asked to work on. */
 export interface Subject {
@@ -66,6 +67,8 @@ export const COMMANDS = table({
 
   refreshBranch: { icon: RefreshCw, treeKeys: ['F5', 'Mod+R'], menu: 'node:read' },
   readNewest: { live: true, icon: CloudDownload, keys: ['Shift+F5'], when: onNode, menu: 'node:read' },
+  searchBelow: { icon: Search, when: onNode, menu: 'node:read' },
+  spaceBelow: { icon: ChartPie, when: onNode, menu: 'node:read' },
   createChild: { live: true, icon: FilePlus2, treeKeys: ['Insert'], when: writable, menu: 'node:change' },
   renameNode: { live: true, icon: PencilLine, treeKeys: ['F2'], when: movable, menu: 'node:change' },
   watchNode: { live: true, icon: Eye, when: onNode, menu: 'node:change' },
@@ -76,6 +79,7 @@ export const COMMANDS = table({
   moveNode: { live: true, icon: MoveRight, when: movable, destroys: true, menu: 'node:subtree' },
   compareNode: { icon: GitCompare, when: onNode, menu: 'node:subtree' },
   setAclBelow: { live: true, icon: KeyRound, when: writable, destroys: true, menu: 'node:subtree' },
+  editQuota: { live: true, icon: Ruler, when: ({ path }) => path !== null && mayHaveQuota(quotaSubject(path)), menu: 'node:subtree' },
   asConfiguration: { icon: SlidersHorizontal, when: onNode, menu: 'node:subtree' },
   subtreeHistory: { live: true, icon: History, when: onNode, menu: 'node:subtree' },
   copyPath: { icon: Copy, keys: ['Mod+Shift+C'], when: onNode, menu: 'node:copy' },
@@ -97,6 +101,7 @@ export const COMMANDS = table({
   languageChinese: { menu: 'view:language' },
 
   goToPath: { keys: ['Mod+P'], menu: 'go:path' },
+  toggleFavourite: { icon: Star, menu: 'go:path' },
   back: { keys: ['Alt+ArrowLeft'], menu: 'go:way' },
   forward: { keys: ['Alt+ArrowRight'], menu: 'go:way' },
   goToParent: { keys: ['Alt+ArrowUp'], menu: 'go:way' },

@@ -10,6 +10,12 @@ import type { HistoryOperation } from '../../contract/history.ts';
 import type { TransferWork } from '../../contract/transfer.ts';
 import { draftOf } from './profiles.ts';
 
+/** What a search looked for in values. */
+export interface Sought {
+  readonly text: string;
+  readonly expression: boolean;
+}
+
 export type DialogRequest =
   | {
       readonly kind: 'connection';
@@ -45,6 +51,8 @@ export type DialogRequest =
   | { readonly kind: 'createNode'; readonly connectionId: string; readonly parent: string; readonly name?: string | undefined }
   /** `only`: these below the path, relative, in place of the node itself. */
   | { readonly kind: 'deleteNode'; readonly connectionId: string; readonly path: string; readonly only?: readonly string[] | undefined }
+  | { readonly kind: 'changeValues' | 'changeAcls'; readonly connectionId: string; readonly paths: readonly string[]; readonly sought?: Sought | undefined }
+  | { readonly kind: 'quota'; readonly connectionId: string; readonly path: string }
   | { readonly kind: 'renameNode'; readonly connectionId: string; readonly path: string }
   | { readonly kind: 'watchNode'; readonly connectionId: string; readonly path: string };
 

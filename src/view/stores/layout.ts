@@ -20,6 +20,9 @@ export interface Layout {
   /** Of the tree. */
   readonly order: NameOrder;
   readonly recent: readonly string[];
+  readonly favourites: readonly string[];
+  /** Filters that were searched by, newest first. */
+  readonly searches: readonly string[];
   /** The node below which something was last copied or moved. */
   readonly lastFolder: string | null;
 }
@@ -35,6 +38,8 @@ export const DEFAULT_LAYOUT: Layout = {
   roots: [],
   order: NATURAL,
   recent: [],
+  favourites: [],
+  searches: [],
   lastFolder: null,
 };
 
@@ -79,6 +84,8 @@ function usable(kept: Record<string, unknown>): Layout {
     roots: paths(kept['roots'], PATHS_MAX, []),
     order: orderOf(kept['order']),
     recent: paths(kept['recent'], PATHS_MAX, []),
+    favourites: paths(kept['favourites'], Infinity, []),
+    searches: strings(kept['searches'], []),
     lastFolder: paths([kept['lastFolder']], 1, [])[0] ?? null,
   };
 }

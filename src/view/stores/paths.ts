@@ -5,13 +5,17 @@
 
 import { defineStore } from 'pinia';
 import type { Failure } from '../../contract/shapes.ts';
+import { joinPath } from '../../model/zpath.ts';
 import { NATURAL, sortNames } from '../base/tree/name-order.ts';
 import { parseNames } from '../base/tree/names.ts';
 import { backend, failureOf } from './backend.ts';
 import { useTreeStore } from './tree.ts';
+import { useWorkbenchStore } from './workbench.ts';
 
 const KEPT_MS = 10_000;
 const KEPT_MAX = 50;
+/** More names cannot be gone through between two keys. */
+const KNOWN_MAX = 120_000;
 /** More children than this are no help while typing. */
 const WIDE_ABOVE = 20_000;
 
@@ -51,5 +55,16 @@ export const usePathsStore = defineStore('paths', () => {
     return found;
   }
 
-  return { namesOf };
+  /** Favourites, nodes opened lately, and what the tree has listed, the narrow branches first. It asks nobody. */
+  function* known(connectionId: string): Generator<string> {
+    const desk = useWorkbenchStore().desk(connectionId);
+    yield* [...desk?.favourites ?? [], ...desk?.recent ?? []];
+    let room = KNOWN_MAX;
+    for (const { path, names } of [...tree.of(connectionId).model.listings()].filter(({ parent }) => parent !== null).sort((a, b) => a.names.length - b.names.length)) {
+      for (const name of names.slice(0, room)) yield joinPath(path, name);
+      room = Math.max(0, room - names.length);
+    }
+  }
+
+  return { namesOf, known };
 });

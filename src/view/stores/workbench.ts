@@ -30,6 +30,9 @@ export interface Desk {
   order: NameOrder;
   /** Paths opened lately, newest first. */
   recent: readonly string[];
+  favourites: readonly string[];
+  /** Filters that were searched by, newest first. */
+  searches: readonly string[];
   /** The node below which something was last copied or moved. */
   lastFolder: string | null;
 }
@@ -39,19 +42,19 @@ const SAVE_AFTER_MS = 400;
 
 function deskOf({ connectionId, profileId }: ConnectionState): Desk {
   const kept = loadLayout(profileId);
-  const { treePx, panelShare, panelOpen, panel, expanded, roots, order, recent, lastFolder } = kept;
+  const { treePx, panelShare, panelOpen, panel, expanded, roots, order, recent, favourites, searches, lastFolder } = kept;
   const opened = kept.tabs.reduce((set, path) => openTab(set, path, true), NO_TABS);
   const set = kept.active === null ? opened : openTab(opened, kept.active, true);
   return {
-    connectionId, profileId, treePx, panelShare, panelOpen, panel, expanded, roots, order, recent, lastFolder,
+    connectionId, profileId, treePx, panelShare, panelOpen, panel, expanded, roots, order, recent, favourites, searches, lastFolder,
     set: { ...set, history: kept.active === null ? [] : [kept.active], at: kept.active === null ? -1 : 0 },
   };
 }
 
 function keep(desk: Desk): void {
-  const { profileId, set, treePx, panelShare, panelOpen, panel, expanded, roots, order, recent, lastFolder } = desk;
+  const { profileId, set, treePx, panelShare, panelOpen, panel, expanded, roots, order, recent, favourites, searches, lastFolder } = desk;
   const tabs = set.tabs.filter((tab) => !tab.preview).map((tab) => tab.path);
-  saveLayout(profileId, { tabs, active: set.active, treePx, panelShare, panelOpen, panel, expanded, roots, order, recent, lastFolder });
+  saveLayout(profileId, { tabs, active: set.active, treePx, panelShare, panelOpen, panel, expanded, roots, order, recent, favourites, searches, lastFolder });
 }
 
 /** What can be done with the tabs of a desk. */

@@ -16,8 +16,8 @@ describe('commands', () => {
 
   test('nothing is changed on a read-only connection, and the root stays', () => {
     const possible = (path: string | null, readOnly: boolean): string[] => COMMAND_IDS.filter((id) => commandRow(id)?.when !== undefined && canDo(id, { path, readOnly }));
-    expect(possible('/a', true)).toEqual(['readNewest', 'watchNode', 'exportNode', 'copyNode', 'compareNode', 'asConfiguration', 'subtreeHistory', 'copyPath', 'copyName']);
-    expect(possible('/a', false).filter((id) => !possible('/', false).includes(id))).toEqual(['renameNode', 'deleteNode', 'moveNode']);
+    expect(possible('/a', true)).toEqual(['readNewest', 'searchBelow', 'spaceBelow', 'watchNode', 'exportNode', 'copyNode', 'compareNode', 'editQuota', 'asConfiguration', 'subtreeHistory', 'copyPath', 'copyName']);
+    expect(possible('/a', false).filter((id) => !possible('/', false).includes(id))).toEqual(['renameNode', 'deleteNode', 'moveNode', 'editQuota']);
     expect(possible(null, false)).toEqual([]);
   });
 });

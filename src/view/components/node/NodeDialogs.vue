@@ -1,12 +1,16 @@
 <script setup lang="ts">
-/** The dialogs that create, rename, delete and watch nodes, shown when stores/dialogs.ts asks for them. Mounted once. */
-import { onMounted } from 'vue';
+/** The dialogs that create, rename, change, limit, delete and watch nodes, shown when stores/dialogs.ts asks for them. Mounted once. */
+import { defineAsyncComponent, onMounted } from 'vue';
 import { loadMonaco } from '../../editor/load-monaco.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import CreateDialog from './CreateDialog.vue';
 import DeleteDialog from './DeleteDialog.vue';
 import RenameDialog from './RenameDialog.vue';
 import WatchDialog from './WatchDialog.vue';
+
+const ValuesDialog = defineAsyncComponent(() => import('../many/ValuesDialog.vue'));
+const AclsDialog = defineAsyncComponent(() => import('../many/AclsDialog.vue'));
+const QuotaDialog = defineAsyncComponent(() => import('../quotas/QuotaDialog.vue'));
 
 const dialogs = useDialogsStore();
 
@@ -31,6 +35,21 @@ onMounted(() => requestIdleCallback(() => void loadMonaco().catch(() => undefine
   />
   <RenameDialog
     v-else-if="dialogs.current?.kind === 'renameNode'"
+    :connection-id="dialogs.current.connectionId"
+    :path="dialogs.current.path"
+    @close="dialogs.close()"
+  />
+  <ValuesDialog
+    v-else-if="dialogs.current?.kind === 'changeValues'"
+    :connection-id="dialogs.current.connectionId"
+    :paths="dialogs.current.paths"
+    :sought="dialogs.current.sought"
+    @close="dialogs.close()"
+  />
+  <AclsDialog v-else-if="dialogs.current?.kind === 'changeAcls'" :connection-id="dialogs.current.connectionId" :paths="dialogs.current.paths" @close="dialogs.close()" />
+  <QuotaDialog
+    v-else-if="dialogs.current?.kind === 'quota'"
+    :key="dialogs.current.path"
     :connection-id="dialogs.current.connectionId"
     :path="dialogs.current.path"
     @close="dialogs.close()"

@@ -1,21 +1,22 @@
 /**
  * What can be done to several nodes at once, wherever they are chosen: those commands of one node (use-node-commands.ts)
- * that many can be given to. Each is one act, with one undo.
+ * that many can be given to, and changes of values and ACLs. Each is one act, with one undo.
  */
 
+import { KeyRound, Replace } from '@lucide/vue';
 import { canDo, commandRow, isForStill, type NodeCommandId } from '../../base/commands.ts';
 import { together } from '../../base/together.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { abilitiesOf, useConnectionsStore } from '../../stores/connections.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useDialogsStore, type Sought } from '../../stores/dialogs.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import type { MenuAction } from '../base/menu-item.ts';
 
 /** In the order of their bar. */
 const FOR_MANY = ['copyPath', 'exportNode', 'copyNode', 'deleteNode'] as const satisfies readonly NodeCommandId[];
 
-/** @returns the commands for nodes of one connection; `paths`: without the root, none below another */
-export function useManyCommands(): (connectionId: string, paths: readonly string[], readOnly: boolean) => MenuAction[] {
+/** @returns the commands for nodes of one connection; `sought`: what they were found by */
+export function useManyCommands(): (connectionId: string, paths: readonly string[], readOnly: boolean, sought?: Sought) => MenuAction[] {
   const { t, any } = useText();
   const connections = useConnectionsStore();
   const dialogs = useDialogsStore();
@@ -34,12 +35,17 @@ export function useManyCommands(): (connectionId: string, paths: readonly string
     deleteNode: (connectionId, paths) => dialogs.open({ kind: 'deleteNode', connectionId, ...together(paths) }),
   };
 
-  return (connectionId, paths, readOnly) => {
+  return (connectionId, paths, readOnly, sought) => {
     const changes = abilitiesOf(connections.byId.get(connectionId)).write;
-    return FOR_MANY.filter((id) => changes || isForStill(id)).map((id) => {
+    const ofMany = ([['changeValues', Replace], ['changeAcls', KeyRound]] as const).map(([kind, icon]) =>
+      ({ id: kind, icon, label: t(`many.${kind}`), disabled: readOnly, run: () => dialogs.open({ kind, connectionId, paths, sought }) }));
+    const ofOne = FOR_MANY.filter((id) => changes || isForStill(id)).map((id) => {
       const { icon, danger } = commandRow(id) ?? {};
       const label = any(`tree.many.${id}`) ?? any(`tree.menu.${id}`) ?? t(`command.${id}`);
-      return { id, icon, danger, label, disabled: !canDo(id, { path: paths[0] ?? null, readOnly }), run: () => does[id](connectionId, paths) };
+      // The root would take the whole tree along.
+      const disabled = !canDo(id, { path: paths[0] ?? null, readOnly }) || (id !== 'copyPath' && paths.includes('/'));
+      return { id, icon, danger, label, disabled, run: () => does[id](connectionId, paths) };
     });
+    return [...(changes ? ofMany : []), ...ofOne];
   };
 }

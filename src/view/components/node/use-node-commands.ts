@@ -3,6 +3,9 @@
  * Which there are, their icons, order and conditions stand in base/commands.ts; here is what each does.
  */
 
+import { asToken } from '../../../filter/tokens.ts';
+import { quotaSubject } from '../../../model/quota-nodes.ts';
+import { visible } from '../../../model/visible-text.ts';
 import { nodeName } from '../../../model/zpath.ts';
 import { canDo, commandRow, isForStill, menuGroups, type NodeCommandId } from '../../base/commands.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -13,6 +16,7 @@ import { useConfigurationStore } from '../../stores/configuration.ts';
 import { abilitiesOf, useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useNodeStore } from '../../stores/node.ts';
+import { useSearchStore } from '../../stores/search.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
@@ -73,6 +77,9 @@ export function useNodeCommands(): NodeCommands {
     compareNode: transfer('compare'),
     setAclBelow: transfer('setAcl'),
     asConfiguration: ({ connectionId, path }) => configurations.show(connectionId, path),
+    searchBelow: ({ connectionId, path }) => useSearchStore().showSearch(connectionId, `below ${asToken(visible(path))} `, 'focus'),
+    spaceBelow: ({ connectionId, path }) => useSearchStore().showSpace(connectionId, path),
+    editQuota: ({ connectionId, path }) => dialogs.open({ kind: 'quota', connectionId, path: quotaSubject(path) }),
     subtreeHistory: ({ path }) => activity.showHistory(path),
     copyPath: ({ path }) => void copy(path),
     copyName: ({ path }) => void copy(nodeName(path)),

@@ -3,12 +3,14 @@
 import { computed, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
 import { visible } from '../../../model/visible-text.ts';
 import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
+import type { ChosenRows } from '../../base/chosen-rows.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { pathOfKey, type TreeSession } from '../../stores/tree.ts';
 import RowList from '../base/RowList.vue';
 import { rowView, type RowView } from './row-view.ts';
 import { treeKeys } from './tree-keys.ts';
 import TreeRow from './TreeRow.vue';
+import { useChosenNodes } from './use-chosen-nodes.ts';
 
 const ROW_PX = 22;
 
@@ -20,9 +22,11 @@ const { tree, selected, watched } = defineProps<{
   watched: ReadonlySet<string>;
   chroot: string;
 }>();
+const chosen = defineModel<ChosenRows>('chosen', { required: true });
 const emit = defineEmits<{ open: [path: string, keep: boolean]; note: [path: string]; menu: [path: string | null] }>();
 
 const { t, count } = useText();
+const choosing = useChosenNodes(tree, chosen);
 interface List {
   readonly $el: HTMLElement;
   readonly shift: (by: number) => void;
@@ -63,7 +67,7 @@ function spoken(view: RowView): string | undefined {
 }
 
 const attributesOf = (view: RowView): Record<string, unknown> => {
-  const isOpen = view.note === null && view.path === selected;
+  const { names } = chosen.value;
   return {
     'data-key': view.key,
     'aria-label': spoken(view),
@@ -71,7 +75,7 @@ const attributesOf = (view: RowView): Record<string, unknown> => {
     'aria-setsize': view.setSize,
     'aria-posinset': view.position,
     'aria-expanded': view.note !== null || view.count === 0 ? undefined : view.expanded,
-    'aria-selected': isOpen,
+    'aria-selected': view.note === null && (names.size > 0 ? names.has(view.path) : view.path === selected),
     'aria-busy': view.loading || undefined,
   };
 };
@@ -100,14 +104,15 @@ const handleKey = treeKeys(tree, {
 });
 
 function onKey(event: KeyboardEvent): void {
-  if (!handleKey(event)) return;
+  if (!choosing.key(event) && !handleKey(event)) return;
   event.preventDefault();
   event.stopPropagation();
 }
 
-function onRowClick(view: RowView): void {
+function onRowClick(view: RowView, row: number, event: MouseEvent): void {
+  const chose = choosing.click(row, selected, event);
   tree.point(view.key);
-  if (view.note === null) emit('open', view.path, false);
+  if (view.note === null && !chose) emit('open', view.path, false);
 }
 
 /** Opens the node to stay, and its branch; an open branch it closes. */
@@ -154,6 +159,7 @@ defineExpose({ focus: () => list.value?.focus() });
     v-slot="{ item: view }"
     class="tree"
     role="tree"
+    aria-multiselectable="true"
     :count="rowCount"
     :row-px="ROW_PX"
     :item-of="itemOf"

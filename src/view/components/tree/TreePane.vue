@@ -1,9 +1,10 @@
 <script setup lang="ts">
 /** The left pane: filter, options, the tree, its context menu. */
 import { ArrowDown01, ChevronsDownUp, Ellipsis, ListTree, PanelRightOpen, RefreshCw, Search, X } from '@lucide/vue';
-import { computed, ref, useTemplateRef, watch } from 'vue';
+import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { readVisible } from '../../../model/visible-text.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
+import { NONE_CHOSEN, stillThere, type ChosenRows } from '../../base/chosen-rows.ts';
 import { canDo, isForStill } from '../../base/commands.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
@@ -18,7 +19,9 @@ import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
 import type { MenuItem } from '../base/menu-item.ts';
 import { useCommand } from '../base/use-command.ts';
+import { useManyCommands } from '../node/use-many-commands.ts';
 import { NODE_COMMANDS, useNodeCommands } from '../node/use-node-commands.ts';
+import ChosenBar from '../view/ChosenBar.vue';
 import TreeList from './TreeList.vue';
 
 const FILTER_AFTER_MS = 90;
@@ -77,6 +80,12 @@ function onNote(path: string): void {
 }
 
 const nodeCommands = useNodeCommands();
+const manyCommands = useManyCommands();
+const chosen = shallowRef<ChosenRows>(NONE_CHOSEN);
+const forChosen = computed(() => (chosen.value.names.size === 0 ? [] : manyCommands(id.value, [...chosen.value.names].sort(), connection.readOnly)));
+watch(selected, () => (chosen.value = NONE_CHOSEN));
+// What has no row any more is not chosen: nothing is done to nodes that nobody sees.
+watch(rowCount, () => (chosen.value = stillThere(chosen.value, [...chosen.value.names].filter((path) => tree.rowOf(path) >= 0))));
 const menuPath = ref<string | null>(null);
 const target = (): string | null => {
   const key = tree.cursor.value;
@@ -86,6 +95,7 @@ const target = (): string | null => {
 const menu = computed<MenuItem[]>(() => {
   const path = menuPath.value;
   if (path === null) return [];
+  if (chosen.value.names.has(path)) return forChosen.value;
   const items: MenuItem[] = [
     { id: 'open', label: t('tree.menu.open'), icon: ListTree, run: () => open(path, false) },
     { id: 'openTab', label: t('tree.menu.openInNewTab'), icon: PanelRightOpen, run: () => open(path, true) },
@@ -119,7 +129,12 @@ useCommand('filterTree', () => filterInput.value?.select());
 // The path that is copied by its keys is that of the open node (workbench/PathBar.vue).
 for (const command of NODE_COMMANDS.filter((other) => other !== 'copyPath')) {
   const node = (): { connectionId: string; path: string } => ({ connectionId: id.value, path: target() ?? '/' });
-  useCommand(command, () => nodeCommands.run(command, node()), () => (can.write || isForStill(command)) && canDo(command, { path: target(), readOnly: connection.readOnly }));
+  const run = (): void => {
+    const many = forChosen.value.find((item) => item.id === command);
+    if (many === undefined) nodeCommands.run(command, node());
+    else if (many.disabled !== true) many.run();
+  };
+  useCommand(command, run, () => (can.write || isForStill(command)) && canDo(command, { path: target(), readOnly: connection.readOnly }));
 }
 </script>
 
@@ -161,6 +176,7 @@ for (const command of NODE_COMMANDS.filter((other) => other !== 'copyPath')) {
         <TreeList
           v-else
           ref="list"
+          v-model:chosen="chosen"
           :tree="tree"
           :label="t('tree.label', { name: connection.name })"
           :selected="selected"
@@ -173,6 +189,7 @@ for (const command of NODE_COMMANDS.filter((other) => other !== 'copyPath')) {
         />
       </div>
     </ContextMenu>
+    <ChosenBar v-if="forChosen.length > 0" narrow :count="chosen.names.size" :items="forChosen" @clear="chosen = NONE_CHOSEN" />
   </section>
 </template>
 

@@ -1,13 +1,19 @@
 <script setup lang="ts">
 /** Below a list in which rows are chosen: how many, then what can be done to all of them, what destroys last. */
-import { X } from '@lucide/vue';
+import { Ellipsis, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import IconButton from '../base/IconButton.vue';
+import Menu from '../base/Menu.vue';
 import type { MenuAction } from '../base/menu-item.ts';
 
-const { count, items } = defineProps<{ count: number; items: readonly MenuAction[] }>();
+const { count, items } = defineProps<{
+  count: number;
+  items: readonly MenuAction[];
+  /** There is room for one button, which opens them as a menu. */
+  narrow?: boolean | undefined;
+}>();
 const emit = defineEmits<{ clear: [] }>();
 const text = useText();
 const ordered = computed(() => [...items].sort((a, b) => Number(a.danger === true) - Number(b.danger === true)));
@@ -16,8 +22,9 @@ const ordered = computed(() => [...items].sort((a, b) => Number(a.danger === tru
 <template>
   <div class="chosen" role="toolbar" :aria-label="text.t('common.chosenActions')">
     <span class="count numeric" role="status">{{ text.count('common.chosen', count) }}</span>
+    <Menu v-if="narrow" :items="ordered"><Button size="small" :icon="Ellipsis">{{ text.t('common.more') }}</Button></Menu>
     <Button
-      v-for="item in ordered"
+      v-for="item in narrow ? [] : ordered"
       :key="item.id"
       size="small"
       :icon="item.icon"
@@ -36,10 +43,11 @@ const ordered = computed(() => [...items].sort((a, b) => Number(a.danger === tru
 .chosen {
   display: flex;
   flex: none;
+  flex-wrap: wrap;
   align-items: center;
   gap: var(--s-2);
-  height: 40px;
-  padding: 0 var(--s-4);
+  min-height: 40px;
+  padding: var(--s-1) var(--s-4);
   border-top: 1px solid var(--line);
   background: var(--bg-chrome);
 }

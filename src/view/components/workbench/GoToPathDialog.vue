@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Go to a path by typing it, from anywhere. */
+/** Go to a node by its path or some letters of its name, from anywhere. */
 import { computed, nextTick, onMounted, useTemplateRef } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
@@ -19,15 +19,20 @@ const start = computed(() => workbench.activePath(connectionId) ?? '/');
 const recent = computed(() => workbench.desk(connectionId)?.recent.slice(0, 15) ?? []);
 
 /** Whoever goes somewhere goes on from there. */
-let went = false;
+let went: 'node' | 'search' | null = null;
 function onLeft(event: Event): void {
-  if (!went) return;
+  if (went === null) return;
   event.preventDefault();
-  commands.run('focusTree');
+  if (went === 'node') commands.run('focusTree');
+}
+
+function onSearch(): void {
+  went = 'search';
+  emit('close');
 }
 
 function go(path: string): void {
-  went = true;
+  went = 'node';
   void tree.goTo(connectionId, path);
   emit('close');
 }
@@ -37,6 +42,6 @@ onMounted(() => void nextTick(() => field.value?.focus()));
 
 <template>
   <QuickDialog own-focus :title="t('workbench.goToPathTitle')" @close="emit('close')" @left="onLeft">
-    <PathField ref="field" inline :connection-id="connectionId" :path="start" :label="t('workbench.goToPathTitle')" :recent="recent" @go="go" @leave="emit('close')" />
+    <PathField ref="field" inline :connection-id="connectionId" :path="start" :label="t('workbench.goToPathTitle')" :recent="recent" @go="go" @search="onSearch" @leave="emit('close')" />
   </QuickDialog>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-/** Back, forward, up, the path of the open node, copy. */
-import { ArrowLeft, ArrowRight, ArrowUp, Copy } from '@lucide/vue';
+/** Back, forward, up, the path of the open node, favourite, copy. */
+import { ArrowLeft, ArrowRight, ArrowUp, Copy, Star } from '@lucide/vue';
 import { computed } from 'vue';
 import { parentPath } from '../../../model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -25,6 +25,14 @@ const canForward = computed(() => workbench.canGo(connectionId, 1));
 const parent = computed(() => (path.value === null ? null : parentPath(path.value)));
 const recent = computed(() => workbench.desk(connectionId)?.recent.slice(0, 12) ?? []);
 
+const isFavourite = computed(() => path.value !== null && workbench.desk(connectionId)?.favourites.includes(path.value) === true);
+
+function toggleFavourite(): void {
+  const desk = workbench.desk(connectionId);
+  if (desk === undefined || path.value === null) return;
+  desk.favourites = isFavourite.value ? desk.favourites.filter((other) => other !== path.value) : [path.value, ...desk.favourites];
+}
+
 function go(to: string): void {
   void tree.goTo(connectionId, to);
 }
@@ -42,6 +50,7 @@ async function copy(): Promise<void> {
 useCommand('back', () => workbench.go(connectionId, -1), () => canBack.value);
 useCommand('forward', () => workbench.go(connectionId, 1), () => canForward.value);
 useCommand('goToParent', goUp, () => parent.value !== null);
+useCommand('toggleFavourite', toggleFavourite, () => path.value !== null);
 useCommand('copyPath', () => void copy(), () => path.value !== null);
 </script>
 
@@ -51,6 +60,7 @@ useCommand('copyPath', () => void copy(), () => path.value !== null);
     <IconButton :icon="ArrowRight" :label="t('workbench.forward')" :keys="commands.keysShown('forward')" :disabled="!canForward" @click="workbench.go(connectionId, 1)" />
     <IconButton :icon="ArrowUp" :label="t('command.goToParent')" :keys="commands.keysShown('goToParent')" :disabled="parent === null" @click="goUp" />
     <PathField :connection-id="connectionId" :path="path ?? ''" :label="t('workbench.pathBar')" :recent="recent" @go="go" />
+    <IconButton :icon="Star" :label="t('search.favourite')" :pressed="isFavourite" :disabled="path === null" @click="toggleFavourite" />
     <IconButton :icon="Copy" :label="t('workbench.copyPath')" :keys="commands.keysShown('copyPath')" :disabled="path === null" @click="copy" />
   </nav>
 </template>

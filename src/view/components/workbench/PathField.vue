@@ -1,16 +1,26 @@
 <script setup lang="ts">
 /**
  * A field for a path, with completion (the ARIA combobox pattern): arrows choose, Tab completes and goes on,
- * Enter goes there, Escape gives up.
+ * Enter goes there, Escape gives up. Outside of forms, what does not begin with a slash is a name: known nodes are offered, then a search.
  */
+import { Search, Star } from '@lucide/vue';
 import { computed, nextTick, ref, toRef, useId, useTemplateRef, watch } from 'vue';
+import { asToken } from '../../../filter/tokens.ts';
 import { readVisible, visible } from '../../../model/visible-text.ts';
 import { pathProblem } from '../../../model/zpath.ts';
+import { fuzzyPaths } from '../../base/fuzzy-paths.ts';
 import { tidyPath } from '../../base/path-completion.ts';
 import { usePathProblem } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
+import { usePathsStore } from '../../stores/paths.ts';
+import { useSearchStore } from '../../stores/search.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Spinner from '../base/Spinner.vue';
 import { useCompletion } from './use-completion.ts';
+
+const BY_NAME_MAX = 10;
+/** The choice behind the paths. */
+const SEARCH = '';
 
 const { connectionId, path, recent = [], inline = false, keep = false } = defineProps<{
   connectionId: string;
@@ -24,7 +34,7 @@ const { connectionId, path, recent = [], inline = false, keep = false } = define
   /** What was typed counts as soon as it is a path, and stays: a field of a form. */
   keep?: boolean | undefined;
 }>();
-const emit = defineEmits<{ go: [path: string]; leave: [] }>();
+const emit = defineEmits<{ go: [path: string]; leave: []; search: [] }>();
 const { t } = useText();
 const whyBad = usePathProblem();
 const id = useId();
@@ -38,7 +48,14 @@ const edited = ref<boolean>(false);
 const chosen = ref<number>(-1);
 const active = computed(() => focused.value && edited.value);
 const { offered, note, busy } = useCompletion(() => connectionId, typed, active);
-const choices = computed(() => (edited.value ? offered.value : recent));
+const favourites = computed(() => (keep ? [] : useWorkbenchStore().desk(connectionId)?.favourites ?? []));
+const byName = computed(() => !keep && edited.value && /^\s*[^\s/]/.test(typed.value));
+const choices = computed(() => {
+  if (!byName.value) return edited.value ? offered.value : [...new Set([...favourites.value, ...recent])];
+  const known = fuzzyPaths(usePathsStore().known(connectionId), readVisible(typed.value), BY_NAME_MAX);
+  // It may be a path that only lacks its first slash.
+  return [...new Set([...known, ...(typed.value.includes('/') && problem.value === null ? [tidyPath(typed.value)] : []), SEARCH])];
+});
 const open = computed(() => focused.value && (choices.value.length > 0 || note.value !== null));
 const problem = computed(() => {
   const text = tidyPath(typed.value);
@@ -49,8 +66,15 @@ watch(toRef(() => path), (next) => {
   if (!focused.value) typed.value = visible(next);
 });
 watch(choices, () => {
-  chosen.value = -1;
+  chosen.value = byName.value ? 0 : -1;
 });
+
+function search(): void {
+  const words = typed.value.trim().split(/\s+/);
+  input.value?.blur();
+  emit('search');
+  useSearchStore().showSearch(connectionId, words.map((word, at) => `${at < words.length - 1 || word.includes('/') ? 'path' : 'name'} ${asToken(word)}`).join(' '), 'run');
+}
 
 /** The path that was typed. One with a blank at its end is meant where there is one. */
 function typedPath(): string {
@@ -59,6 +83,7 @@ function typedPath(): string {
 }
 
 function go(target: string): void {
+  if (target === SEARCH) search();
   if (pathProblem(target) !== null) return;
   typed.value = visible(target);
   edited.value = false;
@@ -82,7 +107,7 @@ function choose(step: number): void {
 function onTab(event: KeyboardEvent): void {
   const only = choices.value.length === 1 ? choices.value[0] : undefined;
   const choice = choices.value[chosen.value] ?? (edited.value ? (only ?? choices.value[0]) : undefined);
-  if (choice === undefined || event.shiftKey) return;
+  if (choice === undefined || choice === SEARCH || event.shiftKey) return;
   event.preventDefault();
   complete(choice);
 }
@@ -152,7 +177,7 @@ defineExpose({ focus: () => input.value?.focus() });
         :aria-controls="`${id}-list`"
         :aria-activedescendant="chosen === -1 ? undefined : `${id}-${chosen}`"
         :aria-invalid="problem ? true : undefined"
-        :placeholder="t('workbench.pathPlaceholder')"
+        :placeholder="t(keep ? 'workbench.pathPlaceholder' : 'search.pathOrName')"
         @input="edited = true"
         @focus="onFocus"
         @blur="onBlur"
@@ -162,20 +187,22 @@ defineExpose({ focus: () => input.value?.focus() });
     </div>
     <div v-if="open || problem" class="popup">
       <p v-if="problem" class="note problem" role="alert">{{ t('workbench.pathInvalid', { why: problem }) }}</p>
-      <p v-if="!edited && choices.length > 0" class="caption">{{ t('workbench.recentPaths') }}</p>
+      <p v-if="!edited && choices.length > 0" class="caption">{{ t(favourites.length > 0 ? 'search.favouritesAndRecent' : 'workbench.recentPaths') }}</p>
       <ul :id="`${id}-list`" ref="listbox" role="listbox" :aria-label="label">
         <li
           v-for="(choice, at) in choices"
           :id="`${id}-${at}`"
           :key="choice"
-          class="choice mono truncate"
+          class="choice truncate"
           role="option"
-          :class="{ chosen: at === chosen }"
+          :class="{ chosen: at === chosen, mono: choice !== SEARCH }"
           :aria-selected="at === chosen"
           @mousedown.prevent
           @click="go(choice)"
         >
-          {{ visible(choice) }}
+          <Search v-if="choice === SEARCH" class="sign" :size="12" aria-hidden="true" />
+          {{ choice === SEARCH ? t('search.wholeTree', { text: typed.trim() }) : visible(choice) }}
+          <Star v-if="favourites.includes(choice)" class="sign" :size="12" role="img" :aria-label="t('search.favourite')" />
         </li>
       </ul>
       <p v-if="note" class="note">{{ note }}</p>
@@ -269,5 +296,11 @@ input:focus-visible {
 
 .problem {
   color: var(--danger);
+}
+
+.sign {
+  display: inline;
+  color: var(--accent);
+  vertical-align: -1px;
 }
 </style>

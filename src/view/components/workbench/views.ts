@@ -4,7 +4,7 @@
  * A view gets the `connectionId`, and is loaded when it is shown first.
  */
 
-import { Activity, FlaskConical, Gauge, Lock, Network, ScrollText, Server, SlidersHorizontal, Users } from '@lucide/vue';
+import { Activity, ChartPie, FlaskConical, Gauge, Lock, Network, ScrollText, Search, Server, SlidersHorizontal, Users } from '@lucide/vue';
 import { defineAsyncComponent, type Component } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { useConfigurationStore } from '../../stores/configuration.ts';
@@ -29,6 +29,7 @@ const hasServers = ({ source }: ConnectionState): boolean => source?.can.servers
 
 export const VIEWS: Readonly<Record<ViewName, ViewRow>> = {
   overview: { icon: Gauge, place: 'tab', when: hasServers, component: defineAsyncComponent(() => import('../overview/OverviewView.vue')) },
+  search: { icon: Search, place: 'tab', keys: ['Mod+Shift+S'], component: defineAsyncComponent(() => import('../search/SearchView.vue')) },
   sessions: { icon: Users, place: 'tab', when: hasServers, component: defineAsyncComponent(() => import('../sessions/SessionsView.vue')) },
   locks: { icon: Lock, place: 'tab', component: defineAsyncComponent(() => import('../locks/LocksView.vue')) },
   services: { icon: Server, place: 'tab', component: defineAsyncComponent(() => import('../services/ServicesView.vue')) },
@@ -36,6 +37,7 @@ export const VIEWS: Readonly<Record<ViewName, ViewRow>> = {
     icon: SlidersHorizontal, place: 'tab', component: defineAsyncComponent(() => import('../configuration/ConfigurationView.vue')),
     found: (connectionId) => useConfigurationStore().places(connectionId).length > 0 || useConfigurationStore().of(connectionId).here !== null,
   },
+  space: { icon: ChartPie, place: 'tab', component: defineAsyncComponent(() => import('../space/SpaceView.vue')) },
   feed: { icon: Activity, place: 'panel', when: hasServers, component: defineAsyncComponent(() => import('../panels/FeedPanel.vue')) },
   cluster: { icon: Network, place: 'panel', when: hasServers, component: defineAsyncComponent(() => import('../panels/ClusterPanel.vue')) },
   requests: { icon: ScrollText, place: 'panel', when: hasServers, component: defineAsyncComponent(() => import('../panels/RequestsPanel.vue')) },

@@ -4,10 +4,12 @@ import { panels } from './panels.ts';
 
 export const view = {
   overview: { name: 'Overview', show: 'Show the overview' },
+  search: { name: 'Search', show: 'Search the tree' },
   sessions: { name: 'Sessions', show: 'Show the sessions' },
   locks: { name: 'Locks', show: 'Show who holds locks' },
   services: { name: 'Services', show: 'Show the services' },
   configuration: { name: 'Configuration', show: 'Show the configuration' },
+  space: { name: 'Space', show: 'Show what fills the tree' },
   feed: { name: panels.feed, show: 'Show the live feed' },
   cluster: { name: panels.cluster, show: 'Show the cluster' },
   requests: { name: panels.requests, show: 'Show the request log' },

@@ -14,6 +14,7 @@ import { file } from './files.ts';
 import { health } from './health.ts';
 import { lab } from './lab.ts';
 import { login } from './login.ts';
+import { many } from './many.ts';
 import { node } from './node.ts';
 import { overview } from './overview.ts';
 import { panels } from './panels.ts';
@@ -22,8 +23,10 @@ import { practice } from './practice.ts';
 import { question } from './question.ts';
 import { review } from './review.ts';
 import { rename } from './rename.ts';
+import { search, walk } from './search.ts';
 import { sessions } from './sessions.ts';
 import { settings } from './settings.ts';
+import { quota, space } from './space.ts';
 import { start } from './start.ts';
 import { history, transfer } from './transfer.ts';
 import { tree } from './tree.ts';
@@ -31,6 +34,4 @@ import { view } from './views.ts';
 import { word } from './words.ts';
 import { workbench } from './workbench.ts';
 
-export const zhCn: Same<typeof en> = {
-  access, command, common, configuration, connection, desktop, error, file, finding, health, hint, history, keeping, lab, layer, locks, login, node, overview, panels, practice, question, reason, rename, review, services, sessions, settings, start, transfer, tree, view, word, workbench,
-};
+export const zhCn: Same<typeof en> = { access, command, common, configuration, connection, desktop, error, file, finding, health, hint, history, keeping, lab, layer, locks, login, many, node, overview, panels, practice, question, quota, reason, rename, review, search, services, sessions, settings, space, start, transfer, tree, view, walk, word, workbench };

@@ -6,10 +6,12 @@ import { panels } from './panels.ts';
 
 export const view: Same<typeof en> = {
   overview: { name: '概览', show: '显示概览' },
+  search: { name: '搜索', show: '搜索节点树' },
   sessions: { name: '会话', show: '显示会话' },
   locks: { name: '锁', show: '显示锁的持有者' },
   services: { name: '服务', show: '显示服务' },
   configuration: { name: '配置', show: '显示配置' },
+  space: { name: '空间', show: '显示空间占用' },
   feed: { name: panels.feed, show: '显示实时动态' },
   cluster: { name: panels.cluster, show: '显示集群' },
   requests: { name: panels.requests, show: '显示请求日志' },

@@ -1,0 +1,26 @@
+"""The requests that zk_shell's `find` and `grep` make, by kazoo: kazoo_search.py name|value HOSTS PATH TEXT"""
+import sys
+from collections import deque
+
+from kazoo.client import KazooClient
+
+by, hosts, root, text = sys.argv[1:]
+zk = KazooClient(hosts=hosts, timeout=30)
+zk.start()
+if by == 'name':
+    # A list of children for every node, all asked for as soon as their names are known.
+    asked = deque([(root, zk.get_children_async(root))])
+    while asked:
+        path, answer = asked.popleft()
+        if text in path:
+            print(path)
+        asked.extend((f'{path}/{name}', zk.get_children_async(f'{path}/{name}')) for name in answer.get())
+else:
+    # Value and children of every node, one request after the other.
+    waiting = [root]
+    while waiting:
+        path = waiting.pop()
+        if text.encode() in (zk.get(path)[0] or b''):
+            print(path)
+        waiting.extend(f'{path}/{name}' for name in zk.get_children(path))
+zk.stop()

@@ -1,0 +1,119 @@
+/**
+ * Searches by name and by value on one Apache server, beside the way zk_shell does them; what another client feels
+ * meanwhile; and the frames of the window while hits stream in.
+ *
+ *     npm run bench:search -- [--parts 20] [--only window]
+ *
+ * A part has 50,000 nodes of 100 bytes. kazoo goes through one part, since all would take it a quarter of an hour; so does
+ * Zooscope, before it goes through all. Needs a build (out/).
+ */
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { cleanUp, host, startServer, workDirectory } from '../scripts/golden/launch.mjs';
+import { createBody, op } from '../scripts/golden/raw.mjs';
+import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
+import { launchBrowser, serveApp } from './lib/app.mjs';
+import { measuredRun } from './lib/measured-run.mjs';
+import { startProbe } from './lib/probe-client.mjs';
+import { printTable } from './lib/table.mjs';
+
+const { values } = parseArgs({ options: { parts: { type: 'string', default: '20' }, only: { type: 'string' } } });
+const cli = new URL('../out/main/cli.js', import.meta.url).pathname;
+const script = new URL('lib/kazoo_search.py', import.meta.url).pathname;
+const python = process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3';
+const PART_NODES = 50_000;
+const GROUP_NODES = 1_000;
+const PART = '/bench/part-0';
+const all = Number(values.parts) * PART_NODES;
+
+process.env['ZOOSCOPE_HOME'] = join(workDirectory, 'home');
+
+/** @param {number} port */
+async function plant(port) {
+  const session = await PipelinedSession.open(host, port);
+  await session.send(op.create, createBody('/bench', ''));
+  for (let n = 0; n < all; n++) {
+    const part = `/bench/part-${Math.floor(n / PART_NODES)}`;
+    const group = `${part}/group-${Math.floor(n / GROUP_NODES)}`;
+    if (n % PART_NODES === 0) await session.send(op.create, createBody(part, ''));
+    await session.send(op.create, createBody(n % GROUP_NODES === 0 ? group : `${group}/node-${n}`, `{"host":"db-${n % 997}"}`.padEnd(100)));
+  }
+  await session.close();
+}
+
+/** @param {number} port */
+async function measureCommands(port) {
+  const connect = `${host}:${port}`;
+  const ours = (/** @type {string} */ verb, /** @type {string[]} */ ...args) => [process.execPath, cli, verb, connect, ...args, '--quiet'];
+  const probe = await startProbe(host, port);
+  const felt = () => {
+    const { read, write } = probe.take();
+    return [read, write].map((times) => times.map((ms) => ms.toFixed(1)).join(' / '));
+  };
+  await delay(4_000);
+  const rows = [['', 'nodes', 's', 'nodes/s', 'peak MB', 'other reads, median / p99 ms', 'other writes'], ['idle', '', '', '', '', ...felt()]];
+  const run = async (/** @type {string} */ name, /** @type {number} */ nodes, /** @type {string[]} */ [command = '', ...args]) => {
+    const { ms, peak } = await measuredRun(command, args);
+    rows.push([name, String(nodes), (ms / 1000).toFixed(1), ((nodes * 1000) / ms).toFixed(0), (peak / 1e6).toFixed(0), ...felt()]);
+  };
+  for (const [by = '', text = ''] of [['name', 'node-777'], ['value', 'db-777']]) {
+    await run(`kazoo by ${by}`, PART_NODES, [python, script, by, connect, PART, text]);
+    await run(`zooscope by ${by}`, PART_NODES, ours('find', PART, `${by} ${text}`));
+    await run(`zooscope by ${by}`, all, ours('find', '/bench', `${by} ${text}`));
+  }
+  await run('zooscope du --sample', all, ours('du', '/bench', '--sample'));
+  await probe.stop();
+  printTable(rows);
+}
+
+/** In the page: starts the search, and gives the time to the first hit and the length of each frame until it ends. */
+function framesOfSearch() {
+  return new Promise((resolve) => {
+    const began = performance.now();
+    const seen = { firstMs: 0, frames: /** @type {number[]} */ ([]) };
+    let last = 0;
+    const look = (/** @type {number} */ now) => {
+      if (last > 0) seen.frames.push(now - last);
+      last = now;
+      if (document.querySelector('.hits [role=option]') !== null) seen.firstMs ||= performance.now() - began;
+      if (document.querySelector('.search .progress.over') === null) requestAnimationFrame(look);
+      else resolve(seen);
+    };
+    document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));
+    requestAnimationFrame(look);
+  });
+}
+
+/** @param {number} port */
+async function measureWindow(port) {
+  const [app, browser] = await Promise.all([serveApp(`${host}:${port}`), launchBrowser()]);
+  try {
+    const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: 'en-US' });
+    await page.goto(app.url);
+    await page.getByRole('button', { name: /^Search/ }).first().click();
+    const rows = [['in the window', 'hits', 'first after ms', 'frames', 'longest ms', 'over 50 ms']];
+    for (const [pace = '', filter = ''] of [['Gentle', 'value db-7'], ['Quick', 'value db-7'], ['Quick', 'value host']]) {
+      await page.getByRole('radio', { name: pace }).click();
+      await page.getByRole('combobox', { name: 'Filter' }).fill(`below ${PART} ${filter}`);
+      await delay(4_000);
+      const { firstMs, frames } = /** @type {{ firstMs: number, frames: number[] }} */ (await page.evaluate(framesOfSearch));
+      const hits = await page.locator('.search header h2').innerText();
+      rows.push([`${pace}: ${filter}`, hits, ...[firstMs, frames.length, Math.max(...frames), frames.filter((ms) => Math.round(ms) > 50).length].map((figure) => figure.toFixed(0))]);
+    }
+    printTable(rows);
+  } finally {
+    await browser.close();
+    await app.stop();
+  }
+}
+
+try {
+  const server = await startServer({ name: 'bench-search', options: ['-Xmx3g', '-XX:TieredStopAtLevel=4'], config: { snapCount: '10000000' } });
+  await plant(server.port);
+  if (values.only !== 'window') await measureCommands(server.port);
+  await measureWindow(server.port);
+  await server.kill();
+} finally {
+  cleanUp();
+}

@@ -1,0 +1,37 @@
+/** Paths by a few of their letters, as editors find files. */
+
+import { decodedName } from '../../model/zpath.ts';
+
+function hasInOrder(text: string, letters: string): boolean {
+  let at = -1;
+  for (const letter of letters) {
+    at = text.indexOf(letter, at + 1);
+    if (at < 0) return false;
+  }
+  return true;
+}
+
+/** Lower is better; -1 where it does not fit. */
+function rankOf(path: string, word: string): number {
+  if (!hasInOrder(path, word)) return -1;
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  return [path.endsWith(`/${word}`), name.startsWith(word), name.includes(word), path.includes(word), hasInOrder(name, word), true].indexOf(true);
+}
+
+/**
+ * The paths that have the letters of each typed word in their order, the best first.
+ *
+ * @param paths of equally good ones the earlier wins; one may come twice
+ */
+export function fuzzyPaths(paths: Iterable<string>, typed: string, most: number): string[] {
+  const words = typed.toLowerCase().split(/\s+/).filter((word) => word !== '');
+  const byRank: Set<string>[] = [];
+  for (const path of paths) {
+    const text = (decodedName(path) ?? path).toLowerCase();
+    const ranks = words.map((word) => rankOf(text, word));
+    if (ranks.includes(-1)) continue;
+    const alike = (byRank[ranks.reduce((sum, rank) => sum + rank, 0)] ??= new Set());
+    if (alike.size < most) alike.add(path);
+  }
+  return byRank.flatMap((alike) => [...alike]).slice(0, most);
+}

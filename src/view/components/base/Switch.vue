@@ -1,0 +1,41 @@
+<script setup lang="ts" generic="Value extends string">
+/** One of two or three ways, side by side in a bar of tools; its label is only spoken. */
+import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
+
+defineProps<{ label: string; options: readonly { readonly value: Value; readonly label: string; readonly title?: string }[] }>();
+const model = defineModel<Value>({ required: true });
+</script>
+
+<template>
+  <RadioGroupRoot v-model="model" class="switch" orientation="horizontal" :aria-label="label">
+    <RadioGroupItem v-for="option in options" :key="option.value" class="side" :value="option.value" :title="option.title">{{ option.label }}</RadioGroupItem>
+  </RadioGroupRoot>
+</template>
+
+<style scoped>
+.switch {
+  display: flex;
+  flex: none;
+  width: fit-content;
+  height: var(--control-small);
+  overflow: hidden;
+  border: 1px solid var(--line-field);
+  border-radius: var(--radius-m);
+  background: var(--bg-field);
+}
+
+.side {
+  padding: 0 var(--s-2);
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+  line-height: 22px;
+  white-space: nowrap;
+  outline-offset: -2px;
+}
+
+.side[data-state='checked'] {
+  background: var(--accent-soft);
+  color: var(--text);
+  font-weight: var(--weight-medium);
+}
+</style>

@@ -1,0 +1,93 @@
+<script setup lang="ts" generic="Node extends Changing">
+/**
+ * The frame of a change to many: what is to change stands in the slot, below it every difference. Must hold: nothing is written
+ * that is not shown; what somebody else changed meanwhile is shown anew first; on production the connection's name is typed.
+ */
+import { computed, ref, shallowRef } from 'vue';
+import { isTyped, visible } from '../../../model/visible-text.ts';
+import { NONE_CHOSEN, toggled, type ChosenRows } from '../../base/chosen-rows.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { MANY_NODES_MAX, type ManyState, type ManyWritten } from '../../stores/many.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import Button from '../base/Button.vue';
+import Checkbox from '../base/Checkbox.vue';
+import Dialog from '../base/Dialog.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import TextField from '../base/TextField.vue';
+import { useUndoAction } from '../history/use-undo-action.ts';
+import { useNodeAccess } from '../node/use-node-access.ts';
+import FindingRow from '../view/FindingRow.vue';
+import { isChanging, type Changing, type Staying } from './preview-rows.ts';
+import PreviewList from './PreviewList.vue';
+
+const { connectionId, state, nodes, write, blocked = false } = defineProps<{
+  connectionId: string;
+  of: 'values' | 'acls';
+  /** How many nodes were chosen. */
+  chosen: number;
+  state: ManyState;
+  nodes: readonly (Node | Staying)[];
+  write: (nodes: readonly Node[]) => Promise<ManyWritten | null>;
+  blocked?: boolean | undefined;
+}>();
+const emit = defineEmits<{ close: [] }>();
+const { t, count } = useText();
+const toasts = useToastsStore();
+const undoAction = useUndoAction();
+const access = useNodeAccess(() => connectionId, () => '/');
+const open = computed({ get: () => true, set: (next) => next || emit('close') });
+const leftOut = shallowRef<ChosenRows>(NONE_CHOSEN);
+const revealed = ref<boolean>(false);
+const typed = ref<string>('');
+
+const ordered = computed(() => {
+  const late = new Set(state.late);
+  const rank = (node: Node | Staying): number => (late.has(node.path) ? 0 : isChanging(node) ? 1 : 2);
+  return nodes.toSorted((a, b) => rank(a) - rank(b));
+});
+const taken = computed(() => nodes.filter((node): node is Node => isChanging(node) && !leftOut.value.names.has(node.path)));
+const may = computed(() =>
+  !blocked && state.busy === null && access.value.canWrite && taken.value.length > 0 && (!access.value.production || isTyped(typed.value, access.value.connectionName)));
+
+async function apply(): Promise<void> {
+  const outcome = await write(taken.value);
+  if (outcome !== null && outcome.written > 0) toasts.say(count('many.done', outcome.written), 'success', undoAction(connectionId, outcome.path), connectionId);
+  if (outcome?.whole === true) emit('close');
+}
+</script>
+
+<template>
+  <Dialog v-model:open="open" persistent :width="900" :title="count(`many.${of}.title`, chosen, { name: access.connectionName })" :description="t(`many.${of}.text`)">
+    <p v-if="chosen > MANY_NODES_MAX" role="alert">{{ count('many.tooMany', MANY_NODES_MAX) }}</p>
+    <div v-else class="many">
+      <slot />
+      <div v-if="state.late.length > 0" role="alert"><ul><FindingRow tone="risky" :title="count('many.late', state.late.length)" :text="t('many.lateText')" /></ul></div>
+      <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('many.failed')" />
+      <ErrorNote v-else-if="state.refused[0]" :failure="state.refused[0]" :title="count('many.refused', state.refused.length)" />
+      <div class="sum">
+        <p role="status">{{ state.busy === 'reading' ? t('common.loading') : count('many.sum', nodes.length, { taken: taken.length }) }}</p>
+        <Checkbox v-if="of === 'values'" v-model="revealed" :label="t('many.reveal')" />
+      </div>
+      <PreviewList :nodes="ordered" :left-out="leftOut.names" :late="state.late" :revealed="revealed || of === 'acls'" @toggle="leftOut = toggled(leftOut, $event)" />
+      <TextField v-if="access.production" v-model="typed" mono :label="t('many.typeName', { name: visible(access.connectionName) })" @keydown.enter="may && apply()" />
+    </div>
+    <template #footer>
+      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
+      <Button variant="primary" :disabled="!may" :busy="state.busy === 'writing'" @click="apply">{{ count('many.apply', taken.length) }}</Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+.many {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--s-3);
+}
+
+.sum {
+  display: flex;
+  justify-content: space-between;
+  color: var(--text-muted);
+}
+</style>

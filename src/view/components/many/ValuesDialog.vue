@@ -1,0 +1,68 @@
+<script setup lang="ts">
+/** One edit for the values of many nodes: replace a text, set a property, set a field of JSON. */
+import { computed, reactive, ref } from 'vue';
+import { replacing, replacingMatches, settingField, settingProperty } from '../../editor/value/value-edits.ts';
+import { useText } from '../../i18n/use-text.ts';
+import type { Sought } from '../../stores/dialogs.ts';
+import { useMany } from '../../stores/many.ts';
+import Checkbox from '../base/Checkbox.vue';
+import Switch from '../base/Switch.vue';
+import TextField from '../base/TextField.vue';
+import { useNodeAccess } from '../node/use-node-access.ts';
+import ManyDialog from './ManyDialog.vue';
+import { valuePreview } from './preview-rows.ts';
+
+const WAYS = ['replace', 'property', 'field'] as const;
+
+const { connectionId, paths, sought = undefined } = defineProps<{ connectionId: string; paths: readonly string[]; sought?: Sought | undefined }>();
+const emit = defineEmits<{ close: [] }>();
+const { t } = useText();
+const access = useNodeAccess(() => connectionId, () => '/');
+const { state, writeValues } = useMany(connectionId, paths, 'value');
+const way = ref<(typeof WAYS)[number]>('replace');
+/** What was searched for is replaced by itself until somebody says otherwise: an empty field would cut it out. */
+const forms = reactive({
+  replace: { what: sought?.text ?? '', value: sought?.expression === true ? '$&' : sought?.text ?? '', option: sought?.expression ?? false },
+  property: { what: '', value: '', option: false },
+  field: { what: '', value: '', option: false },
+});
+const form = computed(() => forms[way.value]);
+
+const edit = computed(() => {
+  const { what, value, option } = form.value;
+  if (what === '') return null;
+  if (way.value === 'replace') return (option ? replacingMatches : replacing)(what, value);
+  return (way.value === 'field' ? settingField : settingProperty)(what.trim(), value, option);
+});
+const problem = computed(() =>
+  (edit.value === null && form.value.what !== '' ? t(way.value === 'field' ? 'many.noPath' : 'many.noExpression') : undefined));
+const nodes = computed(() => state.nodes.map((node) => valuePreview(node, edit.value, access.value.dataBytesMax)));
+</script>
+
+<template>
+  <ManyDialog of="values" :connection-id="connectionId" :chosen="paths.length" :state="state" :nodes="nodes" :write="writeValues" @close="emit('close')">
+    <div class="way">
+      <Switch v-model="way" :label="t('many.way')" :options="WAYS.map((value) => ({ value, label: t(`many.${value}.name`) }))" />
+      <Checkbox v-model="form.option" :label="t(`many.${way}.option`)" />
+    </div>
+    <div class="fields">
+      <TextField v-model="form.what" mono :label="t(`many.${way}.what`)" :problem="problem" />
+      <TextField v-model="form.value" mono :label="t(`many.${way}.value`)" />
+    </div>
+  </ManyDialog>
+</template>
+
+<style scoped>
+.way {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+}
+
+.fields {
+  display: grid;
+  grid-template-columns: 1fr 1fr;
+  gap: var(--s-3);
+  align-items: start;
+}
+</style>

@@ -1,0 +1,121 @@
+<script setup lang="ts">
+/** The quota of one node: soft and hard limits on the nodes and bytes of its subtree, beside what is used. */
+import { computed, reactive, ref, shallowRef, watch } from 'vue';
+import type { QuotaLimits } from '../../../contract/quotas.ts';
+import type { Failure } from '../../../contract/shapes.ts';
+import { COUNTS, readAmount, SIZES } from '../../../filter/amounts.ts';
+import { isTyped, visible } from '../../../model/visible-text.ts';
+import { nodeName } from '../../../model/zpath.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { failureOf } from '../../stores/backend.ts';
+import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useQuotas } from '../../stores/quotas.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import Button from '../base/Button.vue';
+import Dialog from '../base/Dialog.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import TextField from '../base/TextField.vue';
+import { useNodeAccess } from '../node/use-node-access.ts';
+import FindingRow from '../view/FindingRow.vue';
+
+const FIELDS = { count: 'count', countHardLimit: 'count', bytes: 'bytes', byteHardLimit: 'bytes' } as const;
+type Key = keyof QuotaLimits;
+const KEYS = Object.keys(FIELDS) as Key[];
+const each = <T,>(of: (key: Key) => T): Record<Key, T> => Object.fromEntries(KEYS.map((key) => [key, of(key)])) as Record<Key, T>;
+
+const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
+const emit = defineEmits<{ close: [] }>();
+const { t, count } = useText();
+const { bytes } = useFormat();
+const dialogs = useDialogsStore();
+const toasts = useToastsStore();
+const access = useNodeAccess(() => connectionId, () => path);
+const { state, reachable, write } = useQuotas(connectionId, () => path);
+const open = computed({ get: () => true, set: (next) => next || emit('close') });
+const typed = reactive(each(() => ''));
+const name = ref<string>('');
+const busy = ref<boolean>(false);
+const failure = shallowRef<Failure | null>(null);
+
+const own = computed(() => state.quotas?.find((quota) => quota.path === path));
+const other = computed(() => (own.value === undefined ? state.quotas?.[0] : undefined));
+watch(() => own.value?.mzxid, () => Object.assign(typed, each((key) => String(own.value?.limits[key] ?? ''))));
+
+/** NaN for what is no limit. */
+const limits = computed(() => each((key) => {
+  if (typed[key].trim() === '') return null;
+  const amount = Math.round(readAmount(typed[key], FIELDS[key] === 'bytes' ? SIZES : COUNTS) ?? NaN);
+  return Number.isSafeInteger(amount) && amount >= 0 ? amount : NaN;
+}));
+const allowed = computed(() => access.value.canWrite && !busy.value && (!access.value.production || isTyped(name.value, nodeName(path))));
+const may = computed(() => allowed.value && !KEYS.some((key) => Number.isNaN(limits.value[key])) && KEYS.some((key) => limits.value[key] !== (own.value?.limits[key] ?? null)));
+
+async function save(next: QuotaLimits): Promise<void> {
+  [busy.value, failure.value] = [true, null];
+  try {
+    await write(next, own.value);
+    toasts.say(t(KEYS.every((key) => next[key] === null) ? 'quota.removed' : 'quota.saved', { path }), 'success', undefined, connectionId);
+    emit('close');
+  } catch (thrown) {
+    failure.value = failureOf(thrown);
+  } finally {
+    busy.value = false;
+  }
+}
+</script>
+
+<template>
+  <Dialog v-model:open="open" :width="520" :title="t('quota.title', { path })" :description="t('quota.text')">
+    <p v-if="!reachable">{{ t('quota.chroot') }}</p>
+    <ErrorNote v-else-if="state.failure" :failure="state.failure" :title="t('quota.notRead')" />
+    <ul v-else-if="other">
+      <FindingRow tone="note" :title="t('quota.other', { path: other.path })" :text="t('quota.otherText')" :repair="t('quota.show')" @repair="dialogs.open({ kind: 'quota', connectionId, path: other.path })" />
+    </ul>
+    <div v-else class="form" @keydown.enter="may && save(limits)">
+      <p v-if="own?.used.count != null" class="wide">{{ count('quota.used', own.used.count, { size: bytes(own.used.bytes ?? 0) }) }}</p>
+      <TextField
+        v-for="key in KEYS"
+        :key="key"
+        v-model="typed[key]"
+        :label="t(`quota.limits.${key}`)"
+        :placeholder="t('quota.noLimit')"
+        :disabled="access.readOnly"
+        :problem="Number.isNaN(limits[key]) ? t(`quota.bad.${FIELDS[key]}`) : undefined"
+        :hint="(limits[key] ?? Infinity) < (own?.used[FIELDS[key]] ?? 0) ? t('quota.exceeded') : undefined"
+      />
+      <p class="wide muted">{{ access.whyReadOnly || t('quota.effect') }}</p>
+      <div v-if="access.production && !access.readOnly" class="wide">
+        <TextField v-model="name" mono :label="t('transfer.preview.typeName', { name: visible(nodeName(path)), connection: access.connectionName })" />
+      </div>
+      <ErrorNote v-if="failure" class="wide" :failure="failure" :title="t('quota.failed')" />
+    </div>
+    <template #footer>
+      <Button v-if="own" class="remove" :disabled="!allowed" @click="save(each(() => null))">{{ t('quota.remove') }}</Button>
+      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
+      <Button variant="primary" :disabled="!may" :busy="busy" @click="save(limits)">{{ t('common.save') }}</Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+.form {
+  display: grid;
+  grid-template-columns: 1fr 1fr;
+  gap: var(--s-3);
+  align-items: start;
+}
+
+.wide {
+  grid-column: 1 / -1;
+}
+
+.muted {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+.remove {
+  margin-inline-end: auto;
+}
+</style>

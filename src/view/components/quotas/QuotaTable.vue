@@ -1,0 +1,72 @@
+<script setup lang="ts">
+/** The quotas that concern a subtree, each with its use; a row opens it to be edited. */
+import { computed } from 'vue';
+import type { Quota } from '../../../contract/quotas.ts';
+import { mayHaveQuota } from '../../../model/quota-nodes.ts';
+import { visible } from '../../../model/visible-text.ts';
+import { isWithin } from '../../../model/zpath.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useQuotas } from '../../stores/quotas.ts';
+import ErrorNote from '../base/ErrorNote.vue';
+import DataTable from '../view/DataTable.vue';
+import ShareBar from '../view/ShareBar.vue';
+import type { Column } from '../view/table-rows.ts';
+import { QUOTA_MEASURES, useOf, type QuotaMeasure } from './quota-use.ts';
+
+const { connectionId, path, selected } = defineProps<{ connectionId: string; path: string; selected: string | null }>();
+const { t } = useText();
+const { bytes, number } = useFormat();
+const dialogs = useDialogsStore();
+const { state, reachable } = useQuotas(connectionId, () => '/');
+const rows = computed(() => state.quotas?.filter((quota) => isWithin(quota.path, path) || isWithin(path, quota.path)) ?? []);
+const subject = computed(() => (selected !== null && isWithin(selected, path) ? selected : path));
+const columns = computed<Column<Quota>[]>(() => [
+  { key: 'path', label: t('common.path'), width: 'minmax(110px, 1fr)', mono: true, text: (quota) => visible(quota.path) },
+  ...QUOTA_MEASURES.map((key) => ({ key, label: t(`quota.${key}`), width: 'minmax(0, 240px)', numeric: true })),
+]);
+
+function useInWords(quota: Quota, measure: QuotaMeasure): string {
+  const { used, limit, hard } = useOf(quota, measure);
+  const format = (amount: number | null): string => (amount === null ? t('common.unknown') : (measure === 'bytes' ? bytes : number)(amount));
+  return limit === null ? format(used) : t(hard ? 'quota.ofHard' : 'quota.ofSoft', { used: format(used), limit: format(limit) });
+}
+
+const edit = (at: string | null): void => void (at !== null && dialogs.open({ kind: 'quota', connectionId, path: at }));
+</script>
+
+<template>
+  <div v-if="reachable">
+    <div class="head">
+      <h3>{{ t('quota.all') }}</h3>
+      <button v-if="mayHaveQuota(subject)" type="button" class="link truncate" @click="edit(subject)">{{ t('quota.edit', { path: subject }) }}</button>
+    </div>
+    <ErrorNote v-if="state.failure" compact :failure="state.failure" :title="t('quota.notRead')" />
+    <DataTable v-else-if="rows.length > 0" :selected="null" :label="t('quota.all')" :columns="columns" :rows="rows" :key-of="(quota: Quota) => quota.path" @update:selected="edit">
+      <template v-for="measure in QUOTA_MEASURES" :key="measure" #[measure]="{ row }">
+        {{ useInWords(row, measure) }} <ShareBar v-if="useOf(row, measure).limit !== null" v-bind="useOf(row, measure).bar" />
+      </template>
+    </DataTable>
+    <p v-else-if="state.quotas">{{ t('quota.none') }}</p>
+    <p v-if="state.more">{{ t('quota.more') }}</p>
+  </div>
+</template>
+
+<style scoped>
+.head {
+  display: flex;
+  justify-content: space-between;
+  line-height: var(--row-roomy);
+}
+
+h3 {
+  font-size: var(--text-sm);
+  font-weight: var(--weight-strong);
+}
+
+h3,
+p {
+  color: var(--text-muted);
+}
+</style>

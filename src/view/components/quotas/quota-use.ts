@@ -1,0 +1,15 @@
+/** How much of a quota is used. */
+
+import type { Quota } from '../../../contract/quotas.ts';
+
+export const QUOTA_MEASURES = ['count', 'bytes'] as const;
+export type QuotaMeasure = (typeof QUOTA_MEASURES)[number];
+export const HARD_LIMITS = { count: 'countHardLimit', bytes: 'byteHardLimit' } as const;
+
+/** Where there is a hard limit, servers do not look at the soft one (ZooKeeperServer.checkQuota). */
+export function useOf({ limits, used }: Quota, measure: QuotaMeasure) {
+  const hard = limits[HARD_LIMITS[measure]];
+  const limit = hard ?? limits[measure];
+  const share = limit === null ? 0 : (used[measure] ?? 0) / limit;
+  return { used: used[measure], limit, hard: hard !== null, bar: { share, tone: share >= 1 ? 'wrong' as const : share > 0.8 ? 'risky' as const : null } };
+}

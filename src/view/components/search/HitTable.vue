@@ -1,0 +1,192 @@
+<script setup lang="ts">
+/** What was found: sorted by its heads, under its parents if wished. A click opens a node; on its box, or with a key held, it chooses. */
+import { ArrowDown, ArrowUp, ChevronDown, ChevronRight, Zap } from '@lucide/vue';
+import { computed, ref, shallowRef } from 'vue';
+import type { Hit } from '../../../contract/search.ts';
+import { visible } from '../../../model/visible-text.ts';
+import { nodeName } from '../../../model/zpath.ts';
+import { NONE_CHOSEN, ranged, toggled, type ChosenRows } from '../../base/chosen-rows.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useAppStore } from '../../stores/app.ts';
+import RowList from '../base/RowList.vue';
+import ChoiceBox from '../view/ChoiceBox.vue';
+import { toShow } from '../view/marked-text.ts';
+import MarkedText from '../view/MarkedText.vue';
+import { nextOrder, type Order } from '../view/table-rows.ts';
+import { byParent, HIT_COLUMNS, sortedHits, type HitRow } from './hit-rows.ts';
+
+const ROW_PX = 30;
+
+const { hits, grouped } = defineProps<{ hits: readonly Hit[]; grouped: boolean; excerpts: boolean }>();
+const chosen = defineModel<ChosenRows>('chosen', { required: true });
+const emit = defineEmits<{ open: [path: string] }>();
+const { t } = useText();
+const { bytes, number, shortTime } = useFormat();
+const app = useAppStore();
+const order = ref<Order>({ key: 'path', reversed: false });
+const closed = shallowRef<ChosenRows>(NONE_CHOSEN);
+const active = ref<number>(-1);
+const rows = computed(() => (grouped ? byParent(sortedHits(hits, order.value), closed.value.names) : sortedHits(hits, order.value)));
+
+const hitsOf = (row: HitRow): readonly Hit[] => ('rows' in row ? row.rows : [row]);
+function stateOf(some: readonly Hit[]): 'all' | 'some' | 'none' {
+  const { names } = chosen.value;
+  if (names.size === 0 || !some.some(({ path }) => names.has(path))) return 'none';
+  return some.every(({ path }) => names.has(path)) ? 'all' : 'some';
+}
+
+function toggle(some: readonly Hit[]): void {
+  const names = new Set(chosen.value.names);
+  const step = stateOf(some) === 'all' ? 'delete' : 'add';
+  for (const { path } of some) names[step](path);
+  chosen.value = { names, anchor: some[0]?.path ?? null };
+}
+
+function act(row: HitRow, { shiftKey, ctrlKey, metaKey }: MouseEvent | KeyboardEvent): void {
+  if (ctrlKey || metaKey) toggle(hitsOf(row));
+  else if ('rows' in row) closed.value = toggled(closed.value, row.name);
+  else if (shiftKey) chosen.value = ranged(chosen.value, rows.value.flatMap((each) => ('rows' in each ? [] : each.path)), undefined, row.path);
+  else emit('open', row.path);
+}
+
+function onKey(event: KeyboardEvent): void {
+  const row = rows.value[active.value];
+  if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'a') toggle(hits);
+  else if (event.key === 'Escape') chosen.value = NONE_CHOSEN;
+  else if (event.key === ' ' && row !== undefined) toggle(hitsOf(row));
+  else if (event.key === 'Enter' && row !== undefined) act(row, event);
+  else return;
+  event.preventDefault();
+}
+</script>
+
+<template>
+  <div class="hits" :class="{ excerpts }">
+    <div class="line head">
+      <button type="button" class="choose" role="checkbox" :aria-checked="stateOf(hits) === 'some' ? 'mixed' : stateOf(hits) === 'all'" :aria-label="t('common.chooseAll')" @click="toggle(hits)">
+        <ChoiceBox :state="stateOf(hits)" />
+      </button>
+      <template v-for="key in HIT_COLUMNS" :key="key">
+        <button type="button" class="sorter" :class="{ numeric: key !== 'path' }" :aria-pressed="order.key === key" @click="order = nextOrder(order, key)">
+          {{ t(`search.columns.${key}`) }}<component :is="order.reversed ? ArrowUp : ArrowDown" v-if="order.key === key" :size="12" aria-hidden="true" />
+        </button>
+        <span v-if="key === 'path' && excerpts">{{ t('search.columns.found') }}</span>
+      </template>
+    </div>
+    <RowList
+      v-slot="{ item }"
+      class="list"
+      role="listbox"
+      aria-multiselectable="true"
+      :label="t('search.results')"
+      :count="rows.length"
+      :row-px="ROW_PX"
+      :item-of="(at: number) => rows[at] as HitRow"
+      :active="active"
+      :attributes="(row: HitRow) => ({ 'aria-checked': stateOf(hitsOf(row)) === 'all' })"
+      @activate="active = $event"
+      @click="(row: HitRow, _at: number, event: MouseEvent) => act(row, event)"
+      @keydown="onKey"
+    >
+      <span class="line">
+        <span class="choose" @click.stop="$event.shiftKey ? act(item, $event) : toggle(hitsOf(item))"><ChoiceBox :state="stateOf(hitsOf(item))" /></span>
+        <span v-if="'rows' in item" class="group">
+          <component :is="closed.names.has(item.name) ? ChevronRight : ChevronDown" :size="14" aria-hidden="true" />
+          <span class="mono truncate">{{ visible(item.name) }}</span><span class="numeric">{{ number(item.rows.length) }}</span>
+        </span>
+        <template v-else>
+          <span class="name" :class="{ within: grouped }" :title="visible(item.path)">
+            <span class="mono truncate">{{ visible((grouped && nodeName(item.path)) || item.path) }}</span>
+            <Zap v-if="item.stat?.ephemeralOwner" :size="12" role="img" :aria-label="t('tree.marks.ephemeral')" />
+          </span>
+          <MarkedText v-if="item.excerpt" tone="found" :text="toShow(item.path, item.excerpt, false)" />
+          <span v-else-if="excerpts" />
+          <template v-if="item.stat">
+            <span class="numeric">{{ item.stat.dataLength ? bytes(item.stat.dataLength) : '' }}</span>
+            <span class="numeric">{{ item.stat.numChildren ? number(item.stat.numChildren) : '' }}</span>
+            <span class="numeric">{{ item.stat.mtime ? shortTime(Number(item.stat.mtime), app.nowMs) : '' }}</span>
+            <span class="numeric">{{ number(item.stat.version) }}</span>
+          </template>
+        </template>
+      </span>
+    </RowList>
+  </div>
+</template>
+
+<style scoped>
+.hits {
+  --texts: minmax(110px, 1fr);
+
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  min-height: 0;
+  padding: 0 var(--s-4);
+}
+
+.excerpts {
+  --texts: minmax(110px, 2fr) minmax(0, 3fr);
+}
+
+.list {
+  flex: 1;
+  scrollbar-gutter: stable;
+}
+
+.list:focus-visible :deep(.active) {
+  background: var(--bg-selected);
+}
+
+.line {
+  display: grid;
+  grid-template-columns: 24px var(--texts) 60px 68px 100px 60px;
+  gap: var(--s-2);
+  align-items: center;
+  height: 100%;
+  margin: 0 var(--s-2);
+  border-bottom: 1px solid var(--line);
+  white-space: nowrap;
+}
+
+.head {
+  flex: none;
+  height: var(--row-roomy);
+  overflow: hidden;
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+  font-weight: var(--weight-medium);
+  scrollbar-gutter: stable;
+}
+
+.choose,
+.sorter,
+.name,
+.group {
+  display: flex;
+  align-items: center;
+  gap: var(--s-1);
+  height: 100%;
+  outline-offset: -2px;
+}
+
+.group {
+  grid-column: 2 / -1;
+  font-weight: var(--weight-medium);
+}
+
+.group .numeric {
+  margin-inline-start: var(--s-2);
+  font-weight: normal;
+}
+
+.within {
+  padding-inline-start: 18px;
+}
+
+.numeric {
+  justify-content: end;
+  color: var(--text-muted);
+  text-align: end;
+}
+</style>

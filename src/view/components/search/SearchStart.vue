@@ -1,0 +1,74 @@
+<script setup lang="ts">
+/** Before a search: filters of lately, those that are often asked, and the words. They fill the field, and do not run. */
+import { computed } from 'vue';
+import { WORDS, type Word } from '../../../filter/filter.ts';
+import { useText } from '../../i18n/use-text.ts';
+import FilterText from './FilterText.vue';
+
+const OFTEN = {
+  large: 'size > 512 kB', open: 'acl world can write', wide: 'children > 10000', fresh: 'changed within 10 min',
+  left: 'children 0 size 0 age > 30 d', field: 'value $..port = 5432',
+} as const;
+
+const { lately } = defineProps<{ lately: readonly string[] }>();
+const emit = defineEmits<{ fill: [filter: string] }>();
+const { t } = useText();
+const columns = computed(() => [
+  [
+    { title: t('search.lately'), rows: lately.map((filter) => ({ filter, meaning: '' })) },
+    { title: t('search.oftenAsked'), rows: (Object.keys(OFTEN) as (keyof typeof OFTEN)[]).map((key) => ({ filter: OFTEN[key], meaning: t(`search.often.${key}`) })) },
+  ].filter(({ rows }) => rows.length > 0),
+  [{ title: t('search.allWords'), rows: (Object.keys(WORDS) as Word[]).map((word) => ({ filter: WORDS[word], meaning: t(`search.words.${word}`) })) }],
+]);
+</script>
+
+<template>
+  <div class="start">
+    <div v-for="(lists, at) in columns" :key="at">
+      <template v-for="list in lists" :key="list.title">
+        <h2>{{ list.title }}</h2>
+        <button v-for="{ filter, meaning } in list.rows" :key="filter" type="button" @click="emit('fill', filter)">
+          <FilterText class="truncate" :text="filter" /><span class="meaning truncate">{{ meaning }}</span>
+        </button>
+      </template>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.start {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(400px, 100%), 1fr));
+  gap: 0 var(--s-8);
+  max-width: 1160px;
+  padding: 0 var(--s-6) var(--s-6);
+  overflow: auto;
+}
+
+h2 {
+  margin-top: var(--s-5);
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+  font-weight: var(--weight-strong);
+  line-height: var(--row-roomy);
+}
+
+button {
+  display: flex;
+  align-items: center;
+  gap: var(--s-3);
+  width: 100%;
+  height: var(--row-list);
+  border-bottom: 1px solid var(--line);
+}
+
+button:hover {
+  background: var(--bg-hover);
+}
+
+.meaning {
+  flex: 1;
+  color: var(--text-muted);
+  text-align: end;
+}
+</style>

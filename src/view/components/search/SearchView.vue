@@ -1,0 +1,188 @@
+<script setup lang="ts">
+/** Search: the filter, what it will cost, the hits as they come, and what can be done to those that are chosen. */
+import { Download, SearchX } from '@lucide/vue';
+import { computed, onActivated, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import type { Hit } from '../../../contract/search.ts';
+import { conditionsOf, readsValues } from '../../../filter/filter.ts';
+import { rootOf } from '../../../filter/matcher.ts';
+import { parseFilter } from '../../../filter/parse-filter.ts';
+import { asToken } from '../../../filter/tokens.ts';
+import { visible } from '../../../model/visible-text.ts';
+import { NONE_CHOSEN, type ChosenRows } from '../../base/chosen-rows.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useHistoryStore } from '../../stores/history.ts';
+import { useSearchStore } from '../../stores/search.ts';
+import { useTreeStore } from '../../stores/tree.ts';
+import { useWorkbenchStore } from '../../stores/workbench.ts';
+import Button from '../base/Button.vue';
+import EmptyState from '../base/EmptyState.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import Menu from '../base/Menu.vue';
+import Switch from '../base/Switch.vue';
+import { saveAsFile } from '../node/files.ts';
+import { useManyCommands } from '../node/use-many-commands.ts';
+import { useNodeAccess } from '../node/use-node-access.ts';
+import ChosenBar from '../view/ChosenBar.vue';
+import FindingRow from '../view/FindingRow.vue';
+import { toShow } from '../view/marked-text.ts';
+import ShareBar from '../view/ShareBar.vue';
+import { hitsAsCsv } from './hit-rows.ts';
+import HitTable from './HitTable.vue';
+import SearchCost from './SearchCost.vue';
+import SearchField from './SearchField.vue';
+import SearchStart from './SearchStart.vue';
+import UnreadableNodes from './UnreadableNodes.vue';
+import { walkText } from './walk-text.ts';
+import WalkTools from './WalkTools.vue';
+
+const { connectionId } = defineProps<{ connectionId: string }>();
+const { t, count } = useText();
+const store = useSearchStore();
+const workbench = useWorkbenchStore();
+const history = useHistoryStore();
+const tree = useTreeStore();
+const access = useNodeAccess(() => connectionId, () => '/');
+const manyCommands = useManyCommands();
+const { search } = store.of(connectionId);
+const { walk } = search;
+const { state } = walk;
+const field = useTemplateRef<{ focus: () => void }>('field');
+const layout = ref<'parents' | 'list'>('parents');
+const chosen = shallowRef<ChosenRows>(NONE_CHOSEN);
+/** This app has written since the search began. */
+const outdated = ref<boolean>(false);
+
+const reading = computed(() => parseFilter(search.typed));
+/** Of the last filter that could be read. */
+const cost = computed<{ root: string; values: boolean }>((before) => {
+  const { filter } = reading.value;
+  return filter === null ? before ?? { root: '/', values: false } : { root: rootOf(filter), values: readsValues(filter) };
+});
+const ran = computed(() => parseFilter(search.ran).filter);
+const sought = computed(() => (ran.value === null ? [] : conditionsOf(ran.value, true)).flatMap((each) => (each.on === 'value' ? each.pattern : []))[0]);
+/** Who typed a bare word and found no name may have meant values. */
+const inValues = computed(() => (ran.value?.on === 'name' && ran.value.pattern.how === 'contains' ? `value ${asToken(ran.value.pattern.text)}` : null));
+const forChosen = computed(() => manyCommands(connectionId, [...chosen.value.names].sort(), access.value.readOnly, sought.value && { text: sought.value.text, expression: sought.value.how === 'expression' }));
+const layouts = computed(() => (['parents', 'list'] as const).map((value) => ({ value, label: t(`search.${value}`) })));
+
+const found = ({ path, excerpt }: Hit): string => (excerpt === null ? '' : Object.values(toShow(path, excerpt, false)).join(''));
+const save = (name: string, text: string): void => saveAsFile(name, new TextEncoder().encode(text));
+const files = computed(() => [
+  { id: 'csv', label: t('search.asCsv'), run: () => save('search.csv', hitsAsCsv(search.hits, found)) },
+  { id: 'paths', label: t('search.asPaths'), run: () => save('search.txt', search.hits.map(({ path }) => `${visible(path)}\n`).join('')) },
+]);
+
+function start(typed = search.typed): void {
+  search.typed = typed;
+  [chosen.value, outdated.value] = [NONE_CHOSEN, false];
+  if (typed.trim() === '') walk.stop('idle');
+  else if (reading.value.filter !== null) void store.run(connectionId, cost.value.root);
+}
+
+function fill(filter: string): void {
+  search.typed = filter;
+  field.value?.focus();
+}
+
+/** On production the cost is seen first. */
+function arrive(): void {
+  if (search.wish === 'run' && !access.value.production) start();
+  search.wish = null;
+  field.value?.focus();
+}
+onMounted(arrive);
+onActivated(arrive);
+watch(() => search.wish, (wish) => wish === null || arrive(), { flush: 'post' });
+watch(() => history.newest, (operation) => {
+  if (operation?.profileId === workbench.desk(connectionId)?.profileId) outdated.value = true;
+});
+</script>
+
+<template>
+  <section class="search" :aria-label="t('view.search.name')">
+    <div class="top">
+      <SearchField ref="field" v-model="search.typed" :connection-id="connectionId" :problem="reading.problem" @start="start()">
+        <WalkTools v-if="access.can.servers || walk.isUnderWay" :walk="walk" />
+      </SearchField>
+      <SearchCost v-if="state.phase === 'idle' || search.typed.trim() !== search.ran" v-bind="cost" :walk="walk" :live="access.can.servers" />
+      <template v-if="state.phase !== 'idle'">
+        <ShareBar class="progress" :class="{ over: !walk.isUnderWay }" tone="accent" :share="state.total ? state.counts.nodes / state.total : 0" />
+        <header v-if="!state.failure || state.counts.nodes > 0">
+          <h2 class="numeric">{{ count('search.found', state.counts.found) }}</h2>
+          <p class="numeric truncate" :role="walk.isUnderWay ? undefined : 'status'">{{ walkText(state) }}</p>
+          <template v-if="search.hits.length > 0">
+            <Switch v-model="layout" :label="t('search.layout')" :options="layouts" />
+            <Menu :items="files" align="end"><Button size="small" :icon="Download">{{ t('search.save') }}</Button></Menu>
+          </template>
+        </header>
+        <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('search.failed')"><Button size="small" @click="start()">{{ t('common.retry') }}</Button></ErrorNote>
+        <ul v-if="outdated && search.hits.length > 0">
+          <FindingRow tone="note" :title="t('search.outdated')" :text="t('search.outdatedText')" :repair="t('search.again')" @repair="start(search.ran)" />
+        </ul>
+      </template>
+    </div>
+    <SearchStart v-if="state.phase === 'idle'" :lately="workbench.desk(connectionId)?.searches ?? []" @fill="fill" />
+    <template v-else>
+      <HitTable v-if="search.hits.length > 0" v-model:chosen="chosen" :hits="search.hits" :grouped="layout === 'parents'" :excerpts="ran !== null && readsValues(ran)" @open="tree.goTo(connectionId, $event)" />
+      <EmptyState v-else-if="state.phase === 'done'" class="none" :icon="SearchX" :title="t('search.none')" :text="t('search.noneText')">
+        <Button v-if="inValues" size="small" @click="start(inValues)">{{ t('search.inValues') }}</Button>
+      </EmptyState>
+      <div class="notes">
+        <ul v-if="state.counts.found > search.hits.length"><FindingRow tone="note" :title="count('search.more', search.hits.length)" :text="t('search.moreText')" /></ul>
+        <UnreadableNodes :connection-id="connectionId" :counts="state.counts" />
+      </div>
+      <ChosenBar v-if="chosen.names.size > 0" :count="chosen.names.size" :items="forChosen" @clear="chosen = NONE_CHOSEN" />
+    </template>
+  </section>
+</template>
+
+<style scoped>
+.search {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+
+.top {
+  padding: 18px var(--s-6) 0;
+}
+
+.top .progress {
+  display: flex;
+  width: auto;
+  height: 2px;
+  margin: 6px 0;
+}
+
+.over {
+  visibility: hidden;
+}
+
+header {
+  display: flex;
+  align-items: center;
+  gap: var(--s-3);
+  margin-bottom: var(--s-2);
+}
+
+h2 {
+  font-size: var(--text-lg);
+  font-weight: var(--weight-strong);
+  line-height: 26px;
+  white-space: nowrap;
+}
+
+header p {
+  flex: 1;
+  color: var(--text-muted);
+}
+
+.none {
+  flex: 1;
+  min-height: 0;
+}
+
+.notes {
+  padding: 0 var(--s-6);
+}
+</style>

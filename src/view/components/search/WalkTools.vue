@@ -1,0 +1,24 @@
+<script setup lang="ts">
+/** The hand on a search or a measuring: its pace, and while it is under way pause and stop. */
+import { Pause, Play } from '@lucide/vue';
+import { computed } from 'vue';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { GENTLE_RATE, type Walk } from '../../stores/walk.ts';
+import Button from '../base/Button.vue';
+import Switch from '../base/Switch.vue';
+
+const { walk } = defineProps<{ walk: Walk }>();
+const { t } = useText();
+const { number } = useFormat();
+const paces = computed(() => (['gentle', 'quick'] as const).map((value) => ({ value, label: t(`walk.${value}`), title: t(`walk.${value}Text`, { rate: number(GENTLE_RATE) }) })));
+const paused = computed(() => walk.state.phase === 'paused');
+</script>
+
+<template>
+  <Switch :model-value="walk.state.pace" :label="t('walk.pace')" :options="paces" @update:model-value="walk.steer($event)" />
+  <template v-if="walk.isUnderWay">
+    <Button size="small" :icon="paused ? Play : Pause" @click="walk.steer(walk.state.pace, !paused)">{{ t(paused ? 'walk.resume' : 'walk.pause') }}</Button>
+    <Button size="small" @click="walk.stop()">{{ t('walk.stop') }}</Button>
+  </template>
+</template>

@@ -1,0 +1,33 @@
+/** Hits as the rows of their table, and as a file. */
+
+import type { Hit } from '../../../contract/search.ts';
+import { parentPath } from '../../../model/zpath.ts';
+import { formatId } from '../../../model/zxid.ts';
+import { inGroups, type Group, type Order } from '../view/table-rows.ts';
+
+export const HIT_COLUMNS = ['path', 'dataLength', 'numChildren', 'mtime', 'version'] as const;
+export type HitRow = Hit | Group<Hit>;
+
+/** They come in the order of their paths; of the other columns the largest and newest is what is looked for. */
+export function sortedHits(hits: readonly Hit[], { key, reversed }: Order): readonly Hit[] {
+  const field = HIT_COLUMNS.find((column) => column === key) ?? 'path';
+  const sorted = field === 'path' ? hits : hits.map((hit) => ({ hit, by: Number(hit.stat?.[field] ?? -1) })).sort((a, b) => b.by - a.by).map(({ hit }) => hit);
+  return reversed ? sorted.toReversed() : sorted;
+}
+
+/** Each parent, then its hits unless it is closed. */
+export const byParent = (hits: readonly Hit[], closed: ReadonlySet<string>): readonly HitRow[] =>
+  inGroups(hits, ({ path }) => parentPath(path) ?? '/').flatMap((group): HitRow[] => (closed.has(group.name) ? [group] : [group, ...group.rows]));
+
+/** A spreadsheet runs what begins like a formula, even in quotes. */
+const cell = (text: string): string => `"${(/^\s*[=+\-@]|^[\t\r]/.test(text) ? `'${text}` : text).replaceAll('"', '""')}"`;
+
+/** With a byte order mark, without which Excel does not read UTF-8. @param found what is shown of a hit's value */
+export function hitsAsCsv(hits: readonly Hit[], found: (hit: Hit) => string): string {
+  const lines = hits.map((hit) => {
+    const { path, stat } = hit;
+    const [mtime, owner] = [stat && new Date(Number(stat.mtime)).toJSON(), stat?.ephemeralOwner ? formatId(stat.ephemeralOwner) : ''];
+    return [cell(path), stat?.dataLength, stat?.numChildren, mtime, stat?.version, owner, cell(found(hit))].join(',');
+  });
+  return `\ufeff${[[...HIT_COLUMNS, 'ephemeralOwner', 'found'].join(','), ...lines].join('\r\n')}\r\n`;
+}

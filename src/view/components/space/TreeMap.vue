@@ -1,0 +1,108 @@
+<script setup lang="ts">
+/** The children of a subtree by area. A click selects, a double click goes in; the table below does the same by keys. */
+import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
+import type { Subtree } from '../../../contract/search.ts';
+import { visible } from '../../../model/visible-text.ts';
+import { isWithin, nodeName } from '../../../model/zpath.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import type { Measure, NearLimit } from './space-rows.ts';
+import { tiled } from './tiles.ts';
+
+const HEIGHT_PX = 260;
+/** Smaller ones could not be pointed at, and are drawn as one. */
+const SHARE_MIN = 0.002;
+
+const { whole, parts, by, near } = defineProps<{ whole: Subtree; parts: readonly Subtree[]; by: Measure; near: readonly NearLimit[] }>();
+const selected = defineModel<string | null>('selected', { required: true });
+const emit = defineEmits<{ enter: [path: string] }>();
+const { t } = useText();
+const { bytes, number } = useFormat();
+const map = useTemplateRef<HTMLElement>('map');
+const width = ref<number>(800);
+const observer = new ResizeObserver(([entry]) => (width.value = entry?.contentRect.width || width.value));
+onMounted(() => map.value && observer.observe(map.value));
+onBeforeUnmount(() => observer.disconnect());
+
+const tiles = computed(() => {
+  const large = parts.filter((part) => part[by] > whole[by] * SHARE_MIN).map(({ path, [by]: size }) => ({ path, size }));
+  const rest = large.reduce((left, { size }) => left - size, whole[by] - (by === 'nodes' ? 1 : 0));
+  const all = [...large, ...(rest > 0 ? [{ path: null, size: rest }] : [])].sort((a, b) => b.size - a.size);
+  return tiled(all.map(({ size }) => size), { x: 0, y: 0, width: width.value, height: HEIGHT_PX }).map((box, at) => {
+    const { path, size } = all[at] as (typeof all)[number];
+    return {
+      path, name: path === null ? t('space.rest') : visible(nodeName(path)), size: by === 'bytes' ? bytes(size) : number(size),
+      tone: path === null ? 'rest' : near.find((each) => isWithin(each.path, path))?.tone,
+      named: box.width > 48 && box.height > 40,
+      style: { left: `${box.x}px`, top: `${box.y}px`, width: `${box.width}px`, height: `${box.height}px` },
+    };
+  });
+});
+</script>
+
+<template>
+  <div ref="map" class="map" role="img" :aria-label="t('space.map')" :style="{ height: `${HEIGHT_PX}px` }">
+    <div
+      v-for="tile in tiles"
+      :key="tile.path ?? ''"
+      class="tile"
+      :class="[tile.tone, { selected: tile.path !== null && tile.path === selected }]"
+      :style="tile.style"
+      :title="`${tile.name}\n${tile.size}`"
+      @click="selected = tile.path"
+      @dblclick="tile.path !== null && emit('enter', tile.path)"
+    >
+      <template v-if="tile.named">
+        <p class="truncate" :class="{ mono: tile.path }">{{ tile.name }}</p>
+        <p class="size numeric truncate">{{ tile.size }}</p>
+      </template>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.map {
+  position: relative;
+  overflow: hidden;
+}
+
+.tile {
+  position: absolute;
+  overflow: hidden;
+  border: 1px solid var(--bg-sheet);
+  border-radius: var(--radius-s);
+  background: var(--bg-selected-idle);
+}
+
+.rest {
+  background: var(--bg-hover);
+}
+
+.selected {
+  background: var(--bg-selected);
+  box-shadow: inset 0 0 0 1px var(--accent);
+}
+
+p {
+  padding: var(--s-1) 6px 0;
+}
+
+.size {
+  padding-top: 0;
+  color: var(--text-muted);
+  font-size: var(--text-xs);
+}
+
+.wrong::after,
+.risky::after {
+  position: absolute;
+  inset: 0 0 auto auto;
+  border-top: 12px solid var(--warning);
+  border-left: 12px solid transparent;
+  content: '';
+}
+
+.wrong::after {
+  border-top-color: var(--danger);
+}
+</style>

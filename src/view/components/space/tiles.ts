@@ -1,0 +1,44 @@
+/** Sizes as rectangles that fill another one, each as square as it gets (the squarified treemap of Bruls, Huizing and van Wijk). */
+
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** @param sizes above zero, the largest first @returns a box for each, in their order */
+export function tiled(sizes: readonly number[], within: Box): Box[] {
+  let { x, y, width, height } = within;
+  const scale = (width * height) / sizes.reduce((sum, size) => sum + size, 0);
+  const areas = sizes.map((size) => size * scale);
+  const boxes: Box[] = [];
+  while (areas.length > 0) {
+    const upright = width >= height;
+    const side = upright ? height : width;
+    const strip = areas.splice(0, stripLength(areas, side));
+    const thickness = strip.reduce((sum, area) => sum + area, 0) / side;
+    let along = 0;
+    for (const area of strip) {
+      const length = area / thickness;
+      boxes.push(upright ? { x, y: y + along, width: thickness, height: length } : { x: x + along, y, width: length, height: thickness });
+      along += length;
+    }
+    if (upright) [x, width] = [x + thickness, width - thickness];
+    else [y, height] = [y + thickness, height - thickness];
+  }
+  return boxes;
+}
+
+/** A strip takes the next one as long as that makes its worst shape better. */
+function stripLength(areas: readonly number[], side: number): number {
+  let [sum, best] = [0, Infinity];
+  for (const [at, area] of areas.entries()) {
+    sum += area;
+    const square = (sum / side) ** 2;
+    const worst = Math.max((areas[0] as number) / square, square / area);
+    if (worst > best) return at;
+    best = worst;
+  }
+  return areas.length;
+}

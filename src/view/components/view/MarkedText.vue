@@ -1,0 +1,37 @@
+<script setup lang="ts">
+/** A line in which one piece is tinted: what was found, what goes, what comes. */
+import type { Marked } from './marked-text.ts';
+
+defineProps<{ text: Marked; tone: 'found' | 'goes' | 'comes' }>();
+</script>
+
+<template>
+  <span class="marked mono truncate" :title="text.before + text.match + text.after">{{ text.before }}<mark v-if="text.match" :class="tone">{{ text.match }}</mark>{{ text.after }}</span>
+</template>
+
+<style scoped>
+.marked {
+  color: var(--text-muted);
+  white-space: pre;
+}
+
+mark {
+  border-radius: var(--radius-s);
+  font-weight: var(--weight-strong);
+}
+
+.found {
+  background: var(--accent-soft);
+  color: var(--accent);
+}
+
+.goes {
+  background: var(--danger-soft);
+  color: var(--danger);
+}
+
+.comes {
+  background: var(--success-soft);
+  color: var(--success);
+}
+</style>

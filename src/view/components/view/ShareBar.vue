@@ -1,0 +1,40 @@
+<script setup lang="ts">
+/** A bar beside a number; the number says the same. */
+defineProps<{
+  /** From 0 to 1. */
+  share: number;
+  tone?: 'accent' | 'wrong' | 'risky' | null | undefined;
+}>();
+</script>
+
+<template>
+  <span class="share" aria-hidden="true"><span :class="tone" :style="{ width: `${Math.min(1, share || 0) * 100}%` }" /></span>
+</template>
+
+<style scoped>
+.share {
+  display: inline-flex;
+  width: 44px;
+  height: 4px;
+  overflow: hidden;
+  border-radius: 2px;
+  background: var(--line);
+  vertical-align: middle;
+}
+
+.share > span {
+  background: var(--fill, var(--text-faint));
+}
+
+.accent {
+  --fill: var(--accent);
+}
+
+.wrong {
+  --fill: var(--danger);
+}
+
+.risky {
+  --fill: var(--warning);
+}
+</style>

@@ -1,0 +1,64 @@
+/** One change to many nodes. */
+
+import type * as en from '../en/many.ts';
+import type { Same } from '../same.ts';
+
+export const many: Same<typeof en.many> = {
+  changeValues: '修改值…',
+  changeAcls: '设置 ACL…',
+  values: {
+    title: '修改 {name} 上 {n} 个节点的值',
+    text: '仅当节点与所示一致时才写入；尽可能在一个事务中完成，并可整体撤销。',
+  },
+  acls: {
+    title: '设置 {name} 上 {n} 个节点的 ACL',
+    text: '其下的节点保持不变。仅当节点与所示一致时才逐个写入，并可整体撤销。',
+    label: '新的 ACL',
+    locksOut: '我已知晓：此会话可能因此无权读取这些节点或撤销此操作',
+  },
+  way: '修改方式',
+  replace: {
+    name: '替换文本',
+    what: '查找',
+    value: '替换为',
+    option: '正则表达式（$1 表示第一个分组）',
+  },
+  property: {
+    name: '设置属性',
+    what: '键，例如 db.host',
+    value: '新值',
+    option: '缺少时添加',
+  },
+  field: {
+    name: '设置 JSON 字段',
+    what: '字段，例如 db.hosts[0]',
+    value: '新值',
+    option: '缺少时添加',
+  },
+  noPath: '字段的写法：db.host、hosts[0] 或 ["a.b"]',
+  noExpression: '表达式不完整；不支持反向引用和环视',
+  differences: '差异',
+  sum: '{n} 个节点中将修改 {taken} 个',
+  reveal: '显示机密内容',
+  leftOut: '已被你排除',
+  readAgain: '期间被修改，已重新读取',
+  stays: {
+    gone: '已不存在',
+    denied: '不变：无权读取',
+    beyond: '不变：一次修改最多读取 16 MiB',
+    binary: '不变：不是 UTF-8 文本',
+    same: '已是如此',
+    tooLarge: '不变：将超过 jute.maxbuffer',
+    notJson: '不变：不是 JSON',
+    notProperties: '不变：不是属性文件',
+    notThere: '不变：没有此内容',
+  },
+  late: '有 {n} 个节点在显示之后被修改',
+  lateText: '下方的差异已重新生成，且均尚未写入。',
+  refused: '有 {n} 个节点被拒绝',
+  failed: '修改未能完成；已写入的内容可在历史记录中找到',
+  tooMany: '一次最多修改 {n} 个节点：请减少所选数量。',
+  typeName: '这是生产环境。请输入 {name} 以确认',
+  apply: '修改 {n} 个节点',
+  done: '已修改 {n} 个节点',
+};

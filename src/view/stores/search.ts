@@ -1,0 +1,91 @@
+/** The search and the measuring of each connection. They go on while other tabs are looked at, and end with their own. */
+
+import { defineStore } from 'pinia';
+import { effectScope, markRaw, shallowReactive, watch } from 'vue';
+import type { Hit, SpaceReport } from '../../contract/search.ts';
+import { backend } from './backend.ts';
+import { useConnectionsStore } from './connections.ts';
+import { Walk } from './walk.ts';
+import { useWorkbenchStore } from './workbench.ts';
+
+const LATELY_MAX = 8;
+
+export interface SearchState {
+  readonly walk: Walk;
+  /** What stands in the field. */
+  typed: string;
+  /** The filter that the hits are of. */
+  ran: string;
+  hits: readonly Hit[];
+  /** Asked for from elsewhere in the window, until the view has done it. */
+  wish: 'focus' | 'run' | null;
+}
+
+export interface SpaceState {
+  readonly walk: Walk;
+  /** The subtree that is looked at: that of the report, or one within it. */
+  path: string;
+  report: SpaceReport | null;
+}
+
+export const useSearchStore = defineStore('search', () => {
+  const connections = useConnectionsStore();
+  const workbench = useWorkbenchStore();
+  const states = new Map<string, { readonly search: SearchState; readonly space: SpaceState; readonly end: () => void }>();
+
+  function of(connectionId: string): { readonly search: SearchState; readonly space: SpaceState } {
+    const present = states.get(connectionId);
+    if (present !== undefined) return present;
+    const walk = (): Walk => markRaw(new Walk(connectionId, connections.byId.get(connectionId)?.environment === 'production' ? 'gentle' : 'quick'));
+    const own = {
+      search: shallowReactive<SearchState>({ walk: walk(), typed: '', ran: '', hits: [], wish: null }),
+      space: shallowReactive<SpaceState>({ walk: walk(), path: '/', report: null }),
+    };
+    const scope = effectScope(true);
+    for (const view of ['search', 'space'] as const) {
+      scope.run(() => watch(() => workbench.tabsOf(connectionId).some(({ path }) => path === view), (open) => open || own[view].walk.stop(), { flush: 'sync' }));
+    }
+    states.set(connectionId, { ...own, end: () => scope.stop() });
+    return own;
+  }
+
+  connections.onClosed((connectionId) => {
+    states.get(connectionId)?.end();
+    states.delete(connectionId);
+  });
+
+  /** Searches by what stands in the field. @param root of that filter */
+  async function run(connectionId: string, root: string): Promise<void> {
+    const { search } = of(connectionId);
+    const filter = search.typed.trim();
+    Object.assign(search, { ran: filter, hits: [] });
+    const desk = workbench.desk(connectionId);
+    if (desk !== undefined) desk.searches = [filter, ...desk.searches.filter((other) => other !== filter)].slice(0, LATELY_MAX);
+    await search.walk.run(root, (asked, signal) => backend().call('search.run', { ...asked, filter, zoneMinutes: -new Date().getTimezoneOffset() }, { signal }), (hits) => {
+      search.hits = search.hits.concat(hits);
+    });
+  }
+
+  async function measure(connectionId: string, sample: boolean): Promise<void> {
+    const { space } = of(connectionId);
+    const { path } = space;
+    const report = await space.walk.run(sample ? null : path, (asked, signal) => backend().call('space.measure', { ...asked, path, sample }, { signal }));
+    if (report !== null) Object.assign(space, { report, path });
+  }
+
+  return {
+    of, run, measure,
+    showSearch(connectionId: string, typed: string, wish: SearchState['wish']): void {
+      const { search } = of(connectionId);
+      search.walk.stop('idle');
+      Object.assign(search, { typed, wish, hits: [] });
+      workbench.openView(connectionId, 'search');
+    },
+    showSpace(connectionId: string, path: string): void {
+      const { space } = of(connectionId);
+      space.walk.stop('idle');
+      Object.assign(space, { path, report: null });
+      workbench.openView(connectionId, 'space');
+    },
+  };
+});

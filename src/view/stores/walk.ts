@@ -1,0 +1,112 @@
+/** A search or a measuring as a view follows it: how far it is, paused, stopped. Must hold: a new one ends the one before. */
+
+import { shallowReactive } from 'vue';
+import type { EventPayload } from '../../contract/contract.ts';
+import { noCounts, type Hit, type WalkCounts } from '../../contract/search.ts';
+import type { Failure } from '../../contract/shapes.ts';
+import { backend, failureOf, isCancelled } from './backend.ts';
+
+/** Nodes a second. */
+export const GENTLE_RATE = 2_000;
+export type WalkPace = 'gentle' | 'quick';
+
+export interface WalkState {
+  phase: 'idle' | 'running' | 'paused' | 'stopped' | 'failed' | 'done';
+  pace: WalkPace;
+  counts: WalkCounts;
+  /** Nodes that it has to go through, where that is known. */
+  total: number | null;
+  /** Lately; 0 before that is known. */
+  perSecond: number;
+  /** For a connection. */
+  waiting: boolean;
+  failure: Failure | null;
+  endedAtMs: number;
+}
+
+interface Asked {
+  readonly connectionId: string;
+  readonly walkId: string;
+  readonly nodesPerSecondMax: number | null;
+}
+
+const COST_KEPT_MS = 60_000;
+const RATE_OVER_MS = 1_000;
+
+export class Walk {
+  readonly state: WalkState;
+  readonly #connectionId: string;
+  #current: { readonly walkId: string; readonly abort: AbortController } | null = null;
+  #cost: { readonly path: string; readonly atMs: number; readonly nodes: number | null } | null = null;
+  #mark = { atMs: 0, nodes: 0 };
+
+  constructor(connectionId: string, pace: WalkPace) {
+    this.#connectionId = connectionId;
+    this.state = shallowReactive({ phase: 'idle', pace, counts: noCounts(), total: null, perSecond: 0, waiting: false, failure: null, endedAtMs: 0 });
+  }
+
+  get isUnderWay(): boolean {
+    return this.state.phase === 'running' || this.state.phase === 'paused';
+  }
+
+  get #rate(): number | null {
+    return this.state.pace === 'gentle' ? GENTLE_RATE : null;
+  }
+
+  /** Nodes at and below a path. A server goes through all its paths for it, so that the answer is kept a while. @throws ApiError */
+  async costOf(path: string): Promise<number | null> {
+    if (this.#cost?.path === path && Date.now() - this.#cost.atMs < COST_KEPT_MS) return this.#cost.nodes;
+    const { nodes } = await backend().call('walk.cost', { connectionId: this.#connectionId, path });
+    this.#cost = { path, nodes, atMs: Date.now() };
+    return nodes;
+  }
+
+  /** @param root where it begins; null where it does not go through all nodes @returns null unless it came to its end */
+  async run<T>(root: string | null, call: (asked: Asked, signal: AbortSignal) => Promise<T>, onHits?: (hits: readonly Hit[]) => void): Promise<T | null> {
+    this.stop();
+    const mine = { walkId: `${this.#connectionId} ${Math.random()}`, abort: new AbortController() };
+    this.#current = mine;
+    const set = (change: Partial<WalkState>): void => void (this.#current === mine && Object.assign(this.state, change));
+    set({ phase: 'running', counts: noCounts(), total: null, perSecond: 0, waiting: false, failure: null });
+    this.#mark = { atMs: Date.now(), nodes: 0 };
+    const stop = backend().on('walk.progress', (progress) => {
+      if (progress.walkId !== mine.walkId || this.#current !== mine) return;
+      this.#follow(progress);
+      if (progress.hits.length > 0) onHits?.(progress.hits);
+    });
+    // What fails here fails the walk, too, and is said there.
+    if (root !== null) this.costOf(root).then((total) => set({ total }), () => undefined);
+    try {
+      const result = await call({ connectionId: this.#connectionId, walkId: mine.walkId, nodesPerSecondMax: this.#rate }, mine.abort.signal);
+      set({ phase: 'done', endedAtMs: Date.now() });
+      return this.#current === mine ? result : null;
+    } catch (thrown) {
+      set(isCancelled(thrown) ? { phase: 'stopped' } : { phase: 'failed', failure: failureOf(thrown) });
+      return null;
+    } finally {
+      stop();
+    }
+  }
+
+  #follow({ counts, waiting }: EventPayload<'walk.progress'>): void {
+    Object.assign(this.state, { counts, waiting });
+    const sinceMs = Date.now() - this.#mark.atMs;
+    if (sinceMs < RATE_OVER_MS) return;
+    this.state.perSecond = ((counts.nodes - this.#mark.nodes) * 1_000) / sinceMs;
+    this.#mark = { atMs: Date.now(), nodes: counts.nodes };
+  }
+
+  steer(pace: WalkPace, paused = this.state.phase === 'paused'): void {
+    this.state.pace = pace;
+    if (this.#current === null || !this.isUnderWay) return;
+    this.state.phase = paused ? 'paused' : 'running';
+    this.#mark = { atMs: Date.now(), nodes: this.state.counts.nodes };
+    backend().call('walk.steer', { walkId: this.#current.walkId, paused, nodesPerSecondMax: this.#rate }).catch(() => this.stop());
+  }
+
+  stop(phase: 'stopped' | 'idle' = 'stopped'): void {
+    if (this.isUnderWay || phase === 'idle') this.state.phase = phase;
+    this.#current?.abort.abort();
+    this.#current = null;
+  }
+}
