@@ -69,8 +69,12 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three 
     await node(page, '/a/b').getByRole('radio', { name: 'Formatted' }).click();
     await waitForText(page, '/a/b', /\n {2}"limit": 10/);
     expect(await edited(page, '/a/b').count()).toBe(0);
+    // Edited there, it stays on its one line.
+    await page.getByRole('textbox', { name: 'Data of /a/b, formatted' }).focus();
+    for (const key of ['Control+Home', 'ArrowDown', 'End', 'Enter']) await page.keyboard.press(key);
+    await page.keyboard.type('"new": 1,');
     await node(page, '/a/b').getByRole('radio', { name: 'As stored' }).click();
-    await waitForText(page, '/a/b', '{"limit": 10');
+    await waitForText(page, '/a/b', '{"limit": 10, "new": 1, "on": true}');
     await node(page, '/a/b').getByRole('button', { name: 'Change the value, or take it from a file' }).click();
     await page.getByRole('menuitem', { name: 'Lay out the value itself' }).click();
     await waitForText(page, '/a/b', /\n {2}"limit": 10/);
@@ -84,7 +88,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three 
     await shot(page, 'node-json-edited');
     await save(page, '/a/b');
     const { data, stat } = await other.get('/a/b');
-    expect(JSON.parse(data.toString('utf8'))).toEqual({ limit: 100, on: true });
+    expect(JSON.parse(data.toString('utf8'))).toEqual({ limit: 100, new: 1, on: true });
     expect(stat.version).toBe(1);
   });
 

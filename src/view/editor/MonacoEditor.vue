@@ -216,6 +216,7 @@ defineExpose({
 
 /* Why nothing can be typed stands below the line: above the first one it would cover the tools that it speaks of. */
 .surface :deep(.monaco-editor-overlaymessage) {
+  font-family: var(--font-ui);
   translate: 0 48px;
   pointer-events: none;
 }

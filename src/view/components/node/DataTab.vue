@@ -31,7 +31,8 @@ import PartTools from './PartTools.vue';
 import ReadInfo from './ReadInfo.vue';
 import SaveReview from './SaveReview.vue';
 import type { NodeAccess } from './use-node-access.ts';
-import { layoutOf, useValueView } from './use-value-view.ts';
+import { layoutOf } from './use-look.ts';
+import { useValueView } from './use-value-view.ts';
 
 const MonacoEditor = defineAsyncComponent(() => import('../../editor/MonacoEditor.vue'));
 
@@ -54,7 +55,7 @@ const hexEditor = useTemplateRef<InstanceType<typeof HexEditor>>('hexEditor');
 const latest = computed(() => nodes.doc(doc.connectionId, doc.path) ?? doc);
 const data = computed(() => dataOf(latest.value));
 const view = useValueView(() => data.value, (next) => nodes.edit(doc.connectionId, doc.path, next));
-const { shown, text, look, formatted } = view;
+const { shown, text, look, formatted, packs } = view;
 /** What was typed belongs to the way in which it was shown. */
 const mode = computed({
   get: () => view.mode.value,
@@ -98,7 +99,7 @@ const autoMode = computed<ViewMode>(() => {
 const problem = computed(() => {
   const found = view.problem.value;
   // In another layout it is valid, and its lines are others.
-  if (found === null || formatted.value !== null) return null;
+  if (found === null || (formatted.value ?? text.value) !== text.value) return null;
   const what = found.kind === 'json' ? t(`node.data.jsonProblem.${found.problem.fault}`) : t(`node.data.xmlProblem.${found.problem.fault}`);
   const { line, column } = found.problem;
   return { line, column, text: t('node.data.problemAt', { line, column, what }) };
@@ -135,7 +136,6 @@ function reshape(how: ((text: string, lineBreak?: string) => string | null) | nu
   settleEdits();
   const next = how?.(text.value, text.value.includes('\r\n') ? '\r\n' : '\n') ?? null;
   if (next === null) return toasts.say(t('node.data.notLaidOut', { mode: t(`node.data.modes.${shown.value.mode}`) }), 'info');
-  look.value = 'stored';
   view.typed(next);
 }
 
@@ -195,7 +195,7 @@ const saveKeys = useCommandsStore().keysShown('save');
       <Select v-model="mode" class="mode" hide-label size="small" :label="t('node.data.mode')" :options="modeOptions" />
       <LookSwitch v-if="layout" v-model="look" />
       <template v-if="!isHex">
-        <IconButton :icon="WrapText" :label="t('node.data.wrap')" :pressed="wrap" :disabled="view.longLine.value" @click="wrap = !wrap" />
+        <IconButton :icon="WrapText" :label="t('node.data.wrap')" :pressed="wrap" :disabled="view.longLine.value && formatted === null" @click="wrap = !wrap" />
         <IconButton :icon="Search" :label="t('node.data.find')" @click="editor?.find()" />
       </template>
       <Menu :items="menu"><IconButton :icon="FileCog" :label="t('node.data.more')" /></Menu>
@@ -234,11 +234,14 @@ const saveKeys = useCommandsStore().keysShown('save');
       class="editor"
       :model-value="formatted"
       :language="languageOf(shown.mode)"
-      read-only
-      :read-only-reason="t('node.data.formattedLocked')"
+      :read-only="textReadOnly || !packs"
+      :read-only-reason="access.readOnly ? access.whyReadOnly : t('node.data.formattedLocked')"
+      :problem="problem"
       :wrap="wrap"
       :label="t('node.data.formattedOf', { path: doc.path })"
+      @update:model-value="view.typedFormatted"
       @cursor="cursor = $event"
+      @keyboard="keyboard = $event"
     />
     <MonacoEditor
       v-if="!isHex"
@@ -261,6 +264,7 @@ const saveKeys = useCommandsStore().keysShown('save');
       :view="view" :data="data" :access="access" :cursor="cursorText" :too-large="tooLarge" :problem="problem" :way-out="wayOut"
       @go-to="(line, column) => editor?.goTo(line, column)"
     >
+      <span v-if="packs && dirty && !problem">{{ t('node.data.savedPacked') }}</span>
       <ReadInfo v-if="doc.base" :connection-id="doc.connectionId" :value="doc.base" :access="access" />
     </DataStatus>
     <SaveReview

@@ -5,20 +5,17 @@
  */
 
 import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
-import { formatJson, jsonProblem, type JsonProblem } from '../../editor/value/json-text.ts';
+import { jsonProblem, type JsonProblem } from '../../editor/value/json-text.ts';
 import { fromText, lineEndingOf, withLineEnding, type LineEnding } from '../../editor/value/text-form.ts';
 import { detect, type Detected } from '../../editor/value/value-kind.ts';
 import { editorGuards, shownMode, type Shown, type ShownMode, type ViewMode } from '../../editor/value/view-mode.ts';
-import { formatXml } from '../../editor/value/xml-layout.ts';
 import { xmlProblem, type XmlProblem } from '../../editor/value/xml-text.ts';
 import type { NodeData } from '../../stores/node.ts';
+import { useLook, type Looking } from './use-look.ts';
 
 /** Two ways to look at the same text. */
 export const LOOKS = ['stored', 'formatted'] as const;
 export type Look = (typeof LOOKS)[number];
-
-/** The last choice, for all nodes: who reads one laid out wants to read the next one so. */
-const look = ref<Look>('stored');
 
 export type ValueProblem = { readonly kind: 'json'; readonly problem: JsonProblem } | { readonly kind: 'xml'; readonly problem: XmlProblem };
 
@@ -33,21 +30,16 @@ export interface ShownProblem {
 const CHECK_UNITS_MAX = 2_000_000;
 const CHECK_AFTER_MS = 300;
 
-export interface ValueView {
+export interface ValueView extends Looking {
   readonly mode: Ref<ViewMode>;
   readonly detected: ShallowRef<Detected>;
   readonly shown: ComputedRef<Shown>;
   /** What the text editor has; meaningful in all modes but hex. */
   readonly text: Ref<string>;
-  readonly look: Ref<Look>;
-  /** Null for a kind that has no other layout, or none for what is in it. */
-  readonly formatted: ComputedRef<string | null>;
   readonly bom: Ref<boolean>;
   readonly lineEnding: ComputedRef<LineEnding>;
   readonly longLine: Ref<boolean>;
   readonly problem: ShallowRef<ValueProblem | null>;
-  /** Called by the text editor. */
-  readonly typed: (text: string) => void;
   /** Called by the hex editor. */
   readonly hexEdited: (data: NonNullable<NodeData>) => void;
   /** Puts a whole new value in, as an edit, and looks at it anew. */
@@ -71,10 +63,6 @@ function problemOf(text: string, mode: ShownMode): ValueProblem | null {
   return problem === null ? null : { kind: 'xml', problem };
 }
 
-/** What lays a text of a kind out, where something does. */
-export const layoutOf = (mode: ShownMode): ((text: string, lineBreak?: string) => string | null) | null =>
-  mode === 'json' ? formatJson : mode === 'xml' ? formatXml : null;
-
 /** @param change hands new bytes to the store */
 export function useValueView(data: () => NodeData, change: (data: NodeData) => void): ValueView {
   const mode = ref<ViewMode>('auto');
@@ -91,7 +79,6 @@ export function useValueView(data: () => NodeData, change: (data: NodeData) => v
   const detectedLength = ref(data()?.length ?? 0);
   const shown = computed(() => shownMode(mode.value, detected.value, detectedLength.value));
   const lineEnding = computed(() => lineEndingOf(text.value));
-  const formatted = computed(() => (look.value === 'formatted' && text.value !== '' ? (layoutOf(shown.value.mode)?.(text.value) ?? null) : null));
 
   function adopt(next: NodeData): void {
     own = next;
@@ -143,5 +130,5 @@ export function useValueView(data: () => NodeData, change: (data: NodeData) => v
   watch(mode, detectAgain);
   adopt(data());
 
-  return { mode, detected, shown, text, look, formatted, bom, lineEnding, longLine, problem, typed, hexEdited, put, show, detectAgain, setLineEnding };
+  return { ...useLook(text, () => shown.value.mode, typed), mode, detected, shown, text, bom, lineEnding, longLine, problem, hexEdited, put, show, detectAgain, setLineEnding };
 }

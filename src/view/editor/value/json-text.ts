@@ -59,10 +59,27 @@ export function formatJson(text: string, lineBreak = '\n'): string | null {
 }
 
 /** The same JSON without space between tokens; null when the text is no JSON. */
-export function minifyJson(text: string): string | null {
+export const minifyJson = (text: string): string | null => packJson(text, { gap: '', tail: '' });
+
+/** How JSON stands on one line. */
+export interface Packing {
+  /** Behind each colon and comma: Python writes a space, most others nothing. */
+  readonly gap: string;
+  /** Behind the value: the line break that `echo` leaves. */
+  readonly tail: string;
+}
+
+/** The same JSON on one line; null when the text is no JSON. */
+export function packJson(text: string, { gap, tail }: Packing): string | null {
   const out: string[] = [];
-  const fault = walk(text, ({ start, end }) => out.push(text.slice(start, end)));
-  return fault === null ? out.join('') : null;
+  const fault = walk(text, ({ kind, start, end }) => out.push(kind === ':' || kind === ',' ? kind + gap : text.slice(start, end)));
+  return fault === null ? out.join('') + tail : null;
+}
+
+/** The packing that gives exactly this text back from any layout of it; null where none does. */
+export function packingOf(text: string): Packing | null {
+  const tail = text.slice(text.trimEnd().length);
+  return ['', ' '].map((gap) => ({ gap, tail })).find((packing) => packJson(text, packing) === text) ?? null;
 }
 
 /** Goes over all tokens in order, checking the grammar with a stack of its own: deep nesting must not end the page. */
