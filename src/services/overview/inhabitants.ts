@@ -104,7 +104,8 @@ function lineAt(path: string, names: readonly string[]): readonly string[] {
 /** Who stands first: as its value says, if that is a short text, else its name. */
 async function firstOf(reader: Reader, path: string, name: string): Promise<{ who: string; ephemeral: boolean }> {
   const node = await reader.read(joinPath(path, name));
-  return { who: whoOf(node?.data) ?? name, ephemeral: node !== null && node.stat.ephemeralOwner !== 0n };
+  // One that has just gone, or may not be read, is taken for what recipes make: it is no reason to warn.
+  return { who: whoOf(node?.data) ?? name, ephemeral: node?.stat.ephemeralOwner !== 0n };
 }
 
 async function locksAt(reader: Reader, path: string): Promise<Inhabitant | null> {

@@ -12,6 +12,8 @@ export type { Inhabitant } from '../../contract/overview.ts';
 
 export interface OverviewFacts {
   readonly inhabitants: readonly Inhabitant[] | null;
+  /** When they were read, wall clock, ms; 0: never. */
+  readonly atMs: number;
   readonly failure: Failure | null;
   /** What was another thing in the reading before, newest first. */
   readonly news: readonly News[];
@@ -22,7 +24,7 @@ export interface News {
   readonly inhabitant: Inhabitant;
 }
 
-const NOTHING: OverviewFacts = { inhabitants: null, failure: null, news: [] };
+const NOTHING: OverviewFacts = { inhabitants: null, atMs: 0, failure: null, news: [] };
 /** Of local servers, where one tries things out; others are somebody's at work. */
 const AGAIN_LOCAL_MS = 3_000;
 const AGAIN_MS = 60_000;
@@ -73,7 +75,7 @@ export const useOverviewStore = defineStore('overview', () => {
     try {
       const { inhabitants } = await backend().call('overview.inhabitants', { connectionId });
       const { inhabitants: before, news } = of(connectionId);
-      put(connectionId, { inhabitants, failure: null, news: [...newsBetween(before, inhabitants, Date.now()), ...news].slice(0, NEWS_MAX) });
+      put(connectionId, { inhabitants, atMs: Date.now(), failure: null, news: [...newsBetween(before, inhabitants, Date.now()), ...news].slice(0, NEWS_MAX) });
     } catch (thrown) {
       if (!isCancelled(thrown)) put(connectionId, { failure: failureOf(thrown) });
     }

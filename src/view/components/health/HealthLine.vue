@@ -5,9 +5,13 @@ import type { HealthView } from '../../stores/health.ts';
 import HealthMark from './HealthMark.vue';
 import { useHealthText } from './use-health-text.ts';
 
-const { view } = defineProps<{ view: HealthView }>();
-const { line, full } = useHealthText();
-const text = computed(() => line(view));
+const { view, judged = false } = defineProps<{
+  view: HealthView;
+  /** Good news are said in words too. */
+  judged?: boolean | undefined;
+}>();
+const { line, judgement, full } = useHealthText();
+const text = computed(() => (judged ? judgement : line)(view));
 </script>
 
 <template>

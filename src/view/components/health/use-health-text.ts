@@ -10,6 +10,10 @@ export interface HealthText {
   readonly brief: (view: HealthView) => string;
   /** One sentence: the verdict, or with it what would be hidden behind "3 of 3 up". */
   readonly line: (view: HealthView) => string;
+  /** The line, or where all is well, that it is. */
+  readonly judgement: (view: HealthView) => string;
+  /** A sentence for each kind of server that is missing. */
+  readonly notesOf: (health: EnsembleHealth) => string[];
   /** With the names of those that are missing. */
   readonly full: (view: HealthView) => string;
 }
@@ -42,16 +46,20 @@ export function useHealthText(): HealthText {
 
   const dated = (text: string, { oldSinceMs }: HealthView): string => (oldSinceMs === null ? text : t('health.asOf', { text, time: time(oldSinceMs) }));
 
+  function line(view: HealthView): string {
+    const { health } = view;
+    const [note] = WHOLE.has(health.verdict) ? notesOf(health) : [];
+    return dated([verdict(health), ...(note === undefined ? [] : [note])].join(t('health.between')), view);
+  }
+
   return {
     brief({ health }) {
       const key = BRIEF[health.verdict];
       return key === null ? '' : t(`health.brief.${key}`, paramsOf(health));
     },
-    line(view) {
-      const { health } = view;
-      const [note] = WHOLE.has(health.verdict) ? notesOf(health) : [];
-      return dated([verdict(health), ...(note === undefined ? [] : [note])].join(t('health.between')), view);
-    },
+    line,
+    judgement: (view) => (view.health.verdict === 'all' && view.health.tone === 'good' ? dated(t('health.healthy', paramsOf(view.health)), view) : line(view)),
+    notesOf,
     full: (view) => dated([verdict(view.health), ...notesOf(view.health)].join(t('health.sentences')), view),
   };
 }

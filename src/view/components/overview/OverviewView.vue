@@ -5,6 +5,7 @@ import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
+import { useCommandsStore } from '../../stores/commands.ts';
 import { useConfigurationStore } from '../../stores/configuration.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { isMissing, useFeedStore, type FeedEntry } from '../../stores/feed.ts';
@@ -12,16 +13,19 @@ import { useHealthStore } from '../../stores/health.ts';
 import { useOverviewStore, type Inhabitant } from '../../stores/overview.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Badge from '../base/Badge.vue';
+import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Term from '../base/Term.vue';
 import { useOnScreen, whileOnScreen } from '../base/use-on-screen.ts';
 import HealthLine from '../health/HealthLine.vue';
+import { useNodeCommands } from '../node/use-node-commands.ts';
 import { whatOf } from '../panels/feed-text.ts';
 import TryButton from '../practice/TryButton.vue';
 import ViewPage from '../view/ViewPage.vue';
 import OverviewLine from './OverviewLine.vue';
 import ServerCard from './ServerCard.vue';
 import { useInhabitantText } from './use-inhabitant-text.ts';
+import WorthALook from './WorthALook.vue';
 
 const CHANGES_SHOWN = 6;
 const RECENT_SHOWN = 5;
@@ -31,6 +35,8 @@ const text = useText();
 const { t, count } = text;
 const { bytes, time } = useFormat();
 const cluster = useClusterStore();
+const commands = useCommandsStore();
+const nodeCommands = useNodeCommands();
 const connections = useConnectionsStore();
 const feed = useFeedStore();
 const health = useHealthStore();
@@ -103,9 +109,13 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
 <template>
   <ViewPage v-if="connection" :label="t('view.overview.name')" :title="connection.name">
     <template #badge><Badge :tone="connection.environment">{{ t(`connection.environments.${connection.environment}`) }}</Badge></template>
-    <template #tools><TryButton :connection-id="connectionId" /></template>
+    <template #tools>
+      <Button size="small" variant="ghost" @click="commands.run('goToPath')">{{ t('command.goToPath') }}</Button>
+      <Button size="small" variant="ghost" :disabled="!isUp" @click="nodeCommands.run('exportNode', { connectionId, path: '/' })">{{ t('overview.exportAll') }}</Button>
+      <TryButton :connection-id="connectionId" />
+    </template>
     <template #about>
-      <HealthLine v-if="healthView" :view="healthView" />
+      <HealthLine v-if="healthView" :view="healthView" judged />
       <span v-else>{{ t('overview.asking') }}</span>
       <span v-for="{ text: figure, word } in figures" :key="figure"><Term v-if="word" :word="word">{{ figure }}</Term><template v-else>{{ figure }}</template></span>
     </template>
@@ -137,20 +147,30 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
           <ul><OverviewLine v-for="path in recent" :key="path" @open="open(path)"><span class="mono truncate path">{{ visible(path) }}</span></OverviewLine></ul>
         </section>
       </div>
-      <section class="column" :aria-label="t('overview.changes')">
-        <h3>{{ t('overview.changes') }}<button type="button" class="link" @click="workbench.showPanel(connectionId, 'feed')">{{ t('overview.openFeed') }}</button></h3>
-        <ul v-if="changes.length > 0">
-          <OverviewLine v-for="change in changes" :key="change.key" fresh @open="open(change.path)">
-            <span class="mono at">{{ time(change.atMs) }}</span><span class="mono truncate where">{{ visible(change.path) }}</span><span class="truncate what">{{ change.what }}</span>
-          </OverviewLine>
-        </ul>
-        <p v-else class="none">{{ t('overview.changesNothing') }}</p>
-      </section>
+      <div class="column">
+        <WorthALook :connection-id="connectionId"><h3>{{ t('overview.odd') }}</h3></WorthALook>
+        <section :aria-label="t('overview.changes')">
+          <h3>{{ t('overview.changes') }}<button type="button" class="link" @click="workbench.showPanel(connectionId, 'feed')">{{ t('overview.openFeed') }}</button></h3>
+          <ul v-if="changes.length > 0">
+            <OverviewLine v-for="change in changes" :key="change.key" fresh @open="open(change.path)">
+              <span class="mono at">{{ time(change.atMs) }}</span><span class="mono truncate where">{{ visible(change.path) }}</span><span class="truncate what">{{ change.what }}</span>
+            </OverviewLine>
+          </ul>
+          <p v-else class="none">{{ t('overview.changesNothing') }}</p>
+        </section>
+      </div>
     </div>
   </ViewPage>
 </template>
 
 <style scoped>
+/* On a wide screen the buttons stay near their text. */
+:deep(header),
+.cards,
+.columns {
+  max-width: 1120px;
+}
+
 h3 {
   display: flex;
   align-items: baseline;
@@ -165,14 +185,16 @@ h3 {
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
   gap: var(--s-3);
-  max-width: 1240px;
+}
+
+.cards > :only-child {
+  max-width: 366px;
 }
 
 .columns {
   display: grid;
   grid-template-columns: 5fr 4fr;
   gap: var(--s-6);
-  max-width: 1240px;
   margin-top: var(--s-5);
 }
 

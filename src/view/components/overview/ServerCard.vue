@@ -48,7 +48,7 @@ function act(what: 'start' | 'stop'): void {
       <span class="role"><Term v-if="explained" :word="explained">{{ role }}</Term><template v-else>{{ role }}</template>{{ here }}</span>
     </div>
     <span v-if="local" class="mono address">{{ server.server }}</span>
-    <SparkLine v-if="answers" :values="series" />
+    <SparkLine v-if="answers" class="line" :values="series" />
     <p v-else class="why" :title="why">{{ why }}</p>
     <div class="row foot numeric">
       <span>{{ server.roundTripMs === null || !answers ? '–' : duration(server.roundTripMs) }}</span>
@@ -72,12 +72,14 @@ function act(what: 'start' | 'stop'): void {
   padding: 10px var(--s-3) 8px;
   border: 1px solid var(--line);
   border-radius: var(--radius-l);
+  /* The colour lies under a veil, since a gradient would not fade to the next leader. */
+  background-image: linear-gradient(transparent, var(--bg-sheet));
   transition: border-color 240ms, background-color 240ms;
 }
 
 .leads {
   border-color: var(--accent);
-  background: linear-gradient(var(--accent-soft), transparent);
+  background-color: var(--accent-soft);
 }
 
 .row {
@@ -108,6 +110,11 @@ function act(what: 'start' | 'stop'): void {
   color: var(--danger);
 }
 
+.leads .line {
+  color: var(--accent);
+}
+
+.line,
 .address,
 .foot,
 .why {

@@ -24,7 +24,7 @@ const told = computed(() => (values.length < 2 ? '' : t('overview.line', { least
 </script>
 
 <template>
-  <svg :viewBox="`0 0 ${WIDTH} ${HEIGHT}`" preserveAspectRatio="none" role="img" :aria-label="told">
+  <svg :viewBox="`0 0 ${WIDTH} ${HEIGHT}`" preserveAspectRatio="none" role="img" :aria-label="told" :aria-hidden="told === ''">
     <title v-if="told">{{ told }}</title>
     <polyline v-if="values.length > 1" :points="points" vector-effect="non-scaling-stroke" />
   </svg>

@@ -2,17 +2,34 @@
 /** What a connection has beside its nodes, in words above the tree; each opens as a tab. */
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
+import type { ViewName } from '../../i18n/command-name.ts';
+import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
+import { useCoordinationStore } from '../../stores/coordination.ts';
+import { useOverviewStore } from '../../stores/overview.ts';
+import { useSessionsStore } from '../../stores/sessions.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
+import { viewCounts } from './view-counts.ts';
 import { HOME_VIEW, viewsOf } from './views.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
-const { t } = useText();
+const { t, count } = useText();
+const { number } = useFormat();
+const coordination = useCoordinationStore();
+const overview = useOverviewStore();
+const sessions = useSessionsStore();
 const commands = useCommandsStore();
 const workbench = useWorkbenchStore();
 const views = computed(() => viewsOf(connection, 'tab').filter(({ found }) => found?.(connection.connectionId) ?? true));
 const active = computed(() => workbench.activeTab(connection.connectionId) ?? HOME_VIEW);
+const counts = computed<Partial<Record<ViewName, string>>>(() => {
+  const { connectionId } = connection;
+  const { held, waiting, services } = viewCounts(overview.of(connectionId), coordination.of(connectionId).report);
+  const clients = sessions.of(connectionId).report?.sessions.length ?? 0;
+  const locks = [count('overview.count.held', held), ...(waiting > 0 ? [count('overview.count.waiting', waiting)] : [])].join(t('health.list'));
+  return { ...(clients > 0 && { sessions: number(clients) }), ...(held > 0 && { locks }), ...(services > 0 && { services: number(services) }) };
+});
 </script>
 
 <template>
@@ -24,11 +41,14 @@ const active = computed(() => workbench.activeTab(connection.connectionId) ?? HO
       class="view"
       :class="{ active: view.name === active }"
       :aria-current="view.name === active ? 'page' : undefined"
+      :aria-description="counts[view.name]"
+      :title="t(`view.${view.name}.name`)"
       @click="workbench.openView(connection.connectionId, view.name)"
     >
       <component :is="view.icon" :size="15" :stroke-width="1.75" aria-hidden="true" />
       <span class="truncate name">{{ t(`view.${view.name}.name`) }}</span>
-      <kbd>{{ commands.keysShown(view.command) }}</kbd>
+      <span v-if="counts[view.name]" class="count numeric" aria-hidden="true">{{ counts[view.name] }}</span>
+      <kbd v-else>{{ commands.keysShown(view.command) }}</kbd>
     </button>
   </nav>
 </template>
@@ -65,9 +85,26 @@ const active = computed(() => workbench.activeTab(connection.connectionId) ?? HO
   flex: 1;
 }
 
+.count,
 kbd {
-  color: var(--text-faint);
+  color: var(--text-muted);
   font: inherit;
   font-size: var(--text-xs);
+}
+
+/* In a low window the tree needs the room: one row of icons. */
+@media (height < 640px) {
+  .views {
+    display: flex;
+  }
+
+  .view {
+    justify-content: center;
+    padding: 0;
+  }
+
+  .view > :not(svg) {
+    display: none;
+  }
 }
 </style>

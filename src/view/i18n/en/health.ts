@@ -45,6 +45,7 @@ export const health = {
     hangs: '{servers} takes connections and does not answer | {servers} take connections and do not answer',
     unreachable: '{servers} cannot be reached | {servers} cannot be reached',
   },
+  healthy: 'Healthy: {up} of {all} servers are up',
   between: '; ',
   sentences: '. ',
   list: ', ',

@@ -17,6 +17,13 @@ export const overview = {
   changes: 'Seen to change',
   changesNothing: 'Nothing yet. What changes in open nodes, in what lives here and in what you watch stands here.',
   openFeed: 'Open the feed',
+  exportAll: 'Export the tree…',
+  odd: 'Worth a look',
+  openCluster: 'Open the cluster',
+  openNode: 'Open the node',
+  lasting: '{path} is held by a persistent node',
+  lastingText: 'If its client dies, nobody takes over.',
+  count: { held: '{n} held', waiting: '{n} waits | {n} wait' },
   recent: 'Continue',
   kind: { locks: 'Locks', election: 'Election', services: 'Services', queue: 'Queue', config: 'Configuration', kafka: 'Kafka' },
   is: {

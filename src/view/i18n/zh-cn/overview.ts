@@ -20,6 +20,13 @@ export const overview: Same<typeof en> = {
   changes: '看到的变化',
   changesNothing: '暂无。已打开的节点、左侧列出的内容以及您监视的内容发生变化时，会显示在这里。',
   openFeed: '打开动态',
+  exportAll: '导出整棵树…',
+  odd: '值得留意',
+  openCluster: '打开集群',
+  openNode: '打开节点',
+  lasting: '{path} 由持久节点持有',
+  lastingText: '它的客户端退出后，不会有人接替。',
+  count: { held: '{n} 持有', waiting: '{n} 等待' },
   recent: '继续',
   kind: { locks: '锁', election: '选举', services: '服务', queue: '队列', config: '配置', kafka: 'Kafka' },
   is: {

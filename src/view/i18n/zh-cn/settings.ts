@@ -10,7 +10,7 @@ export const settings: Same<typeof en> = {
   wideNodeChildren: '子节点超过此数目时先询问',
   wideNodeChildrenHint: '列出子节点只需一个请求，但应答可能很大。',
   clusterPollMs: '查询服务器状态的间隔（毫秒）',
-  clusterPollHint: '集群面板打开时的间隔。面板关闭时每分钟查询几次，以了解哪些服务器正常。0：仅手动。',
+  clusterPollHint: '显示概览或集群面板时的间隔。其余时候每分钟查询几次，以了解哪些服务器正常。0：仅手动。',
   number: '请输入不小于 {min} 的整数。',
   failed: '设置未能保存',
 };

@@ -1,0 +1,27 @@
+/** The figures beside the names of views, from whatever was read last: nothing is read for their sake. Pure. */
+
+import type { CoordinationReport } from '../../stores/coordination.ts';
+import type { OverviewFacts } from '../../stores/overview.ts';
+
+/** 0: none, or not known. */
+export interface ViewCounts {
+  readonly held: number;
+  readonly waiting: number;
+  readonly services: number;
+}
+
+const sum = (figures: readonly number[]): number => figures.reduce((a, b) => a + b, 0);
+
+/** What was read only in part gives no figure. */
+export function viewCounts({ inhabitants, atMs }: OverviewFacts, report: CoordinationReport | null): ViewCounts {
+  if (report !== null && !report.more && report.atMs >= atMs) {
+    const held = report.found.filter(({ kind, holdersTotal }) => (kind === 'lock' || kind === 'readWriteLock') && holdersTotal > 0);
+    return { held: held.length, waiting: sum(held.map(({ waitingTotal }) => waitingTotal)), services: report.found.filter(({ kind }) => kind === 'service').length };
+  }
+  const folders = (inhabitants ?? []).filter((one) => one.kind === 'locks');
+  return {
+    held: folders.some(({ held }) => held === null) ? 0 : sum(folders.map(({ held }) => held ?? 0)),
+    waiting: folders.some(({ held, locks }) => held !== locks.length) ? 0 : sum(folders.flatMap(({ locks }) => locks.map(({ waiting }) => waiting))),
+    services: sum((inhabitants ?? []).map((one) => (one.kind === 'services' ? one.services.length + one.more : 0))),
+  };
+}

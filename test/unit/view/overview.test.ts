@@ -1,0 +1,25 @@
+/** What is made of the overview's reading: figures beside the views, and what is worth a look. */
+
+import { expect, test } from 'vitest';
+import type { Inhabitant } from '../../../src/contract/overview.ts';
+import { heldForGood } from '../../../src/view/components/overview/odd-holders.ts';
+import { viewCounts } from '../../../src/view/components/workbench/view-counts.ts';
+
+const locks = (held: number | null, ephemeral = true): Inhabitant => ({ kind: 'locks', path: '/locks', held, locks: [{ name: 'a', holder: { who: 'w', ephemeral }, waiting: 2 }] });
+const read = (...inhabitants: Inhabitant[]) => ({ inhabitants, atMs: 10, failure: null, news: [] });
+
+test('a part is not counted as the whole', () => {
+  expect(viewCounts(read(locks(1)), null)).toMatchObject({ held: 1, waiting: 2 });
+  expect(viewCounts(read(locks(4)), null)).toMatchObject({ held: 4, waiting: 0 });
+  expect(viewCounts(read(locks(null)), null)).toMatchObject({ held: 0, waiting: 0 });
+});
+
+test('the newer reading counts', () => {
+  const report = { found: [], findings: [], places: [], unreadable: [], unreadableTotal: 0, requests: 1, more: false };
+  expect([5, 15].map((atMs) => viewCounts(read(locks(1)), { ...report, atMs }).held)).toEqual([1, 0]);
+});
+
+test('a holder that outlives its client is worth a look', () => {
+  const election: Inhabitant = { kind: 'election', path: '/leader', leader: { who: 'w', ephemeral: false }, standby: 0 };
+  expect(heldForGood([locks(1), locks(1, false), election])).toEqual(['/locks/a', '/leader']);
+});
