@@ -48,6 +48,7 @@ export async function startView(link: Link, element: Element): Promise<VueApp> {
   }
   tellInterrupted();
   await showFirst(toasts);
+  useAppStore().beginning = false;
   await useArrivalsStore().start();
   return app;
 }

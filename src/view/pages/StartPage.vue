@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The first page: saved connections, and servers on this machine. */
-import { FolderOpen, Play, Plus, Search, SlidersHorizontal, Unplug, Waypoints } from '@lucide/vue';
+import { FolderOpen, Play, Plus, Search, SlidersHorizontal, Waypoints } from '@lucide/vue';
 import { computed, ref, useTemplateRef } from 'vue';
 import type { Profile } from '../../contract/connections.ts';
 import Button from '../components/base/Button.vue';
@@ -12,6 +12,7 @@ import LabSection from '../components/lab/LabSection.vue';
 import SecretPlace from '../components/keeping/SecretPlace.vue';
 import { groupProfiles } from '../components/start/profile-groups.ts';
 import ProfileTable from '../components/start/ProfileTable.vue';
+import StartingSteps from '../components/start/StartingSteps.vue';
 import { collator } from '../i18n/use-format.ts';
 import { useText } from '../i18n/use-text.ts';
 import { useAppStore } from '../stores/app.ts';
@@ -41,6 +42,8 @@ const labSection = useTemplateRef<InstanceType<typeof LabSection>>('labSection')
 const asksOptions = ref<boolean>(false);
 /** The very first time: one question, asked once. */
 const nothing = computed(() => store.loaded && store.failure === null && saved.value.length === 0 && lab.labs.length === 0 && lab.creating === null && !asksOptions.value);
+/** Those that the window begins with count until they are open. */
+const starting = computed(() => lab.labs.find(({ state, profileId }) => state === 'starting' || (app.beginning && profileId === app.info?.startProfileId)));
 const groups = computed(() =>
   groupProfiles(saved.value, search.value, { recent: t('start.recent'), ungrouped: t('start.ungrouped') }, collator.value),
 );
@@ -110,7 +113,8 @@ useCommand('startLocalServer', () => void startLocal(1), () => lab.creating === 
             <Button size="small" @click="store.load">{{ t('common.retry') }}</Button>
           </ErrorNote>
           <div v-else-if="!store.loaded" class="waiting"><Spinner :label="t('common.loading')" /></div>
-          <EmptyState v-else-if="saved.length === 0" class="first" :icon="Unplug" :title="t('start.emptyTitle')" :text="t(lab.labs.length === 0 ? 'start.emptyText' : 'start.emptyTextLocal')">
+          <StartingSteps v-else-if="saved.length === 0 && starting" class="first" :lab="starting" />
+          <EmptyState v-else-if="saved.length === 0" class="first" drawing="empty" :title="t('start.emptyTitle')" :text="t(lab.labs.length === 0 ? 'start.emptyText' : 'start.emptyTextLocal')">
             <template v-if="nothing">
               <Button variant="primary" :icon="Waypoints" @click="startLocal(3)">{{ t('lab.startEnsemble') }}</Button>
               <Button :icon="Play" @click="startLocal(1)">{{ t('lab.startServer') }}</Button>
@@ -155,7 +159,7 @@ useCommand('startLocalServer', () => void startLocal(1), () => lab.creating === 
 }
 
 .sheet {
-  max-width: 1120px;
+  max-width: 1200px;
   margin: 0 auto;
   padding: var(--s-8) var(--s-6);
 }

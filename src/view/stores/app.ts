@@ -16,6 +16,8 @@ export const useAppStore = defineStore('app', () => {
   const info = shallowRef<AppInfo | null>(null);
   const settings = shallowRef<Settings>(DEFAULT_SETTINGS);
   const link = shallowRef<LinkState>({ kind: 'connecting', reason: null, opened: 0, retryAtMs: null });
+  /** What the window was started for is not open yet. */
+  const beginning = ref<boolean>(true);
   /** The wall clock, some times a minute, for "3 minutes ago". */
   const nowMs = ref<number>(Date.now());
 
@@ -72,5 +74,5 @@ export const useAppStore = defineStore('app', () => {
     backend().reconnect();
   }
 
-  return { info, settings, link, nowMs, start, change, showLogs, copyDetails, reconnect };
+  return { info, settings, link, beginning, nowMs, start, change, showLogs, copyDetails, reconnect };
 });

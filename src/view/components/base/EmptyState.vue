@@ -1,9 +1,12 @@
 <script setup lang="ts">
 /** Nothing here: says why in one line, what to do in another, and offers it in the slot. */
 import type { Component } from 'vue';
+import StateDrawing, { type DrawnState } from './StateDrawing.vue';
 
 const { compact = false } = defineProps<{
   icon?: Component | undefined;
+  /** In the icon's place, where it fills a page. */
+  drawing?: DrawnState | undefined;
   title: string;
   text?: string | undefined;
   compact?: boolean | undefined;
@@ -12,7 +15,8 @@ const { compact = false } = defineProps<{
 
 <template>
   <div class="empty" :class="{ compact }">
-    <component :is="icon" v-if="icon" class="picture" :size="compact ? 20 : 28" :stroke-width="1.5" aria-hidden="true" />
+    <StateDrawing v-if="drawing" class="picture" :state="drawing" />
+    <component :is="icon" v-else-if="icon" class="picture" :size="compact ? 20 : 28" :stroke-width="1.5" aria-hidden="true" />
     <p class="title">{{ title }}</p>
     <p v-if="text" class="text">{{ text }}</p>
     <div v-if="$slots['default']" class="actions"><slot /></div>

@@ -12,6 +12,7 @@ import { useHealthStore } from '../../stores/health.ts';
 import { draftOf, useProfilesStore } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
+import StateDrawing from '../base/StateDrawing.vue';
 import { useHealthText } from '../health/use-health-text.ts';
 import { isHarmless } from './harmless-test.ts';
 import TestSteps from './TestSteps.vue';
@@ -79,6 +80,7 @@ onBeforeUnmount(() => cluster.leave(connection.connectionId));
 <template>
   <section class="unreached" tabindex="0" :aria-label="t('workbench.waitingTitle')">
     <div class="content">
+      <StateDrawing state="lost" />
       <div role="alert">
         <h2>{{ title }}</h2>
         <p class="selectable">{{ t('workbench.waitingSince', { reason, time: time(connection.sinceMs) }) }}</p>

@@ -52,7 +52,7 @@ const menu = computed<MenuItem[]>(() => [
         <button type="button" class="open" @click.stop="emit('open')">
           <Spinner v-if="busy" :size="10" />
           <ColourDot v-else :colour="profile.colour" :size="9" />
-          <span class="truncate">{{ profile.name }}</span>
+          <span class="truncate" :title="profile.name">{{ profile.name }}</span>
           <span v-if="group" class="of truncate">{{ group }}</span>
         </button>
         <span v-if="isOpen" class="is-open">{{ t('start.opened') }}</span>

@@ -62,7 +62,7 @@ const { t } = useText();
 }
 
 .c-name {
-  width: 27%;
+  width: 34%;
 }
 
 .c-servers {

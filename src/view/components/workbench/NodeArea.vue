@@ -1,6 +1,5 @@
 <script setup lang="ts">
 /** Tabs, and the node or view of the active one. Each stays as it is while its tab is open. */
-import { FileSearch } from '@lucide/vue';
 import { computed, defineAsyncComponent } from 'vue';
 import { isView } from '../../base/tab-set.ts';
 import type { ViewName } from '../../i18n/command-name.ts';
@@ -38,7 +37,7 @@ const shown = computed(() => {
       <KeepAlive :max="KEPT_MAX">
         <component :is="shown.component" v-if="shown" :key="active" v-bind="shown.props" />
       </KeepAlive>
-      <EmptyState v-if="!shown" :icon="FileSearch" :title="t('workbench.noNodeTitle')" :text="t('workbench.noNodeText')">
+      <EmptyState v-if="!shown" drawing="whole" :title="t('workbench.noNodeTitle')" :text="t('workbench.noNodeText')">
         <Button size="small" @click="commands.run('goToPath')">{{ t('command.goToPath') }}</Button>
       </EmptyState>
     </div>

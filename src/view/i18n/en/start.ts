@@ -21,6 +21,8 @@ export const start = {
   never: 'Never opened',
   noMatch: 'No connection matches “{text}”',
   noMatchText: 'Names, groups and servers are searched.',
+  starting: 'Starting {n} server | Starting {n} servers',
+  steps: { server: 'Server {id} listens', write: 'A first write is taken', sample: 'The sample tree and its clients', done: 'Done' },
   emptyTitle: 'No connections yet',
   emptyText: 'Connect to an ensemble you have, or start one here: it needs no Java and comes with a small sample tree.',
   emptyTextLocal: 'Those that you save stand here. Your local servers are beside them.',

@@ -24,6 +24,8 @@ export const start: Same<typeof en> = {
   never: '从未打开',
   noMatch: '没有与“{text}”匹配的连接',
   noMatchText: '可搜索名称、分组和服务器。',
+  starting: '正在启动 {n} 台服务器',
+  steps: { server: '服务器 {id} 开始监听', write: '完成第一次写入', sample: '示例树及其客户端', done: '已完成' },
   emptyTitle: '还没有连接',
   emptyText: '连接到已有的集群，或在这里启动一个：无需 Java，附带一棵小型示例树。',
   emptyTextLocal: '您保存的连接会显示在这里，本地服务器列在旁边。',

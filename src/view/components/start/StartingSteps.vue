@@ -1,0 +1,49 @@
+<script setup lang="ts">
+/** Local servers on their way, each step ticked off. */
+import { Circle, CircleCheck } from '@lucide/vue';
+import { computed } from 'vue';
+import type { Lab } from '../../../contract/lab.ts';
+import { useText } from '../../i18n/use-text.ts';
+import EmptyState from '../base/EmptyState.vue';
+import Spinner from '../base/Spinner.vue';
+
+const { lab } = defineProps<{ lab: Lab }>();
+const { t, count } = useText();
+
+const steps = computed(() => {
+  const writes = lab.phase === 'sample' || lab.state === 'running';
+  return [
+    ...lab.servers.map(({ id, state }) => ({ text: t('start.steps.server', { id }), begun: true, done: state === 'running' })),
+    { text: t('start.steps.write'), begun: lab.phase === 'write', done: writes },
+    ...(lab.clients === true ? [{ text: t('start.steps.sample'), begun: writes, done: false }] : []),
+  ];
+});
+</script>
+
+<template>
+  <EmptyState drawing="whole" role="status" :title="count('start.starting', lab.servers.length)">
+    <ol>
+      <li v-for="{ text, begun, done } in steps" :key="text" :class="{ done }">
+        <CircleCheck v-if="done" :size="15" role="img" :aria-label="t('start.steps.done')" />
+        <Spinner v-else-if="begun" :size="13" />
+        <Circle v-else :size="15" aria-hidden="true" />
+        {{ text }}
+      </li>
+    </ol>
+  </EmptyState>
+</template>
+
+<style scoped>
+li {
+  display: grid;
+  grid-template-columns: var(--s-6) auto;
+  align-items: center;
+  height: var(--row-roomy);
+  color: var(--text-muted);
+  text-align: start;
+}
+
+.done svg {
+  color: var(--success);
+}
+</style>
