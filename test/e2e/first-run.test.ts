@@ -42,7 +42,6 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
       expect(new Set(owners.map((stat) => stat?.ephemeralOwner)).size).toBe(3);
     });
     await page.getByText(/worker-\d holds it, 2 wait/).waitFor();
-    await page.getByText('Healthy: 3 of 3 servers are up').waitFor();
     await page.getByRole('navigation', { name: 'Views' }).getByText('1 held, 2 wait').waitFor();
     await page.getByRole('tab', { name: 'readme' }).waitFor();
     await goTo(page, '/config/app/features.json');

@@ -45,7 +45,10 @@ describeWith(['chromium'], 'a first page with nothing on it', () => {
     const dialog = page.getByRole('dialog', { name: 'New local ensemble' });
     await dialog.getByLabel('Name').fill('mine');
     await dialog.getByRole('radiogroup', { name: 'Servers that vote' }).getByRole('radio', { name: '1' }).click();
+    // Looked for at each frame: it may be there for less than a second.
+    const told = page.waitForFunction(() => document.body.textContent.includes('Starting 1 server'));
     await dialog.getByRole('button', { name: 'Start', exact: true }).click();
+    await told;
     await page.getByRole('tab', { name: 'mine', selected: true }).waitFor();
     await isConnected(page);
     expect(open.complaints).toEqual([]);

@@ -26,13 +26,15 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'what may not be done',
     // Where the ACL is locked too, there is no way to it from here.
     await page.getByText('and may not see its ACL either').waitFor();
     expect(await page.getByRole('button', { name: 'Show the ACL' }).count()).toBe(0);
+    await part(page, 'Stat');
+    await page.getByRole('tabpanel', { name: 'Stat' }).getByRole('button', { name: 'Add credentials…' }).waitFor();
     await part(page, 'ACL');
     await page.getByText('No permission to read the ACL').waitFor();
     await shot(page, 'trouble-wrong-password-acl');
 
     await page.getByRole('button', { name: 'Add credentials…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Add credentials' });
-    await dialog.getByLabel('User').fill('keeper');
+    await dialog.getByLabel('User').and(page.locator(':focus')).fill('keeper');
     await dialog.getByLabel('Password').fill('of keys');
     await dialog.getByRole('button', { name: 'Add', exact: true }).click();
     await dialog.getByText('/secret is still locked.').waitFor();

@@ -132,6 +132,12 @@ describeWith(['chromium'], 'the shell', () => {
     await page.getByRole('alertdialog', { name: 'Discard what you typed?' }).getByRole('button', { name: 'Keep editing' }).click();
     await dialog.getByLabel('Name', { exact: true }).fill('orders');
     await dialog.getByLabel('Group').fill('Shop');
+    // The colour follows the environment until one is chosen.
+    await dialog.getByRole('radio', { name: 'Staging' }).click();
+    await dialog.getByRole('radio', { name: 'Yellow', checked: true }).waitFor();
+    await dialog.getByRole('radio', { name: 'Pink' }).click();
+    await dialog.getByRole('radio', { name: 'Development' }).click();
+    await dialog.getByRole('radio', { name: 'Pink', checked: true }).waitFor();
     await dialog.getByRole('button', { name: 'Add credentials' }).click();
     await choose(dialog, 'Scheme', 'digest');
     await dialog.getByLabel('User').fill('ann');

@@ -112,7 +112,7 @@ useCommand('startLocalServer', () => void startLocal(1), () => lab.creating === 
           <ErrorNote v-if="store.failure" :failure="store.failure" :title="t('start.loadFailed')">
             <Button size="small" @click="store.load">{{ t('common.retry') }}</Button>
           </ErrorNote>
-          <div v-else-if="!store.loaded" class="waiting"><Spinner :label="t('common.loading')" /></div>
+          <div v-else-if="!store.loaded || (app.beginning && saved.length === 0 && !starting)" class="waiting"><Spinner :label="t('common.loading')" /></div>
           <StartingSteps v-else-if="saved.length === 0 && starting" class="first" :lab="starting" />
           <EmptyState v-else-if="saved.length === 0" class="first" drawing="empty" :title="t('start.emptyTitle')" :text="t(lab.labs.length === 0 ? 'start.emptyText' : 'start.emptyTextLocal')">
             <template v-if="nothing">

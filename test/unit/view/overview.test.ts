@@ -2,11 +2,19 @@
 
 import { expect, test } from 'vitest';
 import type { Inhabitant } from '../../../src/contract/overview.ts';
+import { useHealthText } from '../../../src/view/components/health/use-health-text.ts';
 import { heldForGood } from '../../../src/view/components/overview/odd-holders.ts';
 import { viewCounts } from '../../../src/view/components/workbench/view-counts.ts';
 
 const locks = (held: number | null, ephemeral = true): Inhabitant => ({ kind: 'locks', path: '/locks', held, locks: [{ name: 'a', holder: { who: 'w', ephemeral }, waiting: 2 }] });
 const read = (...inhabitants: Inhabitant[]) => ({ inhabitants, atMs: 10, failure: null, news: [] });
+
+test('only an ensemble that misses nobody is called healthy', () => {
+  const { judgement } = useHealthText();
+  const health = { verdict: 'all', tone: 'good', up: 3, all: 3, more: 1, weighed: false, notes: [] } as const;
+  expect(judgement({ health, oldSinceMs: null })).toBe('Healthy: 3 of 3 servers are up');
+  expect(judgement({ health: { ...health, tone: 'warning', notes: [{ kind: 'observers', servers: ['o:1'] }] }, oldSinceMs: null })).toMatch(/^3 of 3 up; o:1 is missing/);
+});
 
 test('a part is not counted as the whole', () => {
   expect(viewCounts(read(locks(1)), null)).toMatchObject({ held: 1, waiting: 2 });

@@ -24,6 +24,7 @@ test.each([
 test('beside what is typed stands the same with the own name below it, and the last place', () => {
   expect(otherPlaces('/a/app', '/archive', '/old')).toEqual(['/archive/app', '/old/app']);
   expect(otherPlaces('/a/app', '/archive/app', '/old')).toEqual(['/old/app']);
+  expect(otherPlaces('/a/app', '/a/app-copy', null)).toEqual([]);
   expect(otherPlaces('/a/app', '/a', null)).toEqual([]);
   expect(otherPlaces('/a/app', 'no path', '/old')).toEqual([]);
 });

@@ -19,14 +19,14 @@ const footer = useTemplateRef<HTMLElement>('footer');
 const CONTROLS = ['input', 'textarea', 'select', '[role=combobox]', '[role=radio][tabindex="0"]'].map((name) => `${name}:not(:disabled)`).join(', ');
 
 /**
- * To what is marked with `data-first`, else to the first thing to fill in or choose; without one to the button that changes
+ * To what is marked with `data-first` or the control in it, else to the first thing to fill in or choose; without one to the button that changes
  * nothing, Cancel. Never to the cross.
  */
 function focusFirst(event: Event): void {
   event.preventDefault();
   const dialog = event.target as HTMLElement;
   const first = dialog.querySelector<HTMLElement>('[data-first]') ?? body.value?.querySelector<HTMLElement>(CONTROLS);
-  (first ?? footer.value?.querySelector<HTMLElement>('.secondary:not(:disabled)') ?? dialog).focus();
+  (first?.querySelector<HTMLElement>(CONTROLS) ?? first ?? footer.value?.querySelector<HTMLElement>('.secondary:not(:disabled)') ?? dialog).focus();
 }
 
 function keepWhenPersistent(event: Event): void {

@@ -25,7 +25,7 @@ import { useEndSession } from '../workbench/use-end-session.ts';
 import AccessFields from './AccessFields.vue';
 import AuthFields from './AuthFields.vue';
 import ColourPicker from './ColourPicker.vue';
-import { draftOfForm, formOf, problemsOf } from './draft-form.ts';
+import { draftOfForm, ENVIRONMENT_COLOURS, formOf, problemsOf } from './draft-form.ts';
 import EnvironmentPicker from './EnvironmentPicker.vue';
 import TestSteps from './TestSteps.vue';
 import { useConnectionTest } from './use-connection-test.ts';
@@ -131,7 +131,8 @@ onMounted(async () => {
 
 /** Production is looked at more often than it is changed: a new connection starts read-only there, until somebody chooses. */
 const choseWriting = ref<boolean>(draft.id !== null);
-watch(() => form.environment, (environment) => {
+watch(() => form.environment, (environment, before) => {
+  if (form.colour === ENVIRONMENT_COLOURS[before]) form.colour = ENVIRONMENT_COLOURS[environment];
   if (!choseWriting.value) form.readOnly = environment === 'production';
 });
 

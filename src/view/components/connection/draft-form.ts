@@ -168,3 +168,6 @@ function checkAuth(entry: AuthForm, problems: Map<string, Problem>): void {
     problems.set(at('secret'), { key: 'connection.problem.secret' });
   }
 }
+
+/** A connection has the colour of its environment until it is given another. */
+export const ENVIRONMENT_COLOURS = { production: 'red', staging: 'yellow', development: 'blue', local: 'grey' } as const;

@@ -85,13 +85,14 @@ async function forget(): Promise<void> {
 </script>
 
 <template>
-  <div class="history">
+  <EmptyState v-if="of && !failure && page?.operations.length === 0" :icon="HistoryIcon" :title="nothing.title" :text="nothing.text" />
+  <div v-else class="history">
     <div class="side">
       <div v-if="!of" class="bar">
         <TextField v-model="activity.path" class="filter" hide-label mono type="search" :label="t('history.filter')" :placeholder="t('history.filter')" :problem="problem" />
       </div>
       <ErrorNote v-if="failure" class="note" :failure="failure" :title="t('history.failed')" />
-      <EmptyState v-else-if="page && page.operations.length === 0" :compact="of !== undefined" :icon="HistoryIcon" :title="nothing.title" :text="nothing.text" />
+      <EmptyState v-else-if="page && page.operations.length === 0" :icon="HistoryIcon" :title="nothing.title" :text="nothing.text" />
       <div v-else-if="page === null" class="waiting"><Spinner :label="t('common.loading')" /></div>
       <ul v-else class="list">
         <li v-for="operation in page?.operations ?? []" :key="operation.operationId">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A node's ACL: what this session may do by it, and its entries, edited as a table and saved with its version. */
-import { Ellipsis, Lock, Plus, RotateCcw, Save, UserPlus } from '@lucide/vue';
+import { Ellipsis, Plus, RotateCcw, Save, UserPlus } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { OPEN_ACL, formatAcl, type Acl } from '../../../model/acl.ts';
 import { visible } from '../../../model/visible-text.ts';
@@ -143,7 +143,7 @@ useCommand('save', save);
         <p class="hint">{{ t('node.acl.onlyThis') }}</p>
       </div>
     </template>
-    <EmptyState v-else-if="doc?.failure?.code === 'NoAuth'" :icon="Lock" :title="t('node.acl.deniedTitle')" :text="t('node.acl.deniedText')">
+    <EmptyState v-else-if="doc?.failure?.code === 'NoAuth'" drawing="denied" :title="t('node.acl.deniedTitle')" :text="t('node.acl.deniedText')">
       <AddCredentials primary :connection-id="connectionId" :path="path" @added="acls.read(connectionId, path)" />
       <Button @click="acls.read(connectionId, path)">{{ t('common.retry') }}</Button>
     </EmptyState>

@@ -75,7 +75,7 @@ async function add(): Promise<void> {
     <form class="form" @submit.prevent="add">
       <div class="who">
         <Select v-model="form.kind" :label="t('connection.scheme')" :options="kinds" />
-        <TextField v-if="isDigest" v-model="form.user" mono :label="t('connection.user')" :problem="userProblem" />
+        <TextField v-if="isDigest" v-model="form.user" data-first mono :label="t('connection.user')" :problem="userProblem" />
         <TextField v-else v-model="form.scheme" mono :label="t('connection.schemeName')" />
       </div>
       <TextField v-model="form.secret" type="password" :label="t(isDigest ? 'connection.password' : 'connection.authText')" />

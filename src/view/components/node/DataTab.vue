@@ -124,7 +124,8 @@ async function write(): Promise<void> {
   again = latest.value.busy === 'saving';
   if (!canSave.value) return;
   if (await nodes.save(doc.connectionId, doc.path)) {
-    view.detectAgain();
+    // JSON that was saved with a slip stays in its editor, to be mended and packed again.
+    if (!packs.value) view.detectAgain();
     const version = nodes.doc(doc.connectionId, doc.path)?.base?.stat.version ?? '';
     toasts.say(t('node.data.saved', { path: doc.path, version }), 'success', undoAction(doc.connectionId, doc.path), doc.connectionId);
   }

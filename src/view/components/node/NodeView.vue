@@ -1,20 +1,16 @@
 <script setup lang="ts">
 /** One open node: its data, Stat, ACL and watches, and what must be known about all of them. */
-import { Ellipsis, FileQuestionMark, Lock, RefreshCw } from '@lucide/vue';
+import { Ellipsis, RefreshCw } from '@lucide/vue';
 import { computed, onActivated, onBeforeUnmount, onDeactivated, provide, ref, useTemplateRef, watch } from 'vue';
-import { nodeName, parentPath } from '../../../model/zpath.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useNodeStore } from '../../stores/node.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Badge from '../base/Badge.vue';
-import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
-import ErrorNote from '../base/ErrorNote.vue';
 import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
 import Spinner from '../base/Spinner.vue';
@@ -22,8 +18,6 @@ import Tabs from '../base/Tabs.vue';
 import Term from '../base/Term.vue';
 import { useCommand } from '../base/use-command.ts';
 import HistoryView from '../history/HistoryView.vue';
-import NearestNode from '../tree/NearestNode.vue';
-import AddCredentials from './AddCredentials.vue';
 import AclTab from './AclTab.vue';
 import ChildrenTab from './ChildrenTab.vue';
 import ConflictDialog from './ConflictDialog.vue';
@@ -31,6 +25,7 @@ import DataTab from './DataTab.vue';
 import GoneBar from './GoneBar.vue';
 import NodeBanners from './NodeBanners.vue';
 import StatTab from './StatTab.vue';
+import UnreadNode from './UnreadNode.vue';
 import WatchTab from './WatchTab.vue';
 import { partToOpen, rememberPart, type NodePart } from './last-part.ts';
 import { PART_TOOLS } from './part-tools.ts';
@@ -45,7 +40,6 @@ const { number } = useFormat();
 const nodes = useNodeStore();
 const acls = useAclStore();
 const workbench = useWorkbenchStore();
-const dialogs = useDialogsStore();
 const connections = useConnectionsStore();
 const nodeCommands = useNodeCommands();
 const access = useNodeAccess(() => connectionId, () => path);
@@ -78,6 +72,9 @@ const missing = computed(() => doc.value?.base === null && doc.value.failure?.co
 const denied = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoAuth');
 /** It may be seen with ADMIN alone, and by anybody on old servers. */
 const aclShown = computed(() => acls.doc(connectionId, path)?.base != null);
+const unread = computed(() => ({
+  connectionId, path, failure: doc.value?.failure ?? null, readOnly: access.value.readOnly, aclShown: aclShown.value, onRetry: refresh, onShowAcl: () => choose('acl'),
+}));
 
 /** How often somebody asked to read again: the table of children follows. */
 const refreshed = ref<number>(0);
@@ -135,27 +132,7 @@ useCommand('readNewest', () => nodeCommands.run('readNewest', { connectionId, pa
             <GoneBar :doc="doc" :access="access" />
             <NodeBanners :doc="doc" />
             <DataTab v-if="doc.base" :doc="doc" :access="access" />
-            <EmptyState v-else-if="missing" :icon="FileQuestionMark" :title="t('node.gone.title')" :text="t('node.gone.text', { path })">
-              <NearestNode :connection-id="connectionId" :path="path" />
-              <Button
-                v-if="!access.readOnly && path !== '/'"
-                @click="dialogs.open({ kind: 'createNode', connectionId, parent: parentPath(path) ?? '/', name: nodeName(path) })"
-              >
-                {{ t('node.gone.create') }}
-              </Button>
-              <Button @click="refresh">{{ t('common.retry') }}</Button>
-            </EmptyState>
-            <EmptyState v-else-if="denied" :icon="Lock" :title="t('node.denied.title')" :text="t(aclShown ? 'node.denied.text' : 'node.denied.textLocked')">
-              <AddCredentials primary :connection-id="connectionId" :path="path" />
-              <Button v-if="aclShown" @click="choose('acl')">{{ t('node.denied.showAcl') }}</Button>
-              <Button @click="refresh">{{ t('common.retry') }}</Button>
-            </EmptyState>
-            <div v-else-if="doc.failure" class="failure">
-              <ErrorNote :failure="doc.failure" :title="t('node.failedTitle')">
-                <Button size="small" @click="refresh">{{ t('common.retry') }}</Button>
-              </ErrorNote>
-            </div>
-            <EmptyState v-else :title="t('node.reading')"><Spinner /></EmptyState>
+            <UnreadNode v-else v-bind="unread" />
           </div>
         </template>
         <template #stat>
@@ -163,13 +140,14 @@ useCommand('readNewest', () => nodeCommands.run('readNewest', { connectionId, pa
             <GoneBar :doc="doc" :access="access" />
             <EmptyState v-if="doc.base?.noStat" :title="t('file.noStatTitle')" :text="t('file.noStatText')" />
             <StatTab v-else-if="doc.base" :connection-id="connectionId" :stat="doc.base.stat" :path="path" :session-id="access.sessionId" />
-            <div v-else-if="doc.failure" class="failure"><ErrorNote :failure="doc.failure" :title="t('node.failedTitle')" /></div>
+            <UnreadNode v-else v-bind="unread" />
           </div>
         </template>
         <template #acl>
           <div class="part">
             <GoneBar :doc="doc" :access="access" />
-            <AclTab v-if="access.can.acls" :connection-id="connectionId" :path="path" :access="access" :gone="doc.gone" />
+            <UnreadNode v-if="missing" v-bind="unread" />
+            <AclTab v-else-if="access.can.acls" :connection-id="connectionId" :path="path" :access="access" :gone="doc.gone" />
             <EmptyState v-else :title="t('file.noAclsTitle')" :text="t('file.noAclsText')" />
           </div>
         </template>
@@ -231,9 +209,5 @@ useCommand('readNewest', () => nodeCommands.run('readNewest', { connectionId, pa
 .part > :last-child {
   flex: 1;
   min-height: 0;
-}
-
-.failure {
-  padding: var(--s-4);
 }
 </style>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** One kind of watch on a node: what it tells, what it has told, and a button that turns it on or off. */
-import { computed, ref } from 'vue';
+import { computed, ref, useId } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -13,6 +13,7 @@ const { t, count } = useText();
 const { time } = useFormat();
 const watches = useWatchesStore();
 const toasts = useToastsStore();
+const nameId = useId();
 const busy = ref<boolean>(false);
 
 /** Those that stay are called by what people want of them. */
@@ -39,7 +40,7 @@ async function toggle(): Promise<void> {
 <template>
   <li :class="{ on: standing }">
     <div class="words">
-      <p>{{ followed ? t(`node.watch.follow.${followed}`) : t(`node.watch.kinds.${kind}`) }}</p>
+      <p :id="nameId">{{ followed ? t(`node.watch.follow.${followed}`) : t(`node.watch.kinds.${kind}`) }}</p>
       <p class="text">
         {{ t(`node.watch.texts.${kind}`) }}
         <Term v-if="followed" :word="`${followed}Watch`">{{ t(`node.watch.kindNames.${followed}`) }}</Term>
@@ -52,7 +53,7 @@ async function toggle(): Promise<void> {
       <template v-else>{{ t('node.watch.watching', { time: time(found.setAtMs) }) }}</template>
       <span>{{ count('node.watch.events', found.events) }}</span>
     </p>
-    <Button size="small" :busy="busy" :aria-pressed="standing !== undefined" @click="toggle">{{ standing ? t('node.watch.stop') : startWord }}</Button>
+    <Button size="small" :busy="busy" :aria-describedby="nameId" :aria-pressed="standing !== undefined" @click="toggle">{{ standing ? t('node.watch.stop') : startWord }}</Button>
   </li>
 </template>
 

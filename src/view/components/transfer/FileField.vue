@@ -29,6 +29,7 @@ const found = shallowRef<ExportFiles | null>(null);
 const problem = ref<string>('');
 const hasDialog = computed(() => app.info?.host === 'electron');
 const uploads = computed(() => mode === 'open' && app.info?.host === 'web');
+const downloads = computed(() => mode === 'save' && app.info?.host === 'web');
 /** How much of a file has come from the browser; null: none is on its way. */
 const arrived = ref<number | null>(null);
 let stop: AbortController | null = null;
@@ -95,7 +96,7 @@ const nameOf = (path: string): string => path.slice(Math.max(path.lastIndexOf('/
 <template>
   <div class="file" @dragover="uploads && $event.preventDefault()" @drop="onDrop">
     <div class="row">
-      <TextField v-model="file" class="name" mono :label="t('transfer.form.file')" :hint="t('transfer.form.fileHint')" :problem="problem || undefined" />
+      <TextField v-model="file" class="name" mono :label="t('transfer.form.file')" :hint="t(downloads ? 'transfer.form.fileHintDownload' : 'transfer.form.fileHint')" :problem="problem || undefined" />
       <Button v-if="hasDialog" class="browse" @click="browse">{{ t('transfer.form.browse') }}</Button>
       <Button v-if="uploads && arrived === null" class="browse" :title="t('transfer.form.uploadHint')" @click="upload">{{ t('transfer.form.upload') }}</Button>
       <Button v-else-if="uploads" class="browse numeric" @click="stop?.abort()">{{ t('transfer.form.uploading', { part: number(Math.floor(100 * (arrived ?? 0))) }) }}</Button>

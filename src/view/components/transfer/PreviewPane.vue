@@ -46,7 +46,7 @@ watch(stops, (is) => {
       </ErrorNote>
       <JobCounts v-model:filter="filter" :job="job" words="actions" />
       <p v-if="changes === 0 && left === 0 && !job.failure" class="nothing">{{ t('transfer.preview.nothing') }}</p>
-      <template v-else>
+      <template v-else-if="changes + left > 0 || filter !== null">
         <div class="panes" :class="{ split: chosen !== null }">
           <ItemList v-model:chosen="chosen" choose-first class="list" :job-id="job.jobId" :actions="actions" words="actions" />
           <JobDifference v-if="chosen !== null" class="difference" :job-id="job.jobId" :path="chosen" swap :label-a="t('transfer.preview.now')" :label-b="t(hasPolicy ? 'transfer.preview.source' : 'transfer.preview.after')" />

@@ -58,7 +58,7 @@ export function otherPath(kind: TransferKind, path: string, { isSameEnsemble, la
 export function otherPlaces(path: string, typed: string, lastFolder: string | null): readonly string[] {
   const name = nodeName(path);
   if (name === '' || pathProblem(typed) !== null) return [];
-  const places = [...(nodeName(typed) === name || typed === path ? [] : [typed]), ...(lastFolder === null ? [] : [lastFolder])].map((folder) => joinPath(folder, name));
+  const places = [...(nodeName(typed) === name || typed === `${path}-copy` ? [] : [typed]), ...(lastFolder === null ? [] : [lastFolder])].map((folder) => joinPath(folder, name));
   return [...new Set(places)].filter((place) => place !== typed && place !== path && !isWithin(place, path));
 }
 

@@ -146,7 +146,7 @@ useCommand('reopenConnection', () => void reopen(), () => ended.value || outdate
 
 <template>
   <Banner v-if="banner" :icon="banner.icon" :tone="banner.tone">
-    <strong>{{ banner.title }}</strong> <span v-if="!outdated && !chrootMissing" class="aside">{{ t('workbench.since', { time: time(connection.sinceMs) }) }}</span> <!-- Said by itself to those who hear the window (HealthNews).
+    <strong>{{ banner.title }}{{ outdated || chrootMissing ? t('health.sentences') : '' }}</strong> <span v-if="!outdated && !chrootMissing" class="aside">{{ t('workbench.since', { time: time(connection.sinceMs) }) }}</span> <!-- Said by itself to those who hear the window (HealthNews).
     --><strong v-if="ensemble" aria-hidden="true">{{ ensemble }}{{ t('health.sentences') }}</strong>{{ banner.text }}
     <template #actions>
       <Button v-if="connection.state === 'authFailed' || connection.needsPerson || chrootMissing" size="small" @click="emit('edit')">{{ t('command.editConnection') }}</Button>

@@ -51,7 +51,7 @@ async function copySession(): Promise<void> {
 </script>
 
 <template>
-  <section class="status" :class="[connection.environment, health]" :aria-label="t('workbench.status')">
+  <section class="status" :class="health" :aria-label="t('workbench.status')">
     <span class="state" role="status">
       <Spinner v-if="health === 'waiting' || health === 'lost'" :size="10" />
       <span v-else class="lamp" :class="health" aria-hidden="true" />
@@ -74,7 +74,7 @@ async function copySession(): Promise<void> {
     <Tooltip :text="traffic" side="top">
       <button type="button" class="numeric" @click="commands.run('showRequests')">{{ count('workbench.requests', connection.totals.requests) }}</button>
     </Tooltip>
-    <span class="environment">{{ t(`connection.environments.${connection.environment}`) }}</span>
+    <span>{{ t(`connection.environments.${connection.environment}`) }}</span>
     <Tooltip :text="panelOpen ? t('workbench.hidePanel') : t('workbench.showPanel')" :keys="commands.keysShown('togglePanel')" side="top">
       <button type="button" class="panel" :aria-label="t('command.togglePanel')" :aria-pressed="panelOpen" @click="commands.run('togglePanel')">
         <PanelBottom :size="13" aria-hidden="true" />
@@ -180,22 +180,5 @@ button:hover {
 .panel {
   justify-content: center;
   width: 22px;
-}
-
-.environment {
-  color: var(--text-muted);
-}
-
-.staging .environment {
-  color: var(--env-staging);
-}
-
-.development .environment {
-  color: var(--env-development);
-}
-
-.production .environment {
-  color: var(--env-production);
-  font-weight: var(--weight-strong);
 }
 </style>

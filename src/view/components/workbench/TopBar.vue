@@ -80,7 +80,7 @@ function onKey(event: KeyboardEvent): void {
         <Unplug v-else-if="healthOf(connection) === 'ended'" class="unplugged" :size="12" aria-hidden="true" />
         <FileText v-else-if="connection.source" class="file" :size="12" aria-hidden="true" />
         <HealthMark v-else :tone="ensembles.of(connection.connectionId)?.health.tone ?? 'unknown'" />
-        <span class="name truncate" :class="healthOf(connection)">{{ connection.name }}</span>
+        <span class="name truncate" :class="healthOf(connection)" :title="connection.name">{{ connection.name }}</span>
         <TabHealth :view="ensembles.of(connection.connectionId)" />
         <Lock v-if="connection.readOnly" class="lock" :size="12" :aria-label="t('common.readOnly')" />
         <EnvironmentBadge v-if="!connection.source" :environment="connection.environment" />

@@ -2,6 +2,7 @@
 
 import type { CoordinationReport } from '../../stores/coordination.ts';
 import type { OverviewFacts } from '../../stores/overview.ts';
+import { groupOf } from '../locks/lock-rows.ts';
 
 /** 0: none, or not known. */
 export interface ViewCounts {
@@ -15,7 +16,7 @@ const sum = (figures: readonly number[]): number => figures.reduce((a, b) => a +
 /** What was read only in part gives no figure. */
 export function viewCounts({ inhabitants, atMs }: OverviewFacts, report: CoordinationReport | null): ViewCounts {
   if (report !== null && !report.more && report.atMs >= atMs) {
-    const held = report.found.filter(({ kind, holdersTotal }) => (kind === 'lock' || kind === 'readWriteLock') && holdersTotal > 0);
+    const held = report.found.filter((one) => groupOf(one) === 'locks' && one.holdersTotal > 0);
     return { held: held.length, waiting: sum(held.map(({ waitingTotal }) => waitingTotal)), services: report.found.filter(({ kind }) => kind === 'service').length };
   }
   const folders = (inhabitants ?? []).filter((one) => one.kind === 'locks');

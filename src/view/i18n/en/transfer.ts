@@ -19,6 +19,7 @@ export const transfer = {
     to: 'To',
     on: 'On',
     file: 'File on this machine',
+    fileHintDownload: 'On the machine where Zooscope runs. From the proposed folder you can download it afterwards.',
     fileHint: 'The path on the machine where Zooscope runs.',
     browse: 'Browse…',
     upload: 'Upload…',

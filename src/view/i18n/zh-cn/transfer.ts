@@ -22,6 +22,7 @@ export const transfer: Same<typeof enTransfer> = {
     to: '目标',
     on: '位于',
     file: '本机文件',
+    fileHintDownload: '位于运行 Zooscope 的机器上。保存在建议的文件夹中，导出后即可下载。',
     fileHint: '运行 Zooscope 的机器上的路径。',
     browse: '浏览…',
     upload: '上传…',

@@ -1,0 +1,48 @@
+<script setup lang="ts">
+/** In the place of a node that is not read: why not, and the way on. */
+import { nodeName, parentPath } from '../../../model/zpath.ts';
+import type { Failure } from '../../../contract/shapes.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useDialogsStore } from '../../stores/dialogs.ts';
+import Button from '../base/Button.vue';
+import EmptyState from '../base/EmptyState.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import Spinner from '../base/Spinner.vue';
+import NearestNode from '../tree/NearestNode.vue';
+import AddCredentials from './AddCredentials.vue';
+
+defineProps<{ connectionId: string; path: string; failure: Failure | null; readOnly: boolean; aclShown: boolean }>();
+const emit = defineEmits<{ retry: []; showAcl: [] }>();
+const { t } = useText();
+const dialogs = useDialogsStore();
+</script>
+
+<template>
+  <EmptyState v-if="failure?.code === 'NoNode'" drawing="empty" :title="t('node.gone.title')" :text="t('node.gone.text', { path })">
+    <NearestNode :connection-id="connectionId" :path="path" />
+    <Button
+      v-if="!readOnly && path !== '/'"
+      @click="dialogs.open({ kind: 'createNode', connectionId, parent: parentPath(path) ?? '/', name: nodeName(path) })"
+    >
+      {{ t('node.gone.create') }}
+    </Button>
+    <Button @click="emit('retry')">{{ t('common.retry') }}</Button>
+  </EmptyState>
+  <EmptyState v-else-if="failure?.code === 'NoAuth'" drawing="denied" :title="t('node.denied.title')" :text="t(aclShown ? 'node.denied.text' : 'node.denied.textLocked')">
+    <AddCredentials primary :connection-id="connectionId" :path="path" />
+    <Button v-if="aclShown" @click="emit('showAcl')">{{ t('node.denied.showAcl') }}</Button>
+    <Button @click="emit('retry')">{{ t('common.retry') }}</Button>
+  </EmptyState>
+  <div v-else-if="failure" class="failure">
+    <ErrorNote :failure="failure" :title="t('node.failedTitle')">
+      <Button size="small" @click="emit('retry')">{{ t('common.retry') }}</Button>
+    </ErrorNote>
+  </div>
+  <EmptyState v-else :title="t('node.reading')"><Spinner /></EmptyState>
+</template>
+
+<style scoped>
+.failure {
+  padding: var(--s-4);
+}
+</style>
