@@ -57,7 +57,8 @@ describeWith(['chromium'], 'the desktop window', () => {
   test('lives on when its page is loaded anew, however often and however soon; with nothing to lose it closes at once', async () => {
     const app = await start();
     await works(app);
-    for (let i = 0; i < 3; i++) await app.page.reload({ waitUntil: 'commit' });
+    // Chromium refuses a reload in the moment in which it swaps the pages.
+    for (let i = 0; i < 3; i++) await eventually(() => app.page.reload({ waitUntil: 'commit' }));
     await works(app);
     expect(app.toldOf('spellCheckerLanguages')).toEqual([[[]]]);
     app.clickClose();
