@@ -32,10 +32,14 @@ const AGAIN_MS = 60_000;
 const SERIES_MAX = 40;
 const NEWS_MAX = 10;
 
-/** What both readings have, and in the second tells something else. */
-function newsBetween(before: readonly Inhabitant[] | null, after: readonly Inhabitant[], atMs: number): News[] {
+/** Among its connections a server counts the one by which it is asked. */
+export const sessionsAt = ({ connections }: { readonly connections: number | null }): number => Math.max(0, (connections ?? 0) - 1);
+
+/** The news, with what a reading tells otherwise than the one before. Each path once: a busy queue pushes nothing else out. */
+export function newsAfter({ inhabitants: before, news }: OverviewFacts, after: readonly Inhabitant[], atMs: number): News[] {
   const known = new Map(before?.map((one) => [one.path, JSON.stringify(one)]));
-  return after.filter((one) => known.has(one.path) && known.get(one.path) !== JSON.stringify(one)).map((inhabitant) => ({ atMs, inhabitant }));
+  const fresh = after.filter((one) => known.has(one.path) && known.get(one.path) !== JSON.stringify(one)).map((inhabitant) => ({ atMs, inhabitant }));
+  return [...fresh, ...news.filter((old) => fresh.every(({ inhabitant }) => inhabitant.path !== old.inhabitant.path))].slice(0, NEWS_MAX);
 }
 
 export const useOverviewStore = defineStore('overview', () => {
@@ -74,8 +78,8 @@ export const useOverviewStore = defineStore('overview', () => {
     if (connections.byId.get(connectionId)?.state !== 'connected') return;
     try {
       const { inhabitants } = await backend().call('overview.inhabitants', { connectionId });
-      const { inhabitants: before, news } = of(connectionId);
-      put(connectionId, { inhabitants, atMs: Date.now(), failure: null, news: [...newsBetween(before, inhabitants, Date.now()), ...news].slice(0, NEWS_MAX) });
+      const atMs = Date.now();
+      put(connectionId, { inhabitants, atMs, failure: null, news: newsAfter(of(connectionId), inhabitants, atMs) });
     } catch (thrown) {
       if (!isCancelled(thrown)) put(connectionId, { failure: failureOf(thrown) });
     }

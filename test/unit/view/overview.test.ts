@@ -5,6 +5,7 @@ import type { Inhabitant } from '../../../src/contract/overview.ts';
 import { useHealthText } from '../../../src/view/components/health/use-health-text.ts';
 import { heldForGood } from '../../../src/view/components/overview/odd-holders.ts';
 import { viewCounts } from '../../../src/view/components/workbench/view-counts.ts';
+import { newsAfter, sessionsAt } from '../../../src/view/stores/overview.ts';
 
 const locks = (held: number | null, ephemeral = true): Inhabitant => ({ kind: 'locks', path: '/locks', held, locks: [{ name: 'a', holder: { who: 'w', ephemeral }, waiting: 2 }] });
 const read = (...inhabitants: Inhabitant[]) => ({ inhabitants, atMs: 10, failure: null, news: [] });
@@ -16,6 +17,16 @@ test('only an ensemble that misses nobody is called healthy', () => {
   expect(judgement({ health: { ...health, tone: 'warning', notes: [{ kind: 'observers', servers: ['o:1'] }] }, oldSinceMs: null })).toMatch(/^3 of 3 up; o:1 is missing/);
 });
 
+test('the question to a server is none of its sessions', () => {
+  expect([null, 1, 5].map((connections) => sessionsAt({ connections }))).toEqual([0, 0, 4]);
+});
+
+test('what changes all the time takes one line', () => {
+  const queue = (waiting: number): Inhabitant => ({ kind: 'queue', path: '/queue', waiting });
+  const news = newsAfter(read(locks(1), queue(1)), [locks(2), queue(2)], 20);
+  expect(newsAfter({ ...read(locks(2), queue(2)), news }, [locks(2), queue(3)], 30)).toEqual([{ atMs: 30, inhabitant: queue(3) }, { atMs: 20, inhabitant: locks(2) }]);
+});
+
 test('a part is not counted as the whole', () => {
   expect(viewCounts(read(locks(1)), null)).toMatchObject({ held: 1, waiting: 2 });
   expect(viewCounts(read(locks(4)), null)).toMatchObject({ held: 4, waiting: 0 });
@@ -23,7 +34,7 @@ test('a part is not counted as the whole', () => {
 });
 
 test('the newer reading counts', () => {
-  const report = { found: [], findings: [], places: [], unreadable: [], unreadableTotal: 0, requests: 1, more: false };
+  const report = { found: [], more: false };
   expect([5, 15].map((atMs) => viewCounts(read(locks(1)), { ...report, atMs }).held)).toEqual([1, 0]);
 });
 

@@ -126,7 +126,7 @@ useCommand('readNewest', () => nodeCommands.run('readNewest', { connectionId, pa
             </Menu>
           </div>
         </template>
-        <template #children><ChildrenTab :connection-id="connectionId" :path="path" :refreshed="refreshed" /></template>
+        <template #children><ChildrenTab class="table" :connection-id="connectionId" :path="path" :refreshed="refreshed" /></template>
         <template #data>
           <div class="part">
             <GoneBar :doc="doc" :access="access" />
@@ -172,11 +172,16 @@ useCommand('readNewest', () => nodeCommands.run('readNewest', { connectionId, pa
   gap: 0 var(--s-2);
   height: auto;
   min-height: 30px;
+  padding-inline-end: max(var(--s-2), 100% - var(--content-max));
 }
 
 .node-view > :deep(.tabs > .bar > .list) {
   flex: 1 0 auto;
   height: 29px;
+}
+
+.table {
+  max-width: var(--content-max);
 }
 
 .end {

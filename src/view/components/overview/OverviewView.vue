@@ -10,7 +10,7 @@ import { useConfigurationStore } from '../../stores/configuration.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { isMissing, useFeedStore, type FeedEntry } from '../../stores/feed.ts';
 import { useHealthStore } from '../../stores/health.ts';
-import { useOverviewStore, type Inhabitant } from '../../stores/overview.ts';
+import { sessionsAt, useOverviewStore, type Inhabitant } from '../../stores/overview.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Badge from '../base/Badge.vue';
 import Button from '../base/Button.vue';
@@ -55,7 +55,7 @@ const facts = computed(() => overview.of(connectionId));
 const figures = computed(() => {
   const up = servers.value.filter(({ reach }) => reach === 'up');
   const told = up.find(({ role }) => role === 'leader') ?? up[0];
-  const sessions = up.reduce((sum, server) => sum + (server.connections ?? 0), 0);
+  const sessions = up.reduce((sum, server) => sum + sessionsAt(server), 0);
   return [
     ...(told?.nodeCount == null ? [] : [{ text: count('overview.facts.nodes', told.nodeCount), word: 'znode' as const }]),
     ...(told?.dataBytes == null ? [] : [{ text: t('overview.facts.bytes', { size: bytes(told.dataBytes) }), word: null }]),
@@ -164,11 +164,10 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
 </template>
 
 <style scoped>
-/* On a wide screen the buttons stay near their text. */
 :deep(header),
 .cards,
 .columns {
-  max-width: 1120px;
+  max-width: var(--content-max);
 }
 
 h3 {

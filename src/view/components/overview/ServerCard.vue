@@ -6,6 +6,7 @@ import type { ServerStatus } from '../../../contract/cluster.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useLabStore } from '../../stores/lab.ts';
+import { sessionsAt } from '../../stores/overview.ts';
 import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
 import Term from '../base/Term.vue';
@@ -53,7 +54,7 @@ function act(what: 'start' | 'stop'): void {
     <div class="row foot numeric">
       <span>{{ server.roundTripMs === null || !answers ? '–' : duration(server.roundTripMs) }}</span>
       <span class="fill" />
-      <span v-if="answers && server.connections !== null">{{ count('overview.facts.sessions', server.connections) }}</span>
+      <span v-if="answers && server.connections !== null">{{ count('overview.facts.sessions', sessionsAt(server)) }}</span>
       <button v-if="local && leads" type="button" class="act" @click="act('stop')">{{ t('overview.stopLeader') }}</button>
       <button v-if="local && rests" type="button" class="act" @click="act('start')">{{ t('overview.startAgain') }}</button>
       <Menu v-if="local" :items="menuOf(local.lab, local.server)">

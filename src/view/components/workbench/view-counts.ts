@@ -14,7 +14,7 @@ export interface ViewCounts {
 const sum = (figures: readonly number[]): number => figures.reduce((a, b) => a + b, 0);
 
 /** What was read only in part gives no figure. */
-export function viewCounts({ inhabitants, atMs }: OverviewFacts, report: CoordinationReport | null): ViewCounts {
+export function viewCounts({ inhabitants, atMs }: OverviewFacts, report: Pick<CoordinationReport, 'found' | 'more' | 'atMs'> | null): ViewCounts {
   if (report !== null && !report.more && report.atMs >= atMs) {
     const held = report.found.filter((one) => groupOf(one) === 'locks' && one.holdersTotal > 0);
     return { held: held.length, waiting: sum(held.map(({ waitingTotal }) => waitingTotal)), services: report.found.filter(({ kind }) => kind === 'service').length };
