@@ -31,6 +31,7 @@ const AGAIN_LOCAL_MS = 3_000;
 const AGAIN_MS = 15_000;
 /** Where there is much to read, it is read less often: so long for each request. */
 const REST_MS = 100;
+const REST_LOCAL_MS = 20;
 
 export const useCoordinationStore = defineStore('coordination', () => {
   const connections = useConnectionsStore();
@@ -68,7 +69,7 @@ export const useCoordinationStore = defineStore('coordination', () => {
   const rounds = createRounds(refresh, (connectionId) => {
     const { report } = of(connectionId);
     const isLocal = connections.byId.get(connectionId)?.environment === 'local';
-    return isLocal ? AGAIN_LOCAL_MS : Math.max(AGAIN_MS, (report?.requests ?? 0) * REST_MS);
+    return Math.max(isLocal ? AGAIN_LOCAL_MS : AGAIN_MS, (report?.requests ?? 0) * (isLocal ? REST_LOCAL_MS : REST_MS));
   });
 
   /** Nodes that a search would go through; null where the server does not count them. @throws ApiError */

@@ -53,7 +53,8 @@ const title = computed(() => {
   const locks = all.value.filter((one) => groupOf(one) === 'locks');
   const held = count('locks.title.held', locks.filter(({ holdersTotal }) => holdersTotal > 0).length);
   const waiting = locks.reduce((sum, { waitingTotal }) => sum + waitingTotal, 0);
-  return waiting === 0 ? held : count('locks.title.waits', waiting, { held });
+  const found = waiting === 0 ? held : count('locks.title.waits', waiting, { held });
+  return facts.value.report.more ? t('locks.title.atLeast', { found }) : found;
 });
 
 const isGone = ({ holders }: Coordination): boolean => holders[0]?.connected === false;

@@ -3,6 +3,7 @@
 export const locks = {
   title: {
     held: '{n} lock held | {n} locks held',
+    atLeast: 'At least {found}',
     waits: '{held}, {n} client waits | {held}, {n} clients wait',
     none: 'No locks, elections or queues found',
     reading: 'Looking for locks',
@@ -11,7 +12,7 @@ export const locks = {
   live: 'Live',
   asOf: 'As of {time}',
   places: 'found below {places} with {n} request | found below {places} with {n} requests',
-  noPlaces: 'there is none of the paths where locks usually are',
+  noPlaces: 'none of the usual paths is there',
   below: 'searching below {path}',
   searched: 'searched all below {path}',
   unreadable: '{n} node could not be read | {n} nodes could not be read',
@@ -72,7 +73,7 @@ export const locks = {
     howNotAgain: 'Take the locks in the same order everywhere, or give up after a time.',
   },
   search: {
-    title: 'Look for locks everywhere below a path',
+    title: 'Look for locks and services everywhere below a path',
     path: 'Path',
     rate: 'Nodes per second at most',
     rateHint: 'Empty: as fast as the servers answer without others waiting.',

@@ -6,6 +6,7 @@ import type { finding as enFinding, locks as enLocks, services as enServices } f
 export const locks: Same<typeof enLocks> = {
   title: {
     held: '已持有 {n} 个锁',
+    atLeast: '至少{found}',
     waits: '{held}，{n} 个客户端在等待',
     none: '未找到锁、选举或队列',
     reading: '正在查找锁',
@@ -14,7 +15,7 @@ export const locks: Same<typeof enLocks> = {
   live: '实时',
   asOf: '截至 {time}',
   places: '位于 {places} 之下，共 {n} 次请求',
-  noPlaces: '没有锁通常所在的路径',
+  noPlaces: '常用路径均不存在',
   below: '正在搜索 {path} 之下的节点',
   searched: '已搜索 {path} 之下的全部节点',
   unreadable: '{n} 个节点无法读取',
@@ -75,7 +76,7 @@ export const locks: Same<typeof enLocks> = {
     howNotAgain: '在各处按相同顺序获取锁，或在一段时间后放弃。',
   },
   search: {
-    title: '在某个路径之下全面查找锁',
+    title: '在某个路径之下全面查找锁和服务',
     path: '路径',
     rate: '每秒最多节点数',
     rateHint: '留空：以服务器能够应答且不影响他人的最快速度。',
