@@ -1,9 +1,11 @@
-/** What may come next in a filter that is being typed. */
+/** What may come next in a filter that is being typed, and what may have been meant by one that found nothing. */
 
-import { FILTER_KINDS, RIGHTS, WHENS, WORDS } from './filter.ts';
+import { visible } from '../model/visible-text.ts';
+import { conditionsOf, FILTER_KINDS, RIGHTS, WHENS, WORDS, type Filter } from './filter.ts';
+import { rootOf } from './matcher.ts';
 import { parseFilter } from './parse-filter.ts';
 import type { Expected } from './problem.ts';
-import { tokensOf } from './tokens.ts';
+import { asToken, tokensOf } from './tokens.ts';
 
 export interface Offers {
   /** Where the word begins that one of them takes the place of. */
@@ -16,6 +18,14 @@ export interface Offers {
 const CHOICES: Readonly<Partial<Record<Expected, readonly string[]>>> = {
   condition: Object.keys(WORDS), bracket: Object.keys(WORDS), kind: FILTER_KINDS, when: WHENS, right: RIGHTS,
 };
+
+/** The same text anywhere in a value, where it was looked for in names alone, or as a whole value; else null. */
+export function widerFilter(filter: Filter): string | null {
+  const [only, second] = conditionsOf(filter, true).filter(({ on }) => on !== 'below');
+  if (only === undefined || second !== undefined || !('pattern' in only) || only.pattern.how !== (only.on === 'value' ? 'equals' : 'contains')) return null;
+  const root = rootOf(filter);
+  return `${root === '/' ? '' : `below ${asToken(visible(root))} `}value ${asToken(only.pattern.text)}`;
+}
 
 /** @param typed up to the caret */
 export function offersFor(typed: string): Offers {

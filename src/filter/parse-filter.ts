@@ -1,5 +1,6 @@
 /** Reads a filter. `not` binds closest, then conditions side by side, then `or`. */
 
+import { parseAcl } from '../model/acl.ts';
 import { readVisible } from '../model/visible-text.ts';
 import { pathProblem } from '../model/zpath.ts';
 import { parseId } from '../model/zxid.ts';
@@ -12,6 +13,9 @@ import { tokensOf, type Token } from './tokens.ts';
 
 export const FILTER_LENGTH_MAX = 2_000;
 const WORD_NAMES = Object.keys(WORDS) as Word[];
+/** Words and signs of other tools. Taken for names they would find nothing, without a word why. */
+const FOREIGN_WORD = /^(?:data|content|text|contains|type|grep|regex|modified|mtime|ctime|older|newer)$/i;
+const FOREIGN_SIGN = /^(?:[|&]+$|!)/;
 
 export type FilterReading = { /** Where the filter's own words stand, as far as it was read. */ readonly words: readonly Span[] } & (
   | { readonly filter: Filter; readonly problem: null }
@@ -49,6 +53,10 @@ class Parser {
 
   get #next(): Token | undefined {
     return this.#tokens[this.#at];
+  }
+
+  get #atConditionEnd(): boolean {
+    return this.#next === undefined || this.#sees([...WORD_NAMES, 'and', 'or', 'not', '(', ')']) !== undefined;
   }
 
   #fail(expected: Expected, at: Span = this.#next ?? this.#end): never {
@@ -112,9 +120,11 @@ class Parser {
     // Other tools write `name:x`, which would find nothing here without a word why.
     const glued = token.kind === 'plain' ? WORD_NAMES.find((word) => token.text.toLowerCase().startsWith(`${word}:`)) : undefined;
     if (glued !== undefined) this.#fail('condition');
+    if (token.kind === 'plain' && FOREIGN_SIGN.test(token.text)) this.#fail('joining');
     const on = token.text.includes('/') ? 'path' : 'name';
     const pattern = this.#pattern(on);
-    return this.#sees([...COMPARISONS, '~', ...WHENS]) ? this.#fail('word', token) : { on, pattern };
+    const isForeign = token.kind === 'plain' && FOREIGN_WORD.test(token.text) && !this.#atConditionEnd;
+    return isForeign || this.#sees([...COMPARISONS, '~', ...WHENS]) ? this.#fail('word', token) : { on, pattern };
   }
 
   #condition(word: Word): Condition {
@@ -132,18 +142,26 @@ class Parser {
       case 'age':
         return { on: 'ctime', before: (this.#take(['>', '>=', '<', '<=']) ?? this.#fail('age')).startsWith('>'), moment: { agoMs: this.#amount('age', SPANS) } };
       case 'owner': return this.#read('owner', ownerOf);
-      case 'acl':
-        return { on: word, who: this.#read('text', (text) => text), perms: this.#takeWord(['can']) ? 1 << RIGHTS.indexOf(this.#take(RIGHTS) ?? this.#fail('right')) : 0 };
+      case 'acl': return this.#acl();
     }
+  }
+
+  #acl(): Condition {
+    const who = this.#read('text', (text) => text);
+    const entry = parseAcl(who);
+    if (entry !== null) return { on: 'acl', who: `${entry.id.scheme}:${entry.id.id}`, perms: entry.perms };
+    return { on: 'acl', who, perms: this.#takeWord(['can']) ? 1 << RIGHTS.indexOf(this.#take(RIGHTS) ?? this.#fail('right')) : 0 };
   }
 
   #pattern(of: 'name' | 'path' | 'value'): TextPattern {
     const how = this.#take(['=', '!=', '~']) ?? this.#takeWord(['like', 'contains']);
     if (how === '~') return this.#read('expression', (text, { kind, end }) => (kind === 'plain' && this.#sees(['(']) && this.#next?.start === end ? null : matching(text)));
+    if (how === undefined && this.#next?.kind === 'plain' && /^\/.*\\[dsw.].*\/$/.test(this.#next.text)) this.#fail('expression');
     return this.#read('text', (typed, { kind }) => {
       const text = of === 'value' ? typed : readVisible(typed);
       if (how === '=' || how === '!=') return (how === '=' ? equalTo : otherThan)(text);
       const anyCase = kind === 'plain' && text === text.toLowerCase();
+      if (how === undefined && kind === 'plain' && of === 'value' && text.includes('*')) return glob(`*${text}*`, anyCase, false);
       const isGlob = how === 'like' || (how === undefined && kind === 'plain' && of !== 'value' && /[*?]/.test(text));
       return isGlob ? glob(text, anyCase, of === 'path') : containing(text, anyCase);
     });
@@ -152,8 +170,7 @@ class Parser {
   #field(): Condition {
     const path = this.#read('jsonPath', parseJsonPath);
     if (this.#sees(['>', '>=', '<', '<='])) return { on: 'field', path, test: this.#bound('number', COUNTS) };
-    const isAlone = this.#next === undefined || this.#sees([...WORD_NAMES, 'and', 'or', 'not', '(', ')']) !== undefined;
-    return { on: 'field', path, test: isAlone ? null : this.#pattern('value') };
+    return { on: 'field', path, test: this.#atConditionEnd ? null : this.#pattern('value') };
   }
 
   #bound(expected: Expected, units: Units): Bound {

@@ -4,10 +4,11 @@
 export const EXPECTED = {
   condition: 'a condition, such as name *.json',
   word: 'one of name, value, below, path, kind, size, children, changed, created, age, owner, acl, version',
+  joining: 'the words and, or, not',
   text: 'a text to look for; one with blanks or signs stands in quotes',
   quote: 'a closing quote',
   bracket: 'a closing bracket',
-  expression: 'a regular expression in the syntax of RE2, in quotes, without back references and lookaround',
+  expression: 'a regular expression in quotes, such as ~ "db-[0-9]+", without back references and lookaround',
   jsonPath: 'a JSON path, such as $.db.hosts[0]',
   path: 'a path, such as /config',
   kind: 'persistent, ephemeral, sequential, container or ttl',

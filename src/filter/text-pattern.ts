@@ -18,7 +18,8 @@ export interface TextPattern {
   find(text: string): Span | null;
 }
 
-const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+/** A text as the expression that matches it. */
+export const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 const whole = (text: string, fits: boolean): Span | null => (fits ? { start: 0, end: text.length } : null);
 
 export function containing(text: string, anyCase: boolean): TextPattern {
@@ -57,7 +58,7 @@ export function matching(text: string): TextPattern | null {
 }
 
 /**
- * A pattern of the shell for the whole text: `*`, `?`, `[a-z]`, `[!a-z]`.
+ * A pattern of the shell for the whole text: `*`, `?`, `[a-z]`, `[!a-z]`, `{json,yaml}`.
  *
  * @param ofPath `*` stays within one name, `**` goes through any number; one that does not begin at the root may begin anywhere
  * @returns null for a range that runs backwards
@@ -65,10 +66,12 @@ export function matching(text: string): TextPattern | null {
 export function glob(text: string, anyCase: boolean, ofPath: boolean): TextPattern | null {
   const one = ofPath ? '[^/]' : '.';
   const wild: Readonly<Record<string, string>> = { '/**/': '/(?:.*/)?', '**': '.*', '*': `${one}*`, '?': one };
-  const source = text.replace(/\/\*\*\/|\*\*|\[[!^]?[^\]]+\]|\\?[^]/gu, (piece) => {
+  const sourceOf = (part: string): string => part.replace(/\/\*\*\/|\*\*|\{[^{},]*,[^{}]*\}|\[[!^]?[^\]]+\]|\\?[^]/gu, (piece) => {
+    if (piece.length > 2 && piece.startsWith('{')) return `(?:${piece.slice(1, -1).split(',').map(sourceOf).join('|')})`;
     if (piece.length > 2 && piece.startsWith('[')) return `[${piece.slice(1, -1).replace(/^!/, '^').replace(/[\\[]/g, '\\$&')}]`;
     return wild[piece] ?? escaped(piece.length > 1 && piece.startsWith('\\') ? piece.slice(1) : piece);
   });
+  const source = sourceOf(text);
   const expression = compileExpression(ofPath && !text.startsWith('/') ? `.*/${source}` : source, RE2JS.DOTALL | (anyCase ? RE2JS.CASE_INSENSITIVE : 0));
   return expression && { how: 'glob', text, find: (other) => whole(other, expression.testExact(other)) };
 }

@@ -2,7 +2,7 @@
 
 import type { WalkCounts } from '../../contract/search.ts';
 import { ErrorCode } from '../../model/error-code.ts';
-import { KeeperError } from '../../model/errors.ts';
+import { KeeperError, UsageError } from '../../model/errors.ts';
 import { throwIfCancelled } from '../../tasks/cancel.ts';
 import type { Control } from '../../transfer/control.ts';
 import type { Endpoint } from '../../transfer/endpoint.ts';
@@ -48,9 +48,14 @@ export async function fileGround(input: ExportInput, tools: TransferTools, { sig
   return {
     endpoint: null, kinds: checked.facts.kinds, acls: checked.facts.acls,
     async *entries(root) {
-      for await (const batch of partOf(checked.records(), relativePath('/', root), null)) {
-        yield batch;
-        await tools.breathe();
+      try {
+        for await (const batch of partOf(checked.records(), relativePath('/', root), null)) {
+          yield batch;
+          await tools.breathe();
+        }
+      } catch (error) {
+        if (!(error instanceof UsageError) || error.code !== 'NotInFile' || (checked.facts.root ?? '/') === '/') throw error;
+        throw new UsageError('NotInFile', `${root}: the file has no such node; what was ${checked.facts.root} is its /`);
       }
     },
   };

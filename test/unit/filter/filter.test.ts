@@ -4,7 +4,7 @@ import { below, seededRandom, type Random } from '../../../src/base/random.ts';
 import { readDate } from '../../../src/filter/amounts.ts';
 import { WORDS, type Filter } from '../../../src/filter/filter.ts';
 import { mayLeadTo, rootOf, verdictOn, type Candidate } from '../../../src/filter/matcher.ts';
-import { offersFor } from '../../../src/filter/offers.ts';
+import { offersFor, widerFilter } from '../../../src/filter/offers.ts';
 import { parseFilter } from '../../../src/filter/parse-filter.ts';
 import { quoted } from '../../../src/filter/tokens.ts';
 import { isWithin, pathLineage } from '../../../src/model/zpath.ts';
@@ -24,12 +24,13 @@ const FITS = [
   'below /config/', 'value db-7', 'value “DB-7”', 'value version=2', 'value ~ "db-\\d"', 'value $.db.port>5000', 'value $..port = 5432', 'value $.db.hosts[*] = db-8',
   'value $.id = 9007199254740993', 'value $["a.b"]', 'kind ephemeral', 'size>1kB', 'size < 1 KiB', 'size 1,010', 'children 0', 'version >= 3', 'changed within 1 h',
   'changed before 5 min ago', 'created after 2026-01-31', 'created before 2026-01-31T00:00Z', 'created before 2026-01-31 04:01', 'age > 30 d', 'owner 0x1000a1f3c5e0003',
+  '*.{yaml,js*}', 'value db-*port', 'acl world:anyone:r',
   'owner 10.0.5.17', 'acl world can read', 'acl carl can admin', 'nope or pool', 'pool or nope nope', 'not (nope and pool)',
 ];
 const MISSES = [
   'Pool', 'name = pool', 'name != pool.json', 'name "*.json"', 'path /*/pool.json', 'below /conf', 'below /config/Shop/pool.json/x', 'value "db-7"', 'value $.id = 9007199254740992',
   'value $.db.hosts[0] = db-8', 'value $.port', 'value $.db > 0', 'kind sequential', 'version != 3', 'changed within 9m', 'age < 1 w', 'owner 0x1000a1f3c5e0004', 'owner 10.0.5.1',
-  'acl world can write', '(pool or nope) nope', 'not pool',
+  'acl world can write', 'acl world:anyone:rw', '(pool or nope) nope', 'not pool',
 ];
 
 function filterOf(text: string): Filter {
@@ -62,6 +63,7 @@ describe('what the words mean', () => {
 
 test.each([
   ['szie > 5', 'word', 'szie'], ['size > lots', 'size', 'lots'], ['kind odd', 'kind', 'odd'], ['value "db', 'quote', '"db'], ['(a or b', 'bracket', ''], ['a )', 'condition', ')'],
+  ['data db-7', 'word', 'data'], ['*.a | *.b', 'joining', '|'], ['!*.a', 'joining', '!*.a'], ['value /db-\\d/', 'expression', '/db-\\d/'],
   ['name:x', 'condition', 'name:x'], ['value ~ "(a"', 'expression', '"(a"'], ['value ~ db-(7|8)', 'expression', 'db-'], ['below config', 'path', 'config'],
   ['changed within 5', 'moment', '5'], ['created after 2026-02-29', 'moment', '2026-02-29'], ['owner web.example', 'owner', 'web.example'], ['value $.a[', 'jsonPath', '$.a['],
 ])('%s is refused: %s expected at "%s"', (text, expected, at) => {
@@ -72,6 +74,7 @@ test.each([
 test('what may come next is offered', () => {
   expect(['name x ch', 'kind e', '(acl x can w', 'value ch', 'szie > 1 n'].map((text) => offersFor(text).words)).toEqual([['children', 'changed'], ['ephemeral'], ['write'], [], []]);
   expect(offersFor('not below /co')).toMatchObject({ start: 10, isPath: true });
+  expect(['below /a db-7.prod', 'value=db-7', 'value db-7'].map((text) => widerFilter(filterOf(text)))).toEqual(['below /a value db-7.prod', 'value db-7', null]);
 });
 
 describe('by chance', () => {

@@ -1,26 +1,22 @@
 /** `zooscope locks`: who holds what, and who waits, in one ensemble. */
 
-import type { CancelSignal } from '../../../base/signal.ts';
 import { isThere } from '../../../client/presence.ts';
 import type { CoordinationReport } from '../../../contract/coordination.ts';
 import { ErrorCode } from '../../../model/error-code.ts';
 import { KeeperError } from '../../../model/errors.ts';
 import { nodeClock } from '../../../platform/node-clock.ts';
-import { parseSrvr } from '../../../services/cluster/parse-srvr.ts';
-import { isAtLeast } from '../../../services/connections/server-version.ts';
 import { findKnown, readOne, searchAll, type About } from '../../../services/coordination/finder.ts';
 import { nodesOfEndpoint } from '../../../services/coordination/nodes.ts';
 import { findSessions } from '../../../services/sessions/find-sessions.ts';
-import { Endpoint } from '../../../transfer/endpoint.ts';
-import { JUTE_MAX_BUFFER_DEFAULT } from '../../../wire/framing.ts';
+import type { Endpoint } from '../../../transfer/endpoint.ts';
 import { countText } from '../transfer/text-format.ts';
+import { endpointOf } from './endpoint-of.ts';
 import { jsonLine } from './json.ts';
 import { lockFields, locksNotes, locksTable, queueTable } from './locks-text.ts';
 import type { OneEnsemble } from './one-ensemble.ts';
 
 /** There is more than was looked at, or something may not be read. */
 const EXIT_NOT_ALL = 1;
-const VERSION_TIMEOUT_MS = 3_000;
 /** Between two words on how far it is. */
 const PROGRESS_EVERY_MS = 5_000;
 
@@ -62,17 +58,4 @@ async function search(endpoint: Endpoint, path: string, { rate, stderr }: LocksO
     stderr(`${countText(nodes)} nodes, ${countText(found)} found\n`);
   };
   return searchAll(endpoint, { path, nodesPerSecondMax: rate, onProgress }, about);
-}
-
-/** The session of the command as an end of a transfer; whoever opened it closes it. */
-export function endpointOf({ connect, client, asking }: OneEnsemble, signal: CancelSignal): Endpoint {
-  return new Endpoint({
-    name: connect, requestBytesMax: JUTE_MAX_BUFFER_DEFAULT, identities: [],
-    open: () => Promise.resolve(client),
-    close: () => Promise.resolve(),
-    async multiRead({ server }) {
-      if (server === null) return false;
-      return isAtLeast(parseSrvr(await asking.ask(server, 'srvr', { timeoutMs: VERSION_TIMEOUT_MS }))?.version ?? null, 3, 6);
-    },
-  }, nodeClock, signal);
 }

@@ -41,6 +41,8 @@ export interface OneEnsemble {
   /** Whether the session came to stand in time. */
   readonly stands: boolean;
   readonly asking: Asking;
+  /** The servers' jute.maxbuffer, as far as a saved connection knows it. */
+  readonly requestBytesMax: number;
   /** Why it is not reached, in one line; null where no reason is known. */
   trouble(): string | null;
   close(): Promise<void>;
@@ -87,7 +89,7 @@ export async function openEnsemble(at: LookText, { dataDirectory, env, terminal,
       if (error instanceof ZooError && error.code !== 'Cancelled') return false;
       throw error;
     });
-    return { connect, client, stands, asking: askingBy(way.transport, connect, client, stands), trouble: () => source.misfit() ?? client.failure?.message ?? source.trouble(), close };
+    return { connect, client, stands, requestBytesMax: limits.requestBytesMax, asking: askingBy(way.transport, connect, client, stands), trouble: () => source.misfit() ?? client.failure?.message ?? source.trouble(), close };
   } catch (error) {
     await close();
     throw error;

@@ -5,6 +5,7 @@ import { isThere } from '../../../client/presence.ts';
 import { noCounts, type WalkCounts } from '../../../contract/search.ts';
 import type { Filter } from '../../../filter/filter.ts';
 import { rootOf } from '../../../filter/matcher.ts';
+import { widerFilter } from '../../../filter/offers.ts';
 import { CancelledError, isAnswer, UsageError, ZooError } from '../../../model/errors.ts';
 import { harmless, oneLine, visible } from '../../../model/visible-text.ts';
 import { nodeClock } from '../../../platform/node-clock.ts';
@@ -21,7 +22,7 @@ import type { Asking } from '../../../services/sessions/asking.ts';
 import { Control } from '../../../transfer/control.ts';
 import { JUTE_MAX_BUFFER_DEFAULT } from '../../../wire/framing.ts';
 import { EXIT_USAGE, signalExitCode } from '../../exit-codes.ts';
-import { endpointOf } from '../look/locks.ts';
+import { endpointOf } from '../look/endpoint-of.ts';
 import { openEnsemble, type OpenParts } from '../look/one-ensemble.ts';
 import { countText, nodesText } from '../transfer/text-format.ts';
 import type { SearchCommand } from './command.ts';
@@ -93,7 +94,8 @@ async function goThrough(ground: Ground, asking: Asking | null, filter: Filter, 
       if (counts.found <= task.limit) lines.push(hitLine(hit, json));
       if (counts.found >= task.limit) control.cancel();
     });
-    if (counts.found === 0 && !quiet) stderr(`nothing found in ${nodesText(counts.nodes)}\n`);
+    const wider = widerFilter(filter);
+    if (counts.found === 0 && !quiet) stderr(`nothing found in ${nodesText(counts.nodes)}${wider === null ? '' : `; to look within values: ${wider}`}\n`);
   } else {
     const report = await (task.sample ? sampleSpace(walking, path, nodeRandom, task.depth) : measureSpace(walking, path, task.depth));
     lines.push(spaceLines(report, task, json));
