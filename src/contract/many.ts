@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { command } from './define.ts';
+import { NodeValue } from './nodes.ts';
 import { AclShape, Count, Data, FailureShape, Id64, StatShape, Version, ZPath } from './shapes.ts';
 
 export const MANY_NODES_MAX = 5_000;
@@ -18,12 +19,36 @@ export const OneOfMany = v.variant('kind', [
 ]);
 export type OneOfMany = v.InferOutput<typeof OneOfMany>;
 
+/** A new value, and the node that it was made for. */
+const ValueChange = v.object({ path: ZPath, data: Data, version: v.pipe(Version, v.minValue(0)), shown: v.object({ czxid: Id64, ctime: Id64 }) });
+export type ValueChange = v.InferOutput<typeof ValueChange>;
+
+export const ValuesOutcome = v.object({
+  written: Count,
+  /** What History has of it stands under this path. */
+  path: ZPath,
+  /** Somebody else changed these (`current` null: deleted) since they were shown: they, and all that was to be written with them, were left. */
+  changed: v.array(v.object({ path: ZPath, current: v.nullable(NodeValue) })),
+  /** The node for which the server refused a transaction: it, and all that was to be written with it, was left. */
+  refused: v.optional(FailureShape),
+});
+export type ValuesOutcome = v.InferOutput<typeof ValuesOutcome>;
+
 export const manyCommands = {
   /** One request for each node, a few at a time. `identities` of the session, as in `acl.read`. Cancellable. */
   'many.read': command(
     'read',
     v.object({ connectionId: v.string(), paths: upToMany(ZPath), part: v.picklist(['value', 'acl']) }),
     v.object({ nodes: v.array(OneOfMany), identities: v.nullable(v.array(v.string())) }),
+  ),
+  /**
+   * Writes all in one transaction, or in several where they are too large for one. Each carries the version that was shown, and
+   * is kept in History before; there they are one operation.
+   */
+  'many.writeValues': command(
+    'write',
+    v.object({ connectionId: v.string(), changes: upToMany(ValueChange) }),
+    ValuesOutcome,
   ),
   /**
    * Gives all one ACL, as one operation of History. A `multi` cannot hold `setACL`: nothing is written when one of them is not

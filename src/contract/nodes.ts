@@ -65,6 +65,8 @@ export const DeletePreview = v.object({
   path: ZPath,
   /** Only these below the node go, each with all below it; the node itself stays. Relative. */
   only: v.optional(v.array(v.string())),
+  /** Of each of `only`; -1 where it is not known. */
+  versions: v.optional(v.array(v.number())),
   /** Those that go. */
   nodes: Count,
   bytes: Count,

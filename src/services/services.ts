@@ -134,7 +134,7 @@ export function createServices(ports: Ports): Services {
     ...connectionTestHandlers({ ports, openClient, needs, helpers: { profiles, questions }, logins }, tell),
     ...connectionHandlers(connections), ...questionHandlers(questions),
     ...sourceHandlers(sources, connections), ...overviewHandlers(sources), ...coordinationHandlers({ ...jobParts, askAdmin: adminAskerOf(ports), sources, tell }),
-    ...nodeHandlers(connections, deletions, kept, journal), ...configurationHandlers({ ports, connections, sources, journal }),
+    ...nodeHandlers(connections, deletions, kept, journal), ...configurationHandlers({ ports, sources }),
     ...aclHandlers(connections, identityParts, kept), ...manyHandlers({ ...jobParts, sources }), ...quotaHandlers(connections, kept, journal),
     ...watchHandlers(connections, ports, askServer), ...new Walks({ ...jobParts, askAdmin: adminAskerOf(ports), sources, tell }).handlers,
     ...clusterHandlers(cluster), ...labHandlers(lab), ...sessionHandlers({ ports, askServer, askAdmin: adminAskerOf(ports), connections }),

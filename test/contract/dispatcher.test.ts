@@ -29,7 +29,7 @@ const writes = (connectionId: string): Partial<Record<CommandName, unknown>> => 
   'node.rename': { connectionId, path: '/a', to: '/b' },
   'many.writeAcl': { connectionId, acl: [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }], nodes: [{ path: '/a', aversion: 0, czxid: 1n }] },
   'quota.write': { connectionId, path: '/a', limits: { count: 1, bytes: null, countHardLimit: null, byteHardLimit: null }, shown: null },
-  'configuration.write': { connectionId, changes: [{ path: '/a', data: null, version: 0, shown: { czxid: 1n, ctime: 1n } }] },
+  'many.writeValues': { connectionId, changes: [{ path: '/a', data: null, version: 0, shown: { czxid: 1n, ctime: 1n } }] },
   'practice.begin': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock', path: '/a', name: 'n' },
   'practice.end': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock' },
   'practice.crash': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock' },

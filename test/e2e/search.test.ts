@@ -39,7 +39,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
   test('a property is changed in 30 nodes while another client changes one: nothing is lost, and it is undone as one', async () => {
     const { page, app } = await suite.open(undefined, { environment: 'production' });
     await isConnected(page);
-    await page.keyboard.press('ControlOrMeta+Shift+S');
+    await page.keyboard.press('ControlOrMeta+Shift+F');
     const search = view(page, 'Search');
     const field = search.getByRole('combobox', { name: 'Filter' });
     await search.getByText(/nodes to go through at \/ .* at 2,000 nodes a second/).waitFor();
@@ -51,7 +51,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
     await gallery(app, page, 'search-start');
     await field.press('Tab');
     await page.keyboard.type('db-7\n');
-    await search.getByText(/^All .* nodes read/).waitFor({ timeout: 60_000 });
+    await search.getByText(/^Went through .* nodes/).waitFor({ timeout: 60_000 });
     await search.getByRole('heading', { name: '30 found' }).waitFor();
     await search.getByText('1 node could not be read').waitFor();
     await search.getByRole('button', { name: 'Save as file' }).click();
@@ -61,8 +61,14 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
     await gallery(app, page, 'search-results');
     expect(await axeFindings(page)).toEqual([]);
 
-    await search.getByRole('button', { name: 'Change values…' }).click();
     const dialog = page.getByRole('dialog');
+    await suite.other.set(PATHS[2]!, ORIGINAL);
+    await search.getByRole('button', { name: 'Delete…' }).click();
+    await dialog.getByText(`may no longer fit: ${PATHS[2]}`).waitFor();
+    await dialog.getByText('app-00/db.properties').waitFor();
+    await gallery(app, page, 'search-delete');
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await search.getByRole('button', { name: 'Change values…' }).click();
     await dialog.getByRole('radio', { name: 'Set a property' }).click();
     await dialog.getByLabel('Key, such as').fill('db.host');
     await dialog.getByLabel('New value').fill('db-8');
@@ -106,6 +112,14 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
     await dialog.getByRole('button', { name: 'Change 2 nodes' }).click();
     await dialog.waitFor({ state: 'detached' });
     expect((await suite.other.getAcl('/blobs/b.json')).acl).toMatchObject([{ perms: 29 }]);
+    await rowMenu(page, '/blobs/b.json', 'Change values…');
+    await dialog.getByLabel('Find').fill('port');
+    await dialog.getByRole('button', { name: 'Change 2 nodes' }).click();
+    await dialog.getByText('1 node was refused and is left out').waitFor();
+    await dialog.getByRole('button', { name: 'Change 1 node' }).waitFor();
+    await gallery(app, page, 'many-refused');
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await dialog.waitFor({ state: 'detached' });
 
     await page.keyboard.press('ControlOrMeta+p');
     await dialog.getByRole('option', { name: '/blobs/a.json Favourite' }).waitFor();

@@ -131,6 +131,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
     const token = await preview();
     await kazoo.set('/big/g01/n007', 'host=db-7\n');
     expect(await app.call('node.delete', { ...at, token })).toMatchObject({ deleted: 1, left: [{ path: '/big/g01/n007' }] });
+    expect(app.told('history.operation').at(-1)).toMatchObject({ kind: 'delete', nodes: 1 });
     await undoNewest();
   });
 

@@ -5,7 +5,7 @@ import { isWithin } from '../../src/model/zpath.ts';
 import type { Handlers } from './fake-backend.ts';
 import type { FakeTree } from './fake-tree.ts';
 
-export function fakeConfiguration(tree: FakeTree): Pick<Handlers, 'configuration.read' | 'configuration.write'> {
+export function fakeConfiguration(tree: FakeTree): Pick<Handlers, 'configuration.read' | 'many.writeValues'> {
   return {
     'configuration.read': ({ path }) => {
       const settings = ['/config/db/password', '/config/db/pool', '/config/db/url', path].flatMap((each): Setting[] => {
@@ -14,7 +14,7 @@ export function fakeConfiguration(tree: FakeTree): Pick<Handlers, 'configuration
       });
       return { settings, nodes: settings.length, requests: 2 * settings.length, more: false, atMs: Date.now() };
     },
-    'configuration.write': ({ changes }) => {
+    'many.writeValues': ({ changes }) => {
       for (const { path, data } of changes) tree.setData(path, data);
       return { written: changes.length, path: changes[0]?.path ?? '/', changed: [] };
     },

@@ -6,18 +6,21 @@ import { mapPooled } from '../../tasks/pool.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf } from '../context.ts';
 import type { Journal } from '../history/journal.ts';
+import type { Ports } from '../ports.ts';
 import type { Sources } from '../sources/sources.ts';
 import { writeAcls } from './write-acls.ts';
+import { writeValues } from './write-values.ts';
 
 const AT_ONCE_MAX = 16;
 
 export interface ManyParts {
+  readonly ports: Pick<Ports, 'transfer'>;
   readonly connections: ConnectionsService;
   readonly sources: Sources;
   readonly journal: Journal;
 }
 
-export const manyHandlers = ({ connections, sources, journal }: ManyParts): HandlersOf<'many.read' | 'many.writeAcl'> => ({
+export const manyHandlers = ({ ports, connections, sources, journal }: ManyParts): HandlersOf<'many.read' | 'many.writeValues' | 'many.writeAcl'> => ({
   async 'many.read'({ connectionId, paths, part }, { signal }) {
     const source = sources.get(connectionId);
     let bytes = 0;
@@ -38,5 +41,7 @@ export const manyHandlers = ({ connections, sources, journal }: ManyParts): Hand
     }));
     return { nodes, identities };
   },
+  'many.writeValues': ({ connectionId, changes }, { signal }) =>
+    writeValues({ connection: connections.get(connectionId), journal, tools: ports.transfer.tools }, changes, signal),
   'many.writeAcl': (params, { signal }) => writeAcls(connections.get(params.connectionId), journal, params, signal),
 });

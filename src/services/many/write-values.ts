@@ -5,7 +5,7 @@
 
 import type { CancelSignal } from '../../base/signal.ts';
 import { Op } from '../../client/op.ts';
-import type { SettingChange, SettingsOutcome } from '../../contract/configuration.ts';
+import type { ValueChange, ValuesOutcome } from '../../contract/many.ts';
 import { isAnswer } from '../../model/errors.ts';
 import { topOf } from '../../model/zpath.ts';
 import { mapPooled } from '../../tasks/pool.ts';
@@ -13,11 +13,11 @@ import type { BeforeImage } from '../../transfer/api.ts';
 import type { TransferTools } from '../../transfer/ports.ts';
 import { dataPrint } from '../../transfer/prints.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
+import { toFailure } from '../failure.ts';
 import { mayHaveWritten } from '../history/keep.ts';
 import type { Journal, OpenOperation } from '../history/journal.ts';
 import { readNode } from '../nodes/read-write.ts';
 import { readWhole } from '../nodes/whole-node.ts';
-
 
 export interface WriteParts {
   readonly connection: OpenConnection;
@@ -27,7 +27,7 @@ export interface WriteParts {
 
 /** A change with the node as it is before. */
 interface Ready {
-  readonly change: SettingChange;
+  readonly change: ValueChange;
   readonly image: BeforeImage;
 }
 
@@ -37,10 +37,10 @@ const BYTES_MAX = 400_000;
 const NODES_MAX = 500;
 
 /**
- * @throws UsageError FileFailed (the journal): then nothing was sent; KeeperError NoAuth; weather, after which it is not known
+ * @throws UsageError FileFailed (the journal): then nothing was sent; KeeperError NoAuth for a read; weather, after which it is not known
  *   whether all was written. What was written before stays, and is in History
  */
-export async function writeSettings(parts: WriteParts, changes: readonly SettingChange[], signal: CancelSignal): Promise<SettingsOutcome> {
+export async function writeValues(parts: WriteParts, changes: readonly ValueChange[], signal: CancelSignal): Promise<ValuesOutcome> {
   const { connection, journal, tools } = parts;
   const top = topOf(changes.map(({ path }) => path));
   const images = await mapPooled(changes, READS_AT_ONCE_MAX, signal, async ({ path, data }): Promise<BeforeImage | null> => {
@@ -55,13 +55,16 @@ export async function writeSettings(parts: WriteParts, changes: readonly Setting
   const operation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'setData', path: top, ...below });
   const run = new WriteRun(connection, operation);
   try {
-    for (const some of inTransactions(changes.map((change, index) => ({ change, image: images[index] as BeforeImage })))) {
+    for (const some of inTransactions(changes.map((change, index) => ({ change, image: images[index] as BeforeImage })), Math.min(BYTES_MAX, profile.juteMaxBuffer / 2))) {
       if (!(await run.write(some, signal))) {
         const late = await asTheyAre(connection, some.map(({ change }) => change), signal);
-        return { written: run.written, path: top, changed: late.filter(({ current }, index) => !isAsShown(some[index]?.change as SettingChange, current)) };
+        return { written: run.written, path: top, changed: late.filter(({ current }, index) => !isAsShown(some[index]?.change as ValueChange, current)) };
       }
     }
     return { written: run.written, path: top, changed: [] };
+  } catch (error) {
+    if (!isAnswer(error, 'NoAuth', 'QuotaExceeded')) throw error;
+    return { written: run.written, path: top, changed: [], refused: toFailure(error) };
   } finally {
     await operation.end();
     if (!run.undoable) await journal.forget([operation.operationId]);
@@ -98,11 +101,11 @@ class WriteRun {
   }
 }
 
-function isAsShown({ version, shown }: SettingChange, node: Pick<BeforeImage, 'stat'> | null): boolean {
+function isAsShown({ version, shown }: ValueChange, node: Pick<BeforeImage, 'stat'> | null): boolean {
   return node !== null && node.stat.version === version && node.stat.czxid === shown.czxid && node.stat.ctime === shown.ctime;
 }
 
-function asTheyAre(connection: OpenConnection, changes: readonly SettingChange[], signal: CancelSignal): Promise<SettingsOutcome['changed']> {
+function asTheyAre(connection: OpenConnection, changes: readonly ValueChange[], signal: CancelSignal): Promise<ValuesOutcome['changed']> {
   return mapPooled(changes, READS_AT_ONCE_MAX, signal, async ({ path }) => {
     try {
       return { path, current: await readNode(connection, path, false, signal) };
@@ -114,11 +117,11 @@ function asTheyAre(connection: OpenConnection, changes: readonly SettingChange[]
 }
 
 /** As many in each as one transaction may hold. */
-function* inTransactions(all: readonly Ready[]): Generator<readonly Ready[]> {
+function* inTransactions(all: readonly Ready[], bytesMax: number): Generator<readonly Ready[]> {
   let [some, bytes]: [Ready[], number] = [[], 0];
   for (const each of all) {
     const size = (each.change.data?.length ?? 0) + each.change.path.length + 20;
-    if (some.length > 0 && (some.length >= NODES_MAX || bytes + size > BYTES_MAX)) {
+    if (some.length > 0 && (some.length >= NODES_MAX || bytes + size > bytesMax)) {
       yield some;
       [some, bytes] = [[], 0];
     }

@@ -132,11 +132,13 @@ class DeleteRun {
     const read = ({ path }: PlannedNode) => imageOf(client, path, 'delete', this.#signal);
     try {
       const images = await mapPooled(nodes, DELETES_AT_ONCE_MAX / REQUESTS_PER_IMAGE, this.#signal, read);
-      await this.#journal.keep(images.filter((image) => image !== null));
       images.forEach((image, at) => {
         const { path, czxid } = nodes[at] as PlannedNode;
         if (image !== null && czxid !== null && image.stat.czxid !== czxid) this.#madeAnew.add(path);
       });
+      // What has changed since the preview will stay, and History would call it deleted.
+      const stays = ({ path, version }: PlannedNode, now: number): boolean => this.#madeAnew.has(path) || (version >= 0 && now > version);
+      await this.#journal.keep(images.flatMap((image, at) => (image === null || stays(nodes[at] as PlannedNode, image.stat.version) ? [] : image)));
       return true;
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;

@@ -131,10 +131,11 @@ function shown({ path, only, tops }: Asked, walk: Walk, token: string): Result<'
   const { unreadable, truncated } = walk;
   const staying = stayingOf(walk, new Set(tops));
   const planned = walk.planned.filter((node) => !staying.has(node.path));
+  const versions = new Map(only === null ? [] : planned.map((node) => [node.path, node.version]));
   const sum = (of: (node: PlannedNode) => number): number => planned.reduce((total, node) => total + of(node), 0);
   return {
     path,
-    ...(only === null ? {} : { only: [...only] }),
+    ...(only === null ? {} : { only: [...only], versions: only.map((relative) => versions.get(joinPath(path, relative)) ?? -1) }),
     nodes: walk.found - staying.size,
     staying: staying.size,
     unseen: sum(({ version }) => (version < 0 ? 1 : 0)),

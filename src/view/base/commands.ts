@@ -106,7 +106,7 @@ export const COMMANDS = table({
   forward: { keys: ['Alt+ArrowRight'], menu: 'go:way' },
   goToParent: { keys: ['Alt+ArrowUp'], menu: 'go:way' },
   focusTree: { keys: ['Mod+0'], menu: 'go:focus' },
-  filterTree: { keys: ['Mod+Shift+F'], menu: 'go:focus' },
+  filterTree: { keys: ['Mod+Alt+F'], menu: 'go:focus' },
   focusNode: { keys: ['Mod+1'], menu: 'go:focus' },
   nextTab: { keys: ['Mod+PageDown', 'Mod+Tab'], menu: 'go:tab' },
   previousTab: { keys: ['Mod+PageUp', 'Mod+Shift+Tab'], menu: 'go:tab' },

@@ -16,6 +16,12 @@ export interface Sought {
   readonly expression: boolean;
 }
 
+/** How chosen nodes were found, and the version that each had then. */
+export interface Found {
+  readonly sought: Sought | undefined;
+  readonly versions: ReadonlyMap<string, number | undefined>;
+}
+
 export type DialogRequest =
   | {
       readonly kind: 'connection';
@@ -50,8 +56,8 @@ export type DialogRequest =
   /** Shown by components/node: */
   | { readonly kind: 'createNode'; readonly connectionId: string; readonly parent: string; readonly name?: string | undefined }
   /** `only`: these below the path, relative, in place of the node itself. */
-  | { readonly kind: 'deleteNode'; readonly connectionId: string; readonly path: string; readonly only?: readonly string[] | undefined }
-  | { readonly kind: 'changeValues' | 'changeAcls'; readonly connectionId: string; readonly paths: readonly string[]; readonly sought?: Sought | undefined }
+  | { readonly kind: 'deleteNode'; readonly connectionId: string; readonly path: string; readonly only?: readonly string[] | undefined; readonly found?: Found | undefined }
+  | { readonly kind: 'changeValues' | 'changeAcls'; readonly connectionId: string; readonly paths: readonly string[]; readonly found?: Found | undefined }
   | { readonly kind: 'quota'; readonly connectionId: string; readonly path: string }
   | { readonly kind: 'renameNode'; readonly connectionId: string; readonly path: string }
   | { readonly kind: 'watchNode'; readonly connectionId: string; readonly path: string };

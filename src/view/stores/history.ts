@@ -21,7 +21,8 @@ export const useHistoryStore = defineStore('history', () => {
     newest.value = operation;
     version.value++;
   });
-  backend().on('history.forgotten', () => {
+  backend().on('history.forgotten', ({ operationIds }) => {
+    if (operationIds?.includes(newest.value?.operationId ?? '') ?? true) newest.value = null;
     version.value++;
   });
 

@@ -31,7 +31,7 @@ export function useMany(connectionId: string, paths: readonly string[], part: 'v
   onScopeDispose(() => abort.abort());
 
   async function trying<T>(busy: ManyState['busy'], work: () => Promise<T>): Promise<T | null> {
-    Object.assign(state, { busy, failure: null });
+    Object.assign(state, { busy, failure: null, late: [], refused: [] });
     try {
       return await work();
     } catch (thrown) {
@@ -48,10 +48,10 @@ export function useMany(connectionId: string, paths: readonly string[], part: 'v
     state,
     writeValues: (nodes: readonly (Shown & { readonly data: Uint8Array<ArrayBuffer> })[]) => trying('writing', async (): Promise<ManyWritten> => {
       const changes = nodes.map(({ path, data, stat: { version, czxid, ctime } }) => ({ path, data, version, shown: { czxid, ctime } }));
-      const { written, path, changed } = await backend().call('configuration.write', { connectionId, changes }, options);
+      const { written, path, changed, refused } = await backend().call('many.writeValues', { connectionId, changes }, options);
       // They are written in their order; a replacement must not be made twice.
       const done = new Set(nodes.slice(0, written).map((node) => node.path));
-      state.late = changed.map((node) => node.path);
+      Object.assign(state, { late: changed.map((node) => node.path), refused: refused === undefined ? [] : [refused] });
       if (written < nodes.length) await read(state.nodes.map((node) => node.path).filter((each) => !done.has(each)));
       return { written, path, whole: written === nodes.length };
     }),

@@ -9,6 +9,7 @@ import { joinPath } from '../../model/zpath.ts';
 import { NATURAL, sortNames } from '../base/tree/name-order.ts';
 import { parseNames } from '../base/tree/names.ts';
 import { backend, failureOf } from './backend.ts';
+import { useSearchStore } from './search.ts';
 import { useTreeStore } from './tree.ts';
 import { useWorkbenchStore } from './workbench.ts';
 
@@ -55,10 +56,10 @@ export const usePathsStore = defineStore('paths', () => {
     return found;
   }
 
-  /** Favourites, nodes opened lately, and what the tree has listed, the narrow branches first. It asks nobody. */
+  /** Favourites, nodes opened or found lately, and what the tree has listed, the narrow branches first. It asks nobody. */
   function* known(connectionId: string): Generator<string> {
     const desk = useWorkbenchStore().desk(connectionId);
-    yield* [...desk?.favourites ?? [], ...desk?.recent ?? []];
+    yield* [...desk?.favourites ?? [], ...desk?.recent ?? [], ...useSearchStore().of(connectionId).search.hits.map(({ path }) => path)];
     let room = KNOWN_MAX;
     for (const { path, names } of [...tree.of(connectionId).model.listings()].filter(({ parent }) => parent !== null).sort((a, b) => a.names.length - b.names.length)) {
       for (const name of names.slice(0, room)) yield joinPath(path, name);

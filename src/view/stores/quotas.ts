@@ -28,5 +28,7 @@ export function useQuotas(connectionId: string, path: () => string) {
   async function write(limits: QuotaLimits, shown: Quota | undefined): Promise<void> {
     await backend().call('quota.write', { connectionId, path: path(), limits, shown: shown?.mzxid ?? null }).finally(() => writes.value++);
   }
-  return { state, reachable, read, write };
+  /** Nodes at and below the path, for one that has no quota to count them; null where that cannot be had. */
+  const countNodes = (): Promise<number | null> => backend().call('walk.cost', { connectionId, path: path() }).then(({ nodes }) => nodes, () => null);
+  return { state, reachable, write, countNodes };
 }

@@ -1,6 +1,7 @@
 /** How settings are edited, looked at again before they are written, and written together. */
 
-import type { Setting, SettingsOutcome } from '../../contract/configuration.ts';
+import type { Setting } from '../../contract/configuration.ts';
+import type { ValuesOutcome } from '../../contract/many.ts';
 import { settleEdits } from '../base/pending-edits.ts';
 import { backend, failureOf } from './backend.ts';
 import type { Configurations } from './configuration-state.ts';
@@ -16,7 +17,7 @@ export interface SettingWriting {
   /** Reads the edited nodes again, so that what is reviewed is what will be written over. @throws ApiError */
   readonly check: (connectionId: string) => Promise<void>;
   /** Writes all edits together. @returns what became of them @throws ApiError, after which some may have been written */
-  readonly write: (connectionId: string) => Promise<SettingsOutcome>;
+  readonly write: (connectionId: string) => Promise<ValuesOutcome>;
   readonly isWriting: (connectionId: string) => boolean;
 }
 
@@ -49,7 +50,7 @@ export function createSettingWriting(state: Configurations): SettingWriting {
       const edits = [...of(connectionId).edits.values()];
       writing.add(connectionId);
       try {
-        return await backend().call('configuration.write', {
+        return await backend().call('many.writeValues', {
           connectionId,
           changes: edits.map(({ path, data, before: { stat: { version, czxid, ctime } } }) => ({ path, data, version, shown: { czxid, ctime } })),
         });

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { below, seededRandom } from '../../../src/base/random.ts';
+import { parseFilter } from '../../../src/filter/parse-filter.ts';
 import type { Stat } from '../../../src/model/stat.ts';
 import { fuzzyPaths } from '../../../src/view/base/fuzzy-paths.ts';
 import { isChanging, valuePreview } from '../../../src/view/components/many/preview-rows.ts';
-import { hitsAsCsv } from '../../../src/view/components/search/hit-rows.ts';
+import { foundBy, hitsAsCsv } from '../../../src/view/components/search/hit-rows.ts';
 import { tiled } from '../../../src/view/components/space/tiles.ts';
 import { toShow } from '../../../src/view/components/view/marked-text.ts';
 import { replacing, replacingMatches, settingField, settingProperty, type ValueEdit } from '../../../src/view/editor/value/value-edits.ts';
@@ -21,6 +22,7 @@ describe('an edit changes what it means and nothing else', () => {
     ['old', replacingMatches('.*', 'new'), 'new'],
     ['# host=a\r\nhost : a\r\nhosts=a\r\n', settingProperty('host', 'b', false), '# host=a\r\nhost : b\r\nhosts=a\r\n'],
     ['x=1,\\\n  host=2\nhost=a,\\\n b\ny=1', settingProperty('host', 'C:\\d', false), 'x=1,\\\n  host=2\nhost=C:\\\\d\ny=1'],
+    ['host: a  # main', settingProperty('host', 'b', false), 'host: b  # main'],
     ['host', settingProperty('host', 'b', false), 'host=b'],
     ['a = 1\r\n', settingProperty('b', '2', true), 'a = 1\r\nb = 2\r\n'],
     ['{ "id": 9007199254740993,"port":1, "s":{"port":"1"}}', settingField('$..port', '2', false), '{ "id": 9007199254740993,"port":2, "s":{"port":"2"}}'],
@@ -41,6 +43,11 @@ test('secrets are dotted out, also where they are what was found', () => {
   expect(shown('/a', 'host=', 'db-7', ' password=hunter2')).toBe('host=|db-7| password=••••••');
   expect(shown('/a', 'password=hu', 'nt', 'er2')).toBe('||password=••••••');
   expect(shown('/db/password', 'hu', 'nt', 'er2')).toBe('|••••••|');
+});
+
+test('a replacement meets what the search met in other capitals', () => {
+  const { sought } = foundBy(parseFilter('value db.a').filter, [{ path: '/a', stat: null, excerpt: { before: '', match: 'DB.A', after: '' } }]);
+  expect(after('DB.A db.a dbxa', replacingMatches(sought!.text, 'n'))).toBe('n n dbxa');
 });
 
 test('in a table for spreadsheets text stays text', () => {

@@ -7,6 +7,7 @@ import { Pencil } from '@lucide/vue';
 import { computed, onMounted, ref } from 'vue';
 import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
+import { isSecret } from '../../base/secret-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { useConfigurationStore } from '../../stores/configuration.ts';
@@ -23,7 +24,7 @@ import BesideBar from './BesideBar.vue';
 import ReadingAbout from './ReadingAbout.vue';
 import ReviewDialog from './ReviewDialog.vue';
 import SettingDetail from './SettingDetail.vue';
-import { isSecret, lineOf, matching, rowsOf, settingLine, type Line, type SettingRow } from './setting-rows.ts';
+import { lineOf, matching, rowsOf, settingLine, type Line, type SettingRow } from './setting-rows.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();

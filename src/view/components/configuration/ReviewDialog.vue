@@ -51,10 +51,11 @@ async function trying(run: () => Promise<void>): Promise<void> {
 }
 
 const apply = (): Promise<void> => trying(async () => {
-  const { written, path, changed } = await store.write(connectionId);
+  const { written, path, changed, refused = null } = await store.write(connectionId);
   if (written > 0) toasts.say(count('configuration.change.done', written), 'success', undoAction(connectionId, path), connectionId);
   late.value = changed.length > 0;
-  if (changed.length === 0) emit('close');
+  failure.value = refused;
+  if (changed.length === 0 && refused === null) emit('close');
 });
 function giveUp(path: string): void {
   store.giveUp(connectionId, [path]);

@@ -1,6 +1,7 @@
 /** The rows of the table of settings: those of one subtree, or of two side by side. Pure. */
 
 import { joinPath } from '../../../model/zpath.ts';
+import { withoutSecrets } from '../../base/secret-text.ts';
 import { compareNames, NATURAL } from '../../base/tree/name-order.ts';
 import { readText } from '../../editor/value/text-form.ts';
 import { detect } from '../../editor/value/value-kind.ts';
@@ -20,9 +21,6 @@ export interface SettingRow {
 export type Line = { readonly kind: 'text'; readonly text: string } | { readonly kind: 'none' | 'binary' | 'long' | 'denied' | 'hidden' };
 
 const LINE_UNITS_MAX = 300;
-const HIDDEN = '••••••';
-/** Words that name what is not for every eye; `key` alone or at the end, as in `apiKey` and `signing.key`. */
-const SECRET = /^(password|passwd|pwd|passphrase|secrets?|tokens?|credentials?|apikey|privatekey)$/;
 
 const relative = (root: string, path: string): string => (path === root ? '' : path.slice(root === '/' ? 1 : root.length + 1));
 
@@ -56,19 +54,6 @@ function differs(one: Setting | null, other: Setting | null): boolean | null {
   if (one.stat === null || other.stat === null || one.stat.dataLength === other.stat.dataLength) return null;
   return true;
 }
-
-/** Whether a name, or one above it in the subtree, says that its value is a secret. */
-export function isSecret(name: string): boolean {
-  return name.split('/').some((part) => {
-    const words = part.replace(/([a-z0-9])([A-Z])/g, '$1 $2').toLowerCase().split(/[^\p{L}\p{N}]+/u).filter((word) => word !== '');
-    return words.some((word) => SECRET.test(word)) || words.at(-1) === 'key' || words.at(-1) === 'keys';
-  });
-}
-
-/** Values in a text that are named like secrets, as in `db.password=x` or `"apiToken": "x"`, are dotted out. */
-export const withoutSecrets = (text: string): string =>
-  text.replace(/(["']?)([\w.-]+)\1(\s*[=:]\s*)("(?:[^"\\]|\\.)*"|'[^']*'|[^\s,;}]+)/g, (whole, _quote: string, name: string, _between: string, value: string) =>
-    (isSecret(name) ? whole.slice(0, whole.length - value.length) + HIDDEN : whole));
 
 /** @param hides it is named like a secret, and nobody asked for it */
 export function lineOf(data: SettingData, hides: boolean): Line {

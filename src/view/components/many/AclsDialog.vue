@@ -1,8 +1,8 @@
 <script setup lang="ts">
-/** One ACL for many nodes, and for nothing below them. It begins as that of the first. */
+/** One ACL for many nodes, and for nothing below them. It begins as the one that all have, else empty. */
 import { Plus, UserPlus } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { ANYONE, Perms, type Acl, type Id } from '../../../model/acl.ts';
+import { ANYONE, equalAcls, Perms, type Acl, type Id } from '../../../model/acl.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { holdsAfter, isBlocked } from '../../stores/acl-rules.ts';
 import { useMany } from '../../stores/many.ts';
@@ -21,7 +21,10 @@ const acl = shallowRef<readonly Acl[]>([]);
 const meant = ref<boolean>(false);
 const addingUser = ref<boolean>(false);
 const add = (id: Id): void => void (acl.value = [...acl.value, { perms: Perms.ALL, id }]);
-watch(() => state.nodes, (read) => (acl.value = read.find((node) => node.kind === 'acl')?.acl ?? []), { once: true });
+watch(() => state.nodes, (read) => {
+  const [first = [], ...others] = read.flatMap((node) => (node.kind === 'acl' ? [node.acl] : []));
+  if (others.every((other) => equalAcls(other, first))) acl.value = first;
+}, { once: true });
 
 const nodes = computed(() => state.nodes.map((node) => aclPreview(node, acl.value)));
 const locksOut = computed(() => acl.value.length > 0 && [Perms.ADMIN, Perms.READ].some((perm) => holdsAfter(acl.value, perm, state.identities) !== true));

@@ -3,7 +3,7 @@
  * The frame of a change to many: what is to change stands in the slot, below it every difference. Must hold: nothing is written
  * that is not shown; what somebody else changed meanwhile is shown anew first; on production the connection's name is typed.
  */
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { isTyped, visible } from '../../../model/visible-text.ts';
 import { NONE_CHOSEN, toggled, type ChosenRows } from '../../base/chosen-rows.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -41,11 +41,14 @@ const revealed = ref<boolean>(false);
 const typed = ref<string>('');
 
 const ordered = computed(() => {
-  const late = new Set(state.late);
+  const late = new Set([...state.late, ...state.refused.map(({ path }) => path)]);
   const rank = (node: Node | Staying): number => (late.has(node.path) ? 0 : isChanging(node) ? 1 : 2);
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 });
 const taken = computed(() => nodes.filter((node): node is Node => isChanging(node) && !leftOut.value.names.has(node.path)));
+watch(() => state.refused, (refused) => {
+  leftOut.value = { anchor: null, names: new Set([...leftOut.value.names, ...refused.flatMap(({ path }) => path ?? [])]) };
+});
 const may = computed(() =>
   !blocked && state.busy === null && access.value.canWrite && taken.value.length > 0 && (!access.value.production || isTyped(typed.value, access.value.connectionName)));
 

@@ -11,7 +11,7 @@ import { joinPath, nodeName } from '../../../model/zpath.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf, isCancelled } from '../../stores/backend.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
+import { useDialogsStore, type Found } from '../../stores/dialogs.ts';
 import { DELETE_NODES_MAX, useNodeJobsStore, type DeletionReport } from '../../stores/node-jobs.ts';
 import { useNodeStore } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -27,11 +27,12 @@ import NoteBar from './NoteBar.vue';
 import { useUndoAction } from '../history/use-undo-action.ts';
 import { useNodeAccess } from './use-node-access.ts';
 
-const { connectionId, path, only = undefined } = defineProps<{
+const { connectionId, path, only = undefined, found = undefined } = defineProps<{
   connectionId: string;
   path: string;
   /** These below the path, relative, in place of the node itself. */
   only?: readonly string[] | undefined;
+  found?: Found | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
@@ -60,6 +61,10 @@ let abort = new AbortController();
 const name = computed(() => nodeName(path) || '/');
 const tops = computed(() => only?.map((relative) => joinPath(path, relative)) ?? [path]);
 const title = computed(() => (only === undefined ? t('node.delete.title', { name: visible(name.value) }) : count('node.delete.titleMany', only.length, { name: visible(name.value) })));
+const changed = computed(() => tops.value.filter((top, at) => {
+  const now = preview.value?.versions?.[at] ?? -1;
+  return now >= 0 && now !== (found?.versions.get(top) ?? now);
+}));
 const progress = computed(() => jobs.progress.get(jobId.value) ?? null);
 const mayDelete = computed(
   () => phase.value === 'ready' && preview.value !== null && preview.value.nodes > 0 && !preview.value.truncated && access.value.canWrite
@@ -101,6 +106,8 @@ async function remove(): Promise<void> {
       toasts.say(said, 'success', undoAction(connectionId, path), connectionId);
       leave();
       emit('close');
+    } else if (only !== undefined && (outcome.deleted ?? 0) > 0) {
+      toasts.say(count('node.delete.toastMany', outcome.deleted ?? 0, { path }), 'info', undoAction(connectionId, path), connectionId);
     }
   } catch (thrown) {
     failure.value = failureOf(thrown);
@@ -151,6 +158,7 @@ onBeforeUnmount(() => {
         <p v-if="preview.nodes > 0" class="what">
           {{ count(preview.unseen === preview.nodes ? 'node.delete.whatUnseen' : 'node.delete.what', preview.nodes, { bytes: bytes(preview.bytes) }) }}
         </p>
+        <p v-if="changed.length > 0" class="warn">{{ count('many.sinceFound', changed.length, { path: changed.slice(0, 5).join(', ') }) }}</p>
         <p v-if="preview.ephemerals > 0" class="warn">{{ count('node.delete.ephemerals', preview.ephemerals) }}</p>
         <p v-if="preview.unseen > 0" class="warn">{{ count('node.delete.unseen', preview.unseen) }}</p>
         <p v-if="preview.staying > 0" class="warn">{{ count('node.delete.staying', preview.staying) }}</p>

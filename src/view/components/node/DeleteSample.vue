@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { visible } from '../../../model/visible-text.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
-import { nodeName } from '../../../model/zpath.ts';
+import { nodeName, parentPath } from '../../../model/zpath.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Badge from '../base/Badge.vue';
@@ -12,10 +12,16 @@ const { preview } = defineProps<{ preview: DeletePreview }>();
 const { t } = useText();
 const { number, bytes } = useFormat();
 
-const rootDepth = computed(() => Math.min(...preview.sample.map(({ path }) => path.split('/').length)));
-const rows = computed(() =>
-  preview.sample.map((row) => ({ ...row, name: nodeName(row.path), depth: Math.max(0, row.path.split('/').length - rootDepth.value) })),
-);
+/** Each below its parent. Chosen nodes may come from all over the tree, and are told apart by their paths. */
+const rows = computed(() => {
+  const depths = new Map<string | null, number>();
+  const inOrder = ({ path }: { path: string }): string => path.replaceAll('/', '\0');
+  return preview.sample.toSorted((a, b) => (inOrder(a) < inOrder(b) ? -1 : 1)).map((row) => {
+    const depth = (depths.get(parentPath(row.path)) ?? -1) + 1;
+    depths.set(row.path, depth);
+    return { ...row, depth, name: depth === 0 && preview.only !== undefined ? row.path.slice(preview.path.length).replace(/^\//, '') : nodeName(row.path) };
+  });
+});
 </script>
 
 <template>

@@ -31,6 +31,7 @@ onMounted(() => requestIdleCallback(() => void loadMonaco().catch(() => undefine
     :connection-id="dialogs.current.connectionId"
     :path="dialogs.current.path"
     :only="dialogs.current.only"
+    :found="dialogs.current.found"
     @close="dialogs.close()"
   />
   <RenameDialog
@@ -43,7 +44,7 @@ onMounted(() => requestIdleCallback(() => void loadMonaco().catch(() => undefine
     v-else-if="dialogs.current?.kind === 'changeValues'"
     :connection-id="dialogs.current.connectionId"
     :paths="dialogs.current.paths"
-    :sought="dialogs.current.sought"
+    :sought="dialogs.current.found?.sought"
     @close="dialogs.close()"
   />
   <AclsDialog v-else-if="dialogs.current?.kind === 'changeAcls'" :connection-id="dialogs.current.connectionId" :paths="dialogs.current.paths" @close="dialogs.close()" />

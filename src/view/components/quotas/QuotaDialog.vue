@@ -31,7 +31,7 @@ const { bytes } = useFormat();
 const dialogs = useDialogsStore();
 const toasts = useToastsStore();
 const access = useNodeAccess(() => connectionId, () => path);
-const { state, reachable, write } = useQuotas(connectionId, () => path);
+const { state, reachable, write, countNodes } = useQuotas(connectionId, () => path);
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const typed = reactive(each(() => ''));
 const name = ref<string>('');
@@ -41,6 +41,10 @@ const failure = shallowRef<Failure | null>(null);
 const own = computed(() => state.quotas?.find((quota) => quota.path === path));
 const other = computed(() => (own.value === undefined ? state.quotas?.[0] : undefined));
 watch(() => own.value?.mzxid, () => Object.assign(typed, each((key) => String(own.value?.limits[key] ?? ''))));
+
+const nodes = ref<number | null>(null);
+watch(() => state.quotas?.length === 0, async (isNew) => (nodes.value = isNew ? await countNodes() : null));
+const used = computed(() => own.value?.used ?? { count: nodes.value, bytes: null });
 
 /** NaN for what is no limit. */
 const limits = computed(() => each((key) => {
@@ -73,7 +77,7 @@ async function save(next: QuotaLimits): Promise<void> {
       <FindingRow tone="note" :title="t('quota.other', { path: other.path })" :text="t('quota.otherText')" :repair="t('quota.show')" @repair="dialogs.open({ kind: 'quota', connectionId, path: other.path })" />
     </ul>
     <div v-else class="form" @keydown.enter="may && save(limits)">
-      <p v-if="own?.used.count != null" class="wide">{{ count('quota.used', own.used.count, { size: bytes(own.used.bytes ?? 0) }) }}</p>
+      <p v-if="used.count !== null" class="wide">{{ count(own ? 'quota.used' : 'quota.usedNodes', used.count, { size: bytes(used.bytes ?? 0) }) }}</p>
       <TextField
         v-for="key in KEYS"
         :key="key"
@@ -82,7 +86,7 @@ async function save(next: QuotaLimits): Promise<void> {
         :placeholder="t('quota.noLimit')"
         :disabled="access.readOnly"
         :problem="Number.isNaN(limits[key]) ? t(`quota.bad.${FIELDS[key]}`) : undefined"
-        :hint="(limits[key] ?? Infinity) < (own?.used[FIELDS[key]] ?? 0) ? t('quota.exceeded') : undefined"
+        :hint="(limits[key] ?? Infinity) < (used[FIELDS[key]] ?? 0) ? t('quota.exceeded') : undefined"
       />
       <p class="wide muted">{{ access.whyReadOnly || t('quota.effect') }}</p>
       <div v-if="access.production && !access.readOnly" class="wide">

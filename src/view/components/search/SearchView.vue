@@ -2,11 +2,12 @@
 /** Search: the filter, what it will cost, the hits as they come, and what can be done to those that are chosen. */
 import { Download, SearchX } from '@lucide/vue';
 import { computed, onActivated, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import type { HistoryOperation } from '../../../contract/history.ts';
 import type { Hit } from '../../../contract/search.ts';
-import { conditionsOf, readsValues } from '../../../filter/filter.ts';
+import { readsValues } from '../../../filter/filter.ts';
 import { rootOf } from '../../../filter/matcher.ts';
+import { widerFilter } from '../../../filter/offers.ts';
 import { parseFilter } from '../../../filter/parse-filter.ts';
-import { asToken } from '../../../filter/tokens.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { NONE_CHOSEN, type ChosenRows } from '../../base/chosen-rows.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -26,7 +27,7 @@ import ChosenBar from '../view/ChosenBar.vue';
 import FindingRow from '../view/FindingRow.vue';
 import { toShow } from '../view/marked-text.ts';
 import ShareBar from '../view/ShareBar.vue';
-import { hitsAsCsv } from './hit-rows.ts';
+import { foundBy, hitsAsCsv } from './hit-rows.ts';
 import HitTable from './HitTable.vue';
 import SearchCost from './SearchCost.vue';
 import SearchField from './SearchField.vue';
@@ -49,8 +50,9 @@ const { state } = walk;
 const field = useTemplateRef<{ focus: () => void }>('field');
 const layout = ref<'parents' | 'list'>('parents');
 const chosen = shallowRef<ChosenRows>(NONE_CHOSEN);
-/** This app has written since the search began. */
-const outdated = ref<boolean>(false);
+/** The last that this app had written when the search began. */
+const writtenBefore = shallowRef<HistoryOperation | null>(history.newest);
+const outdated = computed(() => history.newest !== writtenBefore.value && history.newest?.profileId === workbench.desk(connectionId)?.profileId);
 
 const reading = computed(() => parseFilter(search.typed));
 /** Of the last filter that could be read. */
@@ -59,10 +61,8 @@ const cost = computed<{ root: string; values: boolean }>((before) => {
   return filter === null ? before ?? { root: '/', values: false } : { root: rootOf(filter), values: readsValues(filter) };
 });
 const ran = computed(() => parseFilter(search.ran).filter);
-const sought = computed(() => (ran.value === null ? [] : conditionsOf(ran.value, true)).flatMap((each) => (each.on === 'value' ? each.pattern : []))[0]);
-/** Who typed a bare word and found no name may have meant values. */
-const inValues = computed(() => (ran.value?.on === 'name' && ran.value.pattern.how === 'contains' ? `value ${asToken(ran.value.pattern.text)}` : null));
-const forChosen = computed(() => manyCommands(connectionId, [...chosen.value.names].sort(), access.value.readOnly, sought.value && { text: sought.value.text, expression: sought.value.how === 'expression' }));
+const inValues = computed(() => ran.value && widerFilter(ran.value));
+const forChosen = computed(() => manyCommands(connectionId, [...chosen.value.names].sort(), access.value.readOnly, () => foundBy(ran.value, search.hits)));
 const layouts = computed(() => (['parents', 'list'] as const).map((value) => ({ value, label: t(`search.${value}`) })));
 
 const found = ({ path, excerpt }: Hit): string => (excerpt === null ? '' : Object.values(toShow(path, excerpt, false)).join(''));
@@ -74,7 +74,7 @@ const files = computed(() => [
 
 function start(typed = search.typed): void {
   search.typed = typed;
-  [chosen.value, outdated.value] = [NONE_CHOSEN, false];
+  [chosen.value, writtenBefore.value] = [NONE_CHOSEN, history.newest];
   if (typed.trim() === '') walk.stop('idle');
   else if (reading.value.filter !== null) void store.run(connectionId, cost.value.root);
 }
@@ -93,9 +93,6 @@ function arrive(): void {
 onMounted(arrive);
 onActivated(arrive);
 watch(() => search.wish, (wish) => wish === null || arrive(), { flush: 'post' });
-watch(() => history.newest, (operation) => {
-  if (operation?.profileId === workbench.desk(connectionId)?.profileId) outdated.value = true;
-});
 </script>
 
 <template>

@@ -1,8 +1,11 @@
 /** Hits as the rows of their table, and as a file. */
 
 import type { Hit } from '../../../contract/search.ts';
+import { conditionsOf, type Filter } from '../../../filter/filter.ts';
+import { escaped } from '../../../filter/text-pattern.ts';
 import { parentPath } from '../../../model/zpath.ts';
 import { formatId } from '../../../model/zxid.ts';
+import type { Found } from '../../stores/dialogs.ts';
 import { inGroups, type Group, type Order } from '../view/table-rows.ts';
 
 export const HIT_COLUMNS = ['path', 'dataLength', 'numChildren', 'mtime', 'version'] as const;
@@ -18,6 +21,16 @@ export function sortedHits(hits: readonly Hit[], { key, reversed }: Order): read
 /** Each parent, then its hits unless it is closed. */
 export const byParent = (hits: readonly Hit[], closed: ReadonlySet<string>): readonly HitRow[] =>
   inGroups(hits, ({ path }) => parentPath(path) ?? '/').flatMap((group): HitRow[] => (closed.has(group.name) ? [group] : [group, ...group.rows]));
+
+/** For a change of the hits: a replacement has to meet all that the search met, also in other capitals. */
+export function foundBy(filter: Filter | null, hits: readonly Hit[]): Found {
+  const [pattern] = (filter === null ? [] : conditionsOf(filter, true)).flatMap((each) => (each.on === 'value' ? each.pattern : []));
+  const versions = new Map(hits.map(({ path, stat }) => [path, stat?.version]));
+  if (pattern === undefined || pattern.how === 'glob' || pattern.how === 'differs') return { versions, sought: undefined };
+  const { text, how } = pattern;
+  const otherCase = how === 'contains' && hits.some(({ excerpt }) => excerpt?.match !== text && excerpt?.match.toLowerCase() === text);
+  return { versions, sought: otherCase ? { text: `(?i)${escaped(text)}`, expression: true } : { text, expression: how === 'expression' } };
+}
 
 /** A spreadsheet runs what begins like a formula, even in quotes. */
 const cell = (text: string): string => `"${(/^\s*[=+\-@]|^[\t\r]/.test(text) ? `'${text}` : text).replaceAll('"', '""')}"`;

@@ -5,6 +5,7 @@
  */
 import { ArrowDown, ArrowUp, ChevronDown, ChevronRight } from '@lucide/vue';
 import { computed, ref, useTemplateRef } from 'vue';
+import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { firstOf, inGroups, inOrder, nextOrder, type Column, type Order } from './table-rows.ts';
 
@@ -30,6 +31,7 @@ const { columns, rows, keyOf, groupOf = undefined, first = null, toneOf = undefi
 const selected = defineModel<string | null>('selected', { default: null });
 defineSlots<Record<string, (props: { row: Row }) => unknown>>();
 const { t, count } = useText();
+const { number } = useFormat();
 
 const order = ref<Order | null>(first);
 const most = ref(PAGE);
@@ -93,7 +95,7 @@ function onKey(event: KeyboardEvent): void {
       <div v-if="groupOf" class="group" role="row">
         <span role="rowheader"><button type="button" :aria-expanded="!closed.has(group.name)" @click="toggle(group.name)">
           <component :is="closed.has(group.name) ? ChevronRight : ChevronDown" :size="14" aria-hidden="true" />
-          <span class="truncate">{{ group.name }}</span><span class="size numeric">{{ sizes.get(group.name) }}</span>
+          <span class="truncate">{{ group.name }}</span><span class="size numeric">{{ number(sizes.get(group.name) ?? 0) }}</span>
         </button></span>
       </div>
       <div
@@ -172,7 +174,7 @@ function onKey(event: KeyboardEvent): void {
   background: var(--bg-hover);
 }
 
-.selected {
+.item.selected {
   background: var(--bg-selected);
 }
 

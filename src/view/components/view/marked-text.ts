@@ -1,7 +1,7 @@
 /** A piece of a value with what stands around it, as a list shows it: in one line, the piece in sight, secrets dotted out. */
 
 import { harmless } from '../../../model/visible-text.ts';
-import { isSecret, withoutSecrets } from '../configuration/setting-rows.ts';
+import { HIDDEN, isSecret, withoutSecrets } from '../../base/secret-text.ts';
 
 export interface Marked {
   readonly before: string;
@@ -11,10 +11,9 @@ export interface Marked {
 
 /** Characters before the piece. */
 const LEAD_MAX = 28;
-const DOTS = '••••••';
 
 function dottedOut(path: string, { before, match, after }: Marked): Marked {
-  if (isSecret(path)) return { before: '', match: DOTS, after: '' };
+  if (isSecret(path)) return { before: '', match: HIDDEN, after: '' };
   const [lead, whole] = [withoutSecrets(before), withoutSecrets(before + match + after)];
   return whole.startsWith(lead + match) ? { before: lead, match, after: whole.slice(lead.length + match.length) } : { before: '', match: '', after: whole };
 }

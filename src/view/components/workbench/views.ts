@@ -29,7 +29,7 @@ const hasServers = ({ source }: ConnectionState): boolean => source?.can.servers
 
 export const VIEWS: Readonly<Record<ViewName, ViewRow>> = {
   overview: { icon: Gauge, place: 'tab', when: hasServers, component: defineAsyncComponent(() => import('../overview/OverviewView.vue')) },
-  search: { icon: Search, place: 'tab', keys: ['Mod+Shift+S'], component: defineAsyncComponent(() => import('../search/SearchView.vue')) },
+  search: { icon: Search, place: 'tab', keys: ['Mod+Shift+F'], component: defineAsyncComponent(() => import('../search/SearchView.vue')) },
   sessions: { icon: Users, place: 'tab', when: hasServers, component: defineAsyncComponent(() => import('../sessions/SessionsView.vue')) },
   locks: { icon: Lock, place: 'tab', component: defineAsyncComponent(() => import('../locks/LocksView.vue')) },
   services: { icon: Server, place: 'tab', component: defineAsyncComponent(() => import('../services/ServicesView.vue')) },

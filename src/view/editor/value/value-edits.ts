@@ -43,13 +43,17 @@ export function replacingMatches(sought: string, by: string): ValueEdit | null {
 /** A line as java.util.Properties reads it: a comment; or key, separator and value, which a backslash continues. */
 const PROPERTY_LINE = /^[ \t\f]*(?:[#!].*|((?:[^\s=:\\]|\\.)+)([ \t\f]*[=:]?[ \t\f]*)((?:[^\\\r\n]+|\\\r\n|\\[^]?)*))/gm;
 
+/** `key: value # why` is YAML far more often than a property whose value has a `#`. */
+const commentLength = (separator: string | undefined, value: string): number =>
+  (separator?.startsWith(': ') === true && value.includes(' #') ? value.length - value.slice(0, value.indexOf(' #')).trimEnd().length : 0);
+
 /** @param adds a value that lacks the key gets it as its last line */
 export const settingProperty = (key: string, value: string, adds: boolean): ValueEdit => (text) => {
   if (/^\s*[{[<]/.test(text)) return 'notProperties';
   const written = value.replaceAll('\\', '\\\\').replace(/^ /, '\\ ');
   const lines = [...text.matchAll(PROPERTY_LINE)].filter(([, name]) => name !== undefined);
   const splices = lines.filter(([, name = '']) => name.replace(/\\(.)/g, '$1') === key).map(({ index, 0: line, 2: separator, 3: old = '' }) =>
-    ({ start: index + line.length - old.length, end: index + line.length, text: separator === '' ? `=${written}` : written }));
+    ({ start: index + line.length - old.length, end: index + line.length - commentLength(separator, old), text: separator === '' ? `=${written}` : written }));
   if (splices.length > 0 || !adds) return orNotThere(splices);
   const separator = lines.length === 0 ? '=' : lines.find((line) => /[=:]/.test(line[2] ?? ''))?.[2];
   if (separator === undefined || /\\\s*$/.test(text.slice(-3))) return 'notProperties';

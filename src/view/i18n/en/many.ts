@@ -37,7 +37,7 @@ export const many = {
   differences: 'Differences',
   sum: '{taken} of {n} node will change | {taken} of {n} nodes will change',
   reveal: 'Show secrets',
-  leftOut: 'left out by you',
+  leftOut: 'left out',
   readAgain: 'changed meanwhile, read again',
   stays: {
     gone: 'no longer exists',
@@ -52,7 +52,8 @@ export const many = {
   },
   late: '{n} node was changed since it was shown | {n} nodes were changed since they were shown',
   lateText: 'The differences below are made anew, and none of them is written yet.',
-  refused: '{n} node was refused | {n} nodes were refused',
+  sinceFound: '{n} node was changed since it was found, and may no longer fit: {path} | {n} nodes were changed since they were found, and may no longer fit, such as {path}',
+  refused: '{n} node was refused and is left out; what is ticked below is not written yet | {n} nodes were refused and are left out; what is ticked below is not written yet',
   failed: 'The change did not come to its end; History has whatever was written',
   tooMany: 'One change takes at most {n} node: choose fewer. | One change takes at most {n} nodes: choose fewer.',
   typeName: 'This is production. Type {name} to confirm',

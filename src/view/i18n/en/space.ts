@@ -5,7 +5,7 @@ export const space = {
   measuring: 'Measuring…',
   total: '{size} in {n} node | {size} in {n} nodes',
   about: 'About {size} in {n} node | About {size} in {n} nodes',
-  estimated: 'Estimated from {n} node; single large ones may be missed | Estimated from {n} nodes; single large ones may be missed',
+  estimated: 'Estimated from {n} node; a few large values can put sizes far off, either way | Estimated from {n} nodes; a few large values can put sizes far off, either way',
   notYet: 'Nothing is measured yet',
   costText: 'Counting takes a small request for each node, a sample a few thousand in all. No value is read.',
   sample: 'Estimate from a sample',
@@ -52,6 +52,7 @@ export const quota = {
   ofHard: '{used} of {limit}, hard',
   ofSoft: '{used} of {limit}, soft',
   used: 'In use: {n} node, {size} | In use: {n} nodes, {size}',
+  usedNodes: 'In use: {n} node. Space tells its size. | In use: {n} nodes. Space tells their size.',
   limits: {
     count: 'Nodes, soft limit',
     countHardLimit: 'Nodes, hard limit',

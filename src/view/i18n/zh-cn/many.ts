@@ -40,7 +40,7 @@ export const many: Same<typeof en.many> = {
   differences: '差异',
   sum: '{n} 个节点中将修改 {taken} 个',
   reveal: '显示机密内容',
-  leftOut: '已被你排除',
+  leftOut: '已排除',
   readAgain: '期间被修改，已重新读取',
   stays: {
     gone: '已不存在',
@@ -55,7 +55,8 @@ export const many: Same<typeof en.many> = {
   },
   late: '有 {n} 个节点在显示之后被修改',
   lateText: '下方的差异已重新生成，且均尚未写入。',
-  refused: '有 {n} 个节点被拒绝',
+  sinceFound: '有 {n} 个节点在搜索之后被修改，可能已不再符合条件，例如 {path}',
+  refused: '有 {n} 个节点被拒绝，已排除；下方勾选的节点尚未写入',
   failed: '修改未能完成；已写入的内容可在历史记录中找到',
   tooMany: '一次最多修改 {n} 个节点：请减少所选数量。',
   typeName: '这是生产环境。请输入 {name} 以确认',

@@ -8,7 +8,7 @@ export const space: Same<typeof en.space> = {
   measuring: '正在统计…',
   total: '{n} 个节点，共 {size}',
   about: '约 {n} 个节点，共约 {size}',
-  estimated: '根据 {n} 个节点估算，可能遗漏个别大节点',
+  estimated: '根据 {n} 个节点估算，个别大值可使结果偏高或偏低数倍',
   notYet: '尚未统计',
   costText: '完整统计时每个节点一次小请求，抽样则共需数千次。不会读取值。',
   sample: '抽样估算',
@@ -55,6 +55,7 @@ export const quota: Same<typeof en.quota> = {
   ofHard: '{used} / {limit}（硬限制）',
   ofSoft: '{used} / {limit}（软限制）',
   used: '已使用：{n} 个节点，{size}',
+  usedNodes: '已使用：{n} 个节点。其大小可在“空间”中查看。',
   limits: {
     count: '节点数软限制',
     countHardLimit: '节点数硬限制',
