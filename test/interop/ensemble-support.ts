@@ -7,13 +7,17 @@ import { startKazoo } from '../support/kazoo.ts';
 
 const WALK = `
 import hashlib
-def walk(client, path, out):
-    data, stat = client.get(path)
-    acl, _ = client.get_acls(path) if path != '/zookeeper/config' else ([], None)
+def walk(client, root, out):
     keys = ['czxid', 'mzxid', 'ctime', 'mtime', 'version', 'cversion', 'aversion', 'ephemeralOwner', 'pzxid']
-    out[path] = [hashlib.sha1(data or b'').hexdigest(), [str(getattr(stat, key)) for key in keys], sorted(str(a) for a in acl)]
-    for child in sorted(client.get_children(path)):
-        walk(client, (path if path != '/' else '') + '/' + child, out)
+    waiting = [root]
+    while waiting:
+        paths, waiting = waiting[:30], waiting[30:]
+        asked = [(path, client.get_async(path), client.get_acls_async(path) if path != '/zookeeper/config' else None, client.get_children_async(path)) for path in paths]
+        for path, got, acls, children in asked:
+            data, stat = got.get()
+            acl = [] if acls is None else acls.get()[0]
+            out[path] = [hashlib.sha1(data or b'').hexdigest(), [str(getattr(stat, key)) for key in keys], sorted(str(a) for a in acl)]
+            waiting.extend(path.rstrip('/') + '/' + child for child in sorted(children.get()))
 `;
 
 /** Everything below `/`, but for the node of the configuration, which each member writes for itself. */

@@ -52,6 +52,8 @@ async function leaveUncommitted(servers: ServersHandle, leader: ServerHandle): P
 }
 
 const ENTRY_BYTES_MIN = 60;
+/** A log ends with 64 MiB of them. */
+const ZEROS = Buffer.alloc(64 * 1024);
 
 async function lastZxid(server: ServerHandle): Promise<string | undefined> {
   return /^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1];
@@ -64,6 +66,7 @@ function logBytes({ dataDir }: ServerHandle): number {
   if (newest === undefined) return 0;
   const bytes = readFileSync(join(directory, newest));
   let end = bytes.length;
+  while (end >= ZEROS.length && ZEROS.equals(bytes.subarray(end - ZEROS.length, end))) end -= ZEROS.length;
   while (end > 0 && bytes[end - 1] === 0) end--;
   return end;
 }

@@ -1,7 +1,7 @@
 /** What goes wrong on the way, what is said of it, and that nothing is lost: the wire, the session, the disk, the rights, others. */
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -46,7 +46,13 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
     removeTemporaryDirectory(home);
   });
 
-  const exported = (): Promise<Ended> => cliWell({ home }, 'export', connect, '/ugly', '-o', file);
+  /** No test changes /ugly, so that one export serves all that import it. */
+  let exportBytes: Buffer | undefined;
+  async function exported(): Promise<void> {
+    if (exportBytes !== undefined) return writeFileSync(file, exportBytes);
+    await cliWell({ home }, 'export', connect, '/ugly', '-o', file);
+    exportBytes = readFileSync(file);
+  }
 
   /** Runs a command with --json, and calls `meanwhile` when so many nodes are through, each time once. */
   async function meanwhile(options: CliOptions, args: readonly string[], moments: readonly (readonly [nodes: number, act: () => unknown])[]): Promise<Ended> {
