@@ -7,6 +7,7 @@ import { formatAcl, type Acl } from '../model/acl.ts';
 import { isCreateMode } from '../model/create-mode.ts';
 import { WireError } from '../model/errors.ts';
 import { formatId } from '../model/zxid.ts';
+import { nullableUstring } from '../wire/jute/codec.ts';
 import { CreateRequest } from '../wire/operations/create.ts';
 import { CreateTtlRequest } from '../wire/operations/create-ttl.ts';
 import { DeleteRequest } from '../wire/operations/delete.ts';
@@ -142,12 +143,20 @@ const PARTS: ReadonlyMap<number, string> = new Map([
   [Op.delete, 'delete'], [Op.setData, 'setData'],
 ]);
 
-/** A request that cannot be read is not audited, but for a multi. */
+/** Of a create, delete or setData that cannot be read, what was read is told (ByteBufferRequestRecord keeps it). */
 function deedOf(request: Request): Deed | null {
+  const deed = ifReadable(() => readDeed(request));
+  if (deed !== undefined) return deed;
+  const operation = PARTS.get(request.type);
+  if (operation === undefined) return null;
+  return { operation, path: ifReadable(() => decodeBody(nullableUstring, request)) ?? null, mode: operation === 'create' ? MODES[0] : undefined };
+}
+
+function ifReadable<T>(read: () => T): T | undefined {
   try {
-    return readDeed(request);
+    return read();
   } catch (error) {
-    if (error instanceof WireError) return null;
+    if (error instanceof WireError) return undefined;
     throw error;
   }
 }

@@ -1,5 +1,6 @@
 /** Conversations about what members refuse by the ACLs of their own tree (enableEagerACLCheck). */
 
+import { apacheHas } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
 import type { Talk } from './ensemble-talks.ts';
 import { ask } from './server-conversation.ts';
@@ -41,7 +42,8 @@ const ASKED: readonly (readonly [string, number, Uint8Array])[] = [
   ['deleting the root', DELETE, ask.delete('/')],
   ['deleting what cannot be', DELETE, ask.delete('/zookeeper')],
   ['setData of nothing', SET, ask.setData('/none', 'x')],
-  ['cut off', SET, ask.setData('/closed', 'x').subarray(0, 9)],
+  // Later leaders propose its refusal under a zxid that is used already, and their ensemble stops answering writes.
+  ...(apacheHas('unreadableWithoutZxid') ? [] : [['cut off', SET, ask.setData('/closed', 'x').subarray(0, 9)] as const]),
   ['what is allowed', SET, ask.setData('/open', 'x')],
 ];
 

@@ -41,6 +41,8 @@ async function createdAndClosed(places: Places, role: Role, other: Role): Promis
   await after.do(DELETE, ask.delete('/q'));
 }
 
+const UNREADABLE_MULTI = 'multi with an unknown flag';
+
 /** One way to ask for an ephemeral node; only some of them make a local session the ensemble's. */
 const ASKED: readonly (readonly [string, number, Uint8Array])[] = [
   ['create', CREATE, ask.create('/e', 'x', EPHEMERAL)],
@@ -49,7 +51,8 @@ const ASKED: readonly (readonly [string, number, Uint8Array])[] = [
   ['below nothing', CREATE, ask.create('/none/e', 'x', EPHEMERAL)],
   ['without an ACL', CREATE, ask.create('/e', 'x', EPHEMERAL, jute.vector([]))],
   ['an unknown flag', CREATE, ask.create('/e', 'x', 99)],
-  ['cut off', CREATE, ask.create('/e', 'x', EPHEMERAL).subarray(0, 12)],
+  // Later leaders propose its refusal under a zxid that is used already, and their ensemble stops answering writes.
+  ...(apacheHas('unreadableWithoutZxid') ? [] : [['cut off', CREATE, ask.create('/e', 'x', EPHEMERAL).subarray(0, 12)] as const]),
   ['createTTL', CREATE_TTL, ask.createTtl('/e', 5n, EPHEMERAL)],
   ['createContainer', CREATE_CONTAINER, ask.create('/e', 'x', EPHEMERAL)],
   ['multi', MULTI, ask.multi([1, ask.create('/m', 'x')], [1, ask.create('/m/e', 'x', 0)], [1, ask.create('/e', 'x', EPHEMERAL)], [2, ask.delete('/m/e')], [2, ask.delete('/m')])],
@@ -59,13 +62,15 @@ const ASKED: readonly (readonly [string, number, Uint8Array])[] = [
   ['multi without one', MULTI, ask.multi([1, ask.create('/m', 'x')], [2, ask.delete('/m')])],
   // Before, the flag was the part's own fault, as in no later release.
   ...(apacheHas('create2InMulti')
-    ? [['multi with an unknown flag', MULTI, ask.multi([1, ask.create('/m', 'x', 99)], [1, ask.create('/e', 'x', EPHEMERAL)])] as const]
+    ? [[UNREADABLE_MULTI, MULTI, ask.multi([1, ask.create('/m', 'x', 99)], [1, ask.create('/e', 'x', EPHEMERAL)])] as const]
     : []),
 ];
 
 const asking = ([name, type, body]: (typeof ASKED)[number]): Talk => ({
   name: `an ephemeral node: ${name}`,
   async hold(places, role, other) {
+    // Apache's leader takes what it had read of it for all of it, and says that it succeeded. Ours refuses it everywhere.
+    if (name === UNREADABLE_MULTI && role === 'leader') return;
     const talker = await places.join('a', role);
     await talker.do(type, body);
     await talker.do(EPHEMERALS, ask.path('/'));

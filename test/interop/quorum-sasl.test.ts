@@ -26,7 +26,8 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'SASL between members', 
     return [`-Djava.security.auth.login.config=${file}`];
   };
   let right: string[];
-  const member = (kind: Kind, config: Keys, jvm = right): MemberOf => ({ kind, config, jvm });
+  // Since 3.9.4 Apache's members prove nothing by DIGEST-MD5 otherwise; older ones, and ours, pass over the key.
+  const member = (kind: Kind, config: Keys, jvm = right): MemberOf => ({ kind, config: { 'fips-mode': 'false', ...config }, jvm });
 
   beforeAll(() => {
     directory = temporaryDirectory('zooscope-jaas-');

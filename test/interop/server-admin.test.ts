@@ -73,6 +73,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the AdminServer beside Apache’s'
   const both = async (command: string) => Promise.all(sides.map((side) => ask(side, command)));
 
   test.each(COMMANDS)('%s', async (command) => {
+    // These tell the last operation, which is a ping of whichever client has been idle for long enough.
+    if (command === 'connections' || command === 'cons') await Promise.all(sides.map(({ kazoo }) => kazoo.get('/a')));
     const [apache, ours] = await both(command);
     expect(ours?.status).toBe(apache?.status);
     expect(ours?.type).toBe(apache?.type);

@@ -4,6 +4,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
+import { apacheHas } from '../support/apache-releases.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { jute } from '../support/raw-client.ts';
 import { describeWith } from '../support/requirements.ts';
@@ -13,6 +14,9 @@ import { ask, open, Room } from './server-conversation.ts';
 const config = { 'audit.enable': 'true', tickTime: '2000' };
 const jvm = ['-Dzookeeper.DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs='];
 const owners = jute.vector([jute.acl(31, 'auth', ''), jute.acl(1, 'world', 'anyone')]);
+
+/** Lines of requests that end within their path, or behind it. */
+const UNREADABLE = /operation=create\tznode_type|znode=\/cut-off/;
 
 /** Everything that is audited, done well and badly, and some that is not. */
 async function act(servers: ServersHandle): Promise<void> {
@@ -40,6 +44,7 @@ async function act(servers: ServersHandle): Promise<void> {
   await a.do(14, ask.multi());
   await a.do(14, Buffer.from([0, 0, 0, 1]));
   await a.do(1, Buffer.from([0, 0, 0, 1]));
+  for (const type of [1, 2, 5, 7]) await a.do(type, jute.string('/cut-off'));
   await a.do(4, ask.read('/m'));
   await a.do(16, Buffer.concat([jute.string(null), jute.string(null), jute.string('server.1=x:1:2;3'), jute.long(-1n)]));
   const b = await room.join('b');
@@ -79,7 +84,9 @@ describeWith(['java', 'zookeeper'], 'the audit log beside Apache’s', () => {
       const theirs = masked(linesOf(apache.server(1).log()));
       const file = readFileSync(join(ours.server(1).dataDir, 'zookeeper_audit.log'), 'utf8');
       expect(theirs.length).toBeGreaterThan(30);
-      expect(masked(linesOf(file))).toEqual(theirs);
+      const own = masked(linesOf(file));
+      expect(own.filter((line) => UNREADABLE.test(line))).toHaveLength(4);
+      expect(own.filter((line) => apacheHas('auditsUnreadable') || !UNREADABLE.test(line))).toEqual(theirs);
       for (const line of file.trimEnd().split('\n')) {
         expect(line).toMatch(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3} (INFO|ERROR) audit\.Slf4jAuditLogger: /);
         expect(line.includes(' ERROR ')).toBe(line.endsWith('result=failure'));

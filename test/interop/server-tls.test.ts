@@ -47,7 +47,11 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
   beforeAll(async () => {
     adminPorts = await freePorts(2);
     pair = await startPair({
-      configOf: (name) => ({ 'admin.enableServer': 'true', 'admin.serverAddress': '127.0.0.1', 'admin.serverPort': String(adminPorts[name === 'apache' ? 0 : 1]) }),
+      configOf: (name) => ({
+        'admin.enableServer': 'true', 'admin.serverAddress': '127.0.0.1', 'admin.serverPort': String(adminPorts[name === 'apache' ? 0 : 1]),
+        // What 3.8.0 speaks by itself. 3.9.5 speaks 1.3 alone, and a test takes up a session of 1.2.
+        ...(name === 'apache' ? { 'ssl.enabledProtocols': 'TLSv1.2' } : {}),
+      }),
       config: { ...pemStores(authority, own), 'X509AuthenticationProvider.superUser': SUPER_USER },
       jvm: ['-Dfile.encoding=UTF-8'],
     });

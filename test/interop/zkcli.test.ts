@@ -2,6 +2,7 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
+import { apacheHas } from '../support/apache-releases.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
 import { describeWith } from '../support/requirements.ts';
 import { letLead } from './ensemble-places.ts';
@@ -9,7 +10,7 @@ import { cliOneShots, cliScripts } from './zkcli-scripts.ts';
 import { runCliOnce, runCliScript, type CliReport } from './zkcli.ts';
 
 /** Debian's 3.8.0 has not yet the later rule for exists. */
-const asBefore384 = ['-Dzookeeper.zooscope.existsNeedsRead=false'];
+const asApache = [`-Dzookeeper.zooscope.existsNeedsRead=${apacheHas('existsNeedsRead')}`];
 
 /** Gives the scripts to one server, one after the other. */
 async function runScripts(server: string): Promise<Map<string, CliReport>> {
@@ -40,8 +41,8 @@ describe.each([1, 3])('zkCli with %d of Apache’s servers, and with as many of 
         ? startApacheEnsemble({ servers: members, config, jvm: [...jvm, '-Dfile.encoding=UTF-8'] })
         : startApacheStandalone({ config, jvm: [...jvm, '-Dfile.encoding=UTF-8'] }),
       members > 1
-        ? startEmbeddedEnsemble({ servers: members, config, jvm: [...jvm, ...asBefore384] })
-        : startEmbeddedStandalone({ config, jvm: [...jvm, ...asBefore384] }),
+        ? startEmbeddedEnsemble({ servers: members, config, jvm: [...jvm, ...asApache] })
+        : startEmbeddedStandalone({ config, jvm: [...jvm, ...asApache] }),
     ]);
     // A script changes the address of server 2, which must not be the one that leads.
     if (members > 1) for (const group of running) await letLead(group, 3);

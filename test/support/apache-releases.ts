@@ -16,6 +16,8 @@ const CHANGES = {
   watchKinds: { since: ['3.9.0'], by: 'WatchStats' },
   /** The refusal of a write that cannot be read has the zxid of the transaction before, and not one of its own. Ours has its own. */
   unreadableWithoutZxid: { since: ['3.9.0'], by: 'PrepRequestProcessor' },
+  /** A write that cannot be read has a line in the audit log, with what was read of it. */
+  auditsUnreadable: { since: ['3.9.0'], by: 'ByteBufferRequestRecord' },
   /** `snapshot` and `restore` of the AdminServer. */
   stateCommands: { since: ['3.9.0'], by: 'Commands' },
 } as const satisfies Readonly<Record<string, { readonly since: readonly string[]; readonly by: string }>>;
