@@ -28,6 +28,7 @@ import { ITEMS_MAX } from '../../src/services/transfer/job-items.ts';
 import { RUNNING_MAX } from '../../src/services/transfer/transfer-service.ts';
 import { WATCHES_MAX } from '../../src/services/watches/watches-service.ts';
 import { INDEXED_NODES_MAX } from '../../src/transfer/format/index-file.ts';
+import { FOREIGN_BYTES_MAX } from '../../src/transfer/foreign/bytes.ts';
 import { WINDOW_MAX } from '../../src/transfer/pace.ts';
 import { DELETE_NODES_MAX } from '../../src/view/stores/node-jobs.ts';
 import { NODES_FIRST } from '../../src/view/stores/setting-reading.ts';
@@ -56,6 +57,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'one change of values or ACLs': `${number(MANY_NODES_MAX)} nodes, ${mebibytes(MANY_BYTES_MAX)}`,
   'nodes that a sample of Space reads': number(SAMPLE_NODES_MAX),
   'folders of quotas that one look lists': number(QUOTA_FOLDERS_MAX),
+  'another program\'s export, or an edited one that has to be sorted': mebibytes(FOREIGN_BYTES_MAX),
   'local ensembles': number(LABS_MAX),
   'what a window sends the app at once, such as a value': mebibytes(VIEW_FRAME_BYTES_MAX),
   'sessions that are listed': number(SESSIONS_MAX),

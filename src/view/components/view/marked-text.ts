@@ -23,5 +23,5 @@ export function toShow(path: string, text: Marked, revealed: boolean): Marked {
   const { before, match, after } = revealed ? text : dottedOut(path, text);
   const inLine = (part: string): string => harmless(part.replace(/\r\n?|\n/g, '↵'));
   const lead = before.trimStart();
-  return { before: inLine(lead.length > LEAD_MAX ? `…${lead.slice(-LEAD_MAX)}` : lead), match: inLine(match), after: inLine(after) };
+  return { before: inLine(lead.length > LEAD_MAX ? `…${lead.slice(-LEAD_MAX)}` : lead), match: inLine(match), after: inLine(after.trimEnd()) };
 }
