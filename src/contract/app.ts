@@ -20,6 +20,8 @@ export const AppInfo = v.object({
 export const Settings = v.object({
   theme: v.picklist(['system', 'light', 'dark']),
   language: v.picklist(['system', 'en', 'zh-CN']),
+  /** Higher rows in the tree. */
+  comfortable: v.boolean(),
   /** A node with more children asks before it is listed. */
   wideNodeChildren: v.pipe(v.number(), v.integer(), v.minValue(1)),
   /** Re-read what is on screen when a watch says it changed. */
@@ -32,6 +34,7 @@ export type Settings = v.InferOutput<typeof Settings>;
 export const DEFAULT_SETTINGS: Settings = {
   theme: 'system',
   language: 'system',
+  comfortable: false,
   wideNodeChildren: 20_000,
   liveRefresh: true,
   clusterPollMs: 2_000,

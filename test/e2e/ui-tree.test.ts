@@ -269,5 +269,10 @@ describeWith(['chromium'], 'the tree', () => {
     for (const path of branches) await page.locator(`[data-key="${path}"][aria-expanded="true"]`).waitFor();
   });
 
+  test('comfortable rows are higher', async () => {
+    await api.call('settings.set', { comfortable: true });
+    await eventually(async () => expect((await open.page.getByRole('treeitem').first().boundingBox())?.height).toBe(26));
+  });
+
   test('the browser had nothing to complain about', () => expect(open.complaints).toEqual([]));
 });

@@ -9,6 +9,7 @@ import { joinPath } from '../../../model/zpath.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { canDo, type NodeCommandId } from '../../base/commands.ts';
 import { commandFor } from '../../base/key-bindings.ts';
+import { decodedName } from '../../../model/zpath.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
@@ -20,6 +21,7 @@ import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import RowList from '../base/RowList.vue';
+import NodeName from '../base/NodeName.vue';
 import Spinner from '../base/Spinner.vue';
 import TextField from '../base/TextField.vue';
 import { useOnScreen } from '../base/use-on-screen.ts';
@@ -174,8 +176,9 @@ watch(() => refreshed, () => void table.list(table.names.value !== null));
       >
         <span class="row">
           <span class="choose" @click.stop="chosen.toggle(item)" @dblclick.stop><ChoiceBox :state="chosen.has(item) ? 'all' : 'none'" /></span>
-          <span class="name mono truncate" :title="visible(item)">
-            {{ visible(item) }}
+          <span class="name named mono" :title="visible(item)">
+            <NodeName :name="item" />
+            <span v-if="decodedName(item) !== null" class="decoded truncate">{{ visible(decodedName(item) ?? '') }}</span>
             <Zap v-if="(table.briefOf(item)?.stat?.ephemeralOwner ?? 0n) !== 0n" class="sign" :size="12" role="img" :aria-label="t('node.delete.ephemeral')" />
             <Lock v-if="table.briefOf(item)?.locked" class="sign" :size="12" aria-hidden="true" />
           </span>
@@ -259,6 +262,19 @@ watch(() => refreshed, () => void table.list(table.names.value !== null));
 
 .name {
   grid-column: 2;
+}
+
+.named {
+  display: flex;
+  align-items: center;
+  gap: var(--s-2);
+  min-width: 0;
+}
+
+.decoded {
+  flex: none;
+  max-width: 70%;
+  color: var(--text-muted);
 }
 
 .value {

@@ -40,7 +40,6 @@ const columns = computed(() => [
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(min(400px, 100%), 1fr));
   gap: 0 var(--s-8);
-  max-width: 1160px;
   padding: 0 var(--s-6) var(--s-6);
   overflow: auto;
 }

@@ -140,6 +140,10 @@ watch(() => search.wish, (wish) => wish === null || arrive(), { flush: 'post' })
   height: 100%;
 }
 
+.search > :not([role='toolbar']) {
+  max-width: calc(var(--content-max) + 2 * var(--s-6));
+}
+
 .top {
   padding: 18px var(--s-6) 0;
 }

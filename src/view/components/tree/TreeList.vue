@@ -5,6 +5,7 @@ import { visible } from '../../../model/visible-text.ts';
 import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
 import type { ChosenRows } from '../../base/chosen-rows.ts';
 import { useText } from '../../i18n/use-text.ts';
+import { useAppStore } from '../../stores/app.ts';
 import { pathOfKey, type TreeSession } from '../../stores/tree.ts';
 import RowList from '../base/RowList.vue';
 import { rowView, type RowView } from './row-view.ts';
@@ -13,6 +14,7 @@ import TreeRow from './TreeRow.vue';
 import { useChosenNodes } from './use-chosen-nodes.ts';
 
 const ROW_PX = 22;
+const COMFORTABLE_ROW_PX = 26;
 
 const { tree, selected, watched } = defineProps<{
   tree: TreeSession;
@@ -26,6 +28,8 @@ const chosen = defineModel<ChosenRows>('chosen', { required: true });
 const emit = defineEmits<{ open: [path: string, keep: boolean]; note: [path: string]; menu: [path: string | null] }>();
 
 const { t, count } = useText();
+const app = useAppStore();
+const rowPx = computed(() => (app.settings.comfortable ? COMFORTABLE_ROW_PX : ROW_PX));
 const choosing = useChosenNodes(tree, chosen);
 interface List {
   readonly $el: HTMLElement;
@@ -87,7 +91,7 @@ function onShown(first: number, last: number): void {
   tellShown();
 }
 
-watch(tree.shift, ({ rows: moved }) => list.value?.shift(moved * ROW_PX), { flush: 'sync' });
+watch(tree.shift, ({ rows: moved }) => list.value?.shift(moved * rowPx.value), { flush: 'sync' });
 watch(tree.version, tellShown);
 function showWanted(): void {
   const key = tree.takeWanted();
@@ -161,7 +165,7 @@ defineExpose({ focus: () => list.value?.focus() });
     role="tree"
     aria-multiselectable="true"
     :count="rowCount"
-    :row-px="ROW_PX"
+    :row-px="rowPx"
     :item-of="itemOf"
     :active="active"
     :label="label"

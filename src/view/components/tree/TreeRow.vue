@@ -70,7 +70,7 @@ const action = computed(() => {
 .row {
   display: flex;
   align-items: center;
-  height: var(--row);
+  height: 100%;
   padding-inline: calc((var(--level) - 1) * 12px + 4px) var(--s-2);
   /* A line below the twisty of each node above; the tree gives it a colour. */
   background: repeating-linear-gradient(to right, var(--guide, transparent) 0 1px, transparent 1px 12px) no-repeat 12px 0 / calc((var(--level) - 1) * 12px) 100%;

@@ -39,6 +39,10 @@ const { label } = defineProps<{
   container: page / inline-size;
 }
 
+:where(.page) > :deep(*) {
+  max-width: var(--content-max);
+}
+
 .page:focus-visible {
   outline-offset: -2px;
 }

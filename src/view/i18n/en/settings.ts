@@ -2,6 +2,7 @@
 
 export const settings = {
   title: 'Settings',
+  comfortable: 'Comfortable rows in the tree',
   liveRefresh: 'Follow changes',
   liveRefreshHint: 'Leaves one-shot watches on what is on screen, and reads it again when they fire.',
   wideNodeChildren: 'Ask before listing more children than',

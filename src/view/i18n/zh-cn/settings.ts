@@ -5,6 +5,7 @@ import type { settings as en } from '../en/settings.ts';
 
 export const settings: Same<typeof en> = {
   title: '设置',
+  comfortable: '树使用宽松行距',
   liveRefresh: '跟随变动',
   liveRefreshHint: '在屏幕上的内容上留下一次性监视，触发后重新读取。',
   wideNodeChildren: '子节点超过此数目时先询问',
