@@ -42,6 +42,10 @@ const CONDITIONS: readonly (readonly [flags: string, help: string, words: (text:
   ['--owner <who>', 'ephemeral nodes of a session, or of the clients at an IP address', (text) => `owner ${quoted(text)}`],
 ];
 
+/** In `value "two words"` the shell has taken the quotes away. */
+const joined = (words: readonly string[]): string =>
+  words.map((word, at) => (/[\s()]/.test(word) && /^(?:name|path|value|below|like|contains|!?=|~)$/i.test(words[at - 1] ?? '') ? quoted(word) : word)).join(' ');
+
 const MORE = '\nNothing is changed. Exit codes: 0 gone through, 1 not reached or not all readable, 2 wrong use, 130 interrupted. More in docs/search.md.\n';
 const TOP_MAX = 1_000;
 
@@ -79,7 +83,7 @@ export function addSearchCommands(program: Command, argv: readonly string[], env
     .addHelpText('after', `\nA filter is one argument, such as 'name *.json value db-7 not kind ephemeral' (docs/filter.md):\n  ${Object.values(WORDS).join('\n  ')}`);
   for (const [flags, help, words] of CONDITIONS) find.option(flags, help, (text: string) => filters.push(words(text)));
   find.option('--limit <hits>', 'stop after so many', wholeNumber(1));
-  finish(find, (words) => ({ verb: 'find', filters: [...filters, words.join(' ')], limit: find.opts<{ limit?: number }>().limit ?? Infinity }));
+  finish(find, (words) => ({ verb: 'find', filters: [...filters, joined(words)], limit: find.opts<{ limit?: number }>().limit ?? Infinity }));
 
   const du = program.command(`du ${where}`).description('tell what fills the tree: the largest subtrees, and what is near jute.maxbuffer')
     .option('--depth <levels>', 'list subtrees down to so many levels below the path', wholeNumber(0), 1)
