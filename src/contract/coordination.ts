@@ -83,8 +83,6 @@ export const coordinationCommands = {
   'coordination.find': command('read', v.object({ connectionId: v.string(), path: v.nullable(ZPath) }), CoordinationReport),
   /** One of them, with all who wait up to a thousand. `watch`: `tree.stale` tells when its nodes come and go. Null: there is none. */
   'coordination.read': command('read', v.object({ connectionId: v.string(), path: ZPath, watch: v.boolean() }), v.nullable(CoordinationReport)),
-  /** What going through everything below a path takes: its nodes, in one request. Null where the server cannot count them. */
-  'coordination.cost': command('read', v.object({ connectionId: v.string(), path: ZPath }), v.object({ nodes: v.nullable(Count) })),
   /** Goes through every node below a path, in sessions of its own; progress by `coordination.progress`. Cancellable. */
   'coordination.search': command(
     'read',

@@ -120,7 +120,7 @@ first.acquire(); second.acquire()
 later(clients['a'].Lock('/jobs/stock/1', 'a').acquire); later(clients['b'].Lock('/jobs/orders/1', 'b').acquire)
 time.sleep(0.5)
 `);
-    expect((await app.call('coordination.cost', { connectionId, path: '/jobs' })).nodes).toBe(9);
+    expect((await app.call('walk.cost', { connectionId, path: '/jobs' })).nodes).toBe(9);
     const { found, findings } = await app.call('coordination.search', { connectionId, path: '/jobs', searchId: 's', nodesPerSecondMax: null });
     expect(found.map(({ path }) => path)).toStrictEqual(['/jobs/orders/1', '/jobs/stock/1']);
     expect(findings).toMatchObject([{ code: 'deadlock', tone: 'wrong', facts: { clients: 2 }, paths: expect.arrayContaining(['/jobs/orders/1', '/jobs/stock/1']) }]);

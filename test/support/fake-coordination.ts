@@ -57,12 +57,12 @@ function report(all: readonly Coordination[]): CoordinationReport {
   };
 }
 
-export const fakeCoordination = (): Pick<Handlers, 'coordination.find' | 'coordination.read' | 'coordination.cost' | 'coordination.search'> => ({
+export const fakeCoordination = (): Pick<Handlers, 'coordination.find' | 'coordination.read' | 'walk.cost' | 'coordination.search'> => ({
   'coordination.find': () => report(found()),
   'coordination.read': ({ path }) => {
     const one = found().find((each) => each.path === path);
     return one === undefined ? null : report([one]);
   },
-  'coordination.cost': () => ({ nodes: 48_210 }),
+  'walk.cost': () => ({ nodes: 48_210 }),
   'coordination.search': () => report(found()),
 });

@@ -7,7 +7,6 @@ import { createThrottle } from '../../tasks/throttle.ts';
 import { Endpoint } from '../../transfer/endpoint.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { isAtLeast, serverVersion } from '../connections/server-version.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { AskServer } from '../ports.ts';
 import { askingOf } from '../sessions/asking.ts';
@@ -26,7 +25,7 @@ export interface CoordinationParts extends SessionParts {
   readonly tell: Tell;
 }
 
-type Names = 'coordination.find' | 'coordination.read' | 'coordination.cost' | 'coordination.search';
+type Names = 'coordination.find' | 'coordination.read' | 'coordination.search';
 
 export function coordinationHandlers(parts: CoordinationParts): HandlersOf<Names> {
   const { ports: { clock }, connections, sources, askServer, askAdmin } = parts;
@@ -42,11 +41,6 @@ export function coordinationHandlers(parts: CoordinationParts): HandlersOf<Names
     'coordination.find': ({ connectionId, path }, { signal }) => findKnown(nodesOfSource(sources.get(connectionId), signal), path, about(connectionId, signal)),
     'coordination.read': ({ connectionId, path, watch }, { signal }) =>
       readOne(nodesOfSource(sources.get(connectionId), signal), path, watch, about(connectionId, signal)),
-    async 'coordination.cost'({ connectionId, path }, { signal }) {
-      const connection = connections.find(connectionId);
-      if (connection === undefined || !isAtLeast(await serverVersion(askServer, connection), 3, 6)) return { nodes: null };
-      return { nodes: (await connection.client.getAllChildrenNumber(path, { signal })) + 1 };
-    },
     'coordination.search': (params, { signal }) => {
       const connection = connections.find(params.connectionId);
       if (connection !== undefined) return search(parts, connection, params, about(params.connectionId, signal));

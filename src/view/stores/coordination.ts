@@ -74,7 +74,7 @@ export const useCoordinationStore = defineStore('coordination', () => {
 
   /** Nodes that a search would go through; null where the server does not count them. @throws ApiError */
   const costOf = async (connectionId: string, path: string): Promise<number | null> =>
-    (await backend().call('coordination.cost', { connectionId, path })).nodes;
+    (await backend().call('walk.cost', { connectionId, path })).nodes;
 
   /** Goes through everything below a path. */
   async function search(connectionId: string, path: string, nodesPerSecondMax: number | null): Promise<void> {
