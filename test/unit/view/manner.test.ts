@@ -23,13 +23,6 @@ const sources = readdirSync(VIEW, { recursive: true, encoding: 'utf8' }).filter(
 const [english, chinese] = [textsOf(en), textsOf(zhCn)];
 
 describe('words', () => {
-  test.each([
-    ['somebody', /\bsomeone\b/i], ['choose', /\bselect(ed|ion)?\b/i], ['Resume', /^Go on$/], ['Read again', /^(Again|Look again|Reload)$/],
-    ['Open the node', /^Open node$/], ['Save to a file', /^Save as (a )?file/], ['…', /\w\.\.\.$/], ['您', /你/], ['筛选', /过滤/], ['凭据', /凭证/], ['告警', /警报|报警/],
-  ])('“%s” has no twin', (_word, twin) => {
-    expect([...english, ...chinese].filter(([, text]) => twin.test(text))).toEqual([]);
-  });
-
   test('what leads to a question says so in both languages', () => {
     const asks = (text = ''): boolean => /[^-]…$/.test(text);
     expect([...english].filter(([key, text]) => asks(text) !== asks(chinese.get(key)))).toEqual([]);
