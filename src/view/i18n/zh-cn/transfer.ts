@@ -1,7 +1,7 @@
 /** 对大量节点的操作：导出、导入、复制、移动、ACL、比较；任务页面。 */
 
 import type { Same } from '../same.ts';
-import type { history as enHistory, transfer as enTransfer } from '../en/transfer.ts';
+import type { transfer as enTransfer } from '../en/transfer.ts';
 
 export const transfer: Same<typeof enTransfer> = {
   page: '任务与历史',
@@ -221,42 +221,4 @@ export const transfer: Same<typeof enTransfer> = {
     readFailed: '无法读取该节点',
     apply: '应用',
   },
-};
-
-export const history: Same<typeof enHistory> = {
-  none: '还没有覆盖或删除过任何内容',
-  noneText: 'Zooscope 在覆盖或删除节点之前，会把节点保存在本机的这里。',
-  noneOfNode: '此节点没有被本应用覆盖过',
-  noMatch: '{path} 及其以下没有记录',
-  onDisk: '{n} 次操作，占用磁盘 {size}',
-  kinds: { setData: '保存', setAcl: '设置 ACL', delete: '删除', deleteBelow: '删除其下节点', rename: '重命名', transfer: '任务', undo: '撤销' },
-  states: { kept: '不确定是否已执行', done: '', undone: '已撤销', partly: '部分撤销' },
-  statesShort: { kept: '不确定', done: '', undone: '已撤销', partly: '部分撤销' },
-  nodes: '{n} 个节点',
-  choose: '选择一次操作查看其内容',
-  entries: '节点原来的样子',
-  actions: { setData: '数据被覆盖', setAcl: 'ACL 被替换', delete: '已删除', create: '已创建' },
-  undone: '已恢复',
-  takeAway: '移除此节点',
-  takenAway: '已移除',
-  undo: '撤销',
-  undoAll: '撤销此操作',
-  undoOne: '恢复此节点',
-  undoTitle: '撤销：{path}',
-  undoText: '把 {n} 个节点恢复原样。',
-  undoCreated: '历史中标为“已创建”的节点将被删除。',
-  conflicts: '之后被他人改动过的节点',
-  conflictChoices: { leave: '不动，并在报告中列出', overwrite: '覆盖' },
-  readOnly: '此连接为只读，无法通过它恢复任何内容。',
-  ephemeral: '临时节点属于会话，不会恢复。',
-  notConnected: '要撤销，请先打开连接 {name}。',
-  forget: '遗忘',
-  forgetAll: '全部遗忘…',
-  forgetTitle: '遗忘历史？',
-  forgetText: '之后将无法再撤销这些覆盖和删除。',
-  failed: '无法读取历史',
-  undoFailed: '无法开始撤销',
-  was: '原来',
-  now: '现在',
-  undoAsks: '撤销…',
 };
