@@ -1,0 +1,59 @@
+/** Compares two ACLs by the access that they grant, to detect a change that widens access. */
+
+import { ANYONE, Perms, equalIds, type Acl, type Id } from './acl.ts';
+import { ipMatches } from './ip-address.ts';
+
+/** The permissions that each identity gains or loses when one ACL replaces another. */
+export interface AclComparison {
+  readonly gained: readonly Acl[];
+  readonly lost: readonly Acl[];
+}
+
+/**
+ * Compares the access that two ACLs grant, regardless of the order or duplication of entries.
+ *
+ * An identity gains a permission unless `before` certainly granted it already: directly, through `world:anyone`, or
+ * through an enclosing IP range. Resolve `auth` entries first; otherwise they count as an identity of their own.
+ */
+export function compareAcls(before: readonly Acl[], after: readonly Acl[]): AclComparison {
+  return { gained: findUncoveredEntries(after, before), lost: findUncoveredEntries(before, after) };
+}
+
+/** Whether `after` may let a client do something that `before` did not allow. */
+export function widensAccess(before: readonly Acl[], after: readonly Acl[]): boolean {
+  return findUncoveredEntries(after, before).length > 0;
+}
+
+/** The permissions that `acl` certainly grants to every client that matches `id`. */
+export function grantedPerms(acl: readonly Acl[], id: Id): number {
+  return effectiveEntries(acl).reduce((perms, entry) => (covers(entry.id, id) ? perms | entry.perms : perms), 0);
+}
+
+/** A server treats an empty ACL as open (ZooKeeperServer.checkACL). */
+function effectiveEntries(acl: readonly Acl[]): readonly Acl[] {
+  return acl.length === 0 ? [{ perms: Perms.ALL, id: ANYONE }] : acl;
+}
+
+function findUncoveredEntries(acl: readonly Acl[], other: readonly Acl[]): Acl[] {
+  const uncovered = new Map<string, Acl>();
+  for (const { perms, id } of effectiveEntries(acl)) {
+    const key = `${id.scheme}:${id.id}`;
+    const missing = (perms & ~grantedPerms(other, id)) | (uncovered.get(key)?.perms ?? 0);
+    if (missing !== 0) uncovered.set(key, { perms: missing, id });
+  }
+  return [...uncovered.values()];
+}
+
+/** Whether every client that matches `inner` also matches `outer`. */
+function covers(outer: Id, inner: Id): boolean {
+  if (equalIds(outer, ANYONE) || equalIds(outer, inner)) return true;
+  if (outer.scheme !== 'ip' || inner.scheme !== 'ip') return false;
+  const [address = ''] = inner.id.split('/');
+  return prefixLength(outer.id) <= prefixLength(inner.id) && ipMatches(address, outer.id) === true;
+}
+
+function prefixLength(range: string): number {
+  const [address = '', bits] = range.split('/');
+  if (bits !== undefined) return Number(bits);
+  return address.includes(':') ? 128 : 32;
+}
