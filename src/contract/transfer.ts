@@ -50,6 +50,8 @@ export const DeleteWork = v.object({ kind: v.literal('delete'), ...target, ...ta
 export const SetAclWork = v.object({
   kind: v.literal('setAcl'), ...target, ...taking,
   acl: v.pipe(v.array(AclShape), v.minLength(1)), mode: v.picklist(['replace', 'add', 'remove']),
+  /** The current ACLs that the user approved. A znode with any other ACL is skipped with reason `aclChanged`. */
+  onlyIfAcl: v.optional(v.array(v.array(AclShape))),
 });
 /** An undo is a job, too: started by `history.undo`, listed with the others. */
 const UndoWork = v.object({ kind: v.literal('undo'), ...target, operationId: v.string() });

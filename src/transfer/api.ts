@@ -78,7 +78,14 @@ export type Work =
   /** A copy, a check that all of it arrived, then a deletion of what was copied and has not changed since. */
   | { readonly kind: 'move'; readonly from: LiveSide; readonly to: LiveSide; readonly policy: Policy }
   | { readonly kind: 'delete'; readonly at: LiveSide }
-  | { readonly kind: 'setAcl'; readonly at: LiveSide; readonly acl: readonly Acl[]; readonly mode: 'replace' | 'add' | 'remove' }
+  | {
+      readonly kind: 'setAcl';
+      readonly at: LiveSide;
+      readonly acl: readonly Acl[];
+      readonly mode: 'replace' | 'add' | 'remove';
+      /** The current ACLs that the user approved. A znode with any other ACL is skipped with reason `aclChanged`. */
+      readonly onlyIfAcl?: readonly (readonly Acl[])[] | undefined;
+    }
   | { readonly kind: 'compare'; readonly a: Side; readonly b: Side };
 
 export interface JobOptions {

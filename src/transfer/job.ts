@@ -114,8 +114,10 @@ function fingerprint(work: Work, acl: boolean, ephemerals: boolean): string {
       return JSON.stringify({ kind: work.kind, from: sideText(work.from), to: sideText(work.to), policy: work.policy, options });
     case 'delete':
       return JSON.stringify({ kind: work.kind, at: sideText(work.at), options });
-    case 'setAcl':
-      return JSON.stringify({ kind: work.kind, at: sideText(work.at), acl: work.acl, mode: work.mode, options });
+    case 'setAcl': {
+      const { acl: entries, mode, onlyIfAcl } = work;
+      return JSON.stringify({ kind: work.kind, at: sideText(work.at), acl: entries, mode, options, onlyIfAcl });
+    }
     case 'compare':
       return JSON.stringify({ kind: work.kind, a: sideText(work.a), b: sideText(work.b), options });
   }

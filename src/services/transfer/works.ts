@@ -105,8 +105,10 @@ export async function engineWork(parts: WorkParts, work: TransferWork, goesOn: b
     }
     case 'delete':
       return { kind: 'delete', at: await live(work.connectionId, work.path) };
-    case 'setAcl':
-      return { kind: 'setAcl', at: await live(work.connectionId, work.path), acl: work.acl, mode: work.mode };
+    case 'setAcl': {
+      const { acl, mode, onlyIfAcl } = work;
+      return { kind: 'setAcl', at: await live(work.connectionId, work.path), acl, mode, onlyIfAcl };
+    }
   }
 }
 

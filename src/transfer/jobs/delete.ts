@@ -9,13 +9,15 @@ import { alone } from '../walk/pairs.ts';
 import { drive } from '../write/drive.ts';
 import { aclStrategy, deleteStrategy, type Strategy } from '../write/strategy.ts';
 
+type SetAclWork = Extract<Work, { kind: 'setAcl' }>;
+
 export async function runDelete(run: JobRun, { at }: Extract<Work, { kind: 'delete' }>, from: Checkpoint | null): Promise<void> {
   refuseRoot(at.path, 'deleted');
   await below(run, at, deleteStrategy(run.options.ephemerals, run.deps.before !== null), from, 'unread');
 }
 
-export async function runSetAcl(run: JobRun, { at, acl, mode }: Extract<Work, { kind: 'setAcl' }>, from: Checkpoint | null): Promise<void> {
-  await below(run, at, aclStrategy(acl, mode), from, true);
+export async function runSetAcl(run: JobRun, work: SetAclWork, from: Checkpoint | null): Promise<void> {
+  await below(run, work.at, aclStrategy(work.acl, work.mode, work.onlyIfAcl), from, true);
 }
 
 async function below(run: JobRun, at: LiveSide, strategy: Strategy, from: Checkpoint | null, root: ReadOptions['needsRoot']): Promise<void> {

@@ -1,6 +1,6 @@
 /** What a writing job wants of a node: the one place where jobs differ. */
 
-import type { Acl } from '../../model/acl.ts';
+import { isMasked, type Acl } from '../../model/acl.ts';
 import type { NodeRecord } from '../record.ts';
 import { isLeft, type LeftNode, type SourceEntry } from '../source.ts';
 import { changedAcl } from './acl-rules.ts';
@@ -66,7 +66,12 @@ function removeUnread({ left, message, head }: LeftNode, unseen: boolean): Decis
 }
 
 /** Changes ACLs. Where an ACL came masked it is left: writing it would lock out whoever is behind the masked ids. */
-export function aclStrategy(acl: readonly Acl[], mode: 'replace' | 'add' | 'remove'): Strategy {
+export function aclStrategy(
+  acl: readonly Acl[],
+  mode: 'replace' | 'add' | 'remove',
+  onlyIfAcl?: readonly (readonly Acl[])[],
+): Strategy {
+  const approved = onlyIfAcl === undefined ? null : new Set(onlyIfAcl.map(aclKey));
   return {
     childrenFirst: true,
     data: false,
@@ -82,7 +87,14 @@ export function aclStrategy(acl: readonly Acl[], mode: 'replace' | 'add' | 'remo
         return { decision: { ...plain('fail'), reason: 'InvalidAcl', message: 'nothing would be left of its ACL' }, want: null };
       }
       // Identities of the `auth` scheme are the server's to fill in: whether they are there already cannot be told.
-      const same = wanted.every(({ id }) => id.scheme !== 'auth') && sameEntries(wanted, b.acl);
+      const same = wanted.every(({ id }) => id.scheme !== 'auth') && aclKey(wanted) === aclKey(b.acl);
+      if (!same && isMasked(wanted)) {
+        const message = 'the new ACL contains a masked digest (user:x); enter the full hash instead';
+        return { decision: { ...plain('fail'), reason: 'aclMasked', message }, want: null };
+      }
+      if (!same && approved?.has(aclKey(b.acl)) === false) {
+        return { decision: leave('aclChanged', 'its current ACL was not in the preview', false), want: null };
+      }
       return { decision: same ? plain('same') : { ...plain('change'), differences: ['acl'] }, want: { ...b, acl: wanted } };
     },
   };
@@ -92,8 +104,7 @@ function plain(action: Decision['action']): Decision {
   return { action, differences: [], reason: null, message: null, blocks: false, stops: false };
 }
 
-/** The same rights for the same ids, in any order. */
-function sameEntries(a: readonly Acl[], b: readonly Acl[]): boolean {
-  const keys = (acl: readonly Acl[]): string => [...new Set(acl.map(({ perms, id }) => `${perms} ${id.scheme}:${id.id}`))].sort().join('\n');
-  return keys(a) === keys(b);
+/** A key that is equal for ACLs with the same entries in any order. */
+function aclKey(acl: readonly Acl[]): string {
+  return [...new Set(acl.map(({ perms, id }) => `${perms} ${id.scheme}:${id.id}`))].sort().join('\n');
 }

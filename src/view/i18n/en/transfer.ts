@@ -107,6 +107,7 @@ export const transfer = {
     exists: 'is there already',
     changed: 'changed since',
     aclMasked: 'its ACL cannot be read whole',
+    aclChanged: 'its current ACL was not in the preview',
     aclNotSet: 'its ACL was refused',
     kindDiffers: 'a node cannot change its kind',
     hasChildren: 'has children',

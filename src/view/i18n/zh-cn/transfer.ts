@@ -109,6 +109,7 @@ export const transfer: Same<typeof enTransfer> = {
     exists: '已存在',
     changed: '此后已更改',
     aclMasked: '无法读取完整的 ACL',
+    aclChanged: '当前 ACL 不在预览范围内',
     aclNotSet: '服务器拒绝了它的 ACL',
     kindDiffers: '节点不能改变类型',
     hasChildren: '有子节点',
