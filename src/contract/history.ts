@@ -12,7 +12,7 @@ export const HistoryOperation = v.object({
   /** For people: the connection's name. */
   ensemble: v.string(),
   profileId: v.string(),
-  kind: v.picklist(['setData', 'setAcl', 'delete', 'transfer', 'undo']),
+  kind: v.picklist(['setData', 'setAcl', 'delete', 'transfer', 'undo', 'create']),
   /** The node, or the topmost of many. */
   path: ZPath,
   /** Only nodes below it: the one at the path stays. */

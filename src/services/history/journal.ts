@@ -11,10 +11,12 @@ import type { Random } from '../../base/random.ts';
 import { HistoryOperation } from '../../contract/history.ts';
 import { UsageError, ZooError } from '../../model/errors.ts';
 import type { LogFolder } from '../ports.ts';
-import type { BeforeImage, BeforeSink } from '../../transfer/api.ts';
 import type { AppendLog, Base64 } from '../../transfer/ports.ts';
 import { newId } from '../util/ids.ts';
-import { entryLine, parseEntry, type KeptImage } from './entry.ts';
+import { parseEntry, type KeptImage } from './entry.ts';
+import { OperationWriter } from './operation-writer.ts';
+
+export type { OpenOperation } from './operation-writer.ts';
 
 /** Bytes of all operations together; the oldest are forgotten beyond it, but for the newest one. */
 export const HISTORY_BYTES_MAX = 200 * 1024 * 1024;
@@ -23,8 +25,6 @@ export const HISTORY_INDEX = 'index.log';
 /** The index is written anew when it has this many times as many lines as there are operations. */
 const INDEX_SLACK = 8;
 const INDEX_LINES_MIN = 1_000;
-/** A larger operation keeps the images that were withdrawn, since it is written anew from memory. An undo finds them the same. */
-const REWRITTEN_BYTES = 32 * 1024 * 1024;
 
 type Operation = HistoryOperation;
 
@@ -43,19 +43,6 @@ interface Known {
   operation: Operation;
   fileBytes: number;
   readonly undone: Set<number>;
-}
-
-/** One operation being written down. */
-export interface OpenOperation extends BeforeSink {
-  readonly operationId: string;
-  /** Nodes that are kept so far. */
-  readonly nodes: number;
-  /** @param after see KeptImage; what an image says of itself goes before */
-  keep(images: readonly BeforeImage[], after?: string | null): Promise<void>;
-  /** The image goes at the end: History would call the node changed, and it is not. */
-  withdraw(path: string, action: BeforeImage['action']): void;
-  /** It is over. One that kept nothing leaves nothing; called again, it does nothing. Never rejects. */
-  end(): Promise<void>;
 }
 
 export interface JournalParts {
@@ -88,9 +75,9 @@ export class Journal {
    *
    * @throws UsageError FileFailed when the journal cannot be read: then nothing may be overwritten
    */
-  async begin(facts: OperationFacts): Promise<OpenOperation> {
+  async begin(facts: OperationFacts): Promise<OperationWriter> {
     await this.#load();
-    return new Writing(this, { ...facts, operationId: newId(this.#parts.random), atMs: this.#parts.clock.wallMs(), nodes: 0, bytes: 0, state: 'kept' });
+    return new OperationWriter(this, { ...facts, operationId: newId(this.#parts.random), atMs: this.#parts.clock.wallMs(), nodes: 0, bytes: 0, state: 'kept' });
   }
 
   /** Newest first. */
@@ -156,7 +143,7 @@ export class Journal {
   /** For the operation being written. */
   async start(operation: Operation): Promise<AppendLog> {
     this.#open.add(operation.operationId);
-    await this.#write({ op: operation }).catch((error: unknown) => {
+    await this.#write({ op: toStored(operation) }).catch((error: unknown) => {
       this.#open.delete(operation.operationId);
       throw error;
     });
@@ -166,17 +153,23 @@ export class Journal {
   /** For the operation being written: it is over. What cannot be written down of that is logged: the images are safe. */
   async finish(log: AppendLog, operation: Operation, fileBytes: number): Promise<void> {
     const { operationId, nodes, bytes } = operation;
+    const pathChanged = this.#known.get(operationId)?.operation.path !== operation.path;
     this.#open.delete(operationId);
     this.#known.set(operationId, { operation, fileBytes, undone: new Set() });
     this.#parts.onChanged(operation);
     try {
       await log.close();
+      if (pathChanged) await this.#write({ op: toStored(operation) });
       await this.#write({ end: { operationId, nodes, bytes, fileBytes } });
       await (nodes === 0 ? this.forget([operationId]) : this.#makeRoom());
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       this.#parts.logger.log('warn', 'the end of an operation could not be written to History', { reason: error.message });
     }
+  }
+
+  get logger(): Logger {
+    return this.#parts.logger;
   }
 
   get base64(): Base64 {
@@ -247,7 +240,7 @@ export class Journal {
 
   #take(line: IndexLine): void {
     if ('op' in line) {
-      this.#known.set(line.op.operationId, { operation: line.op, fileBytes: 0, undone: new Set() });
+      this.#known.set(line.op.operationId, { operation: fromStored(line.op), fileBytes: 0, undone: new Set() });
     } else if ('end' in line) {
       const known = this.#known.get(line.end.operationId);
       if (known === undefined) return;
@@ -280,7 +273,7 @@ export class Journal {
   async #compact(): Promise<void> {
     const lines: IndexLine[] = [];
     for (const [operationId, { operation, fileBytes, undone }] of this.#known) {
-      lines.push({ op: operation });
+      lines.push({ op: toStored(operation) });
       const { nodes, bytes, state } = operation;
       if (state !== 'kept') lines.push({ end: { operationId, nodes, bytes, fileBytes } });
       if (undone.size > 0) lines.push({ undone: { operationId, indexes: [...undone], whole: state === 'undone' } });
@@ -304,73 +297,13 @@ export class Journal {
   }
 }
 
-class Writing implements OpenOperation {
-  readonly #journal: Journal;
-  #operation: Operation;
-  #log: Promise<AppendLog> | null = null;
-  #fileBytes = 0;
-  readonly #withdrawn = new Set<string>();
+/** Older releases skip an index line of an unknown kind, so a create is stored as a job, which they can undo. */
+const toStored = (operation: Operation): Operation =>
+  operation.kind === 'create' ? { ...operation, kind: 'transfer', job: 'create' } : operation;
 
-  constructor(journal: Journal, operation: Operation) {
-    this.#journal = journal;
-    this.#operation = operation;
-  }
-
-  get operationId(): string {
-    return this.#operation.operationId;
-  }
-
-  get nodes(): number {
-    return this.#operation.nodes;
-  }
-
-  async keep(images: readonly BeforeImage[], after: string | null = null): Promise<void> {
-    if (images.length === 0) return;
-    this.#log ??= this.#journal.start(this.#operation).catch((error: unknown) => {
-      this.#log = null;
-      throw error;
-    });
-    const log = await this.#log;
-    const lines = images.map((image) => entryLine({ ...image, after: image.after ?? after }, this.#journal.base64));
-    await log.append(lines);
-    let bytes = 0;
-    for (const { data } of images) bytes += data?.length ?? 0;
-    for (const line of lines) this.#fileBytes += line.length + 1;
-    this.#operation = { ...this.#operation, nodes: this.nodes + images.length, bytes: this.#operation.bytes + bytes };
-  }
-
-  withdraw(path: string, action: BeforeImage['action']): void {
-    if (this.#fileBytes <= REWRITTEN_BYTES) this.#withdrawn.add(`${action} ${path}`);
-  }
-
-  async end(): Promise<void> {
-    const log = this.#log;
-    if (log === null) return;
-    this.#log = null;
-    this.#operation = { ...this.#operation, state: 'done' };
-    if (this.#withdrawn.size > 0 && this.#fileBytes <= REWRITTEN_BYTES) await this.#dropWithdrawn(await log);
-    await this.#journal.finish(await log, this.#operation, this.#fileBytes);
-  }
-
-  async #dropWithdrawn(log: AppendLog): Promise<void> {
-    const lines: string[] = [];
-    let bytes = 0;
-    try {
-      for await (const line of log.read()) {
-        const { action, path, data } = parseEntry(line, this.#journal.base64);
-        if (this.#withdrawn.has(`${action} ${path}`)) continue;
-        lines.push(line);
-        bytes += data?.length ?? 0;
-      }
-      await log.replace(lines);
-    } catch (error) {
-      // The file is as it was: too much in it does no harm.
-      if (error instanceof ZooError) return;
-      throw error;
-    }
-    this.#fileBytes = lines.reduce((sum, line) => sum + line.length + 1, 0);
-    this.#operation = { ...this.#operation, nodes: lines.length, bytes };
-  }
+function fromStored(stored: Operation): Operation {
+  const { job, ...operation } = stored;
+  return job === 'create' ? { ...operation, kind: 'create' } : stored;
 }
 
 const fileOf = (operationId: string): string => `${operationId}.log`;

@@ -6,7 +6,7 @@ export const history = {
   noneOfNode: 'Nothing of this node was overwritten from here',
   noMatch: 'Nothing here at or below {path}',
   onDisk: '{n} operation, {size} on this disk | {n} operations, {size} on this disk',
-  kinds: { setData: 'Saved', setAcl: 'ACL set', delete: 'Deleted', deleteBelow: 'Deleted below', rename: 'Renamed', transfer: 'Job', undo: 'Undone' },
+  kinds: { create: 'Created', setData: 'Saved', setAcl: 'ACL set', delete: 'Deleted', deleteBelow: 'Deleted below', rename: 'Renamed', transfer: 'Job', undo: 'Undone' },
   states: { kept: 'not known whether it took place', done: '', undone: 'undone', partly: 'undone in part' },
   /** For the list, where there is little room. */
   statesShort: { kept: 'uncertain', done: '', undone: 'undone', partly: 'undone in part' },

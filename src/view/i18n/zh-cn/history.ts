@@ -9,7 +9,7 @@ export const history: Same<typeof enHistory> = {
   noneOfNode: '此节点没有被本应用覆盖过',
   noMatch: '{path} 及其以下没有记录',
   onDisk: '{n} 次操作，占用磁盘 {size}',
-  kinds: { setData: '保存', setAcl: '设置 ACL', delete: '删除', deleteBelow: '删除其下节点', rename: '重命名', transfer: '任务', undo: '撤销' },
+  kinds: { create: '创建', setData: '保存', setAcl: '设置 ACL', delete: '删除', deleteBelow: '删除其下节点', rename: '重命名', transfer: '任务', undo: '撤销' },
   states: { kept: '不确定是否已执行', done: '', undone: '已撤销', partly: '部分撤销' },
   statesShort: { kept: '不确定', done: '', undone: '已撤销', partly: '部分撤销' },
   nodes: '{n} 个节点',

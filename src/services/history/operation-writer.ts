@@ -1,0 +1,109 @@
+/** Writes the entries of one History operation to its file. */
+
+import type { HistoryOperation } from '../../contract/history.ts';
+import { ZooError } from '../../model/errors.ts';
+import type { BeforeImage, BeforeSink } from '../../transfer/api.ts';
+import type { AppendLog, Base64 } from '../../transfer/ports.ts';
+import { entryLine, parseEntry } from './entry.ts';
+
+/** A larger operation keeps the images that were withdrawn, since it is written anew from memory. An undo finds them the same. */
+const REWRITTEN_BYTES = 32 * 1024 * 1024;
+
+/** One operation being written down. */
+export interface OpenOperation extends BeforeSink {
+  readonly operationId: string;
+  /** Nodes that are kept so far. */
+  readonly nodes: number;
+  /** @param after see KeptImage; what an image says of itself goes before */
+  keep(images: readonly BeforeImage[], after?: string | null): Promise<void>;
+  /** The image goes at the end: History would call the node changed, and it is not. */
+  withdraw(path: string, action: BeforeImage['action']): void;
+  /** It is over. One that kept nothing leaves nothing; called again, it does nothing. Never rejects. */
+  end(): Promise<void>;
+}
+
+/** The part of the journal that a writer uses. */
+interface OperationStore {
+  readonly base64: Base64;
+  start(operation: HistoryOperation): Promise<AppendLog>;
+  finish(log: AppendLog, operation: HistoryOperation, fileBytes: number): Promise<void>;
+}
+
+export class OperationWriter implements OpenOperation {
+  readonly #journal: OperationStore;
+  #operation: HistoryOperation;
+  #log: Promise<AppendLog> | null = null;
+  #fileBytes = 0;
+  readonly #withdrawn = new Set<string>();
+
+  constructor(journal: OperationStore, operation: HistoryOperation) {
+    this.#journal = journal;
+    this.#operation = operation;
+  }
+
+  get operationId(): string {
+    return this.#operation.operationId;
+  }
+
+  get nodes(): number {
+    return this.#operation.nodes;
+  }
+
+  /** Adds the operation to the index. `keep` does this itself. @throws UsageError FileFailed */
+  open(): Promise<AppendLog> {
+    this.#log ??= this.#journal.start(this.#operation).catch((error: unknown) => {
+      this.#log = null;
+      throw error;
+    });
+    return this.#log;
+  }
+
+  /** Corrects the operation's path, which for a sequential znode is known only after the write. */
+  setPath(path: string): void {
+    this.#operation = { ...this.#operation, path };
+  }
+
+  async keep(images: readonly BeforeImage[], after: string | null = null): Promise<void> {
+    if (images.length === 0) return;
+    const log = await this.open();
+    const lines = images.map((image) => entryLine({ ...image, after: image.after ?? after }, this.#journal.base64));
+    await log.append(lines);
+    let bytes = 0;
+    for (const { data } of images) bytes += data?.length ?? 0;
+    for (const line of lines) this.#fileBytes += line.length + 1;
+    this.#operation = { ...this.#operation, nodes: this.nodes + images.length, bytes: this.#operation.bytes + bytes };
+  }
+
+  withdraw(path: string, action: BeforeImage['action']): void {
+    if (this.#fileBytes <= REWRITTEN_BYTES) this.#withdrawn.add(`${action} ${path}`);
+  }
+
+  async end(): Promise<void> {
+    const log = this.#log;
+    if (log === null) return;
+    this.#log = null;
+    this.#operation = { ...this.#operation, state: 'done' };
+    if (this.#withdrawn.size > 0 && this.#fileBytes <= REWRITTEN_BYTES) await this.#dropWithdrawn(await log);
+    await this.#journal.finish(await log, this.#operation, this.#fileBytes);
+  }
+
+  async #dropWithdrawn(log: AppendLog): Promise<void> {
+    const lines: string[] = [];
+    let bytes = 0;
+    try {
+      for await (const line of log.read()) {
+        const { action, path, data } = parseEntry(line, this.#journal.base64);
+        if (this.#withdrawn.has(`${action} ${path}`)) continue;
+        lines.push(line);
+        bytes += data?.length ?? 0;
+      }
+      await log.replace(lines);
+    } catch (error) {
+      // The file is as it was: too much in it does no harm.
+      if (error instanceof ZooError) return;
+      throw error;
+    }
+    this.#fileBytes = lines.reduce((sum, line) => sum + line.length + 1, 0);
+    this.#operation = { ...this.#operation, nodes: lines.length, bytes };
+  }
+}

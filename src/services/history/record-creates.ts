@@ -1,0 +1,80 @@
+/** Records created znodes in the journal, so that undo can delete them. */
+
+import { ZooError } from '../../model/errors.ts';
+import type { Stat } from '../../model/stat.ts';
+import type { BeforeImage } from '../../transfer/api.ts';
+import type { TransferTools } from '../../transfer/ports.ts';
+import { dataPrint } from '../../transfer/prints.ts';
+import type { Journal, OpenOperation, OperationFacts } from './journal.ts';
+
+/** A znode that this app created. */
+export interface CreatedZnode {
+  /** The path that the server returned, including any sequence number. */
+  readonly path: string;
+  readonly data: Uint8Array | null;
+  /** Null if the reply was lost. Undo then cannot tell who created the znode, and reports it instead of deleting it. */
+  readonly stat: Stat | null;
+  /** Defaults to `persistent`. */
+  readonly kind?: BeforeImage['kind'];
+  readonly ttlMs?: bigint | null;
+}
+
+/** Collects the znodes of one create operation. */
+export interface CreateRecorder {
+  readonly operationId: string;
+  /** Call this after each successful create, and after one whose reply was lost. */
+  add(znode: CreatedZnode): void;
+}
+
+/** The stat of a created znode whose reply was lost. No znode except the root has the czxid 0. */
+const UNKNOWN_STAT: Stat = {
+  czxid: 0n, mzxid: 0n, ctime: 0n, mtime: 0n, ephemeralOwner: 0n, pzxid: 0n,
+  version: 0, cversion: 0, aversion: 0, dataLength: 0, numChildren: 0,
+};
+
+/** Records images of a write that has succeeded. A disk error is only logged, or the caller would repeat the write. */
+export async function keepAfterWrite(
+  journal: Journal,
+  operation: OpenOperation,
+  images: readonly BeforeImage[],
+): Promise<void> {
+  try {
+    await operation.keep(images);
+  } catch (error) {
+    if (!(error instanceof ZooError)) throw error;
+    journal.logger.log('warn', 'created znodes could not be recorded in History', { reason: error.message });
+  }
+}
+
+/** Builds the journal entry for a created znode. */
+export function toCreateImage(tools: TransferTools, znode: CreatedZnode): BeforeImage {
+  const { path, data, stat, kind = 'persistent', ttlMs = null } = znode;
+  const after = dataPrint(tools, data);
+  const base = { path, action: 'create', data: null, acl: null, aclMasked: false } as const;
+  return { ...base, kind, ttlMs, stat: stat ?? UNKNOWN_STAT, after };
+}
+
+/**
+ * Runs `create` and records every znode that it adds as one History operation, even if `create` fails halfway.
+ * Undo deletes those znodes unless another client has changed them or added children.
+ *
+ * @throws UsageError FileFailed if the journal cannot be read or written; whatever `create` throws
+ */
+export async function recordCreates<T>(
+  { journal, tools }: { readonly journal: Journal; readonly tools: TransferTools },
+  about: Pick<OperationFacts, 'ensemble' | 'profileId' | 'path'>,
+  create: (recorder: CreateRecorder) => Promise<T>,
+): Promise<T> {
+  const operation = await journal.begin({ ...about, kind: 'create' });
+  // Opening the file first means that a failing disk refuses the create, as it does for every other write.
+  await operation.open();
+  const images: BeforeImage[] = [];
+  const add = (znode: CreatedZnode): void => void images.push(toCreateImage(tools, znode));
+  try {
+    return await create({ operationId: operation.operationId, add });
+  } finally {
+    operation.setPath(images[0]?.path ?? about.path);
+    await keepAfterWrite(journal, operation, images);
+    await operation.end();
+  }
+}
