@@ -1,0 +1,126 @@
+/** Decides which ACL a new znode and its missing parents inherit from their nearest existing ancestor. */
+
+import { grantedPerms, widensAccess } from './acl-comparison.ts';
+import { ANYONE, AUTH_ID, OPEN_ACL, Perms, equalIds, isMasked, type Acl, type Id } from './acl.ts';
+
+/**
+ * An ACL that is safe to write, or the reason why there is none.
+ *
+ * `masked` means that the server hid digest hashes, and `unreadable` that it refused to show the ACL. The `fallback`
+ * omits what is unknown, so it may lock other users out: write it only after the user has agreed to it.
+ */
+export type InheritedAcl =
+  | { readonly kind: 'known'; readonly acl: readonly Acl[] }
+  | { readonly kind: 'masked' | 'unreadable'; readonly fallback: readonly Acl[] | null };
+
+/**
+ * The default ACL of a new znode, which is that of its nearest existing ancestor.
+ *
+ * @param ancestor the ACL as this session read it, or null if the session may not read it
+ * @param identities the identities that the session certainly has, including every digest with its hash
+ */
+export function inheritAcl(ancestor: readonly Acl[] | null, identities: readonly Id[]): InheritedAcl {
+  return inheritParentAcl(ancestor, null, identities);
+}
+
+/**
+ * The ACL of implicitly created parents. It is never more open than the nearest existing ancestor's.
+ *
+ * A parent's ACL decides who may delete and replace its children, so the parents are also restricted to what
+ * `requested` grants. The session keeps its own access to them. If no entry can single out the session, for example
+ * because it has not logged in, the parents get the ancestor's ACL unchanged.
+ *
+ * @param ancestor the ACL as this session read it, or null if the session may not read it
+ * @param requested the ACL of the znode for which the parents are created, or null to inherit without restriction
+ * @param identities the identities that the session certainly has, including every digest with its hash
+ */
+export function inheritParentAcl(
+  ancestor: readonly Acl[] | null,
+  requested: readonly Acl[] | null,
+  identities: readonly Id[],
+): InheritedAcl {
+  if (ancestor === null) return { kind: 'unreadable', fallback: suggestAcl([], identities) };
+  // Reading the ACL took READ, and the server accepts the create only if the session has CREATE.
+  const inherited = unmaskAcl(ancestor.length === 0 ? OPEN_ACL : ancestor, identities, [Perms.READ, Perms.CREATE]);
+  const acl = requested === null ? inherited : restrictAcl(inherited, requested, identities);
+  return isMasked(acl) ? { kind: 'masked', fallback: suggestAcl(acl, identities) } : { kind: 'known', acl };
+}
+
+/**
+ * Replaces a masked digest (`user:x`) with the session's own hash where that is certain, and leaves the others masked.
+ *
+ * An equal user name proves nothing, because any client can log in under any name with a password of its own. The
+ * hash is certain if the session has a permission that no other entry could have granted to it.
+ *
+ * @param provenPerms permissions that the session is known to have on the znode
+ */
+export function unmaskAcl(acl: readonly Acl[], identities: readonly Id[], provenPerms: readonly number[]): Acl[] {
+  const candidates = acl.filter(({ id }) => id.scheme !== 'digest' || findOwnDigests(id, identities).length > 0);
+  const isOnlySource = (entry: Acl, perm: number): boolean =>
+    (entry.perms & perm) !== 0 && candidates.every((other) => other === entry || (other.perms & perm) === 0);
+  return acl.map((entry) => {
+    if (!isMasked([entry]) || !provenPerms.some((perm) => isOnlySource(entry, perm))) return entry;
+    const [own, ...others] = findOwnDigests(entry.id, identities);
+    return own === undefined || others.length > 0 ? entry : { perms: entry.perms, id: own };
+  });
+}
+
+/** Replaces `auth` entries with the session's logins, as the server does. They stay if no login is known. */
+export function expandAuthEntries(acl: readonly Acl[], identities: readonly Id[]): Acl[] {
+  const logins = identities.filter(isLogin);
+  return acl.flatMap((entry) =>
+    entry.id.scheme === 'auth' && logins.length > 0 ? logins.map((id) => ({ perms: entry.perms, id })) : [entry],
+  );
+}
+
+/** Narrows `inherited` to what `requested` grants, unless the session would lose access through that. */
+function restrictAcl(inherited: readonly Acl[], requested: readonly Acl[], identities: readonly Id[]): readonly Acl[] {
+  const logins = identities.filter(isLogin);
+  // Servers before 3.7 do not report a SASL or TLS login, but an `auth` entry still stands for it.
+  if (logins.length === 0 && requested.some(({ id }) => id.scheme === 'auth')) logins.push(AUTH_ID);
+  const limit = [...expandAuthEntries(requested, identities), ...logins.map((id) => ({ perms: Perms.ALL, id }))];
+  if (!widensAccess(limit, inherited)) return inherited;
+  const restricted = intersectAcls(inherited, limit);
+  const session = [...identities, ...logins];
+  const needed = sessionPerms(inherited, session) | Perms.CREATE;
+  return (sessionPerms(restricted, session) & needed) === needed ? restricted : inherited;
+}
+
+/** The entries that grant only what both ACLs grant. */
+function intersectAcls(first: readonly Acl[], second: readonly Acl[]): Acl[] {
+  const entries: Acl[] = [];
+  for (const { id } of [...first, ...second]) {
+    const perms = grantedPerms(first, id) & grantedPerms(second, id);
+    const granted = entries.length === 0 ? 0 : grantedPerms(entries, id);
+    if ((perms & ~granted) !== 0) entries.push({ perms, id });
+  }
+  return entries;
+}
+
+/** Drops the masked entries of other users, and makes sure that the session can create children if it has a login. */
+function suggestAcl(acl: readonly Acl[], identities: readonly Id[]): readonly Acl[] | null {
+  const entries = acl.flatMap((entry) =>
+    isMasked([entry]) ? findOwnDigests(entry.id, identities).map((id) => ({ perms: entry.perms, id })) : [entry],
+  );
+  if ((sessionPerms(entries, identities) & Perms.CREATE) === 0) {
+    entries.push(...identities.filter(isLogin).map((id) => ({ perms: Perms.ALL, id })));
+  }
+  return entries.length === 0 ? null : entries;
+}
+
+/** The permissions that the session certainly has. An empty list grants nothing here. */
+function sessionPerms(acl: readonly Acl[], identities: readonly Id[]): number {
+  return acl.length === 0 ? 0 : [ANYONE, ...identities].reduce((perms, id) => perms | grantedPerms(acl, id), 0);
+}
+
+/** Whether an `auth` entry stands for this identity (AuthenticationProvider.isAuthenticated). */
+function isLogin(id: Id): boolean {
+  return !['world', 'ip', 'super'].includes(id.scheme);
+}
+
+/** The distinct digests of the session that have the user name of `id`. */
+function findOwnDigests(id: Id, identities: readonly Id[]): Id[] {
+  const prefix = id.id.slice(0, id.id.indexOf(':') + 1);
+  const matches = identities.filter((own) => own.scheme === 'digest' && own.id.startsWith(prefix));
+  return matches.filter((own, index) => matches.findIndex((other) => equalIds(own, other)) === index);
+}
