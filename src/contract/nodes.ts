@@ -2,7 +2,10 @@
 
 import * as v from 'valibot';
 import { command } from './define.ts';
-import { AclShape, Bytes, Count, CreatePath, Data, FailureShape, Id64, ReadInfo, StatShape, Version, ZPath } from './shapes.ts';
+import { deletionCommands } from './deletion.ts';
+import { AclShape, Bytes, Count, CreatePath, Data, Id64, ReadInfo, StatShape, Version, ZPath } from './shapes.ts';
+
+export { DeleteOutcome, DeletePreview } from './deletion.ts';
 
 const at = { connectionId: v.string(), path: ZPath };
 
@@ -66,46 +69,6 @@ export type WriteOutcome = v.InferOutput<typeof WriteOutcome>;
 export const NODE_KINDS = [
   'persistent', 'ephemeral', 'persistentSequential', 'ephemeralSequential', 'container', 'ttl', 'ttlSequential',
 ] as const;
-
-/** What a deletion would take, counted without reading data. */
-export const DeletePreview = v.object({
-  path: ZPath,
-  /** Only these below the node go, each with all below it; the node itself stays. Relative. */
-  only: v.optional(v.array(v.string())),
-  /** Of each of `only`; -1 where it is not known. */
-  versions: v.optional(v.array(v.number())),
-  /** Those that go. */
-  nodes: Count,
-  bytes: Count,
-  ephemerals: Count,
-  /** Those that stay: they have children that cannot be listed, or something below them does. */
-  staying: Count,
-  /** Of those that go: how many do not show their version, so that they go whatever was done to them since. */
-  unseen: Count,
-  /** Nodes whose children could not be listed. */
-  unreadable: v.array(v.string()),
-  /** True when there are more nodes than `limit`: then nothing is offered for deletion. */
-  truncated: v.boolean(),
-  /** The first paths, parents before children. */
-  sample: v.array(v.object({ path: v.string(), ephemeral: v.boolean(), dataLength: Count, version: v.number() })),
-  /** Names this preview; deletion goes by it, so that it takes what was shown and nothing else. */
-  token: v.string(),
-});
-export type DeletePreview = v.InferOutput<typeof DeletePreview>;
-
-export const DeleteOutcome = v.object({
-  deleted: Count,
-  /** Left alone, with the reason: changed or gained children since the preview, or refused. */
-  left: v.array(v.object({ path: v.string(), failure: FailureShape })),
-  cancelled: v.boolean(),
-  /** How many were left alone or failed, where `left` names only the first of them. */
-  leftCount: v.optional(Count),
-  /** How many were never tried, because it was cancelled or stopped. */
-  untouched: v.optional(Count),
-  /** What stopped it before its end: a lost connection, an ended session. */
-  stopped: v.optional(v.nullable(FailureShape)),
-});
-export type DeleteOutcome = v.InferOutput<typeof DeleteOutcome>;
 
 /** What takes another name with a node. */
 export const RenamePreview = v.object({
@@ -195,14 +158,7 @@ export const nodeCommands = {
     }),
     v.object({ path: v.string(), stat: StatShape, read: ReadInfo, createdParents: v.array(v.string()) }),
   ),
-  /** Walks the subtree with a bounded number of requests in flight; progress by `node.progress`. Cancellable. */
-  'node.deletePreview': command(
-    'read',
-    v.object({ ...at, only: v.optional(v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(100_000))), limit: Count, jobId: v.string() }),
-    DeletePreview,
-  ),
-  /** Deletes what the preview showed, children first, each with the version that was seen. Cancellable. */
-  'node.delete': command('write', v.object({ ...at, token: v.string(), jobId: v.string() }), DeleteOutcome),
+  ...deletionCommands,
   /** Looks at the subtree, as far as one transaction could hold it. */
   'node.renamePreview': command('read', v.object(at), RenamePreview),
   /** Copies and deletes in one transaction; `to`: the whole new path, below the same parent. */
