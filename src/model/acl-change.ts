@@ -1,0 +1,80 @@
+/** Computes the ACL that a change produces, and its consequences for other clients and for the current session. */
+
+import { compareAcls, type AclComparison } from './acl-comparison.ts';
+import { rightsOf, type SessionIdentities } from './acl-rights.ts';
+import { Perms, type Acl, type Id } from './acl.ts';
+
+export const ACL_CHANGE_MODES = ['replace', 'add', 'remove'] as const;
+export type AclChangeMode = (typeof ACL_CHANGE_MODES)[number];
+
+/** Whether a change takes a permission away from the current session. */
+export type PermissionLoss = 'none' | 'possible' | 'certain';
+
+export interface AclAssessment extends AclComparison {
+  readonly adminLoss: PermissionLoss;
+  readonly readLoss: PermissionLoss;
+}
+
+/** Schemes that an `auth` entry never stands for (AuthenticationProvider.isAuthenticated). */
+const UNAUTHENTICATED_SCHEMES: ReadonlySet<string> = new Set(['world', 'ip', 'super']);
+
+/** Returns a key that is equal for ACLs with the same entries, regardless of order and duplicates. */
+export function aclKey(acl: readonly Acl[]): string {
+  const entries = acl.map(({ perms, id }) => JSON.stringify([id.scheme, id.id, perms]));
+  return [...new Set(entries)].sort().join();
+}
+
+/** Applies a change to an ACL. Returns null if no entry would remain, which servers reject. */
+export function applyAclChange(
+  current: readonly Acl[],
+  entries: readonly Acl[],
+  mode: AclChangeMode,
+): readonly Acl[] | null {
+  if (mode === 'replace') return entries;
+  const merged = new Map<string, Acl>();
+  const keyOf = (id: Id): string => `${id.scheme}:${id.id}`;
+  const permsOf = (id: Id): number => merged.get(keyOf(id))?.perms ?? 0;
+  for (const { perms, id } of current) merged.set(keyOf(id), { perms: permsOf(id) | perms, id });
+  for (const { perms, id } of entries) {
+    merged.set(keyOf(id), { perms: mode === 'add' ? permsOf(id) | perms : permsOf(id) & ~perms, id });
+  }
+  const result = [...merged.values()].filter(({ perms }) => perms !== 0);
+  return result.length === 0 ? null : result;
+}
+
+/**
+ * Replaces each `auth` entry with the session's authenticated identities, as the server does when it stores an ACL
+ * (PrepRequestProcessor.fixupACL). The entry stays if no such identity is known.
+ */
+export function resolveAuthEntries(acl: readonly Acl[], identities: SessionIdentities): readonly Acl[] {
+  // whoAmI omits digest hashes, so digest identities come from the session's own credentials.
+  const reported = (identities.reported ?? []).filter(
+    ({ scheme }) => scheme !== 'digest' && !UNAUTHENTICATED_SCHEMES.has(scheme),
+  );
+  const ids = [...identities.own, ...reported];
+  if (ids.length === 0) return acl;
+  return acl.flatMap((entry) => (entry.id.scheme === 'auth' ? ids.map((id) => ({ perms: entry.perms, id })) : entry));
+}
+
+/** Determines who gains and loses access when `after` replaces `before`, and whether the session locks itself out. */
+export function assessAclChange(
+  before: readonly Acl[],
+  after: readonly Acl[],
+  identities: SessionIdentities,
+): AclAssessment {
+  const resolved = resolveAuthEntries(after, identities);
+  const comparison = compareAcls(before, resolved);
+  const rightsBefore = rightsOf(before, identities);
+  const rightsAfter = rightsOf(resolved, identities);
+  const findLoss = (right: 'admin' | 'read', perm: number): PermissionLoss => {
+    const anyoneLosesIt = comparison.lost.some(({ perms }) => (perms & perm) !== 0);
+    if (!anyoneLosesIt || rightsBefore[right] === false || rightsAfter[right] === true) return 'none';
+    return rightsAfter[right] === false ? 'certain' : 'possible';
+  };
+  return { ...comparison, adminLoss: findLoss('admin', Perms.ADMIN), readLoss: findLoss('read', Perms.READ) };
+}
+
+/** Whether the session loses, or may lose, ADMIN or READ. */
+export function risksLockout({ adminLoss, readLoss }: AclAssessment): boolean {
+  return adminLoss !== 'none' || readLoss !== 'none';
+}

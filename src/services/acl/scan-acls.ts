@@ -1,0 +1,71 @@
+/** Groups the znodes of a subtree by their ACL. Memory use depends on the number of groups, not of znodes. */
+
+import { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX, type AclScan, type PathSample } from '../../contract/acl-editor.ts';
+import { aclKey } from '../../model/acl-change.ts';
+import { ErrorCode } from '../../model/error-code.ts';
+import { KeeperError } from '../../model/errors.ts';
+import { absolutePath } from '../../transfer/order.ts';
+import { isLeft, type SourceEntry } from '../../transfer/source.ts';
+
+const PATHS_PER_GROUP_MAX = 200;
+/** After this many paths in total, each further group lists only its first path. */
+const PATHS_MAX = 20_000;
+
+export interface AclScanLimits {
+  readonly nodes: number;
+  readonly groups: number;
+}
+
+const DEFAULT_LIMITS: AclScanLimits = { nodes: ACL_SCAN_NODES_MAX, groups: ACL_SCAN_GROUPS_MAX };
+
+/**
+ * Classifies each znode as the `setAcl` job does, so that the preview and the job skip the same znodes.
+ *
+ * @param batches the subtree at `root`, with ACLs
+ * @throws KeeperError NoNode if the root does not exist
+ */
+export async function groupByAcl(
+  root: string,
+  batches: AsyncIterable<readonly SourceEntry[]>,
+  onProgress: (scanned: number) => void,
+  limits = DEFAULT_LIMITS,
+): Promise<AclScan> {
+  const groups = new Map<string, AclScan['groups'][number]>();
+  const masked: PathSample = { count: 0, paths: [] };
+  const unreadable: PathSample = { count: 0, paths: [] };
+  let scanned = 0;
+  let pathCount = 0;
+
+  const toResult = (exceeded: AclScan['exceeded']): AclScan => {
+    return { scanned, groups: [...groups.values()], masked, unreadable, exceeded };
+  };
+
+  /** Returns null if the entry needs a new group and the limit is reached. */
+  function findGroup(entry: SourceEntry): PathSample | null {
+    if (isLeft(entry)) return unreadable;
+    if (entry.acl === null || entry.aclMasked) return masked;
+    const key = aclKey(entry.acl);
+    if (!groups.has(key) && groups.size < limits.groups) groups.set(key, { acl: [...entry.acl], count: 0, paths: [] });
+    return groups.get(key) ?? null;
+  }
+
+  for await (const batch of batches) {
+    for (const entry of batch) {
+      if (isLeft(entry) && entry.left !== 'unreadable') {
+        if (entry.path === '') throw new KeeperError(ErrorCode.NoNode, root);
+        continue;
+      }
+      if (scanned === limits.nodes) return toResult('nodes');
+      const group = findGroup(entry);
+      if (group === null) return toResult('groups');
+      scanned++;
+      group.count++;
+      if (group.count === 1 || (group.count <= PATHS_PER_GROUP_MAX && pathCount < PATHS_MAX)) {
+        group.paths.push(absolutePath(root, entry.path));
+        pathCount++;
+      }
+    }
+    onProgress(scanned);
+  }
+  return toResult(null);
+}
