@@ -6,7 +6,7 @@
  * as Apache's server does. PowerShell's `>` and editors on Windows put a mark in front, or write UTF-16.
  */
 
-import { decodeUtf8, encodeUtf8 } from './text.ts';
+import { encodeUtf8, utf8Text } from './text.ts';
 
 export type TextEncoding = 'utf-8' | 'latin-1' | 'utf-16le' | 'utf-16be';
 
@@ -17,7 +17,6 @@ export interface TextFile {
 }
 
 const MARK = '\ufeff';
-const REPLACEMENT = '\ufffd';
 /** Arguments of one call, far below what any engine takes. */
 const PIECE = 4096;
 
@@ -25,8 +24,36 @@ const PIECE = 4096;
 export function decodeTextFile(bytes: Uint8Array): TextFile {
   const utf16 = utf16Of(bytes);
   if (utf16 !== null) return { text: withoutMark(decodeUtf16(bytes, utf16 === 'utf-16le')), encoding: utf16 };
-  const text = withoutMark(decodeUtf8(bytes));
-  return text.includes(REPLACEMENT) ? { text: decodeLatin1(bytes), encoding: 'latin-1' } : { text, encoding: 'utf-8' };
+  // Valid UTF-8 can contain U+FFFD itself, so that character does not prove a decoding error.
+  const text = utf8Text(bytes);
+  if (text !== null) return { text: withoutMark(text), encoding: 'utf-8' };
+  return { text: decodeLatin1(bytes), encoding: 'latin-1' };
+}
+
+/** Western text has at most three accented letters in a row, with a few signs before or after them. */
+export const WESTERN_RUN = /^[\xa0¡¿«„“‘’]{0,2}[À-ýŠŒŽšœž]{0,3}[\xa0£¥§©®°±²³µ·ªº»½€…“”’•–—™]{0,2}$/;
+
+/**
+ * Whether text that was decoded as Latin-1 reads as a Western language. GBK, Big5 and Shift_JIS decode as Latin-1
+ * without an error too, but they produce runs of signs and accented letters that are not part of a word.
+ */
+export function isPlausibleLatin1(text: string): boolean {
+  for (const { 0: run, index } of text.matchAll(/[^\0-\x7f]+/g)) {
+    const isInWord = /[a-z\d]/i.test(text.charAt(index - 1) + text.charAt(index + run.length));
+    if (!WESTERN_RUN.test(run) || (run.length > 1 && !isInWord)) return false;
+  }
+  return true;
+}
+
+/**
+ * Finds text that the Latin-1 fallback of `decodeTextFile` has garbled. Comments that start with `#` are ignored.
+ *
+ * @returns the numbers of the affected lines, from 1
+ */
+export function findGarbledLines({ text, encoding }: TextFile): number[] {
+  if (encoding !== 'latin-1') return [];
+  const lines = text.split(/\r\n|\r|\n/).map((line) => line.replace(/("[^"]*"|'[^']*')|(?:^|[ \t])#.*/g, '$1'));
+  return lines.flatMap((line, index) => (isPlausibleLatin1(line) ? [] : [index + 1]));
 }
 
 /** The bytes of a text that was changed. What was UTF-16 becomes UTF-8, which everybody reads. */

@@ -1,13 +1,11 @@
 /** Latin-1, in which Java stores properties, and its relative from Windows. */
 
-import { decodeLatin1 } from '../../base/text-file.ts';
+import { WESTERN_RUN, decodeLatin1 } from '../../base/text-file.ts';
 import type { Codec } from '../codec.ts';
 import { ValueError } from '../value-error.ts';
 import { beginsBinary, textToEncode, utf8Bytes } from './unicode.ts';
 
 const WINDOWS_80_TO_9F = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
-/** What Western text has between ASCII: up to three letters in a word, and a sign before or behind. */
-const USUAL_RUN = /^[\xa0¡¿«„“‘’]{0,2}[À-ýŠŒŽšœž]{0,3}[\xa0£¥§©®°±²³µ·ªº»½€…“”’•–—™]{0,2}$/;
 
 /** @param upper the characters of the bytes 80 to 9F */
 function singleByte(label: string, upper: string): Codec {
@@ -27,7 +25,7 @@ function singleByte(label: string, upper: string): Codec {
       const runs = text.match(/[^\0-\x7f]+/g) ?? [];
       const { length } = runs.join('');
       if (length === 0 || length > 0.4 * text.length || /[\x80-\x9f]/.test(text)) return 0;
-      return runs.filter((run) => USUAL_RUN.test(run)).join('').length / length;
+      return runs.filter((run) => WESTERN_RUN.test(run)).join('').length / length;
     },
     unwrap: (outer) => ({ inner: utf8Bytes(decode(outer)), wrap }),
     wrap,

@@ -5,8 +5,10 @@ import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { decodeTextFile } from '../../../base/text-file.ts';
 import { UsageError } from '../../../model/errors.ts';
+import { decodeUnicodeFile } from '../../../values/editable-text.ts';
+
+const NOT_UNICODE = 'the editor did not save the value as UTF-8, so nothing was written; set its encoding to UTF-8';
 
 /** @param say is told where the edited text stays when it could not be saved */
 export const editorOf = (say: (text: string) => void) => async (text: string, save: (edited: string) => Promise<void>): Promise<void> => {
@@ -20,7 +22,9 @@ export const editorOf = (say: (text: string) => void) => async (text: string, sa
     const line = `${editor} "${platform === 'win32' ? '%ZOOSCOPE_VALUE%' : '$ZOOSCOPE_VALUE'}"`;
     const [code] = await once(spawn(line, { shell: true, stdio: 'inherit', env: { ...env, ZOOSCOPE_VALUE: file } }), 'exit') as [number | null];
     if (code !== 0) throw new UsageError('FileFailed', `${editor} did not end well, so nothing was written; EDITOR names another editor`);
-    await save(decodeTextFile(await readFile(file)).text);
+    const edited = decodeUnicodeFile(await readFile(file));
+    if (edited === null) throw new UsageError('FileFailed', NOT_UNICODE);
+    await save(edited);
   } catch (error) {
     say(`The text stays in ${file}\n`);
     throw error;
