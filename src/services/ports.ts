@@ -33,6 +33,8 @@ export type Stored =
 
 /** One JSON document. Nothing but plain JSON values goes in (no bigint, no bytes). */
 export interface Store {
+  /** Names the store in error messages: the path of its file. */
+  readonly name?: string;
   load(): Promise<Stored>;
   /** Replaces the document as a whole: after a crash there is the old one or the new one, never a mixture. */
   save(value: unknown): Promise<void>;

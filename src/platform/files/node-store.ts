@@ -32,6 +32,7 @@ export function nodeStore(file: string): Store {
     return mine;
   };
   return {
+    name: file,
     load: () => inTurn(() => load(file)),
     save: (value) => inTurn(() => replaceFile(file, `${JSON.stringify(value, null, 2)}\n`)),
     setAside: () => inTurn(() => setAside(file)),

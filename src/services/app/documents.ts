@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { errorMessage } from '../../base/thrown.ts';
 import type { Schema } from '../../contract/define.ts';
 import { UsageError } from '../../model/errors.ts';
-import type { Store } from '../ports.ts';
+import type { Store, Stored } from '../ports.ts';
 import type { Notices } from './notices.ts';
 
 export interface DocumentSpec<T> {
@@ -65,23 +65,40 @@ export function openDocument<T>(store: Store, notices: Notices, spec: DocumentSp
   };
 }
 
-async function read<T>(store: Store, notices: Notices, spec: DocumentSpec<T>): Promise<T> {
-  const stored = await store.load();
-  if (stored.kind === 'none') return spec.empty;
-  if (stored.kind === 'damaged') return giveUp(store, notices, spec, 'StoredDocumentDamaged', stored.reason);
+/** Reads a document without moving a damaged one aside, which only the app may do. @throws UsageError StoreFailed */
+export async function readDocument<T>(store: Pick<Store, 'load' | 'name'>, spec: DocumentSpec<T>): Promise<T> {
+  const parsed = parseDocument(await store.load(), spec);
+  if (parsed.ok) return parsed.value;
+  const problem = `the saved ${spec.title} in ${store.name ?? 'the store'} could not be read: ${parsed.reason}`;
+  const next = parsed.code === 'StoredDocumentNewer' ? 'Update Zooscope' : 'Repair it, or move it away to start over';
+  throw new UsageError('StoreFailed', `${problem}. The file was not changed. ${next}`);
+}
+
+type ParseResult<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly code: 'StoredDocumentDamaged' | 'StoredDocumentNewer'; readonly reason: string };
+
+function parseDocument<T>(stored: Stored, spec: DocumentSpec<T>): ParseResult<T> {
+  if (stored.kind === 'none') return { ok: true, value: spec.empty };
+  if (stored.kind === 'damaged') return { ok: false, code: 'StoredDocumentDamaged', reason: stored.reason };
   const version = versionOf(stored.value);
   if (version !== null && version > spec.version) {
     const reason = `it was written by a newer release (schema ${version}, this one knows ${spec.version})`;
-    return giveUp(store, notices, spec, 'StoredDocumentNewer', reason);
+    return { ok: false, code: 'StoredDocumentNewer', reason };
   }
   const result = v.safeParse(spec.schema, stored.value);
-  if (result.success) return result.output;
-  return giveUp(store, notices, spec, 'StoredDocumentDamaged', result.issues[0].message);
+  if (result.success) return { ok: true, value: result.output };
+  const field = v.getDotPath(result.issues[0]);
+  const reason = field === null ? 'it is not a JSON object' : `the field ${field} is missing or invalid`;
+  return { ok: false, code: 'StoredDocumentDamaged', reason };
 }
 
-async function giveUp<T>(store: Store, notices: Notices, spec: DocumentSpec<T>, code: string, reason: string): Promise<T> {
+async function read<T>(store: Store, notices: Notices, spec: DocumentSpec<T>): Promise<T> {
+  const parsed = parseDocument(await store.load(), spec);
+  if (parsed.ok) return parsed.value;
   const place = await store.setAside();
-  notices.add('error', code, `The saved ${spec.title} could not be read: ${reason}. They are kept as ${place}.`);
+  const message = `The saved ${spec.title} could not be read: ${parsed.reason}. They are kept as ${place}.`;
+  notices.add('error', parsed.code, message);
   return spec.empty;
 }
 

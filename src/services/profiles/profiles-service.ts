@@ -11,7 +11,7 @@ import { ACCESS_SECRETS, type AccessSecretName } from '../../contract/access.ts'
 import { Profile, type ProfileDraft } from '../../contract/connections.ts';
 import { plainConnectString } from '../../model/connect-string.ts';
 import { UsageError } from '../../model/errors.ts';
-import { openDocument } from '../app/documents.ts';
+import { openDocument, readDocument, type DocumentSpec } from '../app/documents.ts';
 import type { Notices } from '../app/notices.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { SecretStore, Store } from '../ports.ts';
@@ -25,7 +25,17 @@ import type { Needs } from './needs.ts';
  * it would send passwords in the clear, or to another server of that name.
  */
 const PROFILES_VERSION = 3;
-const StoredProfiles = v.object({ profiles: v.array(Profile) });
+const PROFILES_DOCUMENT: DocumentSpec<{ profiles: Profile[] }> = {
+  title: 'connections',
+  version: PROFILES_VERSION,
+  schema: v.object({ profiles: v.array(Profile) }),
+  empty: { profiles: [] },
+};
+
+/** Reads the saved connections without ever changing their file. @throws UsageError StoreFailed */
+export async function readProfiles(store: Pick<Store, 'load' | 'name'>): Promise<Profile[]> {
+  return (await readDocument(store, PROFILES_DOCUMENT)).profiles;
+}
 
 export interface ProfilesService {
   list(): Promise<readonly Profile[]>;
@@ -57,12 +67,7 @@ export type ProfileChange =
 
 /** The saved connections on their document. */
 export function createProfiles(store: Store, secrets: SecretStore, random: Random, notices: Notices, tell: Tell): ProfilesService {
-  const document = openDocument(store, notices, {
-    title: 'connections',
-    version: PROFILES_VERSION,
-    schema: StoredProfiles,
-    empty: { profiles: [] },
-  });
+  const document = openDocument(store, notices, PROFILES_DOCUMENT);
   const changed = new Emitter<ProfileChange>();
   const change = async (edit: (profiles: readonly Profile[]) => Profile[]): Promise<void> => {
     const next = await document.update((now) => ({ profiles: edit(now.profiles) }));

@@ -9,7 +9,6 @@ import type { Need, Profile } from '../../../contract/connections.ts';
 import { UsageError } from '../../../model/errors.ts';
 import { Unreadable } from '../../../platform/key-files/contents.ts';
 import { readKeyFile } from '../../../platform/key-files/key-file.ts';
-import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { readRegular } from '../../../platform/transfer/regular-file.ts';
 import { throwAsUsage, pinContext } from '../../../platform/way/kubernetes/lookups.ts';
 import { TlsFileError, TlsFiles } from '../../../platform/way/tls/tls-files.ts';
@@ -17,7 +16,7 @@ import type { AccessSecrets, SecretStore, Store, WaySettings } from '../../../se
 import { authInfoOf } from '../../../services/profiles/credentials.ts';
 import { profileByName } from '../../../services/profiles/by-name.ts';
 import { createNeeds } from '../../../services/profiles/needs.ts';
-import { createProfiles } from '../../../services/profiles/profiles-service.ts';
+import { readProfiles } from '../../../services/profiles/profiles-service.ts';
 import type { AuthText } from '../transfer/typed-command.ts';
 import { passwordsMissing, variableOf, type Passwords, type Wanted } from './passwords.ts';
 import type { AccessText } from './access-options.ts';
@@ -32,7 +31,7 @@ export interface SideAccess {
 
 export interface AccessParts {
   /** Of the saved connections. */
-  readonly store: Pick<Store, 'load'>;
+  readonly store: Pick<Store, 'load' | 'name'>;
   readonly secrets: SecretStore;
   readonly passwords: Passwords;
   /** Whether credentials were given for this side: then saved ones without a password are left out. */
@@ -71,10 +70,7 @@ export function accessOf({ tls, ca, cert, key, sasl, ssh, kerberos, kubernetes }
 
 async function savedAccess(name: string, parts: AccessParts): Promise<SideAccess> {
   const { store, secrets, passwords, hasAuth } = parts;
-  const refuse = (): Promise<never> => Promise.reject(new UsageError('StoreFailed', 'the app itself has to look at its saved connections'));
-  const notices = { add: () => undefined, list: () => [] };
-  const profiles = createProfiles({ load: () => store.load(), save: refuse, setAside: refuse }, secrets, nodeRandom, notices, () => undefined);
-  const profile = profileByName(await profiles.list(), name);
+  const profile = profileByName(await readProfiles(store), name);
   const needs = createNeeds(secrets);
   const answers: { id: string; secret: string | null }[] = [];
   const missing = await needs.missing(profile);

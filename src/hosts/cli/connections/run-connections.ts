@@ -18,7 +18,7 @@ import { profileByName } from '../../../services/profiles/by-name.ts';
 import { draftsToSave, planImport } from '../../../services/profiles/files/import-plan.ts';
 import { installedFiles } from '../../../services/profiles/files/installed.ts';
 import { writeTeamFile } from '../../../services/profiles/files/team-file.ts';
-import { createProfiles, type ProfilesService } from '../../../services/profiles/profiles-service.ts';
+import { createProfiles, readProfiles, type ProfilesService } from '../../../services/profiles/profiles-service.ts';
 import { openAppSecrets } from '../../app-secrets.ts';
 import { openedAt } from '../access/saved-passwords.ts';
 import { jsonLine } from '../look/json.ts';
@@ -46,11 +46,12 @@ interface InputFile {
 export async function runConnections(options: ConnectionsOptions): Promise<number> {
   const { command: { task }, dataDirectory, logger, terminal, stdout, stderr } = options;
   const vault = openedAt(terminal, openAppSecrets({ dataDirectory, logger }));
-  const setAside = (): Promise<never> => Promise.reject(new UsageError('StoreFailed', 'the app itself has to look at its saved connections'));
-  const store = { ...nodeStore(join(dataDirectory, 'profiles.json')), setAside };
+  const file = join(dataDirectory, 'profiles.json');
+  const setAside = (): Promise<never> => Promise.reject(new UsageError('StoreFailed', `${file} is damaged`));
+  const store = { ...nodeStore(file), setAside };
+  const saved = await readProfiles(store);
   const profiles = createProfiles(store, vault, nodeRandom, { add: () => undefined, list: () => [] }, () => undefined);
   if (task.verb === 'import') return runImport(task, { ...options, profiles, vault });
-  const saved = await profiles.list();
   if (task.verb === 'export') await runExport(task, saved.filter(({ labId }) => labId === null), options);
   else if (saved.length === 0) stderr('zooscope: no connection is saved here\n');
   else stdout(task.json ? saved.map(jsonOf).join('') : table(['NAME', 'SERVERS', 'ENVIRONMENT', 'ACCESS'], saved.map(cellsOf)));

@@ -11,7 +11,7 @@ import { adminCommand } from '../../../client/admin-command.ts';
 import type { ZooKeeper } from '../../../client/api.ts';
 import { parseConnectString } from '../../../client/connect-string.ts';
 import { fourLetterWord } from '../../../client/four-letter.ts';
-import { direct } from '../../../contract/access.ts';
+import { direct, type Access } from '../../../contract/access.ts';
 import type { Profile } from '../../../contract/connections.ts';
 import { isAnswer, UsageError, ZooError } from '../../../model/errors.ts';
 import { oneLine } from '../../../model/visible-text.ts';
@@ -48,6 +48,8 @@ export interface OneEnsemble {
   readonly connect: string;
   /** The saved connection, where one was named. */
   readonly profile?: Profile | undefined;
+  /** The route to the servers. Absent for a server's files. */
+  readonly access?: Access;
   readonly client: ZooKeeper;
   /** Whether the session came to stand in time. */
   readonly stands: boolean;
@@ -133,7 +135,7 @@ export async function connectEnsemble(at: LookText, { dataDirectory, env, termin
       throw error;
     });
     const refusal = client.state === 'authFailed' ? await loginRefusal({ transport: way.transport, clock: nodeClock, random: nodeRandom }, client, signal) : null;
-    return { connect, profile: side?.profile ?? undefined, client, stands, requestBytesMax: limits.requestBytesMax, asking: askingBy(way.transport, connect, client, stands), trouble: () => source.misfit() ?? refusal ?? client.failure?.message ?? withLikelyCause(source.trouble()), openSession, close };
+    return { connect, profile: side?.profile ?? undefined, access: settings.access, client, stands, requestBytesMax: limits.requestBytesMax, asking: askingBy(way.transport, connect, client, stands), trouble: () => source.misfit() ?? refusal ?? client.failure?.message ?? withLikelyCause(source.trouble()), openSession, close };
   } catch (error) {
     await close();
     throw error;

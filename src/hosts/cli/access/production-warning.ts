@@ -1,0 +1,57 @@
+/**
+ * The warning before a command writes to servers that a saved connection marks as production. It never refuses the
+ * write, because existing scripts must keep their exit codes.
+ */
+
+import { join } from 'node:path';
+import { direct, type Access } from '../../../contract/access.ts';
+import type { Profile } from '../../../contract/connections.ts';
+import { UsageError } from '../../../model/errors.ts';
+import { oneLine } from '../../../model/visible-text.ts';
+import { nodeStore } from '../../../platform/files/node-store.ts';
+import { findProductionProfile } from '../../../services/profiles/production-match.ts';
+import { readProfiles } from '../../../services/profiles/profiles-service.ts';
+
+export interface WriteTarget {
+  /** The connect string that was typed. A saved connection's own connect string takes precedence. */
+  readonly connect: string;
+  readonly access?: Access | undefined;
+  readonly profile?: Profile | null | undefined;
+}
+
+export interface ProductionCheck {
+  /** Whether another saved connection marks these servers as production. */
+  readonly isProduction: boolean;
+  /** Prints the warning, if there is one, on the first call only. */
+  readonly warn: () => void;
+}
+
+/** Compares a target with the saved connections. A damaged profiles.json causes a warning, not an error. */
+export async function checkProduction(
+  dataDirectory: string,
+  { connect, access = direct(), profile }: WriteTarget,
+  stderr: (text: string) => void,
+): Promise<ProductionCheck> {
+  let match: Profile | undefined;
+  let warning: string | null = null;
+  try {
+    const saved = await readProfiles(nodeStore(join(dataDirectory, 'profiles.json')));
+    match = findProductionProfile(saved, { connectString: profile?.connectString ?? connect, access, profile });
+    if (match !== undefined) warning = describeMatch(profile ? `'${profile.name}'` : connect, match);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    warning = `cannot check whether ${connect} is production, because ${error.message}`;
+  }
+  return {
+    isProduction: match !== undefined,
+    warn() {
+      if (warning !== null) stderr(`zooscope: warning: ${oneLine(warning)}\n`);
+      warning = null;
+    },
+  };
+}
+
+function describeMatch(target: string, { name, readOnly }: Profile): string {
+  const saved = `the ${readOnly ? 'read-only ' : ''}production connection '${name}'`;
+  return `${target} uses the servers of ${saved}; use --connection '${name}' to apply its safeguards`;
+}

@@ -1,0 +1,61 @@
+/** Recognizes servers that a saved connection marks as production when they are opened under another name. */
+
+import { isTunnelled, type Access } from '../../contract/access.ts';
+import type { Profile } from '../../contract/connections.ts';
+import { readConnectString } from '../../model/connect-string.ts';
+import { addressBytes } from '../../model/ip-address.ts';
+import { isLoopback, placeOf, type HostPort } from '../../model/server-names.ts';
+
+export interface ConnectionTarget {
+  readonly connectString: string;
+  readonly access: Access;
+  /** The saved connection that is being opened, if there is one. */
+  readonly profile?: Profile | null | undefined;
+}
+
+/**
+ * Finds a saved production connection that shares a server with the target and is better protected than the target.
+ * Server order and chroots are ignored. Host names are not resolved, so a name does not match its IP address.
+ */
+export function findProductionProfile(saved: readonly Profile[], target: ConnectionTarget): Profile | undefined {
+  const { profile } = target;
+  const matches = saved.filter(
+    (other) => other.environment === 'production' && other.id !== profile?.id && sharesServer(other, target),
+  );
+  const readOnlyMatch = matches.find((other) => other.readOnly);
+  if (profile?.environment !== 'production') return readOnlyMatch ?? matches[0];
+  return profile.readOnly ? undefined : readOnlyMatch;
+}
+
+function sharesServer(a: ConnectionTarget, b: ConnectionTarget): boolean {
+  const keys = new Set(listServers(a).map(serverKey));
+  return listServers(b).some((server) => keys.has(serverKey(server)) && isSameNetwork(a.access, b.access, server));
+}
+
+/** Lists each server under its own name and under the address that the connection maps it to. */
+function listServers({ connectString, access }: ConnectionTarget): HostPort[] {
+  const reading = readConnectString(connectString);
+  return reading.ok ? reading.target.servers.flatMap((server) => [server, placeOf(server, access.addresses)]) : [];
+}
+
+function serverKey({ host, port }: HostPort): string {
+  const name = host.toLowerCase().replace(/\.$/, '');
+  if (name === 'localhost') return `loopback:${port}`;
+  const address = addressBytes(name)?.join('.') ?? name;
+  return address === '127.0.0.1' || address === `${'0.'.repeat(15)}1` ? `loopback:${port}` : `${address}:${port}`;
+}
+
+/** The same name can mean different servers behind different SSH hosts or in different Kubernetes namespaces. */
+function isSameNetwork(a: Access, b: Access, { host }: HostPort): boolean {
+  if (a.kubernetes !== undefined && b.kubernetes !== undefined) {
+    const settings = ['context', 'namespace', 'kubeconfig'] as const;
+    return settings.every((name) => maybeEqual(a.kubernetes?.[name] ?? null, b.kubernetes?.[name] ?? null));
+  }
+  if (a.ssh !== null && b.ssh !== null) return sshHostOf(a.ssh.destination) === sshHostOf(b.ssh.destination);
+  return !(isTunnelled(a) || isTunnelled(b)) || !isLoopback(host);
+}
+
+/** Null stands for kubectl's current setting, which may be the one that the other connection names. */
+const maybeEqual = (a: string | null, b: string | null): boolean => a === null || b === null || a === b;
+
+const sshHostOf = (destination: string): string => destination.replace(/^(?:.*@|ssh:\/\/)/, '').toLowerCase();
