@@ -66,9 +66,38 @@ export function readConnectString(typed: string): ConnectReading {
   try {
     return { ok: true, ...read(typed) };
   } catch (error) {
-    if (error instanceof Refused) return { ok: false, fault: error.fault };
-    throw error;
+    if (!(error instanceof Refused)) throw error;
+    const { what, entry } = error.fault;
+    // Other faults quote the input, which would print all or part of the password.
+    if (what !== 'tooLong' && hasLogin(typed)) return { ok: false, fault: { what: 'login', entry: '' } };
+    return { ok: false, fault: { what, entry: maskPasswordParameters(entry) } };
   }
+}
+
+/** Whether an invalid connect string starts with `user@` or `user:password@`. A chroot may contain an @ too. */
+function hasLogin(typed: string): boolean {
+  const text = unquoted(typed).normalize('NFKC').replace(SCHEME, '');
+  const at = text.lastIndexOf('@');
+  const slash = text.indexOf('/');
+  if (at < 0 || slash < 0 || text.indexOf('@') < slash) return at >= 0;
+  // The slash is either part of the password or the start of the chroot.
+  const start = text.slice(0, slash);
+  return start.includes(':') && (!/:\d+$/.test(start) || /^[^/]*:\d/.test(text.slice(at)));
+}
+
+/** Dubbo's URLs carry credentials as query parameters. */
+const maskPasswordParameters = (text: string): string => text.replace(/([?&]password=)[^&\s'"]+/gi, '$1***');
+
+/** Masks the password of `user:password@host`, and of a `password=` parameter, in one argument or line. */
+export function maskLogins(typed: string): string {
+  const text = maskPasswordParameters(typed);
+  const colon = text.search(/:(?!\/\/)/);
+  const at = text.lastIndexOf('@');
+  if (colon < 0 || at < colon) return text;
+  const start = text.lastIndexOf(' ', colon) + 1;
+  const word = text.slice(start, at) + (/^\S*/.exec(text.slice(at))?.[0] ?? '');
+  if (word.startsWith('/') || readConnectString(word).ok) return text;
+  return `${text.slice(0, colon)}:***${text.slice(at)}`;
 }
 
 /** As it is saved and shown: one that can be read in the words of `text`, another as it was typed. */
@@ -88,7 +117,7 @@ export function connectProblem({ what, entry }: ConnectFault): string {
     case 'url':
       return `this is a URL; a connect string is host:port,host:port/chroot, as in '${entry}'`;
     case 'login':
-      return 'a connect string holds no user and no password: leave out what stands before the @, and give credentials by themselves';
+      return 'a connect string cannot contain a user or password: remove the part up to the @, and give them separately';
     case 'space':
       return `'${entry}' is no host name: put a comma between servers, and a colon before a port`;
     case 'host':

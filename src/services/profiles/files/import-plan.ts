@@ -9,7 +9,7 @@ import { accessSummary } from '../../../contract/access-summary.ts';
 import { isTunnelled } from '../../../contract/access.ts';
 import { CONNECTION_FILE_BYTES_MAX, CONNECTIONS_IN_FILE_MAX, type ImportEntry, type ImportPreview, type Tool } from '../../../contract/connection-files.ts';
 import { PROFILE_DEFAULTS, ProfileDraft, type Profile } from '../../../contract/connections.ts';
-import { connectProblem, readConnectString } from '../../../model/connect-string.ts';
+import { connectProblem, maskLogins, readConnectString } from '../../../model/connect-string.ts';
 import { isLoopback } from '../../../model/server-names.ts';
 import type { HomeFolder } from '../../access-ports.ts';
 import { badFile, issueNote, type Found } from './found.ts';
@@ -79,7 +79,7 @@ function parseJson(text: string): unknown {
 }
 
 function entryOf({ name, settings, notes }: Found, index: number): ImportEntry {
-  const unusable = (...why: readonly string[]): ImportEntry => ({ name: name === '' ? `#${index + 1}` : name, state: 'unusable', draft: null, passwords: 0, notes: [...why] });
+  const unusable = (...why: readonly string[]): ImportEntry => ({ name: name === '' ? `#${index + 1}` : maskLogins(name), state: 'unusable', draft: null, passwords: 0, notes: [...why] });
   if (settings === null) return unusable(...notes);
   const read = readConnectString(settings.connectString);
   if (!read.ok) return unusable(connectProblem(read.fault));
