@@ -81,9 +81,12 @@ function curatorSemaphore({ children, beside }: Folder): Recipe | null {
   };
 }
 
+/** The short-lived znode that our own `queue.put` creates beside `entries` (client/receipt.ts). */
+const PUT_RECEIPT = /^_c_[-0-9a-f]{36}-put$/;
+
 /** kazoo's LockingQueue: a node in `taken` for each entry that somebody works on. */
 function lockingQueue({ children, beside }: Folder): Recipe | null {
-  if (!hasOnly(children, 'entries', 'taken')) return null;
+  if (!hasOnly(children.filter(({ name }) => !PUT_RECEIPT.test(name)), 'entries', 'taken')) return null;
   const [entries, taken] = [beside?.['/entries'], beside?.['/taken']];
   const base = { ...NOBODY, kind: 'queue', madeBy: 'kazoo LockingQueue', ephemeral: false } as const;
   if (entries === undefined || taken === undefined) return { ...base, wants: ['/entries', '/taken'] };

@@ -59,12 +59,18 @@ test.each([['a lock', takeLock], ['a leader', async (...args: Parameters<typeof 
 
 const nameOf = ({ data }: QueueEntry): string => decodeUtf8(data ?? new Uint8Array(0));
 
-test('every entry of a queue is worked on to its end, also when workers are lost', async () => {
+test('every queue entry is enqueued once and finished, even when replies and workers are lost', async () => {
   let sum = 0;
   await everySeed(async (seed) => {
     const world = new RecipesWorld(seed);
     const put: string[] = [];
     const done = new Set<string>();
+    /** The znode that each name was delivered in. A second znode with the same name means that `put` ran twice. */
+    const paths = new Map<string, string>();
+    const checkUnique = (entry: QueueEntry): void => {
+      expect(paths.get(nameOf(entry)) ?? entry.path).toBe(entry.path);
+      paths.set(nameOf(entry), entry.path);
+    };
     let named = 0;
     const producer: Actor = async (parts) => {
       const name = `${named++}`;
@@ -81,6 +87,7 @@ test('every entry of a queue is worked on to its end, also when workers are lost
       });
       timer();
       if (entry === null) return;
+      checkUnique(entry);
       await world.pause(below(world.random, 100));
       // From here on another one may work on it again, but it was worked on.
       done.add(nameOf(entry));
@@ -91,6 +98,7 @@ test('every entry of a queue is worked on to its end, also when workers are lost
       const queue = openQueue(parts, '/queue');
       while ((await parts.client.getChildren('/queue/entries')).children.length > 0) {
         const entry = await queue.take();
+        checkUnique(entry);
         await entry.done();
         done.add(nameOf(entry));
       }

@@ -8,7 +8,7 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { ReadOptions, StateChange, WatchedEvent } from '../../client/api.ts';
 import { CreateMode } from '../../model/create-mode.ts';
-import { CancelledError, SessionExpiredError, UsageError, isAnswer } from '../../model/errors.ts';
+import { CancelledError, ConnectionLostError, SessionExpiredError, UsageError, isAnswer } from '../../model/errors.ts';
 import { EventType } from '../../model/watch.ts';
 import { joinPath, nodeName } from '../../model/zpath.ts';
 import { readName } from '../names.ts';
@@ -18,7 +18,7 @@ import { clearUp, makeOwn, newId, reading, remove, type Made, type Parts } from 
 
 /**
  * - held: it is ours
- * - unsure: there is no connection; it stays ours until the session ends, which only the servers know
+ * - unsure: the client is disconnected, or has reconnected and not yet confirmed that the znode still exists
  * - lost: the session has ended, or somebody deleted the node
  * - released: given back
  */
@@ -55,6 +55,9 @@ export class Place implements Held {
   readonly #listeners = new Set<(hold: Hold) => void>();
   readonly #stop: () => void;
   #hold: Hold = 'held';
+  /** Counts connection state changes, so that a check from an earlier connection is ignored. */
+  #generation = 0;
+  #revalidation: Promise<void> = Promise.resolve();
 
   private constructor(parts: Parts, folder: string, stem: string, { path, czxid }: Made) {
     this.path = path;
@@ -94,6 +97,8 @@ export class Place implements Held {
         await changed(this.#parts, paths, signal, async (options) => (await Promise.all(paths.map((path) => this.#isThere(path, options)))).every(Boolean));
       }
       await this.#guard();
+      await this.#revalidation;
+      if (this.#hold === 'lost') throw this.#lost();
     } catch (error) {
       void this.release().catch(() => undefined);
       throw error;
@@ -174,7 +179,23 @@ export class Place implements Held {
 
   #stateChanged({ state }: StateChange): void {
     if (this.#hold === 'released' || this.#hold === 'lost') return;
-    this.#to(state === 'connected' ? 'held' : state === 'connecting' || state === 'connectedReadOnly' ? 'unsure' : 'lost');
+    this.#generation++;
+    if (state === 'connected') this.#revalidation = this.#revalidate(this.#generation);
+    else this.#to(state === 'connecting' || state === 'connectedReadOnly' ? 'unsure' : 'lost');
+  }
+
+  /** A live session does not prove that the lock is held: its znode may have been deleted during the disconnect. */
+  async #revalidate(generation: number): Promise<void> {
+    try {
+      // The new server may lag behind the leader.
+      await this.#parts.client.sync(this.path);
+      const exists = await this.#isThere(this.path, {});
+      if (generation === this.#generation && this.#hold === 'unsure') this.#to(exists ? 'held' : 'lost');
+    } catch (error) {
+      // After a state change, the next connection repeats the check.
+      if (generation !== this.#generation || error instanceof ConnectionLostError) return;
+      this.#parts.logger?.log('warn', `could not check whether ${this.path} still exists`, { error });
+    }
   }
 
   #to(hold: Hold): void {

@@ -11,7 +11,8 @@ import { CreateMode } from '../../model/create-mode.ts';
 import { CancelledError, isAnswer } from '../../model/errors.ts';
 import { joinPath, splitSequence } from '../../model/zpath.ts';
 import { changed } from './changed.ts';
-import { makeFolder, makeOwn, makesEphemeral, newId, reading, remove, writing, type Parts } from './steady.ts';
+import { commitOnce } from './receipt.ts';
+import { aclOf, makeFolder, makesEphemeral, newId, reading, remove, writing, type Parts } from './steady.ts';
 
 const PRIORITY_USUAL = 100;
 const PRIORITY_MAX = 999;
@@ -41,7 +42,17 @@ export function openQueue(parts: Parts, path: string): Queue {
   return {
     async put(data, { priority = PRIORITY_USUAL, signal } = {}) {
       const rank = Math.min(Math.max(0, Math.trunc(priority)), PRIORITY_MAX).toString().padStart(3, '0');
-      await makeOwn(parts, entries, newId(parts.random), `entry-${rank}-`, data, CreateMode.PERSISTENT_SEQUENTIAL, signal);
+      const prefix = joinPath(entries, `_c_${newId(parts.random)}-entry-${rank}-`);
+      const create = Op.create(prefix, data, { mode: CreateMode.PERSISTENT_SEQUENTIAL, ...aclOf(parts) });
+      for (;;) {
+        try {
+          // The entry cannot prove that it was created: a worker may finish it before this session reconnects.
+          return await commitOnce(parts, create, { parent: path, suffix: 'put', signal });
+        } catch (error) {
+          if (!isAnswer(error, 'NoNode')) throw error;
+          await makeFolder(parts, entries, signal, CreateMode.PERSISTENT);
+        }
+      }
     },
     async take({ signal } = {}) {
       for (const folder of [entries, taken]) await makeFolder(parts, folder, signal, CreateMode.PERSISTENT);

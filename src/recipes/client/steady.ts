@@ -10,7 +10,7 @@ import type { CancelSignal } from '../../base/signal.ts';
 import type { MultiOp, ZooKeeper } from '../../client/api.ts';
 import { Op } from '../../client/op.ts';
 import type { Acl } from '../../model/acl.ts';
-import { CreateMode, isEphemeral } from '../../model/create-mode.ts';
+import { CreateMode } from '../../model/create-mode.ts';
 import { ConnectionLostError, UsageError, isAnswer } from '../../model/errors.ts';
 import { joinPath, parentPath } from '../../model/zpath.ts';
 
@@ -96,8 +96,7 @@ export async function makeOwn(
       return await writing(parts, folder, signal, write, () => findOwn(parts, folder, id, signal));
     } catch (error) {
       if (!isAnswer(error, 'NoNode')) throw error;
-      // A container goes when it is empty, which a queue often is.
-      await makeFolder(parts, folder, signal, isEphemeral(mode) ? CreateMode.CONTAINER : CreateMode.PERSISTENT);
+      await makeFolder(parts, folder, signal);
     }
   }
 }

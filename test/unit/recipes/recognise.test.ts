@@ -93,6 +93,12 @@ test('queues: by priority, then by number; what is worked on does not wait', () 
   });
 });
 
+test('a queue is recognised while a put has its receipt there', () => {
+  const receipt = node('_c_01234567-89ab-cdef-0123-456789abcdef-put', 5n);
+  const beside = { '/entries': [node('entry-100-0000000001')], '/taken': [] };
+  expect(said('/q', [node('taken'), receipt, node('entries')], { beside })).toMatchObject({ kind: 'queue' });
+});
+
 test('barriers, parties and groups', () => {
   expect(said('/b', [node('ready', 0n), node(hex(1), 5n)])).toMatchObject({ kind: 'barrier', holders: [`/${hex(1)}`] });
   expect(said('/p', [node(`${hex(1)}__party__`), node(`${hex(2)}__party__`)])).toMatchObject({ kind: 'group', madeBy: 'kazoo Party' });

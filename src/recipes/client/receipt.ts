@@ -1,0 +1,89 @@
+/**
+ * Exactly-once writes whose own effect cannot be recognised later, because other clients may overwrite or delete it.
+ * The write shares a transaction with an ephemeral receipt znode. After a lost reply, the receipt shows whether the
+ * transaction was committed.
+ */
+
+import type { CancelSignal } from '../../base/signal.ts';
+import type { MultiOp, ZooKeeper } from '../../client/api.ts';
+import { ConnectionLostError, KeeperError, isAnswer } from '../../model/errors.ts';
+import { joinPath } from '../../model/zpath.ts';
+import { makesEphemeral, newId, remove, writing, type Parts } from './steady.ts';
+
+export interface ReceiptOptions {
+  /** The znode under which the receipt is created. */
+  readonly parent: string;
+  /** The end of the receipt's name, which identifies the recipe to anyone who browses the tree. */
+  readonly suffix: string;
+  readonly signal?: CancelSignal | undefined;
+}
+
+/** For each session, the parents whose ACL does not let it delete receipts. They would pile up there. */
+const undeletableParents = new WeakMap<ZooKeeper, Set<string>>();
+
+/**
+ * Commits an operation exactly once. If the parent's ACL allows no receipt, it commits the operation at most once.
+ *
+ * @throws KeeperError from the operation; ConnectionLostError if a reply was lost and no receipt was allowed
+ */
+export async function commitOnce(deps: Parts, operation: MultiOp, options: ReceiptOptions): Promise<void> {
+  if (undeletableParents.get(deps.client)?.has(options.parent) !== true) {
+    try {
+      return await commitWithReceipt(deps, operation, options);
+    } catch (error) {
+      if (!isAnswer(error, 'NoAuth')) throw error;
+    }
+  }
+  await commitWithoutReceipt(deps, operation, options.signal);
+}
+
+async function commitWithReceipt(deps: Parts, operation: MultiOp, options: ReceiptOptions): Promise<void> {
+  const { client } = deps;
+  const { parent, suffix, signal } = options;
+  const receipt = joinPath(parent, `_c_${newId(deps.random)}-${suffix}`);
+  const commit = async (): Promise<true> => {
+    await client.multi([operation, makesEphemeral(deps, receipt, null)], { signal });
+    return true;
+  };
+  const findReceipt = async (): Promise<true | null> => {
+    try {
+      return (await client.exists(receipt, { signal })).stat === null ? null : true;
+    } catch (error) {
+      // Newer servers check the ACL in `exists`, but only for a znode that exists.
+      if (isAnswer(error, 'NoAuth')) return true;
+      throw error;
+    }
+  };
+  let mayExist = true;
+  try {
+    await writing(deps, parent, signal, commit, findReceipt);
+  } catch (error) {
+    mayExist = !(error instanceof KeeperError);
+    throw error;
+  } finally {
+    if (mayExist) void deleteReceipt(deps, parent, receipt);
+  }
+}
+
+/** Never rejects: the write has its outcome already, and the receipt is deleted with the session at the latest. */
+async function deleteReceipt(deps: Parts, parent: string, receipt: string): Promise<void> {
+  try {
+    await remove(deps, receipt);
+  } catch (error) {
+    if (!isAnswer(error, 'NoAuth')) return;
+    const parents = undeletableParents.get(deps.client) ?? new Set<string>();
+    undeletableParents.set(deps.client, parents.add(parent));
+  }
+}
+
+async function commitWithoutReceipt({ client }: Parts, operation: MultiOp, signal?: CancelSignal): Promise<void> {
+  for (;;) {
+    try {
+      await client.multi([operation], { signal });
+      return;
+    } catch (error) {
+      if (!(error instanceof ConnectionLostError && error.retrySafe)) throw error;
+      await client.ready({ signal });
+    }
+  }
+}
