@@ -2,6 +2,7 @@
 
 import type { InferOutput } from 'valibot';
 import { accessLookupCommands } from './access-lookups.ts';
+import { aclEditorCommands } from './acl-editor.ts';
 import { appCommands, appEvents } from './app.ts';
 import { clusterCommands, clusterEvents } from './cluster.ts';
 import { comparisonCommands, comparisonEvents } from './comparisons.ts';
@@ -39,6 +40,7 @@ export const COMMANDS = {
   ...consoleCommands,
   ...comparisonCommands,
   ...nodeCommands,
+  ...aclEditorCommands,
   ...watchCommands,
   ...clusterCommands,
   ...monitoringCommands,

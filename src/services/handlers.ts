@@ -1,6 +1,7 @@
 /** Who answers which calls of the contract. A capability that has nothing to close needs only its line here. */
 
 import type { IdentityParts } from './acl/identities.ts';
+import { aclEditorHandlers } from './acl/acl-editor-handlers.ts';
 import { aclHandlers } from './acl/acl-service.ts';
 import { secretHandlers } from './app/secrets-handlers.ts';
 import { appHandlers, type StartChoice, type SettingsService } from './app/app-service.ts';
@@ -96,6 +97,7 @@ export function allHandlers(parts: HandlerParts): Handlers {
     // Changing them.
     ...nodeHandlers(connections, createDeletions(ports, connections, journal, tell), kept, journal),
     ...aclHandlers(connections, parts.identityParts, kept),
+    ...aclEditorHandlers(parts),
     ...quotaHandlers(connections, kept, journal),
     ...manyHandlers(parts),
     ...transferHandlers(parts.transfers, connections, sources, ports),

@@ -1,6 +1,7 @@
 /** All English messages. Each area has a file; the other languages have the same files and keys. */
 
 import { access } from './access.ts';
+import { aclEditor } from './acl-editor.ts';
 import { command } from './commands.ts';
 import { common } from './common.ts';
 import { comparisons } from './comparisons.ts';
@@ -41,4 +42,53 @@ import { view } from './views.ts';
 import { word } from './words.ts';
 import { workbench } from './workbench.ts';
 
-export const en = { access, command, common, comparisons, configuration, connection, console: consolePanel, dataDir, desktop, error, file, finding, health, hint, history, keeping, lab, layer, lens, locks, login, many, monitoring, node, overview, panels, practice, question, quota, reason, rename, review, search, services, sessions, settings, sharing, space, stage, start, transfer, tree, value, view, walk, word, workbench };
+export const en = {
+  access,
+  aclEditor,
+  command,
+  common,
+  comparisons,
+  configuration,
+  connection,
+  console: consolePanel,
+  dataDir,
+  desktop,
+  error,
+  file,
+  finding,
+  health,
+  hint,
+  history,
+  keeping,
+  lab,
+  layer,
+  lens,
+  locks,
+  login,
+  many,
+  monitoring,
+  node,
+  overview,
+  panels,
+  practice,
+  question,
+  quota,
+  reason,
+  rename,
+  review,
+  search,
+  services,
+  sessions,
+  settings,
+  sharing,
+  space,
+  stage,
+  start,
+  transfer,
+  tree,
+  value,
+  view,
+  walk,
+  word,
+  workbench,
+};

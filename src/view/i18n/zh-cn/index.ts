@@ -3,6 +3,7 @@
 import type { Same } from '../same.ts';
 import type { en } from '../en/index.ts';
 import { access } from './access.ts';
+import { aclEditor } from './acl-editor.ts';
 import { command } from './commands.ts';
 import { common } from './common.ts';
 import { comparisons } from './comparisons.ts';
@@ -43,4 +44,53 @@ import { view } from './views.ts';
 import { word } from './words.ts';
 import { workbench } from './workbench.ts';
 
-export const zhCn: Same<typeof en> = { access, command, common, comparisons, configuration, connection, console: consolePanel, dataDir, desktop, error, file, finding, health, hint, history, keeping, lab, layer, lens, locks, login, many, monitoring, node, overview, panels, practice, question, quota, reason, rename, review, search, services, sessions, settings, sharing, space, stage, start, transfer, tree, value, view, walk, word, workbench };
+export const zhCn: Same<typeof en> = {
+  access,
+  aclEditor,
+  command,
+  common,
+  comparisons,
+  configuration,
+  connection,
+  console: consolePanel,
+  dataDir,
+  desktop,
+  error,
+  file,
+  finding,
+  health,
+  hint,
+  history,
+  keeping,
+  lab,
+  layer,
+  lens,
+  locks,
+  login,
+  many,
+  monitoring,
+  node,
+  overview,
+  panels,
+  practice,
+  question,
+  quota,
+  reason,
+  rename,
+  review,
+  search,
+  services,
+  sessions,
+  settings,
+  sharing,
+  space,
+  stage,
+  start,
+  transfer,
+  tree,
+  value,
+  view,
+  walk,
+  word,
+  workbench,
+};
