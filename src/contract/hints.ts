@@ -80,6 +80,7 @@ export const HINTS = [
   'hint.localServer',
   /** The view lost its host: it comes back by itself, or Zooscope has to be opened again. */
   'hint.appLost',
+  'hint.chooseAcl',
   /** Ours: please report it. */
   'hint.report',
 ] as const;

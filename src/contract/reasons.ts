@@ -7,6 +7,7 @@ export const REASONS = [
   'endedCode', 'endedSignal', 'endedUnknown', 'startCode', 'startSignal', 'startUnknown', 'startSilent', 'noWrite', 'runsAlready', 'notMade',
   'portClient', 'portQuorum', 'portElection', 'portChosen', 'portForbidden', 'portsTooHigh',
   'secretsMissing',
+  'ancestorAclUnknown',
 ] as const;
 export type ReasonName = (typeof REASONS)[number];
 

@@ -34,7 +34,8 @@ export type TlsCode =
 type RequestCode =
   | 'BadConnectString' | 'BadPath' | 'InvalidPath' | 'BadTtl' | 'BadOptions' | 'BadWord' | 'RequestTooLarge' | 'QueueFull'
   | 'WatchConflict' | 'MaskedAcl' | 'NameMismatch' | 'PreviewUnknown' | 'SystemPath' | 'RootRefused' | 'IntoItself'
-  | 'Exists' | 'MoveIncomplete' | 'ReadOnlyConnection' | 'InvalidParams' | 'NotANumber' | 'NotLocal' | 'KindsUnknown' | 'ClientsUnknown';
+  | 'Exists' | 'MoveIncomplete' | 'ReadOnlyConnection' | 'InvalidParams' | 'NotANumber' | 'NotLocal' | 'KindsUnknown' | 'ClientsUnknown'
+  | 'NotUndoable';
 
 type LocalServerCode =
   | 'BadLabScript' | 'LabStepFailed'

@@ -191,6 +191,7 @@ const ROWS: Readonly<Record<FailureCode, Row>> = {
   UnknownOperation: row('app', null),
   OtherEnsemble: row('request', null),
   HistoryDamaged: row('app', null),
+  NotUndoable: row('request', null),
   BadSampleTree: row('app', 'hint.report'),
 };
 
@@ -201,6 +202,7 @@ const ROWS_OF_REASONS: Readonly<Record<string, Row>> = {
   'reason.file.folder': row('request', 'hint.otherFile'),
   'reason.file.device': row('request', 'hint.otherFile'),
   'reason.file.right': row('request', 'hint.fileRights'),
+  'reason.ancestorAclUnknown': row('permission', 'hint.chooseAcl'),
   'reason.noParent': row('node', 'hint.makeParent'),
 };
 
@@ -227,7 +229,8 @@ export function toFailure(error: unknown, path: string | null = null): Failure {
     code: error.code,
     message: error.message,
     layer,
-    hint,
+    // A request that certainly had no effect needs no check before it is retried.
+    hint: hint === 'hint.lookThenRetry' && error.retrySafe ? 'hint.retry' : hint,
     path: error instanceof KeeperError && error.path !== null ? error.path : path,
     retrySafe: error.retrySafe,
     ...(reason === null ? {} : { reason }),

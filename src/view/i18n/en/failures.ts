@@ -220,6 +220,8 @@ export const hint = {
   notServing: 'An election is going on, or too few servers run.',
   appLost: 'It comes back by itself; otherwise open Zooscope again.',
   report: 'This is our mistake. Please report it with the copied text.',
+  chooseAcl: 'Add credentials that have the ADMIN permission there, or create the znodes one at a time and choose their ACLs.',
+  NotUndoable: 'This znode can no longer be read, so the save could not be undone. Nothing was written; use the console to overwrite it anyway',
 };
 
 /** What a message says, where the app knows it in parts. */
@@ -263,6 +265,7 @@ export const reason = {
   portForbidden: 'Port {port} is for the administrator alone. Choose another client port, above 1023.',
   portsTooHigh: 'The client ports would run from {first} to {last}, and 65535 is the highest.',
   secretsMissing: '{name} cannot be opened before this is known: {what}',
+  ancestorAclUnknown: 'This session cannot see the whole ACL of {path}, so new znodes cannot inherit it',
 };
 
 export const layer = {

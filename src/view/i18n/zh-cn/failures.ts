@@ -172,6 +172,7 @@ export const error: Same<typeof enError> = {
   UnknownWatch: '该监视已不存在',
   UnknownJob: '该任务已不存在',
   JobRuns: '任务正在运行',
+  NotUndoable: '此节点已无法读取，保存后将无法撤销，因此未写入任何内容。如仍需覆盖，请使用控制台',
 };
 
 export const hint: Same<typeof enHint> = {
@@ -221,6 +222,7 @@ export const hint: Same<typeof enHint> = {
   notServing: '正在选举，或运行的服务器过少。',
   appLost: '它会自动恢复；否则请重新打开 Zooscope。',
   report: '这是我们的错误。请附上复制的内容告知我们。',
+  chooseAcl: '请添加在该节点上具有 ADMIN 权限的凭据，或逐个创建节点并为其选择 ACL。',
 };
 
 export const reason: Same<typeof enReason> = {
@@ -263,6 +265,7 @@ export const reason: Same<typeof enReason> = {
   portForbidden: '端口 {port} 仅限管理员使用。请选择大于 1023 的其他客户端端口。',
   portsTooHigh: '客户端端口将从 {first} 到 {last}，而最大端口为 65535。',
   secretsMissing: '需要先提供以下凭据才能打开 {name}：{what}',
+  ancestorAclUnknown: '当前会话无法查看 {path} 的完整 ACL，因此新节点无法继承它',
 };
 
 export const layer: Same<typeof enLayer> = {
