@@ -114,6 +114,20 @@ export const AclOutcome = v.variant('kind', [
   v.object({ kind: v.literal('gone') }),
 ]);
 
+export const CreatePlan = v.object({
+  /** The parent, or the nearest znode above it that exists. */
+  ancestor: ZPath,
+  /** Null if the session may not read it. */
+  ancestorAcl: v.nullable(v.array(AclShape)),
+  /** The missing parents, topmost first. */
+  missing: v.array(ZPath),
+  /** See `SessionIdentities` in model/acl-rights.ts. */
+  identities: v.object({ own: v.array(AclShape.entries.id), reported: v.nullable(v.array(AclShape.entries.id)) }),
+  /** The ACL of the deleted znode when the tree last showed it. */
+  lastKnown: v.nullable(v.object({ acl: v.array(AclShape), czxid: Id64, aversion: Version })),
+});
+export type CreatePlan = v.InferOutput<typeof CreatePlan>;
+
 /** Which node was shown. Its versions do not tell it from one that was made in its place, or from another ensemble's. */
 const Shown = v.optional(v.object({ czxid: Id64, ctime: Id64 }));
 
@@ -151,12 +165,28 @@ export const nodeCommands = {
       path: CreatePath,
       kind: v.picklist(NODE_KINDS),
       data: Data,
-      acl: v.nullable(v.array(AclShape)),
+      /** Null inherits the ACL of the nearest existing ancestor, and fails if that is masked or unreadable. */
+      acl: v.nullable(v.pipe(v.array(AclShape), v.minLength(1))),
       ttlMs: v.nullable(v.bigint()),
-      /** Make missing parents first, as plain persistent nodes. */
+      /** Creates missing parents first, as persistent znodes with the ACL that `inheritParentAcl` gives. */
       parents: v.boolean(),
+      /** The user has agreed to the fallback ACL for parents whose inherited ACL is masked or unreadable. */
+      acceptParentFallback: v.optional(v.boolean()),
     }),
-    v.object({ path: v.string(), stat: StatShape, read: ReadInfo, createdParents: v.array(v.string()) }),
+    v.object({
+      path: v.string(),
+      stat: StatShape,
+      read: ReadInfo,
+      createdParents: v.array(v.string()),
+      /** The reply was lost, and a matching znode was found afterwards. */
+      recovered: v.optional(v.boolean()),
+    }),
+  ),
+  /** Reads what decides the ACLs of a new child of `parent`. `deleted` names a child that is being recreated. */
+  'node.createPlan': command(
+    'read',
+    v.object({ connectionId: v.string(), parent: ZPath, deleted: v.optional(ZPath) }),
+    CreatePlan,
   ),
   ...deletionCommands,
   /** Looks at the subtree, as far as one transaction could hold it. */

@@ -1,6 +1,7 @@
 /** Decides which ACL a new znode and its missing parents inherit from their nearest existing ancestor. */
 
 import { grantedPerms, widensAccess } from './acl-comparison.ts';
+import type { SessionIdentities } from './acl-rights.ts';
 import { ANYONE, AUTH_ID, OPEN_ACL, Perms, equalIds, isMasked, type Acl, type Id } from './acl.ts';
 
 /**
@@ -12,6 +13,11 @@ import { ANYONE, AUTH_ID, OPEN_ACL, Perms, equalIds, isMasked, type Acl, type Id
 export type InheritedAcl =
   | { readonly kind: 'known'; readonly acl: readonly Acl[] }
   | { readonly kind: 'masked' | 'unreadable'; readonly fallback: readonly Acl[] | null };
+
+/** The identities that a session certainly has. Reported digests are omitted, because whoAmI hides their hashes. */
+export function listCertainIdentities({ own, reported }: SessionIdentities): Id[] {
+  return [...own, ...(reported ?? []).filter(({ scheme }) => scheme !== 'digest')];
+}
 
 /**
  * The default ACL of a new znode, which is that of its nearest existing ancestor.

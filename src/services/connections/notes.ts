@@ -1,7 +1,7 @@
 /** What is remembered about an open connection to save requests. All of it may be forgotten at any time. */
 
 import type { SessionEnding } from '../../contract/connections.ts';
-import type { Id } from '../../model/acl.ts';
+import type { Acl, Id } from '../../model/acl.ts';
 import { RecentMap } from '../util/recent-map.ts';
 
 /** Who this session is, as far as that is known. */
@@ -17,6 +17,13 @@ export interface LockNote {
   readonly czxid: bigint;
   readonly aversion: number;
   readonly locked: boolean | null;
+}
+
+/** An ACL together with the version of the znode that it was read from. */
+export interface AclNote {
+  readonly acl: readonly Acl[];
+  readonly czxid: bigint;
+  readonly aversion: number;
 }
 
 export interface CountNote {
@@ -38,6 +45,8 @@ export function briefOf(paths: readonly string[]): SessionEnding['ephemerals'] {
 export class ConnectionNotes {
   /** Whether rows are locked, by path. */
   readonly locks = new RecentMap<string, LockNote>(PATHS_MAX);
+  /** The last ACL read for each row. It outlives the znode, so that a deleted znode can be recreated with it. */
+  readonly acls = new RecentMap<string, AclNote>(PATHS_MAX);
   /** How many children rows had when their stat was read, by path. */
   readonly counts = new RecentMap<string, CountNote>(PATHS_MAX);
   /** Data last read at watched paths, for the feed's old values; only short ones. */
@@ -69,6 +78,7 @@ export class ConnectionNotes {
   forgetAll(): void {
     this.forgetRights();
     this.forgetServers();
+    this.acls.clear();
     this.counts.clear();
     this.values.clear();
     this.ephemerals.clear();

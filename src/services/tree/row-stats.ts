@@ -10,6 +10,7 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { RowStat } from '../../contract/nodes.ts';
 import type { InferOutput } from 'valibot';
+import { OPEN_ACL, equalAcls } from '../../model/acl.ts';
 import { KeeperError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
 import { rightsOf } from '../acl/rights.ts';
@@ -70,7 +71,10 @@ async function readLock(
   signal: CancelSignal,
 ): Promise<boolean | null> {
   try {
-    const { acl } = await connection.client.getACL(path, { signal });
+    const { acl, stat } = await connection.client.getACL(path, { signal });
+    // Most rows are open, and sharing one list for them keeps the notes small.
+    const note = { acl: equalAcls(acl, OPEN_ACL) ? OPEN_ACL : acl, czxid: stat.czxid, aversion: stat.aversion };
+    connection.notes.acls.set(path, note);
     const { read } = rightsOf(acl, await identities());
     return read === null ? null : !read;
   } catch (error) {

@@ -1,0 +1,86 @@
+/** Finds the nearest existing ancestor of a new znode, whose ACL the znode and its missing parents inherit. */
+
+import type { CancelSignal } from '../../base/signal.ts';
+import type { ZooKeeper } from '../../client/api.ts';
+import { isRefused, statIfShown } from '../../client/presence.ts';
+import { reason } from '../../contract/reasons.ts';
+import type { Acl, Id } from '../../model/acl.ts';
+import { ConnectionLostError, UsageError, isAnswer } from '../../model/errors.ts';
+import { inheritAcl } from '../../model/inherited-acl.ts';
+import type { Stat } from '../../model/stat.ts';
+import { parentPath } from '../../model/zpath.ts';
+
+export interface NearestAncestor {
+  readonly path: string;
+  /** Null if the session may not read it. Digests are masked unless the session has ADMIN. */
+  readonly acl: readonly Acl[] | null;
+  /** Null if the session may not read it. */
+  readonly stat: Stat | null;
+  /** The znodes that are missing below it, topmost first. */
+  readonly missing: readonly string[];
+}
+
+type Reader = Pick<ZooKeeper, 'getACL' | 'exists'>;
+
+/**
+ * Reads `parent`, or the nearest znode above it that exists. It takes one request if `parent` exists.
+ *
+ * @param parent the parent of the znode that is to be created
+ * @throws KeeperError NoNode if the chroot is missing; ConnectionLostError, which is always safe to retry
+ */
+export async function readNearestAncestor(
+  client: Reader,
+  parent: string,
+  signal: CancelSignal | undefined,
+): Promise<NearestAncestor> {
+  const missing: string[] = [];
+  for (let path = parent; ; ) {
+    try {
+      return { path, ...(await readAclAndStat(client, path, signal)), missing: missing.reverse() };
+    } catch (error) {
+      // The caller must not report a lost read as a create with an unknown outcome.
+      if (error instanceof ConnectionLostError) throw new ConnectionLostError(error.message, false);
+      const above = parentPath(path);
+      if (above === null || !isAnswer(error, 'NoNode')) throw error;
+      missing.push(path);
+      path = above;
+    }
+  }
+}
+
+/**
+ * The ACL that new znodes at or below `path` inherit, for callers that cannot ask the user.
+ *
+ * @throws UsageError MaskedAcl if that ACL is masked or unreadable
+ */
+export async function readInheritedAcl(
+  client: Reader,
+  path: string,
+  identities: readonly Id[],
+  signal: CancelSignal | undefined,
+): Promise<readonly Acl[]> {
+  const ancestor = await readNearestAncestor(client, path, signal);
+  const inherited = inheritAcl(ancestor.acl, identities);
+  if (inherited.kind !== 'known') throw unknownAclError(ancestor.path);
+  return inherited.acl;
+}
+
+/** The refusal to inherit an ACL that is masked or unreadable. */
+export function unknownAclError(path: string): UsageError {
+  const message = `this session cannot see the whole ACL of ${path}, so new znodes cannot inherit it`;
+  return new UsageError('MaskedAcl', message, reason('ancestorAclUnknown', { path }));
+}
+
+async function readAclAndStat(
+  client: Reader,
+  path: string,
+  signal: CancelSignal | undefined,
+): Promise<Pick<NearestAncestor, 'acl' | 'stat'>> {
+  try {
+    const { acl, stat } = await client.getACL(path, { signal });
+    return { acl, stat };
+  } catch (error) {
+    if (!isRefused(error)) throw error;
+    return { acl: null, stat: (await statIfShown(client, path, { signal })) ?? null };
+  }
+}

@@ -1,0 +1,150 @@
+/** Sends one create exactly once. If the reply is lost, the tree shows whether the server applied it. */
+
+import { equalBytes } from '../../base/bytes.ts';
+import type { Clock } from '../../base/clock.ts';
+import type { CancelSignal } from '../../base/signal.ts';
+import type { ReplyInfo, ZooKeeper } from '../../client/api.ts';
+import { widensAccess } from '../../model/acl-comparison.ts';
+import type { Acl, Id } from '../../model/acl.ts';
+import { isEphemeral, isSequential, type CreateMode } from '../../model/create-mode.ts';
+import { ErrorCode } from '../../model/error-code.ts';
+import { ConnectionLostError, KeeperError, ZooError, isAnswer } from '../../model/errors.ts';
+import { expandAuthEntries } from '../../model/inherited-acl.ts';
+import type { Stat } from '../../model/stat.ts';
+import { formatSequence, parentPath } from '../../model/zpath.ts';
+import { withTimeout } from '../../tasks/cancel.ts';
+import { mapPooled } from '../../tasks/pool.ts';
+
+/** How long the check may take, including the wait for the session to reconnect. */
+const CHECK_TIMEOUT_MS = 10_000;
+/** If more siblings than this were created meanwhile, the check does not search them for a sequential znode. */
+const MAX_CANDIDATES = 1_000;
+const MAX_CONCURRENCY = 16;
+
+export interface CreateSession {
+  readonly client: ZooKeeper;
+  readonly clock: Clock;
+  /** The identities that the session certainly has. */
+  readonly identities: readonly Id[];
+  readonly signal: CancelSignal;
+}
+
+export interface CreateRequest {
+  readonly path: string;
+  readonly data: Uint8Array | null;
+  readonly mode: CreateMode;
+  readonly acl: readonly Acl[];
+  readonly ttlMs?: bigint;
+}
+
+export interface CreateResult {
+  readonly path: string;
+  readonly stat: Stat;
+  readonly reply: ReplyInfo;
+  /** The reply was lost, and the znode was found afterwards. */
+  readonly recovered: boolean;
+}
+
+/** What was known just before the request was sent. */
+interface Baseline {
+  readonly parent: Stat | null;
+  readonly zxid: bigint;
+}
+
+type Verdict = CreateResult | 'notApplied' | 'existed' | 'unknown';
+
+/**
+ * Creates a znode without ever repeating the request.
+ *
+ * @param parent the parent's stat, read before this call; null if the session may not read it
+ * @throws ZooError whose `retrySafe` is false if the znode may have been created
+ */
+export async function createOnce(
+  session: CreateSession,
+  request: CreateRequest,
+  parent: Stat | null,
+): Promise<CreateResult> {
+  const { client, clock, signal } = session;
+  const { path, data, ...options } = request;
+  const baseline = { parent, zxid: client.lastZxid };
+  try {
+    return { ...(await client.create(path, data, { ...options, signal })), recovered: false };
+  } catch (error) {
+    if (!(error instanceof ConnectionLostError) || error.retrySafe) throw error;
+    const check = (limited: CancelSignal) => checkOutcome({ ...session, signal: limited }, request, baseline);
+    const verdict = await withTimeout(clock, CHECK_TIMEOUT_MS, signal, check, 'unknown' as const).catch(toUnknown);
+    if (verdict === 'unknown') throw error;
+    if (verdict === 'existed') throw new KeeperError(ErrorCode.NodeExists, path);
+    if (verdict === 'notApplied') throw new ConnectionLostError(error.message, false);
+    return verdict;
+  }
+}
+
+function toUnknown(error: unknown): 'unknown' {
+  if (!(error instanceof ZooError)) throw error;
+  return 'unknown';
+}
+
+async function checkOutcome(session: CreateSession, request: CreateRequest, baseline: Baseline): Promise<Verdict> {
+  const { client, signal } = session;
+  const sequential = isSequential(request.mode);
+  const parent = parentPath(`${request.path}0`) ?? '/';
+  await client.ready({ signal });
+  // The session may have moved to a server that has not applied the create yet.
+  await client.sync(parent, { signal });
+  if (!sequential) {
+    const found = await inspectCandidate(session, request, request.path, baseline);
+    if (found !== null) return found;
+  }
+  const { stat } = await client.exists(parent, { signal });
+  if (stat === null || baseline.parent === null || stat.czxid !== baseline.parent.czxid) return 'unknown';
+  const first = countCreatedChildren(baseline.parent);
+  const count = countCreatedChildren(stat) - first;
+  // A missing znode alone proves nothing, because another client may have deleted it already.
+  if (count === 0) return 'notApplied';
+  // Only an ephemeral znode names its creator. Among several persistent ones, an equal one may be another client's.
+  if (!sequential || count < 0 || count > (isEphemeral(request.mode) ? MAX_CANDIDATES : 1)) return 'unknown';
+  const paths = Array.from({ length: count }, (_, index) => request.path + formatSequence(first + index));
+  const inspect = (path: string) => inspectCandidate(session, request, path, baseline);
+  const verdicts = await mapPooled(paths, MAX_CONCURRENCY, signal, inspect);
+  const [match, ...others] = verdicts.filter((verdict) => verdict !== null && typeof verdict === 'object');
+  return match === undefined || others.length > 0 ? 'unknown' : match;
+}
+
+/** The number of children ever created, which is also the next sequence number (DataNode.copyStat). */
+function countCreatedChildren({ cversion, numChildren }: Stat): number {
+  return (cversion + numChildren) / 2;
+}
+
+/** Checks whether the znode at `path` is the one that the request creates. @returns null if there is none */
+async function inspectCandidate(
+  { client, identities, signal }: CreateSession,
+  request: CreateRequest,
+  path: string,
+  baseline: Baseline,
+): Promise<Verdict | null> {
+  try {
+    const { stat, reply } = await client.exists(path, { signal });
+    if (stat === null) return null;
+    if (stat.czxid <= baseline.zxid) return 'existed';
+    const result = { path, stat, reply, recovered: true };
+    if (stat.version !== 0 || stat.aversion !== 0) return 'unknown';
+    if (isEphemeral(request.mode)) return stat.ephemeralOwner === client.sessionId ? result : 'unknown';
+    const [{ data }, { acl }] = await Promise.all([client.getData(path, { signal }), client.getACL(path, { signal })]);
+    const sameData = data === null || request.data === null ? data === request.data : equalBytes(data, request.data);
+    const expected = maskDigests(expandAuthEntries(request.acl, identities));
+    const sameAcl = !widensAccess(expected, maskDigests(acl)) && !widensAccess(maskDigests(acl), expected);
+    return sameData && sameAcl && stat.ephemeralOwner === 0n ? result : 'unknown';
+  } catch (error) {
+    if (isAnswer(error, 'NoNode', 'NoAuth')) return 'unknown';
+    throw error;
+  }
+}
+
+/** Masks digests as a server does for a session without ADMIN, so that a requested and a read ACL can be compared. */
+function maskDigests(acl: readonly Acl[]): Acl[] {
+  return acl.map(({ perms, id }) => ({
+    perms,
+    id: id.scheme === 'digest' ? { ...id, id: id.id.replace(/:.*/, ':x') } : id,
+  }));
+}

@@ -1,0 +1,71 @@
+/** Creates a znode and its missing parents. The window, the console and chroot creation share this code. */
+
+import type { Acl } from '../../model/acl.ts';
+import { CreateMode, isContainer, isEphemeral, isSequential, isTtl } from '../../model/create-mode.ts';
+import { isAnswer } from '../../model/errors.ts';
+import type { Stat } from '../../model/stat.ts';
+import { mayHaveWritten } from '../history/keep.ts';
+import type { CreatedZnode } from '../history/record-creates.ts';
+import { readNearestAncestor, type NearestAncestor } from './ancestors.ts';
+import { createOnce, type CreateRequest, type CreateResult, type CreateSession } from './create-once.ts';
+
+export interface ChosenAcls {
+  readonly acl: readonly Acl[];
+  /** The ACL of the missing parents. */
+  readonly parentAcl: readonly Acl[];
+}
+
+export interface CreateContext extends CreateSession {
+  /** Chooses the ACLs again when another client creates a parent first, because that parent may be stricter. */
+  readonly chooseAcls: (ancestor: NearestAncestor) => ChosenAcls | Promise<ChosenAcls>;
+  /** Receives every znode that was created, or may have been. */
+  readonly record?: (znode: CreatedZnode) => void;
+  readonly onParentCreated?: (parent: CreateResult) => void;
+}
+
+/**
+ * Creates the znodes that are missing below `ancestor` as persistent znodes without data, and then `znode`.
+ *
+ * @throws ZooError whose `retrySafe` is false if a znode may have been created without being reported
+ */
+export async function createWithParents(
+  context: CreateContext,
+  znode: Omit<CreateRequest, 'acl'>,
+  ancestor: NearestAncestor,
+  acls: ChosenAcls,
+): Promise<CreateResult & { readonly acl: readonly Acl[] }> {
+  let parentStat = ancestor.stat;
+  for (const path of ancestor.missing) {
+    try {
+      const request = { path, data: null, mode: CreateMode.PERSISTENT, acl: acls.parentAcl };
+      const parent = await createAndRecord(context, request, parentStat);
+      context.onParentCreated?.(parent);
+      parentStat = parent.stat;
+    } catch (error) {
+      if (!isAnswer(error, 'NodeExists')) throw error;
+      const nearer = await readNearestAncestor(context.client, ancestor.missing.at(-1) ?? path, context.signal);
+      if (nearer.missing.length >= ancestor.missing.length) throw error;
+      return createWithParents(context, znode, nearer, await context.chooseAcls(nearer));
+    }
+  }
+  return { ...(await createAndRecord(context, { ...znode, acl: acls.acl }, parentStat)), acl: acls.acl };
+}
+
+async function createAndRecord(context: CreateContext, request: CreateRequest, parent: Stat | null) {
+  const { path, data, acl, mode, ttlMs = null } = request;
+  const znode = { data, acl, ttlMs, kind: toKind(mode) };
+  try {
+    const created = await createOnce(context, request, parent);
+    context.record?.({ ...znode, path: created.path, stat: created.stat });
+    return created;
+  } catch (error) {
+    if (mayHaveWritten(error) && !isSequential(mode)) context.record?.({ ...znode, path, stat: null });
+    throw error;
+  }
+}
+
+function toKind(mode: CreateMode): NonNullable<CreatedZnode['kind']> {
+  if (isEphemeral(mode)) return 'ephemeral';
+  if (isContainer(mode)) return 'container';
+  return isTtl(mode) ? 'ttl' : 'persistent';
+}
