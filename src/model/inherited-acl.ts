@@ -92,8 +92,8 @@ function restrictAcl(inherited: readonly Acl[], requested: readonly Acl[], ident
   return (sessionPerms(restricted, session) & needed) === needed ? restricted : inherited;
 }
 
-/** The entries that grant only what both ACLs grant. */
-function intersectAcls(first: readonly Acl[], second: readonly Acl[]): Acl[] {
+/** The entries that grant only what both ACLs grant. The result may be empty, which is not a valid ACL. */
+export function intersectAcls(first: readonly Acl[], second: readonly Acl[]): Acl[] {
   const entries: Acl[] = [];
   for (const { id } of [...first, ...second]) {
     const perms = grantedPerms(first, id) & grantedPerms(second, id);
