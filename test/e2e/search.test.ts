@@ -64,7 +64,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
     const dialog = page.getByRole('dialog');
     await suite.other.set(PATHS[2]!, ORIGINAL);
     await search.getByRole('listbox', { name: 'What was found' }).press('Delete');
-    await dialog.getByText(`may no longer fit: ${PATHS[2]}`).waitFor();
+    await dialog.getByText(`is skipped. Search again to check it: ${PATHS[2]}`).waitFor();
     await dialog.getByText('app-00/db.properties').waitFor();
     await gallery(app, page, 'search-delete');
     await dialog.getByRole('button', { name: 'Cancel' }).click();

@@ -6,6 +6,7 @@
 import { isAnswer } from '../../model/errors.ts';
 import type { CancelSignal } from '../../base/signal.ts';
 import { findStat, isRefused } from '../../client/presence.ts';
+import { isMasked } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
 import { joinPath } from '../../model/zpath.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
@@ -24,6 +25,20 @@ export interface PlannedNode {
   readonly czxid: bigint | null;
   readonly ephemeral: boolean;
   readonly dataLength: number;
+  /** Present if a walk saw the znode's stat. */
+  readonly aversion?: number;
+  readonly numChildren?: number;
+  /** True if the user was promised an undo: the znode is deleted only after History has recorded it. */
+  readonly mustRecord?: boolean;
+  /** The session sees masked digest hashes in the ACL. Only `checkAcls` sets this. */
+  readonly aclMasked?: boolean;
+}
+
+export interface WalkOptions {
+  /** False visits only the given znodes, without their descendants. */
+  readonly descend?: boolean;
+  /** Also reads each ACL, to find those that History cannot record. */
+  readonly checkAcls?: boolean;
 }
 
 export interface Walk {
@@ -52,8 +67,9 @@ export async function walkSubtree(
   limit: number,
   signal: CancelSignal,
   onProgress: (done: number, found: number) => void,
+  options: WalkOptions = {},
 ): Promise<Walk> {
-  const walker = new Walker(connection, Math.min(limit, NODES_MAX), signal, onProgress);
+  const walker = new Walker(connection, Math.min(limit, NODES_MAX), signal, onProgress, options);
   return walker.run(tops);
 }
 
@@ -61,6 +77,7 @@ interface Looked {
   readonly stat: Stat | null;
   readonly children: readonly string[];
   readonly readable: boolean;
+  readonly aclMasked?: boolean;
 }
 
 class Walker {
@@ -68,6 +85,7 @@ class Walker {
   readonly #limit: number;
   readonly #signal: CancelSignal;
   readonly #onProgress: (done: number, found: number) => void;
+  readonly #options: WalkOptions;
   readonly #planned: PlannedNode[] = [];
   readonly #unreadable: string[] = [];
   readonly #closed: string[] = [];
@@ -75,7 +93,14 @@ class Walker {
   #done = 0;
   #truncated = false;
 
-  constructor(connection: Pick<OpenConnection, 'client'>, limit: number, signal: CancelSignal, onProgress: (done: number, found: number) => void) {
+  constructor(
+    connection: Pick<OpenConnection, 'client'>,
+    limit: number,
+    signal: CancelSignal,
+    onProgress: (done: number, found: number) => void,
+    options: WalkOptions,
+  ) {
+    this.#options = options;
     this.#connection = connection;
     this.#limit = limit;
     this.#signal = signal;
@@ -123,10 +148,11 @@ class Walker {
     if (looked === null) {
       this.#found--;
     } else {
-      const { stat, children, readable } = looked;
+      const { stat, readable, aclMasked = false } = looked;
+      const children = this.#options.descend === false ? [] : looked.children;
       if (!readable) this.#unreadable.push(path);
       if (!readable && stat !== null && stat.numChildren > 0) this.#closed.push(path);
-      else this.#planned.push(stat === null ? unseen(path) : seen(path, stat));
+      else this.#planned.push(stat === null ? unseen(path) : { ...seen(path, stat), mustRecord: readable, aclMasked });
       this.#found += children.length;
       if (this.#found > this.#limit) this.#truncated = true;
       else for (const name of children) below.push(joinPath(path, name));
@@ -138,7 +164,8 @@ class Walker {
   async #look(path: string, isTop: boolean, signal: CancelSignal): Promise<Looked | null> {
     try {
       const { children, stat } = await this.#connection.client.getChildren(path, { signal });
-      return { stat, children, readable: true };
+      const acl = this.#options.checkAcls === true ? (await this.#connection.client.getACL(path, { signal })).acl : [];
+      return { stat, children, readable: true, aclMasked: isMasked(acl) };
     } catch (error) {
       if (isAnswer(error, 'NoNode') && !isTop) return null;
       if (!isRefused(error)) throw error;
@@ -158,8 +185,8 @@ class Walker {
   }
 }
 
-function seen(path: string, { version, czxid, ephemeralOwner, dataLength }: Stat): PlannedNode {
-  return { path, version, czxid, ephemeral: ephemeralOwner !== 0n, dataLength };
+function seen(path: string, { version, aversion, czxid, ephemeralOwner, dataLength, numChildren }: Stat): PlannedNode {
+  return { path, version, aversion, czxid, ephemeral: ephemeralOwner !== 0n, dataLength, numChildren };
 }
 
 const unseen = (path: string): PlannedNode => ({ path, version: -1, czxid: null, ephemeral: false, dataLength: 0 });

@@ -8,20 +8,20 @@ import type { Clock } from '../../base/clock.ts';
 import type { CancelSignal } from '../../base/signal.ts';
 import type { ZooKeeper } from '../../client/api.ts';
 import { Op } from '../../client/op.ts';
-import { isThere } from '../../client/presence.ts';
+import { statIfShown } from '../../client/presence.ts';
 import type { Failure } from '../../contract/shapes.ts';
-import type { DeleteOutcome } from '../../contract/nodes.ts';
-import type { InferOutput } from 'valibot';
-import { ZooError, isAnswer } from '../../model/errors.ts';
+import type { DeleteOutcome } from '../../contract/deletion.ts';
+import { ErrorCode } from '../../model/error-code.ts';
+import { KeeperError, ZooError, isAnswer } from '../../model/errors.ts';
+import type { Stat } from '../../model/stat.ts';
 import { parentPath } from '../../model/zpath.ts';
 import { imageOf } from '../history/image-of.ts';
 import type { OpenOperation } from '../history/journal.ts';
 import { toFailure, makeFailure } from '../failure.ts';
-import { withTimeout } from '../../tasks/cancel.ts';
 import { mapPooled } from '../../tasks/pool.ts';
+import type { BeforeImage } from '../../transfer/api.ts';
+import { readAfterLostReply } from './after-lost-reply.ts';
 import type { PlannedNode } from './delete-preview.ts';
-
-type Outcome = InferOutput<typeof DeleteOutcome>;
 
 /** The session that deletes, and who is told of each node that went. */
 export interface Deleter {
@@ -38,14 +38,15 @@ const KEPT_AT_ONCE_MAX = 256;
 const KEPT_BYTES_MAX = 4 * 1024 * 1024;
 /** The most paths that `left` names. */
 const LEFT_MAX = 1_000;
-/** How long to wait for the connection to find out what became of a deletion. */
-const FIND_OUT_MS = 15_000;
+
+/** Why a planned znode must not be deleted after all. */
+type SkipReason = 'gone' | 'recreated' | 'modified' | 'unreadable';
 
 /**
  * Runs the deletion.
  *
  * @param planned parents before children, as the preview found them
- * @param closed nodes that are not in the plan, because they have children that cannot be listed
+ * @param closed nodes that are not in the plan, because they have descendants that cannot be listed
  * @param onProgress told how many of the plan are through
  * @param journal where each node goes before it is deleted
  * @param together nodes that were chosen together go in one transaction, where they fit into one and none has changed
@@ -59,7 +60,7 @@ export async function deletePlanned(
   onProgress: (done: number) => void,
   journal: OpenOperation,
   together: boolean,
-): Promise<Outcome> {
+): Promise<DeleteOutcome> {
   const run = new DeleteRun(connection, clock, planned, signal, onProgress, journal);
   for (const path of closed) run.leaveClosed(path);
   return run.run(together && closed.length === 0);
@@ -75,9 +76,12 @@ class DeleteRun {
   readonly #left: { path: string; failure: Failure }[] = [];
   /** Ancestors of what was left: they have children still, so that trying them would be in vain. */
   readonly #blocked = new Set<string>();
-  /** Nodes that are others than those of the preview, though of the same version. */
-  readonly #madeAnew = new Set<string>();
-  readonly #unknown: { node: PlannedNode; error: ZooError }[] = [];
+  readonly #skipped = new Map<string, SkipReason>();
+  /** The czxid of each znode that is in the journal and not yet known to be deleted. */
+  readonly #recorded = new Map<string, bigint>();
+  readonly #lostReplies: { node: PlannedNode; error: ZooError }[] = [];
+  readonly #unconfirmed: string[] = [];
+  #alreadyGone = 0;
   #leftCount = 0;
   #deleted = 0;
   #through = 0;
@@ -103,7 +107,7 @@ class DeleteRun {
     this.#leave(path, makeFailure('answer', 'NotEmpty', 'it has children that cannot be listed', path));
   }
 
-  async run(together: boolean): Promise<Outcome> {
+  async run(together: boolean): Promise<DeleteOutcome> {
     // One session's requests are carried out in the order sent, so that going through the plan backwards puts
     // every child before its parent, however many are under way.
     let end = this.#planned.length;
@@ -113,7 +117,9 @@ class DeleteRun {
       const isWhole = end - start === this.#planned.length;
       end = together && isWhole && (await this.#deleteAsOne()) ? 0 : await this.#deleteBatch(start, end);
     }
-    await this.#findOutUnknown();
+    await this.#resolveLostReplies();
+    // Undo must not recreate a znode that this run did not delete.
+    for (const path of this.#recorded.keys()) this.#journal.withdraw(path, 'delete');
     return {
       deleted: this.#deleted,
       left: this.#left,
@@ -121,6 +127,8 @@ class DeleteRun {
       leftCount: this.#leftCount,
       untouched: end,
       stopped: this.#stopped,
+      ...(this.#alreadyGone > 0 && { alreadyGone: this.#alreadyGone }),
+      ...(this.#unconfirmed.length > 0 && { unconfirmed: this.#unconfirmed }),
     };
   }
 
@@ -135,17 +143,12 @@ class DeleteRun {
 
   /** Writes nodes down as they are. @returns false when that is not possible: then nothing of them may be deleted */
   async #keep(nodes: readonly PlannedNode[]): Promise<boolean> {
-    const { client } = this.#connection;
-    const read = ({ path }: PlannedNode) => imageOf(client, path, 'delete', this.#signal);
+    const read = (node: PlannedNode) => this.#readBeforeDelete(node);
     try {
-      const images = await mapPooled(nodes, DELETES_AT_ONCE_MAX / REQUESTS_PER_IMAGE, this.#signal, read);
-      images.forEach((image, at) => {
-        const { path, czxid } = nodes[at] as PlannedNode;
-        if (image !== null && czxid !== null && image.stat.czxid !== czxid) this.#madeAnew.add(path);
-      });
-      // What has changed since the preview will stay, and History would call it deleted.
-      const stays = ({ path, version }: PlannedNode, now: number): boolean => this.#madeAnew.has(path) || (version >= 0 && now > version);
-      await this.#journal.keep(images.flatMap((image, at) => (image === null || stays(nodes[at] as PlannedNode, image.stat.version) ? [] : image)));
+      const found = await mapPooled(nodes, DELETES_AT_ONCE_MAX / REQUESTS_PER_IMAGE, this.#signal, read);
+      const images = found.filter((image) => image !== null);
+      await this.#journal.keep(images);
+      for (const { path, stat } of images) this.#recorded.set(path, stat.czxid);
       return true;
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
@@ -154,20 +157,27 @@ class DeleteRun {
     }
   }
 
+  /** Checks that a znode is still the planned one. @returns its image, or null if it is skipped or unreadable */
+  async #readBeforeDelete(node: PlannedNode): Promise<BeforeImage | null> {
+    const { client } = this.#connection;
+    const image = await imageOf(client, node.path, 'delete', this.#signal);
+    const stat = image?.stat ?? (await statIfShown(client, node.path, { signal: this.#signal }));
+    const reason = findChange(node, stat) ?? (image === null && node.mustRecord === true ? 'unreadable' : null);
+    if (reason === null) return image;
+    this.#skipped.set(node.path, reason);
+    return null;
+  }
+
   /** @returns false when it was refused: nothing is deleted, and one by one it shows which node stands in the way */
   async #deleteAsOne(): Promise<boolean> {
-    if (this.#madeAnew.size > 0 || this.#signal.aborted) return false;
+    if (this.#skipped.size > 0 || this.#signal.aborted) return false;
     try {
       await this.#connection.client.multi(this.#planned.toReversed().map(({ path, version }) => Op.delete(path, version)));
-      for (const { path } of this.#planned) this.#connection.notes.deleted(path);
-      this.#deleted = this.#planned.length;
+      for (const { path } of this.#planned) this.#countDeleted(path);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       if (error.kind !== 'weather' || error.retrySafe) return false;
-      this.#stopped = toFailure(error);
-      // What became of one became of all.
-      if ((await this.#lookAt((this.#planned[0] as PlannedNode).path)) === false) this.#deleted = this.#planned.length;
-      else for (const { path } of this.#planned) this.#leave(path, toFailure(error, path));
+      await this.#resolveLostMulti(error);
     }
     this.#onProgress(this.#planned.length);
     return true;
@@ -191,32 +201,37 @@ class DeleteRun {
   /** Not cancelled once it is sent: then its outcome would not be known. */
   async #deleteOne(node: PlannedNode): Promise<void> {
     const { path, version } = node;
-    if (this.#blocked.has(path)) {
-      this.#journal.withdraw(path, 'delete');
-      this.#leave(path, makeFailure('answer', 'NotEmpty', 'something below it was left alone', path));
+    const reason = this.#skipped.get(path);
+    if (reason === 'gone') {
+      this.#alreadyGone++;
       return;
     }
-    if (this.#madeAnew.has(path)) {
-      this.#leave(path, makeFailure('answer', 'BadVersion', 'it was deleted and made anew since the preview', path));
-      return;
+    if (reason !== undefined) return this.#leave(path, skipFailure(path, reason));
+    if (this.#blocked.has(path)) {
+      return this.#leave(path, makeFailure('answer', 'NotEmpty', 'something below it was left alone', path));
     }
     try {
       await this.#connection.client.delete(path, version);
-      this.#connection.notes.deleted(path);
-      this.#deleted++;
+      this.#countDeleted(path);
     } catch (error) {
-      // Somebody else was quicker: that is what was wanted.
-      if (isAnswer(error, 'NoNode')) return;
       if (!(error instanceof ZooError)) throw error;
-      if (error.kind === 'weather') {
-        this.#stopped ??= toFailure(error, path);
-        if (!error.retrySafe) this.#unknown.push({ node, error });
-        else this.#leave(path, toFailure(error, path));
-        return;
-      }
-      this.#journal.withdraw(path, 'delete');
-      this.#leave(path, toFailure(error, path));
+      if (error.kind === 'weather') this.#stopped ??= toFailure(error, path);
+      if (isAnswer(error, 'NoNode')) this.#alreadyGone++;
+      else if (error.kind === 'weather' && !error.retrySafe) this.#lostReplies.push({ node, error });
+      else this.#leave(path, toFailure(error, path));
     }
+  }
+
+  #countDeleted(path: string): void {
+    this.#recorded.delete(path);
+    this.#connection.notes.deleted(path);
+    this.#deleted++;
+  }
+
+  /** The image stays in the journal, because the znode may have been deleted. */
+  #countUnconfirmed(path: string): void {
+    this.#recorded.delete(path);
+    this.#unconfirmed.push(path);
   }
 
   #leave(path: string, failure: Failure): void {
@@ -225,24 +240,61 @@ class DeleteRun {
     for (let up = parentPath(path); up !== null && !this.#blocked.has(up); up = parentPath(up)) this.#blocked.add(up);
   }
 
-  /** What became of requests whose reply was lost: gone is deleted, present is left, else it is not known. */
-  async #findOutUnknown(): Promise<void> {
-    for (const { node, error } of this.#unknown) {
-      const exists = await this.#lookAt(node.path);
-      if (exists === false) this.#deleted++;
-      else this.#leave(node.path, toFailure(error, node.path));
+  async #resolveLostReplies(): Promise<void> {
+    if (this.#lostReplies.length === 0) return;
+    const survivors = await this.#findSurvivors(this.#lostReplies.map(({ node }) => node));
+    for (const { node, error } of this.#lostReplies) {
+      if (survivors === null) this.#countUnconfirmed(node.path);
+      else if (survivors.has(node.path)) this.#leave(node.path, toFailure(error, node.path));
+      else this.#countDeleted(node.path);
     }
   }
 
-  /** @returns null when that cannot be found out in time */
-  async #lookAt(path: string): Promise<boolean | null> {
-    if (this.#connection.ended) return null;
-    const look = (signal: CancelSignal): Promise<boolean> => isThere(this.#connection.client, path, { signal });
-    try {
-      return await withTimeout(this.#clock, FIND_OUT_MS, undefined, look, null);
-    } catch (error) {
-      if (error instanceof ZooError) return null;
-      throw error;
+  /** A multi is atomic, so one surviving znode proves that it was not applied. */
+  async #resolveLostMulti(error: ZooError): Promise<void> {
+    const survivors = await this.#findSurvivors(this.#planned);
+    if (survivors?.size !== 0) this.#stopped = toFailure(error);
+    for (const { path } of this.#planned) {
+      if (survivors === null) this.#countUnconfirmed(path);
+      else if (survivors.size === 0) this.#countDeleted(path);
+      else if (survivors.has(path)) this.#leave(path, toFailure(error, path));
+      else this.#alreadyGone++;
     }
   }
+
+  /**
+   * Finds the znodes that still exist. One that another client has recreated has a new czxid, and does not count.
+   *
+   * @returns null if the server could not be read in time
+   */
+  async #findSurvivors(nodes: readonly PlannedNode[]): Promise<Set<string> | null> {
+    const { client, ended } = this.#connection;
+    if (ended) return null;
+    return readAfterLostReply(client, this.#clock, async (signal) => {
+      const survivors = await mapPooled(nodes, DELETES_AT_ONCE_MAX, signal, async ({ path, czxid }) => {
+        const stat = await statIfShown(client, path, { signal });
+        const original = czxid ?? this.#recorded.get(path);
+        const recreated = stat != null && original !== undefined && stat.czxid !== original;
+        return stat === null || recreated ? [] : [path];
+      });
+      return new Set(survivors.flat());
+    });
+  }
+}
+
+/** @param stat null if the znode does not exist, and undefined if it hides its stat */
+function findChange(node: PlannedNode, stat: Stat | null | undefined): SkipReason | null {
+  if (stat === null) return 'gone';
+  if (stat === undefined) return null;
+  if (node.czxid !== null && stat.czxid !== node.czxid) return 'recreated';
+  // A lower version comes from a server that lags behind. The versioned delete decides in that case.
+  const dataChanged = node.version >= 0 && stat.version > node.version;
+  return dataChanged || stat.aversion > (node.aversion ?? Infinity) ? 'modified' : null;
+}
+
+function skipFailure(path: string, reason: Exclude<SkipReason, 'gone'>): Failure {
+  if (reason === 'recreated') {
+    return makeFailure('answer', 'BadVersion', 'it was deleted and made anew since the preview', path);
+  }
+  return toFailure(new KeeperError(reason === 'modified' ? ErrorCode.BadVersion : ErrorCode.NoAuth, path), path);
 }

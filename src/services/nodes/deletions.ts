@@ -7,21 +7,21 @@ import type { CancelSignal } from '../../base/signal.ts';
 import type { Params, Result } from '../../contract/contract.ts';
 import { asCommand } from '../../model/as-command.ts';
 import { UsageError } from '../../model/errors.ts';
-import { joinPath, parentPath, pathLineage, pathProblem } from '../../model/zpath.ts';
+import { joinPath, pathLineage, pathProblem } from '../../model/zpath.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { Tell } from '../context.ts';
 import type { Journal } from '../history/journal.ts';
 import type { Ports } from '../ports.ts';
 import { newId } from '../util/ids.ts';
 import { createThrottle } from '../../tasks/throttle.ts';
-import { walkSubtree, type PlannedNode, type Walk } from './delete-preview.ts';
+import { planDeletion, type DeletePlan } from './delete-plan.ts';
+import { walkSubtree } from './delete-preview.ts';
 import { deletePlanned } from './delete-run.ts';
+import { summarizePlan } from './delete-summary.ts';
 import { SYSTEM_PATHS } from './system-paths.ts';
 
 const PREVIEWS_MAX = 8;
 const PREVIEW_LIFE_MS = 10 * 60_000;
-const SAMPLE_MAX = 200;
-const UNREADABLE_SHOWN_MAX = 1_000;
 const PROGRESS_INTERVAL_MS = 250;
 
 interface Preview {
@@ -30,7 +30,7 @@ interface Preview {
   readonly path: string;
   /** What goes below the node at `path`, which stays; null: the node itself. */
   readonly only: readonly string[] | null;
-  readonly walk: Walk;
+  readonly plan: DeletePlan;
   /** Monotonic, ms. */
   readonly expiresMs: number;
 }
@@ -78,8 +78,9 @@ export function createDeletions(
   };
 
   return {
-    async preview({ connectionId, path, only = null, limit, jobId }, signal) {
-      const tops = topsOf(path, only);
+    async preview({ connectionId, path, only = null, descendants = true, expected = [], limit, jobId }, signal) {
+      const paths = selectedPaths(path, only);
+      const tops = descendants ? topmost(paths) : [...paths];
       const connection = connections.get(connectionId);
       let found = tops.length;
       const progress = progressOf(jobId, () => found);
@@ -87,75 +88,51 @@ export function createDeletions(
         found = known;
         progress.update(done);
       };
-      const walk = await walkSubtree(connection, tops, limit, signal, onProgress).finally(progress.end);
+      const options = { descend: descendants, checkAcls: true };
+      const walk = await walkSubtree(connection, tops, limit, signal, onProgress, options).finally(progress.end);
+      const plan = planDeletion(walk, { paths, expected }, descendants);
       const token = walk.truncated ? '' : newId(random);
       const expiresMs = clock.monotonicMs() + PREVIEW_LIFE_MS;
-      if (!walk.truncated) previews = [...previews, { token, connectionId, path, only, walk, expiresMs }].slice(-PREVIEWS_MAX);
-      return shown({ path, only, tops }, walk, token);
+      if (!walk.truncated) previews = [...previews, { token, connectionId, path, only, plan, expiresMs }].slice(-PREVIEWS_MAX);
+      return { path, token, ...summarizePlan(plan, walk), ...(only !== null && { only, selection: plan.summary }) };
     },
     async run(params, signal) {
       const connection = connections.get(params.connectionId);
-      const { walk, path, only } = take(params);
-      const total = walk.planned.length;
+      const { plan, path, only } = take(params);
+      const total = plan.nodes.length;
       const progress = progressOf(params.jobId, () => total);
       const { profile } = connection;
       const operation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'delete', path, ...(only === null ? {} : { below: true as const }) });
-      const outcome = await deletePlanned(connection, clock, walk.planned, walk.closed, signal, progress.update, operation, only !== null).finally(progress.end);
+      const outcome = await deletePlanned(connection, clock, plan.nodes, plan.undeletable, signal, progress.update, operation, only !== null).finally(progress.end);
       await operation.end();
       const { deleted, leftCount = 0 } = outcome;
       const detail = deleted === 1 && leftCount === 0 && only === null ? null : `${deleted} nodes deleted, ${leftCount} left alone`;
-      const command = asCommand.on(total === 1 ? 'delete' : 'deleteall', topsOf(path, only));
+      const command = equivalentCommand(plan);
       if (deleted > 0) connection.feed.addWrite(only === null ? 'delete' : 'deleteBelow', path, null, detail, command);
       return outcome;
     },
   };
 }
 
-/** The topmost nodes of a deletion, none below another. @throws UsageError BadPath */
-function topsOf(path: string, only: readonly string[] | null): string[] {
-  const chosen = new Set(only === null ? [path] : only.map((relative) => joinPath(path, relative)));
-  for (const top of chosen) {
-    if (SYSTEM_PATHS.includes(top)) throw new UsageError('BadPath', `${top} belongs to ZooKeeper and cannot be deleted`);
-    const problem = only === null ? null : pathProblem(top);
-    if (problem !== null) throw new UsageError('BadPath', `${top}: ${problem}`);
+/** The absolute paths of a selection. @throws UsageError BadPath */
+function selectedPaths(path: string, only: readonly string[] | null): Set<string> {
+  const paths = new Set(only === null ? [path] : only.map((relative) => joinPath(path, relative)));
+  for (const selected of paths) {
+    if (SYSTEM_PATHS.includes(selected)) {
+      throw new UsageError('BadPath', `${selected} belongs to ZooKeeper and cannot be deleted`);
+    }
+    const problem = only === null ? null : pathProblem(selected);
+    if (problem !== null) throw new UsageError('BadPath', `${selected}: ${problem}`);
   }
-  return [...chosen].filter((top) => !pathLineage(top).slice(0, -1).some((above) => chosen.has(above)));
+  return paths;
 }
 
-interface Asked {
-  readonly path: string;
-  readonly only: readonly string[] | null;
-  readonly tops: readonly string[];
+/** The paths that have no ancestor in the set. */
+function topmost(paths: ReadonlySet<string>): string[] {
+  return [...paths].filter((path) => !pathLineage(path).slice(0, -1).some((ancestor) => paths.has(ancestor)));
 }
 
-function shown({ path, only, tops }: Asked, walk: Walk, token: string): Result<'node.deletePreview'> {
-  const { unreadable, truncated } = walk;
-  const staying = stayingOf(walk, new Set(tops));
-  const planned = walk.planned.filter((node) => !staying.has(node.path));
-  const versions = new Map(only === null ? [] : planned.map((node) => [node.path, node.version]));
-  const sum = (of: (node: PlannedNode) => number): number => planned.reduce((total, node) => total + of(node), 0);
-  return {
-    path,
-    ...(only === null ? {} : { only: [...only], versions: only.map((relative) => versions.get(joinPath(path, relative)) ?? -1) }),
-    nodes: walk.found - staying.size,
-    staying: staying.size,
-    unseen: sum(({ version }) => (version < 0 ? 1 : 0)),
-    bytes: sum((node) => node.dataLength),
-    ephemerals: sum((node) => (node.ephemeral ? 1 : 0)),
-    unreadable: unreadable.slice(0, UNREADABLE_SHOWN_MAX),
-    truncated,
-    sample: planned
-      .slice(0, SAMPLE_MAX)
-      .map(({ path: at, ephemeral, dataLength, version }) => ({ path: at, ephemeral, dataLength, version })),
-    token,
-  };
-}
-
-/** Nodes with children that cannot be listed, and all that is above them. */
-function stayingOf({ closed }: Walk, tops: ReadonlySet<string>): Set<string> {
-  const staying = new Set<string>();
-  for (const path of closed) {
-    for (let at: string | null = path; at !== null && !staying.has(at); at = tops.has(at) ? null : parentPath(at)) staying.add(at);
-  }
-  return staying;
+/** The console command for the feed. It names planned znodes only, so that it cannot delete a skipped one. */
+function equivalentCommand({ nodes }: DeletePlan): string {
+  return asCommand.on(nodes.length === 1 ? 'delete' : 'deleteall', topmost(new Set(nodes.map(({ path }) => path))));
 }

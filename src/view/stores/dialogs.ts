@@ -6,6 +6,7 @@
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
 import type { Profile, ProfileDraft, SessionEnding } from '../../contract/connections.ts';
+import type { ExpectedNode } from '../../contract/deletion.ts';
 import type { HistoryOperation } from '../../contract/history.ts';
 import type { TransferWork } from '../../contract/transfer.ts';
 import { draftOf } from './profiles.ts';
@@ -16,10 +17,11 @@ export interface Sought {
   readonly expression: boolean;
 }
 
-/** How chosen nodes were found, and the version that each had then. */
+/** Marks a selection as search results. A result stands for itself, not for its subtree. */
 export interface Found {
   readonly sought: Sought | undefined;
-  readonly versions: ReadonlyMap<string, number | undefined>;
+  /** Each result as the search saw it. */
+  readonly nodes: readonly ExpectedNode[];
 }
 
 /** The lock that is broken by deleting a node, and who has it. */
@@ -56,6 +58,8 @@ export type DialogRequest =
       readonly path: string;
       /** Only these below the path, relative, each with all below it. */
       readonly only?: readonly string[] | undefined;
+      /** `only` holds search results: their descendants are excluded unless the user opts in. */
+      readonly exact?: boolean | undefined;
       /** A work that is whole: only its preview is shown. */
       readonly ready?: Exclude<TransferWork, { kind: 'export' | 'compare' }> | undefined;
     }

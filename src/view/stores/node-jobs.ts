@@ -11,6 +11,7 @@ export { NODE_KINDS } from '../../contract/nodes.ts';
 export type NewNode = Params<'node.create'>;
 export type CreatedNode = Result<'node.create'>;
 export type DeletionReport = Result<'node.delete'>;
+export type DeleteRequest = Omit<Params<'node.deletePreview'>, 'limit' | 'jobId'>;
 export type NodeKind = NewNode['kind'];
 
 export interface JobProgress {
@@ -60,10 +61,10 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
     }
   }
 
-  /** Counts what a deletion would take. @param only these below the path, relative; null: the node itself @throws ApiError */
-  function preview(connectionId: string, path: string, only: readonly string[] | null, jobId: string, signal: AbortSignal): Promise<DeletePreview> {
-    const which = only === null ? { path } : { path, only: [...only] };
-    return run(jobId, () => backend().call('node.deletePreview', { connectionId, ...which, limit: DELETE_NODES_MAX, jobId }, { signal }));
+  /** Plans a deletion. @throws ApiError */
+  function preview(request: DeleteRequest, jobId: string, signal: AbortSignal): Promise<DeletePreview> {
+    const params = { ...request, limit: DELETE_NODES_MAX, jobId };
+    return run(jobId, () => backend().call('node.deletePreview', params, { signal }));
   }
 
   /** Deletes what a preview showed. When cancelled it resolves with what was done until then, where the app can tell. @throws ApiError */

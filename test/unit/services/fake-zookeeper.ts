@@ -315,7 +315,7 @@ export class FakeZooKeeper implements ZooKeeper {
       return {};
     }).then(() => undefined);
 
-  sync: ZooKeeper['sync'] = () => this.#unsupported();
+  sync: ZooKeeper['sync'] = async (path, options = {}) => (await this.#request('sync', path, options, () => ({}))).reply;
   /** Of checks, none of which fails, of creates and deletes: all of them, or none. */
   multi: ZooKeeper['multi'] = (ops, options = {}) => {
     if (ops.some(({ type }) => ![1, 2, 5, 13].includes(type))) return this.#unsupported();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Deletes a node, or chosen ones below it, each with all below: first counts what would go and shows it, then deletes exactly that, and says what
- * was left. Must hold: nothing is deleted that was not counted here; on production the name has to be typed.
+ * Deletes a znode or a selection of znodes. It shows a plan, deletes exactly that plan, and reports the result.
+ * Every count comes from the plan. On production the user has to type the name.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { isTyped, visible } from '../../../model/visible-text.ts';
@@ -17,13 +17,14 @@ import { useNodeStore } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import Button from '../base/Button.vue';
+import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Spinner from '../base/Spinner.vue';
 import TextField from '../base/TextField.vue';
 import NodeMeaning from '../lenses/NodeMeaning.vue';
+import DeletePlan from './DeletePlan.vue';
 import DeleteReport from './DeleteReport.vue';
-import DeleteSample from './DeleteSample.vue';
 import NoteBar from './NoteBar.vue';
 import { useUndoAction } from '../history/use-undo-action.ts';
 import { useNodeAccess } from './use-node-access.ts';
@@ -38,7 +39,7 @@ const { connectionId, path, only = undefined, found = undefined, breaks = undefi
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
-const { number, bytes } = useFormat();
+const { number } = useFormat();
 const jobs = useNodeJobsStore();
 const nodes = useNodeStore();
 const toasts = useToastsStore();
@@ -57,6 +58,8 @@ const failure = ref<Failure | null>(null);
 const typed = ref<string>('');
 const stopping = ref<boolean>(false);
 const jobId = ref<string>('');
+/** A row of the tree stands for its subtree, but a search result stands only for itself. */
+const withDescendants = ref<boolean>(found === undefined);
 const nameField = useTemplateRef<InstanceType<typeof TextField>>('nameField');
 let abort = new AbortController();
 
@@ -65,13 +68,13 @@ const tops = computed(() => only?.map((relative) => joinPath(path, relative)) ??
 const title = computed(() => {
   const named = { name: visible(name.value) };
   if (breaks !== undefined) return t('node.delete.titleLock', { ...named, who: visible(breaks.who) });
-  return only === undefined ? t('node.delete.title', named) : count('node.delete.titleMany', only.length, named);
+  if (only === undefined) return t('node.delete.title', named);
+  const plan = preview.value;
+  if (plan === null || plan.truncated || plan.nodes === 0) return t('many.delete.title', named);
+  return count('node.delete.titleMany', plan.nodes, named);
 });
-const isAllEphemeral = computed(() => preview.value?.ephemerals === preview.value?.nodes);
-const changed = computed(() => tops.value.filter((top, at) => {
-  const now = preview.value?.versions?.[at] ?? -1;
-  return now >= 0 && now !== (found?.versions.get(top) ?? now);
-}));
+const offersDescendants = computed(() =>
+  found !== undefined && (withDescendants.value || preview.value?.selection?.canIncludeDescendants === true));
 const progress = computed(() => jobs.progress.get(jobId.value) ?? null);
 const mayDelete = computed(
   () => phase.value === 'ready' && preview.value !== null && preview.value.nodes > 0 && !preview.value.truncated && access.value.canWrite
@@ -82,14 +85,32 @@ const share = computed(() => {
   return total === 0 ? 0 : ((progress.value?.done ?? 0) / total) * 100;
 });
 
+function selectionRequest() {
+  if (only === undefined) return {};
+  const selected = new Set(tops.value);
+  const expected = found?.nodes.filter((node) => selected.has(node.path)) ?? [];
+  return { only: [...only], descendants: withDescendants.value, expected };
+}
+
+/** The selected znodes that a plan deletes. */
+function plannedPaths({ selection }: DeletePreview): string[] {
+  const skipped = new Set([...(selection?.changed ?? []), ...(selection?.blocked ?? [])]);
+  return tops.value.filter((top) => !skipped.has(top));
+}
+
 async function countNodes(): Promise<void> {
   phase.value = 'counting';
   failure.value = null;
   typed.value = '';
+  preview.value = null;
+  abort.abort();
   abort = new AbortController();
   jobId.value = jobs.newJobId();
   try {
-    preview.value = await jobs.preview(connectionId, path, only ?? null, jobId.value, abort.signal);
+    const { signal } = abort;
+    const plan = await jobs.preview({ connectionId, path, ...selectionRequest() }, jobId.value, signal);
+    if (signal.aborted) return;
+    preview.value = plan;
     phase.value = 'ready';
   } catch (thrown) {
     if (!isCancelled(thrown)) failure.value = failureOf(thrown);
@@ -97,24 +118,27 @@ async function countNodes(): Promise<void> {
 }
 
 async function remove(): Promise<void> {
-  if (!mayDelete.value || preview.value === null) return;
+  const plan = preview.value;
+  if (!mayDelete.value || plan === null) return;
   phase.value = 'deleting';
   failure.value = null;
   stopping.value = false;
   abort = new AbortController();
   jobId.value = jobs.newJobId();
-  const leave = tree.leaving(connectionId, tops.value);
+  const leave = tree.leaving(connectionId, plannedPaths(plan));
   try {
-    const outcome = await jobs.remove(connectionId, path, preview.value.token, jobId.value, abort.signal);
+    const outcome = await jobs.remove(connectionId, path, plan.token, jobId.value, abort.signal);
     report.value = outcome;
     phase.value = 'done';
+    const undoable = outcome.deleted > 0 && plan.nodes > plan.ephemerals + (plan.unrecorded ?? 0);
+    const undo = undoable ? undoAction(connectionId, path) : undefined;
     if (outcome.left.length === 0 && !outcome.cancelled && !outcome.stopped) {
-      const said = only === undefined ? t('node.delete.toast', { path }) : count('node.delete.toastMany', only.length, { path });
-      toasts.say(said, 'success', isAllEphemeral.value ? undefined : undoAction(connectionId, path), connectionId);
+      const said = only === undefined ? t('node.delete.toast', { path }) : count('node.delete.toastMany', outcome.deleted, { path });
+      toasts.say(said, 'success', undo, connectionId);
       leave();
       emit('close');
-    } else if (only !== undefined && (outcome.deleted ?? 0) > 0) {
-      toasts.say(count('node.delete.toastMany', outcome.deleted ?? 0, { path }), 'info', undoAction(connectionId, path), connectionId);
+    } else if (only !== undefined && outcome.deleted > 0) {
+      toasts.say(count('node.delete.toastMany', outcome.deleted, { path }), 'info', undo, connectionId);
     }
   } catch (thrown) {
     failure.value = failureOf(thrown);
@@ -143,7 +167,7 @@ function close(): void {
 const open = computed({ get: () => true, set: (next) => next || close() });
 
 watch(nameField, (field) => field?.focus());
-void countNodes();
+watch(withDescendants, () => void countNodes(), { immediate: true });
 onBeforeUnmount(() => {
   if (phase.value === 'counting') abort.abort();
 });
@@ -153,6 +177,13 @@ onBeforeUnmount(() => {
   <Dialog v-model:open="open" persistent :title="title" :width="560">
     <p class="path mono selectable">{{ visible(path) }}</p>
     <NodeMeaning in-dialog :connection-id="connectionId" :path="path" :mzxid="undefined" />
+    <Checkbox
+      v-if="offersDescendants && phase !== 'done'"
+      v-model="withDescendants"
+      class="descendants"
+      :label="t('many.delete.withDescendants')"
+      :disabled="phase === 'deleting'"
+    />
     <div v-if="phase === 'counting' && !failure" class="busy" role="status">
       <Spinner />
       <span>{{ t('node.delete.counting') }}</span>
@@ -162,19 +193,7 @@ onBeforeUnmount(() => {
       <NoteBar v-if="preview.truncated" tone="warning" :text="t(only ? 'node.delete.truncatedMany' : 'node.delete.truncated', { max: number(DELETE_NODES_MAX) })">
         <Button v-if="!only" size="small" @click="asJob">{{ t('node.delete.asJob') }}</Button>
       </NoteBar>
-      <template v-else>
-        <p v-if="preview.nodes > 0" class="what">
-          {{ count(preview.unseen === preview.nodes ? 'node.delete.whatUnseen' : 'node.delete.what', preview.nodes, { bytes: bytes(preview.bytes) }) }}
-        </p>
-        <p v-if="changed.length > 0" class="warn">{{ count('many.sinceFound', changed.length, { path: changed.slice(0, 5).join(', ') }) }}</p>
-        <p v-if="preview.ephemerals > 0" class="warn">{{ count('node.delete.ephemerals', preview.ephemerals) }}</p>
-        <p v-if="preview.unseen > 0" class="warn">{{ count('node.delete.unseen', preview.unseen) }}</p>
-        <p v-if="preview.staying > 0" class="warn">{{ count('node.delete.staying', preview.staying) }}</p>
-        <template v-if="preview.nodes > 0">
-          <DeleteSample :preview="preview" />
-          <p class="muted">{{ t(preview.unreadable.includes(preview.path) ? 'node.delete.notKept' : isAllEphemeral ? 'node.delete.forGood' : 'node.delete.noUndo') }}</p>
-        </template>
-      </template>
+      <DeletePlan v-else :preview="preview" />
     </template>
     <TextField
       v-if="phase === 'ready' && access.production && preview && !preview.truncated"
@@ -215,13 +234,8 @@ onBeforeUnmount(() => {
   overflow-wrap: anywhere;
 }
 
-.what {
-  font-weight: var(--weight-medium);
-}
-
-.warn {
-  margin-top: 2px;
-  color: var(--warning);
+.descendants {
+  margin-bottom: var(--s-3);
 }
 
 .muted {

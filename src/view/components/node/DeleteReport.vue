@@ -18,6 +18,13 @@ const leftCount = computed(() => report.leftCount ?? report.left.length);
     <p class="done">{{ count('node.delete.done', report.deleted) }}</p>
     <p v-if="report.cancelled">{{ t('node.delete.cancelled') }}</p>
     <p v-if="report.untouched">{{ count('node.delete.untouched', report.untouched) }}</p>
+    <p v-if="report.alreadyGone">{{ count('many.delete.alreadyGone', report.alreadyGone) }}</p>
+    <template v-if="report.unconfirmed">
+      <p>{{ count('many.delete.unconfirmed', report.unconfirmed.length) }}</p>
+      <ul tabindex="0">
+        <li v-for="path in report.unconfirmed" :key="path" class="mono selectable">{{ visible(path) }}</li>
+      </ul>
+    </template>
     <ErrorNote v-if="report.stopped" :failure="report.stopped" :title="t('node.delete.stopped')" />
     <template v-if="leftCount > 0">
       <p>{{ count('node.delete.left', leftCount) }}</p>

@@ -25,11 +25,12 @@ export const byParent = (hits: readonly Hit[], closed: ReadonlySet<string>): rea
 /** For a change of the hits: a replacement has to meet all that the search met, also in other capitals. */
 export function foundBy(filter: Filter | null, hits: readonly Hit[]): Found {
   const [pattern] = (filter === null ? [] : conditionsOf(filter, true)).flatMap((each) => (each.on === 'value' ? each.pattern : []));
-  const versions = new Map(hits.map(({ path, stat }) => [path, stat?.version]));
-  if (pattern === undefined || pattern.how === 'glob' || pattern.how === 'differs') return { versions, sought: undefined };
+  const nodes = hits.flatMap(({ path, stat }) =>
+    (stat === null ? [] : [{ path, czxid: stat.czxid, version: stat.version, aversion: stat.aversion }]));
+  if (pattern === undefined || pattern.how === 'glob' || pattern.how === 'differs') return { nodes, sought: undefined };
   const { text, how } = pattern;
   const otherCase = how === 'contains' && hits.some(({ excerpt }) => excerpt?.match !== text && excerpt?.match.toLowerCase() === text);
-  return { versions, sought: otherCase ? { text: `(?i)${escaped(text)}`, expression: true } : { text, expression: how === 'expression' } };
+  return { nodes, sought: otherCase ? { text: `(?i)${escaped(text)}`, expression: true } : { text, expression: how === 'expression' } };
 }
 
 /** A spreadsheet runs what begins like a formula, even in quotes. */

@@ -54,10 +54,51 @@ export const many = {
   },
   late: '{n} node was changed since it was shown | {n} nodes were changed since they were shown',
   lateText: 'The differences below are made anew, and none of them is written yet.',
-  sinceFound: '{n} node was changed since it was found, and may no longer fit: {path} | {n} nodes were changed since they were found, and may no longer fit, such as {path}',
   refused: '{n} node was refused and is left out; what is ticked below is not written yet | {n} nodes were refused and are left out; what is ticked below is not written yet',
   failed: 'The change did not come to its end; History has whatever was written',
   tooMany: 'One change takes at most {n} node: choose fewer. | One change takes at most {n} nodes: choose fewer.',
   apply: 'Change {n} node | Change {n} nodes',
   done: 'Changed {n} node | Changed {n} nodes',
+  withDescendants: 'Include descendants that are not selected',
+  parentsIncluded: 'Parents of the selected nodes are included where they are needed.',
+  unconfirmed:
+    'The reply was lost: {n} node may have been written | ' +
+    'The reply was lost: {n} nodes may have been written',
+  unconfirmedText: 'Try again when the connection is back. Nodes that already have the change are not changed twice.',
+  uncertain:
+    '{n} node may already have this change, and is left out | ' +
+    '{n} nodes may already have this change, and are left out',
+  uncertainText: 'The reply was lost, and another client has written since. Check each value before you select it.',
+  delete: {
+    title: 'Delete selected nodes of {name}?',
+    withDescendants: 'Also delete descendants that are not selected',
+    nothing: 'There is nothing to delete.',
+    unselected:
+      'This includes {n} descendant that is not selected: {path} | ' +
+      'This includes {n} descendants that are not selected: {path}',
+    blocked:
+      '{n} selected node is skipped because it has descendants that are not being deleted: {path} | ' +
+      '{n} selected nodes are skipped because they have descendants that are not being deleted: {path}',
+    changed:
+      '{n} selected node changed after the search and is skipped. Search again to check it: {path} | ' +
+      '{n} selected nodes changed after the search and are skipped. Search again to check them: {path}',
+    missing: '{n} selected node no longer exists. | {n} selected nodes no longer exist.',
+    unrecorded:
+      '{n} of them cannot be read, so undo cannot restore it. | ' +
+      '{n} of them cannot be read, so undo cannot restore them.',
+    maskedAcls:
+      'Undo cannot restore the ACL of {n} node: without ADMIN permission, its digest hashes are masked. | ' +
+      'Undo cannot restore the ACLs of {n} nodes: without ADMIN permission, their digest hashes are masked.',
+    irreversible: 'This cannot be undone.',
+    alreadyGone:
+      '{n} node had already been deleted by another client. | ' +
+      '{n} nodes had already been deleted by another client.',
+    unconfirmed:
+      'The reply for {n} node was lost, so it may be deleted. Count again when the connection is back. | ' +
+      'The replies for {n} nodes were lost, so they may be deleted. Count again when the connection is back.',
+  },
+  compare: {
+    apply: 'Apply {n} difference to {side}… | Apply {n} differences to {side}…',
+    applySubtrees: 'Apply {n} subtree to {side}… | Apply {n} subtrees to {side}…',
+  },
 };

@@ -1,0 +1,33 @@
+/** Reads what became of a write whose reply was lost. */
+
+import type { Clock } from '../../base/clock.ts';
+import type { CancelSignal } from '../../base/signal.ts';
+import type { ZooKeeper } from '../../client/api.ts';
+import { ZooError } from '../../model/errors.ts';
+import { withTimeout } from '../../tasks/cancel.ts';
+
+/** How long to wait for the connection to come back and for the reads to finish. */
+export const LOST_REPLY_TIMEOUT_MS = 15_000;
+
+/**
+ * Runs `read` after a `sync`, because the client may have reconnected to a server that has not applied the write yet.
+ * It takes no cancel signal: a cancelled operation still has to report what it did.
+ *
+ * @returns null if the server could not be read in time
+ */
+export async function readAfterLostReply<T>(
+  client: Pick<ZooKeeper, 'sync'>,
+  clock: Clock,
+  read: (signal: CancelSignal) => Promise<T>,
+): Promise<T | null> {
+  const syncAndRead = async (signal: CancelSignal): Promise<T> => {
+    await client.sync('/', { signal });
+    return read(signal);
+  };
+  try {
+    return await withTimeout(clock, LOST_REPLY_TIMEOUT_MS, undefined, syncAndRead, null);
+  } catch (error) {
+    if (error instanceof ZooError) return null;
+    throw error;
+  }
+}

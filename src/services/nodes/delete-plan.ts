@@ -1,0 +1,89 @@
+/** Decides which of the walked znodes a deletion takes. Every count that the user sees comes from this plan. */
+
+import type { ExpectedNode, SelectionSummary } from '../../contract/deletion.ts';
+import { parentPath } from '../../model/zpath.ts';
+import type { PlannedNode, Walk } from './delete-preview.ts';
+
+const UNSELECTED_SAMPLE_MAX = 5;
+
+export interface DeleteSelection {
+  /** Absolute paths. */
+  readonly paths: ReadonlySet<string>;
+  readonly expected: readonly ExpectedNode[];
+}
+
+export interface DeletePlan {
+  /** The znodes to delete, parents before children. */
+  readonly nodes: readonly PlannedNode[];
+  /** Znodes that stay because the session may not list all of their descendants. */
+  readonly undeletable: readonly string[];
+  readonly summary: SelectionSummary;
+}
+
+/**
+ * Plans the deletion of the walked znodes. A znode is skipped if it has changed since the user saw it, or if it has
+ * a descendant that stays. The unselected descendants of a skipped znode stay as well.
+ *
+ * @param descended whether the walk visited the descendants of the selected znodes
+ */
+export function planDeletion(walk: Walk, selection: DeleteSelection, descended: boolean): DeletePlan {
+  // A parent's path is shorter than those of its children.
+  const walked = walk.planned.toSorted((a, b) => a.path.length - b.path.length);
+  const known = new Set([...walked.map(({ path }) => path), ...walk.closed]);
+  const changed = findChanged(walked, selection.expected);
+  const incomplete = descended ? [] : findWithUnselectedChildren(walked, known);
+  const undeletable = withAncestors(walk.closed, known);
+  const skipped = withAncestors([...changed, ...incomplete], known);
+
+  const included = new Set<string | null>();
+  for (const { path } of walked) {
+    if (!skipped.has(path) && (selection.paths.has(path) || included.has(parentPath(path)))) included.add(path);
+  }
+  const nodes = walked.filter(({ path }) => included.has(path) && !undeletable.has(path));
+
+  const selected = [...selection.paths];
+  const unselected = nodes.map(({ path }) => path).filter((path) => !selection.paths.has(path));
+  return {
+    nodes,
+    undeletable: [...undeletable],
+    summary: {
+      changed: [...changed],
+      blocked: selected.filter((path) => skipped.has(path) && !changed.has(path) && !undeletable.has(path)),
+      canIncludeDescendants: incomplete.some((path) => !changed.has(path)),
+      missing: selected.filter((path) => !known.has(path)).length,
+      unselected: unselected.length,
+      unselectedSample: unselected.slice(0, UNSELECTED_SAMPLE_MAX),
+    },
+  };
+}
+
+function findChanged(walked: readonly PlannedNode[], expected: readonly ExpectedNode[]): Set<string> {
+  const byPath = new Map(walked.map((node) => [node.path, node]));
+  const changed = expected.filter(({ path, czxid, version, aversion }) => {
+    const node = byPath.get(path);
+    return node !== undefined && (node.czxid !== czxid || node.version !== version || node.aversion !== aversion);
+  });
+  return new Set(changed.map(({ path }) => path));
+}
+
+function findWithUnselectedChildren(walked: readonly PlannedNode[], known: ReadonlySet<string>): string[] {
+  const selectedChildren = new Map<string | null, number>();
+  for (const path of known) {
+    const parent = parentPath(path);
+    selectedChildren.set(parent, (selectedChildren.get(parent) ?? 0) + 1);
+  }
+  return walked
+    .filter(({ path, numChildren = 0 }) => numChildren > (selectedChildren.get(path) ?? 0))
+    .map(({ path }) => path);
+}
+
+/** Adds the walked ancestors of `paths`, because ZooKeeper cannot delete a znode that has children. */
+function withAncestors(paths: readonly string[], known: ReadonlySet<string>): Set<string> {
+  const result = new Set<string>();
+  for (const path of paths) {
+    for (let at: string | null = path; at !== null && known.has(at) && !result.has(at); at = parentPath(at)) {
+      result.add(at);
+    }
+  }
+  return result;
+}

@@ -1,0 +1,28 @@
+/** Describes a delete plan for the confirmation dialog. */
+
+import type { DeletePreview } from '../../contract/deletion.ts';
+import type { DeletePlan } from './delete-plan.ts';
+import type { Walk } from './delete-preview.ts';
+
+const SAMPLE_MAX = 200;
+const UNREADABLE_SHOWN_MAX = 1_000;
+
+export function summarizePlan(plan: DeletePlan, walk: Walk): Omit<DeletePreview, 'path' | 'token'> {
+  const { nodes } = plan;
+  const unrecorded = nodes.filter((node) => node.mustRecord !== true && !node.ephemeral).length;
+  const maskedAcls = nodes.filter((node) => node.aclMasked === true && !node.ephemeral).length;
+  return {
+    nodes: walk.truncated ? walk.found : nodes.length,
+    staying: plan.undeletable.length,
+    unseen: nodes.filter((node) => node.version < 0).length,
+    bytes: nodes.reduce((total, node) => total + node.dataLength, 0),
+    ephemerals: nodes.filter((node) => node.ephemeral).length,
+    ...(unrecorded > 0 && { unrecorded }),
+    ...(maskedAcls > 0 && { maskedAcls }),
+    unreadable: walk.unreadable.slice(0, UNREADABLE_SHOWN_MAX),
+    truncated: walk.truncated,
+    sample: nodes
+      .slice(0, SAMPLE_MAX)
+      .map(({ path, ephemeral, dataLength, version }) => ({ path, ephemeral, dataLength, version })),
+  };
+}

@@ -1,0 +1,73 @@
+<script setup lang="ts">
+/** Describes a delete plan: what is deleted, what is skipped, and what cannot be undone. */
+import { computed } from 'vue';
+import type { DeletePreview } from '../../../contract/deletion.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import DeleteSample from './DeleteSample.vue';
+
+const EXAMPLES_MAX = 3;
+
+const { preview } = defineProps<{ preview: DeletePreview }>();
+const { t, count } = useText();
+const { bytes } = useFormat();
+
+function examples(paths: readonly string[], total = paths.length): { path: string } {
+  return { path: [...paths.slice(0, EXAMPLES_MAX), ...(total > EXAMPLES_MAX ? ['…'] : [])].join(', ') };
+}
+
+const summary = computed(() => {
+  if (preview.nodes === 0) return t('many.delete.nothing');
+  const key = preview.unseen === preview.nodes ? 'node.delete.whatUnseen' : 'node.delete.what';
+  return count(key, preview.nodes, { bytes: bytes(preview.bytes) });
+});
+
+const warnings = computed(() => {
+  const { ephemerals, unseen, staying, unrecorded = 0, maskedAcls = 0, nodes, selection } = preview;
+  const { changed = [], blocked = [], missing = 0, unselected = 0, unselectedSample = [] } = selection ?? {};
+  return [
+    unselected > 0 && count('many.delete.unselected', unselected, examples(unselectedSample, unselected)),
+    ephemerals > 0 && count('node.delete.ephemerals', ephemerals),
+    unseen > 0 && count('node.delete.unseen', unseen),
+    unrecorded > 0 && nodes > 1 && count('many.delete.unrecorded', unrecorded),
+    maskedAcls > 0 && count('many.delete.maskedAcls', maskedAcls),
+    blocked.length > 0 && count('many.delete.blocked', blocked.length, examples(blocked)),
+    changed.length > 0 && count('many.delete.changed', changed.length, examples(changed)),
+    missing > 0 && count('many.delete.missing', missing),
+    staying > 0 && count('node.delete.staying', staying),
+  ].filter((text) => text !== false);
+});
+
+const undoNote = computed(() => {
+  const { nodes, ephemerals, unrecorded = 0 } = preview;
+  if (ephemerals === nodes) return t('node.delete.forGood');
+  if (ephemerals + unrecorded < nodes) return t('node.delete.noUndo');
+  return t(nodes === 1 ? 'node.delete.notKept' : 'many.delete.irreversible');
+});
+</script>
+
+<template>
+  <p class="what">{{ summary }}</p>
+  <p v-for="text in warnings" :key="text" class="warn selectable">{{ text }}</p>
+  <template v-if="preview.nodes > 0">
+    <DeleteSample :preview="preview" />
+    <p class="muted">{{ undoNote }}</p>
+  </template>
+</template>
+
+<style scoped>
+.what {
+  font-weight: var(--weight-medium);
+}
+
+.warn {
+  margin-top: var(--s-1);
+  color: var(--warning);
+  overflow-wrap: anywhere;
+}
+
+.muted {
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+</style>
