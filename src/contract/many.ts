@@ -24,6 +24,7 @@ const ValueChange = v.object({ path: ZPath, data: Data, version: v.pipe(Version,
 export type ValueChange = v.InferOutput<typeof ValueChange>;
 
 export const ValuesOutcome = v.object({
+  /** How many changes were written. They are the first ones of the request. */
   written: Count,
   /** What History has of it stands under this path. */
   path: ZPath,
@@ -31,6 +32,10 @@ export const ValuesOutcome = v.object({
   changed: v.array(v.object({ path: ZPath, current: v.nullable(NodeValue) })),
   /** The node for which the server refused a transaction: it, and all that was to be written with it, was left. */
   refused: v.optional(FailureShape),
+  /** What ended the operation early, such as a lost connection. */
+  stopped: v.optional(FailureShape),
+  /** The znodes of a transaction whose reply was lost and whose result could not be determined. */
+  unconfirmed: v.optional(v.array(ZPath)),
 });
 export type ValuesOutcome = v.InferOutput<typeof ValuesOutcome>;
 

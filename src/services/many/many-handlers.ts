@@ -14,7 +14,7 @@ import { writeValues } from './write-values.ts';
 const AT_ONCE_MAX = 16;
 
 export interface ManyParts {
-  readonly ports: Pick<Ports, 'transfer'>;
+  readonly ports: Pick<Ports, 'transfer' | 'clock'>;
   readonly connections: ConnectionsService;
   readonly sources: Sources;
   readonly journal: Journal;
@@ -42,6 +42,6 @@ export const manyHandlers = ({ ports, connections, sources, journal }: ManyParts
     return { nodes, identities };
   },
   'many.writeValues': ({ connectionId, changes }, { signal }) =>
-    writeValues({ connection: connections.get(connectionId), journal, tools: ports.transfer.tools }, changes, signal),
+    writeValues({ connection: connections.get(connectionId), journal, tools: ports.transfer.tools, clock: ports.clock }, changes, signal),
   'many.writeAcl': (params, { signal }) => writeAcls(connections.get(params.connectionId), journal, params, signal),
 });

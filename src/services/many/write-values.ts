@@ -3,11 +3,14 @@
  * in the journal before, all of them as one operation.
  */
 
+import type { Clock } from '../../base/clock.ts';
 import type { CancelSignal } from '../../base/signal.ts';
+import type { ReplyInfo } from '../../client/api.ts';
 import { Op } from '../../client/op.ts';
 import type { ValueChange, ValuesOutcome } from '../../contract/many.ts';
 import { asCommand } from '../../model/as-command.ts';
-import { isAnswer } from '../../model/errors.ts';
+import { ConnectionLostError, ZooError, isAnswer } from '../../model/errors.ts';
+import { judgeWrite } from '../../model/write-verdict.ts';
 import { topOf } from '../../model/zpath.ts';
 import { mapPooled } from '../../tasks/pool.ts';
 import type { BeforeImage } from '../../transfer/api.ts';
@@ -17,6 +20,7 @@ import type { OpenConnection } from '../connections/open-connection.ts';
 import { toFailure } from '../failure.ts';
 import { mayHaveWritten } from '../history/keep.ts';
 import type { Journal, OpenOperation } from '../history/journal.ts';
+import { readAfterLostReply } from '../nodes/after-lost-reply.ts';
 import { readNode } from '../nodes/read-write.ts';
 import { readWhole } from '../nodes/whole-node.ts';
 
@@ -24,6 +28,7 @@ export interface WriteParts {
   readonly connection: OpenConnection;
   readonly journal: Journal;
   readonly tools: TransferTools;
+  readonly clock: Clock;
 }
 
 /** A change with the node as it is before. */
@@ -38,8 +43,9 @@ const BYTES_MAX = 400_000;
 const NODES_MAX = 500;
 
 /**
- * @throws UsageError FileFailed (the journal): then nothing was sent; KeeperError NoAuth for a read; weather, after which it is not known
- *   whether all was written. What was written before stays, and is in History
+ * Writes the changes in order. After a lost reply it reads the znodes again to find out what happened.
+ *
+ * @throws only if nothing was written: UsageError FileFailed (the journal), KeeperError, or a transient error
  */
 export async function writeValues(parts: WriteParts, changes: readonly ValueChange[], signal: CancelSignal): Promise<ValuesOutcome> {
   const { connection, journal, tools } = parts;
@@ -54,7 +60,7 @@ export async function writeValues(parts: WriteParts, changes: readonly ValueChan
   const { profile } = connection;
   const below = changes.every(({ path }) => path !== top) ? { below: true as const } : {};
   const operation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'setData', path: top, ...below });
-  const run = new WriteRun(connection, operation);
+  const run = new WriteRun(connection, operation, parts.clock);
   try {
     for (const some of inTransactions(changes.map((change, index) => ({ change, image: images[index] as BeforeImage })), Math.min(BYTES_MAX, profile.juteMaxBuffer / 2))) {
       if (!(await run.write(some, signal))) {
@@ -64,43 +70,79 @@ export async function writeValues(parts: WriteParts, changes: readonly ValueChan
     }
     return { written: run.written, path: top, changed: [] };
   } catch (error) {
-    if (!isAnswer(error, 'NoAuth', 'QuotaExceeded')) throw error;
-    return { written: run.written, path: top, changed: [], refused: toFailure(error) };
+    const outcome = { written: run.written, path: top, changed: [] };
+    if (isAnswer(error, 'NoAuth', 'QuotaExceeded')) return { ...outcome, refused: toFailure(error) };
+    if (!(error instanceof ZooError) || (run.written === 0 && !mayHaveWritten(error))) throw error;
+    const { unconfirmed } = run;
+    return { ...outcome, stopped: toFailure(error), ...(unconfirmed.length > 0 && { unconfirmed }) };
   } finally {
     await operation.end();
-    if (!run.undoable) await journal.forget([operation.operationId]);
+    if (run.written === 0 && run.unconfirmed.length === 0) await journal.forget([operation.operationId]);
   }
 }
 
 class WriteRun {
   readonly #connection: OpenConnection;
   readonly #operation: OpenOperation;
+  readonly #clock: Clock;
   written = 0;
-  /** Something may have been written. */
-  undoable = false;
+  /** The paths of a transaction that may or may not have been applied. */
+  unconfirmed: string[] = [];
 
-  constructor(connection: OpenConnection, operation: OpenOperation) {
+  constructor(connection: OpenConnection, operation: OpenOperation, clock: Clock) {
     this.#connection = connection;
     this.#operation = operation;
+    this.#clock = clock;
   }
 
   /** @returns false when one of them had been changed: then none was written */
   async write(some: readonly Ready[], signal: CancelSignal): Promise<boolean> {
-    const { client, feed } = this.#connection;
+    const changes = some.map(({ change }) => change);
     await this.#operation.keep(some.map(({ image }) => image));
     try {
-      const { reply } = await client.multi(some.map(({ change: { path, data, version } }) => Op.setData(path, data, version)), { signal });
-      for (const { change } of some) {
-        feed.addWrite('setData', change.path, reply, `version ${change.version + 1}, ${change.data?.length ?? 0} bytes`, asCommand.set(change.path, change.data));
-      }
+      const ops = changes.map(({ path, data, version }) => Op.setData(path, data, version));
+      this.#countWritten(changes, (await this.#connection.client.multi(ops, { signal })).reply);
     } catch (error) {
-      if (mayHaveWritten(error)) this.undoable = true;
-      if (isAnswer(error, 'BadVersion') || isAnswer(error, 'NoNode')) return false;
+      const applied = mayHaveWritten(error) ? await this.#wasApplied(changes) : false;
+      if (applied === true) {
+        this.#countWritten(changes, null);
+        return true;
+      }
+      if (applied === null) this.unconfirmed = changes.map(({ path }) => path);
+      else for (const { path } of changes) this.#operation.withdraw(path, 'setData');
+      if (isAnswer(error, 'BadVersion', 'NoNode')) return false;
+      // The check has shown that the transaction had no effect, so the failure must not say that it may have.
+      if (applied === false && error instanceof ConnectionLostError) {
+        throw new ConnectionLostError(error.message, false);
+      }
       throw error;
     }
-    this.undoable = true;
-    this.written += some.length;
     return true;
+  }
+
+  #countWritten(changes: readonly ValueChange[], reply: ReplyInfo | null): void {
+    this.written += changes.length;
+    for (const { path, data, version } of changes) {
+      const detail = `version ${version + 1}, ${data?.length ?? 0} bytes`;
+      this.#connection.feed.addWrite('setData', path, reply, detail, asCommand.set(path, data));
+    }
+  }
+
+  /** A transaction is atomic, so one znode with a clear verdict decides for all. @returns null if none has one */
+  async #wasApplied(changes: readonly ValueChange[]): Promise<boolean | null> {
+    const { client, ended } = this.#connection;
+    if (ended) return null;
+    const verdicts = await readAfterLostReply(client, this.#clock, (signal) =>
+      mapPooled(changes, READS_AT_ONCE_MAX, signal, async ({ path, data, version, shown: { czxid } }) => {
+        const current = await client.getData(path, { signal }).catch((error: unknown) => {
+          if (isAnswer(error, 'NoNode', 'NoAuth')) return null;
+          throw error;
+        });
+        return judgeWrite({ czxid, version, data }, current);
+      }));
+    if (verdicts === null) return null;
+    if (verdicts.includes('unchanged') || verdicts.includes('superseded')) return false;
+    return verdicts.includes('applied') ? true : null;
   }
 }
 

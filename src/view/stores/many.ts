@@ -1,11 +1,13 @@
 /** The nodes of one change to many, for as long as its preview is open. Must hold: a write carries the version that is shown. */
 
 import { onScopeDispose, shallowReactive } from 'vue';
-import { MANY_NODES_MAX, type OneOfMany } from '../../contract/many.ts';
+import { MANY_NODES_MAX, type OneOfMany, type ValueChange, type ValuesOutcome } from '../../contract/many.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import type { Acl } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
+import { topOf } from '../../model/zpath.ts';
 import { backend, failureOf, isCancelled } from './backend.ts';
+import { UnconfirmedWrites, type ResolvedWrites } from './unconfirmed-writes.ts';
 
 export { MANY_NODES_MAX };
 
@@ -16,6 +18,10 @@ export interface ManyState {
   /** Changed by somebody else since they were first shown, and read again. */
   late: readonly string[];
   refused: readonly Failure[];
+  /** How many znodes of the last write have an unknown result. */
+  unconfirmed: number;
+  /** Znodes that were overwritten after a lost reply, and may already contain the change. */
+  uncertain: readonly string[];
   failure: Failure | null;
   busy: 'reading' | 'writing' | null;
 }
@@ -24,8 +30,72 @@ export interface ManyState {
 export interface ManyWritten { readonly written: number; readonly path: string; readonly whole: boolean }
 interface Shown { readonly path: string; readonly stat: Stat }
 
+interface NewValue extends Shown { readonly data: Uint8Array<ArrayBuffer> }
+
+interface WriteContext {
+  readonly connectionId: string;
+  readonly state: ManyState;
+  readonly unconfirmed: UnconfirmedWrites;
+  readonly signal: AbortSignal;
+}
+
+/** Writes the values, and removes each znode that has its change from the preview so that it cannot get it twice. */
+async function writeValues(context: WriteContext, nodes: readonly NewValue[]): Promise<ManyWritten> {
+  const { state, unconfirmed } = context;
+  const changes = nodes.map(({ path, data, stat: { version, czxid, ctime } }) =>
+    ({ path, data, version, shown: { czxid, ctime } }));
+  const outcome = await sendValues(context, changes);
+  const done = new Set(changes.slice(0, outcome.written).map(({ path }) => path));
+  if (done.size === changes.length) return { written: done.size, path: outcome.path, whole: true };
+
+  const lost = new Set(outcome.unconfirmed);
+  for (const { path, data, version, shown } of changes) {
+    if (lost.has(path)) unconfirmed.add(path, { czxid: shown.czxid, version, data });
+  }
+  state.nodes = state.nodes.filter(({ path }) => !done.has(path));
+  state.refused = outcome.refused === undefined ? [] : [outcome.refused];
+  state.failure = outcome.stopped ?? null;
+  state.unconfirmed = lost.size > 0 ? lost.size : state.unconfirmed;
+  // After a failure the old versions stay in the preview. A retry with them cannot be applied a second time.
+  if (state.failure !== null) return { written: done.size, path: outcome.path, whole: false };
+
+  try {
+    const { applied, uncertain } = await readAgain(context);
+    for (const path of applied) done.add(path);
+    state.late = outcome.changed.map(({ path }) => path).filter((path) => !applied.has(path) && !uncertain.has(path));
+  } catch (thrown) {
+    if (!isCancelled(thrown)) state.failure = failureOf(thrown);
+  }
+  return { written: done.size, path: outcome.path, whole: changes.every(({ path }) => done.has(path)) };
+}
+
+/** If the call fails, for example because the link to the backend broke, any of the changes may have been written. */
+async function sendValues({ connectionId, signal }: WriteContext, changes: ValueChange[]): Promise<ValuesOutcome> {
+  try {
+    return await backend().call('many.writeValues', { connectionId, changes }, { signal });
+  } catch (thrown) {
+    const stopped = failureOf(thrown);
+    if (stopped.retrySafe) throw thrown;
+    const paths = changes.map(({ path }) => path);
+    return { written: 0, path: topOf(paths), changed: [], stopped, unconfirmed: paths };
+  }
+}
+
+async function readAgain({ connectionId, state, unconfirmed, signal }: WriteContext): Promise<ResolvedWrites> {
+  const paths = state.nodes.map(({ path }) => path);
+  const { nodes } = await backend().call('many.read', { connectionId, paths, part: 'value' }, { signal });
+  const resolved = unconfirmed.resolve(nodes);
+  state.nodes = nodes.filter(({ path }) => !resolved.applied.has(path));
+  state.uncertain = [...resolved.uncertain];
+  state.unconfirmed = 0;
+  return resolved;
+}
+
 export function useMany(connectionId: string, paths: readonly string[], part: 'value' | 'acl') {
-  const state = shallowReactive<ManyState>({ nodes: [], identities: null, late: [], refused: [], failure: null, busy: null });
+  const state = shallowReactive<ManyState>({
+    nodes: [], identities: null, late: [], refused: [], unconfirmed: 0, uncertain: [], failure: null, busy: null,
+  });
+  const unconfirmed = new UnconfirmedWrites();
   const abort = new AbortController();
   const options = { signal: abort.signal };
   onScopeDispose(() => abort.abort());
@@ -46,15 +116,8 @@ export function useMany(connectionId: string, paths: readonly string[], part: 'v
 
   return {
     state,
-    writeValues: (nodes: readonly (Shown & { readonly data: Uint8Array<ArrayBuffer> })[]) => trying('writing', async (): Promise<ManyWritten> => {
-      const changes = nodes.map(({ path, data, stat: { version, czxid, ctime } }) => ({ path, data, version, shown: { czxid, ctime } }));
-      const { written, path, changed, refused } = await backend().call('many.writeValues', { connectionId, changes }, options);
-      // They are written in their order; a replacement must not be made twice.
-      const done = new Set(nodes.slice(0, written).map((node) => node.path));
-      Object.assign(state, { late: changed.map((node) => node.path), refused: refused === undefined ? [] : [refused] });
-      if (written < nodes.length) await read(state.nodes.map((node) => node.path).filter((each) => !done.has(each)));
-      return { written, path, whole: written === nodes.length };
-    }),
+    writeValues: (nodes: readonly NewValue[]) =>
+      trying('writing', () => writeValues({ connectionId, state, unconfirmed, signal: abort.signal }, nodes)),
     writeAcl: (nodes: readonly Shown[], acl: readonly Acl[]) => trying('writing', async (): Promise<ManyWritten> => {
       const { written, path, changed, refused } = await backend().call('many.writeAcl', {
         connectionId, acl: acl.map(({ perms, id }) => ({ perms, id: { ...id } })), nodes: nodes.map(({ path: at, stat: { aversion, czxid } }) => ({ path: at, aversion, czxid })),

@@ -5,7 +5,7 @@ import type { ValuesOutcome } from '../../contract/many.ts';
 import { settleEdits } from '../base/pending-edits.ts';
 import { backend, failureOf } from './backend.ts';
 import type { Configurations } from './configuration-state.ts';
-import { nowOf, reconciled, withEdit, withMine, withoutEdits, type SettingData, type SettingNow } from './setting-edits.ts';
+import { nowOf, reconciled, withEdit, withMine, withoutEdits, type SettingData, type SettingEdit, type SettingNow } from './setting-edits.ts';
 
 const READS_AT_ONCE = 8;
 
@@ -50,17 +50,40 @@ export function createSettingWriting(state: Configurations): SettingWriting {
       const edits = [...of(connectionId).edits.values()];
       writing.add(connectionId);
       try {
-        return await backend().call('many.writeValues', {
-          connectionId,
-          changes: edits.map(({ path, data, before: { stat: { version, czxid, ctime } } }) => ({ path, data, version, shown: { czxid, ctime } })),
+        const outcome = await send(connectionId, edits).catch(async (thrown: unknown) => {
+          await check(connectionId).catch(() => undefined);
+          throw thrown;
         });
-      } finally {
-        // What was written is no edit any more, also where the answer was lost on the way.
         await check(connectionId).catch(() => undefined);
+        return settle(state, connectionId, edits, outcome);
+      } finally {
         writing.delete(connectionId);
       }
     },
   };
+}
+
+function send(connectionId: string, edits: readonly SettingEdit[]): Promise<ValuesOutcome> {
+  const changes = edits.map(({ path, data, before: { stat: { version, czxid, ctime } } }) =>
+    ({ path, data, version, shown: { czxid, ctime } }));
+  return backend().call('many.writeValues', { connectionId, changes });
+}
+
+/**
+ * Removes the written edits, even if the znodes could not be read again. An edit whose bytes were found on the server
+ * counts as written: after a lost reply, a retry conflicts with this client's own write.
+ */
+function settle(
+  { of, put }: Configurations,
+  connectionId: string,
+  sent: readonly SettingEdit[],
+  outcome: ValuesOutcome,
+): ValuesOutcome {
+  const edits = withoutEdits(of(connectionId).edits, sent.slice(0, outcome.written).map(({ path }) => path));
+  put(connectionId, { edits });
+  const written = sent.filter(({ path }) => !edits.has(path)).length;
+  if (written === sent.length) return { written, path: outcome.path, changed: [] };
+  return { ...outcome, written, changed: outcome.changed.filter(({ path }) => edits.has(path)) };
 }
 
 /** What stands in a few nodes now, in the table and beside their edits. */

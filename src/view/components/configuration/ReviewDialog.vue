@@ -34,6 +34,7 @@ const undecided = computed(() => edits.value.some(({ theirs }) => theirs !== und
 const typed = ref<string>('');
 const busy = ref<boolean>(true);
 const late = ref<boolean>(false);
+const unconfirmedCount = ref<number>(0);
 const failure = shallowRef<Failure | null>(null);
 const may = computed(() => !busy.value && access.value.canWrite && !undecided.value && edits.value.length > 0 && (!access.value.production || isTyped(typed.value, name.value)));
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
@@ -51,11 +52,12 @@ async function trying(run: () => Promise<void>): Promise<void> {
 }
 
 const apply = (): Promise<void> => trying(async () => {
-  const { written, path, changed, refused = null } = await store.write(connectionId);
+  const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(connectionId);
   if (written > 0) toasts.say(count('configuration.change.done', written), 'success', undoAction(connectionId, path), connectionId);
   late.value = changed.length > 0;
-  failure.value = refused;
-  if (changed.length === 0 && refused === null) emit('close');
+  failure.value = refused ?? stopped ?? null;
+  unconfirmedCount.value = unconfirmed.length;
+  if (edits.value.length === 0) emit('close');
 });
 function giveUp(path: string): void {
   store.giveUp(connectionId, [path]);
@@ -67,6 +69,7 @@ void trying(() => store.check(connectionId));
 <template>
   <Dialog v-model:open="open" persistent :width="760" :title="count('configuration.change.title', edits.length, { name: access.connectionName })" :description="t('configuration.change.text')">
     <p v-if="late" class="notice" role="alert">{{ t('configuration.change.late') }}</p>
+    <p v-if="unconfirmedCount > 0" class="notice" role="alert">{{ count('many.unconfirmed', unconfirmedCount) }}</p>
     <ul class="changes">
       <SettingChange v-for="edit in edits" :key="edit.path" :edit="edit" :root="root" @give-up="giveUp(edit.path)" @keep-mine="store.keepMine(connectionId, edit.path)" />
     </ul>

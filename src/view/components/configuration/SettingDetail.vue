@@ -43,6 +43,8 @@ const edit = computed(() => store.of(connectionId).edits.get(path.value));
 const stored = computed(() => (row.here?.value.kind === 'read' ? row.here.value.data : null));
 const data = computed(() => (edit.value === undefined ? stored.value : edit.value.data));
 const before = computed(() => detect(edit.value?.before.data ?? stored.value));
+/** The text of the pending value, which may have been taken from another ensemble with its own BOM and line endings. */
+const form = computed(() => (data.value === null ? null : readText(data.value)));
 const language = computed(() => languageOf(shownMode('auto', detect(data.value), data.value?.length ?? 0).mode));
 
 /** Why it cannot be edited here. */
@@ -50,12 +52,13 @@ const locked = computed(() => {
   const value = row.here?.value;
   if (value === undefined) return t('configuration.detail.missing');
   if (value.kind !== 'read') return t(`configuration.detail.${value.kind}`);
-  if (before.value.kind === 'binary') return t('configuration.detail.binary');
-  return before.value.form === null || editableAsText(before.value.form.lineEnding) ? null : t('configuration.detail.lineEndings');
+  const isBinary = data.value !== null && form.value === null;
+  if (before.value.kind === 'binary' || isBinary) return t('configuration.detail.binary');
+  return form.value === null || editableAsText(form.value.lineEnding) ? null : t('configuration.detail.lineEndings');
 });
 const text = computed({
-  get: () => (data.value === null ? '' : (readText(data.value)?.text ?? '')),
-  set: (typed) => store.edit(connectionId, path.value, fromText(typed, before.value.form?.bom === true) as Uint8Array<ArrayBuffer>),
+  get: () => form.value?.text ?? '',
+  set: (typed) => store.edit(connectionId, path.value, fromText(typed, form.value?.bom === true) as Uint8Array<ArrayBuffer>),
 });
 const problem = computed(() => (before.value.kind === 'json' && edit.value !== undefined && jsonProblem(text.value) !== null));
 

@@ -3,7 +3,7 @@
  * The frame of a change to many: what is to change stands in the slot, below it every difference. Must hold: nothing is written
  * that is not shown; what somebody else changed meanwhile is shown anew first; on production the connection's name is typed.
  */
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { isTyped, visible } from '../../../model/visible-text.ts';
 import { NONE_CHOSEN, toggled, type ChosenRows } from '../../base/chosen-rows.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -36,19 +36,22 @@ const toasts = useToastsStore();
 const undoAction = useUndoAction();
 const access = useNodeAccess(() => connectionId, () => '/');
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
-const leftOut = shallowRef<ChosenRows>(NONE_CHOSEN);
+const leftOut = defineModel<ChosenRows>('leftOut', { default: () => NONE_CHOSEN });
 const revealed = ref<boolean>(false);
 const typed = ref<string>('');
 
 const ordered = computed(() => {
-  const late = new Set([...state.late, ...state.refused.map(({ path }) => path)]);
+  const late = new Set([...state.late, ...state.uncertain, ...state.refused.map(({ path }) => path)]);
   const rank = (node: Node | Staying): number => (late.has(node.path) ? 0 : isChanging(node) ? 1 : 2);
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 });
 const taken = computed(() => nodes.filter((node): node is Node => isChanging(node) && !leftOut.value.names.has(node.path)));
-watch(() => state.refused, (refused) => {
-  leftOut.value = { anchor: null, names: new Set([...leftOut.value.names, ...refused.flatMap(({ path }) => path ?? [])]) };
-});
+function leaveOut(paths: readonly string[]): void {
+  if (paths.length === 0) return;
+  leftOut.value = { anchor: null, names: new Set([...leftOut.value.names, ...paths]) };
+}
+watch(() => state.refused, (refused) => leaveOut(refused.flatMap(({ path }) => path ?? [])));
+watch(() => state.uncertain, leaveOut);
 const may = computed(() =>
   !blocked && state.busy === null && access.value.canWrite && taken.value.length > 0 && (!access.value.production || isTyped(typed.value, access.value.connectionName)));
 
@@ -65,6 +68,12 @@ async function apply(): Promise<void> {
     <div v-else class="many">
       <slot />
       <div v-if="state.late.length > 0" role="alert"><ul><FindingRow tone="risky" :title="count('many.late', state.late.length)" :text="t('many.lateText')" /></ul></div>
+      <div v-if="state.unconfirmed > 0" role="alert">
+        <ul><FindingRow tone="risky" :title="count('many.unconfirmed', state.unconfirmed)" :text="t('many.unconfirmedText')" /></ul>
+      </div>
+      <div v-if="state.uncertain.length > 0" role="alert">
+        <ul><FindingRow tone="risky" :title="count('many.uncertain', state.uncertain.length)" :text="t('many.uncertainText')" /></ul>
+      </div>
       <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('many.failed')" />
       <ErrorNote v-else-if="state.refused[0]" :failure="state.refused[0]" :title="count('many.refused', state.refused.length)" />
       <div class="sum">

@@ -1,0 +1,34 @@
+/** Decides from a znode's current state whether a versioned `setData` whose reply was lost took effect. */
+
+import type { Stat } from './stat.ts';
+
+export interface WriteAttempt {
+  readonly czxid: bigint;
+  /** The version that the write required. */
+  readonly version: number;
+  readonly data: Uint8Array | null;
+}
+
+/**
+ * - `unchanged`: the znode still has the required version.
+ * - `applied`: the znode has moved on and holds the attempted bytes.
+ * - `superseded`: another write took the required version, so the attempt can never be applied.
+ * - `unknown`: later writes or a deletion have erased the evidence.
+ */
+export type WriteVerdict = 'unchanged' | 'applied' | 'superseded' | 'unknown';
+
+/** @param current null if the znode does not exist or cannot be read */
+export function judgeWrite(
+  attempt: WriteAttempt,
+  current: { readonly stat: Pick<Stat, 'czxid' | 'version'>; readonly data: Uint8Array | null } | null,
+): WriteVerdict {
+  if (current === null || current.stat.czxid !== attempt.czxid) return 'unknown';
+  if (current.stat.version === attempt.version) return 'unchanged';
+  if (equalData(current.data, attempt.data)) return 'applied';
+  return current.stat.version === attempt.version + 1 ? 'superseded' : 'unknown';
+}
+
+function equalData(a: Uint8Array | null, b: Uint8Array | null): boolean {
+  if (a === null || b === null) return a === b;
+  return a.length === b.length && a.every((byte, index) => byte === b[index]);
+}

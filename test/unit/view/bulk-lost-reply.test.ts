@@ -1,0 +1,144 @@
+/** The stores of bulk replace and Configuration on the real services, while replies are lost. */
+
+import { describe, expect, test } from 'vitest';
+import { effectScope } from 'vue';
+import { ConnectionLostError } from '../../../src/model/errors.ts';
+import { ApiError, type Api } from '../../../src/view/api/api-client.ts';
+import { isChanging, valuePreview } from '../../../src/view/components/many/preview-rows.ts';
+import { replacing } from '../../../src/view/editor/value/value-edits.ts';
+import { provideBackend } from '../../../src/view/stores/backend.ts';
+import { createConfigurations } from '../../../src/view/stores/configuration-state.ts';
+import { useMany } from '../../../src/view/stores/many.ts';
+import { createSettingReading, unread } from '../../../src/view/stores/setting-reading.ts';
+import { createSettingWriting } from '../../../src/view/stores/setting-writing.ts';
+import { settle } from '../services/fake-clock.ts';
+import { createHarness, text } from '../services/harness.ts';
+
+const PATHS = ['/app/a', '/app/b'];
+const lost = () => new ConnectionLostError('the connection was lost', true);
+
+async function setUp() {
+  const h = createHarness();
+  const connectionId = await h.open();
+  for (const path of PATHS) h.ensemble.put(path, 'db');
+  const faults = { offline: false, dropBackendReply: false };
+  let calls = 0;
+  const call = async (name: string, params: unknown): Promise<unknown> => {
+    const outcome = await h.dispatcher.call(`view-${++calls}`, name, params);
+    if (!outcome.ok) throw new ApiError(outcome.failure);
+    if (name === 'many.writeValues' && faults.dropBackendReply) {
+      faults.dropBackendReply = false;
+      throw new Error('the link to the backend broke');
+    }
+    return outcome.value;
+  };
+  provideBackend({ call } as unknown as Api);
+  h.ensemble.before = () => {
+    if (faults.offline) throw new ConnectionLostError('not connected', false);
+  };
+  return {
+    h, connectionId, faults,
+    values: () => PATHS.map((path) => new TextDecoder().decode(h.ensemble.node(path).data ?? undefined)),
+    /** Fails the next transaction with a lost connection, after the server has applied it or before. */
+    loseNextMulti({ applied = true, offline = false } = {}): void {
+      const { client } = h;
+      const { multi } = client;
+      client.multi = async (ops, options) => {
+        client.multi = multi;
+        if (applied) await multi(ops, options);
+        faults.offline = offline;
+        throw lost();
+      };
+    },
+    async history(): Promise<number[]> {
+      const query = { profileId: null, path: null, below: true, from: 0, count: 10 };
+      return (await h.call('history.list', query)).operations.map(({ nodes }) => nodes);
+    },
+  };
+}
+
+describe('bulk replace of db by db-2', () => {
+  async function openDialog(connectionId: string) {
+    const { state, writeValues } = effectScope().run(() => useMany(connectionId, PATHS, 'value'))!;
+    await settle();
+    const changes = () => state.nodes.map((node) => valuePreview(node, replacing('db', 'db-2'), 1_000));
+    return { state, apply: () => writeValues(changes().filter(isChanging)) };
+  }
+
+  test('a lost reply is reported as success when the values show that it was applied', async () => {
+    const { connectionId, loseNextMulti, values, history } = await setUp();
+    const { apply } = await openDialog(connectionId);
+    loseNextMulti();
+    expect(await apply()).toMatchObject({ written: 2, whole: true });
+    expect(values()).toEqual(['db-2', 'db-2']);
+    expect(await history()).toEqual([2]);
+  });
+
+  test('a lost request leaves nothing in History, and a retry applies it once', async () => {
+    const { connectionId, loseNextMulti, values, history } = await setUp();
+    const { state, apply } = await openDialog(connectionId);
+    loseNextMulti({ applied: false });
+    await apply();
+    expect(state).toMatchObject({ unconfirmed: 0, failure: { code: 'ConnectionLoss', retrySafe: true } });
+    expect(await history()).toEqual([]);
+    expect(await apply()).toMatchObject({ written: 2, whole: true });
+    expect(values()).toEqual(['db-2', 'db-2']);
+  });
+
+  test.each(['server', 'backend'])('a retry recognises its own write after losing the reply of the %s', async (link) => {
+    const { connectionId, faults, loseNextMulti, values, history } = await setUp();
+    const { state, apply } = await openDialog(connectionId);
+    if (link === 'server') loseNextMulti({ offline: true });
+    else faults.dropBackendReply = true;
+    expect(await apply()).toMatchObject({ written: 0, whole: false });
+    expect(state.unconfirmed).toBe(2);
+    faults.offline = false;
+    expect(await apply()).toMatchObject({ written: 2, whole: true });
+    expect(state.late).toEqual([]);
+    expect(values()).toEqual(['db-2', 'db-2']);
+    expect(await history()).toEqual([2]);
+  });
+
+  test('a znode that another client overwrites after the lost reply is marked as uncertain', async () => {
+    const { h, connectionId, faults, loseNextMulti, values } = await setUp();
+    const { state, apply } = await openDialog(connectionId);
+    loseNextMulti({ offline: true });
+    await apply();
+    h.ensemble.put('/app/b', 'db-2 theirs');
+    faults.offline = false;
+    expect(await apply()).toMatchObject({ written: 1, whole: false });
+    expect(state).toMatchObject({ uncertain: ['/app/b'], late: [], nodes: [{ path: '/app/b' }] });
+    expect(values()).toEqual(['db-2', 'db-2 theirs']);
+  });
+});
+
+test('History lacks the znodes of a second transaction that was refused', async () => {
+  const { h, connectionId, history } = await setUp();
+  const changes = PATHS.map((path) => {
+    const { czxid, ctime } = h.ensemble.node(path).stat;
+    return { path, data: new Uint8Array(300_000), version: 0, shown: { czxid, ctime } };
+  });
+  let transactions = 0;
+  h.ensemble.before = (operation) => {
+    if (operation === 'multi' && ++transactions === 2) h.ensemble.put('/app/b', 'theirs');
+  };
+  const outcome = await h.call('many.writeValues', { connectionId, changes });
+  expect(outcome).toMatchObject({ written: 1, changed: [{ path: '/app/b' }] });
+  expect(await history()).toEqual([1]);
+});
+
+test('Configuration, saved again after a lost reply, reports success and no conflict', async () => {
+  const { h, connectionId, faults, loseNextMulti, history } = await setUp();
+  const state = createConfigurations(() => undefined);
+  state.put(connectionId, { here: unread(connectionId, '/app') });
+  await createSettingReading(state).read(connectionId, 'here');
+  const { edit, write } = createSettingWriting(state);
+  edit(connectionId, '/app/a', text('db-2'));
+  loseNextMulti({ offline: true });
+  expect(await write(connectionId)).toMatchObject({ written: 0, unconfirmed: ['/app/a'] });
+  faults.offline = false;
+  expect(await write(connectionId)).toEqual({ written: 1, path: '/app/a', changed: [] });
+  expect(state.of(connectionId).edits.size).toBe(0);
+  expect(h.ensemble.node('/app/a').stat.version).toBe(1);
+  expect(await history()).toEqual([1]);
+});
