@@ -79,7 +79,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree and a file',
 
     await differences.getByRole('checkbox', { name: 'Choose limits' }).click();
     await differences.getByRole('checkbox', { name: 'Choose database/n-2' }).click();
-    await page.getByRole('button', { name: 'Apply to A…' }).click();
+    expect(await page.getByRole('button', { name: 'Make A like B' }).count()).toBe(0);
+    await page.getByRole('button', { name: 'Apply 2 differences to A…' }).click();
     const applying = page.getByRole('dialog', { name: 'Apply' });
     await applying.getByRole('button', { name: 'Apply 2 changes' }).click();
     await jobDone(page, 'Import');

@@ -154,7 +154,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
     await differences.getByRole('checkbox', { name: 'Choose features/n-3' }).click();
     await differences.getByRole('checkbox', { name: 'Choose limits/n-4' }).click();
     await differences.getByRole('checkbox', { name: 'Choose database/extra' }).click();
-    await page.getByRole('button', { name: 'Apply to B…' }).click();
+    await page.getByRole('button', { name: 'Apply 3 differences to B…' }).click();
     const applying = page.getByRole('dialog', { name: 'Apply' });
     await applying.getByRole('button', { name: 'Apply 3 changes' }).waitFor();
     await shot(page, 'transfer-apply');

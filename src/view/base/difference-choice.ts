@@ -54,3 +54,13 @@ export function chosenNodes(items: readonly ChoosableDifference[], ticked: Reado
   if (!all) for (const path of ticked) if (!hasTickAbove(ticked, path)) take(path, true);
   return [...chosen.values()];
 }
+
+/** The nodes to write for one difference. A znode that only one side has comes with its descendants. */
+export function nodesOfDifference(
+  items: readonly ChoosableDifference[],
+  item: ChoosableDifference,
+  missing: 'create' | 'remove',
+): ChosenNode[] {
+  if (item.action === 'change') return [{ path: item.path, below: false }];
+  return chosenNodes(items, new Set([item.path]), missing, true);
+}

@@ -25,8 +25,8 @@ export function useManyCommands(): (connectionId: string, paths: readonly string
   async function copy(paths: readonly string[]): Promise<void> {
     await copyText(paths.join('\n'));
   }
-  const transfer = (what: 'export' | 'copy') => (connectionId: string, paths: readonly string[]): void =>
-    dialogs.open({ kind: 'transfer', what, connectionId, ...together(paths) });
+  const transfer = (what: 'export' | 'copy') => (connectionId: string, paths: readonly string[], found?: Found): void =>
+    dialogs.open({ kind: 'transfer', what, connectionId, exact: found !== undefined, ...together(paths) });
   const does: Readonly<Record<(typeof FOR_MANY)[number], (connectionId: string, paths: readonly string[], found?: Found) => void>> = {
     copyPath: (_connectionId, paths) => void copy(paths),
     exportNode: transfer('export'),

@@ -7,7 +7,7 @@ import { ArrowLeft, ArrowRight, ChevronDown, ChevronRight, RefreshCw, X } from '
 import { computed, ref, shallowRef, watch } from 'vue';
 import { visible } from '../../../model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { chosenNodes, hasTickAbove, isTicked, type ChosenNode } from '../../base/difference-choice.ts';
+import { chosenNodes, hasTickAbove, isTicked, nodesOfDifference, type ChosenNode } from '../../base/difference-choice.ts';
 import { differenceRows, type DifferenceRow } from '../../base/difference-tree.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -56,7 +56,10 @@ const work = computed(() => (job.work.kind === 'compare' ? job.work : null));
 const all = computed(() => filter.value !== null || total.value === items.value.length);
 const rows = computed(() => differenceRows(items.value, closed.value, t('transfer.items.root')));
 const one = computed(() => items.value.find(({ path }) => path === chosen.value) ?? null);
-const selected = computed(() => (ticked.value.size === 0 ? 0 : items.value.filter(({ path }) => isTicked(ticked.value, path)).length));
+const checkedNodes = computed(() => ({
+  a: chosenNodes(items.value, ticked.value, missing('a'), all.value),
+  b: chosenNodes(items.value, ticked.value, missing('b'), all.value),
+}));
 const labels = computed(() => ({
   a: `${t('transfer.compare.a')} ${work.value === null ? '' : placeOf(work.value.a)}`,
   b: `${t('transfer.compare.b')} ${work.value === null ? '' : placeOf(work.value.b)}`,
@@ -149,14 +152,21 @@ const writable = (side: TransferSide | undefined): boolean =>
 const whyNot = (side: TransferSide | undefined): string | undefined => (writable(side) ? undefined : t('transfer.compare.cannotWrite'));
 
 const missing = (to: 'a' | 'b'): 'create' | 'remove' => (to === 'a' ? 'create' : 'remove');
-const applyTicked = (to: 'a' | 'b'): void => void preview(to, chosenNodes(items.value, ticked.value, missing(to), all.value));
+const applyTicked = (to: 'a' | 'b'): void => void preview(to, checkedNodes.value[to]);
 
-/** The one node on screen; with what is below it where only one side has it. */
+/** While some differences are not listed, a checked row stands for its whole subtree. */
+function applyLabel(to: 'a' | 'b'): string {
+  const side = { side: t(`transfer.compare.${to}`) };
+  const nodes = checkedNodes.value[to];
+  if (all.value) return count('many.compare.apply', nodes.length, side);
+  return count('many.compare.applySubtrees', nodes.filter(({ below }) => below).length, side);
+}
+
+/** Applies the highlighted difference. It is offered only while no row is checked. */
 async function applyOne(to: 'a' | 'b'): Promise<void> {
   const item = one.value;
   if (item === null) return;
-  const pool = item.action === 'change' ? items.value.filter(({ path }) => !path.startsWith(`${item.path}/`)) : items.value;
-  const only = chosenNodes(pool, new Set([item.path]), missing(to), true);
+  const only = nodesOfDifference(items.value, item, missing(to));
   // Both sides of a single node are on screen: that is its preview.
   if (only.length > 1 || production(to)) preview(to, only);
   else await write(to, only);
@@ -219,9 +229,8 @@ async function again(): Promise<void> {
       <JobCounts v-model:filter="filter" :job="job" words="sides" />
       <span class="fill" />
       <template v-if="ticked.size > 0">
-        <span class="muted numeric">{{ count('common.chosen', selected) }}</span>
-        <Button size="small" :disabled="!writable(work?.a)" :title="whyNot(work?.a)" @click="applyTicked('a')">{{ t('transfer.compare.applyToA') }}</Button>
-        <Button size="small" :disabled="!writable(work?.b)" :title="whyNot(work?.b)" @click="applyTicked('b')">{{ t('transfer.compare.applyToB') }}</Button>
+        <Button size="small" :disabled="!writable(work?.a)" :title="whyNot(work?.a)" @click="applyTicked('a')">{{ applyLabel('a') }}</Button>
+        <Button size="small" :disabled="!writable(work?.b)" :title="whyNot(work?.b)" @click="applyTicked('b')">{{ applyLabel('b') }}</Button>
         <IconButton size="small" :icon="X" :label="t('common.chooseNone')" @click="ticked = new Set()" />
       </template>
       <Button v-else size="small" variant="ghost" :icon="RefreshCw" @click="again">{{ t('transfer.compare.again') }}</Button>
@@ -264,8 +273,8 @@ async function again(): Promise<void> {
       <div class="sides">
         <div v-if="one" class="one">
           <span class="mono truncate selectable path">{{ visible(one.path) || t('transfer.items.root') }}</span>
-          <Button size="small" :icon="ArrowLeft" :disabled="!writable(work?.a)" :title="whyNot(work?.a)" @click="applyOne('a')">{{ t('transfer.compare.oneToA') }}</Button>
-          <Button size="small" :icon="ArrowRight" :disabled="!writable(work?.b)" :title="whyNot(work?.b)" @click="applyOne('b')">{{ t('transfer.compare.oneToB') }}</Button>
+          <Button v-if="ticked.size === 0" size="small" :icon="ArrowLeft" :disabled="!writable(work?.a)" :title="whyNot(work?.a)" @click="applyOne('a')">{{ t('transfer.compare.oneToA') }}</Button>
+          <Button v-if="ticked.size === 0" size="small" :icon="ArrowRight" :disabled="!writable(work?.b)" :title="whyNot(work?.b)" @click="applyOne('b')">{{ t('transfer.compare.oneToB') }}</Button>
         </div>
         <JobDifference class="both" :job-id="job.jobId" :path="chosen" :label-a="labels.a" :label-b="labels.b" />
       </div>

@@ -5,7 +5,6 @@ import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { readVisible } from '../../../model/visible-text.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { NONE_CHOSEN, stillThere, type ChosenRows } from '../../base/chosen-rows.ts';
-import { canDo, isForStill } from '../../base/commands.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { abilitiesOf, healthOf } from '../../stores/connections.ts';
@@ -22,10 +21,11 @@ import Menu from '../base/Menu.vue';
 import type { MenuItem } from '../base/menu-item.ts';
 import { useCommand } from '../base/use-command.ts';
 import { useManyCommands } from '../node/use-many-commands.ts';
-import { NODE_COMMANDS, useNodeCommands } from '../node/use-node-commands.ts';
+import { useNodeCommands } from '../node/use-node-commands.ts';
 import ChosenBar from '../view/ChosenBar.vue';
 import { worded } from '../lenses/lens-text.ts';
 import TreeList from './TreeList.vue';
+import { useTreeCommands } from './use-tree-commands.ts';
 
 const FILTER_AFTER_MS = 90;
 
@@ -91,12 +91,18 @@ const chosen = shallowRef<ChosenRows>(NONE_CHOSEN);
 const forChosen = computed(() => (chosen.value.names.size === 0 ? [] : manyCommands(id.value, [...chosen.value.names].sort(), connection.readOnly)));
 watch(selected, () => (chosen.value = NONE_CHOSEN));
 // What has no row any more is not chosen: nothing is done to nodes that nobody sees.
-watch(rowCount, () => (chosen.value = stillThere(chosen.value, [...chosen.value.names].filter((path) => tree.rowOf(path) >= 0))));
+watch(tree.version, () => (chosen.value = stillThere(chosen.value, [...chosen.value.names].filter((path) => tree.rowOf(path) >= 0))));
 const menuPath = ref<string | null>(null);
 const target = (): string | null => {
   const key = tree.cursor.value;
   return key === null ? null : pathOfKey(key);
 };
+
+/** A menu on a row outside the selection acts on that row, so the other rows must stop looking selected. */
+function onMenu(path: string | null): void {
+  menuPath.value = path;
+  if (path !== null && !chosen.value.names.has(path)) chosen.value = NONE_CHOSEN;
+}
 
 const menu = computed<MenuItem[]>(() => {
   const path = menuPath.value;
@@ -126,22 +132,15 @@ const options = computed<MenuItem[]>(() => {
   ];
 });
 
-function onTreeKey(event: KeyboardEvent): void {
-  if (commands.press(event, ['tree'])) event.preventDefault();
-}
+const onTreeKey = useTreeCommands({
+  connection: () => connection,
+  cursor: target,
+  selection: () => chosen.value.names,
+  selectionActions: () => forChosen.value,
+});
 
 useCommand('focusTree', () => list.value?.focus());
 useCommand('filterTree', () => filterInput.value?.select());
-// The path that is copied by its keys is that of the open node (workbench/PathBar.vue).
-for (const command of NODE_COMMANDS.filter((other) => other !== 'copyPath')) {
-  const node = (): { connectionId: string; path: string } => ({ connectionId: id.value, path: target() ?? '/' });
-  const run = (): void => {
-    const many = forChosen.value.find((item) => item.id === command);
-    if (many === undefined) nodeCommands.run(command, node());
-    else if (many.disabled !== true) many.run();
-  };
-  useCommand(command, run, () => (can.write || isForStill(command, connection.source?.format)) && canDo(command, { path: target(), readOnly: connection.readOnly }));
-}
 </script>
 
 <template>
@@ -193,7 +192,7 @@ for (const command of NODE_COMMANDS.filter((other) => other !== 'copyPath')) {
           :class="{ idle: healthOf(connection) !== 'fine' }"
           @open="open"
           @note="onNote"
-          @menu="menuPath = $event"
+          @menu="onMenu"
         />
       </div>
     </ContextMenu>

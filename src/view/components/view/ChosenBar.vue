@@ -3,12 +3,13 @@
 import { Ellipsis, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
+import { useCommand } from '../base/use-command.ts';
 import Button from '../base/Button.vue';
 import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
 import type { MenuAction } from '../base/menu-item.ts';
 
-const { count, items } = defineProps<{
+const { count, items, narrow = false } = defineProps<{
   count: number;
   items: readonly MenuAction[];
   /** There is room for one button, which opens them as a menu. */
@@ -17,6 +18,15 @@ const { count, items } = defineProps<{
 const emit = defineEmits<{ clear: [] }>();
 const text = useText();
 const ordered = computed(() => [...items].sort((a, b) => Number(a.danger === true) - Number(b.danger === true)));
+
+// While a table has checked rows, the palette and the menu bar act on them instead of on the tree's cursor.
+for (const id of narrow ? [] : (['exportNode', 'copyNode', 'deleteNode'] as const)) {
+  const findItem = (): MenuAction | undefined => items.find((item) => item.id === id);
+  const run = (): void => {
+    if (findItem()?.disabled !== true) findItem()?.run();
+  };
+  useCommand(id, run, () => findItem() !== undefined);
+}
 </script>
 
 <template>

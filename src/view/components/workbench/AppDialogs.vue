@@ -93,6 +93,7 @@ async function answer(): Promise<void> {
     :connection-id="current.connectionId"
     :path="current.path"
     :only="current.only"
+    :exact="current.exact"
     :ready="current.ready"
     @close="dialogs.close"
   />

@@ -1,0 +1,29 @@
+/** Turns selected znodes into the `only` list of an export or a copy. */
+
+export interface TransferChoice {
+  readonly path: string;
+  readonly below: boolean;
+  readonly ifMissing?: boolean;
+}
+
+/**
+ * Unselected parents are added with `ifMissing`: a copy creates them where necessary, and never overwrites them.
+ *
+ * @param selected paths relative to the root of the job
+ * @param descendants whether each selected znode comes with its subtree
+ */
+export function selectionChoices(selected: readonly string[], descendants: boolean): TransferChoice[] {
+  const paths = new Set(selected);
+  const parents = new Set<string>();
+  for (const path of selected) {
+    for (let end = path.indexOf('/'); end > 0; end = path.indexOf('/', end + 1)) {
+      const parent = path.slice(0, end);
+      if (!paths.has(parent)) parents.add(parent);
+      else if (descendants) break;
+    }
+  }
+  return [
+    ...selected.map((path) => ({ path, below: descendants })),
+    ...[...parents].map((path) => ({ path, below: false, ifMissing: true })),
+  ];
+}
