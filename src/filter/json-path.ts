@@ -15,14 +15,42 @@ export interface JsonStep {
 }
 export type JsonPath = readonly JsonStep[];
 
-/** @param text `$.` in front may be left out @returns null when it is no path */
+const QUOTED_KEY = String.raw`"(?<double>[^"]*)"|'(?<single>[^']*)'`;
+/** A name that starts with a quote or ends with a backslash is a failed attempt to protect a dot. */
+const NAME = String.raw`(?<name>(?![\s"'])[^.[\]]+(?<![\s\\]))`;
+const DOT_STEP = new RegExp(String.raw`(?<dots>\.\.?)(?:${QUOTED_KEY}|${NAME})`, 'y');
+const BRACKET_STEP = new RegExp(
+  String.raw`(?<dots>\.{0,2})\[(?:(?<index>\d+)|${QUOTED_KEY}|(?<name>\*|[\p{L}_][\p{L}\p{N}_-]*))\]`,
+  'yu',
+);
+
+/**
+ * Parses a path. Filters, lenses, bulk edits and the console's JSON commands all use this parser.
+ *
+ * @param text `$.` in front may be left out, and `$` alone is the whole value
+ * @returns null if the text is not a valid path
+ */
 export function parseJsonPath(text: string): JsonPath | null {
-  const rest = /^\$[.[]/.test(text) ? text.slice(1) : /^[.[]/.test(text) ? text : `.${text}`;
-  const steps = [...rest.matchAll(/(\.\.?)([^.[\]\s]+)|\[(?:(\d+)|\*|"([^"]*)"|'([^']*)')\]/gy)];
-  if (steps.reduce((length, [step]) => length + step.length, 0) !== rest.length) return null;
-  return steps.map(([, dots, name, index, double, single]) =>
-    ({ deep: dots === '..', key: index === undefined ? (name === '*' ? null : name ?? double ?? single ?? null) : Number(index) }));
+  const rest = /^\$(?:[.[]|$)/.test(text) ? text.slice(1) : /^[.[]/.test(text) ? text : `.${text}`;
+  const steps: JsonStep[] = [];
+  for (let at = 0; at < rest.length; ) {
+    const match = matchAt(BRACKET_STEP, rest, at) ?? matchAt(DOT_STEP, rest, at);
+    if (match === null) return null;
+    const { dots, index, name, double, single } = match.groups ?? {};
+    const key = index === undefined ? (double ?? single ?? (name === '*' ? null : name) ?? null) : Number(index);
+    steps.push({ key, deep: dots === '..' });
+    at += match[0].length;
+  }
+  return steps;
 }
+
+function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
+  pattern.lastIndex = at;
+  return pattern.exec(text);
+}
+
+/** Whether a path names a single field, which means that it has neither `*` nor `..`. */
+export const isDefinitePath = (path: JsonPath): boolean => path.every(({ key, deep }) => key !== null && !deep);
 
 /** @returns null unless the text is one object or array of JSON */
 export function parseJson(text: string): JsonNode | null {
@@ -38,9 +66,16 @@ export function parseJson(text: string): JsonNode | null {
   }
 }
 
+/** `hosts.0` and `hosts[0]` are the same step: an index in an array, and a key in an object. */
 function membersOf({ type, children = [] }: JsonNode, key: JsonStep['key']): JsonNode[] {
-  if (type === 'array') return children.filter((_item, index) => key === null || key === index);
-  return children.flatMap(({ children: [name, value] = [] }) => (value !== undefined && (key === null || name?.value === key) ? [value] : []));
+  const text = String(key);
+  if (type === 'array') {
+    if (key === null) return children;
+    return /^\d+$/.test(text) ? children.slice(Number(text), Number(text) + 1) : [];
+  }
+  return children.flatMap(({ children: [name, value] = [] }) =>
+    value !== undefined && (key === null || name?.value === text) ? [value] : [],
+  );
 }
 
 /** The values at a path, in the order of the text. */

@@ -8,7 +8,7 @@ import { COUNTS, readAmount, readDate, SIZES, SPANS, type Units } from './amount
 import { COMPARISONS, FILTER_KINDS, RIGHTS, WHENS, WORDS, type Bound, type Condition, type Filter, type Moment, type Word } from './filter.ts';
 import { parseJsonPath } from './json-path.ts';
 import { FilterProblem, type Expected } from './problem.ts';
-import { containing, equalTo, glob, matching, otherThan, type Span, type TextPattern } from './text-pattern.ts';
+import { containing, equalTo, glob, matching, otherThan, readVisibleGlob, type Span, type TextPattern } from './text-pattern.ts';
 import { tokensOf, type Token } from './tokens.ts';
 
 export const FILTER_LENGTH_MAX = 2_000;
@@ -163,7 +163,8 @@ class Parser {
       const anyCase = kind === 'plain' && text === text.toLowerCase();
       if (how === undefined && kind === 'plain' && of === 'value' && text.includes('*')) return glob(`*${text}*`, anyCase, false);
       const isGlob = how === 'like' || (how === undefined && kind === 'plain' && of !== 'value' && /[*?]/.test(text));
-      return isGlob ? glob(text, anyCase, of === 'path') : containing(text, anyCase);
+      if (!isGlob) return containing(text, anyCase);
+      return glob(of === 'value' ? typed : readVisibleGlob(typed), anyCase, of === 'path');
     });
   }
 

@@ -4,6 +4,7 @@
  */
 
 import { RE2JS } from 're2js';
+import { readVisible } from '../model/visible-text.ts';
 
 export interface Span {
   readonly start: number;
@@ -55,6 +56,14 @@ export function matching(text: string): TextPattern | null {
       return matcher?.find() === true ? { start: matcher.start(), end: matcher.end() } : null;
     },
   };
+}
+
+/** Reads the `\uXXXX` escapes of a displayed name in a glob. An escaped backslash must not escape what follows it. */
+export function readVisibleGlob(typed: string): string {
+  return typed.replace(/\\u[\da-f]{4}|\\[^]/gi, (piece) => {
+    const character = readVisible(piece);
+    return character === '\\' ? '\\\\' : character;
+  });
 }
 
 /**

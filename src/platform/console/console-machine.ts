@@ -1,6 +1,6 @@
 /** The files and the time zone that the console sees. */
 
-import { writeFile } from 'node:fs/promises';
+import { appendFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import { concatBytes } from '../../base/bytes.ts';
@@ -10,6 +10,7 @@ import { makeDirectory } from '../files/make-directory.ts';
 import { localClockWithZone, zoneMinutes } from '../runtime/local-time.ts';
 import { fileFailure } from '../files/file-failure.ts';
 import { openRegular, writtenPlace } from '../transfer/regular-file.ts';
+import { isStream, saveFile } from './save-file.ts';
 import { sharedLogFolder } from './shared-log.ts';
 
 interface MachineOptions {
@@ -18,6 +19,8 @@ interface MachineOptions {
   readonly folder: string;
   /** Only files within that folder: whoever sits at a browser need not own this machine. */
   readonly confined?: boolean;
+  /** Allows output to pipes and devices. The app does not, because a pipe without a reader blocks a shared thread. */
+  readonly writesToDevices?: boolean;
 }
 
 /** All that a stream gives. @throws UsageError FileFailed as soon as it is too much */
@@ -32,7 +35,8 @@ export async function readBounded(name: string, chunks: AsyncIterable<Uint8Array
   return concatBytes(parts);
 }
 
-export function nodeConsoleMachine({ dataDirectory, folder, confined = false }: MachineOptions): ConsoleMachine {
+export function nodeConsoleMachine(options: MachineOptions): ConsoleMachine {
+  const { dataDirectory, folder, confined = false, writesToDevices = false } = options;
   const locate = (name: string): string => {
     const file = resolve(folder, name.replace(/^~(?=[/\\])/, homedir));
     if (confined && !file.startsWith(resolve(folder) + sep)) throw new UsageError('FileFailed', `${name}: in a browser the console reaches only the files in ${folder}`);
@@ -50,8 +54,9 @@ export function nodeConsoleMachine({ dataDirectory, folder, confined = false }: 
     histories: sharedLogFolder(join(dataDirectory, 'console', 'typed')),
     readFile: (name, bytesMax) => onFile(name, async (file) => readBounded(file, (await openRegular(file)).createReadStream(), bytesMax)),
     writeFile: (name, data) => onFile(name, async (file) => {
+      if (writesToDevices && (await isStream(file))) return appendFile(file, data);
       await makeDirectory(folder, 0o700);
-      await writeFile(await writtenPlace(file, name), data, { mode: 0o600 });
+      await saveFile(await writtenPlace(file, name), data);
     }),
   };
 }

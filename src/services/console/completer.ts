@@ -2,14 +2,16 @@
 
 import type { CancelSignal } from '../../base/signal.ts';
 import type { ConsoleOffers } from '../../contract/console.ts';
-import { splitCommands, type CommandWord } from '../../model/command-words.ts';
+import type { CommandWord } from '../../model/command-words.ts';
 import { ZooError } from '../../model/errors.ts';
-import { visible } from '../../model/visible-text.ts';
+import { readVisible, visible } from '../../model/visible-text.ts';
 import { withTimeout } from '../../tasks/cancel.ts';
 import { Arguments, syntaxOf } from './arguments.ts';
 import { COMMAND_NAMES, commandNamed } from './commands/table.ts';
+import { spellCompletion } from './completion-spelling.ts';
 import { ConsoleError } from './console-error.ts';
 import { resolvePath } from './paths.ts';
+import { splitByMode } from './quoting.ts';
 import type { ShellState } from './shell-state.ts';
 
 export const COMPLETED_CHILDREN_MAX = 20_000;
@@ -17,9 +19,6 @@ const OFFERS_MAX = 200;
 const LISTING_LIFE_MS = 5_000;
 const ANSWER_WITHIN_MS = 2_000;
 const PATH_SLOTS = new Set(['path', 'src', 'dst', 'filter', 'subject']);
-
-/** A name behind what is typed already, so that the word can go on. */
-const escapedName = (name: string): string => visible(name).replace(/[ '";#{[]|^[-@]|\\(?!u[\da-f]{4})/g, '\\$&');
 
 export class Completer {
   readonly #state: ShellState;
@@ -36,7 +35,8 @@ export class Completer {
 
   /** Offers nothing where the line is wrong, or the server does not tell. */
   async offers(text: string, signal: CancelSignal): Promise<ConsoleOffers> {
-    const { commands, open } = splitCommands(text);
+    const { quoting } = this.#state;
+    const { commands, open } = splitByMode(text, quoting);
     const before = [...(commands.at(-1) ?? [])];
     const word = before.at(-1)?.end === text.length ? before.pop() : undefined;
     const [start, typed] = [word?.start ?? text.length, word?.text ?? ''];
@@ -44,8 +44,8 @@ export class Completer {
       const fitting = await withTimeout(this.#state.host.clock, ANSWER_WITHIN_MS, signal, (own) => this.#candidates(before, typed, own), []);
       // With the last one, what the offers have in common is what all have in common.
       const offered = fitting.length > OFFERS_MAX ? [...fitting.slice(0, OFFERS_MAX - 1), ...fitting.slice(-1)] : fitting;
-      const behind = (rest: string): string => (open === null ? escapedName(typed === '' ? rest : `x${rest}`).slice(typed === '' ? 0 : 1) : `${rest.replaceAll(open, `${open}\\${open}${open}`)}${open}`);
-      return { start, words: offered.map((each) => text.slice(start) + behind(each.slice(typed.length))) };
+      const partial = { source: text.slice(start), text: typed, open, quoting };
+      return { start, words: offered.flatMap((each) => spellCompletion(partial, each) ?? []) };
     } catch (error) {
       if (error instanceof ConsoleError || error instanceof ZooError) return { start, words: [] };
       throw error;
@@ -59,10 +59,24 @@ export class Completer {
     if (typed.startsWith('-')) return fitting(syntax.flags.keys());
     if (!PATH_SLOTS.has(new Arguments(syntax, words).nextSlot?.name ?? '')) return [];
     const folder = typed.slice(0, typed.lastIndexOf('/') + 1);
-    const found = fitting((await this.#children(resolvePath(this.#state.directory, folder), signal)).map((name) => folder + name));
+    const names = await this.#children(this.#resolve(folder), signal);
+    const found = fitting(names.map((name) => folder + this.#spellName(name, typed.slice(folder.length))));
     if (found.length !== 1 || found[0] !== typed) return found;
     // A whole name goes on with a slash, where there is something below it.
-    return (await this.#count(resolvePath(this.#state.directory, typed), signal)) > 0 ? [`${typed}/`] : found;
+    return (await this.#count(this.#resolve(typed), signal)) > 0 ? [`${typed}/`] : found;
+  }
+
+  #resolve(typed: string): string {
+    return resolvePath(this.#state.directory, this.#state.quoting === 'zkcli' ? visible(typed) : typed);
+  }
+
+  /** A name as it is displayed, except for a start that the user typed literally and that is read back correctly. */
+  #spellName(name: string, typed: string): string {
+    if (this.#state.quoting === 'zkcli') return name;
+    const displayed = visible(name);
+    if (displayed.startsWith(typed) || !name.startsWith(typed)) return displayed;
+    const mixed = typed + visible(name.slice(typed.length));
+    return readVisible(mixed) === name ? mixed : displayed;
   }
 
   async #count(path: string, signal: CancelSignal): Promise<number> {

@@ -32,8 +32,11 @@ export interface Explained {
   readonly message: string;
 }
 
-/** @throws what is neither a ConsoleError nor a ZooError: a bug */
-export function explain(error: unknown, language: ConsoleLanguage): Explained {
+/**
+ * @param writeStarted whether the failed command may have sent a write
+ * @throws what is neither a ConsoleError nor a ZooError: a bug
+ */
+export function explain(error: unknown, language: ConsoleLanguage, writeStarted = false): Explained {
   if (error instanceof ConsoleError) {
     return { outcome: error.outcome, code: error.key.replace(/^./, (first) => first.toUpperCase()), message: textIn(language, error.key, error.params) };
   }
@@ -41,7 +44,11 @@ export function explain(error: unknown, language: ConsoleLanguage): Explained {
   if (!(error instanceof ZooError)) throw error;
   const { code, kind, message, retrySafe } = error;
   if (kind === 'cancelled') return { outcome: 'cancelled', code, message: textIn(language, 'cancelled') };
-  if (kind === 'weather' || code === 'Unreachable') return { outcome: 'unreached', code, message: retrySafe ? message : textIn(language, 'outcomeUnknown', { message }) };
+  if (kind === 'weather' || code === 'Unreachable') {
+    const mayHaveWritten = writeStarted && !retrySafe;
+    const text = mayHaveWritten ? textIn(language, 'outcomeUnknown', { message }) : message;
+    return { outcome: 'unreached', code, message: text };
+  }
   const said = error instanceof KeeperError && isTextKey(code) ? textIn(language, code, { path: error.path ?? CONFIG_PATH }) : message;
   return { outcome: kind === 'usage' ? 'usage' : 'failed', code, message: said };
 }

@@ -7,6 +7,7 @@ import type { ConsoleLine, ConsolePart } from '../../contract/console.ts';
 import type { CommandWord } from '../../model/command-words.ts';
 import { jsonText } from '../../model/report-json.ts';
 import type { Stat } from '../../model/stat.ts';
+import { visible } from '../../model/visible-text.ts';
 import type { Arguments, Usage } from './arguments.ts';
 import { statText } from './formats.ts';
 import { resolvePath, resolveTarget } from './paths.ts';
@@ -38,6 +39,8 @@ export interface Interpreter {
   readonly state: ShellState;
   /** Reads one command without running it. @throws ConsoleError */
   prepare(words: readonly CommandWord[], scope: Scope): Promise<Invocation>;
+  /** Runs one command that is already split into arguments. */
+  runCommand(words: readonly CommandWord[], scope: Scope): Promise<void>;
   /** @throws what its first failing command throws */
   execute(text: string, scope: Scope): Promise<void>;
 }
@@ -96,12 +99,17 @@ export class Invocation {
 
   /** The node that is read; the current one where none is named. */
   path(typed = this.args.text('path')): string {
-    return resolvePath(this.state.directory, typed);
+    return resolvePath(this.state.directory, this.#protectEscapes(typed));
   }
 
   /** The node that is written. */
   target(typed = this.args.text('path')): string {
-    return resolveTarget(this.state.directory, typed);
+    return resolveTarget(this.state.directory, this.#protectEscapes(typed));
+  }
+
+  /** zkCli has no `\uXXXX` escapes in paths, so with its rules those characters are part of the name. */
+  #protectEscapes(typed: string): string {
+    return this.state.quoting === 'zkcli' ? visible(typed) : typed;
   }
 
   text(key: TextKey, values?: TextValues): string {
@@ -125,6 +133,11 @@ export class Invocation {
 
   note(key: TextKey, values?: TextValues): void {
     this.print('note', this.text(key, values));
+  }
+
+  /** Prints a note that must not be overlooked. */
+  warn(key: TextKey, values?: TextValues): void {
+    this.print('note', [{ text: this.text(key, values), strong: true }]);
   }
 
   /** Said once, and only to a person. */

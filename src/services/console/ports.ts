@@ -23,6 +23,8 @@ export interface ConsoleSession {
   readonly source: EndpointSource;
   /** Why it does not stand, where it was waited for in vain already; else null. */
   readonly trouble?: () => string | null;
+  /** Called before each write. The command line uses it to warn about production servers. */
+  readonly beforeWrite?: () => void;
   close(): Promise<void>;
 }
 

@@ -12,6 +12,7 @@ import { RecentMap } from '../util/recent-map.ts';
 import { ConsoleError } from './console-error.ts';
 import { pathPart } from './formats.ts';
 import type { ConsoleHost, ConsoleOutput, ConsoleSession } from './ports.ts';
+import type { QuotingMode } from './quoting.ts';
 import type { ConsoleLanguage, TextKey } from './texts/texts.ts';
 import type { TypedHistory } from './typed-history.ts';
 
@@ -47,6 +48,9 @@ export class ShellState {
   language: ConsoleLanguage = 'en';
   /** Of the whole console; a command may have them for itself. */
   flags = { json: false, yes: false, dryRun: false };
+  quoting: QuotingMode = 'default';
+  /** Whether the current command was cleared to write. Only then can a lost reply hide a write. */
+  writeStarted = false;
   directory = '/';
   previousDirectory = '/';
   printWatches = true;

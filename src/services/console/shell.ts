@@ -5,8 +5,9 @@
 
 import type { CancelSignal } from '../../base/signal.ts';
 import type { ConsoleOffers } from '../../contract/console.ts';
-import { splitCommands, type CommandWord } from '../../model/command-words.ts';
+import type { CommandWord } from '../../model/command-words.ts';
 import { jsonText } from '../../model/report-json.ts';
+import { toZkCliWord } from '../../model/zkcli-words.ts';
 import { throwIfCancelled } from '../../tasks/cancel.ts';
 import { Arguments, syntaxOf } from './arguments.ts';
 import { commandNamed, usageLine } from './commands/table.ts';
@@ -14,10 +15,13 @@ import { Completer } from './completer.ts';
 import { ConsoleError, explain, misuse, type Outcome } from './console-error.ts';
 import { Invocation, type Interpreter, type Scope } from './invocation.ts';
 import type { ConsoleHost, ConsoleOutput } from './ports.ts';
+import { splitByMode } from './quoting.ts';
 import { ShellState } from './shell-state.ts';
-import { isTextKey, textIn, type TextKey } from './texts/texts.ts';
+import { isTextKey, textIn, type TextKey, type TextValues } from './texts/texts.ts';
 import { TypedHistory } from './typed-history.ts';
 import { refuseReadOnly } from './writing/consent.ts';
+import { findZkCliDifferences, type ZkCliDifference } from './zkcli-differences.ts';
+import { findIgnoredArguments } from './zkcli-syntax.ts';
 
 /** Of `loop`, `time`, `echo` and `redo` within each other. */
 const DEPTH_MAX = 8;
@@ -36,27 +40,47 @@ export class Shell implements Interpreter {
   }
 
   /** Runs what a person typed, and says what went wrong. Rejects only by a bug. */
-  async run(text: string, signal: CancelSignal): Promise<Outcome> {
+  async run(text: string, signal: CancelSignal, scriptLine: number | null = null): Promise<Outcome> {
     const { output, flags, history } = this.state;
     await history.add(text);
-    return this.#reporting(() => this.execute(text, { signal, output, flags, depth: 0 }));
+    return this.#reporting(() => this.execute(text, { signal, output, flags, depth: 0 }, scriptLine));
   }
 
   /** The same for one command whose words a shell has split already. */
   runWords(texts: readonly string[], signal: CancelSignal): Promise<Outcome> {
     const { output, flags } = this.state;
-    return this.#reporting(() => this.#runOne(texts.map((text) => ({ text, plain: true, start: 0, end: 0 })), { signal, output, flags, depth: 0 }));
+    const isZkCli = this.state.quoting === 'zkcli';
+    const words = texts.map((text) => (isZkCli ? toZkCliWord(text) : { text, plain: true, start: 0, end: 0 }));
+    return this.#reporting(() => this.runCommand(words, { signal, output, flags, depth: 0 }));
   }
 
   complete(text: string, signal: CancelSignal): Promise<ConsoleOffers> {
     return this.#completer.offers(text, signal);
   }
 
-  async execute(text: string, scope: Scope): Promise<void> {
-    const { commands, open } = splitCommands(text);
-    if (open !== null) throw misuse('unclosed', { quote: open });
+  /** @param scriptLine the number of the text's first line, if it comes from a script */
+  async execute(text: string, scope: Scope, scriptLine: number | null = null): Promise<void> {
+    const { quoting } = this.state;
+    const { commands, open } = splitByMode(text, quoting);
+    const warns = quoting === 'default' && scope.depth === 0;
+    const differences = warns ? findZkCliDifferences(text, scriptLine !== null) : [];
+    const firstLine = scriptLine ?? (text.includes('\n') ? 1 : null);
+    // A pasted block may begin by selecting the rules under which its quotes are valid.
+    if (open !== null && commands[0]?.[0]?.text !== 'quoting') {
+      for (const difference of differences) this.#warnOfDifference(difference, firstLine);
+      throw misuse('unclosed', { quote: open });
+    }
     if (scope.depth > DEPTH_MAX) throw misuse('tooDeep', { most: DEPTH_MAX });
-    for (const words of commands) if (words.length > 0 && !this.state.ended) await this.#runOne(words, scope);
+    const differenceAt = new Map(differences.map((difference) => [difference.start, difference]));
+    for (const words of commands) {
+      if (words.length === 0 || this.state.ended) continue;
+      const difference = differenceAt.get(words[0]?.start ?? -1);
+      if (difference !== undefined) this.#warnOfDifference(difference, firstLine);
+      await this.runCommand(words, scope);
+      const rest = (): string => text.slice(words.at(-1)?.end).replace(/^[ \t]*;/, '');
+      if (this.state.quoting !== quoting) return this.execute(rest(), scope, scriptLine);
+      if (open !== null) throw misuse('unclosed', { quote: open });
+    }
   }
 
   async prepare([first, ...words]: readonly CommandWord[], scope: Scope): Promise<Invocation> {
@@ -70,8 +94,10 @@ export class Shell implements Interpreter {
     return new Invocation({ shell: this, name, args, scope, session });
   }
 
-  async #runOne(words: readonly CommandWord[], scope: Scope): Promise<void> {
+  async runCommand(typed: readonly CommandWord[], scope: Scope): Promise<void> {
     throwIfCancelled(scope.signal);
+    this.state.writeStarted = false;
+    const words = this.state.quoting === 'zkcli' ? this.#dropIgnoredArguments(typed) : typed;
     const [first, second] = words;
     const wantsHelp = first !== undefined && second?.plain === true && ['-?', '-h', '--help'].includes(second.text);
     const call = await this.prepare(wantsHelp ? [{ ...first, text: 'help' }, first] : words, scope);
@@ -85,6 +111,24 @@ export class Shell implements Interpreter {
       scope.output.progress(null);
     }
     await scope.output.drain();
+  }
+
+  #dropIgnoredArguments(words: readonly CommandWord[]): readonly CommandWord[] {
+    const ignored = new Set(findIgnoredArguments(words));
+    if (ignored.size === 0) return words;
+    this.#warn('zkcliIgnored', { command: words[0]?.text ?? '', count: ignored.size });
+    return words.filter((word) => !ignored.has(word));
+  }
+
+  #warnOfDifference({ key, values, line }: ZkCliDifference, firstLine: number | null): void {
+    const difference = textIn(this.state.language, key, values);
+    if (firstLine === null) this.#warn('zkcliWarning', { difference });
+    else this.#warn('zkcliWarningAtLine', { difference, line: String(firstLine + line) });
+  }
+
+  #warn(key: TextKey, values: TextValues): void {
+    const { output, language } = this.state;
+    output.line({ kind: 'note', parts: [{ text: textIn(language, key, values), strong: true }] });
   }
 
   /** Who tries a flag of another tool wants to know how it is done here. */
@@ -101,7 +145,7 @@ export class Shell implements Interpreter {
       await work();
       return 'done';
     } catch (error) {
-      const { outcome, code, message } = explain(error, language);
+      const { outcome, code, message } = explain(error, language, this.state.writeStarted);
       if (outcome === 'cancelled' && output.piped) return outcome;
       output.line({ kind: 'error', parts: [{ text: flags.json ? jsonText({ error: code, message }) : message }] });
       if (!flags.json && error instanceof ConsoleError && OF_FORM.includes(error.key)) this.#showUsage(error.key);

@@ -3,8 +3,10 @@
 import { NO_BYTES } from '../../base/bytes.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
 import { plainText } from '../../values/charsets/unicode.ts';
+import { openEditableText, type EditableText } from '../../values/editable-text.ts';
 import { formatJson } from '../../values/json-text.ts';
-import { closeValue, openValue } from '../../values/open-value.ts';
+import { LAYERS } from '../../values/layers.ts';
+import { inexactLayers, openValue, type Layer } from '../../values/open-value.ts';
 import { chainOf, valueText } from '../../values/value-text.ts';
 import { refusal } from './console-error.ts';
 import { hexText } from './formats.ts';
@@ -34,12 +36,23 @@ export function comparedLines(data: Uint8Array | null): string[] {
   return (formatJson(text) ?? text).split(/\r?\n/);
 }
 
-/** The text inside, and the way back. @throws ConsoleError */
-export function editableValue(data: Uint8Array | null, path: string): { readonly text: string; readonly encode: (text: string) => Uint8Array } {
-  const opened = openValue(data ?? NO_BYTES);
-  if (!isPlain(opened.bytes)) throw refusal('notText', { path });
-  const [, mark = '', text = ''] = /^(\ufeff?)([^]*)$/.exec(decodeUtf8(opened.bytes)) ?? [];
-  return { text, encode: (edited) => closeValue(opened, mark + edited) };
+/** Opens a value for editing. @throws ConsoleError unless every character that is not edited keeps its bytes */
+export function editableValue(data: Uint8Array | null, path: string): EditableText {
+  const editable = openEditableText(data ?? NO_BYTES);
+  if (editable === null) throw refusal('notText', { path });
+  const [inexact] = inexactLayers({ layers: findEncodingLayers(data) });
+  if (inexact !== undefined) throw refusal('encodingNotExact', { path, encoding: LAYERS[inexact].label });
+  return editable;
+}
+
+/** The label of a legacy encoding such as GBK, which the bytes only suggest. Null for Unicode. */
+export function findGuessedEncoding(data: Uint8Array | null): string | null {
+  const guessed = findEncodingLayers(data).find(({ name }) => !name.startsWith('utf-'));
+  return guessed === undefined ? null : LAYERS[guessed.name].label;
+}
+
+function findEncodingLayers(data: Uint8Array | null): Layer[] {
+  return openValue(data ?? NO_BYTES).layers.filter(({ name }) => LAYERS[name].kind === 'encoding');
 }
 
 /** The layers that a value loses when plain text takes its place; null for none. */

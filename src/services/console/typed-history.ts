@@ -1,5 +1,6 @@
 /** What was typed. Must hold: a line with credentials or a likely secret never reaches the disk, nor one that begins with a blank. */
 
+import { maskLogins } from '../../model/connect-string.ts';
 import { ZooError } from '../../model/errors.ts';
 import type { AppendLog } from '../../transfer/ports.ts';
 import { isSecret } from '../../values/secrets.ts';
@@ -50,6 +51,6 @@ export class TypedHistory {
   async add(line: string): Promise<void> {
     if (line.trim() === '' || line.length > STORED_CHARACTERS_MAX) return;
     if (this.lines.push(line) > TYPED_LINES_MAX) this.first += this.lines.splice(0, 1).length;
-    if (!isPrivate(line)) await this.#log?.append([storedAs(line)]).catch(passOver);
+    if (!isPrivate(line) && maskLogins(line) === line) await this.#log?.append([storedAs(line)]).catch(passOver);
   }
 }

@@ -5,6 +5,7 @@ import { shallowReactive } from 'vue';
 import { CONSOLE_LINES_MAX, lineWeight, type ConsoleLine, type ConsoleOffers } from '../../contract/console.ts';
 import type { EventPayload } from '../../contract/contract.ts';
 import type { Failure } from '../../contract/shapes.ts';
+import { maskLogins } from '../../model/connect-string.ts';
 import { harmless, visible } from '../../model/visible-text.ts';
 import { randomId } from '../base/random-id.ts';
 import { useText } from '../i18n/use-text.ts';
@@ -47,7 +48,10 @@ function hear(state: ConsoleState, { cleared, dropped, lines, progress, question
 }
 
 /** A password is not left on screen. */
-const withoutPassword = (text: string): string => text.replace(/(add_?auth\s+\S+\s+[^\s:]*:).*/gi, '$1••••••');
+function withoutPassword(text: string): string {
+  const withoutAuth = text.replace(/(add_?auth\s+\S+\s+[^\s:]*:).*/gi, '$1••••••');
+  return withoutAuth.replace(/(?<=\bconnect\s+)\S+|\bzk:\/\/\S+/gi, maskLogins);
+}
 
 export const useConsoleStore = defineStore('console', () => {
   const consoles = new Map<string, ConsoleState>();

@@ -18,6 +18,7 @@ export interface ShCommand {
   readonly yes: boolean;
   readonly dryRun: boolean;
   readonly keepGoing: boolean;
+  readonly zkcli: boolean;
 }
 
 /** zkCli's. */
@@ -33,6 +34,7 @@ const MORE = `
   zooscope sh zk-1:2181 get /a > a.bin        one command; results on standard output
   zooscope sh zk-1:2181 -c 'set /a @-' < a.bin
   zooscope sh zk-1:2181 < script.zk
+  zooscope sh zk-1:2181 --zkcli < script.zk   a script that was written for zkCli
 
 Exit codes: 0 done, 1 refused or not all done, 2 wrong use, 3 not reached, 130 interrupted. More in docs/console.md.
 `;
@@ -44,6 +46,7 @@ const options = (): Option[] => [
   new Option('-y, --yes', 'ask nothing; a script needs it for writes on subtrees'),
   new Option('--dry-run', 'show what each write would do, and send none'),
   new Option('-k, --keep-going', 'go on with the next line after one that failed'),
+  new Option('--zkcli', 'split each line into arguments exactly as zkCli does'),
   ...sharedOptions(),
 ];
 
@@ -72,7 +75,9 @@ export function addShCommand(program: Command, argv: readonly string[], env: Env
       if ([texts.length > 0, words.length > 0, file !== null].filter(Boolean).length > 1) {
         throw new InvalidArgumentError('commands come from one of -c, -f and the arguments. Put the whole text of -c in quotes.');
       }
-      choose({ kind: 'sh', at: lookTextOf(connect, sh.opts(), env), texts, words, file, readOnly, yes, dryRun, keepGoing });
+      const at = lookTextOf(connect, sh.opts(), env);
+      const zkcli = sh.opts()['zkcli'] === true;
+      choose({ kind: 'sh', at, texts, words, file, readOnly, yes, dryRun, keepGoing, zkcli });
     } catch (error) {
       if (error instanceof InvalidArgumentError) sh.error(`error: ${error.message}`);
       throw error;

@@ -4,6 +4,7 @@ import { createInterface } from 'node:readline';
 import { CONSOLE_INPUT_MAX } from '../../../contract/console.ts';
 import { splitCommands } from '../../../model/command-words.ts';
 import { UsageError } from '../../../model/errors.ts';
+import { splitByMode, type QuotingMode } from '../../../services/console/quoting.ts';
 import type { Shell } from '../../../services/console/shell.ts';
 import { TYPED_LINES_MAX } from '../../../services/console/typed-history.ts';
 import type { TerminalOutput } from './terminal-output.ts';
@@ -18,6 +19,7 @@ export interface Entered {
 async function* linesOf(name: string, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   let [held, afterReturn] = ['', false];
+  let linesRead = 0;
   const decode = (chunk?: Uint8Array): string => {
     decoder ??= new TextDecoder(chunk?.[0] === 0xff ? 'utf-16le' : chunk?.[0] === 0xfe ? 'utf-16be' : 'utf-8', { fatal: true });
     try {
@@ -26,7 +28,9 @@ async function* linesOf(name: string, chunks: AsyncIterable<Uint8Array>): AsyncG
     } catch (error) {
       if (!(error instanceof TypeError)) throw error;
     }
-    throw new UsageError('FileFailed', `${name} is not in the encoding UTF-8: save it so. A value in another encoding comes from a file of its own, as @FILE`);
+    const progress = linesRead === 0 ? 'Nothing was run' : `It was run only up to line ${linesRead}`;
+    const advice = 'Save it as UTF-8. To write a value in another encoding, read it from its own file with @FILE';
+    throw new UsageError('FileFailed', `${name} is not in the encoding UTF-8. ${progress}. ${advice}`);
   };
   for await (const chunk of chunks) {
     const text = decode(chunk);
@@ -35,18 +39,23 @@ async function* linesOf(name: string, chunks: AsyncIterable<Uint8Array>): AsyncG
     [held, afterReturn] = [lines.pop() ?? '', text.endsWith('\r')];
     if (held.length > CONSOLE_INPUT_MAX) throw new UsageError('FileFailed', `${name} has a line of more than ${CONSOLE_INPUT_MAX} characters`);
     yield* lines;
+    linesRead += lines.length;
   }
   yield held + decode();
 }
 
 /** The commands of a script; one goes on in the next line within a quote, and behind a backslash. */
-export async function* scriptInput(name: string, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Entered> {
+export async function* scriptInput(
+  name: string,
+  chunks: AsyncIterable<Uint8Array>,
+  currentQuoting: () => QuotingMode = () => 'default',
+): AsyncGenerator<Entered> {
   let [text, first, number] = ['', 1, 0];
   let open: string | null = null;
   for await (const line of linesOf(name, chunks)) {
     number++;
     [text, first] = open === null ? [line, number] : [`${text}\n${line}`, first];
-    if (open === null || open === '\\' || line.includes(open)) ({ open } = splitCommands(text));
+    if (open === null || open === '\\' || line.includes(open)) ({ open } = splitByMode(text, currentQuoting()));
     if (open === null) yield { text, line: first };
     else if (text.length > CONSOLE_INPUT_MAX) break;
   }
@@ -106,7 +115,7 @@ export async function* typedInput(shell: Shell, output: TerminalOutput, label: (
     };
     for (let line = waiting.shift(); line !== undefined; line = waiting.shift()) {
       const text: string = held + line;
-      held = splitCommands(text).open === null ? '' : `${text}\n`;
+      held = splitByMode(text, shell.state.quoting).open === null ? '' : `${text}\n`;
       if (held !== '') continue;
       if (last.lines.length > 1 && text.trim() !== '') say(`> ${text}`);
       yield { text, dropRest };

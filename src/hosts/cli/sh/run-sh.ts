@@ -22,6 +22,7 @@ import { Shell } from '../../../services/console/shell.ts';
 import { HISTORY_INDEX, Journal } from '../../../services/history/journal.ts';
 import { EXIT_USAGE, signalExitCode } from '../../exit-codes.ts';
 import type { OpenParts } from '../look/one-ensemble.ts';
+import { checkArgumentEncoding, hasReplacementCharacter, REPLACEMENT_WARNING } from './argument-encoding.ts';
 import type { ShCommand } from './command.ts';
 import { editorOf } from './editor.ts';
 import { scriptInput, typedInput } from './input.ts';
@@ -40,9 +41,9 @@ export interface ShOptions extends Omit<OpenParts, 'signal'> {
 
 const readsCommands = ({ texts, words, file }: ShCommand): boolean => texts.length + words.length === 0 && (file ?? '-') === '-';
 
-function hostOf(options: ShOptions, signal: AbortSignal): ConsoleHost {
+function hostOf(options: ShOptions, output: TerminalOutput, signal: AbortSignal): ConsoleHost {
   const { command, version, dataDirectory, logger, terminal, stderr } = options;
-  const machine = nodeConsoleMachine({ dataDirectory, folder: process.cwd() });
+  const machine = nodeConsoleMachine({ dataDirectory, folder: process.cwd(), writesToDevices: true });
   let input: Promise<Uint8Array> | undefined;
   const readInput = (bytesMax: number): Promise<Uint8Array> => (input ??= readsCommands(command)
     ? Promise.reject(new UsageError('FileFailed', 'standard input has the commands: for @- give them by -c or -f'))
@@ -54,7 +55,12 @@ function hostOf(options: ShOptions, signal: AbortSignal): ConsoleHost {
   });
   return {
     version, journal, clock: nodeClock, hash: nodeHash, tools: nodeTransferTools, exports: nodeExportFiles(process.cwd()),
-    machine: { ...machine, readFile: (name, bytesMax) => (name === '-' ? readInput(bytesMax) : machine.readFile(name, bytesMax)) },
+    machine: {
+      ...machine,
+      readFile: (name, bytesMax) => (name === '-' ? readInput(bytesMax) : machine.readFile(name, bytesMax)),
+      // Opening standard output again would truncate a redirected file, and fails for a socket.
+      writeFile: async (name, data) => (name === '/dev/stdout' ? output.bytes(data) : machine.writeFile(name, data)),
+    },
     open: sessionOpener(command, options),
     edit: terminal.isTty ? editorOf(stderr) : undefined,
   };
@@ -110,6 +116,7 @@ async function converse(shell: Shell, output: TerminalOutput, interruptions: Int
   };
   await rename();
   for await (const typed of typedInput(shell, output, () => `${harmless(name)} ${visible(state.directory)}> `, interruptions.signal)) {
+    if (hasReplacementCharacter(typed.text)) output.line({ kind: 'note', parts: [{ text: REPLACEMENT_WARNING }] });
     if ((await shell.run(typed.text, interruptions.ofCommand())) !== 'done') typed.dropRest();
     if (state.ended || interruptions.signal.aborted) break;
     await rename();
@@ -128,8 +135,8 @@ async function runScript(shell: Shell, { command: { texts, file, keepGoing, at }
     }
   }
   let worst: Outcome = 'done';
-  for await (const { text, line } of scriptInput(name, chunks())) {
-    const outcome = await shell.run(text, signal);
+  for await (const { text, line } of scriptInput(name, chunks(), () => shell.state.quoting)) {
+    const outcome = await shell.run(text, signal, texts.length > 0 ? null : line);
     if (worst === 'done') worst = outcome;
     if (shell.state.ended || signal.aborted) break;
     if (outcome === 'done' || keepGoing) continue;
@@ -146,9 +153,11 @@ export async function runSh(options: ShOptions): Promise<number> {
   const interruptions = new Interruptions();
   const { signal } = interruptions;
   const output = new TerminalOutput(terminal);
-  const shell = new Shell(hostOf(options, signal), output);
+  const shell = new Shell(hostOf(options, output, signal), output);
   shell.state.flags = { json: command.at.json, yes: command.yes, dryRun: command.dryRun };
+  if (command.zkcli) shell.state.quoting = 'zkcli';
   try {
+    await checkArgumentEncoding([...command.texts, ...command.words], stderr);
     const outcome = await (command.words.length > 0 ? shell.runWords(command.words, signal)
       : readsCommands(command) && terminal.isTty ? converse(shell, output, interruptions) : runScript(shell, options, signal));
     return signal.aborted ? interruptions.exitCode : EXIT_CODES[outcome];

@@ -7,6 +7,7 @@ import { isLoopback } from '../../../model/server-names.ts';
 import { areServersOf, ownSource } from '../../../services/console/own-source.ts';
 import type { ConsoleHost } from '../../../services/console/ports.ts';
 import { createCancel } from '../../../tasks/cancel.ts';
+import { checkProduction } from '../access/production-warning.ts';
 import type { LookText } from '../look/command.ts';
 import { endpointOf } from '../look/endpoint-of.ts';
 import { connectEnsemble, type OneEnsemble, type OpenParts } from '../look/one-ensemble.ts';
@@ -20,7 +21,10 @@ function idOf({ asking, client }: OneEnsemble): string {
   return createHash('sha256').update(servers.join() + client.chroot).digest('hex').slice(0, 16);
 }
 
-export function sessionOpener({ at, readOnly }: ShCommand, parts: Omit<OpenParts, 'signal'>): ConsoleHost['open'] {
+export function sessionOpener(command: ShCommand, parts: Omit<OpenParts, 'signal'>): ConsoleHost['open'] {
+  const { at, readOnly, texts, words, file } = command;
+  // Only the prompt asks for confirmation. Scripts get a warning and keep their exit codes.
+  const isInteractive = texts.length + words.length === 0 && file === null && parts.terminal.isTty;
   let first: OneEnsemble | undefined;
 
   /** Ctrl+C ends the opening; once the session stands, it ends only a command. */
@@ -38,12 +42,17 @@ export function sessionOpener({ at, readOnly }: ShCommand, parts: Omit<OpenParts
     if (hosts === null) first ??= ensemble;
     const { client, asking, profile, connect } = ensemble;
     const source = ownSource(client, { ...endpointOf(ensemble, signal).source, identities: isOwn ? await identitiesOf(at.auth) : [] });
+    const check = await checkProduction(parts.dataDirectory, ensemble, parts.stderr);
+    const isRemote = !asking.servers.every(({ host }) => isLoopback(host));
+    const isTunneled = isOwn && at.access?.connection === null && at.access.ssh !== null;
+    const isProduction = profile === undefined ? isTunneled || isRemote : profile.environment === 'production';
     return {
       client, asking, source, close: () => ensemble.close(),
       name: profile?.name ?? connect,
       profileId: profile?.id ?? idOf(isOwn && first?.client.chroot === client.chroot ? first : ensemble),
       readOnly: readOnly || ensemble.past !== undefined || first?.profile?.readOnly === true,
-      production: profile === undefined ? (isOwn && at.access?.connection === null && at.access.ssh !== null) || !asking.servers.every(({ host }) => isLoopback(host)) : profile.environment === 'production',
+      production: isProduction || (isInteractive && check.isProduction),
+      beforeWrite: check.warn,
       trouble: () => (ensemble.stands || (client.sessionId !== 0n && client.state !== 'authFailed') ? null : ensemble.trouble() ?? 'no server answered'),
     };
   };

@@ -2,6 +2,7 @@
 
 import { encodeUtf8 } from '../../../base/text.ts';
 import { formatAcl, formatPerms, isMasked, parseAcl, type Acl, type Id } from '../../../model/acl.ts';
+import { looksLikeTwoEntries, splitAclEntries } from '../../../model/acl-words.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { aclPrint } from '../../../transfer/prints.ts';
 import { digestId } from '../../acl/digest.ts';
@@ -23,9 +24,10 @@ async function digestOf(call: Invocation, login: string): Promise<Id> {
 /** Entries with commas (zkCli) or blanks (zk_shell) between. An id may hold both, as a certificate's name does. */
 export async function typedAcl(call: Invocation, text: string): Promise<Acl[]> {
   const acl: Acl[] = [];
-  for (const word of text.trim().split(/(?<=:[cdrwa]*)[,\s]+(?=\w+:)/)) {
+  const { entries, explicit } = splitAclEntries(text);
+  for (const word of entries) {
     const entry = parseAcl(word);
-    if (entry === null || (entry.id.scheme !== 'x509' && /,\w+:/.test(entry.id.id))) throw misuse('badAcl', { word });
+    if (entry === null || (!explicit && looksLikeTwoEntries(entry))) throw misuse('badAcl', { word });
     acl.push(entry.id.scheme === 'username_password' ? { ...entry, id: await digestOf(call, entry.id.id) } : entry);
   }
   if (isMasked(acl)) throw misuse('maskedAcl');

@@ -1,6 +1,8 @@
 /** zk_shell's commands for values that are JSON. They see through packed values, and put them back as they were. */
 
-import { fieldText, parseJson, type JsonNode } from '../../../filter/json-path.ts';
+import {
+  fieldsAt, fieldText, isDefinitePath, parseJson, parseJsonPath, type JsonNode, type JsonPath,
+} from '../../../filter/json-path.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { nodeName } from '../../../model/zpath.ts';
 import { formatJson } from '../../../values/json-text.ts';
@@ -8,8 +10,8 @@ import { valueText } from '../../../values/value-text.ts';
 import { misuse, refusal } from '../console-error.ts';
 import { pathPart } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
-import { fieldAt, sourceOf, withField, withMember, withoutItems } from '../json-edits.ts';
-import { editableValue } from '../stored-values.ts';
+import { fieldAt, findDottedKey, sourceOf, withField, withMember, withoutItems } from '../json-edits.ts';
+import { editableValue, findGuessedEncoding } from '../stored-values.ts';
 import { eachRecord } from '../walking.ts';
 import { setValue } from '../writing/one-node.ts';
 
@@ -30,17 +32,41 @@ function parsed(text: string): JsonValue | null {
 }
 
 const jsonIn = (data: Uint8Array | null): JsonValue | null => data && parsed(valueText(data).text?.replace(/^\ufeff/, '') ?? '');
-const keysOf = (typed: string): string[] => typed.replace(/^\$\.?/, '').split(/[.[\]]+/).filter((key) => key !== '');
 
-/** A field, or a template such as `#{host}:#{port}`. @returns null where one is missing */
-function picked({ text, root }: JsonValue, keys: string): string | null {
-  let missing = false;
-  const filled = (keys.includes('#{') ? keys : `#{${keys}}`).replace(/#\{([^}]*)\}/g, (_whole, each: string) => {
-    const field = fieldAt(root, keysOf(each));
-    missing ||= field === undefined;
-    return field === undefined ? '' : fieldText(text, field);
-  });
-  return missing ? null : filled;
+/** @throws ConsoleError if the path is invalid */
+function readJsonPath(keys: string): JsonPath {
+  const path = ['', '.', '$.'].includes(keys) ? [] : parseJsonPath(keys);
+  if (path === null) throw misuse('badJsonPath', { keys });
+  return path;
+}
+
+/** @throws ConsoleError unless the path names a single field */
+function readDefinitePath(keys: string): JsonPath {
+  const path = readJsonPath(keys);
+  if (!isDefinitePath(path)) throw misuse('jsonPathNotUnique', { keys });
+  return path;
+}
+
+/**
+ * Compiles a path, or a template such as `#{host}:#{port}`. The result gives null for a value that lacks a field.
+ * A path with `*` or `..` gives one line per match.
+ */
+function compileSelector(keys: string): (value: JsonValue) => string | null {
+  const pieces = keys.includes('#{') ? keys.split(/#\{([^}]*)\}/) : ['', keys];
+  const template = pieces.map((piece, index) => (index % 2 === 0 ? piece : readJsonPath(piece)));
+  return ({ text, root }) => {
+    let result = '';
+    for (const piece of template) {
+      if (typeof piece === 'string') {
+        result += piece;
+        continue;
+      }
+      const matches = isDefinitePath(piece) ? [fieldAt(root, piece) ?? []].flat() : fieldsAt(root, piece);
+      if (matches.length === 0) return null;
+      result += matches.map((field) => fieldText(text, field)).join('\n');
+    }
+    return result;
+  };
 }
 
 /** A command that prints something of one value, or of all below a node that have it. */
@@ -71,6 +97,9 @@ function literalOf(word: string, type: string): string {
 
 type JsonEdit = (value: JsonValue) => string;
 
+/** ASCII has the same bytes in every encoding that can be mistaken for another. */
+const nonAscii = (text: string): string => text.replace(/\p{ASCII}/gu, '');
+
 /** Reads a value, changes it, and writes it at the version that was read. */
 async function change(call: Invocation, edits: readonly JsonEdit[]): Promise<void> {
   const path = call.target();
@@ -82,14 +111,26 @@ async function change(call: Invocation, edits: readonly JsonEdit[]): Promise<voi
     return edit(value).slice(1, -1);
   }, text);
   if (edited === text) return call.note('nothingToDo');
+  const encoding = nonAscii(edited) === nonAscii(text) ? null : findGuessedEncoding(data);
+  if (encoding !== null) call.warn('encodingGuessed', { path, encoding });
   await setValue(call, path, encode(edited), stat.version, call.args.on('confirm') ? 'many' : 'one');
 }
 
-const setting = (call: Invocation, [keys = '', word = '', type = '']: readonly string[]): JsonEdit => ({ text, root }) => {
-  const edited = keysOf(keys).length === 0 ? null : withField(text, root, keysOf(keys), literalOf(word, type));
-  if (edited === null) throw refusal('noField', { path: call.path(), keys });
-  return edited;
-};
+function setting(call: Invocation, [keys = '', word = '', type = '']: readonly string[]): JsonEdit {
+  const path = readDefinitePath(keys);
+  return ({ text, root }) => {
+    const edited = path.length === 0 ? null : withField(text, root, path, literalOf(word, type));
+    if (edited === null) throw refusal('noField', { path: call.path(), keys });
+    const dottedKey = fieldAt(root, path) === undefined ? findDottedKey(root, path) : null;
+    if (dottedKey !== null) call.warn('dottedKeyExists', { keys, key: JSON.stringify(dottedKey) });
+    return edited;
+  };
+}
+
+function printField(call: Invocation): Promise<void> {
+  const select = compileSelector(call.args.text('keys'));
+  return printing((value) => value && select(value))(call);
+}
 
 function setMany(call: Invocation): Promise<void> {
   const words = call.args.texts('keys,value,type');
@@ -99,10 +140,11 @@ function setMany(call: Invocation): Promise<void> {
 
 function changeList(call: Invocation): Promise<void> {
   const { args } = call;
+  const path = readDefinitePath(args.text('keys'));
   const literal = literalOf(args.text('value'), args.text('type'));
   const alike = ({ text, root }: JsonValue): string | null => (root.type === 'string' ? JSON.stringify(root.value) : formatJson(sourceOf(text, root)));
   return change(call, [({ text, root }) => {
-    const list = fieldAt(root, keysOf(args.text('keys')));
+    const list = fieldAt(root, path);
     if (list?.type !== 'array') throw refusal('noList', { path: call.path(), keys: args.text('keys') });
     if (call.name === 'json_append') return withMember(text, list, literal);
     const wanted = alike(parsed(literal) as JsonValue);
@@ -114,11 +156,12 @@ function changeList(call: Invocation): Promise<void> {
 /** The children of a node by what they have in a field. */
 async function childrenByValue(call: Invocation): Promise<Map<string, string[]>> {
   const [root, keys] = [call.path(), call.args.text('keys')];
+  const select = compileSelector(keys);
   const groups = new Map<string, string[]>();
   await eachRecord(call, root, 'data', 1, (path, { data }) => {
     if (path === root || !nodeName(path).startsWith(call.args.text('prefix'))) return;
     const value = jsonIn(data);
-    const text = value && picked(value, keys);
+    const text = value && select(value);
     if (text !== null) groups.set(text, groups.get(text) ?? []).get(text)?.push(path);
     else if (call.args.on('report_errors')) call.note(value === null ? 'notJson' : 'noField', { path, keys });
   });
@@ -142,7 +185,7 @@ async function duplicates(call: Invocation): Promise<void> {
 export const jsonCommands: CommandGroup = {
   json_valid: { usage: '[-R] path', older: 'recursive', run: printing((value) => (value === null ? 'no.' : 'yes.')) },
   json_cat: { usage: '[-R] path', older: 'recursive', run: printing((value) => value && formatJson(sourceOf(value.text, value.root))) },
-  json_get: { usage: '[-R] path keys', older: 'recursive', run: printing((value, { args }) => value && picked(value, args.text('keys'))) },
+  json_get: { usage: '[-R] path keys', older: 'recursive', run: printField },
   json_set: { usage: 'path keys value [type]', older: 'confirm', needs: 'write', run: (call) => change(call, [setting(call, ['keys', 'value', 'type'].map((name) => call.args.text(name)))]) },
   json_set_many: { usage: 'path keys,value,type...', needs: 'write', run: setMany },
   json_append: { usage: 'path keys value [type]', older: 'confirm', needs: 'write', run: changeList },

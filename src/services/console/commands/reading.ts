@@ -7,6 +7,7 @@ import { ErrorCode } from '../../../model/error-code.ts';
 import { KeeperError } from '../../../model/errors.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { joinPath } from '../../../model/zpath.ts';
+import { saveValue } from '../files.ts';
 import { hexText, listParts, pathPart, statFields, statText, valueFields } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 import { decodedValue, shownValue } from '../stored-values.ts';
@@ -41,7 +42,7 @@ async function get(call: Invocation): Promise<void> {
   const { data: stored, stat } = await call.client.getData(path, call.reading);
   call.state.seen.set(path, stat);
   const data = stored !== null && args.on('--decode') ? decodedValue(stored, path) : stored;
-  if (args.has('-o')) await call.host.machine.writeFile(args.text('-o'), data ?? NO_BYTES);
+  if (args.has('-o')) await saveValue(call, args.text('-o'), data ?? NO_BYTES);
   else if (call.scope.flags.json) call.result(null, { path, ...(data !== null && args.on('-b') ? { base64: toBase64(data) } : valueFields(data)), stat: statFields(stat) });
   else printValue(call, data);
   call.printStat(stat);

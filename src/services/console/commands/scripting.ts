@@ -1,11 +1,11 @@
 /** Commands about commands. */
 
 import { decodeUtf8 } from '../../../base/text.ts';
-import { quoteWord } from '../../../model/command-words.ts';
 import { pause, throwIfCancelled } from '../../../tasks/cancel.ts';
 import { misuse } from '../console-error.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 import type { ConsoleOutput } from '../ports.ts';
+import { QUOTING_MODES } from '../quoting.ts';
 
 /** What a timer can wait, with room to spare. */
 const SECONDS_MAX = 1_000_000;
@@ -30,7 +30,8 @@ export async function repeat(call: Invocation, times: number, pauseMs: number, r
 async function runNamed(call: Invocation): Promise<void> {
   const texts = call.args.texts('command');
   const isOne = call.args.words('command')[0]?.plain === true && !/\s/.test(texts[0] ?? '');
-  for (const text of isOne ? [texts.map(quoteWord).join(' ')] : texts) await call.shell.execute(text, call.scope);
+  if (isOne) return call.shell.runCommand(call.args.words('command'), call.scope);
+  for (const text of texts) await call.shell.execute(text, call.scope);
 }
 
 async function time(call: Invocation): Promise<void> {
@@ -76,7 +77,16 @@ function redo(call: Invocation): Promise<void> {
   return call.shell.execute(line, call.scope);
 }
 
+function selectQuoting(call: Invocation): void {
+  const { args, state } = call;
+  if (!args.has('mode')) return call.result(state.quoting, { quoting: state.quoting });
+  const mode = QUOTING_MODES.find((each) => each === args.text('mode').toLowerCase());
+  if (mode === undefined) throw misuse('oneOf', { flags: QUOTING_MODES.join(', ') });
+  state.quoting = mode;
+}
+
 export const scriptingCommands: CommandGroup = {
+  quoting: { usage: '[mode]', needs: 'nothing', run: selectQuoting },
   history: { usage: '[match]', needs: 'nothing', run: history },
   redo: { usage: 'number', needs: 'nothing', run: redo },
   loop: { usage: 'repeat pause command...', needs: 'nothing', run: (call) => repeat(call, call.args.integer(0, 'repeat') ?? 1, millisecondsOf(call, 'pause'), () => runNamed(call)) },

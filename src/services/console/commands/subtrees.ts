@@ -3,7 +3,7 @@
 import { NO_BYTES } from '../../../base/bytes.ts';
 import { encodeUtf8 } from '../../../base/text.ts';
 import { isThere } from '../../../client/presence.ts';
-import { glob } from '../../../filter/text-pattern.ts';
+import { glob, readVisibleGlob } from '../../../filter/text-pattern.ts';
 import { OPEN_ACL } from '../../../model/acl.ts';
 import { CreateMode } from '../../../model/create-mode.ts';
 import { ErrorCode } from '../../../model/error-code.ts';
@@ -17,6 +17,7 @@ import { relativePath } from '../../../transfer/order.ts';
 import { walkSubtree } from '../../nodes/delete-preview.ts';
 import { SYSTEM_PATHS } from '../../nodes/system-paths.ts';
 import { misuse, refusal } from '../console-error.ts';
+import { saveValue } from '../files.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import { READS_AT_ONCE_MAX } from '../walking.ts';
@@ -35,7 +36,7 @@ async function chosenTops(call: Invocation): Promise<string[]> {
   }
   if (!call.args.has('--name')) return paths;
   const word = call.args.text('--name');
-  const pattern = glob(word, false, false);
+  const pattern = glob(readVisibleGlob(word), false, false);
   if (pattern === null) throw misuse('badGlob', { word });
   const lists = await mapPooled(paths, READS_AT_ONCE_MAX, call.signal, async (path) =>
     (await call.client.getChildren(path, call.reading)).children.filter((name) => pattern.find(name) !== null).map((name) => joinPath(path, name)));
@@ -101,7 +102,7 @@ async function copyValue(call: Invocation, from: End, to: End, overwrite: boolea
   const { machine, exports } = call.host;
   if (from.kind === 'live' && to.kind === 'file') {
     if (!overwrite && (await exports.exists(machine.locate(to.file)))) throw refusal('fileExists', { file: to.file });
-    return machine.writeFile(to.file, (await from.session.client.getData(from.path, call.reading)).data ?? NO_BYTES);
+    return saveValue(call, to.file, (await from.session.client.getData(from.path, call.reading)).data ?? NO_BYTES);
   }
   if (from.kind !== 'file' || to.kind !== 'live' || to.session !== call.session) throw misuse('oneValueInFile');
   const data = await machine.readFile(from.file, call.session.source.requestBytesMax);

@@ -2,7 +2,6 @@
 
 import type { MultiOp } from '../../../client/api.ts';
 import { Op } from '../../../client/op.ts';
-import { splitCommands } from '../../../model/command-words.ts';
 import { CreateMode } from '../../../model/create-mode.ts';
 import { ErrorCode } from '../../../model/error-code.ts';
 import { KeeperError } from '../../../model/errors.ts';
@@ -14,6 +13,7 @@ import { imageOf } from '../../history/image-of.ts';
 import { misuse } from '../console-error.ts';
 import { pathPart } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
+import { splitByMode } from '../quoting.ts';
 import type { CreatedNode } from '../shell-state.ts';
 import { READS_AT_ONCE_MAX } from '../walking.ts';
 import { consent } from '../writing/consent.ts';
@@ -51,7 +51,7 @@ async function txn(call: Invocation): Promise<void> {
   const { client, signal } = call;
   const steps: Step[] = [];
   const texts = call.args.texts('command');
-  for (const { commands, open } of texts.map(splitCommands)) {
+  for (const { commands, open } of texts.map((text) => splitByMode(text, call.state.quoting))) {
     if (open !== null) throw misuse('unclosed', { quote: open });
     for (const words of commands) if (words.length > 0) steps.push(await stepOf(await call.shell.prepare(words, call.scope)));
   }

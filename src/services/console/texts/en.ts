@@ -1,6 +1,9 @@
 /** The console's messages and help. */
 
+import { ENGLISH_SAFETY } from './en-safety.ts';
+
 export const ENGLISH = {
+  ...ENGLISH_SAFETY,
   // Answers of servers begin with zkCli's words, which people search for.
   NoNode: 'Node does not exist: {path}',
   NodeExists: 'Node already exists: {path}',
@@ -167,7 +170,7 @@ export const ENGLISH = {
   'help.sync': 'Waits until this server has caught up with the leader.',
   'help.getAllChildrenNumber': 'Counts all nodes below, in one request.',
   'help.getEphemerals': 'Lists this session\'s ephemeral nodes whose paths begin so.',
-  'help.create': 'Creates a node. -s sequential, -e ephemeral, -c container, -t time to live in ms, -p with missing parents, -b the data is base64. @FILE reads the data from a file.',
+  'help.create': 'Creates a node. -s sequential, -e ephemeral, -c container, -t time to live in ms, -p with missing parents (never more open than their nearest existing ancestor), -b the data is base64. @FILE reads the data from a file.',
   'help.set': 'Sets the value. -v only at this version, -s prints the stat, -b the data is base64, -p creates what is missing, --encode packs it as the stored value is packed. @FILE reads a file, @- standard input.',
   'help.zero': 'Sets the value to null.',
   'help.fill': 'Sets the value to a character, so many times.',
@@ -193,7 +196,7 @@ export const ENGLISH = {
   'help.du': 'Adds up the bytes of a subtree. --top lists the largest parts.',
   'help.json_valid': 'Tells whether the value is JSON.',
   'help.json_cat': 'Prints JSON laid out.',
-  'help.json_get': 'Prints a field, such as db.hosts.0, or fills a template such as "#{host}:#{port}".',
+  'help.json_get': 'Prints a field, such as db.hosts.0 or \'$.config["retention.ms"]\', or fills a template such as "#{host}:#{port}".',
   'help.json_set': 'Sets one field and leaves the rest to the letter. Types: str, int, float, bool, json.',
   'help.json_set_many': 'Sets several fields in one write, three words for each.',
   'help.json_append': 'Adds an item to a list.',

@@ -1,8 +1,10 @@
 /** The console's messages and help, in Chinese. */
 
 import type { ENGLISH } from './en.ts';
+import { CHINESE_SAFETY } from './zh-cn-safety.ts';
 
 export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
+  ...CHINESE_SAFETY,
   NoNode: '节点不存在：{path}',
   NodeExists: '节点已存在：{path}',
   NotEmpty: '节点不为空：{path}（“deleteall”会连同子节点一起删除）',
@@ -168,7 +170,7 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   'help.sync': '等待本服务器追上 leader。',
   'help.getAllChildrenNumber': '用一个请求统计其下所有节点。',
   'help.getEphemerals': '列出本会话中路径以此开头的临时节点。',
-  'help.create': '创建节点。-s 顺序，-e 临时，-c 容器，-t 存活毫秒数，-p 一并创建父节点，-b 数据为 base64。@文件 从文件读取数据。',
+  'help.create': '创建节点。-s 顺序，-e 临时，-c 容器，-t 存活毫秒数，-p 一并创建父节点（不会比最近的现有祖先节点更开放），-b 数据为 base64。@文件 从文件读取数据。',
   'help.set': '设置值。-v 仅限此版本，-s 输出 stat，-b 数据为 base64，-p 不存在时创建，--encode 按已存值的方式打包。@文件 读取文件，@- 读取标准输入。',
   'help.zero': '将值设为 null。',
   'help.fill': '将值设为重复若干次的字符。',
@@ -194,7 +196,7 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   'help.du': '统计子树的字节数。--top 列出最大的部分。',
   'help.json_valid': '判断值是否为 JSON。',
   'help.json_cat': '格式化输出 JSON。',
-  'help.json_get': '输出某个字段（如 db.hosts.0），或填充模板（如 "#{host}:#{port}"）。',
+  'help.json_get': '输出某个字段（如 db.hosts.0 或 \'$.config["retention.ms"]\'），或填充模板（如 "#{host}:#{port}"）。',
   'help.json_set': '设置一个字段，其余内容原样保留。类型：str、int、float、bool、json。',
   'help.json_set_many': '一次写入设置多个字段，每个字段三个参数。',
   'help.json_append': '向列表追加一项。',

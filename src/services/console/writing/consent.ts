@@ -40,8 +40,12 @@ export function refuseReadOnly({ readOnly, name }: ConsoleSession): void {
 export async function consent(call: Invocation, { weight, what, preview, name, session = call.session }: Proposal): Promise<boolean> {
   const { output, signal, flags: { yes, dryRun } } = call.scope;
   refuseReadOnly(session);
+  session.beforeWrite?.();
   const asks = !yes && (weight === 'many' || (output.canAsk && (weight === 'risky' || (weight === 'one' && session.production))));
-  if (!asks && !dryRun) return false;
+  if (!asks && !dryRun) {
+    call.state.writeStarted = true;
+    return false;
+  }
   output.progress(null);
   preview?.();
   call.print('note', what);
@@ -54,5 +58,6 @@ export async function consent(call: Invocation, { weight, what, preview, name, s
   if (byName ? !isTyped(answer, name) : !/^(?:y|yes|是)$/i.test(answer)) throw refusal('declined');
   // It may have been made read-only while the question stood.
   refuseReadOnly(session);
+  call.state.writeStarted = true;
   return true;
 }

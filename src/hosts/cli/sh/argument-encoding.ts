@@ -1,0 +1,25 @@
+/** Detects command-line arguments that are not UTF-8. Node decodes them lossily, with U+FFFD for each invalid byte. */
+
+import { isUtf8 } from 'node:buffer';
+import { readFile } from 'node:fs/promises';
+import { UsageError } from '../../../model/errors.ts';
+
+const ADVICE = 'Use UTF-8, or read the value from a file with @FILE or from standard input with @-';
+
+/** Whether a text contains the character that replaces undecodable input. */
+export const hasReplacementCharacter = (text: string): boolean => text.includes('\ufffd');
+
+export const REPLACEMENT_WARNING = `Warning: the command contains U+FFFD, so its input may not be UTF-8. ${ADVICE}.`;
+
+/**
+ * Refuses arguments that lost bytes. Only Linux shows the original bytes, so other systems get a warning.
+ *
+ * @throws UsageError
+ */
+export async function checkArgumentEncoding(texts: readonly string[], stderr: (text: string) => void): Promise<void> {
+  if (!texts.some(hasReplacementCharacter)) return;
+  const original = await readFile('/proc/self/cmdline').catch(() => null);
+  if (original === null) return stderr(`${REPLACEMENT_WARNING}\n`);
+  if (isUtf8(original)) return;
+  throw new UsageError('FileFailed', `an argument is not valid UTF-8, so nothing was run. ${ADVICE}`);
+}

@@ -1,0 +1,39 @@
+/** An ACL as one argument of a console command. */
+
+import { formatAcl, type Acl } from './acl.ts';
+
+/**
+ * Splits an ACL argument into its entries. They are separated by commas (zkCli) or spaces (zk_shell), or listed as a
+ * JSON array of strings. An id may contain commas and spaces too, as the name in a certificate does.
+ *
+ * @returns the entries, and whether their boundaries were explicit
+ */
+export function splitAclEntries(text: string): { readonly entries: string[]; readonly explicit: boolean } {
+  const listed = parseStringArray(text);
+  if (listed !== null) return { entries: listed, explicit: true };
+  return { entries: text.trim().split(/(?<=:[cdrwa]*)[,\s]+(?=\w+:)/), explicit: false };
+}
+
+/** Whether an entry seems to contain a second one, because the first lacks its permissions or has invalid ones. */
+export function looksLikeTwoEntries({ id }: Acl): boolean {
+  return id.scheme !== 'x509' && /,\w+:/.test(id.id);
+}
+
+/** Formats an ACL so that `splitAclEntries` returns exactly its entries. It uses zkCli's form where that is safe. */
+export function joinAclEntries(acl: readonly Acl[]): string {
+  const entries = acl.map(formatAcl);
+  const joined = entries.join(',');
+  const listed = JSON.stringify(entries);
+  const isUnambiguous = JSON.stringify(splitAclEntries(joined).entries) === listed && !acl.some(looksLikeTwoEntries);
+  return isUnambiguous ? joined : listed;
+}
+
+function parseStringArray(text: string): string[] | null {
+  if (!text.startsWith('[')) return null;
+  try {
+    const items = JSON.parse(text) as unknown[];
+    return items.length > 0 && items.every((item) => typeof item === 'string') ? items : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,72 @@
+/**
+ * Splits command lines exactly as Apache's zkCli does (ZooKeeperMain.MyCommandOptions.parseCommand, 3.8.0).
+ * Each line is one command. A quote counts only at the start of an argument, and nothing is escaped.
+ */
+
+import type { CommandWord, CommandWords } from './command-words.ts';
+
+/** Java's `\s` covers only ASCII whitespace. */
+const isSpace = (char: string): boolean => char !== '' && ' \t\n\v\f\r'.includes(char);
+
+/** zkCli strips quotes with a pattern whose `.` does not match these, so it keeps the quotes around them. */
+const JAVA_LINE_TERMINATOR = /[\u0085\u2028\u2029]/;
+
+/** Splits one line into arguments. `offset` is the position of the line in a longer text. */
+export function splitZkCliLine(line: string, offset = 0): CommandWord[] {
+  const words: CommandWord[] = [];
+  let at = 0;
+  while (at < line.length) {
+    let start = skipSpaces(line, at);
+    const first = line.charAt(start);
+    const isQuote = first === '"' || first === "'";
+    const closing = isQuote ? line.indexOf(first, start + 1) : -1;
+    if (closing < 0 && (isQuote || first === '')) {
+      // zkCli drops an unclosed quote, unless whitespace is left over before it. Then the argument starts there.
+      if (start === at) {
+        at++;
+        continue;
+      }
+      start--;
+    }
+    const end = closing < 0 ? findSpace(line, start + 1) : closing + 1;
+    const source = line.slice(start, end);
+    const isUnquoted = closing < 0 || JAVA_LINE_TERMINATOR.test(source);
+    const text = isUnquoted ? source : source.slice(1, -1);
+    words.push({ text, plain: isPlain(text, isUnquoted), start: offset + start, end: offset + end });
+    at = skipSpaces(line, end);
+  }
+  return words;
+}
+
+/** Splits a text into one command per line. Blank lines and `#` lines, which zkCli rejects, are skipped. */
+export function splitZkCliCommands(text: string): CommandWords {
+  const commands: CommandWord[][] = [];
+  let offset = 0;
+  for (const line of text.split(/[\r\n]/)) {
+    commands.push(/^\s*(?:#|$)/.test(line) ? [] : splitZkCliLine(line, offset));
+    offset += line.length + 1;
+  }
+  return { commands, open: null };
+}
+
+/** Converts an argument that the user's own shell has already split. */
+export function toZkCliWord(text: string): CommandWord {
+  return { text, plain: isPlain(text, true), start: 0, end: 0 };
+}
+
+/** zkCli treats even a quoted `-x` as a flag, and has neither `@file` nor redirection. */
+function isPlain(text: string, isUnquoted: boolean): boolean {
+  return text.startsWith('-') || (isUnquoted && !/^[@|<>&]/.test(text));
+}
+
+function skipSpaces(line: string, from: number): number {
+  let at = from;
+  while (isSpace(line.charAt(at))) at++;
+  return at;
+}
+
+function findSpace(line: string, from: number): number {
+  let at = from;
+  while (at < line.length && !isSpace(line.charAt(at))) at++;
+  return at;
+}

@@ -1,0 +1,94 @@
+/** Saves a value to a file that the user named. If the save fails, the previous content of the file survives. */
+
+import { randomUUID } from 'node:crypto';
+import type { Stats } from 'node:fs';
+import { open, rename, rm, stat, type FileHandle } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { systemCode } from '../../base/thrown.ts';
+import { syncFolder } from '../files/file-bytes.ts';
+
+const OWNER_ONLY = 0o600;
+const PERMISSION_BITS = 0o7777;
+
+/** These errors mean that the file cannot be replaced: its directory or owner is protected, or it is a mount point. */
+const CANNOT_REPLACE = new Set(['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EINVAL', 'ENOTSUP']);
+
+/**
+ * Replaces a regular file atomically, with the same permissions and owner. A new file is readable only by its owner.
+ *
+ * @param file an absolute path whose symbolic links are already resolved
+ * @throws the system's error
+ */
+export async function saveFile(file: string, data: Uint8Array): Promise<void> {
+  // Opening the file for writing also refuses a read-only file, which a rename would silently replace.
+  const existing = await open(file, 'r+').catch((error: unknown) => {
+    if (systemCode(error) === 'ENOENT') return null;
+    throw error;
+  });
+  if (existing === null) return replaceAtomically(file, data, null);
+  const previous = await existing.stat().finally(() => existing.close());
+  // A rename would detach the file from its other hard links.
+  if (previous.nlink > 1) return overwriteInPlace(file, data);
+  try {
+    await replaceAtomically(file, data, previous);
+  } catch (error) {
+    if (!CANNOT_REPLACE.has(systemCode(error))) throw error;
+    await overwriteInPlace(file, data);
+  }
+}
+
+/** Whether a path names a device, a pipe or an inherited descriptor, none of which may be replaced. */
+export async function isStream(file: string): Promise<boolean> {
+  if (/^\/(?:dev\/std(?:out|err)|(?:dev|proc\/[^/]+)\/fd\/\d+)$/.test(file)) return true;
+  const found = await stat(file).catch(() => null);
+  return found !== null && (found.isCharacterDevice() || found.isFIFO());
+}
+
+async function replaceAtomically(file: string, data: Uint8Array, previous: Stats | null): Promise<void> {
+  const temporary = join(dirname(file), `.zooscope-${randomUUID()}.tmp`);
+  const handle = await open(temporary, 'wx', OWNER_ONLY);
+  try {
+    await writeLike(handle, data, previous).finally(() => handle.close());
+    await rename(temporary, file);
+  } catch (error) {
+    await rm(temporary, { force: true }).catch(() => undefined);
+    throw error;
+  }
+  await syncFolder(dirname(file));
+}
+
+async function writeLike(handle: FileHandle, data: Uint8Array, previous: Stats | null): Promise<void> {
+  await handle.writeFile(data);
+  if (previous !== null) {
+    const { uid, gid } = await handle.stat();
+    if (uid !== previous.uid || gid !== previous.gid) await handle.chown(previous.uid, previous.gid);
+    await handle.chmod(previous.mode & PERMISSION_BITS);
+  }
+  await handle.sync();
+}
+
+/** Allocates the additional space first, so that a full disk is noticed before any old byte is overwritten. */
+async function overwriteInPlace(file: string, data: Uint8Array): Promise<void> {
+  const handle = await open(file, 'r+');
+  try {
+    const { size } = await handle.stat();
+    try {
+      await writeAt(handle, data.subarray(size), size);
+      await handle.sync();
+    } catch (error) {
+      await handle.truncate(size);
+      throw error;
+    }
+    await writeAt(handle, data.subarray(0, size), 0);
+    await handle.truncate(data.length);
+    await handle.sync();
+  } finally {
+    await handle.close();
+  }
+}
+
+async function writeAt(handle: FileHandle, data: Uint8Array, position: number): Promise<void> {
+  for (let done = 0; done < data.length; ) {
+    done += (await handle.write(data, done, data.length - done, position + done)).bytesWritten;
+  }
+}

@@ -1,0 +1,34 @@
+/** Spells a completion so that the console reads it back as exactly the offered name. */
+
+import { splitByMode, type QuotingMode } from './quoting.ts';
+
+export interface PartialWord {
+  /** The word as it was typed, with its quotes. */
+  readonly source: string;
+  /** The word as the console reads it. */
+  readonly text: string;
+  /** The quote that is still open. */
+  readonly open: string | null;
+  readonly quoting: QuotingMode;
+}
+
+/** Extends a partial word to `candidate`. Returns null if no extension is read as `candidate`. */
+export function spellCompletion(word: PartialWord, candidate: string): string | null {
+  const spellings = spellRest(word, candidate.slice(word.text.length)).map((rest) => word.source + rest);
+  return spellings.find((spelling) => isReadAs(spelling, candidate, word.quoting)) ?? null;
+}
+
+function spellRest({ text, open, quoting }: PartialWord, rest: string): string[] {
+  if (quoting === 'zkcli') return text === '' ? [rest, `"${rest}"`, `'${rest}'`] : [rest];
+  if (open === '"') return [`${rest.replace(/["\\]/g, '\\$&')}"`];
+  // The open quote is either '…' or $'…'.
+  if (open === "'") return [`${rest.replaceAll("'", "'\\''")}'`, `${rest.replace(/['\\]/g, '\\$&')}'`];
+  const escaped = rest.replace(/[ '";#{[]|\\(?!u[\da-f]{4})/g, '\\$&');
+  return [text === '' ? escaped.replace(/^[-@|<>&]/, '\\$&') : escaped];
+}
+
+function isReadAs(spelling: string, candidate: string, quoting: QuotingMode): boolean {
+  const { commands, open } = splitByMode(`get ${spelling}`, quoting);
+  const words = commands.flat();
+  return open === null && words.length === 2 && words[1]?.text === candidate;
+}

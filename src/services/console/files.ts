@@ -1,0 +1,15 @@
+/** Saves values to files. */
+
+import { UsageError } from '../../model/errors.ts';
+import { refusal } from './console-error.ts';
+import type { Invocation } from './invocation.ts';
+
+/** A bad file name stays a usage error. A full or failing disk is reported as a failed command. */
+export async function saveValue(call: Invocation, file: string, data: Uint8Array): Promise<void> {
+  try {
+    await call.host.machine.writeFile(file, data);
+  } catch (error) {
+    const isDiskFailure = error instanceof UsageError && /\((?:ENOSPC|EDQUOT|EFBIG|EIO)\)$/.test(error.message);
+    throw isDiskFailure ? refusal('fileFailed', { message: error.message }) : error;
+  }
+}

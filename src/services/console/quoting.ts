@@ -1,0 +1,13 @@
+/** The rules by which the console splits lines into arguments. */
+
+import { splitCommands, type CommandWords } from '../../model/command-words.ts';
+import { splitZkCliCommands } from '../../model/zkcli-words.ts';
+
+/** `default` and `shell` follow the same rules, but only `default` warns where zkCli would write something else. */
+export const QUOTING_MODES = ['default', 'shell', 'zkcli'] as const;
+export type QuotingMode = (typeof QUOTING_MODES)[number];
+
+/** Splits a text into commands and their arguments. */
+export function splitByMode(text: string, mode: QuotingMode): CommandWords {
+  return mode === 'zkcli' ? splitZkCliCommands(text) : splitCommands(text);
+}

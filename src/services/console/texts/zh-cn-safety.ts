@@ -1,0 +1,45 @@
+/** The console's warnings and refusals that protect data, in Chinese. */
+
+import type { ENGLISH_SAFETY } from './en-safety.ts';
+
+export const CHINESE_SAFETY: Readonly<Record<keyof typeof ENGLISH_SAFETY, string>> = {
+  'help.quoting':
+    '显示或设置如何将一行拆分为参数。“zkcli”与 zkCli 完全一致；“shell”使用默认规则，且不提示与 zkCli 的差异；' +
+    '“default”恢复这些提示。',
+  zkcliValue: 'zkCli 会在 {path} 中存入不同的值（{theirs} 字节，而不是 {ours} 字节）。',
+  zkcliLines: '引号或行尾的反斜杠将 {lines} 行合并为一条命令，而 zkCli 会逐行执行。',
+  zkcliArguments: 'zkCli 会以不同的方式解析“{command}”的参数。',
+  zkcliWarning: '警告：{difference}如需使用 zkCli 的规则，请使用 --zkcli 或输入“quoting zkcli”。',
+  zkcliWarningAtLine:
+    '警告：第 {line} 行：{difference}如需使用 zkCli 的规则，请使用 --zkcli 或先执行“quoting zkcli”。“quoting ' +
+    'shell”可关闭此警告。',
+  zkcliIgnored: '警告：与 zkCli 一样，“{command}”忽略了 {count} 个多余的参数。含空格的值请加引号。',
+  badJsonPath:
+    '{keys} 不是有效的 JSON 路径。请写成 db.hosts.0；如果键中含有点号，请用单引号写成 ' +
+    '\'$.config["retention.ms"]\'。',
+  jsonPathNotUnique: '{keys} 可能匹配多个字段，而此命令只修改一个。请不要使用 * 或“..”。名为 * 的键请写成 ["*"]。',
+  dottedKeyExists:
+    '警告：虽然键 {key} 已存在，{keys} 仍会创建嵌套对象。要修改该键，请在路径中写 [{key}]，并给路径加单引号。',
+  encodingGuessed: '警告：{path} 的值不是 UTF-8。它看起来是 {encoding}，因此新文本将以 {encoding} 写入。',
+  encodingNotExact:
+    '{path} 的值看起来是 {encoding}，但写回时会改变未编辑的字节。请改用“get -o 文件”和“set 路径 @文件”。',
+  fileFailed: '{message}',
+  unknownEncoding:
+    '{path} 的新文本不是 UTF-8 或 UTF-16，且无法确定其编码。请将文件转换为 UTF-8，或去掉 --encode ' +
+    '以原样存储其字节。',
+  assumedEncoding: '新文本不是 UTF-8，将按 {encoding} 读取。如果不对，请将文件转换为 UTF-8。',
+  editingLayers: '该值按 {layers} 读取，并将以相同方式保存。',
+  lineEndingsChanged: '编辑器更改了 {path} 的换行符。',
+  openUnderProtected:
+    '警告：{parent} 受 ACL 保护，但 {path} 使用默认 ACL world:anyone:cdrwa。ACL 不会继承；如需限制访问，请使用 ' +
+    '--acl。',
+  parentsAcl: '缺少的父节点将使用 ACL {acl}。',
+  parentsStayOpen: '警告：新建的父节点允许其他客户端删除 {path}，即使它自身的 ACL 并未授予此权限。',
+  parentAclUnknown:
+    '当前会话无法查看 {parent} 的完整 ACL，因此 {path} 缺少的父节点无法继承它。请使用具有 ADMIN 权限的身份登录，' +
+    '或用 --acl 逐个创建父节点。',
+  willCreateParents:
+    '将创建 {path}。当前会话无法查看 {parent} 的完整 ACL，因此缺少的父节点将使用 {acl}，其他用户可能无法访问。',
+  createRecovered: '响应已丢失，但 {path} 已在此期间按请求的数据和 ACL 创建，因此没有重复创建。',
+  sequentialUnknown: '重复此命令可能会创建重复的节点。请先检查 {path} 的子节点。',
+};

@@ -1,0 +1,123 @@
+/** Finds the lines for which zkCli would write something other than the console does with its default quoting. */
+
+import { encodeUtf8 } from '../../base/text.ts';
+import { splitCommands, type CommandWord } from '../../model/command-words.ts';
+import { readVisible } from '../../model/visible-text.ts';
+import { splitZkCliCommands } from '../../model/zkcli-words.ts';
+import { COMMAND_NAMES } from './commands/table.ts';
+import type { TextKey, TextValues } from './texts/texts.ts';
+import { findIgnoredArguments, readWriteArguments, type WriteArguments } from './zkcli-syntax.ts';
+
+/** A difference never includes a value, because values may be secrets and warnings end up in logs. */
+export interface ZkCliDifference {
+  /** The position of the first affected command in the text. */
+  readonly start: number;
+  /** The line of that command, counted from 0. */
+  readonly line: number;
+  readonly key: TextKey;
+  readonly values: TextValues;
+}
+
+type Command = readonly CommandWord[];
+
+/** The commands that share physical lines, which is usually one command on one line. */
+interface LineGroup {
+  readonly start: number;
+  end: number;
+  readonly commands: Command[];
+}
+
+/**
+ * Compares the two readings of a text. Lines that zkCli would reject do not count, because it writes nothing for them.
+ *
+ * @param isScript false for `-c` and typed input, where `@file` and `a; b` are taken to be deliberate
+ */
+export function findZkCliDifferences(text: string, isScript: boolean): ZkCliDifference[] {
+  const differences: ZkCliDifference[] = [];
+  let line = 0;
+  let counted = 0;
+  for (const group of groupByLines(text)) {
+    line += countLineBreaks(text.slice(counted, group.start));
+    counted = group.start;
+    const difference = compareGroup(text.slice(group.start, group.end), group.commands, isScript);
+    if (difference !== null) differences.push({ ...difference, start: group.start, line });
+  }
+  return differences;
+}
+
+const countLineBreaks = (text: string): number => text.split('\n').length - 1;
+
+function groupByLines(text: string): LineGroup[] {
+  const groups: LineGroup[] = [];
+  for (const words of splitCommands(text).commands) {
+    const first = words[0];
+    const last = words.at(-1);
+    if (first === undefined || last === undefined) continue;
+    const previous = groups.at(-1);
+    const continues = previous !== undefined && first.start < previous.end;
+    const group = continues ? previous : { start: first.start, end: 0, commands: [] };
+    if (!continues) groups.push(group);
+    group.commands.push(words);
+    if (last.end <= group.end) continue;
+    const lineEnd = text.indexOf('\n', last.end);
+    group.end = lineEnd < 0 ? text.length : lineEnd;
+  }
+  return groups;
+}
+
+type Finding = Pick<ZkCliDifference, 'key' | 'values'>;
+
+function compareGroup(source: string, commands: readonly Command[], isScript: boolean): Finding | null {
+  const lines = splitZkCliCommands(source).commands;
+  const theirs = lines.map(readWriteArguments).find(isAcceptedByZkCli);
+  if (theirs === undefined) return null;
+  const lineCount = countLineBreaks(source.trimEnd()) + 1;
+  if (lineCount > 1) return { key: 'zkcliLines', values: { lines: lineCount } };
+  const [words = [], second] = commands;
+  const startsCommand = COMMAND_NAMES.includes(second?.[0]?.text ?? '');
+  if (!isScript && startsCommand) return compareEach(source, commands);
+  return compareWrite(words, theirs, { isScript, isUnclosed: splitCommands(source).open !== null });
+}
+
+/** Compares each command of `a; b` as if it had its own line. */
+function compareEach(source: string, commands: readonly Command[]): Finding | null {
+  const offset = commands[0]?.[0]?.start ?? 0;
+  for (const words of commands) {
+    const own = source.slice((words[0]?.start ?? 0) - offset, (words.at(-1)?.end ?? 0) - offset);
+    const finding = compareGroup(own, [words], false);
+    if (finding !== null) return finding;
+  }
+  return null;
+}
+
+function isAcceptedByZkCli(write: WriteArguments | null): write is WriteArguments {
+  if (write === null || !write.valid) return false;
+  const path = write.operands.get('path')?.text ?? '/';
+  const acl = write.operands.get('acl')?.text ?? '::';
+  return path.startsWith('/') && /:.*:/.test(acl);
+}
+
+interface Context {
+  readonly isScript: boolean;
+  readonly isUnclosed: boolean;
+}
+
+function compareWrite(words: Command, theirs: WriteArguments, { isScript, isUnclosed }: Context): Finding | null {
+  const ours = readWriteArguments(words);
+  const otherArguments: Finding = { key: 'zkcliArguments', values: { command: theirs.command } };
+  if (ours === null || isUnclosed || ours.flags.join(' ') !== theirs.flags.join(' ')) return otherArguments;
+  for (const name of new Set([...theirs.operands.keys(), ...ours.operands.keys()])) {
+    const word = ours.operands.get(name);
+    const ourText = name === 'path' && word !== undefined ? readVisible(word.text) : word?.text;
+    const theirText = theirs.operands.get(name)?.text;
+    const namesFile = name === 'data' && word?.plain === true && /^@./.test(word.text);
+    if (namesFile && isScript) return otherArguments;
+    if (namesFile || ourText === theirText) continue;
+    if (name !== 'data') return otherArguments;
+    const path = theirs.operands.get('path')?.text ?? '';
+    const sizes = { ours: encodeUtf8(ourText ?? '').length, theirs: encodeUtf8(theirText ?? '').length };
+    return { key: 'zkcliValue', values: { path, ...sizes } };
+  }
+  // Typed input may use the console's longer forms, such as `deleteall /a /b`. Others fail with their own message.
+  return isScript && findIgnoredArguments(words).length > 0 ? otherArguments : null;
+}

@@ -1,0 +1,80 @@
+/** How zkCli assigns the arguments of the commands that write (org.apache.zookeeper.cli, 3.8.0). */
+
+import type { CommandWord } from '../../model/command-words.ts';
+
+interface WriteSyntax {
+  /** The letters of the flags that take no value. */
+  readonly switches: string;
+  /** The letters of the flags that take a value. */
+  readonly valued: string;
+  /** The names of the operands. zkCli silently ignores any further ones. */
+  readonly operands: readonly string[];
+  readonly required: number;
+}
+
+const DELETE_ALL: WriteSyntax = { switches: '', valued: 'b', operands: ['path'], required: 1 };
+
+const WRITE_SYNTAX = new Map<string, WriteSyntax>([
+  ['create', { switches: 'sec', valued: 't', operands: ['path', 'data', 'acl'], required: 1 }],
+  ['set', { switches: 's', valued: 'v', operands: ['path', 'data'], required: 2 }],
+  ['delete', { switches: '', valued: 'v', operands: ['path'], required: 1 }],
+  ['deleteall', DELETE_ALL],
+  ['rmr', DELETE_ALL],
+  ['setAcl', { switches: 'sR', valued: 'v', operands: ['path', 'acl'], required: 2 }],
+  ['setquota', { switches: '', valued: 'nbNB', operands: ['path'], required: 1 }],
+  ['delquota', { switches: 'nbNB', valued: '', operands: ['path'], required: 1 }],
+  // The credentials decide which digest a later `auth:` ACL entry stores.
+  ['addauth', { switches: '', valued: '', operands: ['scheme', 'auth'], required: 2 }],
+]);
+
+export interface WriteArguments {
+  readonly command: string;
+  readonly flags: readonly string[];
+  readonly operands: ReadonlyMap<string, CommandWord>;
+  readonly extra: readonly CommandWord[];
+  /** False if a required operand is missing or a flag is unknown to zkCli. */
+  readonly valid: boolean;
+}
+
+/** Assigns the arguments of a command. Returns null unless it is one of zkCli's write commands. */
+export function readWriteArguments([name, ...words]: readonly CommandWord[]): WriteArguments | null {
+  const command = name?.text ?? '';
+  const syntax = WRITE_SYNTAX.get(command);
+  if (syntax === undefined) return null;
+  const flags: string[] = [];
+  const positional: CommandWord[] = [];
+  let knowsFlags = true;
+  let flagsEnded = false;
+  let expectsValue = false;
+  for (const word of words) {
+    if (expectsValue) {
+      flags.push(word.text);
+      expectsValue = false;
+    } else if (flagsEnded || !word.plain || !/^-[^]/.test(word.text)) {
+      const isOperand = positional.length < syntax.operands.length;
+      positional.push(flagsEnded && isOperand ? { ...word, plain: false } : word);
+    } else if (word.text === '--') {
+      flagsEnded = true;
+    } else {
+      flags.push(word.text);
+      expectsValue = word.text.length === 2 && syntax.valued.includes(word.text.charAt(1));
+      knowsFlags &&= expectsValue || [...word.text.slice(1)].every((letter) => syntax.switches.includes(letter));
+    }
+  }
+  const operands = new Map<string, CommandWord>();
+  for (const [index, operand] of syntax.operands.entries()) {
+    const word = positional[index];
+    if (word !== undefined) operands.set(operand, word);
+  }
+  const valid = knowsFlags && !expectsValue && positional.length >= syntax.required;
+  return { command, flags, operands, extra: positional.slice(syntax.operands.length), valid };
+}
+
+/** The arguments that zkCli would ignore. A trailing version, as in `set /a x 3` of zkCli 3.4, is still checked. */
+export function findIgnoredArguments(words: readonly CommandWord[]): readonly CommandWord[] {
+  const write = readWriteArguments(words);
+  if (write === null || !write.valid) return [];
+  const takesVersion = write.command === 'set' || write.command === 'delete';
+  const isVersion = takesVersion && write.extra.length === 1 && /^\d+$/.test(write.extra[0]?.text ?? '');
+  return isVersion ? [] : write.extra;
+}
