@@ -1,0 +1,62 @@
+/** Lists the commands, flags and library exports that this checkout declares, one fact per line. */
+
+import { Command } from 'commander';
+import { vi } from 'vitest';
+import { readCommandLine } from '../../../src/hosts/cli/command-line.ts';
+import * as library from '../../../src/hosts/library/client.ts';
+import { syntaxOf } from '../../../src/services/console/arguments.ts';
+import { ALL_COMMANDS } from '../../../src/services/console/commands/table.ts';
+
+/** Includes hidden options and aliases, because a renamed flag remains as a hidden alias. */
+export function listCliFacts(): string[] {
+  const parse = vi.spyOn(Command.prototype, 'parse');
+  try {
+    readCommandLine(['--version'], '0');
+    return listCommandFacts(parse.mock.contexts[0] as Command, 'zooscope');
+  } finally {
+    parse.mockRestore();
+  }
+}
+
+function listCommandFacts(command: Command, prefix: string): string[] {
+  const facts = [prefix];
+  command.registeredArguments.forEach((argument, index) => {
+    facts.push(`${prefix} argument ${index + 1}`);
+    if (!argument.required) facts.push(`${prefix} argument ${index + 1} is optional`);
+  });
+  for (const option of command.options) {
+    const value = option.required ? ' <value>' : option.optional ? ' [value]' : '';
+    for (const flag of [option.short, option.long].filter((name) => name !== undefined)) {
+      facts.push(`${prefix} ${flag}${value}`);
+      facts.push(...(option.argChoices ?? []).map((choice) => `${prefix} ${flag} ${choice}`));
+    }
+  }
+  for (const subcommand of command.commands) {
+    for (const name of [subcommand.name(), ...subcommand.aliases()]) {
+      facts.push(...listCommandFacts(subcommand, `${prefix} ${name}`));
+    }
+  }
+  return facts;
+}
+
+export function listConsoleFacts(): string[] {
+  return ALL_COMMANDS.flatMap(({ name, command }) => {
+    const { flags, slots } = syntaxOf(command);
+    const facts = [
+      ...[...flags].map(([flag, takesValue]) => (takesValue ? `${flag} <value>` : flag)),
+      ...slots.map((_slot, index) => `argument ${index + 1}`),
+      ...slots.flatMap(({ required }, index) => (required ? [] : [`argument ${index + 1} is optional`])),
+    ];
+    const aliases = (command.aliases ?? []).map((alias) => `${alias} is an alias`);
+    return [name, ...aliases, ...facts.map((fact) => `${name} ${fact}`)];
+  });
+}
+
+export function listLibraryFacts(): string[] {
+  return Object.entries(library).flatMap(([name, value]) => {
+    if (typeof value === 'function') return [`${name}()`];
+    return Object.entries(value).map(([member, each]) => {
+      return typeof each === 'function' ? `${name}.${member}()` : `${name}.${member} = ${JSON.stringify(each)}`;
+    });
+  });
+}

@@ -1,0 +1,37 @@
+/** Everything that commit 30fd990d declared still exists. test/interop/released-interface.test.ts runs the commands. */
+
+import { expect, expectTypeOf, test } from 'vitest';
+import type * as client from '../../src/hosts/library/client.ts';
+import { listCliFacts, listConsoleFacts, listLibraryFacts } from '../support/released-interface/declared.ts';
+import { findMissingFacts } from '../support/released-interface/recording.ts';
+
+test('the command line accepts every released command, argument, flag and choice', () => {
+  expect(findMissingFacts('cli', listCliFacts())).toEqual([]);
+});
+
+test('the console accepts every released command, argument and flag', () => {
+  expect(findMissingFacts('console', listConsoleFacts())).toEqual([]);
+});
+
+test('zooscope/client exports every released function, class and constant', () => {
+  expect(findMissingFacts('library', listLibraryFacts())).toEqual([]);
+});
+
+/** The type checker enforces this test. */
+test('zooscope/client exports every released type, with its released options and states', () => {
+  expectTypeOf<
+    [
+      client.Acl, client.AuthInfo, client.CallOptions, client.Candidate, client.ClientState, client.ConnectOptions,
+      client.CreateOptions, client.Held, client.Hold, client.Instance, client.MultiOp, client.MultiReadOp,
+      client.MultiResult, client.NodeOptions, client.PlaceOptions, client.Queue, client.QueueEntry,
+      client.ReadOptions, client.Registration, client.ReplyInfo, client.StateChange, client.TlsOptions,
+      client.WatchedEvent, client.Watcher, client.WithStat, client.ZooKeeper,
+    ]
+  >().toBeArray();
+  expectTypeOf<client.Hold>().toEqualTypeOf<'held' | 'unsure' | 'lost' | 'released'>();
+  expectTypeOf<'sessionTimeoutMs' | 'auth' | 'tls' | 'canBeReadOnly' | 'inFlightMax' | 'signal'>()
+    .toExtend<keyof client.ConnectOptions>();
+  expectTypeOf<'trustFile' | 'certificateFile' | 'keyFile' | 'passwords'>().toExtend<keyof client.TlsOptions>();
+  expectTypeOf<'signal' | 'data'>().toExtend<keyof client.PlaceOptions>();
+  expectTypeOf<'id' | 'address' | 'port' | 'payload'>().toExtend<keyof client.Instance>();
+});
