@@ -25,6 +25,7 @@ import { overviewHandlers } from './overview/overview-handlers.ts';
 import { lensHandlers } from './lenses/lens-handlers.ts';
 import { manyHandlers } from './many/many-handlers.ts';
 import { createDeletions } from './nodes/deletions.ts';
+import { createNodeHandlers } from './nodes/create-handlers.ts';
 import { nodeHandlers } from './nodes/nodes-service.ts';
 import type { AskServer, Ports } from './ports.ts';
 import { connectionTestHandlers } from './probe/connection-test.ts';
@@ -96,6 +97,7 @@ export function allHandlers(parts: HandlerParts): Handlers {
     ...dataDirHandlers(parts),
     // Changing them.
     ...nodeHandlers(connections, createDeletions(ports, connections, journal, tell), kept, journal),
+    ...createNodeHandlers(parts),
     ...aclHandlers(connections, parts.identityParts, kept),
     ...aclEditorHandlers(parts),
     ...quotaHandlers(connections, kept, journal),
