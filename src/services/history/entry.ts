@@ -1,6 +1,7 @@
 /** A node as it was, as a line of an operation's file: JSON, with data in base64 and 64-bit values in decimal. */
 
 import * as v from 'valibot';
+import { crc32Text } from '../../base/checksum.ts';
 import { AclShape } from '../../contract/shapes.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { BeforeImage } from '../../transfer/api.ts';
@@ -24,29 +25,39 @@ const EntryLine = v.object({
   stat: StatLine,
   after: v.nullable(v.string()),
   again: v.optional(v.literal(true)),
+  restores: v.optional(v.string()),
 });
+
+/** The last field of a line is the CRC-32 of the text before it. Lines of older releases do not have it. */
+const CHECKSUM_FIELD = ',"crc":';
 
 /** What a journal keeps of one node. */
 export interface KeptImage extends BeforeImage {
   /** The print of the data, or the ACL, that was written in its place; null where it is not known. */
   readonly after: string | null;
+  /** For a znode that an undo recreated: the czxid of the deleted znode, in decimal. */
+  readonly restores?: string | undefined;
 }
 
 /** One line, without its end. */
 export function entryLine(image: KeptImage, base64: Base64): string {
   const { stat, data, ttlMs, ...rest } = image;
   const plain = Object.fromEntries(Object.entries(stat).map(([name, value]) => [name, typeof value === 'bigint' ? value.toString() : (value as number)]));
-  return JSON.stringify({
+  const fields = JSON.stringify({
     ...rest,
     data: data === null ? null : base64.encode(data),
     ttlMs: ttlMs === null ? null : ttlMs.toString(),
     stat: plain,
-  });
+  }).slice(0, -1);
+  return `${fields}${CHECKSUM_FIELD}${crc32Text(fields)}}`;
 }
 
 /** Reads a line. @throws UsageError HistoryDamaged */
 export function parseEntry(text: string, base64: Base64): KeptImage {
   const damaged = (): UsageError => new UsageError('HistoryDamaged', 'the journal of this operation cannot be read');
+  const checksumAt = text.lastIndexOf(CHECKSUM_FIELD);
+  const checksum = text.slice(checksumAt + CHECKSUM_FIELD.length, -1);
+  if (checksumAt >= 0 && checksum !== String(crc32Text(text.slice(0, checksumAt)))) throw damaged();
   let value: unknown;
   try {
     value = JSON.parse(text);

@@ -10,7 +10,7 @@ import type { TransferService } from '../transfer/transfer-service.ts';
 import { endpointSourceOf, type SessionParts } from '../transfer/job-sessions.ts';
 import { plainData } from '../util/plain-bytes.ts';
 import type { Journal } from './journal.ts';
-import { createUndoJob } from './undo-job.ts';
+import { createUndoJob, findUndoRoot } from './undo-job.ts';
 
 export interface HistoryParts extends SessionParts {
   readonly ports: Ports;
@@ -32,19 +32,16 @@ export function historyHandlers(parts: HistoryParts): HandlersOf<Names> {
     'history.entries': async ({ operationId, from, count }) => {
       const { undone } = await journal.get(operationId);
       const entries = [];
-      let index = 0;
-      for await (const { path, action, data, kind } of journal.entries(operationId)) {
-        if (index >= from && entries.length < count) {
-          entries.push({ index, path, action, dataLength: data?.length ?? 0, kind, undone: undone.has(index) });
-        }
-        index++;
+      let total = 0;
+      for await (const { index, path, action, data, kind } of journal.entries(operationId)) {
+        if (total++ < from || entries.length >= count) continue;
+        entries.push({ index, path, action, dataLength: data?.length ?? 0, kind, undone: undone.has(index) });
       }
-      return { entries, total: index };
+      return { entries, total };
     },
     'history.value': async ({ operationId, index }) => {
-      let at = 0;
-      for await (const { data, acl, aclMasked, kind, ttlMs, stat } of journal.entries(operationId)) {
-        if (at++ !== index) continue;
+      for await (const { index: at, data, acl, aclMasked, kind, ttlMs, stat } of journal.entries(operationId)) {
+        if (at !== index) continue;
         return { data: plainData(data), acl: acl === null ? null : acl.map((entry) => ({ ...entry, id: { ...entry.id } })), aclMasked, kind, ttlMs, stat };
       }
       throw new UsageError('UnknownOperation', `the operation has no entry ${index}`);
@@ -60,6 +57,8 @@ export function historyHandlers(parts: HistoryParts): HandlersOf<Names> {
 /** An operation on many nodes is known by its topmost one. */
 export function touches(operation: HistoryOperation, path: string | null, below: boolean): boolean {
   if (path === null || operation.path === path) return true;
+  const { renamedTo } = operation;
+  if (renamedTo !== undefined && (isWithin(path, renamedTo) || (below && isWithin(renamedTo, path)))) return true;
   if ((operation.nodes > 1 || operation.below === true) && isWithin(path, operation.path)) return true;
   return below && isWithin(operation.path, path);
 }
@@ -76,8 +75,8 @@ async function undo(
     throw new UsageError('OtherEnsemble', `this was done on ${operation.ensemble}: undo it on that connection`);
   }
   const source = await endpointSourceOf(parts, connection);
-  const own = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'undo', path: operation.path });
-  const { path } = operation;
+  const path = findUndoRoot(operation);
+  const own = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'undo', path });
   return transfers.startOwn({ kind: 'undo', connectionId, path, operationId }, (listeners) => ({
     operation: own,
     job: createUndoJob(

@@ -1,16 +1,27 @@
-/** A node as it is now, for the journal. */
+/** Reads the current state of a znode as a before-image for the journal. */
 
 import type { CancelSignal } from '../../base/signal.ts';
 import type { ZooKeeper } from '../../client/api.ts';
-import { KeeperError } from '../../model/errors.ts';
+import { isMasked, type Acl } from '../../model/acl.ts';
+import { isAnswer } from '../../model/errors.ts';
+import type { Stat } from '../../model/stat.ts';
 import type { BeforeImage } from '../../transfer/api.ts';
 import { readWhole } from '../nodes/whole-node.ts';
 
+/** The `after` value that marks a placeholder: an entry for a znode that could not be read. */
+const UNREADABLE = 'unreadable';
+
+/** Stands in for a stat that is not known. No znode except the root has the czxid 0. */
+export const UNKNOWN_STAT: Stat = {
+  czxid: 0n, mzxid: 0n, ctime: 0n, mtime: 0n, ephemeralOwner: 0n, pzxid: 0n,
+  version: 0, cversion: 0, aversion: 0, dataLength: 0, numChildren: 0,
+};
+
 /**
- * Reads a node with its ACL.
+ * Reads a znode with its ACL. The image for an ACL change needs no data, so ADMIN without READ is enough for it.
  *
- * @returns null when it is not there, or may not be read: what cannot be read cannot be kept
- * @throws KeeperError other than NoNode and NoAuth; weather; CancelledError
+ * @returns null if the znode does not exist or cannot be read
+ * @throws KeeperError other than NoNode and NoAuth; a transient error; CancelledError
  */
 export async function imageOf(
   client: ZooKeeper,
@@ -18,11 +29,78 @@ export async function imageOf(
   action: BeforeImage['action'],
   signal: CancelSignal,
 ): Promise<BeforeImage | null> {
+  const image = await readImage(client, path, action, signal);
+  return image === UNREADABLE ? null : image;
+}
+
+/**
+ * Like `imageOf`, but returns a placeholder for a znode that cannot be read, so that undo can report it.
+ *
+ * @returns null if the znode does not exist
+ */
+export async function imageOrPlaceholder(
+  client: ZooKeeper,
+  path: string,
+  action: BeforeImage['action'],
+  signal: CancelSignal,
+): Promise<BeforeImage | null> {
+  const image = await readImage(client, path, action, signal);
+  if (image !== UNREADABLE) return image;
+  try {
+    const { stat } = await client.exists(path, { signal });
+    return stat === null ? null : toPlaceholder(path, action, stat);
+  } catch (error) {
+    // Since ZooKeeper 3.9.2, `exists` needs READ too.
+    if (isAnswer(error, 'NoAuth')) return toPlaceholder(path, action, UNKNOWN_STAT);
+    throw error;
+  }
+}
+
+export const isPlaceholder = (image: BeforeImage): boolean => image.after === UNREADABLE;
+
+/** Why undo will not be able to restore this image, or null if it can. */
+export function findUndoObstacle(image: BeforeImage): 'notRecorded' | 'ephemeral' | 'aclMasked' | null {
+  if (image.action === 'delete' && image.kind === 'ephemeral') return 'ephemeral';
+  if (isPlaceholder(image)) return 'notRecorded';
+  if (image.action === 'create' || image.action === 'setData') return null;
+  return image.acl === null || image.aclMasked ? 'aclMasked' : null;
+}
+
+function toPlaceholder(path: string, action: BeforeImage['action'], stat: Stat): BeforeImage {
+  return { ...toAclImage(path, null, stat), action, aclMasked: true, after: UNREADABLE };
+}
+
+function toAclImage(path: string, acl: readonly Acl[] | null, stat: Stat): BeforeImage {
+  const kind = stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral';
+  return { path, action: 'setAcl', data: null, acl, aclMasked: acl !== null && isMasked(acl), kind, ttlMs: null, stat };
+}
+
+async function readImage(
+  client: ZooKeeper,
+  path: string,
+  action: BeforeImage['action'],
+  signal: CancelSignal,
+): Promise<BeforeImage | typeof UNREADABLE | null> {
   try {
     const node = await readWhole(client, path, signal);
     return node === null ? null : { path, action, ...node };
   } catch (error) {
-    if (error instanceof KeeperError && error.code === 'NoAuth') return null;
+    if (!isAnswer(error, 'NoAuth')) throw error;
+  }
+  return action === 'setAcl' ? readAclImage(client, path, signal) : UNREADABLE;
+}
+
+async function readAclImage(
+  client: ZooKeeper,
+  path: string,
+  signal: CancelSignal,
+): Promise<BeforeImage | typeof UNREADABLE | null> {
+  try {
+    const { acl, stat } = await client.getACL(path, { signal });
+    return toAclImage(path, acl, stat);
+  } catch (error) {
+    if (isAnswer(error, 'NoNode')) return null;
+    if (isAnswer(error, 'NoAuth')) return UNREADABLE;
     throw error;
   }
 }

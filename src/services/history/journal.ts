@@ -102,19 +102,25 @@ export class Journal {
   }
 
   /**
-   * What an operation kept, in the order in which it did. Damaged lines are passed over: then there are fewer than its
-   * `nodes`.
+   * The entries of an operation in the order of writing, each with its line number. Damaged lines are skipped.
    *
    * @throws UsageError UnknownOperation, FileFailed
    */
-  async *entries(operationId: string): AsyncGenerator<KeptImage> {
+  async *entries(operationId: string): AsyncGenerator<KeptImage & { readonly index: number }> {
+    let index = 0;
+    for await (const line of this.lines(operationId)) {
+      const image = this.parse(line, operationId);
+      if (image !== null) yield { ...image, index };
+      index++;
+    }
+  }
+
+  /** The unparsed lines of an operation. @throws UsageError UnknownOperation, FileFailed */
+  async *lines(operationId: string): AsyncGenerator<string> {
     await this.get(operationId);
     const log = this.#log(operationId);
     try {
-      for await (const line of log.read()) {
-        const image = this.#parse(line, operationId);
-        if (image !== null) yield image;
-      }
+      yield* log.read();
     } finally {
       if (!this.#open.has(operationId)) await log.close();
     }
@@ -210,7 +216,8 @@ export class Journal {
     }
   }
 
-  #parse(line: string, operationId: string): KeptImage | null {
+  /** @returns null for a damaged line */
+  parse(line: string, operationId: string): KeptImage | null {
     try {
       return parseEntry(line, this.#parts.base64);
     } catch (error) {
@@ -228,7 +235,7 @@ export class Journal {
     let fileBytes = 0;
     for await (const line of log.read()) {
       fileBytes += line.length + 1;
-      const image = this.#parse(line, operationId);
+      const image = this.parse(line, operationId);
       if (image === null) continue;
       nodes++;
       bytes += image.data?.length ?? 0;

@@ -1,29 +1,32 @@
 /** One write of one node, with the node in the journal before it. */
 
 import type { CancelSignal } from '../../base/signal.ts';
-import { KeeperError, ZooError } from '../../model/errors.ts';
+import type { Acl } from '../../model/acl.ts';
+import { ErrorCode } from '../../model/error-code.ts';
+import { KeeperError, UsageError, ZooError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { TransferTools } from '../../transfer/ports.ts';
-import { dataPrint } from '../../transfer/prints.ts';
-import { imageOf } from './image-of.ts';
+import { aclPrint, dataPrint } from '../../transfer/prints.ts';
+import { imageOrPlaceholder, isPlaceholder } from './image-of.ts';
 import type { Journal, OpenOperation } from './journal.ts';
 
 /** What is about to be written, and over which version of which node. */
 export type Change = { readonly shown?: Pick<Stat, 'czxid' | 'ctime'> | undefined } & (
   | { readonly action: 'setData'; readonly version: number; readonly data: Uint8Array | null }
-  | { readonly action: 'setAcl'; readonly aversion: number }
+  | { readonly action: 'setAcl'; readonly aversion: number; readonly acl?: readonly Acl[] }
 );
 
-/** Another node has the path by now: nothing was written. */
+/** The znode was changed or replaced since it was shown. Nothing was written. */
 export class OtherNode extends Error {}
 
 export interface Kept {
+  readonly tools: TransferTools;
   /**
-   * Runs a write with the node as it is in the journal. A node that may not be read is written without: it is said in
-   * the feed. One that has changed since is not kept, for the write will be refused.
+   * Records the znode in the journal, and then runs the write. A write that could not be undone is refused.
    *
-   * @throws OtherNode; UsageError FileFailed when the journal cannot be written: then nothing was sent; what the write throws
+   * @throws OtherNode; KeeperError NoNode, NoAuth; UsageError NotUndoable, FileFailed: in these cases nothing was
+   *   sent; what the write throws
    */
   whileKept<T>(connection: OpenConnection, path: string, change: Change, signal: CancelSignal, write: () => Promise<T>): Promise<T>;
 }
@@ -36,12 +39,13 @@ export async function whileRecorded<T>(
   journal: Journal, about: Parameters<Journal['begin']>[0], keep: (operation: OpenOperation) => Promise<unknown>, write: () => Promise<T>,
 ): Promise<T> {
   const operation = await journal.begin(about);
-  await keep(operation);
-  let undoable = true;
+  let undoable = false;
   try {
+    await keep(operation);
+    undoable = true;
     return await write();
   } catch (error) {
-    undoable = mayHaveWritten(error);
+    undoable &&= mayHaveWritten(error);
     throw error;
   } finally {
     await operation.end();
@@ -51,18 +55,26 @@ export async function whileRecorded<T>(
 
 export function createKept(journal: Journal, tools: TransferTools): Kept {
   return {
+    tools,
     async whileKept(connection, path, change, signal, write) {
-      const { profile, client, feed } = connection;
-      const image = await imageOf(client, path, change.action, signal);
-      const { shown } = change;
-      if (image !== null && shown !== undefined && (image.stat.czxid !== shown.czxid || image.stat.ctime !== shown.ctime)) throw new OtherNode(path);
-      if (image === null) feed.add({ kind: 'session', type: 'notKept', path, detail: 'it cannot be read, so History does not have it' });
-      const fits = change.action === 'setData' ? image?.stat.version === change.version : image?.stat.aversion === change.aversion;
-      if (image === null || !fits) return write();
-      return whileRecorded(
-        journal, { ensemble: profile.name, profileId: profile.id, kind: change.action, path },
-        (operation) => operation.keep([image], change.action === 'setData' ? dataPrint(tools, change.data) : null), write,
-      );
+      const { profile, client } = connection;
+      const image = await imageOrPlaceholder(client, path, change.action, signal);
+      if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
+      if (isPlaceholder(image)) {
+        // ADMIN is enough to read an ACL, so the server would refuse to set this one.
+        if (change.action === 'setAcl') throw new KeeperError(ErrorCode.NoAuth, path);
+        throw new UsageError('NotUndoable', `${path} cannot be read, so History cannot record its value`);
+      }
+      if (!isAsShown(change, image.stat)) throw new OtherNode(path);
+      const after = change.action === 'setData' ? dataPrint(tools, change.data) : change.acl && aclPrint(tools, change.acl);
+      const about = { ensemble: profile.name, profileId: profile.id, kind: change.action, path };
+      return whileRecorded(journal, about, (operation) => operation.keep([image], after), write);
     },
   };
+}
+
+function isAsShown(change: Change, stat: Stat): boolean {
+  const { shown } = change;
+  if (shown !== undefined && (stat.czxid !== shown.czxid || stat.ctime !== shown.ctime)) return false;
+  return change.action === 'setData' ? stat.version === change.version : stat.aversion === change.aversion;
 }

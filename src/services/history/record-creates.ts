@@ -1,10 +1,12 @@
 /** Records created znodes in the journal, so that undo can delete them. */
 
+import type { Acl } from '../../model/acl.ts';
 import { ZooError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
 import type { BeforeImage } from '../../transfer/api.ts';
 import type { TransferTools } from '../../transfer/ports.ts';
 import { dataPrint } from '../../transfer/prints.ts';
+import { UNKNOWN_STAT } from './image-of.ts';
 import type { Journal, OpenOperation, OperationFacts } from './journal.ts';
 
 /** A znode that this app created. */
@@ -14,6 +16,8 @@ export interface CreatedZnode {
   readonly data: Uint8Array | null;
   /** Null if the reply was lost. Undo then cannot tell who created the znode, and reports it instead of deleting it. */
   readonly stat: Stat | null;
+  /** The ACL that was requested. Undo uses it to detect another client's ACL change. */
+  readonly acl?: readonly Acl[] | null;
   /** Defaults to `persistent`. */
   readonly kind?: BeforeImage['kind'];
   readonly ttlMs?: bigint | null;
@@ -25,12 +29,6 @@ export interface CreateRecorder {
   /** Call this after each successful create, and after one whose reply was lost. */
   add(znode: CreatedZnode): void;
 }
-
-/** The stat of a created znode whose reply was lost. No znode except the root has the czxid 0. */
-const UNKNOWN_STAT: Stat = {
-  czxid: 0n, mzxid: 0n, ctime: 0n, mtime: 0n, ephemeralOwner: 0n, pzxid: 0n,
-  version: 0, cversion: 0, aversion: 0, dataLength: 0, numChildren: 0,
-};
 
 /** Records images of a write that has succeeded. A disk error is only logged, or the caller would repeat the write. */
 export async function keepAfterWrite(
@@ -48,9 +46,9 @@ export async function keepAfterWrite(
 
 /** Builds the journal entry for a created znode. */
 export function toCreateImage(tools: TransferTools, znode: CreatedZnode): BeforeImage {
-  const { path, data, stat, kind = 'persistent', ttlMs = null } = znode;
+  const { path, data, stat, acl = null, kind = 'persistent', ttlMs = null } = znode;
   const after = dataPrint(tools, data);
-  const base = { path, action: 'create', data: null, acl: null, aclMasked: false } as const;
+  const base = { path, action: 'create', data: null, acl, aclMasked: false } as const;
   return { ...base, kind, ttlMs, stat: stat ?? UNKNOWN_STAT, after };
 }
 

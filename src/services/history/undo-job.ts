@@ -1,21 +1,27 @@
 /**
- * Undo as a job: everything that an operation kept goes back, parents before children, level by level, so that the
- * whole operation need not be held at once. It can be run again: what is back already counts as the same.
+ * Undoes an operation as a job, and reports every entry that it could not restore. The job can be run again, and then
+ * skips the entries that are already undone.
  */
 
 import type { Clock } from '../../base/clock.ts';
+import type { HistoryOperation } from '../../contract/history.ts';
 import { CancelledError, ZooError } from '../../model/errors.ts';
+import { topOf } from '../../model/zpath.ts';
 import type { Job, JobEnd, JobItem, JobProgress, JobState } from '../../transfer/api.ts';
 import { Control } from '../../transfer/control.ts';
-import { Endpoint, isPassing, type EndpointSource } from '../../transfer/endpoint.ts';
+import { Endpoint, type EndpointSource } from '../../transfer/endpoint.ts';
 import { Meter } from '../../transfer/meter.ts';
-import { isAtOrBelow, namesOf, relativePath } from '../../transfer/order.ts';
+import { isAtOrBelow, relativePath } from '../../transfer/order.ts';
 import type { TransferTools } from '../../transfer/ports.ts';
 import { Report } from '../../transfer/job-report.ts';
 import { createThrottle, type Throttle } from '../../tasks/throttle.ts';
 import type { KeptImage } from './entry.ts';
 import type { Journal, OpenOperation } from './journal.ts';
-import { undoNode, type Undone } from './undo-node.ts';
+import { createRestoredCheck } from './restored-znodes.ts';
+import { undoNode, type UndoContext } from './undo-node.ts';
+import { loadImages, planUndo, type PlannedEntry, type UndoPlan } from './undo-plan.ts';
+import { UndoRecorder } from './undo-recorder.ts';
+import { isRestored, skipped, succeeded, type UndoOutcome } from './undo-rules.ts';
 
 export interface UndoWork {
   readonly journal: Journal;
@@ -25,8 +31,6 @@ export interface UndoWork {
   /** Null: all of them. */
   readonly indexes: ReadonlySet<number> | null;
   readonly conflicts: 'leave' | 'overwrite';
-  /** As in UndoParts. */
-  readonly remade?: boolean;
   /** What the undo itself overwrites. */
   readonly own: OpenOperation;
   readonly source: EndpointSource;
@@ -39,14 +43,16 @@ export interface UndoDeps {
   readonly onProgress: (progress: JobProgress) => void;
 }
 
-/** An entry of the operation, and its place there. */
-interface Entry {
-  readonly image: KeptImage;
-  readonly index: number;
-}
-
-const AT_ONCE_MAX = 32;
+const MAX_CONCURRENCY = 32;
 const PROGRESS_INTERVAL_MS = 250;
+
+/** These failures can result from an ACL that has not been restored yet. */
+const ACL_DEPENDENT_REASONS = ['NoAuth', 'parentMissing', 'hasChildren', 'sourceNotRestored', 'exists'];
+
+/** The path that contains every znode of an operation. */
+export function findUndoRoot({ path, renamedTo }: HistoryOperation): string {
+  return renamedTo === undefined ? path : topOf([path, renamedTo]);
+}
 
 /** Makes the job; nothing happens before `run`. */
 export function createUndoJob(work: UndoWork, deps: UndoDeps): Job {
@@ -64,12 +70,20 @@ class UndoJob implements Job {
   #waiting = false;
   #ended: JobEnd['state'] | null = null;
   readonly #undone: number[] = [];
-  /** The last place of nodes that the operation kept more than once; see BeforeImage.again. */
-  readonly #last = new Map<string, number>();
+  readonly #recorder: UndoRecorder;
+  #plan: UndoPlan | null = null;
+  #undoneEarlier: ReadonlySet<number> = new Set();
+  /** Whether the created znodes are copies of the deleted ones, which must not be deleted while an original is missing. */
+  #protectsCopies = false;
+  readonly #missingOriginals = new Set<number>();
+  /** ACLs that are restored after everything else, and the entries that are retried after them. */
+  readonly #deferredAcls: PlannedEntry[] = [];
+  readonly #retries = new Set<PlannedEntry>();
 
   constructor(work: UndoWork, { clock, tools, onItems, onProgress }: UndoDeps) {
     this.#work = work;
     this.#tools = tools;
+    this.#recorder = new UndoRecorder(work.own);
     this.#throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, () => onProgress(this.progress));
     this.#control = new Control(clock, null, () => onProgress(this.progress));
     this.#endpoint = new Endpoint(work.source, clock, this.#control.signal, {
@@ -114,7 +128,7 @@ class UndoJob implements Job {
     } finally {
       this.#report.flush();
       await this.#endpoint.close();
-      await this.#settle(failure === null).catch((error: unknown) => {
+      await this.#settle().catch((error: unknown) => {
         if (!(error instanceof ZooError)) throw error;
         failure ??= error;
       });
@@ -156,126 +170,101 @@ class UndoJob implements Job {
   }
 
   async #undoAll(): Promise<void> {
-    const levels = await this.#levels();
+    const { journal, operationId, indexes, path, conflicts, source } = this.#work;
+    const { operation, undone } = await journal.get(operationId);
+    const plan = await planUndo(journal, operationId, indexes);
+    this.#plan = plan;
+    this.#undoneEarlier = new Set(undone);
+    this.#protectsCopies = indexes === null && (operation.renamedTo !== undefined || operation.job === 'move');
+    if (indexes === null && plan.damaged > 0) this.#reportDamage(plan.damaged);
+    this.#meter.begin(plan.entries.length);
     await this.#endpoint.prepare();
-    for (const level of levels) await this.#undoLevel(level);
+    const context: UndoContext = {
+      endpoint: this.#endpoint,
+      tools: this.#tools,
+      identities: source.identities,
+      conflicts,
+      contentPending: false,
+      recorder: this.#recorder,
+      wasRestored: createRestoredCheck(journal, operationId, path),
+    };
+    const contentPending = plan.entries.some(({ stage }) => stage !== 'restoreAcl');
+    await this.#undoEntries({ ...context, contentPending }, plan.entries);
+    await this.#undoEntries(context, this.#deferredAcls);
+    await this.#undoEntries(context, plan.entries.filter((entry) => this.#retries.has(entry)));
   }
 
-  /** The levels at which there is something to be undone, in their order. */
-  async #levels(): Promise<number[]> {
-    const levels = new Set<number>();
-    let total = 0;
-    let index = 0;
-    for await (const image of this.#work.journal.entries(this.#work.operationId)) {
-      if (this.#isChosen(index)) {
-        levels.add(levelOf(image));
-        total++;
-        if (image.again === true) this.#last.set(keyOf(image), index);
-      }
-      index++;
-    }
-    await this.#sayMissing(index);
-    this.#meter.begin(total);
-    return [...levels].sort((a, b) => a - b);
-  }
-
-  /** What History cannot read any more does not come back. */
-  async #sayMissing(found: number): Promise<void> {
-    const { journal, operationId, indexes } = this.#work;
-    const { operation } = await journal.get(operationId);
-    const missing = indexes === null ? operation.nodes - found : 0;
-    if (missing <= 0) return;
-    const message = `${missing} nodes of this operation cannot be read any more`;
-    this.#report.add({ path: '', action: 'fail', differences: [], reason: 'HistoryDamaged', message, kind: 'persistent', dataLength: 0 });
-  }
-
-  async #undoLevel(level: number): Promise<void> {
+  /** Runs the entries in order, and those of one stage and depth concurrently. */
+  async #undoEntries(context: UndoContext, entries: readonly PlannedEntry[]): Promise<void> {
     const running = new Set<Promise<void>>();
     const failures: unknown[] = [];
-    for await (const entries of this.#nodesAt(level)) {
-      await this.#control.grant(entries.length);
-      while (running.size >= Math.min(AT_ONCE_MAX, this.#endpoint.pace.window)) await Promise.race(running);
-      if (failures.length > 0) break;
-      const mine: Promise<void> = this.#undoAllOf(entries)
-        .catch((error: unknown) => void failures.push(error))
-        .finally(() => running.delete(mine));
-      running.add(mine);
+    let previous: PlannedEntry | null = null;
+    try {
+      for await (const { entry, image } of loadImages(this.#work.journal, this.#work.operationId, entries)) {
+        if (entry.stage !== previous?.stage || entry.depth !== previous.depth) await Promise.all(running);
+        previous = entry;
+        await this.#control.grant(1);
+        await this.#recorder.flushIfFull();
+        while (running.size >= Math.min(MAX_CONCURRENCY, this.#endpoint.pace.window)) await Promise.race(running);
+        if (failures.length > 0) break;
+        const task: Promise<void> = this.#undoEntry(context, entry, image)
+          .catch((error: unknown) => void failures.push(error))
+          .finally(() => running.delete(task));
+        running.add(task);
+      }
+    } finally {
+      // Writes in flight must be counted even if the job is cancelled.
+      await Promise.all(running);
     }
-    await Promise.all(running);
     if (failures.length > 0) throw failures[0];
   }
 
-  /** The entries of a level, those of one node together: a job keeps data and ACL right behind one another. */
-  async *#nodesAt(level: number): AsyncGenerator<readonly Entry[]> {
-    let held: Entry[] = [];
-    let index = -1;
-    for await (const image of this.#work.journal.entries(this.#work.operationId)) {
-      index++;
-      if (levelOf(image) !== level || !this.#isChosen(index) || (this.#last.get(keyOf(image)) ?? 0) > index) continue;
-      if (held.length > 0 && held[0]?.image.path !== image.path) {
-        yield held;
-        held = [];
-      }
-      held.push({ image, index });
+  async #undoEntry(context: UndoContext, entry: PlannedEntry, image: KeptImage | null): Promise<void> {
+    if (image === null) {
+      this.#missingOriginals.add(entry.index);
+      return this.#reportDamage(1);
     }
-    if (held.length > 0) yield held;
-  }
-
-  /** One entry after the other, since an ACL may forbid what another allows: what was refused is tried again behind it. */
-  async #undoAllOf(entries: readonly Entry[]): Promise<void> {
-    let refused: Entry[] = [];
-    for (const entry of entries) {
-      const outcome = await this.#undoOnce(entry.image);
-      if (outcome.reason === 'NoAuth' && entries.length > 1) refused.push(entry);
-      else this.#say(entry, outcome);
-      if (outcome.action !== 'change') continue;
-      for (const each of refused) this.#say(each, await this.#undoOnce(each.image));
-      refused = [];
+    if (this.#undoneEarlier.has(entry.index)) return this.#reportEntry(entry, image, succeeded('same'));
+    const isOriginalMissing = this.#missingOriginals.size > 0 || (this.#plan?.damaged ?? 0) > 0;
+    const isLastCopy = entry.stage === 'removeCreated' && this.#protectsCopies && isOriginalMissing;
+    const outcome = isLastCopy ? skipped('sourceNotRestored') : await undoNode(context, image);
+    if (outcome === 'defer') return void this.#deferredAcls.push(entry);
+    if (image.action === 'delete' && image.kind !== 'ephemeral') {
+      if (isRestored(outcome)) this.#missingOriginals.delete(entry.index);
+      else this.#missingOriginals.add(entry.index);
     }
-    for (const each of refused) this.#say(each, await this.#undoOnce(each.image));
+    const mayRetry = context.contentPending && this.#deferredAcls.length > 0 && entry.stage !== 'restoreAcl';
+    if (mayRetry && ACL_DEPENDENT_REASONS.includes(outcome.reason ?? '')) this.#retries.add(entry);
+    else this.#reportEntry(entry, image, outcome);
   }
 
-  #undoOnce(image: KeptImage): Promise<Undone> {
-    const { conflicts, remade, own: operation } = this.#work;
-    const parts = { endpoint: this.#endpoint, tools: this.#tools, conflicts, remade, operation };
-    return undoNode(parts, image).catch((error: unknown) => {
-      // Not known whether it took place: looking again tells, for what is back already is the same.
-      if (isPassing(error)) return undoNode(parts, image);
-      throw error;
-    });
+  #reportDamage(entries: number): void {
+    const message = `Damaged entries in History: ${entries}`;
+    const outcome = { action: 'fail', reason: 'HistoryDamaged', message } as const;
+    this.#report.add({ path: '', differences: [], kind: 'persistent', dataLength: 0, ...outcome });
   }
 
-  #say({ image, index }: Entry, outcome: Undone): void {
+  #reportEntry({ index }: PlannedEntry, { path, kind, data }: KeptImage, outcome: UndoOutcome): void {
     const { path: top } = this.#work;
-    const { path, kind, data } = image;
     const relative = isWithinTop(top, path) ? relativePath(top, path) : path;
     const dataLength = data?.length ?? 0;
     this.#report.add({ path: relative, differences: [], kind, dataLength, ...outcome });
-    if (outcome.action !== 'fail' && outcome.action !== 'leave') this.#undone.push(index);
+    if (isRestored(outcome) && !this.#undoneEarlier.has(index)) this.#undone.push(index);
     this.#meter.count(relative, dataLength);
     this.#throttle.request();
   }
 
-  async #settle(through: boolean): Promise<void> {
-    const { journal, operationId, own, indexes } = this.#work;
-    await own.end();
-    const { leave, fail } = this.#report.counts;
-    const whole = through && indexes === null && leave === 0 && fail === 0;
-    if (this.#undone.length > 0 || whole) await journal.markUndone(operationId, this.#undone, whole);
-  }
-
-  #isChosen(index: number): boolean {
-    const { indexes } = this.#work;
-    return indexes === null || indexes.has(index);
+  async #settle(): Promise<void> {
+    const { journal, operationId } = this.#work;
+    const undone = new Set([...this.#undoneEarlier, ...this.#undone]);
+    const whole = this.#plan?.damaged === 0 && this.#plan.required.every((index) => undone.has(index));
+    try {
+      // This comes first, because ending the undo's own operation may evict the one that it undid.
+      if (this.#undone.length > 0 || whole) await journal.markUndone(operationId, this.#undone, whole);
+    } finally {
+      await this.#recorder.end();
+    }
   }
 }
-
-/** A node's depth. What was created has levels below zero: it goes first, children before parents. */
-function levelOf({ path, action }: KeptImage): number {
-  const depth = namesOf(path.slice(1)).length;
-  return action === 'create' ? -1 - depth : depth;
-}
-
-const keyOf = ({ action, path }: KeptImage): string => `${action} ${path}`;
 
 const isWithinTop = (top: string, path: string): boolean => isAtOrBelow(path.slice(1), top.slice(1));

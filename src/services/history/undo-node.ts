@@ -1,160 +1,184 @@
 /**
- * Putting one node back as it was. Must hold: what somebody wrote after this app is not overwritten unless a person
- * chose that, and then with the version that was seen; before-images of what an undo overwrites are kept first.
+ * Undoes one journal entry. Every write names the version that was read and is recorded first. After a lost reply it is
+ * sent again only if the znode is exactly as it was before, so it is applied at most once.
  */
 
 import type { ZooKeeper } from '../../client/api.ts';
-import { KeeperError, UsageError } from '../../model/errors.ts';
+import { isAnswer, KeeperError, UsageError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
-import type { BeforeImage, ItemAction } from '../../transfer/api.ts';
-import type { Endpoint } from '../../transfer/endpoint.ts';
-import type { TransferTools } from '../../transfer/ports.ts';
+import type { BeforeImage } from '../../transfer/api.ts';
+import { isPassing, type Endpoint } from '../../transfer/endpoint.ts';
 import { aclPrint, dataPrint } from '../../transfer/prints.ts';
-import { areBareFolders, equalData, modeOf, sameAcls } from '../../transfer/record.ts';
-import { readWhole } from '../nodes/whole-node.ts';
+import { modeOf } from '../../transfer/record.ts';
+import { pause } from '../../tasks/cancel.ts';
 import type { KeptImage } from './entry.ts';
-import type { OpenOperation } from './journal.ts';
+import { findUndoObstacle, imageOrPlaceholder, isPlaceholder } from './image-of.ts';
+import { mayHaveWritten } from './keep.ts';
+import { toCreateImage } from './record-creates.ts';
+import type { RestoredCheck } from './restored-znodes.ts';
+import type { UndoRecorder } from './undo-recorder.ts';
+import {
+  decideUndo, isRestored, skipped, succeeded, type CurrentZnode, type UndoOutcome, type UndoRules,
+} from './undo-rules.ts';
 
-export interface UndoParts {
+export interface UndoContext extends UndoRules {
   readonly endpoint: Endpoint;
-  readonly tools: TransferTools;
-  /** What a person chose for nodes that somebody else has changed since. */
-  readonly conflicts: 'leave' | 'overwrite';
-  /** An undo before this one may have made the node anew: then only its content tells whose it is. */
-  readonly remade?: boolean | undefined;
-  /** The journal of the undo itself. */
-  readonly operation: OpenOperation;
+  readonly recorder: UndoRecorder;
+  readonly wasRestored: RestoredCheck;
 }
 
-/** What became of one node. */
-export interface Undone {
-  readonly action: ItemAction;
-  readonly reason: string | null;
-  readonly message: string | null;
-}
-
-const done = (action: ItemAction): Undone => ({ action, reason: null, message: null });
-const left = (reason: string, message: string | null = null): Undone => ({ action: 'leave', reason, message });
+const ATTEMPTS_MAX = 8;
+const BACKOFF_MS = 200;
+const INVERSE_ACTIONS = { create: 'remove', delete: 'create', setData: 'change', setAcl: 'change' } as const;
 
 /**
- * Puts a node back.
- *
- * @throws ZooError weather, after which it is not known whether it was put back; a refusal of the journal's disk
+ * @returns `defer` for an ACL that has to wait until data and children are restored
+ * @throws ZooError if the ensemble stays unreachable, or the journal cannot be written
  */
-export async function undoNode(parts: UndoParts, image: KeptImage): Promise<Undone> {
+export async function undoNode(context: UndoContext, entry: KeptImage): Promise<UndoOutcome | 'defer'> {
+  const undo = new NodeUndo(context, entry);
   try {
-    if (image.action === 'create') return await takeAway(parts, image);
-    if (image.action === 'delete') return await recreate(parts, image);
-    if (image.action === 'setData') return await restoreData(parts, image);
-    return await restoreAcl(parts, image);
+    return await undo.run();
   } catch (error) {
-    if (error instanceof KeeperError) return { action: 'fail', reason: error.code, message: error.message };
-    if (error instanceof UsageError && error.code === 'RequestTooLarge') return { action: 'fail', reason: 'tooBig', message: error.message };
+    if (error instanceof KeeperError && !isPassing(error)) {
+      return { action: 'fail', reason: error.code, message: error.message };
+    }
+    if (error instanceof UsageError && error.code === 'RequestTooLarge') {
+      return { action: 'fail', reason: 'tooBig', message: error.message };
+    }
     throw error;
+  } finally {
+    undo.withdrawUnusedImage();
   }
 }
 
-/** What others have put below the node is never deleted. */
-async function takeAway(parts: UndoParts, image: KeptImage): Promise<Undone> {
-  const { endpoint, tools } = parts;
-  const { path, kind, ttlMs } = image;
-  const now = await endpoint.read('read', (client) => readWhole(client, path, endpoint.signal));
-  if (now === null) return done('same');
-  if (!isOurs(parts, image, now.stat, dataPrint(tools, now.data), 0) && parts.conflicts === 'leave') return left('changed');
-  if (now.stat.numChildren > 0) return left('hasChildren');
-  await keep(parts, { ...now, path, action: 'delete', ...(now.stat.czxid === image.stat.czxid && { kind, ttlMs }) }, null);
-  await endpoint.once('write', (client) => client.delete(path, now.stat.version));
-  return done('remove');
-}
+class NodeUndo {
+  readonly #context: UndoContext;
+  readonly #entry: KeptImage;
+  /** The last image that was recorded for this undo's own write. */
+  #recorded: KeptImage | null = null;
+  /** The state of the znode when a write was sent whose reply was lost. */
+  #stateBeforeLostWrite: string | null = null;
+  #written = false;
 
-async function recreate(parts: UndoParts, image: KeptImage): Promise<Undone> {
-  const { endpoint } = parts;
-  const { path, acl, aclMasked, kind, data, ttlMs } = image;
-  if (kind === 'ephemeral') return left('ephemeral');
-  // A node whose ACL is not known must not come back open to everybody.
-  if (acl === null || aclMasked) return left('aclMasked');
-  try {
-    await endpoint.once('write', (client) => client.create(path, data, { mode: modeOf(kind), acl, ...(ttlMs === null ? {} : { ttlMs }) }));
-    return done('create');
-  } catch (error) {
-    if (!(error instanceof KeeperError) || error.code !== 'NodeExists') throw error;
+  constructor(context: UndoContext, entry: KeptImage) {
+    this.#context = context;
+    this.#entry = entry;
   }
-  const now = await look(endpoint, path);
-  if (now === null) return left('vanished');
-  if (equalData(now.data, data) && sameAcls(now.acl, acl)) return done('same');
-  if (parts.conflicts === 'leave') return areBareFolders(now, image) && sameAcls(now.acl, acl) ? done('same') : left('exists');
-  await keep(parts, { ...image, action: 'setData', data: now.data, acl: now.acl, stat: now.stat, kind: kindOf(now.stat) }, dataPrint(parts.tools, data));
-  await endpoint.once('write', (client) => client.setData(path, data, now.stat.version));
-  if (sameAcls(now.acl, acl)) return done('change');
-  await keep(parts, { ...image, action: 'setAcl', data: now.data, acl: now.acl, stat: now.stat, kind: kindOf(now.stat) }, aclPrint(parts.tools, acl));
-  await endpoint.once('write', (client) => client.setACL(path, acl, now.stat.aversion));
-  return done('change');
-}
 
-async function restoreData(parts: UndoParts, image: KeptImage): Promise<Undone> {
-  const { endpoint } = parts;
-  const { path, data } = image;
-  const now = await readNow(endpoint, path);
-  if (now === null) return left('vanished');
-  if (equalData(now.data, data)) return done('same');
-  const ours = isOurs(parts, image, now.stat, dataPrint(parts.tools, now.data), now.stat.version - image.stat.version);
-  if (!ours && parts.conflicts === 'leave') return left('changed');
-  await keep(parts, { ...image, data: now.data, stat: now.stat }, dataPrint(parts.tools, data));
-  await endpoint.once('write', (client) => client.setData(path, data, now.stat.version));
-  return done('change');
-}
-
-async function restoreAcl(parts: UndoParts, image: KeptImage): Promise<Undone> {
-  const { endpoint } = parts;
-  const { path, acl } = image;
-  if (acl === null || image.aclMasked) return left('aclMasked');
-  const now = await endpoint.read('read', (client) => absentAsNull(client.getACL(path)));
-  if (now === null) return left('vanished');
-  if (sameAcls(now.acl, acl)) return done('same');
-  const ours = isOurs(parts, image, now.stat, aclPrint(parts.tools, now.acl), now.stat.aversion - image.stat.aversion);
-  if (!ours && parts.conflicts === 'leave') return left('changed');
-  await keep(parts, { ...image, acl: now.acl, stat: now.stat }, aclPrint(parts.tools, acl));
-  await endpoint.once('write', (client) => client.setACL(path, acl, now.stat.aversion));
-  return done('change');
-}
-
-/**
- * Whether what stands there is still what this app wrote. One version up is no proof: the app's own write may have been
- * refused because somebody else's came first, or never have been sent.
- *
- * @param steps versions since the image was kept, which decide where it is not known what was written
- */
-function isOurs({ remade }: UndoParts, image: KeptImage, { czxid }: Stat, print: string | null, steps: number): boolean {
-  if (czxid !== image.stat.czxid) return remade === true && image.after !== null && image.after === print;
-  return image.after === null ? steps === 1 : image.after === print;
-}
-
-/** @param after the print of what the undo writes in its place */
-function keep({ operation }: UndoParts, image: BeforeImage, after: string | null): Promise<void> {
-  const { path, action, data, acl, aclMasked, kind, ttlMs, stat } = image;
-  return operation.keep([{ path, action, data, acl, aclMasked, kind, ttlMs, stat, after }]);
-}
-
-const kindOf = (stat: Stat): 'persistent' | 'ephemeral' => (stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral');
-
-type Now = { readonly data: Uint8Array | null; readonly stat: Stat };
-
-function readNow(endpoint: Endpoint, path: string): Promise<Now | null> {
-  return endpoint.read('read', (client) => absentAsNull(client.getData(path)));
-}
-
-function look(endpoint: Endpoint, path: string): Promise<(Now & { readonly acl: Awaited<ReturnType<ZooKeeper['getACL']>>['acl'] }) | null> {
-  return endpoint.read('read', async (client) => {
-    const [node, rights] = await Promise.all([absentAsNull(client.getData(path)), absentAsNull(client.getACL(path))]);
-    return node === null || rights === null ? null : { data: node.data, stat: node.stat, acl: rights.acl };
-  });
-}
-
-async function absentAsNull<T>(read: Promise<T>): Promise<T | null> {
-  try {
-    return await read;
-  } catch (error) {
-    if (error instanceof KeeperError && error.code === 'NoNode') return null;
-    throw error;
+  async run(): Promise<UndoOutcome | 'defer'> {
+    const entry = this.#entry;
+    const { endpoint } = this.#context;
+    for (let attempt = 1; ; attempt++) {
+      // A deleted znode is nearly always still absent, and the create fails safely if it is not.
+      const assumeAbsent = attempt === 1 && entry.action === 'delete' && findUndoObstacle(entry) === null;
+      const current = assumeAbsent ? null : await this.#readCurrent();
+      const decision = decideUndo(this.#context, entry, current);
+      if (decision === 'defer') return decision;
+      if (typeof decision !== 'string') return decision.action === 'same' ? this.#confirm(current) : decision;
+      if (![null, describeState(entry, current?.image)].includes(this.#stateBeforeLostWrite)) return skipped('changed');
+      if (decision === 'replace') return this.#replace();
+      await this.#record(current?.image);
+      try {
+        return await this.#write(current?.image);
+      } catch (error) {
+        if (isPassing(error) && mayHaveWritten(error)) this.#stateBeforeLostWrite = describeState(entry, current?.image);
+        if (isAnswer(error, 'NoNode') && entry.action === 'delete') return skipped('parentMissing');
+        const isStale = isAnswer(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
+        const retryable = isPassing(error) || isStale || (assumeAbsent && error instanceof KeeperError);
+        if (!retryable || attempt === ATTEMPTS_MAX) throw error;
+        if (isPassing(error) && attempt > 1) await pause(endpoint.clock, BACKOFF_MS * attempt, endpoint.signal);
+      }
+    }
   }
+
+  withdrawUnusedImage(): void {
+    if (this.#recorded === null || this.#written || this.#stateBeforeLostWrite !== null) return;
+    this.#context.recorder.withdraw(this.#recorded);
+  }
+
+  async #readCurrent(): Promise<CurrentZnode | null> {
+    const { endpoint, wasRestored } = this.#context;
+    const { path, action, stat } = this.#entry;
+    const inverse = action === 'create' ? 'delete' : action;
+    const image = await endpoint.read('read', (client) => imageOrPlaceholder(client, path, inverse, endpoint.signal));
+    if (image === null) return null;
+    const { czxid } = image.stat;
+    // The czxid 0 means unknown, except for the znodes that a server starts with.
+    const isKnown = czxid !== 0n || !isPlaceholder(image);
+    if (isKnown && czxid === stat.czxid) return { image, identity: 'same' };
+    return { image, identity: (await wasRestored(path, czxid, stat.czxid)) ? 'restored' : 'other' };
+  }
+
+  /** The znode is as it should be. After a lost reply, that is the work of this undo and is reported as such. */
+  #confirm(current: CurrentZnode | null): UndoOutcome {
+    if (this.#stateBeforeLostWrite === null) return succeeded('same');
+    if (this.#entry.action === 'delete' && current !== null) {
+      if (current.identity !== 'other') return succeeded('same');
+      this.#recordRecreation(current.image.stat);
+    }
+    return succeeded(INVERSE_ACTIONS[this.#entry.action]);
+  }
+
+  async #record(current: BeforeImage | undefined): Promise<void> {
+    if (current === undefined) return;
+    const entry = this.#entry;
+    const { tools, recorder } = this.#context;
+    if (this.#recorded !== null && describeState(entry, this.#recorded) === describeState(entry, current)) return;
+    let after = current.after ?? null;
+    if (entry.action === 'setData') after = dataPrint(tools, entry.data);
+    if (entry.action === 'setAcl') after = aclPrint(tools, entry.acl ?? []);
+    // The server does not reveal containers and TTLs, but the entry of a created znode has them.
+    const { kind, ttlMs } = current.stat.czxid === entry.stat.czxid ? entry : current;
+    const data = entry.action === 'setAcl' ? null : current.data;
+    this.#recorded = { ...current, data, kind, ttlMs, after, ...(this.#recorded !== null && { again: true }) };
+    await recorder.keep(this.#recorded);
+  }
+
+  async #write(current: BeforeImage | undefined): Promise<UndoOutcome> {
+    const { endpoint } = this.#context;
+    const entry = this.#entry;
+    if (current === undefined) {
+      const { path, data, kind, acl, ttlMs } = entry;
+      const options = { mode: modeOf(kind), acl: acl ?? [], ...(ttlMs !== null && { ttlMs }) };
+      const { stat } = await endpoint.once('write', (client) => client.create(path, data, options));
+      this.#recordRecreation(stat);
+    } else {
+      await endpoint.once('write', (client) => sendInverse(client, entry, current.stat));
+    }
+    this.#written = true;
+    return succeeded(INVERSE_ACTIONS[entry.action]);
+  }
+
+  #recordRecreation(stat: Stat): void {
+    const { tools, recorder } = this.#context;
+    const image = toCreateImage(tools, { ...this.#entry, stat });
+    recorder.addCreated({ ...image, after: image.after ?? null, restores: String(this.#entry.stat.czxid) });
+  }
+
+  /** Gives another client's znode the deleted one's ACL and data, in the order that exposes neither value. */
+  async #replace(): Promise<UndoOutcome> {
+    const restore = (action: 'setAcl' | 'setData', contentPending: boolean): Promise<UndoOutcome | 'defer'> =>
+      undoNode({ ...this.#context, contentPending }, { ...this.#entry, action });
+    const early = await restore('setAcl', true);
+    if (early !== 'defer' && !isRestored(early)) return early;
+    let data = await restore('setData', false);
+    const acl = early === 'defer' ? await restore('setAcl', false) : early;
+    if (early === 'defer' && data !== 'defer' && data.reason === 'NoAuth') data = await restore('setData', false);
+    for (const outcome of [acl, data]) if (outcome !== 'defer' && !isRestored(outcome)) return outcome;
+    return succeeded('change');
+  }
+}
+
+function sendInverse(client: ZooKeeper, { action, path, data, acl }: KeptImage, current: Stat): Promise<unknown> {
+  if (action === 'create') return client.delete(path, current.version);
+  if (action === 'setData') return client.setData(path, data, current.version);
+  return client.setACL(path, acl ?? [], current.aversion);
+}
+
+/** Identifies the state of the part of a znode that undoing `entry` writes. */
+function describeState(entry: KeptImage, current: BeforeImage | undefined): string {
+  if (current === undefined) return 'absent';
+  const { czxid, version, aversion } = current.stat;
+  return `${czxid} ${entry.action === 'setAcl' ? aversion : version}`;
 }

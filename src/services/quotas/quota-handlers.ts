@@ -15,9 +15,9 @@ import { mapPooled } from '../../tasks/pool.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { HandlersOf } from '../context.ts';
-import { imageOf } from '../history/image-of.ts';
 import type { Journal } from '../history/journal.ts';
-import { whileRecorded, type Kept } from '../history/keep.ts';
+import type { Kept } from '../history/keep.ts';
+import { prepareTransaction, sendRecordedMulti } from '../history/record-multi.ts';
 
 /** Folders below /zookeeper/quota that one look lists. */
 export const QUOTA_FOLDERS_MAX = 500;
@@ -76,8 +76,14 @@ async function writeQuota(connection: OpenConnection, kept: Kept, journal: Journ
   const fields = new Map(Object.entries(limits).flatMap(([key, limit]) => (limit === null ? [] : [[key, limit] as const])));
   const data = formatQuota(fields);
   const command = asCommand.quota(path, fields, present !== null);
+  const deps = { journal, tools: kept.tools, client, signal };
+  const about = { ensemble: profile.name, profileId: profile.id };
   if (present === null) {
-    if (fields.size > 0) feed.addWrite('create', node, (await client.multi(await quotaCreation(client, path, data, signal), { signal })).reply, null, command);
+    if (fields.size === 0) return;
+    const ops = await quotaCreation(client, path, data, signal);
+    const facts = { ...about, kind: 'create', path: topOf(ops.map(({ request }) => request.path)) } as const;
+    const { reply } = await sendRecordedMulti(deps, facts, await prepareTransaction(deps, ops));
+    feed.addWrite('create', node, reply, null, command);
     return;
   }
   const { version } = present.stat;
@@ -87,11 +93,10 @@ async function writeQuota(connection: OpenConnection, kept: Kept, journal: Journ
     return;
   }
   const nodes = await quotaNodes(client, path, signal);
-  const images = (await Promise.all(nodes.map((each) => imageOf(client, each, 'delete', signal)))).filter((image) => image !== null);
-  const { reply } = await whileRecorded(
-    journal, { ensemble: profile.name, profileId: profile.id, kind: 'delete', path: topOf(nodes), ...(!nodes.includes(QUOTA_ROOT + path) && { below: true }) }, (operation) => operation.keep(images),
-    () => client.multi(images.map((image) => Op.delete(image.path, image.path === node ? version : -1)), { signal }),
-  );
+  const ops = nodes.map((each) => Op.delete(each, each === node ? version : -1));
+  const below = nodes.includes(QUOTA_ROOT + path) ? {} : { below: true as const };
+  const facts = { ...about, kind: 'delete', path: topOf(nodes), ...below } as const;
+  const { reply } = await sendRecordedMulti(deps, facts, await prepareTransaction(deps, ops));
   feed.addWrite('delete', node, reply, null, command);
 }
 

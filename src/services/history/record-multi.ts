@@ -1,0 +1,122 @@
+/** Sends a transaction and records its net effect as one History operation. */
+
+import type { CancelSignal } from '../../base/signal.ts';
+import type { MultiOp, ZooKeeper } from '../../client/api.ts';
+import type { Acl } from '../../model/acl.ts';
+import { CreateMode, isSequential } from '../../model/create-mode.ts';
+import { mapPooled } from '../../tasks/pool.ts';
+import type { BeforeImage } from '../../transfer/api.ts';
+import type { TransferTools } from '../../transfer/ports.ts';
+import { dataPrint } from '../../transfer/prints.ts';
+import { imageOrPlaceholder, isPlaceholder, UNKNOWN_STAT } from './image-of.ts';
+import type { Journal, OperationFacts } from './journal.ts';
+import { mayHaveWritten } from './keep.ts';
+import { keepAfterWrite, toCreateImage } from './record-creates.ts';
+
+const MAX_CONCURRENT_READS = 16;
+
+type MultiReply = Awaited<ReturnType<ZooKeeper['multi']>>;
+
+export interface Transaction {
+  readonly ops: readonly MultiOp[];
+  /** The existing znodes that the transaction overwrites or deletes. */
+  readonly images: readonly BeforeImage[];
+}
+
+export interface MultiDeps {
+  readonly journal: Journal;
+  readonly tools: TransferTools;
+  readonly client: ZooKeeper;
+  readonly signal: CancelSignal;
+}
+
+/**
+ * Reads the before-images of a transaction. An operation that accepts any version is tied to the version of its image,
+ * because a write between the read and the transaction would otherwise be lost without a trace in History.
+ */
+export async function prepareTransaction(
+  { client, tools, signal }: Omit<MultiDeps, 'journal'>,
+  ops: readonly MultiOp[],
+): Promise<Transaction> {
+  const effects = new Map<string, { action: 'setData' | 'delete'; after: string | null }>();
+  const created = new Set<string>();
+  for (const op of ops) {
+    const { path } = op.request;
+    if (isCreate(op)) created.add(path);
+    else if (created.has(path)) continue;
+    else if (op.type === 2) effects.set(path, { action: 'delete', after: null });
+    else if (op.type === 5) effects.set(path, { action: 'setData', after: dataPrint(tools, op.request.data) });
+  }
+  const read = await mapPooled([...effects], MAX_CONCURRENT_READS, signal, async ([path, { action, after }]) => {
+    const image = await imageOrPlaceholder(client, path, action, signal);
+    return image === null || isPlaceholder(image) ? image : { ...image, after };
+  });
+  const images = read.filter((image) => image !== null);
+  const versions = new Map(images.filter((image) => !isPlaceholder(image)).map(({ path, stat }) => [path, stat.version]));
+  const pinned = ops.map((op): MultiOp => {
+    if (op.type !== 2 && op.type !== 5) return op;
+    const version = versions.get(op.request.path);
+    versions.delete(op.request.path);
+    if (version === undefined || op.request.version !== -1) return op;
+    return op.type === 2 ? { ...op, request: { ...op.request, version } } : { ...op, request: { ...op.request, version } };
+  });
+  return { ops: pinned, images };
+}
+
+/**
+ * Sends the transaction once its before-images are durable, and then records the znodes that it created.
+ *
+ * @param onRecorded receives the id of the operation if History has one afterwards, also when the reply was lost
+ * @throws UsageError FileFailed if the journal cannot be written, and then nothing was sent; what `multi` throws
+ */
+export async function sendRecordedMulti(
+  { journal, tools, client, signal }: MultiDeps,
+  about: OperationFacts,
+  { ops, images }: Transaction,
+  onRecorded?: (operationId: string) => void,
+): Promise<MultiReply> {
+  const operation = await journal.begin(about);
+  await operation.open();
+  let refused = false;
+  try {
+    await operation.keep(images);
+    let answer: MultiReply | null = null;
+    try {
+      answer = await client.multi(ops, { signal });
+      return answer;
+    } catch (error) {
+      refused = !mayHaveWritten(error);
+      throw error;
+    } finally {
+      if (!refused) await keepAfterWrite(journal, operation, listCreated(tools, ops, answer));
+    }
+  } finally {
+    await operation.end();
+    if (refused) await journal.forget([operation.operationId]);
+    else if (operation.nodes > 0) onRecorded?.(operation.operationId);
+  }
+}
+
+type CreateOp = Extract<MultiOp, { request: { acl: unknown } }>;
+const isCreate = (op: MultiOp): op is CreateOp => 'acl' in op.request;
+
+/** The znodes that exist after the transaction because of it. @param answer null if the reply was lost */
+function listCreated(tools: TransferTools, ops: readonly MultiOp[], answer: MultiReply | null): BeforeImage[] {
+  const created = new Map<string, { data: Uint8Array | null; acl: readonly Acl[]; kind: BeforeImage['kind'] }>();
+  for (const [index, op] of ops.entries()) {
+    const existing = created.get(op.request.path);
+    if (isCreate(op)) {
+      const { path, data, acl, flags } = op.request;
+      const result = answer?.results[index];
+      // The name of a sequential znode is known only from the reply.
+      if (result === undefined && isSequential(flags as CreateMode)) continue;
+      const ephemeral = flags === CreateMode.EPHEMERAL || flags === CreateMode.EPHEMERAL_SEQUENTIAL;
+      const actualPath = result !== undefined && 'path' in result ? result.path : path;
+      created.set(actualPath, { data, acl: acl ?? [], kind: ephemeral ? 'ephemeral' : 'persistent' });
+    } else if (op.type === 2) created.delete(op.request.path);
+    else if (op.type === 5 && existing !== undefined) existing.data = op.request.data;
+  }
+  // The reply to a write carries the zxid of its transaction, which is the czxid of every znode that it created.
+  const stat = answer === null ? null : { ...UNKNOWN_STAT, czxid: answer.reply.zxid };
+  return [...created].map(([path, znode]) => toCreateImage(tools, { path, stat, ...znode }));
+}

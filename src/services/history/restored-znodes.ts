@@ -1,0 +1,44 @@
+/** Recognizes a znode that an earlier undo recreated. It has a new czxid, like one that another client recreated. */
+
+import { ZooError } from '../../model/errors.ts';
+import { isWithin } from '../../model/zpath.ts';
+import type { Journal } from './journal.ts';
+
+/** Whether the znode at `path` with the czxid `current` was restored from the one with the czxid `original`. */
+export type RestoredCheck = (path: string, current: bigint, original: bigint) => Promise<boolean>;
+
+/** Returns the check for the znodes of one operation. The journal is read only when the check is first used. */
+export function createRestoredCheck(journal: Journal, operationId: string, root: string): RestoredCheck {
+  let loading: Promise<Map<string, string>> | null = null;
+  return async (path, current, original) => {
+    const origins = await (loading ??= readOrigins(journal, operationId, root));
+    const visited = new Set<string>();
+    let czxid = origins.get(`${current} ${path}`);
+    while (czxid !== undefined && !visited.has(czxid)) {
+      if (czxid === String(original)) return true;
+      visited.add(czxid);
+      czxid = origins.get(`${czxid} ${path}`);
+    }
+    return false;
+  };
+}
+
+/** Maps the czxid and path of each znode that a later undo recreated to its former czxid. */
+async function readOrigins(journal: Journal, operationId: string, root: string): Promise<Map<string, string>> {
+  const { profileId } = (await journal.get(operationId)).operation;
+  const origins = new Map<string, string>();
+  for (const later of await journal.operations()) {
+    if (later.operationId === operationId) break;
+    const overlaps = isWithin(later.path, root) || isWithin(root, later.path);
+    if (later.kind !== 'undo' || later.profileId !== profileId || !overlaps) continue;
+    try {
+      for await (const { path, stat, restores } of journal.entries(later.operationId)) {
+        if (restores !== undefined) origins.set(`${stat.czxid} ${path}`, restores);
+      }
+    } catch (error) {
+      // Without this operation its znodes count as another client's, which is the safe assumption.
+      if (!(error instanceof ZooError)) throw error;
+    }
+  }
+  return origins;
+}

@@ -1,0 +1,123 @@
+/** Orders the entries of an operation for undo, and loads their images in that order within a memory limit. */
+
+import { parentPath } from '../../model/zpath.ts';
+import type { KeptImage } from './entry.ts';
+import type { Journal } from './journal.ts';
+
+/** The limit on journal text that is held in memory. A larger operation is read once for each such amount. */
+const LOADED_BYTES_MAX = 64 * 1024 * 1024;
+
+/** The stages of an undo, in order. */
+const STAGES = ['removeReplacement', 'restoreAcl', 'restoreContent', 'removeCreated'] as const;
+export type Stage = (typeof STAGES)[number];
+
+/** An entry of the operation without its data. */
+export interface PlannedEntry {
+  /** The line number in the operation's file, from 0. */
+  readonly index: number;
+  readonly stage: Stage;
+  /** Entries of the same stage and depth are independent, and may run concurrently. */
+  readonly depth: number;
+  readonly bytes: number;
+}
+
+export interface UndoPlan {
+  readonly entries: readonly PlannedEntry[];
+  /** The indexes of all entries that a complete undo has to restore, whether they are selected or not. */
+  readonly required: readonly number[];
+  /** The number of entries that are damaged or missing from the file. */
+  readonly damaged: number;
+}
+
+interface ScannedEntry extends Pick<KeptImage, 'path' | 'action'> {
+  readonly index: number;
+  readonly bytes: number;
+}
+
+/** @param selected the indexes to undo, or null for all */
+export async function planUndo(
+  journal: Journal,
+  operationId: string,
+  selected: ReadonlySet<number> | null,
+): Promise<UndoPlan> {
+  const { operation } = await journal.get(operationId);
+  // A znode is recorded again if another client changed it before the write. Only the last image counts.
+  const latest = new Map<string, ScannedEntry>();
+  let lines = 0;
+  let valid = 0;
+  for await (const line of journal.lines(operationId)) {
+    const index = lines++;
+    const image = journal.parse(line, operationId);
+    if (image === null) continue;
+    valid++;
+    const { path, action } = image;
+    latest.set(toKey(action, path), { path, action, index, bytes: line.length });
+  }
+  const all = [...latest.values()];
+  const replaced = all.filter(({ action, path }) => action === 'create' && latest.has(toKey('delete', path)));
+  const replacedPaths = new Set(replaced.map(({ path }) => path));
+  const entries = all
+    .filter(({ index }) => selected?.has(index) ?? true)
+    .map((entry) => toPlannedEntry(entry, replacedPaths))
+    .sort(compareEntries);
+  return { entries, required: all.map(({ index }) => index), damaged: Math.max(lines, operation.nodes) - valid };
+}
+
+/** Yields each entry with its image, in the order given. The image is null if the file has been damaged since. */
+export async function* loadImages(
+  journal: Journal,
+  operationId: string,
+  entries: readonly PlannedEntry[],
+  bytesMax = LOADED_BYTES_MAX,
+): AsyncGenerator<{ readonly entry: PlannedEntry; readonly image: KeptImage | null }> {
+  for (const batch of splitByBytes(entries, bytesMax)) {
+    const wanted = new Set(batch.map(({ index }) => index));
+    const images = new Map<number, KeptImage | null>();
+    let index = 0;
+    for await (const line of journal.lines(operationId)) {
+      if (wanted.has(index)) images.set(index, journal.parse(line, operationId));
+      if (images.size === wanted.size) break;
+      index++;
+    }
+    for (const entry of batch) yield { entry, image: images.get(entry.index) ?? null };
+  }
+}
+
+function* splitByBytes(entries: readonly PlannedEntry[], bytesMax: number): Generator<readonly PlannedEntry[]> {
+  let batch: PlannedEntry[] = [];
+  let bytes = 0;
+  for (const entry of entries) {
+    if (batch.length > 0 && bytes + entry.bytes > bytesMax) {
+      yield batch;
+      batch = [];
+      bytes = 0;
+    }
+    batch.push(entry);
+    bytes += entry.bytes;
+  }
+  if (batch.length > 0) yield batch;
+}
+
+const toKey = (action: KeptImage['action'], path: string): string => `${action} ${path}`;
+
+function toPlannedEntry({ index, path, action, bytes }: ScannedEntry, replaced: ReadonlySet<string>): PlannedEntry {
+  const depth = path === '/' ? 0 : path.split('/').length - 1;
+  if (action === 'setAcl') return { index, bytes, depth, stage: 'restoreAcl' };
+  if (action !== 'create') return { index, bytes, depth, stage: 'restoreContent' };
+  return { index, bytes, depth, stage: isAtOrBelowAny(path, replaced) ? 'removeReplacement' : 'removeCreated' };
+}
+
+function isAtOrBelowAny(path: string, roots: ReadonlySet<string>): boolean {
+  if (roots.size === 0) return false;
+  for (let ancestor: string | null = path; ancestor !== null; ancestor = parentPath(ancestor)) {
+    if (roots.has(ancestor)) return true;
+  }
+  return false;
+}
+
+/** Parents are restored before their children, and deleted after them. */
+function compareEntries(first: PlannedEntry, second: PlannedEntry): number {
+  if (first.stage !== second.stage) return STAGES.indexOf(first.stage) - STAGES.indexOf(second.stage);
+  const direction = first.stage === 'removeCreated' || first.stage === 'removeReplacement' ? -1 : 1;
+  return direction * (first.depth - second.depth) || first.index - second.index;
+}

@@ -1,0 +1,126 @@
+/**
+ * Decides what undo does with one journal entry, given the current state of its znode. Undo overwrites or deletes
+ * another client's change only if the user chose `overwrite`, and never writes an ACL that it does not fully know.
+ */
+
+import { widensAccess } from '../../model/acl-comparison.ts';
+import type { Acl, Id } from '../../model/acl.ts';
+import type { BeforeImage, ItemAction } from '../../transfer/api.ts';
+import type { TransferTools } from '../../transfer/ports.ts';
+import { dataPrint } from '../../transfer/prints.ts';
+import { areBareFolders, equalData, sameAcls } from '../../transfer/record.ts';
+import { rightsOf } from '../acl/rights.ts';
+import type { KeptImage } from './entry.ts';
+import { findUndoObstacle, isPlaceholder } from './image-of.ts';
+import { matchesAclPrint, matchesRequestedAcl } from './written-acl.ts';
+
+/** The result of undoing one entry. */
+export interface UndoOutcome {
+  readonly action: ItemAction;
+  readonly reason: string | null;
+  readonly message: string | null;
+}
+
+/** `write` applies the inverse of the entry. `replace` gives an existing znode the data and ACL of a deleted one. */
+export type UndoDecision = UndoOutcome | 'write' | 'replace' | 'defer';
+
+export interface UndoRules {
+  readonly tools: TransferTools;
+  readonly identities: readonly Id[];
+  /** What the user chose for znodes that another client has changed since. */
+  readonly conflicts: 'leave' | 'overwrite';
+  /** Whether data and children are still to be restored, so that some ACLs have to wait. */
+  readonly contentPending: boolean;
+}
+
+/** The znode that is at the entry's path now. */
+export interface CurrentZnode {
+  /** A placeholder if the znode cannot be read. */
+  readonly image: BeforeImage;
+  /** `same` is the znode of the entry, `restored` its copy made by an earlier undo, and `other` any other znode. */
+  readonly identity: 'same' | 'restored' | 'other';
+}
+
+export const succeeded = (action: ItemAction): UndoOutcome => ({ action, reason: null, message: null });
+export const skipped = (reason: string): UndoOutcome => ({ action: 'leave', reason, message: null });
+export const isRestored = ({ action }: UndoOutcome): boolean => action !== 'leave' && action !== 'fail';
+const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null };
+
+/** @param current null if the znode does not exist */
+export function decideUndo(rules: UndoRules, entry: KeptImage, current: CurrentZnode | null): UndoDecision {
+  if (entry.action === 'create') return current === null ? succeeded('same') : decideRemoval(rules, entry, current);
+  if (entry.action === 'delete') return decideRecreation(rules, entry, current);
+  const obstacle = findUndoObstacle(entry);
+  if (obstacle !== null) return skipped(obstacle);
+  if (current === null) return skipped('vanished');
+  if (isPlaceholder(current.image)) return NO_AUTH;
+  return entry.action === 'setData' ? decideData(rules, entry, current) : decideAcl(rules, entry, current);
+}
+
+/** Whether the session could lose the permission to restore data and children by setting this ACL. */
+export function blocksRestore(acl: readonly Acl[], identities: readonly Id[]): boolean {
+  const rights = rightsOf(acl, { own: identities, reported: null });
+  return [rights.read, rights.write, rights.create, rights.delete].includes(false);
+}
+
+function decideRemoval(rules: UndoRules, entry: KeptImage, current: CurrentZnode): UndoDecision {
+  if (rules.conflicts === 'leave') {
+    if (entry.stat.czxid === 0n) return skipped('unconfirmed');
+    if (current.identity === 'other') return skipped('changed');
+    if (!hasCreatedData(rules, entry, current) || !hasCreatedAcl(rules, entry, current)) {
+      return isPlaceholder(current.image) ? NO_AUTH : skipped('changed');
+    }
+  }
+  return current.image.stat.numChildren > 0 ? skipped('hasChildren') : 'write';
+}
+
+function hasCreatedData({ tools }: UndoRules, entry: KeptImage, { image, identity }: CurrentZnode): boolean {
+  // The server rewrites a quota's zookeeper_stats without raising its version.
+  if (identity === 'same' && image.stat.version === 0) return true;
+  return !isPlaceholder(image) && entry.after === dataPrint(tools, image.data);
+}
+
+function hasCreatedAcl({ identities }: UndoRules, entry: KeptImage, { image, identity }: CurrentZnode): boolean {
+  // Entries of older releases do not have the ACL.
+  if (entry.acl === null || (identity === 'same' && image.stat.aversion === 0)) return true;
+  return image.acl !== null && matchesRequestedAcl(entry.acl, image.acl, identities);
+}
+
+function decideRecreation(rules: UndoRules, entry: KeptImage, current: CurrentZnode | null): UndoDecision {
+  // The delete never took place, or it has been undone already.
+  if (current !== null && current.identity !== 'other') return succeeded('same');
+  const obstacle = findUndoObstacle(entry);
+  if (obstacle !== null) return skipped(obstacle);
+  if (current === null) return 'write';
+  const { image } = current;
+  // An ephemeral znode would take the restored data with it when its session ends.
+  if (image.kind === 'ephemeral') return skipped(rules.conflicts === 'leave' ? 'exists' : 'kindDiffers');
+  const hasSameAcl = image.acl !== null && sameAcls(image.acl, entry.acl ?? []);
+  if (hasSameAcl && equalData(image.data, entry.data)) return succeeded('same');
+  if (rules.conflicts === 'overwrite') return 'replace';
+  return hasSameAcl && areBareFolders(image, entry) ? succeeded('same') : skipped('exists');
+}
+
+function decideData(rules: UndoRules, entry: KeptImage, current: CurrentZnode): UndoDecision {
+  const { data, stat } = current.image;
+  if (equalData(data, entry.data)) return succeeded('same');
+  const isOwnWrite = entry.after === null
+    ? current.identity === 'same' && stat.version === entry.stat.version + 1
+    : current.identity !== 'other' && entry.after === dataPrint(rules.tools, data);
+  return isOwnWrite || rules.conflicts === 'overwrite' ? 'write' : skipped('changed');
+}
+
+function decideAcl(rules: UndoRules, entry: KeptImage, current: CurrentZnode): UndoDecision {
+  const { acl, aclMasked, stat } = current.image;
+  const original = entry.acl ?? [];
+  // The server masks an ACL only for a session that lacks ADMIN.
+  if (acl === null || aclMasked) return NO_AUTH;
+  if (sameAcls(acl, original)) return succeeded('same');
+  const isOwnWrite = entry.after === null
+    ? current.identity === 'same' && stat.aversion === entry.stat.aversion + 1
+    : current.identity !== 'other' && matchesAclPrint(rules.tools, entry.after, acl, rules.identities);
+  if (!isOwnWrite && rules.conflicts === 'leave') return skipped('changed');
+  // A stricter ACL returns before the data and a wider one after it, so that neither value is exposed in between.
+  const mustWait = widensAccess(acl, original) || blocksRestore(original, rules.identities);
+  return rules.contentPending && mustWait ? 'defer' : 'write';
+}

@@ -1,0 +1,54 @@
+/** Determines whether a znode's ACL is the one that this app wrote, although the server may store or show it differently. */
+
+import * as v from 'valibot';
+import { equalIds, isMasked, type Acl, type Id } from '../../model/acl.ts';
+import type { TransferTools } from '../../transfer/ports.ts';
+import { aclPrint } from '../../transfer/prints.ts';
+
+/** `aclPrint` cannot hash an ACL that the server expands, so it lists the entries after this prefix. */
+const AUTH_PREFIX = 'auth:';
+const ListedEntries = v.array(v.tuple([v.number(), v.string(), v.string()]));
+
+/** @param print what `aclPrint` returned for the ACL that was sent */
+export function matchesAclPrint(
+  tools: TransferTools,
+  print: string,
+  actual: readonly Acl[],
+  identities: readonly Id[],
+): boolean {
+  if (!print.startsWith(AUTH_PREFIX)) return print === aclPrint(tools, actual);
+  const listed = v.safeParse(v.pipe(v.string(), v.parseJson(), ListedEntries), print.slice(AUTH_PREFIX.length));
+  if (!listed.success) return false;
+  const requested = listed.output.map(([perms, scheme, id]) => ({ perms, id: { scheme, id } }));
+  return matchesRequestedAcl(requested, actual, identities);
+}
+
+/**
+ * Whether the server can have turned `requested` into `actual`. It replaces each `auth` entry with the session's
+ * logins (PrepRequestProcessor.fixupACL), and masks digest hashes for a session without ADMIN.
+ */
+export function matchesRequestedAcl(
+  requested: readonly Acl[],
+  actual: readonly Acl[],
+  identities: readonly Id[],
+): boolean {
+  const matches = (sent: Acl, stored: Acl): boolean => {
+    if (sent.perms !== stored.perms) return false;
+    if (sent.id.scheme === 'auth') return mayBeOwnLogin(stored.id, identities);
+    return isMasked([stored]) ? isSameDigestUser(sent.id, stored.id) : equalIds(sent.id, stored.id);
+  };
+  return (
+    requested.every((sent) => actual.some((stored) => matches(sent, stored))) &&
+    actual.every((stored) => requested.some((sent) => matches(sent, stored)))
+  );
+}
+
+/** Only digest logins are known here, and only by user name, because the server's hash algorithm is configurable. */
+function mayBeOwnLogin(id: Id, identities: readonly Id[]): boolean {
+  if (id.scheme === 'digest') return identities.some((own) => isSameDigestUser(own, id));
+  return id.scheme !== 'world' && id.scheme !== 'ip';
+}
+
+function isSameDigestUser(first: Id, second: Id): boolean {
+  return first.scheme === 'digest' && second.scheme === 'digest' && first.id.split(':')[0] === second.id.split(':')[0];
+}
