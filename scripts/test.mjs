@@ -10,6 +10,7 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from
 import { constants, getPriority, setPriority } from 'node:os';
 import { join, relative } from 'node:path';
 import { filesBelow } from './lib/sources.mjs';
+import { findFlakyTests, formatTimings } from './lib/test-summary.mjs';
 
 const root = join(import.meta.dirname, '..');
 const results = join(root, 'out', 'test-results');
@@ -23,8 +24,7 @@ const sharesProcess = (file) => PURE.test(file) && !/\bvi\.|memoryUsage/.test(re
 const suites = { unit: ['unit', 'tooling', 'contract'], e2e: ['e2e'], interop: ['interop'], sim: ['sim'] };
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} Count */
-/** @typedef {{ status: string, fullName: string, failureMessages?: string[] }} TestResult */
-/** @typedef {{ name: string, status: string, message?: string, assertionResults: TestResult[] }} TestFile */
+/** @typedef {import('./lib/test-summary.mjs').TestFile} TestFile */
 
 /** On a build machine a file that fails is run once more, alone. More files than this fail for a reason. */
 const MOST_RUN_AGAIN = process.env['CI'] === 'true' ? 8 : 0;
@@ -136,21 +136,36 @@ async function runSuite(run, suite) {
   showFailures(suite, failed);
   console.log(`\n${suite}: run once more: ${failed.map(({ name }) => relative(root, name)).join(', ')}`);
   const again = await runFiles(run, suite, `${suite}-again`, failed.map(({ name }) => relative(root, name)));
+  flakyTests.push(...findFlakyTests(root, failed, again.files ?? []));
   const renewed = new Map((again.files ?? []).map((file) => [file.name, file]));
   return { files: (first.files ?? []).map((file) => renewed.get(file.name) ?? file), endedWell: again.endedWell };
 }
 
 /** @type {string[]} */
 const failedStages = [];
+/** @type {string[]} */
+const flakyTests = [];
+/** @type {Map<string, number>} */
+const stageMs = new Map();
 const total = { passed: 0, failed: 0, skipped: 0 };
 /** @type {Map<string, Outcome>} */
 const outcomes = new Map();
 
+/** @template T @param {string} stage @param {() => Promise<T>} work @returns {Promise<T>} */
+async function timeStage(stage, work) {
+  const start = performance.now();
+  const result = await work();
+  stageMs.set(stage, performance.now() - start);
+  return result;
+}
+
 /** @param {Runner} run @param {string[]} stages scripts of package.json @param {string[]} suiteNames */
 async function runInTurn(run, stages, suiteNames) {
-  for (const stage of stages) if (!(await run('npm', ['run', '--silent', stage]))) failedStages.push(stage);
+  for (const stage of stages) {
+    if (!(await timeStage(stage, () => run('npm', ['run', '--silent', stage])))) failedStages.push(stage);
+  }
   for (const suite of suiteNames) {
-    const outcome = await runSuite(run, suite);
+    const outcome = await timeStage(suite, () => runSuite(run, suite));
     outcomes.set(suite, outcome);
     const count = countOf(outcome.files, outcome.endedWell);
     console.log(`${suite}: ${count.passed} passed, ${count.failed} failed, ${count.skipped} skipped`);
@@ -166,8 +181,11 @@ await Promise.all([
   runInTurn(runInFront, ['check', 'build'], ['unit', 'e2e', 'interop']),
   runInTurn(runBehind, ['lint', 'typecheck'], ['sim']),
 ]);
+const allFiles = [...outcomes.values()].flatMap(({ files }) => files ?? []);
+console.log(`\n${formatTimings(root, stageMs, allFiles).join('\n')}`);
 if (total.passed === 0) console.log('\nno test passed: that is a failure too');
 if (failedStages.length > 0) console.log(`\nfailed beside the tests: ${failedStages.join(', ')}`);
 process.exitCode = failedStages.length === 0 && total.failed === 0 && total.passed > 0 ? 0 : 1;
 for (const [suite, { files }] of outcomes) showFailures(suite, files ?? []);
+for (const test of flakyTests) console.log(`flaky (passed on retry): ${test}`);
 console.log(`\ntests: ${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
