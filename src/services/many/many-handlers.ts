@@ -3,6 +3,7 @@
 import { MANY_BYTES_MAX, type OneOfMany } from '../../contract/many.ts';
 import { isAnswer } from '../../model/errors.ts';
 import { mapPooled } from '../../tasks/pool.ts';
+import type { IdentityParts } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf } from '../context.ts';
 import type { Journal } from '../history/journal.ts';
@@ -18,9 +19,10 @@ export interface ManyParts {
   readonly connections: ConnectionsService;
   readonly sources: Sources;
   readonly journal: Journal;
+  readonly identityParts: IdentityParts;
 }
 
-export const manyHandlers = ({ ports, connections, sources, journal }: ManyParts): HandlersOf<'many.read' | 'many.writeValues' | 'many.writeAcl'> => ({
+export const manyHandlers = ({ ports, connections, sources, journal, identityParts }: ManyParts): HandlersOf<'many.read' | 'many.writeValues' | 'many.writeAcl'> => ({
   async 'many.read'({ connectionId, paths, part }, { signal }) {
     const source = sources.get(connectionId);
     let bytes = 0;
@@ -43,5 +45,8 @@ export const manyHandlers = ({ ports, connections, sources, journal }: ManyParts
   },
   'many.writeValues': ({ connectionId, changes }, { signal }) =>
     writeValues({ connection: connections.get(connectionId), journal, tools: ports.transfer.tools, clock: ports.clock }, changes, signal),
-  'many.writeAcl': (params, { signal }) => writeAcls(connections.get(params.connectionId), journal, params, signal),
+  'many.writeAcl': (params, { signal }) =>
+    writeAcls(connections.get(params.connectionId), journal, params, signal, {
+      identityParts, tools: ports.transfer.tools, clock: ports.clock,
+    }),
 });

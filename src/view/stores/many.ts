@@ -121,7 +121,11 @@ export function useMany(connectionId: string, paths: readonly string[], part: 'v
     writeAcl: (nodes: readonly Shown[], acl: readonly Acl[]) => trying('writing', async (): Promise<ManyWritten> => {
       const { written, path, changed, refused } = await backend().call('many.writeAcl', {
         connectionId, acl: acl.map(({ perms, id }) => ({ perms, id: { ...id } })), nodes: nodes.map(({ path: at, stat: { aversion, czxid } }) => ({ path: at, aversion, czxid })),
-      }, options);
+      }, options).catch((thrown: unknown) => {
+        // Some ACLs may be written. Without a new read, a retry would report them as changed by another client.
+        void read(paths).catch(() => undefined);
+        throw thrown;
+      });
       Object.assign(state, { late: changed, refused });
       if (written < nodes.length) await read(paths);
       return { written, path, whole: written === nodes.length };
