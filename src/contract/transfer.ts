@@ -1,6 +1,7 @@
 /** Jobs on many nodes: export, import, copy, move, delete, ACLs, comparison. Every job is seen by every view. */
 
 import * as v from 'valibot';
+import { WARNING_KINDS } from '../model/job-warnings.ts';
 import { command } from './define.ts';
 import { AclShape, Count, Data, FailureShape, Id64, StatShape, ZPath } from './shapes.ts';
 
@@ -76,6 +77,7 @@ export const TransferItem = v.object({
   message: v.nullable(v.string()),
   kind: v.picklist(['persistent', 'ephemeral', 'container', 'ttl']),
   dataLength: Count,
+  warnings: v.optional(v.array(v.picklist(WARNING_KINDS))),
 });
 export type TransferItem = v.InferOutput<typeof TransferItem>;
 
@@ -115,9 +117,11 @@ export const TransferJob = v.object({
   cautions: v.optional(v.array(v.object({
     kind: v.picklist(['secrets', 'sequence']), path: v.string(), others: v.optional(v.array(v.string())), more: v.optional(v.literal(true)),
   }))),
+  /** Effects on access and on undo that the user should know about; see JobWarning. */
+  warnings: v.optional(v.array(v.object({ kind: v.picklist(WARNING_KINDS), count: Count, paths: v.array(v.string()) }))),
   failure: v.nullable(FailureShape),
   resumable: v.boolean(),
-  /** The operation in History that undoes it, if it overwrote or removed anything. */
+  /** The operation in History that undoes it, if it wrote anything. */
   operationId: v.nullable(v.string()),
 });
 export type TransferJob = v.InferOutput<typeof TransferJob>;

@@ -6,6 +6,7 @@
 import type { Clock } from '../base/clock.ts';
 import type { Acl } from '../model/acl.ts';
 import type { ZooError } from '../model/errors.ts';
+import type { JobWarning, WarningKind } from '../model/job-warnings.ts';
 import type { Stat } from '../model/stat.ts';
 import type { EndpointSource } from './endpoint.ts';
 import type { AppendLog, ExportInput, ExportOutput, TransferTools } from './ports.ts';
@@ -122,6 +123,7 @@ export interface JobItem {
   readonly message: string | null;
   readonly kind: Kind;
   readonly dataLength: number;
+  readonly warnings?: WarningKind[] | undefined;
 }
 
 export type JobCounts = Readonly<Record<ItemAction, number>>;
@@ -187,6 +189,7 @@ export interface JobEnd {
   /** Nodes that changed while they were read. */
   readonly changed: number;
   readonly cautions?: readonly Caution[];
+  readonly warnings?: readonly JobWarning[];
 }
 
 /** A node as it was, before a job overwrites or removes it. */

@@ -7,6 +7,7 @@ import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import type { ZooKeeper } from '../client/api.ts';
 import { isThere } from '../client/presence.ts';
+import type { SessionIdentities } from '../model/acl-rights.ts';
 import type { Id } from '../model/acl.ts';
 import { AuthFailedError, CancelledError, ConnectionLostError, KeeperError, UsageError, ZooError } from '../model/errors.ts';
 import { pause, throwIfCancelled, withTimeout } from '../tasks/cancel.ts';
@@ -26,6 +27,8 @@ export interface EndpointSource {
   readonly requestBytesMax: number;
   /** Whether its servers know multiRead (3.6 and later); asked once a session is connected. */
   multiRead(client: ZooKeeper): Promise<boolean>;
+  /** Whether its servers support whoAmI (3.7 and later). Older ones close the connection when they receive it. */
+  supportsWhoAmI?(client: ZooKeeper): Promise<boolean>;
   /** The identities that the session certainly has, world:anyone left out. */
   readonly identities: readonly Id[];
   /** It is no ensemble, but a tree as it was at this time. */
@@ -54,6 +57,7 @@ export class Endpoint {
   #client: ZooKeeper | null = null;
   #connecting: Promise<ZooKeeper> | null = null;
   #multiRead: boolean | null = null;
+  #identities: Promise<SessionIdentities> | null = null;
   /** Sessions that were lost on the way. */
   sessionsLost = 0;
   /** Requests that were sent. */
@@ -153,6 +157,24 @@ export class Endpoint {
       }
       return (await client.sync(path)).zxid;
     });
+  }
+
+  /** The session's identities, including those that only the server knows, such as its address. @throws as `read` */
+  readIdentities(): Promise<SessionIdentities> {
+    return (this.#identities ??= this.#queryIdentities());
+  }
+
+  async #queryIdentities(): Promise<SessionIdentities> {
+    const own = this.source.identities;
+    const supported = await this.source.supportsWhoAmI?.(await this.client()).catch(() => false);
+    if (supported !== true) return { own, reported: null };
+    try {
+      const reply = await this.read('read', (client) => client.whoAmI());
+      return { own, reported: reply.map(({ authScheme, user }) => ({ scheme: authScheme, id: user })) };
+    } catch (error) {
+      if (error instanceof KeeperError) return { own, reported: null };
+      throw error;
+    }
   }
 
   /** The nodes at and below a path; null where the servers do not count them, which came with multiRead. */

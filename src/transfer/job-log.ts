@@ -8,8 +8,9 @@ import { formatId, parseId } from '../model/zxid.ts';
 import type { JobItem, JobPhase } from './api.ts';
 import { compareRelative } from './order.ts';
 import type { AppendLog } from './ports.ts';
-import { equalData, sameAcls, type NodeRecord } from './record.ts';
+import { equalData, type NodeRecord } from './record.ts';
 import { LOGGED_ITEMS_MAX, type ReportState } from './job-report.ts';
+import { matchesWrittenAcl } from './write/acl-rules.ts';
 
 const LOG_VERSION = 1;
 /** A log that grew by this much is written anew without what is past, bytes. */
@@ -51,6 +52,8 @@ export interface Touch {
   readonly czxid: string | null;
   readonly version: number;
   readonly aversion: number;
+  /** The job gives the znode an interim ACL before its final one. */
+  readonly interim?: true;
 }
 
 /** What an interrupted job left. */
@@ -124,11 +127,15 @@ export class JobLog {
     const touch = this.#touches.get(path);
     if (touch === undefined || now.stat === null) return false;
     const { czxid, version, aversion } = now.stat;
-    if (touch.czxid === null) return version === 0 && aversion <= 1;
+    if (touch.czxid === null) return version === 0 && aversion === 0;
     if (touch.czxid !== formatId(czxid)) return false;
     const [data, acl] = [version - touch.version, aversion - touch.aversion];
     if (data > 1 || acl > 1 || (data === 1 && !equalData(now.data, want.data))) return false;
-    return acl !== 1 || (now.acl !== null && want.acl !== null && sameAcls(now.acl, want.acl));
+    if (acl !== 1) return true;
+    if (now.acl === null || want.acl === null) return false;
+    // An interim ACL starts with the wanted entries (buildInterimAcl).
+    const start = { ...now, acl: now.acl.slice(0, want.acl.length) };
+    return matchesWrittenAcl(now, want.acl) || (touch.interim === true && matchesWrittenAcl(start, want.acl));
   }
 
   /** Writes down what will be touched; durable when it resolves. @throws UsageError FileFailed */

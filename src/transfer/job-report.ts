@@ -1,8 +1,10 @@
 /** What a job did, node by node: counted, told in batches, and, where something was left or failed, kept for its log. */
 
+import { WARNING_KINDS, type JobWarning, type WarningKind } from '../model/job-warnings.ts';
 import { ITEM_ACTIONS, type ItemAction, type JobCounts, type JobItem } from './api.ts';
 
 const TOLD_AT_ONCE = 200;
+const MAX_WARNING_PATHS = 3;
 /** Items of interest that a log holds; beyond them there are only counts. */
 export const LOGGED_ITEMS_MAX = 10_000;
 
@@ -10,6 +12,8 @@ export interface ReportState {
   readonly counts: JobCounts;
   readonly leftOut: Readonly<Record<string, number>>;
   readonly changed: number;
+  /** Absent in the logs of earlier releases. */
+  readonly warnings?: readonly JobWarning[];
 }
 
 export class Report {
@@ -19,6 +23,7 @@ export class Report {
   #told: JobItem[] = [];
   #toLog: JobItem[] = [];
   #logged = 0;
+  #warnings = new Map<WarningKind, JobWarning>();
   /** Nodes that changed while they were read. */
   changed = 0;
 
@@ -53,6 +58,16 @@ export class Report {
     if (leftOut !== null) this.#leftOut[leftOut] = (this.#leftOut[leftOut] ?? 0) + 1;
   }
 
+  /** Counts a znode towards a warning. @param path absolute */
+  warn(kind: WarningKind, path: string): void {
+    const { count, paths } = this.#warnings.get(kind) ?? { count: 0, paths: [] };
+    this.#warnings.set(kind, { kind, count: count + 1, paths: count < MAX_WARNING_PATHS ? [...paths, path] : paths });
+  }
+
+  get warnings(): JobWarning[] {
+    return WARNING_KINDS.flatMap((kind) => this.#warnings.get(kind) ?? []);
+  }
+
   /** No node at all. */
   get none(): JobCounts {
     return zeroCounts();
@@ -74,7 +89,7 @@ export class Report {
   }
 
   get state(): ReportState {
-    return { counts: this.counts, leftOut: this.leftOut, changed: this.changed };
+    return { counts: this.counts, leftOut: this.leftOut, changed: this.changed, warnings: this.warnings };
   }
 
   /** Goes on where an interrupted job was; its items are told again. */
@@ -82,6 +97,7 @@ export class Report {
     this.#counts = { ...zeroCounts(), ...state.counts };
     this.#leftOut = { ...state.leftOut };
     this.changed = state.changed;
+    this.#warnings = new Map(state.warnings?.map((warning) => [warning.kind, warning]));
     this.#logged = items.length;
     if (items.length > 0) this.#onItems(items);
   }

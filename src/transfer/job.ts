@@ -76,6 +76,7 @@ class EngineJob implements Job {
     return {
       state, resumable, progress: run.progress, failure: state === 'cancelled' ? null : failure,
       zxidBefore: run.zxidBefore, zxidAfter: run.zxidAfter, changed: run.report.changed, cautions: run.cautions.end(),
+      warnings: run.report.warnings,
     };
   }
 }

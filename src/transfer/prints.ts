@@ -10,10 +10,10 @@ export function dataPrint(tools: TransferTools, data: Uint8Array | null): string
   return hexOf(tools, data ?? new Uint8Array(0));
 }
 
-/** The same of an ACL; null where the server writes its own entries in the place of some (scheme `auth`). */
-export function aclPrint(tools: TransferTools, acl: readonly Acl[]): string | null {
-  if (acl.some(({ id }) => id.scheme === 'auth')) return null;
-  return hexOf(tools, encodeUtf8(JSON.stringify(withoutRepeats(acl).map(({ perms, id }) => [perms, id.scheme, id.id]))));
+/** The hash of an ACL. The server replaces `auth` entries, so such an ACL is spelled out for undo to match against. */
+export function aclPrint(tools: TransferTools, acl: readonly Acl[]): string {
+  const text = JSON.stringify(withoutRepeats(acl).map(({ perms, id }) => [perms, id.scheme, id.id]));
+  return acl.some(({ id }) => id.scheme === 'auth') ? `auth:${text}` : hexOf(tools, encodeUtf8(text));
 }
 
 function hexOf(tools: TransferTools, bytes: Uint8Array): string {

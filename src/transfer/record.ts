@@ -32,6 +32,8 @@ export interface NodeRecord extends KindInfo {
    * there is one that is left as it is, and is the same in a comparison.
    */
   readonly implied?: true;
+  /** The file specifies no ACL for this znode, and `acl` is only its format's default. It is never written. */
+  readonly defaultAcl?: true;
 }
 
 /** Whether a node belongs to a session. The one kind that Stat tells. */
@@ -50,14 +52,14 @@ export type Difference = 'data' | 'acl' | 'kind';
 export function differencesOf(a: NodeRecord, b: NodeRecord, kinds: boolean): Difference[] {
   const out: Difference[] = [];
   if (!equalData(a.data, b.data)) out.push('data');
-  const mask = a.aclMasked || b.aclMasked ? masked : (acl: readonly Acl[]): readonly Acl[] => acl;
+  const mask = a.aclMasked || b.aclMasked ? maskAcl : (acl: readonly Acl[]): readonly Acl[] => acl;
   if (a.acl !== null && b.acl !== null && !sameAcls(mask(a.acl), mask(b.acl))) out.push('acl');
   if (kinds ? a.kind !== b.kind || a.ttlMs !== b.ttlMs : isEphemeralKind(a) !== isEphemeralKind(b)) out.push('kind');
   return out;
 }
 
 /** As the server shows it to a session without ADMIN: users of digest ids, and not their hashes (ZOOKEEPER-1634). */
-function masked(acl: readonly Acl[]): readonly Acl[] {
+export function maskAcl(acl: readonly Acl[]): readonly Acl[] {
   return acl.map(({ perms, id: { scheme, id } }) => ({ perms, id: { scheme, id: scheme === 'digest' ? id.replace(/:.*$/, ':x') : id } }));
 }
 

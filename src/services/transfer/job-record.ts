@@ -68,6 +68,7 @@ export function withEnd(record: TransferJob, end: JobEnd, atMs: number): Transfe
     zxidBefore: end.zxidBefore,
     zxidAfter: end.zxidAfter,
     ...(end.cautions !== undefined && { cautions: [...end.cautions] }),
+    ...(end.warnings !== undefined && { warnings: [...end.warnings] }),
   };
 }
 

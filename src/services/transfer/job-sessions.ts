@@ -50,6 +50,7 @@ export async function endpointSourceOf(parts: SessionParts, connection: OpenConn
       ways.delete(client);
     },
     multiRead: async () => isAtLeast(await serverVersion(askServer, connection), 3, 6),
+    supportsWhoAmI: async () => isAtLeast(await serverVersion(askServer, connection), 3, 7),
   };
 }
 

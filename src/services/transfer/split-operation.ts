@@ -1,4 +1,4 @@
-/** The journal of a move: what it removes at its source and what it overwrites at its target are two operations. */
+/** The journal of a move between two ensembles, which has one operation for each of them. */
 
 import type { OpenOperation } from '../history/journal.ts';
 

@@ -6,6 +6,7 @@
 
 import { kindOfWork, type AnyTransferWork, type TransferAction, type TransferItem, type TransferJob, type TransferWork } from '../../contract/transfer.ts';
 import { UsageError, ZooError } from '../../model/errors.ts';
+import { topOf } from '../../model/zpath.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { Tell } from '../context.ts';
 import { toFailure } from '../failure.ts';
@@ -287,7 +288,10 @@ export class TransferService {
       const what = work.kind === 'delete' ? { kind: 'delete' as const } : { kind: 'transfer' as const, job: kindOfWork(work) };
       return this.#parts.journal.begin({ ensemble: profile.name, profileId: profile.id, ...what, path });
     };
-    return work.kind === 'move' ? splitOperation(await begin(work.from), await begin(work)) : begin(work);
+    if (work.kind !== 'move') return begin(work);
+    const profiles = new Set(Object.values(this.#profilesOf(work)));
+    if (profiles.size === 1) return begin({ ...work, path: topOf([work.from.path, work.path]) });
+    return splitOperation(await begin(work.from), await begin(work));
   }
 
   #newEntry(facts: JobFacts): Entry {

@@ -33,7 +33,7 @@ export function foreignRecord(
   return { path, kind: 'persistent', ttlMs: null, data, acl, aclMasked: false, stat: null, changed: false };
 }
 
-/** A node that has to be there for others; see NodeRecord.implied. Open, as these programs make such nodes. */
+/** A node that has to be there for others; see NodeRecord.implied. When it is created, it inherits its parent's ACL. */
 export function impliedRecord(path: string): NodeRecord {
   return { ...foreignRecord(path, new Uint8Array(0), OPEN_ACL), implied: true };
 }

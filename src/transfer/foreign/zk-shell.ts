@@ -32,7 +32,10 @@ function nodeOf({ key, value, line }: JsonPiece, base64: Base64): ForeignNode {
   const problem = pathProblem(path);
   if (problem !== null) refuse(problem);
   const entry = isObject(value) ? value : refuse('no object');
-  return { record: foreignRecord(relativePath('/', path), contentOf(entry['content'], base64, refuse), aclsOf(entry['acls'], refuse)), line };
+  const data = contentOf(entry['content'], base64, refuse);
+  const acl = aclsOf(entry['acls'], refuse);
+  const record = foreignRecord(relativePath('/', path), data, acl ?? OPEN_ACL);
+  return { record: acl === null ? { ...record, defaultAcl: true } : record, line };
 }
 
 type Refuse = (reason: string) => never;
@@ -46,11 +49,11 @@ function contentOf(content: unknown, base64: Base64, refuse: Refuse): Uint8Array
   return base64.decode(content) ?? refuse('content: not base64');
 }
 
-/** What is missing has the defaults of zk_shell (ACLReader.from_dict, ZKProxy.write_path): open to the world. */
-function aclsOf(acls: unknown, refuse: Refuse): readonly Acl[] {
-  if (acls === undefined) return OPEN_ACL;
+/** Returns null if the znode has no entries. Missing fields have zk_shell's defaults (ACLReader.from_dict). */
+function aclsOf(acls: unknown, refuse: Refuse): readonly Acl[] | null {
+  if (acls === undefined) return null;
   if (!Array.isArray(acls)) return refuse('acls: no list');
-  if (acls.length === 0) return OPEN_ACL;
+  if (acls.length === 0) return null;
   return acls.map((entry: unknown) => {
     const { perms = Perms.ALL, id = {} } = isObject(entry) ? entry : refuse('acls: no entry');
     const { scheme = 'world', id: name = 'anyone' } = isObject(id) ? id : refuse('acls: no id');

@@ -17,7 +17,8 @@ export async function runDelete(run: JobRun, { at }: Extract<Work, { kind: 'dele
 }
 
 export async function runSetAcl(run: JobRun, work: SetAclWork, from: Checkpoint | null): Promise<void> {
-  await below(run, work.at, aclStrategy(work.acl, work.mode, work.onlyIfAcl), from, true);
+  const session = await run.endpoint(work.at).readIdentities();
+  await below(run, work.at, aclStrategy(work.acl, work.mode, session, work.onlyIfAcl), from, true);
 }
 
 async function below(run: JobRun, at: LiveSide, strategy: Strategy, from: Checkpoint | null, root: ReadOptions['needsRoot']): Promise<void> {

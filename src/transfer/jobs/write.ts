@@ -1,6 +1,7 @@
 /** A target made like a source: import, copy, restore, and "apply these". */
 
 import { isThere } from '../../client/presence.ts';
+import { isMasked } from '../../model/acl.ts';
 import { UsageError } from '../../model/errors.ts';
 import { parentPath } from '../../model/zpath.ts';
 import type { Choice, LiveSide, Policy, Side, Work } from '../api.ts';
@@ -23,11 +24,9 @@ export async function runWrite(run: JobRun, work: Extract<Work, { kind: 'write' 
   await refuseTarget(run, work.from, work.to, removeExtra, work.only);
   const source = await openSource(run, work.from, work.only);
   run.begin('running', work.only === null ? source.nodesTotal : null, from?.nodes ?? 0);
-  await writeAll(run, source, { to: work.to, policy: work.policy, removeExtra, only: work.only, from, keepsCreated: isPast(work.from) });
+  await writeAll(run, source, { to: work.to, policy: work.policy, removeExtra, only: work.only, from });
   if (work.from.kind === 'live') run.zxidAfter = await run.endpoint(work.from).syncedZxid(work.from.path);
 }
-
-const isPast = (side: Side): boolean => side.kind === 'live' && side.source.asOfMs !== undefined;
 
 /** Nothing is taken away by those who asked that what is there stays. */
 const removes = (policy: Policy): boolean => policy === 'overwrite' || policy === 'unchanged';
@@ -77,18 +76,16 @@ export interface WriteOptions {
   readonly removeExtra: boolean;
   readonly only: readonly Choice[] | null;
   readonly from: Checkpoint | null;
-  /** See DriveOptions. */
-  readonly keepsCreated?: boolean;
 }
 
 /** @returns as drive */
 export async function writeAll(run: JobRun, { source }: OpenSide, options: WriteOptions): Promise<Missing> {
-  const { to, policy, removeExtra, only, from, keepsCreated = false } = options;
+  const { to, policy, removeExtra, only, from } = options;
   const acl = run.options.acl && source.acls;
   const rules = { policy, acl, removeExtra, kinds: false, ours: run.log.isOurs.bind(run.log) };
   const entries = onlyChosen(countChanged(run, source.read(from?.at ?? null)), only);
   const pairs = removeExtra ? wholePairs(run, entries, options, acl) : new Lookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
-  return drive(run, pairs, { target: to, strategy: writeStrategy(rules), acls: acl, from, keepsCreated });
+  return drive(run, pairs, { target: to, strategy: writeStrategy(rules), acls: acl, from });
 }
 
 /** The whole target is read, too: what only it has is to go. */
@@ -112,6 +109,12 @@ async function* present(batches: AsyncIterable<readonly SourceEntry[]>): AsyncGe
 async function* countChanged(run: JobRun, batches: AsyncIterable<readonly SourceEntry[]>): AsyncGenerator<readonly SourceEntry[]> {
   for await (const batch of batches) {
     for (const entry of batch) if ('changed' in entry && entry.changed) run.report.changed++;
-    yield batch;
+    yield batch.map(markMasked);
   }
+}
+
+/** Other programs export masked digests (`user:x`) without marking them. */
+function markMasked(entry: SourceEntry): SourceEntry {
+  if (isLeft(entry) || entry.acl === null || entry.aclMasked || !isMasked(entry.acl)) return entry;
+  return { ...entry, aclMasked: true };
 }

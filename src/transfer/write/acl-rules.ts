@@ -1,69 +1,130 @@
 /**
- * Which ACL a node is created with. Must hold: a node whose ACL is not known is never opened to the world, and no
- * masked id is ever written; a session does not lock itself out of a node under which it still has to create.
+ * Decides which ACLs a job writes. A masked ACL is never written, and a temporary entry only ever names an identity of
+ * the job's own session, because a killed job leaves it behind.
  */
 
-import { ANYONE, equalIds, OPEN_ACL, Perms, type Acl, type Id } from '../../model/acl.ts';
-import type { NodeRecord } from '../record.ts';
+import { resolveAuthEntries } from '../../model/acl-change.ts';
+import { compareAcls, grantedPerms } from '../../model/acl-comparison.ts';
+import { rightsOf, type Rights, type SessionIdentities } from '../../model/acl-rights.ts';
+import { ANYONE, equalIds, Perms, type Acl, type Id } from '../../model/acl.ts';
+import { maskAcl, sameAcls, withoutRepeats, type NodeRecord } from '../record.ts';
 
-/** What a node is created with. */
+/** Lets the session create the children of a znode and then set its final ACL. */
+const TEMPORARY_PERMS = Perms.CREATE | Perms.ADMIN;
+
+/** The ACL that a znode is created with. */
 export interface Grant {
   readonly acl: readonly Acl[];
-  /** It is set when everything below the node is there; null: it is created with its own at once. */
+  /** Replaces `acl` once all descendants exist. Null if `acl` is already final. */
   readonly final: readonly Acl[] | null;
-  /** Its own ACL is not known: this is the narrowest that keeps it in reach. */
+  /** Whether the source's ACL is only partly known, so that `acl` is a substitute. */
   readonly masked: boolean;
 }
 
-/**
- * - ACLs are not carried, or the file does not have the node itself: the open one, as every client's default is
- * - not known whole: the entries that are known, and everything for the session's own identities; where there is
- *   neither, none can be given (null)
- * - it lets this session create below it, or nothing comes below it: its own
- * - else its own and an entry that lets this session create and set the ACL later: for its identities, or, where it
- *   has none, for everyone, without READ and WRITE. Whoever could use that could have created the node itself.
- *
- * @param hasChildren whether nodes are created below it
- * @param identities those that the session certainly has
- */
-export function grantFor(record: NodeRecord, acls: boolean, hasChildren: boolean, identities: readonly Id[]): Grant | null {
-  if (!acls) return { acl: OPEN_ACL, final: null, masked: false };
-  const { acl, aclMasked } = record;
-  const own = identities.filter(({ scheme }) => scheme !== 'world');
+/** Why a znode is not written. */
+export interface Refusal {
+  readonly reason: string;
+  readonly message: string;
+}
+
+const UNKNOWN_ACL: Refusal = {
+  reason: 'aclMasked',
+  message: 'its ACL is not known, and this session has no login that could own it; log in and try again',
+};
+
+const NEEDS_LOGIN: Refusal = {
+  reason: 'needsLogin',
+  message: 'its ACL would not let this session create its children; log in (any digest user will do) and try again',
+};
+
+export const WOULD_EXPOSE: Refusal = {
+  reason: 'wouldExpose',
+  message: 'more clients can read it than the source, and its ACL could not be set, so its data was not written',
+};
+
+/** Chooses the ACL for a new znode from the ACL that it should have in the end. */
+export function grantFor(
+  { acl, aclMasked }: Pick<NodeRecord, 'acl' | 'aclMasked'>,
+  hasChildren: boolean,
+  session: SessionIdentities,
+): Grant | Refusal {
   if (acl === null || aclMasked) {
     const known = (acl ?? []).filter(({ id }) => id.scheme !== 'digest');
-    const entries = [...known, ...own.map((id): Acl => ({ perms: Perms.ALL, id }))];
-    return entries.length === 0 ? null : { acl: entries, final: null, masked: true };
+    const entries = [...known, ...listLogins(session).map((id): Acl => ({ perms: Perms.ALL, id }))];
+    return entries.length === 0 ? UNKNOWN_ACL : { acl: entries, final: null, masked: true };
   }
-  if (!hasChildren || mayCreate(acl, own)) return { acl, final: null, masked: false };
-  const perms = Perms.CREATE | Perms.ADMIN;
-  const extra = own.length > 0 ? own.map((id): Acl => ({ perms, id })) : [{ perms, id: ANYONE }];
-  return { acl: [...acl, ...extra], final: acl, masked: false };
+  const mayCreate = !hasChildren || sessionRights(acl, session).create;
+  if (mayCreate === true) return { acl, final: null, masked: false };
+  const logins = listLogins(session);
+  const ids = logins.length > 0 ? logins : listAddresses(session);
+  // A server before 3.7 does not report the session's address, which may match. The server then decides.
+  if (ids.length === 0) return mayCreate === null ? { acl, final: null, masked: false } : NEEDS_LOGIN;
+  return { acl: [...acl, ...ids.map((id) => ({ perms: TEMPORARY_PERMS, id }))], final: acl, masked: false };
 }
 
-/** Whether the session certainly may create below a node with this ACL. */
-export function mayCreate(acl: readonly Acl[], identities: readonly Id[]): boolean {
-  if (acl.length === 0 || identities.some(({ scheme }) => scheme === 'super')) return true;
-  return acl.some(({ perms, id }) => (perms & Perms.CREATE) !== 0 && (equalIds(id, ANYONE) || identities.some((own) => equalIds(own, id))));
+/** The session's permissions once the server has stored `acl`. */
+export function sessionRights(acl: readonly Acl[], session: SessionIdentities): Rights {
+  return rightsOf(hasAuthEntry(acl) ? resolveAuthEntries(acl, session) : acl, session);
 }
 
-/** The ACL that a change leads to. @returns null when nothing would be left of it, which no server takes */
-export function changedAcl(now: readonly Acl[], change: readonly Acl[], mode: 'replace' | 'add' | 'remove'): readonly Acl[] | null {
-  if (mode === 'replace') return change;
-  const out = new Map<string, { perms: number; id: Id }>();
-  const key = ({ scheme, id }: Id): string => `${scheme}:${id}`;
-  for (const { perms, id } of now) {
-    const entry = out.get(key(id));
-    if (entry === undefined) out.set(key(id), { perms, id });
-    else entry.perms |= perms;
-  }
-  for (const { perms, id } of change) {
-    const entry = out.get(key(id));
-    if (mode === 'remove') {
-      if (entry !== undefined) entry.perms &= ~perms;
-    } else if (entry === undefined) out.set(key(id), { perms, id });
-    else entry.perms |= perms;
-  }
-  const entries = [...out.values()].filter(({ perms }) => perms !== 0);
-  return entries.length === 0 ? null : entries;
+/**
+ * Whether a znode still has the ACL that an interrupted job created it with: the wanted entries, followed by temporary
+ * ones. Earlier releases used `world:anyone` for a session without a login.
+ */
+export function hasTemporaryAcl(now: NodeRecord, wanted: readonly Acl[], session: SessionIdentities): boolean {
+  if (now.acl === null || now.stat?.aversion !== 0 || now.acl.at(-1)?.perms !== TEMPORARY_PERMS) return false;
+  if ((grantedPerms(wanted, ANYONE) & Perms.CREATE) !== 0) return false;
+  const { length } = withoutRepeats(wanted);
+  const extra = now.acl.slice(length);
+  const candidates = [ANYONE, ...listLogins(session), ...listAddresses(session)];
+  const isTemporary = ({ perms, id }: Acl): boolean =>
+    perms === TEMPORARY_PERMS && candidates.some((candidate) => equalIds(candidate, id));
+  return extra.length > 0 && extra.every(isTemporary) && sameAcls(now.acl.slice(0, length), wanted);
+}
+
+/** Whether `current` lets a client read data that `wanted` hides from it. */
+export function exposesData(current: readonly Acl[], wanted: readonly Acl[]): boolean {
+  return compareAcls(current, wanted).lost.some(({ perms }) => (perms & Perms.READ) !== 0);
+}
+
+/** The ACL during an overwrite: only the new readers can read, and the session keeps its other permissions. */
+export function buildInterimAcl(current: readonly Acl[], wanted: readonly Acl[]): readonly Acl[] {
+  const rest = current.map(({ perms, id }) => ({ perms: perms & ~Perms.READ, id }));
+  return withoutRepeats([...wanted, ...rest.filter(({ perms }) => perms !== 0)]);
+}
+
+/**
+ * Whether a znode's ACL can be the result of writing `written`. The server replaces each `auth` entry with the
+ * session's logins, and masks digests or hides the whole ACL from a session that has locked itself out.
+ */
+export function matchesWrittenAcl(now: Pick<NodeRecord, 'acl' | 'aclMasked'>, written: readonly Acl[]): boolean {
+  const stored = now.acl;
+  if (stored === null) return true;
+  const expected = now.aclMasked ? maskAcl(written) : written;
+  if (!hasAuthEntry(expected)) return sameAcls(stored, expected);
+  const yields = (entry: Acl, { perms, id }: Acl): boolean =>
+    entry.perms === perms && (entry.id.scheme === 'auth' ? isLogin(id) : equalIds(entry.id, id));
+  return (
+    expected.every((entry) => stored.some((other) => yields(entry, other))) &&
+    stored.every((other) => expected.some((entry) => yields(entry, other)))
+  );
+}
+
+/** The identities that the session has proven with credentials. */
+export function listLogins({ own, reported }: SessionIdentities): Id[] {
+  // whoAmI omits digest hashes, so digests come from the session's own credentials.
+  return [...own, ...(reported ?? []).filter(({ scheme }) => scheme !== 'digest')].filter(isLogin);
+}
+
+/** The session's address as the server sees it. Many servers reject IPv6 addresses in an ACL. */
+function listAddresses({ reported }: SessionIdentities): Id[] {
+  return (reported ?? []).filter(({ scheme, id }) => scheme === 'ip' && !id.includes(':'));
+}
+
+function isLogin({ scheme }: Id): boolean {
+  return scheme !== 'world' && scheme !== 'ip' && scheme !== 'super';
+}
+
+function hasAuthEntry(acl: readonly Acl[]): boolean {
+  return acl.some(({ id }) => id.scheme === 'auth');
 }

@@ -6,7 +6,7 @@
 import { Op } from '../../client/op.ts';
 import { isPassing, type Endpoint } from '../endpoint.ts';
 import type { WriteStep } from './plan.ts';
-import { DONE, outcomeOf, perform, requestBytes, type Act, type Outcome } from './step.ts';
+import { buildCreatedStat, createdAs, outcomeOf, perform, requestBytes, type Act, type Outcome } from './step.ts';
 
 export const GROUP_NODES_MAX = 32;
 const GROUP_BYTES_MAX = 16 * 1024;
@@ -61,7 +61,7 @@ export class CreateGroups {
     this.#bytes = 0;
     const outcome = members.length > 1 ? await this.#together(members) : null;
     const { pace } = this.#endpoint;
-    for (const { startMs } of members) if (startMs !== null) pace.ended(outcome === DONE ? 'write' : null, startMs);
+    for (const { startMs } of members) if (startMs !== null) pace.ended(outcome?.kind === 'done' ? 'write' : null, startMs);
     for (const { path, act, resolve } of members) {
       while (outcome === null && !pace.hasRoom) await pace.room();
       resolve(outcome ?? this.#alone(path, act));
@@ -71,8 +71,10 @@ export class CreateGroups {
   /** @returns what became of them all; null: none was made, and each is to get an answer of its own */
   async #together(members: readonly Member[]): Promise<Outcome | null> {
     try {
-      await this.#endpoint.now('bulk', (client) => client.multi(members.map(({ path, act }) => Op.create(path, act.want.data, { acl: act.acl }))));
-      return DONE;
+      const ops = members.map(({ path, act }) => Op.create(path, act.want.data, { acl: act.acl }));
+      const { reply } = await this.#endpoint.now('bulk', (client) => client.multi(ops));
+      // A multi returns no stats, but its zxid is the czxid of every znode that it creates.
+      return createdAs(buildCreatedStat(reply.zxid));
     } catch (error) {
       if (this.#madeAlone >= this.#aloneFirst) this.#aloneFirst *= 2;
       this.#madeAlone = 0;

@@ -3,8 +3,9 @@
 import { UsageError } from '../../model/errors.ts';
 import type { ItemAction, ItemReason, Policy } from '../api.ts';
 import type { Difference, NodeRecord } from '../record.ts';
-import { areBareFolders, differencesOf, isEphemeralKind } from '../record.ts';
+import { areBareFolders, differencesOf, isEphemeralKind, maskAcl } from '../record.ts';
 import { isLeft, type SourceEntry } from '../source.ts';
+import { exposesData, WOULD_EXPOSE } from './acl-rules.ts';
 
 export interface Decision {
   readonly action: ItemAction;
@@ -57,17 +58,22 @@ function decideBoth(path: string, want: NodeRecord, now: NodeRecord, rules: Rule
   // The file speaks only of what is below it.
   if (want.implied === true) return { action: 'same', differences: [], reason: null, message: null, blocks: false, stops: false };
   if (isEphemeralKind(now)) return leave('kindDiffers', 'the target has an ephemeral node there', true);
-  const masked = rules.acl && (want.acl === null || want.aclMasked || now.aclMasked);
+  const carriesAcl = rules.acl && want.defaultAcl !== true;
+  const masked = carriesAcl && (want.acl === null || want.aclMasked || now.aclMasked);
   // One that is masked cannot be written, however it differs.
-  const differences = differencesOf(want, now, rules.kinds).filter((each) => each !== 'acl' || (rules.acl && !masked));
+  const differences = differencesOf(want, now, rules.kinds).filter((each) => each !== 'acl' || (carriesAcl && !masked));
   const kindDiffers = differences.includes('kind');
   const reason = kindDiffers ? 'kindDiffers' : masked ? 'aclMasked' : null;
   const message = kindDiffers ? `a node's kind cannot be changed: it is ${now.kind}, not ${want.kind}` : null;
   const decision = { differences, reason, message, blocks: false, stops: false };
   if (differences.length === 0) return { ...decision, action: 'same' };
   if (differences.every((each) => each === 'kind')) return { ...decision, action: 'leave' };
-  if (rules.policy === 'overwrite' || rules.ours(path, now, want)) return { ...decision, action: 'change' };
-  if (rules.policy === 'unchanged' && isAsExported(want, now)) return { ...decision, action: 'change' };
+  const isUnchanged = rules.policy === 'unchanged' && isAsExported(want, now);
+  if (rules.policy === 'overwrite' || isUnchanged || rules.ours(path, now, want)) {
+    // A masked ACL is not written, so nothing would protect the new data.
+    const exposes = masked && want.acl !== null && now.acl !== null && exposesData(maskAcl(now.acl), maskAcl(want.acl));
+    return exposes ? { ...decision, action: 'fail', ...WOULD_EXPOSE } : { ...decision, action: 'change' };
+  }
   return decideKept(decision, areBareFolders(want, now) ? differences.filter((each) => each !== 'data') : differences, rules.policy);
 }
 

@@ -1,18 +1,22 @@
 /** Carries a plan out, and tells of it. */
 
-import type { BeforeImage, LiveSide } from '../api.ts';
+import { statIfShown } from '../../client/presence.ts';
+import type { LiveSide } from '../api.ts';
 import type { Checkpoint } from '../job-log.ts';
-import { absolutePath } from '../order.ts';
 import { ahead, isOwnCancel, type JobRun } from '../run.ts';
 import type { SourceEntry } from '../source.ts';
 import { leftHead, NodeReader, type Head } from '../walk/node-reader.ts';
 import type { Pair } from '../walk/pairs.ts';
-import { creationImage } from './before.ts';
+import { listLogins } from './acl-rules.ts';
+import { AncestorAcls } from './ancestor-acls.ts';
 import { CreateGroups } from './create-groups.ts';
-import { Pipeline, type PipelineHooks } from './pipeline.ts';
-import type { MarkStep, Note, NoteStep, Step, WriteStep } from './plan.ts';
+import { CreatedJournal } from './created-journal.ts';
+import { createHooks } from './hooks.ts';
+import { Pipeline } from './pipeline.ts';
+import type { Step } from './plan.ts';
 import { Planner, type LookAt, type Missing } from './planner.ts';
 import type { Strategy } from './strategy.ts';
+import { TemporaryAcls } from './temporary-acls.ts';
 
 export interface DriveOptions {
   readonly target: LiveSide;
@@ -21,8 +25,6 @@ export interface DriveOptions {
   readonly acls: boolean;
   /** Where an interrupted job was. */
   readonly from: Checkpoint | null;
-  /** Whether an undo takes away what is created. Not for imports and copies, whose millions would crowd all else out of History. */
-  readonly keepsCreated?: boolean;
 }
 
 /**
@@ -34,32 +36,39 @@ export interface DriveOptions {
 export async function drive(run: JobRun, pairs: AsyncIterable<readonly Pair[]>, options: DriveOptions): Promise<Missing> {
   const { target, strategy, acls, from } = options;
   const endpoint = run.endpoint(target);
+  // Only jobs that create znodes or carry ACLs need to know who the session is.
+  const session = strategy.childrenFirst ? { own: [], reported: null } : await endpoint.readIdentities();
   const planner = new Planner(
     {
-      root: target.path, client: await endpoint.client(), strategy, acls,
-      identities: endpoint.source.identities, requestBytesMax: endpoint.requestBytesMax, dryRun: run.options.dryRun,
+      root: target.path, client: await endpoint.client(), strategy, acls, session,
+      ancestors: new AncestorAcls(new NodeReader(endpoint, true), listLogins(session)),
+      requestBytesMax: endpoint.requestBytesMax, dryRun: run.options.dryRun,
       before: run.deps.before, tools: run.deps.tools, log: run.log, look: lookAt(run, target, strategy),
     },
     from?.postponed ?? [],
     from?.at ?? null,
   );
-  const created: BeforeImage[] = [];
-  const keepCreated = async (): Promise<void> => (created.length === 0 ? undefined : run.deps.before?.keep(created.splice(0)));
-  // A multi does not tell the Stat of what it has made, which an undo needs.
-  const groups = options.keepsCreated === true ? null : new CreateGroups(endpoint);
-  const pipeline = new Pipeline(endpoint, hooksOf(run, planner, options, created), groups);
+  const created = run.deps.before === null ? null : new CreatedJournal(run.deps.before);
+  const temporary = new TemporaryAcls();
+  if (from !== null) temporary.restore(target.path, from.at, from.postponed);
+  const hooks = createHooks({ run, root: target.path, planner, created, temporary });
+  const pipeline = new Pipeline(endpoint, hooks, new CreateGroups(endpoint));
   try {
     for await (const steps of ahead(planner.steps(pairs))) {
       await pushAll(run, pipeline, steps);
-      await keepCreated();
+      created?.throwFailure();
     }
     await pipeline.drain();
   } catch (error) {
-    if (isOwnCancel(error, run.control)) await giveUp(pipeline, planner);
+    // A cancelled job finishes the writes that are in flight. If that fails too, `abandon` records them.
+    if (isOwnCancel(error, run.control)) await pipeline.drain().catch(() => undefined);
     await pipeline.settle();
+    pipeline.abandon();
     throw error;
   } finally {
-    await keepCreated();
+    await temporary.finalize(endpoint);
+    for (const path of temporary.paths) run.report.warn('temporaryAcl', path);
+    await created?.flush();
   }
   await run.log.flush();
   if (planner.stopped !== null) throw planner.stopped;
@@ -74,24 +83,19 @@ async function pushAll(run: JobRun, pipeline: Pipeline, steps: readonly Step[]):
   }
 }
 
-/** What is under way is finished, and nothing is left open that was open only for the job. */
-async function giveUp(pipeline: Pipeline, planner: Planner): Promise<void> {
-  try {
-    await pipeline.drain();
-    for (const step of planner.leftovers()) await pipeline.push(step);
-    await pipeline.drain();
-  } catch {
-    // It has been given up already; what is open is in the log.
-  }
-}
-
 /** Reads one node of the target anew. */
 function lookAt(run: JobRun, target: LiveSide, strategy: Strategy): LookAt {
   const reader = new NodeReader(run.endpoint(target), strategy.acl);
   return async (path, relative, withData) => {
     const head = await reader.head(path);
     const left = (message: string | null, known: Head | null): SourceEntry => ({ path: relative, left: 'unreadable', kind: 'persistent', message, ...leftHead(known) });
-    if (head.absent !== null) return head.absent === 'vanished' ? null : left(head.message, null);
+    if (head.absent === 'vanished') return null;
+    if (head.absent !== null) {
+      // The stat can still show whether a write that locked this session out was applied.
+      const shown = await run.endpoint(target).read('read', (client) => statIfShown(client, path));
+      if (shown === null) return null;
+      return left(head.message, shown === undefined ? null : { absent: null, stat: shown, acl: null, masked: false });
+    }
     const { stat, acl, masked } = head;
     const kind = stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral';
     const record = { path: relative, kind, ttlMs: null, data: null, acl, aclMasked: masked, stat, changed: false } as const;
@@ -101,45 +105,3 @@ function lookAt(run: JobRun, target: LiveSide, strategy: Strategy): LookAt {
     return { ...record, data: data.data, stat: data.stat };
   };
 }
-
-/** @param created gets the images of what was created, where those are kept */
-function hooksOf(run: JobRun, planner: Planner, { target, keepsCreated = false }: DriveOptions, created: BeforeImage[]): PipelineHooks {
-  const { before, tools } = run.deps;
-  return {
-    settled: (step, note) => settled(run, target.path, step, note),
-    answered({ path, act }, outcome, lost) {
-      if (before === null) return;
-      if (act.kind === 'create') {
-        if (keepsCreated && outcome.kind === 'done' && outcome.created !== undefined) created.push(creationImage(tools, path, act.want, outcome.created));
-      } else if (outcome.kind === 'refused' && !lost) {
-        // Where data and ACL go together, a refusal is that of the data.
-        before.withdraw?.(path, act.kind === 'remove' ? 'delete' : act.data === null ? 'setAcl' : 'setData');
-      }
-    },
-    suppressed: (step: WriteStep) => {
-      if (step.second) return;
-      run.report.count('leave', 'below');
-      run.count(step.relative, 0);
-    },
-    reached: ({ at, postponed }: MarkStep) => run.checkpoint(at, postponed, null),
-    touching: (looks) => planner.touching(looks),
-  };
-}
-
-function settled(run: JobRun, root: string, step: NoteStep | WriteStep, note: Note): void {
-  const { action, differences, reason, message, kind, dataLength } = note;
-  const path = step.relative;
-  if (step.kind === 'write' && step.second) {
-    // The node stands, and is counted: only what went wrong with its ACL is left to say.
-    if (action === 'fail') run.report.add({ path, action, differences, reason: 'aclNotSet', message, kind, dataLength });
-    return;
-  }
-  if (action === 'create') run.cautions.created(root, path);
-  if (step.kind === 'note' && reason === 'hasChildren') run.deps.before?.withdraw?.(absolutePath(root, path), 'delete');
-  const leftOut = step.kind === 'note' && step.leftOut;
-  const untold = (step.kind === 'note' && step.silent) || (action === 'same' && !run.options.dryRun);
-  if (untold) run.report.count(action, leftOut ? reason : null);
-  else run.report.add({ path, action, differences, reason, message, kind, dataLength }, leftOut);
-  run.count(path, dataLength);
-}
-

@@ -40,6 +40,8 @@ interface Running {
   looks: number;
   /** A reply for it was lost. */
   lost: boolean;
+  /** Its data or its ACL has been written, but not both. */
+  partial?: boolean;
   /** How often the connection ended with it under way; so often as the first that did not take place; with nothing else. */
   losses: number;
   blamed: number;
@@ -50,8 +52,8 @@ interface Running {
 export interface PipelineHooks {
   /** A node is through. */
   settled(step: Step & { readonly kind: 'note' | 'write' }, note: Note): void;
-  /** What a write came to. @param lost a reply was lost before: one that is refused now may have taken place then */
-  answered(step: WriteStep, outcome: Outcome, lost: boolean): void;
+  /** The last outcome of a write. @param maybeApplied all or part of it may be applied even if it was refused */
+  answered(step: WriteStep, outcome: Outcome, maybeApplied: boolean): void;
   /** A node was not tried, since what is above it failed. */
   suppressed(step: WriteStep): void;
   /** Everything before a mark is through. */
@@ -143,6 +145,14 @@ export class Pipeline {
     while (this.#sent > 0) await this.#changed();
   }
 
+  /** Reports the writes that were sent but will never be settled, because the job ends. Call `settle` first. */
+  abandon(): void {
+    for (const running of this.#running.splice(this.#first)) {
+      const { step, outcome } = running;
+      if (step.kind === 'write' && outcome !== null) this.#hooks.answered(step, outcome, mayBeApplied(running));
+    }
+  }
+
   get #length(): number {
     return this.#running.length - this.#first;
   }
@@ -180,6 +190,7 @@ export class Pipeline {
     void performed.then((outcome) => {
       this.#sent--;
       running.outcome = outcome;
+      if ('partial' in outcome) running.partial = true;
       if (outcome.kind === 'again') this.#troubled = true;
       if (outcome.kind === 'again' && isWeather(outcome.error) && !outcome.error.retrySafe) running.losses++;
       if (outcome.kind === 'ends') this.#ends ??= outcome;
@@ -215,7 +226,7 @@ export class Pipeline {
       const blocked = this.#isBlocked(step);
       if (outcome === null || outcome.kind === 'ends' || (outcome.kind === 'again' && !blocked)) return false;
       this.#bytes -= step.bytes;
-      this.#hooks.answered(step, outcome, running.lost);
+      this.#hooks.answered(step, outcome, mayBeApplied(running));
       if (blocked && outcome.kind !== 'done') this.#refuse(step);
       else if (outcome.kind === 'done' || outcome.kind === 'refused') this.#settleWrite(step, outcome);
     }
@@ -291,6 +302,10 @@ export class Pipeline {
 
 /** Not sent yet. */
 const HELD: Outcome = { kind: 'again', error: new ConnectionLostError('not sent yet', false) };
+
+function mayBeApplied({ lost, partial = false, outcome }: Running): boolean {
+  return lost || partial || (outcome?.kind === 'again' && isPassing(outcome.error) && !outcome.error.retrySafe);
+}
 
 /** @param alone whether it goes alone now */
 function blame(first: Running | undefined, alone: boolean): void {

@@ -1,9 +1,10 @@
 /** What a plan is made of: notes, marks and writes, in the order in which they are settled. */
 
+import type { WarningKind } from '../../model/job-warnings.ts';
 import type { ItemAction, ItemReason } from '../api.ts';
 import type { Postponed } from '../job-log.ts';
 import type { Difference, Kind, NodeRecord } from '../record.ts';
-import type { Act, Outcome } from './step.ts';
+import type { AclWrite, Act, Outcome } from './step.ts';
 
 /** What a report says of a node. */
 export interface Note {
@@ -15,6 +16,7 @@ export interface Note {
   readonly dataLength: number;
   /** Whether the target has the node. */
   readonly exists: boolean;
+  readonly warnings?: WarningKind[] | undefined;
 }
 
 /** A node for which nothing is sent. */
@@ -58,6 +60,8 @@ export interface WriteStep {
   readonly bytes: number;
   /** Another step for the same node follows, and is done only if this one is. */
   readonly leads: boolean;
+  /** If this step writes a temporary ACL, the ACL that replaces it later. */
+  readonly finalAcl?: AclWrite | undefined;
   /** It is one more act on a node that is counted by another step. */
   readonly second: boolean;
   /** A creation that later steps may overtake: none needs the node, and none takes away the right to make it. */

@@ -6,7 +6,7 @@
  */
 
 import type { ZooKeeper } from '../../client/api.ts';
-import type { Id } from '../../model/acl.ts';
+import type { SessionIdentities } from '../../model/acl-rights.ts';
 import type { UsageError } from '../../model/errors.ts';
 import type { BeforeImage, BeforeSink } from '../api.ts';
 import { touchOf, type JobLog, type Postponed, type Touch } from '../job-log.ts';
@@ -15,12 +15,17 @@ import type { TransferTools } from '../ports.ts';
 import { isEphemeralKind, type NodeRecord } from '../record.ts';
 import { isLeft, type SourceEntry } from '../source.ts';
 import type { Pair } from '../walk/pairs.ts';
-import { grantFor, mayCreate } from './acl-rules.ts';
-import { imagesFor, stateKey } from './before.ts';
+import { grantFor, hasTemporaryAcl, sessionRights } from './acl-rules.ts';
+import { findAclWarnings } from './acl-warnings.ts';
+import type { AncestorAcls } from './ancestor-acls.ts';
+import { imagesFor, retryImagesFor, stateKey, unreadableImage } from './before.ts';
 import { existsError, type Decision } from './decide.ts';
-import type { Look, Note, NoteStep, Step, WriteStep } from './plan.ts';
+import { isRule, MASKED_CREATE, noteOf, noteStep, REPAIR, SILENT, withWarnings } from './notes.ts';
+import { planChange, predictRecord, type ChangeAct } from './plan-change.ts';
+import type { Look, Note, Step, WriteStep } from './plan.ts';
 import { PostStack, type Waiting } from './post-stack.ts';
 import { assumeData, lookAgain, unreadRecord } from './redo.ts';
+import { replan, type Replanned } from './replan.ts';
 import { ANY_VERSION, requestBytes, type Act } from './step.ts';
 import type { Strategy } from './strategy.ts';
 
@@ -34,7 +39,8 @@ export interface PlannerOptions {
   readonly strategy: Strategy;
   /** Whether nodes are created with the ACLs of the source. */
   readonly acls: boolean;
-  readonly identities: readonly Id[];
+  readonly session: SessionIdentities;
+  readonly ancestors: AncestorAcls;
   readonly requestBytesMax: number;
   readonly dryRun: boolean;
   readonly before: BeforeSink | null;
@@ -52,6 +58,8 @@ export interface Missing {
   nodes: number;
   first: string | null;
 }
+
+type StepRole = Partial<Pick<WriteStep, 'leads' | 'second' | 'free' | 'finalAcl'>>;
 
 interface Batch {
   readonly steps: Step[];
@@ -81,24 +89,42 @@ export class Planner {
     for await (const batch of pairs) {
       const out: Batch = { steps: [], images: [], touches: [] };
       for (const pair of batch) {
+        if (held !== null && this.#lacksParentAcl(held)) await this.#loadParentAcl(held);
         if (held !== null) this.#plan(out, held, pair);
         held = pair;
         if (this.stopped !== null) break;
       }
+      if (this.stopped !== null) this.#finishTemporaryAcls(out);
       yield await this.#ready(out);
       if (this.stopped !== null) return;
     }
     const out: Batch = { steps: [], images: [], touches: [] };
+    if (held !== null && this.#lacksParentAcl(held)) await this.#loadParentAcl(held);
     if (held !== null) this.#plan(out, held, null);
     if (this.stopped === null) this.#pop(out, null);
+    else this.#finishTemporaryAcls(out);
     yield await this.#ready(out);
   }
 
-  /** What must not stay as it is when a job is given up: ACLs that wait for what will not come. */
-  leftovers(): Step[] {
-    const out: Batch = { steps: [], images: [], touches: [] };
-    for (const waiting of this.#stack.takeAll()) if (waiting.act === 'setAcl' && waiting.second) this.#finish(out, waiting);
-    return out.steps;
+  #finishTemporaryAcls(out: Batch): void {
+    for (const waiting of this.#stack.takeAll()) {
+      if (waiting.second || waiting.note.reason === REPAIR.reason) this.#finish(out, waiting);
+    }
+  }
+
+  #inheritsAcl(want: NodeRecord): boolean {
+    return !this.#options.acls || want.implied === true || want.defaultAcl === true;
+  }
+
+  #lacksParentAcl({ path, a, b }: Pair): boolean {
+    if (a === null || isLeft(a) || b !== null || !this.#inheritsAcl(a)) return false;
+    if (this.#skipBelow !== null && isAtOrBelow(path, this.#skipBelow)) return false;
+    const { ancestors, root, strategy } = this.#options;
+    return !strategy.childrenFirst && !ancestors.hasParentOf(absolutePath(root, path));
+  }
+
+  #loadParentAcl({ path }: Pair): Promise<void> {
+    return this.#options.ancestors.loadParentOf(absolutePath(this.#options.root, path));
   }
 
   /** Images and intents of acts that are not those that were planned. */
@@ -107,8 +133,8 @@ export class Planner {
     const touches: Touch[] = [];
     for (const { step, look } of looks) {
       if (look.act === null || look.now === null || step.imaged === stateKey(look.now)) continue;
+      images.push(...retryImagesFor(this.#options.tools, step, look.act, look.now));
       step.imaged = stateKey(look.now);
-      images.push(...imagesFor(this.#options.tools, step.path, look.act, look.now, true));
       touches.push(touchOf(step.relative, look.now));
     }
     await this.#keep(images, touches);
@@ -126,7 +152,6 @@ export class Planner {
 
   #plan(out: Batch, pair: Pair, next: Pair | null): void {
     const { path, a } = pair;
-    const b = this.#ownUnread(pair);
     this.#pop(out, path);
     const before = out.steps.length;
     if (this.#skipBelow !== null && isAtOrBelow(path, this.#skipBelow)) {
@@ -134,20 +159,34 @@ export class Planner {
       this.#stack.block();
     } else {
       this.#skipBelow = null;
-      const choice = this.#options.strategy.choose(path, a, b, false);
-      if (choice !== null) {
-        const { decision, want } = choice;
-        if (decision.stops) this.stopped = existsError(absolutePath(this.#options.root, path), decision.differences);
-        if (decision.blocks) this.#skipBelow = path;
-        const hasChildren = next !== null && next.a !== null && isAtOrBelow(next.path, path);
-        this.#act(out, path, decision, want, b, hasChildren);
-      }
+      const hasChildren = next !== null && next.a !== null && isAtOrBelow(next.path, path);
+      this.#decide(out, { path, a, b: this.#ownUnread(pair) }, hasChildren);
     }
     if (this.#options.dryRun) this.#foresee(pair, out.steps.slice(before));
     // Within what is skipped there is no place to go on from: that it is skipped would not be known.
     if (++this.#unmarked < MARK_EVERY || this.stopped !== null || this.#skipBelow !== null) return;
     this.#unmarked = 0;
     out.steps.push({ kind: 'mark', at: path, postponed: this.#stack.state() });
+  }
+
+  #decide(out: Batch, { path, a, b }: Pair, hasChildren: boolean): void {
+    const { strategy, root, acls, session } = this.#options;
+    let choice = strategy.choose(path, a, b, false);
+    if (choice === null) return;
+    const { want } = choice;
+    const now = b !== null && isLeft(b) ? unreadRecord(b) : b;
+    const carried = acls && want !== null && !want.aclMasked && !this.#inheritsAcl(want) ? want.acl : null;
+    const mayRepair = choice.decision.action !== 'change' && want !== null && now !== null && carried !== null;
+    if (mayRepair && hasTemporaryAcl(now, carried, session)) {
+      // An interrupted job left this ACL, so it is replaced under every policy. The policy still decides on the data.
+      this.#change(out, path, noteOf(REPAIR, want), want, now, hasChildren);
+      choice = strategy.choose(path, a, b !== null && isLeft(b) ? b : { ...now, acl: carried }, false);
+      if (choice === null || choice.decision.action === 'same') return;
+    }
+    const { decision } = choice;
+    if (decision.stops) this.stopped = existsError(absolutePath(root, path), decision.differences);
+    if (decision.blocks) this.#skipBelow = path;
+    this.#act(out, path, decision, want, b, hasChildren);
   }
 
   #foresee({ path, a }: Pair, steps: readonly Step[]): void {
@@ -171,7 +210,7 @@ export class Planner {
     const { action } = decision;
     if (action === 'remove' && b !== null) this.#remove(out, relative, note, b);
     else if (action === 'create' && want !== null) this.#create(out, relative, note, want, hasChildren);
-    else if (action === 'change' && want !== null && now !== null) this.#change(out, relative, note, decision, want, now, hasChildren);
+    else if (action === 'change' && want !== null && now !== null) this.#change(out, relative, note, want, now, hasChildren);
     else {
       if (action !== 'same') this.#stack.block();
       out.steps.push(noteStep(relative, note, decision.action === 'leave' && isRule(note), false));
@@ -187,65 +226,73 @@ export class Planner {
       out.steps.push(noteStep(relative, { ...note, action: 'leave', reason: 'system', message: 'the root stays' }, true, false));
       return;
     }
-    // What cannot be read cannot be kept.
-    if (!this.#options.dryRun && !isLeft(b)) out.images.push(...this.#imagesFor(path, act, now));
-    this.#stack.push({ relative, act: 'remove', version, acl: null, former: { ...now, data: null }, note, second: false, blocked: false });
+    if (!this.#options.dryRun && this.#options.before !== null) {
+      out.images.push(...(isLeft(b) ? [unreadableImage(path, now)] : this.#imagesFor(path, act, now)));
+    }
+    this.#stack.push({
+      relative, act: 'remove', version, acl: null, former: { ...now, data: null }, second: false, blocked: false,
+      note: withWarnings(note, isLeft(b) || now.aclMasked ? ['notUndoable'] : []),
+    });
   }
 
-  #create(out: Batch, relative: string, note: Note, want: NodeRecord, hasChildren: boolean): void {
-    const { acls, identities, dryRun } = this.#options;
-    const grant = grantFor(want, acls, hasChildren, identities);
-    if (grant === null) {
-      const message = 'its ACL is not known, and this session has no identity that could keep it: it is not made, so that it does not stand open';
-      this.#refuse(out, relative, { ...note, action: 'fail', reason: 'aclMasked', message });
+  #create(out: Batch, relative: string, planned: Note, source: NodeRecord, hasChildren: boolean): void {
+    const { acls, ancestors, session, dryRun, root } = this.#options;
+    const inherits = this.#inheritsAcl(source);
+    const wanted = inherits ? ancestors.inherit(acls && source.defaultAcl !== true ? source.acl : null) : source;
+    const grant = 'reason' in wanted ? wanted : grantFor({ aclMasked: false, ...wanted }, hasChildren, session);
+    if ('reason' in grant) {
+      this.#refuse(out, relative, { ...planned, action: 'fail', ...grant });
       return;
     }
+    const acl = grant.final ?? grant.acl;
+    // If another client creates the znode first, an inherited or substitute ACL must not replace that client's ACL.
+    const want: NodeRecord = inherits || grant.masked ? { ...source, acl, defaultAcl: true } : source;
     const act: Act = { kind: 'create', want, acl: grant.acl };
-    const told = grant.masked ? { ...note, reason: 'aclMasked', message: 'its ACL is not known whole: it was made for this session and the ids that are known' } : note;
-    if (this.#isTooBig(out, relative, told, act)) return;
-    if (dryRun) {
-      out.steps.push(noteStep(relative, told, false, false));
-      return;
-    }
-    if (grant.final !== null) {
-      out.touches.push(touchOf(relative, null));
-      this.#stack.push({ relative, act: 'setAcl', version: 0, acl: grant.final, former: null, note, second: true, blocked: false });
-    }
-    const step = this.#write(relative, act, told, null);
-    step.free = !hasChildren && this.#stack.isEmpty;
-    out.steps.push(grant.final === null ? step : { ...step, leads: true });
-  }
-
-  #change(out: Batch, relative: string, note: Note, { differences }: Decision, want: NodeRecord, now: NodeRecord, hasChildren: boolean): void {
-    const { strategy, identities, dryRun, root } = this.#options;
-    const stat = now.stat;
-    const acl = differences.includes('acl') ? want.acl : null;
-    const data = differences.includes('data');
-    const version = stat?.version ?? 0;
-    const aversion = stat?.aversion ?? 0;
-    const whole: Act = {
-      kind: 'change',
-      data: data ? { value: want.data, version } : null,
-      acl: acl === null ? null : { value: acl, aversion },
-    };
-    if (this.#isTooBig(out, relative, note, whole)) return;
+    const warnings = findAclWarnings(null, acl, session);
+    const note = withWarnings(grant.masked ? { ...planned, ...MASKED_CREATE } : planned, warnings);
+    if (this.#isTooBig(out, relative, note, act)) return;
+    if (hasChildren) ancestors.set(absolutePath(root, relative), acl);
     if (dryRun) {
       out.steps.push(noteStep(relative, note, false, false));
       return;
     }
-    out.images.push(...this.#imagesFor(absolutePath(root, relative), whole, now));
-    out.touches.push(touchOf(relative, now));
-    const waits = acl !== null && (strategy.childrenFirst || (hasChildren && !mayCreate(acl, identities)));
-    if (waits) {
-      const second = data;
-      const former = { ...now, data: null };
-      this.#stack.push({ relative, act: 'setAcl', version: aversion, acl, former, note, second, blocked: false });
-      if (!data) return;
-      const first = this.#write(relative, { kind: 'change', data: { value: want.data, version }, acl: null }, note, now);
-      out.steps.push({ ...first, leads: true });
-    } else {
-      out.steps.push(this.#write(relative, whole, note, now));
+    if (grant.final !== null) {
+      out.touches.push(touchOf(relative, null));
+      this.#stack.push({ relative, act: 'setAcl', version: 0, acl, former: null, note, second: true, blocked: false });
     }
+    const role = grant.final === null ? {} : { leads: true, finalAcl: { value: acl, aversion: 0 } };
+    out.steps.push(this.#write(relative, act, note, null, { ...role, free: !hasChildren && this.#stack.isEmpty }));
+  }
+
+  #change(out: Batch, relative: string, planned: Note, want: NodeRecord, now: NodeRecord, hasChildren: boolean): void {
+    const { strategy, session, ancestors, dryRun, root } = this.#options;
+    const path = absolutePath(root, relative);
+    const acl = planned.differences.includes('acl') ? want.acl : null;
+    const whole: ChangeAct = {
+      kind: 'change',
+      data: planned.differences.includes('data') ? { value: want.data, version: now.stat?.version ?? 0 } : null,
+      acl: acl === null ? null : { value: acl, aversion: now.stat?.aversion ?? 0 },
+    };
+    const carriesAcl = acl !== null && !strategy.childrenFirst;
+    const note = carriesAcl ? withWarnings(planned, findAclWarnings(now.acl, acl, session)) : planned;
+    if (this.#isTooBig(out, relative, note, whole)) return;
+    if (carriesAcl) ancestors.set(path, acl);
+    if (dryRun) {
+      out.steps.push(noteStep(relative, note, false, false));
+      return;
+    }
+    const blocksChildren = carriesAcl && hasChildren && sessionRights(acl, session).create !== true;
+    const { first, postponed } = planChange(whole, now.acl, strategy.childrenFirst || blocksChildren, session);
+    const finalAcl = first?.acl != null && postponed !== null ? postponed : undefined;
+    out.images.push(...this.#imagesFor(path, whole, now));
+    out.touches.push({ ...touchOf(relative, now), ...(finalAcl !== undefined && { interim: true }) });
+    if (postponed !== null) {
+      this.#stack.push({
+        relative, act: 'setAcl', version: postponed.aversion, acl: postponed.value, former: predictRecord(now, first),
+        note, second: first !== null, blocked: false,
+      });
+    }
+    if (first !== null) out.steps.push(this.#write(relative, first, note, now, { leads: postponed !== null, finalAcl }));
   }
 
   #isTooBig(out: Batch, relative: string, note: Note, act: Act): boolean {
@@ -274,7 +321,7 @@ export class Planner {
     if (waiting.act === 'setAcl') {
       if (waiting.acl === null) return;
       const act: Act = { kind: 'change', data: null, acl: { value: waiting.acl, aversion: waiting.version } };
-      out.steps.push({ ...this.#write(relative, act, note, former), second: waiting.second });
+      out.steps.push(this.#write(relative, act, note, former, { second: waiting.second }));
       return;
     }
     if (waiting.blocked) {
@@ -289,72 +336,22 @@ export class Planner {
     return this.#options.before === null ? [] : imagesFor(this.#options.tools, path, act, now);
   }
 
-  #write(relative: string, act: Act, note: Note, former: NodeRecord | null): WriteStep {
+  #write(relative: string, act: Act, note: Note, former: NodeRecord | null, role: StepRole = {}): WriteStep {
     const path = absolutePath(this.#options.root, relative);
     // What a second look is compared with needs no data.
     const seen = former === null ? null : { ...former, data: null };
     const bytes = act.kind === 'create' ? (act.want.data?.length ?? 0) : act.kind === 'change' ? (act.data?.value?.length ?? 0) : 0;
     const step: WriteStep = {
       kind: 'write', relative, path, act, note, bytes, czxid: former?.stat?.czxid ?? null, leads: false, free: false, second: false, imaged: former === null ? null : stateKey(former),
+      ...role,
       look: async (lost) => {
         const { act: tried } = step;
         const now = await this.#options.look(path, relative, tried.kind !== 'change' || tried.data !== null);
-        const decideAnew = (there: SourceEntry | null, ours: boolean): ReturnType<Planner['anew']> => this.anew(step.act, relative, there, ours, note);
+        const decideAnew = (there: SourceEntry | null, ours: boolean): Replanned =>
+          replan(this.#options.strategy, step, there, ours);
         return lookAgain({ act: step.act, note: step.note, former: seen, decideAnew }, lost, now);
       },
     };
     return step;
   }
-
-  /** What is to be done to a node that is not as it was when it was planned. */
-  anew(act: Act, path: string, now: SourceEntry | null, ours: boolean, note: Note): { readonly decision: Decision | null; readonly act: Act | null } {
-    const there = now === null || isLeft(now) ? null : now;
-    const want = wantedBy(act, path, there, note);
-    const choice = this.#options.strategy.choose(path, this.#options.strategy.childrenFirst ? null : want, now, ours);
-    if (choice === null) return { decision: null, act: null };
-    const { decision } = choice;
-    if (decision.action === 'create' && act.kind === 'create') return { decision, act };
-    if (decision.action === 'create' && act.kind === 'change') {
-      const message = 'it was removed meanwhile';
-      return { decision: { ...decision, action: 'leave', reason: 'changed', message }, act: null };
-    }
-    if (decision.action !== 'change' || there?.stat == null || choice.want === null) return { decision, act: null };
-    const { version, aversion } = there.stat;
-    const acl = decision.differences.includes('acl') ? choice.want.acl : null;
-    return {
-      decision,
-      act: {
-        kind: 'change',
-        data: decision.differences.includes('data') ? { value: choice.want.data, version } : null,
-        acl: acl === null ? null : { value: acl, aversion },
-      },
-    };
-  }
-}
-
-/** The record that an act would make of what is there. */
-function wantedBy(act: Act, path: string, now: NodeRecord | null, { kind }: Note): NodeRecord | null {
-  if (act.kind === 'create') return { ...act.want, path };
-  if (act.kind === 'remove') return null;
-  return {
-    path, kind: now?.kind ?? kind, ttlMs: now?.ttlMs ?? null, aclMasked: false, stat: null, changed: false,
-    data: act.data === null ? (now?.data ?? null) : act.data.value,
-    acl: act.acl === null ? (now?.acl ?? null) : act.acl.value,
-  };
-}
-
-const SILENT: Note = { action: 'leave', differences: [], reason: null, message: null, kind: 'persistent', dataLength: 0, exists: true };
-
-/** Left out by a rule, and not for what it is. */
-function isRule({ reason }: Note): boolean {
-  return reason === 'ephemeral' || reason === 'system' || reason === 'unreadable' || reason === 'vanished';
-}
-
-function noteOf({ action, differences, reason, message }: Decision, record: NodeRecord | null): Note {
-  const dataLength = record?.data?.length ?? record?.stat?.dataLength ?? 0;
-  return { action, differences, reason, message, kind: record?.kind ?? 'persistent', dataLength, exists: action !== 'create' };
-}
-
-function noteStep(relative: string, note: Note, leftOut: boolean, silent: boolean): NoteStep {
-  return { kind: 'note', relative, note, leftOut, silent };
 }

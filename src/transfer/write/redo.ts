@@ -4,8 +4,9 @@
  */
 
 import type { Stat } from '../../model/stat.ts';
-import { equalData, sameAcls, type NodeRecord } from '../record.ts';
+import { equalData, type NodeRecord } from '../record.ts';
 import { isLeft, type LeftNode, type SourceEntry } from '../source.ts';
+import { matchesWrittenAcl } from './acl-rules.ts';
 import type { Decision } from './decide.ts';
 import type { Look, Note } from './plan.ts';
 import { ANY_VERSION, createdAs, DONE, type Act } from './step.ts';
@@ -23,8 +24,7 @@ export interface Planned {
 /** @param lost a reply was lost, so that the request may have been carried out. @param seen what is there */
 export function lookAgain({ act, note, former, decideAnew }: Planned, lost: boolean, seen: SourceEntry | null): Look {
   const look = { outcome: null, act: null, note, now: null, stops: null };
-  const assumed = act.kind === 'create' && lost && seen !== null && isLeft(seen) ? assumeData(seen, act.want.data) : null;
-  const now = assumed ?? seen;
+  const now = lost && seen !== null && isLeft(seen) ? (assumeOwnWrite(act, former, seen) ?? seen) : seen;
   if (lost && tookPlace(act, former, now)) return { ...look, outcome: doneAs(act, now) };
   if (act.kind === 'remove' && now !== null && (!isLeft(now) || now.left === 'unreadable')) {
     if (isLeft(now) ? isStill(act.version, former, now.head?.stat ?? null) : isStill(act.version, former, now.stat)) {
@@ -39,7 +39,34 @@ export function lookAgain({ act, note, former, decideAnew }: Planned, lost: bool
   if (anew.act === null) {
     return { ...look, outcome: { kind: 'refused', action, reason: reason ?? 'changed', message, blocks }, stops: stops ? differences : null };
   }
+  if (lost && mayBeOverwritten(act, former, now)) {
+    const outcome = { action: 'leave', reason: 'changed', message: OVERWRITTEN, blocks: false } as const;
+    return { ...look, outcome: { kind: 'refused', ...outcome } };
+  }
   return { ...look, act: anew.act, note: { ...note, action, reason, message, differences }, now: now === null || isLeft(now) ? null : now };
+}
+
+const OVERWRITTEN = 'the reply was lost and another client has changed it since, so the write was not repeated';
+
+/** Whether the lost write may have been applied and then overwritten by another client. */
+function mayBeOverwritten(act: Act, former: NodeRecord | null, now: SourceEntry | null): boolean {
+  if (now === null || isLeft(now) || now.stat === null || act.kind === 'remove') return false;
+  const { czxid, version, aversion } = now.stat;
+  if (act.kind === 'create') return version > 0 || aversion > 0;
+  if (former !== null && former.stat?.czxid !== czxid) return false;
+  return version > (act.data?.version ?? version) + 1 || aversion > (act.acl?.aversion ?? aversion) + 1;
+}
+
+/** Reconstructs a znode from its stat when the job's own ACL may have made it unreadable. */
+function assumeOwnWrite(act: Act, former: NodeRecord | null, seen: LeftNode): NodeRecord | null {
+  if (act.kind === 'create') return assumeData(seen, act.want.data);
+  const stat = seen.head?.stat;
+  if (act.kind === 'remove' || stat === undefined) return null;
+  if (act.data === null) return stat.aversion === (act.acl?.aversion ?? 0) + 1 ? unreadRecord(seen) : null;
+  if (stat.version === act.data.version + 1) return assumeData(seen, act.data.value);
+  // The data is still the old one. Any value that differs from the new data leads to the same decision.
+  const isUnwritten = stat.version === act.data.version && stat.czxid === former?.stat?.czxid;
+  return isUnwritten ? { ...unreadRecord(seen), data: act.data.value === null ? new Uint8Array(0) : null } : null;
 }
 
 const doneAs = (act: Act, now: SourceEntry | null): Look['outcome'] => (act.kind === 'create' && now !== null && !isLeft(now) && now.stat !== null ? createdAs(now.stat) : DONE);
@@ -70,19 +97,18 @@ function tookPlace(act: Act, former: NodeRecord | null, now: SourceEntry | null)
   if (act.kind === 'remove') return now === null;
   if (now === null || isLeft(now) || now.stat === null) return false;
   if (act.kind === 'create') {
-    const acl = now.acl === null || now.aclMasked || sameAcls(now.acl, act.acl);
-    return now.stat.version === 0 && equalData(now.data, act.want.data) && acl;
+    return now.stat.version === 0 && equalData(now.data, act.want.data) && matchesWrittenAcl(now, act.acl);
   }
-  if (now.stat.czxid !== former?.stat?.czxid) return false;
+  if (former !== null && now.stat.czxid !== former.stat?.czxid) return false;
   const { data, acl } = act;
   const dataSet = data === null || (now.stat.version === data.version + 1 && equalData(now.data, data.value));
-  const aclSet = acl === null || (now.stat.aversion === acl.aversion + 1 && now.acl !== null && sameAcls(now.acl, acl.value));
+  const aclSet = acl === null || (now.stat.aversion === acl.aversion + 1 && matchesWrittenAcl(now, acl.value));
   return dataSet && aclSet;
 }
 
-/** Whether a node that the job made is as it made it, but for the ACL that was to follow. */
+/** Whether a znode that the job created still has its temporary ACL. */
 function isFresh(act: Act, { stat }: NodeRecord): boolean {
-  return act.kind === 'change' && stat?.version === 0 && stat.aversion <= 1;
+  return act.kind === 'change' && stat?.aversion === 0;
 }
 
 /** Whether no more can have happened than the job's own request: a step to what it did not ask for is somebody else's. */
@@ -91,5 +117,5 @@ function isOneStepOn(act: Act, former: NodeRecord, now: NodeRecord): boolean {
   const data = now.stat.version - former.stat.version;
   const acl = now.stat.aversion - former.stat.aversion;
   if (data > 1 || acl > 1 || (data === 1 && (act.data === null || !equalData(now.data, act.data.value)))) return false;
-  return acl !== 1 || (act.acl !== null && now.acl !== null && sameAcls(now.acl, act.acl.value));
+  return acl !== 1 || (act.acl !== null && matchesWrittenAcl(now, act.acl.value));
 }

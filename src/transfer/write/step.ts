@@ -11,9 +11,15 @@ import type { Stat } from '../../model/stat.ts';
 import { isPassing, isWeather, type Endpoint } from '../endpoint.ts';
 import type { ItemAction, ItemReason } from '../api.ts';
 import { modeOf, type NodeRecord } from '../record.ts';
+import { WOULD_EXPOSE } from './acl-rules.ts';
 
 /** Of a node that does not show its own. */
 export const ANY_VERSION = -1;
+
+export interface AclWrite {
+  readonly value: readonly Acl[];
+  readonly aversion: number;
+}
 
 /** What is sent. */
 export type Act =
@@ -21,18 +27,34 @@ export type Act =
   | {
       readonly kind: 'change';
       readonly data: { readonly value: Uint8Array | null; readonly version: number } | null;
-      readonly acl: { readonly value: readonly Acl[]; readonly aversion: number } | null;
+      readonly acl: AclWrite | null;
+      /** The current ACL would expose the new data, so the data is sent only after the ACL has been set. */
+      readonly aclFirst?: boolean;
     }
   | { readonly kind: 'remove'; readonly version: number };
 
 /** What became of it. `again`: not known, or overtaken; `ends`: the job cannot go on. */
 export type Outcome =
   | { readonly kind: 'done'; readonly reason: ItemReason | null; readonly message: string | null; readonly created?: Stat }
-  | { readonly kind: 'refused'; readonly action: ItemAction; readonly reason: ItemReason; readonly message: string | null; readonly blocks: boolean }
-  | { readonly kind: 'again'; readonly error: ZooError }
+  | {
+      readonly kind: 'refused';
+      readonly action: ItemAction;
+      readonly reason: ItemReason;
+      readonly message: string | null;
+      readonly blocks: boolean;
+      readonly partial?: boolean;
+    }
+  /** `partial`: one of the two requests of a change has succeeded. */
+  | { readonly kind: 'again'; readonly error: ZooError; readonly partial?: boolean }
   | { readonly kind: 'ends'; readonly error: unknown };
 
 export const DONE: Outcome = { kind: 'done', reason: null, message: null };
+
+/** The stat of a new znode of which only the creating transaction is known, or nothing at all (zxid 0). */
+export function buildCreatedStat(zxid: bigint): Stat {
+  const counters = { version: 0, cversion: 0, aversion: 0, dataLength: 0, numChildren: 0 };
+  return { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: 0n, mtime: 0n, ephemeralOwner: 0n, ...counters };
+}
 
 /** Of a creation. */
 export const createdAs = (stat: Stat): Outcome => ({ kind: 'done', reason: null, message: null, created: stat });
@@ -96,7 +118,8 @@ async function remove(endpoint: Endpoint, path: string, version: number): Promis
 }
 
 /** Both requests go behind one another: the new ACL may take away what the data's needs. */
-async function change(endpoint: Endpoint, path: string, { data, acl }: Extract<Act, { kind: 'change' }>): Promise<Outcome> {
+async function change(endpoint: Endpoint, path: string, act: Extract<Act, { kind: 'change' }>): Promise<Outcome> {
+  const { data, acl } = act;
   const setData = async (): Promise<Outcome> => {
     if (data === null) return DONE;
     await endpoint.now('write', (client) => client.setData(path, data.value, data.version));
@@ -107,14 +130,29 @@ async function change(endpoint: Endpoint, path: string, { data, acl }: Extract<A
     await endpoint.now('write', (client) => client.setACL(path, acl.value, acl.aversion));
     return DONE;
   };
+  if (act.aclFirst === true) {
+    const aclOutcome = await setAcl().catch(changeOutcome);
+    if (aclOutcome.kind === 'refused') return refused(WOULD_EXPOSE.reason, WOULD_EXPOSE.message);
+    return aclOutcome.kind === 'done' ? markPartial(await setData().catch(changeOutcome)) : aclOutcome;
+  }
   const [dataEnd, aclEnd] = await Promise.all([setData().catch(changeOutcome), setAcl().catch(changeOutcome)]);
   const worst = [dataEnd, aclEnd].find(({ kind }) => kind === 'ends') ?? [dataEnd, aclEnd].find(({ kind }) => kind === 'again');
-  if (worst !== undefined) return worst;
+  const isPartial = data !== null && acl !== null && (dataEnd.kind === 'done' || aclEnd.kind === 'done');
+  // A version conflict on one request must not hide that the other request's reply was lost.
+  const lost = [dataEnd, aclEnd].find((outcome) => outcome.kind === 'again' && isWeather(outcome.error));
+  if (worst?.kind === 'ends') return worst;
+  if (worst !== undefined) return isPartial ? markPartial(lost ?? worst) : (lost ?? worst);
   // What the old ACL forbade the new one may allow.
-  if (dataEnd.kind === 'refused' && acl !== null && aclEnd.kind === 'done') return setData().catch(changeOutcome);
+  if (dataEnd.kind === 'refused' && acl !== null && aclEnd.kind === 'done') {
+    return markPartial(await setData().catch(changeOutcome));
+  }
   if (dataEnd.kind === 'refused') return dataEnd;
   if (aclEnd.kind !== 'refused') return DONE;
   return data === null ? aclEnd : { kind: 'done', reason: 'aclNotSet', message: aclEnd.message };
+}
+
+function markPartial(outcome: Outcome): Outcome {
+  return outcome.kind === 'again' || outcome.kind === 'refused' ? { ...outcome, partial: true } : outcome;
 }
 
 function changeOutcome(error: unknown): Outcome {

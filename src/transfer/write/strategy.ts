@@ -1,9 +1,10 @@
 /** What a writing job wants of a node: the one place where jobs differ. */
 
+import { aclKey, applyAclChange, resolveAuthEntries } from '../../model/acl-change.ts';
+import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { isMasked, type Acl } from '../../model/acl.ts';
 import type { NodeRecord } from '../record.ts';
 import { isLeft, type LeftNode, type SourceEntry } from '../source.ts';
-import { changedAcl } from './acl-rules.ts';
 import { decide, leave, type Decision, type Rules } from './decide.ts';
 
 export interface Choice {
@@ -69,6 +70,7 @@ function removeUnread({ left, message, head }: LeftNode, unseen: boolean): Decis
 export function aclStrategy(
   acl: readonly Acl[],
   mode: 'replace' | 'add' | 'remove',
+  session: SessionIdentities,
   onlyIfAcl?: readonly (readonly Acl[])[],
 ): Strategy {
   const approved = onlyIfAcl === undefined ? null : new Set(onlyIfAcl.map(aclKey));
@@ -82,12 +84,11 @@ export function aclStrategy(
       if (b.acl === null || b.aclMasked) {
         return { decision: leave('aclMasked', 'its ACL cannot be read whole: this session has no ADMIN', false), want: null };
       }
-      const wanted = changedAcl(b.acl, acl, mode);
+      const wanted = applyAclChange(b.acl, acl, mode);
       if (wanted === null) {
         return { decision: { ...plain('fail'), reason: 'InvalidAcl', message: 'nothing would be left of its ACL' }, want: null };
       }
-      // Identities of the `auth` scheme are the server's to fill in: whether they are there already cannot be told.
-      const same = wanted.every(({ id }) => id.scheme !== 'auth') && aclKey(wanted) === aclKey(b.acl);
+      const same = aclKey(knowsAllLogins(session) ? resolveAuthEntries(wanted, session) : wanted) === aclKey(b.acl);
       if (!same && isMasked(wanted)) {
         const message = 'the new ACL contains a masked digest (user:x); enter the full hash instead';
         return { decision: { ...plain('fail'), reason: 'aclMasked', message }, want: null };
@@ -104,7 +105,8 @@ function plain(action: Decision['action']): Decision {
   return { action, differences: [], reason: null, message: null, blocks: false, stops: false };
 }
 
-/** A key that is equal for ACLs with the same entries in any order. */
-function aclKey(acl: readonly Acl[]): string {
-  return [...new Set(acl.map(({ perms, id }) => `${perms} ${id.scheme}:${id.id}`))].sort().join('\n');
+/** Whether the `auth` entries of an ACL can be resolved exactly as the server will resolve them. */
+function knowsAllLogins({ own, reported }: SessionIdentities): boolean {
+  const hasHash = (user: string): boolean => own.some(({ id }) => id.startsWith(`${user}:`));
+  return reported?.every(({ scheme, id }) => scheme !== 'digest' || hasHash(id)) ?? false;
 }

@@ -144,7 +144,7 @@ describe('policies', () => {
     const keeper = both();
     const { images } = await copy(keeper, 'overwrite', true);
     expect(keeper.dump('/b')).toEqual(keeper.dump('/a'));
-    expect(images.map(({ path, action }) => `${action} ${path}`).sort()).toEqual(['delete /b/extra', 'delete /b/extra/below', 'setData /b/other']);
+    expect(images.map(({ path, action }) => `${action} ${path}`).sort()).toEqual(['create /b/new', 'delete /b/extra', 'delete /b/extra/below', 'setData /b/other']);
     expect(images.find(({ path }) => path === '/b/other')?.data).toEqual(new Uint8Array([9]));
   });
 
@@ -258,7 +258,7 @@ describe('ACLs', () => {
   test('an ACL of masked ids alone, and no identity: the node is not made, and neither is what is below', async () => {
     const { grantFor } = await import('../../../src/transfer/write/acl-rules.ts');
     const record = { path: '', kind: 'persistent', ttlMs: null, data: null, acl: [{ perms: 31, id: { scheme: 'digest', id: 'alice:x' } }], aclMasked: true, stat: null, changed: false } as const;
-    expect(grantFor(record, true, false, [])).toBeNull();
+    expect(grantFor(record, false, { own: [], reported: null })).toMatchObject({ reason: 'aclMasked' });
   });
 
   test('without ACLs nodes are made with the open one', async () => {
@@ -346,7 +346,7 @@ describe('delete', () => {
     expect(itemsAt(items, 'closed')).toEqual(['remove unreadable']);
     expect(itemsAt(items, 'full')).toEqual(['leave hasChildren']);
     // What was not read is not kept as if it had been empty.
-    expect(images.map(({ path }) => path)).not.toContain('/a/closed');
+    expect(images.find(({ path }) => path === '/a/closed')).toMatchObject({ after: 'unreadable', acl: null });
   });
 
   test('one that does not show whether it is ephemeral goes when it was named, or ephemerals do', async () => {

@@ -15,9 +15,13 @@ import { OPEN_ACL, Perms, type Acl, type Id } from '../../../src/model/acl.ts';
 import { CreateMode } from '../../../src/model/create-mode.ts';
 import { ErrorCode } from '../../../src/model/error-code.ts';
 import { ConnectionLostError, KeeperError, SessionExpiredError, UsageError, type ZooError } from '../../../src/model/errors.ts';
+import { ipMatches } from '../../../src/model/ip-address.ts';
 import type { Stat } from '../../../src/model/stat.ts';
 import { joinPath, nodeName, parentPath } from '../../../src/model/zpath.ts';
 import type { EndpointSource } from '../../../src/transfer/endpoint.ts';
+
+/** The address from which every session connects. */
+export const FAKE_ADDRESS = '127.0.0.1';
 
 export interface FakeNode {
   data: Uint8Array | null;
@@ -138,6 +142,7 @@ export class FakeKeeper {
       close: (client) => client.close(),
       requestBytesMax: 1_048_575,
       multiRead: () => Promise.resolve(true),
+      supportsWhoAmI: () => Promise.resolve(true),
       identities: ids,
       ...rest,
     };
@@ -216,7 +221,13 @@ export class FakeSession implements ZooKeeper {
     if (requests.length < ops.length) return unsupported();
     return this.#ask('multi', requests[0]?.path ?? '/', () => {
       for (const { path } of requests) this.#checkCreate(path);
-      return { results: requests.map(({ path, data, acl }): MultiResult => ({ type: 1, path: this.#create(path, data, { acl: acl ?? [] }).path })) };
+      const { zxid } = this.keeper;
+      const results = requests.map(({ path, data, acl }): MultiResult => {
+        // A multi is one transaction.
+        this.keeper.zxid = zxid;
+        return { type: 1, path: this.#create(path, data, { acl: acl ?? [] }).path };
+      });
+      return { results };
     });
   }
 
@@ -350,7 +361,11 @@ export class FakeSession implements ZooKeeper {
   addWatch: ZooKeeper['addWatch'] = () => unsupported();
   removeWatches: ZooKeeper['removeWatches'] = () => unsupported();
   getEphemerals: ZooKeeper['getEphemerals'] = () => unsupported();
-  whoAmI: ZooKeeper['whoAmI'] = () => unsupported();
+  whoAmI: ZooKeeper['whoAmI'] = () => {
+    const logins = this.ids.map(({ scheme, id }) => ({ authScheme: scheme, user: id.split(':')[0] ?? '' }));
+    return Promise.resolve([{ authScheme: 'ip', user: FAKE_ADDRESS }, ...logins]);
+  };
+
   reconfigure(): Promise<never> {
     return Promise.reject(new KeeperError(ErrorCode.Unimplemented));
   }
@@ -461,9 +476,11 @@ export class FakeSession implements ZooKeeper {
 
   #may(path: string, perm: number): boolean {
     if (this.ids.some(({ scheme }) => scheme === 'super')) return this.keeper.node(path) !== undefined;
-    return this.keeper.node(path).acl.some(
-      ({ perms, id }) => (perms & perm) !== 0 && (id.scheme === 'world' || this.ids.some((own) => own.scheme === id.scheme && own.id === id.id)),
-    );
+    const matches = (id: Id): boolean =>
+      id.scheme === 'world' ||
+      (id.scheme === 'ip' && ipMatches(FAKE_ADDRESS, id.id) === true) ||
+      this.ids.some((own) => own.scheme === id.scheme && own.id === id.id);
+    return this.keeper.node(path).acl.some(({ perms, id }) => (perms & perm) !== 0 && matches(id));
   }
 
   #need(path: string, perm: number): void {

@@ -28,9 +28,9 @@ describe('zk_shell', () => {
     expect(await open(text)).toMatchObject({ nodes: 5, bytes: 2, facts: { format: 'zk_shell', source: null, root: '/', kinds: false, acls: true } });
     expect(await recordsOf(text)).toStrictEqual([
       implied(''),
-      record('app', { data: null, acl: OPEN_ACL }),
+      record('app', { data: null, acl: OPEN_ACL, defaultAcl: true }),
       implied('app/a b'),
-      record('app/a b/配置', { acl: OPEN_ACL }),
+      record('app/a b/配置', { acl: OPEN_ACL, defaultAcl: true }),
       record('app/b', {
         data: Uint8Array.of(0, 1),
         acl: [{ perms: 1, id: { scheme: 'digest', id: 'bob:hash=' } }, { perms: 31, id: { scheme: 'world', id: 'anyone' } }],

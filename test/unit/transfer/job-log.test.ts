@@ -58,7 +58,8 @@ describe('JobLog', () => {
     expect([[3, 1], [4, 1], [3, 2], [4, 2], [5, 1], [3, 3]].map(([version, aversion]) => again.isOurs('x', node('x', version as number, aversion as number), want)))
       .toEqual([true, true, true, true, false, false]);
     expect(again.isOurs('x', node('x', 4, 1, 6n), want)).toBe(false);
-    expect(again.isOurs('y', node('y', 0, 1), want)).toBe(true);
+    expect(again.isOurs('y', node('y', 0, 0), want)).toBe(true);
+    expect(again.isOurs('y', node('y', 0, 1), want)).toBe(false);
     expect(again.isOurs('y', node('y', 1, 0), want)).toBe(false);
     // One step on, and not to where the job was going: somebody else's.
     const other = { data: new Uint8Array([1]) };

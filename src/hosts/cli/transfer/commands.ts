@@ -199,7 +199,7 @@ function shared({ two, resumes }: Spec): Option[] {
     auth('--auth <scheme:credentials>', 'such as digest:user:password; may be given again; or ZOOSCOPE_AUTH, one a line'),
     ...(two ? [auth('--auth-from <scheme:credentials>', 'for the first ensemble only; or ZOOSCOPE_AUTH_FROM'), auth('--auth-to <scheme:credentials>', 'for the second ensemble only; or ZOOSCOPE_AUTH_TO')] : []),
     ...accessOptions(two),
-    new Option('--no-acl', 'leave ACLs out'),
+    new Option('--no-acl', "leave ACLs out; new nodes inherit their parent's ACL"),
     new Option('--timeout <seconds>', 'session timeout to ask for (30)').argParser(readSeconds),
     new Option('--request-bytes-max <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(readBytes),
     new Option('--json', 'print JSON, one object a line'),

@@ -4,7 +4,7 @@ import { connectZooKeeper } from '../../../client/connect-zookeeper.ts';
 import { formatServer, parseConnectString } from '../../../client/connect-string.ts';
 import { fourLetterWord } from '../../../client/four-letter.ts';
 import { isThere } from '../../../client/presence.ts';
-import type { AuthInfo } from '../../../client/api.ts';
+import type { AuthInfo, ZooKeeper } from '../../../client/api.ts';
 import { encodeUtf8 } from '../../../base/text.ts';
 import type { Logger } from '../../../base/logger.ts';
 import { isTunnelled, networkOf } from '../../../contract/access.ts';
@@ -62,6 +62,12 @@ export async function ensembleSource(options: EnsembleOptions, logger: Logger): 
   let misfit: string | null = null;
   const sasl = saslLoginOf({ digests: nodeDigests, random: nodeRandom, kerberos: nodeKerberos(appFiles(import.meta.dirname).root) }, settings);
   const packets: AuthInfo[] = auth.map(({ scheme, credentials }) => ({ scheme, auth: encodeUtf8(credentials) }));
+  // An unknown operation ends the connection, so the version decides. A server that hides it is treated as an old one.
+  const hasVersion = async ({ server }: ZooKeeper, minor: number): Promise<boolean> => {
+    if (server === null) return false;
+    const text = await fourLetterWord(transport, nodeClock, server, 'srvr', { timeoutMs: VERSION_TIMEOUT_MS });
+    return isAtLeast(parseSrvr(text)?.version ?? null, 3, minor);
+  };
   return {
     name: connect,
     network: networkOf(settings.access),
@@ -102,12 +108,8 @@ export async function ensembleSource(options: EnsembleOptions, logger: Logger): 
       const there = await looked.catch(() => true).finally(() => client.close());
       return there ? null : chroot;
     },
-    async multiRead({ server }) {
-      if (server === null) return false;
-      // Unknown operations end the connection, so that the version decides; a server that hides it gets single reads.
-      const text = await fourLetterWord(transport, nodeClock, server, 'srvr', { timeoutMs: VERSION_TIMEOUT_MS });
-      return isAtLeast(parseSrvr(text)?.version ?? null, 3, 6);
-    },
+    multiRead: (client) => hasVersion(client, 6),
+    supportsWhoAmI: (client) => hasVersion(client, 7),
   };
 }
 

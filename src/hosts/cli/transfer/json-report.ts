@@ -4,6 +4,7 @@ import { jsonText } from '../../../model/report-json.ts';
 import { formatId } from '../../../model/zxid.ts';
 import type { JobEnd, JobProgress } from '../../../transfer/api.ts';
 import type { Report } from './text-report.ts';
+import { listWarnings } from './warning-text.ts';
 
 /** Between two lines of progress. */
 const PROGRESS_MS = 1_000;
@@ -27,10 +28,13 @@ export function jsonReport(write: (text: string) => void, nowMs: () => number): 
       shownAtMs = nowMs();
       line({ type: 'progress', ...progress });
     },
-    end({ state, failure, progress, zxidBefore, zxidAfter, changed }: JobEnd, goesOn: boolean) {
+    end(end: JobEnd, goesOn: boolean) {
+      const { state, failure, progress, zxidBefore, zxidAfter, changed } = end;
+      const warnings = listWarnings(end);
       line({
         type: 'end', state, resumable: goesOn, changed, zxidBefore: idText(zxidBefore), zxidAfter: idText(zxidAfter),
         failure: failure === null ? null : { code: failure.code, message: failure.message }, progress,
+        ...(warnings.length > 0 && { warnings }),
       });
     },
     refused: (code, message) => line({ type: 'end', state: 'refused', resumable: false, failure: { code, message } }),

@@ -25,6 +25,7 @@ import { progressLine } from './progress.ts';
 import { textReport } from './text-report.ts';
 import { openSides, type Sides } from './sides.ts';
 import { createSilence } from './silence.ts';
+import { formatWarning, listNotices, listWarnings } from './warning-text.ts';
 import { jobOptionsOf, workOf } from './work.ts';
 
 export interface RunTransferOptions {
@@ -150,7 +151,12 @@ function withAdvice(end: JobEnd, isExport: boolean): JobEnd {
 }
 
 /** On standard error, so that what scripts read stays as it is. */
-function sayEnd({ state, failure, cautions = [] }: JobEnd, { command: { settings }, stderr }: RunTransferOptions): void {
+function sayEnd(end: JobEnd, { command: { settings }, stderr }: RunTransferOptions): void {
+  const { state, failure, cautions = [] } = end;
+  for (const warning of listWarnings(end)) {
+    // --quiet must not hide that a znode is more accessible than requested.
+    if (!settings.quiet || warning.kind === 'temporaryAcl') stderr(`zooscope: ${formatWarning(warning)}\n`);
+  }
   if (!settings.quiet) for (const { key, paths } of cautions.map(cautionWords)) stderr(`zooscope: ${textIn('en', `caution.${key}`, { paths })}\n`);
   if (failure !== null && state === 'stopped') stderr(`zooscope: ${oneLine(failure.message)}\n`);
 }
@@ -167,6 +173,7 @@ async function runJob(sides: Sides, options: RunOptions, folder: JobFolder | nul
   const goesOn = folder !== null && folder.interrupted && settings.resume === 'go-on';
   // While files are read nothing is under way: a signal simply ends the process.
   const work = await workOf(sides, goesOn, { ...options, signal: new AbortController().signal });
+  if (!settings.quiet) for (const notice of listNotices(command)) stderr(`zooscope: ${notice}\n`);
   const line = progressLine({ columns, write: steer, nowMs });
   const machine = settings.json ? jsonReport(stdout, nowMs) : null;
   const report = machine ?? textReport({ task, dryRun: settings.dryRun, write: streams(task) ? stderr : stdout });

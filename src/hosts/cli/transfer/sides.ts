@@ -18,6 +18,7 @@ import { JUTE_MAX_BUFFER_DEFAULT } from '../../../wire/framing.ts';
 import { openAppSecrets } from '../../app-secrets.ts';
 import { openAccess, type SideAccess } from '../access/open-access.ts';
 import { passwordsOf, type Environment, type SideName } from '../access/passwords.ts';
+import { checkProduction } from '../access/production-warning.ts';
 import { openedAt } from '../access/saved-passwords.ts';
 import { troubleOf } from '../access/trouble.ts';
 import type { AccessText } from '../access/access-options.ts';
@@ -56,7 +57,11 @@ export async function openSides(options: SidesOptions): Promise<Sides> {
   const [from, to] = liveSides(task);
   const open = accessOpener(options);
   const access = { FROM: from && (await open(settings.accessFrom, from, 'FROM')), TO: to && (await open(settings.accessTo, to, 'TO')) };
-  if (!settings.dryRun) refuseReadOnly(task, access.FROM, access.TO);
+  if (!settings.dryRun) {
+    refuseReadOnly(task, access.FROM, access.TO);
+    if (task.verb === 'move') await warnIfProduction(options, from, access.FROM);
+    if (task.verb !== 'diff') await warnIfProduction(options, to, access.TO);
+  }
   const openWay = nodeWays({ random: nodeRandom, openTunnel: sshTunnels(sshHost(dataDirectory)) });
   const over = new AbortController();
   const person = asked(terminalAsker(terminal), over.signal);
@@ -87,6 +92,12 @@ export async function openSides(options: SidesOptions): Promise<Sides> {
     stopAsking: () => over.abort(),
     close: () => ways.forEach((way) => way.close()),
   };
+}
+
+async function warnIfProduction(options: SidesOptions, side: LiveText | null, opened: SideAccess | null): Promise<void> {
+  if (side === null) return;
+  const target = { connect: side.connect, access: opened?.way.access, profile: opened?.profile };
+  (await checkProduction(options.dataDirectory, target, (text) => options.terminal.say(text))).warn();
 }
 
 /** @param over takes every question back, besides the one's own end */

@@ -1,5 +1,6 @@
 /** The report on standard output, for people: what becomes of single nodes where that is worth a line, then the sums. */
 
+import type { WarningKind } from '../../../model/job-warnings.ts';
 import { oneLine, visible } from '../../../model/visible-text.ts';
 import { formatId } from '../../../model/zxid.ts';
 import type { JobEnd, JobItem } from '../../../transfer/api.ts';
@@ -23,6 +24,12 @@ export interface ReportOptions {
 /** Left by rule: counted, not listed. */
 const NOT_LISTED = ['ephemeral', 'system', 'vanished'];
 
+const ITEM_WARNINGS: Partial<Record<WarningKind, string>> = {
+  lockout: 'locks this session out',
+  possibleLockout: 'may lock this session out',
+  widensAccess: 'widens access',
+};
+
 /** A report of plain lines. */
 export function textReport({ task, dryRun, write }: ReportOptions): Report {
   return {
@@ -42,7 +49,8 @@ function lineOf(item: JobItem, task: TransferTask, dryRun: boolean): string | nu
   if (action === 'fail') return `failed   ${name}  ${why(reason, message)}`;
   if (action === 'leave') return NOT_LISTED.includes(reason ?? '') ? null : `left     ${name}  ${why(reason, message)}`;
   if (action === 'same') return null;
-  const detail = [differences.join(', '), kind === 'persistent' ? '' : kind, reason ?? ''].filter((text) => text !== '').join('; ');
+  const detail = [differences.join(', '), kind === 'persistent' ? '' : kind, reason ?? '', ...listItemWarnings(item)]
+    .filter((text) => text !== '').join('; ');
   const behind = detail === '' ? '' : `  ${detail}`;
   if (task.verb === 'diff') {
     const word = { create: 'only in B', remove: 'only in A', change: 'differs' }[action];
@@ -50,6 +58,10 @@ function lineOf(item: JobItem, task: TransferTask, dryRun: boolean): string | nu
   }
   if (!dryRun) return reason === null ? null : `${action.padEnd(7)}  ${name}  ${why(reason, message)}`;
   return `${action.padEnd(7)}  ${name}  ${bytesText(dataLength)}${behind}`;
+}
+
+function listItemWarnings({ warnings = [] }: JobItem): string[] {
+  return warnings.flatMap((kind) => ITEM_WARNINGS[kind] ?? []);
 }
 
 /** Where the nodes are that the lines name: what is written, or read by an export; of two that are compared both. */
@@ -64,20 +76,19 @@ function why(reason: string | null, message: string | null): string {
 }
 
 function endLines(end: JobEnd, task: TransferTask, dryRun: boolean, goesOn: boolean): string[] {
-  const { progress, state, failure, changed, zxidBefore, zxidAfter } = end;
+  const { progress, state, changed, zxidBefore, zxidAfter } = end;
   const { counts, leftOut, nodes, bytes, elapsedMs, sessionsLost } = progress;
   const rate = elapsedMs > 0 ? `, ${countText((nodes * 1000) / elapsedMs)}/s` : '';
   const lines = [
     `${titleOf(task)}: ${dryRun ? 'dry run, nothing was written: ' : ''}${dryRun && endsAtOthers(end) ? 'it would not come to its end' : state}`,
     `  ${nodesText(nodes)}, ${bytesText(bytes)}, in ${timeText(elapsedMs)}${rate}`,
-    `  ${countsText(task, counts)}`,
+    `  ${countsText(task, counts) || (state === 'done' ? 'nothing to do' : 'no node was processed')}`,
   ];
   const reasons = Object.entries(leftOut).filter(([, count]) => count > 0);
   if (reasons.length > 0) lines.push(`  left: ${reasons.map(([reason, count]) => `${countText(count)} ${reason}`).join(', ')}`);
   if (zxidBefore !== null && zxidAfter !== null) lines.push(`  read from zxid ${formatId(zxidBefore)} to ${formatId(zxidAfter)}`);
   if (changed > 0) lines.push(`  ${nodesText(changed)} changed while being read: this is not the state of one moment`);
   if (sessionsLost > 0) lines.push(`  sessions lost on the way: ${countText(sessionsLost)}`);
-  if (failure !== null) lines.push(`  ${failure.code}: ${oneLine(failure.message)}`);
   if (endsAtOthers(end)) lines.push(`  ${task.verb === 'move' ? '' : '--policy skip leaves nodes that differ, '}--policy overwrite overwrites them`);
   if (goesOn) lines.push('  the same command with --resume goes on');
   return lines;
@@ -89,7 +100,7 @@ function countsText(task: TransferTask, counts: JobEnd['progress']['counts']): s
       ? [[counts.same, 'same'], [counts.change, 'differ'], [counts.remove, 'only in A'], [counts.create, 'only in B'], [counts.leave, 'left out'], [counts.fail, 'failed']]
       : [[counts.create, task.verb === 'export' ? 'written' : 'created'], [counts.change, 'changed'], [counts.remove, 'removed'], [counts.same, 'the same'], [counts.leave, 'left'], [counts.fail, 'failed']];
   const shown = words.filter(([count]) => count > 0).map(([count, word]) => `${countText(count)} ${word}`);
-  return shown.length === 0 ? 'nothing to do' : shown.join(', ');
+  return shown.join(', ');
 }
 
 const sideText = (side: SideText): string =>

@@ -24,7 +24,7 @@ const name = computed(() => (item.path === '' ? t('transfer.items.root') : item.
     <span class="truncate">{{ t(`transfer.${words}.${item.action}`) }}</span>
   </span>
   <span class="path mono" :title="visible(item.path)"><span class="parent">{{ visible(parent) }}</span><span class="name">{{ visible(name) }}</span></span>
-  <span class="what truncate" :title="item.message === null ? undefined : harmless(item.message)">{{ harmless(what(item)) }}</span>
+  <span class="what truncate" :class="{ risky: item.warnings }" :title="item.message === null ? undefined : harmless(item.message)">{{ harmless(what(item)) }}</span>
   <span class="size numeric">{{ item.dataLength > 0 ? bytes(item.dataLength) : '' }}</span>
 </template>
 
@@ -86,5 +86,9 @@ const name = computed(() => (item.path === '' ? t('transfer.items.root') : item.
 .what,
 .size {
   font-size: var(--text-sm);
+}
+
+.what.risky {
+  color: var(--warning);
 }
 </style>

@@ -20,6 +20,7 @@ import ItemList from './ItemList.vue';
 import JobConsistency from './JobConsistency.vue';
 import JobCounts from './JobCounts.vue';
 import JobProgress from './JobProgress.vue';
+import JobWarnings from './JobWarnings.vue';
 import OtherPolicy from './OtherPolicy.vue';
 import { saveAsFile } from '../node/files.ts';
 import { useItemWhat } from './item-what.ts';
@@ -137,6 +138,7 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
       <ErrorNote v-if="job.failure" :failure="job.failure">
         <template v-if="endsAtOthers(job)" #default><OtherPolicy :job="job" /></template>
       </ErrorNote>
+      <JobWarnings :warnings="job.warnings" />
       <JobConsistency :job="job" />
       <JobCounts v-if="!isCompare || running" v-model:filter="filter" :job="job" :words="words" />
     </div>

@@ -10,6 +10,7 @@ import ItemList from './ItemList.vue';
 import JobConsistency from './JobConsistency.vue';
 import JobCounts from './JobCounts.vue';
 import JobDifference from './JobDifference.vue';
+import JobWarnings from './JobWarnings.vue';
 import { endsAtOthers } from './job-words.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
@@ -47,6 +48,7 @@ watch(stops, (is) => {
       <ErrorNote v-if="job.failure" :failure="job.failure" :title="t(stops ? 'transfer.preview.wouldStop' : 'transfer.preview.failed')">
         <template v-if="edited" #default><Button size="small" @click="emit('takeEdited')">{{ t('transfer.preview.takeEdited') }}</Button></template>
       </ErrorNote>
+      <JobWarnings :warnings="job.warnings" />
       <JobCounts v-model:filter="filter" :job="job" words="actions" />
       <p v-if="changes === 0 && left === 0 && !job.failure" class="nothing">{{ t('transfer.preview.nothing') }}</p>
       <template v-else-if="changes + left > 0 || filter !== null">

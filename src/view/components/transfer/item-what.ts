@@ -3,14 +3,17 @@
 import { useText } from '../../i18n/use-text.ts';
 import type { TransferItem } from '../../stores/transfers.ts';
 
+type DescribedItem = Pick<TransferItem, 'action' | 'differences' | 'reason' | 'message' | 'warnings'>;
+
 /** A text for the list and for the copied report. */
-export function useItemWhat(): (item: Pick<TransferItem, 'action' | 'differences' | 'reason' | 'message'>) => string {
+export function useItemWhat(): (item: DescribedItem) => string {
   const { t, any } = useText();
-  return ({ action, differences, reason, message }) => {
+  return ({ action, differences, reason, message, warnings = [] }) => {
     const why = reason === null ? [] : [any(`transfer.reasons.${reason}`) ?? any(`error.${reason}`) ?? message ?? reason];
     // What was left or failed has its reason; beside a difference, a reason is one more thing to know of it.
     const differ = differences.map((difference) => t(`transfer.differences.${difference}`));
-    if (action !== 'leave' && action !== 'fail') return [...differ, ...why].join(', ');
+    const risks = warnings.map((kind) => t(`transfer.itemWarnings.${kind}`));
+    if (action !== 'leave' && action !== 'fail') return [...differ, ...why, ...risks].join(', ');
     return reason === 'exists' && differ.length > 0 ? t('transfer.items.differsIn', { why: why.join(), what: differ.join(', ') }) : why.join();
   };
 }

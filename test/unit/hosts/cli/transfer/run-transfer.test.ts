@@ -232,7 +232,6 @@ copy a:1 /x to b:2 /y: stopped
   read from zxid 0x1 to 0x10
   2 nodes changed while being read: this is not the state of one moment
   sessions lost on the way: 1
-  X: why
   the same command with --resume goes on
 `);
 });
@@ -273,7 +272,7 @@ test('progress: written over on a terminal, sparse elsewhere, none when quiet', 
     return end();
   };
   const onTerminal = await run(COPY, play, { columns: 60 });
-  expect(onTerminal.err.startsWith('\r1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 left\u001b[K')).toBe(true);
+  expect(onTerminal.err.includes('cannot be undone\n\r1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 left\u001b[K')).toBe(true);
   expect(onTerminal.err).toContain('verifying');
   expect(onTerminal.err.endsWith('\r\u001b[K')).toBe(true);
   expect((await run(COPY, play)).err).toBe('zooscope: verifying, 1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 left, waiting for the ensemble\n');
@@ -292,7 +291,8 @@ describe('an ensemble that is not reached', () => {
     const { code, err, out } = await run(['export', server, '/x', '-o', join(home, 'f')], never, impatient);
     expect(code).toBe(3);
     expect(err).toBe(`zooscope: waiting: ${refused}\nzooscope: ${server}: not reached within 4 s: no server answered; ${refused}\n`);
-    expect(out).toContain(`Unreachable: ${server}: not reached within 4 s: no server answered; ${refused}\n`);
+    expect(out).toContain('no node was processed');
+    expect(out).not.toContain('not reached');
   }, 15_000);
 
   test('is told from the other one', async () => {

@@ -1,0 +1,36 @@
+/** The warnings that transfer commands print on standard error. */
+
+import { formatWarningPaths, type JobWarning, type WarningKind } from '../../../model/job-warnings.ts';
+import type { JobEnd } from '../../../transfer/api.ts';
+import { nodesText } from './text-format.ts';
+import type { TransferCommand } from './typed-command.ts';
+
+/** Warnings about History do not apply, because these commands record nothing there. */
+const TEXTS: Partial<Record<WarningKind, (nodes: string, paths: string) => string>> = {
+  lockout: (nodes, paths) =>
+    `the ACLs of ${nodes} lock this session out: ${paths}. To keep access, log in as a user that they name.`,
+  possibleLockout: (nodes, paths) =>
+    `the ACLs of ${nodes} may lock this session out: ${paths}. Check that they name one of your identities.`,
+  widensAccess: (nodes, paths) => `the source's ACLs widen access to ${nodes} that the target already has: ${paths}.`,
+  temporaryAcl: (nodes, paths) =>
+    `a temporary ACL may remain on ${nodes}: ${paths}. Run the command again with --resume to replace it.`,
+};
+
+export function listWarnings({ warnings = [] }: JobEnd): JobWarning[] {
+  return warnings.filter(({ kind }) => kind in TEXTS);
+}
+
+export function formatWarning(warning: JobWarning): string {
+  return `warning: ${TEXTS[warning.kind]?.(nodesText(warning.count), formatWarningPaths(warning))}`;
+}
+
+/** What a user must know before a command starts to write. */
+export function listNotices({ task, settings }: TransferCommand): string[] {
+  if (task.verb === 'export' || task.verb === 'diff') return [];
+  const notices: string[] = [];
+  if (!settings.dryRun) notices.push(`this ${task.verb} is not recorded in History and cannot be undone`);
+  if (!settings.acl && (task.verb === 'copy' || task.verb === 'move')) {
+    notices.push("with --no-acl, new nodes inherit their parent's ACL, which may be more open than the source's");
+  }
+  return notices;
+}

@@ -1,0 +1,85 @@
+/** Provides ACLs for new znodes that the source gives none, and for parents that are created implicitly. */
+
+import { widensAccess } from '../../model/acl-comparison.ts';
+import { isMasked, type Acl, type Id } from '../../model/acl.ts';
+import { inheritAcl, intersectAcls } from '../../model/inherited-acl.ts';
+import { isWithin, parentPath } from '../../model/zpath.ts';
+import type { NodeRecord } from '../record.ts';
+import type { NodeReader } from '../walk/node-reader.ts';
+import type { Refusal } from './acl-rules.ts';
+
+interface Ancestor {
+  readonly path: string;
+  /** Null if the session may not read the ACL. It may contain masked digests. */
+  readonly acl: readonly Acl[] | null;
+}
+
+const UNKNOWN_PARENT_ACL: Refusal = {
+  reason: 'parentAclUnknown',
+  message: "it would inherit its parent's ACL, which this session cannot read in full; log in with ADMIN on the parent",
+};
+
+const DISJOINT_ACLS: Refusal = {
+  reason: 'parentAclDisjoint',
+  message: "it is only needed as a parent, and its ACL shares no access with its own parent's; restore it explicitly",
+};
+
+/** Tracks the ACLs on the path to the current znode of a depth-first walk. All paths are absolute. */
+export class AncestorAcls {
+  readonly #reader: NodeReader;
+  readonly #identities: readonly Id[];
+  readonly #stack: Ancestor[] = [];
+
+  /** @param reader must read ACLs */
+  constructor(reader: NodeReader, identities: readonly Id[]) {
+    this.#reader = reader;
+    this.#identities = identities;
+  }
+
+  /** Records the ACL that the job gives a znode, which the server may not have received yet. */
+  set(path: string, acl: readonly Acl[]): void {
+    this.#popTo(path);
+    this.#stack.push({ path, acl });
+  }
+
+  hasParentOf(path: string): boolean {
+    this.#popTo(path);
+    return this.#stack.at(-1)?.path === parentPath(path);
+  }
+
+  /** Reads the ACL of the nearest existing ancestor. @throws as NodeReader.head */
+  async loadParentOf(path: string): Promise<void> {
+    const parent = parentPath(path) ?? path;
+    let acl: readonly Acl[] | null = null;
+    for (let at: string | null = parent; at !== null; at = parentPath(at)) {
+      const head = await this.#reader.head(at);
+      if (head.absent === 'vanished') continue;
+      acl = head.absent === null ? head.acl : null;
+      break;
+    }
+    this.#popTo(path);
+    this.#stack.push({ path: parent, acl });
+  }
+
+  /**
+   * The ACL for a child of the parent that was last loaded or looked up.
+   *
+   * @param limit the znode's ACL at the source, which the result does not exceed either
+   */
+  inherit(limit: NodeRecord['acl']): { readonly acl: readonly Acl[] } | Refusal {
+    const parent = this.#stack.at(-1)?.acl ?? null;
+    const inherited = inheritAcl(parent, this.#identities);
+    const ceiling = inherited.kind === 'known' ? inherited.acl : parent;
+    if (ceiling === null) return UNKNOWN_PARENT_ACL;
+    let acl = ceiling;
+    if (limit !== null) acl = widensAccess(ceiling, limit) ? intersectAcls(ceiling, limit) : limit;
+    if (acl.length === 0) return isMasked(ceiling) ? UNKNOWN_PARENT_ACL : DISJOINT_ACLS;
+    return isMasked(acl) ? UNKNOWN_PARENT_ACL : { acl };
+  }
+
+  #popTo(path: string): void {
+    for (let top = this.#stack.at(-1); top !== undefined && !isWithin(path, top.path); top = this.#stack.at(-1)) {
+      this.#stack.pop();
+    }
+  }
+}

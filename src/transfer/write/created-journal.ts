@@ -1,0 +1,47 @@
+/** Records the znodes that a job creates in History, in the background, so that writes do not wait for the disk. */
+
+import type { BeforeImage, BeforeSink } from '../api.ts';
+
+/** An entry takes about 450 bytes, so one large import would otherwise evict everything else from History. */
+export const MAX_RECORDED_CREATES = 250_000;
+
+export class CreatedJournal {
+  readonly #sink: BeforeSink;
+  #pending: BeforeImage[] = [];
+  #writing: Promise<void> | null = null;
+  #failure: { readonly error: unknown } | null = null;
+  #count = 0;
+
+  constructor(sink: BeforeSink) {
+    this.#sink = sink;
+  }
+
+  add(image: BeforeImage): void {
+    if (++this.#count > MAX_RECORDED_CREATES) return;
+    this.#pending.push(image);
+    this.#writing ??= this.#write();
+  }
+
+  /** @throws the error of a failed write, so that the job stops creating znodes that cannot be undone */
+  throwFailure(): void {
+    if (this.#failure !== null) throw this.#failure.error;
+  }
+
+  /** Waits until everything is durable. @throws UsageError FileFailed */
+  async flush(): Promise<void> {
+    await this.#writing;
+    this.throwFailure();
+  }
+
+  /** Writes what has accumulated during the previous write as one batch. */
+  async #write(): Promise<void> {
+    while (this.#pending.length > 0) {
+      const images = this.#pending;
+      this.#pending = [];
+      await this.#sink.keep(images).catch((error: unknown) => {
+        this.#failure ??= { error };
+      });
+    }
+    this.#writing = null;
+  }
+}

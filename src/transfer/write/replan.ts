@@ -1,0 +1,51 @@
+/** Plans a write again for a znode that no longer is as it was when the write was first planned. */
+
+import type { NodeRecord } from '../record.ts';
+import { isLeft, type SourceEntry } from '../source.ts';
+import { exposesData } from './acl-rules.ts';
+import type { Decision } from './decide.ts';
+import type { WriteStep } from './plan.ts';
+import type { Act } from './step.ts';
+import type { Strategy } from './strategy.ts';
+
+export interface Replanned {
+  readonly decision: Decision | null;
+  readonly act: Act | null;
+}
+
+/** @param ours whether the job's own request may have caused the difference */
+export function replan(strategy: Strategy, step: WriteStep, now: SourceEntry | null, ours: boolean): Replanned {
+  const { act } = step;
+  const current = now === null || isLeft(now) ? null : now;
+  const want = strategy.childrenFirst ? null : buildWantedRecord(step, current);
+  const choice = strategy.choose(step.relative, want, now, ours);
+  if (choice === null) return { decision: null, act: null };
+  const { decision } = choice;
+  if (decision.action === 'create' && act.kind === 'create') return { decision, act };
+  if (decision.action === 'create' && act.kind === 'change') {
+    const message = 'it was removed meanwhile';
+    return { decision: { ...decision, action: 'leave', reason: 'changed', message }, act: null };
+  }
+  if (decision.action !== 'change' || current?.stat == null || choice.want === null) return { decision, act: null };
+  const { version, aversion } = current.stat;
+  const acl = decision.differences.includes('acl') ? choice.want.acl : null;
+  const data = decision.differences.includes('data') ? { value: choice.want.data, version } : null;
+  const aclFirst = data !== null && acl !== null && current.acl !== null && exposesData(current.acl, acl);
+  return { decision, act: { kind: 'change', data, acl: acl === null ? null : { value: acl, aversion }, aclFirst } };
+}
+
+/** The record that the step's write would produce. */
+function buildWantedRecord({ act, relative: path, note }: WriteStep, now: NodeRecord | null): NodeRecord | null {
+  if (act.kind === 'create') return { ...act.want, path };
+  if (act.kind === 'remove') return null;
+  return {
+    path,
+    kind: now?.kind ?? note.kind,
+    ttlMs: now?.ttlMs ?? null,
+    aclMasked: false,
+    stat: null,
+    changed: false,
+    data: act.data === null ? (now?.data ?? null) : act.data.value,
+    acl: act.acl === null ? (now?.acl ?? null) : act.acl.value,
+  };
+}

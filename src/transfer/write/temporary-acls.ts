@@ -1,0 +1,64 @@
+/** Tracks the znodes that have a temporary ACL, so that a job that ends early can replace it or report it. */
+
+import { isMasked, type Acl } from '../../model/acl.ts';
+import { ZooError } from '../../model/errors.ts';
+import type { Endpoint } from '../endpoint.ts';
+import type { Postponed } from '../job-log.ts';
+import { absolutePath, namesOf } from '../order.ts';
+import { matchesWrittenAcl } from './acl-rules.ts';
+import type { AclWrite } from './step.ts';
+
+interface PendingAcl {
+  readonly final: AclWrite;
+  /** The temporary ACL. Null if an earlier run wrote it. */
+  readonly written: readonly Acl[] | null;
+}
+
+export class TemporaryAcls {
+  /** The keys are absolute paths. */
+  readonly #pending = new Map<string, PendingAcl>();
+
+  /** Takes over the temporary ACLs of an interrupted job. @param at the relative path of its checkpoint */
+  restore(root: string, at: string | null, postponed: readonly Postponed[]): void {
+    for (const { act, acl, second, version, depth } of postponed) {
+      if (act !== 'setAcl' || acl === null || !second) continue;
+      const relative = namesOf(at ?? '').slice(0, depth).join('/');
+      this.add(absolutePath(root, relative), { value: acl, aversion: version }, null);
+    }
+  }
+
+  add(path: string, final: AclWrite, written: readonly Acl[] | null): void {
+    this.#pending.set(path, { final, written });
+  }
+
+  delete(path: string): void {
+    this.#pending.delete(path);
+  }
+
+  get paths(): string[] {
+    return [...this.#pending.keys()];
+  }
+
+  /** Tries once to set every final ACL. A znode for which that fails stays in `paths`. */
+  async finalize(endpoint: Endpoint): Promise<void> {
+    const writes = [...this.#pending].map(async ([path, pending]) => {
+      if (await replaceTemporaryAcl(endpoint, path, pending)) this.#pending.delete(path);
+    });
+    await Promise.all(writes);
+  }
+}
+
+/** @returns whether the znode certainly has no temporary ACL any more */
+async function replaceTemporaryAcl(endpoint: Endpoint, path: string, { final, written }: PendingAcl): Promise<boolean> {
+  try {
+    // After a lost reply, the znode may be one that another client created.
+    const { acl } = await endpoint.now('read', (client) => client.getACL(path));
+    if (written !== null && !matchesWrittenAcl({ acl, aclMasked: isMasked(acl) }, written)) return true;
+    await endpoint.now('write', (client) => client.setACL(path, final.value, final.aversion));
+    return true;
+  } catch (error) {
+    if (!(error instanceof ZooError)) throw error;
+    // A temporary ACL gives this session ADMIN, so NoAuth also means that it has been replaced.
+    return ['NoNode', 'BadVersion', 'NoAuth'].includes(error.code);
+  }
+}

@@ -1,0 +1,44 @@
+<script setup lang="ts">
+/** Shows where a job locks the session out, widens access, or cannot be undone. */
+import { TriangleAlert } from '@lucide/vue';
+import { formatWarningPaths, type JobWarning } from '../../../model/job-warnings.ts';
+import { useText } from '../../i18n/use-text.ts';
+
+const { warnings = [] } = defineProps<{ warnings?: readonly JobWarning[] | undefined }>();
+const { t, count } = useText();
+
+function describe(warning: JobWarning): string {
+  const text = count(`transfer.warnings.${warning.kind}`, warning.count, { paths: formatWarningPaths(warning) });
+  return warning.kind === 'lockout' ? `${text} ${t('transfer.lockoutUndo')}` : text;
+}
+</script>
+
+<template>
+  <div v-if="warnings.length > 0" class="warnings" role="alert">
+    <p v-for="warning in warnings" :key="warning.kind">
+      <TriangleAlert :size="14" aria-hidden="true" />
+      <span class="selectable">{{ describe(warning) }}</span>
+    </p>
+  </div>
+</template>
+
+<style scoped>
+.warnings {
+  display: grid;
+  gap: var(--s-1);
+  color: var(--warning);
+  font-size: var(--text-sm);
+  font-weight: var(--weight-medium);
+}
+
+p {
+  display: flex;
+  gap: var(--s-2);
+  overflow-wrap: anywhere;
+}
+
+svg {
+  flex: none;
+  margin-top: 2px;
+}
+</style>
