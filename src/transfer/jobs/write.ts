@@ -55,7 +55,8 @@ async function refuseOverlap(run: JobRun, from: LiveSide, to: LiveSide, removesN
 }
 
 /** What is copied as a whole: chosen subtrees may go to a place beside them that is below the same root. */
-const topsOf = (only: readonly Choice[] | null): readonly string[] => (only?.every(({ below }) => below) === true ? only.map(({ path }) => path) : ['']);
+const topsOf = (only: readonly Choice[] | null): readonly string[] =>
+  only?.filter(({ ifMissing }) => ifMissing !== true).map(({ path }) => path) ?? [''];
 
 /** The target's parent must be there. */
 async function refuseOrphan(run: JobRun, to: LiveSide): Promise<void> {

@@ -32,7 +32,7 @@ test('beside what is typed stands the same with the own name below it, and the l
 test('nothing is copied, moved or compared onto itself, and chosen nodes go below the target', () => {
   const to = (otherPath: string) => newForm({ otherId: 'c', otherPath });
   for (const kind of ['copy', 'move', 'compare'] as const) expect(workOf(kind, 'c', '/app', to('/app'))).toBeNull();
-  expect(workOf('copy', 'c', '/app', to('/archive'), ['x'])).toMatchObject({ path: '/archive', only: [{ path: 'x', below: true }] });
+  expect(workOf('copy', 'c', '/app', to('/archive'), [{ path: 'x', below: true }])).toMatchObject({ path: '/archive', only: [{ path: 'x', below: true }] });
 });
 
 test('a blank at the end of a name is part of where it goes', () => {

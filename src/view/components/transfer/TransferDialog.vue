@@ -7,12 +7,14 @@ import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import { isTyped, visible } from '../../../model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { nodeName } from '../../../model/zpath.ts';
+import { selectionChoices } from '../../base/selection-choices.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { isRunning, useTransfersStore, type TransferWork } from '../../stores/transfers.ts';
 import Button from '../base/Button.vue';
 import AllowWrites from '../connection/AllowWrites.vue';
+import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
@@ -25,12 +27,14 @@ import { useJobEnd } from './use-job-end.ts';
 
 type WritingWork = Exclude<TransferWork, { kind: 'export' | 'compare' }>;
 
-const { kind, connectionId, path, only = undefined, ready = null } = defineProps<{
+const { kind, connectionId, path, only = undefined, exact = false, ready = null } = defineProps<{
   kind: TransferKind;
   connectionId: string;
   path: string;
   /** Of an export or a copy: these below the path, relative. */
   only?: readonly string[] | undefined;
+  /** `only` holds search results: their descendants are excluded unless the user opts in. */
+  exact?: boolean | undefined;
   /** A work that is whole: its preview is made at once. */
   ready?: WritingWork | null | undefined;
 }>();
@@ -53,6 +57,8 @@ const failure = shallowRef<Failure | null>(null);
 const busy = ref<boolean>(false);
 const typed = ref<string>('');
 const refused = ref<boolean>(false);
+const withDescendants = ref<boolean>(!exact);
+const choices = computed(() => (only === undefined ? null : selectionChoices(only, withDescendants.value)));
 
 /** Chosen nodes of a comparison. */
 const isPart = ready?.kind === 'write' && ready.only !== null;
@@ -61,7 +67,7 @@ const reads = computed(() => kind === 'export' || kind === 'compare');
 const name = computed(() => nodeName(path) || '/');
 const asked = computed<TransferWork | null>(() => {
   const { value } = form;
-  return workOf(kind, connectionId, path, mayRemoveExtra(value) ? value : { ...value, removeExtra: false }, only ?? null);
+  return workOf(kind, connectionId, path, mayRemoveExtra(value) ? value : { ...value, removeExtra: false }, choices.value);
 });
 const preview = computed(() => (previewId.value === null ? undefined : transfers.byId.get(previewId.value)));
 const changes = computed(() => (preview.value === undefined ? 0 : preview.value.counts.create + preview.value.counts.change + preview.value.counts.remove));
@@ -163,6 +169,13 @@ if (kind === 'export') {
     </p>
     <form v-if="work === null" @submit.prevent="begin">
       <TransferFields v-model="form" :kind="kind" :path="path" :many="only !== undefined" @refused="refused = $event" />
+      <Checkbox
+        v-if="exact"
+        v-model="withDescendants"
+        class="descendants"
+        :label="t('many.withDescendants')"
+        :hint="t('many.parentsIncluded')"
+      />
     </form>
     <template v-else>
       <p class="nothing-yet">{{ t('transfer.preview.title') }}</p>
@@ -193,6 +206,10 @@ if (kind === 'export') {
 </template>
 
 <style scoped>
+.descendants {
+  margin-top: var(--s-3);
+}
+
 .path {
   margin-bottom: var(--s-3);
   color: var(--text-muted);

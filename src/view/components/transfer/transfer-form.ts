@@ -4,6 +4,7 @@ import { parseAcl, type Acl } from '../../../model/acl.ts';
 import type { ExportFileInfo } from '../../../contract/transfer.ts';
 import { isWithin, joinPath, nodeName, pathProblem } from '../../../model/zpath.ts';
 import type { TransferSide, TransferWork } from '../../stores/transfers.ts';
+import type { TransferChoice } from '../../base/selection-choices.ts';
 
 export const TRANSFER_KINDS = ['export', 'import', 'copy', 'move', 'compare', 'setAcl'] as const;
 /** `delete` has no questions: it comes as a work that is whole. */
@@ -138,9 +139,9 @@ export function readRate(typed: string): number | null {
 /**
  * The work of a form; null while something is missing or wrong, or both ends are one.
  *
- * @param only for an export or a copy: these below the path, relative, each with all below it; null for all
+ * @param choices the selected znodes of an export or a copy; null for all
  */
-export function workOf(kind: TransferKind, connectionId: string, path: string, form: TransferForm, only: readonly string[] | null = null): TransferWork | null {
+export function workOf(kind: TransferKind, connectionId: string, path: string, form: TransferForm, choices: TransferChoice[] | null = null): TransferWork | null {
   const { acl, ephemerals, policy, removeExtra } = form;
   const here = { connectionId, path };
   const other = { connectionId: form.otherId, path: form.otherPath };
@@ -148,7 +149,6 @@ export function workOf(kind: TransferKind, connectionId: string, path: string, f
   const file = form.file.trim();
   const isItself = kind !== 'import' && other.connectionId === connectionId && other.path === path;
   const otherFits = other.connectionId !== '' && pathProblem(other.path) === null && !isItself;
-  const choices = only?.map((each) => ({ path: each, below: true })) ?? null;
   switch (kind) {
     case 'export': {
       const format = form.format === 'zkui' ? { format: form.format } : {};

@@ -227,8 +227,6 @@ export const transfer = {
     same: 'Both sides are the same.',
     label: 'Differences',
     select: 'Choose {path}',
-    applyToA: 'Apply to A…',
-    applyToB: 'Apply to B…',
     oneToA: 'Make A like B',
     oneToB: 'Make B like A',
     applied: 'The node is written; the comparison shows how it was',

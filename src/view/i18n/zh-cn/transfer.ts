@@ -225,8 +225,6 @@ export const transfer: Same<typeof enTransfer> = {
     same: '两边相同。',
     label: '差异',
     select: '选择 {path}',
-    applyToA: '应用到 A…',
-    applyToB: '应用到 B…',
     oneToA: '使 A 与 B 一致',
     oneToB: '使 B 与 A 一致',
     applied: '节点已写入；比较仍显示之前的状态',
