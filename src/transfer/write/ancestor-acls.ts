@@ -21,7 +21,7 @@ const UNKNOWN_PARENT_ACL: Refusal = {
 
 const DISJOINT_ACLS: Refusal = {
   reason: 'parentAclDisjoint',
-  message: "it is only needed as a parent, and its ACL shares no access with its own parent's; restore it explicitly",
+  message: "it is only needed as a parent, and its ACL shares no access with its own parent's; select it explicitly",
 };
 
 /** Tracks the ACLs on the path to the current znode of a depth-first walk. All paths are absolute. */

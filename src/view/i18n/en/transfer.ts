@@ -120,7 +120,7 @@ export const transfer = {
     aclRepaired: 'replaces a temporary ACL left by an interrupted job',
     needsLogin: 'its ACL would not let this session create its children; log in first',
     parentAclUnknown: 'the ACL to inherit cannot be read in full; log in with ADMIN on the parent',
-    parentAclDisjoint: 'its ACL shares no access with its parent’s; restore this node explicitly',
+    parentAclDisjoint: 'its ACL shares no access with its parent’s; select this node explicitly',
     wouldExpose: 'not written: more clients can read it than the source, and its ACL cannot be set',
     unconfirmed: 'the reply to its creation was lost, so another client may have created it',
     parentMissing: 'its parent does not exist; restore the parent first',

@@ -122,7 +122,7 @@ export const transfer: Same<typeof enTransfer> = {
     aclRepaired: '替换中断任务留下的临时 ACL',
     needsLogin: '它的 ACL 不允许当前会话创建子节点，请先登录',
     parentAclUnknown: '无法完整读取要继承的 ACL，请以对父节点有 ADMIN 权限的用户登录',
-    parentAclDisjoint: '它的 ACL 与父节点没有共同的权限，请单独恢复此节点',
+    parentAclDisjoint: '它的 ACL 与父节点没有共同的权限，请明确选中此节点',
     wouldExpose: '未写入：能读取它的客户端比源节点多，且无法设置它的 ACL',
     unconfirmed: '创建请求的响应已丢失，它可能是其他客户端创建的',
     parentMissing: '父节点不存在，请先恢复父节点',

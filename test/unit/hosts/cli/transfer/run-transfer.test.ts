@@ -275,7 +275,10 @@ test('progress: written over on a terminal, sparse elsewhere, none when quiet', 
   expect(onTerminal.err.includes('cannot be undone\n\r1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 left\u001b[K')).toBe(true);
   expect(onTerminal.err).toContain('verifying');
   expect(onTerminal.err.endsWith('\r\u001b[K')).toBe(true);
-  expect((await run(COPY, play)).err).toBe('zooscope: verifying, 1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 left, waiting for the ensemble\n');
+  expect((await run(COPY, play)).err).toBe(
+    'zooscope: this copy is not recorded in History and cannot be undone\n' +
+      'zooscope: verifying, 1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 left, waiting for the ensemble\n',
+  );
   expect((await run([...COPY, '--quiet'], play, { columns: 80 })).err).not.toContain('nodes');
 });
 
