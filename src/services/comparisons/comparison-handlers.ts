@@ -10,7 +10,9 @@ import { runProtocol } from '../../simulator/run-protocol.ts';
 import { withTimeout } from '../../tasks/cancel.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
+import { listDigestIds } from '../connections/own-digests.ts';
 import type { HandlersOf, Tell } from '../context.ts';
+import { readInheritedAcl } from '../nodes/ancestors.ts';
 import type { Ports } from '../ports.ts';
 import { endpointSourceOf, type SessionParts } from '../transfer/job-sessions.ts';
 import { newId } from '../util/ids.ts';
@@ -56,9 +58,11 @@ async function compareLocks(parts: ComparisonParts, { connectionId, raceId, fate
     return client;
   };
   const path = `/compared-lock-${newId(random).slice(0, 8)}`;
+  const identities = await listDigestIds(parts.ports.hash, connection.credentials);
+  const acl = await readInheritedAcl(connection.client, '/', identities, signal);
   try {
     const stores = { table: await openStore('table'), redis: await openStore('redis') };
-    return await runLockRace({ clock, random, openSession, stores, path, onProgress: (race) => tell('comparisons.race', { raceId, race }) }, fate, signal);
+    return await runLockRace({ clock, random, openSession, stores, path, acl, onProgress: (race) => tell('comparisons.race', { raceId, race }) }, fate, signal);
   } finally {
     await Promise.all(toClose.map((close) => close()));
     await removeLock(connection, clock, path);

@@ -9,6 +9,7 @@ import type { CancelSignal } from '../../base/signal.ts';
 import { encodeUtf8 } from '../../base/text.ts';
 import type { ClientOptions, ZooKeeper } from '../../client/api.ts';
 import type { HolderFate, LockKind, LockRace, LockTrial } from '../../contract/comparisons.ts';
+import type { Acl } from '../../model/acl.ts';
 import { SessionExpiredError } from '../../model/errors.ts';
 import { takeLock } from '../../recipes/client/lock.ts';
 import type { Held } from '../../recipes/client/place.ts';
@@ -28,6 +29,8 @@ export interface RaceParts {
   readonly openSession: (session?: ClientOptions['session']) => Promise<ZooKeeper>;
   readonly stores: Readonly<Record<LockStoreKind, LockStore>>;
   readonly path: string;
+  /** The ACL of the lock's znodes. Defaults to the open ACL. */
+  readonly acl?: readonly Acl[];
   readonly onProgress: (race: LockRace) => void;
 }
 
@@ -59,7 +62,7 @@ interface InZooKeeper {
   readonly waiter: ZooKeeper;
 }
 
-async function raceInZooKeeper({ clock, random, openSession, path, fate, race, signal, elapsedMs }: Running, { holder, held, waiter }: InZooKeeper, trial: LockTrial): Promise<void> {
+async function raceInZooKeeper({ clock, random, openSession, path, acl, fate, race, signal, elapsedMs }: Running, { holder, held, waiter }: InZooKeeper, trial: LockTrial): Promise<void> {
   async function hold(): Promise<void> {
     const session = { id: holder.sessionId, password: holder.sessionPassword };
     // To the servers a dead process and a paused one are the same: no more pings.
@@ -76,7 +79,7 @@ async function raceInZooKeeper({ clock, random, openSession, path, fate, race, s
     await woken.close();
   }
   async function wait(): Promise<void> {
-    await takeLock({ client: waiter, random }, path, { signal, data: encodeUtf8('B') }).finally(waiter.requests.on(() => void trial.requests++));
+    await takeLock({ client: waiter, random, acl }, path, { signal, data: encodeUtf8('B') }).finally(waiter.requests.on(() => void trial.requests++));
     trial.enteredMs = elapsedMs();
   }
   await Promise.all([hold(), wait()]);
@@ -84,9 +87,9 @@ async function raceInZooKeeper({ clock, random, openSession, path, fate, race, s
 
 /** @throws CancelledError; what the servers refuse */
 export async function runLockRace(parts: RaceParts, fate: HolderFate, signal: CancelSignal): Promise<LockRace> {
-  const { clock, random, openSession, stores, path, onProgress } = parts;
+  const { clock, random, openSession, stores, path, acl, onProgress } = parts;
   const [holder, waiter] = await Promise.all([openSession(), openSession()]);
-  const [held] = await Promise.all([takeLock({ client: holder, random }, path, { signal, data: encodeUtf8('A') }), waiter.ready({ signal })]);
+  const [held] = await Promise.all([takeLock({ client: holder, random, acl }, path, { signal, data: encodeUtf8('A') }), waiter.ready({ signal })]);
   const leaseMs = holder.sessionTimeoutMs;
   await stores.table.tryTake('A', leaseMs);
   // Lease and session both count from here.

@@ -6,13 +6,18 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { RequestRecord, ZooKeeper } from '../../client/api.ts';
 import { formatConnectString } from '../../client/connect-string.ts';
-import { isThere } from '../../client/presence.ts';
 import type { ConnectTarget } from '../../model/connect-string.ts';
+import { CreateMode } from '../../model/create-mode.ts';
 import { ErrorCode } from '../../model/error-code.ts';
-import { ConnectionLostError, KeeperError } from '../../model/errors.ts';
-import { pathLineage } from '../../model/zpath.ts';
+import { ConnectionLostError, isAnswer } from '../../model/errors.ts';
+import { inheritAcl } from '../../model/inherited-acl.ts';
 import { withTimeout } from '../../tasks/cancel.ts';
+import { listDigestIds } from './own-digests.ts';
+import { readNearestAncestor, unknownAclError, type NearestAncestor } from '../nodes/ancestors.ts';
+import type { CreateSession } from '../nodes/create-once.ts';
+import { createWithParents, type ChosenAcls } from '../nodes/create-with-parents.ts';
 import type { Ports } from '../ports.ts';
+import type { Credentials } from '../profiles/credentials.ts';
 
 const TIMEOUT_MS = 15_000;
 
@@ -28,21 +33,29 @@ export function showsMissing({ path, err }: Pick<RequestRecord, 'path' | 'err'>)
 
 export interface MissingChroot {
   readonly target: ConnectTarget;
+  readonly credentials?: readonly Credentials[];
   /** Opens a session like that of the connection, with another connect string. */
   readonly openSession: (connectString: string) => ZooKeeper;
   readonly log: (record: RequestRecord) => void;
 }
 
 /**
- * Makes the chroot of a connection, and what is missing above it, as plain nodes open to everybody.
+ * Creates the chroot of a connection and its missing parents, with the ACL of their nearest existing ancestor.
  *
- * @throws KeeperError; ConnectionLostError when the servers take too long; CancelledError
+ * @throws UsageError MaskedAcl if that ACL is masked or unreadable; KeeperError; ConnectionLostError when the servers
+ *   take too long; CancelledError
  */
-export async function makeChroot({ clock }: Pick<Ports, 'clock'>, { target, openSession, log }: MissingChroot, signal: CancelSignal): Promise<void> {
+export async function makeChroot(
+  { clock, hash }: Pick<Ports, 'clock' | 'hash'>,
+  { target, credentials = [], openSession, log }: MissingChroot,
+  signal: CancelSignal,
+): Promise<void> {
+  const identities = await listDigestIds(hash, credentials);
   const client = openSession(formatConnectString({ ...target, chroot: '' }));
   const stopLogging = client.requests.on(log);
   try {
-    const done = await withTimeout(clock, TIMEOUT_MS, signal, (own) => makePath(client, target.chroot, own), false);
+    const create = (own: CancelSignal) => createPath({ client, clock, identities, signal: own }, target.chroot);
+    const done = await withTimeout(clock, TIMEOUT_MS, signal, create, false);
     if (!done) throw new ConnectionLostError(`no answer within ${TIMEOUT_MS} ms`, true);
   } finally {
     await client.close();
@@ -50,16 +63,21 @@ export async function makeChroot({ clock }: Pick<Ports, 'clock'>, { target, open
   }
 }
 
-async function makePath(client: ZooKeeper, chroot: string, signal: CancelSignal): Promise<true> {
-  for (const path of pathLineage(chroot)) {
-    if (path === '/' || (await isThere(client, path, { signal }))) continue;
-    try {
-      await client.create(path, null, { signal });
-    } catch (error) {
-      // Somebody else was quicker.
-      if (!(error instanceof KeeperError) || error.number !== ErrorCode.NodeExists) throw error;
-    }
+async function createPath(session: CreateSession, path: string): Promise<true> {
+  const chooseAcls = (ancestor: NearestAncestor): ChosenAcls => {
+    const inherited = inheritAcl(ancestor.acl, session.identities);
+    if (inherited.kind !== 'known') throw unknownAclError(ancestor.path);
+    return { acl: inherited.acl, parentAcl: inherited.acl };
+  };
+  const { missing, ...nearest } = await readNearestAncestor(session.client, path, session.signal);
+  if (missing.length === 0) return true;
+  const ancestor = { ...nearest, missing: missing.slice(0, -1) };
+  const znode = { path, data: null, mode: CreateMode.PERSISTENT };
+  try {
+    await createWithParents({ ...session, chooseAcls }, znode, ancestor, chooseAcls(ancestor));
+  } catch (error) {
+    // Another client created it first.
+    if (!isAnswer(error, 'NodeExists')) throw error;
   }
   return true;
 }
-

@@ -2,9 +2,8 @@
 
 import type { Acl } from '../../model/acl.ts';
 import { CreateMode, isContainer, isEphemeral, isSequential, isTtl } from '../../model/create-mode.ts';
-import { isAnswer } from '../../model/errors.ts';
+import { ZooError, isAnswer } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
-import { mayHaveWritten } from '../history/keep.ts';
 import type { CreatedZnode } from '../history/record-creates.ts';
 import { readNearestAncestor, type NearestAncestor } from './ancestors.ts';
 import { createOnce, type CreateRequest, type CreateResult, type CreateSession } from './create-once.ts';
@@ -59,7 +58,8 @@ async function createAndRecord(context: CreateContext, request: CreateRequest, p
     context.record?.({ ...znode, path: created.path, stat: created.stat });
     return created;
   } catch (error) {
-    if (mayHaveWritten(error) && !isSequential(mode)) context.record?.({ ...znode, path, stat: null });
+    const isOutcomeUnknown = error instanceof ZooError && !error.retrySafe;
+    if (isOutcomeUnknown && !isSequential(mode)) context.record?.({ ...znode, path, stat: null });
     throw error;
   }
 }

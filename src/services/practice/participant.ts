@@ -8,17 +8,21 @@ import type { Random } from '../../base/random.ts';
 import type { CancelSignal } from '../../base/signal.ts';
 import type { ClientState, ZooKeeper } from '../../client/api.ts';
 import type { PracticeClient } from '../../contract/practice.ts';
+import type { Id } from '../../model/acl.ts';
 import { CancelledError, SessionExpiredError, UsageError } from '../../model/errors.ts';
 import { changed } from '../../recipes/client/changed.ts';
-import type { Parts } from '../../recipes/client/steady.ts';
+import { reading, type Parts } from '../../recipes/client/steady.ts';
 import { createCancel, pause, type CancelSource } from '../../tasks/cancel.ts';
 import { toFailure } from '../failure.ts';
+import { readInheritedAcl } from '../nodes/ancestors.ts';
 import { TAKE, type LastingRecipe, type Taken } from './taking.ts';
 
 const LOOK_AGAIN_MS = 1_000;
 
 export interface Session {
   readonly client: ZooKeeper;
+  /** The identities that the session certainly has. */
+  readonly identities: readonly Id[];
   /** Ends it, and its way to the servers. Safe to call twice. */
   close(): Promise<void>;
 }
@@ -120,14 +124,15 @@ export class Participant {
 
   /** Does something that is done at once, in the session that it has or in one for this alone. Failures are told. */
   async errand(path: string, run: (parts: Parts, signal: CancelSignal) => Promise<Partial<PracticeClient>>): Promise<void> {
-    const { openSession, random } = this.#parts;
+    const { openSession } = this.#parts;
+    const { signal } = this.#closing;
     const present = this.#stay?.session ?? null;
     this.#errands++;
     let own: Session | null = null;
     try {
       own = present === null ? await openSession() : null;
-      const client = (present ?? own)?.client as ZooKeeper;
-      this.#to({ ...(await run({ client, random }, this.#closing.signal)), failure: null, ...(this.#stay === null ? { path } : {}) });
+      const parts = await this.#prepareRecipe((present ?? own) as Session, path, signal);
+      this.#to({ ...(await run(parts, signal)), failure: null, ...(this.#stay === null ? { path } : {}) });
     } catch (error) {
       if (!(error instanceof CancelledError)) this.#to({ failure: toFailure(error, path) });
     } finally {
@@ -136,8 +141,14 @@ export class Participant {
     }
   }
 
+  /** Recipes create open znodes by default. In the window they inherit the ACL, like every other new znode. */
+  async #prepareRecipe({ client, identities }: Session, path: string, signal: CancelSignal): Promise<Parts> {
+    const parts = { client, random: this.#parts.random };
+    return { ...parts, acl: await reading(parts, signal, () => readInheritedAcl(client, path, identities, signal)) };
+  }
+
   async #take(stay: Stay, recipe: LastingRecipe, path: string, name: string): Promise<void> {
-    const { clock, random, openSession } = this.#parts;
+    const { clock, openSession } = this.#parts;
     const { signal } = stay.cancel;
     const session = await openSession();
     stay.session = session;
@@ -149,8 +160,9 @@ export class Participant {
     client.stateChanges.on(({ state }) => this.#stateChanged(stay, state));
     await client.ready({ signal });
     this.#to({ session: client.sessionId, sessionTimeoutMs: client.sessionTimeoutMs });
+    const parts = await this.#prepareRecipe(session, path, signal);
     const taken = await TAKE[recipe]({
-      parts: { client, random }, path, name, signal, who: this.#shown.who, nowMs: clock.wallMs(),
+      parts, path, name, signal, who: this.#shown.who, nowMs: clock.wallMs(),
       waits: (node, ahead) => {
         if (this.#stay !== stay || stay.taken !== null) return;
         this.#to({ node, ahead, ...(this.#shown.state === 'waits' ? {} : { state: 'waits', sinceMs: clock.wallMs() }) });

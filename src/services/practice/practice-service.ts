@@ -100,5 +100,5 @@ export function createPractice(parts: PracticeParts): PracticeService {
 async function openSession(parts: SessionParts, connection: OpenConnection): Promise<Session> {
   const source = await endpointSourceOf({ ...parts, openClient: (options) => parts.openClient({ ...options, sessionTimeoutMs: SESSION_TIMEOUT_MS }) }, connection);
   const client = await source.open();
-  return { client, close: () => source.close(client) };
+  return { client, identities: source.identities, close: () => source.close(client) };
 }

@@ -4,8 +4,10 @@ import type { Clock } from '../../../base/clock.ts';
 import { below, type Random } from '../../../base/random.ts';
 import type { CancelSignal } from '../../../base/signal.ts';
 import type { ZooKeeper } from '../../../client/api.ts';
+import { isThere } from '../../../client/presence.ts';
 import { isAnswer } from '../../../model/errors.ts';
 import { pathLineage } from '../../../model/zpath.ts';
+import { readInheritedAcl } from '../../../services/nodes/ancestors.ts';
 import { createCancel, pause, throwIfCancelled } from '../../../tasks/cancel.ts';
 import type { Span } from './cast.ts';
 
@@ -51,7 +53,9 @@ export async function inFolder<T>({ client, signal }: Hand, folder: string, work
     if (!isAnswer(error, 'NoNode')) throw error;
   }
   for (const path of pathLineage(folder).slice(1)) {
-    await client.create(path, null, { signal }).catch((error: unknown) => {
+    if (await isThere(client, path, { signal })) continue;
+    const acl = await readInheritedAcl(client, path, [], signal);
+    await client.create(path, null, { acl, signal }).catch((error: unknown) => {
       if (!isAnswer(error, 'NodeExists')) throw error;
     });
   }
