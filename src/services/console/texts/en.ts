@@ -1,9 +1,11 @@
 /** The console's messages and help. */
 
 import { ENGLISH_SAFETY } from './en-safety.ts';
+import { UNDO_ENGLISH } from './undo-en.ts';
 
 export const ENGLISH = {
   ...ENGLISH_SAFETY,
+  ...UNDO_ENGLISH,
   // Answers of servers begin with zkCli's words, which people search for.
   NoNode: 'Node does not exist: {path}',
   NodeExists: 'Node already exists: {path}',
