@@ -26,7 +26,8 @@ import { fakeSessions } from './fake-sessions.ts';
 import { sampleProfiles, stateOf } from './fake-profiles.ts';
 import { fakeDifference, fakeEntries, fakeItems, fakeJob, fakeJobs, fakeOperations } from './fake-transfers.ts';
 import { sampleTree, type FakeNode, type FakeTree } from './fake-tree.ts';
-import { joinPath, parentPath } from '../../src/model/zpath.ts';
+import { OPEN_ACL } from '../../src/model/acl.ts';
+import { joinPath, parentPath, pathLineage } from '../../src/model/zpath.ts';
 import type { InferOutput } from 'valibot';
 
 export type Handlers = { [N in CommandName]: (params: Params<N>, signal: AbortSignal) => Result<N> | Promise<Result<N>> };
@@ -274,6 +275,12 @@ export class FakeBackend {
       this.tree.setData(path, data);
       return { kind: 'written', stat: node.stat, read: this.#read() };
     },
+    'node.createPlan': ({ parent }) => {
+      const missing = pathLineage(parent).filter((path) => this.tree.find(path) === undefined);
+      const ancestor = missing[0] === undefined ? parent : (parentPath(missing[0]) ?? '/');
+      const identities = { own: [], reported: null };
+      return { ancestor, ancestorAcl: [...OPEN_ACL], missing, identities, lastKnown: null };
+    },
     'node.create': ({ connectionId, path, kind, data }) => {
       const suffix = kind.endsWith('Sequential') ? '0000000042' : '';
       const node = this.tree.put(path + suffix, data, kind.startsWith('ephemeral') ? 0x1000_0a3b_5c70_0004n : 0n);
@@ -313,6 +320,13 @@ export class FakeBackend {
       node.acl = acl;
       node.stat = { ...node.stat, aversion: node.stat.aversion + 1 };
       return { kind: 'written', value: this.#acl(path) };
+    },
+    'acl.identities': () => ({ own: [], reported: [{ scheme: 'ip', id: '10.0.0.7' }] }),
+    'acl.scan': ({ path }) => {
+      const paths = this.#subtree(path).map(([each]) => each);
+      const none = { count: 0, paths: [] };
+      const group = { acl: this.#acl(path).acl, count: paths.length, paths: paths.slice(0, 200) };
+      return { scanned: paths.length, groups: [group], masked: none, unreadable: none, exceeded: null };
     },
     'acl.digest': ({ user }) => ({ id: `${user}:Zm9vYmFyYmF6cXV4Zm9vYmFyYmE=` }),
     'watches.add': ({ connectionId, path, kind }) => ({
