@@ -1,6 +1,6 @@
-/** What can be said about an ACL while it is edited: entries that no server would take, and what a session keeps. Pure. */
+/** What can be said about an ACL while it is edited: entries that no server would take. Pure. */
 
-import { Perms, equalIds, type Acl, type Id } from '../../model/acl.ts';
+import { equalIds, type Acl, type Id } from '../../model/acl.ts';
 
 export const SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as const;
 
@@ -79,40 +79,4 @@ function isIpPattern(text: string): boolean {
 /** Whether `auth` stands for an identity: all do but an address and world. */
 function isAuthenticated(identity: string): boolean {
   return !identity.startsWith('ip:') && !identity.startsWith('world:');
-}
-
-/**
- * Whether a session with these identities will hold a permission by an ACL.
- *
- * @returns null when it cannot be told from here
- */
-export function holdsAfter(acl: readonly Acl[], perm: number, identities: readonly string[] | null): boolean | null {
-  if (identities?.some((identity) => identity.startsWith('super:'))) return true;
-  let unsure = false;
-  for (const entry of acl) {
-    if ((entry.perms & perm) === 0) continue;
-    const held = holds(entry.id, identities);
-    if (held === true) return true;
-    if (held === null) unsure = true;
-  }
-  return unsure ? null : false;
-}
-
-function holds({ scheme, id }: Id, identities: readonly string[] | null): boolean | null {
-  if (scheme === 'world') return id === 'anyone';
-  if (identities === null) return null;
-  if (scheme === 'auth') return identities.some(isAuthenticated);
-  if (identities.includes(`${scheme}:${id}`)) return true;
-  const ofScheme = identities.filter((identity) => identity.startsWith(`${scheme}:`));
-  if (scheme === 'digest') {
-    const user = `digest:${id.split(':')[0] ?? ''}`;
-    return ofScheme.some((identity) => identity === user || identity.startsWith(`${user}:`)) ? null : false;
-  }
-  if (scheme === 'ip' && ofScheme.length > 0) return id.includes('/') ? null : false;
-  return ofScheme.length > 0 && scheme !== 'sasl' && scheme !== 'x509' ? null : false;
-}
-
-/** True when this session has ADMIN now and will certainly not have it afterwards. */
-export function locksOut(now: boolean | null, after: readonly Acl[], identities: readonly string[] | null): boolean {
-  return now !== false && holdsAfter(after, Perms.ADMIN, identities) === false;
 }

@@ -2,14 +2,26 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
+import type { AclChangeMode } from '../../model/acl-change.ts';
 import type { Acl } from '../../model/acl.ts';
-import { aclAfterRead, aclAfterReadFailure, aclAfterWrite, aclEdited, aclReverted, entriesOf, NEW_ACL_DOC, type AclDoc } from './acl-doc.ts';
+import { onAclsChanged } from './acl-changes.ts';
+import {
+  aclAfterRead,
+  aclAfterReadFailure,
+  aclAfterWrite,
+  aclEdited,
+  aclReverted,
+  entriesOf,
+  NEW_ACL_DOC,
+  withSubtreeMode,
+  type AclDoc,
+} from './acl-doc.ts';
 import { backend, failureOf } from './backend.ts';
 import { onTabClosed } from './closed-tabs.ts';
 import { useConnectionsStore } from './connections.ts';
 
 export { entriesOf, type AclDoc } from './acl-doc.ts';
-export { SCHEMES, entryProblem, holdsAfter, isBlocked, locksOut, passwordIn, type EntryProblem } from './acl-rules.ts';
+export { SCHEMES, entryProblem, isBlocked, passwordIn, type EntryProblem } from './acl-rules.ts';
 
 const keyOf = (connectionId: string, path: string): string => `${connectionId}\n${path}`;
 
@@ -31,7 +43,39 @@ function createAclDocs() {
     if (before !== null) put(connectionId, path, step(before));
   }
 
-  return { docs, doc, put, change };
+  /** Lists the connection and path of every ACL in the store. */
+  function list(): { readonly connectionId: string; readonly path: string }[] {
+    return [...docs.value.keys()].map((key) => {
+      const separator = key.indexOf('\n');
+      return { connectionId: key.slice(0, separator), path: key.slice(separator + 1) };
+    });
+  }
+
+  return { docs, doc, put, change, list };
+}
+
+/** Saves the edit, conditional on the version that it started from or, with `overwrite`, on the conflicting one. */
+async function saveAcl(
+  { doc, put, change }: ReturnType<typeof createAclDocs>,
+  connectionId: string,
+  path: string,
+  overwrite: boolean,
+): Promise<boolean> {
+  const found = doc(connectionId, path);
+  const onto = overwrite ? found?.theirs : found?.base;
+  if (found === null || !onto || found.busy === 'saving' || found.subtreeMode !== null) return false;
+  const sent = entriesOf(found);
+  put(connectionId, path, { ...found, busy: 'saving', saveFailure: null });
+  try {
+    const { aversion, czxid, ctime } = onto.stat;
+    const params = { connectionId, path, acl: [...sent], aversion, shown: { czxid, ctime } };
+    const outcome = await backend().call('acl.write', params);
+    change(connectionId, path, (before) => aclAfterWrite(before, sent, outcome));
+    return outcome.kind === 'written';
+  } catch (thrown) {
+    change(connectionId, path, (before) => ({ ...before, busy: 'idle', saveFailure: failureOf(thrown) }));
+    return false;
+  }
 }
 
 /** The ACL of another node, to be taken over; null where its digests are hidden, and would be stored as `x`. @throws ApiError */
@@ -41,7 +85,10 @@ export async function aclToCopy(connectionId: string, path: string): Promise<rea
 }
 
 export const useAclStore = defineStore('acl', () => {
-  const { docs, doc, put, change } = createAclDocs();
+  const aclDocs = createAclDocs();
+  const { docs, doc, put, change, list } = aclDocs;
+  /** The znode whose view should switch to its ACL tab. That view resets it. */
+  const tabRequest = shallowRef<{ readonly connectionId: string; readonly path: string } | null>(null);
 
   const isAclDirty = (connectionId: string, path: string): boolean => doc(connectionId, path)?.draft != null;
 
@@ -70,22 +117,19 @@ export const useAclStore = defineStore('acl', () => {
     change(connectionId, path, aclReverted);
   }
 
-  /** Saves the edit with the version it began from, or, `over` what the server has, with that one's. @returns whether it was written */
-  async function save(connectionId: string, path: string, over = false): Promise<boolean> {
-    const found = doc(connectionId, path);
-    const onto = over ? found?.theirs : found?.base;
-    if (found === null || !onto || found.busy === 'saving') return false;
-    const sent = entriesOf(found);
-    put(connectionId, path, { ...found, busy: 'saving', failure: null });
-    try {
-      const { aversion, czxid, ctime } = onto.stat;
-      const outcome = await backend().call('acl.write', { connectionId, path, acl: [...sent], aversion, shown: { czxid, ctime } });
-      change(connectionId, path, (before) => aclAfterWrite(before, sent, outcome));
-      return outcome.kind === 'written';
-    } catch (thrown) {
-      change(connectionId, path, (before) => ({ ...before, busy: 'idle', failure: failureOf(thrown) }));
-      return false;
-    }
+  /** @returns whether the ACL was written */
+  const save = (connectionId: string, path: string, overwrite = false): Promise<boolean> =>
+    saveAcl(aclDocs, connectionId, path, overwrite);
+
+  function setSubtreeMode(connectionId: string, path: string, mode: AclChangeMode | null): void {
+    change(connectionId, path, (before) => withSubtreeMode(before, mode));
+  }
+
+  /** Shows the ACL tab of an open znode with "Apply to descendants" checked. */
+  function showSubtreeEditor(connectionId: string, path: string): void {
+    const current = doc(connectionId, path) ?? NEW_ACL_DOC;
+    put(connectionId, path, withSubtreeMode(current, current.subtreeMode ?? 'replace'));
+    tabRequest.value = { connectionId, path };
   }
 
   /** The id of a digest entry, made by the app. @throws ApiError */
@@ -93,12 +137,16 @@ export const useAclStore = defineStore('acl', () => {
     return (await backend().call('acl.digest', { user, password })).id;
   }
 
-  useConnectionsStore().onClosed((connectionId) => {
-    for (const key of docs.value.keys()) {
-      if (key.startsWith(`${connectionId}\n`)) put(connectionId, key.slice(connectionId.length + 1), null);
-    }
+  useConnectionsStore().onClosed((closedId) => {
+    for (const { connectionId, path } of list()) if (connectionId === closedId) put(connectionId, path, null);
   });
   onTabClosed((connectionId, path) => put(connectionId, path, null));
+  onAclsChanged((mayAffect) => {
+    for (const { connectionId, path } of list()) {
+      if (mayAffect(path) && doc(connectionId, path)?.busy !== 'saving') void read(connectionId, path);
+    }
+  });
 
-  return { docs, doc, isAclDirty, read, release, edit, revert, save, digest };
+  const queries = { docs, doc, isAclDirty, tabRequest };
+  return { ...queries, read, release, edit, revert, save, setSubtreeMode, showSubtreeEditor, digest };
 });

@@ -1,45 +1,101 @@
 <script setup lang="ts">
-/** One ACL for many nodes, and for nothing below them. It begins as the one that all have, else empty. */
-import { Plus, UserPlus } from '@lucide/vue';
+/** Sets one ACL on the selected znodes, but not on their descendants. Starts from their common ACL, or else empty. */
 import { computed, ref, shallowRef, watch } from 'vue';
-import { ANYONE, equalAcls, Perms, type Acl, type Id } from '../../../model/acl.ts';
+import { aclKey, assessAclChange, resolveAuthEntries, risksLockout } from '../../../model/acl-change.ts';
+import { rightsOf } from '../../../model/acl-rights.ts';
+import { isMasked, type Acl } from '../../../model/acl.ts';
+import { NONE_CHOSEN, type ChosenRows } from '../../base/chosen-rows.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { holdsAfter, isBlocked } from '../../stores/acl-rules.ts';
+import { useSessionIdentities } from '../../stores/acl-identities.ts';
+import type { AssessedChange } from '../../stores/acl-preview.ts';
+import { isBlocked } from '../../stores/acl-rules.ts';
 import { useMany } from '../../stores/many.ts';
-import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
+import AclEntryButtons from '../node/AclEntryButtons.vue';
 import AclTable from '../node/AclTable.vue';
-import DigestDialog from '../node/DigestDialog.vue';
+import AclWarnings from '../node/AclWarnings.vue';
+import NoteBar from '../node/NoteBar.vue';
 import ManyDialog from './ManyDialog.vue';
-import { aclPreview, type Changing } from './preview-rows.ts';
+import { aclPreview, type Changing, type Staying } from './preview-rows.ts';
 
 const { connectionId, paths } = defineProps<{ connectionId: string; paths: readonly string[] }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const { state, writeAcl } = useMany(connectionId, paths, 'acl');
+const session = useSessionIdentities(connectionId, () => state.nodes);
 const acl = shallowRef<readonly Acl[]>([]);
-const meant = ref<boolean>(false);
-const addingUser = ref<boolean>(false);
-const add = (id: Id): void => void (acl.value = [...acl.value, { perms: Perms.ALL, id }]);
-watch(() => state.nodes, (read) => {
-  const [first = [], ...others] = read.flatMap((node) => (node.kind === 'acl' ? [node.acl] : []));
-  if (others.every((other) => equalAcls(other, first))) acl.value = first;
-}, { once: true });
+const leftOut = shallowRef<ChosenRows>(NONE_CHOSEN);
+const lockoutAccepted = ref<boolean>(false);
 
-const nodes = computed(() => state.nodes.map((node) => aclPreview(node, acl.value)));
-const locksOut = computed(() => acl.value.length > 0 && [Perms.ADMIN, Perms.READ].some((perm) => holdsAfter(acl.value, perm, state.identities) !== true));
-const blocked = computed(() => acl.value.length === 0 || isBlocked(acl.value, state.identities) || (locksOut.value && !meant.value));
-const write = (taken: readonly Changing[]): ReturnType<typeof writeAcl> => writeAcl(taken, acl.value);
+const readable = computed(() => state.nodes.filter((node) => node.kind === 'acl'));
+const maskedPaths = computed(() => {
+  const isAdmin = (current: readonly Acl[]): boolean => !!session.value && !!rightsOf(current, session.value).admin;
+  return new Set(readable.value.filter((node) => isMasked(node.acl) && !isAdmin(node.acl)).map(({ path }) => path));
+});
+const editable = computed(() => readable.value.filter(({ path }) => !maskedPaths.value.has(path)));
+const aclsDiffer = computed(() => new Set(editable.value.map((node) => aclKey(node.acl))).size > 1);
+watch(
+  () => state.nodes,
+  () => {
+    const first = editable.value[0]?.acl;
+    if (first !== undefined && !aclsDiffer.value && acl.value.length === 0) acl.value = first;
+  },
+  { once: true },
+);
+
+/** The ACL that the server will store, or null while the table is empty or invalid. */
+const resolved = computed(() =>
+  session.value === null || isBlocked(acl.value, state.identities) ? null : resolveAuthEntries(acl.value, session.value),
+);
+const rows = computed(() =>
+  state.nodes.map((node): Changing | Staying => {
+    const { path } = node;
+    if (node.kind !== 'acl') return aclPreview(node, []);
+    if (maskedPaths.value.has(path)) return { path, stays: 'denied' };
+    if (resolved.value === null) return { path, stays: null };
+    return aclKey(node.acl) === aclKey(resolved.value) ? { path, stays: 'same' } : aclPreview(node, resolved.value);
+  }),
+);
+const changes = computed<AssessedChange[]>(() => {
+  const after = resolved.value;
+  const identities = session.value;
+  if (after === null || identities === null) return [];
+  return editable.value
+    .filter(({ path }) => !leftOut.value.names.has(path))
+    .map((node) => ({ count: 1, paths: [node.path], assessment: assessAclChange(node.acl, after, identities) }));
+});
+const locksOut = computed(() => changes.value.some(({ assessment }) => risksLockout(assessment)));
+watch(acl, () => (lockoutAccepted.value = false));
+
+function exclude(excluded: readonly AssessedChange[]): void {
+  const names = new Set([...leftOut.value.names, ...excluded.flatMap((change) => change.paths)]);
+  leftOut.value = { anchor: null, names };
+}
+
+const write = (checked: readonly Changing[]): ReturnType<typeof writeAcl> => writeAcl(checked, acl.value);
 </script>
 
 <template>
-  <ManyDialog of="acls" :connection-id="connectionId" :chosen="paths.length" :state="state" :nodes="nodes" :write="write" :blocked="blocked" @close="emit('close')">
+  <ManyDialog
+    v-model:left-out="leftOut"
+    of="acls"
+    :connection-id="connectionId"
+    :chosen="paths.length"
+    :state="state"
+    :nodes="rows"
+    :write="write"
+    :blocked="resolved === null || (locksOut && !lockoutAccepted)"
+    @close="emit('close')"
+  >
+    <NoteBar v-if="aclsDiffer && acl.length === 0" :text="t('aclEditor.differentAcls')" />
+    <NoteBar
+      v-if="maskedPaths.size > 0"
+      tone="warning"
+      :text="t('aclEditor.maskedSelection', { path: [...maskedPaths][0] ?? '' })"
+    />
     <AclTable v-model="acl" :label="t('many.acls.label')" :identities="state.identities" />
-    <div>
-      <Button size="small" variant="ghost" :icon="Plus" @click="add(ANYONE)">{{ t('node.acl.add') }}</Button>
-      <Button size="small" variant="ghost" :icon="UserPlus" @click="addingUser = true">{{ t('node.acl.addDigest') }}</Button>
-      <DigestDialog v-model:open="addingUser" @add="add({ scheme: 'digest', id: $event })" />
-    </div>
-    <Checkbox v-if="locksOut" v-model="meant" :label="t('many.acls.locksOut')" />
+    <AclEntryButtons v-model="acl" :connection-id="connectionId" />
+    <AclWarnings excludable :changes="changes" @exclude="exclude" />
+    <Checkbox v-if="locksOut" v-model="lockoutAccepted" :label="t('aclEditor.acceptLockout')" />
   </ManyDialog>
 </template>

@@ -1,13 +1,14 @@
 <script setup lang="ts">
-/** A node's ACL: what this session may do by it, and its entries, edited as a table and saved with its version. */
-import { Ellipsis, Plus, RotateCcw, Save, UserPlus } from '@lucide/vue';
+/** The ACL tab of a znode: one table, which is either saved to the znode or applied to its whole subtree. */
+import { RotateCcw, Save } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { OPEN_ACL, formatAcl, type Acl } from '../../../model/acl.ts';
+import { assessAclChange, resolveAuthEntries, risksLockout, type AclChangeMode } from '../../../model/acl-change.ts';
+import { formatAcl, type Acl } from '../../../model/acl.ts';
 import { visible } from '../../../model/visible-text.ts';
-import { parentPath } from '../../../model/zpath.ts';
 import { fromText } from '../../editor/value/text-form.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { aclToCopy, entriesOf, isBlocked, locksOut, useAclStore } from '../../stores/acl.ts';
+import { useSessionIdentities } from '../../stores/acl-identities.ts';
+import { entriesOf, isBlocked, useAclStore } from '../../stores/acl.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Badge from '../base/Badge.vue';
 import Button from '../base/Button.vue';
@@ -16,15 +17,15 @@ import ConfirmDialog from '../base/ConfirmDialog.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import IconButton from '../base/IconButton.vue';
-import Menu from '../base/Menu.vue';
-import type { MenuItem } from '../base/menu-item.ts';
 import { useCommand } from '../base/use-command.ts';
 import Waiting from '../base/Waiting.vue';
-import { ACL_TEMPLATES, type AclTemplate } from './acl-templates.ts';
+import { useUndoAction } from '../history/use-undo-action.ts';
 import AddCredentials from './AddCredentials.vue';
+import AclForm from './AclForm.vue';
 import AclRights from './AclRights.vue';
+import AclSubtreeEditor from './AclSubtreeEditor.vue';
 import AclTable from './AclTable.vue';
-import DigestDialog from './DigestDialog.vue';
+import AclWarnings from './AclWarnings.vue';
 import NoteBar from './NoteBar.vue';
 import PartTools from './PartTools.vue';
 import SaveReview from './SaveReview.vue';
@@ -40,25 +41,46 @@ const { connectionId, path, access, gone } = defineProps<{
 const { t } = useText();
 const acls = useAclStore();
 const toasts = useToastsStore();
+const undoAction = useUndoAction();
 
 const doc = computed(() => acls.doc(connectionId, path));
 const base = computed(() => doc.value?.base ?? null);
+/** The ACL that a save replaces. After a conflict, it is the other client's. */
+const current = computed(() => doc.value?.theirs ?? base.value);
 const entries = computed({
   get: () => (doc.value === null ? [] : entriesOf(doc.value)),
   set: (next: readonly Acl[]) => acls.edit(connectionId, path, next),
 });
+const subtreeMode = computed({
+  get: () => doc.value?.subtreeMode ?? null,
+  set: (mode: AclChangeMode | null) => acls.setSubtreeMode(connectionId, path, mode),
+});
 const dirty = computed(() => doc.value?.draft != null);
 const readOnly = computed(() => access.readOnly || base.value?.masked === true);
 const identities = computed(() => base.value?.identities ?? null);
+const session = useSessionIdentities(connectionId, () => (access.can.write ? current.value : null));
 const blocked = computed(() => isBlocked(entries.value, identities.value, base.value?.acl));
-const lockOut = computed(() => dirty.value && base.value !== null && locksOut(base.value.rights.admin, entries.value, identities.value));
-const canSave = computed(() => dirty.value && !blocked.value && !readOnly.value && access.canWrite && doc.value?.busy === 'idle' && !doc.value.gone && !gone);
-const asking = ref<boolean>(false);
-/** On production what changes is shown before it is saved. */
-const reviewing = ref<boolean>(false);
+const form = computed(() => ({ connectionId, path, identities: identities.value, live: access.can.write }));
+
+const subtreeChange = computed(() => {
+  if (subtreeMode.value === null || session.value === null || blocked.value) return null;
+  return { entries: entries.value, mode: subtreeMode.value, identities: session.value };
+});
+/** The assessed edit of this znode alone. It is empty until the edit is valid. */
+const changes = computed(() => {
+  if (!dirty.value || blocked.value || current.value === null || session.value === null) return [];
+  return [{ count: 1, paths: [path], assessment: assessAclChange(current.value.acl, entries.value, session.value) }];
+});
+const canSave = computed(() => {
+  const isWritable = !readOnly.value && access.canWrite && !gone && doc.value?.gone === false;
+  return isWritable && subtreeMode.value === null && changes.value.length > 0 && doc.value?.busy !== 'saving';
+});
+const step = ref<'editing' | 'reviewing' | 'confirmingLockout'>('editing');
+let overwriting = false;
+
 /** One entry a line, as zkCli writes them. */
 const linesOf = (acl: readonly Acl[]): Uint8Array => fromText(acl.map(formatAcl).join('\n'), false);
-const addingUser = ref<boolean>(false);
+const resolved = computed(() => (session.value ? resolveAuthEntries(entries.value, session.value) : entries.value));
 
 /** `auth` stands for every login of the session, a mistyped one too: the server stores an entry for each. */
 const manyLogins = computed(() => {
@@ -66,85 +88,91 @@ const manyLogins = computed(() => {
   return logins.length > 1 && entries.value.some(({ id }) => id.scheme === 'auth') ? t('node.acl.manyLogins', { logins: logins.join(t('health.list')) }) : '';
 });
 
-async function takeParents(): Promise<void> {
-  try {
-    const acl = await aclToCopy(connectionId, parentPath(path) ?? '/');
-    if (acl === null) toasts.say(t('node.acl.parentMasked'), 'info');
-    else entries.value = acl;
-  } catch (thrown) {
-    toasts.fail(t('node.acl.failedTitle'), thrown);
-  }
+const reload = (): void => void acls.read(connectionId, path);
+
+function cancelSubtree(): void {
+  acls.revert(connectionId, path);
+  subtreeMode.value = null;
 }
 
-const templates = computed<MenuItem[]>(() => [
-  { id: 'parent', label: t('node.acl.template.parent'), disabled: path === '/', run: () => void takeParents() },
-  ...(Object.keys(ACL_TEMPLATES) as AclTemplate[]).map((name) => ({
-    id: name,
-    label: t(`node.acl.template.${name}`),
-    run: () => {
-      entries.value = ACL_TEMPLATES[name];
-    },
-  })),
-]);
-
-function add(entry: Acl): void {
-  entries.value = [...entries.value, entry];
+async function write(): Promise<void> {
+  step.value = 'editing';
+  const offersUndo = !changes.value.some(({ assessment }) => assessment.adminLoss === 'certain');
+  if (!(await acls.save(connectionId, path, overwriting))) return;
+  const undo = offersUndo ? undoAction(connectionId, path) : undefined;
+  toasts.say(t('node.acl.saved', { path }), 'success', undo, connectionId);
 }
 
-async function write(over: boolean): Promise<void> {
-  asking.value = false;
-  reviewing.value = false;
-  if (await acls.save(connectionId, path, over)) toasts.say(t('node.acl.saved', { path }), 'success', undefined, connectionId);
+function save(overwrite: boolean): void {
+  if (!canSave.value || step.value !== 'editing') return;
+  overwriting = overwrite;
+  if (access.production) step.value = 'reviewing';
+  else checkLockout();
 }
 
-function save(): void {
-  if (!canSave.value || reviewing.value) return;
-  if (access.production && !doc.value?.theirs) reviewing.value = true;
-  else confirm();
+function checkLockout(): void {
+  if (changes.value.some(({ assessment }) => risksLockout(assessment))) step.value = 'confirmingLockout';
+  else void write();
 }
 
-function confirm(): void {
-  reviewing.value = false;
-  if (lockOut.value) asking.value = true;
-  else void write(false);
-}
-
-void acls.read(connectionId, path);
-useCommand('save', save);
+reload();
+useCommand('save', () => save(false));
 </script>
 
 <template>
   <div class="acl-tab">
     <template v-if="doc && base">
       <PartTools>
-        <template v-if="!readOnly">
-          <Button size="small" variant="ghost" :icon="Plus" @click="add({ perms: 31, id: { scheme: 'world', id: 'anyone' } })">
-            {{ t('node.acl.add') }}
-          </Button>
-          <Button size="small" variant="ghost" :icon="UserPlus" @click="addingUser = true">{{ t('node.acl.addDigest') }}</Button>
-          <Menu :items="templates"><Button size="small" variant="ghost" :icon="Ellipsis">{{ t('node.acl.templates') }}</Button></Menu>
-        </template>
         <Badge v-if="access.readOnly" :title="access.whyReadOnly">{{ t('node.data.readOnly') }}</Badge>
         <AllowWrites :connection-id="connectionId" />
         <span class="version numeric">{{ t('node.acl.version', { version: base.stat.aversion }) }}</span>
         <span v-if="dirty" class="edited"><span class="dot" aria-hidden="true" />{{ t('node.acl.edited') }}</span>
         <IconButton v-if="dirty" :icon="RotateCcw" :label="t('node.acl.revert')" @click="acls.revert(connectionId, path)" />
-        <Button v-if="!readOnly" size="small" :variant="dirty ? 'primary' : 'secondary'" :icon="Save" :busy="doc.busy === 'saving'" :disabled="!canSave" @click="save">
+        <Button
+          v-if="!readOnly && subtreeMode === null"
+          size="small"
+          :variant="dirty ? 'primary' : 'secondary'"
+          :icon="Save"
+          :busy="doc.busy === 'saving'"
+          :disabled="!canSave"
+          @click="save(false)"
+        >
           {{ t('node.acl.save') }}
         </Button>
       </PartTools>
       <NoteBar v-if="doc.gone && !gone" tone="danger" :text="t('node.acl.gone')" />
       <NoteBar v-if="base.masked" tone="warning" :text="t('node.acl.masked')">
-        <AddCredentials small :connection-id="connectionId" :path="path" @added="acls.read(connectionId, path)" />
+        <AddCredentials small :connection-id="connectionId" :path="path" @added="reload" />
       </NoteBar>
       <NoteBar v-if="manyLogins" tone="warning" :text="manyLogins" />
-      <NoteBar v-if="lockOut" tone="warning" :text="t('node.acl.lockOut')" />
-      <NoteBar v-if="entries.length === 0" tone="danger" :text="t('node.acl.empty')">
-        <Button size="small" @click="add(OPEN_ACL[0] as Acl)">{{ t('node.acl.add') }}</Button>
-      </NoteBar>
-      <div class="body">
-        <ErrorNote v-if="doc.failure" class="failure" :failure="doc.failure" :title="t('node.acl.saveFailed')">
-          <AddCredentials v-if="doc.failure.code === 'NoAuth'" small :connection-id="connectionId" :path="path" @added="acls.read(connectionId, path)" />
+      <NoteBar v-if="entries.length === 0" tone="danger" :text="t('node.acl.empty')" />
+      <AclSubtreeEditor
+        v-if="subtreeMode !== null"
+        v-slot="{ applying }"
+        :connection-id="connectionId"
+        :path="path"
+        :access="access"
+        :change="subtreeChange"
+        @cancel="cancelSubtree"
+        @refresh="reload"
+      >
+        <AclForm v-model="entries" v-model:subtree-mode="subtreeMode" v-bind="form" :read-only="readOnly || applying" />
+      </AclSubtreeEditor>
+      <div v-else class="body">
+        <ErrorNote v-if="doc.failure" class="failure" :failure="doc.failure" :title="t('node.acl.failedTitle')" />
+        <ErrorNote
+          v-if="doc.saveFailure"
+          class="failure"
+          :failure="doc.saveFailure"
+          :title="t(doc.saveFailure.retrySafe ? 'node.acl.saveFailed' : 'aclEditor.saveUnconfirmed')"
+        >
+          <AddCredentials
+            v-if="doc.saveFailure.code === 'NoAuth'"
+            small
+            :connection-id="connectionId"
+            :path="path"
+            @added="reload"
+          />
         </ErrorNote>
         <section v-if="doc.theirs && dirty" class="conflict">
           <NoteBar tone="danger" class="lead" :text="t('node.acl.conflict')" />
@@ -152,46 +180,49 @@ useCommand('save', save);
           <AclTable read-only :label="t('node.acl.theirs')" :model-value="doc.theirs.acl" />
           <div class="actions">
             <Button size="small" @click="acls.revert(connectionId, path)">{{ t('node.conflict.takeTheirs') }}</Button>
-            <Button size="small" variant="danger" :disabled="blocked || !access.canWrite" :busy="doc.busy === 'saving'" @click="write(true)">
+            <Button size="small" variant="danger" :disabled="!canSave" :busy="doc.busy === 'saving'" @click="save(true)">
               {{ t('node.acl.overwrite') }}
             </Button>
           </div>
           <h3 class="part-title">{{ t('node.acl.mine') }}</h3>
         </section>
-        <AclTable v-model="entries" :label="t('node.acl.label', { path })" :read-only="readOnly" :identities="identities" />
+        <AclForm v-model="entries" v-model:subtree-mode="subtreeMode" v-bind="form" :read-only="readOnly" />
+        <AclWarnings class="warnings" :changes="changes" />
         <AclRights v-if="access.can.write" :rights="base.rights" :identities="base.identities" />
         <p class="hint">{{ t('node.acl.onlyThis') }}</p>
       </div>
     </template>
     <EmptyState v-else-if="doc?.failure?.code === 'NoAuth'" drawing="denied" :title="t('node.acl.deniedTitle')" :text="t('node.acl.deniedText')">
-      <AddCredentials primary :connection-id="connectionId" :path="path" @added="acls.read(connectionId, path)" />
-      <Button @click="acls.read(connectionId, path)">{{ t('common.retry') }}</Button>
+      <AddCredentials primary :connection-id="connectionId" :path="path" @added="reload" />
+      <Button @click="reload">{{ t('common.retry') }}</Button>
     </EmptyState>
     <div v-else-if="doc?.failure" class="body">
       <ErrorNote :failure="doc.failure" :title="t('node.acl.failedTitle')">
-        <Button size="small" @click="acls.read(connectionId, path)">{{ t('common.retry') }}</Button>
+        <Button size="small" @click="reload">{{ t('common.retry') }}</Button>
       </ErrorNote>
     </div>
     <Waiting v-else />
-    <DigestDialog v-model:open="addingUser" @add="add({ perms: 31, id: { scheme: 'digest', id: $event } })" />
     <SaveReview
-      v-if="reviewing"
+      v-if="step === 'reviewing'"
       :title="t('review.aclTitle', { name: visible(path) })"
       :connection-name="access.connectionName"
-      :before="linesOf(base?.acl ?? [])"
-      :after="linesOf(entries)"
+      :before="linesOf(current?.acl ?? [])"
+      :after="linesOf(resolved)"
       :before-label="t('review.aclNow')"
       :after-label="t('review.aclAfter')"
-      @save="confirm"
-      @back="reviewing = false"
+      @save="checkLockout"
+      @back="step = 'editing'"
     />
     <ConfirmDialog
-      v-model:open="asking"
-      :title="t('node.acl.lockOutTitle')"
-      :text="t('node.acl.lockOutText', { path })"
-      :confirm="t('node.acl.lockOutConfirm')"
-      @confirm="write(false)"
-    />
+      :open="step === 'confirmingLockout'"
+      :title="t('aclEditor.lockoutTitle')"
+      :text="visible(path)"
+      :confirm="t('aclEditor.saveAnyway')"
+      @update:open="step = 'editing'"
+      @confirm="write"
+    >
+      <AclWarnings class="warnings" :changes="changes" />
+    </ConfirmDialog>
   </div>
 </template>
 
@@ -227,8 +258,7 @@ useCommand('save', save);
 .body {
   /* Labels that are only spoken scroll with it. */
   position: relative;
-  /* A button stays near its text, however wide the window is. */
-  max-width: 880px;
+  max-width: var(--content-max);
   flex: 1;
   min-height: 0;
   padding: var(--s-3) var(--s-4) var(--s-4);
@@ -237,6 +267,10 @@ useCommand('save', save);
 
 .failure {
   margin-bottom: var(--s-3);
+}
+
+.warnings {
+  margin-top: var(--s-3);
 }
 
 .conflict {

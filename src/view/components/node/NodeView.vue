@@ -102,6 +102,11 @@ function choose(now: NodePart): void {
 watch(() => doc.value?.base != null, (isRead) => {
   if (isRead) part.value ??= partToOpen(connectionId, childCount.value > 0, (doc.value?.base?.data?.length ?? 0) > 0);
 }, { immediate: true });
+watch(() => acls.tabRequest, (request) => {
+  if (request?.connectionId !== connectionId || request.path !== path) return;
+  part.value = 'acl';
+  acls.tabRequest = null;
+}, { immediate: true });
 watch(moment, (zxid) => {
   if (zxid === null) return;
   refresh();

@@ -12,4 +12,7 @@ export const ACL_TEMPLATES = {
   ],
 } as const satisfies Record<string, readonly Acl[]>;
 
+/** A new row grants nothing until the user enters an ID, and then only READ. */
+export const NEW_ACL_ENTRY: Acl = { perms: Perms.READ, id: { scheme: 'digest', id: '' } };
+
 export type AclTemplate = keyof typeof ACL_TEMPLATES;

@@ -73,7 +73,10 @@ export function useNodeCommands(): NodeCommands {
     copyNode: transfer('copy'),
     moveNode: transfer('move'),
     compareNode: transfer('compare'),
-    setAclBelow: transfer('setAcl'),
+    setAclBelow: ({ connectionId, path }) => {
+      workbench.openNode(connectionId, path, true);
+      acls.showSubtreeEditor(connectionId, path);
+    },
     asConfiguration: ({ connectionId, path }) => configurations.show(connectionId, path),
     searchBelow: ({ connectionId, path }) => useSearchStore().showSearch(connectionId, `below ${asToken(visible(path))} `, 'focus'),
     spaceBelow: ({ connectionId, path }) => useSearchStore().showSpace(connectionId, path),

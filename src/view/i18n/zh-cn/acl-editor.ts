@@ -1,6 +1,9 @@
 /** Previewing and applying an ACL change to one znode, to a selection, or to a subtree. */
 
-export const aclEditor = {
+import type * as en from '../en/acl-editor.ts';
+import type { Same } from '../same.ts';
+
+export const aclEditor: Same<typeof en.aclEditor> = {
   descendants: '应用到所有后代节点',
   mode: '模式',
   modes: { replace: '替换', add: '添加', remove: '移除' },
@@ -60,7 +63,6 @@ export const aclEditor = {
     separator: ' ',
   },
   widens: '{n} 个节点的权限将放宽。',
-  widensOne: '权限将放宽。',
   wouldGain: '{ids} 将获得 {path} 的更多权限。 | {ids} 将获得 {path} 及另外 {others} 个节点的更多权限。',
   everyone: '所有人',
   moreIds: '另外 {n} 个身份',
@@ -74,7 +76,7 @@ export const aclEditor = {
     read: {
       certain: '您将失去 {n} 个节点的 READ 权限。',
       possible: '您可能失去 {n} 个节点的 READ 权限。',
-      text: '没有 READ 权限，就无法读取数据或列出子节点，撤销也可能失败。',
+      text: '没有 READ 权限，就无法读取数据或列出子节点。',
     },
     unknown: 'Zooscope 无法确定此会话是否匹配新的条目。',
   },
@@ -82,7 +84,6 @@ export const aclEditor = {
   keepsAdmin: '对于要更改的 {n} 个节点，您仍保有 ADMIN 权限。',
   undoable: '非原子操作。可在“历史”中撤销。',
   notUndoable: '非原子操作。撤销可能需要其他凭据。',
-  noHistory: '您没有此节点的 READ 权限，“历史”无法记录此更改，因此无法撤销。',
   apply: '应用到 {n} 个节点…',
   confirmTitle: '要更改 {connection} 上 {n} 个节点的 ACL 吗？',
   confirmText: '{path} 中的节点将逐个更改，且只更改 ACL 与预览中勾选行一致的节点。',

@@ -1,0 +1,74 @@
+<script setup lang="ts">
+/** Confirms a subtree change. A lockout must be acknowledged, and on production the znode's name must be typed. */
+import { computed, ref } from 'vue';
+import { risksLockout } from '../../../model/acl-change.ts';
+import { isTyped, visible } from '../../../model/visible-text.ts';
+import { nodeName } from '../../../model/zpath.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { countZnodes, type AssessedChange } from '../../stores/acl-preview.ts';
+import Button from '../base/Button.vue';
+import Checkbox from '../base/Checkbox.vue';
+import Dialog from '../base/Dialog.vue';
+import TextField from '../base/TextField.vue';
+import AclWarnings from './AclWarnings.vue';
+import type { NodeAccess } from './use-node-access.ts';
+
+const { path, access, changes } = defineProps<{
+  path: string;
+  access: NodeAccess;
+  changes: readonly AssessedChange[];
+}>();
+const emit = defineEmits<{ confirm: []; close: [] }>();
+const { t, count } = useText();
+
+const open = computed({ get: () => true, set: (next) => next || emit('close') });
+const typed = ref<string>('');
+const lockoutAccepted = ref<boolean>(false);
+const name = computed(() => nodeName(path) || '/');
+const total = computed(() => countZnodes(changes));
+const locksOut = computed(() => changes.some(({ assessment }) => risksLockout(assessment)));
+const canConfirm = computed(
+  () => (!locksOut.value || lockoutAccepted.value) && (!access.production || isTyped(typed.value, name.value)),
+);
+</script>
+
+<template>
+  <Dialog
+    v-model:open="open"
+    persistent
+    :width="560"
+    :title="count('aclEditor.confirmTitle', total, { connection: access.connectionName })"
+    :description="t('aclEditor.confirmText', { path })"
+  >
+    <div class="content">
+      <AclWarnings :changes="changes" />
+      <Checkbox v-if="locksOut" v-model="lockoutAccepted" :label="t('aclEditor.acceptLockout')" />
+    </div>
+    <template #confirm>
+      <TextField
+        v-if="access.production"
+        v-model="typed"
+        mono
+        :label="t('common.typeName', { name: visible(name), connection: access.connectionName })"
+        @keydown.enter="canConfirm && emit('confirm')"
+      />
+    </template>
+    <template #footer>
+      <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
+      <Button
+        :variant="access.production || locksOut ? 'danger' : 'primary'"
+        :disabled="!canConfirm"
+        @click="emit('confirm')"
+      >
+        {{ count('aclEditor.confirm', total) }}
+      </Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+.content {
+  display: grid;
+  gap: var(--s-3);
+}
+</style>

@@ -1,0 +1,67 @@
+<script setup lang="ts">
+/** The buttons below an ACL table that add an entry or fill the table from a template. */
+import { ChevronDown, Plus, UserPlus } from '@lucide/vue';
+import { computed, ref } from 'vue';
+import { Perms, type Acl } from '../../../model/acl.ts';
+import { parentPath } from '../../../model/zpath.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { aclToCopy } from '../../stores/acl.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import Button from '../base/Button.vue';
+import Menu from '../base/Menu.vue';
+import type { MenuItem } from '../base/menu-item.ts';
+import { ACL_TEMPLATES, NEW_ACL_ENTRY, type AclTemplate } from './acl-templates.ts';
+import DigestDialog from './DigestDialog.vue';
+
+const { connectionId, path = undefined } = defineProps<{
+  connectionId: string;
+  /** The znode being edited, if there is only one. Its parent's ACL is offered as a template. */
+  path?: string | undefined;
+}>();
+const entries = defineModel<readonly Acl[]>({ required: true });
+const { t } = useText();
+const toasts = useToastsStore();
+const addingUser = ref<boolean>(false);
+
+function add(entry: Acl): void {
+  entries.value = [...entries.value, entry];
+}
+
+async function copyAclOf(parent: string): Promise<void> {
+  try {
+    const acl = await aclToCopy(connectionId, parent);
+    if (acl === null) toasts.say(t('node.acl.parentMasked'), 'info');
+    else entries.value = acl;
+  } catch (thrown) {
+    toasts.fail(t('node.acl.failedTitle'), thrown);
+  }
+}
+
+const templates = computed<MenuItem[]>(() => {
+  const fixed = (Object.keys(ACL_TEMPLATES) as AclTemplate[]).map((name) => ({
+    id: name,
+    label: t(`node.acl.template.${name}`),
+    run: () => void (entries.value = ACL_TEMPLATES[name]),
+  }));
+  const parent = path === undefined ? null : parentPath(path);
+  if (parent === null) return fixed;
+  return [{ id: 'parent', label: t('node.acl.template.parent'), run: () => void copyAclOf(parent) }, ...fixed];
+});
+</script>
+
+<template>
+  <div class="entry-buttons">
+    <Button size="small" :icon="Plus" @click="add(NEW_ACL_ENTRY)">{{ t('node.acl.add') }}</Button>
+    <Button size="small" :icon="UserPlus" @click="addingUser = true">{{ t('node.acl.addDigest') }}</Button>
+    <Menu :items="templates"><Button size="small" :icon="ChevronDown">{{ t('node.acl.templates') }}</Button></Menu>
+    <DigestDialog v-model:open="addingUser" @add="add({ perms: Perms.ALL, id: { scheme: 'digest', id: $event } })" />
+  </div>
+</template>
+
+<style scoped>
+.entry-buttons {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--s-2);
+}
+</style>

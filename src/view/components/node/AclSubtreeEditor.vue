@@ -1,0 +1,234 @@
+<script setup lang="ts">
+/**
+ * Previews and applies the ACL table to a subtree. The preview is derived from the scan and the current table, so it
+ * always describes what the button applies. The slot holds the table.
+ */
+import { CircleCheck } from '@lucide/vue';
+import { computed, ref, shallowReactive, watch } from 'vue';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import {
+  buildAclPreview,
+  buildSetAclWork,
+  countZnodes,
+  type AclChange,
+  type AclChangeGroup,
+} from '../../stores/acl-preview.ts';
+import { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX, useAclScan } from '../../stores/acl-scan.ts';
+import { useActivityStore } from '../../stores/activity.ts';
+import Button from '../base/Button.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import Spinner from '../base/Spinner.vue';
+import AclApplyDialog from './AclApplyDialog.vue';
+import AclPreviewTable from './AclPreviewTable.vue';
+import AclWarnings from './AclWarnings.vue';
+import AddCredentials from './AddCredentials.vue';
+import NoteBar from './NoteBar.vue';
+import { useApplyAcl } from './use-apply-acl.ts';
+import type { NodeAccess } from './use-node-access.ts';
+
+const { connectionId, path, access, change } = defineProps<{
+  connectionId: string;
+  path: string;
+  access: NodeAccess;
+  /** Null while the table has no valid entries. */
+  change: AclChange | null;
+}>();
+const emit = defineEmits<{ cancel: []; refresh: [] }>();
+const { t, count } = useText();
+const { number } = useFormat();
+const activity = useActivityStore();
+const { state: scan, start: startScan, stop: stopScan } = useAclScan(connectionId, path);
+const { applying, failure: applyFailure, job, apply } = useApplyAcl();
+
+const SCAN_LIMITS = { nodes: ACL_SCAN_NODES_MAX, groups: ACL_SCAN_GROUPS_MAX };
+
+/** The checkboxes that the user toggled. They outlive edits and rescans, so an exclusion is not silently lost. */
+const choices = shallowReactive(new Map<string, boolean>());
+const isIncluded = ({ key, denied }: AclChangeGroup): boolean => choices.get(key) ?? !denied;
+const confirming = ref<boolean>(false);
+
+const preview = computed(() =>
+  scan.result?.exceeded === null && change !== null ? buildAclPreview(scan.result, change) : null,
+);
+const included = computed(() => preview.value?.groups.filter(isIncluded) ?? []);
+const total = computed(() => countZnodes(included.value));
+const risksAdmin = computed(() => included.value.some(({ assessment }) => assessment.adminLoss !== 'none'));
+const keepsAdmin = computed(() => !risksAdmin.value && !included.value.some(({ denied }) => denied));
+const needsCredentials = computed(() => (scan.result?.masked.count ?? 0) + (scan.result?.unreadable.count ?? 0) > 0);
+const canApply = computed(() => total.value > 0 && access.canWrite && !scan.outdated && !applying.value);
+
+const status = computed(() => {
+  if (scan.running) return count('aclEditor.scanning', scan.scanned);
+  if (scan.result === null) return scan.failure === null ? t('aclEditor.scanStopped') : '';
+  if (change === null) return t('aclEditor.incompleteEntries');
+  if (preview.value === null) return '';
+  const { groups, unchanged, emptied, masked, unreadable } = preview.value;
+  const counts = [
+    ['changing', total.value],
+    ['excluded', countZnodes(groups) - total.value],
+    ['skipped', countZnodes([emptied, masked, unreadable])],
+    ['unchanged', unchanged.count],
+  ] as const;
+  const parts = counts
+    .filter(([name, n]) => n > 0 || name === 'changing')
+    .map(([name, n]) => count(`aclEditor.summary.${name}`, n));
+  return count('aclEditor.summary.scanned', scan.result.scanned, { parts: parts.join(t('health.list')) });
+});
+
+function exclude(groups: readonly AclChangeGroup[]): void {
+  for (const { key } of groups) choices.set(key, false);
+}
+
+function refresh(): void {
+  emit('refresh');
+  void startScan();
+}
+
+function confirm(): void {
+  confirming.value = false;
+  if (change === null || !canApply.value) return;
+  void apply(buildSetAclWork({ connectionId, path }, change, included.value), total.value);
+}
+
+// A confirmation is valid only for the preview that it was opened on.
+watch([preview, canApply], () => (confirming.value = false));
+void startScan();
+</script>
+
+<template>
+  <div class="subtree-editor">
+    <div class="scroller">
+      <div class="content">
+        <slot :applying="applying" />
+        <header>
+          <h3>{{ t('aclEditor.preview') }}</h3>
+          <Spinner v-if="scan.running" />
+          <p role="status">{{ status }}</p>
+          <AddCredentials v-if="needsCredentials" small :connection-id="connectionId" :path="path" @added="refresh" />
+          <Button v-if="scan.running" size="small" @click="stopScan">{{ t('aclEditor.stopScan') }}</Button>
+          <Button v-else size="small" :disabled="applying" @click="refresh">{{ t('common.refresh') }}</Button>
+        </header>
+        <ErrorNote v-if="scan.failure" :failure="scan.failure" :title="t('aclEditor.scanFailed', { path })" />
+        <ErrorNote v-if="applyFailure" :failure="applyFailure" :title="t('aclEditor.applyFailed')" />
+        <NoteBar
+          v-if="scan.result?.exceeded"
+          tone="danger"
+          :text="t(`aclEditor.exceeded.${scan.result.exceeded}`, { limit: number(SCAN_LIMITS[scan.result.exceeded]) })"
+        />
+        <template v-if="preview">
+          <NoteBar v-if="scan.outdated && !applying" tone="warning" :text="t('aclEditor.outdated')" />
+          <AclWarnings :changes="included" :excludable="!applying" @exclude="exclude" />
+          <AclPreviewTable
+            :preview="preview"
+            :is-included="isIncluded"
+            :disabled="applying"
+            @include="(group, checked) => choices.set(group.key, checked)"
+          />
+        </template>
+      </div>
+    </div>
+    <footer>
+      <p v-if="job" role="status">
+        {{ count('aclEditor.applying', job.counts.change) }}
+        <button type="button" class="link" @click="activity.showJob(job.jobId)">{{ t('aclEditor.showJob') }}</button>
+      </p>
+      <p v-else-if="total > 0">
+        <template v-if="keepsAdmin">
+          <CircleCheck :size="14" aria-hidden="true" />
+          {{ count('aclEditor.keepsAdmin', total) }}
+        </template>
+        <span class="muted">{{ t(risksAdmin ? 'aclEditor.notUndoable' : 'aclEditor.undoable') }}</span>
+      </p>
+      <div class="actions">
+        <Button :disabled="applying" @click="emit('cancel')">{{ t('common.cancel') }}</Button>
+        <Button
+          variant="primary"
+          :disabled="!canApply"
+          :busy="applying"
+          :title="access.whyReadOnly"
+          @click="confirming = true"
+        >
+          {{ count('aclEditor.apply', total) }}
+        </Button>
+      </div>
+    </footer>
+    <AclApplyDialog
+      v-if="confirming"
+      :path="path"
+      :access="access"
+      :changes="included"
+      @confirm="confirm"
+      @close="confirming = false"
+    />
+  </div>
+</template>
+
+<style scoped>
+.subtree-editor {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  min-height: 0;
+}
+
+.scroller {
+  position: relative;
+  flex: 1;
+  min-height: 0;
+  overflow: auto;
+}
+
+.content {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--s-2);
+  max-width: var(--content-max);
+  padding: var(--s-3) var(--s-4) var(--s-4);
+}
+
+header,
+footer,
+footer p,
+.actions {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--s-1) var(--s-2);
+}
+
+header {
+  padding-top: var(--s-2);
+  border-top: 1px solid var(--line);
+}
+
+h3 {
+  font-size: var(--text-md);
+  font-weight: var(--weight-strong);
+}
+
+header p {
+  flex: 1;
+  color: var(--text-muted);
+  font-size: var(--text-sm);
+}
+
+footer {
+  padding: var(--s-2) var(--s-4);
+  padding-inline-end: max(var(--s-4), 100% - var(--content-max) + var(--s-4));
+  border-top: 1px solid var(--line);
+  font-size: var(--text-sm);
+}
+
+footer svg {
+  color: var(--success);
+}
+
+.muted {
+  color: var(--text-muted);
+}
+
+.actions {
+  margin-inline-start: auto;
+}
+</style>

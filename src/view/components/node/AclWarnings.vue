@@ -1,0 +1,118 @@
+<script setup lang="ts" generic="Change extends AssessedChange">
+/** Warns where an ACL change widens access, and where the session loses ADMIN or READ. */
+import { CircleAlert, TriangleAlert } from '@lucide/vue';
+import { computed } from 'vue';
+import { ANYONE, equalIds } from '../../../model/acl.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { countZnodes, type AssessedChange } from '../../stores/acl-preview.ts';
+import Button from '../base/Button.vue';
+import { describeEffect, formatIdentity, joinList } from './acl-text.ts';
+
+const { changes } = defineProps<{
+  changes: readonly Change[];
+  /** Whether each warning offers to exclude its znodes. */
+  excludable?: boolean | undefined;
+}>();
+const emit = defineEmits<{ exclude: [changes: readonly Change[]] }>();
+const { t, count } = useText();
+const { number } = useFormat();
+
+const NAMED_IDS_MAX = 3;
+
+interface Warning {
+  readonly severity: 'warning' | 'danger';
+  readonly title: string;
+  readonly text: string;
+  readonly affected: readonly Change[];
+}
+
+function describeGains(affected: readonly Change[]): string {
+  const gained = affected.flatMap(({ assessment }) => assessment.gained);
+  const path = affected[0]?.paths[0] ?? '';
+  const total = countZnodes(affected);
+  if (countZnodes(changes) === 1) return describeEffect({ gained, lost: [] });
+  const names = gained.some(({ id }) => equalIds(id, ANYONE))
+    ? [t('aclEditor.everyone')]
+    : [...new Set(gained.map(({ id }) => formatIdentity(id)))];
+  const more = names.length > NAMED_IDS_MAX ? [count('aclEditor.moreIds', names.length - NAMED_IDS_MAX)] : [];
+  const ids = joinList([...names.slice(0, NAMED_IDS_MAX), ...more]);
+  return count('aclEditor.wouldGain', total, { ids, path, others: number(total - 1) });
+}
+
+function findWidening(): Warning[] {
+  const affected = changes.filter(({ assessment }) => assessment.gained.length > 0);
+  if (affected.length === 0) return [];
+  const title = count('aclEditor.widens', countZnodes(affected));
+  return [{ severity: 'warning', title, text: describeGains(affected), affected }];
+}
+
+function findLoss(right: 'admin' | 'read', loss: 'certain' | 'possible'): Warning[] {
+  const affected = changes.filter(({ assessment }) => assessment[`${right}Loss`] === loss);
+  if (affected.length === 0) return [];
+  const title = count(`aclEditor.loss.${right}.${loss}`, countZnodes(affected));
+  const sentences = [...(loss === 'possible' ? [t('aclEditor.loss.unknown')] : []), t(`aclEditor.loss.${right}.text`)];
+  const text = sentences.join(t('aclEditor.effect.separator'));
+  return [{ severity: loss === 'certain' ? 'danger' : 'warning', title, text, affected }];
+}
+
+const warnings = computed(() => [
+  ...findWidening(),
+  ...findLoss('admin', 'certain'),
+  ...findLoss('read', 'certain'),
+  ...findLoss('admin', 'possible'),
+  ...findLoss('read', 'possible'),
+]);
+</script>
+
+<template>
+  <div v-if="warnings.length > 0" class="acl-warnings">
+    <div v-for="warning in warnings" :key="warning.title" class="callout" :class="warning.severity" role="status">
+      <component :is="warning.severity === 'danger' ? CircleAlert : TriangleAlert" :size="15" aria-hidden="true" />
+      <p class="selectable"><strong>{{ warning.title }}</strong> {{ warning.text }}</p>
+      <Button v-if="excludable" size="small" @click="emit('exclude', warning.affected)">
+        {{ count('aclEditor.exclude', countZnodes(warning.affected)) }}
+      </Button>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.acl-warnings {
+  display: grid;
+  gap: var(--s-2);
+}
+
+.callout {
+  display: flex;
+  align-items: center;
+  gap: var(--s-2);
+  padding: var(--s-2) var(--s-3);
+  border-radius: var(--radius-m);
+  background: var(--warning-soft);
+  font-size: var(--text-sm);
+}
+
+.callout > svg {
+  flex: none;
+  color: var(--warning);
+}
+
+.callout.danger {
+  background: var(--danger-soft);
+}
+
+.callout.danger > svg {
+  color: var(--danger);
+}
+
+p {
+  flex: 1;
+  min-width: 0;
+  overflow-wrap: anywhere;
+}
+
+strong {
+  font-weight: var(--weight-strong);
+}
+</style>

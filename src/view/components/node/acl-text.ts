@@ -1,0 +1,42 @@
+/** Describes ACL entries and the effect of a change in words. */
+
+import type { AclComparison } from '../../../model/acl-comparison.ts';
+import { ANYONE, equalIds, Perms, type Acl, type Id } from '../../../model/acl.ts';
+import { visible } from '../../../model/visible-text.ts';
+import { useText } from '../../i18n/use-text.ts';
+
+const PERMISSION_NAMES = ['CREATE', 'DELETE', 'READ', 'WRITE', 'ADMIN'] as const;
+const HASH_PREFIX_LENGTH = 6;
+
+/** Joins items as "a, b and c" in the current language. */
+export function joinList(items: readonly string[]): string {
+  return new Intl.ListFormat(useText().language.value).format(items);
+}
+
+/** Formats an ID without its digest hash, unless another of `entries` has the same user with a different hash. */
+export function formatIdentity(id: Id, entries: readonly Acl[] = []): string {
+  if (id.scheme !== 'digest') return visible(id.id === '' ? id.scheme : `${id.scheme}:${id.id}`);
+  const [user = '', hash = ''] = id.id.split(':');
+  const isAmbiguous = entries.some(({ id: other }) => {
+    return other.scheme === 'digest' && other.id !== id.id && other.id.startsWith(`${user}:`);
+  });
+  return visible(isAmbiguous ? `digest:${user}:${hash.slice(0, HASH_PREFIX_LENGTH)}…` : `digest:${user}`);
+}
+
+/** Returns one sentence for each identity that gains or loses permissions. */
+export function describeEffect({ gained, lost }: AclComparison): string {
+  const { t } = useText();
+  const toParams = ({ id, perms }: Acl) => ({
+    id: formatIdentity(id, [...gained, ...lost]),
+    perms: joinList(PERMISSION_NAMES.filter((name) => (perms & Perms[name]) !== 0)),
+  });
+  const gains = gained.map((entry) => {
+    return t(equalIds(entry.id, ANYONE) ? 'aclEditor.effect.everyoneGains' : 'aclEditor.effect.gains', toParams(entry));
+  });
+  const losses = lost.map((entry) => {
+    if (!equalIds(entry.id, ANYONE)) return t('aclEditor.effect.loses', toParams(entry));
+    if (entry.perms === Perms.ALL) return t('aclEditor.effect.othersLoseAll');
+    return t('aclEditor.effect.othersLose', toParams(entry));
+  });
+  return [...gains, ...losses].join(t('aclEditor.effect.separator'));
+}

@@ -1,0 +1,65 @@
+/** Runs the job that applies an ACL change to a subtree, and reports how its result compares with the preview. */
+
+import { computed, ref, shallowRef } from 'vue';
+import type { Failure } from '../../../contract/shapes.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useAclStore } from '../../stores/acl.ts';
+import { useActivityStore } from '../../stores/activity.ts';
+import { failureOf } from '../../stores/backend.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import { useTransfersStore, type TransferJob, type TransferWork } from '../../stores/transfers.ts';
+import { useUndoAction } from '../history/use-undo-action.ts';
+
+type SetAclWork = Extract<TransferWork, { kind: 'setAcl' }>;
+
+export function useApplyAcl() {
+  const { t, count } = useText();
+  const { number } = useFormat();
+  const acls = useAclStore();
+  const activity = useActivityStore();
+  const toasts = useToastsStore();
+  const transfers = useTransfersStore();
+  const undoAction = useUndoAction();
+
+  const applying = ref<boolean>(false);
+  const failure = shallowRef<Failure | null>(null);
+  const jobId = ref<string | null>(null);
+  const job = computed(() => (jobId.value === null ? undefined : transfers.byId.get(jobId.value)));
+
+  function report({ connectionId, path }: SetAclWork, ended: TransferJob, expected: number): void {
+    const { change, fail } = ended.counts;
+    const showJob = { label: t('aclEditor.showJob'), run: () => activity.showJob(ended.jobId) };
+    if (ended.state === 'done' && change === expected) {
+      // The editor stays open after any other result, so that the user can refresh the preview and continue.
+      if (acls.doc(connectionId, path)?.subtreeMode != null) {
+        acls.revert(connectionId, path);
+        acls.setSubtreeMode(connectionId, path, null);
+      }
+      const undo = ended.operationId === null ? undefined : undoAction(connectionId, path);
+      toasts.say(count('aclEditor.applied', change), 'success', undo ?? showJob, connectionId);
+      return;
+    }
+    const params = { changed: number(change), expected: number(expected), failed: number(fail) };
+    const key = ended.state === 'done' ? 'aclEditor.appliedDifferently' : 'aclEditor.appliedPartly';
+    toasts.note(t(key, params), showJob, connectionId);
+  }
+
+  /** @param expected the number of znodes that the preview promised to change */
+  async function apply(work: SetAclWork, expected: number): Promise<void> {
+    applying.value = true;
+    failure.value = null;
+    try {
+      jobId.value = (await transfers.write(work, null, null)).jobId;
+      const ended = await transfers.ended(jobId.value);
+      if (ended !== undefined) report(work, ended, expected);
+    } catch (thrown) {
+      failure.value = failureOf(thrown);
+    } finally {
+      applying.value = false;
+      jobId.value = null;
+    }
+  }
+
+  return { applying, failure, job, apply };
+}

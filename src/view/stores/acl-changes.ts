@@ -1,0 +1,26 @@
+/** Detects ACL changes made by this app. ZooKeeper has no watch for ACLs, so open views must be refreshed this way. */
+
+import { onScopeDispose } from 'vue';
+import { isWithin } from '../../model/zpath.ts';
+import { backend } from './backend.ts';
+import { isRunning } from './transfers.ts';
+
+/**
+ * Calls `listener` after a save, console command, job or undo that may have changed ACLs, until the calling scope ends.
+ * `mayAffect` tests a subtree by its path on any connection, because two connections may reach the same ensemble.
+ */
+export function onAclsChanged(listener: (mayAffect: (path: string) => boolean) => void): void {
+  const notify = (changed: string): void => listener((path) => isWithin(path, changed) || isWithin(changed, path));
+  onScopeDispose(
+    backend().on('history.operation', ({ kind, state, path }) => {
+      if (state === 'done' && kind !== 'setData') notify(path);
+    }),
+  );
+  // A job can change ACLs without recording anything in History.
+  onScopeDispose(
+    backend().on('transfer.job', (job) => {
+      const { work } = job;
+      if (!job.dryRun && !isRunning(job) && work.kind !== 'export' && work.kind !== 'compare') notify(work.path);
+    }),
+  );
+}

@@ -1,0 +1,27 @@
+/** Loads the identities of a session, which are needed to resolve `auth` entries and to predict a lockout. */
+
+import { shallowRef, watch, type ShallowRef } from 'vue';
+import type { SessionIdentities } from '../../model/acl-rights.ts';
+import { backend } from './backend.ts';
+
+/**
+ * Returns null until the identities are loaded. Callers must not offer to write until then.
+ *
+ * @param trigger reloads the identities whenever its value changes and is not null
+ */
+export function useSessionIdentities(
+  connectionId: string,
+  trigger: () => unknown,
+): Readonly<ShallowRef<SessionIdentities | null>> {
+  const identities = shallowRef<SessionIdentities | null>(null);
+  watch(
+    trigger,
+    async (value) => {
+      if (value === null) return;
+      // The call fails only if the connection is closed or the app is unreachable, which the window already shows.
+      identities.value = await backend().call('acl.identities', { connectionId }).catch(() => identities.value);
+    },
+    { immediate: true },
+  );
+  return identities;
+}

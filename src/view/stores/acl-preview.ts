@@ -1,0 +1,99 @@
+/** Derives the preview of a subtree change, and the job that applies it, from a scan and the edited table. Pure. */
+
+import type { AclScan, PathSample } from '../../contract/acl-editor.ts';
+import type { TransferWork } from '../../contract/transfer.ts';
+import {
+  aclKey,
+  applyAclChange,
+  assessAclChange,
+  resolveAuthEntries,
+  risksLockout,
+  type AclAssessment,
+  type AclChangeMode,
+} from '../../model/acl-change.ts';
+import { rightsOf, type SessionIdentities } from '../../model/acl-rights.ts';
+import type { Acl } from '../../model/acl.ts';
+
+export type { PathSample };
+
+/** A change to znodes that have the same ACL. */
+export interface AssessedChange extends PathSample {
+  readonly assessment: AclAssessment;
+}
+
+export interface AclChangeGroup extends AssessedChange {
+  /** Identifies the group by its current ACL, so it stays the same when the table is edited. */
+  readonly key: string;
+  readonly before: readonly Acl[];
+  readonly after: readonly Acl[];
+  /** The session seems to lack ADMIN. The group can still be included, because a server may skip ACL checks. */
+  readonly denied: boolean;
+}
+
+export interface AclPreview {
+  /** Groups that widen access come first, then those that risk a lockout, each by descending size. */
+  readonly groups: readonly AclChangeGroup[];
+  readonly unchanged: PathSample;
+  /** Znodes whose ACL would be left without entries. */
+  readonly emptied: PathSample;
+  readonly masked: PathSample;
+  readonly unreadable: PathSample;
+}
+
+export interface AclChange {
+  readonly entries: readonly Acl[];
+  readonly mode: AclChangeMode;
+  readonly identities: SessionIdentities;
+}
+
+const MERGED_PATHS_MAX = 200;
+
+export const countZnodes = (samples: readonly PathSample[]): number =>
+  samples.reduce((sum, { count }) => sum + count, 0);
+
+/** Computes what the change does to each group of the scan. */
+export function buildAclPreview(scan: AclScan, { entries, mode, identities }: AclChange): AclPreview {
+  const resolved = resolveAuthEntries(entries, identities);
+  const groups: AclChangeGroup[] = [];
+  const unchanged: PathSample[] = [];
+  const emptied: PathSample[] = [];
+  for (const { acl: before, ...sample } of scan.groups) {
+    const key = aclKey(before);
+    const after = applyAclChange(before, resolved, mode);
+    if (after === null) emptied.push(sample);
+    else if (aclKey(after) === key) unchanged.push(sample);
+    else {
+      const assessment = assessAclChange(before, after, identities);
+      groups.push({ ...sample, key, before, after, assessment, denied: rightsOf(before, identities).admin === false });
+    }
+  }
+  return {
+    groups: groups.sort((a, b) => rankByRisk(a) - rankByRisk(b) || b.count - a.count),
+    unchanged: mergeSamples(unchanged),
+    emptied: mergeSamples(emptied),
+    masked: scan.masked,
+    unreadable: scan.unreadable,
+  };
+}
+
+/** Builds the job that changes the included groups and no znode with another ACL. */
+export function buildSetAclWork(
+  target: { readonly connectionId: string; readonly path: string },
+  { entries, mode, identities }: AclChange,
+  included: readonly AclChangeGroup[],
+): Extract<TransferWork, { kind: 'setAcl' }> {
+  // The server expands `auth` in what it stores, but a removal is computed here and needs the concrete IDs.
+  const acl = mode === 'remove' ? resolveAuthEntries(entries, identities) : entries;
+  const onlyIfAcl = included.map(({ before }) => [...before]);
+  return { kind: 'setAcl', ...target, acl: [...acl], mode, ephemerals: true, onlyIfAcl };
+}
+
+function rankByRisk({ assessment, denied }: AclChangeGroup): number {
+  if (denied) return 3;
+  if (assessment.gained.length > 0) return 0;
+  return risksLockout(assessment) ? 1 : 2;
+}
+
+function mergeSamples(samples: readonly PathSample[]): PathSample {
+  return { count: countZnodes(samples), paths: samples.flatMap(({ paths }) => paths).slice(0, MERGED_PATHS_MAX) };
+}

@@ -1,0 +1,65 @@
+/** Scans the ACLs of a subtree for as long as its preview is shown. */
+
+import { onScopeDispose, shallowReactive } from 'vue';
+import type { AclScan } from '../../contract/acl-editor.ts';
+import type { Failure } from '../../contract/shapes.ts';
+import { randomId } from '../base/random-id.ts';
+import { onAclsChanged } from './acl-changes.ts';
+import { backend, failureOf, isCancelled } from './backend.ts';
+
+export { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX } from '../../contract/acl-editor.ts';
+
+export interface AclScanState {
+  running: boolean;
+  scanned: number;
+  /** Null while a scan runs, and after it failed or was stopped. */
+  result: AclScan | null;
+  failure: Failure | null;
+  /** Whether this app changed the subtree after the scan started. */
+  outdated: boolean;
+}
+
+export interface AclScanner {
+  readonly state: Readonly<AclScanState>;
+  readonly start: () => Promise<void>;
+  readonly stop: () => void;
+}
+
+/** Creates a scanner whose running scan is cancelled when the calling scope ends. */
+export function useAclScan(connectionId: string, path: string): AclScanner {
+  const initial: AclScanState = { running: false, scanned: 0, result: null, failure: null, outdated: false };
+  const state = shallowReactive({ ...initial });
+  let current: { readonly jobId: string; readonly abort: AbortController } | null = null;
+
+  function stop(): void {
+    current?.abort.abort();
+    current = null;
+    state.running = false;
+  }
+
+  async function start(): Promise<void> {
+    stop();
+    const scan = { jobId: randomId(), abort: new AbortController() };
+    current = scan;
+    Object.assign(state, initial, { running: true });
+    try {
+      const params = { connectionId, path, jobId: scan.jobId };
+      const result = await backend().call('acl.scan', params, { signal: scan.abort.signal });
+      if (current === scan) Object.assign(state, { running: false, result });
+    } catch (thrown) {
+      const failure = isCancelled(thrown) ? null : failureOf(thrown);
+      if (current === scan) Object.assign(state, { running: false, failure });
+    }
+  }
+
+  onScopeDispose(stop);
+  onScopeDispose(
+    backend().on('node.progress', ({ jobId, done }) => {
+      if (jobId === current?.jobId) state.scanned = done;
+    }),
+  );
+  onAclsChanged((mayAffect) => {
+    if (mayAffect(path)) state.outdated = true;
+  });
+  return { state, start, stop };
+}

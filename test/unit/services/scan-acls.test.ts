@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { groupByAcl } from '../../../src/services/acl/scan-acls.ts';
+import type { SourceEntry } from '../../../src/transfer/source.ts';
+
+/** Yields one batch of znodes, each readable by the user that `userOf` returns. */
+async function* listZnodes(count: number, userOf: (index: number) => string): AsyncGenerator<SourceEntry[]> {
+  yield Array.from({ length: count }, (_, index) => ({
+    path: index === 0 ? '' : `n${index}`,
+    kind: 'persistent',
+    acl: [{ perms: 1, id: { scheme: 'sasl', id: userOf(index) } }],
+    aclMasked: false,
+    ttlMs: null,
+    data: null,
+    stat: null,
+    changed: false,
+  }));
+}
+
+test('a scan counts every znode of a group but lists only the first paths', async () => {
+  const progress: number[] = [];
+  const scan = await groupByAcl('/a', listZnodes(300, () => 'ann'), (scanned) => progress.push(scanned));
+  expect(scan).toMatchObject({ scanned: 300, exceeded: null, groups: [{ count: 300 }] });
+  expect(scan.groups[0]?.paths).toHaveLength(200);
+  expect(scan.groups[0]?.paths.slice(0, 2)).toEqual(['/a', '/a/n1']);
+  expect(progress).toEqual([300]);
+});
+
+test.each([
+  [{ nodes: 3, groups: 3 }, null],
+  [{ nodes: 2, groups: 3 }, 'nodes'],
+  [{ nodes: 3, groups: 2 }, 'groups'],
+])('a scan of three different ACLs with the limits %j exceeds %s', async (limits, exceeded) => {
+  expect(await groupByAcl('/a', listZnodes(3, String), () => undefined, limits)).toMatchObject({ exceeded });
+});

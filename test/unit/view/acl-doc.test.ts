@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import type { AclValue } from '../../../src/contract/nodes.ts';
+import type { Failure } from '../../../src/contract/shapes.ts';
+import { OPEN_ACL, READ_ACL, type Acl } from '../../../src/model/acl.ts';
+import {
+  aclAfterRead,
+  aclAfterReadFailure,
+  aclAfterWrite,
+  aclEdited,
+  NEW_ACL_DOC,
+  withSubtreeMode,
+} from '../../../src/view/stores/acl-doc.ts';
+
+const valueOf = (acl: readonly Acl[], aversion: number) => ({ acl, stat: { aversion, czxid: 1n } }) as AclValue;
+const loaded = aclAfterRead(NEW_ACL_DOC, valueOf(OPEN_ACL, 0));
+const edited = aclEdited(loaded, READ_ACL);
+
+test.each([
+  ['replace', READ_ACL],
+  ['add', null],
+  ['remove', null],
+] as const)('turning off "Apply to descendants" in %s mode keeps the table only if it is a whole ACL', (mode, draft) => {
+  expect(withSubtreeMode(withSubtreeMode(edited, mode), null).draft).toEqual(draft);
+});
+
+test('a refresh that is denied removes the outdated ACL, but keeps an edit', () => {
+  const denied = { code: 'NoAuth' } as Failure;
+  expect(aclAfterReadFailure(loaded, denied).base).toBeNull();
+  expect(aclAfterReadFailure(edited, denied)).toMatchObject({ base: loaded.base, draft: READ_ACL });
+});
+
+test('a refresh keeps the failure of a save until the server has the edit', () => {
+  const failed = { ...edited, saveFailure: { code: 'ConnectionLoss' } as Failure };
+  expect(aclAfterRead(failed, valueOf(OPEN_ACL, 0)).saveFailure).not.toBeNull();
+  expect(aclAfterRead(failed, valueOf(READ_ACL, 1))).toMatchObject({ saveFailure: null, draft: null });
+});
+
+test('a repeated save does not conflict with its own earlier write', () => {
+  const doc = aclAfterWrite(edited, READ_ACL, { kind: 'conflict', current: valueOf(READ_ACL, 1) });
+  expect(doc).toMatchObject({ draft: null, theirs: null, base: { stat: { aversion: 1 } } });
+});
