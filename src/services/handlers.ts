@@ -98,7 +98,7 @@ export function allHandlers(parts: HandlerParts): Handlers {
     // Changing them.
     ...nodeHandlers(connections, createDeletions(ports, connections, journal, tell), kept, journal),
     ...createNodeHandlers(parts),
-    ...aclHandlers(connections, parts.identityParts, kept),
+    ...aclHandlers(connections, parts.identityParts, kept, ports.clock),
     ...aclEditorHandlers(parts),
     ...quotaHandlers(connections, kept, journal),
     ...manyHandlers(parts),

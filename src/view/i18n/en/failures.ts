@@ -171,6 +171,7 @@ export const error = {
   UnknownWatch: 'The watch is not there any more',
   UnknownJob: 'The job is not there any more',
   JobRuns: 'The job is running',
+  NotUndoable: 'This znode can no longer be read, so the save could not be undone. Nothing was written; use the console to overwrite it anyway',
 } satisfies Readonly<Record<FailureCode, string>>;
 
 export const hint = {
@@ -221,7 +222,6 @@ export const hint = {
   appLost: 'It comes back by itself; otherwise open Zooscope again.',
   report: 'This is our mistake. Please report it with the copied text.',
   chooseAcl: 'Add credentials that have the ADMIN permission there, or create the znodes one at a time and choose their ACLs.',
-  NotUndoable: 'This znode can no longer be read, so the save could not be undone. Nothing was written; use the console to overwrite it anyway',
 };
 
 /** What a message says, where the app knows it in parts. */
