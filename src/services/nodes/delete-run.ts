@@ -13,9 +13,8 @@ import type { Failure } from '../../contract/shapes.ts';
 import type { DeleteOutcome } from '../../contract/deletion.ts';
 import { ErrorCode } from '../../model/error-code.ts';
 import { KeeperError, ZooError, isAnswer } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
 import { parentPath } from '../../model/zpath.ts';
-import { imageOf } from '../history/image-of.ts';
+import { imageOrPlaceholder, isPlaceholder } from '../history/image-of.ts';
 import type { OpenOperation } from '../history/journal.ts';
 import { toFailure, makeFailure } from '../failure.ts';
 import { mapPooled } from '../../tasks/pool.ts';
@@ -157,12 +156,10 @@ class DeleteRun {
     }
   }
 
-  /** Checks that a znode is still the planned one. @returns its image, or null if it is skipped or unreadable */
+  /** Checks that a znode is still the planned one. @returns its image, or null if it is skipped */
   async #readBeforeDelete(node: PlannedNode): Promise<BeforeImage | null> {
-    const { client } = this.#connection;
-    const image = await imageOf(client, node.path, 'delete', this.#signal);
-    const stat = image?.stat ?? (await statIfShown(client, node.path, { signal: this.#signal }));
-    const reason = findChange(node, stat) ?? (image === null && node.mustRecord === true ? 'unreadable' : null);
+    const image = await imageOrPlaceholder(this.#connection.client, node.path, 'delete', this.#signal);
+    const reason = findSkipReason(node, image);
     if (reason === null) return image;
     this.#skipped.set(node.path, reason);
     return null;
@@ -274,7 +271,7 @@ class DeleteRun {
       const survivors = await mapPooled(nodes, DELETES_AT_ONCE_MAX, signal, async ({ path, czxid }) => {
         const stat = await statIfShown(client, path, { signal });
         const original = czxid ?? this.#recorded.get(path);
-        const recreated = stat != null && original !== undefined && stat.czxid !== original;
+        const recreated = stat != null && original !== undefined && original !== 0n && stat.czxid !== original;
         return stat === null || recreated ? [] : [path];
       });
       return new Set(survivors.flat());
@@ -282,10 +279,12 @@ class DeleteRun {
   }
 }
 
-/** @param stat null if the znode does not exist, and undefined if it hides its stat */
-function findChange(node: PlannedNode, stat: Stat | null | undefined): SkipReason | null {
-  if (stat === null) return 'gone';
-  if (stat === undefined) return null;
+function findSkipReason(node: PlannedNode, image: BeforeImage | null): SkipReason | null {
+  if (image === null) return 'gone';
+  const { stat } = image;
+  if (isPlaceholder(image) && node.mustRecord === true) return 'unreadable';
+  // The placeholder of a znode that hides its stat has no czxid to compare.
+  if (isPlaceholder(image) && stat.czxid === 0n) return null;
   if (node.czxid !== null && stat.czxid !== node.czxid) return 'recreated';
   // A lower version comes from a server that lags behind. The versioned delete decides in that case.
   const dataChanged = node.version >= 0 && stat.version > node.version;

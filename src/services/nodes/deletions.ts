@@ -107,7 +107,8 @@ export function createDeletions(
       await operation.end();
       const { deleted, leftCount = 0 } = outcome;
       const detail = deleted === 1 && leftCount === 0 && only === null ? null : `${deleted} nodes deleted, ${leftCount} left alone`;
-      const command = equivalentCommand(plan);
+      // After a partial run, the command would also delete the znodes that were left.
+      const command = deleted === total ? equivalentCommand(plan) : undefined;
       if (deleted > 0) connection.feed.addWrite(only === null ? 'delete' : 'deleteBelow', path, null, detail, command);
       return outcome;
     },

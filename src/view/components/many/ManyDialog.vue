@@ -74,7 +74,7 @@ async function apply(): Promise<void> {
       <div v-if="state.uncertain.length > 0" role="alert">
         <ul><FindingRow tone="risky" :title="count('many.uncertain', state.uncertain.length)" :text="t('many.uncertainText')" /></ul>
       </div>
-      <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('many.failed')" />
+      <ErrorNote v-if="state.failure && (state.unconfirmed === 0 || state.failure.retrySafe)" :failure="state.failure" :title="t('many.failed')" />
       <ErrorNote v-else-if="state.refused[0]" :failure="state.refused[0]" :title="count('many.refused', state.refused.length)" />
       <div class="sum">
         <p role="status">{{ state.busy === 'reading' ? t('common.loading') : count('many.sum', nodes.length, { taken: taken.length }) }}</p>

@@ -130,7 +130,8 @@ async function remove(): Promise<void> {
     const outcome = await jobs.remove(connectionId, path, plan.token, jobId.value, abort.signal);
     report.value = outcome;
     phase.value = 'done';
-    const undoable = outcome.deleted > 0 && plan.nodes > plan.ephemerals + (plan.unrecorded ?? 0);
+    const irreversible = plan.ephemerals + (plan.unrecorded ?? 0) + (plan.maskedAcls ?? 0);
+    const undoable = outcome.deleted > 0 && plan.nodes > irreversible;
     const undo = undoable ? undoAction(connectionId, path) : undefined;
     if (outcome.left.length === 0 && !outcome.cancelled && !outcome.stopped) {
       const said = only === undefined ? t('node.delete.toast', { path }) : count('node.delete.toastMany', outcome.deleted, { path });

@@ -2,6 +2,7 @@
 /** Describes a delete plan: what is deleted, what is skipped, and what cannot be undone. */
 import { computed } from 'vue';
 import type { DeletePreview } from '../../../contract/deletion.ts';
+import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import DeleteSample from './DeleteSample.vue';
@@ -12,8 +13,9 @@ const { preview } = defineProps<{ preview: DeletePreview }>();
 const { t, count } = useText();
 const { bytes } = useFormat();
 
-function examples(paths: readonly string[], total = paths.length): { path: string } {
-  return { path: [...paths.slice(0, EXAMPLES_MAX), ...(total > EXAMPLES_MAX ? ['…'] : [])].join(', ') };
+function examples(paths: readonly string[], total = paths.length): { paths: string } {
+  const listed = paths.slice(0, EXAMPLES_MAX).map((path) => visible(path));
+  return { paths: [...listed, ...(total > EXAMPLES_MAX ? ['…'] : [])].join(', ') };
 }
 
 const summary = computed(() => {
@@ -39,10 +41,10 @@ const warnings = computed(() => {
 });
 
 const undoNote = computed(() => {
-  const { nodes, ephemerals, unrecorded = 0 } = preview;
+  const { nodes, ephemerals, unrecorded = 0, maskedAcls = 0 } = preview;
   if (ephemerals === nodes) return t('node.delete.forGood');
-  if (ephemerals + unrecorded < nodes) return t('node.delete.noUndo');
-  return t(nodes === 1 ? 'node.delete.notKept' : 'many.delete.irreversible');
+  if (ephemerals + unrecorded + maskedAcls < nodes) return t('node.delete.noUndo');
+  return t(nodes === 1 && unrecorded === 1 ? 'node.delete.notKept' : 'many.delete.irreversible');
 });
 </script>
 

@@ -74,21 +74,21 @@ export const many = {
     withDescendants: 'Also delete descendants that are not selected',
     nothing: 'There is nothing to delete.',
     unselected:
-      'This includes {n} descendant that is not selected: {path} | ' +
-      'This includes {n} descendants that are not selected: {path}',
+      'This includes {n} descendant that is not selected: {paths} | ' +
+      'This includes {n} descendants that are not selected: {paths}',
     blocked:
-      '{n} selected node is skipped because it has descendants that are not being deleted: {path} | ' +
-      '{n} selected nodes are skipped because they have descendants that are not being deleted: {path}',
+      '{n} selected node is skipped because it has descendants that are not being deleted: {paths} | ' +
+      '{n} selected nodes are skipped because they have descendants that are not being deleted: {paths}',
     changed:
-      '{n} selected node changed after the search and is skipped. Search again to check it: {path} | ' +
-      '{n} selected nodes changed after the search and are skipped. Search again to check them: {path}',
+      '{n} selected node changed after the search and is skipped. Search again to check it: {paths} | ' +
+      '{n} selected nodes changed after the search and are skipped. Search again to check them: {paths}',
     missing: '{n} selected node no longer exists. | {n} selected nodes no longer exist.',
     unrecorded:
       '{n} of them cannot be read, so undo cannot restore it. | ' +
       '{n} of them cannot be read, so undo cannot restore them.',
     maskedAcls:
-      'Undo cannot restore the ACL of {n} node: without ADMIN permission, its digest hashes are masked. | ' +
-      'Undo cannot restore the ACLs of {n} nodes: without ADMIN permission, their digest hashes are masked.',
+      'Undo cannot restore {n} node: without ADMIN permission, the digest hashes of its ACL are masked. | ' +
+      'Undo cannot restore {n} nodes: without ADMIN permission, the digest hashes of their ACLs are masked.',
     irreversible: 'This cannot be undone.',
     alreadyGone:
       '{n} node had already been deleted by another client. | ' +

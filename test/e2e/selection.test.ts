@@ -1,0 +1,143 @@
+/** Actions in the window affect exactly the selected znodes, and apply once. Runs on an Apache server. */
+
+import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import type { Locator, Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { describeWith } from '../support/requirements.ts';
+import { gallery } from './support/browser.ts';
+import { useSuite } from './support/suite.ts';
+import { expand, isConnected, jobDone, row, rowMenu, toast } from './support/workbench.ts';
+
+/** Forwards to a server, but closes the connection instead of delivering the first reply after `marker` was sent. */
+async function startReplyDropper(port: number, marker: string): Promise<{ address: string; dropped: () => boolean }> {
+  let state: 'waiting' | 'sent' | 'dropped' = 'waiting';
+  const sockets: Socket[] = [];
+  const proxy = createServer((client) => {
+    const server = connect(port, '127.0.0.1');
+    sockets.push(client, server);
+    let dropsReply = false;
+    client.on('data', (bytes: Buffer) => {
+      if (state === 'waiting' && bytes.includes(marker)) {
+        state = 'sent';
+        dropsReply = true;
+      }
+      server.write(bytes);
+    });
+    server.on('data', (bytes: Buffer) => {
+      if (!dropsReply) return void client.write(bytes);
+      state = 'dropped';
+      client.destroy();
+    });
+    client.on('error', () => undefined).on('close', () => server.end());
+    server.on('error', () => undefined).on('close', () => client.destroy());
+  });
+  await new Promise<void>((resolve) => proxy.listen(0, '127.0.0.1', resolve));
+  onTestFinished(() => {
+    for (const socket of sockets) socket.destroy();
+    proxy.close();
+  });
+  return { address: `127.0.0.1:${(proxy.address() as AddressInfo).port}`, dropped: () => state === 'dropped' };
+}
+
+async function searchAndSelectAll(page: Page, filter: string, hits: number): Promise<Locator> {
+  await isConnected(page);
+  await page.keyboard.press('ControlOrMeta+Shift+F');
+  const search = page.getByRole('region', { name: 'Search', exact: true });
+  await search.getByRole('combobox', { name: 'Filter' }).fill(filter);
+  await search.getByRole('combobox', { name: 'Filter' }).press('Enter');
+  await search.getByText(/^Went through .* nodes/).waitFor();
+  await search.getByRole('heading', { name: `${hits} found` }).waitFor();
+  await search.getByRole('checkbox', { name: 'Choose all' }).click();
+  return search;
+}
+
+describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions on a selection', () => {
+  const suite = useSuite();
+  const create = (nodes: Record<string, string>): Promise<unknown> =>
+    suite.other.run('for path, value in args.items(): zk.create(path, value.encode(), makepath=True)', nodes);
+  const children = (path: string): Promise<unknown> => suite.other.run('result = sorted(zk.get_children(args))', path);
+  const value = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString();
+
+  test('copying and deleting search results leaves out descendants that did not match', async () => {
+    await create({ '/jobs/done': 'old', '/jobs/done/1': 'old', '/jobs/done/2': 'old', '/jobs/done/3': 'old' });
+    await create({ '/jobs/done/fresh': 'new', '/jobs/done/fresh/4': 'old', '/jobs/archive': '' });
+    const { page, app } = await suite.open(undefined, { environment: 'development' });
+    const search = await searchAndSelectAll(page, 'below /jobs/done value old', 5);
+    const dialog = page.getByRole('dialog');
+    await create({ '/jobs/done/late': 'new' });
+
+    await search.getByRole('button', { name: /^Copy to/ }).click();
+    await dialog.getByRole('combobox', { name: 'Path' }).fill('/jobs/archive');
+    await gallery(app, page, 'selection-copy');
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+    await dialog.getByRole('button', { name: 'Copy 6 nodes' }).click();
+    await jobDone(page, 'Copy');
+    expect(await children('/jobs/archive/done')).toEqual(['1', '2', '3', 'fresh']);
+
+    await page.locator('header .tab').first().click();
+    await suite.other.set('/jobs/done/3', 'running again');
+    await page.keyboard.press('ControlOrMeta+Shift+P');
+    await dialog.getByRole('combobox').fill('Delete');
+    await dialog.getByRole('option', { name: /^Delete/ }).first().click();
+    const deleting = page.getByRole('dialog', { name: /^Delete/ });
+    await page.getByRole('dialog', { name: 'Delete 3 nodes of jobs?' }).waitFor();
+    await deleting.getByText(/has descendants that are not being deleted: \/jobs\/done$/).waitFor();
+    await deleting.getByText(/changed after the search .*: \/jobs\/done\/3$/).waitFor();
+    await gallery(app, page, 'selection-delete');
+    await deleting.getByRole('button', { name: 'Delete 3 nodes' }).click();
+    await toast(page, 'Deleted 3 nodes of /jobs').waitFor();
+    expect(await children('/jobs/done')).toEqual(['3', 'fresh', 'late']);
+
+    await search.getByRole('button', { name: 'Search again' }).click();
+    await search.getByRole('heading', { name: '1 found' }).waitFor();
+    await search.getByRole('checkbox', { name: 'Choose all' }).click();
+    await search.getByRole('listbox').press('Delete');
+    await deleting.getByText('There is nothing to delete.').waitFor();
+    await gallery(app, page, 'selection-delete-nothing');
+    await deleting.getByRole('checkbox', { name: 'Also delete descendants that are not selected' }).click();
+    await deleting.getByText(/^This includes 3 descendants that are not selected: \S+, \S+, \S+$/).waitFor();
+    await gallery(app, page, 'selection-delete-descendants');
+    await deleting.getByRole('button', { name: 'Delete 4 nodes' }).click();
+    await toast(page, 'Deleted 4 nodes of /jobs').waitFor();
+    expect(await children('/jobs')).toEqual(['archive']);
+  });
+
+  test('keys in the tree and the buttons of Compare act on the selected rows, not on the highlighted one', async () => {
+    await create({ '/sides/a/x': '1', '/sides/a/y': '1', '/sides/b/x': '2', '/sides/b/y': '2' });
+    const { page, app } = await suite.open(undefined, { environment: 'development' });
+    const dialog = page.getByRole('dialog');
+    await expand(page, '/sides');
+    await row(page, '/sides/a').click();
+    await row(page, '/sides/b').click({ modifiers: ['ControlOrMeta'] });
+    await row(page, '/sides/b').click({ modifiers: ['ControlOrMeta'] });
+    await page.keyboard.press('F2');
+    expect(await dialog.getByRole('textbox').inputValue()).toBe('a');
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+
+    await page.getByRole('tree').press('Escape');
+    await rowMenu(page, '/sides/a', 'Compare with…');
+    await dialog.getByRole('combobox', { name: 'Path' }).fill('/sides/b');
+    await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
+    await page.getByRole('button', { name: 'Make A like B' }).waitFor();
+    await page.getByRole('checkbox', { name: 'Choose y' }).click();
+    expect(await page.getByRole('button', { name: 'Make A like B' }).count()).toBe(0);
+    await gallery(app, page, 'selection-compare');
+    await page.getByRole('button', { name: 'Apply 1 difference to A…' }).click();
+    await dialog.getByRole('button', { name: 'Apply 1 change' }).click();
+    await jobDone(page, 'Copy');
+    expect([await value('/sides/a/x'), await value('/sides/a/y')]).toEqual(['1', '2']);
+  });
+
+  test('a bulk replacement whose reply is lost is applied once and reported as done', async () => {
+    await create({ '/apps/a': 'host=db\r\n', '/apps/b': 'host=db\r\n' });
+    const proxy = await startReplyDropper(suite.server.clientPort, 'db-2');
+    const { page } = await suite.open(proxy.address, { environment: 'development' });
+    const search = await searchAndSelectAll(page, 'below /apps value db', 2);
+    await search.getByRole('button', { name: 'Change values…' }).click();
+    await page.getByRole('dialog').getByLabel('Replace by').fill('db-2');
+    await page.getByRole('dialog').getByRole('button', { name: 'Change 2 nodes' }).click();
+    await toast(page, 'Changed 2 nodes').waitFor();
+    expect(proxy.dropped()).toBe(true);
+    expect([await value('/apps/a'), await value('/apps/b')]).toEqual(['host=db-2\r\n', 'host=db-2\r\n']);
+  });
+});
