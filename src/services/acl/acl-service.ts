@@ -1,7 +1,10 @@
 /** Reading and setting ACLs, with what they allow this session. */
 
+import type { Clock } from '../../base/clock.ts';
 import type { CancelSignal } from '../../base/signal.ts';
 import type { Params, Result } from '../../contract/contract.ts';
+import { resolveAuthEntries } from '../../model/acl-change.ts';
+import { rightsOf } from '../../model/acl-rights.ts';
 import { isMasked, type Acl } from '../../model/acl.ts';
 import { asCommand } from '../../model/as-command.ts';
 import { UsageError, isAnswer } from '../../model/errors.ts';
@@ -15,7 +18,7 @@ import type { Kept } from '../history/keep.ts';
 import { isConflict } from '../nodes/read-write.ts';
 import { digestId } from './digest.ts';
 import { identitiesOf, type IdentityParts } from './identities.ts';
-import { rightsOf } from './rights.ts';
+import { setAclOnce } from './set-acl-once.ts';
 
 type AclValue = Result<'acl.read'>;
 
@@ -58,7 +61,7 @@ async function valueOf(
  * @throws UsageError MaskedAcl; KeeperError InvalidAcl, NoAuth, ...; weather
  */
 async function writeAcl(
-  parts: IdentityParts,
+  parts: IdentityParts & { readonly clock: Clock },
   connection: OpenConnection,
   kept: Kept,
   { path, acl, aversion, shown }: Params<'acl.write'>,
@@ -73,8 +76,11 @@ async function writeAcl(
     if (aversion === -1 && (await client.getACL(path, { signal })).stat.aversion !== -1) {
       return { kind: 'conflict', current: await readAcl(parts, connection, path, signal) };
     }
-    const { stat, reply } = await kept.whileKept(connection, path, { action: 'setAcl', aversion, shown }, signal, () =>
-      client.setACL(path, acl, aversion, { signal }));
+    const identities = await identitiesOf(parts, connection);
+    const request = { path, acl, aversion, czxid: shown?.czxid, identities };
+    const change = { action: 'setAcl', aversion, shown, acl: resolveAuthEntries(acl, identities) } as const;
+    const { stat, reply } = await kept.whileKept(connection, path, change, signal, () =>
+      setAclOnce(client, parts.clock, request, signal));
     connection.feed.addWrite('setACL', path, reply, `aversion ${stat.aversion}`, asCommand.setAcl(path, acl));
     connection.notes.locks.delete(path);
     return { kind: 'written', value: await readBack(parts, connection, path, acl, stat, reply) };
@@ -115,9 +121,11 @@ export function aclHandlers(
   connections: ConnectionsService,
   parts: IdentityParts,
   kept: Kept,
+  clock: Clock,
 ): HandlersOf<'acl.write' | 'acl.digest'> {
   return {
-    'acl.write': (params, { signal }) => writeAcl(parts, connections.get(params.connectionId), kept, params, signal),
+    'acl.write': (params, { signal }) =>
+      writeAcl({ ...parts, clock }, connections.get(params.connectionId), kept, params, signal),
     'acl.digest': async ({ user, password }) => ({ id: await digestId(parts.hash, user, password) }),
   };
 }

@@ -1,28 +1,95 @@
-/** One ACL for many nodes. Must hold: each is in the journal before, and is written over the aversion that was shown. */
+/** Sets one ACL on many znodes. Each znode is journaled first, and is written only if it has the previewed aversion. */
 
+import type { Clock } from '../../base/clock.ts';
 import type { CancelSignal } from '../../base/signal.ts';
 import type { Params, Result } from '../../contract/contract.ts';
-import { isMasked } from '../../model/acl.ts';
+import { resolveAuthEntries } from '../../model/acl-change.ts';
+import type { SessionIdentities } from '../../model/acl-rights.ts';
+import { isMasked, type Acl } from '../../model/acl.ts';
 import { asCommand } from '../../model/as-command.ts';
 import { ErrorCode } from '../../model/error-code.ts';
 import { isAnswer, KeeperError, UsageError } from '../../model/errors.ts';
 import { topOf } from '../../model/zpath.ts';
+import { throwIfCancelled } from '../../tasks/cancel.ts';
 import { mapPooled } from '../../tasks/pool.ts';
+import type { TransferTools } from '../../transfer/ports.ts';
+import { aclPrint } from '../../transfer/prints.ts';
+import { identitiesOf, type IdentityParts } from '../acl/identities.ts';
+import { setAclOnce } from '../acl/set-acl-once.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { toFailure } from '../failure.ts';
 import { imageOf } from '../history/image-of.ts';
-import type { Journal } from '../history/journal.ts';
+import type { Journal, OpenOperation } from '../history/journal.ts';
+import { mayHaveWritten } from '../history/keep.ts';
 
-const AT_ONCE_MAX = 16;
-/** Nodes that are kept together, with their values. */
-const KEPT_AT_ONCE_MAX = 64;
+const MAX_CONCURRENCY = 16;
+/** The number of znodes that are journaled together, with their data. */
+const BATCH_SIZE = 64;
 
-/** @throws UsageError MaskedAcl, FileFailed (the journal); weather; CancelledError. What was written before stays, and is in History */
-export async function writeAcls(connection: OpenConnection, journal: Journal, { acl, nodes }: Params<'many.writeAcl'>, signal: CancelSignal): Promise<Result<'many.writeAcl'>> {
-  if (isMasked(acl)) throw new UsageError('MaskedAcl', 'the ACL holds masked digest ids (user:x): saving it would lock those users out');
-  const { client, profile, feed, notes } = connection;
+type Target = Params<'many.writeAcl'>['nodes'][number];
+type Outcome = Result<'many.writeAcl'>;
+
+export interface WriteAclsDeps {
+  readonly identityParts: IdentityParts;
+  readonly tools: TransferTools;
+  readonly clock: Clock;
+}
+
+interface WriteContext {
+  readonly connection: OpenConnection;
+  readonly clock: Clock;
+  readonly operation: OpenOperation;
+  readonly acl: readonly Acl[];
+  /** The hash of the ACL that the server will store, by which undo recognizes this write. */
+  readonly aclHash: string | null;
+  readonly identities: SessionIdentities;
+  readonly outcome: Outcome;
+  readonly signal: CancelSignal;
+}
+
+/**
+ * If it throws, History lists exactly the znodes that were written or whose outcome is unknown.
+ *
+ * @throws UsageError MaskedAcl, FileFailed (the journal); a connection or session error; CancelledError
+ */
+export async function writeAcls(
+  connection: OpenConnection,
+  journal: Journal,
+  { acl, nodes }: Params<'many.writeAcl'>,
+  signal: CancelSignal,
+  { identityParts, tools, clock }: WriteAclsDeps,
+): Promise<Outcome> {
+  if (isMasked(acl)) {
+    throw new UsageError('MaskedAcl', 'the ACL holds masked digest ids (user:x): saving it would lock those users out');
+  }
   const top = topOf(nodes.map(({ path }) => path));
-  const changed = await mapPooled(nodes, AT_ONCE_MAX, signal, async ({ path, aversion, czxid }) => {
+  const outcome: Outcome = { written: 0, path: top, changed: await findChanged(connection, nodes, signal), refused: [] };
+  if (outcome.changed.length > 0) return outcome;
+
+  const identities = await identitiesOf(identityParts, connection);
+  const aclHash = aclPrint(tools, resolveAuthEntries(acl, identities));
+  const { name: ensemble, id: profileId } = connection.profile;
+  const below = nodes.every(({ path }) => path !== top) ? { below: true as const } : {};
+  const operation = await journal.begin({ ensemble, profileId, kind: 'setAcl', path: top, ...below });
+  const context = { connection, clock, operation, acl, aclHash, identities, outcome, signal };
+  try {
+    for (let from = 0; from < nodes.length; from += BATCH_SIZE) {
+      await writeBatch(context, nodes.slice(from, from + BATCH_SIZE));
+    }
+  } finally {
+    await operation.end();
+  }
+  if (outcome.written === 0) await journal.forget([operation.operationId]);
+  return outcome;
+}
+
+/** Returns the paths of the znodes that no longer match the preview. */
+async function findChanged(
+  { client }: OpenConnection,
+  targets: readonly Target[],
+  signal: CancelSignal,
+): Promise<string[]> {
+  const changed = await mapPooled(targets, MAX_CONCURRENCY, signal, async ({ path, aversion, czxid }) => {
     try {
       const { stat } = await client.getACL(path, { signal });
       return stat.aversion === aversion && stat.czxid === czxid ? [] : [path];
@@ -31,34 +98,37 @@ export async function writeAcls(connection: OpenConnection, journal: Journal, { 
       throw error;
     }
   });
-  const outcome: Result<'many.writeAcl'> = { written: 0, path: top, changed: changed.flat(), refused: [] };
-  if (outcome.changed.length > 0) return outcome;
+  return changed.flat();
+}
 
-  const below = nodes.every(({ path }) => path !== top) ? { below: true as const } : {};
-  const operation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'setAcl', path: top, ...below });
-  try {
-    for (let from = 0; from < nodes.length; from += KEPT_AT_ONCE_MAX) {
-      const some = nodes.slice(from, from + KEPT_AT_ONCE_MAX);
-      const images = await mapPooled(some, AT_ONCE_MAX, signal, ({ path }) => imageOf(client, path, 'setAcl', signal));
-      await operation.keep(images.filter((image) => image !== null));
-      await mapPooled(some, AT_ONCE_MAX, signal, async ({ path, aversion, czxid }, at) => {
-        try {
-          // What History does not have could not be undone with the others.
-          if (images[at]?.stat.czxid !== czxid) throw new KeeperError(images[at] === null ? ErrorCode.NoAuth : ErrorCode.BadVersion, path);
-          const { stat, reply } = await client.setACL(path, acl, aversion);
-          feed.addWrite('setACL', path, reply, `aversion ${stat.aversion}`, asCommand.setAcl(path, acl));
-          notes.locks.delete(path);
-          outcome.written++;
-        } catch (error) {
-          if (!(error instanceof KeeperError)) throw error;
-          operation.withdraw(path, 'setAcl');
-          outcome.refused.push(toFailure(error, path));
-        }
-      });
+async function writeBatch(context: WriteContext, targets: readonly Target[]): Promise<void> {
+  const { connection, clock, operation, acl, identities, outcome, signal } = context;
+  const { client, feed, notes } = connection;
+  const images = await mapPooled(targets, MAX_CONCURRENCY, signal, ({ path }) => {
+    return imageOf(client, path, 'setAcl', signal);
+  });
+  await operation.keep(images.filter((image) => image !== null), context.aclHash);
+
+  // The tasks do not throw, so that every request has settled before the operation ends.
+  const fatalErrors: unknown[] = [];
+  await mapPooled(targets, MAX_CONCURRENCY, undefined, async (target, index) => {
+    const { path } = target;
+    const image = images[index] ?? null;
+    if (fatalErrors.length > 0 || signal.aborted) return operation.withdraw(path, 'setAcl');
+    try {
+      // A znode that History does not have could not be undone with the others.
+      if (image === null) throw new KeeperError(ErrorCode.NoAuth, path);
+      if (image.stat.czxid !== target.czxid) throw new KeeperError(ErrorCode.BadVersion, path);
+      const { stat, reply } = await setAclOnce(client, clock, { ...target, acl, identities }, signal);
+      feed.addWrite('setACL', path, reply, `aversion ${stat.aversion}`, asCommand.setAcl(path, acl));
+      notes.locks.delete(path);
+      outcome.written++;
+    } catch (error) {
+      if (!mayHaveWritten(error)) operation.withdraw(path, 'setAcl');
+      if (error instanceof KeeperError) outcome.refused.push(toFailure(error, path));
+      else fatalErrors.push(error);
     }
-  } finally {
-    await operation.end();
-  }
-  if (outcome.written === 0) await journal.forget([operation.operationId]);
-  return outcome;
+  });
+  if (fatalErrors.length > 0) throw fatalErrors.find(mayHaveWritten) ?? fatalErrors[0];
+  throwIfCancelled(signal);
 }

@@ -1,0 +1,95 @@
+/** Sets an ACL at most once, and determines the outcome if the reply is lost. */
+
+import type { Clock } from '../../base/clock.ts';
+import type { CancelSignal } from '../../base/signal.ts';
+import type { ReplyInfo, ZooKeeper } from '../../client/api.ts';
+import { aclKey, resolveAuthEntries } from '../../model/acl-change.ts';
+import { rightsOf, type SessionIdentities } from '../../model/acl-rights.ts';
+import { isMasked, type Acl } from '../../model/acl.ts';
+import { ErrorCode } from '../../model/error-code.ts';
+import { ConnectionLostError, isAnswer, KeeperError } from '../../model/errors.ts';
+import type { Stat } from '../../model/stat.ts';
+import { readAfterLostReply } from '../nodes/after-lost-reply.ts';
+
+const ATTEMPTS_MAX = 3;
+
+export interface SetAclRequest {
+  readonly path: string;
+  readonly acl: readonly Acl[];
+  /** The ACL version to replace. It prevents a repeated request from being applied twice. */
+  readonly aversion: number;
+  /** Identifies the znode, in case another client recreates it. */
+  readonly czxid: bigint | undefined;
+  readonly identities: SessionIdentities;
+}
+
+interface SetAclResult {
+  readonly stat: Stat;
+  readonly reply: ReplyInfo;
+}
+
+/** The state of a znode. `acl` is null if the session may not read it. */
+interface ObservedAcl extends SetAclResult {
+  readonly acl: readonly Acl[] | null;
+}
+
+/**
+ * Sends setACL. After a connection loss, reads the znode back and resends only if the request had no effect.
+ *
+ * @throws KeeperError if the request was not applied, with BadVersion if another client wrote first
+ * @throws ConnectionLostError whose `retrySafe` is false if the outcome is unknown
+ */
+export async function setAclOnce(
+  client: ZooKeeper,
+  clock: Clock,
+  request: SetAclRequest,
+  signal: CancelSignal,
+): Promise<SetAclResult> {
+  const { path, acl, aversion, czxid } = request;
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await client.setACL(path, acl, aversion, { signal });
+    } catch (error) {
+      if (!(error instanceof ConnectionLostError)) throw error;
+      const observed = await readAfterLostReply(client, clock, (timeout) => readAclOrStat(client, path, timeout));
+      if (observed === null) throw error;
+      if (czxid !== undefined && observed.stat.czxid !== czxid) throw new KeeperError(ErrorCode.BadVersion, path);
+      const changes = observed.stat.aversion - aversion;
+      if (changes === 0 && attempt < ATTEMPTS_MAX) continue;
+      if (changes === 0) throw new ConnectionLostError(error.message, false);
+      const isOwnWrite = !error.retrySafe && (changes === 1 ? matchesRequest(observed.acl, request) : null);
+      if (isOwnWrite === null) throw error;
+      if (!isOwnWrite) throw new KeeperError(ErrorCode.BadVersion, path);
+      return observed;
+    }
+  }
+}
+
+async function readAclOrStat(client: ZooKeeper, path: string, signal: CancelSignal): Promise<ObservedAcl | null> {
+  try {
+    return await client.getACL(path, { signal });
+  } catch (error) {
+    if (!isAnswer(error, 'NoAuth')) throw error;
+    const { stat, reply } = await client.exists(path, { signal });
+    return stat === null ? null : { acl: null, stat, reply };
+  }
+}
+
+/** Whether the observed ACL is what the request produces. Returns null if that cannot be determined. */
+function matchesRequest(observed: readonly Acl[] | null, { acl, identities }: SetAclRequest): boolean | null {
+  const expected = resolveAuthEntries(acl, identities);
+  if (expected.some(({ id }) => id.scheme === 'auth')) return null;
+  if (observed === null) {
+    const { read, admin } = rightsOf(expected, identities);
+    if (read === true || admin === true) return false;
+    return read === false && admin === false ? true : null;
+  }
+  if (aclKey(observed) === aclKey(isMasked(observed) ? expected.map(maskDigest) : expected)) return true;
+  // A server with another digest algorithm expands `auth` to the same users with different hashes.
+  const differsOnlyInHashes = aclKey(observed.map(maskDigest)) === aclKey(expected.map(maskDigest));
+  return differsOnlyInHashes && acl.some(({ id }) => id.scheme === 'auth') ? null : false;
+}
+
+function maskDigest({ perms, id }: Acl): Acl {
+  return id.scheme === 'digest' ? { perms, id: { scheme: id.scheme, id: id.id.replace(/:.*/s, ':x') } } : { perms, id };
+}
