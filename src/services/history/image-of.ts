@@ -66,7 +66,8 @@ export function findUndoObstacle(image: BeforeImage): 'notRecorded' | 'ephemeral
   return image.acl === null || image.aclMasked ? 'aclMasked' : null;
 }
 
-function toPlaceholder(path: string, action: BeforeImage['action'], stat: Stat): BeforeImage {
+/** Builds the entry for a znode about which History knows too little to undo the change. */
+export function toPlaceholder(path: string, action: BeforeImage['action'], stat: Stat): BeforeImage {
   return { ...toAclImage(path, null, stat), action, aclMasked: true, after: UNREADABLE };
 }
 

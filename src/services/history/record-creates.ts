@@ -6,7 +6,7 @@ import type { Stat } from '../../model/stat.ts';
 import type { BeforeImage } from '../../transfer/api.ts';
 import type { TransferTools } from '../../transfer/ports.ts';
 import { dataPrint } from '../../transfer/prints.ts';
-import { UNKNOWN_STAT } from './image-of.ts';
+import { toPlaceholder, UNKNOWN_STAT } from './image-of.ts';
 import type { Journal, OpenOperation, OperationFacts } from './journal.ts';
 
 /** A znode that this app created. */
@@ -28,6 +28,8 @@ export interface CreateRecorder {
   readonly operationId: string;
   /** Call this after each successful create, and after one whose reply was lost. */
   add(znode: CreatedZnode): void;
+  /** Call this for a sequential create whose reply was lost and whose znode could not be identified. */
+  addUnnamed(prefix: string): void;
 }
 
 /** Records images of a write that has succeeded. A disk error is only logged, or the caller would repeat the write. */
@@ -52,6 +54,11 @@ export function toCreateImage(tools: TransferTools, znode: CreatedZnode): Before
   return { ...base, kind, ttlMs, stat: stat ?? UNKNOWN_STAT, after };
 }
 
+/** Builds the entry for a sequential create whose reply was lost. Undo reports it under the name without its number. */
+export function toUnnamedCreateImage(prefix: string): BeforeImage {
+  return toPlaceholder(`${prefix}##########`, 'create', UNKNOWN_STAT);
+}
+
 /**
  * Runs `create` and records every znode that it adds as one History operation, even if `create` fails halfway.
  * Undo deletes those znodes unless another client has changed them or added children.
@@ -68,8 +75,9 @@ export async function recordCreates<T>(
   await operation.open();
   const images: BeforeImage[] = [];
   const add = (znode: CreatedZnode): void => void images.push(toCreateImage(tools, znode));
+  const addUnnamed = (prefix: string): void => void images.push(toUnnamedCreateImage(prefix));
   try {
-    return await create({ operationId: operation.operationId, add });
+    return await create({ operationId: operation.operationId, add, addUnnamed });
   } finally {
     operation.setPath(images[0]?.path ?? about.path);
     await keepAfterWrite(journal, operation, images);

@@ -2,6 +2,7 @@
 
 import type { CancelSignal } from '../../base/signal.ts';
 import type { MultiOp, ZooKeeper } from '../../client/api.ts';
+import { Op } from '../../client/op.ts';
 import type { Acl } from '../../model/acl.ts';
 import { CreateMode, isSequential } from '../../model/create-mode.ts';
 import { mapPooled } from '../../tasks/pool.ts';
@@ -11,7 +12,7 @@ import { dataPrint } from '../../transfer/prints.ts';
 import { imageOrPlaceholder, isPlaceholder, UNKNOWN_STAT } from './image-of.ts';
 import type { Journal, OperationFacts } from './journal.ts';
 import { mayHaveWritten } from './keep.ts';
-import { keepAfterWrite, toCreateImage } from './record-creates.ts';
+import { keepAfterWrite, toCreateImage, toUnnamedCreateImage } from './record-creates.ts';
 
 const MAX_CONCURRENT_READS = 16;
 
@@ -58,7 +59,7 @@ export async function prepareTransaction(
     const version = versions.get(op.request.path);
     versions.delete(op.request.path);
     if (version === undefined || op.request.version !== -1) return op;
-    return op.type === 2 ? { ...op, request: { ...op.request, version } } : { ...op, request: { ...op.request, version } };
+    return op.type === 2 ? Op.delete(op.request.path, version) : Op.setData(op.request.path, op.request.data, version);
   });
   return { ops: pinned, images };
 }
@@ -103,13 +104,17 @@ const isCreate = (op: MultiOp): op is CreateOp => 'acl' in op.request;
 /** The znodes that exist after the transaction because of it. @param answer null if the reply was lost */
 function listCreated(tools: TransferTools, ops: readonly MultiOp[], answer: MultiReply | null): BeforeImage[] {
   const created = new Map<string, { data: Uint8Array | null; acl: readonly Acl[]; kind: BeforeImage['kind'] }>();
+  const unnamed: BeforeImage[] = [];
   for (const [index, op] of ops.entries()) {
     const existing = created.get(op.request.path);
     if (isCreate(op)) {
       const { path, data, acl, flags } = op.request;
       const result = answer?.results[index];
       // The name of a sequential znode is known only from the reply.
-      if (result === undefined && isSequential(flags as CreateMode)) continue;
+      if (result === undefined && isSequential(flags as CreateMode)) {
+        unnamed.push(toUnnamedCreateImage(path));
+        continue;
+      }
       const ephemeral = flags === CreateMode.EPHEMERAL || flags === CreateMode.EPHEMERAL_SEQUENTIAL;
       const actualPath = result !== undefined && 'path' in result ? result.path : path;
       created.set(actualPath, { data, acl: acl ?? [], kind: ephemeral ? 'ephemeral' : 'persistent' });
@@ -118,5 +123,5 @@ function listCreated(tools: TransferTools, ops: readonly MultiOp[], answer: Mult
   }
   // The reply to a write carries the zxid of its transaction, which is the czxid of every znode that it created.
   const stat = answer === null ? null : { ...UNKNOWN_STAT, czxid: answer.reply.zxid };
-  return [...created].map(([path, znode]) => toCreateImage(tools, { path, stat, ...znode }));
+  return [...unnamed, ...[...created].map(([path, znode]) => toCreateImage(tools, { path, stat, ...znode }))];
 }

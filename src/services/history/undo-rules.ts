@@ -48,6 +48,7 @@ const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null }
 
 /** @param current null if the znode does not exist */
 export function decideUndo(rules: UndoRules, entry: KeptImage, current: CurrentZnode | null): UndoDecision {
+  if (entry.action === 'create' && isPlaceholder(entry)) return skipped('unconfirmed');
   if (entry.action === 'create') return current === null ? succeeded('same') : decideRemoval(rules, entry, current);
   if (entry.action === 'delete') return decideRecreation(rules, entry, current);
   const obstacle = findUndoObstacle(entry);

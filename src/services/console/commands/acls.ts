@@ -13,8 +13,8 @@ import type { CommandGroup, Invocation } from '../invocation.ts';
 import { eachRecord } from '../walking.ts';
 import { consent } from '../writing/consent.ts';
 import { liveSide, runReviewed } from '../writing/many-nodes.ts';
-import { imageFor, printDifference } from '../writing/one-node.ts';
-import { recorded } from '../writing/record.ts';
+import { printDifference } from '../writing/one-node.ts';
+import { readImage, sendSingleWrite } from '../writing/recorded-writes.ts';
 
 async function digestOf(call: Invocation, login: string): Promise<Id> {
   const [user = '', ...password] = login.split(':');
@@ -63,12 +63,12 @@ async function setAcl(call: Invocation): Promise<void> {
     if (args.on('-s')) call.printStat((await client.getACL(path, call.reading)).stat);
     return;
   }
-  const image = await imageFor(call, path, 'setAcl');
+  const image = await readImage(call, path, 'setAcl');
   const shown = await consent(call, {
-    weight: locksOut ? 'risky' : 'one', what: call.text('willSetAcl', { path }), preview: () => printDifference(call, image?.acl?.map(formatAcl) ?? [], acl.map(formatAcl)),
+    weight: locksOut ? 'risky' : 'one', what: call.text('willSetAcl', { path }), preview: () => printDifference(call, image.acl?.map(formatAcl) ?? [], acl.map(formatAcl)),
   });
-  const images = [image && { ...image, after: aclPrint(call.host.tools, acl) }];
-  const { stat } = await recorded(call, { kind: 'setAcl', path, images }, () => client.setACL(path, acl, version ?? (shown ? image?.stat.aversion : undefined) ?? -1));
+  const write = { image, after: aclPrint(call.host.tools, acl), version: version ?? (shown ? image.stat.aversion : -1) };
+  const { stat } = await sendSingleWrite(call, write, (expected) => client.setACL(path, acl, expected));
   call.result(null, { path, stat: statFields(stat) });
   call.printStat(stat);
 }

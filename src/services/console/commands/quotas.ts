@@ -6,13 +6,11 @@ import { isAnswer } from '../../../model/errors.ts';
 import { formatQuota, limitsPath, mayHaveQuota, parseQuota, QUOTA_FLAGS, statsPath } from '../../../model/quota-nodes.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { topOf } from '../../../model/zpath.ts';
-import { imageOf } from '../../history/image-of.ts';
 import { quotaCreation, quotaNodes } from '../../quotas/quota-handlers.ts';
 import { misuse, refusal } from '../console-error.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
-import { consent } from '../writing/consent.ts';
 import { setValue } from '../writing/one-node.ts';
-import { createdNode, recorded, remember } from '../writing/record.ts';
+import { sendTransaction } from '../writing/recorded-writes.ts';
 
 /** @returns null where the path has no quota */
 async function readLimits(call: Invocation, path: string): Promise<{ readonly limits: Map<string, number>; readonly version: number } | null> {
@@ -47,9 +45,8 @@ async function setQuota(call: Invocation): Promise<void> {
   const limits = new Map(QUOTA_FLAGS.map(([flag, key]) => [key, call.args.integer(key.startsWith('count') ? 1 : 0, flag) ?? present?.limits.get(key) ?? -1]));
   if (present === null) {
     const ops = await quotaCreation(call.client, path, formatQuota(limits), call.signal);
-    await consent(call, { weight: 'one', what: call.text('willCreate', { path: limitsPath(path) }) });
-    await call.client.multi(ops);
-    remember(call, path, { created: ops.flatMap(({ type, request }) => (type === 1 ? [createdNode(request.path)] : [])) });
+    const what = call.text('willCreate', { path: limitsPath(path) });
+    await sendTransaction(call, { kind: 'create', path: topOf(ops.map(({ request }) => request.path)), ops, what });
   } else {
     await setValue(call, limitsPath(path), formatQuota(limits), present.version);
   }
@@ -68,9 +65,9 @@ async function deleteQuota(call: Invocation): Promise<void> {
   const lifted = QUOTA_FLAGS.filter(([flag]) => call.args.has(flag)).map(([, key]) => [key, -1] as const);
   if (lifted.length > 0) return setValue(call, limitsPath(path), formatQuota(new Map([...present.limits, ...lifted])), present.version);
   const nodes = await quotaNodes(client, path, signal);
-  await consent(call, { weight: 'one', what: call.text('willDelete', { path: limitsPath(path), version: String(present.version) }) });
-  const images = await Promise.all(nodes.map((node) => imageOf(client, node, 'delete', signal)));
-  await recorded(call, { kind: 'delete', path: topOf(nodes), images }, () => client.multi(nodes.map((node, at) => Op.delete(node, at === 0 ? present.version : -1))));
+  const what = call.text('willDelete', { path: limitsPath(path), version: String(present.version) });
+  const ops = nodes.map((node, index) => Op.delete(node, index === 0 ? present.version : -1));
+  await sendTransaction(call, { kind: 'delete', path: topOf(nodes), ops, what });
 }
 
 export const quotaConsoleCommands: CommandGroup = {

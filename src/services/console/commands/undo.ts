@@ -3,23 +3,31 @@
 import type { HistoryOperation } from '../../../contract/history.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { topOf } from '../../../model/zpath.ts';
-import { mapPooled } from '../../../tasks/pool.ts';
-import { dataPrint } from '../../../transfer/prints.ts';
+import { onCancel } from '../../../base/signal.ts';
+import { throwIfCancelled } from '../../../tasks/cancel.ts';
+import type { JobItem } from '../../../transfer/api.ts';
+import { absolutePath } from '../../../transfer/order.ts';
 import { touches } from '../../history/history-handlers.ts';
-import { imageOf } from '../../history/image-of.ts';
-import { createUndoJob } from '../../history/undo-job.ts';
-import type { PlannedNode } from '../../nodes/delete-preview.ts';
+import { createUndoJob, findUndoRoot } from '../../history/undo-job.ts';
+import { isRestored } from '../../history/undo-rules.ts';
 import { refusal } from '../console-error.ts';
 import { pathPart } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
-import type { CreatedNode, OwnWrite } from '../shell-state.ts';
-import { READS_AT_ONCE_MAX } from '../walking.ts';
+import type { OwnWrite } from '../shell-state.ts';
+import { isTextKey } from '../texts/texts.ts';
 import { consent } from '../writing/consent.ts';
-import { deleteMany, runJob } from '../writing/many-nodes.ts';
+import { deleteMany, liveSide } from '../writing/many-nodes.ts';
 import { factsOf, UNDO_ID_LENGTH } from '../writing/record.ts';
 
 /** On screen, of all nodes. */
 const LISTED_MAX = 20;
+/** The reasons that `--overwrite` overrides. */
+const CONFLICT_REASONS = ['changed', 'exists', 'unconfirmed'];
+
+interface NotRestored {
+  readonly path: string;
+  readonly reason: string | null;
+}
 
 const operationsOf = async (call: Invocation): Promise<HistoryOperation[]> =>
   (await call.host.journal.operations()).filter(({ profileId }) => profileId === call.session.profileId);
@@ -52,26 +60,53 @@ async function chosenWrite(call: Invocation): Promise<OwnWrite> {
   return call.state.writes.find((write) => write.operationId === operationId) ?? { profileId, operationId, command: `${kind} ${visible(path)}`, created: [] };
 }
 
-async function putBack(call: Invocation, { operationId, path }: HistoryOperation): Promise<void> {
-  const { journal } = call.host;
+/** Undoes an operation and names every znode that it did not restore. @throws ConsoleError unless it restored all */
+async function restoreOperation(call: Invocation, operation: HistoryOperation): Promise<void> {
+  const { journal, clock, tools } = call.host;
+  const { operationId } = operation;
+  const path = findUndoRoot(operation);
   const own = await journal.begin(factsOf(call.session, 'undo', path));
   const conflicts = call.args.on('--overwrite') ? 'overwrite' : 'leave';
-  let changed = 0;
-  const work = { journal, operationId, path, indexes: null, conflicts, remade: true, own, source: call.session.source } as const;
-  const { counts, check } = await runJob(call, path, (listeners) => createUndoJob(work, listeners), ({ reason }, at) => {
-    call.state.seen.delete(at);
-    if (reason === 'changed' || reason === 'exists') changed++;
-  });
-  call.result(null, { path, ...counts });
-  call.note('putBack', { nodes: counts.create + counts.change });
-  if (changed > 0) throw refusal('undoConflict', { nodes: changed, id: operationId.slice(0, UNDO_ID_LENGTH) });
-  check();
+  const { source } = liveSide(call, path);
+  const notRestored: NotRestored[] = [];
+  const onItems = (items: readonly JobItem[]): void => {
+    for (const item of items) {
+      const itemPath = item.path.startsWith('/') ? item.path : absolutePath(path, item.path);
+      call.state.seen.delete(itemPath);
+      if (isRestored(item)) continue;
+      notRestored.push({ path: itemPath, reason: item.reason });
+      call.note('notRestored', { path: itemPath, reason: explainReason(call, item) });
+    }
+  };
+  const job = createUndoJob(
+    { journal, operationId, path, indexes: null, conflicts, own, source },
+    { clock, tools, onItems, onProgress: ({ nodes }) => call.progress(nodes) },
+  );
+  const stop = onCancel(call.signal, () => job.cancel());
+  const { failure, state, progress: { counts } } = await job.run().finally(stop);
+  call.result(null, { path, ...counts, ...(notRestored.length > 0 && { notRestored }) });
+  const restored = counts.create + counts.change;
+  if (restored > 0 || counts.remove === 0) call.note('putBack', { nodes: restored });
+  if (counts.remove > 0) call.note('deletedMany', { nodes: counts.remove });
+  const id = operationId.slice(0, UNDO_ID_LENGTH);
+  if (state !== 'done') call.note('undoInterrupted', { id });
+  throwIfCancelled(call.signal);
+  if (failure !== null) throw failure;
+  const conflicting = notRestored.filter(({ reason }) => CONFLICT_REASONS.includes(reason ?? '')).length;
+  if (conflicting > 0) throw refusal('undoConflict', { nodes: conflicting, id });
+  if (notRestored.length > 0) throw refusal('notAll', { nodes: notRestored.length });
+}
+
+function explainReason(call: Invocation, { reason, message }: JobItem): string {
+  const key = `undoReason.${reason ?? ''}`;
+  return isTextKey(key) ? call.text(key) : (message ?? reason ?? '');
 }
 
 async function undo(call: Invocation): Promise<void> {
   if (call.args.on('--list')) return list(call);
   const write = await chosenWrite(call);
-  const { command, operationId, created } = write;
+  const { command, operationId } = write;
+  const created = operationId === null ? write.created : [];
   const operation = operationId === null ? null : (await call.host.journal.get(operationId)).operation;
   const nodes = (operation?.nodes ?? 0) + created.length;
   await consent(call, { weight: nodes > 1 ? 'risky' : 'one', what: call.text('willUndo', { command, nodes }) });
@@ -79,23 +114,10 @@ async function undo(call: Invocation): Promise<void> {
   if (writes.includes(write)) writes.splice(writes.indexOf(write), 1);
   if (nodes === 0) throw refusal('notUndoable', { command });
   call.note('undoing', { command });
-  // First what was lost: the copy that a move made goes only when its source is back.
-  try {
-    if (operation !== null) await putBack(call, operation);
-  } catch (error) {
-    // It can be finished by its id, and does not stand in the way of the writes before it.
-    if (created.length > 0) writes.unshift(write);
-    throw error;
-  }
-  if (created.length > 0) (await deleteMany(call, factsOf(call.session, 'undo', topOf(created.map(({ path }) => path))), await asCreated(call, created))).check();
-}
-
-/** A node that has the value which it was made with may go, whatever was done to it and undone since. */
-function asCreated(call: Invocation, created: readonly CreatedNode[]): Promise<PlannedNode[]> {
-  return mapPooled(created, READS_AT_ONCE_MAX, call.signal, async (node) => {
-    const now = node.print === undefined ? null : await imageOf(call.client, node.path, 'delete', call.signal);
-    return now !== null && dataPrint(call.host.tools, now.data) === node.print ? { ...node, version: now.stat.version, czxid: now.stat.czxid } : node;
-  });
+  if (operation !== null) return restoreOperation(call, operation);
+  // These were created while History could not be written. Each is deleted only if its czxid and version are unchanged.
+  const facts = factsOf(call.session, 'undo', topOf(created.map(({ path }) => path)));
+  (await deleteMany(call, facts, created)).check();
 }
 
 export const undoCommands: CommandGroup = { undo: { usage: '[--list] [--overwrite] [id|path]', run: undo } };

@@ -1,19 +1,18 @@
 /** One node overwritten or deleted. Must hold: what somebody wrote since the value was shown is not lost unasked. */
 
-import { isThere } from '../../../client/presence.ts';
 import { ErrorCode } from '../../../model/error-code.ts';
 import { isAnswer, KeeperError } from '../../../model/errors.ts';
 import { changedLines } from '../../../model/line-diff.ts';
 import type { BeforeImage } from '../../../transfer/api.ts';
 import { dataPrint } from '../../../transfer/prints.ts';
-import { imageOf } from '../../history/image-of.ts';
+import { isPlaceholder } from '../../history/image-of.ts';
 import { refusal } from '../console-error.ts';
 import { statFields } from '../formats.ts';
 import type { Invocation } from '../invocation.ts';
 import { comparedLines, lostLayers } from '../stored-values.ts';
 import type { TextKey } from '../texts/texts.ts';
 import { consent, type Weight } from './consent.ts';
-import { recorded } from './record.ts';
+import { readImage, sendSingleWrite, warnIfNotUndoable } from './recorded-writes.ts';
 
 const DIFFERENCE_LINES_MAX = 20;
 const DIFFERENCE_LINE_MAX = 300;
@@ -30,17 +29,9 @@ export function printDifference(call: Invocation, before: readonly string[], aft
   }
 }
 
-/** The node as it is; null where it may not be read. @throws KeeperError NoNode */
-export async function imageFor(call: Invocation, path: string, action: BeforeImage['action']): Promise<BeforeImage | null> {
-  const { client, signal } = call;
-  const image = await imageOf(client, path, action, signal);
-  if (image === null && !(await isThere(client, path, { signal }))) throw new KeeperError(ErrorCode.NoNode, path);
-  return image;
-}
-
 interface Overwrite {
   readonly path: string;
-  readonly image: BeforeImage | null;
+  readonly image: BeforeImage;
   readonly data: Uint8Array | null;
   /** As it was typed; left out: the one that was shown, else any. */
   readonly version: number | undefined;
@@ -50,7 +41,7 @@ interface Overwrite {
 
 /** Asks where that is due. @returns the version to be sent */
 async function agreedVersion(call: Invocation, { path, image, data, version, weight, what }: Overwrite): Promise<number> {
-  const now = image?.stat;
+  const now = isPlaceholder(image) ? undefined : image.stat;
   if (now !== undefined && version !== undefined && version !== -1 && version !== now.version) throw new KeeperError(ErrorCode.BadVersion, path);
   const seen = version === undefined ? call.state.seen.get(path) : undefined;
   const changed = seen !== undefined && now !== undefined && seen.mzxid !== now.mzxid;
@@ -60,31 +51,33 @@ async function agreedVersion(call: Invocation, { path, image, data, version, wei
     call.note('changedMeanwhile', values);
   }
   const shown = await consent(call, {
-    weight: changed ? 'risky' : weight, what: call.text(what, { path, version: String(now?.version ?? '?') }),
-    preview: () => printDifference(call, comparedLines(image?.data ?? null), comparedLines(data)),
+    weight: warnIfNotUndoable(call, [image], changed ? 'risky' : weight),
+    what: call.text(what, { path, version: String(now?.version ?? '?') }),
+    preview: () => printDifference(call, comparedLines(image.data), comparedLines(data)),
   });
   return version ?? (shown || seen !== undefined ? now?.version : undefined) ?? -1;
 }
 
 /** Sets a value. @param version as it was typed, or as the value was read that this one is made from */
 export async function setValue(call: Invocation, path: string, data: Uint8Array | null, version: number | undefined, weight: Weight = 'one'): Promise<void> {
-  const image = await imageFor(call, path, 'setData');
-  const lost = call.output.canAsk ? lostLayers(image?.data ?? null, data) : null;
+  const image = await readImage(call, path, 'setData');
+  const lost = call.output.canAsk ? lostLayers(image.data, data) : null;
   if (lost !== null) call.note('losesLayers', { layers: lost });
   const sent = await agreedVersion(call, { path, image, data, version, weight: lost === null ? weight : 'risky', what: 'willSet' });
-  const images = [image && { ...image, after: dataPrint(call.host.tools, data) }];
-  const { stat } = await recorded(call, { kind: 'setData', path, images }, () => call.client.setData(path, data, sent));
+  const write = { image, after: dataPrint(call.host.tools, data), version: sent };
+  const { stat } = await sendSingleWrite(call, write, (expected) => call.client.setData(path, data, expected));
   if (call.state.seen.get(path) !== undefined) call.state.seen.set(path, stat);
   call.result(null, { path, stat: statFields(stat) });
   call.printStat(stat);
-  if (call.output.canAsk) call.note('written', { version: String(stat.version) });
+  if (call.output.canAsk && !isPlaceholder(image)) call.note('written', { version: String(stat.version) });
 }
 
 /** Deletes a node that has no children. */
 export async function deleteOne(call: Invocation, path: string, version: number | undefined): Promise<void> {
-  const image = await imageFor(call, path, 'delete');
+  const image = await readImage(call, path, 'delete');
   const sent = await agreedVersion(call, { path, image, data: null, version, weight: 'one', what: 'willDelete' });
-  await recorded(call, { kind: 'delete', path, images: [image] }, () => call.client.delete(path, sent)).catch((error: unknown) => {
+  const write = { image, after: null, version: sent };
+  await sendSingleWrite(call, write, (expected) => call.client.delete(path, expected)).catch((error: unknown) => {
     if (isAnswer(error, 'NoAuth')) call.note('parentDecides');
     throw error;
   });

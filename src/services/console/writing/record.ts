@@ -1,9 +1,7 @@
 /** Writes, kept in History before and remembered for `undo` after. */
 
 import { visible } from '../../../model/visible-text.ts';
-import type { BeforeImage } from '../../../transfer/api.ts';
-import type { OpenOperation, OperationFacts } from '../../history/journal.ts';
-import { mayHaveWritten, whileRecorded } from '../../history/keep.ts';
+import type { OperationFacts } from '../../history/journal.ts';
 import type { PlannedNode } from '../../nodes/delete-preview.ts';
 import type { Invocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
@@ -28,31 +26,4 @@ export function remember(call: Invocation, path: string, { operationId = null, c
 export function sayUndo(call: Invocation): void {
   const id = call.state.writes.at(-1)?.operationId?.slice(0, UNDO_ID_LENGTH);
   if (call.output.canAsk || id !== undefined) call.note('undoable', { command: call.output.canAsk ? 'undo' : `undo ${id}` });
-}
-
-interface Recorded<T> {
-  readonly kind: OperationFacts['kind'];
-  readonly path: string;
-  /** Null for a node that could not be read. */
-  readonly images: readonly (BeforeImage | null)[];
-  readonly created?: (result: T) => readonly PlannedNode[];
-}
-
-/** Runs one request once what it changes is on the disk. */
-export async function recorded<T>(call: Invocation, { kind, path, images, created }: Recorded<T>, write: () => Promise<T>): Promise<T> {
-  const kept = images.filter((image) => image !== null);
-  let operationId: string | null = null;
-  const keep = (operation: OpenOperation): Promise<void> => {
-    ({ operationId } = operation);
-    return operation.keep(kept);
-  };
-  try {
-    const result = await (kept.length === 0 ? write() : whileRecorded(call.host.journal, factsOf(call.session, kind, path), keep, write));
-    remember(call, path, { operationId, created: created?.(result) ?? [] });
-    if (kept.length < images.length) call.note('notKept', { path });
-    return result;
-  } catch (error) {
-    if (mayHaveWritten(error)) remember(call, path, { operationId });
-    throw error;
-  }
 }

@@ -1,0 +1,120 @@
+/**
+ * Sends the console's single writes and transactions with their before-images. A command without a version is sent with
+ * the version of its image and repeated on a conflict, so that History has exactly the state that it overwrote.
+ */
+
+import type { MultiOp } from '../../../client/api.ts';
+import { ErrorCode } from '../../../model/error-code.ts';
+import { isAnswer, KeeperError } from '../../../model/errors.ts';
+import type { BeforeImage } from '../../../transfer/api.ts';
+import { findUndoObstacle, imageOrPlaceholder, isPlaceholder } from '../../history/image-of.ts';
+import type { OperationFacts } from '../../history/journal.ts';
+import { mayHaveWritten, whileRecorded } from '../../history/keep.ts';
+import { prepareTransaction, sendRecordedMulti } from '../../history/record-multi.ts';
+import type { Invocation } from '../invocation.ts';
+import { consent, type Weight } from './consent.ts';
+import { factsOf, remember } from './record.ts';
+
+const ANY_VERSION = -1;
+/** After this many conflicts the write is sent without a version, as zkCli sends it. */
+const CONFLICTS_MAX = 5;
+
+/** Reads a znode's before-image, which is a placeholder if it cannot be read. @throws KeeperError NoNode */
+export async function readImage(call: Invocation, path: string, action: BeforeImage['action']): Promise<BeforeImage> {
+  const image = await imageOrPlaceholder(call.client, path, action, call.signal);
+  if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
+  return image;
+}
+
+/** Warns about each znode that undo could not restore. @returns the weight for `consent`, raised if there is one */
+export function warnIfNotUndoable(call: Invocation, images: readonly BeforeImage[], weight: Weight): Weight {
+  let result = weight;
+  for (const image of images) {
+    const obstacle = findUndoObstacle(image);
+    // A session that cannot read the whole ACL lacks ADMIN, and the server will refuse to set it.
+    if (obstacle === null || image.action === 'setAcl') continue;
+    call.warn(`cannotUndo.${obstacle}`, { path: image.path });
+    result = 'risky';
+  }
+  return result;
+}
+
+interface SingleWrite {
+  readonly image: BeforeImage;
+  /** The digest of the data or ACL that is written. */
+  readonly after: string | null;
+  /** The version that the user named or saw, or -1. */
+  readonly version: number;
+}
+
+/** Sets the data or ACL of one znode, or deletes it. @param write sends the request with the given version */
+export async function sendSingleWrite<T>(
+  call: Invocation,
+  { image: first, after, version }: SingleWrite,
+  write: (version: number) => Promise<T>,
+): Promise<T> {
+  const { path, action } = first;
+  for (let conflicts = 0; ; conflicts++) {
+    const image = conflicts === 0 ? first : await readImage(call, path, action);
+    if (conflicts > 0) warnIfNotUndoable(call, findUndoObstacle(first) === null ? [image] : [], 'one');
+    const pinned = version === ANY_VERSION && !isPlaceholder(image) && conflicts < CONFLICTS_MAX;
+    if (conflicts === CONFLICTS_MAX) call.note('changesTooFast', { path });
+    const imageVersion = action === 'setAcl' ? image.stat.aversion : image.stat.version;
+    const send = (): Promise<T> => write(pinned ? imageVersion : version);
+    try {
+      return await rememberWrite(call, path, (onRecorded) => {
+        if (isPlaceholder(image)) return send();
+        return whileRecorded(call.host.journal, factsOf(call.session, action, path), (operation) => {
+          onRecorded(operation.operationId);
+          return operation.keep([{ ...image, after }]);
+        }, send);
+      });
+    } catch (error) {
+      if (!pinned || !isAnswer(error, 'BadVersion')) throw error;
+    }
+  }
+}
+
+interface TransactionRequest extends Pick<OperationFacts, 'kind' | 'path'> {
+  readonly ops: readonly MultiOp[];
+  /** Describes the transaction for the confirmation. */
+  readonly what: string;
+}
+
+/** Asks for confirmation where that is required, and sends a transaction. @returns the paths that it created */
+export async function sendTransaction(call: Invocation, { kind, path, ops, what }: TransactionRequest): Promise<string[]> {
+  const deps = { journal: call.host.journal, tools: call.host.tools, client: call.client, signal: call.signal };
+  let prepared = await prepareTransaction(deps, ops);
+  await consent(call, { weight: warnIfNotUndoable(call, prepared.images, 'one'), what });
+  for (let conflicts = 0; ; conflicts++) {
+    if (conflicts === CONFLICTS_MAX) call.note('changesTooFast', { path });
+    const transaction = conflicts < CONFLICTS_MAX ? prepared : { ...prepared, ops };
+    try {
+      const { results } = await rememberWrite(call, path, (onRecorded) =>
+        sendRecordedMulti(deps, factsOf(call.session, kind, path), transaction, onRecorded));
+      return results.flatMap((result) => (result.type === 1 ? [result.path] : []));
+    } catch (error) {
+      const isPinned = (op: MultiOp, index: number): boolean =>
+        op !== ops[index] && error instanceof KeeperError && op.request.path === error.path;
+      if (!isAnswer(error, 'BadVersion') || !transaction.ops.some(isPinned)) throw error;
+    }
+    prepared = await prepareTransaction(deps, ops);
+  }
+}
+
+/** Runs a write and makes it the next one to undo, unless it certainly had no effect. */
+async function rememberWrite<T>(
+  call: Invocation,
+  path: string,
+  write: (onRecorded: (operationId: string) => void) => Promise<T>,
+): Promise<T> {
+  let operationId: string | null = null;
+  try {
+    const result = await write((id) => (operationId = id));
+    remember(call, path, { operationId });
+    return result;
+  } catch (error) {
+    if (mayHaveWritten(error)) remember(call, path, { operationId });
+    throw error;
+  }
+}
