@@ -12,6 +12,7 @@ import { CONFIG_PATH } from '../../../model/zpath.ts';
 import { counterOf, formatId } from '../../../model/zxid.ts';
 import { mapPooled } from '../../../tasks/pool.ts';
 import { isRefused, parseMntr, parseSrvr } from '../../cluster/parse-srvr.ts';
+import { mayHaveWritten } from '../../history/keep.ts';
 import { misuse, refusal } from '../console-error.ts';
 import { statFields } from '../formats.ts';
 import type { CommandGroup, ConsoleCommand, Invocation } from '../invocation.ts';
@@ -113,7 +114,14 @@ async function reconfig(call: Invocation): Promise<void> {
   const going = new Set([...joining, ...(change.leavingServers?.split(',') ?? [])].map(idOf));
   const after = [...(change.newMembers === undefined ? before.filter((line) => !going.has(idOf(line))) : []), ...joining];
   const shown = await consent(call, { weight: 'risky', what: call.text('willReconfig'), preview: () => printDifference(call, before, after) });
-  const { data, stat } = await call.client.reconfigure({ ...change, fromConfig: change.fromConfig ?? (shown ? BigInt(`0x0${versionIn(present)}`) : undefined) });
+  if (!shown) call.warn('willReconfig');
+  // Even if the reply is lost, a later `undo` must not mistake an older write for the last one.
+  const rememberAttempt = (error: unknown): never => {
+    if (mayHaveWritten(error)) remember(call, CONFIG_PATH, {});
+    throw error;
+  };
+  const { data, stat } = await call.client.reconfigure({ ...change, fromConfig: change.fromConfig ?? (shown ? BigInt(`0x0${versionIn(present)}`) : undefined) })
+    .catch(rememberAttempt);
   remember(call, CONFIG_PATH, {});
   const text = decodeUtf8(data ?? NO_BYTES);
   call.result(`Committed new configuration:\n${text}`, { config: text, stat: statFields(stat) });

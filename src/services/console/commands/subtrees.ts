@@ -49,11 +49,17 @@ async function deleteAll(call: Invocation): Promise<void> {
   const tops = [...named].filter((top) => !pathLineage(top).slice(0, -1).some((above) => named.has(above)));
   for (const top of tops) if (SYSTEM_PATHS.includes(top)) throw misuse('systemPath', { path: top });
   const path = topOf(tops);
-  const { planned, truncated, unreadable: [unread] } = await walkSubtree(call, tops, PLANNED_MAX, call.signal, (done) => call.progress(done));
+  const walk = await walkSubtree(call, tops, PLANNED_MAX, call.signal, (done) => call.progress(done), {
+    checkAcls: true,
+  });
+  const { planned, truncated, unreadable: [unread] } = walk;
   if (truncated) throw refusal('tooManyToDelete', { most: PLANNED_MAX });
   // What cannot be read could not be put back.
   if (unread !== undefined) throw new KeeperError(ErrorCode.NoAuth, unread);
   const [bytes, ephemerals] = [planned.reduce((sum, { dataLength }) => sum + dataLength, 0), planned.filter(({ ephemeral }) => ephemeral).length];
+  const masked = planned.filter(({ aclMasked }) => aclMasked === true);
+  if (masked[0] !== undefined) call.warn('deleteNotUndoable', { nodes: masked.length, path: masked[0].path });
+  if (ephemerals > 0 && call.scope.flags.yes) call.warn('deleteEphemerals', { ephemerals });
   await consent(call, {
     weight: 'many', name: nodeName(path) || '/', what: call.text(ephemerals > 0 ? 'willDeleteEphemerals' : 'willDeleteMany', { nodes: planned.length, bytes, ephemerals }),
     preview: () => printSome(call, planned.map((node) => ({ path: node.path, action: 'remove' }))),

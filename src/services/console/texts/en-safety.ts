@@ -51,4 +51,16 @@ export const ENGLISH_SAFETY = {
     'The reply was lost, but {path} was created meanwhile with the requested data and ACL. The create was not ' +
     'repeated.',
   sequentialUnknown: 'Repeating this command may create a duplicate. Check the children of {path} first.',
+  'warning.lockout': 'The new ACLs lock this session out of {paths} ({nodes} in total).',
+  'warning.possibleLockout': 'The new ACLs may lock this session out of {paths} ({nodes} in total).',
+  'warning.widensAccess': 'Access widens on {paths} ({nodes} in total).',
+  'warning.temporaryAcl':
+    'A temporary ACL may remain on {paths} ({nodes} in total). Run the command again to replace it.',
+  'warning.notUndoable': 'Undo cannot restore {paths} ({nodes} in total), which this session may not read in full.',
+  'warning.undoLimit': 'The job is too large for History: undo cannot delete {paths} ({nodes} in total).',
+  deleteNotUndoable:
+    'Warning: undo cannot restore {nodes:node}, because this session cannot see the full ACL. The first is ' +
+    '{path}.',
+  deleteUnconfirmed: 'The reply was lost, so {path} may or may not be deleted.',
+  deleteEphemerals: 'Warning: undo cannot restore {ephemerals:ephemeral node}.',
 };

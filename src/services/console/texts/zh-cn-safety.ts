@@ -42,4 +42,13 @@ export const CHINESE_SAFETY: Readonly<Record<keyof typeof ENGLISH_SAFETY, string
     '将创建 {path}。当前会话无法查看 {parent} 的完整 ACL，因此缺少的父节点将使用 {acl}，其他用户可能无法访问。',
   createRecovered: '响应已丢失，但 {path} 已在此期间按请求的数据和 ACL 创建，因此没有重复创建。',
   sequentialUnknown: '重复此命令可能会创建重复的节点。请先检查 {path} 的子节点。',
+  'warning.lockout': '新的 ACL 会使当前会话无法访问 {paths}（共 {nodes} 个）。',
+  'warning.possibleLockout': '新的 ACL 可能使当前会话无法访问 {paths}（共 {nodes} 个）。',
+  'warning.widensAccess': '{paths} 的访问权限会扩大（共 {nodes} 个）。',
+  'warning.temporaryAcl': '{paths} 上可能留有临时 ACL（共 {nodes} 个）。再次运行该命令即可替换。',
+  'warning.notUndoable': '当前会话无法完整读取 {paths}（共 {nodes} 个），撤销时无法恢复。',
+  'warning.undoLimit': '任务过大，撤销时无法删除 {paths}（共 {nodes} 个）。',
+  deleteNotUndoable: '警告：当前会话无法查看完整的 ACL，因此撤销时无法恢复 {nodes} 个节点。第一个是 {path}。',
+  deleteUnconfirmed: '响应已丢失，无法确定 {path} 是否已删除。',
+  deleteEphemerals: '警告：撤销时无法恢复 {ephemerals} 个临时节点。',
 };

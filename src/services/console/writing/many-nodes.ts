@@ -2,6 +2,7 @@
 
 import { onCancel } from '../../../base/signal.ts';
 import { cautionWords } from '../../../model/caution-words.ts';
+import { formatWarningPaths, type JobWarning } from '../../../model/job-warnings.ts';
 import { nodeName, topOf } from '../../../model/zpath.ts';
 import { throwIfCancelled } from '../../../tasks/cancel.ts';
 import type { BeforeSink, Job, JobCounts, JobDeps, JobItem, LiveSide, Work } from '../../../transfer/api.ts';
@@ -15,11 +16,11 @@ import { pathPart } from '../formats.ts';
 import type { Invocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import { consent, refuseReadOnly, type Weight } from './consent.ts';
-import { createdNode, factsOf, remember, sayUndo } from './record.ts';
+import { factsOf, remember, sayUndo } from './record.ts';
 
 /** Of a preview, and of what went wrong. */
 const NAMED_MAX = 10;
-/** What a deletion holds in memory, and `undo` of what was created. */
+/** The most znodes that a deletion holds in memory. */
 export const PLANNED_MAX = 500_000;
 const SIGNS = { create: ['added', '+ '], change: ['note', '~ '], remove: ['removed', '- '] } as const;
 /** Left out by a rule, with nothing wrong. */
@@ -35,6 +36,7 @@ export type JobListeners = Pick<JobDeps, 'clock' | 'tools' | 'onItems' | 'onProg
 
 interface Ran {
   readonly counts: JobCounts;
+  readonly warnings: readonly JobWarning[];
   /** Says what is to be known although nothing failed. */
   readonly warn: () => void;
   /** Throws unless it did all that it could. */
@@ -57,9 +59,10 @@ export async function runJob(call: Invocation, root: string, make: (listeners: J
     },
   });
   const stop = onCancel(call.signal, () => job.cancel());
-  const { failure, cautions = [], progress: { counts } } = await job.run().finally(stop);
+  const { failure, cautions = [], warnings = [], progress: { counts } } = await job.run().finally(stop);
   return {
     counts,
+    warnings,
     warn: () => cautions.map(cautionWords).forEach(({ key, paths }) => call.note(`caution.${key}`, { paths })),
     check() {
       throwIfCancelled(call.signal);
@@ -67,6 +70,12 @@ export async function runJob(call: Invocation, root: string, make: (listeners: J
       if (failed > 0) throw refusal('notAll', { nodes: failed });
     },
   };
+}
+
+function printWarnings(call: Invocation, warnings: readonly JobWarning[]): void {
+  for (const warning of warnings) {
+    call.warn(`warning.${warning.kind}`, { nodes: warning.count, paths: formatWarningPaths(warning) });
+  }
 }
 
 /** For `runJob`. */
@@ -99,6 +108,7 @@ export async function runReviewed(call: Invocation, { work, session = call.sessi
   if (masked[0] !== undefined) throw refusal('aclNotCopied', { path: masked[0] });
   preview.check();
   preview.warn();
+  printWarnings(call, preview.warnings);
   const { create, change, remove } = preview.counts;
   const total = create + change + (work.kind === 'move' ? 0 : remove);
   if (nodesMax > 0 && total > nodesMax) throw refusal('moreThanAllowed', { nodes: total, most: nodesMax });
@@ -106,15 +116,16 @@ export async function runReviewed(call: Invocation, { work, session = call.sessi
   const what = work.kind === 'move' ? call.text('willMove', { path: work.from.path, nodes: total }) : call.text('willChangeMany', { path: root, ...preview.counts });
   await consent(call, { weight, session, what, preview: () => printSome(call, sample, total), ...(weight === 'many' ? { name: nodeName(root) || '/' } : {}) });
 
-  const operation = await call.host.journal.begin(factsOf(session, 'transfer', work.kind === 'move' ? topOf([work.from.path, root]) : root));
-  const created: PlannedNode[] = [];
-  const { counts, check } = await runJob(call, root, jobFor(work, false, operation), ({ action }, path) => {
-    if (action === 'create' && created.length < PLANNED_MAX) created.push(createdNode(path));
+  const facts = factsOf(session, 'transfer', work.kind === 'move' ? topOf([work.from.path, root]) : root);
+  const operation = await call.host.journal.begin(work.kind === 'move' ? { ...facts, job: 'move' } : facts);
+  const { counts, check, warnings } = await runJob(call, root, jobFor(work, false, operation), ({ action }, path) => {
     call.state.seen.delete(path);
     if (call.args.on('verbose')) call.result([`${action} `, pathPart(path)], { action, path });
   }).finally(() => operation.end());
-  created.sort((a, b) => a.path.length - b.path.length);
-  remember(call, root, { profileId: session.profileId, operationId: operation.nodes > 0 ? operation.operationId : null, created });
+  const isNew = ({ kind, count }: JobWarning): boolean =>
+    !preview.warnings.some((shown) => shown.kind === kind && shown.count >= count);
+  printWarnings(call, warnings.filter(isNew));
+  remember(call, root, { profileId: session.profileId, operationId: operation.nodes > 0 ? operation.operationId : null });
   call.result(null, { path: root, ...counts });
   call.note('changedMany', counts);
   sayUndo(call);
@@ -131,8 +142,11 @@ export async function deleteMany(call: Invocation, facts: OperationFacts, planne
   const { client, host, state, signal } = call;
   const operation = await host.journal.begin(facts);
   const deleter = { client, ended: false, notes: { deleted: (path: string) => state.seen.delete(path) } };
-  const { deleted, left, leftCount = 0, stopped = null } = await deletePlanned(deleter, host.clock, planned, [], signal, (done) => call.progress(done), operation, false)
+  const outcome = await deletePlanned(deleter, host.clock, planned, [], signal, (done) => call.progress(done), operation, false)
     .finally(() => operation.end());
+  const { deleted, left, leftCount = 0, stopped = null, unconfirmed = [] } = outcome;
+  for (const path of unconfirmed.slice(0, NAMED_MAX)) call.warn('deleteUnconfirmed', { path });
+  if (unconfirmed.length > NAMED_MAX) call.note('andMore', { count: unconfirmed.length - NAMED_MAX });
   for (const { path, failure } of left.slice(0, NAMED_MAX)) call.note('leftNode', { path, reason: failure.message });
   call.result(null, { path: facts.path, deleted, left: planned.length - deleted });
   call.note('deletedMany', { nodes: deleted });

@@ -1,0 +1,100 @@
+/** A differential test of quoting: the same lines go to Apache's zkCli and to the console, and the trees are compared. */
+
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { below, seededRandom } from '../../src/base/random.ts';
+import { asCommand } from '../../src/model/as-command.ts';
+import { startApacheStandalone } from '../support/apache.ts';
+import { describeWith } from '../support/requirements.ts';
+import type { ServersHandle } from '../support/server-group.ts';
+import { openConsole, type TestConsole } from './console-support.ts';
+import { startApp } from './services-app.ts';
+import { runCliScript } from './zkcli.ts';
+
+const SEED = Number(process.env['ZOOSCOPE_SEED'] ?? 31);
+const RANDOM_LINES = Number(process.env['ZOOSCOPE_LINES'] ?? 200);
+const PIECES = [...'ab1.\'\'""\\\\  \t$;#{}[]@|>=`中😀\u00a0\u3000\u2028\u0085\f', '\\u0020', '$\'', '; '];
+const EXAMPLES = [
+  String.raw`^\d+\.\d+$`, "it's", 'plain', "don't", '"two words"', 'two words', '{"a":"b"}', '{"a": 1}', "'a'b",
+  '""', '@home', 'a;', 'x world:anyone:cdrwa', '-- -5', String.raw`C:\\dir\\`, '#', '"unclosed', "'a\u2028b'",
+];
+
+/** Each line writes one child of `/ID`, so that its effect can be compared by itself. */
+function generateLines(): string[] {
+  const random = seededRandom(SEED);
+  const noise = (maxLength: number): string =>
+    Array.from({ length: 1 + below(random, maxLength) }, () => PIECES[below(random, PIECES.length)]).join('');
+  const tails = EXAMPLES.flatMap((value) => [`create ID/new ${value}`, `set ID/old ${value}`]);
+  tails.push(String.raw`create ID/a\u0020b x`, 'create "ID/a b" x', 'create ID/new "-s"', 'delete ID/old extra');
+  while (tails.length < EXAMPLES.length * 2 + RANDOM_LINES) {
+    // zkCli 3.8 ignores a version after the value, while the console checks it as zkCli 3.4 did.
+    const value = noise(7).replace(/(?<=[\s'"])1+(?=[\s'"]*$)/, 'a');
+    const name = noise(3).replace(/[😀\u0085\t\f]/gu, 'c');
+    tails.push([`create ID/new ${value}`, `set ID/old ${value}`, `create ID/n${name} x`][below(random, 3)]!);
+  }
+  return tails.map((line, index) => line.replace('ID', `/${index}`));
+}
+
+describeWith(['java', 'zookeeper'], 'console quoting compared with zkCli', () => {
+  const app = startApp();
+  const lines = generateLines();
+  const untouched = 'old="old"';
+  let server: ServersHandle;
+  let admin: TestConsole;
+  let expected: string[];
+
+  /** Creates a tree with one parent per line, and returns the connect string of its chroot. */
+  async function prepare(root: string): Promise<string> {
+    const creates = lines.flatMap((_, index) => [`"create ${root}/${index}"`, `"create ${root}/${index}/old old"`]);
+    await admin.ok(`txn "create ${root}" ${creates.join(' ')}`);
+    return server.connectString + root;
+  }
+
+  /** Returns the names and values below each parent. */
+  async function readTree(connectionId: string): Promise<string[]> {
+    const { ok } = openConsole(app, connectionId);
+    const states: string[][] = lines.map(() => []);
+    for (const listed of await ok('ls -R --json /')) {
+      const { path } = JSON.parse(listed) as { path: string };
+      const [, index, name] = path.split('/');
+      if (name === undefined) continue;
+      const [read = ''] = await ok(asCommand.on('get --json', [path]));
+      states[Number(index)]?.push(`${name}=${JSON.stringify((JSON.parse(read) as { data: unknown }).data)}`);
+    }
+    return states.map((state) => state.join(' '));
+  }
+
+  beforeAll(async () => {
+    server = await startApacheStandalone({ config: { forceSync: 'no' } });
+    admin = openConsole(app, await app.open(server.connectString, { name: 'admin' }));
+    const connect = await prepare('/zkcli');
+    await runCliScript(connect, lines);
+    expected = await readTree(await app.open(connect, { name: 'zkcli' }));
+  });
+  afterAll(async () => {
+    await app.close();
+    await server.stopAll();
+  });
+
+  test('with zkCli quoting, every line has the same effect as in zkCli', async () => {
+    const connectionId = await app.open(await prepare('/exact'), { name: 'exact' });
+    const { ok, type } = openConsole(app, connectionId);
+    await ok('quoting zkcli');
+    for (const line of lines) await type(line);
+    const actual = await readTree(connectionId);
+    expect(expected.filter((state) => state !== untouched).length).toBeGreaterThan(lines.length / 2);
+    for (const [index, line] of lines.entries()) expect.soft(actual[index], JSON.stringify(line)).toBe(expected[index]);
+  });
+
+  test('by default, a line that zkCli accepts causes a warning if its effect differs', async () => {
+    const connectionId = await app.open(await prepare('/default'), { name: 'default' });
+    const { type } = openConsole(app, connectionId);
+    const printed = [];
+    for (const line of lines) printed.push(await type(line));
+    const actual = await readTree(connectionId);
+    for (const [index, { notes, error }] of printed.entries()) {
+      // A line that the console refuses is not silent, and writes nothing.
+      if (expected[index] === untouched || (error !== null && actual[index] === untouched)) continue;
+      expect.soft(notes.includes('--zkcli'), JSON.stringify(lines[index])).toBe(actual[index] !== expected[index]);
+    }
+  });
+});

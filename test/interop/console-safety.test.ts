@@ -1,0 +1,91 @@
+/** The console's writes keep bytes, warn before access widens or undo is impossible, and survive lost replies. */
+
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { startApacheStandalone } from '../support/apache.ts';
+import { startFaultProxy } from '../support/fault-proxy.ts';
+import { describeWith } from '../support/requirements.ts';
+import type { ServersHandle } from '../support/server-group.ts';
+import { openConsole, type TestConsole } from './console-support.ts';
+import { startApp, until } from './services-app.ts';
+
+describeWith(['java', 'zookeeper'], 'safe writes in the console', () => {
+  const app = startApp();
+  let server: ServersHandle;
+  let main: TestConsole;
+  beforeAll(async () => {
+    server = await startApacheStandalone();
+    main = openConsole(app, await app.open(server.connectString, { name: 'main' }));
+  });
+  afterAll(async () => {
+    await app.close();
+    await server.stopAll();
+  });
+
+  test('json_set, json_get and find read the same path', async () => {
+    await main.ok('create /k {"config":{"retention.ms":"1"},"all":[{"a":1},{"a":2}]}');
+    await main.ok(`json_set /k '$.config["retention.ms"]' 5000 str`);
+    expect(await main.ok(`get /k; json_get /k '$.config["retention.ms"]'; json_get /k $.all[*].a`))
+      .toEqual(['{"config":{"retention.ms":"5000"},"all":[{"a":1},{"a":2}]}', '5000', '1', '2']);
+    expect(await main.ok(`find /k 'value $.config["retention.ms"] = 5000'`)).toEqual([expect.stringContaining('/k')]);
+    expect((await main.type('json_set /k $.config["retention.ms"] 1')).error).toContain('not a valid JSON path');
+    expect((await main.type('json_set /k $..a 1')).error).toContain('several fields');
+    expect(await main.ok('stat /k')).toContain('dataVersion = 1');
+    expect((await main.type('json_set /k config.retention.ms 1')).notes).toContain('"retention.ms" exists');
+  });
+
+  const gbkName = Buffer.from('b6a9b5a5b7fecef1b5c4c5e4d6c3cec4bcfe', 'hex');
+  test.each<[string, (port: number) => Buffer]>([
+    ['two byte order marks', (port) => Buffer.from(`\ufeff\ufeff{"a":"\ufffd订单" ,\r\n"port":${port}}\r\n`)],
+    ['UTF-16', (port) => Buffer.from(`\ufeff{"a":"订单","port":${port}}`, 'utf16le')],
+    ['GBK', (port) => Buffer.concat([Buffer.from('{"a":"'), gbkName, Buffer.from(`","port":${port}}`)])],
+  ])('json_set changes only one digit of a value with %s', async (_title, encode) => {
+    await main.ok(`set -p -b /bytes ${encode(1).toString('base64')}`);
+    await main.ok('json_set /bytes port 2');
+    expect(await main.ok('get -b /bytes')).toEqual([encode(2).toString('base64')]);
+  });
+
+  test('time and loop pass @FILE on instead of storing its name', async () => {
+    await main.ok('create /timed old');
+    expect((await main.type('time set /timed @missing-file')).error).toContain('missing-file');
+    expect(await main.ok('get /timed')).toEqual(['old']);
+  });
+
+  test('cp -f warns before it replaces a stricter ACL', async () => {
+    await main.ok('create /open x; create /strict y ip:127.0.0.0/8:cdrwa');
+    expect((await main.type('cp -f /open /strict --dry-run')).notes).toContain('Access widens on /strict');
+  });
+
+  test('deleteall says beforehand what undo cannot restore', async () => {
+    await main.ok('create /doomed; create -e /doomed/e');
+    await main.ok('create /doomed/masked x world:anyone:r,username_password:ann:pw:cdrwa');
+    const { notes } = await main.type('deleteall /doomed --yes');
+    expect(notes).toMatch(/cannot restore 1 node.*\/doomed\/masked[^]*1 ephemeral node[^]*Deleted 3 nodes/);
+  });
+
+  test('a lost reply is reported as a possible write only if a write was sent, which is not repeated', async () => {
+    const proxy = await startFaultProxy({ port: Number(server.connectString.split(':').at(-1)) });
+    try {
+      const connectionId = await app.open(`127.0.0.1:${proxy.port}`, { name: 'lossy', environment: 'production' });
+      const lossy = openConsole(app, connectionId);
+      await main.ok('create /lost {"list":[]}');
+      const appending = lossy.type('json_append /lost list 1', () => {
+        proxy.blackhole('toClient');
+        return Promise.resolve('y');
+      });
+      await until('the write', async () => (await main.ok('get /lost'))[0] === '{"list":[1]}');
+      proxy.cut();
+      await proxy.heal();
+      expect((await appending).error).toContain('may have taken effect');
+      expect(await lossy.ok('get /lost')).toEqual(['{"list":[1]}']);
+
+      proxy.blackhole('toClient');
+      const reading = lossy.type('get /lost');
+      await main.ok('sync /');
+      proxy.cut();
+      await proxy.heal();
+      expect((await reading).error).toMatch(/^the connection was lost(?!.*write)/);
+    } finally {
+      await proxy.close();
+    }
+  });
+});
