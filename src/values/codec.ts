@@ -17,9 +17,9 @@ export interface Codec {
   readonly kind: 'packing' | 'encoding';
   /** What such values begin with: one that does and cannot be unpacked is reported as damaged. */
   readonly magic?: Uint8Array;
-  /** For a packing without magic: whether it is worth a try. It counts when something known comes out. */
+  /** For a packing that may not start with its magic: whether it is worth a try. It counts when something known comes out. */
   readonly mayBe?: (bytes: Uint8Array, isText: boolean) => boolean;
-  /** Its checksum proves a try right, whatever comes out. */
+  /** Its checksum, or a magic number further in, proves a try right, whatever comes out. */
   readonly checksummed?: boolean;
   /** For an encoding: how much bytes that are no UTF-8 text look like it; about 1 for ordinary text. */
   readonly likeness?: (bytes: Uint8Array) => number;

@@ -1,6 +1,6 @@
 /**
  * GBK, Big5 and Shift_JIS. The runtime only reads them: the table for writing is made by reading every code once.
- * Must hold: a character that has two codes is written with the one that the value had.
+ * Must hold: a character that has two codes is written with the one that the value had at that position.
  */
 
 import { ByteOutput } from '../byte-streams.ts';
@@ -53,15 +53,56 @@ function tableOf(codes: readonly number[], charset: Charset): Map<string, number
   return new Map(codes.map((code, at) => [characters[at] ?? '', code] as const).reverse().filter(([char]) => !char.includes('\ufffd')));
 }
 
+/** The codes that the original value used for each character, in order of occurrence. */
+function listOwnCodes(outer: Uint8Array, charset: Charset): Map<string, number[]> {
+  const codes = codesIn(outer, charset);
+  const distinct = [...new Set(codes)];
+  const characters = new Map(charactersOf(distinct, charset).map((char, at) => [distinct[at], char]));
+  const own = new Map<string, number[]>();
+  for (const code of codes) {
+    const char = characters.get(code) ?? '';
+    const list = own.get(char) ?? [];
+    list.push(code);
+    own.set(char, list);
+  }
+  return own;
+}
+
+/**
+ * Returns a function that gives the original code of each character of an edited text, called in text order.
+ * Occurrences in the unchanged end of the text are counted from the end, and all others from the start.
+ */
+function matchOwnCodes(own: ReadonlyMap<string, readonly number[]>, original: string, edited: string) {
+  let suffix = 0;
+  while (suffix < edited.length && edited.at(-1 - suffix) === original.at(-1 - suffix)) suffix++;
+  const remaining = new Map<string, number>();
+  for (const char of edited) if (char >= '\x80') remaining.set(char, (remaining.get(char) ?? 0) + 1);
+  const seen = new Map<string, number>();
+  return (char: string, offset: number): number | undefined => {
+    const codes = own.get(char);
+    if (codes === undefined) return undefined;
+    const index = seen.get(char) ?? 0;
+    seen.set(char, index + 1);
+    const isInSuffix = offset >= edited.length - suffix;
+    return codes.at(isInSuffix ? index - (remaining.get(char) ?? 0) : index) ?? codes[0];
+  };
+}
+
 function doubleByte(charset: Charset): Codec {
   let table: Map<string, number> | undefined;
   const allCodes = (): number[] =>
     charset.written.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, at) => first + at)).filter((code) => (code & 0xff) >= 0x40);
 
-  function write(inner: Uint8Array, own: ReadonlyMap<string, number>): Uint8Array {
+  const standardCode = (char: string): number | undefined => (table ??= tableOf(allCodes(), charset)).get(char);
+
+  function write(inner: Uint8Array, own: ReadonlyMap<string, readonly number[]>, original: string): Uint8Array {
     const out = new ByteOutput();
-    for (const char of textToEncode(inner)) {
-      const code = char < '\x80' ? char.charCodeAt(0) : own.get(char) ?? (table ??= tableOf(allCodes(), charset)).get(char);
+    const text = textToEncode(inner);
+    const ownCode = matchOwnCodes(own, original, text);
+    let offset = 0;
+    for (const char of text) {
+      const code = char < '\x80' ? char.charCodeAt(0) : ownCode(char, offset) ?? standardCode(char);
+      offset += char.length;
       if (code === undefined) throw new ValueError('character', char);
       out.big(code, widthOf(code));
     }
@@ -80,10 +121,10 @@ function doubleByte(charset: Charset): Codec {
     unwrap(outer) {
       const text = strictText(charset.decoder, outer);
       wellFormed(text !== null);
-      let own: Map<string, number> | undefined;
-      return { inner: utf8Bytes(text), wrap: (inner) => write(inner, (own ??= tableOf([...new Set(codesIn(outer, charset))], charset))) };
+      let own: Map<string, number[]> | undefined;
+      return { inner: utf8Bytes(text), wrap: (inner) => write(inner, (own ??= listOwnCodes(outer, charset)), text) };
     },
-    wrap: (inner) => write(inner, new Map()),
+    wrap: (inner) => write(inner, new Map(), ''),
   };
 }
 

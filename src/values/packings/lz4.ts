@@ -4,6 +4,7 @@ import { ByteInput, ByteOutput, magicBytes, piecesOf } from '../byte-streams.ts'
 import type { Codec, Wrap } from '../codec.ts';
 import { ValueError, wellFormed } from '../value-error.ts';
 import { xxh32 } from './hashes.ts';
+import { isSkippableFrame, unwrapFrames } from './skippable-frames.ts';
 import { MATCH_BYTES_MIN, findSequences } from './matches.ts';
 
 /** Half a token that says: the length goes on in the next bytes. */
@@ -94,12 +95,9 @@ export const lz4: Codec = {
   label: 'lz4',
   kind: 'packing',
   magic: FRAME_MAGIC,
-  unwrap(outer, bytesMax) {
-    const [input, out] = [new ByteInput(outer), new ByteOutput(bytesMax)];
-    const wrap = readFrame(input, out);
-    while (input.left > 0) readFrame(input, out);
-    return { inner: out.written(), wrap };
-  },
+  mayBe: (bytes) => isSkippableFrame(bytes),
+  checksummed: true,
+  unwrap: (outer, bytesMax) => unwrapFrames(outer, bytesMax, readFrame),
   wrap: writingFrame(FLAG.version1 | FLAG.independent | FLAG.contentChecksum, BLOCKS_OF_64_KB),
 };
 

@@ -64,7 +64,8 @@ export const snappyJava: Codec = {
 };
 
 const FRAMED_MAGIC = magicBytes('\xff\x06\0\0sNaPpY');
-const CHUNK = { packed: 0, plain: 1, firstSkippable: 0x80 } as const;
+/** Skippable chunks survive an edit, except for padding and S2's index, which describe the old chunks. */
+const CHUNK = { packed: 0, plain: 1, firstSkippable: 0x80, index: 0x99, padding: 0xfe } as const;
 
 /** The framing format: SnappyFramedOutputStream, and Go's writer. */
 export const snappyFramed: Codec = {
@@ -73,15 +74,21 @@ export const snappyFramed: Codec = {
   magic: FRAMED_MAGIC,
   unwrap(outer, bytesMax) {
     const [input, out] = [new ByteInput(outer), new ByteOutput(bytesMax)];
+    const metadata = new ByteOutput();
     wellFormed(input.skips(FRAMED_MAGIC));
     while (input.left > 0) {
       const [from, type, chunk] = [out.length, input.byte(), input.take(input.little(3))];
-      if (type >= CHUNK.firstSkippable) continue;
+      if (type >= CHUNK.firstSkippable) {
+        if (type < CHUNK.padding && type !== CHUNK.index) metadata.byte(type).little(chunk.length, 3).put(chunk);
+        continue;
+      }
       if (type === CHUNK.packed) unpackBlock(chunk.subarray(4), out);
       else out.put(chunk.subarray(4));
       wellFormed(type <= CHUNK.plain && new ByteInput(chunk).little(4) === maskedCrc32c(out.written(from)));
     }
-    return { inner: out.written(), wrap: snappyFramed.wrap };
+    const wrap = (inner: Uint8Array): Uint8Array =>
+      new ByteOutput().put(snappyFramed.wrap(inner)).put(metadata.written()).written();
+    return { inner: out.written(), wrap };
   },
   wrap(inner) {
     const out = new ByteOutput().put(FRAMED_MAGIC);

@@ -4,12 +4,13 @@
  * Long lines wrap, and the first change is brought into sight.
  * Changes are found in a worker, and for at most a moment: two huge texts are shown whole rather than waited for.
  */
-import { onBeforeUnmount, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, onBeforeUnmount, shallowRef, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
 import { editorGuards } from './value/view-mode.ts';
 import { firstChange } from './first-change.ts';
 import { sharedOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
+import { protectLeadingMark, restoreLineEndings } from './monaco-text.ts';
 
 const { original, language = 'plaintext', readOnly = false, inline = false } = defineProps<{
   original: string;
@@ -31,6 +32,12 @@ const instance = shallowRef<editor.IStandaloneDiffEditor | null>(null);
 let models: { original: editor.ITextModel; modified: editor.ITextModel } | null = null;
 let comparison: editor.IDiffEditorViewModel | null = null;
 let told = '';
+/** Text that comes from outside must not be reported back as an edit. */
+let isReplacing = false;
+const plainText = computed({
+  get: () => modified.value.replaceAll('\r\n', '\n'),
+  set: (typed) => (modified.value = restoreLineEndings(typed, modified.value)),
+});
 /** Texts came from outside, and their first change has not been shown yet. What is typed moves nothing. */
 let unseen = true;
 
@@ -47,7 +54,9 @@ function showChange(made: editor.IStandaloneDiffEditor): void {
 function replace(model: editor.ITextModel | undefined, text: string): void {
   unseen = true;
   instance.value?.updateOptions({ diffWordWrap: wrapping() });
-  model?.setValue(text);
+  isReplacing = true;
+  model?.setValue(protectLeadingMark(text));
+  isReplacing = false;
 }
 
 function create(): void {
@@ -55,7 +64,10 @@ function create(): void {
   const affordable = editorGuards(original).language && editorGuards(modified.value).language;
   const mode = affordable ? language : 'plaintext';
   const { editor: api } = monaco.value;
-  models = { original: api.createModel(original, mode), modified: api.createModel(modified.value, mode) };
+  models = {
+    original: api.createModel(protectLeadingMark(original), mode),
+    modified: api.createModel(protectLeadingMark(modified.value), mode),
+  };
   if (!modified.value.includes('\r\n')) models.modified.setEOL(api.EndOfLineSequence.LF);
   const made = api.createDiffEditor(host.value, {
     ...sharedOptions(),
@@ -87,7 +99,7 @@ function create(): void {
   made.onDidUpdateDiff(() => showChange(made));
   made.setModel(comparison);
   models.modified.onDidChangeContent(() => {
-    if (models === null || readOnly) return;
+    if (models === null || readOnly || isReplacing) return;
     told = models.modified.getValue();
     modified.value = told;
   });
@@ -120,7 +132,7 @@ onBeforeUnmount(() => {
     </div>
     <div v-if="failed" class="plain">
       <pre class="mono">{{ original }}</pre>
-      <textarea v-model="modified" class="mono" :aria-label="modifiedLabel" :readonly="readOnly" spellcheck="false" />
+      <textarea v-model="plainText" class="mono" :aria-label="modifiedLabel" :readonly="readOnly" spellcheck="false" />
     </div>
     <div v-else ref="host" class="surface" />
   </div>

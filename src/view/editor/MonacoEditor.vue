@@ -11,6 +11,7 @@ import { useText } from '../i18n/use-text.ts';
 import { editorGuards } from './value/view-mode.ts';
 import { sharedOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
+import { protectLeadingMark, restoreLineEndings } from './monaco-text.ts';
 import { letTabLeave, type KeyboardState } from './tab-leaves.ts';
 
 const { language = 'plaintext', readOnly = false, wrap = false, label, placeholder = '', readOnlyReason = '', problem = null } = defineProps<{
@@ -44,6 +45,10 @@ const instance = shallowRef<editor.IStandaloneCodeEditor | null>(null);
 const guards = ref<ReturnType<typeof editorGuards>>(firstGuards());
 const effectiveLanguage = computed(() => (guards.value.language ? language : 'plaintext'));
 const effectiveWrap = computed(() => wrap && guards.value.wrap);
+const plainText = computed({
+  get: () => text.value.replaceAll('\r\n', '\n'),
+  set: (typed) => (text.value = restoreLineEndings(typed, text.value)),
+});
 let told = '';
 let timer: ReturnType<typeof setTimeout> | null = null;
 let putting = false;
@@ -72,7 +77,7 @@ function put(next: string): void {
   putting = true;
   const eol = next.includes('\r\n') ? monaco.value.editor.EndOfLineSequence.CRLF : monaco.value.editor.EndOfLineSequence.LF;
   if (next.length > TOLD_AT_ONCE_UNITS) {
-    model.setValue(next);
+    model.setValue(protectLeadingMark(next));
     model.setEOL(eol);
   } else {
     model.setEOL(eol);
@@ -89,7 +94,7 @@ function put(next: string): void {
 function create(): void {
   if (!monaco.value || !host.value || instance.value) return;
   guards.value = editorGuards(text.value);
-  const model = monaco.value.editor.createModel(text.value, effectiveLanguage.value);
+  const model = monaco.value.editor.createModel(protectLeadingMark(text.value), effectiveLanguage.value);
   // On Windows Monaco would break the lines of a one-line text with \r\n.
   if (!text.value.includes('\r\n')) model.setEOL(monaco.value.editor.EndOfLineSequence.LF);
   model.updateOptions({ tabSize: 2 });
@@ -184,7 +189,7 @@ defineExpose({
   <div class="monaco-host">
     <textarea
       v-if="failed"
-      v-model="text"
+      v-model="plainText"
       class="plain mono"
       :aria-label="label"
       :readonly="readOnly"

@@ -88,7 +88,7 @@ test.each<[LayerName, string[]]>([
 test('a character that an encoding lacks is refused by name, and one with two codes keeps its own', () => {
   for (const name of ['gbk', 'big5', 'shift-jis', 'latin-1'] as const) expect(() => encodeValue([name], 'a😀')).toThrow(`${LAYERS[name].label} has no character "😀"`);
   for (const code of ['81e0', '8790']) expect(toHex(closeValue(openValue(fromHex(code), { layers: ['shift-jis'] }), '≒1'))).toBe(`${code}31`);
-  expect(inexactLayers(openValue(fromHex('81e08790'), { layers: ['shift-jis'] }))).toEqual(['shift-jis']);
+  expect(inexactLayers(openValue(fromHex('81e08790'), { layers: ['shift-jis'] }))).toEqual([]);
 });
 
 test('names are taken as people spell them', () => {

@@ -4,6 +4,7 @@ import { ByteInput, ByteOutput, magicBytes, piecesOf } from '../../byte-streams.
 import type { Codec, Wrap } from '../../codec.ts';
 import { ValueError, wellFormed } from '../../value-error.ts';
 import { xxh64Low } from '../hashes.ts';
+import { isSkippableFrame, unwrapFrames } from '../skippable-frames.ts';
 import { newFrameState, packBlock, unpackBlock } from './block.ts';
 
 const MAGIC = magicBytes('\x28\xb5\x2f\xfd');
@@ -53,11 +54,8 @@ export const zstd: Codec = {
   label: 'zstd',
   kind: 'packing',
   magic: MAGIC,
-  unwrap(outer, bytesMax) {
-    const [input, out] = [new ByteInput(outer), new ByteOutput(bytesMax)];
-    const wrap = readFrame(input, out);
-    while (input.left > 0) readFrame(input, out);
-    return { inner: out.written(), wrap };
-  },
+  mayBe: (bytes) => isSkippableFrame(bytes),
+  checksummed: true,
+  unwrap: (outer, bytesMax) => unwrapFrames(outer, bytesMax, readFrame),
   wrap: writing(false),
 };

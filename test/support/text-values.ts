@@ -1,0 +1,92 @@
+/**
+ * Seeded text values for round-trip tests: encodings, byte order marks, line endings and compression layers. The
+ * expected bytes come from tables and from Node, not from the encoders under test.
+ */
+
+import { deflateSync, gzipSync } from 'node:zlib';
+import { below, seededRandom, type Random } from '../../src/base/random.ts';
+import type { LayerName } from '../../src/values/layers.ts';
+import { encodeValue, openValue } from '../../src/values/open-value.ts';
+
+export interface TextValue {
+  readonly title: string;
+  readonly stored: Buffer;
+  /** Whether all lines end with LF, or all with CRLF. The window edits only such values as text. */
+  readonly hasUniformLineEndings: boolean;
+  readonly endsWithLineEnding: boolean;
+  /** The bytes inside the compression layers after the final `port=2181` has become `port=2182`. */
+  readonly expected: Buffer;
+  /** Removes the compression layers that the value must still have. */
+  unpack(stored: Uint8Array): Buffer;
+}
+
+interface Encoding {
+  readonly name: string;
+  readonly encode: (text: string) => Buffer;
+  readonly markCounts: readonly number[];
+  /** The first word appears in every line, so that the encoding can be recognized. */
+  readonly words: readonly Buffer[];
+}
+
+const hex = (...texts: string[]): Buffer[] => texts.map((text) => Buffer.from(text, 'hex'));
+const latin1 = (text: string): Buffer => Buffer.from(text, 'latin1');
+const UNICODE_WORDS = ['订单服务', '\ufffd', '😀', 'e\u0301', '\u2028', '\u0085', 'a\ufeffb', '\t ', '\u00a0'];
+
+function unicode(name: string, encode: Encoding['encode'], markCounts: readonly number[]): Encoding {
+  return { name, encode, markCounts, words: UNICODE_WORDS.map(encode) };
+}
+
+const ENCODINGS: readonly Encoding[] = [
+  unicode('UTF-8', (text) => Buffer.from(text), [0, 1]),
+  unicode('UTF-8', (text) => Buffer.from(text), [2, 3]),
+  unicode('UTF-16LE', (text) => Buffer.from(text, 'utf16le'), [0, 1, 2, 3]),
+  unicode('UTF-16BE', (text) => Buffer.from(text, 'utf16le').swap16(), [0, 1, 2, 3]),
+  // Each of the next three lists ends with two codes that decode to the same character.
+  { name: 'GBK', encode: latin1, markCounts: [0], words: hex('b6a9b5a5b7fecef1', 'c5e4d6c3', '80', 'a2e3') },
+  { name: 'Big5', encode: latin1, markCounts: [0], words: hex('ad71b3e6aa41b0c8', 'b35d', 'a451', 'a2cc') },
+  { name: 'Shift_JIS', encode: latin1, markCounts: [0], words: hex('8354815b83728358', '955c', '81e0', '8790') },
+  { name: 'Latin-1', encode: latin1, markCounts: [0], words: [latin1('Größe'), latin1('café')] },
+];
+const LINE_ENDINGS = [['\n'], ['\r\n'], ['\n'], ['\r\n'], ['\r'], ['\n', '\r\n', '\r']];
+const PACKINGS: readonly (readonly LayerName[])[] = [
+  [], [], [], ['gzip'], ['deflate'], ['zstd'], ['lz4'], ['lz4-java'], ['snappy-framed'], ['base64', 'gzip'],
+];
+
+const pick = <T>(random: Random, items: readonly T[]): T => items[below(random, items.length)] as T;
+
+function pack(bytes: Buffer, name: LayerName): Buffer {
+  if (name === 'gzip') return gzipSync(bytes);
+  if (name === 'deflate') return deflateSync(bytes);
+  return name === 'base64' ? Buffer.from(bytes.toString('base64')) : Buffer.from(encodeValue([name], bytes));
+}
+
+/** Consecutive seeds cycle through the encodings. The last line is `port=2181`, with or without a line ending. */
+export function randomTextValue(seed: number): TextValue {
+  const random = seededRandom(seed);
+  const { name, encode, markCounts, words } = ENCODINGS[seed % ENCODINGS.length] as Encoding;
+  const marks = pick(random, markCounts);
+  const endings = pick(random, LINE_ENDINGS);
+  const packings = pick(random, PACKINGS);
+  const lines = Array.from({ length: 3 + below(random, 4) }, (_, index) => [
+    encode(`service.name.${index}=`),
+    ...words.slice(0, 1),
+    encode(' '),
+    pick(random, words),
+    encode(endings[index % endings.length] ?? ''),
+  ]);
+  const end = pick(random, ['', ...endings]);
+  const withPort = (port: number): Buffer =>
+    Buffer.concat([encode('\ufeff'.repeat(marks)), ...lines.flat(), encode(`port=${port}${end}`)]);
+  return {
+    title: `seed ${seed}: ${[...packings, name].join(' > ')}, ${marks} marks, ${JSON.stringify(endings)}`,
+    stored: packings.reduceRight(pack, withPort(2181)),
+    hasUniformLineEndings: endings.length === 1 && endings[0] !== '\r',
+    endsWithLineEnding: end !== '',
+    expected: withPort(2182),
+    unpack(stored) {
+      const { bytes, stopped } = openValue(stored, { layers: packings });
+      if (stopped !== null) throw stopped;
+      return Buffer.from(bytes);
+    },
+  };
+}
