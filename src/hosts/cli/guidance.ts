@@ -1,6 +1,7 @@
 /** How every command guides: the list in the help, and the one line that a mistake gets. */
 
 import type { Command } from 'commander';
+import { connectProblem } from '../../model/connect-string.ts';
 import { oneLine } from '../../model/visible-text.ts';
 import { NO_PASSWORDS } from './access/access-options.ts';
 
@@ -12,6 +13,8 @@ const GROUPS = {
   "A server's files:": ['log', 'inspect'],
   'Servers on this machine:': ['ensemble', 'demo', 'lab', 'server'],
 };
+const LOGIN_PROBLEM = connectProblem({ what: 'login', entry: '' });
+const LOGIN_ADVICE = 'Set ZOOSCOPE_AUTH=digest:USER:PASSWORD, or use --sasl USER or --connection NAME.';
 /** What people who know zkCli try first. */
 const OF_THE_CONSOLE = ['ls', 'get', 'set', 'create', 'stat', 'tree', 'rm', 'rmr', 'deleteall', 'getAcl', 'setAcl', 'srvr', 'mntr', 'ruok'];
 
@@ -32,6 +35,7 @@ export function unknownCommand(word: string, known: readonly string[]): string {
 /** The parser's complaint as one line; where words are missing or too many, with those that are expected. */
 export function mistakeText(command: Command, complaint: string): string {
   const text = withoutPassword(complaint).replace(/^error: /, 'zooscope: ').replace('\n(Did', ' (did');
+  if (text.includes(LOGIN_PROBLEM)) return `${text.trimEnd()} ${LOGIN_ADVICE}\n`;
   if (!/^zooscope: (?:missing required|too many) argument/.test(text)) return text;
   return `${text.replace(/\.?\n$/, '')}; usage: ${command.createHelp().commandUsage(command)}\n`;
 }

@@ -1,15 +1,18 @@
-/** A command as the whole of this process. */
+/** Runs a command as the whole of this process. */
+
+import { watchStandardOutput } from '../standard-output.ts';
+import { maskArgumentsOn } from './mask-arguments.ts';
 
 /** @param run gets the arguments, and gives the exit code; what it throws ends the process as any bug does */
 export function runProcess(run: (argv: readonly string[]) => Promise<number>): void {
-  // Whoever reads what we print may go away before we do.
-  process.stdout.on('error', () => undefined);
-  process.stderr.on('error', () => undefined);
-  // Should it run out of work without an end, that is no success.
+  const argv = process.argv.slice(2);
+  const finish = watchStandardOutput();
+  maskArgumentsOn(process.stderr, argv);
+  // If the event loop drains before the command ends, the process must not report success.
   process.exitCode = 1;
-  void run(process.argv.slice(2)).then((exitCode) => {
-    // Nothing that was left open may keep a command that has ended; but what it printed has to be out.
-    process.exitCode = exitCode;
-    process.stdout.write('', () => process.exit());
+  void run(argv).then(async (exitCode) => {
+    // Open handles must not keep a finished command alive, but its output has to be flushed first.
+    await new Promise((resolve) => process.stdout.write('', resolve));
+    process.exit(await finish(exitCode));
   });
 }

@@ -4,6 +4,7 @@
  */
 
 import { onBeforeUnmount, onMounted, watch } from 'vue';
+import { maskLogins } from '../../../model/connect-string.ts';
 import { connectStringIn } from '../../base/paste/read-pasted.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
@@ -23,7 +24,7 @@ export function useArrivals(): void {
 
   function showLink(link: string): void {
     const connectString = connectStringIn(link);
-    if (connectString === null) toasts.note(t('desktop.badLink', { link }));
+    if (connectString === null) toasts.note(t('desktop.badLink', { link: maskLogins(link) }));
     else dialogs.open({ kind: 'connection', draft: { ...newDraft(), connectString }, savedAuth: [] });
   }
 

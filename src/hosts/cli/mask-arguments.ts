@@ -1,0 +1,29 @@
+/**
+ * Keeps the password of an argument such as `user:password@host` out of messages and logs. Such an argument can be
+ * quoted as a bad connect string, a missing file or an unknown command, so it is masked on the stream itself.
+ */
+
+import { maskLogins } from '../../model/connect-string.ts';
+
+/** Lists each password with its delimiters, because a short password alone also occurs in ordinary words. */
+function listReplacements(argv: readonly string[]): (readonly [secret: string, mask: string])[] {
+  return argv.flatMap((argument) => {
+    if (maskLogins(argument) === argument) return [];
+    const login = /:(?!\/\/)[^]*@/.exec(argument)?.[0];
+    const parameter = /[?&]password=[^&]+/i.exec(argument)?.[0];
+    return [
+      ...(login === undefined ? [] : [[login, ':***@'] as const]),
+      ...(parameter === undefined ? [] : [[parameter, parameter.replace(/=.*/s, '=***')] as const]),
+    ];
+  });
+}
+
+/** Masks those passwords in all text that is written to a stream from now on. */
+export function maskArgumentsOn(stream: NodeJS.WritableStream, argv: readonly string[]): void {
+  const replacements = listReplacements(argv);
+  if (replacements.length === 0) return;
+  const write = stream.write.bind(stream) as (...args: unknown[]) => boolean;
+  const mask = (text: string): string => replacements.reduce((rest, [from, to]) => rest.replaceAll(from, to), text);
+  stream.write = (chunk: unknown, ...rest: unknown[]) =>
+    write(typeof chunk === 'string' ? mask(chunk) : chunk, ...rest);
+}

@@ -1,0 +1,69 @@
+/** Makes a failed write to standard output fail the process. A reader that closes the pipe is not a failure. */
+
+import { fstatSync, writeSync } from 'node:fs';
+import { systemCode } from '../base/thrown.ts';
+import { fileFailure } from '../platform/files/file-failure.ts';
+
+const EXIT_FAILED = 1;
+const STDOUT = 1;
+const READER_LEFT = new Set(['EPIPE', 'ECONNRESET', 'ERR_STREAM_DESTROYED']);
+
+/**
+ * Starts watching standard output.
+ *
+ * @returns a function that turns the command's exit code into that of the process, once the command has ended
+ */
+export function watchStandardOutput(): (exitCode: number) => Promise<number> {
+  const { stdout, stderr } = process;
+  let failure: Error | null = null;
+  let isReported = false;
+  const report = (): void => {
+    const { message } = fileFailure('standard output', failure, 'the output is incomplete');
+    if (!isReported) stderr.write(`zooscope: ${message}\n`);
+    isReported = true;
+  };
+  completeShortWrites();
+  // There is nowhere left to report a failure of standard error.
+  stderr.on('error', () => undefined);
+  stdout.on('error', (error: Error) => {
+    if (failure !== null || READER_LEFT.has(systemCode(error))) return;
+    failure = error;
+    // A command that has its own listener reports the error itself, unless it goes on to claim success.
+    if (stdout.listenerCount('error') === 1) report();
+  });
+  return async (exitCode) => {
+    // Streams emit the error of the last write asynchronously.
+    await new Promise(setImmediate);
+    if (failure === null || exitCode !== 0) return exitCode;
+    report();
+    return EXIT_FAILED;
+  };
+}
+
+/**
+ * Node writes each chunk to a file once and ignores the byte count, so a chunk that fits only partly on the disk is
+ * truncated without an error. Writing the remainder raises that error.
+ */
+function completeShortWrites(): void {
+  if (!isFileOrDevice()) return;
+  process.stdout._write = (chunk: Buffer, _encoding, done) => {
+    try {
+      for (let written = 0; written < chunk.length; ) written += writeSync(STDOUT, chunk, written);
+    } catch (error) {
+      done(error as Error);
+      return;
+    }
+    done();
+  };
+}
+
+function isFileOrDevice(): boolean {
+  if (process.stdout.isTTY) return false;
+  try {
+    const stats = fstatSync(STDOUT);
+    return stats.isFile() || stats.isCharacterDevice();
+  } catch {
+    // A Windows process without a console has no standard output.
+    return false;
+  }
+}

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { maskLogins, readConnectString } from '../../../src/model/connect-string.ts';
+import { planImport } from '../../../src/services/profiles/files/import-plan.ts';
+
+const LOGINS = [
+  'bob:hunter2@host:2181',
+  'bob:hunter2@host',
+  'bob:hunter2@a:2181,b:2181/app',
+  'bob:hunter2/x@host:2181',
+  'bob:12//hunter2@host:2181',
+  'bob:hunter2, x@host:2181',
+  'bob:x@hunter2@[::1]:2181',
+  'zk://bob:hunter2@host:2181/app',
+  'zk://bob:hunter2/x@host:2181',
+  'https://bob:hunter2@host',
+  '"bob:hunter2@host:2181"',
+];
+
+test.each(LOGINS)('%s is reported as a login, without its password', (text) => {
+  expect(readConnectString(text)).toEqual({ ok: false, fault: { what: 'login', entry: '' } });
+  expect(maskLogins(text)).toMatch(/bob:\*\*\*@/);
+  expect(maskLogins(text)).not.toContain('hunter2');
+  const file = JSON.stringify({ servers: [{ alias: text, url: text }] });
+  expect(JSON.stringify(planImport(Buffer.from(file), [], undefined))).not.toContain('hunter2');
+});
+
+test('a password parameter is masked in a fault', () => {
+  const reading = readConnectString('host:2181?username=bob&password=hunter2');
+  expect(reading).toMatchObject({ fault: { entry: 'host:2181?username=bob&password=***' } });
+});
+
+test('an @ in a chroot or a path is not a login', () => {
+  expect(readConnectString('host:2181/users/bob@example.com').ok).toBe(true);
+  expect(readConnectString('host:99999/bob@example.com')).toMatchObject({ fault: { what: 'port' } });
+  for (const text of ['connect host:2181/bob@example.com', '/a:b@c']) expect(maskLogins(text)).toBe(text);
+});
