@@ -107,6 +107,8 @@ export const ConnectionState = v.object({
   name: v.string(),
   colour: v.picklist(COLOURS),
   environment: v.picklist(ENVIRONMENTS),
+  /** The name of another saved connection that marks these servers as production. `environment` is then production. */
+  productionAlias: v.optional(v.string()),
   readOnly: v.boolean(),
   /** It is saved as read-only, and is so again then; wall clock, ms. */
   writableUntilMs: v.optional(v.number()),

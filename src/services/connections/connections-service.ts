@@ -109,6 +109,9 @@ class Connections implements ConnectionsService {
     this.#parts = parts;
     parts.profiles.changed.on(({ before, now }) => {
       if (before !== null) parts.needs.changed(before, now);
+      this.#matchProduction().catch((error: unknown) => {
+        parts.ports.logger.log('warn', 'production connections could not be matched', { reason: String(error) });
+      });
       for (const connection of this.#open.values()) {
         if (connection.profile.id !== now?.id) continue;
         connection.adopt(now);
@@ -226,6 +229,7 @@ class Connections implements ConnectionsService {
       throw new UsageError('TooManyConnections', `${CONNECTIONS_MAX} connections are open: close one of them`, { key: 'reason.limit.connections', params: { most: CONNECTIONS_MAX } });
     }
     const { settings, leftOut } = await this.#prepare(profileId);
+    const saved = await profiles.list();
     const connection = new OpenConnection({
       id: newId(ports.random), ports, tell,
       openWay: (way, told) => this.#openWay(profileId, way, told),
@@ -238,6 +242,7 @@ class Connections implements ConnectionsService {
       },
       renew: (id) => this.reopen(id),
     }, settings);
+    connection.productionAlias.update(saved, settings.profile);
     this.#open.set(connection.id, connection);
     tellLeftOut(connection, leftOut);
     tell('connections.changed', connection.state());
@@ -257,6 +262,12 @@ class Connections implements ConnectionsService {
     return { transport, close: () => way.close() };
   }
 
+  /** Saving or removing any connection can change which open connections count as production. */
+  async #matchProduction(): Promise<void> {
+    const saved = await this.#parts.profiles.list();
+    for (const connection of this.#open.values()) connection.productionAlias.update(saved, connection.settings.profile);
+  }
+
   /** Notes whether a new session would be another one, by what is saved now. */
   async #compare(connection: OpenConnection): Promise<boolean> {
     const { profiles, needs } = this.#parts;
@@ -269,6 +280,7 @@ class Connections implements ConnectionsService {
   async #reopen(connection: OpenConnection): Promise<ConnectionState> {
     const { settings, leftOut } = await this.#prepare(connection.profile.id);
     await connection.reopen(settings);
+    await this.#matchProduction();
     tellLeftOut(connection, leftOut);
     void this.#parts.afterReopen(connection).catch((error: unknown) => {
       this.#parts.ports.logger.log('error', 'the watches could not be set again', { error });

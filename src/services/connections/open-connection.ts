@@ -22,6 +22,7 @@ import { EnsembleWatch } from './ensemble-watch.ts';
 import { EntrySender } from './entry-sender.ts';
 import { Feed } from './feed.ts';
 import { ConnectionNotes, briefOf } from './notes.ts';
+import { ProductionAlias } from './production-alias.ts';
 import { Renewal } from './renewal.ts';
 import { needsPerson } from './way.ts';
 import { RequestLog } from './request-log.ts';
@@ -87,6 +88,7 @@ export class OpenConnection {
   #needsPerson = false;
   #chrootMissing = false;
   readonly #renewal: Renewal;
+  readonly productionAlias = new ProductionAlias(() => this.#stateThrottle.request());
   /** The ephemeral nodes that went with the session when it expired. */
   #lost: readonly string[] = [];
 
@@ -145,8 +147,9 @@ export class OpenConnection {
     return this.#ensemble.config();
   }
 
+  /** The environment is production if another saved connection marks the same servers as production. */
   get profile(): Profile {
-    return this.#profile;
+    return this.productionAlias.apply(this.#profile);
   }
 
   /** The profile's, and those added while a session ran. */
@@ -171,13 +174,14 @@ export class OpenConnection {
 
   state(): ConnectionState {
     const client = this.#client;
-    const profile = this.#profile;
+    const { profile } = this;
     return {
       connectionId: this.id,
       profileId: profile.id,
       name: profile.name,
       colour: profile.colour,
       environment: profile.environment,
+      ...this.productionAlias.state,
       readOnly: this.readOnly,
       ...(this.readOnly === profile.readOnly ? {} : { writableUntilMs: this.writePermit.untilMs }),
       chroot: client.chroot,

@@ -12,6 +12,7 @@ import TreePane from '../components/tree/TreePane.vue';
 import NodeArea from '../components/workbench/NodeArea.vue';
 import PanelArea from '../components/workbench/PanelArea.vue';
 import PathBar from '../components/workbench/PathBar.vue';
+import ProductionBanner from '../components/workbench/ProductionBanner.vue';
 import SessionBanner from '../components/workbench/SessionBanner.vue';
 import StatusBar from '../components/workbench/StatusBar.vue';
 import { useEndSession } from '../components/workbench/use-end-session.ts';
@@ -80,6 +81,7 @@ useCommand('refresh', () => void tree.of(connectionId).refreshAll());
     <div v-if="connection.environment === 'production'" class="band" role="note"><span class="sr-only">{{ t('workbench.productionBand', { name: connection.name }) }}</span></div>
     <FileBanner v-if="connection.source && !connection.source.dataDir" :connection-id="connectionId" :source="connection.source" />
     <SessionBanner v-else-if="!connection.source && !unreached" :connection="connection" @edit="edit" />
+    <ProductionBanner v-if="connection.productionAlias && !connection.readOnly" :saved-as="connection.productionAlias" />
     <PathBar :connection-id="connectionId" />
     <TimeLine v-if="connection.source?.dataDir" :connection-id="connectionId" :source="connection.source" />
     <div class="panes">

@@ -4,13 +4,14 @@
  */
 
 import * as v from 'valibot';
-import { decodeTextFile } from '../../../base/text-file.ts';
+import { decodeTextFile, isPlausibleLatin1 } from '../../../base/text-file.ts';
 import { accessSummary } from '../../../contract/access-summary.ts';
 import { isTunnelled } from '../../../contract/access.ts';
 import { CONNECTION_FILE_BYTES_MAX, CONNECTIONS_IN_FILE_MAX, type ImportEntry, type ImportPreview, type Tool } from '../../../contract/connection-files.ts';
 import { PROFILE_DEFAULTS, ProfileDraft, type Profile } from '../../../contract/connections.ts';
 import { connectProblem, maskLogins, readConnectString } from '../../../model/connect-string.ts';
 import { isLoopback } from '../../../model/server-names.ts';
+import { openEditableText } from '../../../values/editable-text.ts';
 import type { HomeFolder } from '../../access-ports.ts';
 import { badFile, issueNote, type Found } from './found.ts';
 import { readPrettyZoo } from './prettyzoo.ts';
@@ -26,19 +27,37 @@ const CAREFUL = { environment: 'production', colour: 'red', readOnly: true } as 
 /** Its drafts have the passwords of the file. @throws UsageError BadConnectionFile */
 export function planImport(bytes: Uint8Array, saved: readonly Profile[], home: HomeFolder | undefined): ImportPreview {
   if (bytes.length > CONNECTION_FILE_BYTES_MAX) throw badFile(`a file of connections has at most ${CONNECTION_FILE_BYTES_MAX} bytes`);
-  const { tool, found } = readAny(decodeTextFile(bytes).text, home);
+  const { text, encodingNotes } = decodeConnectionFile(bytes);
+  const { tool, found } = readAny(text, home);
   if (found.length === 0) throw badFile(`this file of ${tool} has no connections`);
   if (found.length > CONNECTIONS_IN_FILE_MAX) throw badFile(`a file has at most ${CONNECTIONS_IN_FILE_MAX} connections: split it`);
-  const known = new Map(saved.filter(({ labId }) => labId === null).map((profile) => [identityOf(profile, home), profile.name]));
+  const known = new Map(saved.filter(({ labId }) => labId === null).map((profile) => [identityOf(profile, home), profile]));
   const names = new Set(saved.map(({ group, name }) => nameKey(group, name)));
   const entries = found.map(entryOf).map((entry): ImportEntry => {
     if (entry.draft === null) return entry;
     const same = known.get(identityOf(entry.draft, home));
-    if (same !== undefined) return { ...entry, state: 'saved', notes: [`already saved as ${same}`] };
+    if (same !== undefined) return { ...entry, state: 'saved', notes: notesOnSaved(same, entry.draft, tool) };
     const name = takeName(entry.draft, names);
-    return { ...entry, name, draft: { ...entry.draft, name } };
+    return { ...entry, name, draft: { ...entry.draft, name }, notes: [...entry.notes, ...encodingNotes] };
   });
   return { tool, entries };
+}
+
+/** Java tools save in the system's encoding, such as GBK. That can only be guessed, so a note names the guess. */
+function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes: string[] } {
+  const file = decodeTextFile(bytes);
+  if (file.encoding !== 'latin-1') return { text: file.text, encodingNotes: [] };
+  const guess = isPlausibleLatin1(file.text) ? null : openEditableText(bytes);
+  const encoding = guess?.layers ?? 'Latin-1';
+  const note = `the file is not UTF-8 and was read as ${encoding}: check names and passwords`;
+  return { text: guess?.text ?? file.text, encodingNotes: [note] };
+}
+
+/** An import never changes a saved connection, so the user must learn that a production mark was not applied. */
+function notesOnSaved(saved: Profile, draft: ProfileDraft, tool: Tool): string[] {
+  const losesMark = tool === 'Zooscope' && draft.environment === 'production' && saved.environment !== 'production';
+  const warning = 'the saved connection is not marked as production: edit it to change that';
+  return [`already saved as ${saved.name}`, ...(losesMark ? [warning] : [])];
 }
 
 /** The new ones of a plan. */

@@ -31,16 +31,34 @@ export function readTeamFile(json: unknown, home: HomeFolder | undefined): Found
   if (memberOf(json, 'format') !== FORMAT) return null;
   if (Number(memberOf(json, 'version')) !== VERSION) throw badFile(`this release reads files of connections in version ${VERSION} only: update Zooscope`);
   const connections = memberOf(json, 'connections');
-  return (Array.isArray(connections) ? connections : []).map((entry: unknown) => {
+  return (Array.isArray(connections) ? connections : []).map((written: unknown) => {
+    const entry = withSafetySettings(written);
     const name = textOf(entry, 'name');
     const access = withDefaults(memberOf(entry, 'access'));
-    const parsed = v.safeParse(Shared, { ...PROFILE_DEFAULTS, connectString: null, ...(entry as object), access });
+    const parsed = v.safeParse(Shared, { ...PROFILE_DEFAULTS, connectString: null, ...entry, access });
     if (!parsed.success) return { name, settings: null, notes: [issueNote(parsed.issues[0])] };
     const auth = parsed.output.auth.map((each) => ({ ...each, id: null }));
-    const notes = Object.keys(entry as object).filter((key) => !Object.hasOwn(Shared.entries, key)).map((key) => `the setting ${key} is not known, and was left out`);
+    const notes = Object.keys(entry).filter((key) => !Object.hasOwn(Shared.entries, key)).map((key) => `the setting ${key} is not known, and was left out`);
     const group = parsed.output.group?.trim() ?? '';
     return { name, settings: { ...parsed.output, auth, group: group === '' ? null : group, access: portable(parsed.output.access, (path) => home?.expand(path) ?? path) }, notes };
   });
+}
+
+const SAFETY_KEYS = new Map([['env', 'environment'], ['environment', 'environment'], ['readonly', 'readOnly']]);
+
+/**
+ * Accepts other spellings of `environment` and `readOnly`, because ignoring them would import a writable connection.
+ * A production connection is read-only unless the file says otherwise, as in the connection dialog.
+ */
+function withSafetySettings(written: unknown): Record<string, unknown> {
+  const fields = Object.entries({ ...(written as Record<string, unknown>) });
+  const entry = Object.fromEntries(fields.map(([key, value]) => {
+    const standard = SAFETY_KEYS.get(key.toLowerCase().replace(/[\s_-]/g, ''));
+    return [standard === undefined || memberOf(written, standard) !== undefined ? key : standard, value];
+  }));
+  if (typeof entry['environment'] !== 'string') return entry;
+  const environment = entry['environment'].trim().toLowerCase().replace(/^pro?d$/, 'production');
+  return { ...(environment === 'production' ? { colour: 'red', readOnly: true } : {}), ...entry, environment };
 }
 
 const ACCESS_DEFAULTS = {

@@ -5,6 +5,8 @@ export const workbench = {
   home: 'Start page',
   closeConnection: 'Close {name}',
   productionBand: 'Production: {name}',
+  productionAliasTitle: 'These servers are saved as production in “{name}”',
+  productionAliasText: 'This connection can write to them. Edit it and turn on Read-only to prevent changes.',
   closeConnectionTitle: 'Close “{name}”?',
   ending: {
     edits: '{n} edit that is not saved is lost: | {n} edits that are not saved are lost:',
@@ -74,7 +76,7 @@ export const workbench = {
   waitingSince: '{reason}. Zooscope has tried since {time}, and goes on.',
   noAnswerYet: 'No answer yet',
   chrootMissingTitle: 'The chroot {chroot} does not exist',
-  chrootMissingText: 'The connection shows what is below it. Create it, or correct the connect string.',
+  chrootMissingText: 'The connection shows only what is below it. Correct the connect string, or create the chroot: it inherits the ACL of its nearest existing ancestor, and History cannot undo that.',
   chrootMissingReadOnly: 'The connection shows what is below it, and is read-only. Correct the connect string.',
   makeChroot: 'Create it',
   chrootFailed: '{chroot} could not be created',

@@ -8,6 +8,8 @@ export const workbench: Same<typeof en> = {
   home: '起始页',
   closeConnection: '关闭 {name}',
   productionBand: '生产环境：{name}',
+  productionAliasTitle: '这些服务器已在“{name}”中保存为生产环境',
+  productionAliasText: '当前连接可以写入这些服务器。如需防止更改，请编辑此连接并启用“只读”。',
   closeConnectionTitle: '关闭“{name}”？',
   ending: {
     edits: '{n} 处未保存的修改将丢失：',
@@ -77,7 +79,7 @@ export const workbench: Same<typeof en> = {
   waitingSince: '{reason}。Zooscope 自 {time} 起一直在尝试。',
   noAnswerYet: '尚无响应',
   chrootMissingTitle: 'chroot {chroot} 不存在',
-  chrootMissingText: '此连接只显示其下的内容。请创建它，或修正连接字符串。',
+  chrootMissingText: '此连接只显示其下的内容。请修正连接字符串，或创建该 chroot：它将继承最近的现有祖先节点的 ACL，且无法在历史中撤销。',
   chrootMissingReadOnly: '此连接只显示其下的内容，并且为只读。请修正连接字符串。',
   makeChroot: '创建',
   chrootFailed: '无法创建 {chroot}',

@@ -1,0 +1,30 @@
+/** Tracks whether another saved connection marks the servers of an open connection as production. */
+
+import type { ConnectionState, Profile } from '../../contract/connections.ts';
+import { findProductionProfile } from '../profiles/production-match.ts';
+
+export class ProductionAlias {
+  readonly #onChange: () => void;
+  #name: string | undefined;
+
+  constructor(onChange: () => void) {
+    this.#onChange = onChange;
+  }
+
+  get state(): Pick<ConnectionState, 'productionAlias'> {
+    return this.#name === undefined ? {} : { productionAlias: this.#name };
+  }
+
+  /** @param profile the settings that the session uses, which may differ from the saved ones */
+  update(saved: readonly Profile[], profile: Profile): void {
+    const name = findProductionProfile(saved, { ...profile, profile })?.name;
+    if (name === this.#name) return;
+    this.#name = name;
+    this.#onChange();
+  }
+
+  /** Returns the profile with the environment that applies, so that every production safeguard covers it. */
+  apply(profile: Profile): Profile {
+    return this.#name === undefined ? profile : { ...profile, environment: 'production' };
+  }
+}

@@ -1,0 +1,17 @@
+<script setup lang="ts">
+/** Warns that a writable connection uses servers that another saved connection marks as production. */
+import { TriangleAlert } from '@lucide/vue';
+import { visible } from '../../../model/visible-text.ts';
+import { useText } from '../../i18n/use-text.ts';
+import Banner from '../base/Banner.vue';
+
+const { savedAs } = defineProps<{ savedAs: string }>();
+const { t } = useText();
+</script>
+
+<template>
+  <Banner :icon="TriangleAlert" tone="warning">
+    <strong>{{ t('workbench.productionAliasTitle', { name: visible(savedAs) }) }}{{ t('health.sentences') }}</strong>
+    {{ t('workbench.productionAliasText') }}
+  </Banner>
+</template>

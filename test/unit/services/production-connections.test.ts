@@ -1,0 +1,95 @@
+/** A production mark survives an import, and applies to the same servers under any other name. */
+
+import { describe, expect, test } from 'vitest';
+import { direct, type Access } from '../../../src/contract/access.ts';
+import { PROFILE_DEFAULTS, type Profile } from '../../../src/contract/connections.ts';
+import { planImport } from '../../../src/services/profiles/files/import-plan.ts';
+import { findProductionProfile } from '../../../src/services/profiles/production-match.ts';
+import { createHarness, draftOf } from './harness.ts';
+
+function profileOf(fields: Partial<Profile>): Profile {
+  return { ...PROFILE_DEFAULTS, id: 'a', name: 'a', auth: [], keptSecrets: [], labId: null, lastOpenedMs: 0, ...fields };
+}
+
+describe('importing a hand-written connection', () => {
+  function importEntry(fields: object, saved: Profile[] = []) {
+    const connections = [{ name: 'orders', connectString: 'zk1:2181', ...fields }];
+    const file = Buffer.from(JSON.stringify({ format: 'zooscope-connections', version: 1, connections }));
+    return planImport(file, saved, undefined).entries[0];
+  }
+
+  test.each([
+    { environment: 'production' },
+    { environment: ' Production' },
+    { environment: 'PROD' },
+    { env: 'production' },
+    { Environment: 'production', connectString: 'localhost:2181' },
+  ])('%j is read-only production', (fields) => {
+    const draft = { environment: 'production', readOnly: true, colour: 'red' };
+    expect(importEntry(fields)).toMatchObject({ draft, notes: [] });
+  });
+
+  test.each(['readOnly', 'readonly', 'read_only', 'read-only'])('an explicit %s is respected', (key) => {
+    expect(importEntry({ [key]: true })?.draft?.readOnly).toBe(true);
+    expect(importEntry({ environment: 'production', [key]: false })?.draft?.readOnly).toBe(false);
+  });
+
+  test.each([{ environment: 'live' }, { readOnly: 'yes' }, { readOnly: null }])('%j is not imported', (fields) => {
+    expect(importEntry(fields)?.state).toBe('unusable');
+  });
+
+  test('a skipped production entry reports that the saved connection lacks the mark', () => {
+    const entry = importEntry({ environment: 'production' }, [profileOf({ connectString: 'zk1:2181' })]);
+    expect(entry?.notes).toEqual(['already saved as a', expect.stringContaining('not marked as production')]);
+  });
+});
+
+describe('matching servers with a saved production connection', () => {
+  const through = (destination: string): Access => ({ ...direct(), ssh: { destination, port: null } });
+  const inNamespace = (namespace: string): Access => ({
+    ...direct(),
+    kubernetes: { context: null, namespace, kubeconfig: null },
+  });
+  function matches(saved: string, connectString: string, savedAccess = direct(), access = direct()): boolean {
+    const production = profileOf({ environment: 'production', connectString: saved, access: savedAccess });
+    return findProductionProfile([production], { connectString, access }) !== undefined;
+  }
+
+  test.each([
+    ['zk1:2181,zk2:2181', 'zk2:2181,zk1:2181', true],
+    ['zk1:2181,zk2:2181', 'ZK2.', true],
+    ['zk1:2181/orders', 'zk://zk1:2181/other', true],
+    ['localhost:2181', '127.0.0.1', true],
+    ['localhost:2181', '[::1]:2181', true],
+    ['[fd00::1]:2181', '[fd00:0:0:0:0:0:0:1]:2181', true],
+    ['zk1:2181', 'zk1:2182', false],
+    ['zk1:2181', 'zk3:2181', false],
+  ])('%s and %s: %s', (saved, typed, expected) => {
+    expect(matches(saved, typed)).toBe(expected);
+  });
+
+  test('the route decides whether equal names are the same server', () => {
+    expect(matches('localhost', 'localhost', through('prod'))).toBe(false);
+    expect(matches('localhost', 'localhost', through('ann@prod'), through('bob@prod'))).toBe(true);
+    expect(matches('10.0.0.1', '10.0.0.1', through('prod'), through('staging'))).toBe(false);
+    expect(matches('zk1', 'zk1', through('prod'))).toBe(true);
+    expect(matches('zk-0', 'zk-0', inNamespace('prod'), inNamespace('test'))).toBe(false);
+    expect(matches('zk1', '10.0.0.1', { ...direct(), addresses: [{ name: 'zk1', address: '10.0.0.1' }] })).toBe(true);
+  });
+});
+
+test('an open connection counts as production exactly while another one marks its servers so', async () => {
+  const h = createHarness();
+  const connectionId = await h.open({ name: 'scratch', connectString: 'zk2:2181/app' });
+  const currentState = async () => {
+    await h.clock.advance(300);
+    return h.told('connections.changed').at(-1);
+  };
+  const { id } = await h.call('profiles.save', draftOf({ name: 'orders', environment: 'production', readOnly: true }));
+  expect(await currentState()).toMatchObject({ environment: 'production', productionAlias: 'orders', outdated: false });
+  expect(await h.call('connections.reopen', { connectionId })).toMatchObject({ productionAlias: 'orders' });
+  expect((await h.call('profiles.list', {}))[0]?.environment).toBe('development');
+  await h.call('profiles.remove', { id });
+  expect(await currentState()).toMatchObject({ environment: 'development' });
+  expect(await currentState()).not.toHaveProperty('productionAlias');
+});
