@@ -45,14 +45,16 @@ export function isPlausibleLatin1(text: string): boolean {
   return true;
 }
 
+const QUOTE_OR_COMMENT = /("[^"]*"|'[^']*')|(?:^|[ \t])(?:#|\/\/).*/g;
+
 /**
- * Finds text that the Latin-1 fallback of `decodeTextFile` has garbled. Comments that start with `#` are ignored.
+ * Finds text that the Latin-1 fallback of `decodeTextFile` has garbled. Comments (`#` or `//`) are ignored.
  *
  * @returns the numbers of the affected lines, from 1
  */
 export function findGarbledLines({ text, encoding }: TextFile): number[] {
   if (encoding !== 'latin-1') return [];
-  const lines = text.split(/\r\n|\r|\n/).map((line) => line.replace(/("[^"]*"|'[^']*')|(?:^|[ \t])#.*/g, '$1'));
+  const lines = text.split(/\r\n|\r|\n/).map((line) => line.replace(QUOTE_OR_COMMENT, '$1'));
   return lines.flatMap((line, index) => (isPlausibleLatin1(line) ? [] : [index + 1]));
 }
 

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { decodeTextFile } from '../base/text-file.ts';
 import { errorMessage } from '../base/thrown.ts';
 import { UsageError } from '../model/errors.ts';
+import { oneLine } from '../model/visible-text.ts';
 
 /**
  * The lines of a small file: UTF-8, or what editors and PowerShell make of it.
@@ -17,7 +18,12 @@ export function linesOf(file: string, what: string): readonly string[] {
   } catch (error) {
     throw new UsageError('FileFailed', `${what}: ${errorMessage(error)}`);
   }
-  return decodeTextFile(bytes).text.split(/\r?\n/);
+  const { text, encoding } = decodeTextFile(bytes);
+  // A password has no language from which its encoding could be inferred.
+  if (encoding === 'latin-1') {
+    process.stderr.write(`zooscope: warning: ${oneLine(file)} is not UTF-8 and is read as Latin-1; save it as UTF-8\n`);
+  }
+  return text.split(/\r?\n/);
 }
 
 /** The first line of a file that holds a password; blanks count, they may belong to it. @throws UsageError FileFailed */

@@ -1,6 +1,6 @@
 /** The text of a script into steps. Must hold: what can be known to be wrong is refused before anything runs, by its line. */
 
-import { decodeTextFile } from '../../base/text-file.ts';
+import { decodeTextFile, findGarbledLines } from '../../base/text-file.ts';
 import { splitCommands, type CommandWord } from '../../model/command-words.ts';
 import { UsageError } from '../../model/errors.ts';
 import { advice, meantStep } from './advice.ts';
@@ -37,11 +37,13 @@ function readStep(words: readonly CommandWord[], place: Place): { readonly step:
 
 export const scriptTooLong = (): UsageError => new UsageError('BadLabScript', `a script has ${SCRIPT_CHARS_MAX} characters at most`);
 
-/** The text of a script's file, as editors of any system save it. @throws UsageError BadLabScript when it is too long */
+/** The text of a script's file, as editors of any system save it. @throws UsageError BadLabScript */
 export function scriptText(bytes: Uint8Array): string {
-  const { text } = decodeTextFile(bytes);
-  if (text.length > SCRIPT_CHARS_MAX) throw scriptTooLong();
-  return text;
+  const file = decodeTextFile(bytes);
+  if (file.text.length > SCRIPT_CHARS_MAX) throw scriptTooLong();
+  const [garbled] = findGarbledLines(file);
+  if (garbled !== undefined) throw new UsageError('BadLabScript', `line ${garbled} is not UTF-8: save the script as UTF-8`);
+  return file.text;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Rules as text, one a line (docs/alarm-rules.md). What a file does not name stays as it is by default. */
 
-import { decodeTextFile } from '../../base/text-file.ts';
+import { decodeTextFile, findGarbledLines } from '../../base/text-file.ts';
 import { parseFilter } from '../../filter/parse-filter.ts';
 import { EXPECTED } from '../../filter/problem.ts';
 import { pathProblem } from '../../model/zpath.ts';
@@ -60,7 +60,15 @@ export function parseRules(text: string): { readonly rules: Rules; readonly prob
 }
 
 /** The same for a file, in whatever an editor saved it. */
-export const parseRulesFile = (bytes: Uint8Array): ReturnType<typeof parseRules> => parseRules(decodeTextFile(bytes).text);
+export function parseRulesFile(bytes: Uint8Array): ReturnType<typeof parseRules> {
+  const file = decodeTextFile(bytes);
+  const garbled = new Set(findGarbledLines(file));
+  // A garbled path would match no znode, so its rule would never raise an alarm.
+  const lines = file.text.split(/\r\n|\r|\n/).map((line, index) => (garbled.has(index + 1) ? '' : line));
+  const { rules, problems } = parseRules(lines.join('\n'));
+  const encodingProblems = [...garbled].map((line): RulesProblem => ({ line, expected: 'encoding' }));
+  return { rules, problems: [...problems, ...encodingProblems].sort((a, b) => a.line - b.line) };
+}
 
 /** Whether alarms can be sent there. */
 export const isWebhook = (text: string): boolean => /^https?:\/\/[^\s/?#]+\S*$/i.test(text);

@@ -13,5 +13,6 @@ export const PROBLEMS = {
   webhook: 'an address that begins with https:// or http://',
   command: 'the name of a program in the folder alarm-commands, without a path or arguments',
   fewer: 'at most 50 path rules, 10 webhooks and 10 commands',
+  encoding: 'UTF-8 text: save the file as UTF-8',
   version: 'version 1: these rules are of a newer release',
 };

@@ -1,9 +1,9 @@
 /** The folder `lenses` beside the app's data, where people put lenses of their own. It is only read. */
 
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { decodeTextFile, findGarbledLines } from '../../base/text-file.ts';
 import type { LensFolder } from '../../services/lenses/shelf.ts';
-import { readTextFile } from './text-files.ts';
 
 export const LENS_FILES_MAX = 100;
 export const LENS_BYTES_MAX = 256_000;
@@ -18,7 +18,10 @@ export function lensFolder(dataDirectory: string): LensFolder {
     if (index >= LENS_FILES_MAX) return { file, problem: `is left out: ${LENS_FILES_MAX} lenses are read at most` };
     const facts = await stat(join(path, file));
     if (!facts.isFile() || facts.size > LENS_BYTES_MAX) return { file, problem: `must be a file of ${LENS_BYTES_MAX / 1_000} kB at most` };
-    return { file, text: await readTextFile(join(path, file)) };
+    const decoded = decodeTextFile(await readFile(join(path, file)));
+    const [garbled] = findGarbledLines(decoded);
+    if (garbled !== undefined) return { file, problem: `is not UTF-8 in line ${garbled}: save it as UTF-8` };
+    return { file, text: decoded.text };
   }
   return {
     path,

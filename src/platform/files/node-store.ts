@@ -7,6 +7,7 @@
 import { open, readFile, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { decodeTextFile } from '../../base/text-file.ts';
 import { errorMessage, systemCode } from '../../base/thrown.ts';
 import type { Store, Stored } from '../../services/ports.ts';
 import { syncFolder } from './file-bytes.ts';
@@ -40,18 +41,31 @@ export function nodeStore(file: string): Store {
 }
 
 async function load(file: string): Promise<Stored> {
-  let text: string;
+  let bytes: Uint8Array;
   try {
-    text = await readFile(file, 'utf8');
+    bytes = await readFile(file);
   } catch (error) {
     if (systemCode(error) === 'ENOENT') return { kind: 'none' };
     return { kind: 'damaged', reason: errorMessage(error) };
   }
+  const { text, encoding } = decodeTextFile(bytes);
+  // Decoding with replacement characters would destroy the affected names at the next save.
+  if (encoding === 'latin-1') return { kind: 'damaged', reason: 'it is cut off or is not UTF-8' };
   try {
     return { kind: 'document', value: JSON.parse(text) as unknown };
   } catch (error) {
-    return { kind: 'damaged', reason: errorMessage(error) };
+    return { kind: 'damaged', reason: describeJsonError(text, errorMessage(error)) };
   }
+}
+
+/** The parser's own message quotes the file's content and gives no line number. */
+function describeJsonError(text: string, message: string): string {
+  if (text.trim() === '') return 'it is empty';
+  const position = /at position (\d+)/.exec(message)?.[1];
+  const isAtEnd = position === undefined ? message.includes('end of JSON') : Number(position) >= text.trimEnd().length;
+  if (isAtEnd) return 'its JSON is cut off';
+  if (position === undefined) return 'it is not valid JSON';
+  return `its JSON is invalid in line ${text.slice(0, Number(position)).split('\n').length}`;
 }
 
 /**

@@ -34,6 +34,7 @@ export interface StoredDocument<T> {
 export function openDocument<T>(store: Store, notices: Notices, spec: DocumentSpec<T>): StoredDocument<T> {
   let loaded: Promise<T> | null = null;
   let turn: Promise<unknown> = Promise.resolve();
+  const title = store.name === undefined ? spec.title : `${spec.title} in ${store.name}`;
 
   const load = async (): Promise<T> => {
     try {
@@ -41,7 +42,7 @@ export function openDocument<T>(store: Store, notices: Notices, spec: DocumentSp
     } catch (error) {
       // Tried again by the next call. Until it can be read nothing is saved, so that nothing is lost.
       loaded = null;
-      throw new UsageError('StoreFailed', `the ${spec.title} could not be read: ${errorMessage(error)}`);
+      throw new UsageError('StoreFailed', `the ${title} could not be read: ${errorMessage(error)}`);
     }
   };
   const get = (): Promise<T> => (loaded ??= load());
@@ -50,7 +51,7 @@ export function openDocument<T>(store: Store, notices: Notices, spec: DocumentSp
     try {
       await store.save({ schema: spec.version, ...(next as object) });
     } catch (error) {
-      throw new UsageError('StoreFailed', `the ${spec.title} could not be saved: ${errorMessage(error)}`);
+      throw new UsageError('StoreFailed', `the ${title} could not be saved: ${errorMessage(error)}`);
     }
     loaded = Promise.resolve(next);
     return next;
@@ -97,8 +98,9 @@ async function read<T>(store: Store, notices: Notices, spec: DocumentSpec<T>): P
   const parsed = parseDocument(await store.load(), spec);
   if (parsed.ok) return parsed.value;
   const place = await store.setAside();
-  const message = `The saved ${spec.title} could not be read: ${parsed.reason}. They are kept as ${place}.`;
-  notices.add('error', parsed.code, message);
+  const problem = `The saved ${spec.title} could not be read: ${parsed.reason}. They are kept as ${place}`;
+  const next = `. To restore them, quit Zooscope, repair that file and rename it to ${store.name ?? 'its old name'}`;
+  notices.add('error', parsed.code, `${problem}${parsed.code === 'StoredDocumentNewer' ? '' : next}.`);
   return spec.empty;
 }
 

@@ -4,7 +4,8 @@ import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
 import { DEFAULT_SETTINGS, type Notice, type Settings } from '../../contract/app.ts';
 import type { Result } from '../../contract/contract.ts';
-import { applyLanguage } from '../i18n/i18n.ts';
+import { causeIn } from '../i18n/causes.ts';
+import { applyLanguage, i18n } from '../i18n/i18n.ts';
 import { applyTheme } from '../theme/theme.ts';
 import type { LinkState } from '../api/api-client.ts';
 import { backend } from './backend.ts';
@@ -28,7 +29,7 @@ export const useAppStore = defineStore('app', () => {
   }
 
   function show({ message, level }: Notice): void {
-    if (level !== 'info') useToastsStore().note(message);
+    if (level !== 'info') useToastsStore().note(causeIn(i18n.global.locale.value, message));
   }
 
   /** Reads the settings and keeps them current. @throws ApiError */

@@ -5,11 +5,10 @@ import { dirname, resolve } from 'node:path';
 import type { Logger } from '../../../base/logger.ts';
 import { writeRecording } from '../../../lab/lanes/events-file.ts';
 import { HEAD_FORMS, type Step } from '../../../lab/script/forms.ts';
-import { readLines, SCRIPT_BYTES_MAX, scriptTooLong } from '../../../lab/script/parse.ts';
+import { readLines, SCRIPT_BYTES_MAX, scriptText, scriptTooLong } from '../../../lab/script/parse.ts';
 import { engineOf, shapeOf } from '../../../lab/script/shape.ts';
 import { CancelledError, UsageError } from '../../../model/errors.ts';
 import { oneLine } from '../../../model/visible-text.ts';
-import { readTextFile } from '../../../platform/files/text-files.ts';
 import { runScript, type StepResult } from '../../../services/lab/run-script.ts';
 import type { Stage } from '../../../services/lab/stage.ts';
 import type { AppFiles } from '../../app-files.ts';
@@ -59,7 +58,7 @@ async function readScript(file: string): Promise<string> {
     throw new UsageError('FileFailed', code === 'ENOENT' ? 'there is no such file' : code === 'EISDIR' ? 'it is a folder: name a script in it' : message);
   };
   if ((await stat(file).catch(unreadable)).size > SCRIPT_BYTES_MAX) throw scriptTooLong();
-  return readTextFile(file).catch(unreadable);
+  return scriptText(await readFile(file).catch(unreadable));
 }
 
 /** A CI server takes a missing report for a broken job, and an old one for this run's. */

@@ -1,6 +1,7 @@
 /** The causes (causes.ts) of Kerberos, Kubernetes, and files of connections. */
 
 import type { Causes } from '../same.ts';
+import { storedFileCauses } from './stored-file-causes.ts';
 
 const kerberos: Causes = {
   'there is no Kerberos ticket: run kinit, or name a keytab': '没有 Kerberos 票据：请运行 kinit，或指定 keytab',
@@ -55,6 +56,11 @@ const kubernetes: Causes = {
 const files: Causes = {
   'already saved as {name}': '已保存为 {name}',
   'the setting {name} is missing or cannot be used': '设置 {name} 缺失或无法使用',
+  'the file is not UTF-8 and was read as {encoding}: check names and passwords':
+    '文件不是 UTF-8，已按 {encoding} 读取：请检查名称和密码',
+  'the saved connection is not marked as production: edit it to change that': '已保存的连接未标记为生产环境：请编辑该连接进行更改',
+  'a connect string cannot contain a user or password: remove the part up to the @, and give them separately':
+    '连接字符串不能包含用户名或密码：请删除 @ 及其之前的部分，并单独提供凭据',
   'the setting {name} is not known, and was left out': '设置 {name} 未知，已忽略',
   'credentials of the scheme {scheme}, which no server takes, were left out': '服务器不接受 scheme 为 {scheme} 的凭据，已忽略',
   'credentials that are not written out as digest:user:password were left out': '未写成 digest:user:password 的凭据已忽略',
@@ -76,4 +82,4 @@ const files: Causes = {
   'the JSON of the file is damaged in line {line}': '文件中的 JSON 在第 {line} 行损坏',
 };
 
-export const accessCauses: Causes = { ...kerberos, ...kubernetes, ...files };
+export const accessCauses: Causes = { ...kerberos, ...kubernetes, ...files, ...storedFileCauses };

@@ -16,6 +16,7 @@ const script: Causes = {
   'TEXT with blanks stands in quotes': '含空格的 TEXT 要加引号',
   'a VALUE with blanks stands in quotes': '含空格的 VALUE 要加引号',
   'curly quotes do not quote: type straight ones, as in "a b"': '弯引号不起引用作用：请使用半角直引号，例如 "a b"',
+  'line {n} is not UTF-8: save the script as UTF-8': '第 {n} 行不是 UTF-8：请将脚本保存为 UTF-8',
   'a script has {n} characters at most': '脚本最多 {n} 个字符',
   'the line ends within {quote}': '该行的 {quote} 没有结束',
   'nobody is called {name}; names are given by client, spawn and as': '没有名为 {name} 的对象；名称由 client、spawn 和 as 指定',

@@ -29,6 +29,7 @@ export const monitoring: Same<typeof en> = {
     noServer: '没有服务器报告正在服务', oneServer: '只有一台服务器报告了状态', untold: '有服务器拒绝相应的四字命令，或没有该指标',
   },
   problems: {
+    encoding: 'UTF-8 文本：请将文件保存为 UTF-8',
     rule: '规则名（zooscope rules 可列出），或 in、below、probe、webhook、command、desktop',
     limit: '上限（如 > 200 ms）、持续时间（如 for 5 min）或 off',
     duration: '持续时间（如 for 5 min）或 off：此规则没有上限',

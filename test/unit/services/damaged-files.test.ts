@@ -1,0 +1,52 @@
+/** A damaged stored file is named with its cause, and its content is never lost. */
+
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { expect, onTestFinished, test } from 'vitest';
+import { nodeStore } from '../../../src/platform/files/node-store.ts';
+import { openDocument } from '../../../src/services/app/documents.ts';
+import { readProfiles } from '../../../src/services/profiles/profiles-service.ts';
+import { causeIn } from '../../../src/view/i18n/causes.ts';
+
+function writeProfiles(content: string | Buffer): string {
+  const directory = mkdtempSync(join(tmpdir(), 'zooscope-test-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const file = join(directory, 'profiles.json');
+  writeFileSync(file, content);
+  return file;
+}
+
+const DAMAGES: [cause: string, content: string | Buffer][] = [
+  ['its JSON is cut off', '{"schema": 3, "profiles": [{"name": "ord'],
+  ['its JSON is cut off', '{"schema": 3, "profiles": ['],
+  ['it is empty', ''],
+  ['it is cut off or is not UTF-8', Buffer.from('{"name": "订').subarray(0, -1)],
+  ['its JSON is invalid in line 3', '{\n"schema": 3\n"profiles": []}'],
+  ['the field profiles.0.id is missing or invalid', '{"schema": 3, "profiles": [{}]}'],
+  ['it was written by a newer release', '{"schema": 99}'],
+];
+
+test.each(DAMAGES)('the command line reports that %s, and leaves the file alone', async (cause, content) => {
+  const file = writeProfiles(content);
+  await expect(readProfiles(nodeStore(file))).rejects.toThrow(`${file} could not be read: ${cause}`);
+  expect(readFileSync(file)).toEqual(Buffer.from(content));
+});
+
+test.each(DAMAGES)('the app reports that %s, and keeps a copy before it saves', async (cause, content) => {
+  const file = writeProfiles(content);
+  let notice = '';
+  const notices = { add: (_level: string, _code: string, text: string) => void (notice = text), list: () => [] };
+  const schema = v.object({ profiles: v.array(v.object({ id: v.string() })) });
+  const spec = { title: 'connections', version: 3, schema, empty: { profiles: [] } };
+  await openDocument(nodeStore(file), notices, spec).update((profiles) => profiles);
+  expect(notice).toContain(cause);
+  expect(notice).toContain(`${file}-1.bad`);
+  expect(causeIn('zh-CN', notice)).not.toMatch(/\b(?:it|its|the|They|connections)\b/);
+  expect(readFileSync(`${file}-1.bad`)).toEqual(Buffer.from(content));
+});
+
+test('a file that an editor saved with a byte order mark is not damaged', async () => {
+  expect(await readProfiles(nodeStore(writeProfiles('\ufeff{"schema": 3, "profiles": []}')))).toEqual([]);
+});
