@@ -19,6 +19,10 @@ describe('an edit changes what it means and nothing else', () => {
   test.each([
     ['\ufeffa.b\r\naxb a.b\n', replacing('a.b', '$&'), '\ufeff$&\r\naxb $&\n'],
     ['db-1 db-22', replacingMatches('db-(\\d+)', '$1$$$2'), '1$$2 22$$2'],
+    ['host=a\r\nport=1\r\n', replacingMatches('host=.*', 'host=b'), 'host=b\r\nport=1\r\n'],
+    ['a=1\r\nb=2\nc=3\r\n', replacingMatches('(?m)=(.*)$', '=[$1]'), 'a=[1]\r\nb=[2]\nc=[3]\r\n'],
+    ['a\r\nb\r\n', replacingMatches('(a\\nb)(x)?', '<$1$2>'), '<a\r\nb>\r\n'],
+    ['a\r\nb\r\n', replacingMatches('\\r', ''), 'a\nb\n'],
     ['old', replacingMatches('.*', 'new'), 'new'],
     ['# host=a\r\nhost : a\r\nhosts=a\r\n', settingProperty('host', 'b', false), '# host=a\r\nhost : b\r\nhosts=a\r\n'],
     ['x=1,\\\n  host=2\nhost=a,\\\n b\ny=1', settingProperty('host', 'C:\\d', false), 'x=1,\\\n  host=2\nhost=C:\\\\d\ny=1'],

@@ -27,17 +27,36 @@ export const replacing = (sought: string, by: string): ValueEdit => (text) => {
 /** @param by `$1` to `$9` stand for groups, `$&` for the match, `$$` for `$` @returns null when it is no expression */
 export function replacingMatches(sought: string, by: string): ValueEdit | null {
   const expression = compileExpression(sought);
+  const namesCarriageReturn = /\\r|\r/.test(sought);
   return expression && ((text) => {
-    const matcher = expression.matcher(text);
+    // `.` matches a carriage return, so `host=.*` would otherwise turn the CRLF of its line into LF.
+    const { folded, offsetOf } = namesCarriageReturn ? { folded: text, offsetOf: (at: number) => at } : foldCrlf(text);
+    const matcher = expression.matcher(folded);
+    const captured = (index: number): string =>
+      (matcher.start(index) < 0 ? '' : text.slice(offsetOf(matcher.start(index)), offsetOf(matcher.end(index))));
     const group = (whole: string, which: string): string =>
-      (which === '$' ? '$' : Number(which) > matcher.groupCount() ? whole : matcher.group(which === '&' ? 0 : Number(which)) ?? '');
+      (which === '$' ? '$' : Number(which) > matcher.groupCount() ? whole : captured(which === '&' ? 0 : Number(which)));
     const splices: Splice[] = [];
     while (matcher.find()) {
+      const end = offsetOf(matcher.end());
       // As sed: `.*` takes a line once, and not again the nothing behind it.
-      if (matcher.end() !== splices.at(-1)?.end) splices.push({ start: matcher.start(), end: matcher.end(), text: by.replace(/\$([\d&$])/g, group) });
+      if (end === splices.at(-1)?.end) continue;
+      splices.push({ start: offsetOf(matcher.start()), end, text: by.replace(/\$([\d&$])/g, group) });
     }
     return orNotThere(splices);
   });
+}
+
+/** Replaces each CRLF by LF. `offsetOf` maps an offset in the folded text back to the original text. */
+function foldCrlf(text: string): { readonly folded: string; readonly offsetOf: (at: number) => number } {
+  const folded = text.replaceAll('\r\n', '\n');
+  if (folded.length === text.length) return { folded, offsetOf: (at) => at };
+  const offsets = new Uint32Array(folded.length + 1);
+  for (let at = 1, offset = 0; at <= folded.length; at++) {
+    offset += text.startsWith('\r\n', offset) ? 2 : 1;
+    offsets[at] = offset;
+  }
+  return { folded, offsetOf: (at) => offsets[at] ?? text.length };
 }
 
 /** A line as java.util.Properties reads it: a comment; or key, separator and value, which a backslash continues. */
@@ -68,6 +87,8 @@ export const settingProperty = (key: string, value: string, adds: boolean): Valu
  */
 export function settingField(pathText: string, value: string, adds: boolean): ValueEdit | null {
   const path = parseJsonPath(pathText);
+  // The empty path, `$`, names the whole value and not a field.
+  if (path?.length === 0) return null;
   const asString = isJson(value) && value.trim().startsWith('"') ? value.trim() : JSON.stringify(value);
   const asTyped = isJson(value) ? value.trim() : asString;
   return path && ((text) => {
