@@ -161,7 +161,8 @@ class Connections implements ConnectionsService {
     const connection = this.get(connectionId);
     const { servers, client: { chroot } } = connection;
     const openSession = (connectString: string): ZooKeeper => this.#sessionBeside(connection, { connectString, canBeReadOnly: false });
-    await makeChroot(this.#parts.ports, { target: { servers, chroot }, openSession, log: (record) => connection.logRequest(record) }, signal);
+    const { credentials } = connection;
+    await makeChroot(this.#parts.ports, { target: { servers, chroot }, credentials, openSession, log: (record) => connection.logRequest(record) }, signal);
     connection.feed.addWrite('create', '/', null, chroot);
     return this.reopen(connectionId);
   }
