@@ -24,6 +24,6 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a second connection to
     await paste(page, '/limit', '31');
     await saveButton(page, '/limit').click();
     await page.getByRole('dialog').getByRole('button', { name: 'Save' }).waitFor();
-    expect((await suite.other.get('/limit')).data?.toString()).toBe('30');
+    expect((await suite.other.get('/limit')).data.toString()).toBe('30');
   });
 });

@@ -27,7 +27,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'editing text values in
       await page.keyboard.press('2');
       if (value.hasUniformLineEndings) {
         await save(page, path);
-        expect(value.unpack((await suite.other.get(path)).data!), value.title).toEqual(value.expected);
+        expect(value.unpack((await suite.other.get(path)).data), value.title).toEqual(value.expected);
       } else {
         expect(await saveButton(page, path).isDisabled(), value.title).toBe(true);
       }

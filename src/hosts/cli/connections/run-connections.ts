@@ -1,7 +1,6 @@
 /** `zooscope connections`. Must hold: nothing is saved beside an app that runs, which would save over it; no password is printed. */
 
 import { existsSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Logger } from '../../../base/logger.ts';
 import { accessSummary } from '../../../contract/access-summary.ts';
@@ -24,6 +23,7 @@ import { openedAt } from '../access/saved-passwords.ts';
 import { jsonLine } from '../look/json.ts';
 import { table } from '../look/text.ts';
 import type { Terminal } from '../terminal.ts';
+import { writeOutputFile } from '../write-output-file.ts';
 import type { ConnectionsCommand, ExportTask, ImportTask } from './command.ts';
 
 export interface ConnectionsOptions {
@@ -76,7 +76,7 @@ async function runExport({ names, output, overwriteFile }: ExportTask, saved: re
   const text = writeTeamFile(chosen, homeFolder);
   if (output === null) return stdout(text);
   if (!overwriteFile && existsSync(output)) throw new UsageError('FileExists', `${output} exists: --overwrite-file replaces it`);
-  await writeFile(output, text, { flag: overwriteFile ? 'w' : 'wx' });
+  await writeOutputFile(output, text, overwriteFile);
   stderr(`zooscope: ${chosen.length} exported to ${oneLine(output)}, without passwords\n`);
 }
 

@@ -1,6 +1,6 @@
 /** `zooscope lab run FILE`: reads the script, runs it on an ensemble of its own, reports, and gives the exit code. */
 
-import { appendFile, mkdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { appendFile, mkdir, readFile, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { Logger } from '../../../base/logger.ts';
 import { writeRecording } from '../../../lab/lanes/events-file.ts';
@@ -11,6 +11,7 @@ import { CancelledError, UsageError } from '../../../model/errors.ts';
 import { oneLine } from '../../../model/visible-text.ts';
 import { runScript, type StepResult } from '../../../services/lab/run-script.ts';
 import type { Stage } from '../../../services/lab/stage.ts';
+import { writeOutputFile } from '../write-output-file.ts';
 import type { AppFiles } from '../../app-files.ts';
 import { EXIT_USAGE, signalExitCode } from '../../exit-codes.ts';
 import type { LabCommand } from './command.ts';
@@ -69,9 +70,10 @@ async function writeError({ command: { action, file, junit }, stderr }: LabRunPa
     const hasText = await stat(junit).then((found) => found.isFile() && found.size > 0, () => false);
     if (hasText && !/^\s*(<|$)/.test(await readFile(junit, 'utf8'))) throw new UsageError('FileFailed', 'it holds something else than a report');
     await mkdir(dirname(junit), { recursive: true });
-    await writeFile(junit, xml);
+    await writeOutputFile(junit, xml);
   } catch (error) {
-    stderr(`zooscope: ${file}: ${junit} cannot be written: ${oneLine((error as Error).message)}\n`);
+    const cause = (error as Error).message.replace(`${junit}: `, '');
+    stderr(`zooscope: ${file}: ${junit} cannot be written: ${oneLine(cause)}\n`);
   }
 }
 
@@ -102,7 +104,7 @@ async function play(stage: Stage, script: readonly Step[], { command, stdout, si
   // Escaped, or what makes text harmless for a terminal would change the values.
   const json = JSON.stringify(report).replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
   stdout(command.json === true ? `${json}\n` : `${told.length === 0 ? '' : `\n${heading}:\n${storyText(told)}\n`}${verdict(report)}\n`);
-  if (command.junit !== undefined) await writeFile(command.junit, junitXml(report));
-  if (command.events !== undefined) await writeFile(command.events, writeRecording({ events, sessions: stage.state.sessions }));
+  if (command.junit !== undefined) await writeOutputFile(command.junit, junitXml(report));
+  if (command.events !== undefined) await writeOutputFile(command.events, writeRecording({ events, sessions: stage.state.sessions }));
   return ok ? 0 : 1;
 }

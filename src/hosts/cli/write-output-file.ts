@@ -1,0 +1,34 @@
+/** Writes a file that an option names. A failed write leaves the previous file, or no file if there was none. */
+
+import { open, rm, writeFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { systemCode } from '../../base/thrown.ts';
+import { isStream, saveFile } from '../../platform/console/save-file.ts';
+import { fileFailure } from '../../platform/files/file-failure.ts';
+import { writtenPlace } from '../../platform/transfer/regular-file.ts';
+
+/** @throws UsageError FileFailed, also if the file exists and `overwrite` is false */
+export async function writeOutputFile(name: string, content: string | Uint8Array, overwrite = true): Promise<void> {
+  const data = Buffer.from(content);
+  try {
+    if (overwrite && (await isStream(resolve(name)))) return await writeFile(name, data);
+    const file = await writtenPlace(resolve(name), name);
+    await createFile(file, data).catch((error: unknown) => {
+      if (!overwrite || systemCode(error) !== 'EEXIST') throw error;
+      return saveFile(file, data);
+    });
+  } catch (error) {
+    throw fileFailure(name, error);
+  }
+}
+
+/** Unlike `saveFile`, this gives a new file the default permissions, because these files are meant to be shared. */
+async function createFile(file: string, data: Uint8Array): Promise<void> {
+  const handle = await open(file, 'wx');
+  try {
+    await handle.writeFile(data).finally(() => handle.close());
+  } catch (error) {
+    await rm(file, { force: true });
+    throw error;
+  }
+}
