@@ -7,6 +7,7 @@ import type { Logger } from '../../../base/logger.ts';
 import { cautionWords } from '../../../model/caution-words.ts';
 import { oneLine } from '../../../model/visible-text.ts';
 import { UsageError } from '../../../model/errors.ts';
+import { fileFailure } from '../../../platform/files/file-failure.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { STANDARD_STREAM } from '../../../platform/transfer/standard-streams.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
@@ -106,7 +107,10 @@ function sayLimits({ command: { task, settings }, stderr }: RunTransferOptions):
 /** Where the run is written down; null for one that has nothing to go on with. */
 async function folderOf({ command, dataDirectory }: RunTransferOptions): Promise<JobFolder | null> {
   const { task, settings } = command;
-  return settings.dryRun || task.verb === 'diff' || streams(task) ? null : openJobFolder(dataDirectory, command);
+  if (settings.dryRun || task.verb === 'diff' || streams(task)) return null;
+  return openJobFolder(dataDirectory, command).catch((error: unknown) => {
+    throw fileFailure(dataDirectory, error, 'set ZOOSCOPE_HOME to a writable folder');
+  });
 }
 
 async function settleResumption({ command: { settings }, stderr }: RunTransferOptions, folder: JobFolder): Promise<void> {
@@ -145,6 +149,9 @@ function withAdvice(end: JobEnd, isExport: boolean): JobEnd {
   const { failure } = end;
   if (failure?.code === 'BadExport' && failure.message === 'empty') return { ...end, failure: new UsageError(failure.code, 'the file is empty: it is no export') };
   if (!(failure instanceof UsageError)) return end;
+  if (failure.code === 'FileExists') {
+    return { ...end, failure: new UsageError(failure.code, `${failure.message}; --overwrite-file replaces it`) };
+  }
   if (isExport && failure.reason?.key === 'reason.file.device') return { ...end, failure: new UsageError(failure.code, `${failure.message} (-o - writes to standard output)`, failure.reason) };
   if (failure.reason?.key !== EDITED_REASON) return end;
   return { ...end, failure: new UsageError(failure.code, `${failure.message}. If it was changed on purpose, --edited takes it as it is`, failure.reason) };

@@ -82,7 +82,7 @@ function endLines(end: JobEnd, task: TransferTask, dryRun: boolean, goesOn: bool
   const lines = [
     `${titleOf(task)}: ${dryRun ? 'dry run, nothing was written: ' : ''}${dryRun && endsAtOthers(end) ? 'it would not come to its end' : state}`,
     `  ${nodesText(nodes)}, ${bytesText(bytes)}, in ${timeText(elapsedMs)}${rate}`,
-    `  ${countsText(task, counts) || (state === 'done' ? 'nothing to do' : 'no node was processed')}`,
+    `  ${countsText(task, counts, state === 'done' && !dryRun) || (state === 'done' ? 'nothing to do' : 'no node was processed')}`,
   ];
   const reasons = Object.entries(leftOut).filter(([, count]) => count > 0);
   if (reasons.length > 0) lines.push(`  left: ${reasons.map(([reason, count]) => `${countText(count)} ${reason}`).join(', ')}`);
@@ -94,11 +94,13 @@ function endLines(end: JobEnd, task: TransferTask, dryRun: boolean, goesOn: bool
   return lines;
 }
 
-function countsText(task: TransferTask, counts: JobEnd['progress']['counts']): string {
+/** @param isWritten whether an export has produced its file */
+function countsText(task: TransferTask, counts: JobEnd['progress']['counts'], isWritten: boolean): string {
+  const exported = isWritten ? 'written' : 'read';
   const words: readonly (readonly [number, string])[] =
     task.verb === 'diff'
       ? [[counts.same, 'same'], [counts.change, 'differ'], [counts.remove, 'only in A'], [counts.create, 'only in B'], [counts.leave, 'left out'], [counts.fail, 'failed']]
-      : [[counts.create, task.verb === 'export' ? 'written' : 'created'], [counts.change, 'changed'], [counts.remove, 'removed'], [counts.same, 'the same'], [counts.leave, 'left'], [counts.fail, 'failed']];
+      : [[counts.create, task.verb === 'export' ? exported : 'created'], [counts.change, 'changed'], [counts.remove, 'removed'], [counts.same, 'the same'], [counts.leave, 'left'], [counts.fail, 'failed']];
   const shown = words.filter(([count]) => count > 0).map(([count, word]) => `${countText(count)} ${word}`);
   return shown.join(', ');
 }

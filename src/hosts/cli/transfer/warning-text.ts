@@ -8,9 +8,9 @@ import type { TransferCommand } from './typed-command.ts';
 /** Warnings about History do not apply, because these commands record nothing there. */
 const TEXTS: Partial<Record<WarningKind, (nodes: string, paths: string) => string>> = {
   lockout: (nodes, paths) =>
-    `the ACLs of ${nodes} lock this session out: ${paths}. To keep access, log in as a user that they name.`,
+    `the new ACLs lock this session out of ${nodes}: ${paths}. To keep access, log in as a user that they name.`,
   possibleLockout: (nodes, paths) =>
-    `the ACLs of ${nodes} may lock this session out: ${paths}. Check that they name one of your identities.`,
+    `the new ACLs may lock this session out of ${nodes}: ${paths}. Check that they name one of your identities.`,
   widensAccess: (nodes, paths) => `the source's ACLs widen access to ${nodes} that the target already has: ${paths}.`,
   temporaryAcl: (nodes, paths) =>
     `a temporary ACL may remain on ${nodes}: ${paths}. Run the command again with --resume to replace it.`,

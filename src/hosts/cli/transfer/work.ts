@@ -2,6 +2,7 @@
 
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { UsageError } from '../../../model/errors.ts';
 import { fileExportInput } from '../../../platform/transfer/export-input.ts';
 import { fileExportOutput } from '../../../platform/transfer/export-output.ts';
 import { pipedExportInput, STANDARD_STREAM, streamExportOutput } from '../../../platform/transfer/standard-streams.ts';
@@ -35,6 +36,7 @@ export async function workOf(sides: Sides, goesOn: boolean, parts: FilesParts): 
   switch (task.verb) {
     case 'export': {
       const { file, compression } = task;
+      if (settings.dryRun && !task.overwriteFile && file !== STANDARD_STREAM) await refuseExistingFile(file);
       const output = file === STANDARD_STREAM ? streamExportOutput(process.stdout, compression) : fileExportOutput({ file, compression, overwrite: task.overwriteFile });
       return { kind: 'export', from: await from(task.from), to: goesOn ? output : anew(output), format: task.format };
     }
@@ -51,6 +53,12 @@ export async function workOf(sides: Sides, goesOn: boolean, parts: FilesParts): 
     case 'diff':
       return { kind: 'compare', a: await either(task.a, from), b: await either(task.b, to) };
   }
+}
+
+/** A dry run never opens its output, so it would not notice that the real run is refused. */
+async function refuseExistingFile(file: string): Promise<void> {
+  if ((await stat(file).catch(() => null))?.isFile() !== true) return;
+  throw new UsageError('FileExists', `${file} is there already; --overwrite-file replaces it`);
 }
 
 async function fileSide({ file, part, edited }: FileText): Promise<FileSide> {
