@@ -188,7 +188,7 @@ export async function choose(within: Page | Locator, label: string, value: strin
  */
 export async function jobDone(page: Page, kind: string): Promise<Locator> {
   const detail = page.getByRole('region', { name: kind, exact: true });
-  const told = page.getByRole('list', { name: 'Notifications' }).getByRole('listitem').filter({ hasText: /^\s*(Exported|Imported|Copied|Moved|Deleted|Put back|Set the ACL of) / });
+  const told = page.getByRole('list', { name: 'Notifications' }).getByRole('listitem').filter({ hasText: /^\s*(Exported|Imported|Copied|Moved|Deleted|Put back|Undid|Set the ACL of) / });
   await told.or(detail.getByText('done', { exact: true })).first().waitFor();
   if (await told.count() > 0) await told.last().getByRole('button', { name: 'Dismiss' }).click();
   await page.getByRole('button', { name: /^Jobs and history/ }).click();

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Export, import, copy, move, set ACL, compare: first the questions, then, for what writes, what it would do, and only
+ * Export, import, copy, move, compare: first the questions, then, for what writes, what it would do, and only
  * then the job itself. Must hold: nothing is written that was not previewed; on production the name has to be typed.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
@@ -79,7 +79,7 @@ const mayWrite = computed(
 );
 /** What the button says that it does: a work that came whole is a part of a comparison, or a deletion. */
 const does = computed(() => {
-  if (kind === 'import' || kind === 'move' || kind === 'setAcl' || kind === 'delete') return kind;
+  if (kind === 'import' || kind === 'move' || kind === 'delete') return kind;
   if (putsBack) return 'putBack';
   return isPart ? 'apply' : 'copy';
 });

@@ -18,7 +18,7 @@ import TextField from '../base/TextField.vue';
 import FileField from './FileField.vue';
 import ImportTarget from './ImportTarget.vue';
 import LiveSideFields from './LiveSideFields.vue';
-import { ACL_MODES, compressionOf, COMPRESSIONS, EXPORT_FORMATS, importPlaces, mayRemoveExtra, otherPlaces, POLICIES, readAclText, withEnding, withFormat, type TransferForm, type TransferKind } from './transfer-form.ts';
+import { compressionOf, COMPRESSIONS, EXPORT_FORMATS, importPlaces, mayRemoveExtra, otherPlaces, POLICIES, withEnding, withFormat, type TransferForm, type TransferKind } from './transfer-form.ts';
 
 const { kind, path, many = false } = defineProps<{
   kind: TransferKind;
@@ -55,10 +55,6 @@ const info = shallowRef<ExportFileInfo | null>(null);
 const badFile = shallowRef<Failure | null>(null);
 const readsFile = computed(() => kind === 'import' || (kind === 'compare' && form.value.against === 'file'));
 const writes = computed(() => kind === 'import' || kind === 'copy' || kind === 'move');
-const aclProblem = computed(() => {
-  const read = readAclText(form.value.aclText);
-  return 'bad' in read ? t('transfer.form.badAcl', { entry: read.bad }) : undefined;
-});
 const infoText = computed(() => {
   if (info.value === null) return '';
   const { format, bytes: size, atMs, source, root } = info.value;
@@ -133,17 +129,13 @@ async function look(file: string): Promise<void> {
     <div v-if="proposed.length > 0" class="places">
       <Button v-for="place in proposed" :key="place" size="small" @click="form.otherPath = place">{{ t('transfer.form.placeAt', { path: place }) }}</Button>
     </div>
-    <template v-if="kind === 'setAcl'">
-      <Select v-model="form.mode" :label="t('transfer.form.mode')" :options="ACL_MODES.map((value) => ({ value, label: t(`transfer.form.modes.${value}`) }))" />
-      <TextField v-model="form.aclText" mono :rows="3" :label="t('transfer.form.aclText')" :hint="t('transfer.form.aclTextHint')" :problem="aclProblem" />
-    </template>
     <Select
       v-if="writes"
       v-model="form.policy"
       :label="t('transfer.form.policy')"
       :options="POLICIES.map((value) => ({ value, label: t(`transfer.form.policies.${value}`) }))"
     />
-    <div v-if="kind !== 'setAcl'" class="checks">
+    <div class="checks">
       <Checkbox v-if="form.format !== 'zkui'" v-model="form.acl" :label="t('transfer.form.acl')" :hint="writes ? t('transfer.form.aclHint') : undefined" />
       <Checkbox
         v-if="kind === 'export' || kind === 'compare'"

@@ -1,18 +1,16 @@
 /** What the transfer dialog asks, and the work that comes of it. */
 
-import { parseAcl, type Acl } from '../../../model/acl.ts';
 import type { ExportFileInfo } from '../../../contract/transfer.ts';
 import { isWithin, joinPath, nodeName, pathProblem } from '../../../model/zpath.ts';
 import type { TransferSide, TransferWork } from '../../stores/transfers.ts';
 import type { TransferChoice } from '../../base/selection-choices.ts';
 
-export const TRANSFER_KINDS = ['export', 'import', 'copy', 'move', 'compare', 'setAcl'] as const;
+export const TRANSFER_KINDS = ['export', 'import', 'copy', 'move', 'compare'] as const;
 /** `delete` has no questions: it comes as a work that is whole. */
 export type TransferKind = (typeof TRANSFER_KINDS)[number] | 'delete';
 export const POLICIES = ['skip', 'unchanged', 'overwrite', 'stop'] as const;
 export const COMPRESSIONS = ['gzip', 'zstd', 'none'] as const;
 export const EXPORT_FORMATS = ['zooscope', 'zkui'] as const;
-export const ACL_MODES = ['replace', 'add', 'remove'] as const;
 
 export interface TransferForm {
   file: string;
@@ -28,8 +26,6 @@ export interface TransferForm {
   ephemerals: boolean;
   policy: (typeof POLICIES)[number];
   removeExtra: boolean;
-  mode: (typeof ACL_MODES)[number];
-  aclText: string;
   rate: string;
 }
 
@@ -95,20 +91,8 @@ export function newForm(other: Pick<TransferForm, 'otherId' | 'otherPath'>): Tra
   return {
     file: '', ...other,
     against: 'live', format: 'zooscope', compression: 'gzip', overwriteFile: false, acl: true, ephemerals: false, policy: 'stop', removeExtra: false,
-    mode: 'replace', aclText: 'world:anyone:cdrwa', rate: '',
+    rate: '',
   };
-}
-
-/** The entries of a text, or the first that is none. */
-export function readAclText(text: string): { readonly acl: readonly Acl[] } | { readonly bad: string } {
-  const entries = text.split(/[,\n]/).map((entry) => entry.trim()).filter((entry) => entry !== '');
-  const acl: Acl[] = [];
-  for (const entry of entries) {
-    const parsed = parseAcl(entry);
-    if (parsed === null) return { bad: entry };
-    acl.push(parsed);
-  }
-  return acl.length === 0 ? { bad: '' } : { acl };
 }
 
 const ENDINGS = { none: '', gzip: '.gz', zstd: '.zst' } as const;
@@ -166,10 +150,6 @@ export function workOf(kind: TransferKind, connectionId: string, path: string, f
     }
     case 'delete':
       return { kind: 'delete', ...here, acl: true, ephemerals };
-    case 'setAcl': {
-      const entries = readAclText(form.aclText);
-      return 'bad' in entries ? null : { kind: 'setAcl', ...here, acl: entries.acl.map((entry) => ({ ...entry })), mode: form.mode, ephemerals: true };
-    }
   }
 }
 

@@ -9,7 +9,7 @@ export const transfer = {
     export: 'Export', import: 'Import', copy: 'Copy', move: 'Move', delete: 'Delete', setAcl: 'Set ACL', compare: 'Compare', undo: 'Undo', putBack: 'Put back',
   },
   titles: {
-    export: 'Export {name}', import: 'Import a file', copy: 'Copy {name}', move: 'Move {name}', setAcl: 'Set the ACL of {name} and all below',
+    export: 'Export {name}', import: 'Import a file', copy: 'Copy {name}', move: 'Move {name}',
     compare: 'Compare {name}', delete: 'Delete {name} and all below',
   },
   /** In place of a name in a title. */
@@ -52,11 +52,6 @@ export const transfer = {
     removeExtra: 'Remove nodes that only the target has',
     against: 'Compare with',
     sides: { live: 'another subtree', file: 'a file' },
-    mode: 'These entries',
-    modes: { replace: 'replace the ACL', add: 'are added', remove: 'are taken out' },
-    aclText: 'Entries',
-    aclTextHint: 'As in zkCli: world:anyone:r, digest:bob:hash=:cdrwa; separated by commas or lines.',
-    badAcl: '{entry} is no ACL entry',
     info: '{format}, {size}, made {time} from {source}{root}',
     infoForeign: '{format}, {size}',
     formats: { zooscope: 'Zooscope export', zk_shell: 'zk_shell export', zkui: 'zkui export', zoonavigator: 'ZooNavigator export', dataDir: 'Data directory' },
@@ -73,7 +68,7 @@ export const transfer = {
     nothing: 'Nothing would change: both sides are the same.',
     go: {
       import: 'Import {n} node | Import {n} nodes', copy: 'Copy {n} node | Copy {n} nodes', move: 'Move {n} node | Move {n} nodes',
-      delete: 'Delete {n} node | Delete {n} nodes', setAcl: 'Set the ACL of {n} node | Set the ACL of {n} nodes',
+      delete: 'Delete {n} node | Delete {n} nodes',
       apply: 'Apply {n} change | Apply {n} changes', putBack: 'Put back {n} node | Put back {n} nodes',
     },
     now: 'Now',
@@ -182,7 +177,7 @@ export const transfer = {
       putBack: 'Put back {n} node | Put back {n} nodes',
       export: 'Exported {n} node | Exported {n} nodes', import: 'Imported {n} node | Imported {n} nodes', copy: 'Copied {n} node | Copied {n} nodes',
       move: 'Moved {n} node | Moved {n} nodes', delete: 'Deleted {n} node | Deleted {n} nodes',
-      setAcl: 'Set the ACL of {n} node | Set the ACL of {n} nodes', undo: 'Put back {n} node | Put back {n} nodes',
+      setAcl: 'Set the ACL of {n} node | Set the ACL of {n} nodes', undo: 'Undid {n} change | Undid {n} changes',
       compare: 'Compared {n} node | Compared {n} nodes',
     },
     controlFailed: 'The job could not be changed',

@@ -12,7 +12,7 @@ export const transfer: Same<typeof enTransfer> = {
     export: '导出', import: '导入', copy: '复制', move: '移动', delete: '删除', setAcl: '设置 ACL', compare: '比较', undo: '撤销', putBack: '恢复',
   },
   titles: {
-    export: '导出 {name}', import: '导入文件', copy: '复制 {name}', move: '移动 {name}', setAcl: '设置 {name} 及其以下所有节点的 ACL',
+    export: '导出 {name}', import: '导入文件', copy: '复制 {name}', move: '移动 {name}',
     compare: '比较 {name}', delete: '删除 {name} 及其以下所有节点',
   },
   /** In place of a name in a title. */
@@ -55,11 +55,6 @@ export const transfer: Same<typeof enTransfer> = {
     removeExtra: '删除只有目标才有的节点',
     against: '比较对象',
     sides: { live: '另一个子树', file: '一个文件' },
-    mode: '这些条目',
-    modes: { replace: '替换 ACL', add: '加入 ACL', remove: '从 ACL 中移除' },
-    aclText: '条目',
-    aclTextHint: '格式同 zkCli：world:anyone:r、digest:bob:hash=:cdrwa；用逗号或换行分隔。',
-    badAcl: '{entry} 不是 ACL 条目',
     info: '{format}，{size}，{time} 导出自 {source}{root}',
     infoForeign: '{format}，{size}',
     formats: { zooscope: 'Zooscope 导出文件', zk_shell: 'zk_shell 导出文件', zkui: 'zkui 导出文件', zoonavigator: 'ZooNavigator 导出文件', dataDir: '数据目录' },
@@ -76,7 +71,7 @@ export const transfer: Same<typeof enTransfer> = {
     nothing: '不会有任何变化：两边相同。',
     go: {
       import: '导入 {n} 个节点', copy: '复制 {n} 个节点', move: '移动 {n} 个节点', delete: '删除 {n} 个节点',
-      setAcl: '设置 {n} 个节点的 ACL', apply: '应用 {n} 处更改', putBack: '恢复 {n} 个节点',
+      apply: '应用 {n} 处更改', putBack: '恢复 {n} 个节点',
     },
     now: '现在',
     after: '之后',
@@ -181,7 +176,7 @@ export const transfer: Same<typeof enTransfer> = {
     ended: {
       putBack: '已恢复 {n} 个节点',
       export: '已导出 {n} 个节点', import: '已导入 {n} 个节点', copy: '已复制 {n} 个节点', move: '已移动 {n} 个节点', delete: '已删除 {n} 个节点',
-      setAcl: '已设置 {n} 个节点的 ACL', undo: '已恢复 {n} 个节点', compare: '已比较 {n} 个节点',
+      setAcl: '已设置 {n} 个节点的 ACL', undo: '已撤销 {n} 项更改', compare: '已比较 {n} 个节点',
     },
     controlFailed: '无法更改任务',
     limit: '每秒最多节点数',
