@@ -79,6 +79,11 @@ export function expandAuthEntries(acl: readonly Acl[], identities: readonly Id[]
   );
 }
 
+/** Whether every client may delete the children of a znode with this ACL, whatever their own ACLs are. */
+export function letsEveryoneDelete(acl: readonly Acl[]): boolean {
+  return (grantedPerms(acl, ANYONE) & Perms.DELETE) !== 0;
+}
+
 /** Narrows `inherited` to what `requested` grants, unless the session would lose access through that. */
 function restrictAcl(inherited: readonly Acl[], requested: readonly Acl[], identities: readonly Id[]): readonly Acl[] {
   const logins = identities.filter(isLogin);

@@ -4,8 +4,10 @@ import type { Stat } from '../../model/stat.ts';
 import { settleEdits } from '../base/pending-edits.ts';
 import type { LayeredEdit } from '../editor/value/layered-value.ts';
 import { backend, failureOf } from './backend.ts';
+import type { NewNodeAcls } from './create-plan.ts';
 import { afterWrite, dataOf, edited, isDirty, reverted, unwritableOf, type NodeData, type NodeDoc } from './node-doc.ts';
 import type { NodeDocs } from './node-docs.ts';
+import type { CreatedNode } from './node-jobs.ts';
 import type { NodeReading } from './node-reading.ts';
 
 export interface NodeWriting {
@@ -20,8 +22,12 @@ export interface NodeWriting {
   readonly keepEditing: (connectionId: string, path: string) => void;
   /** Opens the comparison of the edit with what the server has. */
   readonly compare: (connectionId: string, path: string) => void;
-  /** Makes a deleted node again with the data in the editor, as a plain persistent node. @returns whether it was made */
-  readonly createAgain: (connectionId: string, path: string) => Promise<boolean>;
+  /**
+   * Recreates a deleted znode as a persistent one, with the data in the editor and the ACL that the user confirmed.
+   *
+   * @returns null if it failed; the doc then has the failure
+   */
+  readonly createAgain: (connectionId: string, path: string, acls: NewNodeAcls) => Promise<CreatedNode | null>;
   readonly dismissFailure: (connectionId: string, path: string) => void;
 }
 
@@ -51,16 +57,17 @@ export function createNodeWriting(nodes: NodeDocs, reading: Pick<NodeReading, 'r
     keepEditing: (connectionId, path) =>
       nodes.change(connectionId, path, (before) => ({ ...before, theirsSeen: true, conflict: null })),
     compare: (connectionId, path) => nodes.change(connectionId, path, (before) => ({ ...before, conflict: before.theirs })),
-    async createAgain(connectionId, path) {
+    async createAgain(connectionId, path, acls) {
       const doc = settled(connectionId, path);
-      if (doc === null || doc.busy === 'saving') return false;
-      const made = await saving(nodes, doc, async (data) => {
-        const params = { connectionId, path, kind: 'persistent', data, acl: null, ttlMs: null, parents: true } as const;
-        const { stat, read } = await backend().call('node.create', params);
-        return { kind: 'written', stat, read };
+      if (doc === null || doc.busy === 'saving') return null;
+      const outcome: { created?: CreatedNode } = {};
+      await saving(nodes, doc, async (data) => {
+        const params = { connectionId, path, kind: 'persistent', data, ttlMs: null, parents: true, ...acls } as const;
+        outcome.created = await backend().call('node.create', params);
+        return { kind: 'written', stat: outcome.created.stat, read: outcome.created.read };
       });
-      if (made) void reading.read(connectionId, path);
-      return made;
+      if (outcome.created !== undefined) void reading.read(connectionId, path);
+      return outcome.created ?? null;
     },
     dismissFailure: (connectionId, path) => nodes.change(connectionId, path, (before) => ({ ...before, failure: null })),
   };

@@ -1,6 +1,7 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { NodeValue } from '../../../src/contract/nodes.ts';
+import { READ_ACL } from '../../../src/model/acl.ts';
 import { onSettleEdits } from '../../../src/view/base/pending-edits.ts';
 import { provideBackend } from '../../../src/view/stores/backend.ts';
 import { dataOf, useNodeStore } from '../../../src/view/stores/node.ts';
@@ -137,7 +138,7 @@ describe('the node store', () => {
     const made = valueOf('mine', 0, { mzxid: 900n });
     api.answer('node.create', () => ({ path: '/a', stat: made.stat, read: made.read, createdParents: [] }));
     api.answer('node.read', () => made);
-    expect(await store.createAgain('c', '/a')).toBe(true);
+    expect(await store.createAgain('c', '/a', { acl: [...READ_ACL] })).toMatchObject({ path: '/a' });
     await settle();
     expect(store.doc('c', '/a')).toMatchObject({ gone: false, draft: null });
   });

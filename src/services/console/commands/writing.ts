@@ -3,19 +3,26 @@
 import { NO_BYTES } from '../../../base/bytes.ts';
 import { decodeTextFile } from '../../../base/text-file.ts';
 import { encodeUtf8 } from '../../../base/text.ts';
-import type { CreateOptions } from '../../../client/api.ts';
 import { isThere } from '../../../client/presence.ts';
-import { OPEN_ACL, type Acl } from '../../../model/acl.ts';
-import { CreateMode } from '../../../model/create-mode.ts';
-import { isAnswer } from '../../../model/errors.ts';
-import { pathLineage } from '../../../model/zpath.ts';
+import { widensAccess } from '../../../model/acl-comparison.ts';
+import { OPEN_ACL, equalAcls, formatAcl, type Acl, type Id } from '../../../model/acl.ts';
+import { CreateMode, isSequential } from '../../../model/create-mode.ts';
+import { ZooError, isAnswer } from '../../../model/errors.ts';
+import { inheritParentAcl, letsEveryoneDelete } from '../../../model/inherited-acl.ts';
+import { visible } from '../../../model/visible-text.ts';
+import { parentPath } from '../../../model/zpath.ts';
 import { dataPrint } from '../../../transfer/prints.ts';
+import { haveLineEndingsChanged, removeAddedLineEnding } from '../../../values/editable-text.ts';
+import { mayHaveWritten } from '../../history/keep.ts';
+import { recordCreates, type CreatedZnode, type CreateRecorder } from '../../history/record-creates.ts';
+import { readNearestAncestor, type NearestAncestor } from '../../nodes/ancestors.ts';
+import { createWithParents, type ChosenAcls } from '../../nodes/create-with-parents.ts';
 import { misuse, refusal } from '../console-error.ts';
 import { pathPart, statFields } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 import type { CreatedNode } from '../shell-state.ts';
 import { editableValue } from '../stored-values.ts';
-import { consent } from '../writing/consent.ts';
+import { consent, refuseReadOnly } from '../writing/consent.ts';
 import { deleteOne, setValue } from '../writing/one-node.ts';
 import { createdNode, remember } from '../writing/record.ts';
 import { typedAcl } from './acls.ts';
@@ -42,6 +49,8 @@ export interface NewNode {
   readonly data: Uint8Array | null;
   readonly mode: CreateMode;
   readonly acl: readonly Acl[];
+  /** The user gave no ACL, so `acl` is zkCli's open default. */
+  readonly defaultAcl?: true;
   readonly ttlMs?: bigint;
 }
 
@@ -58,52 +67,142 @@ export async function typedNode(call: Invocation): Promise<NewNode> {
   const acl = args.word('--acl') ?? (truth === undefined ? args.word('acl') : undefined);
   return {
     // The server adds the number, so that the typed name may be empty.
-    path: sequential ? call.target(`${args.text('path')}0`).slice(0, -1) : call.target(),
+    path: sequential ? call.target(`${args.text('path')}_`).slice(0, -1) : call.target(),
     data: await typedValue(call),
     mode: container ? CreateMode.CONTAINER : sequential ? numbered : plain,
-    acl: acl === undefined ? OPEN_ACL : await typedAcl(call, acl.text),
+    ...(acl === undefined ? { acl: OPEN_ACL, defaultAcl: true } : { acl: await typedAcl(call, acl.text) }),
     ...(ttl === undefined ? {} : { ttlMs: BigInt(ttl) }),
   };
 }
 
-/** @param parents whether missing ones are made, persistent and open to everybody */
-export async function createOne(call: Invocation, { path, data, ...options }: NewNode, parents: boolean): Promise<void> {
-  await consent(call, { weight: 'harmless', what: call.text('willCreate', { path }) });
-  const created: CreatedNode[] = [];
-  const make = async (at: string, value: Uint8Array | null, how: CreateOptions) => {
-    const made = await call.client.create(at, value, how);
-    created.push({ ...createdNode(made.path, made.stat.czxid), print: dataPrint(call.host.tools, value) });
-    call.state.seen.delete(made.path);
-    return made;
-  };
+/** The identities that the console's session certainly has, including those added with `addauth`. */
+const identitiesOf = (call: Invocation): Id[] => [...call.session.source.identities, ...call.state.identities];
+
+/** A sequential path may end with a slash, because the server appends the name. */
+const parentOf = (path: string): string => parentPath(`${path}0`) ?? '/';
+
+/** ZooKeeper does not inherit ACLs, so zkCli's open default exposes a znode even if its parent is protected. */
+function warnIfMoreOpen(call: Invocation, { path, defaultAcl }: NewNode, ancestor: NearestAncestor): void {
+  if (defaultAcl !== true || (ancestor.acl !== null && !widensAccess(ancestor.acl, OPEN_ACL))) return;
+  call.warn('openUnderProtected', { path, parent: visible(ancestor.path) });
+}
+
+/** Warns if a znode gets the open default ACL below a protected one. For commands that do not use `createOne`. */
+export async function warnIfOpenByDefault(call: Invocation, node: NewNode): Promise<void> {
+  if (node.defaultAcl === true) warnIfMoreOpen(call, node, await readAncestor(call, node.path));
+}
+
+async function readAncestor(call: Invocation, path: string): Promise<NearestAncestor> {
   try {
-    for (const parent of parents ? pathLineage(`${path}0`).slice(1, -1) : []) {
-      if (await isThere(call.client, parent, call.reading)) continue;
-      await make(parent, null, {}).catch((error: unknown) => {
-        if (!isAnswer(error, 'NodeExists')) throw error;
-      });
-    }
-    const made = await make(path, data, options);
-    call.result(['Created ', pathPart(made.path)], { path: made.path, stat: statFields(made.stat) });
+    return await readNearestAncestor(call.client, parentOf(path), call.signal);
   } catch (error) {
+    if (!isAnswer(error, 'NoNode')) throw error;
+    // The chroot is missing. The server accepts only `create /`, which creates it.
+    return { path: '/', acl: OPEN_ACL, stat: null, missing: [] };
+  }
+}
+
+/** Chooses the ACL of missing parents, and asks the user if it cannot be inherited. */
+async function chooseAcls(call: Invocation, { path, acl }: NewNode, ancestor: NearestAncestor): Promise<ChosenAcls> {
+  if (ancestor.missing.length === 0) return { acl, parentAcl: acl };
+  const identities = identitiesOf(call);
+  const inherited = inheritParentAcl(ancestor.acl, acl, identities);
+  const parentAcl = inherited.kind === 'known' ? inherited.acl : inherited.fallback;
+  const parent = visible(ancestor.path);
+  if (parentAcl === null) throw refusal('parentAclUnknown', { path, parent });
+  const shown = visible(parentAcl.map(formatAcl).join(','));
+  if (inherited.kind !== 'known') {
+    await consent(call, { weight: 'many', what: call.text('willCreateParents', { path, parent, acl: shown }) });
+  }
+  if (!equalAcls(parentAcl, OPEN_ACL)) call.note('parentsAcl', { acl: shown });
+  if (letsEveryoneDelete(parentAcl) && !letsEveryoneDelete(acl)) call.warn('parentsStayOpen', { path });
+  return { acl, parentAcl };
+}
+
+/** Runs `create` so that `undo` can delete what it records, even if it fails halfway. */
+async function runUndoably<T>(
+  call: Invocation,
+  path: string,
+  create: (record: (znode: CreatedZnode) => void) => Promise<T>,
+): Promise<T> {
+  const { name: ensemble, profileId } = call.session;
+  const created: CreatedNode[] = [];
+  const history: { recorder?: CreateRecorder } = {};
+  const record = (znode: CreatedZnode): void => {
+    history.recorder?.add(znode);
+    call.state.seen.delete(znode.path);
+    const print = dataPrint(call.host.tools, znode.data);
+    created.push({ ...createdNode(znode.path, znode.stat?.czxid ?? 0n), print });
+  };
+  let isOutcomeUnknown = false;
+  try {
+    return await recordCreates(call.host, { ensemble, profileId, path }, (recorder) => {
+      history.recorder = recorder;
+      return create(record);
+    }).catch((error: unknown) => {
+      // A create destroys nothing, so it also works without a writable History. Only this console can undo it then.
+      if (history.recorder !== undefined || !(error instanceof ZooError)) throw error;
+      return create(record);
+    });
+  } catch (error) {
+    isOutcomeUnknown = mayHaveWritten(error);
+    throw error;
+  } finally {
+    const last = created.at(-1);
+    const operationId = history.recorder?.operationId;
+    if (last !== undefined) remember(call, last.path, operationId === undefined ? { created } : { operationId });
+    else if (isOutcomeUnknown) remember(call, path, {});
+  }
+}
+
+/** @param parents whether to create missing parents, with the ACL that `inheritParentAcl` gives */
+export async function createOne(call: Invocation, node: NewNode, parents: boolean): Promise<void> {
+  const { path, data, mode, ttlMs } = node;
+  refuseReadOnly(call.session);
+  const found = await readAncestor(call, path);
+  const lacksParent = !parents && found.missing.length > 0;
+  const ancestor = lacksParent ? { ...found, stat: null, missing: [] } : found;
+  if (!lacksParent) warnIfMoreOpen(call, node, ancestor);
+  const acls = await chooseAcls(call, node, ancestor);
+  await consent(call, { weight: 'harmless', what: call.text('willCreate', { path }) });
+  const session = { client: call.client, clock: call.host.clock, identities: identitiesOf(call), signal: call.signal };
+  const context = { ...session, chooseAcls: (nearer: NearestAncestor) => chooseAcls(call, node, nearer) };
+  const znode = { path, data, mode, ...(ttlMs === undefined ? {} : { ttlMs }) };
+  try {
+    const created = await runUndoably(call, path, (record) =>
+      createWithParents({ ...context, record }, znode, ancestor, acls),
+    );
+    if (created.recovered) call.note('createRecovered', { path: created.path });
+    call.result(['Created ', pathPart(created.path)], { path: created.path, stat: statFields(created.stat) });
+  } catch (error) {
+    if (isSequential(mode) && error instanceof ZooError && !error.retrySafe) {
+      call.warn('sequentialUnknown', { path: parentOf(path) });
+    }
     if (isAnswer(error, 'NoAuth')) call.note('parentDecides');
     if (isAnswer(error, 'NoNode')) throw refusal('noParent', { path });
-    throw isAnswer(error, 'Unimplemented') && options.ttlMs !== undefined ? refusal('noTtl') : error;
-  } finally {
-    if (created.length > 0) remember(call, created.at(-1)?.path ?? path, { created });
+    throw isAnswer(error, 'Unimplemented') && ttlMs !== undefined ? refusal('noTtl') : error;
   }
 }
 
 /** Sets a value, and creates the node with its parents where it is not there. */
 export async function createOrSet(call: Invocation, path: string, data: Uint8Array | null): Promise<void> {
   if (await isThere(call.client, path, call.reading)) return setValue(call, path, data, typedVersion(call));
-  return createOne(call, { path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL }, true);
+  return createOne(call, { path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL, defaultAcl: true }, true);
+}
+
+/** Puts new text into the layers that the stored value has. */
+async function encodeLikeStored(call: Invocation, path: string, input: Uint8Array): Promise<Uint8Array> {
+  const { decodeInput, encode } = editableValue((await call.client.getData(path, call.reading)).data, path);
+  const decoded = decodeInput(input);
+  if (decoded === null) throw refusal('unknownEncoding', { path });
+  if (decoded.assumedEncoding !== null) call.note('assumedEncoding', { encoding: decoded.assumedEncoding });
+  return encode(decoded.text);
 }
 
 async function set(call: Invocation): Promise<void> {
   const [path, version] = [call.target(), typedVersion(call)];
   let data = await typedValue(call);
-  if (call.args.on('--encode')) data = editableValue((await call.client.getData(path, call.reading)).data, path).encode(decodeTextFile(data ?? NO_BYTES).text);
+  if (call.args.on('--encode')) data = await encodeLikeStored(call, path, data ?? NO_BYTES);
   return call.args.on('-p') ? createOrSet(call, path, data) : setValue(call, path, data, version);
 }
 
@@ -121,13 +220,14 @@ async function edit(call: Invocation): Promise<void> {
     call.print('note', [pathPart(path)]);
     throw misuse('noEditor');
   }
-  const { text, encode } = editableValue(data, path);
+  const { text, layers, encode } = editableValue(data, path);
   call.state.seen.set(path, stat);
+  if (layers !== '') call.note('editingLayers', { layers });
   await call.host.edit(text, async (saved) => {
-    // Editors end the last line, which the value did not.
-    const edited = text.endsWith('\n') ? saved : saved.replace(/\r?\n$/, '');
-    if (edited === text) call.note('nothingToDo');
-    else await setValue(call, path, encode(edited), undefined);
+    const edited = removeAddedLineEnding(text, saved);
+    if (edited === text) return call.note('nothingToDo');
+    if (haveLineEndingsChanged(text, edited)) call.note('lineEndingsChanged', { path });
+    await setValue(call, path, encode(edited), undefined);
   });
 }
 

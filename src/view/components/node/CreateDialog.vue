@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** Creates a node of any kind, with data and ACL. What is typed stays when the server refuses it. */
-import { computed, defineAsyncComponent, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import { OPEN_ACL, type Acl } from '../../../model/acl.ts';
 import { jsonProblem } from '../../../values/json-text.ts';
 import { fromText } from '../../editor/value/text-form.ts';
 import { createDataBytesMax } from '../../editor/value/value-size.ts';
@@ -10,7 +9,6 @@ import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { usePathProblem } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { isBlocked } from '../../stores/acl.ts';
 import { failureOf } from '../../stores/backend.ts';
 import { useNodeStore } from '../../stores/node.ts';
 import { NODE_KINDS, useNodeJobsStore, type NodeKind } from '../../stores/node-jobs.ts';
@@ -21,14 +19,15 @@ import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import DiscardQuestion from '../base/DiscardQuestion.vue';
-import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
-import { ACL_TEMPLATES } from './acl-templates.ts';
-import AclTable from './AclTable.vue';
+import CreateFailure from './CreateFailure.vue';
 import {
   isSequentialKind, isTtlKind, meantPath, newPathProblem, parentOfTyped, sequentialPath, TTL_DAYS_MAX, TTL_UNITS, ttlMsOf, typedPath, type TtlUnit,
 } from './new-node.ts';
+import NewNodeAcl from './NewNodeAcl.vue';
+import NoteBar from './NoteBar.vue';
+import { useNewNodeAcl } from './use-new-node-acl.ts';
 import { useNodeAccess } from './use-node-access.ts';
 
 const MonacoEditor = defineAsyncComponent(() => import('../../editor/MonacoEditor.vue'));
@@ -50,7 +49,6 @@ const tree = useTreeStore();
 const workbench = useWorkbenchStore();
 
 const DATA_MODES = ['null', 'empty', 'text', 'json'] as const;
-const ACLS = ['open', 'readOnly', 'creator', 'own'] as const;
 
 const path = ref<string>(visible(`${parent === '/' ? '' : parent}/${name}`));
 const kind = ref<NodeKind>('persistent');
@@ -58,13 +56,13 @@ const ttl = ref<string>('1');
 const ttlUnit = ref<TtlUnit>('h');
 const dataMode = ref<(typeof DATA_MODES)[number]>('text');
 const text = ref<string>('');
-const aclChoice = ref<(typeof ACLS)[number]>('open');
-const ownAcl = shallowRef<readonly Acl[]>(OPEN_ACL);
 const parents = ref<boolean>(false);
 const busy = ref<boolean>(false);
 const failure = ref<Failure | null>(null);
 /** The parent of what is typed, once the server has said that it is not there. */
 const missingParent = ref<string | null>(null);
+/** A sequential create whose outcome is unknown. Another attempt would not fail, but create a second znode. */
+const unconfirmedPath = ref<string | null>(null);
 const expected = ref<string>('');
 const touched = ref<boolean>(false);
 const pathField = useTemplateRef<InstanceType<typeof TextField>>('pathField');
@@ -75,9 +73,15 @@ const sequential = computed(() => isSequentialKind(kind.value));
 const withTtl = computed(() => isTtlKind(kind.value));
 const hasText = computed(() => dataMode.value === 'text' || dataMode.value === 'json');
 const data = computed(() => (dataMode.value === 'null' ? null : hasText.value ? (fromText(text.value, false) as Uint8Array<ArrayBuffer>) : new Uint8Array(0)));
-const acl = computed<readonly Acl[]>(() => (aclChoice.value === 'own' ? ownAcl.value : ACL_TEMPLATES[aclChoice.value]));
-
 const pathFault = computed(() => newPathProblem(path.value, parent, sequential.value));
+const wanted = computed(() => typedPath(path.value, sequential.value));
+const typedParent = computed(() => (pathFault.value === null ? parentOfTyped(visible(wanted.value)) : null));
+const aclForm = useNewNodeAcl({
+  connectionId,
+  parent: () => (pathFault.value?.kind === 'unnamed' ? parent : typedParent.value),
+  createsParents: () => parents.value,
+});
+
 const pathProblem = computed(() => {
   if (pathFault.value?.kind === 'bad') return t('node.create.problemPath', { why: whyBad(pathFault.value.path) ?? '' });
   if (missingParent.value !== null && !parents.value) return t('node.create.noParent', { path: missingParent.value });
@@ -90,7 +94,7 @@ const pathHint = computed(() => {
 });
 const ttlMs = computed(() => (withTtl.value ? ttlMsOf(ttl.value, ttlUnit.value) : null));
 const ttlProblem = computed(() => (withTtl.value && ttlMs.value === null ? t('node.create.ttlProblem', { max: number(TTL_DAYS_MAX) }) : undefined));
-const over = computed(() => (data.value?.length ?? 0) - createDataBytesMax(access.value.sentPath, acl.value, access.value.juteMaxBuffer));
+const over = computed(() => (data.value?.length ?? 0) - createDataBytesMax(access.value.sentPath, aclForm.preview.value.acl ?? [], access.value.juteMaxBuffer));
 const dataProblem = computed(() => {
   if (over.value > 0) return t('node.create.tooLarge', { over: number(over.value) });
   if (dataMode.value !== 'json') return undefined;
@@ -100,8 +104,8 @@ const dataProblem = computed(() => {
     what: t('node.data.problemAt', { line: found.line, column: found.column, what: t(`node.data.jsonProblem.${found.fault}`) }),
   });
 });
-const aclBlocked = computed(() => isBlocked(acl.value, null));
-const ready = computed(() => pathFault.value === null && ttlProblem.value === undefined && over.value <= 0 && !aclBlocked.value && access.value.canWrite && !busy.value);
+const mayDuplicate = computed(() => sequential.value && unconfirmedPath.value === wanted.value);
+const ready = computed(() => pathFault.value === null && ttlProblem.value === undefined && over.value <= 0 && aclForm.ready.value && access.value.canWrite && !busy.value);
 
 /** The number that the server would give now; another client may be quicker. */
 let asked = 0;
@@ -115,35 +119,43 @@ watch([path, sequential], async () => {
   if (mine === asked && stat !== null) expected.value = sequentialPath(meantPath(path.value), stat);
 });
 
+/** Enter does not repeat a create that may have succeeded; that takes the relabelled button. */
+function submit(): void {
+  if (!mayDuplicate.value) void create();
+}
+
 async function create(): Promise<void> {
   editor.value?.flush();
   touched.value = true;
   if (!ready.value) return;
   busy.value = true;
   failure.value = null;
-  const wanted = typedPath(path.value, sequential.value);
+  const sentPath = wanted.value;
   try {
     const made = await jobs.create({
       connectionId,
-      path: wanted,
+      path: sentPath,
       kind: kind.value,
       data: data.value,
-      acl: [...acl.value],
       ttlMs: ttlMs.value,
       parents: parents.value,
+      ...aclForm.request.value,
     });
     for (const added of [...made.createdParents, made.path]) tree.nodeChanged(connectionId, added);
     workbench.openNode(connectionId, made.path, true);
     // It may be open already, as a node that does not exist.
     void nodes.read(connectionId, made.path);
     void tree.of(connectionId).showCreated(made.path);
-    toasts.say(t('node.create.created', { path: made.path }), 'success', undefined, connectionId);
+    const message = t(made.recovered ? 'node.create.recovered' : 'node.create.created', { path: made.path });
+    toasts.say(message, 'success', undefined, connectionId);
     emit('close');
   } catch (thrown) {
     const found = failureOf(thrown);
     // The server says it of the new node's path.
-    if (found.code === 'NoNode' && !parents.value) missingParent.value = parentOfTyped(visible(wanted));
+    if (found.code === 'NoNode' && !parents.value) missingParent.value = parentOfTyped(visible(sentPath));
     else failure.value = found;
+    if (!found.retrySafe) unconfirmedPath.value = sentPath;
+    void aclForm.refresh();
   } finally {
     busy.value = false;
   }
@@ -156,7 +168,7 @@ const asking = ref<boolean>(false);
 /** A path is typed again in a moment; a value or an ACL is not. */
 function close(): void {
   editor.value?.flush();
-  if (text.value === '' && ownAcl.value === OPEN_ACL) emit('close');
+  if (text.value === '' && !aclForm.edited.value) emit('close');
   else asking.value = true;
 }
 const open = computed({ get: () => true, set: (next) => next || close() });
@@ -165,7 +177,7 @@ const optionsOf = <V extends string>(values: readonly V[], label: (value: V) => 
 
 <template>
   <Dialog v-model:open="open" persistent :title="t('node.create.title')" :width="620">
-    <form id="create-node" class="form" @submit.prevent="create" @keydown.ctrl.enter="create">
+    <form id="create-node" class="form" @submit.prevent="submit" @keydown.ctrl.enter="submit">
       <TextField ref="pathField" v-model="path" mono :label="t('node.create.path')" :problem="pathProblem" :hint="pathHint" @blur="touched = true" />
       <div class="pair">
         <Select
@@ -186,21 +198,12 @@ const optionsOf = <V extends string>(values: readonly V[], label: (value: V) => 
         </template>
       </div>
       <Checkbox v-model="parents" :label="t('node.create.parents')" :hint="t('node.create.parentsHint')" />
-      <div class="pair">
-        <Select
-          v-model="dataMode"
-          class="half"
-          :label="t('node.create.data')"
-          :options="optionsOf(DATA_MODES, (value) => t(`node.create.dataModes.${value}`))"
-          :problem="dataProblem"
-        />
-        <Select
-          v-model="aclChoice"
-          class="half"
-          :label="t('node.create.acl')"
-          :options="optionsOf(ACLS, (value) => t(`node.create.acls.${value}`))"
-        />
-      </div>
+      <Select
+        v-model="dataMode"
+        :label="t('node.create.data')"
+        :options="optionsOf(DATA_MODES, (value) => t(`node.create.dataModes.${value}`))"
+        :problem="dataProblem"
+      />
       <div v-if="hasText" class="frame">
         <MonacoEditor
           ref="editor"
@@ -210,13 +213,16 @@ const optionsOf = <V extends string>(values: readonly V[], label: (value: V) => 
           :label="t('node.create.data')"
         />
       </div>
-      <AclTable v-if="aclChoice === 'own'" v-model="ownAcl" :label="t('node.create.acl')" />
-      <ErrorNote v-if="failure" :failure="failure" :title="t('node.create.failed')" />
+      <NewNodeAcl :form="aclForm" />
+      <CreateFailure v-if="failure" :failure="failure" />
+      <NoteBar v-if="mayDuplicate" tone="warning" :text="t('node.create.mayDuplicate', { path: typedParent ?? '/' })" />
     </form>
     <template #footer>
       <Button @click="close">{{ t('common.cancel') }}</Button>
       <button type="submit" form="create-node" hidden />
-      <Button variant="primary" :busy="busy" :disabled="!ready" @click="create">{{ t('node.create.submit') }}</Button>
+      <Button variant="primary" :busy="busy" :disabled="!ready" @click="create">
+        {{ t(mayDuplicate ? 'node.create.submitAnyway' : 'node.create.submit') }}
+      </Button>
     </template>
   </Dialog>
   <DiscardQuestion v-model:open="asking" @discard="emit('close')" />
@@ -234,8 +240,7 @@ const optionsOf = <V extends string>(values: readonly V[], label: (value: V) => 
   gap: var(--s-3);
 }
 
-.wide,
-.half {
+.wide {
   flex: 1;
 }
 

@@ -1,22 +1,17 @@
 <script setup lang="ts">
 /** Over every part of a node that was deleted while it is open: what stands there is what was read last. */
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { isDirty, useNodeStore, type NodeDoc } from '../../stores/node.ts';
-import { useTreeStore } from '../../stores/tree.ts';
+import { isDirty, type NodeDoc } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
 import NoteBar from './NoteBar.vue';
+import RecreateDialog from './RecreateDialog.vue';
 import type { NodeAccess } from './use-node-access.ts';
 
 const { doc, access } = defineProps<{ doc: NodeDoc; access: NodeAccess }>();
 const { t } = useText();
-const nodes = useNodeStore();
-const tree = useTreeStore();
+const recreating = ref<boolean>(false);
 const text = computed(() => t(!access.can.watch ? 'dataDir.notThere' : isDirty(doc) ? 'node.banner.deletedEdited' : 'node.banner.deleted'));
-
-async function createAgain(): Promise<void> {
-  if (await nodes.createAgain(doc.connectionId, doc.path)) tree.nodeChanged(doc.connectionId, doc.path);
-}
 </script>
 
 <template>
@@ -26,10 +21,10 @@ async function createAgain(): Promise<void> {
       size="small"
       :disabled="!access.canWrite"
       :busy="doc.busy === 'saving'"
-      :title="t('node.banner.createAgainTitle')"
-      @click="createAgain"
+      @click="recreating = true"
     >
       {{ t('node.banner.createAgain') }}
     </Button>
   </NoteBar>
+  <RecreateDialog v-if="recreating" :doc="doc" :access="access" @close="recreating = false" />
 </template>

@@ -41,7 +41,14 @@ onMounted(() => void practice.load(connectionId).catch(() => undefined));
   <section class="practice" :aria-label="t('practice.label')">
     <div class="choice">
       <Select v-model="recipe" :label="t('practice.what')" :options="options" />
-      <TextField v-model="typed" mono :label="t('practice.path')" :problem="problem" :disabled="clients.some(isAtIt)" />
+      <TextField
+        v-model="typed"
+        mono
+        :label="t('practice.path')"
+        :hint="t('practice.pathHint')"
+        :problem="problem"
+        :disabled="clients.some(isAtIt)"
+      />
     </div>
     <div class="clients">
       <ClientCard v-for="who in CLIENTS" :key="`${recipe} ${who}`" :connection-id="connectionId" :who="who" :recipe="recipe" :path="path" :can-begin="problem === undefined" :now-ms="nowMs" />

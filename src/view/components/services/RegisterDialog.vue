@@ -3,6 +3,7 @@
 import { computed, ref, shallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { readVisible, visible } from '../../../model/visible-text.ts';
+import { parentPath } from '../../../model/zpath.ts';
 import { usePathProblem } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { failureOf } from '../../stores/backend.ts';
@@ -13,8 +14,10 @@ import { useTreeStore } from '../../stores/tree.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
-import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
+import CreateFailure from '../node/CreateFailure.vue';
+import NewNodeAcl from '../node/NewNodeAcl.vue';
+import { useNewNodeAcl } from '../node/use-new-node-acl.ts';
 import { useNodeAccess } from '../node/use-node-access.ts';
 import DetailPart from '../view/DetailPart.vue';
 import { newInstance } from './new-instance.ts';
@@ -58,21 +61,36 @@ const preview = computed(() => (node.value === null ? [] : [
   { label: t('services.register.node'), text: visible(node.value.path), mono: true },
   ...(node.value.value === '' ? [] : [{ label: t('services.register.value'), text: visible(node.value.value), mono: true }]),
 ]));
+const aclForm = useNewNodeAcl({
+  connectionId,
+  parent: () => (node.value === null ? null : parentPath(node.value.path)),
+  createsParents: () => true,
+});
 
 async function register(): Promise<void> {
   tried.value = true;
-  if (node.value === null || busy.value || !access.value.canWrite) return;
+  if (node.value === null || busy.value || !access.value.canWrite || !aclForm.ready.value) return;
   busy.value = true;
   failure.value = null;
   try {
     const { path, value } = node.value;
-    const { createdParents } = await jobs.create({ connectionId, path, kind: lasting.value ? 'persistent' : 'ephemeral', data: new TextEncoder().encode(value), acl: null, ttlMs: null, parents: true });
+    const { createdParents, recovered } = await jobs.create({
+      connectionId,
+      path,
+      kind: lasting.value ? 'persistent' : 'ephemeral',
+      data: new TextEncoder().encode(value),
+      ttlMs: null,
+      parents: true,
+      ...aclForm.request.value,
+    });
     for (const added of [...createdParents, path]) tree.nodeChanged(connectionId, added);
-    toasts.say(t('node.create.created', { path }), 'success', undefined, connectionId);
+    const message = t(recovered ? 'node.create.recovered' : 'node.create.created', { path });
+    toasts.say(message, 'success', undefined, connectionId);
     emit('registered', path);
     emit('close');
   } catch (thrown) {
     failure.value = failureOf(thrown);
+    void aclForm.refresh();
   } finally {
     busy.value = false;
   }
@@ -86,13 +104,16 @@ async function register(): Promise<void> {
       <TextField v-model="address" mono :label="t('services.register.address')" :hint="addressHint" :problem="tried && !folderProblem && !node ? addressHint : undefined" />
       <Checkbox v-model="lasting" :label="t('services.register.lasting')" :hint="t('services.register.lastingHint')" />
       <DetailPart v-if="node" :facts="preview" />
+      <NewNodeAcl v-if="node" :form="aclForm" />
       <p>{{ t('services.register.afterwards') }}</p>
-      <ErrorNote v-if="failure" :failure="failure" :title="t('node.create.failed')" />
+      <CreateFailure v-if="failure" :failure="failure" />
       <button type="submit" hidden />
     </form>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :busy="busy" :disabled="!access.canWrite" @click="register">{{ t('services.register.submit') }}</Button>
+      <Button variant="primary" :busy="busy" :disabled="!access.canWrite || !aclForm.ready.value" @click="register">
+        {{ t('services.register.submit') }}
+      </Button>
     </template>
   </Dialog>
 </template>

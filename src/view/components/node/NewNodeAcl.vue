@@ -1,0 +1,119 @@
+<script setup lang="ts">
+/** Selects the ACL of a new znode, and shows what the znode and its missing parents will get. */
+import { computed } from 'vue';
+import { formatAcl, type Acl } from '../../../model/acl.ts';
+import { visible } from '../../../model/visible-text.ts';
+import { useText } from '../../i18n/use-text.ts';
+import Button from '../base/Button.vue';
+import Checkbox from '../base/Checkbox.vue';
+import ErrorNote from '../base/ErrorNote.vue';
+import Select from '../base/Select.vue';
+import AclTable from './AclTable.vue';
+import NoteBar from './NoteBar.vue';
+import type { NewNodeAclForm } from './use-new-node-acl.ts';
+
+const props = defineProps<{ form: NewNodeAclForm }>();
+// A dialog keeps one form for its lifetime, and the form's fields are refs.
+const { plan, failure, choices, choice, ownAcl, accepted, identities, preview, choose, edit, refresh } = props.form;
+const { t, count } = useText();
+
+const options = computed(() => choices.map((value) => ({ value, label: t(`node.create.acls.${value}`) })));
+const path = computed(() => plan.value?.ancestor ?? '');
+const hint = computed(() => {
+  if (preview.value.acl === null || (choice.value !== 'inherit' && choice.value !== 'previous')) return undefined;
+  return t(`node.create.aclSource.${choice.value}`, { path: path.value });
+});
+const problem = computed(() => {
+  const kind = preview.value.problem;
+  return kind === null ? undefined : t(`node.create.aclNotes.${kind}`, { path: path.value });
+});
+const rows = computed(() => {
+  const { acl, parentAcl } = preview.value;
+  const parents = count('node.create.aclOf.parents', plan.value?.missing.length ?? 0);
+  return [
+    ...(acl === null || choice.value === 'own' ? [] : [{ label: t('node.create.aclOf.node'), acl }]),
+    ...(parentAcl === null ? [] : [{ label: parents, acl: parentAcl }]),
+  ];
+});
+const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => visible(formatAcl(entry)));
+</script>
+
+<template>
+  <div class="new-acl">
+    <Select
+      :model-value="choice"
+      :label="t('node.create.acl')"
+      :options="options"
+      :hint="hint"
+      :problem="problem"
+      @update:model-value="choose"
+    />
+    <AclTable
+      v-if="choice === 'own'"
+      :model-value="ownAcl"
+      :label="t('node.create.acl')"
+      :identities="identities"
+      @update:model-value="edit"
+    />
+    <dl v-if="rows.length > 0" class="rows">
+      <template v-for="row in rows" :key="row.label">
+        <dt>{{ row.label }}</dt>
+        <dd class="mono selectable">
+          <div v-for="(entry, index) in formatEntries(row.acl)" :key="index">{{ entry }}</div>
+        </dd>
+      </template>
+    </dl>
+    <Checkbox
+      v-if="preview.needsConsent"
+      v-model="accepted"
+      :label="t('node.create.acceptParents')"
+      :hint="t('node.create.acceptParentsHint', { path })"
+    />
+    <div v-if="preview.warnings.length > 0" class="warnings">
+      <NoteBar
+        v-for="{ kind, gained = [] } in preview.warnings"
+        :key="kind"
+        :tone="kind === 'deletable' ? 'info' : 'warning'"
+        :text="t(`node.create.aclNotes.${kind}`, { path, acl: formatEntries(gained).join(', ') })"
+      />
+    </div>
+    <ErrorNote v-if="failure" :failure="failure" :title="t('node.create.planFailed')">
+      <Button size="small" @click="refresh">{{ t('common.retry') }}</Button>
+    </ErrorNote>
+  </div>
+</template>
+
+<style scoped>
+.new-acl {
+  display: flex;
+  flex-direction: column;
+  gap: var(--s-2);
+}
+
+.rows {
+  display: grid;
+  grid-template-columns: max-content minmax(0, 1fr);
+  align-items: baseline;
+  gap: var(--s-1) var(--s-3);
+  margin: 0;
+  font-size: var(--text-sm);
+}
+
+dt {
+  color: var(--text-muted);
+}
+
+dd {
+  margin: 0;
+  overflow-wrap: anywhere;
+}
+
+.warnings {
+  overflow: hidden;
+  border-radius: var(--radius-m);
+}
+
+.warnings > :last-child {
+  border-bottom: 0;
+}
+</style>

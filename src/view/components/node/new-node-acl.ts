@@ -1,0 +1,111 @@
+/** Previews the ACLs of a new znode and of its missing parents, with the warnings that go with them. Pure. */
+
+import type { CreatePlan } from '../../../contract/nodes.ts';
+import { compareAcls } from '../../../model/acl-comparison.ts';
+import { rightsOf } from '../../../model/acl-rights.ts';
+import { Perms, isMasked, type Acl } from '../../../model/acl.ts';
+import {
+  expandAuthEntries,
+  inheritAcl,
+  inheritParentAcl,
+  letsEveryoneDelete,
+  listCertainIdentities,
+  unmaskAcl,
+} from '../../../model/inherited-acl.ts';
+import type { Stat } from '../../../model/stat.ts';
+
+export type KnownAcl = NonNullable<CreatePlan['lastKnown']>;
+
+/** A reason why the znode cannot be created until the user chooses something else. */
+export type AclProblem = 'masked' | 'unreadable' | 'previousUnknown' | 'parentsUnknown';
+
+export interface AclWarning {
+  readonly kind: 'widens' | 'widensPrevious' | 'losesRead' | 'losesAdmin' | 'deletable' | 'notUndoable';
+  /** The access that the ACL adds. */
+  readonly gained?: readonly Acl[];
+}
+
+export interface AclPreview {
+  /** Null while it is not known. */
+  readonly acl: readonly Acl[] | null;
+  /** Null if no parent is created. */
+  readonly parentAcl: readonly Acl[] | null;
+  /** The parents cannot inherit the whole ACL, so the user must accept `parentAcl`. */
+  readonly needsConsent: boolean;
+  readonly problem: AclProblem | null;
+  readonly warnings: readonly AclWarning[];
+}
+
+export interface AclPreviewInput {
+  readonly plan: CreatePlan;
+  readonly choice: 'inherit' | 'previous' | readonly Acl[];
+  readonly createsParents: boolean;
+  /** The ACL of the deleted znode, if one is being recreated and its ACL is known. */
+  readonly previous: readonly Acl[] | null;
+}
+
+export const EMPTY_PREVIEW: AclPreview = { acl: null, parentAcl: null, needsConsent: false, problem: null, warnings: [] };
+
+/** The newest of the ACLs that were read from a deleted znode, unless its last stat shows that all are outdated. */
+export function findPreviousAcl(
+  plan: CreatePlan,
+  stat: Pick<Stat, 'czxid' | 'aversion'>,
+  shown: KnownAcl | null,
+): readonly Acl[] | null {
+  const [newest] = [shown, plan.lastKnown]
+    .filter((known) => known !== null)
+    .filter(({ czxid, aversion }) => czxid === stat.czxid && aversion >= stat.aversion)
+    .sort((a, b) => b.aversion - a.aversion);
+  return newest === undefined ? null : unmaskAcl(newest.acl, listCertainIdentities(plan.identities), [Perms.READ]);
+}
+
+export function previewAcl(input: AclPreviewInput): AclPreview {
+  const { plan, createsParents } = input;
+  const acl = resolveChoice(input);
+  if (typeof acl === 'string') return { ...EMPTY_PREVIEW, problem: acl };
+  if (!createsParents || plan.missing.length === 0) {
+    return { ...EMPTY_PREVIEW, acl, warnings: findWarnings(input, acl, plan.ancestorAcl) };
+  }
+  const parents = inheritParentAcl(plan.ancestorAcl, acl, listCertainIdentities(plan.identities));
+  const parentAcl = parents.kind === 'known' ? parents.acl : parents.fallback;
+  if (parentAcl === null) return { ...EMPTY_PREVIEW, acl, problem: 'parentsUnknown' };
+  const warnings = findWarnings(input, acl, parentAcl);
+  return { acl, parentAcl, needsConsent: parents.kind !== 'known', problem: null, warnings };
+}
+
+function resolveChoice({ plan, choice, previous }: AclPreviewInput): readonly Acl[] | AclProblem {
+  if (choice === 'previous') return previous === null || isMasked(previous) ? 'previousUnknown' : previous;
+  const identities = listCertainIdentities(plan.identities);
+  if (choice !== 'inherit') return expandAuthEntries(choice, identities);
+  const inherited = inheritAcl(plan.ancestorAcl, identities);
+  return inherited.kind === 'known' ? inherited.acl : inherited.kind;
+}
+
+function findWarnings(input: AclPreviewInput, acl: readonly Acl[], parentAcl: readonly Acl[] | null): AclWarning[] {
+  const { plan, previous } = input;
+  const warnings: AclWarning[] = [];
+  const gained = findGainedAccess(input, acl);
+  if (gained.length > 0) warnings.push({ kind: previous === null ? 'widens' : 'widensPrevious', gained });
+  // An `auth` entry that is still unresolved stands for this session, whatever its login is.
+  const rights = acl.some(({ id }) => id.scheme === 'auth') ? null : rightsOf(acl, plan.identities);
+  if (rights?.read === false) warnings.push({ kind: 'losesRead' });
+  if (rights?.admin === false) warnings.push({ kind: 'losesAdmin' });
+  if (parentAcl !== null && letsEveryoneDelete(parentAcl) && !letsEveryoneDelete(acl)) {
+    warnings.push({ kind: 'deletable' });
+  }
+  if (plan.ancestorAcl !== null && rightsOf(plan.ancestorAcl, plan.identities).delete === false) {
+    warnings.push({ kind: 'notUndoable' });
+  }
+  return warnings;
+}
+
+/** What `acl` grants beyond the deleted znode's ACL, or beyond the ancestor's if there is no such ACL. */
+function findGainedAccess({ plan, previous }: AclPreviewInput, acl: readonly Acl[]): readonly Acl[] {
+  if (previous !== null) return compareAcls(previous, acl).gained;
+  // An unreadable ACL grants neither READ nor ADMIN to everyone. Nothing more is known about it.
+  if (plan.ancestorAcl === null) {
+    return acl.filter(({ id, perms }) => id.scheme === 'world' && (perms & (Perms.READ | Perms.ADMIN)) !== 0);
+  }
+  const identities = listCertainIdentities(plan.identities);
+  return compareAcls(unmaskAcl(plan.ancestorAcl, identities, [Perms.READ, Perms.CREATE]), acl).gained;
+}

@@ -1,0 +1,14 @@
+/** Reads what decides the ACLs of a new znode and of its missing parents. */
+
+import type { Params } from '../../contract/contract.ts';
+import type { CreatePlan } from '../../contract/nodes.ts';
+import { backend } from './backend.ts';
+
+export type { CreatePlan };
+/** The ACL parameters of a create. */
+export type NewNodeAcls = Pick<Params<'node.create'>, 'acl' | 'acceptParentFallback'>;
+
+/** @throws ApiError */
+export function readCreatePlan(params: Params<'node.createPlan'>): Promise<CreatePlan> {
+  return backend().call('node.createPlan', params);
+}
