@@ -53,19 +53,6 @@ export function createDeletions(
   connections.onClosed((connectionId) => {
     previews = previews.filter((preview) => preview.connectionId !== connectionId);
   });
-  const progressOf = (jobId: string, totalOf: () => number | null) => {
-    let done = 0;
-    const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, () => tell('node.progress', { jobId, done, total: totalOf() }));
-    const update = (now: number): void => {
-      done = now;
-      throttle.request();
-    };
-    const end = (): void => {
-      throttle.flush();
-      throttle.stop();
-    };
-    return { update, end };
-  };
   const take = ({ token, connectionId, path }: Params<'node.delete'>): Preview => {
     const nowMs = clock.monotonicMs();
     previews = previews.filter((preview) => preview.expiresMs > nowMs);
@@ -83,7 +70,7 @@ export function createDeletions(
       const tops = descendants ? topmost(paths) : [...paths];
       const connection = connections.get(connectionId);
       let found = tops.length;
-      const progress = progressOf(jobId, () => found);
+      const progress = reportProgress(clock, tell, jobId, () => found);
       const onProgress = (done: number, known: number): void => {
         found = known;
         progress.update(done);
@@ -100,7 +87,7 @@ export function createDeletions(
       const connection = connections.get(params.connectionId);
       const { plan, path, only } = take(params);
       const total = plan.nodes.length;
-      const progress = progressOf(params.jobId, () => total);
+      const progress = reportProgress(clock, tell, params.jobId, () => total);
       const { profile } = connection;
       const operation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'delete', path, ...(only === null ? {} : { below: true as const }) });
       const outcome = await deletePlanned(connection, clock, plan.nodes, plan.undeletable, signal, progress.update, operation, only !== null).finally(progress.end);
@@ -113,6 +100,22 @@ export function createDeletions(
       return outcome;
     },
   };
+}
+
+/** Emits throttled `node.progress` events for one job. */
+function reportProgress(clock: Ports['clock'], tell: Tell, jobId: string, getTotal: () => number | null) {
+  let done = 0;
+  const emit = (): void => tell('node.progress', { jobId, done, total: getTotal() });
+  const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, emit);
+  const update = (now: number): void => {
+    done = now;
+    throttle.request();
+  };
+  const end = (): void => {
+    throttle.flush();
+    throttle.stop();
+  };
+  return { update, end };
 }
 
 /** The absolute paths of a selection. @throws UsageError BadPath */

@@ -53,7 +53,7 @@ export type DialogRequest =
   /** Shown by components/transfer and components/history: */
   | {
       readonly kind: 'transfer';
-      readonly what: 'export' | 'import' | 'copy' | 'move' | 'compare' | 'setAcl' | 'delete';
+      readonly what: 'export' | 'import' | 'copy' | 'move' | 'compare' | 'delete';
       readonly connectionId: string;
       readonly path: string;
       /** Only these below the path, relative, each with all below it. */

@@ -9,6 +9,7 @@ import { visible } from '../../../model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { chosenNodes, hasTickAbove, isTicked, nodesOfDifference, type ChosenNode } from '../../base/difference-choice.ts';
 import { differenceRows, type DifferenceRow } from '../../base/difference-tree.ts';
+import { toWriteWork } from '../../base/difference-work.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
@@ -16,7 +17,7 @@ import { failureOf } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useTransfersStore, type TransferAction, type TransferItem, type TransferJob, type TransferSide, type TransferWork } from '../../stores/transfers.ts';
+import { useTransfersStore, type TransferAction, type TransferItem, type TransferJob, type TransferSide } from '../../stores/transfers.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import EmptyState from '../base/EmptyState.vue';
@@ -172,29 +173,19 @@ async function applyOne(to: 'a' | 'b'): Promise<void> {
   else await write(to, only);
 }
 
-/** What makes nodes on one side as they are on the other. */
-function workTo(to: 'a' | 'b', only: ChosenNode[]): Extract<TransferWork, { kind: 'write' }> | null {
-  const comparison = work.value;
-  if (comparison === null) return null;
-  const [from, target] = to === 'a' ? [comparison.b, comparison.a] : [comparison.a, comparison.b];
-  if (target.kind !== 'live') return null;
-  const { connectionId, path } = target;
-  return { kind: 'write', from, connectionId, path, policy: 'overwrite', removeExtra: true, only, acl: comparison.acl, ephemerals: false };
-}
-
 const production = (to: 'a' | 'b'): boolean => {
   const side = work.value?.[to];
   return side?.kind === 'live' && connections.byId.get(side.connectionId)?.environment === 'production';
 };
 
 function preview(to: 'a' | 'b', only: ChosenNode[]): void {
-  const ready = workTo(to, only);
+  const ready = toWriteWork(work.value, to, only);
   if (ready !== null) dialogs.open({ kind: 'transfer', what: 'copy', connectionId: ready.connectionId, path: ready.path, ready });
 }
 
 /** Writes one node, and says what became of it. */
 async function write(to: 'a' | 'b', only: ChosenNode[]): Promise<void> {
-  const ready = workTo(to, only);
+  const ready = toWriteWork(work.value, to, only);
   if (ready === null) return;
   try {
     const { jobId } = await transfers.write(ready, null, null);

@@ -11,7 +11,6 @@ export const many = {
     title: 'Set the ACL of {n} node on {name} | Set the ACL of {n} nodes on {name}',
     text: 'Nodes below them keep their own. Written one by one, only if they are still as shown, and undone as one.',
     label: 'The new ACL',
-    locksOut: 'I know that this session may lose the right to read them or to undo this',
   },
   way: 'What is done',
   replace: {

@@ -14,7 +14,6 @@ export const many: Same<typeof en.many> = {
     title: '设置 {name} 上 {n} 个节点的 ACL',
     text: '其下的节点保持不变。仅当节点与所示一致时才逐个写入，并可整体撤销。',
     label: '新的 ACL',
-    locksOut: '我已知晓：此会话可能因此无权读取这些节点或撤销此操作',
   },
   way: '修改方式',
   replace: {

@@ -1,0 +1,29 @@
+/** Turns selected differences of a comparison into a write job. */
+
+import type { TransferWork } from '../../contract/transfer.ts';
+import type { ChosenNode } from './difference-choice.ts';
+
+/**
+ * The job that makes the given znodes on side `to` match the other side.
+ *
+ * @returns null if there is no comparison, or if that side is a file
+ */
+export function toWriteWork(
+  comparison: Extract<TransferWork, { kind: 'compare' }> | null,
+  to: 'a' | 'b',
+  only: ChosenNode[],
+): Extract<TransferWork, { kind: 'write' }> | null {
+  const target = comparison?.[to];
+  if (comparison === null || target?.kind !== 'live') return null;
+  return {
+    kind: 'write',
+    from: to === 'a' ? comparison.b : comparison.a,
+    connectionId: target.connectionId,
+    path: target.path,
+    policy: 'overwrite',
+    removeExtra: true,
+    only,
+    acl: comparison.acl,
+    ephemerals: false,
+  };
+}
