@@ -113,6 +113,43 @@ describeWith(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL editor', () =>
     await page.getByText('The hashes came back masked').waitFor();
   });
 
+  test('a preview cannot be applied while read-only or outdated, and a later change by others is kept', async () => {
+    await suite.other.run("for name in ['a', 'b']: zk.create('/plain/' + name, makepath=True)");
+    const { page, app } = await suite.open(undefined, { readOnly: true });
+    await goTo(page, '/plain');
+    await part(page, 'ACL');
+    const api = await app.api();
+    const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
+    const allowWrites = (allowed: boolean) => api.call('connections.allowWrites', { connectionId, allowed });
+    const apply = page.getByRole('button', { name: 'Apply to 3 znodes…' });
+    const expectEnabled = (enabled: boolean) => eventually(async () => expect(await apply.isEnabled()).toBe(enabled));
+    await allowWrites(true);
+    await checkbox(page, 'Apply to descendants').click();
+    await page.getByText('3 znodes scanned: 0 will change, 3 are unchanged').waitFor();
+    await gallery(app, page, 'acl-unchanged');
+    await checkbox(page, 'Write for entry 1').click();
+    await expectEnabled(true);
+    await allowWrites(false);
+    await expectEnabled(false);
+    await allowWrites(true);
+
+    const text = 'setAcl /plain/a world:anyone:cdrwa';
+    await api.call('console.run', { consoleId: 'test', connectionId, text, language: 'en' });
+    await page.getByText('may have changed since the scan').waitFor();
+    await expectEnabled(false);
+    await press(node(page, '/plain'), 'Refresh');
+    await expectEnabled(true);
+    await suite.other.setAcl('/plain/b', [{ perms: 17, scheme: 'world', id: 'anyone' }]);
+    await apply.click();
+    await press(page.getByRole('dialog'), 'Apply to 3 znodes');
+    await toast(page, 'Znodes changed: 2. Expected from the preview: 3.').waitFor();
+    expect(await readPerms('/plain/b')).toEqual([17]);
+
+    await rowMenu(page, '/zookeeper', 'Set ACL from here down…');
+    await page.getByText('The ACLs under /zookeeper could not be scanned').waitFor();
+    await gallery(app, page, 'acl-scan-failed');
+  });
+
   test('a single save and a selection flag widening and lockout, and start from safe values', async () => {
     const { page, app } = await openTree('/apps');
     await part(page, 'ACL');

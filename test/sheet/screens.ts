@@ -69,6 +69,11 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
     history: [tab('Data'), ({ page }) => paste(page, VALUE, '{"cart": true}'), key('ControlOrMeta+s'), tab('History'), see(en.history.was)],
     menu: [({ page }) => row(page, VALUE).click({ button: 'right' })],
   },
+  acl: {
+    subtree: [open('/config'), run(command.setAclBelow), see(/znodes scanned/)],
+    lockout: [({ page }) => page.getByRole('checkbox', { name: 'Admin for entry 1' }).click(), see(/^You lose ADMIN on/)],
+    cancelled: [press(en.common.cancel)],
+  },
   dialogs: {
     create: [open('/config/app'), ...dialog(command.createChild)],
     rename: dialog(command.renameNode),

@@ -3,7 +3,6 @@
 import { onScopeDispose } from 'vue';
 import { isWithin } from '../../model/zpath.ts';
 import { backend } from './backend.ts';
-import { isRunning } from './transfers.ts';
 
 /**
  * Calls `listener` after a save, console command, job or undo that may have changed ACLs, until the calling scope ends.
@@ -18,9 +17,8 @@ export function onAclsChanged(listener: (mayAffect: (path: string) => boolean) =
   );
   // A job can change ACLs without recording anything in History.
   onScopeDispose(
-    backend().on('transfer.job', (job) => {
-      const { work } = job;
-      if (!job.dryRun && !isRunning(job) && work.kind !== 'export' && work.kind !== 'compare') notify(work.path);
+    backend().on('transfer.job', ({ work, dryRun, endedAtMs }) => {
+      if (!dryRun && endedAtMs !== null && work.kind !== 'export' && work.kind !== 'compare') notify(work.path);
     }),
   );
 }

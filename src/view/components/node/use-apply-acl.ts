@@ -1,6 +1,6 @@
 /** Runs the job that applies an ACL change to a subtree, and reports how its result compares with the preview. */
 
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -12,6 +12,17 @@ import { useTransfersStore, type TransferJob, type TransferWork } from '../../st
 import { useUndoAction } from '../history/use-undo-action.ts';
 
 type SetAclWork = Extract<TransferWork, { kind: 'setAcl' }>;
+
+/** A job reports `done` before its History operation is complete. Only its final record names that operation. */
+function waitForFinalRecord(jobId: string): Promise<TransferJob | undefined> {
+  const transfers = useTransfersStore();
+  const findJob = (): TransferJob | undefined => transfers.byId.get(jobId);
+  const hasEnded = (): boolean => findJob()?.endedAtMs !== null || findJob()?.state === 'interrupted';
+  return new Promise((resolve) => {
+    if (hasEnded()) resolve(findJob());
+    else watch(hasEnded, () => resolve(findJob()), { once: true });
+  });
+}
 
 export function useApplyAcl() {
   const { t, count } = useText();
@@ -51,7 +62,7 @@ export function useApplyAcl() {
     failure.value = null;
     try {
       jobId.value = (await transfers.write(work, null, null)).jobId;
-      const ended = await transfers.ended(jobId.value);
+      const ended = await waitForFinalRecord(jobId.value);
       if (ended !== undefined) report(work, ended, expected);
     } catch (thrown) {
       failure.value = failureOf(thrown);
