@@ -63,8 +63,9 @@ export async function writeAcls(
     throw new UsageError('MaskedAcl', 'the ACL holds masked digest ids (user:x): saving it would lock those users out');
   }
   const top = topOf(nodes.map(({ path }) => path));
-  const outcome: Outcome = { written: 0, path: top, changed: await findChanged(connection, nodes, signal), refused: [] };
-  if (outcome.changed.length > 0) return outcome;
+  const changed = await findChanged(connection, nodes, signal);
+  const outcome: Outcome = { written: 0, path: top, changed, refused: [] };
+  if (changed.length > 0) return outcome;
 
   const identities = await identitiesOf(identityParts, connection);
   const aclHash = aclPrint(tools, resolveAuthEntries(acl, identities));

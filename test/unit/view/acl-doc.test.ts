@@ -19,7 +19,7 @@ test.each([
   ['replace', READ_ACL],
   ['add', null],
   ['remove', null],
-] as const)('turning off "Apply to descendants" in %s mode keeps the table only if it is a whole ACL', (mode, draft) => {
+] as const)('leaving the %s mode of a subtree change keeps the table only if it is a whole ACL', (mode, draft) => {
   expect(withSubtreeMode(withSubtreeMode(edited, mode), null).draft).toEqual(draft);
 });
 

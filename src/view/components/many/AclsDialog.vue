@@ -44,9 +44,10 @@ watch(
 );
 
 /** The ACL that the server will store, or null while the table is empty or invalid. */
-const resolved = computed(() =>
-  session.value === null || isBlocked(acl.value, state.identities) ? null : resolveAuthEntries(acl.value, session.value),
-);
+const resolved = computed(() => {
+  if (session.value === null || isBlocked(acl.value, state.identities)) return null;
+  return resolveAuthEntries(acl.value, session.value);
+});
 const rows = computed(() =>
   state.nodes.map((node): Changing | Staying => {
     const { path } = node;

@@ -180,7 +180,13 @@ useCommand('save', () => save(false));
           <AclTable read-only :label="t('node.acl.theirs')" :model-value="doc.theirs.acl" />
           <div class="actions">
             <Button size="small" @click="acls.revert(connectionId, path)">{{ t('node.conflict.takeTheirs') }}</Button>
-            <Button size="small" variant="danger" :disabled="!canSave" :busy="doc.busy === 'saving'" @click="save(true)">
+            <Button
+              size="small"
+              variant="danger"
+              :disabled="!canSave"
+              :busy="doc.busy === 'saving'"
+              @click="save(true)"
+            >
               {{ t('node.acl.overwrite') }}
             </Button>
           </div>
