@@ -6,15 +6,17 @@ import { randomTextValue } from '../support/text-values.ts';
 import { useSuite } from './support/suite.ts';
 import { editor, goTo, save, saveButton, waitForText } from './support/workbench.ts';
 
+const SEEDS_PER_TEST = 8;
 /** The default covers each encoding once. Set ZOOSCOPE_SEEDS for a longer run. */
-const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? 8);
+const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? SEEDS_PER_TEST);
+const FIRST_SEEDS = Array.from({ length: Math.ceil(SEEDS / SEEDS_PER_TEST) }, (_, index) => index * SEEDS_PER_TEST);
 
 describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'editing text values in the window', () => {
   const suite = useSuite();
 
-  test('an edit keeps the encoding, byte order marks, line endings and layers', async () => {
+  test.each(FIRST_SEEDS)('an edit keeps encoding, marks, line endings and layers (from seed %i)', async (first) => {
     const { page } = await suite.open();
-    for (let seed = 0; seed < SEEDS; seed++) {
+    for (let seed = first; seed < first + SEEDS_PER_TEST; seed++) {
       const value = randomTextValue(seed);
       const path = `/value-${seed}`;
       await suite.other.create(path, value.stored);

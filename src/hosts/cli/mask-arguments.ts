@@ -18,12 +18,17 @@ function listReplacements(argv: readonly string[]): (readonly [secret: string, m
   });
 }
 
+/** Returns a function that masks those passwords in a text. */
+export function createArgumentMask(argv: readonly string[]): (text: string) => string {
+  const replacements = listReplacements(argv);
+  return (text) => replacements.reduce((rest, [from, to]) => rest.replaceAll(from, to), text);
+}
+
 /** Masks those passwords in all text that is written to a stream from now on. */
 export function maskArgumentsOn(stream: NodeJS.WritableStream, argv: readonly string[]): void {
-  const replacements = listReplacements(argv);
-  if (replacements.length === 0) return;
+  if (listReplacements(argv).length === 0) return;
   const write = stream.write.bind(stream) as (...args: unknown[]) => boolean;
-  const mask = (text: string): string => replacements.reduce((rest, [from, to]) => rest.replaceAll(from, to), text);
+  const mask = createArgumentMask(argv);
   stream.write = (chunk: unknown, ...rest: unknown[]) =>
     write(typeof chunk === 'string' ? mask(chunk) : chunk, ...rest);
 }

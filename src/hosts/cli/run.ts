@@ -12,6 +12,7 @@ import { logLevelOf, streamLogger } from '../stream-logger.ts';
 import { takePasswords, type Environment } from './access/passwords.ts';
 import { readCommandLine, type CliCommand } from './command-line.ts';
 import { thisMachine } from './machine.ts';
+import { createArgumentMask } from './mask-arguments.ts';
 import { printer, processTerminal } from './terminal.ts';
 
 const EXIT_FAILED = 1;
@@ -55,8 +56,12 @@ async function runVerb(command: Exclude<CliCommand, { kind: 'end' | 'server' }>,
   switch (command.kind) {
     case 'sh':
       return (await import('./sh/run-sh.ts')).runSh({ ...reaching(), command, version: files.version });
-    case 'transfer':
-      return (await import('./transfer/from-here.ts')).transferFromHere({ ...parts, ...streams, command, env });
+    case 'transfer': {
+      // The JSON report contains error messages. Exported data does not pass through this function.
+      const mask = createArgumentMask(process.argv.slice(2));
+      const report = { ...streams, stdout: (text: string) => streams.stdout(mask(text)) };
+      return (await import('./transfer/from-here.ts')).transferFromHere({ ...parts, ...report, command, env });
+    }
     case 'look':
       return (await import('./look/run-look.ts')).runLook({ ...reaching(), command, signal: endSignal() });
     case 'monitoring':

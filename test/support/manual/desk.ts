@@ -75,6 +75,6 @@ function furnish(desk: Desk): void {
   desk.write('package.json', JSON.stringify({ scripts: { test: `zooscope sh "\${ZOOKEEPER_CONNECT:?}" ls /` } }));
   desk.write('zoo.cfg', 'dataDir=own-data\nclientPort=0\nclientPortAddress=127.0.0.1\n');
   desk.write('orders.rules', blockIn('rules'));
-  const connections = [{ name: 'orders', connectString: 'zk1' }, { name: 'orders-prod', connectString: 'zk9', environment: 'production' }];
+  const connections = [{ name: 'orders', connectString: 'zk1' }, { name: 'orders-prod', connectString: 'zk9', environment: 'production', readOnly: false }];
   desk.write('saved.json', JSON.stringify({ format: 'zooscope-connections', version: 1, connections }));
 }

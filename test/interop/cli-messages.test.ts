@@ -1,0 +1,110 @@
+/** Exit codes and messages of the built command: failing output, typed passwords and production servers. */
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { PROFILE_DEFAULTS } from '../../src/contract/connections.ts';
+import { CLI } from '../e2e/hosts-support.ts';
+import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
+import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
+
+/** Limits files to one block, which makes a longer write fail partway, as on a disk that is nearly full. */
+const SMALL_DISK = 'ulimit -f 1;';
+
+let home: string;
+let servers: ServersHandle;
+
+/** Runs a shell line in which `zooscope` is the built command and `$ZK` is the server. */
+async function shell(line: string): Promise<{ code: number; err: string }> {
+  const env = { ...process.env, ZOOSCOPE_HOME: home, ZK: servers.connectString, NODE: process.execPath, CLI };
+  const script = `set -o pipefail; zooscope() { "$NODE" "$CLI" "$@"; }; ${line}`;
+  const child = spawn('bash', ['-c', script], { cwd: home, env, stdio: ['ignore', 'ignore', 'pipe'] });
+  let err = '';
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (err += text));
+  const [code] = (await once(child, 'close')) as [number];
+  return { code, err };
+}
+
+beforeAll(async () => {
+  home = temporaryDirectory();
+  servers = await startEmbeddedStandalone();
+  const common = { ...PROFILE_DEFAULTS, labId: null, lastOpenedMs: null, connectString: servers.connectString };
+  const profiles = [
+    { ...common, id: 'a', name: 'orders-prod', environment: 'production', readOnly: true },
+    { ...common, id: 'b', name: 'scratch' },
+    { ...common, id: 'c', name: 'spare' },
+  ];
+  writeFileSync(join(home, 'profiles.json'), JSON.stringify({ schema: 3, profiles }));
+});
+afterAll(async () => {
+  await servers?.stopAll();
+  removeTemporaryDirectory(home);
+});
+
+describe.runIf(existsSync('/dev/full'))('when output cannot be written', () => {
+  test.each([
+    'find $ZK /',
+    'rules',
+    'watch $ZK --count 1',
+    'export $ZK /zookeeper -o -',
+    'server --help',
+    'sh --help',
+    'sh $ZK ls /',
+  ])('%s fails and says so once', async (command) => {
+    const { code, err } = await shell(`zooscope ${command} > /dev/full`);
+    expect(code).not.toBe(0);
+    expect(err.match(/standard output: /g), err).toHaveLength(1);
+  });
+
+  test('a last write that fits only partly is a failure', async () => {
+    const result = await shell(`${SMALL_DISK} zooscope --help > help.txt`);
+    expect(result).toEqual({ code: 1, err: expect.stringContaining('EFBIG') });
+  });
+
+  test('a command without output succeeds', async () => {
+    expect((await shell('zooscope find $ZK / --name absent > /dev/full')).code).toBe(0);
+  });
+
+  test('a closed pipe is quiet', async () => {
+    expect(await shell('zooscope rules | true')).toEqual({ code: 0, err: '' });
+  });
+
+  test('a failed export of connections keeps the old file and leaves no new one', async () => {
+    writeFileSync(join(home, 'team.json'), 'old');
+    const before = readdirSync(home);
+    for (const output of ['team.json --overwrite-file', 'new.json']) {
+      expect((await shell(`${SMALL_DISK} zooscope connections export -o ${output}`)).code).toBe(1);
+    }
+    expect(readFileSync(join(home, 'team.json'), 'utf8')).toBe('old');
+    expect(readdirSync(home)).toEqual(before);
+  });
+});
+
+test.each([
+  ['sh bob:hunter2@$ZK ls /', 'ZOOSCOPE_AUTH=digest:USER:PASSWORD'],
+  ['serve --connect=zk://bob:hunter2@$ZK', 'cannot contain a user or password'],
+  ['diff bob:hunter2@$ZK $ZK / --json >&2', 'bob:***@'],
+])('%s does not print the password', async (command, message) => {
+  const { err } = await shell(`zooscope ${command}`);
+  expect(err).toContain(message);
+  expect(err).not.toContain('hunter2');
+});
+
+describe('servers that are saved as production', () => {
+  test.each([
+    `sh $ZK -c 'create /a 1' -c 'set /a 2'`,
+    'sh --connection scratch create /b 1',
+    'copy $ZK /a $ZK /c',
+    'delete $ZK /c --recursive --yes',
+  ])('%s warns once and still runs', async (command) => {
+    const { code, err } = await shell(`zooscope ${command}`);
+    expect(code, err).toBe(0);
+    expect(err.match(/warning: .* read-only production connection 'orders-prod'/g), err).toHaveLength(1);
+  });
+
+  test('reading does not warn', async () => {
+    expect(await shell('zooscope sh $ZK ls /')).toEqual({ code: 0, err: '' });
+  });
+});
