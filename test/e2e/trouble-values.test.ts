@@ -77,6 +77,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'values in danger', () 
     await shot(page, 'close-without-saving');
     await ask.getByRole('button', { name: 'Cancel' }).click();
     await node(page, path).getByRole('button', { name: 'Create again with this data' }).click();
+    const recreate = page.getByRole('dialog', { name: 'Create /going again' });
+    await recreate.getByRole('button', { name: 'Create', exact: true }).click();
     await edited(page, path).waitFor({ state: 'detached' });
     await eventually(async () => expect(await text(path)).toBe('hours of typing'));
     await row(page, path).waitFor();

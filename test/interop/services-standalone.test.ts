@@ -157,12 +157,13 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     await app.call('connections.addAuth', { connectionId: owner, scheme: 'digest', user: 'bob', secret: 'b' });
     const bob = { perms: Perms.ALL, id: { scheme: 'digest', id: (await app.call('acl.digest', { user: 'bob', password: 'b' })).id } };
     const create = { kind: 'persistent', data: text('x'), ttlMs: null, parents: true } as const;
+    await app.call('node.create', { ...create, connectionId: owner, path: '/hidden', acl: [...OPEN_ACL] });
     for (const path of ['/hidden/one', '/hidden/full']) await app.call('node.create', { ...create, connectionId: owner, path, acl: [bob] });
-    await app.call('node.create', { ...create, connectionId: owner, path: '/hidden/full/below', acl: null });
+    await app.call('node.create', { ...create, connectionId: owner, path: '/hidden/full/below', acl: [...OPEN_ACL] });
     await app.call('node.create', { ...create, connectionId: owner, path: '/drop', acl: [bob, { perms: Perms.CREATE, id: ANYONE }] });
 
-    const made = await app.call('node.create', { ...create, connectionId, path: '/drop/a/b', acl: null });
-    expect(made.createdParents).toEqual(['/drop/a']);
+    const created = await app.call('node.create', { ...create, connectionId, path: '/drop/a', acl: [...OPEN_ACL] });
+    expect(created.path).toBe('/drop/a');
     const { token, ...shown } = await app.call('node.deletePreview', { connectionId, path: '/hidden', limit: 100, jobId: 'p' });
     // A server that shows their Stat shows that one of them has children, too.
     expect(shown).toMatchObject(apacheHas('existsNeedsRead') ? { nodes: 3, staying: 0, unseen: 2 } : { nodes: 1, staying: 2, unseen: 0 });

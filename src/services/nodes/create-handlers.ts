@@ -65,7 +65,11 @@ async function planCreate(
 }
 
 /** @throws UsageError BadPath, BadTtl, MaskedAcl; KeeperError, such as NoNode if missing parents were not requested */
-async function createNode(deps: CreateDeps, params: CreateParams, signal: CancelSignal): Promise<Result<'node.create'>> {
+async function createNode(
+  deps: CreateDeps,
+  params: CreateParams,
+  signal: CancelSignal,
+): Promise<Result<'node.create'>> {
   const { path, kind, data } = params;
   const mode = MODES[kind];
   const problem = path === '/' ? 'the root is always there' : createPathProblem(path, isSequential(mode));
@@ -80,7 +84,9 @@ async function createNode(deps: CreateDeps, params: CreateParams, signal: Cancel
   // A sequential path may end with a slash, because the server appends the name.
   const ancestor = await readNearestAncestor(client, parentPath(`${path}0`) ?? '/', signal);
   if (ancestor.missing.length > 0 && !params.parents) throw new KeeperError(ErrorCode.NoNode, path);
-  const identities = listCertainIdentities(await identitiesOf(deps.identityParts, connection));
+  const identities = needsIdentities(params, ancestor)
+    ? listCertainIdentities(await identitiesOf(deps.identityParts, connection))
+    : [];
   const acls = chooseAcls(params, ancestor, identities);
 
   const createdParents: string[] = [];
@@ -98,13 +104,19 @@ async function createNode(deps: CreateDeps, params: CreateParams, signal: Cancel
   const created = await recordCreates(
     { journal: deps.journal, tools: deps.ports.transfer.tools },
     { ensemble: profile.name, profileId: profile.id, path },
-    ({ add }) => createWithParents({ ...context, record: add }, { path, data, ...options }, ancestor, acls),
+    (recorder) => createWithParents({ ...context, recorder }, { path, data, ...options }, ancestor, acls),
   );
   const command = asCommand.create(path, data, { ...options, acl: created.acl, parents: createdParents.length > 0 });
   feed.addWrite('create', created.path, created.reply, kind, command);
   if (isEphemeral(mode)) connection.notes.ephemerals.set(created.path, true);
   const { stat, reply, recovered } = created;
   return { path: created.path, stat, read: readInfoOf(reply), createdParents, ...(recovered ? { recovered } : {}) };
+}
+
+/** Finding the identities can take a four-letter command, which is slow on servers that do not answer those. */
+function needsIdentities({ acl }: CreateParams, ancestor: NearestAncestor): boolean {
+  if (ancestor.missing.length > 0) return true;
+  return acl === null ? isMasked(ancestor.acl ?? []) : acl.some(({ id }) => id.scheme === 'auth');
 }
 
 function chooseAcls(params: CreateParams, ancestor: NearestAncestor, identities: readonly Id[]): ChosenAcls {

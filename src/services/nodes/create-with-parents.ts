@@ -4,7 +4,7 @@ import type { Acl } from '../../model/acl.ts';
 import { CreateMode, isContainer, isEphemeral, isSequential, isTtl } from '../../model/create-mode.ts';
 import { ZooError, isAnswer } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
-import type { CreatedZnode } from '../history/record-creates.ts';
+import type { CreatedZnode, CreateRecorder } from '../history/record-creates.ts';
 import { readNearestAncestor, type NearestAncestor } from './ancestors.ts';
 import { createOnce, type CreateRequest, type CreateResult, type CreateSession } from './create-once.ts';
 
@@ -18,7 +18,7 @@ export interface CreateContext extends CreateSession {
   /** Chooses the ACLs again when another client creates a parent first, because that parent may be stricter. */
   readonly chooseAcls: (ancestor: NearestAncestor) => ChosenAcls | Promise<ChosenAcls>;
   /** Receives every znode that was created, or may have been. */
-  readonly record?: (znode: CreatedZnode) => void;
+  readonly recorder?: Pick<CreateRecorder, 'add' | 'addUnnamed'>;
   readonly onParentCreated?: (parent: CreateResult) => void;
 }
 
@@ -55,11 +55,12 @@ async function createAndRecord(context: CreateContext, request: CreateRequest, p
   const znode = { data, acl, ttlMs, kind: toKind(mode) };
   try {
     const created = await createOnce(context, request, parent);
-    context.record?.({ ...znode, path: created.path, stat: created.stat });
+    context.recorder?.add({ ...znode, path: created.path, stat: created.stat });
     return created;
   } catch (error) {
-    const isOutcomeUnknown = error instanceof ZooError && !error.retrySafe;
-    if (isOutcomeUnknown && !isSequential(mode)) context.record?.({ ...znode, path, stat: null });
+    if (!(error instanceof ZooError) || error.retrySafe) throw error;
+    if (isSequential(mode)) context.recorder?.addUnnamed(path);
+    else context.recorder?.add({ ...znode, path, stat: null });
     throw error;
   }
 }

@@ -121,20 +121,23 @@ describe('node.create', () => {
     expect(feed.filter(({ kind }) => kind === 'write').map(({ path }) => path)).toEqual(['/a/b', '/a/b/c', '/a/b/c/d']);
   });
 
-  test('missing parents are open to everybody, as the dialog says', async () => {
+  test('missing parents get the ACL of an open ancestor if the session has no login', async () => {
     const h = createHarness();
     const connectionId = await h.open();
     await h.call('node.create', { connectionId, path: '/a/b', kind: 'persistent', ...plain, acl: [{ perms: Perms.READ, id: ANYONE }], parents: true });
     expect(['/a', '/a/b'].map((path) => h.ensemble.node(path).acl[0]?.perms)).toEqual([Perms.ALL, Perms.READ]);
   });
 
-  test('parents are made below a node that lets this session create and not read', async () => {
+  test('below a znode whose ACL is unreadable, nothing is inherited but an explicit ACL works', async () => {
     const h = createHarness();
     h.ensemble.guardsExists = true;
     const connectionId = await h.open();
     h.ensemble.put('/drop', null, [{ perms: Perms.CREATE, id: ANYONE }]);
-    const create = { connectionId, path: '/drop/b/c', kind: 'persistent', ...plain, parents: true } as const;
-    expect((await h.call('node.create', create)).createdParents).toEqual(['/drop/b']);
+    const create = { connectionId, path: '/drop/b', kind: 'persistent', ...plain, parents: true } as const;
+    const acl = [{ perms: Perms.ALL, id: ANYONE }];
+    expect(await h.fail('node.create', create)).toMatchObject({ code: 'MaskedAcl', hint: 'hint.chooseAcl' });
+    expect(await h.fail('node.create', { ...create, path: '/drop/b/c', acl })).toMatchObject({ code: 'MaskedAcl' });
+    expect((await h.call('node.create', { ...create, acl })).path).toBe('/drop/b');
   });
 
   test('what cannot be is refused with the reason', async () => {

@@ -13,7 +13,6 @@ import { visible } from '../../../model/visible-text.ts';
 import { parentPath } from '../../../model/zpath.ts';
 import { dataPrint } from '../../../transfer/prints.ts';
 import { haveLineEndingsChanged, removeAddedLineEnding } from '../../../values/editable-text.ts';
-import { mayHaveWritten } from '../../history/keep.ts';
 import { recordCreates, type CreatedZnode, type CreateRecorder } from '../../history/record-creates.ts';
 import { readNearestAncestor, type NearestAncestor } from '../../nodes/ancestors.ts';
 import { createWithParents, type ChosenAcls } from '../../nodes/create-with-parents.ts';
@@ -123,35 +122,36 @@ async function chooseAcls(call: Invocation, { path, acl }: NewNode, ancestor: Ne
 async function runUndoably<T>(
   call: Invocation,
   path: string,
-  create: (record: (znode: CreatedZnode) => void) => Promise<T>,
+  create: (recorder: Pick<CreateRecorder, 'add' | 'addUnnamed'>) => Promise<T>,
 ): Promise<T> {
   const { name: ensemble, profileId } = call.session;
   const created: CreatedNode[] = [];
-  const history: { recorder?: CreateRecorder } = {};
-  const record = (znode: CreatedZnode): void => {
-    history.recorder?.add(znode);
-    call.state.seen.delete(znode.path);
-    const print = dataPrint(call.host.tools, znode.data);
-    created.push({ ...createdNode(znode.path, znode.stat?.czxid ?? 0n), print });
+  const history: { recorder?: CreateRecorder; lastPath?: string } = {};
+  const recorder = {
+    add(znode: CreatedZnode): void {
+      history.recorder?.add(znode);
+      history.lastPath = znode.path;
+      call.state.seen.delete(znode.path);
+      if (znode.stat === null) return;
+      created.push({ ...createdNode(znode.path, znode.stat.czxid), print: dataPrint(call.host.tools, znode.data) });
+    },
+    addUnnamed(prefix: string): void {
+      history.recorder?.addUnnamed(prefix);
+      history.lastPath = prefix;
+    },
   };
-  let isOutcomeUnknown = false;
   try {
-    return await recordCreates(call.host, { ensemble, profileId, path }, (recorder) => {
-      history.recorder = recorder;
-      return create(record);
-    }).catch((error: unknown) => {
-      // A create destroys nothing, so it also works without a writable History. Only this console can undo it then.
-      if (history.recorder !== undefined || !(error instanceof ZooError)) throw error;
-      return create(record);
+    return await recordCreates(call.host, { ensemble, profileId, path }, (opened) => {
+      history.recorder = opened;
+      return create(recorder);
     });
   } catch (error) {
-    isOutcomeUnknown = mayHaveWritten(error);
-    throw error;
+    // A create destroys nothing, so it also works without a writable History. Only this console can undo it then.
+    if (history.recorder !== undefined || !(error instanceof ZooError)) throw error;
+    return await create(recorder);
   } finally {
-    const last = created.at(-1);
-    const operationId = history.recorder?.operationId;
-    if (last !== undefined) remember(call, last.path, operationId === undefined ? { created } : { operationId });
-    else if (isOutcomeUnknown) remember(call, path, {});
+    const write = history.recorder === undefined ? { created } : { operationId: history.recorder.operationId };
+    if (history.lastPath !== undefined) remember(call, history.lastPath, write);
   }
 }
 
@@ -169,8 +169,8 @@ export async function createOne(call: Invocation, node: NewNode, parents: boolea
   const context = { ...session, chooseAcls: (nearer: NearestAncestor) => chooseAcls(call, node, nearer) };
   const znode = { path, data, mode, ...(ttlMs === undefined ? {} : { ttlMs }) };
   try {
-    const created = await runUndoably(call, path, (record) =>
-      createWithParents({ ...context, record }, znode, ancestor, acls),
+    const created = await runUndoably(call, path, (recorder) =>
+      createWithParents({ ...context, recorder }, znode, ancestor, acls),
     );
     if (created.recovered) call.note('createRecovered', { path: created.path });
     call.result(['Created ', pathPart(created.path)], { path: created.path, stat: statFields(created.stat) });

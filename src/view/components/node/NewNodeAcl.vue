@@ -8,13 +8,15 @@ import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
+import AclEntryButtons from './AclEntryButtons.vue';
 import AclTable from './AclTable.vue';
 import NoteBar from './NoteBar.vue';
 import type { NewNodeAclForm } from './use-new-node-acl.ts';
 
 const props = defineProps<{ form: NewNodeAclForm }>();
 // A dialog keeps one form for its lifetime, and the form's fields are refs.
-const { plan, failure, choices, choice, ownAcl, accepted, identities, preview, choose, edit, refresh } = props.form;
+const { connectionId, plan, failure, choices, choice, ownAcl, accepted, identities, preview } = props.form;
+const { choose, edit, refresh } = props.form;
 const { t, count } = useText();
 
 const options = computed(() => choices.map((value) => ({ value, label: t(`node.create.acls.${value}`) })));
@@ -48,13 +50,15 @@ const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => visi
       :problem="problem"
       @update:model-value="choose"
     />
-    <AclTable
-      v-if="choice === 'own'"
-      :model-value="ownAcl"
-      :label="t('node.create.acl')"
-      :identities="identities"
-      @update:model-value="edit"
-    />
+    <template v-if="choice === 'own'">
+      <AclTable
+        :model-value="ownAcl"
+        :label="t('node.create.acl')"
+        :identities="identities"
+        @update:model-value="edit"
+      />
+      <AclEntryButtons :model-value="ownAcl" :connection-id="connectionId" @update:model-value="edit" />
+    </template>
     <dl v-if="rows.length > 0" class="rows">
       <template v-for="row in rows" :key="row.label">
         <dt>{{ row.label }}</dt>

@@ -26,7 +26,7 @@ export interface NewNodeAclOptions {
 export type NewNodeAclForm = ReturnType<typeof useNewNodeAcl>;
 
 export function useNewNodeAcl(options: NewNodeAclOptions) {
-  const { deleted } = options;
+  const { connectionId, deleted } = options;
   const { plan, failure, refresh } = useCreatePlan(options);
   const choices = CHOICES.filter((each) => each !== 'previous' || deleted !== undefined);
   const choice = ref<AclChoice>(deleted === undefined ? 'inherit' : 'previous');
@@ -72,7 +72,7 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
   // The user accepts one particular ACL for the parents.
   watch(() => JSON.stringify([plan.value?.ancestor, preview.value.parentAcl]), () => (accepted.value = false));
 
-  const state = { plan, failure, choices, choice, ownAcl, edited, accepted, identities };
+  const state = { connectionId, plan, failure, choices, choice, ownAcl, edited, accepted, identities };
   return { ...state, preview, request, ready, choose, edit, refresh };
 }
 

@@ -1,0 +1,189 @@
+/** Creating znodes on an Apache server: inherited ACLs, masked ACLs, lost replies and undo. */
+
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { Params } from '../../src/contract/contract.ts';
+import { CREATOR_ALL_ACL, OPEN_ACL } from '../../src/model/acl.ts';
+import { startApacheStandalone } from '../support/apache.ts';
+import { startCreateFaultProxy, type CreateFaultProxy } from '../support/create-fault-proxy.ts';
+import { describeWith } from '../support/requirements.ts';
+import type { ServersHandle } from '../support/server-group.ts';
+import { text } from '../unit/services/harness.ts';
+import { openConsole, type TestConsole } from './console-support.ts';
+import { startApp } from './services-app.ts';
+
+describeWith(['java', 'zookeeper'], 'creating znodes', () => {
+  const app = startApp();
+  let apache: ServersHandle;
+  let proxy: CreateFaultProxy;
+  /** The connection under test, logged in as bob. */
+  let connectionId: string;
+  let bob: TestConsole;
+  /** Another client, logged in as both bob and alice. */
+  let admin: TestConsole;
+  const ids = { bob: '', alice: '' };
+
+  const node = (path: string, more: Partial<Params<'node.create'>> = {}): Params<'node.create'> => {
+    return { connectionId, path, kind: 'persistent', data: text('x'), acl: null, ttlMs: null, parents: true, ...more };
+  };
+
+  async function readAcl(path: string): Promise<string> {
+    const lines = await admin.ok(`getAcl ${path}`);
+    return lines.join('').replaceAll(/['\s]/g, '').replace(/digest,(\w+):[^:]{28}/g, '$1');
+  }
+
+  async function undoLast(): Promise<void> {
+    const { error, notes } = await bob.type('undo', 'y');
+    expect(error, notes).toBeNull();
+  }
+
+  beforeAll(async () => {
+    apache = await startApacheStandalone({ config: { maxClientCnxns: '0' } });
+    proxy = await startCreateFaultProxy(Number(apache.connectString.split(':')[1]));
+    connectionId = await app.open(proxy.connectString, { name: 'bob', sessionTimeoutMs: 30_000 });
+    await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'b' });
+    bob = openConsole(app, connectionId);
+    admin = openConsole(app, await app.open(apache.connectString, { name: 'admin' }));
+    await admin.ok('addauth digest bob:b; addauth digest alice:a');
+    ids.bob = `digest:${(await app.call('acl.digest', { user: 'bob', password: 'b' })).id}`;
+    ids.alice = `digest:${(await app.call('acl.digest', { user: 'alice', password: 'a' })).id}`;
+    await admin.ok(`create /own x ${ids.bob}:cdrwa; create /limited x ${ids.bob}:cdrw`);
+    await admin.ok(`create /shared x ${ids.alice}:cdrwa,${ids.bob}:cdrw; create /drop x world:anyone:c`);
+  });
+  afterAll(async () => {
+    await app.close();
+    proxy?.close();
+    await apache?.stopAll();
+  });
+
+  describe('in the window', () => {
+    test('a znode and its parents inherit the ACL, and undo deletes all of them', async () => {
+      await app.call('node.create', node('/own/a/b'));
+      expect([await readAcl('/own/a'), await readAcl('/own/a/b')]).toEqual(['bob:cdrwa', 'bob:cdrwa']);
+      const [id] = (await bob.ok('undo --list /own/a'))[0]?.split(' ') ?? [];
+      await bob.ok(`undo ${id}`);
+      expect(await admin.ok('ls /own')).toEqual(['[]']);
+    });
+
+    test('the parents of an open znode keep the protection of the ancestor', async () => {
+      await app.call('node.create', node('/own/c/d', { acl: [...OPEN_ACL] }));
+      expect([await readAcl('/own/c'), await readAcl('/own/c/d')]).toEqual(['bob:cdrwa', 'world,anyone:cdrwa']);
+    });
+
+    test('the parents of a protected znode are protected below an open ancestor', async () => {
+      await app.call('node.create', node('/new/secret', { acl: [...CREATOR_ALL_ACL] }));
+      expect(await readAcl('/new')).toBe('bob:cdrwa');
+    });
+
+    test('a masked digest that must be the session’s own is written with its real hash', async () => {
+      await app.call('node.create', node('/limited/a/b'));
+      expect((await app.call('node.read', { connectionId, path: '/limited/a/b', watch: false })).data).toEqual(text('x'));
+    });
+
+    test('the masked digest of another user is never written, and dropping it needs consent', async () => {
+      const open = node('/shared/a/b', { acl: [...OPEN_ACL] });
+      const masked = [{ perms: 31, id: { scheme: 'digest', id: 'alice:x' } }];
+      for (const refused of [node('/shared/a'), open, node('/shared/a', { acl: masked })]) {
+        expect(await app.fail('node.create', refused)).toMatchObject({ code: 'MaskedAcl' });
+      }
+      expect(await admin.ok('ls /shared')).toEqual(['[]']);
+      await app.call('node.create', { ...open, acceptParentFallback: true });
+      expect(await bob.ok('ls /shared/a')).toEqual(['[b]']);
+    });
+
+    test('the rest of a path inherits from a stricter parent that another client creates first', async () => {
+      proxy.loseNext('reply', () => admin.ok(`create /race/b x ${ids.bob}:cdrwa`));
+      await app.call('node.create', node('/race/b/c/d'));
+      expect([await readAcl('/race/b/c'), await readAcl('/race/b/c/d')]).toEqual(['bob:cdrwa', 'bob:cdrwa']);
+    });
+
+    test('a chroot inherits the ACL of its nearest existing ancestor', async () => {
+      const chrooted = await app.open(`${apache.connectString}/limited/x/y`, { name: 'chroot' });
+      await app.call('connections.addAuth', { connectionId: chrooted, scheme: 'digest', user: 'bob', secret: 'b' });
+      await app.call('connections.makeChroot', { connectionId: chrooted });
+      expect((await admin.ok('getAcl /limited/x/y')).join()).toContain('bob:x');
+    });
+
+    test('the playground inherits the ACL', async () => {
+      const local = await app.open(apache.connectString, { name: 'local', environment: 'local' });
+      await app.call('connections.addAuth', { connectionId: local, scheme: 'digest', user: 'bob', secret: 'b' });
+      await app.call('practice.count', { connectionId: local, who: 'you', path: '/own/try/counter' });
+      expect([await readAcl('/own/try'), await readAcl('/own/try/counter')]).toEqual(['bob:cdrwa', 'bob:cdrwa']);
+    });
+  });
+
+  describe('after a lost reply in the window', () => {
+    test.each(['persistent', 'persistentSequential', 'ephemeralSequential'] as const)(
+      'a %s znode is found and exists once',
+      async (kind) => {
+        await admin.ok(`create /${kind}`);
+        proxy.loseNext('reply');
+        const { path, recovered } = await app.call('node.create', node(`/${kind}/n`, { kind }));
+        expect(recovered).toBe(true);
+        expect(await admin.ok(`ls /${kind}`)).toEqual([`[${path.split('/').at(-1)}]`]);
+      },
+    );
+
+    test('a request that never arrived is reported as safe to retry', async () => {
+      await admin.ok('create /never');
+      proxy.loseNext('request');
+      const failure = await app.fail('node.create', node('/never/n', { kind: 'persistentSequential' }));
+      expect(failure).toMatchObject({ code: 'ConnectionLoss', retrySafe: true });
+    });
+
+    test.each([
+      ['consumed', 'delete /consumed/n0000000000'],
+      ['doubled', 'create -s /doubled/n x'],
+    ])('the outcome is unknown if another client has %s the znode', async (name, command) => {
+      await admin.ok(`create /${name}`);
+      proxy.loseNext('reply', () => admin.ok(command));
+      const failure = await app.fail('node.create', node(`/${name}/n`, { kind: 'persistentSequential' }));
+      expect(failure).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
+    });
+
+    test('an equal znode that existed before is not mistaken for the new one', async () => {
+      await admin.ok('create /before x');
+      proxy.loseNext('reply');
+      expect(await app.fail('node.create', node('/before'))).toMatchObject({ code: 'NodeExists' });
+    });
+  });
+
+  describe('in the console', () => {
+    test('create keeps the open default, and warns only below a protected parent', async () => {
+      expect((await bob.type('create /own/plain x')).notes).toContain('although /own is protected');
+      expect(await readAcl('/own/plain')).toBe('world,anyone:cdrwa');
+      expect((await bob.type('create /unprotected x; create /own/explicit x world:anyone:cdrwa')).notes).toBe('');
+    });
+
+    test.each(['create', 'set'])('%s -p gives the parents the ACL of the ancestor, and can be undone', async (name) => {
+      await bob.ok(`${name} -p /own/p/q x`);
+      expect(await readAcl('/own/p')).toBe('bob:cdrwa');
+      await undoLast();
+      expect((await admin.type('stat /own/p')).error).toContain('does not exist');
+    });
+
+    test('create -p asks if the ACL is masked, and refuses if it has nothing to offer', async () => {
+      expect((await bob.type('create -p /shared/p/q x', 'n')).notes).toContain('may lock out other users');
+      expect((await admin.type('stat /shared/p')).error).toContain('does not exist');
+      const anonymous = openConsole(app, await app.open(apache.connectString, { name: 'anonymous' }));
+      expect((await anonymous.type('create -p /drop/p/q x', 'y')).error).toContain('cannot inherit the ACL of /drop');
+    });
+
+    test('a sequential create whose reply is lost is reported and can be undone', async () => {
+      await admin.ok('create /jobs');
+      proxy.loseNext('reply');
+      const printed = await bob.type('create -s /jobs/j x');
+      expect(printed).toMatchObject({ data: ['Created /jobs/j0000000000'], error: null });
+      expect(printed.notes).toContain('The reply was lost');
+      await undoLast();
+      expect(await admin.ok('ls /jobs')).toEqual(['[]']);
+    });
+
+    test('a sequential create with an unknown outcome warns of a duplicate', async () => {
+      await admin.ok('create /busy');
+      proxy.loseNext('reply', () => admin.ok('create -s /busy/j x'));
+      const { error, notes } = await bob.type('create -s /busy/j x');
+      expect(error).toContain('may have taken effect');
+      expect(notes).toContain('may create a duplicate');
+    });
+  });
+});
