@@ -8,7 +8,9 @@ import { COUNTS, readAmount, readDate, SIZES, SPANS, type Units } from './amount
 import { COMPARISONS, FILTER_KINDS, RIGHTS, WHENS, WORDS, type Bound, type Condition, type Filter, type Moment, type Word } from './filter.ts';
 import { parseJsonPath } from './json-path.ts';
 import { FilterProblem, type Expected } from './problem.ts';
-import { containing, equalTo, glob, matching, otherThan, readVisibleGlob, type Span, type TextPattern } from './text-pattern.ts';
+import {
+  containing, equalTo, glob, matching, otherThan, readVisibleGlob, type Span, type TextPattern,
+} from './text-pattern.ts';
 import { tokensOf, type Token } from './tokens.ts';
 
 export const FILTER_LENGTH_MAX = 2_000;

@@ -1,4 +1,4 @@
-/** A differential test of quoting: the same lines go to Apache's zkCli and to the console, and the trees are compared. */
+/** A differential test: the same lines go to Apache's zkCli and to the console, and the trees are compared. */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { below, seededRandom } from '../../src/base/random.ts';

@@ -55,6 +55,12 @@ describeWith(['java', 'zookeeper'], 'safe writes in the console', () => {
     expect((await main.type('cp -f /open /strict --dry-run')).notes).toContain('Access widens on /strict');
   });
 
+  test('cp from a file warns that the new znode is open under a protected parent', async () => {
+    await main.ok('create /protected x ip:127.0.0.0/8:cdrwa');
+    const { notes } = await main.type(`cp file://${import.meta.filename} /protected/new --dry-run`);
+    expect(notes).toContain('/protected is protected');
+  });
+
   test('deleteall says beforehand what undo cannot restore', async () => {
     await main.ok('create /doomed; create -e /doomed/e');
     await main.ok('create /doomed/masked x world:anyone:r,username_password:ann:pw:cdrwa');

@@ -118,6 +118,7 @@ export class ShellState {
   async restart(): Promise<void> {
     await this.close();
     [this.#session, this.#hosts, this.directory, this.ended] = [null, null, '/', false];
+    this.quoting = 'default';
     this.output.clear();
   }
 

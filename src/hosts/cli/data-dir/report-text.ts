@@ -5,6 +5,7 @@ import { visible } from '../../../model/visible-text.ts';
 import { formatId } from '../../../model/zxid.ts';
 import { localTime } from '../../../platform/runtime/local-time.ts';
 import { table } from '../look/text.ts';
+import { quoteFileName } from '../shell-quoting.ts';
 import { bytesText, countText, nodesText, timeText } from '../transfer/text-format.ts';
 
 /** A zxid, with its time where one is known. */
@@ -31,14 +32,17 @@ export const tallyText = (session: bigint, { kinds, more }: SessionTally): strin
 
 const shellWord = (text: string): string => (/^[\w./-]+$/.test(text) ? text : `'${visible(text).replaceAll("'", String.raw`'\''`)}'`);
 
+/** Unlike the path of a znode, a file name is not read with `\uXXXX` escapes. */
+const fileWord = (name: string): string => (visible(name) === name ? shellWord(name) : quoteFileName(name));
+
 /** The command that puts a deletion back. */
 export function putBackHint(files: string, { path, firstZxid, session }: DeletionRun): string {
-  const words = `${shellWord(files)} ${shellWord(path)} HOST:PORT ${shellWord(path)} --undo-session ${formatId(session)} --at ${formatId(firstZxid - 1n)}`;
+  const words = `${fileWord(files)} ${shellWord(path)} HOST:PORT ${shellWord(path)} --undo-session ${formatId(session)} --at ${formatId(firstZxid - 1n)}`;
   return `
 To see what putting the first back would do (without --dry-run it is done):
   zooscope copy ${words} --policy skip --dry-run
 To undo all that the session did, also where others have written since:
-  zooscope copy ${shellWord(files)} / HOST:PORT / --undo-session ${formatId(session)} --policy overwrite --remove-extra --dry-run
+  zooscope copy ${fileWord(files)} / HOST:PORT / --undo-session ${formatId(session)} --policy overwrite --remove-extra --dry-run
 `;
 }
 

@@ -13,6 +13,7 @@ import { isPortFree } from '../../../platform/local-ensemble/ports.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { nodeTransport } from '../../../platform/network/node-transport.ts';
+import { quoteFileName } from '../shell-quoting.ts';
 
 const ASK_WITHIN_MS = 1_000;
 const OF_ENSEMBLE = /^(.+)[\\/]server-\d+[\\/]data$/;
@@ -45,7 +46,7 @@ export async function serversThatRun(places: readonly ServerPlace[]): Promise<re
 }
 
 /** As it is typed. */
-export const stopCommand = (directory: string): string => `zooscope ensemble --stop --dir ${JSON.stringify(directory)}`;
+export const stopCommand = (directory: string): string => `zooscope ensemble --stop --dir ${quoteFileName(directory)}`;
 
 /** @returns null when no ZooKeeper server is there; without its dataDir when it has no quorum, and so says nothing */
 async function serverOn(port: number): Promise<{ readonly dataDir: string | null } | null> {

@@ -112,7 +112,8 @@ async function copyValue(call: Invocation, from: End, to: End, overwrite: boolea
   }
   if (from.kind !== 'file' || to.kind !== 'live' || to.session !== call.session) throw misuse('oneValueInFile');
   const data = await machine.readFile(from.file, call.session.source.requestBytesMax);
-  return overwrite ? createOrSet(call, to.path, data) : createOne(call, { path: to.path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL }, true);
+  if (overwrite) return createOrSet(call, to.path, data);
+  return createOne(call, { path: to.path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL, defaultAcl: true }, true);
 }
 
 async function copy(call: Invocation, from: End, to: End): Promise<void> {

@@ -88,7 +88,6 @@ export const ENGLISH = {
   changedSinceRead: 'Somebody has written {path} since it was read: version {seen} then, {now} now. Nothing was written: read it again, or add "-v -1".',
   losesLayers: 'The stored value is {layers}, and this one is not. "set --encode" packs it the same way.',
   written: 'Version {version}. "undo" takes it back.',
-  notKept: '{path} could not be read before, so this cannot be undone.',
   deletedMany: 'Deleted {nodes:node}.',
   changedMany: 'Created {create}, changed {change}, deleted {remove}.',
   leftNode: 'Left as it is: {path} ({reason})',

@@ -88,7 +88,6 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   changedSinceRead: '读取之后有人写过 {path}：当时是版本 {seen}，现在是 {now}。未写入任何内容：请重新读取，或加上“-v -1”。',
   losesLayers: '已存储的值是 {layers}，而新值不是。“set --encode”会按相同方式打包。',
   written: '版本 {version}。“undo”可撤销。',
-  notKept: '写入前无法读取 {path}，因此无法撤销。',
   deletedMany: '已删除 {nodes} 个节点。',
   changedMany: '已创建 {create} 个、修改 {change} 个、删除 {remove} 个。',
   leftNode: '保持不变：{path}（{reason}）',
