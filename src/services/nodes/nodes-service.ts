@@ -19,6 +19,7 @@ export function nodeHandlers(
     'node.deletePreview': (params, { signal }) => deletions.preview(params, signal),
     'node.delete': (params, { signal }) => deletions.run(params, signal),
     'node.renamePreview': (params, { signal }) => previewRename(connections.get(params.connectionId), params, signal),
-    'node.rename': (params, { signal }) => renameNode(connections.get(params.connectionId), journal, params, signal),
+    'node.rename': (params, { signal }) =>
+      renameNode(connections.get(params.connectionId), journal, params, signal, kept.tools),
   };
 }

@@ -15,8 +15,7 @@ import { mapPooled } from '../../tasks/pool.ts';
 import type { BeforeImage } from '../../transfer/api.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { imageOf } from '../history/image-of.ts';
-import type { Journal } from '../history/journal.ts';
-import { whileRecorded } from '../history/keep.ts';
+import { sendRecordedMulti, type MultiDeps } from '../history/record-multi.ts';
 import { walkSubtree, type Walk } from './delete-preview.ts';
 import { SYSTEM_PATHS } from './system-paths.ts';
 
@@ -44,7 +43,13 @@ export async function previewRename(connection: OpenConnection, { path }: Params
  * @throws UsageError BadPath, TooLargeAtOnce, NotCopied (something of it cannot be copied), FileFailed (the journal);
  *   KeeperError NodeExists; BadVersion, NotEmpty (changed meanwhile): nothing was done
  */
-export async function renameNode(connection: OpenConnection, journal: Journal, { path, to }: Params<'node.rename'>, signal: CancelSignal): Promise<Result<'node.rename'>> {
+export async function renameNode(
+  connection: OpenConnection,
+  journal: MultiDeps['journal'],
+  { path, to }: Params<'node.rename'>,
+  signal: CancelSignal,
+  tools: MultiDeps['tools'],
+): Promise<Result<'node.rename'>> {
   const problem = pathProblem(to);
   if (problem !== null || parentPath(to) !== parentPath(path) || isWithin(to, path)) throw new UsageError('BadPath', `${to}: ${problem ?? 'it is no other name below the same node'}`);
   const walk = await look(connection, path, signal);
@@ -53,12 +58,12 @@ export async function renameNode(connection: OpenConnection, journal: Journal, {
   const whole = images.filter((image) => image !== null && image.acl !== null && !image.aclMasked) as BeforeImage[];
   if (whole.length < walk.found || whole[0]?.kind === 'ephemeral') throw new UsageError('NotCopied', `${path}: this session cannot copy all of it`);
   const { profile, client, feed, notes } = connection;
-  return whileRecorded(journal, { ensemble: profile.name, profileId: profile.id, kind: 'transfer', path, renamedTo: to }, (operation) => operation.keep(whole), async () => {
-    const { reply } = await client.multi(opsOf(whole, path, to), { signal });
-    for (const image of whole) notes.deleted(image.path);
-    feed.addWrite('rename', path, reply, to, asCommand.on('mv', [path, to]));
-    return { nodes: whole.length };
-  });
+  const about = { ensemble: profile.name, profileId: profile.id, kind: 'transfer', path, renamedTo: to } as const;
+  const transaction = { ops: opsOf(whole, path, to), images: whole };
+  const { reply } = await sendRecordedMulti({ journal, tools, client, signal }, about, transaction);
+  for (const image of whole) notes.deleted(image.path);
+  feed.addWrite('rename', path, reply, to, asCommand.on('mv', [path, to]));
+  return { nodes: whole.length };
 }
 
 function look(connection: OpenConnection, path: string, signal: CancelSignal): Promise<Walk> {

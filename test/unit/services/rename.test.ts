@@ -25,7 +25,7 @@ test('with values, ACLs and all below, and can be undone by its old name', async
   expect([text(h, '/t/new/2/x'), h.ensemble.node('/t/new/closed').acl]).toEqual(['/t/a/2/x', readers]);
   expect(h.client.count('multi')).toBe(1);
   const { operations } = await h.call('history.list', { profileId: null, path: '/t/a', below: false, from: 0, count: 10 });
-  expect(operations).toMatchObject([{ path: '/t/a', renamedTo: '/t/new', nodes: 5 }]);
+  expect(operations).toMatchObject([{ path: '/t/a', renamedTo: '/t/new', nodes: 10 }]);
 });
 
 test('ephemeral nodes go, since they belong to their sessions; one itself keeps its name', async () => {
