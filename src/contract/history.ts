@@ -36,6 +36,8 @@ export const HistoryEntry = v.object({
   dataLength: Count,
   kind: v.picklist(['persistent', 'ephemeral', 'container', 'ttl']),
   undone: v.boolean(),
+  /** Why undo cannot restore this entry. Absent if it can. */
+  obstacle: v.optional(v.picklist(['notRecorded', 'ephemeral', 'aclMasked'])),
 });
 export type HistoryEntry = v.InferOutput<typeof HistoryEntry>;
 
@@ -52,7 +54,8 @@ export const historyCommands = {
   'history.entries': command(
     'read',
     v.object({ operationId: v.string(), from: Count, count: v.pipe(Count, v.maxValue(500)) }),
-    v.object({ entries: v.array(HistoryEntry), total: Count }),
+    /** `damaged` counts the entries that can no longer be read, and is absent if there are none. */
+    v.object({ entries: v.array(HistoryEntry), total: Count, damaged: v.optional(Count) }),
   ),
   /** The node as it was. */
   'history.value': command('read', v.object({ operationId: v.string(), index: Count }), TransferNode),

@@ -141,7 +141,7 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     await page.getByRole('searchbox', { name: 'Filter by path' }).fill('');
     await page.getByRole('button', { name: 'Forget all…' }).click();
     await page.getByRole('alertdialog', { name: 'Forget the history?' }).getByRole('button', { name: 'Forget' }).click();
-    await page.getByText('Nothing was overwritten or deleted yet').waitFor();
+    await page.getByText('No changes have been recorded yet').waitFor();
     await shot(page, 'history-empty');
     expect(open.complaints).toEqual([]);
   });

@@ -9,6 +9,7 @@ import type { Ports } from '../ports.ts';
 import type { TransferService } from '../transfer/transfer-service.ts';
 import { endpointSourceOf, type SessionParts } from '../transfer/job-sessions.ts';
 import { plainData } from '../util/plain-bytes.ts';
+import { findUndoObstacle } from './image-of.ts';
 import type { Journal } from './journal.ts';
 import { createUndoJob, findUndoRoot } from './undo-job.ts';
 
@@ -30,14 +31,17 @@ export function historyHandlers(parts: HistoryParts): HandlersOf<Names> {
       return { operations: found.slice(from, from + count), total: found.length, bytesOnDisk: await journal.bytesOnDisk() };
     },
     'history.entries': async ({ operationId, from, count }) => {
-      const { undone } = await journal.get(operationId);
+      const { operation, undone } = await journal.get(operationId);
       const entries = [];
       let total = 0;
-      for await (const { index, path, action, data, kind } of journal.entries(operationId)) {
+      for await (const image of journal.entries(operationId)) {
         if (total++ < from || entries.length >= count) continue;
-        entries.push({ index, path, action, dataLength: data?.length ?? 0, kind, undone: undone.has(index) });
+        const { index, path, action, data, kind } = image;
+        const obstacle = findUndoObstacle(image);
+        const entry = { index, path, action, dataLength: data?.length ?? 0, kind, undone: undone.has(index) };
+        entries.push(obstacle === null ? entry : { ...entry, obstacle });
       }
-      return { entries, total };
+      return { entries, total, ...(operation.nodes > total && { damaged: operation.nodes - total }) };
     },
     'history.value': async ({ operationId, index }) => {
       for await (const { index: at, data, acl, aclMasked, kind, ttlMs, stat } of journal.entries(operationId)) {

@@ -1,7 +1,7 @@
 /** The journal of what was overwritten and deleted here, and its undo. */
 
 import { defineStore } from 'pinia';
-import { shallowRef } from 'vue';
+import { shallowReactive, shallowRef } from 'vue';
 import type { Result } from '../../contract/contract.ts';
 import type { HistoryOperation } from '../../contract/history.ts';
 import type { TransferJob, TransferNode } from '../../contract/transfer.ts';
@@ -16,8 +16,12 @@ export const useHistoryStore = defineStore('history', () => {
   const version = shallowRef<number>(0);
   /** The newest operation that was told since the view began. */
   const newest = shallowRef<HistoryOperation | null>(null);
+  /** How many partial undos each operation has had since the view began. */
+  const undoCounts = shallowReactive(new Map<string, number>());
 
   backend().on('history.operation', (operation) => {
+    const { operationId, state } = operation;
+    if (state === 'partly') undoCounts.set(operationId, (undoCounts.get(operationId) ?? 0) + 1);
     newest.value = operation;
     version.value++;
   });
@@ -51,5 +55,5 @@ export const useHistoryStore = defineStore('history', () => {
   const forget = async (operationIds: readonly string[] | null): Promise<void> =>
     void (await backend().call('history.forget', { operationIds: operationIds === null ? null : [...operationIds] }));
 
-  return { version, newest, list, entries, value, undo, forget };
+  return { version, newest, undoCounts, list, entries, value, undo, forget };
 });

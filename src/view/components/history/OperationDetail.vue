@@ -44,15 +44,17 @@ async function more(): Promise<void> {
   try {
     const from = page.value?.entries.length ?? 0;
     const next = await history.entries(operation.operationId, from, PAGE);
-    page.value = { entries: [...(page.value?.entries ?? []), ...next.entries], total: next.total };
+    page.value = { ...next, entries: [...(page.value?.entries ?? []), ...next.entries] };
+    // The first line of the journal may be damaged.
+    if (entry.value === undefined) chosen.value = next.entries[0]?.index ?? 0;
   } catch (thrown) {
     failure.value = failureOf(thrown);
   }
 }
 void more();
 
-/** After an undo, which entries are back. */
-watch(() => operation.state, async () => {
+/** Reloads the entries after an undo. A second partial undo leaves the state as it is. */
+watch(() => (operation.state === 'partly' ? history.undoCounts.get(operation.operationId) : operation.state), async () => {
   page.value = null;
   await more();
 });
@@ -77,6 +79,12 @@ watch([entry, session, onScreen], async ([at, stands, shown], [before]) => {
   }
 }, { immediate: true });
 
+function describeEntry({ action, undone, obstacle }: HistoryEntry): string {
+  if (undone) return t(action === 'create' ? 'history.takenAway' : 'history.undone');
+  const done = t(`history.actions.${action}`);
+  return obstacle === undefined ? done : t(`history.obstacles.${obstacle}`, { action: done });
+}
+
 function undo(indexes: readonly number[] | null): void {
   if (connectionId.value !== undefined) dialogs.open({ kind: 'undo', connectionId: connectionId.value, operation, indexes });
 }
@@ -98,6 +106,7 @@ function undo(indexes: readonly number[] | null): void {
     </header>
     <p v-if="!connectionId" class="line">{{ t('history.notConnected', { name: operation.ensemble }) }}</p>
     <p v-if="operation.state !== 'done'" class="line">{{ t(`history.states.${operation.state}`) }}</p>
+    <p v-if="page?.damaged" class="line problem">{{ count('history.damaged', page.damaged) }}</p>
     <ErrorNote v-if="failure" class="note" :failure="failure" :title="t('history.failed')" />
     <div class="entries" role="listbox" :aria-label="t('history.entries')">
       <button
@@ -111,14 +120,14 @@ function undo(indexes: readonly number[] | null): void {
         @click="chosen = each.index"
       >
         <span class="mono truncate" :title="visible(each.path)">{{ visible(each.path) }}</span>
-        <span class="small muted">{{ each.undone ? t(each.action === 'create' ? 'history.takenAway' : 'history.undone') : t(`history.actions.${each.action}`) }}</span>
-        <span class="small muted numeric">{{ each.action === 'create' ? '' : bytes(each.dataLength) }}</span>
+        <span class="small" :class="each.obstacle && !each.undone ? 'problem' : 'muted'">{{ describeEntry(each) }}</span>
+        <span class="small muted numeric">{{ each.action === 'create' || each.obstacle === 'notRecorded' ? '' : bytes(each.dataLength) }}</span>
       </button>
       <Button v-if="page && page.entries.length < page.total" size="small" variant="ghost" @click="more">
         {{ number(page.entries.length) }} / {{ count('history.nodes', page.total) }}
       </Button>
     </div>
-    <NodeSides v-if="was" class="sides" :path="entry?.path ?? ''" :a="entry?.action === 'create' ? null : was" :b="now" :label-a="t('history.was')" :label-b="t('history.now')" />
+    <NodeSides v-if="was && entry?.obstacle !== 'notRecorded'" class="sides" :path="entry?.path ?? ''" :a="entry?.action === 'create' ? null : was" :b="now" :label-a="t('history.was')" :label-b="t('history.now')" />
   </section>
 </template>
 
@@ -162,6 +171,10 @@ h2 {
   margin: var(--s-2) var(--s-4) 0;
   color: var(--text-muted);
   font-size: var(--text-sm);
+}
+
+.problem {
+  color: var(--danger);
 }
 
 .entries {

@@ -1,9 +1,9 @@
 /** The History page and undo. */
 
 export const history = {
-  none: 'Nothing was overwritten or deleted yet',
-  noneText: 'Before Zooscope overwrites or deletes a node, the node is kept here, on this machine.',
-  noneOfNode: 'Nothing of this node was overwritten from here',
+  none: 'No changes have been recorded yet',
+  noneText: 'Zooscope records the znodes that you create, change or delete on this machine, so that you can undo it.',
+  noneOfNode: 'No changes to this znode have been recorded',
   noMatch: 'Nothing here at or below {path}',
   onDisk: '{n} operation, {size} on this disk | {n} operations, {size} on this disk',
   kinds: { create: 'Created', setData: 'Saved', setAcl: 'ACL set', delete: 'Deleted', deleteBelow: 'Deleted below', rename: 'Renamed', transfer: 'Job', undo: 'Undone' },
@@ -22,11 +22,20 @@ export const history = {
   undoOne: 'Put this node back',
   undoTitle: 'Undo: {path}',
   undoText: 'Puts back {n} node as it was. | Puts back {n} nodes as they were.',
-  undoCreated: 'Nodes that History lists as created are deleted.',
+  undoCreated: 'Deletes the created znode, unless it has children. | Deletes {n} created znodes, except those with other children.',
+  undoMixed:
+    'Reverts {n} change: restores what was overwritten or deleted, and deletes what was created. | ' +
+    'Reverts {n} changes: restores what was overwritten or deleted, and deletes what was created.',
+  obstacles: {
+    notRecorded: '{action}; cannot be undone: not recorded',
+    ephemeral: '{action}; cannot be undone: ephemeral',
+    aclMasked: '{action}; cannot be undone: ACL was hidden',
+  },
+  damaged: '{n} entry is damaged and cannot be undone. | {n} entries are damaged and cannot be undone.',
   conflicts: 'A node that somebody has changed since',
-  conflictChoices: { leave: 'is left alone and reported', overwrite: 'is overwritten' },
+  conflictChoices: { leave: 'is left alone and reported', overwrite: 'is overwritten', delete: 'is deleted too' },
   readOnly: 'This connection is read-only: nothing can be put back through it.',
-  ephemeral: 'Ephemeral nodes belong to sessions and are not put back.',
+  limits: 'Deleted ephemeral znodes are not restored. Container and TTL znodes are restored as persistent znodes.',
   notConnected: 'Open the connection {name} to undo this.',
   forget: 'Forget',
   forgetAll: 'Forget all…',
