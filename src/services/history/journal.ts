@@ -21,6 +21,8 @@ export type { OpenOperation } from './operation-writer.ts';
 /** Bytes of all operations together; the oldest are forgotten beyond it, but for the newest one. */
 export const HISTORY_BYTES_MAX = 200 * 1024 * 1024;
 export const HISTORY_OPERATIONS_MAX = 5_000;
+/** Creates beyond this number are dropped first, so that a script of creates cannot evict the copies of deleted data. */
+const PROTECTED_CREATES_MAX = 1_000;
 export const HISTORY_INDEX = 'index.log';
 /** The index is written anew when it has this many times as many lines as there are operations. */
 const INDEX_SLACK = 8;
@@ -291,6 +293,11 @@ export class Journal {
 
   async #makeRoom(): Promise<void> {
     const { bytesMax = HISTORY_BYTES_MAX } = this.#parts;
+    const excess = this.#known.size - HISTORY_OPERATIONS_MAX;
+    if (excess > 0) {
+      const creates = [...this.#known].filter(([, { operation }]) => operation.kind === 'create').map(([id]) => id);
+      await this.forget(creates.slice(0, -PROTECTED_CREATES_MAX).slice(0, excess));
+    }
     let bytes = await this.bytesOnDisk();
     const gone: string[] = [];
     // The newest is what a person most likely wants back, however large it is.

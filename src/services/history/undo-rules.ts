@@ -5,6 +5,8 @@
 
 import { widensAccess } from '../../model/acl-comparison.ts';
 import type { Acl, Id } from '../../model/acl.ts';
+import { QUOTA_ROOT } from '../../model/quota-nodes.ts';
+import { isWithin, nodeName } from '../../model/zpath.ts';
 import type { BeforeImage, ItemAction } from '../../transfer/api.ts';
 import type { TransferTools } from '../../transfer/ports.ts';
 import { dataPrint } from '../../transfer/prints.ts';
@@ -76,8 +78,9 @@ function decideRemoval(rules: UndoRules, entry: KeptImage, current: CurrentZnode
 }
 
 function hasCreatedData({ tools }: UndoRules, entry: KeptImage, { image, identity }: CurrentZnode): boolean {
-  // The server rewrites a quota's zookeeper_stats without raising its version.
-  if (identity === 'same' && image.stat.version === 0) return true;
+  // The server rewrites the usage of a quota by itself.
+  const isQuotaUsage = isWithin(entry.path, QUOTA_ROOT) && nodeName(entry.path) === 'zookeeper_stats';
+  if (image.stat.version === 0 && (identity === 'same' || isQuotaUsage)) return true;
   return !isPlaceholder(image) && entry.after === dataPrint(tools, image.data);
 }
 

@@ -11,14 +11,16 @@ import { pathPart } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 import { splitByMode } from '../quoting.ts';
 import { sendTransaction } from '../writing/recorded-writes.ts';
-import { typedNode, typedValue, typedVersion } from './writing.ts';
+import { typedNode, typedValue, typedVersion, warnIfOpenByDefault } from './writing.ts';
 
 async function parseOperation(part: Invocation): Promise<MultiOp> {
   const { name, args } = part;
   if (!['create', 'set', 'zero', 'delete', 'rm', 'check'].includes(name) || args.on('-p', 'recursive', '--encode')) throw misuse('notInTxn');
   if (name === 'create') {
-    const { path, data, mode, acl } = await typedNode(part);
+    const node = await typedNode(part);
+    const { path, data, mode, acl } = node;
     if (mode === CreateMode.CONTAINER || mode === CreateMode.PERSISTENT_WITH_TTL || mode === CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL) throw misuse('notInTxn');
+    await warnIfOpenByDefault(part, node);
     return Op.create(path, data, { mode, acl });
   }
   // Within a txn, the second word of zk_shell's rm is a version.

@@ -1,0 +1,139 @@
+/** Cases of undo that the random test in undo.test.ts does not generate, on the same simulated server. */
+
+import { expect, test } from 'vitest';
+import { encodeUtf8 } from '../../src/base/text.ts';
+import { CreateMode } from '../../src/model/create-mode.ts';
+import { ALICE, BOB, OPEN, toAcl } from './undo/choices.ts';
+import { UndoWorld } from './undo/world.ts';
+
+async function setUp(znodes: Readonly<Record<string, string>>) {
+  const world = await UndoWorld.start();
+  const { other, connectionId } = world;
+  const create = (path: string, acl = OPEN, mode: CreateMode = CreateMode.PERSISTENT, data = `old ${path}`) =>
+    world.run(other.create(path, encodeUtf8(data), { acl: toAcl(acl), mode }));
+  for (const [path, acl] of Object.entries(znodes)) await create(path, acl);
+  const newest = async (): Promise<string> => {
+    const query = { profileId: null, path: null, below: true, from: 0, count: 1 };
+    return (await world.call('history.list', query)).operations[0]?.operationId ?? '';
+  };
+  const undo = async (operationId: string, indexes: number[] | null = null, conflicts: 'leave' | 'overwrite' = 'leave') => {
+    const { jobId } = await world.awaitJob(await world.call('history.undo', { connectionId, operationId, indexes, conflicts }));
+    const { items } = await world.call('transfer.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 100 });
+    return items.map(({ path, reason }) => `${path} ${reason}`.trim());
+  };
+  return { world, create, newest, undo, paths: () => [...world.tree.keys()].filter((path) => path.startsWith('/t')) };
+}
+
+test('the console warns before deleting an ephemeral znode, and its undo fails and names the znode', async () => {
+  const { world, create } = await setUp({ '/t': OPEN });
+  await create('/t/e', OPEN, CreateMode.EPHEMERAL);
+  expect((await world.runConsole('delete /t/e')).output).toMatch(/cannot be undone\.[^]*\[y\/N\] y$/);
+  const { failed, output } = await world.runConsole('undo');
+  expect(failed).toBe(true);
+  expect(output).toContain('Not undone: /t/e (it was ephemeral)');
+});
+
+test('a znode whose ACL was masked is not recreated, and neither is a parent for its children', async () => {
+  const { world, newest, undo, paths } = await setUp({ '/t': `world:anyone:cdrw,${BOB}:a`, '/t/a': OPEN });
+  await world.runConsole('deleteall /t');
+  const operationId = await newest();
+  const { entries } = await world.call('history.entries', { operationId, from: 0, count: 10 });
+  expect(entries.map(({ obstacle }) => obstacle)).toEqual(['aclMasked', undefined]);
+  expect(await undo(operationId)).toEqual(['aclMasked', 'a parentMissing']);
+  expect(paths()).toEqual([]);
+});
+
+test('a save is refused if the znode has become unreadable', async () => {
+  const { world } = await setUp({ '/t': `world:anyone:w,${BOB}:cdrwa` });
+  const params = { connectionId: world.connectionId, path: '/t', data: encodeUtf8('new'), version: 0 };
+  await expect(world.call('node.write', params)).rejects.toThrow('NotUndoable');
+  expect(world.tree.get('/t')?.data).toBe('old /t');
+});
+
+test('a value that was damaged on disk is reported, not restored, and the other entries keep their numbers', async () => {
+  const { world, newest, undo, paths } = await setUp({ '/t': OPEN, '/t/a': OPEN, '/t/b': OPEN });
+  await world.runConsole('deleteall /t');
+  const operationId = await newest();
+  const lines = world.transfer.history.files.get(`${operationId}.log`) as string[];
+  lines[1] = (lines[1] as string).replace('"data":"b', '"data":"c');
+  const page = await world.call('history.entries', { operationId, from: 0, count: 10 });
+  expect(page).toMatchObject({ damaged: 1, entries: [{ index: 0 }, { index: 2 }] });
+  expect(await undo(operationId)).toEqual(['HistoryDamaged']);
+  expect(paths()).toEqual(['/t', '/t/b']);
+});
+
+test('a second undo does not repeat the entries that the first one restored', async () => {
+  const { world, newest, undo, paths } = await setUp({ '/t': OPEN, '/t/a': OPEN, '/t/b': OPEN });
+  await world.runConsole('deleteall /t');
+  const operationId = await newest();
+  await undo(operationId, [0, 1]);
+  await world.run(world.other.delete('/t/a', -1));
+  expect(await undo(operationId)).toEqual([]);
+  expect(paths()).toEqual(['/t', '/t/b']);
+});
+
+test('overwriting an open znode restricts its ACL before it restores the secret', async () => {
+  const { world, create, newest, undo } = await setUp({ '/t': `${ALICE}:cdrwa` });
+  await world.runConsole('delete /t');
+  await create('/t', OPEN, CreateMode.PERSISTENT, 'theirs');
+  const start = world.changes.length;
+  expect(await undo(await newest(), null, 'overwrite')).toEqual([]);
+  const states = world.changes.slice(start).map(({ after }) => [after?.data, after?.acl]);
+  expect(states).toEqual([['theirs', `${ALICE}:cdrwa`], ['old /t', `${ALICE}:cdrwa`]]);
+});
+
+test('undoing a copy restores a wider ACL only after it has removed the copied secret', async () => {
+  const { world, newest, undo } = await setUp({ '/secret': `${ALICE}:cdrwa`, '/t': OPEN });
+  await world.runConsole('cp -f /secret /t');
+  const start = world.changes.length;
+  expect(await undo(await newest())).toEqual([]);
+  const states = world.changes.slice(start).map(({ after }) => [after?.data, after?.acl]);
+  expect(states).toEqual([['old /t', `${ALICE}:cdrwa`], ['old /t', OPEN]]);
+});
+
+test('an overwriting undo whose reply is lost does not overwrite a later write', async () => {
+  const { world, newest, undo } = await setUp({ '/t': OPEN });
+  await world.runConsole('set /t new');
+  const operationId = await newest();
+  world.beforeWrite = () => {
+    world.beforeWrite = () => 'none';
+    queueMicrotask(() => void world.other.setData('/t', encodeUtf8('theirs'), -1));
+    return 'loseReply';
+  };
+  expect(await undo(operationId, null, 'overwrite')).toEqual(['changed']);
+  expect(world.tree.get('/t')?.data).toBe('theirs');
+});
+
+test('undoing a rename deletes the copy only if the original is restored', async () => {
+  const { world, create, newest, undo, paths } = await setUp({ '/t': OPEN, '/t/a': OPEN });
+  await world.call('node.rename', { connectionId: world.connectionId, path: '/t/a', to: '/t/b' });
+  const operationId = await newest();
+  await create('/t/a', OPEN, CreateMode.PERSISTENT, 'theirs');
+  expect(await undo(operationId)).toEqual(['a exists', 'b sourceNotRestored']);
+  await world.run(world.other.delete('/t/a', -1));
+  expect(await undo(operationId)).toEqual([]);
+  expect(paths()).toEqual(['/t', '/t/a']);
+});
+
+test('a created container is deleted by undo, and is a container again when that undo is undone', async () => {
+  const { world, newest, undo, paths } = await setUp({});
+  await world.runConsole('create -c /t');
+  await undo(await newest());
+  expect(paths()).toEqual([]);
+  const operationId = await newest();
+  expect(await world.call('history.value', { operationId, index: 0 })).toMatchObject({ kind: 'container' });
+  await undo(operationId);
+  expect(paths()).toEqual(['/t']);
+});
+
+test('a set without a version succeeds on a znode that changes constantly, and says what undo will restore', async () => {
+  const { world } = await setUp({ '/t': OPEN });
+  world.beforeWrite = async () => {
+    await world.run(world.other.setData('/t', encodeUtf8('theirs'), -1), 'other');
+    return 'none' as const;
+  };
+  const { failed, output } = await world.runConsole('set /t new');
+  expect(failed).toBe(false);
+  expect(output).toContain('changes faster than History can record');
+  expect(world.tree.get('/t')?.data).toBe('new');
+});

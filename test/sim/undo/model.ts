@@ -1,0 +1,183 @@
+/**
+ * The rules for writes and undo, checked against the server's own changes. The model shares no code with the journal:
+ * it derives what an operation did, and what its undo may do, from the log of the simulated network.
+ */
+
+import { isWithin, parentPath } from '../../../src/model/zpath.ts';
+import { ALICE, OPEN } from './choices.ts';
+import type { Promised } from './operations.ts';
+import type { Change, Tree, Znode } from './world.ts';
+
+const FIELDS = ['data', 'acl'] as const;
+
+/** The net effect of one operation on one path. */
+interface Effect {
+  deleted?: Znode | undefined;
+  created?: Znode | undefined;
+  data?: { readonly before: Znode; readonly after: Znode };
+  acl?: { readonly before: Znode; readonly after: Znode };
+}
+
+export interface OperationLog {
+  /** The changes of both clients while the operation ran. */
+  readonly changes: readonly Change[];
+  readonly hadFaults: boolean;
+}
+
+export interface UndoLog {
+  /** The changes of both clients while the undo ran. */
+  readonly changes: readonly Change[];
+  /** The paths that the undo reported as not restored, with the reason. */
+  readonly reported: ReadonlyMap<string, string>;
+  /** The number of writes that the undo reported. */
+  readonly writes: number;
+  readonly tree: Tree;
+}
+
+function check(condition: boolean, message: string): void {
+  if (!condition) throw new Error(message);
+}
+
+export class Model {
+  /** Maps the czxid and path of a znode that undo recreated to the czxid of its first predecessor. */
+  readonly #origins = new Map<string, bigint>();
+
+  /** Each write is applied at most once, and an operation that reports success did what it promised. */
+  checkOperation({ changes }: OperationLog, promised: Promised | null, tree: Tree): void {
+    const contested = changes.filter(({ author }) => author === 'other').map(({ path }) => path);
+    const writes = new Set<string>();
+    for (const { author, path, before, after } of changes) {
+      if (author === 'other' || contested.includes(path)) continue;
+      // A repeated sequential create has another number, but the same value.
+      const name = before === undefined ? path.replace(/\d{10}$/, '#') : path;
+      const write = `${name} ${after === undefined ? 'deleted' : `${after.data} ${after.acl}`}`;
+      check(!writes.has(write), `a write was applied twice: ${write}`);
+      writes.add(write);
+    }
+    if (promised === null || contested.length > 0) return;
+    for (const [path, expected] of promised) {
+      const actual = tree.get(path);
+      const matches = expected === null
+        ? actual === undefined
+        : actual !== undefined && FIELDS.every((field) => !(field in expected) || expected[field] === actual[field]);
+      check(matches, `success was reported, but ${path} is ${describe(actual)}`);
+    }
+  }
+
+  /** @param history every change since the operation began, which may excuse a znode that was not restored */
+  checkUndo(operation: OperationLog, undo: UndoLog, history: readonly Change[]): void {
+    const effects = summarize(operation.changes);
+    const own = undo.changes.filter(({ author }) => author === 'app');
+    for (const change of own) this.#checkUndoWrite(change, effects.get(change.path) ?? {}, operation, history);
+    const unrestored = [...effects].filter(([path, effect]) => !this.#wasRestored(path, effect, undo));
+    for (const [path] of unrestored) {
+      const isReported = undo.reported.has(path) || undo.reported.has(path.replace(/\d{10}$/, '#'.repeat(10)));
+      check(isReported, `${path} was neither restored nor reported; it is ${describe(undo.tree.get(path))}`);
+    }
+    for (const [path, reason] of undo.reported) {
+      const isJustified = isExcused(path, reason, { operation, undo, history });
+      check(isJustified, `nothing prevented undoing ${path}, but it was reported as "${reason}"`);
+    }
+    check(undo.writes === own.length, `undo made ${own.length} writes, but reported ${undo.writes}`);
+  }
+
+  /** Undo may only replace what the operation wrote, and only with what the operation replaced. */
+  #checkUndoWrite({ path, before, after }: Change, effect: Effect, operation: OperationLog, history: readonly Change[]): void {
+    const problem = `undo changed ${path} from ${describe(before)} to ${describe(after)}`;
+    if (before === undefined && after !== undefined) {
+      // If a delete is lost and another client then deletes the znode, the app cannot know who did it.
+      const lostDeletes = operation.hadFaults ? history.filter((each) => each.path === path && !each.after) : [];
+      const originals = effect.deleted === undefined ? lostDeletes.map((each) => each.before) : [effect.deleted];
+      const original = originals[0];
+      check(original !== undefined && !original.ephemeral, `${problem}, which the operation did not delete`);
+      check(effect.deleted === undefined || hasSameContent(after, original), `${problem}, not ${describe(original)}`);
+      this.#origins.set(`${after.czxid} ${path}`, this.#identify(path, original) as bigint);
+    } else if (before !== undefined && after === undefined) {
+      const isOwn = this.#identify(path, before) === this.#identify(path, effect.created);
+      check(isOwn && hasSameContent(before, effect.created), `${problem}, destroying another client's work`);
+    } else if (before !== undefined && after !== undefined) {
+      const field = before.version === after.version ? 'acl' : 'data';
+      const written = effect[field]?.after;
+      const isOwn = this.#identify(path, before) === this.#identify(path, written) && before[field] === written?.[field];
+      check(isOwn, `${problem}, destroying another client's work`);
+      check(after[field] === effect[field]?.before[field], `${problem}, not ${describe(effect[field]?.before)}`);
+    }
+  }
+
+  /** Whether each part of the effect was reverted at some time during the undo. Another client may write after that. */
+  #wasRestored(path: string, effect: Effect, { changes, tree }: UndoLog): boolean {
+    const states = [...changes.filter((change) => change.path === path).map(({ before }) => before), tree.get(path)];
+    const { created, deleted } = effect;
+    const isCreated = (state?: Znode): boolean => this.#identify(path, state) === this.#identify(path, created);
+    if (created !== undefined && states.every(isCreated)) return false;
+    // A folder counts as restored whether its data is null or empty.
+    const isDeleted = (state?: Znode): boolean =>
+      state !== undefined && state.acl === deleted?.acl && (state.data ?? '') === (deleted.data ?? '');
+    if (deleted !== undefined && !states.some(isDeleted)) return false;
+    return FIELDS.every((field) => {
+      const original = effect[field]?.before;
+      return original === undefined || states.some((state) => state?.[field] === original[field]);
+    });
+  }
+
+  #identify(path: string, znode: Znode | undefined): bigint | undefined {
+    return znode && (this.#origins.get(`${znode.czxid} ${path}`) ?? znode.czxid);
+  }
+}
+
+function summarize(changes: readonly Change[]): Map<string, Effect> {
+  const effects = new Map<string, Effect>();
+  for (const { author, path, before, after } of changes) {
+    if (author === 'other') continue;
+    const effect = effects.get(path) ?? {};
+    effects.set(path, effect);
+    if (before === undefined || after === undefined || before.czxid !== after.czxid) {
+      effect.deleted = before ?? effect.deleted;
+      effect.created = after;
+      continue;
+    }
+    const field = before.version === after.version ? 'acl' : 'data';
+    if (effect.created === undefined) effect[field] = { before, after };
+    else effect.created = { ...effect.created, [field]: after[field] };
+  }
+  return effects;
+}
+
+interface Evidence {
+  readonly operation: OperationLog;
+  readonly undo: UndoLog;
+  readonly history: readonly Change[];
+}
+
+/** Whether anything could have prevented undo from restoring this path. */
+function isExcused(path: string, reason: string, { operation, undo, history }: Evidence): boolean {
+  if (reason === 'unconfirmed') return operation.hadFaults;
+  const others = [...undo.reported].filter(([other]) => other !== path);
+  if (reason === 'sourceNotRestored') return others.some(([, why]) => why !== reason && why !== 'ephemeral');
+  const related = (other: string): boolean => isWithin(other, path) || isWithin(path, other);
+  if (reason === 'hasChildren') return [...undo.tree.keys()].some((other) => parentPath(other) === path) || history.some(
+    (change) => change.author === 'other' && related(change.path),
+  );
+  if (reason === 'parentMissing') return !undo.tree.has(parentPath(path) ?? '/') || others.some(([other]) => related(other));
+  const statesAt = (at: string | null): (Znode | undefined)[] => [
+    undo.tree.get(at ?? '/'),
+    ...history.filter((change) => change.path === at).flatMap(({ before, after }) => [before, after]),
+  ];
+  if (reason === 'ephemeral') return statesAt(path).some((znode) => znode?.ephemeral === true);
+  if ([...statesAt(path), ...statesAt(parentPath(path))].some(restrictsApp)) return true;
+  // The caller marks the changes of later operations that were not fully undone as another client's.
+  return history.some((change) => change.author === 'other' && change.path === path);
+}
+
+function restrictsApp(znode: Znode | undefined): boolean {
+  return znode !== undefined && !znode.acl.includes(OPEN) && !znode.acl.includes(`${ALICE}:cdrwa`);
+}
+
+const hasSameContent = (first: Znode, second: Znode | undefined): boolean =>
+  FIELDS.every((field) => first[field] === second?.[field]);
+
+export function describe(znode: Znode | undefined): string {
+  if (znode === undefined) return 'absent';
+  const acl = znode.acl.replace(/digest:(\w+):[^:]+/g, '$1');
+  return `{#${znode.czxid} ${znode.data} ${acl}${znode.ephemeral ? ' ephemeral' : ''}}`;
+}

@@ -1,0 +1,110 @@
+/** An in-memory network that delivers one write at a time, so that a test can attribute, delay or lose each write. */
+
+import type { ConnectionEvents, Transport } from '../../../src/client/transport.ts';
+import type { SocketHandler } from '../../../src/ensemble/clients/listener.ts';
+import type { Accept } from '../sim-client.ts';
+
+/** `app` is Zooscope, and `other` is the client that interferes with it. */
+export type Author = 'app' | 'other';
+
+const WRITE_OPCODES = new Map([
+  [1, 'create'], [15, 'create'], [19, 'create'], [21, 'create'],
+  [2, 'delete'], [5, 'setData'], [7, 'setAcl'], [14, 'multi'],
+]);
+const MULTI_HEADER_BYTES = 9;
+/** A length field above this value is the text of a four-letter command. */
+const FRAME_BYTES_MAX = 0x0100_0000;
+
+export interface WriteRequest {
+  readonly type: string;
+  /** For a transaction, the path of its first operation. */
+  readonly path: string;
+}
+
+export class Link {
+  readonly author: Author;
+  /** Requests that the server has not received yet. */
+  readonly frames: Buffer[] = [];
+  /** How many chunks the server has sent. */
+  replies = 0;
+  /** While this is set, replies are lost. */
+  losesReplies = false;
+  closed = false;
+  readonly #events: ConnectionEvents;
+  #server: SocketHandler | null = null;
+  #partial = Buffer.alloc(0);
+  #delivered = 0;
+
+  constructor(author: Author, events: ConnectionEvents) {
+    this.author = author;
+    this.#events = events;
+  }
+
+  open(accept: Accept): void {
+    if (this.closed) return;
+    const close = (): void => queueMicrotask(() => this.close());
+    const write = (bytes: Uint8Array): void => {
+      const copy = bytes.slice();
+      this.replies++;
+      if (!this.losesReplies) queueMicrotask(() => this.closed || this.#events.onData(copy));
+    };
+    const address = { remoteAddress: '127.0.0.1', remotePort: 5555, bufferedBytes: 0 };
+    this.#server = accept({ ...address, write, pause() {}, resume() {}, end: close, destroy: close });
+    this.#events.onOpen();
+  }
+
+  send(bytes: Uint8Array): void {
+    this.#partial = Buffer.concat([this.#partial, bytes]);
+    while (this.#partial.length >= 4) {
+      const length = this.#partial.readUInt32BE(0);
+      const end = length > FRAME_BYTES_MAX ? this.#partial.length : 4 + length;
+      if (this.#partial.length < end) return;
+      this.frames.push(this.#partial.subarray(0, end));
+      this.#partial = this.#partial.subarray(end);
+    }
+  }
+
+  /** The next request, if it is a write. The first frame of a connection is the handshake. */
+  peekWrite(): WriteRequest | null {
+    const frame = this.frames[0];
+    const type = frame === undefined || this.#delivered === 0 ? undefined : WRITE_OPCODES.get(frame.readInt32BE(8));
+    if (frame === undefined || type === undefined) return null;
+    const start = type === 'multi' ? 12 + MULTI_HEADER_BYTES : 12;
+    return { type, path: frame.toString('utf8', start + 4, start + 4 + frame.readInt32BE(start)) };
+  }
+
+  deliverNext(): void {
+    const frame = this.frames.shift();
+    this.#delivered++;
+    if (frame !== undefined) this.#server?.onData(new Uint8Array(frame));
+  }
+
+  close(notifyClient = true): void {
+    if (this.closed) return;
+    this.closed = true;
+    this.frames.length = 0;
+    this.#server?.onClose();
+    if (notifyClient) this.#events.onClose(null);
+  }
+}
+
+export class Network {
+  accept: Accept | null = null;
+  #links: Link[] = [];
+
+  transportFor(author: Author): Transport {
+    return {
+      connect: (_address, events) => {
+        const link = new Link(author, events);
+        this.#links = [...this.#links.filter(({ closed }) => !closed), link];
+        queueMicrotask(() => this.accept !== null && link.open(this.accept));
+        return { write: (bytes) => link.send(bytes), close: () => link.close(false) };
+      },
+    };
+  }
+
+  /** A link that has a request to deliver. */
+  findPending(author?: Author): Link | undefined {
+    return this.#links.find((link) => link.frames.length > 0 && (author ?? link.author) === link.author);
+  }
+}

@@ -1,0 +1,226 @@
+/** One random operation for each write path of the app, with the state that it promises when it reports success. */
+
+import { encodeUtf8 } from '../../../src/base/text.ts';
+import type { TransferWork } from '../../../src/contract/transfer.ts';
+import { isWithin, joinPath, parentPath } from '../../../src/model/zpath.ts';
+import { ALICE, toAcl, type Choices } from './choices.ts';
+import type { Tree, UndoWorld, Znode } from './world.ts';
+
+/** The expected fields of each znode, or null for one that must not exist. */
+export type Promised = readonly (readonly [path: string, znode: Partial<Pick<Znode, 'data' | 'acl'>> | null])[];
+
+export interface Operation {
+  readonly title: string;
+  readonly promised: Promised;
+  /** @returns whether the app reported complete success, and what the console printed */
+  run(): Promise<{ readonly succeeded: boolean; readonly output?: string }>;
+}
+type OperationFactory = (world: UndoWorld, choices: Choices) => Operation;
+
+export const EXPORT_FILE = '/exports/t.jsonl';
+const JOB_OPTIONS = { ephemerals: false, acl: true };
+
+const expandAuth = (acl: string): string => acl.replace('auth:', ALICE);
+const subtree = (tree: Tree, root: string): [string, Znode][] => [...tree].filter(([path]) => isWithin(path, root));
+const deleted = (tree: Tree, root: string): Promised => subtree(tree, root).map(([path]) => [path, null]);
+const withAcl = (paths: readonly string[], acl: string): Promised => paths.map((path) => [path, { acl: expandAuth(acl) }]);
+const persistentPaths = (tree: Tree, root: string): string[] =>
+  subtree(tree, root).flatMap(([path, { ephemeral }]) => (ephemeral ? [] : [path]));
+
+function copied(tree: Tree, from: string, to: string): Promised {
+  return persistentPaths(tree, from).map((path) => [to + path.slice(from.length), { data: tree.get(path)?.data ?? null }]);
+}
+
+function inWindow(title: string, promised: Promised, run: () => Promise<boolean>): Operation {
+  return { title, promised, run: async () => ({ succeeded: await run() }) };
+}
+
+function inConsole(world: UndoWorld, title: string, promised: Promised): Operation {
+  const run = async () => {
+    const { failed, output } = await world.runConsole(title);
+    return { succeeded: !failed && !output.includes('Left as it is'), output };
+  };
+  return { title, promised, run };
+}
+
+function asJob(world: UndoWorld, title: string, promised: Promised, work: TransferWork): Operation {
+  return inWindow(`${title} (job)`, promised, async () => {
+    const params = { connectionId: world.connectionId, work, previewId: null, nodesPerSecondMax: null };
+    const { state, counts } = await world.awaitJob(await world.call('transfer.write', params));
+    return state === 'done' && counts.leave + counts.fail === 0;
+  });
+}
+
+async function readStat(world: UndoWorld, path: string) {
+  const stat = (await world.call('node.stat', { connectionId: world.connectionId, path }))?.stat;
+  const { czxid = 0n, ctime = 0n, version = 0, aversion = 0 } = stat ?? {};
+  return { version, aversion, czxid, shown: { czxid, ctime } };
+}
+
+const WINDOW_OPERATIONS: Record<string, OperationFactory> = {
+  save(world, choices) {
+    const path = choices.path(world.tree);
+    const data = choices.value();
+    return inWindow(`save ${path} ${data}`, [[path, { data }]], async () => {
+      const { version, shown } = await readStat(world, path);
+      const params = { connectionId: world.connectionId, path, data: encodeUtf8(data), version, shown };
+      return (await world.call('node.write', params)).kind === 'written';
+    });
+  },
+  saveAcl(world, choices) {
+    const path = choices.path(world.tree);
+    const acl = choices.requestedAcl();
+    return inWindow(`save ACL ${path} ${acl}`, withAcl([path], acl), async () => {
+      const { aversion, shown } = await readStat(world, path);
+      const params = { connectionId: world.connectionId, path, acl: toAcl(acl), aversion, shown };
+      return (await world.call('acl.write', params)).kind === 'written';
+    });
+  },
+  create(world, choices) {
+    const path = choices.childPath(world.tree) + choices.pick(['', '/a', '/b/c']);
+    const kind = choices.pick(['persistent', 'persistent', 'persistentSequential', 'ephemeral'] as const);
+    const data = choices.value();
+    const acl = choices.chance(50) ? toAcl(choices.requestedAcl()) : null;
+    return inWindow(`create ${kind} ${path} ${data}`, kind === 'persistentSequential' ? [] : [[path, { data }]], async () => {
+      const znode = { path, kind, data: encodeUtf8(data), acl, ttlMs: null };
+      await world.call('node.create', { connectionId: world.connectionId, ...znode, parents: true });
+      return true;
+    });
+  },
+  delete(world, choices) {
+    const target = { connectionId: world.connectionId, path: choices.path(world.tree), jobId: choices.value() };
+    return inWindow(`delete ${target.path}`, deleted(world.tree, target.path), async () => {
+      const { token, staying } = await world.call('node.deletePreview', { ...target, limit: 1_000 });
+      const { left, untouched = 0, unconfirmed = [] } = await world.call('node.delete', { ...target, token });
+      return staying + left.length + untouched + unconfirmed.length === 0;
+    });
+  },
+  rename(world, choices) {
+    const path = choices.path(world.tree);
+    const to = joinPath(parentPath(path) ?? '/', choices.pick(['c', 'd', 'e']));
+    return inWindow(`rename ${path} ${to}`, [...deleted(world.tree, path), ...copied(world.tree, path, to)], async () => {
+      await world.call('node.rename', { connectionId: world.connectionId, path, to });
+      return true;
+    });
+  },
+  bulkValues(world, choices) {
+    const values = choices.paths(world.tree).map((path) => [path, { data: choices.value() }] as const);
+    return inWindow(`bulk values ${values.map(([path]) => path).join(' ')}`, values, async () => {
+      const changes = [];
+      for (const [path, { data }] of values) {
+        const { version, shown } = await readStat(world, path);
+        changes.push({ path, data: encodeUtf8(data), version, shown });
+      }
+      return (await world.call('many.writeValues', { connectionId: world.connectionId, changes })).written === values.length;
+    });
+  },
+  bulkAcl(world, choices) {
+    const paths = choices.paths(world.tree);
+    const acl = choices.requestedAcl();
+    return inWindow(`bulk ACL ${paths.join(' ')} ${acl}`, withAcl(paths, acl), async () => {
+      const nodes = [];
+      for (const path of paths) nodes.push({ path, ...(await readStat(world, path)) });
+      const params = { connectionId: world.connectionId, acl: toAcl(acl), nodes };
+      return (await world.call('many.writeAcl', params)).written === paths.length;
+    });
+  },
+  quota(world, choices) {
+    const { connectionId } = world;
+    const path = choices.pick(['/t/a', '/t/b']);
+    const limits = { count: choices.pick([null, 500, 600]), bytes: null, countHardLimit: null, byteHardLimit: null };
+    return inWindow(`quota ${path} ${limits.count}`, [], async () => {
+      const shown = (await world.call('quota.list', { connectionId, path })).quotas[0]?.mzxid ?? null;
+      await world.call('quota.write', { connectionId, path, limits, shown });
+      return true;
+    });
+  },
+};
+
+const JOB_OPERATIONS: Record<string, OperationFactory> = {
+  importJob(world, choices) {
+    const path = choices.chance(60) ? '/t' : choices.childPath(world.tree);
+    const policy = choices.pick(['skip', 'overwrite'] as const);
+    const removeExtra = policy === 'overwrite' && choices.chance(50);
+    return asJob(world, `import ${path} ${policy} removeExtra=${removeExtra}`, [], {
+      kind: 'write', from: { kind: 'file', file: EXPORT_FILE, below: '' }, connectionId: world.connectionId, path,
+      policy, removeExtra, only: null, ...JOB_OPTIONS,
+    });
+  },
+  copyJob(world, choices) {
+    const { connectionId, tree } = world;
+    const from = choices.path(tree);
+    const path = choices.childPath(tree);
+    return asJob(world, `copy ${from} ${path}`, copied(tree, from, path), {
+      kind: 'write', from: { kind: 'live', connectionId, path: from }, connectionId, path,
+      policy: 'overwrite', removeExtra: false, only: null, ...JOB_OPTIONS,
+    });
+  },
+  moveJob(world, choices) {
+    const { connectionId, tree } = world;
+    const from = choices.path(tree);
+    const path = choices.childPath(tree);
+    return asJob(world, `move ${from} ${path}`, [...copied(tree, from, path), ...deleted(tree, from)], {
+      kind: 'move', from: { kind: 'live', connectionId, path: from }, connectionId, path,
+      policy: 'overwrite', ...JOB_OPTIONS,
+    });
+  },
+  deleteJob(world, choices) {
+    const path = choices.path(world.tree);
+    const work = { kind: 'delete', connectionId: world.connectionId, path, ...JOB_OPTIONS } as const;
+    return asJob(world, `delete ${path}`, deleted(world.tree, path), work);
+  },
+  aclJob(world, choices) {
+    const path = choices.path(world.tree);
+    const acl = choices.requestedAcl();
+    return asJob(world, `set ACL ${path} ${acl}`, withAcl(persistentPaths(world.tree, path), acl), {
+      kind: 'setAcl', connectionId: world.connectionId, path, acl: toAcl(acl), mode: 'replace', ephemerals: false,
+    });
+  },
+};
+
+const CONSOLE_OPERATIONS: Record<string, OperationFactory> = {
+  consoleSet(world, choices) {
+    const path = choices.path(world.tree);
+    const data = choices.value();
+    return inConsole(world, `set ${path} ${data}`, [[path, { data }]]);
+  },
+  consoleCreate(world, choices) {
+    const path = choices.childPath(world.tree) + choices.pick(['', '/a']);
+    const data = choices.value();
+    if (choices.chance(30)) return inConsole(world, `create -p -s ${path} ${data}`, []);
+    return inConsole(world, `create -p ${path} ${data}`, [[path, { data }]]);
+  },
+  consoleDelete(world, choices) {
+    const path = choices.path(world.tree);
+    return inConsole(world, `${choices.pick(['delete', 'deleteall'])} ${path}`, deleted(world.tree, path));
+  },
+  consoleSetAcl(world, choices) {
+    const path = choices.path(world.tree);
+    const acl = choices.requestedAcl();
+    if (choices.chance(40)) return inConsole(world, `setAcl ${path} ${acl}`, withAcl([path], acl));
+    return inConsole(world, `setAcl -R ${path} ${acl}`, withAcl(persistentPaths(world.tree, path), acl));
+  },
+  consoleCopy(world, choices) {
+    const from = choices.path(world.tree);
+    const to = choices.childPath(world.tree);
+    return inConsole(world, `${choices.pick(['cp -r -f', 'mirror', 'mv -f'])} ${from} ${to}`, copied(world.tree, from, to));
+  },
+  consoleTxn(world, choices) {
+    const [first = '', second = first] = choices.paths(world.tree);
+    const child = choices.childPath(world.tree);
+    const data = choices.value();
+    const steps = choices.pick([
+      [`set ${second} ${choices.value()}`, `create -s ${child} ${choices.value()}`],
+      [`create ${child} ${choices.value()}`, `set ${child} ${choices.value()}`],
+      [`delete ${first}`, `create ${first} ${choices.value()}`],
+      [`set ${second} ${choices.value()}`, `delete ${second}`],
+    ]);
+    const command = `txn ${[...steps, `set ${first} ${data}`].map((step) => `"${step}"`).join(' ')}`;
+    return inConsole(world, command, [[first, { data }]]);
+  },
+  consoleQuota(world, choices) {
+    return inConsole(world, `${choices.pick(['setquota -n 700', 'delquota'])} ${choices.pick(['/t/a', '/t/b'])}`, []);
+  },
+};
+
+export const OPERATIONS = { ...WINDOW_OPERATIONS, ...JOB_OPERATIONS, ...CONSOLE_OPERATIONS };

@@ -1,0 +1,236 @@
+/** One seeded run: random operations with lost replies and a second client, each followed by its undo. */
+
+import { encodeUtf8 } from '../../../src/base/text.ts';
+import type { HistoryOperation } from '../../../src/contract/history.ts';
+import { CreateMode } from '../../../src/model/create-mode.ts';
+import { KeeperError } from '../../../src/model/errors.ts';
+import { joinPath } from '../../../src/model/zpath.ts';
+import { textIn, isTextKey } from '../../../src/services/console/texts/texts.ts';
+import { Choices, OPEN, toAcl } from './choices.ts';
+import { describe, Model, type OperationLog } from './model.ts';
+import type { WriteRequest } from './network.ts';
+import { EXPORT_FILE, OPERATIONS } from './operations.ts';
+import { CallFailed, UndoWorld, type Change, type Fault } from './world.ts';
+
+const ROUNDS = 8;
+const REASONS = ['unconfirmed', 'sourceNotRestored', 'hasChildren', 'parentMissing', 'ephemeral'];
+type Interference = 'setData' | 'setAcl' | 'createChild' | 'delete' | 'recreate';
+
+interface Performed extends OperationLog {
+  readonly title: string;
+  /** The position of its first change in the world's log. */
+  readonly start: number;
+  readonly recorded: readonly HistoryOperation[];
+  readonly output: string;
+}
+
+interface UndoReport {
+  readonly reported: Map<string, string>;
+  writes: number;
+}
+
+/** A path can be reported twice. The first reason is the cause of the second. */
+function addReason({ reported }: UndoReport, path: string, reason: string): void {
+  if (!reported.has(path)) reported.set(path, reason);
+}
+
+/** @param counts counts what the run covered */
+export async function runScenario(seed: number, counts: Map<string, number>): Promise<void> {
+  const scenario = new Scenario(await UndoWorld.start(), new Choices(seed), counts);
+  try {
+    await scenario.run();
+  } catch (error) {
+    const message = error instanceof Error ? error.message : String(error);
+    throw new Error(`seed ${seed}: ${message}\n${scenario.describeRound()}`, { cause: error });
+  }
+}
+
+class Scenario {
+  readonly #world: UndoWorld;
+  readonly #choices: Choices;
+  readonly #counts: Map<string, number>;
+  readonly #model = new Model();
+  #trace: string[] = [];
+  #traced = 0;
+  #faults = 0;
+
+  constructor(world: UndoWorld, choices: Choices, counts: Map<string, number>) {
+    this.#world = world;
+    this.#choices = choices;
+    this.#counts = counts;
+  }
+
+  async run(): Promise<void> {
+    const choices = this.#choices;
+    await this.#populate();
+    for (let round = 0; round < ROUNDS; round++) {
+      this.#trace = [];
+      this.#traced = this.#world.changes.length;
+      const faultPercent = choices.pick([0, 10, 30]);
+      const racePercent = choices.pick([0, 0, 20]);
+      this.#world.beforeWrite = (request) => this.#disturb(request, faultPercent, racePercent);
+      const performed: Performed[] = [];
+      for (let left = choices.pick([1, 1, 2, 3]); left > 0; left--) {
+        performed.push(await this.#perform());
+        if (choices.chance(30)) await this.#interfereWith(performed.at(-1) as Performed);
+      }
+      // The changes of an operation that was not fully undone can block the undo of the ones before it.
+      const leftovers = new Set<Change>();
+      for (const operation of performed.toReversed()) await this.#undo(operation, leftovers);
+    }
+  }
+
+  describeRound(): string {
+    this.#log('end');
+    return this.#trace.join('\n');
+  }
+
+  async #populate(): Promise<void> {
+    const world = this.#world;
+    const choices = this.#choices;
+    const create = (path: string, acl: string, mode: CreateMode = CreateMode.PERSISTENT) =>
+      this.#asOther(world.other.create(path, encodeUtf8(choices.value()), { acl: toAcl(acl), mode }));
+    for (const path of ['/t', '/t/a', '/t/b']) await create(path, OPEN);
+    for (let count = 0; count < 12; count++) {
+      await create(choices.childPath(world.tree), choices.acl(), choices.chance(6) ? CreateMode.EPHEMERAL : undefined);
+    }
+    const target = { connectionId: world.connectionId, path: '/t', ephemerals: false, acl: true };
+    const work = { kind: 'export', ...target, file: EXPORT_FILE, compression: 'none', overwriteFile: true } as const;
+    await world.awaitJob(await world.call('transfer.read', { work, dryRun: false }));
+    for (const kind of ['setData', 'setAcl', 'delete', 'createChild'] as const) {
+      await this.#interfere(kind, choices.path(world.tree));
+    }
+  }
+
+  async #perform(): Promise<Performed> {
+    const world = this.#world;
+    const [name, makeOperation] = this.#choices.pick(Object.entries(OPERATIONS));
+    const operation = makeOperation(world, this.#choices);
+    const known = new Set((await this.#listHistory()).map(({ operationId }) => operationId));
+    const start = world.changes.length;
+    const faults = this.#faults;
+    this.#log(`run ${operation.title}`);
+    const { succeeded, output = '' } = await operation.run().catch((error: unknown) => {
+      if (!(error instanceof CallFailed) || error.failure.kind === 'bug' || error.failure.code === 'InvalidParams') throw error;
+      return { succeeded: false, output: error.message };
+    });
+    this.#log(`${succeeded ? 'succeeded' : 'failed'} ${output}`);
+    const log = { changes: world.changes.slice(start), hadFaults: this.#faults > faults };
+    this.#model.checkOperation(log, succeeded ? operation.promised : null, world.tree);
+    if (log.changes.some(({ author }) => author === 'app')) this.#count(name);
+    const recorded = (await this.#listHistory()).filter(({ operationId }) => !known.has(operationId));
+    return { ...log, title: operation.title, start, recorded, output };
+  }
+
+  async #undo(operation: Performed, leftovers: Set<Change>): Promise<void> {
+    const world = this.#world;
+    const start = world.changes.length;
+    const report: UndoReport = { reported: new Map(), writes: 0 };
+    const inConsole = this.#choices.chance(40);
+    this.#log(`undo${inConsole ? ' in the console' : ''}: ${operation.title}`);
+    for (const { operationId } of operation.recorded) {
+      const before = report.reported.size;
+      await (inConsole ? this.#undoInConsole(operationId, report) : this.#undoInWindow(operationId, report));
+      const state = (await this.#listHistory()).find((each) => each.operationId === operationId)?.state;
+      if ((state === 'undone') !== (report.reported.size === before)) throw new Error(`History says "${state}"`);
+    }
+    this.#log(`reported ${JSON.stringify([...report.reported])}`);
+    for (const reason of report.reported.values()) this.#count(reason);
+    // A write that History cannot record at all is acceptable if the console warned about it beforehand.
+    const warned = operation.recorded.length === 0 ? /(\S+) cannot be read, so this/.exec(operation.output) : null;
+    if (warned?.[1] !== undefined) report.reported.set(warned[1], 'notRecorded');
+    const history = world.changes
+      .slice(operation.start)
+      .map((change): Change => (leftovers.has(change) ? { ...change, author: 'other' } : change));
+    this.#model.checkUndo(operation, { ...report, changes: world.changes.slice(start), tree: world.tree }, history);
+    for (const change of operation.changes) {
+      if (report.reported.has(change.path) || /\d{10}$/.test(change.path)) leftovers.add(change);
+    }
+  }
+
+  async #undoInWindow(operationId: string, report: UndoReport): Promise<void> {
+    const world = this.#world;
+    const params = { connectionId: world.connectionId, operationId, indexes: null, conflicts: 'leave' } as const;
+    const { jobId, state, counts, work } = await world.awaitJob(await world.call('history.undo', params));
+    if (state !== 'done' || work.kind !== 'undo') throw new Error(`the undo job ended as ${state}`);
+    const { items } = await world.call('transfer.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 1_000 });
+    for (const { path, reason } of items) {
+      addReason(report, path === '' ? work.path : joinPath(work.path, path), reason ?? '');
+    }
+    report.writes += counts.create + counts.change + counts.remove;
+  }
+
+  async #undoInConsole(operationId: string, report: UndoReport): Promise<void> {
+    const { failed, output } = await this.#world.runConsole(`undo ${operationId.slice(0, 8)}`);
+    const lines = [...output.matchAll(/^Not undone: (\S+) \((.*)\)$/gm)];
+    if (failed !== lines.length > 0) throw new Error(`the outcome of undo contradicts its report:\n${output}`);
+    for (const [, path = '', text = ''] of lines) {
+      const describes = (key: string): boolean => isTextKey(key) && textIn('en', key) === text;
+      addReason(report, path, REASONS.find((reason) => describes(`undoReason.${reason}`)) ?? text);
+    }
+    for (const [, count] of output.matchAll(/^(?:Put back|Deleted) (\d+)/gm)) {
+      report.writes += Number(count);
+    }
+  }
+
+  /** Loses a write or its reply, or lets the other client write just before it. */
+  async #disturb({ type, path }: WriteRequest, faultPercent: number, racePercent: number): Promise<Fault> {
+    const choices = this.#choices;
+    if (path.startsWith('/t/') && choices.chance(racePercent)) {
+      // No request can check a czxid, and a delete cannot check the ACL version, so those races are left out.
+      const kinds: Interference[] = type === 'setAcl' ? ['setAcl', 'setData'] : ['setData', 'createChild'];
+      await this.#interfere(choices.pick(kinds), path);
+    }
+    if (!choices.chance(faultPercent)) return 'none';
+    const fault = choices.chance(65) ? 'loseReply' : 'loseRequest';
+    this.#faults++;
+    this.#count(fault);
+    this.#log(`  ${fault}: ${type} ${path}`);
+    return fault;
+  }
+
+  async #interfereWith({ changes }: Performed): Promise<void> {
+    const choices = this.#choices;
+    const paths = changes.map(({ path }) => path).filter((path) => path.startsWith('/t/'));
+    const path = paths.length > 0 ? choices.pick(paths) : choices.path(this.#world.tree);
+    await this.#interfere(choices.pick(['setData', 'setAcl', 'createChild', 'delete', 'recreate'] as const), path);
+  }
+
+  async #interfere(kind: Interference, path: string): Promise<void> {
+    const { other, tree } = this.#world;
+    const choices = this.#choices;
+    const data = encodeUtf8(choices.value());
+    if (kind === 'setData') await this.#asOther(other.setData(path, data, -1));
+    if (kind === 'setAcl') await this.#asOther(other.setACL(path, toAcl(choices.uniqueAcl()), -1));
+    if (kind === 'createChild') await this.#asOther(other.create(joinPath(path, choices.pick(['a', 'x'])), data));
+    if (kind === 'delete' || kind === 'recreate') await this.#asOther(other.delete(path, -1));
+    // The same content under a new czxid is the hardest case to tell from the app's own znode.
+    const { data: former = choices.value(), acl = OPEN } = (choices.chance(50) ? tree.get(path) : undefined) ?? {};
+    if (kind === 'recreate') {
+      await this.#asOther(other.create(path, former === null ? null : encodeUtf8(former), { acl: toAcl(acl) }));
+    }
+  }
+
+  async #asOther(request: Promise<unknown>): Promise<void> {
+    await this.#world.run(request, 'other').catch((error: unknown) => {
+      if (!(error instanceof KeeperError)) throw error;
+    });
+  }
+
+  async #listHistory(): Promise<readonly HistoryOperation[]> {
+    const query = { profileId: null, path: null, below: true, from: 0, count: 500 };
+    return (await this.#world.call('history.list', query)).operations;
+  }
+
+  #count(name: string): void {
+    this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
+  }
+
+  #log(line: string): void {
+    for (const { author, path, before, after } of this.#world.changes.slice(this.#traced)) {
+      this.#trace.push(`  ${author} ${path}: ${describe(before)} -> ${describe(after)}`);
+    }
+    this.#traced = this.#world.changes.length;
+    this.#trace.push(line);
+  }
+}

@@ -1,0 +1,222 @@
+/** The app's services and a second client on the embedded server, in simulated time, with a log of every change. */
+
+import { silentLogger } from '../../../src/base/logger.ts';
+import { seededRandom } from '../../../src/base/random.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../src/base/text.ts';
+import type { ZooKeeper } from '../../../src/client/api.ts';
+import { connectZooKeeper } from '../../../src/client/connect-zookeeper.ts';
+import type { ConsoleLine } from '../../../src/contract/console.ts';
+import type { CommandName, EventPayload, Params, Result } from '../../../src/contract/contract.ts';
+import type { Failure } from '../../../src/contract/shapes.ts';
+import type { TransferJob } from '../../../src/contract/transfer.ts';
+import { parseZooCfg } from '../../../src/ensemble/config/zoo-cfg.ts';
+import { StandaloneServer } from '../../../src/ensemble/server.ts';
+import { createDispatcher, type Dispatcher } from '../../../src/hosts/dispatcher.ts';
+import { formatAcl } from '../../../src/model/acl.ts';
+import { joinPath } from '../../../src/model/zpath.ts';
+import { nodeDigests } from '../../../src/platform/runtime/node-digests.ts';
+import { nodeGzip } from '../../../src/platform/runtime/node-gzip.ts';
+import type { Ports } from '../../../src/services/ports.ts';
+import { createServices } from '../../../src/services/services.ts';
+import { FakeClock, settle } from '../../unit/client/fake-clock.ts';
+import { createHarness, draftOf } from '../../unit/services/harness.ts';
+import { memoryTransfer } from '../../unit/services/memory-logs.ts';
+import { SimDisk } from '../sim-disk.ts';
+import { Network, type Author, type Link, type WriteRequest } from './network.ts';
+
+const ZOO_CFG = 'tickTime=2000\ndataDir=/data\nclientPort=2181\npreAllocSize=0\n4lw.commands.whitelist=*';
+const TIMEOUT_MS = 300_000;
+
+export interface Znode {
+  readonly czxid: bigint;
+  readonly version: number;
+  readonly aversion: number;
+  readonly data: string | null;
+  /** The entries as text, with commas between them. */
+  readonly acl: string;
+  readonly ephemeral: boolean;
+}
+export type Tree = ReadonlyMap<string, Znode>;
+
+/** What one request did to one znode. */
+export interface Change {
+  readonly author: Author;
+  readonly path: string;
+  readonly before: Znode | undefined;
+  readonly after: Znode | undefined;
+}
+
+export type Fault = 'none' | 'loseRequest' | 'loseReply';
+
+/** A command that the services refused or could not finish. */
+export class CallFailed extends Error {
+  readonly failure: Failure;
+
+  constructor(failure: Failure) {
+    super(`${failure.code}: ${failure.message}`);
+    this.failure = failure;
+  }
+}
+
+export class UndoWorld {
+  readonly clock = new FakeClock();
+  readonly transfer = memoryTransfer();
+  readonly changes: Change[] = [];
+  /** Runs before each write of the app reaches the server, and decides what happens to it. */
+  beforeWrite: (request: WriteRequest) => Fault | Promise<Fault> = () => 'none';
+  tree: Tree = new Map();
+  connectionId = '';
+  /** The second client, logged in as bob. The app is logged in as alice. */
+  readonly other: ZooKeeper;
+  readonly #network = new Network();
+  readonly #disk = new SimDisk(seededRandom(1));
+  readonly #dispatcher: Dispatcher;
+  readonly #jobs = new Map<string, TransferJob>();
+  #consoleLines: ConsoleLine[] = [];
+  #server: StandaloneServer | null = null;
+  #calls = 0;
+
+  private constructor() {
+    const fakes: { -readonly [Name in keyof Ports]: Ports[Name] } = { ...createHarness().ports };
+    delete fakes.openClient;
+    delete fakes.askServer;
+    const { clock, transfer } = this;
+    const services = createServices({ ...fakes, clock, transfer, transport: this.#network.transportFor('app') });
+    this.#dispatcher = createDispatcher(services);
+    this.#dispatcher.onEvent((name, payload) => {
+      if (name === 'transfer.job') this.#jobs.set((payload as TransferJob).jobId, payload as TransferJob);
+      if (name === 'console.output') this.#onConsoleOutput(payload as EventPayload<'console.output'>);
+    });
+    this.other = connectZooKeeper({
+      connectString: 'zk:2181', clock, random: seededRandom(2), transport: this.#network.transportFor('other'),
+      auth: [{ scheme: 'digest', auth: encodeUtf8('bob:secret') }], connectTimeoutMs: 1_000,
+    });
+  }
+
+  static async start(): Promise<UndoWorld> {
+    const world = new UndoWorld();
+    await world.#startServer();
+    const auth = [{ id: null, scheme: 'digest', user: 'alice', secret: 'secret' }];
+    const profile = await world.call('profiles.save', draftOf({ connectString: 'zk:2181', auth }));
+    world.connectionId = (await world.call('connections.open', { profileId: profile.id })).connectionId;
+    await world.run(world.other.ready());
+    world.tree = world.#readTree();
+    return world;
+  }
+
+  /** Calls the services as the window does. @throws CallFailed */
+  async call<N extends CommandName>(name: N, params: Params<N>): Promise<Result<N>> {
+    const outcome = await this.run(this.#dispatcher.call(`call-${++this.#calls}`, name, params));
+    if (!outcome.ok) throw new CallFailed(outcome.failure);
+    return outcome.value as Result<N>;
+  }
+
+  /** Runs a command in the window's console, and answers every question with yes. */
+  async runConsole(text: string): Promise<{ readonly failed: boolean; readonly output: string }> {
+    this.#consoleLines = [];
+    await this.call('console.run', { consoleId: 'console', connectionId: this.connectionId, text, language: 'en' });
+    const lines = this.#consoleLines;
+    const output = lines.map(({ parts }) => parts.map((part) => part.text).join('')).join('\n');
+    return { failed: lines.some(({ kind }) => kind === 'error'), output };
+  }
+
+  async awaitJob({ jobId }: TransferJob): Promise<TransferJob> {
+    await this.#runUntil(() => (this.#jobs.get(jobId)?.endedAtMs ?? null) !== null);
+    return this.#jobs.get(jobId) as TransferJob;
+  }
+
+  /** Moves the network and the clock until the work is done. @param author whose requests are delivered meanwhile */
+  async run<T>(work: Promise<T>, author?: Author): Promise<T> {
+    let done = false;
+    void Promise.allSettled([work]).then(() => (done = true));
+    await this.#runUntil(() => done, author);
+    return work;
+  }
+
+  async #runUntil(isDone: () => boolean, author?: Author): Promise<void> {
+    const deadlineMs = this.clock.nowMs + TIMEOUT_MS;
+    for (await this.#drainDisk(); !isDone(); await this.#drainDisk()) {
+      if (this.clock.nowMs > deadlineMs) throw new Error(`not finished within ${TIMEOUT_MS} ms`);
+      const link = this.#network.findPending(author);
+      if (link === undefined) await this.clock.advance(50);
+      else await this.#deliver(link);
+    }
+  }
+
+  async #drainDisk(): Promise<void> {
+    for (await settle(); this.#disk.waiting > 0; await settle()) this.#disk.step();
+  }
+
+  async #deliver(link: Link): Promise<void> {
+    const request = link.peekWrite();
+    if (request === null) {
+      while (link.frames.length > 0 && link.peekWrite() === null) link.deliverNext();
+    } else {
+      const fault = link.author === 'app' ? await this.beforeWrite(request) : 'none';
+      if (fault === 'loseRequest') return link.close();
+      // The requests that are already in flight behind a lost reply still arrive, and lose their replies too.
+      if (fault === 'loseReply') link.losesReplies = true;
+      const { replies } = link;
+      link.deliverNext();
+      await this.#drainDisk();
+      if (link.replies === replies && !link.closed) throw new Error(`no reply to ${request.type} ${request.path}`);
+      this.#logChanges(link.author);
+    }
+    if (link.losesReplies && link.frames.length === 0) link.close();
+  }
+
+  #logChanges(author: Author): void {
+    const tree = this.#readTree();
+    for (const path of new Set([...this.tree.keys(), ...tree.keys()])) {
+      const before = this.tree.get(path);
+      const after = tree.get(path);
+      const isSame = before?.czxid === after?.czxid && before?.version === after?.version;
+      if (!isSame || before?.aversion !== after?.aversion) this.changes.push({ author, path, before, after });
+    }
+    this.tree = tree;
+  }
+
+  #readTree(): Tree {
+    const reader = (this.#server as StandaloneServer).view.tree;
+    const tree = new Map<string, Znode>();
+    const paths = ['/'];
+    for (const path of paths) {
+      const node = reader.served(path);
+      if (node === undefined) continue;
+      const { czxid, version, aversion, ephemeralOwner } = node.stat;
+      // The server updates the usage in a quota's zookeeper_stats by itself.
+      const data = node.data === null || path.endsWith('/zookeeper_stats') ? null : decodeUtf8(node.data);
+      const acl = node.acl.map(formatAcl).join(',');
+      tree.set(path, { czxid, version, aversion, data, acl, ephemeral: ephemeralOwner !== 0n });
+      paths.push(...(reader.children(path) ?? []).toSorted().map((name) => joinPath(path, name)));
+    }
+    return tree;
+  }
+
+  #onConsoleOutput({ consoleId, lines, question }: EventPayload<'console.output'>): void {
+    this.#consoleLines.push(...lines);
+    if (question === null) return;
+    const params = { consoleId, connectionId: this.connectionId, answer: 'y' };
+    void this.#dispatcher.call(`call-${++this.#calls}`, 'console.answer', params);
+  }
+
+  async #startServer(): Promise<void> {
+    const storage = this.#disk.open();
+    this.#server = await this.run(StandaloneServer.start({
+      clock: this.clock, random: seededRandom(3), logger: silentLogger, digests: nodeDigests, gzip: nodeGzip,
+      snapshots: storage, logs: storage, snapshotDirectory: '/data/version-2', logDirectory: '/data/version-2',
+      defer: queueMicrotask,
+      host: { environment: () => [], openFiles: () => null, formatDate: String },
+      listenHttp: () => Promise.reject(new Error('the simulation has no HTTP')),
+      listen: (_options, accept) => {
+        this.#network.accept = accept;
+        return Promise.resolve({ host: '127.0.0.1', port: 2181, close: settle });
+      },
+    }, {
+      config: parseZooCfg(ZOO_CFG),
+      onFailure: (error) => {
+        throw error;
+      },
+    }));
+  }
+}

@@ -1,0 +1,53 @@
+/** History as commit a7ec4b5 stored it: created znodes, checksums, `auth` ACLs, and znodes that undo recreated. */
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { silentLogger } from '../../../../src/base/logger.ts';
+import { seededRandom } from '../../../../src/base/random.ts';
+import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
+import { HISTORY_INDEX, HISTORY_OPERATIONS_MAX, Journal } from '../../../../src/services/history/journal.ts';
+import { recordCreates } from '../../../../src/services/history/record-creates.ts';
+import { fakeClock } from '../fake-clock.ts';
+import { memoryLogs } from '../memory-logs.ts';
+
+const SAMPLE = join(import.meta.dirname, '../../../vectors/stored/a7ec4b5/history');
+
+const openJournal = (files: Map<string, string[]>): Journal =>
+  new Journal({
+    folder: memoryLogs(files), base64: tools.base64, clock: fakeClock(), random: seededRandom(1), logger: silentLogger,
+    onChanged: () => undefined, onForgotten: () => undefined,
+  });
+
+test('the history stored by commit a7ec4b5 opens with all its entries', async () => {
+  const readLines = (name: string): string[] => readFileSync(join(SAMPLE, name), 'utf8').trimEnd().split('\n');
+  const journal = openJournal(new Map(readdirSync(SAMPLE).map((name) => [name, readLines(name)])));
+  const operations = [];
+  for (const { operationId, kind, state } of await journal.operations()) {
+    const entries = [];
+    for await (const entry of journal.entries(operationId)) entries.push(entry);
+    operations.push({ kind, state, entries });
+  }
+  const created = { action: 'create' };
+  expect(operations).toMatchObject([
+    { kind: 'create', entries: [created, created, created] },
+    { kind: 'undo', entries: [{ ...created, restores: String(operations[2]?.entries[0]?.stat.czxid) }] },
+    { kind: 'delete', state: 'undone', entries: [{ path: '/s/a' }] },
+    { kind: 'setAcl', entries: [{ after: 'auth:[[31,"auth",""]]' }] },
+    { kind: 'transfer', entries: [created, created] },
+  ]);
+});
+
+test('a full history drops old creates before the copies of deleted data', async () => {
+  const index = Array.from({ length: HISTORY_OPERATIONS_MAX }, (_, number) => {
+    const kind = number === 0 ? { kind: 'delete' } : { kind: 'transfer', job: 'create' };
+    const facts = { ensemble: 'e', profileId: 'p', path: '/a', atMs: 0, nodes: 1, bytes: 0, state: 'done' };
+    return JSON.stringify({ op: { operationId: `id${number}`, ...kind, ...facts } });
+  });
+  const journal = openJournal(new Map([[HISTORY_INDEX, index]]));
+  await recordCreates({ journal, tools }, { ensemble: 'e', profileId: 'p', path: '/b' }, async (recorder) => {
+    recorder.add({ path: '/b', data: null, stat: null });
+  });
+  const oldest = (await journal.operations()).slice(-2);
+  expect(oldest.map(({ operationId }) => operationId)).toEqual(['id2', 'id0']);
+});

@@ -1,0 +1,81 @@
+/** The work of an undo grows linearly with the depth and the width of the operation. */
+
+import { expect, test } from 'vitest';
+import { silentLogger } from '../../../../src/base/logger.ts';
+import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
+import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
+import { Journal } from '../../../../src/services/history/journal.ts';
+import { createUndoJob } from '../../../../src/services/history/undo-job.ts';
+import { loadImages, planUndo } from '../../../../src/services/history/undo-plan.ts';
+import type { LogFolder } from '../../../../src/services/ports.ts';
+import { FakeKeeper, liveAt, runJob, seededRandom } from '../../transfer/engine-support.ts';
+import { fakeClock } from '../fake-clock.ts';
+import { memoryLogs } from '../memory-logs.ts';
+
+const chain = (depth: number): string[] => Array.from({ length: depth }, (_, level) => '/a'.repeat(level + 1));
+const fan = (width: number): string[] => ['/a', ...Array.from({ length: width - 1 }, (_, index) => `/a/${index}`)];
+
+/** Deletes these znodes with a job, and returns the journal with counters of its work. */
+async function deleteRecorded(paths: readonly string[]) {
+  const keeper = new FakeKeeper(seededRandom(1));
+  for (const path of paths) keeper.put(path, 'value');
+  const logs = memoryLogs();
+  const work = { linesRead: 0 };
+  const folder: LogFolder = {
+    ...logs,
+    log: (name) => ({
+      ...logs.log(name),
+      async *read() {
+        for await (const line of logs.log(name).read()) {
+          work.linesRead++;
+          yield line;
+        }
+      },
+    }),
+  };
+  const journal = new Journal({
+    folder, base64: tools.base64, clock: fakeClock(), random: seededRandom(2), logger: silentLogger,
+    onChanged: () => undefined, onForgotten: () => undefined,
+  });
+  const operation = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'delete', path: '/a' });
+  await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, {}, { before: operation });
+  await operation.end();
+  const undo = async (operationId: string) => {
+    work.linesRead = 0;
+    logs.appends = 0;
+    const own = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'undo', path: '/a' });
+    const { progress } = await createUndoJob(
+      { journal, operationId, path: '/a', indexes: null, conflicts: 'leave', own, source: keeper.source() },
+      { clock: nodeClock, tools, onItems: () => undefined, onProgress: () => undefined },
+    ).run();
+    return { ...progress, ...work, diskWrites: logs.appends, operationId: own.operationId };
+  };
+  return { journal, operationId: operation.operationId, undo };
+}
+
+test.each([
+  ['deep', chain(200)],
+  ['wide', fan(1_000)],
+])('undoing a %s delete reads each entry twice and sends one request for it', async (_shape, paths) => {
+  const { operationId, undo } = await deleteRecorded(paths);
+  const { counts, linesRead, requests } = await undo(operationId);
+  expect(counts.create).toBe(paths.length);
+  expect(linesRead).toBe(2 * paths.length);
+  expect(requests).toBe(paths.length);
+});
+
+test('concurrent writes of an undo share the disk writes of their before-images', async () => {
+  const { operationId, undo } = await deleteRecorded(fan(400));
+  const { counts, diskWrites } = await undo((await undo(operationId)).operationId);
+  expect(counts.remove).toBe(400);
+  expect(diskWrites).toBeLessThan(200);
+});
+
+test('an operation that exceeds the memory limit is loaded in batches, parents first', async () => {
+  const paths = chain(50);
+  const { journal, operationId } = await deleteRecorded(paths);
+  const { entries } = await planUndo(journal, operationId, null);
+  const loaded: (string | undefined)[] = [];
+  for await (const { image } of loadImages(journal, operationId, entries, 2_000)) loaded.push(image?.path);
+  expect(loaded).toEqual(paths);
+});
