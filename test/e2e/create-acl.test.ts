@@ -22,7 +22,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the
     await api.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'keeper', secret: 'of-keys' });
     const keeper = `digest:${(await api.call('acl.digest', { user: 'keeper', password: 'of-keys' })).id}`;
     const plain = { connectionId, kind: 'persistent', ttlMs: null, parents: true } as const;
-    const data = new TextEncoder().encode('secret');
+    const data = new TextEncoder().encode('value');
     const create = (path: string, ...entries: string[]) =>
       api.call('node.create', { ...plain, path, data, acl: entries.map((entry) => parseAcl(entry) as Acl) });
     const readAcl = async (path: string) => (await api.call('acl.read', { connectionId, path })).acl.map(formatAcl);
@@ -70,19 +70,19 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the
 
   test('a deleted znode and its parent are recreated with the last known ACL', async () => {
     const { page, app, keeper, create, readAcl } = await open();
-    await create('/gone/key', `${keeper}:cdrwa`);
-    await goTo(page, '/gone/key');
-    await waitForText(page, '/gone/key', 'secret');
-    await row(page, '/gone/key').waitFor();
-    await suite.other.delete('/gone/key');
+    await create('/gone/item', `${keeper}:cdrwa`);
+    await goTo(page, '/gone/item');
+    await waitForText(page, '/gone/item', 'value');
+    await row(page, '/gone/item').waitFor();
+    await suite.other.delete('/gone/item');
     await suite.other.delete('/gone');
-    await node(page, '/gone/key').getByRole('button', { name: 'Create again with this data' }).click();
-    const dialog = page.getByRole('dialog', { name: 'Create /gone/key again' });
+    await node(page, '/gone/item').getByRole('button', { name: 'Create again with this data' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Create /gone/item again' });
     await dialog.getByText('This is the ACL that Zooscope last read').waitFor();
     await gallery(app, page, 'create-again');
     await submit(dialog).click();
     await dialog.waitFor({ state: 'detached' });
-    expect([await readAcl('/gone'), await readAcl('/gone/key')]).toEqual([[`${keeper}:cdrwa`], [`${keeper}:cdrwa`]]);
+    expect([await readAcl('/gone'), await readAcl('/gone/item')]).toEqual([[`${keeper}:cdrwa`], [`${keeper}:cdrwa`]]);
   });
 
   test('a sequential create with an unknown outcome is not repeated by Enter', async () => {
