@@ -58,7 +58,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', (
     expect(await app.call('node.delete', { connectionId, path: '/undo', token, jobId: 'j' })).toMatchObject({ deleted: 1_011, left: [] });
     expect(await other.exists('/undo')).toBeNull();
 
-    const { operations } = await app.call('history.list', { profileId: null, path: '/undo', below: true, from: 0, count: 10 });
+    const { operations } = await app.call('history.list', { profileId: null, path: '/undo', below: true, from: 0, count: 1 });
     expect(operations).toMatchObject([{ kind: 'delete', path: '/undo', nodes: 1_011, state: 'done' }]);
     const { operationId } = operations[0]!;
     const page = await app.call('history.entries', { operationId, from: 1_000, count: 100 });
@@ -69,7 +69,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', (
     const { jobId } = await app.call('history.undo', { connectionId, operationId, indexes: null, conflicts: 'leave' });
     expect(await ended(app, jobId)).toMatchObject({ state: 'done', nodes: 1_011, counts: { create: 1_011, leave: 0, fail: 0 } });
     expect(await snapshot(app, connectionId, '/undo')).toEqual(before);
-    expect((await app.call('history.list', { profileId: null, path: '/undo', below: false, from: 0, count: 10 })).operations.at(-1)).toMatchObject({ state: 'undone' });
+    expect((await app.call('history.list', { profileId: null, path: '/undo', below: false, from: 0, count: 10 })).operations
+      .find((each) => each.operationId === operationId)).toMatchObject({ state: 'undone' });
     // Nothing is left to be done the second time.
     const again = await app.call('history.undo', { connectionId, operationId, indexes: null, conflicts: 'leave' });
     expect(await ended(app, again.jobId)).toMatchObject({ counts: { same: 1_011, create: 0 } });

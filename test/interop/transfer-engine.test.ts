@@ -40,6 +40,7 @@ function sourceOf(connectString: string, { identities = [], sessionTimeoutMs = 8
     close: (client) => client.close(),
     requestBytesMax,
     multiRead: () => Promise.resolve(true),
+    supportsWhoAmI: () => Promise.resolve(true),
     identities,
   };
 }

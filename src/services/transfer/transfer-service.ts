@@ -270,8 +270,9 @@ export class TransferService {
     return {
       onItems: (items) => entry.items.add(items.map((item) => ({ ...item, differences: [...item.differences] }))),
       onProgress: (progress) => {
-        // What comes after its end is told by its end.
-        if (entry.job !== null) this.#update(entry, withProgress(entry.record, progress));
+        // Only the final record announces the end, because it also carries the failure, warnings and History entry.
+        const hasEnded = ['done', 'stopped', 'cancelled'].includes(progress.state);
+        if (entry.job !== null && !hasEnded) this.#update(entry, withProgress(entry.record, progress));
       },
     };
   }

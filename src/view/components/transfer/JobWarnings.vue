@@ -5,11 +5,10 @@ import { formatWarningPaths, type JobWarning } from '../../../model/job-warnings
 import { useText } from '../../i18n/use-text.ts';
 
 const { warnings = [] } = defineProps<{ warnings?: readonly JobWarning[] | undefined }>();
-const { t, count } = useText();
+const { count } = useText();
 
 function describe(warning: JobWarning): string {
-  const text = count(`transfer.warnings.${warning.kind}`, warning.count, { paths: formatWarningPaths(warning) });
-  return warning.kind === 'lockout' ? `${text} ${t('transfer.lockoutUndo')}` : text;
+  return count(`transfer.warnings.${warning.kind}`, warning.count, { paths: formatWarningPaths(warning) });
 }
 </script>
 

@@ -13,7 +13,7 @@ export const transfer = {
     compare: 'Compare {name}', delete: 'Delete {name} and all below',
   },
   /** In place of a name in a title. */
-  chosenNodes: '{n} node | {n} nodes',
+  chosenNodes: '{n} selected node | {n} selected nodes',
   form: {
     from: 'From',
     to: 'To',
@@ -95,14 +95,13 @@ export const transfer = {
     sequence: 'Sequence counters cannot be copied: new sequential nodes below {paths}, and parents like it, will sort before the copied ones or clash with them.',
   },
   warnings: {
-    lockout: 'The ACL of {n} node locks this session out: {paths}. To keep access, log in as a user that it names. | The ACLs of {n} nodes lock this session out: {paths}. To keep access, log in as a user that they name.',
+    lockout: 'The ACL of {n} node locks this session out: {paths}. To keep access and be able to undo, log in as a user that it names. | The ACLs of {n} nodes lock this session out: {paths}. To keep access and be able to undo, log in as a user that they name.',
     possibleLockout: 'The ACL of {n} node may lock this session out: {paths}. Check that it names one of your identities. | The ACLs of {n} nodes may lock this session out: {paths}. Check that they name one of your identities.',
     widensAccess: 'Access widens on {n} existing node: {paths}. | Access widens on {n} existing nodes: {paths}.',
     temporaryAcl: 'A temporary ACL may remain on {n} node: {paths}. Resume the job to replace it. | A temporary ACL may remain on {n} nodes: {paths}. Resume the job to replace it.',
     notUndoable: 'Undo cannot restore {n} node, because this session may not read its data or its full ACL: {paths}. | Undo cannot restore {n} nodes, because this session may not read their data or their full ACLs: {paths}.',
     undoLimit: 'The job is too large for History. Undo cannot delete the last node that it creates: {paths}. | The job is too large for History. Undo cannot delete the last {n} nodes that it creates: {paths}.',
   },
-  lockoutUndo: 'Undo needs that access too.',
   itemWarnings: {
     lockout: 'locks you out',
     possibleLockout: 'may lock you out',

@@ -16,7 +16,7 @@ export const transfer: Same<typeof enTransfer> = {
     compare: '比较 {name}', delete: '删除 {name} 及其以下所有节点',
   },
   /** In place of a name in a title. */
-  chosenNodes: '{n} 个节点',
+  chosenNodes: '{n} 个选中的节点',
   form: {
     from: '来源',
     to: '目标',
@@ -97,14 +97,13 @@ export const transfer: Same<typeof enTransfer> = {
     sequence: '顺序计数器无法复制：{paths} 及同类父节点下新建的顺序节点会排在复制来的节点之前，或与之重名。',
   },
   warnings: {
-    lockout: '{n} 个节点的 ACL 会使当前会话失去访问权限：{paths}。如需保留访问权限，请以 ACL 中的用户登录。',
+    lockout: '{n} 个节点的 ACL 会使当前会话失去访问权限：{paths}。如需保留访问权限并能够撤销，请以 ACL 中的用户登录。',
     possibleLockout: '{n} 个节点的 ACL 可能使当前会话失去访问权限：{paths}。请确认其中包含你的身份。',
     widensAccess: '{n} 个现有节点的访问权限会扩大：{paths}。',
     temporaryAcl: '{n} 个节点上可能留有临时 ACL：{paths}。继续该任务即可替换。',
     notUndoable: '当前会话无权读取 {n} 个节点的数据或完整 ACL，撤销时无法恢复：{paths}。',
     undoLimit: '任务过大，历史无法完整记录。撤销时无法删除最后创建的 {n} 个节点：{paths}。',
   },
-  lockoutUndo: '撤销同样需要该权限。',
   itemWarnings: {
     lockout: '你将失去访问权限',
     possibleLockout: '你可能失去访问权限',
