@@ -1,7 +1,7 @@
 /** Turns selected differences of a comparison into a write job. */
 
 import type { TransferWork } from '../../contract/transfer.ts';
-import type { ChosenNode } from './difference-choice.ts';
+import type { ChosenNode } from '../base/difference-choice.ts';
 
 /**
  * The job that makes the given znodes on side `to` match the other side.
