@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { gallery, launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import { choose, editor, eventually, goTo, isConnected, jobDone, node, part, paste, row, rowMenu, save, statusLine, waitForText } from './support/workbench.ts';
 
 describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
@@ -92,6 +92,43 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     await editor(page, '/kept').waitFor({ state: 'attached' });
   });
 
+  test('a create is undone with its parents, except for a znode that another client has added a child to', async () => {
+    const { page } = open;
+    const api = await app.api();
+    const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
+    const znode = { path: '/new/a/b', kind: 'persistent', data: null, acl: null, ttlMs: null } as const;
+    await api.call('node.create', { connectionId, ...znode, parents: true });
+    await other.create('/new/theirs', '');
+    await page.getByRole('button', { name: /^Jobs and history/ }).click();
+    await page.getByRole('tab', { name: 'History' }).click();
+    await page.getByRole('button', { name: /^Created \/new/ }).click();
+    await page.getByRole('button', { name: 'Undo this operation' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Undo: new' });
+    await dialog.getByText('Deletes 3 created znodes').waitFor();
+    await gallery(app, page, 'history-undo-create');
+    await dialog.getByRole('button', { name: 'Undo', exact: true }).click();
+    await job(page, 'Undo').getByText('has children').waitFor();
+    expect(await other.children('/new')).toEqual(['theirs']);
+    await backToTree(page);
+  });
+
+  test('History marks a deleted ephemeral znode as one that cannot be undone', async () => {
+    const { page } = open;
+    const api = await app.api();
+    const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
+    const znode = { path: '/lock/holder', kind: 'ephemeral', data: null, acl: null, ttlMs: null } as const;
+    await api.call('node.create', { connectionId, ...znode, parents: true });
+    const target = { connectionId, path: '/lock', jobId: 'lock' };
+    const { token } = await api.call('node.deletePreview', { ...target, limit: 10 });
+    await api.call('node.delete', { ...target, token });
+    await page.getByRole('button', { name: /^Jobs and history/ }).click();
+    await page.getByRole('tab', { name: 'History' }).click();
+    await page.getByRole('button', { name: /^Deleted \/lock/ }).click();
+    await page.getByRole('option', { name: /cannot be undone: ephemeral/ }).waitFor();
+    await gallery(app, page, 'history-obstacle');
+    await backToTree(page);
+  });
+
   test('one node of a deletion is put back, then the rest; production asks for the name', async () => {
     const { page } = open;
     await other.create('/branch', 'top');
@@ -128,7 +165,7 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     await undoing.getByLabel(/^Type “branch” to confirm/).waitFor();
     expect(await go.isDisabled()).toBe(true);
     await undoing.getByLabel(/^Type “branch” to confirm/).fill('branch');
-    await shot(page, 'history-production');
+    await gallery(app, page, 'history-production');
     await go.click();
     await jobDone(page, 'Undo');
     expect((await other.children('/branch')).sort()).toEqual(['a', 'b', 'c']);
@@ -142,7 +179,7 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     await page.getByRole('button', { name: 'Forget all…' }).click();
     await page.getByRole('alertdialog', { name: 'Forget the history?' }).getByRole('button', { name: 'Forget' }).click();
     await page.getByText('No changes have been recorded yet').waitFor();
-    await shot(page, 'history-empty');
+    await gallery(app, page, 'history-empty');
     expect(open.complaints).toEqual([]);
   });
 });

@@ -67,7 +67,7 @@ class Scenario {
       this.#trace = [];
       this.#traced = this.#world.changes.length;
       const faultPercent = choices.pick([0, 10, 30]);
-      const racePercent = choices.pick([0, 0, 20]);
+      const racePercent = choices.pick([0, 15, 50]);
       this.#world.beforeWrite = (request) => this.#disturb(request, faultPercent, racePercent);
       const performed: Performed[] = [];
       for (let left = choices.pick([1, 1, 2, 3]); left > 0; left--) {
