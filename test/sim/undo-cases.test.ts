@@ -6,6 +6,8 @@ import { CreateMode } from '../../src/model/create-mode.ts';
 import { ALICE, BOB, OPEN, toAcl } from './undo/choices.ts';
 import { UndoWorld } from './undo/world.ts';
 
+type Conflicts = 'leave' | 'overwrite';
+
 async function setUp(znodes: Readonly<Record<string, string>>) {
   const world = await UndoWorld.start();
   const { other, connectionId } = world;
@@ -16,8 +18,9 @@ async function setUp(znodes: Readonly<Record<string, string>>) {
     const query = { profileId: null, path: null, below: true, from: 0, count: 1 };
     return (await world.call('history.list', query)).operations[0]?.operationId ?? '';
   };
-  const undo = async (operationId: string, indexes: number[] | null = null, conflicts: 'leave' | 'overwrite' = 'leave') => {
-    const { jobId } = await world.awaitJob(await world.call('history.undo', { connectionId, operationId, indexes, conflicts }));
+  const undo = async (operationId: string, indexes: number[] | null = null, conflicts: Conflicts = 'leave') => {
+    const job = await world.call('history.undo', { connectionId, operationId, indexes, conflicts });
+    const { jobId } = await world.awaitJob(job);
     const { items } = await world.call('transfer.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 100 });
     return items.map(({ path, reason }) => `${path} ${reason}`.trim());
   };
@@ -50,7 +53,7 @@ test('a save is refused if the znode has become unreadable', async () => {
   expect(world.tree.get('/t')?.data).toBe('old /t');
 });
 
-test('a value that was damaged on disk is reported, not restored, and the other entries keep their numbers', async () => {
+test('a value that was damaged on disk is reported, and the other entries keep their numbers', async () => {
   const { world, newest, undo, paths } = await setUp({ '/t': OPEN, '/t/a': OPEN, '/t/b': OPEN });
   await world.runConsole('deleteall /t');
   const operationId = await newest();
@@ -126,7 +129,7 @@ test('a created container is deleted by undo, and is a container again when that
   expect(paths()).toEqual(['/t']);
 });
 
-test('a set without a version succeeds on a znode that changes constantly, and says what undo will restore', async () => {
+test('a set without a version succeeds with a warning on a znode that changes constantly', async () => {
   const { world } = await setUp({ '/t': OPEN });
   world.beforeWrite = async () => {
     await world.run(world.other.setData('/t', encodeUtf8('theirs'), -1), 'other');
@@ -136,4 +139,12 @@ test('a set without a version succeeds on a znode that changes constantly, and s
   expect(failed).toBe(false);
   expect(output).toContain('changes faster than History can record');
   expect(world.tree.get('/t')?.data).toBe('new');
+});
+
+test('a txn that sets a znode and uses its path as a sequential prefix is undone completely', async () => {
+  const { world, newest, undo, paths } = await setUp({ '/t': OPEN });
+  await world.runConsole('txn "create -s /t x" "set /t new"');
+  expect(await undo(await newest())).toEqual([]);
+  expect(paths()).toEqual(['/t']);
+  expect(world.tree.get('/t')?.data).toBe('old /t');
 });

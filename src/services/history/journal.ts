@@ -21,7 +21,7 @@ export type { OpenOperation } from './operation-writer.ts';
 /** Bytes of all operations together; the oldest are forgotten beyond it, but for the newest one. */
 export const HISTORY_BYTES_MAX = 200 * 1024 * 1024;
 export const HISTORY_OPERATIONS_MAX = 5_000;
-/** Creates beyond this number are dropped first, so that a script of creates cannot evict the copies of deleted data. */
+/** Creates beyond this number are dropped first, so that a script cannot evict the copies of deleted data. */
 const PROTECTED_CREATES_MAX = 1_000;
 export const HISTORY_INDEX = 'index.log';
 /** The index is written anew when it has this many times as many lines as there are operations. */

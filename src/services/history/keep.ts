@@ -14,7 +14,7 @@ import type { Journal, OpenOperation } from './journal.ts';
 /** What is about to be written, and over which version of which node. */
 export type Change = { readonly shown?: Pick<Stat, 'czxid' | 'ctime'> | undefined } & (
   | { readonly action: 'setData'; readonly version: number; readonly data: Uint8Array | null }
-  | { readonly action: 'setAcl'; readonly aversion: number; readonly acl?: readonly Acl[] }
+  | { readonly action: 'setAcl'; readonly aversion: number; readonly acl: readonly Acl[] }
 );
 
 /** The znode was changed or replaced since it was shown. Nothing was written. */
@@ -66,7 +66,7 @@ export function createKept(journal: Journal, tools: TransferTools): Kept {
         throw new UsageError('NotUndoable', `${path} cannot be read, so History cannot record its value`);
       }
       if (!isAsShown(change, image.stat)) throw new OtherNode(path);
-      const after = change.action === 'setData' ? dataPrint(tools, change.data) : change.acl && aclPrint(tools, change.acl);
+      const after = change.action === 'setData' ? dataPrint(tools, change.data) : aclPrint(tools, change.acl);
       const about = { ensemble: profile.name, profileId: profile.id, kind: change.action, path };
       return whileRecorded(journal, about, (operation) => operation.keep([image], after), write);
     },

@@ -6,7 +6,7 @@ import type { BeforeImage, BeforeSink } from '../../transfer/api.ts';
 import type { AppendLog, Base64 } from '../../transfer/ports.ts';
 import { entryLine, parseEntry } from './entry.ts';
 
-/** A larger operation keeps the images that were withdrawn, since it is written anew from memory. An undo finds them the same. */
+/** Withdrawn images stay in a larger operation, because removing them rewrites the file from memory. */
 const REWRITTEN_BYTES = 32 * 1024 * 1024;
 
 /** One operation being written down. */

@@ -43,6 +43,7 @@ export async function prepareTransaction(
   const created = new Set<string>();
   for (const op of ops) {
     const { path } = op.request;
+    if (isSequentialCreate(op)) continue;
     if (isCreate(op)) created.add(path);
     else if (created.has(path)) continue;
     else if (op.type === 2) effects.set(path, { action: 'delete', after: null });
@@ -53,7 +54,8 @@ export async function prepareTransaction(
     return image === null || isPlaceholder(image) ? image : { ...image, after };
   });
   const images = read.filter((image) => image !== null);
-  const versions = new Map(images.filter((image) => !isPlaceholder(image)).map(({ path, stat }) => [path, stat.version]));
+  const readable = images.filter((image) => !isPlaceholder(image));
+  const versions = new Map(readable.map(({ path, stat }) => [path, stat.version]));
   const pinned = ops.map((op): MultiOp => {
     if (op.type !== 2 && op.type !== 5) return op;
     const version = versions.get(op.request.path);
@@ -101,6 +103,10 @@ export async function sendRecordedMulti(
 type CreateOp = Extract<MultiOp, { request: { acl: unknown } }>;
 const isCreate = (op: MultiOp): op is CreateOp => 'acl' in op.request;
 
+/** The path of a sequential create is only a prefix, and may be the path of another znode. */
+export const isSequentialCreate = (op: MultiOp): boolean =>
+  isCreate(op) && isSequential(op.request.flags as CreateMode);
+
 /** The znodes that exist after the transaction because of it. @param answer null if the reply was lost */
 function listCreated(tools: TransferTools, ops: readonly MultiOp[], answer: MultiReply | null): BeforeImage[] {
   const created = new Map<string, { data: Uint8Array | null; acl: readonly Acl[]; kind: BeforeImage['kind'] }>();
@@ -111,7 +117,7 @@ function listCreated(tools: TransferTools, ops: readonly MultiOp[], answer: Mult
       const { path, data, acl, flags } = op.request;
       const result = answer?.results[index];
       // The name of a sequential znode is known only from the reply.
-      if (result === undefined && isSequential(flags as CreateMode)) {
+      if (result === undefined && isSequentialCreate(op)) {
         unnamed.push(toUnnamedCreateImage(path));
         continue;
       }

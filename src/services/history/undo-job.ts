@@ -73,7 +73,7 @@ class UndoJob implements Job {
   readonly #recorder: UndoRecorder;
   #plan: UndoPlan | null = null;
   #undoneEarlier: ReadonlySet<number> = new Set();
-  /** Whether the created znodes are copies of the deleted ones, which must not be deleted while an original is missing. */
+  /** Whether the created znodes are copies of the deleted ones, which must stay while an original is missing. */
   #protectsCopies = false;
   readonly #missingOriginals = new Set<number>();
   /** ACLs that are restored after everything else, and the entries that are retried after them. */

@@ -60,6 +60,8 @@ class NodeUndo {
   /** The state of the znode when a write was sent whose reply was lost. */
   #stateBeforeLostWrite: string | null = null;
   #written = false;
+  #conflicts = 0;
+  #transientErrors = 0;
 
   constructor(context: UndoContext, entry: KeptImage) {
     this.#context = context;
@@ -68,7 +70,6 @@ class NodeUndo {
 
   async run(): Promise<UndoOutcome | 'defer'> {
     const entry = this.#entry;
-    const { endpoint } = this.#context;
     for (let attempt = 1; ; attempt++) {
       // A deleted znode is nearly always still absent, and the create fails safely if it is not.
       const assumeAbsent = attempt === 1 && entry.action === 'delete' && findUndoObstacle(entry) === null;
@@ -82,12 +83,14 @@ class NodeUndo {
       try {
         return await this.#write(current?.image);
       } catch (error) {
-        if (isPassing(error) && mayHaveWritten(error)) this.#stateBeforeLostWrite = describeState(entry, current?.image);
         if (isAnswer(error, 'NoNode') && entry.action === 'delete') return skipped('parentMissing');
-        const isStale = isAnswer(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
-        const retryable = isPassing(error) || isStale || (assumeAbsent && error instanceof KeeperError);
-        if (!retryable || attempt === ATTEMPTS_MAX) throw error;
-        if (isPassing(error) && attempt > 1) await pause(endpoint.clock, BACKOFF_MS * attempt, endpoint.signal);
+        if (isPassing(error)) {
+          await this.#backOff(error, describeState(entry, current?.image));
+          continue;
+        }
+        const isConflict = isAnswer(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
+        if (!isConflict && !(assumeAbsent && error instanceof KeeperError)) throw error;
+        if (++this.#conflicts === ATTEMPTS_MAX) throw error;
       }
     }
   }
@@ -95,6 +98,14 @@ class NodeUndo {
   withdrawUnusedImage(): void {
     if (this.#recorded === null || this.#written || this.#stateBeforeLostWrite !== null) return;
     this.#context.recorder.withdraw(this.#recorded);
+  }
+
+  /** Waits after a transient error. @param state the state of the znode before the write */
+  async #backOff(error: unknown, state: string): Promise<void> {
+    const { clock, signal } = this.#context.endpoint;
+    if (mayHaveWritten(error)) this.#stateBeforeLostWrite = state;
+    if (++this.#transientErrors === ATTEMPTS_MAX) throw error;
+    if (this.#transientErrors > 1) await pause(clock, BACKOFF_MS * this.#transientErrors, signal);
   }
 
   async #readCurrent(): Promise<CurrentZnode | null> {

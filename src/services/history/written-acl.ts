@@ -1,4 +1,4 @@
-/** Determines whether a znode's ACL is the one that this app wrote, although the server may store or show it differently. */
+/** Recognizes an ACL that this app wrote, although the server may store or show it differently. */
 
 import * as v from 'valibot';
 import { equalIds, isMasked, type Acl, type Id } from '../../model/acl.ts';

@@ -82,7 +82,8 @@ export class Model {
   }
 
   /** Undo may only replace what the operation wrote, and only with what the operation replaced. */
-  #checkUndoWrite({ path, before, after }: Change, effect: Effect, operation: OperationLog, history: readonly Change[]): void {
+  #checkUndoWrite(change: Change, effect: Effect, operation: OperationLog, history: readonly Change[]): void {
+    const { path, before, after } = change;
     const problem = `undo changed ${path} from ${describe(before)} to ${describe(after)}`;
     if (before === undefined && after !== undefined) {
       // If a delete is lost and another client then deletes the znode, the app cannot know who did it.
@@ -98,8 +99,8 @@ export class Model {
     } else if (before !== undefined && after !== undefined) {
       const field = before.version === after.version ? 'acl' : 'data';
       const written = effect[field]?.after;
-      const isOwn = this.#identify(path, before) === this.#identify(path, written) && before[field] === written?.[field];
-      check(isOwn, `${problem}, destroying another client's work`);
+      const isOwn = this.#identify(path, before) === this.#identify(path, written);
+      check(isOwn && before[field] === written?.[field], `${problem}, destroying another client's work`);
       check(after[field] === effect[field]?.before[field], `${problem}, not ${describe(effect[field]?.before)}`);
     }
   }
@@ -155,10 +156,13 @@ function isExcused(path: string, reason: string, { operation, undo, history }: E
   const others = [...undo.reported].filter(([other]) => other !== path);
   if (reason === 'sourceNotRestored') return others.some(([, why]) => why !== reason && why !== 'ephemeral');
   const related = (other: string): boolean => isWithin(other, path) || isWithin(path, other);
-  if (reason === 'hasChildren') return [...undo.tree.keys()].some((other) => parentPath(other) === path) || history.some(
-    (change) => change.author === 'other' && related(change.path),
-  );
-  if (reason === 'parentMissing') return !undo.tree.has(parentPath(path) ?? '/') || others.some(([other]) => related(other));
+  if (reason === 'hasChildren') {
+    const hasChild = [...undo.tree.keys()].some((other) => parentPath(other) === path);
+    return hasChild || history.some((change) => change.author === 'other' && related(change.path));
+  }
+  if (reason === 'parentMissing') {
+    return !undo.tree.has(parentPath(path) ?? '/') || others.some(([other]) => related(other));
+  }
   const statesAt = (at: string | null): (Znode | undefined)[] => [
     undo.tree.get(at ?? '/'),
     ...history.filter((change) => change.path === at).flatMap(({ before, after }) => [before, after]),

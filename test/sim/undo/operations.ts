@@ -23,12 +23,14 @@ const JOB_OPTIONS = { ephemerals: false, acl: true };
 const expandAuth = (acl: string): string => acl.replace('auth:', ALICE);
 const subtree = (tree: Tree, root: string): [string, Znode][] => [...tree].filter(([path]) => isWithin(path, root));
 const deleted = (tree: Tree, root: string): Promised => subtree(tree, root).map(([path]) => [path, null]);
-const withAcl = (paths: readonly string[], acl: string): Promised => paths.map((path) => [path, { acl: expandAuth(acl) }]);
+const withAcl = (paths: readonly string[], acl: string): Promised =>
+  paths.map((path) => [path, { acl: expandAuth(acl) }]);
 const persistentPaths = (tree: Tree, root: string): string[] =>
   subtree(tree, root).flatMap(([path, { ephemeral }]) => (ephemeral ? [] : [path]));
 
 function copied(tree: Tree, from: string, to: string): Promised {
-  return persistentPaths(tree, from).map((path) => [to + path.slice(from.length), { data: tree.get(path)?.data ?? null }]);
+  const sources = subtree(tree, from).filter(([, { ephemeral }]) => !ephemeral);
+  return sources.map(([path, { data }]) => [to + path.slice(from.length), { data }]);
 }
 
 function inWindow(title: string, promised: Promised, run: () => Promise<boolean>): Operation {
@@ -81,7 +83,8 @@ const WINDOW_OPERATIONS: Record<string, OperationFactory> = {
     const kind = choices.pick(['persistent', 'persistent', 'persistentSequential', 'ephemeral'] as const);
     const data = choices.value();
     const acl = choices.chance(50) ? toAcl(choices.requestedAcl()) : null;
-    return inWindow(`create ${kind} ${path} ${data}`, kind === 'persistentSequential' ? [] : [[path, { data }]], async () => {
+    const promised: Promised = kind === 'persistentSequential' ? [] : [[path, { data }]];
+    return inWindow(`create ${kind} ${path} ${data}`, promised, async () => {
       const znode = { path, kind, data: encodeUtf8(data), acl, ttlMs: null };
       await world.call('node.create', { connectionId: world.connectionId, ...znode, parents: true });
       return true;
@@ -98,7 +101,8 @@ const WINDOW_OPERATIONS: Record<string, OperationFactory> = {
   rename(world, choices) {
     const path = choices.path(world.tree);
     const to = joinPath(parentPath(path) ?? '/', choices.pick(['c', 'd', 'e']));
-    return inWindow(`rename ${path} ${to}`, [...deleted(world.tree, path), ...copied(world.tree, path, to)], async () => {
+    const promised = [...deleted(world.tree, path), ...copied(world.tree, path, to)];
+    return inWindow(`rename ${path} ${to}`, promised, async () => {
       await world.call('node.rename', { connectionId: world.connectionId, path, to });
       return true;
     });
@@ -111,7 +115,8 @@ const WINDOW_OPERATIONS: Record<string, OperationFactory> = {
         const { version, shown } = await readStat(world, path);
         changes.push({ path, data: encodeUtf8(data), version, shown });
       }
-      return (await world.call('many.writeValues', { connectionId: world.connectionId, changes })).written === values.length;
+      const { written } = await world.call('many.writeValues', { connectionId: world.connectionId, changes });
+      return written === values.length;
     });
   },
   bulkAcl(world, choices) {
@@ -203,7 +208,8 @@ const CONSOLE_OPERATIONS: Record<string, OperationFactory> = {
   consoleCopy(world, choices) {
     const from = choices.path(world.tree);
     const to = choices.childPath(world.tree);
-    return inConsole(world, `${choices.pick(['cp -r -f', 'mirror', 'mv -f'])} ${from} ${to}`, copied(world.tree, from, to));
+    const command = choices.pick(['cp -r -f', 'mirror', 'mv -f']);
+    return inConsole(world, `${command} ${from} ${to}`, copied(world.tree, from, to));
   },
   consoleTxn(world, choices) {
     const [first = '', second = first] = choices.paths(world.tree);

@@ -111,7 +111,8 @@ class Scenario {
     const faults = this.#faults;
     this.#log(`run ${operation.title}`);
     const { succeeded, output = '' } = await operation.run().catch((error: unknown) => {
-      if (!(error instanceof CallFailed) || error.failure.kind === 'bug' || error.failure.code === 'InvalidParams') throw error;
+      if (!(error instanceof CallFailed)) throw error;
+      if (error.failure.kind === 'bug' || error.failure.code === 'InvalidParams') throw error;
       return { succeeded: false, output: error.message };
     });
     this.#log(`${succeeded ? 'succeeded' : 'failed'} ${output}`);

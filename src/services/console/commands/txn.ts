@@ -5,7 +5,8 @@ import { Op } from '../../../client/op.ts';
 import { CreateMode } from '../../../model/create-mode.ts';
 import { ErrorCode } from '../../../model/error-code.ts';
 import { KeeperError } from '../../../model/errors.ts';
-import { topOf } from '../../../model/zpath.ts';
+import { parentPath, topOf } from '../../../model/zpath.ts';
+import { isSequentialCreate } from '../../history/record-multi.ts';
 import { misuse } from '../console-error.ts';
 import { pathPart } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
@@ -40,11 +41,12 @@ async function txn(call: Invocation): Promise<void> {
     for (const words of commands) if (words.length > 0) ops.push(await parseOperation(await call.shell.prepare(words, call.scope)));
   }
   if (ops.length === 0) throw misuse('notInTxn');
-  // The path of a sequential znode may end with a slash.
-  const paths = ops.map(({ request }) => request.path.replace(/(?<=.)\/$/, ''));
+  // The name of a sequential znode is not known yet, so its parent stands for it.
+  const paths = ops.map((op) =>
+    (isSequentialCreate(op) ? (parentPath(`${op.request.path}0`) ?? '/') : op.request.path));
   const what = call.text('willTxn', { count: ops.length });
   const created = await sendTransaction(call, { kind: 'transfer', path: topOf(paths), ops, what });
-  for (const path of paths) call.state.seen.delete(path);
+  for (const { request } of ops) call.state.seen.delete(request.path);
   for (const path of created) call.result(['Created ', pathPart(path)], { path });
 }
 

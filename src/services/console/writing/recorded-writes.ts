@@ -82,7 +82,8 @@ interface TransactionRequest extends Pick<OperationFacts, 'kind' | 'path'> {
 }
 
 /** Asks for confirmation where that is required, and sends a transaction. @returns the paths that it created */
-export async function sendTransaction(call: Invocation, { kind, path, ops, what }: TransactionRequest): Promise<string[]> {
+export async function sendTransaction(call: Invocation, request: TransactionRequest): Promise<string[]> {
+  const { kind, path, ops, what } = request;
   const deps = { journal: call.host.journal, tools: call.host.tools, client: call.client, signal: call.signal };
   let prepared = await prepareTransaction(deps, ops);
   await consent(call, { weight: warnIfNotUndoable(call, prepared.images, 'one'), what });
