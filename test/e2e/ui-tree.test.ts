@@ -188,7 +188,7 @@ describeWith(['chromium'], 'the tree', () => {
     await page.keyboard.press('Space');
     expect(await chosen()).toEqual(['b', 'c', 'd']);
     await page.keyboard.press('Delete');
-    const deleting = page.getByRole('dialog', { name: 'Delete 3 nodes of many?' });
+    const deleting = page.getByRole('dialog', { name: 'Delete 4 nodes of many?' });
     await gallery(app, page, 'children-delete');
     await deleting.getByRole('button', { name: 'Delete 4 nodes' }).click();
     await eventually(async () => expect((await list.getByRole('option').allTextContents()).length).toBe(1));
