@@ -51,7 +51,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the
     await choose(dialog, 'ACL', 'Open to everybody');
     await dialog.getByText('This ACL grants access that /shared does not').waitFor();
     expect(await submit(dialog).isDisabled()).toBe(true);
-    await dialog.getByRole('checkbox', { name: 'Use this ACL for the missing parents' }).click();
+    await dialog.getByRole('checkbox', { name: 'Accept the ACL shown for the missing parents' }).click();
     expect(await submit(dialog).isEnabled()).toBe(true);
     await gallery(app, page, 'create-widens');
 
@@ -65,7 +65,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the
     await gallery(app, page, 'create-inherited');
     await submit(dialog).click();
     await toast(page, 'Created /vault/a/b').waitFor();
-    expect([await readAcl('/vault/a'), await readAcl('/vault/a/b')]).toEqual([[`${keeper}:cdrwa`], [`${keeper}:cdrwa`]]);
+    for (const created of ['/vault/a', '/vault/a/b']) expect(await readAcl(created)).toEqual([`${keeper}:cdrwa`]);
   });
 
   test('a deleted znode and its parent are recreated with the last known ACL', async () => {

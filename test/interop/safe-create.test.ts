@@ -76,7 +76,8 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
 
     test('a masked digest that must be the session’s own is written with its real hash', async () => {
       await app.call('node.create', node('/limited/a/b'));
-      expect((await app.call('node.read', { connectionId, path: '/limited/a/b', watch: false })).data).toEqual(text('x'));
+      const { data } = await app.call('node.read', { connectionId, path: '/limited/a/b', watch: false });
+      expect(data).toEqual(text('x'));
     });
 
     test('the masked digest of another user is never written, and dropping it needs consent', async () => {

@@ -33,7 +33,7 @@ export function showsMissing({ path, err }: Pick<RequestRecord, 'path' | 'err'>)
 
 export interface MissingChroot {
   readonly target: ConnectTarget;
-  readonly credentials?: readonly Credentials[];
+  readonly credentials: readonly Credentials[];
   /** Opens a session like that of the connection, with another connect string. */
   readonly openSession: (connectString: string) => ZooKeeper;
   readonly log: (record: RequestRecord) => void;
@@ -47,7 +47,7 @@ export interface MissingChroot {
  */
 export async function makeChroot(
   { clock, hash }: Pick<Ports, 'clock' | 'hash'>,
-  { target, credentials = [], openSession, log }: MissingChroot,
+  { target, credentials, openSession, log }: MissingChroot,
   signal: CancelSignal,
 ): Promise<void> {
   const identities = await listDigestIds(hash, credentials);

@@ -21,12 +21,11 @@ import Dialog from '../base/Dialog.vue';
 import DiscardQuestion from '../base/DiscardQuestion.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
-import CreateFailure from './CreateFailure.vue';
+import CreateNotes from './CreateNotes.vue';
 import {
   isSequentialKind, isTtlKind, meantPath, newPathProblem, parentOfTyped, sequentialPath, TTL_DAYS_MAX, TTL_UNITS, ttlMsOf, typedPath, type TtlUnit,
 } from './new-node.ts';
 import NewNodeAcl from './NewNodeAcl.vue';
-import NoteBar from './NoteBar.vue';
 import { useNewNodeAcl } from './use-new-node-acl.ts';
 import { useNodeAccess } from './use-node-access.ts';
 
@@ -109,7 +108,7 @@ const ready = computed(() => pathFault.value === null && ttlProblem.value === un
 
 /** The number that the server would give now; another client may be quicker. */
 let asked = 0;
-watch([path, sequential], async () => {
+watch([path, sequential, unconfirmedPath], async () => {
   const mine = ++asked;
   expected.value = '';
   missingParent.value = null;
@@ -214,9 +213,10 @@ const optionsOf = <V extends string>(values: readonly V[], label: (value: V) => 
         />
       </div>
       <NewNodeAcl :form="aclForm" />
-      <CreateFailure v-if="failure" :failure="failure" />
-      <NoteBar v-if="mayDuplicate" tone="warning" :text="t('node.create.mayDuplicate', { path: typedParent ?? '/' })" />
     </form>
+    <template v-if="failure || mayDuplicate || aclForm.hasWarnings.value" #confirm>
+      <CreateNotes :form="aclForm" :failure="failure" :duplicate-below="mayDuplicate ? typedParent : null" />
+    </template>
     <template #footer>
       <Button @click="close">{{ t('common.cancel') }}</Button>
       <button type="submit" form="create-node" hidden />

@@ -10,7 +10,6 @@ import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import AclEntryButtons from './AclEntryButtons.vue';
 import AclTable from './AclTable.vue';
-import NoteBar from './NoteBar.vue';
 import type { NewNodeAclForm } from './use-new-node-acl.ts';
 
 const props = defineProps<{ form: NewNodeAclForm }>();
@@ -73,14 +72,6 @@ const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => visi
       :label="t('node.create.acceptParents')"
       :hint="t('node.create.acceptParentsHint', { path })"
     />
-    <div v-if="preview.warnings.length > 0" class="warnings">
-      <NoteBar
-        v-for="{ kind, gained = [] } in preview.warnings"
-        :key="kind"
-        :tone="kind === 'deletable' ? 'info' : 'warning'"
-        :text="t(`node.create.aclNotes.${kind}`, { path, acl: formatEntries(gained).join(', ') })"
-      />
-    </div>
     <ErrorNote v-if="failure" :failure="failure" :title="t('node.create.planFailed')">
       <Button size="small" @click="refresh">{{ t('common.retry') }}</Button>
     </ErrorNote>
@@ -110,14 +101,5 @@ dt {
 dd {
   margin: 0;
   overflow-wrap: anywhere;
-}
-
-.warnings {
-  overflow: hidden;
-  border-radius: var(--radius-m);
-}
-
-.warnings > :last-child {
-  border-bottom: 0;
 }
 </style>

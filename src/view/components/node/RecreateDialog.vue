@@ -9,7 +9,7 @@ import { useNodeStore, type NodeDoc } from '../../stores/node.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
-import CreateFailure from './CreateFailure.vue';
+import CreateNotes from './CreateNotes.vue';
 import NewNodeAcl from './NewNodeAcl.vue';
 import { useNewNodeAcl } from './use-new-node-acl.ts';
 import type { NodeAccess } from './use-node-access.ts';
@@ -50,8 +50,10 @@ async function create(): Promise<void> {
     <div class="form">
       <p>{{ t('node.create.againText') }}</p>
       <NewNodeAcl :form="aclForm" />
-      <CreateFailure v-if="failure" :failure="failure" />
     </div>
+    <template v-if="failure || aclForm.hasWarnings.value" #confirm>
+      <CreateNotes :form="aclForm" :failure="failure" />
+    </template>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button variant="primary" :busy="doc.busy === 'saving'" :disabled="!ready" @click="create">

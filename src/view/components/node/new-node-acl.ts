@@ -44,7 +44,13 @@ export interface AclPreviewInput {
   readonly previous: readonly Acl[] | null;
 }
 
-export const EMPTY_PREVIEW: AclPreview = { acl: null, parentAcl: null, needsConsent: false, problem: null, warnings: [] };
+export const EMPTY_PREVIEW: AclPreview = {
+  acl: null,
+  parentAcl: null,
+  needsConsent: false,
+  problem: null,
+  warnings: [],
+};
 
 /** The newest of the ACLs that were read from a deleted znode, unless its last stat shows that all are outdated. */
 export function findPreviousAcl(

@@ -43,7 +43,10 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
     const previous = deleted === undefined ? null : findPreviousAcl(plan.value, deleted.stat, deleted.shown);
     return previewAcl({ plan: plan.value, choice: selected.value, createsParents: options.createsParents(), previous });
   });
-  const identities = computed(() => plan.value?.identities.reported?.map(({ scheme, id }) => `${scheme}:${id}`) ?? null);
+  const hasWarnings = computed(() => preview.value.warnings.length > 0);
+  const identities = computed(
+    () => plan.value?.identities.reported?.map(({ scheme, id }) => `${scheme}:${id}`) ?? null,
+  );
   const request = computed<NewNodeAcls>(() => {
     const acceptParentFallback = accepted.value;
     // The service resolves an inherited ACL itself, so a fast Enter does not have to wait for the preview.
@@ -70,10 +73,10 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
   }
 
   // The user accepts one particular ACL for the parents.
-  watch(() => JSON.stringify([plan.value?.ancestor, preview.value.parentAcl]), () => (accepted.value = false));
+  watch([options.parent, () => JSON.stringify(preview.value.parentAcl)], () => (accepted.value = false));
 
   const state = { connectionId, plan, failure, choices, choice, ownAcl, edited, accepted, identities };
-  return { ...state, preview, request, ready, choose, edit, refresh };
+  return { ...state, preview, hasWarnings, request, ready, choose, edit, refresh };
 }
 
 function suggestEntries(plan: CreatePlan | null): readonly Acl[] {
@@ -90,21 +93,22 @@ function useCreatePlan({ connectionId, parent, deleted }: NewNodeAclOptions) {
     const ticket = ++latest;
     const path = parent();
     failure.value = null;
-    if (path === null) return;
+    if (path === null) {
+      plan.value = null;
+      return;
+    }
     try {
       const read = await readCreatePlan({ connectionId, parent: path, ...(deleted && { deleted: deleted.path }) });
       if (ticket === latest) plan.value = read;
     } catch (thrown) {
-      if (ticket === latest) failure.value = failureOf(thrown);
+      if (ticket !== latest) return;
+      plan.value = null;
+      failure.value = failureOf(thrown);
     }
   }
 
-  function restart(): void {
-    plan.value = null;
-    void refresh();
-  }
-
-  watch(parent, restart, { immediate: true });
+  // The previous plan stays until the next one arrives, so that the dialog does not jump with every key.
+  watch(parent, refresh, { immediate: true });
   onScopeDispose(() => latest++);
   return { plan, failure, refresh };
 }

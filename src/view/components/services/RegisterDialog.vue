@@ -15,7 +15,7 @@ import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import TextField from '../base/TextField.vue';
-import CreateFailure from '../node/CreateFailure.vue';
+import CreateNotes from '../node/CreateNotes.vue';
 import NewNodeAcl from '../node/NewNodeAcl.vue';
 import { useNewNodeAcl } from '../node/use-new-node-acl.ts';
 import { useNodeAccess } from '../node/use-node-access.ts';
@@ -106,9 +106,11 @@ async function register(): Promise<void> {
       <DetailPart v-if="node" :facts="preview" />
       <NewNodeAcl v-if="node" :form="aclForm" />
       <p>{{ t('services.register.afterwards') }}</p>
-      <CreateFailure v-if="failure" :failure="failure" />
       <button type="submit" hidden />
     </form>
+    <template v-if="failure || aclForm.hasWarnings.value" #confirm>
+      <CreateNotes :form="aclForm" :failure="failure" />
+    </template>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button variant="primary" :busy="busy" :disabled="!access.canWrite || !aclForm.ready.value" @click="register">

@@ -323,10 +323,13 @@ export const node = {
       previous: 'This is the ACL that Zooscope last read. It may have changed before the deletion.',
     },
     aclNotes: {
-      masked: 'The ACL of {path} cannot be copied, because the server hides its digest hashes from this session. Choose an ACL, or add credentials with ADMIN permission.',
+      masked:
+        'The ACL of {path} cannot be copied, because the server hides its digest hashes from this session. ' +
+        'Choose an ACL, or add credentials with ADMIN permission.',
       unreadable: 'This session may not read the ACL of {path}. Choose an ACL, or add credentials.',
       previousUnknown: 'Zooscope does not know the complete ACL that the deleted node had. Choose an ACL.',
-      parentsUnknown: 'The missing parents cannot inherit the ACL of {path}. Add credentials, or create the parents one at a time.',
+      parentsUnknown:
+        'The missing parents cannot inherit the ACL of {path}. Add credentials, or create the parents one at a time.',
       widens: 'This ACL grants access that {path} does not: {acl}',
       widensPrevious: 'This ACL grants access that the deleted node did not: {acl}',
       losesRead: 'This session will not be able to read the node, so it may be unable to undo the creation.',
@@ -334,8 +337,9 @@ export const node = {
       deletable: 'Any client can delete this node, because the ACL of its parent decides that.',
       notUndoable: 'This session lacks DELETE on {path}, so it cannot undo the creation.',
     },
-    acceptParents: 'Use this ACL for the missing parents',
-    acceptParentsHint: 'This session cannot see the whole ACL of {path}, so other users may have no access to the parents.',
+    acceptParents: 'Accept the ACL shown for the missing parents',
+    acceptParentsHint:
+      'This session cannot see the whole ACL of {path}, so other users may have no access to the parents.',
     planFailed: 'The ACL of the parent could not be read',
     unconfirmed: 'The node may or may not have been created',
     recovered: 'The reply was lost, but {path} now exists as requested',

@@ -336,7 +336,7 @@ export const node: Same<typeof en> = {
       deletable: '任何客户端都可以删除该节点，因为删除权限由父节点的 ACL 决定。',
       notUndoable: '当前会话在 {path} 上没有 DELETE 权限，因此无法撤销此次创建。',
     },
-    acceptParents: '对缺少的父节点使用此 ACL',
+    acceptParents: '接受上面所示的父节点 ACL',
     acceptParentsHint: '当前会话无法查看 {path} 的完整 ACL，因此其他用户可能无法访问这些父节点。',
     planFailed: '无法读取父节点的 ACL',
     unconfirmed: '无法确定节点是否已创建',

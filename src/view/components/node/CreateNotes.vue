@@ -1,0 +1,59 @@
+<script setup lang="ts">
+/** The warnings and the failure of a create. They belong above a dialog's buttons, where they cannot scroll away. */
+import { computed } from 'vue';
+import type { Failure } from '../../../contract/shapes.ts';
+import { formatAcl } from '../../../model/acl.ts';
+import { visible } from '../../../model/visible-text.ts';
+import { useText } from '../../i18n/use-text.ts';
+import ErrorNote from '../base/ErrorNote.vue';
+import NoteBar from './NoteBar.vue';
+import type { NewNodeAclForm } from './use-new-node-acl.ts';
+
+const { form, failure, duplicateBelow = null } = defineProps<{
+  form: NewNodeAclForm;
+  failure: Failure | null;
+  /** The parent in which another attempt may create a duplicate. */
+  duplicateBelow?: string | null | undefined;
+}>();
+const { t } = useText();
+
+const notes = computed(() => {
+  const path = form.plan.value?.ancestor ?? '';
+  const warnings = form.preview.value.warnings.map(({ kind, gained = [] }) => ({
+    tone: kind === 'deletable' ? ('info' as const) : ('warning' as const),
+    text: t(`node.create.aclNotes.${kind}`, { path, acl: visible(gained.map(formatAcl).join(', ')) }),
+  }));
+  if (duplicateBelow === null) return warnings;
+  return [...warnings, { tone: 'warning' as const, text: t('node.create.mayDuplicate', { path: duplicateBelow }) }];
+});
+</script>
+
+<template>
+  <div class="create-notes">
+    <ErrorNote
+      v-if="failure"
+      :failure="failure"
+      :title="t(failure.retrySafe ? 'node.create.failed' : 'node.create.unconfirmed')"
+    />
+    <div v-if="notes.length > 0" class="warnings">
+      <NoteBar v-for="{ tone, text } in notes" :key="text" :tone="tone" :text="text" />
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.create-notes {
+  display: flex;
+  flex-direction: column;
+  gap: var(--s-2);
+}
+
+.warnings {
+  overflow: hidden;
+  border-radius: var(--radius-m);
+}
+
+.warnings > :last-child {
+  border-bottom: 0;
+}
+</style>
