@@ -1,6 +1,6 @@
 /** Zstandard's frames (RFC 8878, 3.1), without dictionaries. */
 
-import { ByteInput, ByteOutput, magicBytes, piecesOf } from '../../byte-streams.ts';
+import { ByteOutput, magicBytes, piecesOf, type ByteInput } from '../../byte-streams.ts';
 import type { Codec, Wrap } from '../../codec.ts';
 import { ValueError, wellFormed } from '../../value-error.ts';
 import { xxh64Low } from '../hashes.ts';
