@@ -85,6 +85,8 @@ export type TransferItem = v.InferOutput<typeof TransferItem>;
 export const TransferState = v.picklist(['running', 'paused', 'waiting', 'done', 'stopped', 'cancelled', 'interrupted']);
 export type TransferState = v.InferOutput<typeof TransferState>;
 
+const TransferWarning = v.object({ kind: v.picklist(WARNING_KINDS), count: Count, paths: v.array(v.string()) });
+
 export const TransferJob = v.object({
   jobId: v.string(),
   work: AnyWork,
@@ -118,7 +120,7 @@ export const TransferJob = v.object({
     kind: v.picklist(['secrets', 'sequence']), path: v.string(), others: v.optional(v.array(v.string())), more: v.optional(v.literal(true)),
   }))),
   /** Effects on access and on undo that the user should know about; see JobWarning. */
-  warnings: v.optional(v.array(v.object({ kind: v.picklist(WARNING_KINDS), count: Count, paths: v.array(v.string()) }))),
+  warnings: v.optional(v.array(TransferWarning)),
   failure: v.nullable(FailureShape),
   resumable: v.boolean(),
   /** The operation in History that undoes it, if it wrote anything. */

@@ -61,7 +61,8 @@ export class CreateGroups {
     this.#bytes = 0;
     const outcome = members.length > 1 ? await this.#together(members) : null;
     const { pace } = this.#endpoint;
-    for (const { startMs } of members) if (startMs !== null) pace.ended(outcome?.kind === 'done' ? 'write' : null, startMs);
+    const kind = outcome?.kind === 'done' ? 'write' : null;
+    for (const { startMs } of members) if (startMs !== null) pace.ended(kind, startMs);
     for (const { path, act, resolve } of members) {
       while (outcome === null && !pace.hasRoom) await pace.room();
       resolve(outcome ?? this.#alone(path, act));

@@ -292,7 +292,8 @@ export class Planner {
         note, second: first !== null, blocked: false,
       });
     }
-    if (first !== null) out.steps.push(this.#write(relative, first, note, now, { leads: postponed !== null, finalAcl }));
+    if (first === null) return;
+    out.steps.push(this.#write(relative, first, note, now, { leads: postponed !== null, finalAcl }));
   }
 
   #isTooBig(out: Batch, relative: string, note: Note, act: Act): boolean {

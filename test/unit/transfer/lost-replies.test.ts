@@ -20,7 +20,7 @@ function loseReply(keeper: FakeKeeper, operation: string, interfere: () => void 
   };
 }
 
-test.each(['auth::cdrwa', 'auth::r', 'digest:bob:hash:cdrwa'])('setAcl %s is applied and recorded once', async (entry) => {
+test.each(['auth::cdrwa', 'auth::r', 'digest:bob:hash:cdrwa'])('setAcl %s is written only once', async (entry) => {
   const keeper = createKeeper({ '/t': 'v' });
   for (let i = 0; i < 10; i++) keeper.put(`/t/n${i}`);
   loseReply(keeper, 'setACL', undefined, 3);

@@ -94,7 +94,11 @@ export async function openSides(options: SidesOptions): Promise<Sides> {
   };
 }
 
-async function warnIfProduction(options: SidesOptions, side: LiveText | null, opened: SideAccess | null): Promise<void> {
+async function warnIfProduction(
+  options: SidesOptions,
+  side: LiveText | null,
+  opened: SideAccess | null,
+): Promise<void> {
   if (side === null) return;
   const target = { connect: side.connect, access: opened?.way.access, profile: opened?.profile };
   (await checkProduction(options.dataDirectory, target, (text) => options.terminal.say(text))).warn();

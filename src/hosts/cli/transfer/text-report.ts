@@ -79,10 +79,11 @@ function endLines(end: JobEnd, task: TransferTask, dryRun: boolean, goesOn: bool
   const { progress, state, changed, zxidBefore, zxidAfter } = end;
   const { counts, leftOut, nodes, bytes, elapsedMs, sessionsLost } = progress;
   const rate = elapsedMs > 0 ? `, ${countText((nodes * 1000) / elapsedMs)}/s` : '';
+  const noCounts = state === 'done' ? 'nothing to do' : 'no node was processed';
   const lines = [
     `${titleOf(task)}: ${dryRun ? 'dry run, nothing was written: ' : ''}${dryRun && endsAtOthers(end) ? 'it would not come to its end' : state}`,
     `  ${nodesText(nodes)}, ${bytesText(bytes)}, in ${timeText(elapsedMs)}${rate}`,
-    `  ${countsText(task, counts, state === 'done' && !dryRun) || (state === 'done' ? 'nothing to do' : 'no node was processed')}`,
+    `  ${countsText(task, counts, state === 'done' && !dryRun) || noCounts}`,
   ];
   const reasons = Object.entries(leftOut).filter(([, count]) => count > 0);
   if (reasons.length > 0) lines.push(`  left: ${reasons.map(([reason, count]) => `${countText(count)} ${reason}`).join(', ')}`);
