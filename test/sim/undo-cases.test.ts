@@ -148,3 +148,14 @@ test('a txn that sets a znode and uses its path as a sequential prefix is undone
   expect(paths()).toEqual(['/t']);
   expect(world.tree.get('/t')?.data).toBe('old /t');
 });
+
+test('an undo whose create is lost does not claim an identical znode that was already there', async () => {
+  const { world, create, newest, undo } = await setUp({ '/t': OPEN });
+  await world.runConsole('delete /t');
+  const operationId = await newest();
+  await create('/t');
+  world.beforeWrite = () => 'loseReply';
+  expect(await undo(operationId)).toEqual([]);
+  // The undo wrote nothing, so History has no operation that could delete the other client's znode.
+  expect(await newest()).toBe(operationId);
+});

@@ -187,6 +187,7 @@ class UndoJob implements Job {
       contentPending: false,
       recorder: this.#recorder,
       wasRestored: createRestoredCheck(journal, operationId, path),
+      startZxid: await this.#endpoint.syncedZxid(path),
     };
     const contentPending = plan.entries.some(({ stage }) => stage !== 'restoreAcl');
     await this.#undoEntries({ ...context, contentPending }, plan.entries);

@@ -25,6 +25,8 @@ export interface UndoContext extends UndoRules {
   readonly endpoint: Endpoint;
   readonly recorder: UndoRecorder;
   readonly wasRestored: RestoredCheck;
+  /** The last transaction before the undo began. */
+  readonly startZxid: bigint;
 }
 
 const ATTEMPTS_MAX = 8;
@@ -125,7 +127,8 @@ class NodeUndo {
   #confirm(current: CurrentZnode | null): UndoOutcome {
     if (this.#stateBeforeLostWrite === null) return succeeded('same');
     if (this.#entry.action === 'delete' && current !== null) {
-      if (current.identity !== 'other') return succeeded('same');
+      // The first create is sent without a read, so an identical znode may have been there all along.
+      if (current.image.stat.czxid <= this.#context.startZxid) return succeeded('same');
       this.#recordRecreation(current.image.stat);
     }
     return succeeded(INVERSE_ACTIONS[this.#entry.action]);

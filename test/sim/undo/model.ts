@@ -138,8 +138,9 @@ function summarize(changes: readonly Change[]): Map<string, Effect> {
       continue;
     }
     const field = before.version === after.version ? 'acl' : 'data';
-    if (effect.created === undefined) effect[field] = { before, after };
-    else effect.created = { ...effect.created, [field]: after[field] };
+    // An operation can also overwrite another client's change to a znode that it has just created.
+    if (effect.created?.[field] !== before[field]) effect[field] = { before, after };
+    else if (effect.created !== undefined) effect.created = { ...effect.created, [field]: after[field] };
   }
   return effects;
 }

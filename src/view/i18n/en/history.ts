@@ -2,7 +2,8 @@
 
 export const history = {
   none: 'No changes have been recorded yet',
-  noneText: 'Zooscope records the znodes that you create, change or delete on this machine, so that you can undo it.',
+  noneText:
+    'Zooscope keeps a local record of the znodes that you create, change or delete, so that you can undo the change.',
   noneOfNode: 'No changes to this znode have been recorded',
   noMatch: 'Nothing here at or below {path}',
   onDisk: '{n} operation, {size} on this disk | {n} operations, {size} on this disk',

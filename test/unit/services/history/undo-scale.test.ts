@@ -61,7 +61,8 @@ test.each([
   const { counts, linesRead, requests } = await undo(operationId);
   expect(counts.create).toBe(paths.length);
   expect(linesRead).toBe(2 * paths.length);
-  expect(requests).toBe(paths.length);
+  // The extra request is the sync at the start.
+  expect(requests).toBe(paths.length + 1);
 });
 
 test('concurrent writes of an undo share the disk writes of their before-images', async () => {
