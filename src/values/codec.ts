@@ -17,7 +17,7 @@ export interface Codec {
   readonly kind: 'packing' | 'encoding';
   /** What such values begin with: one that does and cannot be unpacked is reported as damaged. */
   readonly magic?: Uint8Array;
-  /** For a packing that may not start with its magic: whether it is worth a try. It counts when something known comes out. */
+  /** Whether a value without the magic is worth a try. The try counts when something known comes out. */
   readonly mayBe?: (bytes: Uint8Array, isText: boolean) => boolean;
   /** Its checksum, or a magic number further in, proves a try right, whatever comes out. */
   readonly checksummed?: boolean;

@@ -42,7 +42,9 @@ export function scriptText(bytes: Uint8Array): string {
   const file = decodeTextFile(bytes);
   if (file.text.length > SCRIPT_CHARS_MAX) throw scriptTooLong();
   const [garbled] = findGarbledLines(file);
-  if (garbled !== undefined) throw new UsageError('BadLabScript', `line ${garbled} is not UTF-8: save the script as UTF-8`);
+  if (garbled !== undefined) {
+    throw new UsageError('BadLabScript', `line ${garbled} is not UTF-8: save the script as UTF-8`);
+  }
   return file.text;
 }
 

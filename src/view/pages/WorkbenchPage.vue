@@ -81,7 +81,10 @@ useCommand('refresh', () => void tree.of(connectionId).refreshAll());
     <div v-if="connection.environment === 'production'" class="band" role="note"><span class="sr-only">{{ t('workbench.productionBand', { name: connection.name }) }}</span></div>
     <FileBanner v-if="connection.source && !connection.source.dataDir" :connection-id="connectionId" :source="connection.source" />
     <SessionBanner v-else-if="!connection.source && !unreached" :connection="connection" @edit="edit" />
-    <ProductionBanner v-if="connection.productionAlias && !connection.readOnly" :saved-as="connection.productionAlias" />
+    <ProductionBanner
+      v-if="connection.productionAlias && !connection.readOnly"
+      :saved-as="connection.productionAlias"
+    />
     <PathBar :connection-id="connectionId" />
     <TimeLine v-if="connection.source?.dataDir" :connection-id="connectionId" :source="connection.source" />
     <div class="panes">
