@@ -63,4 +63,7 @@ export const ENGLISH_SAFETY = {
     '{path}.',
   deleteUnconfirmed: 'The reply was lost, so {path} may or may not be deleted.',
   deleteEphemerals: 'Warning: undo cannot restore {ephemerals:ephemeral node}.',
+  createsNotRecorded:
+    'History records only the first {count} creates of a script. Later ones cannot be undone after the script ' +
+    'ends.',
 };

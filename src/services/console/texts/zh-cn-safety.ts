@@ -51,4 +51,5 @@ export const CHINESE_SAFETY: Readonly<Record<keyof typeof ENGLISH_SAFETY, string
   deleteNotUndoable: '警告：当前会话无法查看完整的 ACL，因此撤销时无法恢复 {nodes} 个节点。第一个是 {path}。',
   deleteUnconfirmed: '响应已丢失，无法确定 {path} 是否已删除。',
   deleteEphemerals: '警告：撤销时无法恢复 {ephemerals} 个临时节点。',
+  createsNotRecorded: '历史只记录脚本中的前 {count} 次创建。之后的创建在脚本结束后无法撤销。',
 };
