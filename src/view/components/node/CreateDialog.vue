@@ -153,7 +153,11 @@ async function create(): Promise<void> {
     // The server says it of the new node's path.
     if (found.code === 'NoNode' && !parents.value) missingParent.value = parentOfTyped(visible(sentPath));
     else failure.value = found;
-    if (!found.retrySafe) unconfirmedPath.value = sentPath;
+    if (!found.retrySafe) {
+      unconfirmedPath.value = sentPath;
+      // The user is asked to check the parent's children, so the tree must list them again.
+      tree.nodeChanged(connectionId, sequential.value ? `${sentPath}0` : sentPath);
+    }
     void aclForm.refresh();
   } finally {
     busy.value = false;
