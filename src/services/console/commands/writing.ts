@@ -19,7 +19,7 @@ import { createWithParents, type ChosenAcls } from '../../nodes/create-with-pare
 import { misuse, refusal } from '../console-error.ts';
 import { pathPart, statFields } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
-import type { CreatedNode } from '../shell-state.ts';
+import type { CreatedNode, ShellState } from '../shell-state.ts';
 import { editableValue } from '../stored-values.ts';
 import { consent, refuseReadOnly } from '../writing/consent.ts';
 import { deleteOne, setValue } from '../writing/one-node.ts';
@@ -118,6 +118,19 @@ async function chooseAcls(call: Invocation, { path, acl }: NewNode, ancestor: Ne
   return { acl, parentAcl };
 }
 
+/** Recording a create takes several disk syncs, which would dominate a script that creates thousands of znodes. */
+const MAX_RECORDED_SCRIPT_CREATES = 100;
+const scriptCreateCounts = new WeakMap<ShellState, number>();
+
+/** Counts a create, and warns before the first one that History does not record. */
+function shouldRecordInHistory(call: Invocation): boolean {
+  if (call.output.canAsk) return true;
+  const earlier = scriptCreateCounts.get(call.state) ?? 0;
+  scriptCreateCounts.set(call.state, earlier + 1);
+  if (earlier === MAX_RECORDED_SCRIPT_CREATES) call.warn('createsNotRecorded', { count: earlier });
+  return earlier < MAX_RECORDED_SCRIPT_CREATES;
+}
+
 /** Runs `create` so that `undo` can delete what it records, even if it fails halfway. */
 async function runUndoably<T>(
   call: Invocation,
@@ -141,14 +154,15 @@ async function runUndoably<T>(
     },
   };
   try {
+    if (!shouldRecordInHistory(call)) return await create(recorder);
     return await recordCreates(call.host, { ensemble, profileId, path }, (opened) => {
       history.recorder = opened;
       return create(recorder);
+    }).catch((error: unknown) => {
+      // A create destroys nothing, so it also works if History is not writable.
+      if (history.recorder !== undefined || !(error instanceof ZooError)) throw error;
+      return create(recorder);
     });
-  } catch (error) {
-    // A create destroys nothing, so it also works without a writable History. Only this console can undo it then.
-    if (history.recorder !== undefined || !(error instanceof ZooError)) throw error;
-    return await create(recorder);
   } finally {
     const write = history.recorder === undefined ? { created } : { operationId: history.recorder.operationId };
     if (history.lastPath !== undefined) remember(call, history.lastPath, write);
