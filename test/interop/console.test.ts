@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { encodeUtf8 } from '../../src/base/text.ts';
 import type { ProfileDraft } from '../../src/contract/connections.ts';
 import { ANYONE, OPEN_ACL } from '../../src/model/acl.ts';
@@ -135,7 +135,13 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
   });
 
   test('what somebody else wrote is not lost: not since the read, the question, the preview or the write', async () => {
-    const { ok, type } = await open({ environment: 'production' });
+    const { ok, type, ids } = await open({ environment: 'production' });
+    // While it is saved as production, every other connection to this server counts as production too.
+    onTestFinished(async () => {
+      const connections = await app.call('connections.list', {});
+      const { profileId } = connections.find(({ connectionId }) => connectionId === ids.connectionId)!;
+      await app.call('profiles.save', draftFor(group.connectString, { id: profileId, name: 'former production' }));
+    });
     await ok('create -p /v/a old; create /v/b; get /v/a');
     await other.ok('set /v/a theirs');
     expect((await type('set /v/a mine')).notes).toMatch(/version 0 then, 1 now.\n- theirs\n\+ mine\n.*\n.* is production/);
