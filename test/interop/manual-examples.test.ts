@@ -125,7 +125,7 @@ describeWith(['shell', 'openssl', 'sshd', 'kubectl', 'java', 'zookeeper'], 'the 
     const desk = openDesk(standIns);
     const lines = spansBelow('docs/console.md', 'type').filter((line) => !line.startsWith('zooscope'));
     desk.write('file', 'of a file');
-    desk.write('a.zk', ['create /a', ...lines.flatMap((line) => [line, 'get /a'])].join('\n'));
+    desk.write('a.zk', ['quoting shell', 'create /a', ...lines.flatMap((line) => [line, 'get /a'])].join('\n'));
     await desk.run('echo piped | zooscope sh zk9 -f a.zk', { says: /\{"port": 8080\}\nof a file\npiped\n.*@home/s });
   });
 });
