@@ -4,10 +4,10 @@ import type { Clock } from '../../../base/clock.ts';
 import { below, type Random } from '../../../base/random.ts';
 import type { CancelSignal } from '../../../base/signal.ts';
 import type { ZooKeeper } from '../../../client/api.ts';
-import { isThere } from '../../../client/presence.ts';
 import { isAnswer } from '../../../model/errors.ts';
+import { inheritAcl } from '../../../model/inherited-acl.ts';
 import { pathLineage } from '../../../model/zpath.ts';
-import { readInheritedAcl } from '../../../services/nodes/ancestors.ts';
+import { unknownAclError } from '../../../services/nodes/ancestors.ts';
 import { createCancel, pause, throwIfCancelled } from '../../../tasks/cancel.ts';
 import type { Span } from './cast.ts';
 
@@ -46,18 +46,34 @@ export async function untilGone({ client, clock, signal }: Hand, path: string, w
 }
 
 /** Does it, after making the folder where there is none: somebody may have deleted it. @throws ZooError */
-export async function inFolder<T>({ client, signal }: Hand, folder: string, work: () => Promise<T>): Promise<T> {
+export async function inFolder<T>(hand: Hand, folder: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
     if (!isAnswer(error, 'NoNode')) throw error;
   }
-  for (const path of pathLineage(folder).slice(1)) {
-    if (await isThere(client, path, { signal })) continue;
-    const acl = await readInheritedAcl(client, path, [], signal);
-    await client.create(path, null, { acl, signal }).catch((error: unknown) => {
+  await createFolder(hand, folder);
+  return work();
+}
+
+/** Creates the missing part of `folder` with the ACL of its nearest existing ancestor. Requests are pipelined. */
+async function createFolder({ client, signal }: Hand, folder: string): Promise<void> {
+  const lineage = pathLineage(folder);
+  const readAcl = (path: string) =>
+    client.getACL(path, { signal }).then(
+      ({ acl }) => acl,
+      (error: unknown) => {
+        if (!isAnswer(error, 'NoNode', 'NoAuth')) throw error;
+        return error.code === 'NoNode' ? undefined : null;
+      },
+    );
+  const acls = await Promise.all(lineage.map(readAcl));
+  const nearest = acls.findLastIndex((acl) => acl !== undefined);
+  const inherited = inheritAcl(acls[nearest] ?? null, []);
+  if (inherited.kind !== 'known') throw unknownAclError(lineage[nearest] ?? '/');
+  const create = (path: string) =>
+    client.create(path, null, { acl: inherited.acl, signal }).catch((error: unknown) => {
       if (!isAnswer(error, 'NodeExists')) throw error;
     });
-  }
-  return work();
+  await Promise.all(lineage.slice(nearest + 1).map(create));
 }
