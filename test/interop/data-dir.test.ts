@@ -76,8 +76,12 @@ describeWith(['java', 'zookeeper', 'kazoo'], "a server's files", () => {
     expect(await Promise.all(['/app', '/app/db', '/app/old', '/app/old/late'].map((path) => valueOf(path)))).toEqual(['newer', 'first', 'first', 'late']);
     expect((await owner.getACL('/app/old')).acl).toEqual(GUARDED);
     expect((await owner.exists('/app/junk')).stat).toBeNull();
-    await app.call('history.undo', { connectionId: targetId, operationId: operationId ?? '', indexes: null, conflicts: 'leave' });
-    await until('the undo', async () => (await valueOf('/app/db')) === 'wrong' && (await owner.exists('/app/junk')).stat);
+    const request = { connectionId: targetId, operationId: operationId ?? '', indexes: null };
+    const undo = await app.call('history.undo', { ...request, conflicts: 'leave' });
+    await until('the undo', async () =>
+      (await app.call('transfer.list', {})).some((job) => job.jobId === undo.jobId && job.endedAtMs !== null));
+    expect(await valueOf('/app/db')).toBe('wrong');
+    expect((await owner.exists('/app/junk')).stat).not.toBeNull();
     expect((await owner.exists('/app/old')).stat).toBeNull();
     await run('copy', data, '/', group.connectString, '/', '--undo-session', formatId(session), '--policy', 'overwrite', '--remove-extra');
     expect([await valueOf('/app'), await valueOf('/app/db'), (await owner.exists('/app/junk')).stat]).toEqual(['newer', 'first', null]);

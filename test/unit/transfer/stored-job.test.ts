@@ -1,0 +1,22 @@
+/** The stored record and log of a job with warnings and an interim ACL must keep opening. */
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parseStored } from '../../../src/services/transfer/job-record.ts';
+import { JobLog } from '../../../src/transfer/job-log.ts';
+import { MemoryLog } from './engine-support.ts';
+
+const LOCKOUT = [{ kind: 'lockout', count: 1, paths: ['/a'] }];
+const read = (name: string): string =>
+  readFileSync(new URL(`../../vectors/stored/2cee356/${name}`, import.meta.url), 'utf8').trimEnd();
+
+test('a stored job keeps its warnings', () => {
+  expect(parseStored(read('job.json'))?.record.warnings).toEqual(LOCKOUT);
+});
+
+test('a stored checkpoint keeps its warnings and the final ACL that is still to be set', async () => {
+  const lines = read('engine.log').split('\n');
+  const { work } = JSON.parse(lines[0] ?? '') as { work: string };
+  const { checkpoint } = await new JobLog(new MemoryLog(lines), work).open();
+  expect(checkpoint).toMatchObject({ warnings: LOCKOUT, postponed: [{ act: 'setAcl', version: 1 }] });
+});
