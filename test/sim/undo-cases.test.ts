@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../src/base/text.ts';
 import { CreateMode } from '../../src/model/create-mode.ts';
+import { text } from '../unit/services/harness.ts';
 import { ALICE, BOB, OPEN, toAcl } from './undo/choices.ts';
 import { UndoWorld } from './undo/world.ts';
 
@@ -48,7 +49,7 @@ test('a znode whose ACL was masked is not recreated, and neither is a parent for
 
 test('a save is refused if the znode has become unreadable', async () => {
   const { world } = await setUp({ '/t': `world:anyone:w,${BOB}:cdrwa` });
-  const params = { connectionId: world.connectionId, path: '/t', data: encodeUtf8('new'), version: 0 };
+  const params = { connectionId: world.connectionId, path: '/t', data: text('new'), version: 0 };
   await expect(world.call('node.write', params)).rejects.toThrow('NotUndoable');
   expect(world.tree.get('/t')?.data).toBe('old /t');
 });

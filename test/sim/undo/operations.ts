@@ -1,8 +1,8 @@
 /** One random operation for each write path of the app, with the state that it promises when it reports success. */
 
-import { encodeUtf8 } from '../../../src/base/text.ts';
 import type { TransferWork } from '../../../src/contract/transfer.ts';
 import { isWithin, joinPath, parentPath } from '../../../src/model/zpath.ts';
+import { text } from '../../unit/services/harness.ts';
 import { ALICE, toAcl, type Choices } from './choices.ts';
 import type { Tree, UndoWorld, Znode } from './world.ts';
 
@@ -65,7 +65,7 @@ const WINDOW_OPERATIONS: Record<string, OperationFactory> = {
     const data = choices.value();
     return inWindow(`save ${path} ${data}`, [[path, { data }]], async () => {
       const { version, shown } = await readStat(world, path);
-      const params = { connectionId: world.connectionId, path, data: encodeUtf8(data), version, shown };
+      const params = { connectionId: world.connectionId, path, data: text(data), version, shown };
       return (await world.call('node.write', params)).kind === 'written';
     });
   },
@@ -85,7 +85,7 @@ const WINDOW_OPERATIONS: Record<string, OperationFactory> = {
     const acl = choices.chance(50) ? toAcl(choices.requestedAcl()) : null;
     const promised: Promised = kind === 'persistentSequential' ? [] : [[path, { data }]];
     return inWindow(`create ${kind} ${path} ${data}`, promised, async () => {
-      const znode = { path, kind, data: encodeUtf8(data), acl, ttlMs: null };
+      const znode = { path, kind, data: text(data), acl, ttlMs: null };
       await world.call('node.create', { connectionId: world.connectionId, ...znode, parents: true });
       return true;
     });
@@ -113,7 +113,7 @@ const WINDOW_OPERATIONS: Record<string, OperationFactory> = {
       const changes = [];
       for (const [path, { data }] of values) {
         const { version, shown } = await readStat(world, path);
-        changes.push({ path, data: encodeUtf8(data), version, shown });
+        changes.push({ path, data: text(data), version, shown });
       }
       const { written } = await world.call('many.writeValues', { connectionId: world.connectionId, changes });
       return written === values.length;
