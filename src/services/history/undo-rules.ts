@@ -11,7 +11,7 @@ import type { BeforeImage, ItemAction } from '../../transfer/api.ts';
 import type { TransferTools } from '../../transfer/ports.ts';
 import { dataPrint } from '../../transfer/prints.ts';
 import { areBareFolders, equalData, sameAcls } from '../../transfer/record.ts';
-import { rightsOf } from '../acl/rights.ts';
+import { rightsOf } from '../../model/acl-rights.ts';
 import type { KeptImage } from './entry.ts';
 import { findUndoObstacle, isPlaceholder } from './image-of.ts';
 import { matchesAclPrint, matchesRequestedAcl } from './written-acl.ts';

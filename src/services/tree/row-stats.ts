@@ -13,7 +13,7 @@ import type { InferOutput } from 'valibot';
 import { OPEN_ACL, equalAcls } from '../../model/acl.ts';
 import { KeeperError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
-import { rightsOf } from '../acl/rights.ts';
+import { rightsOf } from '../../model/acl-rights.ts';
 import type { Identities } from '../connections/notes.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { mapPooled } from '../../tasks/pool.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { Perms, type Acl } from '../../../src/model/acl.ts';
 import { digestId } from '../../../src/services/acl/digest.ts';
 import { ipMatches } from '../../../src/model/ip-address.ts';
-import { rightsOf } from '../../../src/services/acl/rights.ts';
+import { rightsOf } from '../../../src/model/acl-rights.ts';
 import { createHarness } from './harness.ts';
 
 const entry = (perms: number, scheme: string, id: string): Acl => ({ perms, id: { scheme, id } });

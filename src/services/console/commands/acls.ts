@@ -6,7 +6,7 @@ import { looksLikeTwoEntries, splitAclEntries } from '../../../model/acl-words.t
 import { visible } from '../../../model/visible-text.ts';
 import { aclPrint } from '../../../transfer/prints.ts';
 import { digestId } from '../../acl/digest.ts';
-import { rightsOf } from '../../acl/rights.ts';
+import { rightsOf } from '../../../model/acl-rights.ts';
 import { misuse } from '../console-error.ts';
 import { pathPart, statFields } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';

@@ -150,7 +150,6 @@ const feed: Causes = {
   'aversion {version}': 'ACL 版本 {version}',
   'missing parent': '缺少的父节点',
   '{deleted} nodes deleted, {left} left alone': '已删除 {deleted} 个节点，{left} 个保持不变',
-  'it cannot be read, so History does not have it': '无法读取，因此历史中没有它',
   'no secret for {entry}: opened without it': '没有 {entry} 的密码：未使用它便已打开',
   'persistent': '持久',
   'ephemeral': '临时',

@@ -1,1 +1,0 @@
-export { rightsOf, type Rights } from '../../model/acl-rights.ts';
