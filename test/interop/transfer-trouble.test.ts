@@ -267,7 +267,12 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
     test('the same command twice on one machine is refused', async () => {
       await exported();
       const first = start({ home }, 'import', file, connect, '/once', '--rate', '500', '--json');
-      await new Promise((resolve) => first.child.stdout?.once('data', resolve));
+      // A run is resumable from its first checkpoint, which follows the 500th znode.
+      await new Promise<void>((resolve) => {
+        first.child.stdout?.on('data', (chunk: Buffer) => {
+          if (Number(/"phase":"running","nodes":(\d+)/.exec(String(chunk))?.[1]) > 600) resolve();
+        });
+      });
       expect(await cli({ home }, 'import', file, connect, '/once')).toMatchObject({ code: 2, err: expect.stringContaining('running already') });
       first.child.kill('SIGINT');
       const interrupted = await first.ended;
