@@ -96,6 +96,8 @@ export interface JobOptions {
   readonly ephemerals: boolean;
   /** ACLs are read, written and compared. */
   readonly acl: boolean;
+  /** New znodes get `world:anyone:cdrwa` instead of their parent's ACL. It applies only if `acl` is false. */
+  readonly openAcl?: boolean;
   /** Nodes a second at most; null for no own limit. Can be set while it runs. */
   readonly nodesPerSecondMax: number | null;
 }

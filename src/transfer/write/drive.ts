@@ -41,6 +41,7 @@ export async function drive(run: JobRun, pairs: AsyncIterable<readonly Pair[]>, 
   const planner = new Planner(
     {
       root: target.path, client: await endpoint.client(), strategy, acls, session,
+      openAcl: !run.options.acl && run.options.openAcl === true,
       ancestors: new AncestorAcls(new NodeReader(endpoint, true), listLogins(session)),
       requestBytesMax: endpoint.requestBytesMax, dryRun: run.options.dryRun,
       before: run.deps.before, tools: run.deps.tools, log: run.log, look: lookAt(run, target, strategy),

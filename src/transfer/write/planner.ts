@@ -7,6 +7,7 @@
 
 import type { ZooKeeper } from '../../client/api.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
+import { OPEN_ACL } from '../../model/acl.ts';
 import type { UsageError } from '../../model/errors.ts';
 import type { BeforeImage, BeforeSink } from '../api.ts';
 import { touchOf, type JobLog, type Postponed, type Touch } from '../job-log.ts';
@@ -39,6 +40,8 @@ export interface PlannerOptions {
   readonly strategy: Strategy;
   /** Whether nodes are created with the ACLs of the source. */
   readonly acls: boolean;
+  /** See JobOptions.openAcl. */
+  readonly openAcl: boolean;
   readonly session: SessionIdentities;
   readonly ancestors: AncestorAcls;
   readonly requestBytesMax: number;
@@ -117,7 +120,7 @@ export class Planner {
   }
 
   #lacksParentAcl({ path, a, b }: Pair): boolean {
-    if (a === null || isLeft(a) || b !== null || !this.#inheritsAcl(a)) return false;
+    if (a === null || isLeft(a) || b !== null || !this.#inheritsAcl(a) || this.#options.openAcl) return false;
     if (this.#skipBelow !== null && isAtOrBelow(path, this.#skipBelow)) return false;
     const { ancestors, root, strategy } = this.#options;
     return !strategy.childrenFirst && !ancestors.hasParentOf(absolutePath(root, path));
@@ -236,9 +239,10 @@ export class Planner {
   }
 
   #create(out: Batch, relative: string, planned: Note, source: NodeRecord, hasChildren: boolean): void {
-    const { acls, ancestors, session, dryRun, root } = this.#options;
+    const { acls, openAcl, ancestors, session, dryRun, root } = this.#options;
     const inherits = this.#inheritsAcl(source);
-    const wanted = inherits ? ancestors.inherit(acls && source.defaultAcl !== true ? source.acl : null) : source;
+    const limit = acls && source.defaultAcl !== true ? source.acl : null;
+    const wanted = openAcl ? { acl: OPEN_ACL } : inherits ? ancestors.inherit(limit) : source;
     const grant = 'reason' in wanted ? wanted : grantFor({ aclMasked: false, ...wanted }, hasChildren, session);
     if ('reason' in grant) {
       this.#refuse(out, relative, { ...planned, action: 'fail', ...grant });

@@ -102,6 +102,13 @@ describe('inherited ACLs', () => {
     expect([aclAt(target, '/a/x/new'), aclAt(target, '/a/y')]).toEqual([PRIVATE, LOCAL]);
   });
 
+  test('a copy with openAcl creates open znodes, even below a parent whose ACL is hidden', async () => {
+    const target = createKeeper({ '/p': 'v world:anyone:c' });
+    const work = copyWork(createKeeper({ '/a': 'v', '/a/x': `v ${LOCAL}` }), target.source(), {}, '/p/a');
+    await runJob(work, { acl: false, openAcl: true });
+    expect([aclAt(target, '/p/a'), aclAt(target, '/p/a/x')]).toEqual(['world:anyone:cdrwa', 'world:anyone:cdrwa']);
+  });
+
   test('an implicit parent of a selection exceeds neither its ancestor nor its source', async () => {
     const source = createKeeper({ '/a': 'v world:anyone:cdr', '/a/b': 'v' });
     const target = createKeeper({ '/p': `v ${LOCAL}` });

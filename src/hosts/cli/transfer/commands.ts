@@ -38,6 +38,7 @@ interface Options extends AccessOptions, PastOptions {
   readonly dryRun?: true;
   /** False by --no-acl. */
   readonly acl: boolean;
+  readonly inheritAcl?: true;
   readonly ephemerals?: true;
   readonly rate?: number;
   readonly resume?: true;
@@ -132,24 +133,25 @@ function compressionOf(file: string, gzip: boolean, zstd: boolean): ExportCompre
 
 function addWriting(add: Add): void {
   const policy = new Option('--policy <policy>', 'for nodes that are there and differ: skip, unchanged, overwrite or stop').argParser(readPolicy);
+  const inheritAcl = new Option('--inherit-acl', "ignore the source's ACLs; new znodes inherit their parent's ACL");
   const removeExtra = new Option('--remove-extra', 'remove nodes that only the target has (with unchanged or overwrite)');
   add(
     {
       usage: 'import <file> <connect> <path>', what: 'write a file\'s nodes to a subtree; - reads standard input', two: false, resumes: true,
-      options: [policy, removeExtra, part('only this part of the file'), edited()],
+      options: [policy, removeExtra, inheritAcl, part('only this part of the file'), edited()],
     },
     ([file = '', connect = '', path = ''], options) => ({
       verb: 'import', from: fileText(file, options.part ?? '', options.edited === true), to: readLive(connect, path), ...conflicts(options),
     }),
   );
   add(
-    { usage: 'copy <connect> <path> <to-connect> <to-path>', what: 'copy a subtree', two: true, resumes: true, options: [policy, removeExtra, dataDir(), atOption(), undoSession()] },
+    { usage: 'copy <connect> <path> <to-connect> <to-path>', what: 'copy a subtree', two: true, resumes: true, options: [policy, removeExtra, inheritAcl, dataDir(), atOption(), undoSession()] },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'copy', from: readLive(connect, path), to: readLive(toConnect, toPath), ...conflicts(options),
     }),
   );
   add(
-    { usage: 'move <connect> <path> <to-connect> <to-path>', what: 'copy a subtree, check it, then delete its source', two: true, resumes: true, options: [policy, dataDir()] },
+    { usage: 'move <connect> <path> <to-connect> <to-path>', what: 'copy a subtree, check it, then delete its source', two: true, resumes: true, options: [policy, inheritAcl, dataDir()] },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'move', from: readLive(connect, path), to: readLive(toConnect, toPath), policy: conflicts(options).policy,
     }),
@@ -199,7 +201,7 @@ function shared({ two, resumes }: Spec): Option[] {
     auth('--auth <scheme:credentials>', 'such as digest:user:password; may be given again; or ZOOSCOPE_AUTH, one a line'),
     ...(two ? [auth('--auth-from <scheme:credentials>', 'for the first ensemble only; or ZOOSCOPE_AUTH_FROM'), auth('--auth-to <scheme:credentials>', 'for the second ensemble only; or ZOOSCOPE_AUTH_TO')] : []),
     ...accessOptions(two),
-    new Option('--no-acl', "leave ACLs out; new nodes inherit their parent's ACL"),
+    new Option('--no-acl', 'ignore ACLs; new znodes are open to everyone'),
     new Option('--timeout <seconds>', 'session timeout to ask for (30)').argParser(readSeconds),
     new Option('--request-bytes-max <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(readBytes),
     new Option('--json', 'print JSON, one object a line'),
@@ -212,7 +214,8 @@ function settingsOf(options: Options, env: Environment, two: boolean): TransferS
     given === undefined ? named(name, () => readAuthVariable(env, name)) : named(option, () => readAuths(given));
   return {
     dryRun: options.dryRun === true,
-    acl: options.acl,
+    acl: options.acl && options.inheritAcl !== true,
+    ...(options.inheritAcl === true ? { inheritAcl: true } : {}),
     ephemerals: options.ephemerals === true,
     rate: options.rate ?? null,
     resume: options.resume === true ? 'go-on' : options.anew === true ? 'anew' : 'none',

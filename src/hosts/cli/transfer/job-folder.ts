@@ -56,9 +56,9 @@ async function hasLines(log: AppendLog, wanted: number): Promise<boolean> {
 
 /** The same for the same work on the same files; credentials, speed and how it is reported do not count. */
 async function keyOf({ task, settings, networks = [] }: TransferCommand): Promise<string> {
-  const { acl, ephemerals } = settings;
+  const { acl, ephemerals, inheritAcl } = settings;
   const files = await Promise.all(filesOf(task).map(fingerprint));
-  const work = [{ ...task, yes: undefined }, { acl, ephemerals }, files, ...(networks.some((network) => network !== undefined) ? networks : [])];
+  const work = [{ ...task, yes: undefined }, { acl, ephemerals, inheritAcl }, files, ...(networks.some((network) => network !== undefined) ? networks : [])];
   const text = JSON.stringify(work, (_key, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
   return `${task.verb}-${createHash('sha256').update(text).digest('hex').slice(0, 16)}`;
 }

@@ -41,6 +41,8 @@ export type TransferTask =
 export interface TransferSettings {
   readonly dryRun: boolean;
   readonly acl: boolean;
+  /** Without ACLs, new znodes inherit their parent's ACL instead of being open. */
+  readonly inheritAcl?: true;
   readonly ephemerals: boolean;
   /** Nodes a second; null for no limit. */
   readonly rate: number | null;

@@ -29,8 +29,8 @@ export function listNotices({ task, settings }: TransferCommand): string[] {
   if (task.verb === 'export' || task.verb === 'diff') return [];
   const notices: string[] = [];
   if (!settings.dryRun) notices.push(`this ${task.verb} is not recorded in History and cannot be undone`);
-  if (!settings.acl && (task.verb === 'copy' || task.verb === 'move')) {
-    notices.push("with --no-acl, new nodes inherit their parent's ACL, which may be more open than the source's");
+  if (!settings.acl && !settings.inheritAcl && task.verb !== 'delete') {
+    notices.push("with --no-acl, new znodes are open to everyone; use --inherit-acl to give them their parent's ACL");
   }
   return notices;
 }

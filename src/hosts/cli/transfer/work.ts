@@ -16,8 +16,8 @@ import { kindsOnDisk } from './kinds-on-disk.ts';
 import type { Sides } from './sides.ts';
 
 /** What every job is told besides its work. */
-export function jobOptionsOf({ dryRun, ephemerals, acl, rate }: TransferSettings): JobOptions {
-  return { dryRun, ephemerals, acl, nodesPerSecondMax: rate };
+export function jobOptionsOf({ dryRun, ephemerals, acl, inheritAcl, rate }: TransferSettings): JobOptions {
+  return { dryRun, ephemerals, acl, nodesPerSecondMax: rate, ...(acl || inheritAcl ? {} : { openAcl: true }) };
 }
 
 /**

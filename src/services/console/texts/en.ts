@@ -94,7 +94,7 @@ export const ENGLISH = {
   'caution.secrets': 'The file holds what looks like secrets, in {paths}. It is not encrypted: mind who gets it.',
   'caution.moreSecrets': 'The file holds what looks like secrets, in {paths} and in more nodes. It is not encrypted: mind who gets it.',
   'caution.sequence': 'Sequence counters cannot be copied: new sequential nodes below {paths}, and parents like it, will sort before the copied ones or clash with them.',
-  aclNotCopied: 'Nothing was written: the ACL of {path} cannot be read whole, so its copy would shut its owners out. Use "addauth" first, or "zooscope copy --no-acl".',
+  aclNotCopied: 'Nothing was written: the ACL of {path} cannot be read whole, so its copy would shut its owners out. Use "addauth" first, or "zooscope copy --inherit-acl".',
   notAll: 'It cannot be done for {nodes:node}.',
   nothingToDo: 'Nothing would change.',
   allThere: 'Nothing was written. "-f" overwrites nodes that are there.',

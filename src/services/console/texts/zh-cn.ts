@@ -94,7 +94,7 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   'caution.secrets': '文件中含有疑似机密的内容，位于 {paths}。文件未加密，请留意交给谁。',
   'caution.moreSecrets': '文件中含有疑似机密的内容，位于 {paths} 及更多节点。文件未加密，请留意交给谁。',
   'caution.sequence': '顺序计数器无法复制：{paths} 及同类父节点下新建的顺序节点会排在复制来的节点之前，或与之重名。',
-  aclNotCopied: '未写入任何内容：无法完整读取 {path} 的 ACL，其所有者将无法访问副本。请先执行“addauth”，或使用“zooscope copy --no-acl”。',
+  aclNotCopied: '未写入任何内容：无法完整读取 {path} 的 ACL，其所有者将无法访问副本。请先执行“addauth”，或使用“zooscope copy --inherit-acl”。',
   notAll: '有 {nodes} 个节点无法处理。',
   nothingToDo: '没有需要更改的内容。',
   allThere: '未写入任何内容。“-f”会覆盖已存在的节点。',

@@ -176,6 +176,15 @@ describe('an interrupted run', () => {
     expect(await run(['move', 'a:1', '/x', 'b:2', '/y', '--resume'], () => end())).toMatchObject({ code: 0, err: expect.stringContaining('begins anew') });
   });
 
+  test('--no-acl creates open znodes and warns; --inherit-acl does neither', async () => {
+    const open = await run([...COPY, '--no-acl'], () => end());
+    expect(open).toMatchObject({ options: { acl: false, openAcl: true }, err: expect.stringContaining('open to everyone') });
+    const inherited = await run([...COPY, '--inherit-acl'], () => end());
+    expect(inherited.options).toMatchObject({ acl: false });
+    expect(inherited.options).not.toHaveProperty('openAcl');
+    expect(inherited.err).not.toContain('open to everyone');
+  });
+
   test('of a file that was changed since is another command', async () => {
     const file = join(home, 'f');
     writeFileSync(file, 'one');
