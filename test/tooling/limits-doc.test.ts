@@ -54,6 +54,11 @@ import { TABLE_UNITS_MAX } from '../../src/view/editor/value/json-tables.ts';
 import { DELETE_NODES_MAX } from '../../src/view/stores/node-jobs.ts';
 import { NODES_FIRST } from '../../src/view/stores/setting-reading.ts';
 import { JUTE_MAX_BUFFER_DEFAULT } from '../../src/wire/framing.ts';
+import { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX } from '../../src/contract/acl-editor.ts';
+import { CONCURRENT_SCANS_MAX } from '../../src/services/acl/acl-editor-handlers.ts';
+import { PATHS_PER_GROUP_MAX } from '../../src/services/acl/scan-acls.ts';
+import { MAX_RECORDED_SCRIPT_CREATES } from '../../src/services/console/commands/writing.ts';
+import { MAX_RECORDED_CREATES } from '../../src/transfer/write/created-journal.ts';
 
 const number = (value: number): string => value.toLocaleString('en');
 const mebibytes = (bytes: number): string => `${number(bytes / 1024 ** 2)} MiB`;
@@ -62,6 +67,14 @@ const lensBound = ({ requests, bytes, children }: Bound): string => `${number(re
 /** The second column of each row, by its first words. */
 const LIMITS: Readonly<Record<string, string>> = {
   'open connections': number(CONNECTIONS_MAX),
+  'ACL preview of a subtree': [
+    `${number(ACL_SCAN_NODES_MAX)} znodes`,
+    `${number(ACL_SCAN_GROUPS_MAX)} different ACLs`,
+    `${CONCURRENT_SCANS_MAX} scans at a time`,
+  ].join(', '),
+  'paths listed for one group of an ACL preview': number(PATHS_PER_GROUP_MAX),
+  'created znodes that History records':
+    `${number(MAX_RECORDED_CREATES)} for a job, ${MAX_RECORDED_SCRIPT_CREATES} for a console script`,
   'opened files': number(FILES_MAX),
   'deletions listed of a data directory': number(DELETION_RUNS_MAX),
   'nodes of a session that the window puts back': number(DEEDS_NODES_MAX),

@@ -14,7 +14,7 @@ import { endpointSourceOf, type SessionParts } from '../transfer/job-sessions.ts
 import { identitiesOf, type IdentityParts } from './identities.ts';
 import { groupByAcl } from './scan-acls.ts';
 
-const CONCURRENT_SCANS_MAX = 4;
+export const CONCURRENT_SCANS_MAX = 4;
 const PROGRESS_INTERVAL_MS = 150;
 
 export interface AclEditorDeps extends SessionParts {

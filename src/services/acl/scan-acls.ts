@@ -7,7 +7,7 @@ import { KeeperError } from '../../model/errors.ts';
 import { absolutePath } from '../../transfer/order.ts';
 import { isLeft, type SourceEntry } from '../../transfer/source.ts';
 
-const PATHS_PER_GROUP_MAX = 200;
+export const PATHS_PER_GROUP_MAX = 200;
 /** After this many paths in total, each further group lists only its first path. */
 const PATHS_MAX = 20_000;
 

@@ -23,7 +23,7 @@ test.each([
   ['', 'at least one server'], [' , ', 'at least one server'], ['/only', 'at least one server'],
   ['a:0', '1 to 65535'], ['a:65536', '1 to 65535'], ['a:x', '1 to 65535'], ['a:', '1 to 65535'], ['a:1.5', '1 to 65535'],
   ['::1', 'in brackets'], ['fe80::1:2181', 'in brackets'], ['[::1', 'in brackets'], ['[::1]x', 'in brackets'], ['[a]:1', 'in brackets'],
-  ['[]:1', 'in brackets'], ['a b:1', 'no host name'], [':2181', 'no host name'], ['a@b', 'no host name'],
+  ['[]:1', 'in brackets'], ['a b:1', 'no host name'], [':2181', 'no host name'], ['a@b', 'cannot contain a user or password'],
   ['http://a', 'is a URL'],
   ['a/x//y', 'empty name'], ['a/../y', 'name ..'],
 ])('%j is refused: %s', (text, reason) => {

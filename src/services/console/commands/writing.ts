@@ -119,7 +119,7 @@ async function chooseAcls(call: Invocation, { path, acl }: NewNode, ancestor: Ne
 }
 
 /** Recording a create takes several disk syncs, which would dominate a script that creates thousands of znodes. */
-const MAX_RECORDED_SCRIPT_CREATES = 100;
+export const MAX_RECORDED_SCRIPT_CREATES = 100;
 const scriptCreateCounts = new WeakMap<ShellState, number>();
 
 /** Counts a create, and warns before the first one that History does not record. */
