@@ -168,7 +168,7 @@ export const nodeCommands = {
       /** Null inherits the ACL of the nearest existing ancestor, and fails if that is masked or unreadable. */
       acl: v.nullable(v.pipe(v.array(AclShape), v.minLength(1))),
       ttlMs: v.nullable(v.bigint()),
-      /** Creates missing parents first, as persistent znodes with the ACL that `inheritParentAcl` gives. */
+      /** Creates missing parents first, as persistent znodes with the ACL that `inheritAcl` gives. */
       parents: v.boolean(),
       /** The user has agreed to the fallback ACL for parents whose inherited ACL is masked or unreadable. */
       acceptParentFallback: v.optional(v.boolean()),

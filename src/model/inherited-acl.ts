@@ -1,8 +1,8 @@
 /** Decides which ACL a new znode and its missing parents inherit from their nearest existing ancestor. */
 
-import { grantedPerms, widensAccess } from './acl-comparison.ts';
+import { grantedPerms } from './acl-comparison.ts';
 import type { SessionIdentities } from './acl-rights.ts';
-import { ANYONE, AUTH_ID, OPEN_ACL, Perms, equalIds, isMasked, type Acl, type Id } from './acl.ts';
+import { ANYONE, OPEN_ACL, Perms, equalIds, isMasked, type Acl, type Id } from './acl.ts';
 
 /**
  * An ACL that is safe to write, or the reason why there is none.
@@ -20,36 +20,45 @@ export function listCertainIdentities({ own, reported }: SessionIdentities): Id[
 }
 
 /**
- * The default ACL of a new znode, which is that of its nearest existing ancestor.
+ * The ACL of missing parents, and the default ACL of a new znode: that of the nearest existing ancestor.
+ *
+ * Missing parents do not depend on the ACL of the new znode, because other clients may need them for their own znodes.
  *
  * @param ancestor the ACL as this session read it, or null if the session may not read it
  * @param identities the identities that the session certainly has, including every digest with its hash
  */
 export function inheritAcl(ancestor: readonly Acl[] | null, identities: readonly Id[]): InheritedAcl {
-  return inheritParentAcl(ancestor, null, identities);
-}
-
-/**
- * The ACL of implicitly created parents. It is never more open than the nearest existing ancestor's.
- *
- * A parent's ACL decides who may delete and replace its children, so the parents are also restricted to what
- * `requested` grants. The session keeps its own access to them. If no entry can single out the session, for example
- * because it has not logged in, the parents get the ancestor's ACL unchanged.
- *
- * @param ancestor the ACL as this session read it, or null if the session may not read it
- * @param requested the ACL of the znode for which the parents are created, or null to inherit without restriction
- * @param identities the identities that the session certainly has, including every digest with its hash
- */
-export function inheritParentAcl(
-  ancestor: readonly Acl[] | null,
-  requested: readonly Acl[] | null,
-  identities: readonly Id[],
-): InheritedAcl {
   if (ancestor === null) return { kind: 'unreadable', fallback: suggestAcl([], identities) };
   // Reading the ACL took READ, and the server accepts the create only if the session has CREATE.
-  const inherited = unmaskAcl(ancestor.length === 0 ? OPEN_ACL : ancestor, identities, [Perms.READ, Perms.CREATE]);
-  const acl = requested === null ? inherited : restrictAcl(inherited, requested, identities);
+  const acl = unmaskAcl(ancestor.length === 0 ? OPEN_ACL : ancestor, identities, [Perms.READ, Perms.CREATE]);
   return isMasked(acl) ? { kind: 'masked', fallback: suggestAcl(acl, identities) } : { kind: 'known', acl };
+}
+
+/** The reasons to warn before missing parents are created. Superusers, who bypass ACLs, are not considered. */
+export interface ParentAclRisks {
+  /** The users, as `digest:name`, who lose access because their hashes are masked. Empty if the ACL is unreadable. */
+  readonly droppedUsers: readonly string[];
+  /** No client can change the ACL of the parents. */
+  readonly lacksAdmin: boolean;
+  /** No client can delete the children of the parents. Together with `lacksAdmin`, that is permanent. */
+  readonly lacksDelete: boolean;
+}
+
+/** @param parentAcl the ACL or the fallback that `inheritAcl` gives for `ancestor` */
+export function findParentAclRisks(
+  ancestor: readonly Acl[] | null,
+  parentAcl: readonly Acl[],
+  identities: readonly Id[],
+): ParentAclRisks {
+  const dropped = (ancestor ?? [])
+    .filter((entry) => isMasked([entry]) && findOwnDigests(entry.id, identities).length === 0)
+    .filter(({ id, perms }) => (perms & ~grantedPerms(parentAcl, id)) !== 0);
+  const granted = parentAcl.reduce((all, { perms }) => all | perms, 0);
+  return {
+    droppedUsers: [...new Set(dropped.map(({ id }) => `digest:${id.id.slice(0, id.id.indexOf(':'))}`))],
+    lacksAdmin: (granted & Perms.ADMIN) === 0,
+    lacksDelete: (granted & Perms.DELETE) === 0,
+  };
 }
 
 /**
@@ -82,19 +91,6 @@ export function expandAuthEntries(acl: readonly Acl[], identities: readonly Id[]
 /** Whether every client may delete the children of a znode with this ACL, whatever their own ACLs are. */
 export function letsEveryoneDelete(acl: readonly Acl[]): boolean {
   return (grantedPerms(acl, ANYONE) & Perms.DELETE) !== 0;
-}
-
-/** Narrows `inherited` to what `requested` grants, unless the session would lose access through that. */
-function restrictAcl(inherited: readonly Acl[], requested: readonly Acl[], identities: readonly Id[]): readonly Acl[] {
-  const logins = identities.filter(isLogin);
-  // Servers before 3.7 do not report a SASL or TLS login, but an `auth` entry still stands for it.
-  if (logins.length === 0 && requested.some(({ id }) => id.scheme === 'auth')) logins.push(AUTH_ID);
-  const limit = [...expandAuthEntries(requested, identities), ...logins.map((id) => ({ perms: Perms.ALL, id }))];
-  if (!widensAccess(limit, inherited)) return inherited;
-  const restricted = intersectAcls(inherited, limit);
-  const session = [...identities, ...logins];
-  const needed = sessionPerms(inherited, session) | Perms.CREATE;
-  return (sessionPerms(restricted, session) & needed) === needed ? restricted : inherited;
 }
 
 /** The entries that grant only what both ACLs grant. The result may be empty, which is not a valid ACL. */

@@ -54,6 +54,10 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the
     await dialog.getByRole('checkbox', { name: 'Accept the ACL shown for the missing parents' }).click();
     expect(await submit(dialog).isEnabled()).toBe(true);
     await gallery(app, page, 'create-widens');
+    await choose(dialog, 'ACL', 'Everything for this session’s credentials');
+    await dialog.getByText('lose it on the missing parents: digest:alice').waitFor();
+    await dialog.getByText('No client will have ADMIN on the missing parents').waitFor();
+    await gallery(app, page, 'create-drops-admin');
 
     await path.fill('/vault/a/b');
     await choose(dialog, 'ACL', 'Everybody may read');
@@ -68,7 +72,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the
     for (const created of ['/vault/a', '/vault/a/b']) expect(await readAcl(created)).toEqual([`${keeper}:cdrwa`]);
   });
 
-  test('a deleted znode and its parent are recreated with the last known ACL', async () => {
+  test('a deleted znode is recreated with its last known ACL, and its parent with the ancestor’s', async () => {
     const { page, app, keeper, create, readAcl } = await open();
     await create('/gone/item', `${keeper}:cdrwa`);
     await goTo(page, '/gone/item');
@@ -82,7 +86,8 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the
     await gallery(app, page, 'create-again');
     await submit(dialog).click();
     await dialog.waitFor({ state: 'detached' });
-    expect([await readAcl('/gone'), await readAcl('/gone/item')]).toEqual([[`${keeper}:cdrwa`], [`${keeper}:cdrwa`]]);
+    expect(await readAcl('/gone/item')).toEqual([`${keeper}:cdrwa`]);
+    expect(await readAcl('/gone')).toEqual(['world:anyone:cdrwa']);
   });
 
   test('a sequential create with an unknown outcome is not repeated by Enter', async () => {

@@ -69,9 +69,9 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
       expect([await readAcl('/own/c'), await readAcl('/own/c/d')]).toEqual(['bob:cdrwa', 'world,anyone:cdrwa']);
     });
 
-    test('the parents of a protected znode are protected below an open ancestor', async () => {
+    test('the parents of a protected znode stay usable by other clients below an open ancestor', async () => {
       await app.call('node.create', node('/new/secret', { acl: [...CREATOR_ALL_ACL] }));
-      expect(await readAcl('/new')).toBe('bob:cdrwa');
+      expect([await readAcl('/new'), await readAcl('/new/secret')]).toEqual(['world,anyone:cdrwa', 'bob:cdrwa']);
     });
 
     test('a masked digest that must be the session’s own is written with its real hash', async () => {
@@ -83,7 +83,8 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
     test('the masked digest of another user is never written, and dropping it needs consent', async () => {
       const open = node('/shared/a/b', { acl: [...OPEN_ACL] });
       const masked = [{ perms: 31, id: { scheme: 'digest', id: 'alice:x' } }];
-      for (const refused of [node('/shared/a'), open, node('/shared/a', { acl: masked })]) {
+      const own = node('/shared/a/b', { acl: [...CREATOR_ALL_ACL] });
+      for (const refused of [node('/shared/a'), open, own, node('/shared/a', { acl: masked })]) {
         expect(await app.fail('node.create', refused)).toMatchObject({ code: 'MaskedAcl' });
       }
       expect(await admin.ok('ls /shared')).toEqual(['[]']);
@@ -167,6 +168,23 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
       expect((await admin.type('stat /shared/p')).error).toContain('does not exist');
       const anonymous = openConsole(app, await app.open(apache.connectString, { name: 'anonymous' }));
       expect((await anonymous.type('create -p /drop/p/q x', 'y')).error).toContain('cannot inherit the ACL of /drop');
+    });
+
+    test('create -p names the masked administrator who would lose access before it asks', async () => {
+      const { notes } = await bob.type('create -p /shared/x/y x auth::cdrwa', 'n');
+      expect(notes).toMatch(/lose it on the missing parents: digest:alice[^]*ACL cannot be changed/);
+      expect((await admin.type('stat /shared/x')).error).toContain('does not exist');
+    });
+
+    test('create -p leaves the parents of a protected znode open below an open ancestor, and warns', async () => {
+      expect((await bob.type('create -p /team/app/secret x auth::cdrwa')).notes).toContain('let other clients delete');
+      expect(await readAcl('/team')).toBe('world,anyone:cdrwa');
+    });
+
+    test('create -p asks before it creates a znode that can never be deleted', async () => {
+      await admin.ok('create /inbox x world:anyone:cr');
+      expect((await bob.type('create -p /inbox/a/b x', 'n')).notes).toContain('/inbox/a/b cannot be deleted');
+      expect(await admin.ok('ls /inbox')).toEqual(['[]']);
     });
 
     test('a sequential create whose reply is lost is reported and can be undone', async () => {

@@ -8,7 +8,7 @@ import { asCommand } from '../../model/as-command.ts';
 import { CreateMode, isEphemeral, isSequential, isTtl, TTL_MS_MAX } from '../../model/create-mode.ts';
 import { ErrorCode } from '../../model/error-code.ts';
 import { KeeperError, UsageError } from '../../model/errors.ts';
-import { inheritAcl, inheritParentAcl, listCertainIdentities } from '../../model/inherited-acl.ts';
+import { inheritAcl, listCertainIdentities } from '../../model/inherited-acl.ts';
 import { createPathProblem, parentPath } from '../../model/zpath.ts';
 import { identitiesOf, type IdentityParts } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
@@ -124,10 +124,9 @@ function chooseAcls(params: CreateParams, ancestor: NearestAncestor, identities:
   const acl = params.acl ?? (inherited.kind === 'known' ? inherited.acl : null);
   if (acl === null) throw unknownAclError(ancestor.path);
   if (ancestor.missing.length === 0) return { acl, parentAcl: acl };
-  const parents = inheritParentAcl(ancestor.acl, acl, identities);
-  if (parents.kind === 'known') return { acl, parentAcl: parents.acl };
-  if (parents.fallback === null || params.acceptParentFallback !== true) throw unknownAclError(ancestor.path);
-  return { acl, parentAcl: parents.fallback };
+  if (inherited.kind === 'known') return { acl, parentAcl: inherited.acl };
+  if (inherited.fallback === null || params.acceptParentFallback !== true) throw unknownAclError(ancestor.path);
+  return { acl, parentAcl: inherited.fallback };
 }
 
 function ttlOption(mode: CreateMode, ttlMs: bigint | null): { ttlMs?: bigint } {

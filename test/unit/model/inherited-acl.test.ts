@@ -1,11 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { widensAccess } from '../../../src/model/acl-comparison.ts';
-import { formatAcl, isMasked, parseAcl, type Acl, type Id } from '../../../src/model/acl.ts';
-import { inheritAcl, inheritParentAcl, type InheritedAcl } from '../../../src/model/inherited-acl.ts';
+import { formatAcl, parseAcl, type Acl, type Id } from '../../../src/model/acl.ts';
+import { findParentAclRisks, inheritAcl, type InheritedAcl } from '../../../src/model/inherited-acl.ts';
 
 const BOB: Id = { scheme: 'digest', id: 'bob:HASH' };
 const LOCAL: Id = { scheme: 'ip', id: '127.0.0.1' };
-const OPEN = 'world:anyone:cdrwa';
 
 const parse = (text: string): Acl[] => text.split(',').map((entry) => parseAcl(entry) as Acl);
 
@@ -35,29 +33,28 @@ describe('inheritAcl', () => {
   });
 });
 
-describe('inheritParentAcl', () => {
-  it.each([
-    ['keeps the protection of the ancestor', 'digest:bob:HASH:cdrwa', OPEN, [BOB], 'digest:bob:HASH:cdrwa'],
-    ['protects the parents of a protected znode', OPEN, 'auth::cdrwa', [BOB], 'digest:bob:HASH:cdrwa'],
-    ['keeps the access of the session', OPEN, 'world:anyone:r', [BOB], 'world:anyone:r,digest:bob:HASH:cdrwa'],
-    ['uses the ancestor if the session has no login', OPEN, 'world:anyone:r', [LOCAL], OPEN],
-    ['restricts to an IP range that has the session', OPEN, 'ip:127.0.0.0/8:cdrwa', [LOCAL], 'ip:127.0.0.0/8:cdrwa'],
-    ['leaves an unknown login to the server', OPEN, 'auth::cdrwa', [], 'auth::cdrwa'],
-    ['needs no hash that is not requested', 'digest:al:x:a,digest:bob:x:cr', 'auth::r', [BOB], 'digest:bob:HASH:cr'],
-  ])('%s', (_title, ancestor, requested, identities, expected) => {
-    expect(format(inheritParentAcl(parse(ancestor), parse(requested), identities))).toBe(expected);
+describe('findParentAclRisks', () => {
+  function findRisks(ancestor: string) {
+    const inherited = inheritAcl(parse(ancestor), [BOB]);
+    const parentAcl = inherited.kind === 'known' ? inherited.acl : inherited.fallback;
+    return findParentAclRisks(parse(ancestor), parentAcl ?? [], [BOB]);
+  }
+  const none = { droppedUsers: [], lacksAdmin: false, lacksDelete: false };
+
+  it('finds no risk in a complete copy that has an administrator', () => {
+    expect(findRisks('digest:al:H:cdrwa,digest:bob:HASH:cra')).toEqual(none);
   });
 
-  it('never returns an ACL that is empty, masked or more open than the ancestor', () => {
-    const ids = ['world:anyone', 'digest:bob:HASH', 'digest:al:H', 'ip:127.0.0.0/8'];
-    const entries = ids.flatMap((id) => ['r', 'cr', 'cdrwa'].map((perms) => `${id}:${perms}`));
-    const acls = entries.flatMap((first, index) => entries.slice(index).map((second) => parse(`${first},${second}`)));
-    for (const ancestor of acls) {
-      for (const requested of acls) {
-        const result = inheritParentAcl(ancestor, requested, [BOB, LOCAL]);
-        const acl = result.kind === 'known' ? result.acl : [];
-        expect(acl.length > 0 && !isMasked(acl) && !widensAccess(ancestor, acl)).toBe(true);
-      }
-    }
+  it('names a masked administrator once, and reports that none remains', () => {
+    const risks = findRisks('digest:al:x:cdrw,digest:al:x:a,digest:bob:x:cdrw');
+    expect(risks).toEqual({ ...none, droppedUsers: ['digest:al'], lacksAdmin: true });
+  });
+
+  it('does not name a masked user who keeps access through world:anyone', () => {
+    expect(findRisks('digest:al:x:r,world:anyone:cdr,sasl:ops:a')).toEqual(none);
+  });
+
+  it('reports parents whose children can never be deleted', () => {
+    expect(findRisks('world:anyone:cr')).toEqual({ ...none, lacksAdmin: true, lacksDelete: true });
   });
 });

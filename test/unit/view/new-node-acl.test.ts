@@ -29,6 +29,19 @@ describe('previewAcl', () => {
     expect(listWarnings({ plan, choice: OPEN_ACL })).toEqual(['widens', 'notUndoable']);
   });
 
+  it('asks before the missing parents lose a masked administrator, even if the new znode omits that user', () => {
+    const plan = { ...PLAN, missing: ['/a/b'], ancestorAcl: parse('digest:al:x:cdrwa,digest:bob:x:cdrw') };
+    const { needsConsent, warnings } = preview({ plan, choice: PROTECTED, createsParents: true });
+    expect(needsConsent).toBe(true);
+    expect(warnings).toContainEqual({ kind: 'parentsDropUsers', users: ['digest:al'] });
+    expect(warnings).toContainEqual({ kind: 'parentsLackAdmin' });
+  });
+
+  it('warns if the missing parents let no client delete the new znode', () => {
+    const plan = { ...PLAN, missing: ['/a/b'], ancestorAcl: parse('world:anyone:cr') };
+    expect(listWarnings({ plan, createsParents: true })).toContain('parentsLackDelete');
+  });
+
   it('compares a recreated znode with its previous ACL rather than with its parent', () => {
     expect(listWarnings({ previous: PROTECTED })).toEqual(['widensPrevious']);
   });

@@ -8,7 +8,7 @@ import { widensAccess } from '../../../model/acl-comparison.ts';
 import { OPEN_ACL, equalAcls, formatAcl, type Acl, type Id } from '../../../model/acl.ts';
 import { CreateMode, isSequential } from '../../../model/create-mode.ts';
 import { ZooError, isAnswer } from '../../../model/errors.ts';
-import { inheritParentAcl, letsEveryoneDelete } from '../../../model/inherited-acl.ts';
+import { findParentAclRisks, inheritAcl, letsEveryoneDelete } from '../../../model/inherited-acl.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { parentPath } from '../../../model/zpath.ts';
 import { dataPrint } from '../../../transfer/prints.ts';
@@ -101,17 +101,23 @@ async function readAncestor(call: Invocation, path: string): Promise<NearestAnce
   }
 }
 
-/** Chooses the ACL of missing parents, and asks the user if it cannot be inherited. */
+/** Chooses the ACL of missing parents, and asks the user if it cannot be inherited or rules out any deletion. */
 async function chooseAcls(call: Invocation, { path, acl }: NewNode, ancestor: NearestAncestor): Promise<ChosenAcls> {
   if (ancestor.missing.length === 0) return { acl, parentAcl: acl };
   const identities = identitiesOf(call);
-  const inherited = inheritParentAcl(ancestor.acl, acl, identities);
+  const inherited = inheritAcl(ancestor.acl, identities);
   const parentAcl = inherited.kind === 'known' ? inherited.acl : inherited.fallback;
   const parent = visible(ancestor.path);
   if (parentAcl === null) throw refusal('parentAclUnknown', { path, parent });
   const shown = visible(parentAcl.map(formatAcl).join(','));
+  const { droppedUsers, lacksAdmin, lacksDelete } = findParentAclRisks(ancestor.acl, parentAcl, identities);
+  if (droppedUsers.length > 0) call.warn('parentsDropUsers', { parent, users: visible(droppedUsers.join(', ')) });
+  if (lacksAdmin) call.warn('parentsLackAdmin');
+  if (lacksDelete) call.warn('parentsLackDelete', { path });
   if (inherited.kind !== 'known') {
     await consent(call, { weight: 'many', what: call.text('willCreateParents', { path, parent, acl: shown }) });
+  } else if (lacksAdmin && lacksDelete) {
+    await consent(call, { weight: 'risky', what: call.text('willCreate', { path }) });
   }
   if (!equalAcls(parentAcl, OPEN_ACL)) call.note('parentsAcl', { acl: shown });
   if (letsEveryoneDelete(parentAcl) && !letsEveryoneDelete(acl)) call.warn('parentsStayOpen', { path });
@@ -169,7 +175,7 @@ async function runUndoably<T>(
   }
 }
 
-/** @param parents whether to create missing parents, with the ACL that `inheritParentAcl` gives */
+/** @param parents whether to create missing parents, with the ACL that `inheritAcl` gives */
 export async function createOne(call: Invocation, node: NewNode, parents: boolean): Promise<void> {
   const { path, data, mode, ttlMs } = node;
   refuseReadOnly(call.session);

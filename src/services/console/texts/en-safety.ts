@@ -41,6 +41,11 @@ export const ENGLISH_SAFETY = {
     'inherited; pass --acl to restrict it.',
   parentsAcl: 'Missing parents get the ACL {acl}.',
   parentsStayOpen: 'Warning: the new parents let other clients delete {path}, although its own ACL does not.',
+  parentsDropUsers: 'Warning: these users have access to {parent}, but lose it on the missing parents: {users}',
+  parentsLackAdmin: 'Warning: no client will have ADMIN on the missing parents, so their ACL cannot be changed.',
+  parentsLackDelete:
+    'Warning: no client will have DELETE on the missing parents, so {path} cannot be deleted. To avoid that, create ' +
+    'each parent with --acl.',
   parentAclUnknown:
     'The missing parents of {path} cannot inherit the ACL of {parent}, because this session cannot see all of ' +
     'it. Log in with ADMIN permission there, or create each parent with --acl.',

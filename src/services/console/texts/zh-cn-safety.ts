@@ -35,6 +35,10 @@ export const CHINESE_SAFETY: Readonly<Record<keyof typeof ENGLISH_SAFETY, string
     '--acl。',
   parentsAcl: '缺少的父节点将使用 ACL {acl}。',
   parentsStayOpen: '警告：新建的父节点允许其他客户端删除 {path}，即使它自身的 ACL 并未授予此权限。',
+  parentsDropUsers: '警告：以下用户可以访问 {parent}，但在缺少的父节点上将失去相应权限：{users}',
+  parentsLackAdmin: '警告：没有任何客户端对缺少的父节点拥有 ADMIN 权限，因此其 ACL 将无法更改。',
+  parentsLackDelete:
+    '警告：没有任何客户端对缺少的父节点拥有 DELETE 权限，因此 {path} 将无法删除。如需避免，请用 --acl 逐个创建父节点。',
   parentAclUnknown:
     '当前会话无法查看 {parent} 的完整 ACL，因此 {path} 缺少的父节点无法继承它。请使用具有 ADMIN 权限的身份登录，' +
     '或用 --acl 逐个创建父节点。',

@@ -19,9 +19,13 @@ const { t } = useText();
 
 const notes = computed(() => {
   const path = form.plan.value?.ancestor ?? '';
-  const warnings = form.preview.value.warnings.map(({ kind, gained = [] }) => ({
+  const warnings = form.preview.value.warnings.map(({ kind, gained = [], users = [] }) => ({
     tone: kind === 'deletable' ? ('info' as const) : ('warning' as const),
-    text: t(`node.create.aclNotes.${kind}`, { path, acl: visible(gained.map(formatAcl).join(', ')) }),
+    text: t(`node.create.aclNotes.${kind}`, {
+      path,
+      acl: visible(gained.map(formatAcl).join(', ')),
+      users: visible(users.join(', ')),
+    }),
   }));
   if (duplicateBelow === null) return warnings;
   return [...warnings, { tone: 'warning' as const, text: t('node.create.mayDuplicate', { path: duplicateBelow }) }];

@@ -6,8 +6,8 @@ import { rightsOf } from '../../../model/acl-rights.ts';
 import { Perms, isMasked, type Acl } from '../../../model/acl.ts';
 import {
   expandAuthEntries,
+  findParentAclRisks,
   inheritAcl,
-  inheritParentAcl,
   letsEveryoneDelete,
   listCertainIdentities,
   unmaskAcl,
@@ -19,10 +19,14 @@ export type KnownAcl = NonNullable<CreatePlan['lastKnown']>;
 /** A reason why the znode cannot be created until the user chooses something else. */
 export type AclProblem = 'masked' | 'unreadable' | 'previousUnknown' | 'parentsUnknown';
 
+type ParentWarningKind = 'parentsDropUsers' | 'parentsLackAdmin' | 'parentsLackDelete';
+
 export interface AclWarning {
-  readonly kind: 'widens' | 'widensPrevious' | 'losesRead' | 'losesAdmin' | 'deletable' | 'notUndoable';
+  readonly kind: 'widens' | 'widensPrevious' | 'losesRead' | 'losesAdmin' | 'deletable' | 'notUndoable' | ParentWarningKind;
   /** The access that the ACL adds. */
   readonly gained?: readonly Acl[];
+  /** The users who lose access to the missing parents. */
+  readonly users?: readonly string[];
 }
 
 export interface AclPreview {
@@ -72,10 +76,10 @@ export function previewAcl(input: AclPreviewInput): AclPreview {
   if (!createsParents || plan.missing.length === 0) {
     return { ...EMPTY_PREVIEW, acl, warnings: findWarnings(input, acl, plan.ancestorAcl) };
   }
-  const parents = inheritParentAcl(plan.ancestorAcl, acl, listCertainIdentities(plan.identities));
+  const parents = inheritAcl(plan.ancestorAcl, listCertainIdentities(plan.identities));
   const parentAcl = parents.kind === 'known' ? parents.acl : parents.fallback;
   if (parentAcl === null) return { ...EMPTY_PREVIEW, acl, problem: 'parentsUnknown' };
-  const warnings = findWarnings(input, acl, parentAcl);
+  const warnings = [...findParentWarnings(plan, parentAcl), ...findWarnings(input, acl, parentAcl)];
   return { acl, parentAcl, needsConsent: parents.kind !== 'known', problem: null, warnings };
 }
 
@@ -85,6 +89,15 @@ function resolveChoice({ plan, choice, previous }: AclPreviewInput): readonly Ac
   if (choice !== 'inherit') return expandAuthEntries(choice, identities);
   const inherited = inheritAcl(plan.ancestorAcl, identities);
   return inherited.kind === 'known' ? inherited.acl : inherited.kind;
+}
+
+function findParentWarnings(plan: CreatePlan, parentAcl: readonly Acl[]): AclWarning[] {
+  const risks = findParentAclRisks(plan.ancestorAcl, parentAcl, listCertainIdentities(plan.identities));
+  const warnings: AclWarning[] = [];
+  if (risks.droppedUsers.length > 0) warnings.push({ kind: 'parentsDropUsers', users: risks.droppedUsers });
+  if (risks.lacksAdmin) warnings.push({ kind: 'parentsLackAdmin' });
+  if (risks.lacksDelete) warnings.push({ kind: 'parentsLackDelete' });
+  return warnings;
 }
 
 function findWarnings(input: AclPreviewInput, acl: readonly Acl[], parentAcl: readonly Acl[] | null): AclWarning[] {

@@ -316,7 +316,7 @@ export const node = {
       own: 'Own entries…',
     },
     parents: 'Create missing parents',
-    parentsHint: 'As persistent nodes that are never more open than their nearest existing ancestor.',
+    parentsHint: 'As persistent nodes with the ACL of their nearest existing ancestor.',
     aclOf: { node: 'New node', parents: 'Missing parent | {n} missing parents' },
     aclSource: {
       inherit: 'Copied from {path}. Later changes to that ACL do not affect the new node.',
@@ -335,6 +335,11 @@ export const node = {
       losesRead: 'This session will not be able to read the node, so it may be unable to undo the creation.',
       losesAdmin: 'This session will not be able to change the ACL of the node afterwards.',
       deletable: 'Any client can delete this node, because the ACL of its parent decides that.',
+      parentsDropUsers: 'These users have access to {path}, but lose it on the missing parents: {users}',
+      parentsLackAdmin: 'No client will have ADMIN on the missing parents, so their ACL cannot be changed.',
+      parentsLackDelete:
+        'No client will have DELETE on the missing parents, so the new node cannot be deleted. ' +
+        'To avoid that, create the parents one at a time.',
       notUndoable: 'This session lacks DELETE on {path}, so it cannot undo the creation.',
     },
     acceptParents: 'Accept the ACL shown for the missing parents',

@@ -318,7 +318,7 @@ export const node: Same<typeof en> = {
       own: '自定义…',
     },
     parents: '创建缺少的父节点',
-    parentsHint: '创建为持久节点，且不会比最近的现有祖先节点更开放。',
+    parentsHint: '创建为持久节点，并使用最近的现有祖先节点的 ACL。',
     aclOf: { node: '新节点', parents: '{n} 个缺少的父节点' },
     aclSource: {
       inherit: '复制自 {path}。之后对该 ACL 的更改不会影响新节点。',
@@ -334,6 +334,9 @@ export const node: Same<typeof en> = {
       losesRead: '当前会话将无法读取该节点，因此可能无法撤销此次创建。',
       losesAdmin: '创建后，当前会话将无法更改该节点的 ACL。',
       deletable: '任何客户端都可以删除该节点，因为删除权限由父节点的 ACL 决定。',
+      parentsDropUsers: '以下用户可以访问 {path}，但在缺少的父节点上将失去相应权限：{users}',
+      parentsLackAdmin: '没有任何客户端对缺少的父节点拥有 ADMIN 权限，因此其 ACL 将无法更改。',
+      parentsLackDelete: '没有任何客户端对缺少的父节点拥有 DELETE 权限，因此新节点将无法删除。如需避免，请逐个创建父节点。',
       notUndoable: '当前会话在 {path} 上没有 DELETE 权限，因此无法撤销此次创建。',
     },
     acceptParents: '接受上面所示的父节点 ACL',
