@@ -57,6 +57,14 @@ const COMMANDS = [
   'export --unknown-flag',
   'unknown-command',
   '--version',
+  'sh ZK --json -c `create /undone 1` -c undo',
+  'sh ZK --json --yes -c `create -p /undone/a/b 1` -c undo',
+  'sh ZK --json -c `create -s /undone- 1` -c undo',
+  'sh ZK --json -c `create -e /undone 1` -c undo',
+  'sh ZK --json --yes -c `set -p /undone/a 1` -c undo',
+  'sh ZK --json --yes -c `cp -r /app /undone` -c undo',
+  'sh ZK --json --yes -c `txn "create /undone 1" "set /app 2"` -c undo',
+  'sh ZK --json --yes -c `mv /app /undone` -c undo',
 ];
 
 let servers: ServersHandle;

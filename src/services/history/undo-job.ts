@@ -41,6 +41,14 @@ export interface UndoDeps {
   readonly tools: TransferTools;
   readonly onItems: (items: readonly JobItem[]) => void;
   readonly onProgress: (progress: JobProgress) => void;
+  readonly observer?: UndoObserver;
+}
+
+/** Receives the details that job items do not have. */
+export interface UndoObserver {
+  onPlan(plan: UndoPlan): void;
+  /** Called for each znode that the operation had created, in addition to its item. */
+  onCreatedZnode(outcome: UndoOutcome): void;
 }
 
 const MAX_CONCURRENCY = 32;
@@ -67,6 +75,7 @@ class UndoJob implements Job {
   readonly #report: Report;
   readonly #throttle: Throttle;
   readonly #tools: TransferTools;
+  readonly #observer: UndoObserver | undefined;
   #waiting = false;
   #ended: JobEnd['state'] | null = null;
   readonly #undone: number[] = [];
@@ -80,9 +89,10 @@ class UndoJob implements Job {
   readonly #deferredAcls: PlannedEntry[] = [];
   readonly #retries = new Set<PlannedEntry>();
 
-  constructor(work: UndoWork, { clock, tools, onItems, onProgress }: UndoDeps) {
+  constructor(work: UndoWork, { clock, tools, onItems, onProgress, observer }: UndoDeps) {
     this.#work = work;
     this.#tools = tools;
+    this.#observer = observer;
     this.#recorder = new UndoRecorder(work.own);
     this.#throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, () => onProgress(this.progress));
     this.#control = new Control(clock, null, () => onProgress(this.progress));
@@ -174,6 +184,7 @@ class UndoJob implements Job {
     const { operation, undone } = await journal.get(operationId);
     const plan = await planUndo(journal, operationId, indexes);
     this.#plan = plan;
+    this.#observer?.onPlan(plan);
     this.#undoneEarlier = new Set(undone);
     this.#protectsCopies = indexes === null && (operation.renamedTo !== undefined || operation.job === 'move');
     if (indexes === null && plan.damaged > 0) this.#reportDamage(plan.damaged);
@@ -245,11 +256,12 @@ class UndoJob implements Job {
     this.#report.add({ path: '', differences: [], kind: 'persistent', dataLength: 0, ...outcome });
   }
 
-  #reportEntry({ index }: PlannedEntry, { path, kind, data }: KeptImage, outcome: UndoOutcome): void {
+  #reportEntry({ index }: PlannedEntry, { path, action, kind, data }: KeptImage, outcome: UndoOutcome): void {
     const { path: top } = this.#work;
     const relative = isWithinTop(top, path) ? relativePath(top, path) : path;
     const dataLength = data?.length ?? 0;
     this.#report.add({ path: relative, differences: [], kind, dataLength, ...outcome });
+    if (action === 'create') this.#observer?.onCreatedZnode(outcome);
     if (isRestored(outcome) && !this.#undoneEarlier.has(index)) this.#undone.push(index);
     this.#meter.count(relative, dataLength);
     this.#throttle.request();

@@ -25,6 +25,8 @@ export interface UndoPlan {
   readonly entries: readonly PlannedEntry[];
   /** The indexes of all entries that a complete undo has to restore, whether they are selected or not. */
   readonly required: readonly number[];
+  /** The paths of the znodes that the operation created, whether they are selected or not. */
+  readonly createdPaths: readonly string[];
   /** The number of entries that are damaged or missing from the file. */
   readonly damaged: number;
 }
@@ -54,13 +56,14 @@ export async function planUndo(
     latest.set(toKey(action, path), { path, action, index, bytes: line.length });
   }
   const all = [...latest.values()];
-  const replaced = all.filter(({ action, path }) => action === 'create' && latest.has(toKey('delete', path)));
-  const replacedPaths = new Set(replaced.map(({ path }) => path));
+  const createdPaths = all.filter(({ action }) => action === 'create').map(({ path }) => path);
+  const replacedPaths = new Set(createdPaths.filter((path) => latest.has(toKey('delete', path))));
   const entries = all
     .filter(({ index }) => selected?.has(index) ?? true)
     .map((entry) => toPlannedEntry(entry, replacedPaths))
     .sort(compareEntries);
-  return { entries, required: all.map(({ index }) => index), damaged: Math.max(lines, operation.nodes) - valid };
+  const damaged = Math.max(lines, operation.nodes) - valid;
+  return { entries, required: all.map(({ index }) => index), createdPaths, damaged };
 }
 
 /** Yields each entry with its image, in the order given. The image is null if the file has been damaged since. */

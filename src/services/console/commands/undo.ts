@@ -18,16 +18,12 @@ import { isTextKey } from '../texts/texts.ts';
 import { consent } from '../writing/consent.ts';
 import { deleteMany, liveSide } from '../writing/many-nodes.ts';
 import { factsOf, UNDO_ID_LENGTH } from '../writing/record.ts';
+import { UndoResults, type NotRestored } from '../writing/undo-results.ts';
 
 /** On screen, of all nodes. */
 const LISTED_MAX = 20;
 /** The reasons that `--overwrite` overrides. */
 const CONFLICT_REASONS = ['changed', 'exists', 'unconfirmed'];
-
-interface NotRestored {
-  readonly path: string;
-  readonly reason: string | null;
-}
 
 const operationsOf = async (call: Invocation): Promise<HistoryOperation[]> =>
   (await call.host.journal.operations()).filter(({ profileId }) => profileId === call.session.profileId);
@@ -60,8 +56,13 @@ async function chosenWrite(call: Invocation): Promise<OwnWrite> {
   return call.state.writes.find((write) => write.operationId === operationId) ?? { profileId, operationId, command: `${kind} ${visible(path)}`, created: [] };
 }
 
-/** Undoes an operation and names every znode that it did not restore. @throws ConsoleError unless it restored all */
-async function restoreOperation(call: Invocation, operation: HistoryOperation): Promise<void> {
+/**
+ * Undoes an operation and names every znode that it did not restore.
+ *
+ * @param isOwnWrite whether this console ran the operation
+ * @throws ConsoleError unless it restored all
+ */
+async function restoreOperation(call: Invocation, operation: HistoryOperation, isOwnWrite: boolean): Promise<void> {
   const { journal, clock, tools } = call.host;
   const { operationId } = operation;
   const path = findUndoRoot(operation);
@@ -78,13 +79,14 @@ async function restoreOperation(call: Invocation, operation: HistoryOperation): 
       call.note('notRestored', { path: itemPath, reason: explainReason(call, item) });
     }
   };
+  const results = new UndoResults();
   const job = createUndoJob(
     { journal, operationId, path, indexes: null, conflicts, own, source },
-    { clock, tools, onItems, onProgress: ({ nodes }) => call.progress(nodes) },
+    { clock, tools, onItems, onProgress: ({ nodes }) => call.progress(nodes), ...(isOwnWrite && { observer: results }) },
   );
   const stop = onCancel(call.signal, () => job.cancel());
   const { failure, state, progress: { counts } } = await job.run().finally(stop);
-  call.result(null, { path, ...counts, ...(notRestored.length > 0 && { notRestored }) });
+  for (const fields of results.toObjects(path, counts, notRestored)) call.result(null, fields);
   const restored = counts.create + counts.change;
   if (restored > 0 || counts.remove === 0) call.note('putBack', { nodes: restored });
   if (counts.remove > 0) call.note('deletedMany', { nodes: counts.remove });
@@ -111,10 +113,11 @@ async function undo(call: Invocation): Promise<void> {
   const nodes = (operation?.nodes ?? 0) + created.length;
   await consent(call, { weight: nodes > 1 ? 'risky' : 'one', what: call.text('willUndo', { command, nodes }) });
   const { writes } = call.state;
-  if (writes.includes(write)) writes.splice(writes.indexOf(write), 1);
+  const isOwnWrite = writes.includes(write);
+  if (isOwnWrite) writes.splice(writes.indexOf(write), 1);
   if (nodes === 0) throw refusal('notUndoable', { command });
   call.note('undoing', { command });
-  if (operation !== null) return restoreOperation(call, operation);
+  if (operation !== null) return restoreOperation(call, operation, isOwnWrite);
   // These were created while History could not be written. Each is deleted only if its czxid and version are unchanged.
   const facts = factsOf(call.session, 'undo', topOf(created.map(({ path }) => path)));
   (await deleteMany(call, facts, created)).check();

@@ -1,0 +1,44 @@
+/**
+ * Builds the JSON results of `undo`. Scripts rely on their shape: one object with the counts of the znodes that are
+ * restored, followed by one with `deleted` and `left` for the znodes that the command had created.
+ */
+
+import { topOf } from '../../../model/zpath.ts';
+import type { ItemAction, JobCounts } from '../../../transfer/api.ts';
+import type { UndoObserver } from '../../history/undo-job.ts';
+import type { UndoPlan } from '../../history/undo-plan.ts';
+import type { UndoOutcome } from '../../history/undo-rules.ts';
+import type { Fields } from '../ports.ts';
+
+export interface NotRestored {
+  readonly path: string;
+  readonly reason: string | null;
+}
+
+export class UndoResults implements UndoObserver {
+  #createdPaths: readonly string[] = [];
+  #onlyCreated = false;
+  readonly #createdActions: ItemAction[] = [];
+
+  onPlan({ createdPaths, entries, damaged }: UndoPlan): void {
+    this.#createdPaths = createdPaths;
+    this.#onlyCreated = damaged === 0 && entries.length === createdPaths.length;
+  }
+
+  onCreatedZnode(outcome: UndoOutcome): void {
+    this.#createdActions.push(outcome.action);
+  }
+
+  /** The first object lists everything that was not restored. @param counts those of the whole job */
+  toObjects(path: string, counts: JobCounts, notRestored: readonly NotRestored[]): Fields[] {
+    const details = notRestored.length > 0 ? { notRestored } : {};
+    const created = this.#createdPaths;
+    if (created.length === 0) return [{ path, ...counts, ...details }];
+    const deleted = this.#createdActions.filter((action) => action === 'remove').length;
+    const deletion = { path: topOf(created), deleted, left: created.length - deleted };
+    if (this.#onlyCreated) return [{ ...deletion, ...details }];
+    const restoreCounts = { ...counts };
+    for (const action of this.#createdActions) restoreCounts[action]--;
+    return [{ path, ...restoreCounts, ...details }, deletion];
+  }
+}

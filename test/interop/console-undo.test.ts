@@ -1,0 +1,52 @@
+/** The console's `undo` prints the JSON objects that scripts rely on. */
+
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { startApacheStandalone } from '../support/apache.ts';
+import { describeWith } from '../support/requirements.ts';
+import type { ServersHandle } from '../support/server-group.ts';
+import { openConsole, type TestConsole } from './console-support.ts';
+import { startApp } from './services-app.ts';
+
+const NO_COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
+const restored = (path: string, counts: Partial<typeof NO_COUNTS>) => ({ path, ...NO_COUNTS, ...counts });
+const deleted = (path: unknown, count: number) => ({ path, deleted: count, left: 0 });
+const parseLines = (lines: readonly string[]): unknown[] => lines.map((line): unknown => JSON.parse(line));
+
+describeWith(['java', 'zookeeper'], 'undo in the console', () => {
+  const app = startApp();
+  let server: ServersHandle;
+  let main: TestConsole;
+  beforeAll(async () => {
+    server = await startApacheStandalone();
+    main = openConsole(app, await app.open(server.connectString, { name: 'main' }));
+    await main.ok('create /src 1; create /src/a 2; create /one 1');
+  });
+  afterAll(async () => {
+    await app.close();
+    await server.stopAll();
+  });
+
+  test.each<[string, object[]]>([
+    ['create /c 1', [deleted('/c', 1)]],
+    ['create -p /p/q/r 1', [deleted('/p', 3)]],
+    ['create -s /s- 1', [deleted(expect.stringMatching(/^\/s-\d{10}$/), 1)]],
+    ['create -e /e 1', [deleted('/e', 1)]],
+    ['set -p /p/q 1', [deleted('/p', 2)]],
+    ['set /one 2', [restored('/one', { change: 1 })]],
+    ['cp /src /copy', [deleted('/copy', 1)]],
+    ['cp -r /src /copy --yes', [deleted('/copy', 2)]],
+    ["txn 'create /tx 1' 'set /one 7'", [restored('/', { change: 1 }), deleted('/tx', 1)]],
+    ['mv /src /moved --yes', [restored('/', { create: 2 }), deleted('/moved', 2)]],
+  ])('undo --json after "%s" prints the released objects', async (command, objects) => {
+    await main.ok(command);
+    expect(parseLines(await main.ok('undo --json --yes'))).toEqual(objects);
+  });
+
+  test('a created znode that another client has changed is counted in "left" and named', async () => {
+    await main.ok('create /shared 1');
+    await openConsole(app, main.ids.connectionId).ok('set /shared 2');
+    expect(parseLines((await main.type('undo --json')).data)).toEqual([
+      { path: '/shared', deleted: 0, left: 1, notRestored: [{ path: '/shared', reason: 'changed' }] },
+    ]);
+  });
+});
