@@ -1,11 +1,12 @@
-/** The console's `undo` prints the JSON objects that scripts rely on. */
+/** The console's `undo` prints the JSON objects that scripts rely on, and says why it is incomplete. */
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
+import { startFaultProxy } from '../support/fault-proxy.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import { openConsole, type TestConsole } from './console-support.ts';
-import { startApp } from './services-app.ts';
+import { startApp, until } from './services-app.ts';
 
 const NO_COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
 const restored = (path: string, counts: Partial<typeof NO_COUNTS>) => ({ path, ...NO_COUNTS, ...counts });
@@ -48,5 +49,23 @@ describeWith(['java', 'zookeeper'], 'undo in the console', () => {
     expect(parseLines((await main.type('undo --json')).data)).toEqual([
       { path: '/shared', deleted: 0, left: 1, notRestored: [{ path: '/shared', reason: 'changed' }] },
     ]);
+  });
+
+  test('after a lost reply, undo does not blame another client, and its advice works', async () => {
+    await using proxy = await startFaultProxy({ port: Number(server.connectString.split(':').at(-1)) });
+    const lossy = openConsole(app, await app.open(proxy.connectString, { name: 'lossy', environment: 'production' }));
+    const sending = lossy.type("txn 'create /lost 1' 'set /one lost'", () => {
+      proxy.blackhole('toClient');
+      return Promise.resolve('y');
+    });
+    await until('the transaction', async () => (await main.ok('get /one'))[0] === 'lost');
+    proxy.cut();
+    await proxy.heal();
+    await sending;
+    const { notes, error } = await lossy.type('undo', 'y');
+    expect(notes).toContain('Not undone: /lost');
+    expect(error).toMatch(/^A reply was lost, so it is unknown whether this command created 1 node/);
+    await lossy.ok(/undo --overwrite \w+/.exec(error ?? '')?.[0] ?? '');
+    expect((await main.type('get /lost')).error).toContain('Node does not exist');
   });
 });

@@ -9,6 +9,9 @@ import { dataPrint } from '../../transfer/prints.ts';
 import { toPlaceholder, UNKNOWN_STAT } from './image-of.ts';
 import type { Journal, OpenOperation, OperationFacts } from './journal.ts';
 
+/** Replaces the sequence number in the path of a sequential znode whose name is unknown. */
+export const UNKNOWN_SEQUENCE = '##########';
+
 /** A znode that this app created. */
 export interface CreatedZnode {
   /** The path that the server returned, including any sequence number. */
@@ -56,7 +59,7 @@ export function toCreateImage(tools: TransferTools, znode: CreatedZnode): Before
 
 /** Builds the entry for a sequential create whose reply was lost. Undo reports it under the name without its number. */
 export function toUnnamedCreateImage(prefix: string): BeforeImage {
-  return toPlaceholder(`${prefix}##########`, 'create', UNKNOWN_STAT);
+  return toPlaceholder(prefix + UNKNOWN_SEQUENCE, 'create', UNKNOWN_STAT);
 }
 
 /**

@@ -8,9 +8,10 @@ import { throwIfCancelled } from '../../../tasks/cancel.ts';
 import type { JobItem } from '../../../transfer/api.ts';
 import { absolutePath } from '../../../transfer/order.ts';
 import { touches } from '../../history/history-handlers.ts';
+import { UNKNOWN_SEQUENCE } from '../../history/record-creates.ts';
 import { createUndoJob, findUndoRoot } from '../../history/undo-job.ts';
 import { isRestored } from '../../history/undo-rules.ts';
-import { refusal } from '../console-error.ts';
+import { refusal, type ConsoleError } from '../console-error.ts';
 import { pathPart } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 import type { OwnWrite } from '../shell-state.ts';
@@ -22,8 +23,8 @@ import { UndoResults, type NotRestored } from '../writing/undo-results.ts';
 
 /** On screen, of all nodes. */
 const LISTED_MAX = 20;
-/** The reasons that `--overwrite` overrides. */
-const CONFLICT_REASONS = ['changed', 'exists', 'unconfirmed'];
+/** The reasons that mean that the znode has been written since. */
+const CONFLICT_REASONS = ['changed', 'exists'];
 
 const operationsOf = async (call: Invocation): Promise<HistoryOperation[]> =>
   (await call.host.journal.operations()).filter(({ profileId }) => profileId === call.session.profileId);
@@ -94,9 +95,17 @@ async function restoreOperation(call: Invocation, operation: HistoryOperation, i
   if (state !== 'done') call.note('undoInterrupted', { id });
   throwIfCancelled(call.signal);
   if (failure !== null) throw failure;
+  if (notRestored.length > 0) throw explainIncompleteUndo(notRestored, id);
+}
+
+function explainIncompleteUndo(notRestored: readonly NotRestored[], id: string): ConsoleError {
   const conflicting = notRestored.filter(({ reason }) => CONFLICT_REASONS.includes(reason ?? '')).length;
-  if (conflicting > 0) throw refusal('undoConflict', { nodes: conflicting, id });
-  if (notRestored.length > 0) throw refusal('notAll', { nodes: notRestored.length });
+  if (conflicting > 0) return refusal('undoConflict', { nodes: conflicting, id });
+  const unconfirmed = notRestored.filter(({ reason }) => reason === 'unconfirmed');
+  if (unconfirmed.length === 0) return refusal('notAll', { nodes: notRestored.length });
+  // Even `--overwrite` cannot delete a sequential znode whose name is unknown.
+  const hasUnnamed = unconfirmed.some(({ path }) => path.endsWith(UNKNOWN_SEQUENCE));
+  return refusal(hasUnnamed ? 'undoUnnamed' : 'undoUnconfirmed', { nodes: unconfirmed.length, id });
 }
 
 function explainReason(call: Invocation, { reason, message }: JobItem): string {

@@ -3,6 +3,12 @@
 export const UNDO_ENGLISH = {
   notRestored: 'Not undone: {path} ({reason})',
   undoInterrupted: 'The undo stopped before it was complete. Run "undo {id}" to continue.',
+  undoUnconfirmed:
+    'A reply was lost, so it is unknown whether this command created {nodes:node} named above. Check, then run ' +
+    '"undo --overwrite {id}" to delete what it created.',
+  undoUnnamed:
+    'A reply was lost, so it is unknown whether this command created {nodes:node} named above. The sequence number ' +
+    'is unknown too: check with "ls", and use "delete".',
   'cannotUndo.notRecorded': '{path} cannot be read, so this change cannot be undone.',
   'cannotUndo.aclMasked': 'The full ACL of {path} is hidden from this session, so this change cannot be undone.',
   'cannotUndo.ephemeral': '{path} is ephemeral, so its deletion cannot be undone.',
