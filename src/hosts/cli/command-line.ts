@@ -12,6 +12,7 @@ import { groupCommands, mistakeText, unknownCommand } from './guidance.ts';
 import { addLensCommand, type LensCommand } from './lens/command.ts';
 import { addLabCommand, type LabCommand } from './lab/command.ts';
 import { addLookCommands, LOOK_VERBS, type LookCommand } from './look/command.ts';
+import { maskUsageError } from './mask-arguments.ts';
 import { addMonitoringCommands, MONITORING_VERBS, type MonitoringCommand } from './monitoring/command.ts';
 import { addSearchCommands, SEARCH_VERBS, type SearchCommand } from './search/command.ts';
 import { addShCommand, shArguments, type ShCommand } from './sh/command.ts';
@@ -60,7 +61,7 @@ export function readCommandLine(argv: readonly string[], version: string, env: E
   if (argv[0] === 'server') return { kind: 'server', argv: argv.slice(1) };
   const [word = 'open'] = argv;
   if (!word.startsWith('-') && !COMMANDS.includes(word)) {
-    return { kind: 'end', exitCode: EXIT_USAGE, out: '', err: unknownCommand(word, COMMANDS) };
+    return { kind: 'end', exitCode: EXIT_USAGE, out: '', err: maskUsageError(unknownCommand(word, COMMANDS), argv) };
   }
   const printed = { out: '', err: '' };
   let command: CliCommand = { kind: 'open' };
@@ -75,7 +76,7 @@ export function readCommandLine(argv: readonly string[], version: string, env: E
       writeErr: (text) => {
         printed.err += text;
       },
-      outputError: (text, write) => write(mistakeText(each, text)),
+      outputError: (text, write) => write(mistakeText(each, maskUsageError(text, argv))),
     });
   }
   try {

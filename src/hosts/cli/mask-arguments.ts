@@ -4,6 +4,7 @@
  */
 
 import { maskLogins } from '../../model/connect-string.ts';
+import { maskCredentials, maskUnknownOption } from '../../model/mask-credentials.ts';
 
 /** Lists each password with its delimiters, because a short password alone also occurs in ordinary words. */
 function listReplacements(argv: readonly string[]): (readonly [secret: string, mask: string])[] {
@@ -22,6 +23,17 @@ function listReplacements(argv: readonly string[]): (readonly [secret: string, m
 export function createArgumentMask(argv: readonly string[]): (text: string) => string {
   const replacements = listReplacements(argv);
   return (text) => replacements.reduce((rest, [from, to]) => rest.replaceAll(from, to), text);
+}
+
+/** Masks credentials, and the value of an unknown option, in a usage error that quotes these arguments. */
+export function maskUsageError(text: string, argv: readonly string[]): string {
+  let masked = text.replace(/(?<=unknown option ')[^]*(?=')/, maskUnknownOption);
+  for (const argument of argv) {
+    // The parser quotes only the value of a known `--option=value`.
+    const value = argument.replace(/^--[\w-]+=/, '');
+    masked = masked.replaceAll(value, () => maskCredentials(value));
+  }
+  return masked;
 }
 
 /** Masks those passwords in all text that is written to a stream from now on. */

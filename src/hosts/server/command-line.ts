@@ -1,6 +1,7 @@
 /** The command line of a server: `[-D name=value]... [--exit-with-parent] <zoo.cfg>`. */
 
 import { UsageError } from '../../model/errors.ts';
+import { maskUnknownOption } from '../../model/mask-credentials.ts';
 
 export interface ServerCommandLine {
   readonly configFile: string;
@@ -57,7 +58,7 @@ export function readServerCommandLine(argv: readonly string[]): ServerCommandLin
     } else if (argument.startsWith('-D')) {
       define(defines, argument.slice(2));
     } else if (argument.startsWith('-') && argument !== '-') {
-      throw new UsageError('BadOption', `unknown option ${argument}; ${USAGE}`);
+      throw new UsageError('BadOption', `unknown option ${maskUnknownOption(argument)}; ${USAGE}`);
     } else {
       files.push(argument);
     }

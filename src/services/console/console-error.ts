@@ -1,6 +1,7 @@
 /** How a command fails, and how each failure is said. */
 
 import { KeeperError, ZooError } from '../../model/errors.ts';
+import { maskCredentials } from '../../model/mask-credentials.ts';
 import { CONFIG_PATH } from '../../model/zpath.ts';
 import { ValueError } from '../../values/value-error.ts';
 import { isTextKey, textIn, type ConsoleLanguage, type TextKey, type TextValues } from './texts/texts.ts';
@@ -18,7 +19,9 @@ export class ConsoleError extends Error {
     super(key);
     this.outcome = outcome;
     this.key = key;
-    this.params = params;
+    // `word` is an argument that the message quotes, and a misplaced or malformed ACL may contain a password.
+    const { word } = params;
+    this.params = typeof word === 'string' ? { ...params, word: maskCredentials(word) } : params;
   }
 }
 

@@ -34,6 +34,17 @@ test('every command stands in a group of the help', () => {
   expect(read('help')).toMatchObject({ out: expect.not.stringContaining('Commands:') });
 });
 
+test.each([
+  [['sh', 'zk1', '--auht=digest:bob:S3cret'], "unknown option '--auht=***'"],
+  [['du', 'zk1', "--tokn=it's S3cret"], "unknown option '--tokn=***'"],
+  [['du', 'zk1', '-adigest:bob:S3cret'], "unknown option '-adigest:bob:***'"],
+  [['serve', '--port=digest:bob:S3cret'], "'digest:bob:***' is invalid"],
+  [['digest:bob:S3cret'], "unknown command 'digest:bob:***'"],
+])('the usage error for %j does not repeat the password', (argv, message) => {
+  expect(read(...argv)).toMatchObject({ exitCode: 2, err: expect.stringContaining(message) });
+  expect(JSON.stringify(read(...argv))).not.toContain('S3cret');
+});
+
 describe('a mistake costs exit code 2 and one line', () => {
   test.each([
     [['bogus'], /unknown command 'bogus'/],

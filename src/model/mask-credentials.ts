@@ -1,0 +1,14 @@
+/** Keeps passwords out of messages that quote an argument. */
+
+/**
+ * Masks everything after the user name of `digest:user:password` or `username_password:user:password:perms`. The
+ * permissions are masked too, because a malformed argument does not show where its password ends.
+ */
+export function maskCredentials(argument: string): string {
+  return argument.replace(/((?:username[_-]?password|digest|auth):[^:]*:)[^]+/i, '$1***');
+}
+
+/** Masks the value of an unknown `--option=value`, which may be a misspelled option for a password. */
+export function maskUnknownOption(option: string): string {
+  return maskCredentials(option.replace(/=[^]+/, '=***'));
+}
