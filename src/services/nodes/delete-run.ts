@@ -117,6 +117,8 @@ class DeleteRun {
       end = together && isWhole && (await this.#deleteAsOne()) ? 0 : await this.#deleteBatch(start, end);
     }
     await this.#resolveLostReplies();
+    // A lost connection has stopped nothing if every planned znode is known to be gone.
+    if (this.#deleted + this.#alreadyGone === this.#planned.length) this.#stopped = null;
     // Undo must not recreate a znode that this run did not delete.
     for (const path of this.#recorded.keys()) this.#journal.withdraw(path, 'delete');
     return {

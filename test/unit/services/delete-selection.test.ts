@@ -145,6 +145,20 @@ describe('a deletion whose reply is lost', () => {
     expect(await recorded()).toEqual(['/jobs/a']);
   });
 
+  test.each([
+    ['/jobs', { deleted: 2, leftCount: 0, stopped: null }],
+    ['/jobs/a', { deleted: 1, leftCount: 1, stopped: { code: 'ConnectionLoss' } }],
+  ])('it counts as stopped only if a znode remains (the server deleted up to %s)', async (last, outcome) => {
+    const { h, preview, run } = await setUp(['/jobs/a']);
+    const plan = await preview();
+    h.ensemble.before = (operation, path) => {
+      if (operation !== 'delete') return;
+      if (path.startsWith(last)) h.ensemble.remove(path);
+      throw lost();
+    };
+    expect(await run(plan)).toMatchObject(outcome);
+  });
+
   test('a multi that was not applied deletes and records nothing, although one of its znodes is gone', async () => {
     const { h, preview, run, recorded } = await setUp(['/jobs/a', '/jobs/b']);
     const plan = await preview({ only: ['a', 'b'] });
