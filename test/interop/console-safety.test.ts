@@ -61,6 +61,25 @@ describeWith(['java', 'zookeeper'], 'safe writes in the console', () => {
     expect(notes).toContain('/protected is protected');
   });
 
+  test('cp names the source znode whose ACL is masked', async () => {
+    await main.ok('create /mask; create /mask/a x world:anyone:r,username_password:ann:pw:cdrwa');
+    expect((await main.type('cp /mask/a /maskcp')).error).toContain('the ACL of /mask/a cannot');
+    expect((await main.type('cp -r /mask /maskcp')).error).toContain('the ACL of /mask/a cannot');
+  });
+
+  test.each([
+    'setAcl /r username_password:bob:S3cret:xyz',
+    'setAcl /r username_password:bob:S3cret',
+    'setAcl /r world:anyone:x,digest:bob:S3cret:r',
+    'setAcl /r world:anyone:r username_password:bob:S3cret:r',
+    'create /r two words username_password:bob:S3cret:r',
+    'addauth digest bob digest:bob:S3cret',
+  ])('the error for "%s" does not repeat the password', async (command) => {
+    const printed = await main.type(command);
+    expect(printed.error).toContain(':bob:***');
+    expect(JSON.stringify(printed)).not.toContain('S3cret');
+  });
+
   test('deleteall says beforehand what undo cannot restore', async () => {
     await main.ok('create /doomed; create -e /doomed/e');
     await main.ok('create /doomed/masked x world:anyone:r,username_password:ann:pw:cdrwa');

@@ -94,14 +94,19 @@ interface Reviewed {
   readonly nodesMax?: number | undefined;
 }
 
+function findSourceRoot(work: Reviewed['work']): string {
+  const side = work.kind === 'setAcl' ? work.at : work.from;
+  return side.kind === 'live' ? side.path : absolutePath('/', side.below);
+}
+
 /** Shows what a job would do, asks, and runs it. */
 export async function runReviewed(call: Invocation, { work, session = call.session, weight = 'many', nodesMax = 0 }: Reviewed): Promise<void> {
   refuseReadOnly(session);
   const { path: root } = work.kind === 'setAcl' ? work.at : work.to;
   const sample: { path: string; action: keyof typeof SIGNS }[] = [];
   const masked: string[] = [];
-  const preview = await runJob(call, root, jobFor(work, true), ({ action, reason }, path) => {
-    if (action === 'create' && reason === 'aclMasked') masked[0] ??= path;
+  const preview = await runJob(call, root, jobFor(work, true), ({ action, reason, path: relative }, path) => {
+    if (action === 'create' && reason === 'aclMasked') masked[0] ??= absolutePath(findSourceRoot(work), relative);
     if ((action === 'create' || action === 'change' || (action === 'remove' && work.kind !== 'move')) && sample.length < NAMED_MAX) sample.push({ path, action });
   });
   // Its copy would lack those who may change it, so that nobody could fill or mend it.

@@ -18,8 +18,14 @@ export interface Found {
 /** Of a file as a whole. */
 export const badFile = (message: string): UsageError => new UsageError('BadConnectionFile', message);
 
-/** Names the field, and not its value. */
-export const issueNote = (issue: BaseIssue<unknown>): string => `the setting ${getDotPath(issue) ?? 'as a whole'} is missing or cannot be used`;
+/** Names the field and any fixed choices, but not its value. */
+export function issueNote(issue: BaseIssue<unknown>): string {
+  const name = getDotPath(issue) ?? 'as a whole';
+  if (issue.type !== 'picklist') return `the setting ${name} is missing or cannot be used`;
+  // Valibot formats the choices as ("a" | "b").
+  const choices = (issue.expected ?? '').replace(/[()"]/g, '').replaceAll(' | ', ', ');
+  return `the setting ${name} must be one of: ${choices}`;
+}
 
 /** A member of what may be an object. */
 export const memberOf = (value: unknown, name: string): unknown => (typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[name] : undefined);

@@ -56,6 +56,7 @@ const kubernetes: Causes = {
 const files: Causes = {
   'already saved as {name}': '已保存为 {name}',
   'the setting {name} is missing or cannot be used': '设置 {name} 缺失或无法使用',
+  'the setting {name} must be one of: {choices}': '设置 {name} 必须是以下值之一：{choices}',
   'the file is not UTF-8 and was read as {encoding}: check names and passwords':
     '文件不是 UTF-8，已按 {encoding} 读取：请检查名称和密码',
   'the saved connection is not marked as production: edit it to change that': '已保存的连接未标记为生产环境：请编辑该连接进行更改',
