@@ -119,7 +119,7 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
     await node(page, '/made/container').getByRole('button', { name: 'Save', exact: true }).click();
     await toast(page, 'Saved the ACL of /made/container').waitFor();
     const { acl } = await other.getAcl('/made/container');
-    expect(acl.map(({ perms, scheme }) => [perms, scheme])).toEqual([[31 - 8, 'world'], [31, 'digest']]);
+    expect(acl.map(({ perms, scheme }) => [perms, scheme])).toEqual([[31 - 8, 'world'], [1, 'digest']]);
     await part(page, 'Stat');
     await page.getByRole('rowheader', { name: 'aversion' }).waitFor();
     await shot(page, 'stat');

@@ -2,7 +2,7 @@
 /** The buttons below an ACL table that add an entry or fill the table from a template. */
 import { ChevronDown, Plus, UserPlus } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { Perms, type Acl } from '../../../model/acl.ts';
+import type { Acl } from '../../../model/acl.ts';
 import { parentPath } from '../../../model/zpath.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { aclToCopy } from '../../stores/acl.ts';
@@ -54,7 +54,7 @@ const templates = computed<MenuItem[]>(() => {
     <Button size="small" :icon="Plus" @click="add(NEW_ACL_ENTRY)">{{ t('node.acl.add') }}</Button>
     <Button size="small" :icon="UserPlus" @click="addingUser = true">{{ t('node.acl.addDigest') }}</Button>
     <Menu :items="templates"><Button size="small" :icon="ChevronDown">{{ t('node.acl.templates') }}</Button></Menu>
-    <DigestDialog v-model:open="addingUser" @add="add({ perms: Perms.ALL, id: { scheme: 'digest', id: $event } })" />
+    <DigestDialog v-model:open="addingUser" @add="add({ ...NEW_ACL_ENTRY, id: { scheme: 'digest', id: $event } })" />
   </div>
 </template>
 
