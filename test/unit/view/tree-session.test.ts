@@ -62,6 +62,28 @@ const at = (path: string) => {
 };
 const calls = (name: string): readonly unknown[] => bench.api.calls.filter((call) => call.name === name).map(({ params }) => params);
 
+describe('a locked row', () => {
+  const isLocked = (): boolean => rowView(bench.tree, bench.tree.rowOf('/a')).locked;
+
+  test.each(['read', 'listed'])('is unlocked after a refresh if its znode is %s meanwhile', async (action) => {
+    const { tree, nodes, api } = bench;
+    const node = nodes.find('/a') ?? expect.unreachable();
+    let locked = true;
+    api.answer('tree.stats', ({ paths }) => paths.map((path) => ({ ...nodes.rowStat(path), locked })));
+    node.failsWith = 'NoAuth';
+    await tree.start(['/'], []);
+    if (action === 'listed') await tree.list('/a');
+    tree.showing(0, 4);
+    await vi.waitFor(() => expect(isLocked()).toBe(true));
+
+    locked = false;
+    node.failsWith = null;
+    await tree.refreshAll();
+    if (action === 'read') tree.learn('/a', node.stat);
+    await vi.waitFor(() => expect(isLocked()).toBe(false));
+  });
+});
+
 describe('a tree session', () => {
   test('lists a node by one call, with a watch, and shows its children in order', async () => {
     await bench.tree.start(['/'], []);

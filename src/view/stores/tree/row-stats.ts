@@ -82,7 +82,11 @@ export class RowStats {
     const { listing, index } = place;
     const before = { marks: listing.marks[index] ?? 0, count: listing.counts[index] };
     const marks = (before.marks & Mark.locked) | (stat.ephemeralOwner === 0n ? 0 : Mark.ephemeral);
-    const know = (): void => model.know(place, marks, stat.numChildren, performance.now());
+    const know = (): void => {
+      model.know(place, marks, stat.numChildren, performance.now());
+      // A stat does not show whether the znode is readable, so it must not confirm a lock that is due for a check.
+      if ((before.marks & (Mark.locked | Mark.known)) === Mark.locked) model.unknow(place);
+    };
     if (before.count === stat.numChildren && (before.marks & ~Mark.known) === marks) know();
     else change(know);
     const own = model.listingOf(place);

@@ -189,6 +189,10 @@ export class TreeSession {
     const there = await mayExist(this.#options.connectionId, this.#extraRoots);
     if (there.includes(false)) this.#setRoots(this.#extraRoots.filter((_root, i) => there[i]));
     for (const path of this.model.expandedPaths(EXPANDED_KEPT_MAX)) await this.refresh(path);
+    // A collapsed row also shows a lock if its last listing was denied.
+    for (const { path, note, expanded } of this.model.listings()) {
+      if (!expanded && note?.kind === 'denied') this.#relister.request(path);
+    }
   }
 
   /** The connection is back: what failed meanwhile is listed again. */
