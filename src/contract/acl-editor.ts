@@ -19,6 +19,8 @@ export const AclScan = v.object({
   masked: PathSample,
   /** Znodes whose ACL or children the session cannot read. Their descendants are not scanned. */
   unreadable: PathSample,
+  /** Znodes in excluded subtrees, in total and for each path. They belong to no other group. */
+  excluded: v.object({ count: Count, subtrees: v.array(v.object({ path: ZPath, count: Count })) }),
   /** The limit that ended the scan early, or null if the scan is complete. */
   exceeded: v.nullable(v.picklist(['nodes', 'groups'])),
 });
@@ -28,7 +30,11 @@ const Identity = AclShape.entries.id;
 
 export const aclEditorCommands = {
   /** Reads the ACLs of a znode and its descendants in a separate session. Emits `node.progress`. Cancellable. */
-  'acl.scan': command('read', v.object({ connectionId: v.string(), path: ZPath, jobId: v.string() }), AclScan),
+  'acl.scan': command(
+    'read',
+    v.object({ connectionId: v.string(), path: ZPath, jobId: v.string(), excludePaths: v.optional(v.array(ZPath)) }),
+    AclScan,
+  ),
   /** See `SessionIdentities` in model/acl-rights.ts. */
   'acl.identities': command(
     'read',

@@ -53,6 +53,8 @@ export const SetAclWork = v.object({
   acl: v.pipe(v.array(AclShape), v.minLength(1)), mode: v.picklist(['replace', 'add', 'remove']),
   /** The current ACLs that the user approved. A znode with any other ACL is skipped with reason `aclChanged`. */
   onlyIfAcl: v.optional(v.array(v.array(AclShape))),
+  /** Absolute paths that are left unchanged, each with its descendants. */
+  excludePaths: v.optional(v.array(ZPath)),
 });
 /** An undo is a job, too: started by `history.undo`, listed with the others. */
 const UndoWork = v.object({ kind: v.literal('undo'), ...target, operationId: v.string() });

@@ -86,6 +86,8 @@ export type Work =
       readonly mode: 'replace' | 'add' | 'remove';
       /** The current ACLs that the user approved. A znode with any other ACL is skipped with reason `aclChanged`. */
       readonly onlyIfAcl?: readonly (readonly Acl[])[] | undefined;
+      /** Absolute paths that are left unchanged, each with its descendants. */
+      readonly excludePaths?: readonly string[] | undefined;
     }
   | { readonly kind: 'compare'; readonly a: Side; readonly b: Side };
 

@@ -116,8 +116,9 @@ function fingerprint(work: Work, acl: boolean, ephemerals: boolean): string {
     case 'delete':
       return JSON.stringify({ kind: work.kind, at: sideText(work.at), options });
     case 'setAcl': {
-      const { acl: entries, mode, onlyIfAcl } = work;
-      return JSON.stringify({ kind: work.kind, at: sideText(work.at), acl: entries, mode, options, onlyIfAcl });
+      const { acl: entries, mode, onlyIfAcl, excludePaths } = work;
+      const at = sideText(work.at);
+      return JSON.stringify({ kind: work.kind, at, acl: entries, mode, options, onlyIfAcl, excludePaths });
     }
     case 'compare':
       return JSON.stringify({ kind: work.kind, a: sideText(work.a), b: sideText(work.b), options });

@@ -86,6 +86,55 @@ describeWith(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL editor', () =>
     await waitForEntries(page, '/secrets/public', 3);
   });
 
+  test('an excluded branch keeps its ACL, and an added user gets only READ', async () => {
+    const { page, app } = await openTree('/shop');
+    await part(page, 'ACL');
+    await checkbox(page, 'Apply to descendants').click();
+    await page.getByRole('radio', { name: 'Add' }).click();
+    await press(page, 'Remove entry 2');
+    await press(page, 'Add a user…');
+    const dialog = page.getByRole('dialog', { name: 'Add a user' });
+    await dialog.getByLabel('User').fill('bob');
+    await dialog.getByLabel('Password').fill('pw');
+    await press(dialog, 'Add');
+    await page.getByText('8 znodes scanned: 6 will change, 2 are skipped').waitFor();
+    await page.getByRole('button', { name: 'Show paths' }).first().click();
+    await press(page, 'Exclude /shop/payments/card and its descendants');
+    await page.getByText('5 will change, 1 is excluded').waitFor();
+
+    const field = page.getByRole('textbox', { name: 'Path to exclude' });
+    const exclude = (path: string) => field.fill(path).then(() => field.press('Enter'));
+    await exclude('payments/');
+    await page.getByText('3 will change, 3 are excluded').waitFor();
+    await exclude('/shop/pay');
+    await page.getByText('Not found by the scan.').waitFor();
+    await exclude('/elsewhere');
+    await page.getByText('Enter a valid path below /shop.').waitFor();
+    expect(await page.getByRole('button', { name: 'Apply to 3 znodes…' }).isDisabled()).toBe(true);
+    expect((await axeFindings(page)).filter((finding) => !finding.includes('treeitem'))).toEqual([]);
+    await gallery(app, page, 'acl-exclusions');
+    await exclude('/shop/billing');
+    await page.getByText('2 will change, 4 are excluded').waitFor();
+    await press(page, 'Stop excluding /shop/billing');
+    await part(page, 'Stat');
+    await part(page, 'ACL');
+
+    await press(page, 'Apply to 3 znodes…');
+    await press(page.getByRole('dialog'), 'Apply to 3 znodes');
+    await toast(page, 'Changed the ACLs of 3 znodes').waitFor();
+    for (const path of ['/shop/payments', '/shop/payments/bank']) expect(await readPerms(path)).toEqual([31]);
+    expect(await readPerms('/shop/billing')).toEqual([31, 31, 1]);
+  });
+
+  test('the tree unlocks a znode when credentials for it are added', async () => {
+    const { page } = await openTree('/vault');
+    const lock = (path: string): Locator => row(page, path).getByLabel('Locked: this session may not read it');
+    await row(page, '/vault').waitFor();
+    await lock('/vault').waitFor({ state: 'detached', timeout: 5000 });
+    await expand(page, '/vault');
+    await lock('/vault/unreadable').waitFor();
+  });
+
   test('on production, a change that removes ADMIN needs an acknowledgement and the typed name', async () => {
     const { page, app } = await openTree('/live', { environment: 'production', readOnly: false });
     await part(page, 'ACL');

@@ -25,7 +25,7 @@ export interface AclEditorDeps extends SessionParts {
 
 async function scanSubtree(
   deps: AclEditorDeps,
-  { connectionId, path, jobId }: Params<'acl.scan'>,
+  { connectionId, path, jobId, excludePaths }: Params<'acl.scan'>,
   scan: CancelSource,
 ): Promise<AclScan> {
   const { clock } = deps.ports;
@@ -38,10 +38,12 @@ async function scanSubtree(
   });
   try {
     const source = await liveGround(endpoint);
-    return await groupByAcl(path, source.entries(path, { acl: true, data: false, within: null }), (scanned) => {
+    const batches = source.entries(path, { acl: true, data: false, within: null });
+    const onProgress = (scanned: number): void => {
       done = scanned;
       progress.request();
-    });
+    };
+    return await groupByAcl(path, batches, onProgress, { excludePaths });
   } finally {
     progress.stop();
     // Cancel before closing, so that reads still in flight do not open another session.

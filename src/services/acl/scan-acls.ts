@@ -4,6 +4,7 @@ import { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX, type AclScan, type PathSample 
 import { aclKey } from '../../model/acl-change.ts';
 import { ErrorCode } from '../../model/error-code.ts';
 import { KeeperError } from '../../model/errors.ts';
+import { findExclusions } from '../../model/path-exclusions.ts';
 import { absolutePath } from '../../transfer/order.ts';
 import { isLeft, type SourceEntry } from '../../transfer/source.ts';
 
@@ -14,6 +15,11 @@ const PATHS_MAX = 20_000;
 export interface AclScanLimits {
   readonly nodes: number;
   readonly groups: number;
+}
+
+export interface AclScanOptions {
+  readonly limits?: AclScanLimits;
+  readonly excludePaths?: readonly string[] | undefined;
 }
 
 const DEFAULT_LIMITS: AclScanLimits = { nodes: ACL_SCAN_NODES_MAX, groups: ACL_SCAN_GROUPS_MAX };
@@ -28,16 +34,21 @@ export async function groupByAcl(
   root: string,
   batches: AsyncIterable<readonly SourceEntry[]>,
   onProgress: (scanned: number) => void,
-  limits = DEFAULT_LIMITS,
+  { limits = DEFAULT_LIMITS, excludePaths }: AclScanOptions = {},
 ): Promise<AclScan> {
   const groups = new Map<string, AclScan['groups'][number]>();
   const masked: PathSample = { count: 0, paths: [] };
   const unreadable: PathSample = { count: 0, paths: [] };
+  const exclusions = new Set(excludePaths);
+  const countByExclusion = new Map<string, number>();
+  let excludedCount = 0;
   let scanned = 0;
   let pathCount = 0;
 
   const toResult = (exceeded: AclScan['exceeded']): AclScan => {
-    return { scanned, groups: [...groups.values()], masked, unreadable, exceeded };
+    const subtrees = [...exclusions].map((path) => ({ path, count: countByExclusion.get(path) ?? 0 }));
+    const excluded = { count: excludedCount, subtrees };
+    return { scanned, groups: [...groups.values()], masked, unreadable, excluded, exceeded };
   };
 
   /** Returns null if the entry needs a new group and the limit is reached. */
@@ -56,12 +67,20 @@ export async function groupByAcl(
         continue;
       }
       if (scanned === limits.nodes) return toResult('nodes');
+      const path = absolutePath(root, entry.path);
+      const matches = findExclusions(exclusions, path);
+      if (matches.length > 0) {
+        for (const match of matches) countByExclusion.set(match, (countByExclusion.get(match) ?? 0) + 1);
+        excludedCount++;
+        scanned++;
+        continue;
+      }
       const group = findGroup(entry);
       if (group === null) return toResult('groups');
       scanned++;
       group.count++;
       if (group.count === 1 || (group.count <= PATHS_PER_GROUP_MAX && pathCount < PATHS_MAX)) {
-        group.paths.push(absolutePath(root, entry.path));
+        group.paths.push(path);
         pathCount++;
       }
     }

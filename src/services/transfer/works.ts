@@ -106,8 +106,8 @@ export async function engineWork(parts: WorkParts, work: TransferWork, goesOn: b
     case 'delete':
       return { kind: 'delete', at: await live(work.connectionId, work.path) };
     case 'setAcl': {
-      const { acl, mode, onlyIfAcl } = work;
-      return { kind: 'setAcl', at: await live(work.connectionId, work.path), acl, mode, onlyIfAcl };
+      const { acl, mode, onlyIfAcl, excludePaths } = work;
+      return { kind: 'setAcl', at: await live(work.connectionId, work.path), acl, mode, onlyIfAcl, excludePaths };
     }
   }
 }

@@ -1,7 +1,9 @@
 /** A subtree deleted, and the ACLs of a subtree set: children before parents, streaming. */
 
+import { findExclusions } from '../../model/path-exclusions.ts';
 import type { LiveSide, Work } from '../api.ts';
 import type { Checkpoint } from '../job-log.ts';
+import { absolutePath } from '../order.ts';
 import { openSide, type ReadOptions } from '../read-side.ts';
 import { refuseRoot, refuseSystem } from '../rules.ts';
 import type { JobRun } from '../run.ts';
@@ -18,7 +20,11 @@ export async function runDelete(run: JobRun, { at }: Extract<Work, { kind: 'dele
 
 export async function runSetAcl(run: JobRun, work: SetAclWork, from: Checkpoint | null): Promise<void> {
   const session = await run.endpoint(work.at).readIdentities();
-  await below(run, work.at, aclStrategy(work.acl, work.mode, session, work.onlyIfAcl), from, true);
+  const strategy = aclStrategy(work.acl, work.mode, session, work.onlyIfAcl);
+  const excluded = new Set(work.excludePaths);
+  const choose: Strategy['choose'] = (path, a, b, ours) =>
+    findExclusions(excluded, absolutePath(work.at.path, path)).length > 0 ? null : strategy.choose(path, a, b, ours);
+  await below(run, work.at, { ...strategy, choose }, from, true);
 }
 
 async function below(run: JobRun, at: LiveSide, strategy: Strategy, from: Checkpoint | null, root: ReadOptions['needsRoot']): Promise<void> {

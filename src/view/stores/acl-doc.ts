@@ -20,6 +20,8 @@ export interface AclDoc {
   readonly saveFailure: Failure | null;
   /** How the table is applied to the subtree, or null if it is saved to this znode only. */
   readonly subtreeMode: AclChangeMode | null;
+  /** The branches that a subtree change leaves out. They last as long as the edit, even if its view is unmounted. */
+  readonly excludePaths: readonly string[];
   readonly busy: 'idle' | 'reading' | 'saving';
 }
 
@@ -31,6 +33,7 @@ export const NEW_ACL_DOC: AclDoc = {
   failure: null,
   saveFailure: null,
   subtreeMode: null,
+  excludePaths: [],
   busy: 'idle',
 };
 
@@ -83,5 +86,6 @@ export function aclReverted(doc: AclDoc): AclDoc {
 /** Sets how the table is applied. A list of permissions to add or remove must never be saved as the whole ACL. */
 export function withSubtreeMode(doc: AclDoc, subtreeMode: AclChangeMode | null): AclDoc {
   const isPartialList = doc.subtreeMode === 'add' || doc.subtreeMode === 'remove';
-  return { ...(subtreeMode === null && isPartialList ? aclReverted(doc) : doc), subtreeMode };
+  const excludePaths = subtreeMode === null ? [] : doc.excludePaths;
+  return { ...(subtreeMode === null && isPartialList ? aclReverted(doc) : doc), subtreeMode, excludePaths };
 }

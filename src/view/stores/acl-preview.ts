@@ -76,16 +76,18 @@ export function buildAclPreview(scan: AclScan, { entries, mode, identities }: Ac
   };
 }
 
-/** Builds the job that changes the included groups and no znode with another ACL. */
+/** Builds the job that changes the included groups and no znode with another ACL or an excluded path. */
 export function buildSetAclWork(
   target: { readonly connectionId: string; readonly path: string },
   { entries, mode, identities }: AclChange,
   included: readonly AclChangeGroup[],
+  excludePaths: readonly string[] = [],
 ): Extract<TransferWork, { kind: 'setAcl' }> {
   // The server expands `auth` in what it stores, but a removal is computed here and needs the concrete IDs.
   const acl = mode === 'remove' ? resolveAuthEntries(entries, identities) : entries;
   const onlyIfAcl = included.map(({ before }) => [...before]);
-  return { kind: 'setAcl', ...target, acl: [...acl], mode, ephemerals: true, onlyIfAcl };
+  const exclusions = excludePaths.length > 0 ? { excludePaths: [...excludePaths] } : {};
+  return { kind: 'setAcl', ...target, acl: [...acl], mode, ephemerals: true, onlyIfAcl, ...exclusions };
 }
 
 function rankByRisk({ assessment, denied }: AclChangeGroup): number {

@@ -12,7 +12,7 @@ export { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX } from '../../contract/acl-edit
 export interface AclScanState {
   running: boolean;
   scanned: number;
-  /** Null while a scan runs, and after it failed or was stopped. */
+  /** Null after a scan failed or was stopped. While a scan runs, it is null or the previous result. */
   result: AclScan | null;
   failure: Failure | null;
   /** Whether this app changed the subtree after the scan started. */
@@ -21,7 +21,8 @@ export interface AclScanState {
 
 export interface AclScanner {
   readonly state: Readonly<AclScanState>;
-  readonly start: () => Promise<void>;
+  /** With `keepResult`, the previous result stays visible until the new one arrives. */
+  readonly start: (excludePaths: readonly string[], options?: { keepResult: boolean }) => Promise<void>;
   readonly stop: () => void;
 }
 
@@ -34,21 +35,22 @@ export function useAclScan(connectionId: string, path: string): AclScanner {
   function stop(): void {
     current?.abort.abort();
     current = null;
-    state.running = false;
+    if (state.running) Object.assign(state, { running: false, result: null });
   }
 
-  async function start(): Promise<void> {
+  async function start(excludePaths: readonly string[], { keepResult } = { keepResult: false }): Promise<void> {
+    const previous = keepResult ? state.result : null;
     stop();
     const scan = { jobId: randomId(), abort: new AbortController() };
     current = scan;
-    Object.assign(state, initial, { running: true });
+    Object.assign(state, initial, { running: true, result: previous });
     try {
-      const params = { connectionId, path, jobId: scan.jobId };
+      const params = { connectionId, path, jobId: scan.jobId, excludePaths: [...excludePaths] };
       const result = await backend().call('acl.scan', params, { signal: scan.abort.signal });
       if (current === scan) Object.assign(state, { running: false, result });
     } catch (thrown) {
       const failure = isCancelled(thrown) ? null : failureOf(thrown);
-      if (current === scan) Object.assign(state, { running: false, failure });
+      if (current === scan) Object.assign(state, { running: false, result: null, failure });
     }
   }
 

@@ -125,6 +125,10 @@ export const useAclStore = defineStore('acl', () => {
     change(connectionId, path, (before) => withSubtreeMode(before, mode));
   }
 
+  function setExcludePaths(connectionId: string, path: string, excludePaths: readonly string[]): void {
+    change(connectionId, path, (before) => ({ ...before, excludePaths }));
+  }
+
   /** Shows the ACL tab of an open znode with "Apply to descendants" checked. */
   function showSubtreeEditor(connectionId: string, path: string): void {
     const current = doc(connectionId, path) ?? NEW_ACL_DOC;
@@ -148,5 +152,5 @@ export const useAclStore = defineStore('acl', () => {
   });
 
   const queries = { docs, doc, isAclDirty, tabRequest };
-  return { ...queries, read, release, edit, revert, save, setSubtreeMode, showSubtreeEditor, digest };
+  return { ...queries, read, release, edit, revert, save, setSubtreeMode, setExcludePaths, showSubtreeEditor, digest };
 });

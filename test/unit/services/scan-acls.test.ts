@@ -25,10 +25,17 @@ test('a scan counts every znode of a group but lists only the first paths', asyn
   expect(progress).toEqual([300]);
 });
 
+test('a scan counts an excluded znode separately, even if its group would not list it', async () => {
+  const excludePaths = ['/a/n25', '/a/n299', '/a/typo'];
+  const scan = await groupByAcl('/a', listZnodes(300, () => 'ann'), () => undefined, { excludePaths });
+  expect(scan).toMatchObject({ scanned: 300, groups: [{ count: 298 }], excluded: { count: 2 } });
+  expect(scan.excluded.subtrees.map(({ count }) => count)).toEqual([1, 1, 0]);
+});
+
 test.each([
   [{ nodes: 3, groups: 3 }, null],
   [{ nodes: 2, groups: 3 }, 'nodes'],
   [{ nodes: 3, groups: 2 }, 'groups'],
 ])('a scan of three different ACLs with the limits %j exceeds %s', async (limits, exceeded) => {
-  expect(await groupByAcl('/a', listZnodes(3, String), () => undefined, limits)).toMatchObject({ exceeded });
+  expect(await groupByAcl('/a', listZnodes(3, String), () => undefined, { limits })).toMatchObject({ exceeded });
 });

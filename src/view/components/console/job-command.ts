@@ -8,8 +8,9 @@ export function commandOfJob(work: AnyTransferWork): string | null {
   if (work.kind === 'undo' || ('only' in work && work.only != null)) return null;
   if (work.kind === 'delete') return work.ephemerals ? asCommand.on('deleteall', [work.path]) : null;
   if (work.kind === 'setAcl') {
-    // `setAcl -R` replaces the ACL of every znode, including ephemeral ones.
-    const isSame = work.mode === 'replace' && work.ephemerals;
+    // `setAcl -R` replaces the ACL of every znode, including ephemeral ones. It cannot exclude an ACL or a path.
+    const isFiltered = work.onlyIfAcl !== undefined || work.excludePaths !== undefined;
+    const isSame = work.mode === 'replace' && work.ephemerals && !isFiltered;
     return isSame ? asCommand.setAcl(work.path, work.acl, true) : null;
   }
   if (!work.acl || work.ephemerals) return null;

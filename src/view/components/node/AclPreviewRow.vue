@@ -6,7 +6,8 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { PathSample } from '../../stores/acl-preview.ts';
 
-defineProps<{ sample: PathSample }>();
+defineProps<{ root: string; sample: PathSample; disabled: boolean }>();
+const emit = defineEmits<{ exclude: [path: string] }>();
 const { t, count } = useText();
 const { number } = useFormat();
 const expanded = ref<boolean>(false);
@@ -29,7 +30,19 @@ const expanded = ref<boolean>(false);
     <td colspan="2" />
     <td colspan="4">
       <ul class="paths selectable" tabindex="0" :aria-label="t('aclEditor.columns.paths')">
-        <li v-for="path in sample.paths" :key="path" class="mono">{{ visible(path) }}</li>
+        <li v-for="path in sample.paths" :key="path">
+          <span class="mono">{{ visible(path) }}</span>
+          <button
+            v-if="path !== root"
+            type="button"
+            class="link exclude"
+            :aria-label="t('aclEditor.exclusions.addPath', { path })"
+            :disabled="disabled"
+            @click="emit('exclude', path)"
+          >
+            {{ t('aclEditor.exclusions.add') }}
+          </button>
+        </li>
         <li v-if="sample.count > sample.paths.length">
           {{ count('aclEditor.morePaths', sample.count - sample.paths.length) }}
         </li>
@@ -57,6 +70,11 @@ td {
 .toggle {
   text-align: end;
   white-space: nowrap;
+}
+
+.exclude {
+  margin-inline-start: var(--s-3);
+  user-select: none;
 }
 
 .paths {

@@ -11,16 +11,19 @@ import { describeEffect } from './acl-text.ts';
 import AclEntryList from './AclEntryList.vue';
 import AclPreviewRow from './AclPreviewRow.vue';
 
-const { preview } = defineProps<{
+const { root, preview, disabled } = defineProps<{
+  root: string;
   preview: AclPreview;
   isIncluded: (group: AclChangeGroup) => boolean;
   disabled: boolean;
 }>();
-const emit = defineEmits<{ include: [group: AclChangeGroup, included: boolean] }>();
+const emit = defineEmits<{ include: [group: AclChangeGroup, included: boolean]; excludePath: [path: string] }>();
 const { t, count } = useText();
 
 const PAGE_SIZE = 50;
 const limit = ref<number>(PAGE_SIZE);
+
+const rowProps = computed(() => ({ root, disabled, onExclude: (path: string) => emit('excludePath', path) }));
 
 const skippedRows = computed(() =>
   [
@@ -63,7 +66,7 @@ function listBadges({ assessment, denied }: AclChangeGroup) {
         </tr>
       </thead>
       <tbody>
-        <AclPreviewRow v-for="group in preview.groups.slice(0, limit)" :key="group.key" :sample="group">
+        <AclPreviewRow v-for="group in preview.groups.slice(0, limit)" :key="group.key" v-bind="rowProps" :sample="group">
           <template #include>
             <Checkbox
               hide-label
@@ -92,14 +95,14 @@ function listBadges({ assessment, denied }: AclChangeGroup) {
             </Button>
           </td>
         </tr>
-        <AclPreviewRow v-for="row in skippedRows" :key="row.text" :sample="row.sample">
+        <AclPreviewRow v-for="row in skippedRows" :key="row.text" v-bind="rowProps" :sample="row.sample">
           <template #before><span class="effect">{{ row.label }}</span></template>
           <template #effect>
             <Badge tone="warning">{{ t('aclEditor.badges.skipped') }}</Badge>
             <p class="effect">{{ row.text }}</p>
           </template>
         </AclPreviewRow>
-        <AclPreviewRow v-if="preview.unchanged.count > 0" :sample="preview.unchanged">
+        <AclPreviewRow v-if="preview.unchanged.count > 0" v-bind="rowProps" :sample="preview.unchanged">
           <template #before><span class="effect">{{ t('aclEditor.sameAcl') }}</span></template>
           <template #effect><Badge>{{ t('aclEditor.badges.unchanged') }}</Badge></template>
         </AclPreviewRow>

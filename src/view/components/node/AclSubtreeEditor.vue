@@ -15,11 +15,13 @@ import {
   type AclChangeGroup,
 } from '../../stores/acl-preview.ts';
 import { ACL_SCAN_GROUPS_MAX, ACL_SCAN_NODES_MAX, useAclScan } from '../../stores/acl-scan.ts';
+import { useAclStore } from '../../stores/acl.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Spinner from '../base/Spinner.vue';
 import AclApplyDialog from './AclApplyDialog.vue';
+import AclExclusions from './AclExclusions.vue';
 import AclPreviewTable from './AclPreviewTable.vue';
 import AclWarnings from './AclWarnings.vue';
 import AddCredentials from './AddCredentials.vue';
@@ -37,6 +39,7 @@ const { connectionId, path, access, change } = defineProps<{
 const emit = defineEmits<{ cancel: []; refresh: [] }>();
 const { t, count } = useText();
 const { number } = useFormat();
+const acls = useAclStore();
 const activity = useActivityStore();
 const { state: scan, start: startScan, stop: stopScan } = useAclScan(connectionId, path);
 const { applying, failure: applyFailure, job, apply } = useApplyAcl();
@@ -46,6 +49,10 @@ const SCAN_LIMITS = { nodes: ACL_SCAN_NODES_MAX, groups: ACL_SCAN_GROUPS_MAX };
 /** The checkboxes that the user toggled. They outlive edits and rescans, so an exclusion is not silently lost. */
 const choices = shallowReactive(new Map<string, boolean>());
 const isIncluded = ({ key, denied }: AclChangeGroup): boolean => choices.get(key) ?? !denied;
+const excludePaths = computed(() => acls.doc(connectionId, path)?.excludePaths ?? []);
+/** A path that is typed but not yet excluded blocks the change, because the user may believe that it counts. */
+const typedPath = ref<string>('');
+const hasTypedPath = computed(() => typedPath.value.trim() !== '');
 const confirming = ref<boolean>(false);
 
 const preview = computed(() =>
@@ -56,7 +63,8 @@ const total = computed(() => countZnodes(included.value));
 const risksAdmin = computed(() => included.value.some(({ assessment }) => assessment.adminLoss !== 'none'));
 const keepsAdmin = computed(() => !risksAdmin.value && !included.value.some(({ denied }) => denied));
 const needsCredentials = computed(() => (scan.result?.masked.count ?? 0) + (scan.result?.unreadable.count ?? 0) > 0);
-const canApply = computed(() => total.value > 0 && access.canWrite && !scan.outdated && !applying.value);
+const isCurrent = computed(() => !scan.running && !scan.outdated && !hasTypedPath.value);
+const canApply = computed(() => total.value > 0 && access.canWrite && isCurrent.value && !applying.value);
 
 const status = computed(() => {
   if (scan.running) return count('aclEditor.scanning', scan.scanned);
@@ -66,7 +74,7 @@ const status = computed(() => {
   const { groups, unchanged, emptied, masked, unreadable } = preview.value;
   const counts = [
     ['changing', total.value],
-    ['excluded', countZnodes(groups) - total.value],
+    ['excluded', countZnodes(groups) - total.value + scan.result.excluded.count],
     ['skipped', countZnodes([emptied, masked, unreadable])],
     ['unchanged', unchanged.count],
   ] as const;
@@ -80,20 +88,27 @@ function exclude(groups: readonly AclChangeGroup[]): void {
   for (const { key } of groups) choices.set(key, false);
 }
 
+/** A scan lists only the first paths of each group, so exact counts need another scan. */
+function setPathExcluded(target: string, excluded: boolean): void {
+  const others = excludePaths.value.filter((other) => other !== target);
+  acls.setExcludePaths(connectionId, path, excluded ? [...others, target] : others);
+  void startScan(excludePaths.value, { keepResult: true });
+}
+
 function refresh(): void {
   emit('refresh');
-  void startScan();
+  void startScan(excludePaths.value);
 }
 
 function confirm(): void {
   confirming.value = false;
   if (change === null || !canApply.value) return;
-  void apply(buildSetAclWork({ connectionId, path }, change, included.value), total.value);
+  void apply(buildSetAclWork({ connectionId, path }, change, included.value, excludePaths.value), total.value);
 }
 
 // A confirmation is valid only for the preview that it was opened on.
 watch([preview, canApply], () => (confirming.value = false));
-void startScan();
+void startScan(excludePaths.value);
 </script>
 
 <template>
@@ -109,6 +124,15 @@ void startScan();
           <Button v-if="scan.running" size="small" @click="stopScan">{{ t('aclEditor.stopScan') }}</Button>
           <Button v-else size="small" :disabled="applying" @click="refresh">{{ t('common.refresh') }}</Button>
         </header>
+        <AclExclusions
+          v-model:typed="typedPath"
+          :root="path"
+          :paths="excludePaths"
+          :scan="scan"
+          :disabled="applying"
+          @add="setPathExcluded($event, true)"
+          @remove="setPathExcluded($event, false)"
+        />
         <ErrorNote v-if="scan.failure" :failure="scan.failure" :title="t('aclEditor.scanFailed', { path })" />
         <ErrorNote v-if="applyFailure" :failure="applyFailure" :title="t('aclEditor.applyFailed')" />
         <NoteBar
@@ -120,10 +144,12 @@ void startScan();
           <NoteBar v-if="scan.outdated && !applying" tone="warning" :text="t('aclEditor.outdated')" />
           <AclWarnings :changes="included" :excludable="!applying" @exclude="exclude" />
           <AclPreviewTable
+            :root="path"
             :preview="preview"
             :is-included="isIncluded"
             :disabled="applying"
             @include="(group, checked) => choices.set(group.key, checked)"
+            @exclude-path="setPathExcluded($event, true)"
           />
         </template>
       </div>
@@ -133,6 +159,7 @@ void startScan();
         {{ count('aclEditor.applying', job.counts.change) }}
         <button type="button" class="link" @click="activity.showJob(job.jobId)">{{ t('aclEditor.showJob') }}</button>
       </p>
+      <p v-else-if="hasTypedPath" class="muted">{{ t('aclEditor.exclusions.pending') }}</p>
       <p v-else-if="total > 0">
         <template v-if="keepsAdmin">
           <CircleCheck :size="14" aria-hidden="true" />

@@ -10,7 +10,10 @@ const HASH_PREFIX_LENGTH = 6;
 
 /** Joins items as "a, b and c" in the current language. */
 export function joinList(items: readonly string[]): string {
-  return new Intl.ListFormat(useText().language.value).format(items);
+  const parts = new Intl.ListFormat(useText().language.value).formatToParts(items);
+  // Intl omits the space that the Chinese messages put between Chinese and Latin text.
+  const hasLatin = items.some((item) => /[a-z]/i.test(item));
+  return parts.map(({ value }) => (hasLatin && value === '和' ? ' 和 ' : value)).join('');
 }
 
 /** Formats an ID without its digest hash, unless another of `entries` has the same user with a different hash. */
@@ -28,7 +31,9 @@ export function describeEffect({ gained, lost }: AclComparison): string {
   const { t } = useText();
   const toParams = ({ id, perms }: Acl) => ({
     id: formatIdentity(id, [...gained, ...lost]),
-    perms: joinList(PERMISSION_NAMES.filter((name) => (perms & Perms[name]) !== 0)),
+    perms: joinList(
+      PERMISSION_NAMES.filter((name) => (perms & Perms[name]) !== 0).map((name) => t(`aclEditor.permissions.${name}`)),
+    ),
   });
   const gains = gained.map((entry) => {
     return t(equalIds(entry.id, ANYONE) ? 'aclEditor.effect.everyoneGains' : 'aclEditor.effect.gains', toParams(entry));

@@ -33,6 +33,17 @@ export const aclEditor = {
   showPaths: 'Show paths',
   hidePaths: 'Hide paths',
   morePaths: 'and {n} more',
+  exclusions: {
+    field: 'Path to exclude, with its descendants',
+    add: 'Exclude',
+    addPath: 'Exclude {path} and its descendants',
+    remove: 'Stop excluding {path}',
+    list: 'Excluded paths',
+    size: '{n} znode excluded | {n} znodes excluded',
+    notFound: 'Not found by the scan. Check the path.',
+    invalid: 'Enter a valid path below {path}.',
+    pending: 'Exclude the path that you typed, or clear the field.',
+  },
   sameAcl: 'Same ACL',
   badges: {
     widens: 'Widens access',
@@ -52,6 +63,7 @@ export const aclEditor = {
     emptyText: 'No entry would remain, and ZooKeeper rejects an empty ACL.',
   },
   deniedText: 'The server will probably reject this change.',
+  permissions: { CREATE: 'CREATE', DELETE: 'DELETE', READ: 'READ', WRITE: 'WRITE', ADMIN: 'ADMIN' },
   effect: {
     gains: '{id} gains {perms}.',
     loses: '{id} loses {perms}.',

@@ -1,0 +1,94 @@
+<script setup lang="ts">
+/** The paths that a subtree change leaves out together with their descendants, and a field for adding one. */
+import { X } from '@lucide/vue';
+import { computed, ref, watch } from 'vue';
+import { readVisible, visible } from '../../../model/visible-text.ts';
+import { isWithin, joinPath, pathProblem } from '../../../model/zpath.ts';
+import { useText } from '../../i18n/use-text.ts';
+import type { AclScanState } from '../../stores/acl-scan.ts';
+import Badge from '../base/Badge.vue';
+import Button from '../base/Button.vue';
+import IconButton from '../base/IconButton.vue';
+import TextField from '../base/TextField.vue';
+
+const { root, paths, scan } = defineProps<{
+  root: string;
+  paths: readonly string[];
+  scan: Readonly<AclScanState>;
+  disabled: boolean;
+}>();
+const emit = defineEmits<{ add: [path: string]; remove: [path: string] }>();
+const typed = defineModel<string>('typed', { required: true });
+const { t, count } = useText();
+const problem = ref<string | undefined>(undefined);
+
+const rows = computed(() =>
+  paths.map((path) => ({ path, size: scan.result?.excluded.subtrees.find((each) => each.path === path)?.count })),
+);
+
+function submit(): void {
+  const text = readVisible(typed.value.trim()).replace(/(?<=.)\/$/, '');
+  if (text === '') return;
+  const path = text.startsWith('/') ? text : joinPath(root, text);
+  if (pathProblem(path) !== null || path === root || !isWithin(path, root)) {
+    problem.value = t('aclEditor.exclusions.invalid', { path: root });
+    return;
+  }
+  typed.value = '';
+  emit('add', path);
+}
+
+watch(typed, () => (problem.value = undefined));
+</script>
+
+<template>
+  <div class="exclusions">
+    <form @submit.prevent="submit">
+      <TextField
+        v-model="typed"
+        mono
+        hide-label
+        :label="t('aclEditor.exclusions.field')"
+        :placeholder="t('aclEditor.exclusions.field')"
+        :problem="problem"
+        :disabled="disabled"
+      />
+      <Button :disabled="disabled || typed.trim() === ''" @click="submit">{{ t('aclEditor.exclusions.add') }}</Button>
+    </form>
+    <ul v-if="rows.length > 0" :aria-label="t('aclEditor.exclusions.list')">
+      <li v-for="{ path, size } in rows" :key="path">
+        <span class="mono selectable">{{ visible(path) }}</span>
+        <Badge v-if="size === 0" tone="warning">{{ t('aclEditor.exclusions.notFound') }}</Badge>
+        <Badge v-else-if="size !== undefined">{{ count('aclEditor.exclusions.size', size) }}</Badge>
+        <IconButton
+          :icon="X"
+          :label="t('aclEditor.exclusions.remove', { path })"
+          :disabled="disabled"
+          @click="emit('remove', path)"
+        />
+      </li>
+    </ul>
+  </div>
+</template>
+
+<style scoped>
+.exclusions {
+  display: grid;
+  gap: var(--s-1);
+}
+
+form {
+  display: grid;
+  grid-template-columns: minmax(0, 420px) max-content;
+  align-items: start;
+  gap: var(--s-2);
+}
+
+li {
+  display: flex;
+  align-items: center;
+  gap: var(--s-2);
+  font-size: var(--text-sm);
+  overflow-wrap: anywhere;
+}
+</style>
