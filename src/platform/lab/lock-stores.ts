@@ -55,7 +55,7 @@ async function openRedis(folder: string): Promise<LockStore | null> {
 }
 
 export const nodeLockStore: OpenLockStore = async (kind) => {
-  const folder = await mkdtemp(join(tmpdir(), 'zooscope-'));
+  const folder = await mkdtemp(join(tmpdir(), 'zooscope-locks-'));
   const remove = (): Promise<void> => rm(folder, { recursive: true, force: true, maxRetries: 3 });
   const store = await (kind === 'table' ? openSqlite(folder) : openRedis(folder)).catch(() => null);
   if (store === null) await remove();

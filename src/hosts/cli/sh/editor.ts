@@ -14,7 +14,7 @@ const NOT_UNICODE = 'the editor did not save the value as UTF-8, so nothing was 
 export const editorOf = (say: (text: string) => void) => async (text: string, save: (edited: string) => Promise<void>): Promise<void> => {
   const { env, platform } = process;
   const editor = env['VISUAL'] || env['EDITOR'] || (platform === 'win32' ? 'notepad' : 'vi');
-  const folder = await mkdtemp(join(tmpdir(), 'zooscope-'));
+  const folder = await mkdtemp(join(tmpdir(), 'zooscope-edit-'));
   const file = join(folder, 'value');
   await writeFile(file, text, { mode: 0o600 });
   try {
