@@ -81,6 +81,8 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     };
     await undo('is left alone and reported');
     await job(page, 'Undo').getByRole('listbox', { name: 'Nodes of this job' }).getByText('changed since').waitFor();
+    await job(page, 'Undo').getByText('incomplete', { exact: true }).waitFor();
+    await gallery(app, page, 'history-undo-incomplete');
     await shot(page, 'history-conflict');
     expect(await text('/kept')).toBe('theirs');
     await backToTree(page);

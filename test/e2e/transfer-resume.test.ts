@@ -72,7 +72,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a transfer that is cut
     await again.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Show' }).click();
     const cut = job(again, 'Copy');
     await cut.getByText('interrupted', { exact: true }).waitFor();
-    await cut.getByText('Zooscope ended while it ran. It can go on where it was.').waitFor();
+    await cut.getByText('Zooscope ended while it ran. You can resume it.').waitFor();
     await shot(again, 'transfer-interrupted');
     await cut.getByRole('button', { name: 'Resume' }).click();
     await cut.getByLabel('Nodes/s at most').fill('');
@@ -105,7 +105,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a transfer that is cut
     await differences.focus();
     await differences.press('End');
     await differences.press(' ');
-    await page.getByText('1 chosen').waitFor();
+    await page.getByRole('button', { name: 'Apply 1 difference to B…' }).waitFor();
     await shot(page, 'transfer-compare-ticked');
     expect(open.complaints.filter((line) => !/WebSocket|ERR_CONNECTION/.test(line))).toEqual([]);
   });

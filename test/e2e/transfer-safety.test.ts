@@ -67,6 +67,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe transfers', () =>
     await dialog.getByRole('button', { name: 'Preview' }).click();
     await dialog.getByText('The ACL of 1 node locks this session out: /to/frozen.').waitFor();
     await dialog.getByText('Access widens on 1 existing node: /to.').waitFor();
+    await dialog.getByText('undo may fail for the znodes in the warning above').waitFor();
     await gallery(app, page, 'transfer-warnings');
     await dialog.getByRole('button', { name: 'Copy 4 nodes' }).click();
     await toast(page, 'Copied 4 nodes').waitFor();

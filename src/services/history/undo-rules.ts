@@ -21,6 +21,8 @@ export interface UndoOutcome {
   readonly action: ItemAction;
   readonly reason: string | null;
   readonly message: string | null;
+  /** For `exists`: how the znode at the path differs from the deleted one. */
+  readonly differences?: readonly ('data' | 'acl')[];
 }
 
 /** `write` applies the inverse of the entry. `replace` gives an existing znode the data and ACL of a deleted one. */
@@ -100,9 +102,15 @@ function decideRecreation(rules: UndoRules, entry: KeptImage, current: CurrentZn
   // An ephemeral znode would take the restored data with it when its session ends.
   if (image.kind === 'ephemeral') return skipped(rules.conflicts === 'leave' ? 'exists' : 'kindDiffers');
   const hasSameAcl = image.acl !== null && sameAcls(image.acl, entry.acl ?? []);
-  if (hasSameAcl && equalData(image.data, entry.data)) return succeeded('same');
+  const hasSameData = equalData(image.data, entry.data);
+  if (hasSameAcl && hasSameData) return succeeded('same');
   if (rules.conflicts === 'overwrite') return 'replace';
-  return hasSameAcl && areBareFolders(image, entry) ? succeeded('same') : skipped('exists');
+  if (hasSameAcl && areBareFolders(image, entry)) return succeeded('same');
+  // How an unreadable znode differs is unknown.
+  if (image.acl === null) return skipped('exists');
+  const differences: ('data' | 'acl')[] = hasSameData ? [] : ['data'];
+  if (!hasSameAcl && !image.aclMasked) differences.push('acl');
+  return { ...skipped('exists'), differences };
 }
 
 function decideData(rules: UndoRules, entry: KeptImage, current: CurrentZnode): UndoDecision {

@@ -26,7 +26,7 @@ import { saveAsFile } from '../node/files.ts';
 import { useItemWhat } from './item-what.ts';
 import { readRate } from './transfer-form.ts';
 import { useDownload } from './use-download.ts';
-import { below, endsAtOthers, kindOfJob, nodeOfJob, pathsOfJob } from './job-words.ts';
+import { below, endsAtOthers, isIncomplete, kindOfJob, nodeOfJob, pathsOfJob } from './job-words.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t } = useText();
@@ -113,7 +113,8 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
     <header>
       <h2>{{ t(`transfer.kinds.${kindOfJob(job)}`) }}</h2>
       <span class="mono truncate paths">{{ pathsOfJob(job) }}</span>
-      <span class="state" :class="job.state">{{ t(`transfer.job.states.${job.state}`) }}</span>
+      <span class="state" :class="isIncomplete(job) ? null : job.state">{{ t(`transfer.job.states.${job.state}`) }}</span>
+      <span v-if="isIncomplete(job)" class="state incomplete">{{ t('transfer.job.incomplete') }}</span>
       <span class="fill" />
       <Button v-if="job.state === 'running' || job.state === 'waiting'" size="small" :icon="Pause" @click="control('pause')">{{ t('transfer.job.pause') }}</Button>
       <Button v-if="canResume(job)" size="small" :variant="endsAtOthers(job) ? 'secondary' : 'primary'" :icon="Play" @click="control('resume')">{{ t('transfer.job.resume') }}</Button>
@@ -198,6 +199,7 @@ h2 {
   font-size: var(--text-sm);
 }
 
+.state.incomplete,
 .state.stopped,
 .state.interrupted {
   color: var(--danger);

@@ -5,7 +5,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { isRunning, type TransferJob } from '../../stores/transfers.ts';
 import WorkRow from '../base/WorkRow.vue';
-import { kindOfJob, nodesOfJob, pathsOfJob } from './job-words.ts';
+import { isIncomplete, kindOfJob, nodesOfJob, pathsOfJob } from './job-words.ts';
 
 const { job, chosen } = defineProps<{ job: TransferJob; chosen: boolean }>();
 const { t, count } = useText();
@@ -19,6 +19,7 @@ const trouble = computed(() => job.state === 'stopped' || job.state === 'interru
   <WorkRow :kind="t(`transfer.kinds.${kindOfJob(job)}`)" :place="pathsOfJob(job)" :at-ms="job.startedAtMs" :now-ms="app.nowMs" :chosen="chosen" :share="share">
     <span class="state" :class="{ trouble, running: isRunning(job) }">{{ t(`transfer.job.states.${job.state}`) }}</span>
     <span v-if="job.counts.fail > 0" class="state trouble numeric">{{ count('transfer.job.failed', job.counts.fail) }}</span>
+    <span v-else-if="isIncomplete(job)" class="state trouble">{{ t('transfer.job.incomplete') }}</span>
     <span class="numeric nodes">{{ count('transfer.job.progressUnknown', nodesOfJob(job)) }}</span>
   </WorkRow>
 </template>

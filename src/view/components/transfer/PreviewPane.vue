@@ -27,6 +27,7 @@ const meanwhile = computed(() => (job.work.kind === 'write' || job.work.kind ===
   ? t('transfer.preview.changedSince', { what: t(`transfer.form.policies.${job.work.policy}`) })
   : t('transfer.preview.takesNow')));
 const left = computed(() => job.counts.leave + job.counts.fail);
+const hasUndoWarning = computed(() => job.warnings?.some(({ kind }) => kind !== 'widensAccess') === true);
 const stops = computed(() => endsAtOthers(job));
 /** The file's lines are sound, and its checksum is not of them. */
 const edited = computed(() => job.work.kind === 'write' && job.failure?.reason?.key === 'reason.editedExport');
@@ -52,7 +53,7 @@ watch(stops, (is) => {
       <JobCounts v-model:filter="filter" :job="job" words="actions" />
       <p v-if="changes === 0 && left === 0 && !job.failure" class="nothing">{{ t('transfer.preview.nothing') }}</p>
       <template v-else-if="changes + left > 0 || filter !== null">
-        <p class="muted">{{ meanwhile }} {{ t('transfer.preview.undoable') }}</p>
+        <p class="muted">{{ meanwhile }} {{ t(hasUndoWarning ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable') }}</p>
         <div class="panes" :class="{ split: chosen !== null }" :style="{ '--rows': changes + left }">
           <ItemList v-model:chosen="chosen" choose-first class="list" :job-id="job.jobId" :actions="actions" words="actions" />
           <JobDifference v-if="chosen !== null" class="difference" :job-id="job.jobId" :path="chosen" swap :label-a="t('transfer.preview.now')" :label-b="t(hasPolicy ? 'transfer.preview.source' : 'transfer.preview.after')" />

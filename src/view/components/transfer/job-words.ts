@@ -12,6 +12,11 @@ export const kindOfJob = ({ work }: TransferJob): JobKind => kindOfWork(work);
 /** Of a job that writes and has ended, those that it wrote; else those that it has looked at. */
 export const nodesOfJob = (job: TransferJob): number => (job.endedAtMs === null || job.work.kind === 'export' || job.work.kind === 'compare' ? job.nodes : nodesWritten(job));
 
+/** Whether a job reached its end without doing all its work. For an undo, a skipped znode is not restored either. */
+export function isIncomplete({ state, counts, work }: TransferJob): boolean {
+  return state === 'done' && (counts.fail > 0 || (work.kind === 'undo' && counts.leave > 0));
+}
+
 const fileName = (file: string): string => file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
 /** A path, or the name of a file. */
 export function placeOf(side: TransferSide): string {

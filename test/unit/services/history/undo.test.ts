@@ -67,6 +67,7 @@ test('a deletion comes back whole; what was made anew meanwhile stays, or is kep
   keeper.put('/a', 'theirs');
   const first = await undo(operationId);
   expect(itemsAt(first.items, '')).toEqual(['leave exists']);
+  expect(first.items.find(({ path }) => path === '')?.differences).toEqual(['data']);
   expect(first).toMatchObject({ state: 'partly', end: { state: 'done' } });
   expect(text(keeper, '/a')).toBe('theirs');
   const second = await undo(operationId, 'overwrite');
