@@ -72,7 +72,7 @@ export const aclEditor: Same<typeof en.aclEditor> = {
     everyoneGains: '所有人获得{perms}权限。',
     othersLose: '不匹配其他条目的客户端失去{perms}权限。',
     othersLoseAll: '没有这些凭据的客户端失去全部权限。',
-    separator: '',
+    separator: ' ',
   },
   widens: '{n} 个节点的权限将放宽。',
   wouldGain: '{ids} 将获得 {path} 的更多权限。 | {ids} 将获得 {path} 及另外 {others} 个节点的更多权限。',
