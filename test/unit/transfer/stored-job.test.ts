@@ -7,11 +7,15 @@ import { JobLog } from '../../../src/transfer/job-log.ts';
 import { MemoryLog } from './engine-support.ts';
 
 const LOCKOUT = [{ kind: 'lockout', count: 1, paths: ['/a'] }];
-const read = (name: string): string =>
-  readFileSync(new URL(`../../vectors/stored/2cee356/${name}`, import.meta.url), 'utf8').trimEnd();
+const read = (name: string, commit = '2cee356'): string =>
+  readFileSync(new URL(`../../vectors/stored/${commit}/${name}`, import.meta.url), 'utf8').trimEnd();
 
 test('a stored job keeps its warnings', () => {
   expect(parseStored(read('job.json'))?.record.warnings).toEqual(LOCKOUT);
+});
+
+test('a stored setAcl job keeps its excluded paths', () => {
+  expect(parseStored(read('job.json', '8fc1e71'))?.record.work).toMatchObject({ excludePaths: ['/a/secret'] });
 });
 
 test('a stored checkpoint keeps its warnings and the final ACL that is still to be set', async () => {
