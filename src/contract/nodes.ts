@@ -114,6 +114,8 @@ export const AclOutcome = v.variant('kind', [
   v.object({ kind: v.literal('gone') }),
 ]);
 
+const ParentAcls = v.array(v.object({ path: ZPath, acl: v.array(AclShape) }));
+
 export const CreatePlan = v.object({
   /** The parent, or the nearest znode above it that exists. */
   ancestor: ZPath,
@@ -123,8 +125,10 @@ export const CreatePlan = v.object({
   missing: v.array(ZPath),
   /** See `SessionIdentities` in model/acl-rights.ts. */
   identities: v.object({ own: v.array(AclShape.entries.id), reported: v.nullable(v.array(AclShape.entries.id)) }),
-  /** The ACL of the deleted znode when the tree last showed it. */
+  /** The ACL of the deleted znode when it was last read. */
   lastKnown: v.nullable(v.object({ acl: v.array(AclShape), czxid: Id64, aversion: Version })),
+  /** The last ACLs that were read from the missing parents of the deleted znode. */
+  previousParents: v.optional(ParentAcls),
 });
 export type CreatePlan = v.InferOutput<typeof CreatePlan>;
 
@@ -172,6 +176,8 @@ export const nodeCommands = {
       parents: v.boolean(),
       /** The user has agreed to the fallback ACL for parents whose inherited ACL is masked or unreadable. */
       acceptParentFallback: v.optional(v.boolean()),
+      /** The ACLs to restore on missing parents. See `restoreParentAcls`. */
+      previousParents: v.optional(ParentAcls),
     }),
     v.object({
       path: v.string(),

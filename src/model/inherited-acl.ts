@@ -1,6 +1,6 @@
 /** Decides which ACL a new znode and its missing parents inherit from their nearest existing ancestor. */
 
-import { grantedPerms } from './acl-comparison.ts';
+import { grantedPerms, widensAccess } from './acl-comparison.ts';
 import type { SessionIdentities } from './acl-rights.ts';
 import { ANYONE, OPEN_ACL, Perms, equalIds, isMasked, type Acl, type Id } from './acl.ts';
 
@@ -32,6 +32,29 @@ export function inheritAcl(ancestor: readonly Acl[] | null, identities: readonly
   // Reading the ACL took READ, and the server accepts the create only if the session has CREATE.
   const acl = unmaskAcl(ancestor.length === 0 ? OPEN_ACL : ancestor, identities, [Perms.READ, Perms.CREATE]);
   return isMasked(acl) ? { kind: 'masked', fallback: suggestAcl(acl, identities) } : { kind: 'known', acl };
+}
+
+export interface ParentAcl {
+  readonly path: string;
+  readonly acl: readonly Acl[];
+}
+
+/**
+ * The ACL of each missing parent of a znode that is being recreated, topmost first.
+ *
+ * A parent gets its previous ACL if that is complete and grants nothing beyond the ACL above it. Otherwise it inherits.
+ */
+export function restoreParentAcls(
+  missing: readonly string[],
+  inherited: readonly Acl[],
+  previousParents: readonly ParentAcl[],
+): ParentAcl[] {
+  let acl = inherited;
+  return missing.map((path) => {
+    const previous = previousParents.find((parent) => parent.path === path)?.acl;
+    if (previous !== undefined && !isMasked(previous) && !widensAccess(acl, previous)) acl = previous;
+    return { path, acl };
+  });
 }
 
 /** The reasons to warn before missing parents are created. Superusers, who bypass ACLs, are not considered. */

@@ -72,8 +72,9 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the
     for (const created of ['/vault/a', '/vault/a/b']) expect(await readAcl(created)).toEqual([`${keeper}:cdrwa`]);
   });
 
-  test('a deleted znode is recreated with its last known ACL, and its parent with the ancestor’s', async () => {
+  test('a deleted znode and its parent are recreated with the last known ACL', async () => {
     const { page, app, keeper, create, readAcl } = await open();
+    await create('/gone', `${keeper}:cdrwa`);
     await create('/gone/item', `${keeper}:cdrwa`);
     await goTo(page, '/gone/item');
     await waitForText(page, '/gone/item', 'value');
@@ -87,7 +88,24 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the
     await submit(dialog).click();
     await dialog.waitFor({ state: 'detached' });
     expect(await readAcl('/gone/item')).toEqual([`${keeper}:cdrwa`]);
-    expect(await readAcl('/gone')).toEqual(['world:anyone:cdrwa']);
+    expect(await readAcl('/gone')).toEqual([`${keeper}:cdrwa`]);
+  });
+
+  test('no ACL is preselected if that of the deleted znode was masked', async () => {
+    const { page, app, keeper, create } = await open();
+    await create('/masked', `${keeper}:r`, `digest:alice:${'A'.repeat(27)}=:cdrwa`);
+    await goTo(page, '/masked');
+    await waitForText(page, '/masked', 'value');
+    await suite.other.delete('/masked');
+    await node(page, '/masked').getByRole('button', { name: 'Create again with this data' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Create /masked again' });
+    await dialog.getByText('Choose “Same as the parent” to copy the ACL of /').waitFor();
+    expect(await dialog.getByRole('combobox', { name: 'ACL' }).innerText()).toBe('Choose an ACL');
+    expect(await submit(dialog).isDisabled()).toBe(true);
+    await gallery(app, page, 'create-again-unknown');
+    await choose(dialog, 'ACL', 'Everything for this session’s credentials');
+    await submit(dialog).click();
+    await dialog.waitFor({ state: 'detached' });
   });
 
   test('a sequential create with an unknown outcome is not repeated by Enter', async () => {

@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Params } from '../../src/contract/contract.ts';
-import { CREATOR_ALL_ACL, OPEN_ACL } from '../../src/model/acl.ts';
+import { CREATOR_ALL_ACL, OPEN_ACL, formatAcl } from '../../src/model/acl.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startCreateFaultProxy, type CreateFaultProxy } from '../support/create-fault-proxy.ts';
 import { describeWith } from '../support/requirements.ts';
@@ -96,6 +96,15 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
       proxy.loseNext('reply', () => admin.ok(`create /race/b x ${ids.bob}:cdrwa`));
       await app.call('node.create', node('/race/b/c/d'));
       expect([await readAcl('/race/b/c'), await readAcl('/race/b/c/d')]).toEqual(['bob:cdrwa', 'bob:cdrwa']);
+    });
+
+    test('opening a znode remembers its ACL for recreating it, although the tree never listed it', async () => {
+      await admin.ok(`create /opened x ${ids.bob}:cdrwa`);
+      await app.call('node.read', { connectionId, path: '/opened', watch: true });
+      await app.call('node.stat', { connectionId, path: '/opened' });
+      await admin.ok('delete /opened');
+      const { lastKnown } = await app.call('node.createPlan', { connectionId, parent: '/', deleted: '/opened' });
+      expect(lastKnown?.acl.map(formatAcl)).toEqual([`${ids.bob}:cdrwa`]);
     });
 
     test('a chroot inherits the ACL of its nearest existing ancestor', async () => {

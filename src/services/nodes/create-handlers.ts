@@ -55,12 +55,17 @@ async function planCreate(
   const { path, acl, missing } = await readNearestAncestor(connection.client, parent, signal);
   const { own, reported } = await identitiesOf(deps.identityParts, connection);
   const lastKnown = deleted === undefined ? undefined : connection.notes.acls.get(deleted);
+  const previousParents = missing.flatMap((each) => {
+    const known = connection.notes.acls.get(each);
+    return known === undefined ? [] : [{ path: each, acl: [...known.acl] }];
+  });
   return {
     ancestor: path,
     ancestorAcl: acl && [...acl],
     missing: [...missing],
     identities: { own: [...own], reported: reported && [...reported] },
     lastKnown: lastKnown === undefined ? null : { ...lastKnown, acl: [...lastKnown.acl] },
+    ...(deleted === undefined ? {} : { previousParents }),
   };
 }
 
@@ -96,6 +101,7 @@ async function createNode(
     identities,
     clock: deps.ports.clock,
     chooseAcls: (nearer) => chooseAcls(params, nearer, identities),
+    previousParents: params.previousParents,
     onParentCreated(parent) {
       feed.addWrite('create', parent.path, parent.reply, 'missing parent');
       createdParents.push(parent.path);

@@ -3,6 +3,7 @@
 import type { Acl } from '../../model/acl.ts';
 import { CreateMode, isContainer, isEphemeral, isSequential, isTtl } from '../../model/create-mode.ts';
 import { ZooError, isAnswer } from '../../model/errors.ts';
+import { restoreParentAcls, type ParentAcl } from '../../model/inherited-acl.ts';
 import type { Stat } from '../../model/stat.ts';
 import type { CreatedZnode, CreateRecorder } from '../history/record-creates.ts';
 import { readNearestAncestor, type NearestAncestor } from './ancestors.ts';
@@ -19,6 +20,8 @@ export interface CreateContext extends CreateSession {
   readonly chooseAcls: (ancestor: NearestAncestor) => ChosenAcls | Promise<ChosenAcls>;
   /** Receives every znode that was created, or may have been. */
   readonly recorder?: Pick<CreateRecorder, 'add' | 'addUnnamed'>;
+  /** The ACLs that the missing parents had before they were deleted. */
+  readonly previousParents?: readonly ParentAcl[] | undefined;
   readonly onParentCreated?: (parent: CreateResult) => void;
 }
 
@@ -34,9 +37,9 @@ export async function createWithParents(
   acls: ChosenAcls,
 ): Promise<CreateResult & { readonly acl: readonly Acl[] }> {
   let parentStat = ancestor.stat;
-  for (const path of ancestor.missing) {
+  for (const { path, acl } of restoreParentAcls(ancestor.missing, acls.parentAcl, context.previousParents ?? [])) {
     try {
-      const request = { path, data: null, mode: CreateMode.PERSISTENT, acl: acls.parentAcl };
+      const request = { path, data: null, mode: CreateMode.PERSISTENT, acl };
       const parent = await createAndRecord(context, request, parentStat);
       context.onParentCreated?.(parent);
       parentStat = parent.stat;

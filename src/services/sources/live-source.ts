@@ -5,6 +5,7 @@ import { readAcl } from '../acl/acl-service.ts';
 import { identitiesOf, type IdentityParts } from '../acl/identities.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { readNewest, readNode, readStat } from '../nodes/read-write.ts';
+import { refreshRememberedAcl } from '../nodes/remember-acl.ts';
 import { listChildren } from '../tree/children.ts';
 import { readRowStats } from '../tree/row-stats.ts';
 import type { Source } from './source.ts';
@@ -18,7 +19,12 @@ export function liveSource(parts: LiveParts, connection: OpenConnection): Source
   return {
     children: (path, wish, signal) => listChildren(connection, path, wish, nowMs(), signal),
     rows: (paths, signal) => readRowStats(connection, () => identitiesOf(parts, connection), paths, nowMs(), signal),
-    read: (path, watch, signal, newest) => (newest === true ? readNewest : readNode)(connection, path, watch, signal),
+    async read(path, watch, signal, newest) {
+      const value = await (newest === true ? readNewest : readNode)(connection, path, watch, signal);
+      // A watched znode is open in a tab, which offers to recreate it after a deletion.
+      if (watch) refreshRememberedAcl(connection, path, value.stat);
+      return value;
+    },
     stat: (path, signal) => readStat(connection, path, signal),
     acl: (path, signal) => readAcl(parts, connection, path, signal),
     side: (path) => ({ kind: 'live', connectionId: connection.id, path }),

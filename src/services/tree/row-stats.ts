@@ -10,12 +10,12 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { RowStat } from '../../contract/nodes.ts';
 import type { InferOutput } from 'valibot';
-import { OPEN_ACL, equalAcls } from '../../model/acl.ts';
 import { KeeperError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
 import { rightsOf } from '../../model/acl-rights.ts';
 import type { Identities } from '../connections/notes.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
+import { rememberAcl } from '../nodes/remember-acl.ts';
 import { mapPooled } from '../../tasks/pool.ts';
 
 type Row = InferOutput<typeof RowStat>;
@@ -72,9 +72,7 @@ async function readLock(
 ): Promise<boolean | null> {
   try {
     const { acl, stat } = await connection.client.getACL(path, { signal });
-    // Most rows are open, and sharing one list for them keeps the notes small.
-    const note = { acl: equalAcls(acl, OPEN_ACL) ? OPEN_ACL : acl, czxid: stat.czxid, aversion: stat.aversion };
-    connection.notes.acls.set(path, note);
+    rememberAcl(connection, path, acl, stat);
     const { read } = rightsOf(acl, await identities());
     return read === null ? null : !read;
   } catch (error) {

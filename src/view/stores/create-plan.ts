@@ -6,7 +6,7 @@ import { backend } from './backend.ts';
 
 export type { CreatePlan };
 /** The ACL parameters of a create. */
-export type NewNodeAcls = Pick<Params<'node.create'>, 'acl' | 'acceptParentFallback'>;
+export type NewNodeAcls = Pick<Params<'node.create'>, 'acl' | 'acceptParentFallback' | 'previousParents'>;
 
 /** @throws ApiError */
 export function readCreatePlan(params: Params<'node.createPlan'>): Promise<CreatePlan> {

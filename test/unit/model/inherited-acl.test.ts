@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { formatAcl, parseAcl, type Acl, type Id } from '../../../src/model/acl.ts';
-import { findParentAclRisks, inheritAcl, type InheritedAcl } from '../../../src/model/inherited-acl.ts';
+import {
+  findParentAclRisks,
+  inheritAcl,
+  restoreParentAcls,
+  type InheritedAcl,
+} from '../../../src/model/inherited-acl.ts';
 
 const BOB: Id = { scheme: 'digest', id: 'bob:HASH' };
 const LOCAL: Id = { scheme: 'ip', id: '127.0.0.1' };
@@ -30,6 +35,23 @@ describe('inheritAcl', () => {
   it('offers only the logins of the session if the ACL is unreadable', () => {
     expect(format(inheritAcl(null, [BOB, LOCAL]))).toBe('unreadable digest:bob:HASH:cdrwa');
     expect(format(inheritAcl(null, [LOCAL]))).toBe('unreadable none');
+  });
+});
+
+describe('restoreParentAcls', () => {
+  it('restores a stricter ACL, and inherits in place of an unknown, wider or masked one', () => {
+    const previous = [
+      { path: '/a', acl: parse('digest:al:x:cr') },
+      { path: '/a/b', acl: parse('digest:bob:HASH:cr') },
+      { path: '/a/b/c', acl: parse('world:anyone:cr') },
+    ];
+    const parents = restoreParentAcls(['/a', '/a/b', '/a/b/c', '/a/b/c/d'], parse('world:anyone:cdrwa'), previous);
+    expect(parents.map(({ acl }) => acl.map(formatAcl).join())).toEqual([
+      'world:anyone:cdrwa',
+      'digest:bob:HASH:cr',
+      'digest:bob:HASH:cr',
+      'digest:bob:HASH:cr',
+    ]);
   });
 });
 

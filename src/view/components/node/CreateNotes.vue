@@ -1,10 +1,11 @@
 <script setup lang="ts">
-/** The warnings and the failure of a create. They belong above a dialog's buttons, where they cannot scroll away. */
+/** The warnings, consent and failure of a create. They sit above a dialog's buttons, where they cannot scroll away. */
 import { computed } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { formatAcl } from '../../../model/acl.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
+import Checkbox from '../base/Checkbox.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import NoteBar from './NoteBar.vue';
 import type { NewNodeAclForm } from './use-new-node-acl.ts';
@@ -16,10 +17,12 @@ const { form, failure, duplicateBelow = null } = defineProps<{
   duplicateBelow?: string | null | undefined;
 }>();
 const { t } = useText();
+// A dialog keeps one form for its lifetime, and the form's fields are refs.
+const { accepted, plan, preview } = form;
 
 const notes = computed(() => {
-  const path = form.plan.value?.ancestor ?? '';
-  const warnings = form.preview.value.warnings.map(({ kind, gained = [], users = [] }) => ({
+  const path = plan.value?.ancestor ?? '';
+  const warnings = preview.value.warnings.map(({ kind, gained = [], users = [] }) => ({
     tone: kind === 'deletable' ? ('info' as const) : ('warning' as const),
     text: t(`node.create.aclNotes.${kind}`, {
       path,
@@ -42,6 +45,12 @@ const notes = computed(() => {
     <div v-if="notes.length > 0" class="warnings">
       <NoteBar v-for="{ tone, text } in notes" :key="text" :tone="tone" :text="text" />
     </div>
+    <Checkbox
+      v-if="preview.needsConsent"
+      v-model="accepted"
+      :label="t('node.create.acceptParents')"
+      :hint="t('node.create.acceptParentsHint', { path: plan?.ancestor ?? '' })"
+    />
   </div>
 </template>
 

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 /** Selects the ACL of a new znode, and shows what the znode and its missing parents will get. */
 import { computed } from 'vue';
-import { formatAcl, type Acl } from '../../../model/acl.ts';
+import { equalAcls, formatAcl, type Acl } from '../../../model/acl.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
-import Checkbox from '../base/Checkbox.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import AclEntryButtons from './AclEntryButtons.vue';
@@ -14,11 +13,13 @@ import type { NewNodeAclForm } from './use-new-node-acl.ts';
 
 const props = defineProps<{ form: NewNodeAclForm }>();
 // A dialog keeps one form for its lifetime, and the form's fields are refs.
-const { connectionId, plan, failure, choices, choice, ownAcl, accepted, identities, preview } = props.form;
+const { connectionId, plan, failure, choices, choice, ownAcl, identities, preview } = props.form;
 const { choose, edit, refresh } = props.form;
 const { t, count } = useText();
 
-const options = computed(() => choices.map((value) => ({ value, label: t(`node.create.acls.${value}`) })));
+const options = computed(() =>
+  choices.value.map((value) => ({ value, label: t(`node.create.acls.${value}`), disabled: value === 'none' })),
+);
 const path = computed(() => plan.value?.ancestor ?? '');
 const hint = computed(() => {
   if (preview.value.acl === null || (choice.value !== 'inherit' && choice.value !== 'previous')) return undefined;
@@ -29,12 +30,13 @@ const problem = computed(() => {
   return kind === null ? undefined : t(`node.create.aclNotes.${kind}`, { path: path.value });
 });
 const rows = computed(() => {
-  const { acl, parentAcl } = preview.value;
-  const parents = count('node.create.aclOf.parents', plan.value?.missing.length ?? 0);
-  return [
-    ...(acl === null || choice.value === 'own' ? [] : [{ label: t('node.create.aclOf.node'), acl }]),
-    ...(parentAcl === null ? [] : [{ label: parents, acl: parentAcl }]),
-  ];
+  const { acl, parents } = preview.value;
+  const own = acl === null || choice.value === 'own' ? [] : [{ label: t('node.create.aclOf.node'), acl }];
+  const [first] = parents;
+  if (first !== undefined && parents.every((parent) => equalAcls(parent.acl, first.acl))) {
+    return [...own, { label: count('node.create.aclOf.parents', parents.length), acl: first.acl }];
+  }
+  return [...own, ...parents.map((parent) => ({ label: visible(parent.path), acl: parent.acl }))];
 });
 const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => visible(formatAcl(entry)));
 </script>
@@ -66,12 +68,6 @@ const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => visi
         </dd>
       </template>
     </dl>
-    <Checkbox
-      v-if="preview.needsConsent"
-      v-model="accepted"
-      :label="t('node.create.acceptParents')"
-      :hint="t('node.create.acceptParentsHint', { path })"
-    />
     <ErrorNote v-if="failure" :failure="failure" :title="t('node.create.planFailed')">
       <Button size="small" @click="refresh">{{ t('common.retry') }}</Button>
     </ErrorNote>
@@ -87,7 +83,7 @@ const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => visi
 
 .rows {
   display: grid;
-  grid-template-columns: max-content minmax(0, 1fr);
+  grid-template-columns: fit-content(40%) minmax(0, 1fr);
   align-items: baseline;
   gap: var(--s-1) var(--s-3);
   margin: 0;
@@ -96,6 +92,7 @@ const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => visi
 
 dt {
   color: var(--text-muted);
+  overflow-wrap: anywhere;
 }
 
 dd {

@@ -10,7 +10,9 @@ import {
   inheritAcl,
   letsEveryoneDelete,
   listCertainIdentities,
+  restoreParentAcls,
   unmaskAcl,
+  type ParentAcl,
 } from '../../../model/inherited-acl.ts';
 import type { Stat } from '../../../model/stat.ts';
 
@@ -19,10 +21,11 @@ export type KnownAcl = NonNullable<CreatePlan['lastKnown']>;
 /** A reason why the znode cannot be created until the user chooses something else. */
 export type AclProblem = 'masked' | 'unreadable' | 'previousUnknown' | 'parentsUnknown';
 
+type NodeWarningKind = 'widens' | 'widensPrevious' | 'losesRead' | 'losesAdmin' | 'deletable' | 'notUndoable';
 type ParentWarningKind = 'parentsDropUsers' | 'parentsLackAdmin' | 'parentsLackDelete';
 
 export interface AclWarning {
-  readonly kind: 'widens' | 'widensPrevious' | 'losesRead' | 'losesAdmin' | 'deletable' | 'notUndoable' | ParentWarningKind;
+  readonly kind: NodeWarningKind | ParentWarningKind;
   /** The access that the ACL adds. */
   readonly gained?: readonly Acl[];
   /** The users who lose access to the missing parents. */
@@ -32,9 +35,9 @@ export interface AclWarning {
 export interface AclPreview {
   /** Null while it is not known. */
   readonly acl: readonly Acl[] | null;
-  /** Null if no parent is created. */
-  readonly parentAcl: readonly Acl[] | null;
-  /** The parents cannot inherit the whole ACL, so the user must accept `parentAcl`. */
+  /** The parents that are created, topmost first. */
+  readonly parents: readonly ParentAcl[];
+  /** The parents cannot inherit the whole ACL, so the user must accept `parents`. */
   readonly needsConsent: boolean;
   readonly problem: AclProblem | null;
   readonly warnings: readonly AclWarning[];
@@ -50,7 +53,7 @@ export interface AclPreviewInput {
 
 export const EMPTY_PREVIEW: AclPreview = {
   acl: null,
-  parentAcl: null,
+  parents: [],
   needsConsent: false,
   problem: null,
   warnings: [],
@@ -76,11 +79,13 @@ export function previewAcl(input: AclPreviewInput): AclPreview {
   if (!createsParents || plan.missing.length === 0) {
     return { ...EMPTY_PREVIEW, acl, warnings: findWarnings(input, acl, plan.ancestorAcl) };
   }
-  const parents = inheritAcl(plan.ancestorAcl, listCertainIdentities(plan.identities));
-  const parentAcl = parents.kind === 'known' ? parents.acl : parents.fallback;
+  const inherited = inheritAcl(plan.ancestorAcl, listCertainIdentities(plan.identities));
+  const parentAcl = inherited.kind === 'known' ? inherited.acl : inherited.fallback;
   if (parentAcl === null) return { ...EMPTY_PREVIEW, acl, problem: 'parentsUnknown' };
-  const warnings = [...findParentWarnings(plan, parentAcl), ...findWarnings(input, acl, parentAcl)];
-  return { acl, parentAcl, needsConsent: parents.kind !== 'known', problem: null, warnings };
+  const parents = restoreParentAcls(plan.missing, parentAcl, plan.previousParents ?? []);
+  const nearestAcl = parents.at(-1)?.acl ?? parentAcl;
+  const warnings = [...findParentWarnings(plan, nearestAcl), ...findWarnings(input, acl, nearestAcl)];
+  return { acl, parents, needsConsent: inherited.kind !== 'known', problem: null, warnings };
 }
 
 function resolveChoice({ plan, choice, previous }: AclPreviewInput): readonly Acl[] | AclProblem {

@@ -1,8 +1,8 @@
 /** The ACL section of a dialog that creates a znode. It follows the typed path and previews what will be written. */
 
-import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
+import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import type { Acl } from '../../../model/acl.ts';
+import { isMasked, type Acl } from '../../../model/acl.ts';
 import { inheritAcl, listCertainIdentities } from '../../../model/inherited-acl.ts';
 import type { Stat } from '../../../model/stat.ts';
 import { isBlocked } from '../../stores/acl.ts';
@@ -12,7 +12,8 @@ import { ACL_TEMPLATES } from './acl-templates.ts';
 import { EMPTY_PREVIEW, findPreviousAcl, previewAcl, type KnownAcl } from './new-node-acl.ts';
 
 const CHOICES = ['previous', 'inherit', 'open', 'readOnly', 'creator', 'own'] as const;
-export type AclChoice = (typeof CHOICES)[number];
+/** `none` takes the place of `previous` if that ACL is unknown, so that the user has to choose another. */
+export type AclChoice = (typeof CHOICES)[number] | 'none';
 
 export interface NewNodeAclOptions {
   readonly connectionId: string;
@@ -28,31 +29,32 @@ export type NewNodeAclForm = ReturnType<typeof useNewNodeAcl>;
 export function useNewNodeAcl(options: NewNodeAclOptions) {
   const { connectionId, deleted } = options;
   const { plan, failure, refresh } = useCreatePlan(options);
-  const choices = CHOICES.filter((each) => each !== 'previous' || deleted !== undefined);
-  const choice = ref<AclChoice>(deleted === undefined ? 'inherit' : 'previous');
+  const picked = ref<(typeof CHOICES)[number]>(deleted === undefined ? 'inherit' : 'previous');
+  const { previous, choices, choice } = useChoices(plan, picked, deleted);
   const ownAcl = shallowRef<readonly Acl[]>([]);
   const edited = ref<boolean>(false);
   const accepted = ref<boolean>(false);
 
   const selected = computed(() => {
-    if (choice.value === 'inherit' || choice.value === 'previous') return choice.value;
-    return choice.value === 'own' ? ownAcl.value : ACL_TEMPLATES[choice.value];
+    if (picked.value === 'inherit' || picked.value === 'previous') return picked.value;
+    return picked.value === 'own' ? ownAcl.value : ACL_TEMPLATES[picked.value];
   });
   const preview = computed(() => {
     if (plan.value === null) return EMPTY_PREVIEW;
-    const previous = deleted === undefined ? null : findPreviousAcl(plan.value, deleted.stat, deleted.shown);
-    return previewAcl({ plan: plan.value, choice: selected.value, createsParents: options.createsParents(), previous });
+    const createsParents = options.createsParents();
+    return previewAcl({ plan: plan.value, choice: selected.value, createsParents, previous: previous.value });
   });
-  const hasWarnings = computed(() => preview.value.warnings.length > 0);
+  const hasWarnings = computed(() => preview.value.warnings.length > 0 || preview.value.needsConsent);
   const identities = computed(
     () => plan.value?.identities.reported?.map(({ scheme, id }) => `${scheme}:${id}`) ?? null,
   );
   const request = computed<NewNodeAcls>(() => {
-    const acceptParentFallback = accepted.value;
+    const previousParents = plan.value?.previousParents;
+    const parents = { acceptParentFallback: accepted.value, ...(previousParents && { previousParents }) };
     // The service resolves an inherited ACL itself, so a fast Enter does not have to wait for the preview.
-    if (selected.value === 'inherit') return { acl: null, acceptParentFallback };
+    if (selected.value === 'inherit') return { acl: null, ...parents };
     const acl = selected.value === 'previous' ? (preview.value.acl ?? []) : selected.value;
-    return { acl: [...acl], acceptParentFallback };
+    return { acl: [...acl], ...parents };
   });
   const ready = computed(() => {
     const { problem, needsConsent } = preview.value;
@@ -64,7 +66,7 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
   /** Custom entries start from the ACL on screen, and never from an open one that the user did not choose. */
   function choose(next: AclChoice): void {
     if (next === 'own' && !edited.value) ownAcl.value = preview.value.acl ?? suggestEntries(plan.value);
-    choice.value = next;
+    if (next !== 'none') picked.value = next;
   }
 
   function edit(acl: readonly Acl[]): void {
@@ -73,10 +75,21 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
   }
 
   // The user accepts one particular ACL for the parents.
-  watch([options.parent, () => JSON.stringify(preview.value.parentAcl)], () => (accepted.value = false));
+  watch([options.parent, () => JSON.stringify(preview.value.parents)], () => (accepted.value = false));
 
   const state = { connectionId, plan, failure, choices, choice, ownAcl, edited, accepted, identities };
   return { ...state, preview, hasWarnings, request, ready, choose, edit, refresh };
+}
+
+function useChoices(plan: Ref<CreatePlan | null>, picked: Ref<AclChoice>, deleted: NewNodeAclOptions['deleted']) {
+  const previous = computed(() =>
+    deleted === undefined || plan.value === null ? null : findPreviousAcl(plan.value, deleted.stat, deleted.shown),
+  );
+  const isUnknown = computed(() => plan.value !== null && (previous.value === null || isMasked(previous.value)));
+  const replaceUnknown = (each: AclChoice): AclChoice => (each === 'previous' && isUnknown.value ? 'none' : each);
+  const offered = CHOICES.filter((each) => each !== 'previous' || deleted !== undefined);
+  const choices = computed(() => offered.map(replaceUnknown));
+  return { previous, choices, choice: computed(() => replaceUnknown(picked.value)) };
 }
 
 function suggestEntries(plan: CreatePlan | null): readonly Acl[] {

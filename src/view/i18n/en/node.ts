@@ -308,6 +308,7 @@ export const node = {
     dataModes: { null: 'null', empty: 'Empty', text: 'Text', json: 'JSON' },
     acl: 'ACL',
     acls: {
+      none: 'Choose an ACL',
       previous: 'Same as before the deletion',
       inherit: 'Same as the parent',
       open: 'Open to everybody',
@@ -327,7 +328,9 @@ export const node = {
         'The ACL of {path} cannot be copied, because the server hides its digest hashes from this session. ' +
         'Choose an ACL, or add credentials with ADMIN permission.',
       unreadable: 'This session may not read the ACL of {path}. Choose an ACL, or add credentials.',
-      previousUnknown: 'Zooscope does not know the complete ACL that the deleted node had. Choose an ACL.',
+      previousUnknown:
+        'Zooscope does not know the complete ACL that the deleted node had. ' +
+        'Choose “Same as the parent” to copy the ACL of {path}, or choose another ACL.',
       parentsUnknown:
         'The missing parents cannot inherit the ACL of {path}. Add credentials, or create the parents one at a time.',
       widens: 'This ACL grants access that {path} does not: {acl}',

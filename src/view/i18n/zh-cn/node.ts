@@ -310,6 +310,7 @@ export const node: Same<typeof en> = {
     dataModes: { null: 'null', empty: '空', text: '文本', json: 'JSON' },
     acl: 'ACL',
     acls: {
+      none: '请选择 ACL',
       previous: '与删除前相同',
       inherit: '与父节点相同',
       open: '对所有人开放',
@@ -327,7 +328,7 @@ export const node: Same<typeof en> = {
     aclNotes: {
       masked: '服务器对当前会话隐藏了 {path} 的 digest 哈希，因此无法复制其 ACL。请选择 ACL，或添加具有 ADMIN 权限的凭据。',
       unreadable: '当前会话无权读取 {path} 的 ACL。请选择 ACL，或添加凭据。',
-      previousUnknown: 'Zooscope 不知道已删除节点的完整 ACL。请选择 ACL。',
+      previousUnknown: 'Zooscope 不知道已删除节点的完整 ACL。请选择“与父节点相同”以复制 {path} 的 ACL，或选择其他 ACL。',
       parentsUnknown: '缺少的父节点无法继承 {path} 的 ACL。请添加凭据，或逐个创建父节点。',
       widens: '此 ACL 授予了 {path} 未授予的权限：{acl}',
       widensPrevious: '此 ACL 授予了已删除节点未授予的权限：{acl}',

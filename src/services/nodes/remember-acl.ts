@@ -1,0 +1,21 @@
+/** Remembers the ACLs of znodes, because a server cannot report them once the znodes are deleted. */
+
+import { OPEN_ACL, equalAcls, isMasked, type Acl } from '../../model/acl.ts';
+import type { Stat } from '../../model/stat.ts';
+import type { OpenConnection } from '../connections/open-connection.ts';
+
+export function rememberAcl({ notes }: OpenConnection, path: string, acl: readonly Acl[], stat: Stat): void {
+  // Most znodes are open, and sharing one list for them keeps the notes small.
+  notes.acls.set(path, { acl: equalAcls(acl, OPEN_ACL) ? OPEN_ACL : acl, czxid: stat.czxid, aversion: stat.aversion });
+}
+
+/** Reads the ACL in the background, unless the remembered one is complete and belongs to `stat`. */
+export function refreshRememberedAcl(connection: OpenConnection, path: string, { czxid, aversion }: Stat): void {
+  const known = connection.notes.acls.get(path);
+  if (known?.czxid === czxid && known.aversion === aversion && !isMasked(known.acl)) return;
+  connection.client.getACL(path).then(
+    ({ acl, stat }) => rememberAcl(connection, path, acl, stat),
+    // If the ACL stays unknown, the user chooses one when the znode is recreated.
+    () => undefined,
+  );
+}
