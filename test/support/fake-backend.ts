@@ -326,7 +326,8 @@ export class FakeBackend {
       const paths = this.#subtree(path).map(([each]) => each);
       const none = { count: 0, paths: [] };
       const group = { acl: this.#acl(path).acl, count: paths.length, paths: paths.slice(0, 200) };
-      return { scanned: paths.length, groups: [group], masked: none, unreadable: none, exceeded: null };
+      const excluded = { count: 0, subtrees: [] };
+      return { scanned: paths.length, groups: [group], masked: none, unreadable: none, excluded, exceeded: null };
     },
     'acl.digest': ({ user }) => ({ id: `${user}:Zm9vYmFyYmF6cXV4Zm9vYmFyYmE=` }),
     'watches.add': ({ connectionId, path, kind }) => ({

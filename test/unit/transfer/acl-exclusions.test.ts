@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { acl, aclAt, createKeeper } from './acl-support.ts';
 import { liveAt, runJob } from './engine-support.ts';
 
-test.each(['/a', '/'])('setAcl on %s skips an excluded branch, but not a sibling with the same prefix', async (root) => {
+test.each(['/a', '/'])('setAcl on %s skips an excluded branch, but not a similarly named sibling', async (root) => {
   const paths = ['/a', '/a/secret', '/a/secret/key', '/a/secret2'];
   const keeper = createKeeper(Object.fromEntries(paths.map((path) => [path, 'v'])));
   const at = liveAt(keeper.source(), root);

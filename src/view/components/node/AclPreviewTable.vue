@@ -66,7 +66,12 @@ function listBadges({ assessment, denied }: AclChangeGroup) {
         </tr>
       </thead>
       <tbody>
-        <AclPreviewRow v-for="group in preview.groups.slice(0, limit)" :key="group.key" v-bind="rowProps" :sample="group">
+        <AclPreviewRow
+          v-for="group in preview.groups.slice(0, limit)"
+          :key="group.key"
+          v-bind="rowProps"
+          :sample="group"
+        >
           <template #include>
             <Checkbox
               hide-label

@@ -4,7 +4,7 @@
  * always describes what the button applies. The slot holds the table.
  */
 import { CircleCheck } from '@lucide/vue';
-import { computed, ref, shallowReactive, watch } from 'vue';
+import { computed, onBeforeMount, ref, shallowReactive, watch } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import {
@@ -108,7 +108,7 @@ function confirm(): void {
 
 // A confirmation is valid only for the preview that it was opened on.
 watch([preview, canApply], () => (confirming.value = false));
-void startScan(excludePaths.value);
+onBeforeMount(() => void startScan(excludePaths.value));
 </script>
 
 <template>
