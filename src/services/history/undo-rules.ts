@@ -10,7 +10,7 @@ import { isWithin, nodeName } from '../../model/zpath.ts';
 import type { BeforeImage, ItemAction } from '../../transfer/api.ts';
 import type { TransferTools } from '../../transfer/ports.ts';
 import { dataPrint } from '../../transfer/prints.ts';
-import { areBareFolders, equalData, sameAcls } from '../../transfer/record.ts';
+import { areBareFolders, equalData, sameAcls, type Difference } from '../../transfer/record.ts';
 import { rightsOf } from '../../model/acl-rights.ts';
 import type { KeptImage } from './entry.ts';
 import { findUndoObstacle, isPlaceholder } from './image-of.ts';
@@ -22,7 +22,7 @@ export interface UndoOutcome {
   readonly reason: string | null;
   readonly message: string | null;
   /** For `exists`: how the znode at the path differs from the deleted one. */
-  readonly differences?: readonly ('data' | 'acl')[];
+  readonly differences?: readonly Difference[];
 }
 
 /** `write` applies the inverse of the entry. `replace` gives an existing znode the data and ACL of a deleted one. */
@@ -108,7 +108,7 @@ function decideRecreation(rules: UndoRules, entry: KeptImage, current: CurrentZn
   if (hasSameAcl && areBareFolders(image, entry)) return succeeded('same');
   // How an unreadable znode differs is unknown.
   if (image.acl === null) return skipped('exists');
-  const differences: ('data' | 'acl')[] = hasSameData ? [] : ['data'];
+  const differences: Difference[] = hasSameData ? [] : ['data'];
   if (!hasSameAcl && !image.aclMasked) differences.push('acl');
   return { ...skipped('exists'), differences };
 }
