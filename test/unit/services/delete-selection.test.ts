@@ -152,7 +152,7 @@ describe('a deletion whose reply is lost', () => {
     const { h, preview, run } = await setUp(['/jobs/a']);
     const plan = await preview();
     h.ensemble.before = (operation, path) => {
-      if (operation !== 'delete') return;
+      if (operation !== 'delete' || path === null) return;
       if (path.startsWith(last)) h.ensemble.remove(path);
       throw lost();
     };
