@@ -23,6 +23,15 @@ const optionalPackages = ['@napi-rs/keyring', 'kerberos', 'electron-updater'];
 const external = ['electron', ...optionalNatives, ...optionalPackages, ...builtinModules, ...builtinModules.map((name) => `node:${name}`)];
 
 const comments = { legal: true, annotation: false, jsdoc: false };
+/**
+ * Keeps the desktop archive small by shortening local variables and #private members. Stack traces keep the names of
+ * functions, classes and public methods.
+ */
+const shortenLocals = {
+  compress: false,
+  mangle: { toplevel: false, keepNames: true },
+  codegen: { removeWhitespace: false },
+};
 const license = { fileName: 'licences.md' };
 
 /** What the list of licences does not know: the projects inside the editor, and the fonts, which styles bring in. */
@@ -88,7 +97,13 @@ export default defineConfig({
           kerberos: at('src/platform/kerberos/gss-main.ts'),
         },
         external,
-        output: { format: 'es', comments, entryFileNames: '[name].js', chunkFileNames: 'chunks/[name]-[hash].js' },
+        output: {
+          format: 'es',
+          comments,
+          minify: shortenLocals,
+          entryFileNames: '[name].js',
+          chunkFileNames: 'chunks/[name]-[hash].js',
+        },
       },
     },
   },
