@@ -92,6 +92,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
     await makeTree('/plan');
     await suite.other.create('/onto', 'top');
     await suite.other.create('/onto/features', 'theirs');
+    // The row of /onto is inserted above that of /plan, and would move it away from the click.
+    await row(page, '/onto').waitFor();
     await row(page, '/plan').waitFor();
     await rowMenu(page, '/plan', 'Copy to…');
     const copying = page.getByRole('dialog', { name: 'Copy plan' });

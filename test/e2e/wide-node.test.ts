@@ -59,13 +59,15 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a node with 100,000 ch
     await shot(page, 'wide-asks-first');
     expect((await sentAbout(api, WIDE)).filter((operation) => /children/i.test(operation))).toEqual([]);
 
+    // The click also opens a tab, whose read is not part of the listing.
+    await expect.poll(() => sentAbout(api, WIDE), { timeout: 15_000 }).toContain('getData');
     const before = (await sentAbout(api, WIDE)).length;
     const received = async (): Promise<number> => Number(/Received: (\d+)/.exec(await suite.server.fourLetterWord('srvr'))?.[1]);
     await note.getByRole('button', { name: 'List them' }).click();
     await row(page, child(0)).waitFor();
     const sent = (await sentAbout(api, WIDE)).slice(before);
     expect(sent.filter((operation) => /children/i.test(operation))).toEqual(['getChildren2']);
-    expect(sent.filter((operation) => !/children/i.test(operation)).every((operation) => operation === 'exists')).toBe(true);
+    expect(sent.filter((operation) => !/children/i.test(operation) && operation !== 'exists')).toEqual([]);
     expect(sent.length).toBeLessThanOrEqual(2);
     // Rows in sight are asked for, and no others: far fewer requests than children.
     const after = await received();

@@ -85,7 +85,7 @@ async function uglyTree(client: ZooKeeper, root: string): Promise<void> {
   await Promise.all(making);
 }
 
-const CUTS = 12;
+const CUTS = 6;
 const write = { policy: 'skip', removeExtra: false, only: null } as const;
 
 for (const topology of topologies.filter(({ name }) => name !== 'Apache standalone')) {
@@ -176,7 +176,8 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
       // Each job meets a row of cuts, quicker than it gets through: without an end to them it takes minutes.
       let cutsLeft = CUTS;
       const cutting = setInterval(() => {
-        if (cutsLeft-- > 0) proxy.cut();
+        // Only a cut that hits a connection counts, so that a slow reconnect does not use them up.
+        if (cutsLeft > 0 && proxy.cut() > 0) cutsLeft--;
       }, 60);
       try {
         const copy = await runJob({ kind: 'write', from: liveAt(through(), '/ugly'), to: liveAt(through(), '/cut'), ...write }, {}, { log: new MemoryLog() });
