@@ -31,6 +31,11 @@ const bareError = {
   message: 'Never a bare Error: use an answer, a weather error or a broken invariant by its own class.',
 };
 
+const packedDeclaration = {
+  selector: 'VariableDeclarator[id.type="ArrayPattern"] > ArrayExpression.init:not(:has(> SpreadElement))',
+  message: 'Declare each variable in its own statement instead of writing `const [a, b] = [x, y]`.',
+};
+
 const everywhere = {
   'array-callback-return': 'error',
   'eqeqeq': ['error', 'always', { null: 'ignore' }],
@@ -51,6 +56,7 @@ const everywhere = {
   'no-loss-of-precision': 'error',
   'no-new-func': 'error',
   'no-param-reassign': 'error',
+  'no-restricted-syntax': ['error', packedDeclaration],
   'no-self-assign': 'error',
   'no-self-compare': 'error',
   'no-sparse-arrays': 'error',
@@ -115,7 +121,7 @@ export default tseslint.config(
   },
   {
     files: ['src/**/*.ts', 'src/**/*.vue'],
-    rules: { 'no-console': 'error', 'no-restricted-syntax': ['error', bareError] },
+    rules: { 'no-console': 'error', 'no-restricted-syntax': ['error', packedDeclaration, bareError] },
   },
   {
     files: pureFiles,

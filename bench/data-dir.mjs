@@ -7,7 +7,8 @@ import { parseArgs } from 'node:util';
 import { pathOfNode, writeDataDir } from './lib/write-data-dir.mjs';
 
 const { values } = parseArgs({ options: { gigabytes: { type: 'string', default: '10' }, nodes: { type: 'string', default: '2000000' } } });
-const [logBytes, nodes] = [Number(values.gigabytes) * 1e9, Number(values.nodes)];
+const logBytes = Number(values.gigabytes) * 1e9;
+const nodes = Number(values.nodes);
 const { bavail, bsize } = statfsSync(tmpdir());
 if (bavail * bsize < 1.5 * logBytes + 1_000 * nodes) throw new RangeError(`there is too little room in ${tmpdir()}`);
 const home = mkdtempSync(join(tmpdir(), 'zooscope-bench-'));

@@ -58,7 +58,10 @@ function row(what, samples, aim, digits = 0, unit = 1) {
 const MIB = 1024 * 1024;
 
 async function measureStarts() {
-  const [start, memory, leaders, followers] = [noSamples(), noSamples(), noSamples(), noSamples()];
+  const start = noSamples();
+  const memory = noSamples();
+  const leaders = noSamples();
+  const followers = noSamples();
   for (let run = 0; run < runs; run++) {
     for (const kind of kinds) {
       const ensemble = await startBenchEnsemble(kind, `start-${kind}`);
@@ -90,7 +93,9 @@ async function measureLoads() {
   const rows = [];
   for (const kind of loads) {
     for (const connections of connectionCounts) {
-      const [rate, p99, cpu] = [noSamples(), noSamples(), noSamples()];
+      const rate = noSamples();
+      const p99 = noSamples();
+      const cpu = noSamples();
       for (let run = 0; run < runs; run++) {
         for (const ensemble of ensembles) {
           const result = await runLoad(ensemble, { kind, connections, seconds });

@@ -39,7 +39,8 @@ try {
   const server = await startServer({ name: 'bench-lenses', options: ['-Xmx1g'], config: { snapCount: '10000000' } });
   const rows = [['partitions', 'lens s', 'peak MB', 'export s']];
   for (const partitions of [10_000, 100_000]) {
-    const [connect, root] = [`${host}:${server.port}`, `/kafka-${partitions}`];
+    const connect = `${host}:${server.port}`;
+    const root = `/kafka-${partitions}`;
     await plant(server.port, root, partitions);
     const lens = await measuredRun(process.execPath, [cli, 'lens', connect, root, '--all']);
     const exported = await measuredRun(process.execPath, [cli, 'export', connect, root, '-o', join(workDirectory, `${partitions}.jsonl`)]);

@@ -29,7 +29,9 @@ async function live() {
     const watch = watched ? startWatch([hosts, '--probe'], (line) => (sent = Number(line['requestsSent'] ?? sent))) : null;
     await sleep(8_000);
     const counters = () => [sent, watch?.cpuMs() ?? 0, ensemble.cpuMicros() / 1000];
-    const [before, latencies] = [counters(), /** @type {number[]} */ ([])];
+    const before = counters();
+    /** @type {number[]} */
+    const latencies = [];
     for (const endMs = Date.now() + 60_000; Date.now() < endMs;) {
       const beganMs = performance.now();
       await Promise.all([sleep(50), zk.setData('/other', null, -1).then(() => zk.getData('/other')).then(() => latencies.push(performance.now() - beganMs))]);

@@ -35,7 +35,9 @@ const watch = startWatch([hosts, '--probe', '--listen', String(pagePort)], (line
 
 /** Says each alert when it begins to fire. */
 async function startPrometheus() {
-  const [rules, config, address] = [join(workDirectory, 'alerts.yml'), join(workDirectory, 'prometheus.yml'), hostsOf([await freePort()])];
+  const rules = join(workDirectory, 'alerts.yml');
+  const config = join(workDirectory, 'prometheus.yml');
+  const address = hostsOf([await freePort()]);
   const exported = (/** @type {string} */ tool) => execFileSync(process.execPath, [CLI, 'rules', '--for', tool, '--release', '3.8'], { encoding: 'utf8' });
   const job = (/** @type {string} */ name, /** @type {number[]} */ ports) => ({ job_name: name, static_configs: [{ targets: hostsOf(ports).split(',') }] });
   writeFileSync(rules, exported('prometheus'));

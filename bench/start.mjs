@@ -26,7 +26,8 @@ const STEP_MS = 100;
 const SETTLE_MS = 2_000;
 /** Who a process is, by the first that its command line fits. */
 const WHO = { page: /--type=renderer(?!.*--top-chrome-webui)/, browser: /chrom/, servers: /zoo\.cfg/, app: / serve /, 'guard, sample clients': /./ };
-const [ROWS, USABLE] = ['rows are drawn', 'a click has shown children'];
+const ROWS = 'rows are drawn';
+const USABLE = 'a click has shown children';
 
 /** @typedef {Record<string, number>} Marks when what happened, by the wall clock */
 /** @typedef {{ marks: Marks, steps: Record<string, number>[] }} Run */

@@ -67,7 +67,8 @@ function report(rows, size) {
     ]),
   ]);
   for (const what of ['export', 'import']) {
-    const [ours, theirs] = [rows.get(`zooscope ${what}`), rows.get(`kazoo ${what}`)];
+    const ours = rows.get(`zooscope ${what}`);
+    const theirs = rows.get(`kazoo ${what}`);
     if (ours && theirs) console.log(`${what}, run by run: ${ours.map(({ ms }, n) => ((theirs[n]?.ms ?? NaN) / ms).toFixed(1)).join(', ')} times kazoo's rate`);
   }
 }

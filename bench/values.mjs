@@ -20,7 +20,8 @@ async function bundled(file) {
 /** @param {() => unknown} work */
 function timed(work) {
   const runs = Array.from({ length: 5 }, () => {
-    const [from, usage] = [performance.now(), process.cpuUsage()];
+    const from = performance.now();
+    const usage = process.cpuUsage();
     work();
     const { user, system } = process.cpuUsage(usage);
     return { wall: performance.now() - from, processor: (user + system) / 1000 };

@@ -87,10 +87,12 @@ function longestFrame({ selector, text, until }) {
   return new Promise((resolve, reject) => {
     const target = /** @type {HTMLInputElement} */ (document.querySelector(selector));
     const start = performance.now();
-    let [last, longest] = [start, 0];
+    let last = start;
+    let longest = 0;
     const look = () => {
       const now = performance.now();
-      [last, longest] = [now, Math.max(longest, now - last)];
+      longest = Math.max(longest, now - last);
+        last = now;
       if (document.querySelector(until) !== null) return resolve(longest);
       if (now - start > 60_000) return reject(new Error(`no ${until} within a minute`));
       requestAnimationFrame(look);

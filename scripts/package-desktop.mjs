@@ -89,7 +89,8 @@ function stageApp(system) {
  * @param {boolean} forThisSystem
  */
 function stageKerberos(forThisSystem) {
-  const [from, to] = [join(root, 'node_modules', 'kerberos'), join(app, 'node_modules', 'kerberos')];
+  const from = join(root, 'node_modules', 'kerberos');
+  const to = join(app, 'node_modules', 'kerberos');
   const binary = 'build/Release/kerberos.node';
   if (!forThisSystem || !existsSync(join(from, binary))) {
     say('without Kerberos: the optional package kerberos is not built for that system here (docs/kerberos.md)');

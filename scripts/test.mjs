@@ -90,7 +90,8 @@ const testsWith = (files, status) => files.flatMap((file) => file.assertionResul
 function countOf(files, endedWell) {
   if (files === null) return { passed: 0, failed: 1, skipped: 0 };
   const brokenFiles = files.filter((one) => one.status === 'failed' && !one.assertionResults.some((test) => test.status === 'failed'));
-  const [passed, failedTests] = [testsWith(files, 'passed'), testsWith(files, 'failed')];
+  const passed = testsWith(files, 'passed');
+  const failedTests = testsWith(files, 'failed');
   const failed = failedTests + brokenFiles.length;
   return {
     passed,

@@ -63,7 +63,8 @@ async function bareSocket() {
   await once(socket, 'data');
   /** @type {Done} */
   let answered = () => {};
-  let [headBytes, left] = [0, 0];
+  let headBytes = 0;
+  let left = 0;
   socket.on('close', () => answered('the server closed the connection'));
   socket.on('data', (chunk) => {
     socket.cork();
@@ -94,7 +95,9 @@ async function bareSocket() {
 /** @param {Operations[string]} operation @param {string} path @param {number} inFlight @param {number} ms @returns {Promise<number>} how many were answered */
 function keepBusy(operation, path, inFlight, ms) {
   return new Promise((resolve, reject) => {
-    let [answered, open, over] = [0, inFlight, false];
+    let answered = 0;
+    let open = inFlight;
+    let over = false;
     setTimeout(() => (over = true), ms);
     const send = operation(path, (failure) => {
       answered++;

@@ -32,7 +32,8 @@ export async function measuredRun(command, args) {
   const child = spawnTied(command, args, ['ignore', 'ignore', 'pipe']);
   let err = '';
   child.stderr?.setEncoding('utf8').on('data', (text) => (err = (err + text).slice(-4000)));
-  let [peak, micros] = [0, 0];
+  let peak = 0;
+  let micros = 0;
   const timer = setInterval(() => {
     peak = Math.max(peak, peakBytes(child.pid ?? 0));
     micros = Math.max(micros, cpuMicros(child.pid ?? 0));

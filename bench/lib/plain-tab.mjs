@@ -13,7 +13,8 @@ import { browserCommand } from './app.mjs';
 function devTools(browser) {
   const [toBrowser, fromBrowser] = /** @type {import('node:stream').Duplex[]} */ (browser.stdio.slice(3));
   const answers = new EventEmitter();
-  let [lastId, held] = [0, ''];
+  let lastId = 0;
+  let held = '';
   fromBrowser?.setEncoding('utf8').on('data', (text) => {
     const messages = (held + text).split('\0');
     held = messages.pop() ?? '';

@@ -14,7 +14,9 @@ export function descendants() {
   for (const pid of readdirSync('/proc').map(Number).filter((each) => each > 0 && !strangers.has(each))) {
     try {
       const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/^.*\) /s, '').split(' ').map(Number);
-      const [parent = 0, user = 0, system = 0] = [fields[1], fields[11], fields[12]];
+      const parent = fields[1] ?? 0;
+      const user = fields[11] ?? 0;
+      const system = fields[12] ?? 0;
       if (own.has(parent)) {
         own.add(pid);
         found.push({ pid, command: readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' '), cpuMs: (user + system) * TICK_MS });

@@ -14,7 +14,8 @@ export const pathOfNode = (node) => `/app-${Math.floor(node / PER_FOLDER)}/node-
 
 /** @param {Uint8Array} bytes */
 function adler32(bytes, start = 1) {
-  let [a, b] = [start & 0xffff, start >>> 16];
+  let a = start & 0xffff;
+  let b = start >>> 16;
   for (let at = 0; at < bytes.length; a %= 65_521, b %= 65_521) {
     for (const end = Math.min(at + 2_000, bytes.length); at < end; at++) b += a += bytes[at] ?? 0;
   }
@@ -64,7 +65,8 @@ function writeSnapshot(folder, zxid, mzxids, versions) {
 /** @param {string} folder @param {number} nodes @param {number} logBytes @returns {number} the last zxid */
 export function writeDataDir(folder, nodes, logBytes) {
   mkdirSync(folder, { recursive: true });
-  const [mzxids, versions] = [new Uint32Array(nodes).fill(1), new Uint32Array(nodes)];
+  const mzxids = new Uint32Array(nodes).fill(1);
+  const versions = new Uint32Array(nodes);
   let zxid = 1;
   const writeLog = () => {
     const file = openSync(join(folder, `log.${(zxid + 1).toString(16)}`), 'w');

@@ -277,7 +277,10 @@ export class Session {
     const wasServing = isServing(this.#phase);
     // One that goes down at once each time must not be hammered: only a connection that held ends the round.
     if (wasServing && nowMs - this.#connectedAtMs >= HELD_MS) this.#hosts.held();
-    if (wasServing) [this.#waitsSinceMs, this.#asksFromMs] = [nowMs, nowMs + surelyExpiredMs(this.#timeoutMs)];
+    if (wasServing) {
+    this.#waitsSinceMs = nowMs;
+    this.#asksFromMs = nowMs + surelyExpiredMs(this.#timeoutMs);
+    }
     this.#asks = !drop && this.#shouldAsk(nowMs);
     this.#leaves = false;
     const attempt = this.#asks ? { address: this.#next, delayMs: 0 } : this.#hosts.next();

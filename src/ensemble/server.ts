@@ -70,7 +70,9 @@ export class StandaloneServer {
   /** Everything that stands on one state. */
   #stand(database: ZkDatabase): Standing {
     const { jaas = null, configText = '', onFailure } = this.#options;
-    const [environment, config, stats] = [this.#environment, this.#config, this.#stats];
+    const environment = this.#environment;
+    const config = this.#config;
+    const stats = this.#stats;
     const { settings } = config;
     const sessions = sessionsOf(environment, config, database);
     const syncProcessor = openSyncProcessor(environment, settings, { database, stats }, {

@@ -78,7 +78,8 @@ export class Recorder {
     const named = line.replace(SERVERS, (id) => this.#names.get(Number(id)) ?? id);
     if (writer === undefined) return [...sure, named];
     const server = this.#names.get(Number(through)) ?? through;
-    const [client, comes] = [this.#writers.get(writer) ?? nth('writer', this.#writers.size), line.startsWith('client ')];
+    const client = this.#writers.get(writer) ?? nth('writer', this.#writers.size);
+    const comes = line.startsWith('client ');
     // The stage may have had both before this script began.
     const needed = [
       ...(comes || this.#writers.has(writer) ? [] : [`client ${client} on ${server} &`]),

@@ -73,7 +73,8 @@ function readWord(text: string, start: number): Piece {
 /** Behind the bracket that closes the one at `start`, within its line; `start` where there are no such. */
 function bracketsEnd(text: string, start: number): number {
   if (text[start] !== '{' && text[start] !== '[') return start;
-  let [depth, inString] = [0, false];
+  let depth = 0;
+  let inString = false;
   for (let at = start; at < text.length && text[at] !== '\n'; at++) {
     const char = text.charAt(at);
     if (char === '\\') at++;
@@ -85,7 +86,8 @@ function bracketsEnd(text: string, start: number): number {
 }
 
 function readPiece(text: string, at: number): Piece {
-  const [char, next] = [text.charAt(at), text.charAt(at + 1)];
+  const char = text.charAt(at);
+  const next = text.charAt(at + 1);
   if (char === '\'') return readQuoted(text, at + 1, char, null);
   if (char === '"') return readQuoted(text, at + 1, char, (inner) => inner.replace(/\\(["\\$`])|\\\n/g, '$1'));
   if (char === '$' && next === '\'') return readQuoted(text, at + 2, next, unescaped);

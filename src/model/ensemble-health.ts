@@ -129,7 +129,10 @@ interface Sorted {
 function sortAnswers({ servers, members }: RoundFacts): Sorted {
   const serving = (...roles: readonly ServerFact['role'][]): ServerFact[] => servers.filter(({ answer, role }) => answer === 'serves' && roles.includes(role));
   const answered = (...answers: readonly Answer[]): ServerFact[] => servers.filter(({ answer }) => answers.includes(answer));
-  const [quorum, observers, alone, readOnly] = [serving('leader', 'follower'), serving('observer'), serving('standalone'), serving('read-only')];
+  const quorum = serving('leader', 'follower');
+  const observers = serving('observer');
+  const alone = serving('standalone');
+  const readOnly = serving('read-only');
   const outside = [...answered('leaderless'), ...readOnly];
   const mayVote = servers.filter(({ isObserver, role }) => !isObserver && role !== 'observer').length;
   const voters = members?.filter(({ votes }) => votes).length ?? 0;

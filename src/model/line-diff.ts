@@ -11,7 +11,8 @@ export interface ChangedLines {
 export function changedLines(before: readonly string[], after: readonly string[]): ChangedLines {
   let start = 0;
   while (start < before.length && start < after.length && before[start] === after[start]) start++;
-  let [endA, endB] = [before.length, after.length];
+  let endA = before.length;
+  let endB = after.length;
   while (endA > start && endB > start && before[endA - 1] === after[endB - 1]) {
     endA--;
     endB--;

@@ -110,7 +110,11 @@ export class Sampler {
   take({ status, health, packetBytesMax, beside }: Reading): { readonly sample: Sample; readonly events: HealthEvent[] } {
     const { atMs, servers } = status;
     const joined = this.#before !== null && atMs > this.#before.atMs && atMs - this.#before.atMs <= GAP_MS;
-    if (!joined) [this.#before, this.#epoch, this.#leaderlessSinceMs] = [null, null, null];
+    if (!joined) {
+    this.#before = null;
+    this.#epoch = null;
+    this.#leaderlessSinceMs = null;
+    }
     const newestFirst = servers.filter(({ epoch }) => epoch !== null).sort((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0));
     const leader = newestFirst.find(({ role }) => role === 'leader' || role === 'standalone');
     const witness = leader ?? newestFirst[0];
@@ -135,7 +139,8 @@ export class Sampler {
   #election(atMs: number, witness: ServerStatus | undefined, leaderless: boolean): (HealthEvent & { kind: 'election' }) | null {
     if (leaderless) this.#leaderlessSinceMs ??= atMs;
     if (leaderless || witness?.epoch == null || witness.role === 'standalone') return null;
-    const [epoch, sinceMs] = [this.#epoch, this.#leaderlessSinceMs];
+    const epoch = this.#epoch;
+    const sinceMs = this.#leaderlessSinceMs;
     // A follower shows the epoch before until the first change of the new one.
     this.#epoch = witness.role === 'leader' ? witness.epoch : Math.max(epoch ?? 0, witness.epoch);
     this.#leaderlessSinceMs = null;

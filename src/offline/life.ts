@@ -82,7 +82,8 @@ export async function nodeAt(dir: DataDir, path: string, zxid: bigint, watch: Re
   if (birth === null) known = await inSnapshot(dir, path, firstZxid - 1n, zxid, watch);
   else if ('parentCVersion' in birth.body) known = { ...birth.body, owner: ownerOf(birth.header, birth.body) };
   else return null;
-  const [value, rights] = [(await last('setData', 'reconfig'))?.body, (await last('setACL'))?.body];
+  const value = (await last('setData', 'reconfig'))?.body;
+  const rights = (await last('setACL'))?.body;
   const data = value !== undefined && 'data' in value ? value.data : known?.data;
   if (data === undefined) return null;
   const acl = rights !== undefined && 'acl' in rights ? rights.acl : known?.acl;

@@ -36,7 +36,8 @@ export class PastTree {
   static async ofSnapshot(dir: DataDir, snapshot: SnapshotFile, watch: ReadWatch): Promise<PastTree | null> {
     const past = new PastTree();
     const { database } = past;
-    let [newest, mtime] = [snapshot.zxid, 0n];
+    let newest = snapshot.zxid;
+    let mtime = 0n;
     const problem = await dir.readSnapshot(snapshot, {
       addSession: (session) => database.addSession(session),
       addAcl: (acl) => database.addAcl(acl),

@@ -27,7 +27,8 @@ export interface BeforeDeeds {
 /** @throws UsageError NotInFile when it did nothing, NoSuchMoment, FileFailed; CancelledError */
 export async function beforeDeeds(dir: DataDir, deeds: SessionDeeds, watch: ReadWatch): Promise<BeforeDeeds> {
   const query: LogQuery = { ...deeds, kinds: deeds.onlyDeletions ? ['delete'] : ['create', 'setData', 'setACL', 'delete'] };
-  const [first, last] = [await firstChange(dir, query, watch), await firstChange(dir, { ...query, back: true }, watch)];
+  const first = await firstChange(dir, query, watch);
+  const last = await firstChange(dir, { ...query, back: true }, watch);
   const nothing = new UsageError('NothingToPutBack', `in these logs the session ${formatId(deeds.session)} changed no persistent node at or below ${deeds.path}`);
   if (first === null || last === null) throw nothing;
   const running = await treeAt(dir, first.header.zxid - 1n, watch);

@@ -51,7 +51,8 @@ function treeTransport(tree: DataTree, breathe: () => Promise<void>): Transport 
     connect(_address, events) {
       const decoder = new FrameDecoder();
       const replies: Uint8Array[] = [];
-      let [greeted, closed] = [false, false];
+      let greeted = false;
+      let closed = false;
       const soon = (tell: () => void): void => void breathe().then(() => (closed ? undefined : tell()));
       soon(() => events.onOpen());
       return {

@@ -67,11 +67,13 @@ const ordered = (nodes: readonly RecipeNode[]): RecipeNode[] =>
  */
 function curatorSemaphore({ children, beside }: Folder): Recipe | null {
   if (!hasOnly(children, 'locks', 'leases')) return null;
-  const [leases, locks] = [beside?.['/leases'], beside?.['/locks']];
+  const leases = beside?.['/leases'];
+  const locks = beside?.['/locks'];
   const base = { ...NOBODY, kind: 'semaphore', madeBy: 'Curator InterProcessSemaphoreV2' } as const;
   if (leases === undefined || locks === undefined) return { ...base, wants: ['/leases', '/locks'] };
   if (leases.some(({ name }) => readName(name)?.row?.role !== 'lease')) return null;
-  const [held, line] = [ordered(leases), ordered(locks)];
+  const held = ordered(leases);
+  const line = ordered(locks);
   const isFull = line.length > 0 && held.length > 1;
   const settled = line.length > 0 && held.length === 1 ? 1 : 0;
   return {
@@ -87,7 +89,8 @@ const PUT_RECEIPT = /^_c_[-0-9a-f]{36}-put$/;
 /** kazoo's LockingQueue: a node in `taken` for each entry that somebody works on. */
 function lockingQueue({ children, beside }: Folder): Recipe | null {
   if (!hasOnly(children.filter(({ name }) => !PUT_RECEIPT.test(name)), 'entries', 'taken')) return null;
-  const [entries, taken] = [beside?.['/entries'], beside?.['/taken']];
+  const entries = beside?.['/entries'];
+  const taken = beside?.['/taken'];
   const base = { ...NOBODY, kind: 'queue', madeBy: 'kazoo LockingQueue', ephemeral: false } as const;
   if (entries === undefined || taken === undefined) return { ...base, wants: ['/entries', '/taken'] };
   const inWork = new Set(taken.map(({ name }) => name));
@@ -146,7 +149,8 @@ const DUBBO_FOLDERS = ['providers', 'consumers', 'routers', 'configurators'];
 function dubboInterface({ path, children, beside }: Folder): Recipe | null {
   if (children.length === 0 || !children.every(({ name }) => DUBBO_FOLDERS.includes(name))) return null;
   const base = { ...NOBODY, kind: 'service', madeBy: 'Dubbo' } as const;
-  const [providers, consumers] = [beside?.['/providers'], beside?.['/consumers']];
+  const providers = beside?.['/providers'];
+  const consumers = beside?.['/consumers'];
   if (providers === undefined || consumers === undefined) return { ...base, wants: ['/providers', '/consumers'] };
   const all = [...providers, ...consumers];
   if (all.length === 0 ? !path.includes('/dubbo/') : all.some((node) => readInstance(node)?.madeBy !== 'Dubbo')) return null;

@@ -131,7 +131,8 @@ class Simulation<Message> {
   }
 
   #worldOf(id: number): MachineWorld<Message> {
-    const [decisions, now] = [this.#decisions, (): number => this.#nowMs];
+    const decisions = this.#decisions;
+    const now = (): number => this.#nowMs;
     const note = (what: ProtocolHappening): void => this.#act(id, { kind: 'happening', machine: id, what });
     return {
       id, note, others: MACHINES.filter((other) => other !== id).reverse(),

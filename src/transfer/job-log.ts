@@ -129,7 +129,8 @@ export class JobLog {
     const { czxid, version, aversion } = now.stat;
     if (touch.czxid === null) return version === 0 && aversion === 0;
     if (touch.czxid !== formatId(czxid)) return false;
-    const [data, acl] = [version - touch.version, aversion - touch.aversion];
+    const data = version - touch.version;
+    const acl = aversion - touch.aversion;
     if (data > 1 || acl > 1 || (data === 1 && !equalData(now.data, want.data))) return false;
     if (acl !== 1) return true;
     if (now.acl === null || want.acl === null) return false;

@@ -50,7 +50,8 @@ async function openOne({ endpoint: { source, clock, signal } }: End): Promise<vo
 
 async function seeTheSame(from: End, to: End): Promise<boolean> {
   const [a, b] = await Promise.all([placeOf(from), placeOf(to)]);
-  const [realA, realB] = [realPath(a), realPath(b)];
+  const realA = realPath(a);
+  const realB = realPath(b);
   // The deeper of both is, or would be, within reach of either session.
   for (let path: string | null = realA.length > realB.length ? realA : realB; path !== null; path = parentPath(path)) {
     if (!isWithinReach(a, path) || !isWithinReach(b, path)) return true;

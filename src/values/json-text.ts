@@ -79,7 +79,9 @@ export function packJson(text: string, { gap, tail }: Packing): string | null {
 export function packingOf(text: string): Packing | null {
   const tail = text.slice(text.trimEnd().length);
   let gap: string | undefined;
-  let [fits, wantsGap, at] = [true, false, 0];
+  let fits = true;
+  let wantsGap = false;
+  let at = 0;
   const fault = walk(text, ({ kind, start, end }) => {
     if (wantsGap) gap ??= start === at ? '' : ' ';
     fits &&= text.slice(at, start) === (wantsGap ? gap : '');

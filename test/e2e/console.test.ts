@@ -77,7 +77,8 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the console', () => {
     const { page, app } = await suite.open(undefined, { environment: 'production', name: 'orders-prod' });
     await isConnected(page);
     await page.keyboard.press('ControlOrMeta+Shift+Y');
-    const [input, log] = [page.getByRole('textbox', { name: 'Command', exact: true }), page.getByRole('log', { name: 'Output of the console' })];
+    const input = page.getByRole('textbox', { name: 'Command', exact: true });
+    const log = page.getByRole('log', { name: 'Output of the console' });
     const enter = async (text: string): Promise<void> => {
       await input.fill(text);
       await input.press('Enter');

@@ -65,7 +65,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data directory', () 
     await gallery(app, page, 'data-dir-life');
     await button(page, 'Put back all 41…');
     await page.getByRole('button', { name: 'Put back 41 nodes' }).waitFor();
-    const [warning, list] = [await page.getByText('A node that differs when its turn comes').boundingBox(), await page.getByRole('listbox', { name: 'Nodes of this job' }).boundingBox()];
+    const warning = await page.getByText('A node that differs when its turn comes').boundingBox();
+    const list = await page.getByRole('listbox', { name: 'Nodes of this job' }).boundingBox();
     expect(warning!.y).toBeLessThan(list!.y);
     await gallery(app, page, 'data-dir-preview');
     await button(page, 'Put back 41 nodes');
@@ -110,7 +111,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data directory', () 
     for (const [side, mark] of [['original', 'char-delete'], ['modified', 'char-insert']]) {
       const frame = page.locator(`.editor.${side}`);
       await eventually(async () => {
-        const [outer, inner] = [await frame.boundingBox(), await frame.locator(`.${mark}`).last().boundingBox()];
+        const outer = await frame.boundingBox();
+        const inner = await frame.locator(`.${mark}`).last().boundingBox();
         expect(inner!.x + inner!.width).toBeLessThan(outer!.x + outer!.width);
         expect(await frame.locator('.view-lines').first().locator('.view-line').count()).toBeGreaterThan(1);
       });

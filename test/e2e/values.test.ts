@@ -67,7 +67,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'], 'v
   test.each(['zstd', 'zstd-stream', 'lz4-checked', 'snappy-framed'])('%s: any bytes go both ways', async (ways) => {
     const random = seededRandom(5);
     for (let round = 0; round < 18; round++) {
-      const [theirs, ours] = [Buffer.from(repetitiveBytes(random, 2 << round)), repetitiveBytes(random, 1 + below(random, 2 << round))];
+      const theirs = Buffer.from(repetitiveBytes(random, 2 << round));
+      const ours = repetitiveBytes(random, 1 + below(random, 2 << round));
       const opened = openValue(await write('/any', ways, theirs));
       await suite.other.set('/any', Buffer.from(closeValue({ layers: opened.layers.slice(0, 1) }, ours)));
       expect([theirs.equals(opened.layers[0]!.inner), (await ask('read', '/any', ways)).equals(ours)], `round ${round}`).toEqual([true, true]);
@@ -94,7 +95,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'], 'v
   test('in the window, on production: chips, one key, the difference inside the layers', async () => {
     const { page, app } = await suite.open(undefined, { environment: 'production' });
     for (const [ways, chips, words] of TYPED) {
-      const [path, text] = [`/typed/${ways}`, `{"timeout":30,"name":"${words}","state":${stateJson(6)}}`];
+      const path = `/typed/${ways}`;
+      const text = `{"timeout":30,"name":"${words}","state":${stateJson(6)}}`;
       await write(path, ways, text);
       await show(page, path, `"name": "${words}"`);
       await hasChips(page, `${chips} › JSON`);
@@ -111,7 +113,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'], 'v
   }, 300_000);
 
   test('an edit is kept where its encoding lacks a character, through a conflict, and while it waits to be packed', async () => {
-    const [path, large] = ['/edits/title', '/edits/large'];
+    const path = '/edits/title';
+    const large = '/edits/large';
     const lines = 'host=db-1\n'.repeat(30_000);
     await write(path, 'gzip,GBK', 'title=订单服务');
     await write(large, 'gzip', lines);

@@ -89,7 +89,9 @@ describeWith(['java', 'zookeeper'], 'Apache 3 nodes, servers killed', () => {
     const base = (await zk.create('/killed-', bytes('before'), { mode: CreateMode.PERSISTENT_SEQUENTIAL })).path;
     await zk.create(`${base}/mine`, null, { mode: CreateMode.EPHEMERAL });
     const id = zk.sessionId;
-    const [data, child, recursive] = [recorder(), recorder(), recorder()];
+    const data = recorder();
+    const child = recorder();
+    const recursive = recorder();
     await zk.getData(base, { watch: data.watcher });
     await zk.getChildren(base, { watch: child.watcher });
     // Up to 3.8 a recursive watch takes the place of a child watch on the very same path: it stands beside.

@@ -60,7 +60,10 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
       const path = fresh();
       await zk.create(path, null, { mode: CreateMode.EPHEMERAL });
       const id = zk.sessionId;
-      const [data, child, exist, recursive] = [recorder(), recorder(), recorder(), recorder()];
+      const data = recorder();
+      const child = recorder();
+      const exist = recorder();
+      const recursive = recorder();
       await zk.getData(path, { watch: data.watcher });
       await zk.getChildren('/f', { watch: child.watcher });
       await zk.exists(`${path}-later`, { watch: exist.watcher });

@@ -101,7 +101,9 @@ describeWith(['java', 'zookeeper'], 'the client as a module', () => {
   test('who waits hears that the client is closed, and that the place is given back or deleted', async () => {
     const [one, two] = await Promise.all([newParts(), newParts()]);
     await standForElection(one, '/waiting');
-    const [withdrawn, deleted, last] = [await standForElection(two, '/waiting'), await standForElection(two, '/waiting'), await standForElection(two, '/waiting')];
+    const withdrawn = await standForElection(two, '/waiting');
+    const deleted = await standForElection(two, '/waiting');
+    const last = await standForElection(two, '/waiting');
     const [first, second, ...others] = [withdrawn.leads(), deleted.leads(), last.leads(), openQueue(two, '/idle').take()].map(codeOf);
     await until('all wait', () => two.client.load.watches === 6);
     await one.client.delete(deleted.path, -1);

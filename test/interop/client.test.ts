@@ -307,7 +307,8 @@ for (const topology of topologies) {
         const zk = await readyClient(at);
         const path = fresh();
         await zk.create(path, null);
-        const [a, b] = [recorder(), recorder()];
+        const a = recorder();
+        const b = recorder();
         await zk.getData(path, { watch: a.watcher });
         await zk.getData(path, { watch: b.watcher });
         await zk.removeWatches(path, a.watcher, WatcherType.Data);
@@ -330,7 +331,8 @@ for (const topology of topologies) {
         const writer = await readyClient(at);
         const path = fresh();
         await zk.create(path, null);
-        const [once, lasting] = [recorder(), recorder()];
+        const once = recorder();
+        const lasting = recorder();
         await zk.getData(path, { watch: once.watcher });
         await zk.addWatch(path, mode, lasting.watcher);
         await zk.getChildren(path, { watch: once.watcher });

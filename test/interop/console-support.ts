@@ -29,7 +29,8 @@ let consoles = 0;
 export function openConsole(app: RealApp, connectionId: string): TestConsole {
   const ids = { consoleId: `console-${++consoles}`, connectionId };
   const events: string[] = [];
-  let [lines, waiting]: [ConsoleLine[], Answer[]] = [[], []];
+  let lines: ConsoleLine[] = [];
+  let waiting: Answer[] = [];
   let answering = false;
   const texts = (all: readonly ConsoleLine[], ...kinds: string[]): string[] =>
     all.filter(({ kind }) => kinds.includes(kind)).flatMap(({ parts }) => parts.map(({ text }) => text).join('').split('\n'));
@@ -46,7 +47,8 @@ export function openConsole(app: RealApp, connectionId: string): TestConsole {
     if (event.payload.question !== null && !answering) void answer(waiting.shift());
   });
   async function type(text: string, ...answers: Answer[]): Promise<Printed> {
-    [lines, waiting] = [[], answers];
+    lines = [];
+    waiting = answers;
     await app.call('console.run', { ...ids, text, language: 'en' });
     return { data: texts(lines, 'data'), notes: texts(lines, 'note', 'removed', 'added').join('\n'), error: texts(lines, 'error').join('\n') || null };
   }

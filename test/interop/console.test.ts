@@ -158,7 +158,8 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
 
   test('read-only and a dry run send no write, whatever the command', async () => {
     await other.ok('create -p /r/a {"v":[1]}; setquota -n 9 /r');
-    const [readOnly, dry] = [await open(), await open()];
+    const readOnly = await open();
+    const dry = await open();
     for (const each of [readOnly, dry]) await each.ok('create -s /r/own-');
     const { profileId } = (await app.call('connections.list', {})).find(({ connectionId }) => connectionId === readOnly.ids.connectionId)!;
     await app.call('profiles.save', draftFor(group.connectString, { id: profileId, name: 'looking', readOnly: true }));
@@ -187,7 +188,8 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
 
   test('values and subtrees go to files and come back', async () => {
     const { ok, type } = await open();
-    const [value, tree] = [join(folder, 'value'), join(folder, 'tree.jsonl')];
+    const value = join(folder, 'value');
+    const tree = join(folder, 'tree.jsonl');
     await ok(`create -p -b /f/a/b AP8K; cp /f/a/b file://${value}; cp -r /f/a json://${tree}; cp json://${tree.replaceAll('/', '!')}/ zk://${group.connectString}/f/back true`);
     expect([...readFileSync(value)]).toEqual([0, 255, 10]);
     expect(await ok(`diff /f/a /f/back; set -p /f/back/c @${value}; get -b /f/back/c`)).toEqual(['Created /f/back/c', 'AP8K']);

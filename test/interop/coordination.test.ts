@@ -46,7 +46,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'locks on a real server', () => {
 
   beforeAll(async () => {
     group = await startApacheStandalone();
-    [app, kazoo] = [startApp(), await startKazoo(group.connectString)];
+    app = startApp();
+    kazoo = await startKazoo(group.connectString);
     connectionId = await app.open(group.connectString);
     await kazoo.run(CLIENTS, { hosts: group.connectString, names: ['a', 'b', 'c', 'd'] });
   });
@@ -184,7 +185,8 @@ time.sleep(0.5)
         await curator.ask(leaves ? 'release' : (recipes[step % recipes.length] as string), name, path);
         asked = leaves ? asked.filter((each) => each !== name) : [...asked, name];
         await soon(async () => {
-          const [believed, found] = [await curator.ask('holders', name, path), await read(path)];
+          const believed = await curator.ask('holders', name, path);
+          const found = await read(path);
           expect([found?.kind, line(found)]).toStrictEqual([kind, [asked.filter((each) => believed.includes(each)), asked.filter((each) => !believed.includes(each))]]);
         });
       }

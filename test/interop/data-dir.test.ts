@@ -21,7 +21,10 @@ const jvm = ['-Dzookeeper.preAllocSize=64'];
 describeWith(['java', 'zookeeper', 'kazoo'], "a server's files", () => {
   let group: ServersHandle;
   let owner: ZooKeeper;
-  let [home, data, session, before] = ['', '', 0n, 0n];
+  let home = '';
+  let data = '';
+  let session = 0n;
+  let before = 0n;
   const run = (...argv: string[]): Promise<Ended> => cli({ home, auth: null }, ...argv);
   const valueOf = async (path: string, client = owner): Promise<string | null> => text((await client.getData(path)).data);
 
@@ -96,7 +99,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], "a server's files", () => {
   ];
 
   it.each(process.env['ZOOSCOPE_DAMAGES'] === 'all' ? DAMAGES : DAMAGES.slice(0, 1))('with %s are judged as Apache does, and repaired', async (name, starts, value, damage) => {
-    const [dataDir, repaired] = [join(home, name), join(home, `${name}, repaired`)];
+    const dataDir = join(home, name);
+    const repaired = join(home, `${name}, repaired`);
     await cp(data, dataDir, { recursive: true });
     await damage(join(dataDir, 'version-2'), await readFile(join(dataDir, 'version-2/log.1')));
     expect(JSON.parse((await run('inspect', dataDir, '--json', '--repair-to', repaired)).out)).toMatchObject({ starts });

@@ -5,7 +5,16 @@ import { jute } from '../support/raw-client.ts';
 import type { Talk } from './ensemble-talks.ts';
 import { ask } from './server-conversation.ts';
 
-const [CREATE, DELETE, SET, SET_ACL, EXISTS, CREATE2, CREATE_CONTAINER, CREATE_TTL, MULTI, AUTH] = [1, 2, 5, 7, 3, 15, 19, 21, 14, 100];
+const CREATE = 1;
+const DELETE = 2;
+const SET = 5;
+const SET_ACL = 7;
+const EXISTS = 3;
+const CREATE2 = 15;
+const CREATE_CONTAINER = 19;
+const CREATE_TTL = 21;
+const MULTI = 14;
+const AUTH = 100;
 const AUTH_XID = -4;
 const READ_ONLY = jute.vector([jute.acl(1, 'world', 'anyone')]);
 const ALL_BUT_ADMIN = jute.vector([jute.acl(15, 'world', 'anyone')]);
@@ -66,7 +75,8 @@ export const EAGER_TALKS: readonly Talk[] = [
   {
     name: 'by who asks',
     async hold(places, role, other) {
-      const [bob, stranger] = [await places.join('bob', role), await places.join('stranger', other)];
+      const bob = await places.join('bob', role);
+      const stranger = await places.join('stranger', other);
       await bob.do(AUTH, ask.auth('digest', 'bob:bobsecret'), AUTH_XID);
       await bob.do(CREATE, ask.create('/bobs', 'x', 0, AUTHS));
       await bob.do(SET, ask.setData('/bobs', 'y'));

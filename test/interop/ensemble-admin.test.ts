@@ -138,7 +138,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'what members tell of themselves, b
   let ours: Side;
 
   beforeAll(async () => {
-    [apache, ours] = [await Side.start('apache'), await Side.start('embedded')];
+    apache = await Side.start('apache');
+    ours = await Side.start('embedded');
   }, 120_000);
   afterAll(async () => {
     await apache?.stop();

@@ -17,7 +17,11 @@ import { ask } from './server-conversation.ts';
 
 const ROLES: readonly Role[] = ['leader', 'first', 'second', 'observer'];
 const SERVERS = 4;
-const [CREATE, DELETE, GET, SET, CHILDREN] = [1, 2, 4, 5, 8];
+const CREATE = 1;
+const DELETE = 2;
+const GET = 4;
+const SET = 5;
+const CHILDREN = 8;
 
 /** Figures that 3.8.0 does not have yet, or has only once there is something to count. */
 const NEWER: ReadonlySet<string> = new Set([
@@ -46,7 +50,8 @@ function groups(mntr: string): Set<string> {
 }
 
 function expectSameFigures(ours: string, apache: string): void {
-  const [own, theirs] = [groups(ours), groups(apache)];
+  const own = groups(ours);
+  const theirs = groups(apache);
   expect([...own].filter((key) => !theirs.has(key) && !NEWER.has(key))).toEqual([]);
   expect([...theirs].filter((key) => !own.has(key) && !ABSENT.some((pattern) => pattern.test(key)))).toEqual([]);
   expect([...own].filter((key) => ABSENT.some((pattern) => pattern.test(key)))).toEqual([]);
@@ -136,7 +141,9 @@ const HAPPENINGS: readonly (readonly [string, Happening, Growth])[] = [
     }
   }, { leader: { proposal_count: 16, commit_count: 16 }, first: { learner_proposal_received_count: 16, learner_commit_received_count: 16 }, observer: { learner_commit_received_count: 16 } }],
   ['watches that fire', async ({ places }) => {
-    const [writer, one, other] = [await places.join('w', 'leader'), await places.join('a', 'first'), await places.join('b', 'first')];
+    const writer = await places.join('w', 'leader');
+    const one = await places.join('a', 'first');
+    const other = await places.join('b', 'first');
     await writer.do(CREATE, ask.create('/watched', 'x'));
     await places.settle();
     for (const watcher of [one, other]) {
@@ -172,7 +179,8 @@ describeWith(['java', 'zookeeper'], 'the figures of members, beside Apache’s',
   let apache: Side;
   let ours: Side;
   beforeAll(async () => {
-    [apache, ours] = [await Side.start('apache'), await Side.start('embedded')];
+    apache = await Side.start('apache');
+    ours = await Side.start('embedded');
   }, 120_000);
   afterAll(async () => {
     await apache?.group.stopAll();

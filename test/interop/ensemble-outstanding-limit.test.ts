@@ -42,9 +42,11 @@ async function takenIn(kind: 'apache' | 'embedded'): Promise<ReadonlyMap<Role, n
       await Promise.all(others.map((other) => other.pause()));
       try {
         for (let at = 0; at < ASKED; at++) raw.sendFrame(Buffer.concat([jute.int(at + 1), jute.int(CREATE), ask.create(`/${role}-${at}`, 'x')]));
-        let [before, now] = [-1, 0];
+        let before = -1;
+        let now = 0;
         await until('no more are taken in', async () => {
-          [before, now] = [now, await figure(server, 'zk_outstanding_requests')];
+          before = now;
+          now = await figure(server, 'zk_outstanding_requests');
           return now === before && now > limit;
         });
         taken.set(role, now);
@@ -62,7 +64,8 @@ async function takenIn(kind: 'apache' | 'embedded'): Promise<ReadonlyMap<Role, n
 
 describeWith(['java', 'zookeeper'], 'globalOutstandingLimit among members, beside Apache’s', () => {
   test('the leader and its followers take in their share, an observer as much as all of them', async () => {
-    const [apache, ours] = [await takenIn('apache'), await takenIn('embedded')];
+    const apache = await takenIn('apache');
+    const ours = await takenIn('embedded');
     for (const [role, limit] of ROLES) {
       expect(ours.get(role), role).toBe(limit + 1);
       // Apache's first stage may have as many that the others have not counted yet.

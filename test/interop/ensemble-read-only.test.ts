@@ -80,7 +80,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a minority in read-only mode', () 
   beforeAll(async () => {
     adminPorts = await freePorts(2);
     servers = await startFive(true, adminPorts);
-    [apache, ours] = [servers.server(1), servers.server(2)];
+    apache = servers.server(1);
+    ours = servers.server(2);
     const room = new Room(ours.host, ours.clientPort);
     writer = await room.join('writer');
     for (const path of ['/r', '/r/a', '/r/b']) await writer.do(1, ask.create(path, path));
@@ -184,7 +185,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a minority in read-only mode', () 
 describeWith(['java', 'zookeeper'], 'a minority in read-only mode without local sessions', () => {
   test('Apache’s server has no session to give; ours has', async () => {
     await using servers = await startFive(false);
-    const [apache, ours] = [servers.server(1), servers.server(2)];
+    const apache = servers.server(1);
+    const ours = servers.server(2);
     for (const id of [3, 4, 5]) await servers.server(id).kill();
     for (const server of [apache, ours]) await becomesReadOnly(server);
     const client = await connectRaw(apache.host, apache.clientPort);

@@ -123,7 +123,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a follower', () => {
   ] as const)('%s keeps its clients when it gets a vote and when it loses it', async (_name, kinds) => {
     await using group = await prepareReconfigurable({ kinds, members: 3 });
     const { servers, line } = group;
-    const [fourth, voters] = [servers[3] as ServerHandle, servers.slice(0, 3)];
+    const fourth = servers[3] as ServerHandle;
+    const voters = servers.slice(0, 3);
     await Promise.all(voters.map((server) => server.start()));
     const leader = await leaderOf(voters);
     await fourth.start({ waitServing: false });

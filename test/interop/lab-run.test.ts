@@ -20,7 +20,8 @@ test('the sample service keeps its lock when the leader dies', async () => {
 }, TEST_MS);
 
 test('loss delays writes and loses none; a program that fails ends the run; the events open again', async () => {
-  const [file, events] = [join(home, 'loss.lab'), join(home, 'events.ndjson')];
+  const file = join(home, 'loss.lab');
+  const events = join(home, 'events.ndjson');
   const writes = Array.from({ length: 20 }, (_, at) => `A set /x ${at}`);
   const program = 'exec node -e "console.log(process.argv[1] === process.env.ZOOKEEPER_CONNECT); process.exitCode = 3" $ZOOKEEPER_CONNECT';
   const counts = 'spawn P on server of A node -e "console.log(process.env.ZOOKEEPER_CONNECT.split(/,/).length, `server`)"';
@@ -41,7 +42,8 @@ test('loss delays writes and loses none; a program that fails ends the run; the 
 }, TEST_MS);
 
 test('a wrong script is told whole, and as an error to CI; a script in the place of the report stays', async () => {
-  const [file, junit] = [join(home, 'wrong.lab'), join(home, 'reports/wrong.xml')];
+  const file = join(home, 'wrong.lab');
+  const junit = join(home, 'reports/wrong.xml');
   writeFileSync(file, 'kil 1\nkill 4');
   const run = zooscope(home, ['lab', 'run', file, '--junit', junit]);
   expect(await run.ended).toBe(2);
@@ -53,7 +55,8 @@ test('a wrong script is told whole, and as an error to CI; a script in the place
 
 describeWith(['java', 'zookeeper'], 'on Apache’s servers', () => {
   test('a cut line deposes the leader, and a wrong expectation fails with its line', async () => {
-    const [file, junit] = [join(home, 'cut.lab'), join(home, 'report.xml')];
+    const file = join(home, 'cut.lab');
+    const junit = join(home, 'report.xml');
     const lines = ['engine apache', 'tick 500ms', 'client A on leader; name server of A as its; expect its is leader; cut leader as old', 'expect old is looking', 'expect leader', 'heal', 'expect old is follower', 'expect old is observer within 0s'];
     writeFileSync(file, lines.join('\n'));
     const run = zooscope(home, ['lab', 'run', file, '--json', '--junit', junit]);

@@ -6,7 +6,18 @@ import type { Places, Role } from './ensemble-places.ts';
 import type { Talk } from './ensemble-talks.ts';
 import { ask, open, type Talker } from './server-conversation.ts';
 
-const [CREATE, DELETE, EXISTS, GET, SET, SYNC, MULTI, CREATE2, CREATE_TTL, EPHEMERALS, CLOSE, CREATE_CONTAINER] = [1, 2, 3, 4, 5, 9, 14, 15, 21, 103, -11, 19];
+const CREATE = 1;
+const DELETE = 2;
+const EXISTS = 3;
+const GET = 4;
+const SET = 5;
+const SYNC = 9;
+const MULTI = 14;
+const CREATE2 = 15;
+const CREATE_TTL = 21;
+const EPHEMERALS = 103;
+const CLOSE = -11;
+const CREATE_CONTAINER = 19;
 const EPHEMERAL = 1;
 const EPHEMERAL_SEQUENTIAL = 3;
 /** The shortest timeout that two of the tests' ticks allow. */

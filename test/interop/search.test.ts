@@ -39,7 +39,9 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
 
   beforeAll(async () => {
     group = await startApacheStandalone({ config: { enforceQuota: 'true' } });
-    [app, kazoo, home] = [startApp(), await startKazoo(group.connectString), temporaryDirectory('search')];
+    app = startApp();
+    kazoo = await startKazoo(group.connectString);
+    home = temporaryDirectory('search');
     connectionId = await app.open(group.connectString);
     await kazoo.run(TREE);
   });
@@ -100,7 +102,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
   });
 
   test('space is counted, and a sample of a tenth says the same of an even tree', async () => {
-    const [whole, sample] = [await measure('/big', false), await measure('/big', true)];
+    const whole = await measure('/big', false);
+    const sample = await measure('/big', true);
     expect(whole).toMatchObject({ estimated: false, total: { nodes: 12_031, bytes: 120_000 } });
     expect(whole.lists[0]).toEqual({ path: '/big/g00', children: 400, bytes: 20 + 400 * 8 });
     expect(whole.subtrees.filter(({ nodes }) => nodes === 401)).toHaveLength(30);

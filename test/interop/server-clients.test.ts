@@ -218,7 +218,8 @@ describe('sessions', () => {
   test('expire between their timeout and a tick more, and take their ephemerals with them', async () => {
     await using group = await startEmbeddedStandalone({ config: { tickTime: '200' } });
     const server = group.server(1);
-    const [silent, watcher] = [await connectRaw(server.host, server.clientPort), await connectRaw(server.host, server.clientPort)];
+    const silent = await connectRaw(server.host, server.clientPort);
+    const watcher = await connectRaw(server.host, server.clientPort);
     const { timeoutMs } = await silent.connectSession({ timeoutMs: 600 });
     expect(timeoutMs).toBe(600);
     await watcher.connectSession({ timeoutMs: 4_000 });

@@ -87,11 +87,16 @@ class Cursor {
 
   /** Times are left out, owners only told as there or not. */
   stat(): string {
-    const [czxid, mzxid] = [this.long(), this.long()];
+    const czxid = this.long();
+    const mzxid = this.long();
     this.at += 16;
-    const [version, cversion, aversion] = [this.int(), this.int(), this.int()];
+    const version = this.int();
+    const cversion = this.int();
+    const aversion = this.int();
     const owner = this.long();
-    const [length, children, pzxid] = [this.int(), this.int(), this.long()];
+    const length = this.int();
+    const children = this.int();
+    const pzxid = this.long();
     return `{c${czxid} m${mzxid} p${pzxid} v${version},${cversion},${aversion}${owner === 0n ? '' : ' owned'} ${length}b ${children}ch}`;
   }
 
@@ -184,7 +189,8 @@ export class Talker {
     this.raw.sendFrame(connectRequestPayload({ timeoutMs: 30_000, ...options }));
     try {
       const frame = await this.raw.readFrame();
-      const [version, timeoutMs] = [frame.readInt32BE(0), frame.readInt32BE(4)];
+      const version = frame.readInt32BE(0);
+      const timeoutMs = frame.readInt32BE(4);
       this.sessionId = frame.readBigInt64BE(8);
       this.password = frame.subarray(20, 36);
       const same = options.sessionId === undefined || options.sessionId === this.sessionId;

@@ -149,7 +149,8 @@ export const conversations: readonly Conversation[] = [
   {
     name: 'what may not be read',
     async hold(room) {
-      const [a, b] = [await room.join('a'), await room.join('b')];
+      const a = await room.join('a');
+      const b = await room.join('b');
       await b.do(100, ask.auth('digest', 'bob:bobsecret'), -4);
       await b.do(1, ask.create('/secret', 'x', 0, acl([31, 'digest', BOB], [4, 'world', 'anyone'])));
       await a.do(3, ask.read('/secret', true));
@@ -244,7 +245,8 @@ export const conversations: readonly Conversation[] = [
   {
     name: 'one-shot watches',
     async hold(room) {
-      const [a, b] = [await room.join('a'), await room.join('b')];
+      const a = await room.join('a');
+      const b = await room.join('b');
       await a.do(3, ask.read('/w', true));
       await a.do(4, ask.read('/w', true));
       await a.do(8, ask.read('/w', true));
@@ -265,7 +267,8 @@ export const conversations: readonly Conversation[] = [
   {
     name: 'persistent and recursive watches',
     async hold(room) {
-      const [a, b] = [await room.join('a'), await room.join('b')];
+      const a = await room.join('a');
+      const b = await room.join('b');
       await a.do(106, ask.pathInt('/w', 0));
       await changes(a, b);
       await changes(a, b);
@@ -291,7 +294,8 @@ export const conversations: readonly Conversation[] = [
   ...(apacheHas('watchKinds') ? [{
     name: 'several ways of watching one path',
     async hold(room: Room) {
-      const [a, b] = [await room.join('a'), await room.join('b')];
+      const a = await room.join('a');
+      const b = await room.join('b');
       const types = [1, 2, 3, 4, 5];
       const watchAll = async (): Promise<void> => {
         await each([4, 8], (op) => a.do(op, ask.read('/', true)));
@@ -362,7 +366,8 @@ export const conversations: readonly Conversation[] = [
   {
     name: 'a session that ends takes its ephemerals along',
     async hold(room) {
-      const [a, b] = [await room.join('a'), await room.join('b')];
+      const a = await room.join('a');
+      const b = await room.join('b');
       await a.do(1, ask.create('/dir', ''));
       await each(['/dir/e1', '/e2'], (path) => a.do(1, ask.create(path, '', 1)));
       await b.do(3, ask.read('/e2', true));

@@ -16,7 +16,8 @@ async function heard(watcher: Talker, events: number): Promise<void> {
 }
 
 async function act(room: Room): Promise<void> {
-  const [a, b] = [await room.join('a'), await room.join('b')];
+  const a = await room.join('a');
+  const b = await room.join('b');
   await a.do(1, ask.create('/e', 'x'));
   await b.do(106, ask.pathInt('/e', RECURSIVE));
   await a.do(19, ask.create('/e/never-used', 'x', 4));

@@ -33,7 +33,8 @@ interface Run {
 function run(...args: readonly string[]): Run {
   const child = spawn(process.execPath, [embeddedEntry(), ...args], { stdio: ['pipe', 'pipe', 'pipe'] });
   children.push(child);
-  let [out, err] = ['', ''];
+  let out = '';
+  let err = '';
   child.stdout?.setEncoding('utf8').on('data', (text: string) => (out += text));
   child.stderr?.setEncoding('utf8').on('data', (text: string) => (err += text));
   const ended = once(child, 'close').then(([code]) => code as number | null);
@@ -93,7 +94,8 @@ describe('the command line', () => {
   });
 
   test.each(['zoo.cfg', 'a dynamic file'])('takes the client port of the only server from its line in %s, as in the configuration of the Docker image', async (where) => {
-    const [port, spare] = [await freePort(), await freePort()];
+    const port = await freePort();
+    const spare = await freePort();
     const line = `server.1=localhost:2888:3888;127.0.0.1:${port}\n`;
     const dynamic = join(directory, 'zoo.cfg.dynamic');
     writeFileSync(dynamic, line);
@@ -140,7 +142,8 @@ describe('directories and ports', () => {
   });
 
   test('a directory that another server has', async () => {
-    const [first, second] = [await freePort(), await freePort()];
+    const first = await freePort();
+    const second = await freePort();
     const server = run(config(first));
     await serving(server);
     await expectRefused(run(config(second)), /another server is using this directory/);

@@ -183,7 +183,8 @@ function create(path: string, scheme: string, id: string, perms = 31): Buffer {
 
 /** What SASL ids in ACLs do: which are valid, and who gets at what. */
 async function useAcls(server: ServersHandle): Promise<string[]> {
-  const [bobs, alices] = [await login(server, 'bob', 'plain'), await login(server, 'alice', 'it\'s "quoted"')];
+  const bobs = await login(server, 'bob', 'plain');
+  const alices = await login(server, 'alice', 'it\'s "quoted"');
   try {
     const out: string[] = [];
     const ids = ['', 'bob', 'a/b', 'a@b', 'a/b@c', 'a/b/c@d', 'a@b@c', '@', '@b', 'a@', ' ', 'a b', 'everybody'];

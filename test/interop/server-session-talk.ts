@@ -95,7 +95,8 @@ class Sitting {
     after.lastZxid = lastZxidSeen;
     const dice = this.#dice;
     const some = (): string[] => PATHS.filter(() => dice.below(3) === 0);
-    const [data, child] = [some(), some()];
+    const data = some();
+    const child = some();
     // A client never waits for a path's change and for its creation.
     const exist = PATHS.filter((path) => !data.includes(path) && dice.below(4) === 0);
     const zxid = lastZxidSeen - BigInt(dice.below(6));

@@ -68,7 +68,8 @@ async function takeSnapshot(url: string): Promise<{ bytes: Buffer; zxid: bigint 
 
 describeWith(['kazoo'], 'snapshot and restore', () => {
   test('a state moves to another server, durably, and clients come back to it', async () => {
-    const [from, to] = [await start(), await start()];
+    const from = await start();
+    const to = await start();
     try {
       await plant(from.kazoo);
       const there = await walkWithKazoo(from.kazoo);
@@ -225,7 +226,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'snapshots that go to and from Apac
 
   test('Apache’s server starts on the directory of a server that restored', async () => {
     const dataDir = temporaryDirectory();
-    const [from, port] = [await start(), await freePort()];
+    const from = await start();
+    const port = await freePort();
     const to = await startEmbeddedStandalone({
       dataDir,
       config: { 'admin.enableServer': 'true', 'admin.serverPort': String(port), 'admin.serverAddress': '127.0.0.1', tickTime: '60000' },

@@ -118,7 +118,8 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS to a quorum of Apache’s se
   test('an owner is the same on every member, whoever leads', async () => {
     const authority = new Authority();
     const own = authority.issue({ subject: '/CN=localhost' });
-    const [alice, bob] = [authority.issue({ subject: '/CN=alice' }), authority.issue({ subject: '/CN=bob' })];
+    const alice = authority.issue({ subject: '/CN=alice' });
+    const bob = authority.issue({ subject: '/CN=bob' });
     const kinds = ['apache', 'embedded', 'embedded'] as const;
     const ports = await freePorts(kinds.length);
     const group = await startServers({

@@ -72,7 +72,8 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
   });
 
   test('what identities open', async () => {
-    const [alice, bob] = [issue({ subject: '/O=Zoo/CN=alice' }), issue({ subject: '/O=Zoo/CN=bob' })];
+    const alice = issue({ subject: '/O=Zoo/CN=alice' });
+    const bob = issue({ subject: '/O=Zoo/CN=bob' });
     const [apache, ours] = await onBoth(pair, async (server) => {
       const [a, b, top] = await Promise.all([alice, bob, boss].map((one) => join(server, keysOf(one))));
       const plain = await connectRaw(server.host, server.plainPort);

@@ -4,7 +4,18 @@ import type { Places, Role } from './ensemble-places.ts';
 import type { Talk } from './ensemble-talks.ts';
 import { ask, open, type Talker } from './server-conversation.ts';
 
-const [CREATE, DELETE, EXISTS, GET, SET, CHILDREN, SYNC, MULTI, CREATE2, EPHEMERALS, SET_WATCHES, CLOSE] = [1, 2, 3, 4, 5, 8, 9, 14, 15, 103, 101, -11];
+const CREATE = 1;
+const DELETE = 2;
+const EXISTS = 3;
+const GET = 4;
+const SET = 5;
+const CHILDREN = 8;
+const SYNC = 9;
+const MULTI = 14;
+const CREATE2 = 15;
+const EPHEMERALS = 103;
+const SET_WATCHES = 101;
+const CLOSE = -11;
 const PING = 11;
 const EPHEMERAL = 1;
 /** The shortest timeout that two of the tests' ticks allow. */

@@ -23,7 +23,8 @@ describeWith(['java', 'zookeeper'], 'who is connected', () => {
   let group: ServersHandle;
   let open: ServersHandle;
   const clients: ZooKeeper[] = [];
-  let [shy, frank] = [0n, 0n];
+  let shy = 0n;
+  let frank = 0n;
 
   async function look(...argv: string[]): Promise<{ exitCode: number; out: string; err: string }> {
     const command = readCommandLine(argv, '0');

@@ -252,7 +252,8 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
       expect(copied.end.progress.counts).toMatchObject({ create: leaves, leave: 1, fail: 0 });
       await client.sync('/');
       const read = (root: string): Promise<string[]> => Promise.all(Array.from({ length: leaves }, async (_, n) => (await dump(client, `${root}/${n}`)).get('')!));
-      const [wanted, made] = [await read('/leaves'), await read('/grouped')];
+      const wanted = await read('/leaves');
+      const made = await read('/grouped');
       expect(made.filter((text, n) => text !== wanted[n])).toEqual([`${btoa('in the way')} ${JSON.stringify([OPEN])}`]);
     });
 

@@ -31,11 +31,13 @@ describeWith(['java', 'zookeeper', 'openssl'], 'the way to a server over TLS', (
   let stranger: Authority;
   let alice: Certificate;
   let group: ServersHandle;
-  let [plainPort, securePort] = [0, 0];
+  let plainPort = 0;
+  let securePort = 0;
   const ways: Way[] = [];
 
   beforeAll(async () => {
-    [authority, stranger] = [new Authority(), new Authority('/CN=Somebody else')];
+    authority = new Authority();
+    stranger = new Authority('/CN=Somebody else');
     alice = authority.issue({ subject: '/CN=alice', password: 'open sesame' });
     const server = authority.issue({ subject: '/CN=server', names: 'DNS:localhost,DNS:zk1.example,IP:127.0.0.1' });
     securePort = await freePort();

@@ -32,7 +32,9 @@ test.each([['a lock', takeLock], ['a leader', async (...args: Parameters<typeof 
   await candidate.leads();
   return candidate;
 }]] as const)('%s is held by one living session at a time, and each later one has a larger fence', async (_name, take) => {
-  let [taken, cuts, lost] = [0, 0, 0];
+  let taken = 0;
+  let cuts = 0;
+  let lost = 0;
   await everySeed(async (seed) => {
     const world = new RecipesWorld(seed);
     const holders = new Map<Held, bigint>();
@@ -131,7 +133,8 @@ test('an instance that was taken out is gone, also when it was just registering 
 test('a counter counts each addition once', async () => {
   await everySeed(async (seed) => {
     const world = new RecipesWorld(seed);
-    let [sure, lost] = [0n, 0n];
+    let sure = 0n;
+    let lost = 0n;
     const actor: Actor = async (parts) => {
       lost++;
       await count(parts, '/counter', 1n);

@@ -47,7 +47,8 @@ async function look(window: AppWindow, connectionId: string, path: string): Prom
 
 /** On nodes of its own, which are gone afterwards. */
 async function work(window: AppWindow, connectionId: string, path: string): Promise<void> {
-  const [top, leaf] = [{ connectionId, path }, { connectionId, path: `${path}/a` }];
+  const top = { connectionId, path };
+  const leaf = { connectionId, path: `${path}/a` };
   const { watchId } = await window.call('watches.add', { ...top, kind: 'recursive' });
   await window.call('node.create', { ...leaf, ...PLAIN, data: text('one') });
   await window.call('node.read', { ...leaf, watch: true });

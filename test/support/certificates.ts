@@ -85,7 +85,9 @@ export class Authority {
   #make(options: IssueOptions, signer: Certificate | null): Certificate {
     this.#count++;
     const at = (end: string): string => this.file(`${this.#count}${end}`);
-    const [keyFile, certificateFile, pemFile] = [at('.key'), at('.crt'), at('.pem')];
+    const keyFile = at('.key');
+    const certificateFile = at('.crt');
+    const pemFile = at('.pem');
     const cipher = options.password === undefined ? [] : ['-aes256', '-pass', `pass:${options.password}`];
     this.openssl(['genpkey', '-algorithm', 'EC', '-pkeyopt', 'ec_paramgen_curve:P-256', '-out', keyFile, ...cipher]);
     const extensions = [
@@ -108,7 +110,8 @@ export class Authority {
     } else {
       this.#signFrom(options.from, signer ?? this.own, { request, config, certificateFile });
     }
-    const [key, certificate] = [readFileSync(keyFile, 'utf8'), readFileSync(certificateFile, 'utf8')];
+    const key = readFileSync(keyFile, 'utf8');
+    const certificate = readFileSync(certificateFile, 'utf8');
     writeFileSync(pemFile, key + certificate);
     return { key, certificate, keyFile, certificateFile, pemFile };
   }

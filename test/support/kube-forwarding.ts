@@ -6,7 +6,10 @@
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 
-const [SYN_STREAM, SYN_REPLY, RST_STREAM, PING] = [0x80030001, 0x80030002, 0x80030003, 0x80030006];
+const SYN_STREAM = 0x80030001;
+const SYN_REPLY = 0x80030002;
+const RST_STREAM = 0x80030003;
+const PING = 0x80030006;
 const CONTROL = 0x80000000;
 const FIN = 1;
 const HEAD_BYTES = 8;

@@ -16,7 +16,9 @@ export function stateJson(replicas: number): string {
 
 /** Bytes of a small or a large alphabet, with repetitions from near and far. */
 export function repetitiveBytes(random: Random, size: number): Uint8Array {
-  const [bytes, alphabet, longest] = [new Uint8Array(size), 1 << below(random, 9), 4 << below(random, 9)];
+  const bytes = new Uint8Array(size);
+  const alphabet = 1 << below(random, 9);
+  const longest = 4 << below(random, 9);
   for (let at = 0; at < size;) {
     const distance = below(random, 2) * below(random, Math.min(at, 1 << below(random, 18)));
     for (const end = Math.min(size, at + 1 + below(random, longest)); at < end; at++) {

@@ -56,7 +56,8 @@ function history(random: Random, length: number): Operation[] {
   for (let at = 1; at <= length; at++) {
     const nowMs = at * 10;
     const span = (): number => below(random, 60);
-    const [calledMs, answeredMs] = [nowMs - span(), nowMs + span()];
+    const calledMs = nowMs - span();
+    const answeredMs = nowMs + span();
     const client = `c${at % 6}`;
     const value = `v${at}`;
     const dice = below(random, 10);

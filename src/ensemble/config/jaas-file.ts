@@ -50,7 +50,8 @@ export function saslLogin(text: string, section: string): { readonly user: strin
   if (modules === undefined) return null;
   for (const { name } of modules) refuseOthers(section, name);
   const options = modules[0]?.options;
-  const [user, password] = [options?.get('username'), options?.get('password')];
+  const user = options?.get('username');
+  const password = options?.get('password');
   if (user === undefined || password === undefined) throw new ConfigError(`the JAAS section ${section} must have username and password`);
   return { user, password };
 }

@@ -21,7 +21,8 @@ const streams = {
   stdout: (text: string): void => void process.stdout.write(text),
   stderr: (text: string): void => void process.stderr.write(text),
 };
-const [stdout, stderr] = [printer(streams.stdout), printer(streams.stderr)];
+const stdout = printer(streams.stdout);
+const stderr = printer(streams.stderr);
 
 /** @param argv without node and the script @returns the exit code, when everything has ended */
 export async function runCli(argv: readonly string[]): Promise<number> {

@@ -24,7 +24,8 @@ export interface ReadRecording extends Recording {
 
 /** The last moment that a date can be. */
 const AT_MAX = 8.64e15;
-const [text, number] = [v.string(), v.number()];
+const text = v.string();
+const number = v.number();
 const id = v.pipe(text, v.regex(/^0x[\da-f]{1,16}$/i));
 const ROLES = ['leader', 'follower', 'observer'] as const;
 const change = v.partial(v.object({ zxid: id, op: text, path: text, session: id, cxid: number })).entries;
@@ -87,7 +88,8 @@ export function writeRecording({ events, sessions }: Recording): string {
  */
 export function readRecording(bytes: Uint8Array): ReadRecording {
   if (bytes.length > EVENTS_FILE_BYTES_MAX) throw new UsageError('FileFailed', `a file of events has ${EVENTS_FILE_BYTES_MAX / 2 ** 20} MiB at most: open a part of its lines`);
-  const [events, passedOver]: [LabEvent[], number[]] = [[], []];
+  const events: LabEvent[] = [];
+  const passedOver: number[] = [];
   const sessions: Record<string, string> = {};
   for (const [index, written] of decodeTextFile(bytes).text.split(/\r\n|\r|\n/).entries()) {
     if (written.trim() === '') continue;

@@ -50,7 +50,8 @@ export function layOut(marks: readonly Mark[], labelOf: (mark: Mark) => string):
   const freeFrom = new Map<string, number>();
   const gaps: Layout['gaps'][number][] = [];
   const ticks: Layout['ticks'][number][] = [];
-  let [x, lastAt] = [MARGIN, Infinity];
+  let x = MARGIN;
+  let lastAt = Infinity;
   for (const event of inOrder(marks.flatMap(({ event, arrival }) => (arrival === undefined ? [event] : [event, arrival])))) {
     x += STEP;
     if (event.at - lastAt >= GAP_MS) {

@@ -43,7 +43,8 @@ function hasAsOwn({ choice, flags, who, others }: Step, word: string): boolean {
 
 /** The step that the line is with one word put right, or with the word that an expectation lacks. Its text is the mended one. */
 export function meantStep(words: readonly CommandWord[], { line, text }: Place): Step | null {
-  const [begin, verb] = [words[0]?.start ?? 0, words[0]?.text.toLowerCase() ?? ''];
+  const begin = words[0]?.start ?? 0;
+  const verb = words[0]?.text.toLowerCase() ?? '';
   const first = [...words.slice(0, WORDS_LOOKED_AT).entries()];
   const changes = first.slice(VERBS.has(verb) ? 1 : 0).flatMap(([at, word]) => nearTo(word.text, KEYWORDS).map((put) => ({ at, gone: 1, put, text: text.slice(0, word.start - begin) + put + text.slice(word.end - begin) })));
   const lacksWord = verb === 'expect' && !first.slice(2).some(([, word]) => nearTo(word.text, ['says', 'said']).length > 0);

@@ -56,7 +56,8 @@ export function scriptText(bytes: Uint8Array): string {
 export function readLines(script: string, known: Iterable<string> = []): { readonly steps: Step[]; readonly mistakes: Mistake[] } {
   if (script.length > SCRIPT_CHARS_MAX) throw scriptTooLong();
   const names = new Names([...known]);
-  const [steps, mistakes]: [Step[], Mistake[]] = [[], []];
+  const steps: Step[] = [];
+  const mistakes: Mistake[] = [];
   for (const [index, text] of script.split(/\r\n|\r|\n/).entries()) {
     const { commands, open } = splitCommands(text);
     if (open !== null) {

@@ -29,7 +29,8 @@ export function shapeOf(steps: readonly Step[], found: readonly Mistake[] = []):
     if (step !== undefined && (value < least || value > most)) refuse(step, `it has to be from ${least} to ${most}${step.ms === null ? '' : ' ms'}`);
     return value;
   };
-  const [servers, observers] = [number('servers', 3, 2, 9), number('observers', 0, 0, 9)];
+  const servers = number('servers', 3, 2, 9);
+  const observers = number('observers', 0, 0, 9);
   let highest = servers + observers;
   for (const step of steps) {
     if (step.form === 'add') highest++;

@@ -77,7 +77,8 @@ export class Narrator {
   }
 
   #catchUp({ how, peer, from, zxid, changes, count, at }: LabEventOf<'catchUp'>, say: (key: string) => string): string {
-    const [had, gets] = [BigInt(from), BigInt(zxid)];
+    const had = BigInt(from);
+    const gets = BigInt(zxid);
     if (how === 'SNAP' && had === 0n) return say('catchUp.empty');
     const sinceThen = [...this.#committed.values()].filter((each) => BigInt(each.zxid) > had && BigInt(each.zxid) <= gets);
     // A SNAP does not say what goes: sure is only what no other server ever got.

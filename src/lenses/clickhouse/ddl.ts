@@ -33,7 +33,8 @@ export async function readTasks(tree: Tree): Promise<Task[]> {
 }
 
 async function readTask(tree: Tree, withAnswers: boolean): Promise<Task | null> {
-  const [node, finished] = [await tree.read(''), await tree.names('finished')];
+  const node = await tree.read('');
+  const finished = await tree.names('finished');
   if (node == null || finished === undefined) return null;
   const failedOn = [];
   for (const host of withAnswers ? finished : []) {

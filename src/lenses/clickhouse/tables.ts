@@ -75,7 +75,9 @@ export async function readTables(tree: Tree): Promise<Table[]> {
 }
 
 async function readTable(tree: Tree, names: readonly string[]): Promise<Table> {
-  const [listed, mutationNames, next] = [await tree.names('replicas'), (await tree.names('mutations')) ?? [], await nextEntry(tree)];
+  const listed = await tree.names('replicas');
+  const mutationNames = (await tree.names('mutations')) ?? [];
+  const next = await nextEntry(tree);
   const replicas: Replica[] = [];
   for (const name of listed ?? []) replicas.push(await readReplica(tree.at(`replicas/${name}`), next, mutationNames.length > 0));
   const waitingFor = (mutation: string): string[] => replicas.filter(({ mutated }) => mutated !== undefined && mutated < mutation).map(({ name }) => name);
@@ -85,7 +87,8 @@ async function readTable(tree: Tree, names: readonly string[]): Promise<Table> {
     if (node) mutations.push({ ...node, waitsFor: waitingFor(name) });
   }
   const said = replicas.find(({ host }) => lineOf(host, 'table') !== '')?.host;
-  const [database, table] = [lineOf(said, 'database') || 'DATABASE', lineOf(said, 'table') || 'TABLE'];
+  const database = lineOf(said, 'database') || 'DATABASE';
+  const table = lineOf(said, 'table') || 'TABLE';
   return {
     name: said === undefined ? tree.root : `${database}.${table}`, database, table, path: tree.root, replicas, mutations,
     lacks: names.includes('dropped') ? [] : OF_TABLE.filter((name) => !names.includes(name)),

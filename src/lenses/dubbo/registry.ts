@@ -60,7 +60,8 @@ export function urlOf(name: string): Url | null {
 export const paramOf = ({ params }: Url, name: string): string => params[name] ?? params[`default.${name}`] ?? '';
 
 function fits(consumer: Url, provider: Url): boolean {
-  const [version, group] = [paramOf(consumer, 'version'), paramOf(consumer, 'group')];
+  const version = paramOf(consumer, 'version');
+  const group = paramOf(consumer, 'group');
   return (version === '*' || version === paramOf(provider, 'version')) && (group === '*' || [group, ...commaList(group)].includes(paramOf(provider, 'group')));
 }
 
@@ -106,7 +107,8 @@ async function readInterface(tree: Tree, name: string): Promise<{ providers: Pro
     const url = urlOf(child);
     return url === null || url.protocol === 'empty' ? [] : [{ ...url, name, path: tree.path(`${name}/${folder}/${child}`) }];
   });
-  const [offered, consumers] = [await entries('providers'), await entries('consumers')];
+  const offered = await entries('providers');
+  const consumers = await entries('consumers');
   const rules = [...await entries('configurators') ?? [], ...await entries('routers') ?? []];
   const providers: Provider[] = [];
   for (const entry of offered ?? []) {

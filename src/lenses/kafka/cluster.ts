@@ -107,7 +107,9 @@ interface Around {
 
 function partitionOf(topic: JsonZNode, index: string, state: Seen<JsonZNode>, { isGone, deleted, planned, minIsr }: Around): Partition {
   const listed = (field: string): string[] => asTexts(asObject(topic.json[field])[index]);
-  const [name, replicas, adding] = [`${topic.name}-${index}`, listed('partitions'), listed('adding_replicas')];
+  const name = `${topic.name}-${index}`;
+  const replicas = listed('partitions');
+  const adding = listed('adding_replicas');
   const named = asText(state?.json['leader']);
   const leader = state && (named.startsWith('-') || isGone(named) ? null : named);
   const lastIsr = asTexts(state?.json['isr']);

@@ -39,7 +39,9 @@ export function ownLens(id: string, file: LensFile): Lens {
 
     async read(tree) {
       const reading = new OwnReading(file, tree);
-      const [findings, tables, answers]: [LensFinding[], LensTable[], LensAnswer[]] = [[], [], []];
+      const findings: LensFinding[] = [];
+      const tables: LensTable[] = [];
+      const answers: LensAnswer[] = [];
       for (const [index, rule] of file.findings.entries()) findings.push(...await reading.finding(`finding${index + 1}`, rule));
       for (const table of file.tables) tables.push(await reading.table(table));
       for (const question of file.questions) answers.push(await reading.answer(question));

@@ -50,9 +50,13 @@ export async function readCluster(tree: Tree): Promise<Cluster> {
   const standbys = commaList(sync?.json['sync_standby']).map((name) => name.toLowerCase());
   const syncLeader = isOn(settings['synchronous_mode']) ? asText(sync?.json['leader']).toLowerCase() : '';
   const members = (await tree.each(names, (name) => tree.json(`members/${name}`))).map((node): Member => {
-    const [state, own, tags] = [asText(node.json['state']), asNumber(node.json['xlog_location']), asObject(node.json['tags'])];
+    const state = asText(node.json['state']);
+    const own = asNumber(node.json['xlog_location']);
+    const tags = asObject(node.json['tags']);
     const lag = position === undefined || own === undefined ? undefined : Math.max(0, position - own);
-    const [runs, lags, isSync] = [state === 'running', (lag ?? 0) > lagMax, standbys.includes(node.name.toLowerCase())];
+    const runs = state === 'running';
+    const lags = (lag ?? 0) > lagMax;
+    const isSync = standbys.includes(node.name.toLowerCase());
     const words = [
       !runs && OBSTACLES.state,
       (isOn(tags['nofailover']) || asNumber(tags['failover_priority']) === 0) && OBSTACLES.tag,

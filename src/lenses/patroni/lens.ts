@@ -50,7 +50,8 @@ function whyNoLeader({ members, allSeen, initialize, isPaused }: Cluster): keyof
 
 function findingsOf(cluster: Cluster, tree: Tree): LensFinding[] {
   const { leader, members, allSeen, failover, isPaused } = cluster;
-  const [replicas, primary] = [replicasOf(cluster), primaryOf(cluster)];
+  const replicas = replicasOf(cluster);
+  const primary = primaryOf(cluster);
   const facts = {
     last: asText(cluster.history?.at(-1)?.[4]) || say(WORDS.lastLeader),
     scope: nodeName(tree.root) || 'SCOPE',

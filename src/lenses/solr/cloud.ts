@@ -68,7 +68,8 @@ export async function readCloud(tree: Tree): Promise<Cloud> {
 /** @param shared clusterstate.json, which had all collections before Solr 5 */
 async function readCollection(tree: Tree, collection: string, shared: Seen<JsonZNode>, live: Cloud['live']): Promise<Collection> {
   const node = (await tree.json('state.json', collection)) ?? shared;
-  const [path, json] = [node?.path ?? tree.root, asObject(node?.json[collection])];
+  const path = node?.path ?? tree.root;
+  const json = asObject(node?.json[collection]);
   const children = node && node.stat.numChildren > 0 ? await tree.names(path) : [];
   const published = perReplicaStates(children ?? []);
   const shards = Object.entries(asObject(json['shards'])).filter(([, slice]) => (asObject(slice)['state'] ?? 'active') === 'active').map(([shard, slice]): Shard => {

@@ -58,7 +58,9 @@ function findingsOf({ live, overseer, queues, configs, aliases, collections, sch
   const plain = (name: string): string => name.replace(/[^\w.-]/g, '_');
   const call = (action: string, { collection, shard }: Shard | Replica): string => `${base}${action}&collection=${plain(collection)}&shard=${plain(shard)}`;
   const gone = replicas.filter(({ isGone }) => isGone);
-  const [used, present, known] = [new Set(collections?.map(({ config }) => config)), configs && new Set(configs), collections && new Set(collections.map(({ name }) => name))];
+  const used = new Set(collections?.map(({ config }) => config));
+  const present = configs && new Set(configs);
+  const known = collections && new Set(collections.map(({ name }) => name));
   const broken = [...aliases].map(([name, targets]) => ({ name, path: tree.path('aliases.json'), lacks: targets.filter((each) => known?.has(each) === false && !aliases.has(each)) }));
   const unused = tree.reader.isWhole ? (configs ?? []).filter((name) => name !== '_default' && !used.has(name)) : [];
   return [
@@ -88,10 +90,12 @@ function copyState(replica: Replica, { live }: Cloud): CopyState {
 function tablesOf(cloud: Cloud, shards: readonly Shard[]): LensTable[] {
   const { live, aliases, collections = [] } = cloud;
   const all = shards.flatMap((shard) => shard.replicas);
-  const [onNode, aliasesOf] = [grouped(all, ({ node }) => node), grouped([...aliases.keys()], (alias) => aliases.get(alias) ?? [])];
+  const onNode = grouped(all, ({ node }) => node);
+  const aliasesOf = grouped([...aliases.keys()], (alias) => aliases.get(alias) ?? []);
   return [
     tableOf(TABLES.nodes, [...new Set([...live?.keys() ?? [], ...onNode.keys()])].sort(byName), (name) => {
-      const [node, held] = [live?.get(name), onNode.get(name) ?? []];
+      const node = live?.get(name);
+      const held = onNode.get(name) ?? [];
       const role = name === overseerOf(cloud) ? toned('leads', WORDS.overseer) : say(WORDS.live);
       const state = live && (live.has(name) ? role : toned('wrong', WORDS.gone));
       return { path: node?.path ?? null, session: node?.session, cells: { name, state, ageMs: node?.ageMs, leads: held.filter((each) => each.leads && !isDown(each)).length, holds: held.length } };

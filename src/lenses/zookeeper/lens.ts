@@ -81,7 +81,8 @@ async function limitsOf(tree: Tree, name: string, path: string): Promise<Limit[]
   return MEASURES.flatMap(([measure, hard]) => {
     // Where there is a hard limit, servers do not look at the soft one (ZooKeeperServer.checkQuota).
     const isHard = (limits.get(hard) ?? -1) >= 0;
-    const [most, used] = [limits.get(isHard ? hard : measure) ?? -1, stats.get(measure)];
+    const most = limits.get(isHard ? hard : measure) ?? -1;
+    const used = stats.get(measure);
     return most < 0 ? [] : [{ name, path, measure, isHard, most, used, isOrphan, share: (used ?? 0) / Math.max(1, most) }];
   });
 }

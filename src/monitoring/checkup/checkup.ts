@@ -120,7 +120,8 @@ function clients(one: ServerDetails, server: string): Findings {
 }
 
 function sessions({ status, clients: all }: ServerDetails, server: string): Findings {
-  const [uptimeMs, expired] = [figureOf(status, 'uptime'), figureOf(status, 'stale_sessions_expired')];
+  const uptimeMs = figureOf(status, 'uptime');
+  const expired = figureOf(status, 'stale_sessions_expired');
   const fresh = all?.filter(({ sinceMs }) => sinceMs !== null && Math.abs(status.atMs - sinceMs) < MINUTE).length ?? 0;
   if (all !== null && uptimeMs > 5 * MINUTE && fresh >= Math.max(NEW_CONNECTIONS_MIN, all.length / 2)) {
     return [findingOf('reconnecting', 'risky', [server], { value: fresh, all: all.length })];
@@ -132,7 +133,8 @@ function sessions({ status, clients: all }: ServerDetails, server: string): Find
 }
 
 function snapshots({ status, snapshotAtMs }: ServerDetails, server: string): Findings {
-  const [uptimeMs, taken] = [figureOf(status, 'uptime'), figureOf(status, 'cnt_snapshottime')];
+  const uptimeMs = figureOf(status, 'uptime');
+  const taken = figureOf(status, 'cnt_snapshottime');
   // Without an AdminServer only their mean distance is known.
   const value = snapshotAtMs === null ? uptimeMs / Math.max(1, taken) : status.atMs - snapshotAtMs;
   if (Number.isNaN(value)) return null;
@@ -155,7 +157,8 @@ const SETUP: Readonly<Record<Exclude<PointName, RuleName | 'path'>, (facts: Chec
     return servers.length > 0 ? [findingOf('words', 'note', servers, { setting: WHITELIST })] : details.length === 0 ? null : [];
   },
   purge: (facts) => ofEach(facts, (_one, server) => {
-    const [value, data] = [valueOf(facts.sample, server, 'disk'), valueOf(facts.sample, server, 'data')];
+    const value = valueOf(facts.sample, server, 'disk');
+    const data = valueOf(facts.sample, server, 'data');
     if (Number.isNaN(value + data)) return null;
     return value > PURGED.bytes + PURGED.factor * data ? [findingOf('noPurge', 'risky', [server], { value, unit: 'bytes' })] : [];
   }),

@@ -45,7 +45,8 @@ export function queriesOf(target: ExportTarget): Partial<Record<MetricName, stri
   const window = `[${WINDOW_MS / MINUTE}m]`;
   const risen = (name: string): string => `(${of(name)} and delta(${of(name)}${window}) > 0)`;
   const mismatches = `increase(${counter('digest_mismatches_count')}${window})`;
-  const [write, reply] = [risen('max_proposal_size'), risen('max_client_response_size')];
+  const write = risen('max_proposal_size');
+  const reply = risen('max_client_response_size');
   return {
     ...always,
     latency: `(${rate('readlatency_sum')} + ${rate('updatelatency_sum')}) / (${rate('readlatency_count')} + ${rate('updatelatency_count')})`,

@@ -46,7 +46,8 @@ export class DeletionRuns {
   /** The largest, and those that may go on in a neighbouring log; oldest first. */
   kept(): DeletionRun[] {
     const largest = new Set(this.largest());
-    const [beginMs, endMs] = [this.#runs[0]?.firstMs ?? 0, this.#runs.at(-1)?.firstMs ?? 0];
+    const beginMs = this.#runs[0]?.firstMs ?? 0;
+    const endMs = this.#runs.at(-1)?.firstMs ?? 0;
     return this.#runs.filter((run) => largest.has(run) || run.firstMs - beginMs <= PAUSE_MS || endMs - run.lastMs <= PAUSE_MS);
   }
 }

@@ -11,7 +11,8 @@ import { readAt } from '../files/file-bytes.ts';
 import { fileFailure } from '../files/file-failure.ts';
 import { nodeLogFolder } from '../transfer/log-folder.ts';
 
-const [OWNER_ONLY, OWNER_ONLY_FOLDER] = [0o600, 0o700];
+const OWNER_ONLY = 0o600;
+const OWNER_ONLY_FOLDER = 0o700;
 
 class SharedLog implements AppendLog {
   readonly #file: string;

@@ -4,7 +4,9 @@
 export function fineClock(): () => number {
   let offset = performance.timeOrigin;
   const now = (): number => {
-    const [before, wall, after] = [performance.now(), Date.now(), performance.now()];
+    const before = performance.now();
+    const wall = Date.now();
+    const after = performance.now();
     offset = Math.min(Math.max(offset, wall - after), wall + 1 - before);
     return Math.round((offset + after) * 1_000) / 1_000;
   };

@@ -12,7 +12,8 @@ import { UsageError } from '../../model/errors.ts';
 import type { LockStore, OpenLockStore } from '../../services/comparisons/lock-store.ts';
 
 const ANSWER_WITHIN_MS = 5_000;
-const [START_TRIES, START_PAUSE_MS] = [100, 30];
+const START_TRIES = 100;
+const START_PAUSE_MS = 30;
 /** The server ends when its input does, so also when this process is killed. */
 const REDIS_UNTIL_EOF = 'redis-server --port 0 --unixsocket redis.sock --save "" & read -r _; kill $!';
 const DELETE_IF_OWN = 'if redis.call("GET", KEYS[1]) == ARGV[1] then redis.call("DEL", KEYS[1]) end';

@@ -7,8 +7,11 @@ import { ConnectionLostError, WireError } from '../../model/errors.ts';
 const VERSION = 5;
 const NO_LOGIN = 0;
 const CONNECT = 1;
-const [IPV4, NAME, IPV6] = [1, 3, 4];
-const [SUCCEEDED, REFUSED] = [0, 5];
+const IPV4 = 1;
+const NAME = 3;
+const IPV6 = 4;
+const SUCCEEDED = 0;
+const REFUSED = 5;
 const REPLY_BYTES = 10;
 
 /** Exactly so many bytes; what follows stays in the socket. @throws Error when it ends before */

@@ -17,7 +17,8 @@ async function post(address: string, json: string): Promise<void> {
   const url = new URL(address);
   const headers: Record<string, string> = { 'content-type': 'application/json' };
   if (url.username + url.password !== '') headers['authorization'] = `Basic ${toBase64(encodeUtf8(decodeURIComponent(`${url.username}:${url.password}`)))}`;
-  [url.username, url.password] = ['', ''];
+  url.username = '';
+  url.password = '';
   const response = await fetch(url, { method: 'POST', headers, body: json, redirect: 'manual', signal: AbortSignal.timeout(POST_TIMEOUT_MS) }).catch((error: unknown) => {
     const { cause } = error as { cause?: NodeJS.ErrnoException };
     throw new NotDelivered(cause === undefined ? `no answer within ${POST_TIMEOUT_MS / 1000} s` : `it cannot be reached (${cause.code ?? cause.message})`);

@@ -57,7 +57,8 @@ async function readTrustStore(store: StoreSettings): Promise<string[]> {
 }
 
 async function readStore(store: StoreSettings): Promise<KeyFileContents> {
-  const [bytes, password] = [await readStoreFile(store), await readPassword(store)];
+  const bytes = await readStoreFile(store);
+  const password = await readPassword(store);
   return use(store, () => readKeyFile(bytes, password === '' ? null : password));
 }
 

@@ -9,7 +9,8 @@ import type { SecureContextOptions, TLSSocket } from 'node:tls';
 
 const SELF_SIGNED = 'DEPTH_ZERO_SELF_SIGNED_CERT';
 /** DER: a sequence, and the first field of a certificate that tells its version; one without is of version 1. */
-const [SEQUENCE, VERSION] = [0x30, 0xa0];
+const SEQUENCE = 0x30;
+const VERSION = 0xa0;
 
 /**
  * @param trusted the context that the handshake had

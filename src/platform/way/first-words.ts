@@ -123,7 +123,9 @@ export function explainingTransport(dial: Dial, { explain, silentMs, judge }: Ex
   const transport = streamTransport(dial);
   return {
     connect(server, events) {
-      let [said, heard, over] = [false, false, false];
+      let said = false;
+      let heard = false;
+      let over = false;
       let timer: NodeJS.Timeout | undefined;
       const end = (reason: string | null, failure?: WayFailure): void => {
         if (over) return;

@@ -63,7 +63,8 @@ export async function askAll(parts: { readonly clock: Clock; readonly askServer:
   }
   const leader = servers.findIndex(({ role }) => role === 'leader');
   if (!figures && leader >= 0 && isInDoubt(servers, kept.members)) {
-    const [status, address] = [servers[leader], connection.servers[leader]];
+    const status = servers[leader];
+    const address = connection.servers[leader];
     if (status !== undefined && address !== undefined) servers[leader] = await withFollowers(status, address, asking[leader] as RoundParts);
   }
   const compared = compareReadings(servers, kept.servers);

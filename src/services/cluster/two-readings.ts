@@ -28,7 +28,8 @@ export function hasRestarted({ server, reach, received }: ServerStatus, before: 
 
 /** Where everybody should be: where somebody was a round ago. In a first round, or a new epoch, where somebody is. */
 function reachedBy(now: readonly ServerStatus[], before: readonly ServerStatus[]): bigint | null {
-  const [highest, former] = [highestOf(now), highestOf(before)];
+  const highest = highestOf(now);
+  const former = highestOf(before);
   return highest !== null && former !== null && epochOf(former) === epochOf(highest) ? former : highest;
 }
 
@@ -43,8 +44,10 @@ function lagOf({ zxid, role }: ServerStatus, reached: bigint | null): number | n
 
 /** The mean of the requests between two readings, ms; null where there were too few, or it cannot be told exactly enough. */
 function latencySince(before: ServerStatus | undefined, now: ServerStatus): number | null {
-  const [first, second] = [before?.latencyMs?.avg, now.latencyMs?.avg];
-  const [sentBefore, sent] = [before?.sent, now.sent];
+  const first = before?.latencyMs?.avg;
+  const second = now.latencyMs?.avg;
+  const sentBefore = before?.sent;
+  const sent = now.sent;
   // An average that stands still: nothing was measured.
   if (first === undefined || second === undefined || sentBefore == null || sent === null || first === second) return null;
   const requests = sent - sentBefore;

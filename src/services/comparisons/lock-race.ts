@@ -18,7 +18,8 @@ import type { LockStore, LockStoreKind } from './lock-store.ts';
 
 const POLL_EVERY_MS = 250;
 /** In leases. Servers end sessions at whole ticks, and the shortest session is two of them. */
-const [HOLDER_UNTIL, TOTAL] = [1.75, 2];
+const HOLDER_UNTIL = 1.75;
+const TOTAL = 2;
 /** At the least, beyond those: a short lease leaves a busy machine no time. */
 const SLACK_MS = 700;
 
@@ -97,7 +98,9 @@ export async function runLockRace(parts: RaceParts, fate: HolderFate, signal: Ca
   await Promise.all([stores.redis.tryTake('A', leaseMs), holder.exists(path, { signal })]);
 
   const begun = (kind: LockKind, program: string | null): LockTrial => ({ kind, program, requests: 0, enteredMs: null, twoHolders: false, holderTold: false });
-  const [table, redis, zookeeper] = [begun('table', stores.table.program), begun('redis', stores.redis.program), begun('zookeeper', 'ZooKeeper')];
+  const table = begun('table', stores.table.program);
+  const redis = begun('redis', stores.redis.program);
+  const zookeeper = begun('zookeeper', 'ZooKeeper');
   const race = { leaseMs, holderUntilMs: Math.round(leaseMs * HOLDER_UNTIL) + SLACK_MS, totalMs: leaseMs * TOTAL + 2 * SLACK_MS, elapsedMs: 0, trials: [table, redis, zookeeper] };
   const over = createCancel(signal);
   const running = { ...parts, fate, race, signal: over.signal, elapsedMs: () => clock.monotonicMs() - startMs };

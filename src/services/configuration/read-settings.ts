@@ -25,7 +25,8 @@ type Found = Pick<SettingsReport, 'settings' | 'nodes' | 'requests' | 'more'>;
 /** @throws KeeperError NoNode where the path is not there; weather; CancelledError */
 export async function readSettings(nodes: Nodes, root: string, nodesMax: number, signal: CancelSignal): Promise<Found> {
   const reading = new Reading(nodes);
-  let [more, looked] = [false, 0];
+  let more = false;
+  let looked = 0;
   for (let level: string[] = [root]; level.length > 0;) {
     const taken = level.slice(0, nodesMax - looked);
     more ||= taken.length < level.length;

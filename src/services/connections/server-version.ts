@@ -34,6 +34,7 @@ export async function serverVersion(askServer: AskServer, connection: OpenConnec
 export function isAtLeast(version: string | null, major: number, minor: number): boolean {
   const match = /^(\d+)\.(\d+)/.exec(version ?? '');
   if (match === null) return false;
-  const [haveMajor, haveMinor] = [Number(match[1]), Number(match[2])];
+  const haveMajor = Number(match[1]);
+  const haveMinor = Number(match[2]);
   return haveMajor > major || (haveMajor === major && haveMinor >= minor);
 }

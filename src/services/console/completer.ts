@@ -39,7 +39,8 @@ export class Completer {
     const { commands, open } = splitByMode(text, quoting);
     const before = [...(commands.at(-1) ?? [])];
     const word = before.at(-1)?.end === text.length ? before.pop() : undefined;
-    const [start, typed] = [word?.start ?? text.length, word?.text ?? ''];
+    const start = word?.start ?? text.length;
+    const typed = word?.text ?? '';
     try {
       const fitting = await withTimeout(this.#state.host.clock, ANSWER_WITHIN_MS, signal, (own) => this.#candidates(before, typed, own), []);
       // With the last one, what the offers have in common is what all have in common.

@@ -110,14 +110,20 @@ export class ShellState {
     });
     await this.close();
     this.#session = Promise.resolve(session);
-    if (hosts !== undefined) [this.#hosts, this.directory] = [hosts, '/'];
+    if (hosts !== undefined) {
+    this.#hosts = hosts;
+    this.directory = '/';
+    }
     return session;
   }
 
   /** After `quit` in a console that stays on screen: the next command gets a new session. */
   async restart(): Promise<void> {
     await this.close();
-    [this.#session, this.#hosts, this.directory, this.ended] = [null, null, '/', false];
+    this.#session = null;
+    this.#hosts = null;
+    this.directory = '/';
+    this.ended = false;
     this.quoting = 'default';
     this.output.clear();
   }

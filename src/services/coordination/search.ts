@@ -35,7 +35,8 @@ export interface SearchParts {
 export async function searchBelow(root: string, { endpoint, reader, wish, control, onProgress }: SearchParts, signal: CancelSignal): Promise<Findable> {
   await endpoint.prepare();
   const walk = new LiveWalk(endpoint, root, { ephemerals: true, acl: false, data: false, within: null, kinds: null, since: null });
-  const [found, empty]: [Found[], string[]] = [[], []];
+  const found: Found[] = [];
+  const empty: string[] = [];
   const seen = new Seen();
   let nodes = 0;
   const look = async (paths: readonly string[]): Promise<void> => {

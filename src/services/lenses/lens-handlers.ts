@@ -35,7 +35,8 @@ export function lensHandlers({ ports, askServer, askAdmin, connections, sources,
   const reload = (): Promise<Shelf> => (shelf = loadLenses(ports.lensFolder));
 
   async function readerOf(connectionId: string, bound: Bound, signal: CancelSignal, onRequest?: () => void): Promise<Reader> {
-    const [source, connection] = [sources.get(connectionId), connections.find(connectionId)];
+    const source = sources.get(connectionId);
+    const connection = connections.find(connectionId);
     const isPartial = sources.files.find(connectionId)?.dataDir?.shown.precision === 'partial';
     if (connection === undefined) return new Reader({ ...await fileForLenses(source, signal), isPartial }, bound, onRequest);
     return new Reader(ensembleForLenses(nodesOfSource(source, signal), askingOf(connection, askServer, ports.clock, askAdmin), signal), bound, onRequest);

@@ -163,12 +163,14 @@ function asTheyAre(connection: OpenConnection, changes: readonly ValueChange[], 
 
 /** As many in each as one transaction may hold. */
 function* inTransactions(all: readonly Ready[], bytesMax: number): Generator<readonly Ready[]> {
-  let [some, bytes]: [Ready[], number] = [[], 0];
+  let some: Ready[] = [];
+  let bytes = 0;
   for (const each of all) {
     const size = (each.change.data?.length ?? 0) + each.change.path.length + 20;
     if (some.length > 0 && (some.length >= NODES_MAX || bytes + size > bytesMax)) {
       yield some;
-      [some, bytes] = [[], 0];
+      some = [];
+      bytes = 0;
     }
     some.push(each);
     bytes += size;

@@ -29,11 +29,13 @@ export class ServerQuestions {
 
   /** Memory and disk. */
   async resources(): Promise<Values> {
-    const [environment, dirs] = [await this.#pairs('envi', 'environment'), await this.#pairs('dirs', 'dirs')];
+    const environment = await this.#pairs('envi', 'environment');
+    const dirs = await this.#pairs('dirs', 'dirs');
     const memory = (part: string): number => parseFloat(environment?.get(`os.memory.${part}`) ?? '');
     // Our own server has no heap to report: it tells what its process takes, and what the machine has.
     const used = memory('total') - (environment?.has('node.version') === true ? 0 : memory('free'));
-    const [data, log] = [Number(dirs?.get('datadir_size')), Number(dirs?.get('logdir_size'))];
+    const data = Number(dirs?.get('datadir_size'));
+    const log = Number(dirs?.get('logdir_size'));
     // One directory for both is told twice, and may have grown a little in between.
     return { memory: (100 * used) / memory('max'), disk: Math.abs(data - log) <= data / 1000 ? data : data + log };
   }

@@ -117,7 +117,8 @@ export class StoredTimeline {
   /** Once a day, and also the files of connections that nobody opens any more. */
   async #prune(nowMs: number): Promise<void> {
     if (this.#day === Math.floor(nowMs / DAY)) return;
-    [this.#day, this.#eventsToday] = [Math.floor(nowMs / DAY), 0];
+    this.#day = Math.floor(nowMs / DAY);
+    this.#eventsToday = 0;
     for (const name of await this.#folder.names()) {
       const [, , kind, day] = FILE.exec(name) ?? [];
       if (kind !== undefined && (Number(day) + 1) * DAY <= nowMs - KEPT_MS[kind as Kind]) await this.#folder.remove(name);

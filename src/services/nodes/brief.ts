@@ -34,7 +34,8 @@ function lineOf(whole: string): Brief['value'] {
   const inLine = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, CHARACTERS_MAX);
   // Before the lines are joined: a secret ends where its line does.
   const head = whole.slice(0, VALUE_BYTES_MAX);
-  const [text, masked] = [inLine(head), inLine(withoutSecrets(head))];
+  const text = inLine(head);
+  const masked = inLine(withoutSecrets(head));
   return masked === text ? { kind: 'text', text } : { kind: 'text', text, masked };
 }
 

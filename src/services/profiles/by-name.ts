@@ -77,7 +77,8 @@ function slips(from: string, to: string): number {
         swapped ? (beforeLast[column - 2] ?? 0) + 1 : Infinity,
       );
     }
-    [beforeLast, last] = [last, now];
+    beforeLast = last;
+    last = now;
   }
   return last[to.length] ?? 0;
 }

@@ -43,7 +43,8 @@ function unlessMissing(error: unknown): null {
 async function readQuota(client: ZooKeeper, path: string, signal: CancelSignal): Promise<Quota | null> {
   const node = await client.getData(limitsPath(path), { signal }).catch(unlessMissing);
   if (node === null) return null;
-  const [limits, used] = [parseQuota(node.data), parseQuota((await client.getData(statsPath(path), { signal }).catch(unlessMissing))?.data ?? null)];
+  const limits = parseQuota(node.data);
+  const used = parseQuota((await client.getData(statsPath(path), { signal }).catch(unlessMissing))?.data ?? null);
   const of = (fields: ReadonlyMap<string, number>, key: string): number | null => ((fields.get(key) ?? -1) < 0 ? null : fields.get(key) ?? null);
   return {
     path, mzxid: node.stat.mzxid,
@@ -55,7 +56,8 @@ async function readQuota(client: ZooKeeper, path: string, signal: CancelSignal):
 /** The quotas above, at and below a path, for a session without a chroot. */
 export async function listQuotas(client: ZooKeeper, path: string, signal: CancelSignal): Promise<Result<'quota.list'>> {
   const limited = pathLineage(path).slice(1, -1);
-  let [level, room] = [[path === '/' ? QUOTA_ROOT : QUOTA_ROOT + path], QUOTA_FOLDERS_MAX];
+  let level = [path === '/' ? QUOTA_ROOT : QUOTA_ROOT + path];
+  let room = QUOTA_FOLDERS_MAX;
   while (level.length > 0 && room >= 0) {
     const lists = await mapPooled(level.slice(0, room), AT_ONCE_MAX, signal, async (folder) =>
       (await client.getChildren(folder, { signal }).catch(unlessMissing))?.children.map((name) => joinPath(folder, name)) ?? []);

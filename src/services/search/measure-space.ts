@@ -91,7 +91,8 @@ export async function measureSpace(walking: Walking, root: string, depthMax = In
   const open: Measured[] = [];
   const closeUpTo = (path: string | null): void => {
     while (open.length > 1 && open.at(-1)?.path !== path) {
-      const [node, parent] = [open.pop() as Measured, open.at(-1) as Measured];
+      const node = open.pop() as Measured;
+      const parent = open.at(-1) as Measured;
       tally.add(node);
       addChild(parent, node, 1);
       parent.children++;

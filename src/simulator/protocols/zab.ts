@@ -26,7 +26,8 @@ type Message =
 
 const LIMITS = { tickMs: TIMEOUT_MS / 5, initLimit: 10, syncLimit: 5, configVersion: 0n };
 /** Something is written before, so that the logs have a common past. */
-const [EARLIER, WRITE] = [makeZxid(1, 1), makeZxid(1, 2)];
+const EARLIER = makeZxid(1, 1);
+const WRITE = makeZxid(1, 2);
 
 const setData = (zxid: bigint): Transaction =>
   ({ header: { sessionId: 1n, cxid: 1, zxid, timeMs: 0n, type: 5 }, body: { type: 5, path: '/x', data: null, version: counterOf(zxid) }, digest: null });
@@ -104,7 +105,8 @@ class ZabMachine implements SimulatedMachine<Message> {
   }
 
   #look(): void {
-    [this.#role, this.#early] = [null, []];
+    this.#role = null;
+    this.#early = [];
     this.#votes.clear();
     this.#elect(this.#election.look({ lastZxid: this.#standing.lastZxid, currentEpoch: BigInt(this.#disk.currentEpoch) }, this.#world.nowMs));
   }

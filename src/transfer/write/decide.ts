@@ -88,7 +88,8 @@ function decideKept(decision: Omit<Decision, 'action'>, differences: readonly Di
 
 /** Why the policy `stop` ends a job. @param path absolute */
 export function existsError(path: string, differences: readonly Difference[]): UsageError {
-  const [data, acl] = [differences.includes('data'), differences.includes('acl')];
+  const data = differences.includes('data');
+  const acl = differences.includes('acl');
   const key = data && acl ? 'reason.existsBoth' : acl ? 'reason.existsAcl' : 'reason.existsData';
   return new UsageError('Exists', `${path} is there already, and ${differingText(differences)}`, { key, params: { path } });
 }

@@ -23,7 +23,8 @@ const UNPADDED_LINE_MIN = 16;
 const PADDED_MIN = 8;
 
 function write(bytes: Uint8Array, { alphabet, padded, lineLength, lineBreak, tail }: Manner): Uint8Array {
-  const [out, between] = [new ByteOutput(), magicBytes(lineBreak)];
+  const out = new ByteOutput();
+  const between = magicBytes(lineBreak);
   const digits = Math.ceil((bytes.length * 4) / 3);
   for (let at = 0; at < digits || (padded && at % 4 !== 0); at++) {
     if (at >= lineLength && at % lineLength === 0) out.put(between);

@@ -48,7 +48,8 @@ function packingLike(packed: Uint8Array, content: Uint8Array, windowBits = WINDO
 }
 
 function readGzipMember(input: ByteInput, out: ByteOutput): { header: Uint8Array; packed: Uint8Array } {
-  const [start, from] = [input.at, out.length];
+  const start = input.at;
+  const from = out.length;
   wellFormed(input.skips(GZIP_MAGIC));
   const [flags = 0] = input.take(7);
   if (flags & GZIP_FLAG.extra) input.take(input.little(2));
@@ -68,10 +69,12 @@ export const gzip: Codec = {
   kind: 'packing',
   magic: GZIP_MAGIC,
   unwrap(outer, bytesMax) {
-    const [input, out] = [new ByteInput(outer), new ByteOutput(bytesMax)];
+    const input = new ByteInput(outer);
+    const out = new ByteOutput(bytesMax);
     const { header, packed } = readGzipMember(input, out);
     while (hasMagic(outer, GZIP_MAGIC, input.at)) readGzipMember(input, out);
-    const [tail, pack] = [input.take(input.left), packingLike(packed, out.written())];
+    const tail = input.take(input.left);
+    const pack = packingLike(packed, out.written());
     return { inner: out.written(), wrap: (inner) => writeGzip(header, pack, inner).put(tail).written() };
   },
   wrap: (inner) => writeGzip(GZIP_HEADER, packDefault, inner).written(),
@@ -87,7 +90,8 @@ export const deflate: Codec = {
   mayBe: (bytes, isText) => !isText && hasZlibHeader(bytes),
   checksummed: true,
   unwrap(outer, bytesMax) {
-    const [input, out] = [new ByteInput(outer), new ByteOutput(bytesMax)];
+    const input = new ByteInput(outer);
+    const out = new ByteOutput(bytesMax);
     wellFormed(hasZlibHeader(outer));
     const windowBits = (input.byte() >> 4) + 8;
     if (input.byte() & ZLIB_DICTIONARY) throw new ValueError('dictionary');
@@ -105,7 +109,8 @@ export const deflateRaw: Codec = {
   kind: 'packing',
   mayBe: (bytes, isText) => !isText && bytes.length > 8,
   unwrap(outer, bytesMax) {
-    const [input, out] = [new ByteInput(outer), new ByteOutput(bytesMax)];
+    const input = new ByteInput(outer);
+    const out = new ByteOutput(bytesMax);
     inflate(input, out);
     wellFormed(input.left === 0);
     return { inner: out.written(), wrap: packingLike(outer, out.written()) };

@@ -2,7 +2,11 @@
 
 import { viewOf } from '../../base/bytes.ts';
 
-const [P1, P2, P3, P4, P5] = [0x9e3779b1, 0x85ebca77, 0xc2b2ae3d, 0x27d4eb2f, 0x165667b1];
+const P1 = 0x9e3779b1;
+const P2 = 0x85ebca77;
+const P3 = 0xc2b2ae3d;
+const P4 = 0x27d4eb2f;
+const P5 = 0x165667b1;
 const LANE_ROTATIONS = [1, 7, 12, 18];
 const rotate = (value: number, by: number): number => (value << by) | (value >>> (32 - by));
 
@@ -23,7 +27,11 @@ export function xxh32(bytes: Uint8Array, seed = 0): number {
   return (hash ^ (hash >>> 16)) >>> 0;
 }
 
-const [Q1, Q2, Q3, Q4, Q5] = [0x9e3779b185ebca87n, 0xc2b2ae3d27d4eb4fn, 0x165667b19e3779f9n, 0x85ebca77c2b2ae63n, 0x27d4eb2f165667c5n];
+const Q1 = 0x9e3779b185ebca87n;
+const Q2 = 0xc2b2ae3d27d4eb4fn;
+const Q3 = 0x165667b19e3779f9n;
+const Q4 = 0x85ebca77c2b2ae63n;
+const Q5 = 0x27d4eb2f165667c5n;
 const u64 = (value: bigint): bigint => BigInt.asUintN(64, value);
 const rotate64 = (value: bigint, by: bigint): bigint => u64(value << by) | (u64(value) >> (64n - by));
 const round = (lane: bigint, word: bigint): bigint => u64(rotate64(u64(lane + word * Q2), 31n) * Q1);

@@ -74,7 +74,10 @@ const writingFrame = (flags: number, sizeCode: number): Wrap => (inner) => {
 
 function readFrame(input: ByteInput, out: ByteOutput): Wrap {
   wellFormed(input.skips(FRAME_MAGIC));
-  const [start, from, flags, sizeCode] = [input.at, out.length, input.byte(), input.byte() >> 4];
+  const start = input.at;
+  const from = out.length;
+  const flags = input.byte();
+  const sizeCode = input.byte() >> 4;
   wellFormed(flags >> 6 === 1 && sizeCode >= BLOCKS_OF_64_KB && sizeCode <= 7);
   if (flags & FLAG.dictionary) throw new ValueError('dictionary');
   const size = flags & FLAG.contentSize ? input.little(8) : null;
@@ -122,10 +125,15 @@ export const lz4Java: Codec = {
   kind: 'packing',
   magic: JAVA_MAGIC,
   unwrap(outer, bytesMax) {
-    const [input, out] = [new ByteInput(outer), new ByteOutput(bytesMax)];
+    const input = new ByteInput(outer);
+    const out = new ByteOutput(bytesMax);
     for (;;) {
       wellFormed(input.skips(JAVA_MAGIC));
-      const [from, token, storedSize, size, checksum] = [out.length, input.byte(), input.little(4), input.little(4), input.little(4)];
+      const from = out.length;
+      const token = input.byte();
+      const storedSize = input.little(4);
+      const size = input.little(4);
+      const checksum = input.little(4);
       if ((token & 0xf0) === METHOD.raw) out.put(input.take(storedSize));
       else unpackBlock(input.take(storedSize), out);
       wellFormed(out.length - from === size && checksum === javaChecksum(out.written(from)));

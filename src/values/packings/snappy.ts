@@ -51,7 +51,8 @@ export const snappyJava: Codec = {
   kind: 'packing',
   magic: JAVA_HEADER,
   unwrap(outer, bytesMax) {
-    const [input, out] = [new ByteInput(outer), new ByteOutput(bytesMax)];
+    const input = new ByteInput(outer);
+    const out = new ByteOutput(bytesMax);
     wellFormed(input.skips(JAVA_HEADER));
     while (input.left > 0) if (!input.skips(JAVA_HEADER)) unpackBlock(input.take(input.big(4)), out);
     return { inner: out.written(), wrap: snappyJava.wrap };
@@ -73,11 +74,14 @@ export const snappyFramed: Codec = {
   kind: 'packing',
   magic: FRAMED_MAGIC,
   unwrap(outer, bytesMax) {
-    const [input, out] = [new ByteInput(outer), new ByteOutput(bytesMax)];
+    const input = new ByteInput(outer);
+    const out = new ByteOutput(bytesMax);
     const metadata = new ByteOutput();
     wellFormed(input.skips(FRAMED_MAGIC));
     while (input.left > 0) {
-      const [from, type, chunk] = [out.length, input.byte(), input.take(input.little(3))];
+      const from = out.length;
+      const type = input.byte();
+      const chunk = input.take(input.little(3));
       if (type >= CHUNK.firstSkippable) {
         if (type < CHUNK.padding && type !== CHUNK.index) metadata.byte(type).little(chunk.length, 3).put(chunk);
         continue;

@@ -28,7 +28,8 @@ export function simplified(className: string, members: Map<string, Datum>, objec
     for (const internal of INTERNALS) members.delete(internal);
     return members.set(name, datum);
   };
-  const [value, data] = [members.get('value'), members.get('@data')];
+  const value = members.get('value');
+  const data = members.get('@data');
   if (BOXED.test(className) && value !== undefined && typeof value !== 'object') return value;
   if (className === 'java.util.Date' && Array.isArray(data) && data[0] instanceof Uint8Array && data[0].length === 8) {
     return showing('time', viewOf(data[0]).getBigInt64(0));

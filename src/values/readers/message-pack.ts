@@ -20,7 +20,8 @@ function readItems(input: ByteInput, count: number, depth: number): Datum[] {
 }
 
 function readExtension(input: ByteInput, length: number): Datum {
-  const [type, data] = [input.view(1).getInt8(0), input.take(length)];
+  const type = input.view(1).getInt8(0);
+  const data = input.take(length);
   if (type !== TIMESTAMP || ![4, 8, 12].includes(length)) return new Map<string, Datum>([['@extension', type], ['data', data]]);
   const all = unsigned(data);
   const [seconds, nanoseconds] = length === 12 ? [BigInt.asIntN(64, all), all >> 64n] : [BigInt.asUintN(34, all), all >> 34n];

@@ -75,7 +75,8 @@ function datumOf(field: ProtobufField, depth: number): Datum {
 function messageOf(fields: readonly ProtobufField[], depth: number): Datum {
   const message = new Map<string, Datum>();
   for (const field of fields) {
-    const [key, datum] = [String(field.number), datumOf(field, depth)];
+    const key = String(field.number);
+    const datum = datumOf(field, depth);
     const earlier = message.get(key);
     if (Array.isArray(earlier)) earlier.push(datum);
     else message.set(key, earlier === undefined ? datum : [earlier, datum]);

@@ -120,7 +120,8 @@ export function useRowWindow(scroller: Readonly<Ref<HTMLElement | null>>, rows: 
   }
 
   function reveal(at: number): void {
-    const [start, end] = [places.startOf(at), places.startOf(at + 1)];
+    const start = places.startOf(at);
+    const end = places.startOf(at + 1);
     if (start < offset.value) scrollTo(start);
     else if (end > offset.value + viewport.value) scrollTo(end - viewport.value);
   }

@@ -34,7 +34,8 @@ export async function betweenFrames<Result>(steps: Steps<Result>): Promise<Resul
     if (step.done === true) return wasLong ? nextTask().then(() => step.value) : step.value;
     if (performance.now() < untilMs) continue;
     await nextTask();
-    [wasLong, untilMs] = [true, performance.now() + SLICE_MS];
+    wasLong = true;
+    untilMs = performance.now() + SLICE_MS;
   }
 }
 

@@ -74,7 +74,8 @@ function duration(ms: number): string {
 
 function span(ms: number): string {
   const seconds = Math.max(1, Math.round(ms / 1000));
-  const [minutes, hours] = [Math.floor(seconds / 60), Math.floor(seconds / 3600)];
+  const minutes = Math.floor(seconds / 60);
+  const hours = Math.floor(seconds / 3600);
   if (seconds < 120) return `${seconds} s`;
   if (hours === 0) return `${minutes} min`;
   if (hours < 48) return minutes % 60 === 0 ? `${hours} h` : `${hours} h ${minutes % 60} min`;
@@ -83,7 +84,8 @@ function span(ms: number): string {
 
 function shortTime(atMs: number, nowMs: number): string {
   const { minute, dayMinute, day } = times.value;
-  const [at, now] = [new Date(atMs), new Date(nowMs)];
+  const at = new Date(atMs);
+  const now = new Date(nowMs);
   if (at.getFullYear() !== now.getFullYear()) return day.format(at);
   return at.toDateString() === now.toDateString() ? minute.format(at) : dayMinute.format(at);
 }

@@ -176,9 +176,12 @@ export function useOneLock(connectionId: string, listedOf: () => Coordination): 
   const { path } = listedOf();
   const one = shallowRef<Coordination | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let [busy, stale, requests] = [false, false, 0];
+  let busy = false;
+  let stale = false;
+  let requests = 0;
   async function read(): Promise<void> {
-    [busy, stale] = [true, false];
+    busy = true;
+    stale = false;
     try {
       const report = await backend().call('coordination.read', { connectionId, path, watch: true });
       one.value = report?.found[0] ?? { ...listedOf(), holders: [], holdersTotal: 0, waiting: [], waitingTotal: 0 };

@@ -81,7 +81,9 @@ function sessionBook(connectionId: string): DataDirDesk['session'] {
 
 /** No view may go on showing another moment: what is cheap is read again, and what went through all nodes is dropped. */
 function followMoment(connectionId: string): void {
-  const [coordination, configuration, lenses] = [useCoordinationStore(), useConfigurationStore(), useLensesStore()];
+  const coordination = useCoordinationStore();
+  const configuration = useConfigurationStore();
+  const lenses = useLensesStore();
   void useTreeStore().of(connectionId).refreshAll();
   if (coordination.of(connectionId).report !== null) coordination.leaveSearch(connectionId);
   if (configuration.of(connectionId).here !== null) void configuration.read(connectionId, 'here');
@@ -89,7 +91,8 @@ function followMoment(connectionId: string): void {
   void lenses.find(connectionId);
   const { search, space } = useSearchStore().of(connectionId);
   for (const { walk } of [search, space]) walk.reset();
-  [search.hits, space.report] = [[], null];
+  search.hits = [];
+  space.report = null;
 }
 
 function createDesk(connectionId: string): DataDirDesk {
@@ -133,7 +136,10 @@ export const useDataDirStore = defineStore('dataDir', () => {
 
   /** Takes the place of a move that is under way; says where it cannot go. */
   async function move(connectionId: string, wish: MomentWish): Promise<void> {
-    const [desk, abort, toasts, { t }] = [of(connectionId), new AbortController(), useToastsStore(), useText()];
+    const desk = of(connectionId);
+    const abort = new AbortController();
+    const toasts = useToastsStore();
+    const { t } = useText();
     desk.moving?.abort();
     desk.moving = abort;
     try {

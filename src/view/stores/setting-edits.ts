@@ -27,7 +27,8 @@ export type SettingEdits = ReadonlyMap<string, SettingEdit>;
 
 /** Null is no data; what is typed and taken away again leaves none, and not zero bytes. */
 export function isSameData(one: SettingData, other: SettingData): boolean {
-  const [a, b] = [one ?? new Uint8Array(0), other ?? new Uint8Array(0)];
+  const a = one ?? new Uint8Array(0);
+  const b = other ?? new Uint8Array(0);
   return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }
 

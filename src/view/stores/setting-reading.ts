@@ -31,7 +31,8 @@ export function createSettingReading({ of, put }: Configurations): SettingReadin
       const asked = of(connectionId)[side];
       if (asked === null) return;
       stop(connectionId, side);
-      const [key, reader] = [`${connectionId} ${side}`, new AbortController()];
+      const key = `${connectionId} ${side}`;
+      const reader = new AbortController();
       readers.set(key, reader);
       const most = nodesMax ?? asked.nodesMax;
       // One that was stopped, or overtaken by another, has nothing more to say.

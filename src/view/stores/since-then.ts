@@ -28,12 +28,14 @@ export function useSinceThen(connectionId: string): (path: string) => SinceThen 
   onScopeDispose(() => clearTimeout(timer));
 
   async function ask(liveId: string): Promise<void> {
-    const [paths, before] = [[...wanted].slice(-AT_ONCE_MAX), known.value];
+    const paths = [...wanted].slice(-AT_ONCE_MAX);
+    const before = known.value;
     wanted.clear();
     // A mark that is missing misleads nobody, and the connection's own tab says what fails.
     const [then, now] = await Promise.all([connectionId, liveId].map((id) => backend().call('tree.stats', { connectionId: id, paths }).catch(() => [])));
     const marks = paths.map((path, at): [string, SinceThen] => {
-      const [was, is] = [then?.[at]?.stat, now?.[at]?.stat];
+      const was = then?.[at]?.stat;
+      const is = now?.[at]?.stat;
       return [path, was && now?.[at]?.error === 'NoNode' ? 'gone' : was && is && was.ctime === is.ctime && was.version !== is.version ? 'changed' : null];
     });
     timer = undefined;

@@ -70,7 +70,8 @@ async function play(shown: StageShown, run: (script: string) => Promise<boolean>
 }
 
 function createStage(labId: string) {
-  const [shown, recorder] = [shallowReactive({ ...AT_FIRST }), new Recorder()];
+  const shown = shallowReactive({ ...AT_FIRST });
+  const recorder = new Recorder();
   let abort = new AbortController();
   let switchedMs: number | null = null;
   let brokenByHand = false;
@@ -107,10 +108,12 @@ function createStage(labId: string) {
     lastSwitch = lastSwitch.then(async () => {
       if (shown.state === null || signal.aborted) return;
       const seconds = Math.min(30, Math.round((Date.now() - (switchedMs ?? Date.now())) / 1_000));
-      const [before, lines] = [shown.state, linesFor(shown.state)];
+      const before = shown.state;
+      const lines = linesFor(shown.state);
       shown.tried = null;
       if (!await run(lines)) return;
-      [switchedMs, brokenByHand] = [Date.now(), true];
+      switchedMs = Date.now();
+      brokenByHand = true;
       shown.script = recorder.add(shown.script, lines, [before, shown.state ?? before], seconds);
     });
     return lastSwitch;

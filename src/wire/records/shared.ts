@@ -54,7 +54,9 @@ export const AclRecord: Codec<Acl> = record('ACL', { perms: int, id: IdRecord })
 export const WantedAcl: Codec<Acl> = {
   ...AclRecord,
   read(r) {
-    const [perms, scheme, id] = [r.int(), r.ustring(), r.ustring()];
+    const perms = r.int();
+    const scheme = r.ustring();
+    const id = r.ustring();
     if (id === null && scheme !== null && scheme !== 'auth') throw new WireError(`an ACL entry of the scheme ${scheme} without an id`);
     return { perms, id: { scheme: scheme ?? '', id: id ?? '' } };
   },

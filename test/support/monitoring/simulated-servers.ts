@@ -29,7 +29,8 @@ export class SimulatedServer {
   }
 
   run(ms: number): void {
-    const [requests, fsyncs] = [Math.round((this.perSecond * ms) / 1000), this.fsyncMs === 0 ? 0 : Math.ceil(ms / 1000)];
+    const requests = Math.round((this.perSecond * ms) / 1000);
+    const fsyncs = this.fsyncMs === 0 ? 0 : Math.ceil(ms / 1000);
     this.counted.requests += requests;
     this.counted.latency += requests * this.latencyMs;
     this.counted.fsyncs += fsyncs;
@@ -57,7 +58,8 @@ export class SimulatedServers {
   }
 
   elect(id: number): void {
-    [this.leader, this.epoch] = [id, this.epoch + 1];
+    this.leader = id;
+    this.epoch = this.epoch + 1;
     this.at(id).figures['sum_leader_unavailable_time'] = (this.at(id).figures['sum_leader_unavailable_time'] ?? 0) + 2_400;
   }
 

@@ -13,7 +13,8 @@ test('both agree with zlib, whole and continued, also for long runs of 0xff', ()
   samples.push(new Uint8Array(0), new Uint8Array(100_000).fill(255), new Uint8Array(3_801).fill(255));
   for (const bytes of samples) {
     const cut = below(random, bytes.length + 1);
-    const [head, tail] = [bytes.subarray(0, cut), bytes.subarray(cut)];
+    const head = bytes.subarray(0, cut);
+    const tail = bytes.subarray(cut);
     expect(crc32(bytes)).toBe(nodeCrc32(bytes));
     expect(crc32(tail, crc32(head))).toBe(nodeCrc32(bytes));
     expect(adler32(bytes)).toBe(nodeAdler32(bytes));

@@ -41,7 +41,8 @@ describe.each([
     const random = seededRandom(2);
     for (let i = 0; i < 20_000; i++) {
       const text = wildText(random);
-      const [mine, theirs] = [encodeUtf8(text), encoder.encode(text)];
+      const mine = encodeUtf8(text);
+      const theirs = encoder.encode(text);
       if (Buffer.compare(mine, theirs) !== 0) expect(mine, JSON.stringify(text)).toEqual(theirs);
     }
   });

@@ -215,7 +215,8 @@ describe('the watch registry', () => {
 
   test('removal by type and watcher', () => {
     const watches = new ZkWatchManager();
-    const [one, two] = [() => undefined, () => undefined];
+    const one = () => undefined;
+    const two = () => undefined;
     watches.add('data', '/a', one);
     watches.add('exist', '/a', two);
     watches.add('child', '/a', one);

@@ -81,7 +81,8 @@ describe('by chance', () => {
   function composed(random: Random, depth: number): readonly [string, boolean] {
     const leaf = pick(random, below(random, 3) === 0 ? ['below /config/', 'below /conf'] : [...FITS, ...MISSES]);
     if (depth === 0) return [leaf, FITS.includes(leaf)];
-    const [[a, x], [b, y]] = [composed(random, depth - 1), composed(random, depth - 1)];
+    const [a, x] = composed(random, depth - 1);
+    const [b, y] = composed(random, depth - 1);
     return pick(random, [[`(${a}) (${b})`, x && y], [`(${a}) or (${b})`, x || y], [`not (${a})`, !x]] as const);
   }
 

@@ -8,7 +8,8 @@ import type { Standing } from '../../../src/lab/standing.ts';
 import type { LabEvent } from '../../../src/model/server-events.ts';
 
 const stage = (...roles: string[]): Standing => ({ lines: [], servers: roles.map((role, at) => ({ id: at + 1, observer: false, state: 'running', role, epoch: 1, zxid: null })) });
-const [SECOND, THIRD] = [stage('follower', 'leader', 'follower'), stage('follower', 'follower', 'leader')];
+const SECOND = stage('follower', 'leader', 'follower');
+const THIRD = stage('follower', 'follower', 'leader');
 const said = (...texts: string[]): LabEvent[] => texts.map((text, seq) => ({ kind: 'said', client: 'writer1', text, at: 0, server: 0, seq }));
 
 /** The lines after the head. Each script has to be understood. */

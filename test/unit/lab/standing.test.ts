@@ -12,7 +12,8 @@ const servers = [
 const cut = (...ends: [string, string][]): Standing => ({ servers, lines: ends.map(([a, b]) => ({ a, b, cut: true })) });
 
 test('neither an observer nor a client counts for a leader', () => {
-  const [half, alone] = [cut(['1', '3'], ['A', '3']), cut(['1', '3'], ['3', '2'])];
+  const half = cut(['1', '3'], ['A', '3']);
+  const alone = cut(['1', '3'], ['3', '2']);
   expect([reachesQuorum(half, 3), isCutOff(half, 3)]).toEqual([true, false]);
   expect([reachesQuorum(alone, 3), isCutOff(alone, 3), isCutOff(alone, 1)]).toEqual([false, true, false]);
 });

@@ -25,7 +25,8 @@ describe('ACLs', () => {
   test.each(['', 'world', 'world:anyone', ':x:r', 'world:anyone:q'])('%j is no ACL', (text) => expect(parseAcl(text)).toBeNull());
 
   test('lists are equal in order', () => {
-    const [a, b] = [parseAcl('world:anyone:r')!, parseAcl('ip:::1:r')!];
+    const a = parseAcl('world:anyone:r')!;
+    const b = parseAcl('ip:::1:r')!;
     expect(equalAcls([a, b], [a, { ...b }])).toBe(true);
     expect(equalAcls([a, b], [b, a])).toBe(false);
     expect(equalAcls(OPEN_ACL, [])).toBe(false);

@@ -9,7 +9,8 @@ import { createHarness } from '../services/harness.ts';
 import { memoryLogs } from '../services/memory-logs.ts';
 
 async function monitored(draft: Partial<ProfileDraft> = {}) {
-  const [servers, folder] = [new SimulatedServers(), memoryLogs()];
+  const servers = new SimulatedServers();
+  const folder = memoryLogs();
   const webhook = { fails: false, texts: [] as string[] };
   const post = async (_to: string, json: string): Promise<void> => {
     if (webhook.fails) throw new Error('it answers with status 500');
@@ -49,10 +50,13 @@ test('asks four words a minute of a server when nobody looks, shares the rounds 
 test('an alarm goes out although the disk is full and the webhook fails at first; both are said, without its secret', async () => {
   const { h, connectionId, servers, folder, webhook, state } = await monitored();
   await h.call('monitoring.saveRules', { connectionId, rules: 'webhook https://ann:secret@chat.example/hooks/secret' });
-  [folder.failFrom, webhook.fails, servers.at(1).state] = [0, true, 'down'];
+  folder.failFrom = 0;
+  webhook.fails = true;
+  servers.at(1).state = 'down';
   await h.clock.advance(70_000);
   expect((await state()).troubles).toMatchObject([{ part: 'history' }, { part: 'delivery', reason: 'webhook chat.example: it answers with status 500' }]);
-  [folder.failFrom, webhook.fails] = [Infinity, false];
+  folder.failFrom = Infinity;
+  webhook.fails = false;
   await h.clock.advance(5 * MINUTE);
   expect(webhook.texts).toEqual([expect.stringContaining('orders: zk-1:2181 is down (for 1 min). 2 of 3 voters are left')]);
   expect((await state()).troubles).toEqual([]);

@@ -45,7 +45,8 @@ function fileOf(name: string, parts: Iterable<Uint8Array>): DataFile {
 }
 
 function someBody(tree: DataTree): TxnBody {
-  const [path, data] = [somePath(), encodeUtf8(String(state))];
+  const path = somePath();
+  const data = encodeUtf8(String(state));
   const stat = tree.stat(path);
   if (below(60) === 0) return { type: -11, paths: null };
   if (tree.stat(parentPath(path) ?? '/')?.ephemeralOwner !== 0n) return { type: -1, err: -101 };
@@ -91,10 +92,13 @@ it('tells the life of a node, with ends of sessions that do not name it', async 
 });
 
 it('knows a node as the tree has it, also where older logs were purged', async () => {
-  const [whole, purged] = [without(/snapshot/), without(/log\.[12]?0?1$/)];
+  const whole = without(/snapshot/);
+  const purged = without(/log\.[12]?0?1$/);
   for (let round = 0; round < 25; round++) {
-    const [path, zxid] = [somePath(), BigInt(0x400 + below(0x100))];
-    const [node, wanted] = [await nodeAt(purged, path, zxid, watch), (await treeAt(whole, zxid, watch)).tree.node(path)];
+    const path = somePath();
+    const zxid = BigInt(0x400 + below(0x100));
+    const node = await nodeAt(purged, path, zxid, watch);
+    const wanted = (await treeAt(whole, zxid, watch)).tree.node(path);
     expect([node?.data, node?.acl]).toEqual([wanted?.data, wanted?.acl]);
   }
 });
@@ -138,7 +142,8 @@ it('does not list the release of a lock that an earlier log has taken', async ()
 });
 
 it('goes on indexing for one reader when another leaves', async () => {
-  const [dir, leaving] = [unindexed(without()), new AbortController()];
+  const dir = unindexed(without());
+  const leaving = new AbortController();
   const both = Promise.allSettled([spansOf(dir, leaving), spansOf(dir, watch)]);
   leaving.abort();
   expect(await both).toMatchObject([{ reason: { code: 'Cancelled' } }, { value: [{ count: 0xc00 }] }]);

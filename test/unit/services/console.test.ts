@@ -84,7 +84,8 @@ test('a command as arguments keeps its flags, and the options of other shells ar
 
 test('a shared log loses no line of another writer: not behind a torn one, and not to a compaction', async () => {
   const folder = newFolder();
-  const [one, two] = [sharedLogFolder(folder).log('a.log'), sharedLogFolder(folder).log('a.log')];
+  const one = sharedLogFolder(folder).log('a.log');
+  const two = sharedLogFolder(folder).log('a.log');
   await one.append(['1']);
   appendFileSync(join(folder, 'a.log'), 'torn');
   await two.append(['2']);
@@ -98,7 +99,8 @@ test('a shared log loses no line of another writer: not behind a torn one, and n
 test('stored lines come back, and private ones were never stored', async () => {
   const folder = newFolder();
   cpSync(join(import.meta.dirname, '../../vectors/stored/e8ca802/typed'), folder, { recursive: true });
-  const [first, second] = [new TypedHistory(), new TypedHistory()];
+  const first = new TypedHistory();
+  const second = new TypedHistory();
   await first.open(sharedLogFolder(folder), 'sample');
   for (const line of ['add_auth digest a:b', ' ls /hidden', 'set /db/password x', 'cp /a zk://a:b@h/a', 'pwd']) await first.add(line);
   await second.open(sharedLogFolder(folder), 'sample');

@@ -11,7 +11,8 @@ const READ_ONLY: readonly Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', i
 
 /** /a with folders of a hundred leaves, and an empty ensemble to copy it to. */
 function scene({ seed = 1, folderAcl = OPEN_ACL } = {}) {
-  const [from, to] = [new FakeKeeper(seededRandom(seed)), new FakeKeeper(seededRandom(seed))];
+  const from = new FakeKeeper(seededRandom(seed));
+  const to = new FakeKeeper(seededRandom(seed));
   from.put('/a');
   for (let n = 0; n < LEAVES; n++) {
     const folder = `/a/${Math.floor(n / 100)}`;
@@ -31,7 +32,8 @@ test('behind the first, leaves share requests, and arrive with their data and AC
 
 test('a node that somebody else made meanwhile stays theirs, and its group is made without it, within the window', async () => {
   const { from, to, copy } = scene();
-  let [theirs, most] = ['', 0];
+  let theirs = '';
+  let most = 0;
   to.fault = (operation, path, session) => {
     most = Math.max(most, session.load.inFlight);
     if (operation === 'multi' && theirs === '') to.put((theirs = path), 'theirs');

@@ -285,7 +285,8 @@ describe('choices', () => {
   });
 
   test('a mirror of the root spares the servers’ own /zookeeper, and no other of that name', async () => {
-    const [from, to] = [new FakeKeeper(seededRandom(1)), new FakeKeeper(seededRandom(2))];
+    const from = new FakeKeeper(seededRandom(1));
+    const to = new FakeKeeper(seededRandom(2));
     for (const path of ['/app', '/app/zookeeper', '/app/zookeeper/new']) from.put(path, 'v');
     for (const path of ['/zookeeper', '/zookeeper/own', '/app', '/app/zookeeper', '/app/zookeeper/old']) to.put(path, 'v');
     await runJob({ kind: 'write', from: liveAt(from.source(), '/'), to: liveAt(to.source(), '/'), policy: 'overwrite', removeExtra: true, only: null });

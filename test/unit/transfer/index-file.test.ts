@@ -95,7 +95,8 @@ test('other programs’ exports: no stat, and parents that only their children t
 test('one whose nodes were given other names is sorted', async () => {
   const { text } = exportOf([record(''), record('a', { data: encodeUtf8('one') }), record('b')]);
   const file = await open({ ...inputOf(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))), edited: true });
-  const [root, renamed] = [file.find(''), file.find('c')];
+  const root = file.find('');
+  const renamed = file.find('c');
   expect(root && file.childNames(root)).toEqual(['b', 'c']);
   expect(renamed && (await file.read('c', renamed, undefined)).data).toEqual(encodeUtf8('one'));
 });

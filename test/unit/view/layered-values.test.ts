@@ -22,7 +22,8 @@ test('layers that were chosen for one value are not forced on another', () => {
 });
 
 test('sides are compared by their content; beside bytes, by their own bytes', () => {
-  const [counter, latin] = [Uint8Array.of(0, 0, 0, 7), encodeValue(['gzip', 'latin-1'], 'café')];
+  const counter = Uint8Array.of(0, 0, 0, 7);
+  const latin = encodeValue(['gzip', 'latin-1'], 'café');
   expect(sidesOf([counter, latin]).map(({ data, chain }) => `${chain}: ${Buffer.from(data!).toString()}`)).toEqual(['int/long: 7', 'gzip › Latin-1: café']);
   expect(sidesOf([counter, latin, Uint8Array.of(1)]).map(({ data }) => Buffer.from(data!).toString('hex'))).toEqual(['00000007', '636166e9', '01']);
 });

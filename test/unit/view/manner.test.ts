@@ -20,7 +20,8 @@ import { textsOf } from './message-texts.ts';
 const VIEW = join(import.meta.dirname, '../../../src/view');
 const sources = readdirSync(VIEW, { recursive: true, encoding: 'utf8' }).filter((file) => /^(base|components|pages|stores).*\.(ts|vue)$/.test(file))
   .map((file) => ({ name: basename(file), text: readFileSync(join(VIEW, file), 'utf8') }));
-const [english, chinese] = [textsOf(en), textsOf(zhCn)];
+const english = textsOf(en);
+const chinese = textsOf(zhCn);
 
 describe('words', () => {
   test('what leads to a question says so in both languages', () => {
@@ -63,7 +64,8 @@ test('a column with the largest first is descending', () => {
 
 test('rows in groups are chosen by keys; a range leaves out what is folded, and what goes is not chosen', async () => {
   const rows = [['a'], ['b', 'c'], ['d']];
-  const [names, active] = [ref(rows.flat()), ref(0)];
+  const names = ref(rows.flat());
+  const active = ref(0);
   const choice = useChosenRows({ names, active, groups: { namesAt: (at) => rows[at] ?? [], inSight: () => ['a', 'd'] } });
   const press = (at: number, event: Partial<KeyboardEvent>): string => {
     active.value = at;

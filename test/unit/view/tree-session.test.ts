@@ -253,7 +253,8 @@ describe('changes told by watches', () => {
   test('one that is told while the names are being sorted is not lost', async () => {
     await bench.tree.start(['/'], []);
     for (let n = 0; n < 20_000; n++) bench.nodes.put(`/b/n-${n}`);
-    let [nowMs, told] = [0, false];
+    let nowMs = 0;
+    let told = false;
     bench.api.answer('tree.children', ({ path }) => {
       // Every step of the sort seems long, and its first pause lets the watch in.
       vi.spyOn(performance, 'now').mockImplementation(() => {

@@ -89,7 +89,8 @@ export class ElectionPeer {
 
   /** When a `tick` is due; null for never. */
   get deadlineMs(): number | null {
-    const [a, b] = [this.#election.deadlineMs, this.#connections.deadlineMs];
+    const a = this.#election.deadlineMs;
+    const b = this.#connections.deadlineMs;
     return a === null ? b : b === null ? a : Math.min(a, b);
   }
 

@@ -114,7 +114,8 @@ async function listDeletions({ query, limit }: LogTask, { command, dir, watch, s
 
 async function listChanges({ query, values, reverse, limit }: LogTask, { command: { json }, dir, watch, sessions, print, stderr }: Run): Promise<number> {
   const seen = new Set<bigint>();
-  let [text, found] = ['', 0];
+  let text = '';
+  let found = 0;
   for await (const { header, parts, multi } of findChanges(dir, { ...query, back: reverse }, watch)) {
     const fields = headerFields(header);
     const head = `${localTime(fields.atMs)}  ${formatId(fields.zxid)}  ${formatId(fields.session)}  ${multi ? 'multi ' : ''}`;

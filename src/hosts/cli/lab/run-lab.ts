@@ -95,7 +95,8 @@ async function play(stage: Stage, script: readonly Step[], { command, stdout, si
     if (command.json !== true) stdout(stepLine(result));
   }
   const events = stage.seen.after(0);
-  const [ok, story] = [steps.every((step) => step.ok), storyOf(events, stage.state.sessions)];
+  const ok = steps.every((step) => step.ok);
+  const story = storyOf(events, stage.state.sessions);
   const ms = steps.reduce((sum, step) => sum + step.ms, 0);
   const report: LabReport = { version: 1, file: command.file, engine: stage.parts.engine(), ok, ms, steps, notRun: script.length - steps.length, story: story.map((line) => ({ ms: line.ms, text: line.text })) };
   const crashed = events.some(({ kind }) => kind === 'crashed');

@@ -18,7 +18,8 @@ export interface Entered {
 /** The lines of a script as they come, in UTF-8, or UTF-16 with its mark. @throws UsageError FileFailed */
 async function* linesOf(name: string, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
-  let [held, afterReturn] = ['', false];
+  let held = '';
+  let afterReturn = false;
   let linesRead = 0;
   const decode = (chunk?: Uint8Array): string => {
     decoder ??= new TextDecoder(chunk?.[0] === 0xff ? 'utf-16le' : chunk?.[0] === 0xfe ? 'utf-16be' : 'utf-8', { fatal: true });
@@ -36,7 +37,8 @@ async function* linesOf(name: string, chunks: AsyncIterable<Uint8Array>): AsyncG
     const text = decode(chunk);
     if (text === '') continue;
     const lines = (held + (afterReturn ? text.replace(/^\n/, '') : text)).split(/\r\n?|\n/);
-    [held, afterReturn] = [lines.pop() ?? '', text.endsWith('\r')];
+    held = lines.pop() ?? '';
+    afterReturn = text.endsWith('\r');
     if (held.length > CONSOLE_INPUT_MAX) throw new UsageError('FileFailed', `${name} has a line of more than ${CONSOLE_INPUT_MAX} characters`);
     yield* lines;
     linesRead += lines.length;
@@ -50,7 +52,9 @@ export async function* scriptInput(
   chunks: AsyncIterable<Uint8Array>,
   currentQuoting: () => QuotingMode = () => 'default',
 ): AsyncGenerator<Entered> {
-  let [text, first, number] = ['', 1, 0];
+  let text = '';
+  let first = 1;
+  let number = 0;
   let open: string | null = null;
   for await (const line of linesOf(name, chunks)) {
     number++;

@@ -234,7 +234,8 @@ function settingsOf(options: Options, env: Environment, two: boolean): TransferS
 /** A command with one ensemble reads or writes it: both sides are the same then. */
 function accessOf(options: Options, two: boolean): Pick<TransferSettings, 'accessFrom' | 'accessTo'> {
   const of = (suffix: Suffix): ReturnType<typeof readAccess> => readAccess(options, two ? suffix : '');
-  const [accessFrom, accessTo] = [of('From'), of('To')];
+  const accessFrom = of('From');
+  const accessTo = of('To');
   return { ...(accessFrom === null ? {} : { accessFrom }), ...(accessTo === null ? {} : { accessTo }) };
 }
 

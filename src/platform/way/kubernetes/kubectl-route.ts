@@ -88,7 +88,8 @@ async function attach(stream: LateStream, forward: PortForward, onStep: (step: W
 
 /** The socket, but where it ends without a byte there is time to find out why. */
 function withLateEnd(socket: Socket, explain: () => void): Duplex {
-  const [readable, writable] = [new PassThrough(), new PassThrough()];
+  const readable = new PassThrough();
+  const writable = new PassThrough();
   writable.pipe(socket).pipe(readable, { end: false });
   // Whatever it is, it is of the local stretch, and says nothing of the server.
   socket.on('error', () => undefined).once('close', () => {

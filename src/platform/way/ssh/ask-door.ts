@@ -110,7 +110,8 @@ function serve(socket: Socket, secret: string, onAsked: OnAsked): void {
 function readRequest(text: string, secret: string): { readonly prompt: string; readonly hint: string } | null {
   try {
     const request = JSON.parse(text) as Readonly<Record<string, unknown>>;
-    const [own, given] = [encodeUtf8(secret), encodeUtf8(String(request['secret']))];
+    const own = encodeUtf8(secret);
+    const given = encodeUtf8(String(request['secret']));
     if (own.length !== given.length || !timingSafeEqual(own, given)) return null;
     return { prompt: String(request['prompt']), hint: String(request['hint']) };
   } catch {

@@ -82,7 +82,10 @@ export class SshReport {
     }
     const said = debug ?? line;
     const to = /^Authenticating to (\S+) as '(.*)'$/.exec(said);
-    if (to !== null) [this.host, this.user] = [to[1] ?? null, to[2] ?? null];
+    if (to !== null) {
+    this.host = to[1] ?? null;
+    this.user = to[2] ?? null;
+    }
     const done = /^Authenticat(?:ed to .* using "|ion succeeded \()([\w-]+)[")]/.exec(said);
     if (done !== null) this.method = done[1] ?? null;
     const key = /^(?:Offering public key|Trying private key): (.+?)(?: (?:RSA|DSA|ECDSA|ED25519)\S* .*)?$/.exec(said);

@@ -52,7 +52,8 @@ async function getAcl(call: Invocation): Promise<void> {
 
 async function setAcl(call: Invocation): Promise<void> {
   const { args, client } = call;
-  const [path, version] = [call.target(), args.integer(-1, '-v')];
+  const path = call.target();
+  const version = args.integer(-1, '-v');
   const acl = await typedAcl(call, args.text('acl'));
   const at = liveSide(call, path);
   const locksOut = rightsOf(acl, { own: at.source.identities, reported: null }).admin === false;
@@ -74,7 +75,8 @@ async function setAcl(call: Invocation): Promise<void> {
 }
 
 async function addAuth(call: Invocation): Promise<void> {
-  const [scheme, auth] = [call.args.text('scheme'), call.args.text('auth')];
+  const scheme = call.args.text('scheme');
+  const auth = call.args.text('auth');
   await call.client.addAuth(scheme, encodeUtf8(auth), call.reading);
   if (scheme === 'digest') call.state.identities.push(await digestOf(call, auth));
   call.hint('ownCredentials');

@@ -155,7 +155,8 @@ function changeList(call: Invocation): Promise<void> {
 
 /** The children of a node by what they have in a field. */
 async function childrenByValue(call: Invocation): Promise<Map<string, string[]>> {
-  const [root, keys] = [call.path(), call.args.text('keys')];
+  const root = call.path();
+  const keys = call.args.text('keys');
   const select = compileSelector(keys);
   const groups = new Map<string, string[]>();
   await eachRecord(call, root, 'data', 1, (path, { data }) => {
@@ -170,7 +171,9 @@ async function childrenByValue(call: Invocation): Promise<Map<string, string[]>>
 
 async function countValues(call: Invocation): Promise<void> {
   const { args } = call;
-  const [top, least, order] = [args.integer(0, 'top') || Infinity, args.integer(0, 'minfreq') ?? 1, !args.has('reverse') || args.on('reverse') ? -1 : 1];
+  const top = args.integer(0, 'top') || Infinity;
+  const least = args.integer(0, 'minfreq') ?? 1;
+  const order = !args.has('reverse') || args.on('reverse') ? -1 : 1;
   const counted = [...await childrenByValue(call)].map(([value, { length: count }]) => ({ value, count })).filter(({ count }) => count >= least);
   if (args.on('print_path') && counted.length > 0) call.result([pathPart(call.path())], null);
   for (const each of counted.sort((a, b) => order * (a.count - b.count)).slice(0, top)) call.result(`${visible(each.value)} = ${each.count}`, each);

@@ -69,7 +69,8 @@ async function cd(call: Invocation): Promise<void> {
   const { state, args, signal } = call;
   const path = args.text('path') === '-' ? state.previousDirectory : call.path(args.word('path')?.text ?? '/');
   if (!(await isThere(call.client, path, { signal }))) throw new KeeperError(ErrorCode.NoNode, path);
-  [state.previousDirectory, state.directory] = [state.directory, path];
+  state.previousDirectory = state.directory;
+  state.directory = path;
 }
 
 export const readingCommands: CommandGroup = {

@@ -25,7 +25,8 @@ const ANSWER_WITHIN_MS = 5_000;
 /** Those of FourLetterCommands that only tell. */
 const TELLING = ['conf', 'cons', 'dirs', 'dump', 'envi', 'gtmk', 'hash', 'isro', 'mntr', 'ruok', 'srvr', 'stat', 'wchc', 'wchp', 'wchs'];
 /** How far servers may be apart in `chkzk`: they are not read at one moment. */
-const [ZXIDS_APART_MAX, NODES_APART_MAX] = [200n, 100];
+const ZXIDS_APART_MAX = 200n;
+const NODES_APART_MAX = 100;
 const CONFIG_BYTES_MAX = 1_000_000;
 
 /** Those that are named; else the session's server, or all where it has none. */
@@ -96,7 +97,9 @@ async function typedChange({ args, host }: Invocation): Promise<ReconfigChange> 
     [...args.texts(`-${flag}`), ...(args.text('add|remove') === flag ? args.texts('members') : [])].join(',') || undefined;
   const file = args.has('-file') ? decodeTextFile(await host.machine.readFile(args.text('-file'), CONFIG_BYTES_MAX)).text : undefined;
   const inFile = file?.split(/[\r\n]+/).map((line) => line.replace(/\s+/g, '')).filter((line) => /^(?:server|group|weight)\./.test(line)).join(',');
-  const [joiningServers, leavingServers, members] = [listed('add'), listed('remove'), listed('members')];
+  const joiningServers = listed('add');
+  const leavingServers = listed('remove');
+  const members = listed('members');
   if ([joiningServers ?? leavingServers, members, inFile].filter((way) => way !== undefined).length !== 1) throw misuse('oneOf', { flags: '-add/-remove, -members, -file' });
   const version = args.word('-v', 'from_config')?.text;
   if (version !== undefined && !/^(?:-1|(?:0x)?[\da-f]{1,15})$/i.test(version)) throw misuse('badConfigVersion', { word: version });

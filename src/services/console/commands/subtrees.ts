@@ -56,7 +56,8 @@ async function deleteAll(call: Invocation): Promise<void> {
   if (truncated) throw refusal('tooManyToDelete', { most: PLANNED_MAX });
   // What cannot be read could not be put back.
   if (unread !== undefined) throw new KeeperError(ErrorCode.NoAuth, unread);
-  const [bytes, ephemerals] = [planned.reduce((sum, { dataLength }) => sum + dataLength, 0), planned.filter(({ ephemeral }) => ephemeral).length];
+  const bytes = planned.reduce((sum, { dataLength }) => sum + dataLength, 0);
+  const ephemerals = planned.filter(({ ephemeral }) => ephemeral).length;
   const masked = planned.filter(({ aclMasked }) => aclMasked === true);
   if (masked[0] !== undefined) call.warn('deleteNotUndoable', { nodes: masked.length, path: masked[0].path });
   if (ephemerals > 0 && call.scope.flags.yes) call.warn('deleteEphemerals', { ephemerals });
@@ -119,10 +120,12 @@ async function copyValue(call: Invocation, from: End, to: End, overwrite: boolea
 async function copy(call: Invocation, from: End, to: End): Promise<void> {
   const { args, host } = call;
   const mirrors = call.name === 'mirror';
-  const [recursive, overwrite] = [mirrors || args.on('-r', '-R', 'recursive'), mirrors || args.on('-f', 'overwrite')];
+  const recursive = mirrors || args.on('-r', '-R', 'recursive');
+  const overwrite = mirrors || args.on('-f', 'overwrite');
   if (to.kind !== 'live' && call.scope.flags.dryRun) return call.note('dryRun');
   if (!recursive && (from.kind === 'file' || to.kind === 'file')) return copyValue(call, from, to, overwrite);
-  const [source, only] = [sideOf(call, from), recursive ? null : [{ path: '', below: false }]];
+  const source = sideOf(call, from);
+  const only = recursive ? null : [{ path: '', below: false }];
   if (to.kind === 'live') {
     return runReviewed(call, {
       work: { kind: 'write', from: source, to: liveSide(call, to.path, to.session), policy: overwrite ? 'overwrite' : 'skip', removeExtra: mirrors, only },

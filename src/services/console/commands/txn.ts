@@ -27,7 +27,8 @@ async function parseOperation(part: Invocation): Promise<MultiOp> {
   // Within a txn, the second word of zk_shell's rm is a version.
   const [typed, ...more] = args.texts('path');
   if (more.length > 1) throw misuse('extraWord', { word: args.text('path') });
-  const [path, version] = [part.target(typed), (more.length > 0 ? args.integer(-1, 'path') : typedVersion(part)) ?? -1];
+  const path = part.target(typed);
+  const version = (more.length > 0 ? args.integer(-1, 'path') : typedVersion(part)) ?? -1;
   if (name === 'check') return Op.check(path, version);
   if (name === 'delete' || name === 'rm') return Op.delete(path, version);
   return Op.setData(path, await typedValue(part), version);
@@ -51,7 +52,8 @@ async function txn(call: Invocation): Promise<void> {
 }
 
 async function check(call: Invocation): Promise<void> {
-  const [path, version] = [call.path(), typedVersion(call)];
+  const path = call.path();
+  const version = typedVersion(call);
   const { stat } = await call.client.exists(path, call.reading);
   if (stat === null || (version !== -1 && stat.version !== version)) throw new KeeperError(stat === null ? ErrorCode.NoNode : ErrorCode.BadVersion, path);
 }

@@ -44,7 +44,8 @@ const ofChanges = (heard: (path: string, event: WatchedEvent) => void): Watcher 
 };
 
 function printChange(call: Invocation, path: string, { type, zxid }: WatchedEvent): void {
-  const [atMs, event] = [call.host.clock.wallMs(), eventName(type)];
+  const atMs = call.host.clock.wallMs();
+  const event = eventName(type);
   call.result([`${call.host.machine.timeText(atMs)}  ${event.padEnd(15)}  `, pathPart(path)], { atMs, event, path, zxid }, 'event');
 }
 
@@ -82,7 +83,8 @@ async function tail(call: Invocation): Promise<void> {
 }
 
 async function startCounting(call: Invocation, root: string): Promise<StandingWatch> {
-  const [prints, depth] = [call.args.on('debug'), call.args.integer(-1, 'depth') ?? -1];
+  const prints = call.args.on('debug');
+  const depth = call.args.integer(-1, 'depth') ?? -1;
   const counts = new RecentMap<string, number>(COUNTED_PATHS_MAX);
   const watcher = ofChanges((path, event) => {
     if (depth >= 0 && depthBelow(root, path) > depth + 1) return;
@@ -95,7 +97,8 @@ async function startCounting(call: Invocation, root: string): Promise<StandingWa
 
 async function watch(call: Invocation): Promise<void> {
   const { args, state: { standing } } = call;
-  const [action, root] = [args.text('start|stop|stats'), call.path()];
+  const action = args.text('start|stop|stats');
+  const root = call.path();
   if (!['start', 'stop', 'stats'].includes(action)) throw misuse('oneOf', { flags: 'start, stop, stats' });
   const present = standing.get(root);
   if (present === undefined && action !== 'start') throw new KeeperError(ErrorCode.NoWatcher, root);
@@ -112,7 +115,8 @@ async function watch(call: Invocation): Promise<void> {
 
 async function childWatch(call: Invocation): Promise<void> {
   const { standing } = call.state;
-  const [path, verbose] = [call.path(), call.args.on('verbose')];
+  const path = call.path();
+  const verbose = call.args.on('verbose');
   const key = `children of ${path}`;
   if (standing.delete(key)) return call.note('watchEnded', { path });
   const list = async (): Promise<void> => {

@@ -58,7 +58,9 @@ export async function typedNode(call: Invocation): Promise<NewNode> {
   const { args } = call;
   // Where zkCli has the ACL, zk_shell says whether the node is ephemeral.
   const [, truth] = /^(?:ephemeral=)?(true|false)$/i.exec(args.text('acl')) ?? [];
-  const [ephemeral, sequential, container] = [args.on('-e') || truth?.toLowerCase() === 'true', args.on('-s', 'sequence'), args.on('-c')];
+  const ephemeral = args.on('-e') || truth?.toLowerCase() === 'true';
+  const sequential = args.on('-s', 'sequence');
+  const container = args.on('-c');
   const ttl = args.integer(1, '-t');
   if ((container && (ephemeral || sequential)) || (ttl !== undefined && (ephemeral || container))) throw misuse('badKind');
   const [plain, numbered] = ttl !== undefined ? [CreateMode.PERSISTENT_WITH_TTL, CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL]
@@ -220,14 +222,16 @@ async function encodeLikeStored(call: Invocation, path: string, input: Uint8Arra
 }
 
 async function set(call: Invocation): Promise<void> {
-  const [path, version] = [call.target(), typedVersion(call)];
+  const path = call.target();
+  const version = typedVersion(call);
   let data = await typedValue(call);
   if (call.args.on('--encode')) data = await encodeLikeStored(call, path, data ?? NO_BYTES);
   return call.args.on('-p') ? createOrSet(call, path, data) : setValue(call, path, data, version);
 }
 
 function fill(call: Invocation): Promise<void> {
-  const [text, count] = [call.args.text('char'), call.args.integer(0, 'count') ?? 0];
+  const text = call.args.text('char');
+  const count = call.args.integer(0, 'count') ?? 0;
   const most = call.session.source.requestBytesMax;
   if (text.length * count > most) throw misuse('valueTooLarge', { most });
   return setValue(call, call.target(), encodeUtf8(text.repeat(count)), undefined);

@@ -63,7 +63,9 @@ export class Consoles {
     const { shell, shell: { state }, output } = panel;
     if (panel.running !== null) throw new UsageError('DuplicateCall', 'this console runs a command already');
     const running = createCancel(signal);
-    [panel.running, state.language, output.language] = [running, language, language];
+    panel.running = running;
+    state.language = language;
+    output.language = language;
     try {
       await panel.historyRead;
       await this.#shareCredentials(panel, running.signal);

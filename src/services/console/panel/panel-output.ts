@@ -12,7 +12,8 @@ import { textIn, type ConsoleLanguage } from '../texts/texts.ts';
 
 const TELL_EVERY_MS = 60;
 /** Of one line, such as the list of a very wide node. */
-const [PARTS_MAX, CHARACTERS_MAX] = [4_000, 100_000];
+const PARTS_MAX = 4_000;
+const CHARACTERS_MAX = 100_000;
 
 export class PanelOutput implements ConsoleOutput {
   readonly piped = false;
@@ -29,7 +30,10 @@ export class PanelOutput implements ConsoleOutput {
   constructor(consoleId: string, clock: Clock, tell: Tell) {
     this.#throttle = createThrottle(clock, TELL_EVERY_MS, () => {
       tell('console.output', { consoleId, cleared: this.#cleared, dropped: this.#dropped, lines: this.#lines, progress: this.#progress, question: this.#question?.text ?? null });
-      [this.#lines, this.#weight, this.#dropped, this.#cleared] = [[], 0, 0, false];
+      this.#lines = [];
+      this.#weight = 0;
+      this.#dropped = 0;
+      this.#cleared = false;
     });
   }
 
@@ -77,7 +81,10 @@ export class PanelOutput implements ConsoleOutput {
   }
 
   clear(): void {
-    [this.#lines, this.#weight, this.#dropped, this.#cleared] = [[], 0, 0, true];
+    this.#lines = [];
+    this.#weight = 0;
+    this.#dropped = 0;
+    this.#cleared = true;
   }
 
   /** Tells now what has gathered. */

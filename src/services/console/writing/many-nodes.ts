@@ -45,7 +45,8 @@ interface Ran {
 
 /** Runs a job, and names the first nodes that it left. @param root what its items are relative to */
 export async function runJob(call: Invocation, root: string, make: (listeners: JobListeners) => Job, onItem?: (item: JobItem, path: string) => void): Promise<Ran> {
-  let [left, failed] = [0, 0];
+  let left = 0;
+  let failed = 0;
   const job = make({
     clock: call.host.clock, tools: call.host.tools, onProgress: ({ nodes }) => call.progress(nodes),
     onItems(items) {

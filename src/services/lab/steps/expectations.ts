@@ -50,7 +50,8 @@ function waitForLine<T>(name: string, text: string, { stage, signal }: StepConte
 
 const expectSilence: RunStep = async ({ client, others: [successor], value, ms }, context) => {
   const { stage, signal, stage: { parts: { ports: { clock } } } } = context;
-  const [text, { transcript }] = [value ?? '', actorOf(stage, client)];
+  const text = value ?? '';
+  const { transcript } = actorOf(stage, client);
   const begun = successor === undefined ? undefined : await waitForLine<Said>(successor, text, context, null, (actor) => actor.transcript.find(text));
   const endMs = clock.monotonicMs() + (ms ?? 0);
   const wasSilent = (): boolean => {

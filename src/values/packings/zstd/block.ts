@@ -85,7 +85,9 @@ export function unpackBlock(block: Uint8Array, out: ByteOutput, frame: FrameStat
     const matchTable = readTable(input, MATCH_LENGTH, (modes >> 2) & 3, frame);
     const bits = new BitInput(input.take(input.left));
     const valueOf = (code: Code, { symbol }: FseState): number => (code.bases[symbol] as number) + bits.read(code.extraBits[symbol] as number);
-    let [literalState, offsetState, matchState] = [firstState(literalTable, bits), firstState(offsetTable, bits), firstState(matchTable, bits)];
+    let literalState = firstState(literalTable, bits);
+    let offsetState = firstState(offsetTable, bits);
+    let matchState = firstState(matchTable, bits);
     for (let left = count; ; left--) {
       const offset = valueOf(OFFSET, offsetState);
       const matchLength = valueOf(MATCH_LENGTH, matchState);
@@ -129,7 +131,8 @@ function columnOf(code: Code, values: readonly number[], descriptions: ByteOutpu
 /** Packs a block so that it needs nothing of those before it. */
 export function packBlock(block: Uint8Array): Uint8Array {
   const { sequences, rest } = findSequences(block, block.length);
-  const [out, count] = [new ByteOutput(), sequences.length];
+  const out = new ByteOutput();
+  const count = sequences.length;
   writeLiterals(out, concatBytes([...sequences.map(({ literals }) => literals), rest]));
   if (count < 128) out.byte(count);
   else if (count < LONG_COUNT) out.big(0x8000 + count, 2);

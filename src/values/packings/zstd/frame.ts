@@ -30,8 +30,12 @@ const writing = (checksum: boolean): Wrap => (inner) => {
 
 function readFrame(input: ByteInput, out: ByteOutput): Wrap {
   wellFormed(input.skips(MAGIC));
-  const [from, flags, frame] = [out.length, input.byte(), newFrameState()];
-  const [single, sizeCode, checksum] = [(flags & FLAG.singleSegment) !== 0, flags >> 6, (flags & FLAG.checksum) !== 0];
+  const from = out.length;
+  const flags = input.byte();
+  const frame = newFrameState();
+  const single = (flags & FLAG.singleSegment) !== 0;
+  const sizeCode = flags >> 6;
+  const checksum = (flags & FLAG.checksum) !== 0;
   wellFormed((flags & FLAG.reserved) === 0);
   // The size of the window does not matter where all of the content is kept.
   if (!single) input.byte();
@@ -40,7 +44,8 @@ function readFrame(input: ByteInput, out: ByteOutput): Wrap {
   out.admit(size ?? 0);
   for (let header = 0; (header & 1) === 0;) {
     header = input.little(3);
-    const [type, length] = [(header >> 1) & 3, header >> 3];
+    const type = (header >> 1) & 3;
+    const length = header >> 3;
     wellFormed(type <= BLOCK.compressed && length <= BLOCK_BYTES_MAX);
     if (type === BLOCK.compressed) unpackBlock(input.take(length), out, frame);
     else out.put(type === BLOCK.raw ? input.take(length) : new Uint8Array(length).fill(input.byte()));

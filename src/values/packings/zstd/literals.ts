@@ -22,7 +22,8 @@ function readWeights(input: ByteInput): number[] {
   const bits = new BitInput(coded.take(coded.left));
   const weights: number[] = [];
   // Two states take turns until the bits run out.
-  let [state, other] = [firstState(table, bits), firstState(table, bits)];
+  let state = firstState(table, bits);
+  let other = firstState(table, bits);
   while (bits.left >= 0) {
     wellFormed(weights.push(state.symbol) < 255);
     [state, other] = [other, nextState(table, state, bits)];
@@ -45,7 +46,8 @@ function huffmanTable(given: readonly number[]): HuffmanTable {
 }
 
 function decodeStream(stream: Uint8Array, table: HuffmanTable, into: Uint8Array): void {
-  const [bits, log] = [new BitInput(stream), highBit(table.length)];
+  const bits = new BitInput(stream);
+  const log = highBit(table.length);
   for (let at = 0; at < into.length; at++) {
     const entry = table[bits.peek(log)] as number;
     into[at] = entry;
@@ -57,14 +59,17 @@ function decodeStream(stream: Uint8Array, table: HuffmanTable, into: Uint8Array)
 /** @param frame keeps the code for the next block */
 export function readLiterals(input: ByteInput, frame: { huffman: HuffmanTable | null }): Uint8Array {
   const first = input.byte();
-  const [type, format] = [first & 3, (first >> 2) & 3];
+  const type = first & 3;
+  const format = (first >> 2) & 3;
   if (type === TYPE.raw || type === TYPE.run) {
     const size = format % 2 === 0 ? first >> 3 : (first >> 4) + 16 * input.little(format === 1 ? 1 : 2);
     return type === TYPE.raw ? input.take(size) : new Uint8Array(size).fill(input.byte());
   }
   const sizeBytes = Math.max(2, format + 1);
-  const [sizes, split] = [(first >> 4) + 16 * input.little(sizeBytes), 1 << (4 * sizeBytes + 2)];
-  const [literals, coded] = [new Uint8Array(sizes % split), new ByteInput(input.take(Math.floor(sizes / split)))];
+  const sizes = (first >> 4) + 16 * input.little(sizeBytes);
+  const split = 1 << (4 * sizeBytes + 2);
+  const literals = new Uint8Array(sizes % split);
+  const coded = new ByteInput(input.take(Math.floor(sizes / split)));
   if (type === TYPE.coded) frame.huffman = huffmanTable(readWeights(coded));
   wellFormed(frame.huffman !== null);
   const lengths = format === 0 ? [] : [coded.little(2), coded.little(2), coded.little(2)];

@@ -31,7 +31,8 @@ function linesOf(data: SettingData): readonly string[] {
   return form === null ? [] : visible(form.text).split(/\r\n?|\n/);
 }
 const sides = computed(() => {
-  const [before, after] = [linesOf(edit.before.data), linesOf(edit.data)];
+  const before = linesOf(edit.before.data);
+  const after = linesOf(edit.data);
   const changed = changedLines(before, after);
   return [
     { side: 'before' as const, sign: '-', lines: before.filter((_, at) => changed.before.has(at)) },

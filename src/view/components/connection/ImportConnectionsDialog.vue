@@ -45,13 +45,15 @@ watch(preview, (now) => {
 
 function read(from: Blob | string | null | undefined): void {
   if (from === null || from === undefined) return;
-  [input.value, pasted.value] = [from, ''];
+  input.value = from;
+  pasted.value = '';
   reading.clear();
   reading.run();
 }
 
 function readText(text: string): void {
-  [input.value, pasted.value] = [new Blob([text]), text];
+  input.value = new Blob([text]);
+  pasted.value = text;
   if (text.trim() === '') reading.clear();
   else reading.runSoon();
 }

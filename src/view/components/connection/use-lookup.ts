@@ -15,7 +15,9 @@ export function useLookup<Result>(ask: (signal: AbortSignal) => Promise<Result>)
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function settle(found: Result | null, failed: Failure | null): void {
-    [result.value, failure.value, busy.value] = [found, failed, false];
+    result.value = found;
+    failure.value = failed;
+    busy.value = false;
   }
 
   function stop(): void {

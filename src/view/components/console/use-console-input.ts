@@ -47,7 +47,8 @@ export function useConsoleInput(connectionId: string) {
   const state = store.of(connectionId);
   const { ghost, listed, take } = useOffers(connectionId);
   /** How many lines back, and what was being typed before. */
-  let [back, begun] = [0, ''];
+  let back = 0;
+  let begun = '';
 
   function recall(step: number): void {
     if (back === 0) begun = state.draft;

@@ -52,7 +52,8 @@ const offersOf = (run: DeletionRun): { label: string; wish: PutBackWish }[] => [
 ];
 const title = computed(() => {
   if (health.value?.starts === false) return t('dataDir.health.fails');
-  const [first, last] = [spans.value[0], spans.value.at(-1)];
+  const first = spans.value[0];
+  const last = spans.value.at(-1);
   if (first === undefined || last === undefined) return count('file.nodes', source.nodes);
   return count('dataDir.title', spans.value.reduce((sum, each) => sum + each.count, 0), { span: span(last.lastMs - first.firstMs) });
 });

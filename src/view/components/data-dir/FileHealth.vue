@@ -33,7 +33,8 @@ const columns = computed<Column<Inspection['files'][number]>[]>(() => [
 ]);
 
 async function repair(): Promise<void> {
-  [state.value, failure.value] = ['writing', null];
+  state.value = 'writing';
+  failure.value = null;
   failure.value = await dataDirs.repair(connectionId, folder.value.trim()).catch(failureOf);
   state.value = failure.value === null ? 'written' : 'idle';
 }

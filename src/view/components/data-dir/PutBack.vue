@@ -28,7 +28,8 @@ const gone = new AbortController();
 onBeforeUnmount(() => gone.abort());
 
 async function begin(wish: PutBackWish, at: number): Promise<void> {
-  [busy.value, failure.value] = [at, null];
+  busy.value = at;
+  failure.value = null;
   await dataDirs.putBack(connectionId, wish, gone.signal).catch((thrown: unknown) => (failure.value = failureOf(thrown)));
   busy.value = null;
 }

@@ -36,7 +36,8 @@ const say = (text: string): void => toasts.say(text, 'info', undefined, connecti
 
 async function step(back: boolean): Promise<void> {
   if (desk.moving !== null) return;
-  const [path, { zxid }] = [workbench.activePath(connectionId), source];
+  const path = workbench.activePath(connectionId);
+  const { zxid } = source;
   if (by.value === 'node') return path === null ? say(t('dataDir.time.noNode')) : dataDirs.move(connectionId, { to: 'step', back, path });
   if (by.value === 'minute') await dataDirs.move(connectionId, { to: 'time', atMs: Math.max(atMs.value + (back ? -MINUTE_MS : MINUTE_MS), desk.summary.value?.spans[0]?.firstMs ?? 0) });
   // Also where nothing happened in that minute.

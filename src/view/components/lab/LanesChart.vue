@@ -8,7 +8,9 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { roleText } from './role-text.ts';
 
-const [TOP, SERVER_LANE, CLIENT_LANE] = [32, 37, 26];
+const TOP = 32;
+const SERVER_LANE = 37;
+const CLIENT_LANE = 26;
 /** At the left edge the drawing fades over so many px. */
 const FADE = 14;
 const STROKES = ['PROPOSAL', 'ACK', 'COMMIT', 'NOTIFICATION', 'message'] as const;
@@ -49,7 +51,8 @@ function pathOf({ mark: { event, lane, to }, x, endX }: Placed): string {
   if (event.kind === 'logged') return `M${x - 3} ${y}a3 3 0 1 0 6 0a3 3 0 1 0 -6 0`;
   if (to === undefined) return event.kind === 'quorum' ? `M${x} ${y - 6}v12` : `M${x - 3} ${y}l3 -3l3 3l-3 3z`;
   if (event.kind === 'sent' && endX === null) return `M${x} ${y}l6 ${Math.sign(yOf(to) - y) * 20}m-3 -3l6 6m0 -6l-6 6`;
-  const [tipX, tipY] = [endX ?? x, yOf(to)];
+  const tipX = endX ?? x;
+  const tipY = yOf(to);
   const angle = Math.atan2(y - tipY, x - tipX);
   return `M${x} ${y}L${tipX} ${tipY}${[-0.4, 0.4].map((turn) => `M${tipX} ${tipY}l${7 * Math.cos(angle + turn)} ${7 * Math.sin(angle + turn)}`).join('')}`;
 }

@@ -25,7 +25,8 @@ import { saveAsFile } from '../node/files.ts';
 import LanesChart from './LanesChart.vue';
 
 /** Marks on each side of the chosen one, and sentences. */
-const [DRAWN, TOLD] = [150, 200];
+const DRAWN = 150;
+const TOLD = 200;
 const { events, names, live = undefined } = defineProps<{
   events: readonly LabEvent[];
   names: Recording['sessions'];

@@ -31,7 +31,8 @@ const arches = computed(() => {
     const level = free < 0 ? levels.push([]) - 1 : free;
     levels[level]?.push(pair);
     const { cut = false, delayMs = 0, lossPercent = 0 } = lines.find((line) => [line.a, line.b].every((end) => Number(end) === a || Number(end) === b)) ?? {};
-    const [inset, height] = [0.3 / (to - from), (level + 0.6) * LEVEL];
+    const inset = 0.3 / (to - from);
+    const height = (level + 0.6) * LEVEL;
     const share = (columns: number): string => `${100 * columns / servers.length}%`;
     const note = [delayMs > 0 && `${delayMs} ms`, lossPercent > 0 && `${lossPercent}%`].filter(Boolean).join(' ');
     const label = t(cut ? 'stage.mendLine' : 'stage.cutLine', { a, b });

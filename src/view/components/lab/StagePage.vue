@@ -28,7 +28,8 @@ const { t } = useText();
 const stage = useStageStore().of(lab.labId);
 const { shown } = stage;
 const scripting = ref(false);
-let [active, reading] = [true, false];
+let active = true;
+let reading = false;
 
 async function read(): Promise<void> {
   if (!active || reading || !windowShown.value) return;
@@ -61,7 +62,8 @@ const mending = computed(() => (shown.state === null ? '' : mendingScript(shown.
 const guided = computed(() => shown.walk !== null && shown.walk.phase !== 'broken' && shown.walk.guesses.length !== WALKTHROUGHS[shown.walk.index]?.steps.length);
 const intro = computed(() => (lab.servers.length > 1 ? [t('stage.intro'), ...(lab.clients === true ? [t('stage.samplesRest')] : [])].join(' ') : t('stage.alone')));
 const title = computed(() => {
-  const [{ state }, id] = [shown, leader.value];
+  const { state } = shown;
+  const id = leader.value;
   if (state === null || id === null) return t('stage.nobody');
   if (!reachesQuorum(state, id)) return t('stage.leadsNobody', { id });
   const apart = state.servers.filter((server) => isCutOff(state, server.id)).map((server) => server.id);

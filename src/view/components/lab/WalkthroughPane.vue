@@ -35,7 +35,8 @@ async function begin(index: number): Promise<void> {
 }
 
 async function attempt(step: WalkthroughStep): Promise<void> {
-  const [walk, guessed] = [shown.walk, guess.value];
+  const walk = shown.walk;
+  const guessed = guess.value;
   if (walk === null || guessed === null) return;
   shown.tried = { after: shown.events.at(-1)?.seq ?? 0, step };
   const ok = await stage.run(step.script.join('\n'));

@@ -111,6 +111,7 @@ export function aclPreview(node: OneOfMany, acl: readonly Acl[]): Changing | Sta
   /** Its own entries are tinted; those that both have follow. */
   const beside = (one: readonly string[], other: readonly string[]): Marked =>
     ({ before: '', match: one.filter((entry) => !other.includes(entry)).join(' '), after: ` ${one.filter((entry) => other.includes(entry)).join(' ')}` });
-  const [old, next] = [node.acl.map(formatAcl), acl.map(formatAcl)];
+  const old = node.acl.map(formatAcl);
+  const next = acl.map(formatAcl);
   return { path, stat: node.stat, places: 1, placeAt: () => ({ goes: beside(old, next), comes: beside(next, old) }) };
 }

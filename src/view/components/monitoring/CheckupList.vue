@@ -40,7 +40,9 @@ const summary = ({ points, atMs, requests }: Checkup): string =>
 
 async function run(): Promise<void> {
   const own = new AbortController();
-  [running.value, failure.value, opened.value] = [own, null, -1];
+  running.value = own;
+  failure.value = null;
+  opened.value = -1;
   await monitoring.check(connectionId, own.signal).catch((thrown: unknown) => (failure.value = isCancelled(thrown) ? null : failureOf(thrown)));
   running.value = null;
 }

@@ -59,7 +59,8 @@ const ticks = computed(() => {
 const marks = computed(() => {
   const spots: { x: number; room: number; events: HealthSpan['events'] }[] = [];
   for (const event of span.events) {
-    const [x, last] = [Math.max(LAYOUT.label, xOf(axis.value, event.atMs)), spots.at(-1)];
+    const x = Math.max(LAYOUT.label, xOf(axis.value, event.atMs));
+    const last = spots.at(-1);
     if (last !== undefined && x - last.x < 8) last.events.push(event);
     else spots.push({ x, room: x - (last?.x ?? LAYOUT.label / 2) - 16, events: [event] });
   }
@@ -103,7 +104,8 @@ function beginDrag(event: PointerEvent): void {
 }
 
 function endDrag(event: PointerEvent): void {
-  const [from, to] = [dragFrom.value, point(event)];
+  const from = dragFrom.value;
+  const to = point(event);
   dragFrom.value = null;
   if (from !== null && Math.abs(to - from) >= DRAG_LEAST) emit('zoom', [timeAt(axis.value, Math.min(from, to)), timeAt(axis.value, Math.max(from, to))]);
 }

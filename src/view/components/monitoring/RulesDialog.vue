@@ -54,7 +54,10 @@ function unarmedHint(name: RuleName): string | undefined {
 }
 
 async function attempt(work: () => Promise<unknown> | void): Promise<void> {
-  [busy.value, failure.value, complaints.value, tested.value] = [true, null, [], false];
+  busy.value = true;
+  failure.value = null;
+  complaints.value = [];
+  tested.value = false;
   await work()?.catch((thrown: unknown) => (failure.value = failureOf(thrown)));
   busy.value = false;
 }

@@ -58,7 +58,8 @@ function trace(span: HealthSpan, { metric, top, limit }: Omit<ChartRow, 'paths'>
       const to = `${xOf(axis, atMs)} ${yOf(top, value)}`;
       const next = value > limit ? 'beyond' : leader === span.servers[server] ? 'leads' : 'plain';
       paths[next] += `${next === stroke ? '' : `M${from ?? to}`}L${to}`;
-      [from, stroke] = [to, next];
+      from = to;
+      stroke = next;
     });
   });
   return paths;
@@ -103,7 +104,8 @@ export interface Term {
 export function termsOf({ points }: HealthSpan, axis: Axis): Term[] {
   const terms: Term[] = [];
   for (const { atMs, joined, leader, epoch } of points) {
-    const [x, last] = [xOf(axis, atMs), joined ? terms.at(-1) : undefined];
+    const x = xOf(axis, atMs);
+    const last = joined ? terms.at(-1) : undefined;
     if (last !== undefined) last.width = x - last.x;
     if (last?.leader !== leader || last.epoch !== epoch) terms.push({ leader, epoch, x, width: 0 });
   }

@@ -18,7 +18,8 @@ export interface RulesForm {
 export function formOf({ settings, paths, probe, desktop, webhooks, commands }: Rules): RulesForm {
   return {
     settings: RULE_NAMES.map((name) => {
-      const [{ on, limit, forMs }, unit = null] = [settings[name], RULES[name].limit?.[1]];
+      const { on, limit, forMs } = settings[name];
+      const unit = RULES[name].limit?.[1] ?? null;
       return { name, unit, on, limit: writeValue(limit, unit ?? 'count'), duration: writeValue(forMs, 'ms') };
     }),
     paths: paths.map(({ text }) => text).join('\n'), probe: probe !== null, probePath: probe ?? '/', desktop, webhooks: webhooks.join('\n'), commands: commands.join('\n'),
@@ -36,7 +37,9 @@ export interface FormReading {
 
 export function readForm(form: RulesForm): FormReading {
   const listed = (word: string, text: string): ReturnType<typeof parseRules> => parseRules(text.replace(/^(?=.*\S)/gm, `${word} `));
-  const [paths, webhooks, commands] = [parseRules(form.paths), listed('webhook', form.webhooks), listed('command', form.commands)];
+  const paths = parseRules(form.paths);
+  const webhooks = listed('webhook', form.webhooks);
+  const commands = listed('command', form.commands);
   // Any other rule would be read here, and then dropped.
   const stray = form.paths.split('\n').findIndex((line) => !/^\s*(?:$|#|(?:in|below)\b)/i.test(line));
   const problems = { paths: stray < 0 ? paths.problems[0] : { line: stray + 1, expected: 'demand' as const }, webhooks: webhooks.problems[0], commands: commands.problems[0] };

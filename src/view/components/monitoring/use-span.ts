@@ -32,7 +32,10 @@ export function useSpan(connectionId: string) {
     const fromMs = Math.min(zoom.value?.[0] ?? toMs - SPANS[chosen.value], toMs - ZOOM_LEAST_MS);
     const earlier = (byMs: number): Promise<HealthSpan> => monitoring.span(connectionId, fromMs - byMs, toMs - byMs, POINTS_MAX);
     const [span, before] = await Promise.all([earlier(0), compare.value ? earlier(DAY) : null]);
-    if (mine === readings) [shown.value, failure.value] = [{ span, before, zoomed: zoom.value !== null }, null];
+    if (mine === readings) {
+    shown.value = { span, before, zoomed: zoom.value !== null };
+    failure.value = null;
+    }
   }
 
   watch(chosen, () => (zoom.value = null), { flush: 'sync' });

@@ -25,7 +25,8 @@ const secrets = useSecrets(() => entry.path ?? '', () => texts.value);
 const linesOf = (text = ''): readonly string[] | null => (text === '' ? null : secrets.mask(text).split(/\r\n?|\n/));
 
 const sides = computed(() => {
-  const [before, after] = [linesOf(texts.value[0]), linesOf(texts.value[1])];
+  const before = linesOf(texts.value[0]);
+  const after = linesOf(texts.value[1]);
   const changed = changedLines(before ?? [], after ?? []);
   return [
     { name: 'before' as const, value: entry.before, ...inside.value[0], lines: before, changed: changed.before },

@@ -56,7 +56,8 @@ const allowed = computed(() => access.value.canWrite && !busy.value && (!access.
 const may = computed(() => allowed.value && !KEYS.some((key) => Number.isNaN(limits.value[key])) && KEYS.some((key) => limits.value[key] !== (own.value?.limits[key] ?? null)));
 
 async function save(next: QuotaLimits): Promise<void> {
-  [busy.value, failure.value] = [true, null];
+  busy.value = true;
+  failure.value = null;
   try {
     await write(next, own.value);
     toasts.say(t(KEYS.every((key) => next[key] === null) ? 'quota.removed' : 'quota.saved', { path }), 'success', undefined, connectionId);

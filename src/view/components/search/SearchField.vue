@@ -42,7 +42,8 @@ function follow(): void {
 /** Also while an input method composes: the letters that are seen are drawn from the model. */
 function onInput(): void {
   typed.value = input.value?.value ?? '';
-  [offering.value, tried.value] = [true, false];
+  offering.value = true;
+  tried.value = false;
   follow();
 }
 
@@ -57,7 +58,8 @@ async function take(choice: string): Promise<void> {
 }
 
 function begin(): void {
-  [offering.value, tried.value] = [false, true];
+  offering.value = false;
+  tried.value = true;
   if (problem === null) emit('start');
 }
 

@@ -78,7 +78,8 @@ const files = computed(() => [
 
 function start(typed = search.typed): void {
   search.typed = typed;
-  [chosen.value, writtenBefore.value] = [NONE_CHOSEN, history.newest];
+  chosen.value = NONE_CHOSEN;
+  writtenBefore.value = history.newest;
   if (typed.trim() === '') walk.stop('idle');
   else if (reading.value.filter !== null) void store.run(connectionId, cost.value.root);
 }

@@ -40,7 +40,8 @@ const cell = (text: string): string => `"${(/^\s*[=+\-@]|^[\t\r]/.test(text) ? `
 export function hitsAsCsv(hits: readonly Hit[], found: (hit: Hit) => string): string {
   const lines = hits.map((hit) => {
     const { path, stat } = hit;
-    const [mtime, owner] = [stat && new Date(Number(stat.mtime)).toJSON(), stat?.ephemeralOwner ? formatId(stat.ephemeralOwner) : ''];
+    const mtime = stat && new Date(Number(stat.mtime)).toJSON();
+    const owner = stat?.ephemeralOwner ? formatId(stat.ephemeralOwner) : '';
     return [cell(path), stat?.dataLength, stat?.numChildren, mtime, stat?.version, owner, cell(found(hit))].join(',');
   });
   return `\ufeff${[[...HIT_COLUMNS, 'ephemeralOwner', 'found'].join(','), ...lines].join('\r\n')}\r\n`;

@@ -77,7 +77,10 @@ function groupOf({ service }: InstanceRow): string {
 
 /** To the instance that a finding is about, else to its node. */
 function show({ subject, paths: [first] }: Finding): void {
-  if (first !== undefined) [typed.value, selected.value] = ['', first];
+  if (first !== undefined) {
+  typed.value = '';
+  selected.value = first;
+  }
   else if (subject.kind === 'node') workbench.openNode(connectionId, subject.path);
 }
 

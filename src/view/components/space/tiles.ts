@@ -24,15 +24,22 @@ export function tiled(sizes: readonly number[], within: Box): Box[] {
       boxes.push(upright ? { x, y: y + along, width: thickness, height: length } : { x: x + along, y, width: length, height: thickness });
       along += length;
     }
-    if (upright) [x, width] = [x + thickness, width - thickness];
-    else [y, height] = [y + thickness, height - thickness];
+    if (upright) {
+    x = x + thickness;
+    width = width - thickness;
+    }
+    else {
+    y = y + thickness;
+    height = height - thickness;
+    }
   }
   return boxes;
 }
 
 /** A strip takes the next one as long as that makes its worst shape better. */
 function stripLength(areas: readonly number[], side: number): number {
-  let [sum, best] = [0, Infinity];
+  let sum = 0;
+  let best = Infinity;
   for (const [at, area] of areas.entries()) {
     sum += area;
     const square = (sum / side) ** 2;

@@ -59,7 +59,8 @@ const itemsOf = (among: readonly LayerName[], run: (name: LayerName) => void, pr
   among.map((name) => ({ id: name, label: LAYERS[name].label, checked: name === present, run: () => run(name) }));
 
 function chipMenu(name: LayerName, at: number): MenuItem[] {
-  const [form, outside] = [LAYERS[name].label, names.value.slice(0, at)];
+  const form = LAYERS[name].label;
+  const outside = names.value.slice(0, at);
   const without = isEncoding(name) ? t('value.storeAsUtf8') : t('value.storeWithout', { form });
   return [
     { id: 'leave', label: t('value.leave', { form }), run: () => readAs(outside) },

@@ -14,7 +14,8 @@ const LEAD_MAX = 28;
 
 function dottedOut(path: string, { before, match, after }: Marked): Marked {
   if (isSecret(path)) return { before: '', match: HIDDEN, after: '' };
-  const [lead, whole] = [withoutSecrets(before), withoutSecrets(before + match + after)];
+  const lead = withoutSecrets(before);
+  const whole = withoutSecrets(before + match + after);
   return whole.startsWith(lead + match) ? { before: lead, match, after: whole.slice(lead.length + match.length) } : { before: '', match: '', after: whole };
 }
 

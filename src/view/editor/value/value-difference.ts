@@ -50,13 +50,15 @@ const NO_TEXT: TextForm = { text: '', bom: false, lineEnding: 'none' };
 
 export function valueDifference(before: Data, after: Data): ValueDifference {
   if (isNothing(before) && isNothing(after)) return { kind: 'none' };
-  const [old, next] = [detect(before), detect(after)];
+  const old = detect(before);
+  const next = detect(after);
   return asTexts(old, next) ?? firstPlace(before ?? new Uint8Array(0), after ?? new Uint8Array(0));
 }
 
 /** Null where one of them is no text, or too large to be compared by lines. */
 function asTexts(old: Detected, next: Detected): ValueDifference | null {
-  const [from, to] = [textOf(old), textOf(next)];
+  const from = textOf(old);
+  const to = textOf(next);
   if (from === null || to === null) return null;
   const unseen = unseenChange(from, to);
   if (withLineEnding(from.text, 'lf') === withLineEnding(to.text, 'lf')) return { kind: 'form', unseen };
@@ -84,9 +86,11 @@ function unseenChange(from: TextForm, to: TextForm): UnseenChange {
 /** Both laid out, where they are of one kind, have long lines, and still differ. */
 function inReadableLines(old: Detected, next: Detected): readonly [string, string] | null {
   const format = old.kind !== next.kind ? null : next.kind === 'json' ? formatJson : next.kind === 'xml' ? formatXml : null;
-  const [from, to] = [old.form?.text ?? '', next.form?.text ?? ''];
+  const from = old.form?.text ?? '';
+  const to = next.form?.text ?? '';
   if (format === null || Math.max(lineMeasures(from).longest, lineMeasures(to).longest) <= READABLE_LINE_UNITS) return null;
-  const [a, b] = [format(from), format(to)];
+  const a = format(from);
+  const b = format(to);
   return a === null || b === null || a === b ? null : [a, b];
 }
 

@@ -76,7 +76,8 @@ export const settingProperty = (key: string, value: string, adds: boolean): Valu
   if (splices.length > 0 || !adds) return orNotThere(splices);
   const separator = lines.length === 0 ? '=' : lines.find((line) => /[=:]/.test(line[2] ?? ''))?.[2];
   if (separator === undefined || /\\\s*$/.test(text.slice(-3))) return 'notProperties';
-  const [line, end] = [key.replace(/[\s=:#!\\]/g, '\\$&') + separator + written, /\r\n?|\n/.exec(text)?.[0] ?? '\n'];
+  const line = key.replace(/[\s=:#!\\]/g, '\\$&') + separator + written;
+  const end = /\r\n?|\n/.exec(text)?.[0] ?? '\n';
   return [{ start: text.length, end: text.length, text: text === '' || text.endsWith(end) ? line + end : end + line }];
 };
 

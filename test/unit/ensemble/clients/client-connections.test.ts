@@ -34,7 +34,9 @@ test('nothing is kept of a term that ends with requests in flight, however many 
   const connections = new ClientConnections({ perAddress: 0, all: 0 });
   const keys = new Set<number>();
   for (let term = 0; term < 5; term++) {
-    const [gone, here, late] = [connected(connections, 1), connected(connections, 3), connected(connections, 0)];
+    const gone = connected(connections, 1);
+    const here = connected(connections, 3);
+    const late = connected(connections, 0);
     gone.connection.destroy();
     await settle();
     connections.abandonRequests();

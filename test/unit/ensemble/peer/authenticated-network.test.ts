@@ -109,7 +109,8 @@ describe('a port that is listened on', () => {
   test('closes at once although somebody has not proved anything yet', async () => {
     const { state, network } = setUp();
     const listener = await network.listen({ host: null, port: 7 }, () => guest([]));
-    const [undecided, inside] = [new Socket(), new Socket()];
+    const undecided = new Socket();
+    const inside = new Socket();
     state.accept?.(undecided);
     state.accept?.(inside)?.onData(Uint8Array.of(RIGHT));
     await listener.close();
@@ -123,7 +124,8 @@ describe('a port that is listened on', () => {
 describe('a call', () => {
   test('is the caller’s after the proof, or fails with the reason', () => {
     const { state, network } = setUp();
-    const [heard, failures]: [number[][], string[]] = [[], []];
+    const heard: number[][] = [];
+    const failures: string[] = [];
     network.connect({ to: { host: 'a', port: 1 }, timeoutMs: 1 }, () => guest(heard), (reason) => void failures.push(reason));
     state.open?.(new Socket()).onData(Uint8Array.of(RIGHT, 4));
     expect([heard, failures]).toEqual([[[4]], []]);

@@ -19,7 +19,8 @@ function summary(stats: ServerStats, name: SummaryName): readonly [number, numbe
 
 describe('without a leader', () => {
   test('elections and the time without service are counted, at a leader as such', async () => {
-    const [stats, clock] = [new ServerStats(), new TestClock()];
+    const stats = new ServerStats();
+    const clock = new TestClock();
     const availability = new Availability(stats, clock);
     availability.looks();
     await clock.advance(200);
@@ -34,7 +35,8 @@ describe('without a leader', () => {
   });
 
   test('a term that came to nothing is part of the time without service', async () => {
-    const [stats, clock] = [new ServerStats(), new TestClock()];
+    const stats = new ServerStats();
+    const clock = new TestClock();
     const availability = new Availability(stats, clock);
     for (let round = 0; round < 2; round++) {
       availability.looks();
@@ -50,7 +52,8 @@ describe('without a leader', () => {
   });
 
   test('an observer holds no election, and a designated leader needs none', async () => {
-    const [stats, clock] = [new ServerStats(), new TestClock()];
+    const stats = new ServerStats();
+    const clock = new TestClock();
     const availability = new Availability(stats, clock);
     availability.looks();
     await clock.advance(100);
@@ -85,7 +88,9 @@ describe('learners that are brought up to date', () => {
   test('each is counted by its way, with how many there are at its beginning and when it is acknowledged', () => {
     const stats = new ServerStats();
     const syncStats = new LearnerSyncStats(stats);
-    const [one, other, third] = [new Learner(syncStats), new Learner(syncStats), new Learner(syncStats)];
+    const one = new Learner(syncStats);
+    const other = new Learner(syncStats);
+    const third = new Learner(syncStats);
     one.link.send({ kind: 'diff', zxid: 1n });
     other.link.send({ kind: 'trunc', zxid: 1n });
     third.link.send({ kind: 'snap', zxid: 1n });
@@ -102,7 +107,8 @@ describe('learners that are brought up to date', () => {
   test('one that goes away is not under way any more', () => {
     const stats = new ServerStats();
     const syncStats = new LearnerSyncStats(stats);
-    const [gone, after] = [new Learner(syncStats), new Learner(syncStats)];
+    const gone = new Learner(syncStats);
+    const after = new Learner(syncStats);
     gone.link.send({ kind: 'diff', zxid: 1n });
     gone.link.onClose();
     after.link.send({ kind: 'diff', zxid: 1n });

@@ -40,7 +40,9 @@ const speak = (socket: TestClient): void => socket.send(learnerBytes(HELLO));
 describe('who connects and says nothing', () => {
   test('is sent away after initLimit ticks, and who speaks in time is not', async () => {
     const port = new Port();
-    const [silent, halfway, learner] = [port.call(), port.call(), port.call()];
+    const silent = port.call();
+    const halfway = port.call();
+    const learner = port.call();
     halfway.send(learnerBytes(HELLO).slice(0, 9));
     await port.clock.advance(SILENCE_MS - 1);
     port.links.tick();
@@ -68,7 +70,8 @@ describe('who connects and says nothing', () => {
 
   test('is no learner that somebody would wait for', async () => {
     const port = new Port();
-    const [silent, learner] = [port.call(), port.call()];
+    const silent = port.call();
+    const learner = port.call();
     speak(learner);
     learner.destroy();
     await settle();

@@ -122,7 +122,8 @@ describe('a server without a vote', () => {
 
   test('and one that has no leader either come to an end with what they tell each other, whosever round is later', () => {
     const observed = parseMembershipText(text);
-    const [voter, observer] = [electionOf(1n, observed), electionOf(3n, observed)];
+    const voter = electionOf(1n, observed);
+    const observer = electionOf(3n, observed);
     voter.look(EMPTY, 0);
     observer.look(EMPTY, 0);
     const first = observer.look(EMPTY, 0);
@@ -142,7 +143,8 @@ describe('a server without a vote', () => {
   test('gives it for a configuration that is being introduced and that it has not seen, though its round is later', () => {
     const now = parseMembershipText('server.1=n1:1:2;3\nversion=100000000');
     const next = parseMembershipText('server.1=n1:1:2;3\nserver.2=n2:1:2;3\nversion=100000005');
-    const [leader, joins] = [electionOf(1n, now, next), electionOf(2n, now)];
+    const leader = electionOf(1n, now, next);
+    const joins = electionOf(2n, now);
     joins.look(EMPTY, 0);
     joins.look(EMPTY, 0);
     talk([1n, leader], [2n, joins], leader.look(EMPTY, 0));

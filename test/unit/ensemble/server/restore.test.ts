@@ -100,7 +100,8 @@ describe('restore', () => {
       for (let turn = 0; turn < turns; turn++) await new Promise((resolve) => setImmediate(resolve));
       const files = new Map([...disk.files].flatMap(([name, { durable }]) => (durable === null ? [] : [[name, durable] as const])));
       const next = await Harness.start({ config, disk: memoryDisk(Object.fromEntries(files)) });
-      const [old, fresh] = [await has(next, '/old4'), await has(next, '/new')];
+      const old = await has(next, '/old4');
+      const fresh = await has(next, '/new');
       expect(old).toBe(!fresh);
       seen.add(fresh ? 'new' : 'old');
       await next.server.stop();

@@ -11,7 +11,8 @@ const exists = (path: string): Buffer => ask.read(path);
 describe('time', () => {
   test('a silent session expires in its tick, and its connection and ephemerals with it', async () => {
     const harness = await Harness.start();
-    const [silent, lively] = [await join(harness), await join(harness)];
+    const silent = await join(harness);
+    const lively = await join(harness);
     await silent.do(1, ask.create('/mine', '', 1));
     await lively.do(3, ask.read('/mine', true));
     for (let second = 0; second < 5; second++) {
@@ -98,7 +99,8 @@ describe('limits', () => {
 
   test('too many requests in hand: the server stops reading, and goes on when they are done', async () => {
     const harness = await Harness.start({ config: { globalOutstandingLimit: '10' } });
-    const [client, other] = [await join(harness), await join(harness)];
+    const client = await join(harness);
+    const other = await join(harness);
     const frames = Array.from({ length: 30 }, (_, at) => request(at + 1, 1, ask.create(`/n${at}`, '')));
     client.send(Buffer.concat(frames));
     expect(client.paused).toBe(true);
@@ -124,7 +126,8 @@ describe('limits', () => {
 
   test('events do not pile up for ever for a client that does not read', async () => {
     const harness = await Harness.start();
-    const [client, other] = [await join(harness), await join(harness)];
+    const client = await join(harness);
+    const other = await join(harness);
     await client.do(106, ask.pathInt('/', 1));
     client.bufferedBytes = 300 * 1024 * 1024;
     await other.do(1, ask.create('/x', ''));
@@ -136,7 +139,8 @@ describe('limits', () => {
 describe('order', () => {
   test('a read waits for its own session\'s writes, and for nobody else\'s', async () => {
     const harness = await Harness.start();
-    const [writer, reader] = [await join(harness), await join(harness)];
+    const writer = await join(harness);
+    const reader = await join(harness);
     writer.ask(1, ask.create('/a', ''));
     writer.ask(3, exists('/a'));
     writer.ask(11, undefined, -2);
@@ -245,7 +249,8 @@ describe('who may see what, since 3.8.4', () => {
   test('events are kept from those who may not read', async () => {
     for (const [eventsNeedRead, seen] of [['true', 0], ['false', 1]] as const) {
       const harness = await Harness.start({ config: { 'zooscope.eventsNeedRead': eventsNeedRead } });
-      const [a, b] = [await join(harness), await join(harness)];
+      const a = await join(harness);
+      const b = await join(harness);
       await a.do(106, ask.pathInt('/locked', 0));
       await b.do(1, ask.create('/locked', '', 0, locked));
       expect(a.replies()).toHaveLength(seen);
@@ -256,7 +261,8 @@ describe('who may see what, since 3.8.4', () => {
 describe('as since 3.9', () => {
   test('an event names its transaction; one that was missed names none', async () => {
     const harness = await Harness.start();
-    const [a, b] = [await join(harness), await join(harness)];
+    const a = await join(harness);
+    const b = await join(harness);
     await a.do(106, ask.pathInt('/', 1));
     await b.do(1, ask.create('/x', ''));
     await b.do(5, ask.setData('/x', 'y'));

@@ -45,7 +45,8 @@ const figure = async (harness: Harness, name: string): Promise<string | undefine
 test('with one request at a time, others wait, and those that waited too long are told so in their turn', async () => {
   const { disk, hold, release } = slowDisk();
   const harness = await Harness.start({ disk, config: { request_throttle_max_requests: '1', throttled_op_wait_time: '50' } });
-  const [writer, reader] = [await harness.join(), await harness.join()];
+  const writer = await harness.join();
+  const reader = await harness.join();
   hold();
   writer.ask(1, ask.create('/a', 'x'));
   writer.ask(4, ask.read('/a'));
@@ -66,7 +67,8 @@ test('with one request at a time, others wait, and those that waited too long ar
 test('a client that is gone has its waiting requests dropped; its session lives on', async () => {
   const { disk, hold, release } = slowDisk();
   const harness = await Harness.start({ disk, config: { request_throttle_max_requests: '1' } });
-  const [busy, gone] = [await harness.join(), await harness.join()];
+  const busy = await harness.join();
+  const gone = await harness.join();
   hold();
   busy.ask(1, ask.create('/a', 'x'));
   gone.ask(1, ask.create('/b', 'x'));
@@ -86,7 +88,9 @@ test('a client that is gone has its waiting requests dropped; its session lives 
 test('large requests that are not done yet leave no room for others', async () => {
   const { disk, hold, release } = slowDisk();
   const harness = await Harness.start({ disk, config: { largeRequestThreshold: '100', largeRequestMaxBytes: '1000' } });
-  const [first, second, small] = [await harness.join(), await harness.join(), await harness.join()];
+  const first = await harness.join();
+  const second = await harness.join();
+  const small = await harness.join();
   hold();
   first.ask(1, ask.create('/large', 'x'.repeat(700)));
   second.ask(1, ask.create('/other', 'x'.repeat(700)));
@@ -103,7 +107,8 @@ test('large requests that are not done yet leave no room for others', async () =
 
 test('sessions cost tokens, and who finds none is sent away', async () => {
   const harness = await Harness.start({ config: { connection_throttle_tokens: '2', connection_throttle_fill_time: '1000' } });
-  const [kept] = [await harness.join(), await harness.join()];
+  const kept = await harness.join();
+  await harness.join();
   await expect(harness.join()).rejects.toThrow('no answer');
   await harness.clock.advance(1500);
   await harness.join({ sessionId: kept.sessionId, password: kept.password });

@@ -48,7 +48,8 @@ describe('a dataDir with letters beyond ASCII', () => {
   });
 
   test('has its logs where they are', async () => {
-    const [data, logs] = [plant('data'), plant('lÃ¶g')];
+    const data = plant('data');
+    const logs = plant('lÃ¶g');
     expect(await settled(`dataDir=${data}\ndataLogDir=${join(folder, 'lög')}`)).toMatchObject({ dataDir: data, dataLogDir: logs });
   });
 });

@@ -100,8 +100,10 @@ describe.each(kinds)('an export in a file, compression %s', (compression) => {
   });
 
   test('two that write to one file at the same time: neither becomes a mixture', async () => {
-    const [first, second] = [bytesOf(1_500_000), bytesOf(1_200_000)];
-    const [one, two] = [output(true), output(true)];
+    const first = bytesOf(1_500_000);
+    const second = bytesOf(1_200_000);
+    const one = output(true);
+    const two = output(true);
     await one.begin(0);
     await one.write(first);
     await two.begin(0);

@@ -170,7 +170,8 @@ test('what a put-back created goes again, but not what others have changed, made
   const { keeper, run, undo } = setUp();
   const past = new FakeKeeper(seededRandom(5));
   for (const path of ['/a', '/a/anew', '/a/changed', '/a/ours', '/a/ours/deep', '/a/parent']) past.put(path, 'then');
-  const [from, to] = [liveAt({ ...past.source(), asOfMs: 1 }, '/a'), liveAt(keeper.source(), '/a')];
+  const from = liveAt({ ...past.source(), asOfMs: 1 }, '/a');
+  const to = liveAt(keeper.source(), '/a');
   const operationId = await run({ kind: 'write', from, to, policy: 'skip', removeExtra: false, only: null });
   const other = await keeper.source().open();
   await other.setData('/a/changed', encodeUtf8('theirs'), -1);

@@ -26,7 +26,9 @@ function asking(allowed: readonly string[], config = '') {
 
 test('the machine, the server and the end of each session, for one question to each server and one to the leader', async () => {
   const from = asking(['cons', 'dump']);
-  const [own, other, gone] = [first?.session ?? 0n, last?.session ?? 0n, 0x77n];
+  const own = first?.session ?? 0n;
+  const other = last?.session ?? 0n;
+  const gone = 0x77n;
   const { at: found } = await findSessions(from, [own, other, gone]);
   expect(found.get(own)).toMatchObject({ address: first?.address, server: 'zk-1:2181', connected: true });
   expect(found.get(other)).toMatchObject({ address: last?.address, server: 'zk-3:2181', connected: true });

@@ -13,7 +13,8 @@ test('a session that is gone is named by where it was until when, by another pro
   const clock = fakeClock();
   const folder = memoryLogs();
   const app = (seed: number): RememberedSessions => new RememberedSessions({ folder, clock, random: seededRandom(seed), logger: silentLogger });
-  const [one, other] = [app(1), app(2)];
+  const one = app(1);
+  const other = app(2);
   await one.see([broker], SERVERS);
   await other.see([{ ...broker, session: 0x2000n }], SERVERS);
   await clock.advance(60_000);

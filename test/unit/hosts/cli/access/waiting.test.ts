@@ -54,13 +54,15 @@ async function look(argv: readonly string[], signal = new AbortController().sign
 }
 
 test('a reason is said after a second, once; silence after ten, counted from the last answer', async () => {
-  const [clock, said] = [fakeClock(), [] as string[]];
+  const clock = fakeClock();
+  const said = [] as string[];
   const client = { state: 'connecting' as ClientState, load: { inFlight: 0, queued: 0, watches: 0 }, requests: new Emitter<RequestRecord>() };
   const stop = tellWaiting(client, () => 'refused', clock, (line) => said.push(line));
   await clock.advance(1_000);
   expect(said.splice(0)).toEqual(['waiting: refused']);
   await clock.advance(20_000);
-  [client.state, client.load.inFlight] = ['connected', 1];
+  client.state = 'connected';
+  client.load.inFlight = 1;
   await clock.advance(9_000);
   client.requests.emit({} as RequestRecord);
   await clock.advance(9_000);
@@ -97,7 +99,8 @@ test('the small clients begin below a root that may not be read', async () => {
 });
 
 test('each loss of the connection is said, and what came of it', async () => {
-  const [clock, said] = [fakeClock(), [] as string[]];
+  const clock = fakeClock();
+  const said = [] as string[];
   const client = { state: 'connected' as ClientState, load: { inFlight: 0, queued: 0, watches: 0 }, requests: new Emitter<RequestRecord>() };
   onTestFinished(tellWaiting(client, () => 'refused', clock, (line) => said.push(line)));
   for (const state of ['connected', 'connecting', 'connected', 'connecting', 'expired'] as const) {

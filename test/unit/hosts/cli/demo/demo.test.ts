@@ -28,7 +28,11 @@ let clients: FakeZooKeeper[];
 let lives: Promise<void>[];
 
 beforeEach(() => {
-  [ensemble, clock, end, clients, lives] = [new FakeEnsemble(), fakeClock(), createCancel(), [], []];
+  ensemble = new FakeEnsemble();
+  clock = fakeClock();
+  end = createCancel();
+  clients = [];
+  lives = [];
 });
 afterEach(async () => {
   end.cancel();

@@ -309,7 +309,8 @@ describe('an ensemble that is not reached', () => {
 
   test('is told from the other one', async () => {
     installNodeText();
-    const [one, other] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
+    const one = `127.0.0.1:${await freePort()}`;
+    const other = `127.0.0.1:${await freePort()}`;
     const { err } = await run(['diff', one, '/x', other, '/x'], never, { ...impatient, columns: 200 });
     expect(err).toMatch(new RegExp(`\\rwaiting: (?:first ensemble: ${one}|second ensemble: ${other}): connection refused`));
   }, 15_000);
