@@ -20,7 +20,13 @@ const at = (path: string): string => join(import.meta.dirname, path);
 const optionalNatives = ['bufferutil', 'utf-8-validate'];
 /** Loaded from node_modules on first use, where they are installed. */
 const optionalPackages = ['@napi-rs/keyring', 'kerberos', 'electron-updater'];
-const external = ['electron', ...optionalNatives, ...optionalPackages, ...builtinModules, ...builtinModules.map((name) => `node:${name}`)];
+const external = [
+  'electron',
+  ...optionalNatives,
+  ...optionalPackages,
+  ...builtinModules,
+  ...builtinModules.map((name) => `node:${name}`),
+];
 
 const comments = { legal: true, annotation: false, jsdoc: false };
 /**
@@ -39,7 +45,11 @@ const notices: Plugin = {
   name: 'notices',
   generateBundle() {
     const textOf = (file: string): string => readFileSync(at(`node_modules/${file}`), 'utf8');
-    this.emitFile({ type: 'asset', fileName: 'licences-monaco-editor.txt', source: textOf('monaco-editor/ThirdPartyNotices.txt') });
+    this.emitFile({
+      type: 'asset',
+      fileName: 'licences-monaco-editor.txt',
+      source: textOf('monaco-editor/ThirdPartyNotices.txt'),
+    });
     const fonts = ['inter', 'jetbrains-mono'].map((font) => textOf(`@fontsource-variable/${font}/LICENSE`));
     this.emitFile({ type: 'asset', fileName: 'licences-fonts.txt', source: fonts.join('\n\n') });
   },
@@ -48,10 +58,27 @@ const notices: Plugin = {
 /** @param minify false: traces and profiles have the names of the sources */
 async function buildOneFile(entryFileNames: string, source: string, minify: boolean): Promise<void> {
   await build({
-    configFile: false, logLevel: 'warn', publicDir: false, ssr: { noExternal: true },
+    configFile: false,
+    logLevel: 'warn',
+    publicDir: false,
+    ssr: { noExternal: true },
     build: {
-      ssr: at(`src/hosts/${source}`), outDir: at('out/main'), emptyOutDir: false, target: 'node20', minify,
-      rolldownOptions: { external, output: { format: 'cjs', entryFileNames, comments, strict: true, codeSplitting: false, dynamicImportInCjs: false } },
+      ssr: at(`src/hosts/${source}`),
+      outDir: at('out/main'),
+      emptyOutDir: false,
+      target: 'node20',
+      minify,
+      rolldownOptions: {
+        external,
+        output: {
+          format: 'cjs',
+          entryFileNames,
+          comments,
+          strict: true,
+          codeSplitting: false,
+          dynamicImportInCjs: false,
+        },
+      },
     },
   });
 }

@@ -6,19 +6,55 @@ import tseslint from 'typescript-eslint';
 import vue from 'eslint-plugin-vue';
 import vueParser from 'vue-eslint-parser';
 
-const pureFiles = ['base', 'model', 'values', 'wire', 'client', 'tasks', 'transfer', 'recipes', 'lenses', 'ensemble', 'contract', 'lab', 'monitoring', 'offline', 'simulator', 'services'].map((layer) => `src/${layer}/**/*.ts`);
+const pureFiles = [
+  'base',
+  'model',
+  'values',
+  'wire',
+  'client',
+  'tasks',
+  'transfer',
+  'recipes',
+  'lenses',
+  'ensemble',
+  'contract',
+  'lab',
+  'monitoring',
+  'offline',
+  'simulator',
+  'services',
+].map((layer) => `src/${layer}/**/*.ts`);
 
 const insteadOf = {
   'take a Clock (src/base/clock.ts)': [
-    'Date', 'performance', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'setImmediate',
-    'clearImmediate', 'queueMicrotask', 'requestAnimationFrame',
+    'Date',
+    'performance',
+    'setTimeout',
+    'clearTimeout',
+    'setInterval',
+    'clearInterval',
+    'setImmediate',
+    'clearImmediate',
+    'queueMicrotask',
+    'requestAnimationFrame',
   ],
   'take a Random (src/base/random.ts)': ['crypto'],
   'take a Logger (src/base/logger.ts)': ['console'],
   'use Uint8Array and the routines of src/base': ['Buffer', 'TextEncoder', 'TextDecoder', 'atob', 'btoa'],
   'let the host hand it in': [
-    'process', 'globalThis', 'global', 'window', 'document', 'navigator', 'localStorage', 'fetch', 'WebSocket',
-    'Worker', 'require', '__dirname', '__filename',
+    'process',
+    'globalThis',
+    'global',
+    'window',
+    'document',
+    'navigator',
+    'localStorage',
+    'fetch',
+    'WebSocket',
+    'Worker',
+    'require',
+    '__dirname',
+    '__filename',
   ],
 };
 
@@ -38,7 +74,7 @@ const packedDeclaration = {
 
 const everywhere = {
   'array-callback-return': 'error',
-  'eqeqeq': ['error', 'always', { null: 'ignore' }],
+  eqeqeq: ['error', 'always', { null: 'ignore' }],
   'no-async-promise-executor': 'error',
   'no-cond-assign': 'error',
   'no-constant-binary-expression': 'error',
@@ -72,12 +108,15 @@ const everywhere = {
   'no-var': 'error',
   'object-shorthand': ['error', 'properties'],
   'prefer-const': ['error', { destructuring: 'all' }],
-  'radix': 'error',
+  radix: 'error',
 };
 
 const inTypeScript = {
   '@typescript-eslint/ban-ts-comment': 'error',
-  '@typescript-eslint/consistent-type-imports': ['error', { fixStyle: 'separate-type-imports', disallowTypeAnnotations: false }],
+  '@typescript-eslint/consistent-type-imports': [
+    'error',
+    { fixStyle: 'separate-type-imports', disallowTypeAnnotations: false },
+  ],
   '@typescript-eslint/no-empty-object-type': 'error',
   '@typescript-eslint/no-explicit-any': 'error',
   '@typescript-eslint/no-import-type-side-effects': 'error',
@@ -86,7 +125,10 @@ const inTypeScript = {
   '@typescript-eslint/no-this-alias': 'error',
   '@typescript-eslint/no-unsafe-function-type': 'error',
   '@typescript-eslint/no-unused-expressions': 'error',
-  '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_', caughtErrors: 'none' }],
+  '@typescript-eslint/no-unused-vars': [
+    'error',
+    { argsIgnorePattern: '^_', varsIgnorePattern: '^_', caughtErrors: 'none' },
+  ],
   '@typescript-eslint/no-wrapper-object-types': 'error',
 };
 
@@ -136,7 +178,10 @@ export default tseslint.config(
   {
     files: ['src/platform/**/*.ts'],
     rules: {
-      'no-restricted-globals': ['error', { name: 'Buffer', message: 'Use Uint8Array: a Buffer shares its pool and lies to deep equality.' }],
+      'no-restricted-globals': [
+        'error',
+        { name: 'Buffer', message: 'Use Uint8Array: a Buffer shares its pool and lies to deep equality.' },
+      ],
     },
   },
   {

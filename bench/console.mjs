@@ -13,7 +13,8 @@ import { median, printTable, ratio } from './lib/table.mjs';
 
 const ROUNDS = 15;
 // As it is installed: in a checkout the command first looks whether it has to build.
-for (const part of ['bin', 'package.json', 'out/main']) cpSync(new URL(`../${part}`, import.meta.url), join(workDirectory, 'app', part), { recursive: true });
+for (const part of ['bin', 'package.json', 'out/main'])
+  cpSync(new URL(`../${part}`, import.meta.url), join(workDirectory, 'app', part), { recursive: true });
 const cli = join(workDirectory, 'app/bin/zooscope.js');
 /** Without options for Node or Java that the machine may have set. */
 const env = { PATH: process.env['PATH'], ZOOSCOPE_HOME: join(workDirectory, 'home') };
@@ -31,13 +32,26 @@ try {
   const connect = `${host}:${server.port}`;
   timed([process.execPath, cli, 'sh', connect, '-c', 'create /a the-value; get /a']);
   const commands = Object.entries({
-    zkCli: ['java', '-Xmx256m', '-cp', classpath(), 'org.apache.zookeeper.ZooKeeperMain', '-server', connect, 'get', '/a'],
+    zkCli: [
+      'java',
+      '-Xmx256m',
+      '-cp',
+      classpath(),
+      'org.apache.zookeeper.ZooKeeperMain',
+      '-server',
+      connect,
+      'get',
+      '/a',
+    ],
     'zooscope sh': [process.execPath, cli, 'sh', connect, '-c', 'get /a'],
     'Node alone': [process.execPath, '-p', '"the-value"'],
   });
   const rounds = Array.from({ length: ROUNDS }, () => commands.map(([, command]) => timed(command)));
   const medians = commands.map((_, at) => median(rounds.map((round) => round[at] ?? NaN)));
-  printTable([['', 'ms', 'zkCli takes'], ...commands.map(([name], at) => [name, medians[at]?.toFixed(0) ?? '', `${ratio(medians[0], medians[at])}x`])]);
+  printTable([
+    ['', 'ms', 'zkCli takes'],
+    ...commands.map(([name], at) => [name, medians[at]?.toFixed(0) ?? '', `${ratio(medians[0], medians[at])}x`]),
+  ]);
   await server.kill();
 } finally {
   cleanUp();

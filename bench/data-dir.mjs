@@ -6,7 +6,9 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { pathOfNode, writeDataDir } from './lib/write-data-dir.mjs';
 
-const { values } = parseArgs({ options: { gigabytes: { type: 'string', default: '10' }, nodes: { type: 'string', default: '2000000' } } });
+const { values } = parseArgs({
+  options: { gigabytes: { type: 'string', default: '10' }, nodes: { type: 'string', default: '2000000' } },
+});
 const logBytes = Number(values.gigabytes) * 1e9;
 const nodes = Number(values.nodes);
 const { bavail, bsize } = statfsSync(tmpdir());
@@ -17,10 +19,15 @@ const cli = [process.execPath, join(import.meta.dirname, '../bin/zooscope.js')];
 
 /** @param {string} what @param {string[]} command */
 function measure(what, ...command) {
-  const { status, stdout, stderr } = spawnSync('time', ['-f', '%e %U %S %M', ...command], { encoding: 'utf8', env: { ...process.env, ZOOSCOPE_HOME: home } });
+  const { status, stdout, stderr } = spawnSync('time', ['-f', '%e %U %S %M', ...command], {
+    encoding: 'utf8',
+    env: { ...process.env, ZOOSCOPE_HOME: home },
+  });
   if (status !== 0 || stdout === '') throw new Error(`${what}: ${stderr}`);
   const [wall = 0, user = 0, system = 0, peakKb = 0] = (stderr.trim().split('\n').at(-1) ?? '').split(' ').map(Number);
-  console.log(`| ${what} | ${wall.toFixed(1)} s | ${(user + system).toFixed(1)} s | ${Math.round(peakKb * 1.024 / 1_000)} MB |`);
+  console.log(
+    `| ${what} | ${wall.toFixed(1)} s | ${(user + system).toFixed(1)} s | ${Math.round((peakKb * 1.024) / 1_000)} MB |`,
+  );
 }
 
 /** @param {string} path */
@@ -30,7 +37,9 @@ const megabytesIn = (path) => Math.round(filesIn(path).reduce((sum, file) => sum
 
 try {
   const zxid = writeDataDir(folder, nodes, logBytes);
-  console.log(`${zxid - 1} transactions, ${nodes} nodes, ${megabytesIn(folder)} MB\n| | wall | processor | peak memory |`);
+  console.log(
+    `${zxid - 1} transactions, ${nodes} nodes, ${megabytesIn(folder)} MB\n| | wall | processor | peak memory |`,
+  );
   measure('`md5sum` of all files, for comparison', 'md5sum', ...filesIn(folder));
   measure('the first tree, with no index', ...cli, 'find', folder, pathOfNode(7));
   measure('the same, and a search of all its values', ...cli, 'find', folder, '/', '--value', `:${zxid}}`);

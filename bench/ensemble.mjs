@@ -124,7 +124,9 @@ async function profile(directory) {
   for (const kind of loads) {
     for (const connections of connectionCounts) {
       const { perSecond, p50, p99, cpu } = await runLoad(ensemble, { kind, connections, seconds });
-      console.log(`${kind}, ${connections}: ${perSecond.toFixed(0)}/s, p50 ${p50.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms, CPU of the three ${cpu.toFixed(1)} µs`);
+      console.log(
+        `${kind}, ${connections}: ${perSecond.toFixed(0)}/s, p50 ${p50.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms, CPU of the three ${cpu.toFixed(1)} µs`,
+      );
     }
   }
   await ensemble.stop('SIGTERM');
@@ -136,7 +138,8 @@ if (options.profile !== undefined) {
 } else {
   const parts = { starts: measureStarts, loads: measureLoads };
   const rows = [];
-  for (const [name, measure] of Object.entries(parts)) if ((options.only ?? name) === name) rows.push(...(await measure()));
+  for (const [name, measure] of Object.entries(parts))
+    if ((options.only ?? name) === name) rows.push(...(await measure()));
   printTable([['', 'Apache', 'ours', 'ours:Apache', 'aim'], ...rows]);
 }
 process.exit(0);

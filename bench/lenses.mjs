@@ -43,8 +43,20 @@ try {
     const root = `/kafka-${partitions}`;
     await plant(server.port, root, partitions);
     const lens = await measuredRun(process.execPath, [cli, 'lens', connect, root, '--all']);
-    const exported = await measuredRun(process.execPath, [cli, 'export', connect, root, '-o', join(workDirectory, `${partitions}.jsonl`)]);
-    rows.push([String(partitions), (lens.ms / 1000).toFixed(1), (lens.peak / 1e6).toFixed(0), (exported.ms / 1000).toFixed(1)]);
+    const exported = await measuredRun(process.execPath, [
+      cli,
+      'export',
+      connect,
+      root,
+      '-o',
+      join(workDirectory, `${partitions}.jsonl`),
+    ]);
+    rows.push([
+      String(partitions),
+      (lens.ms / 1000).toFixed(1),
+      (lens.peak / 1e6).toFixed(0),
+      (exported.ms / 1000).toFixed(1),
+    ]);
   }
   printTable(rows);
   await server.kill();

@@ -26,7 +26,9 @@ async function live() {
   /** One minute of a client that writes and reads 20 times a second. @param {boolean} watched */
   async function minute(watched) {
     let sent = 0;
-    const watch = watched ? startWatch([hosts, '--probe'], (line) => (sent = Number(line['requestsSent'] ?? sent))) : null;
+    const watch = watched
+      ? startWatch([hosts, '--probe'], (line) => (sent = Number(line['requestsSent'] ?? sent)))
+      : null;
     await sleep(8_000);
     const counters = () => [sent, watch?.cpuMs() ?? 0, ensemble.cpuMicros() / 1000];
     const before = counters();
@@ -34,16 +36,28 @@ async function live() {
     const latencies = [];
     for (const endMs = Date.now() + 60_000; Date.now() < endMs;) {
       const beganMs = performance.now();
-      await Promise.all([sleep(50), zk.setData('/other', null, -1).then(() => zk.getData('/other')).then(() => latencies.push(performance.now() - beganMs))]);
+      await Promise.all([
+        sleep(50),
+        zk
+          .setData('/other', null, -1)
+          .then(() => zk.getData('/other'))
+          .then(() => latencies.push(performance.now() - beganMs)),
+      ]);
     }
-    const used = [...counters().map((count, index) => count - (before[index] ?? 0)), watch === null ? 0 : residentBytes(watch.pid) / 1e6];
+    const used = [
+      ...counters().map((count, index) => count - (before[index] ?? 0)),
+      watch === null ? 0 : residentBytes(watch.pid) / 1e6,
+    ];
     await watch?.stop();
     return [...used, median(latencies), latencies.sort((a, b) => b - a)[Math.floor(latencies.length / 100)] ?? NaN];
   }
 
   await minute(true);
-  const rows = [['', 'requests', 'its processor ms', "servers' processor ms", 'its MB', 'client median ms', 'client p99 ms']];
-  for (let turn = 0; turn < 2 * TURNS; turn++) rows.push([turn % 2 ? 'with' : 'without', ...(await minute(turn % 2 === 1)).map((figure) => figure.toFixed(1))]);
+  const rows = [
+    ['', 'requests', 'its processor ms', "servers' processor ms", 'its MB', 'client median ms', 'client p99 ms'],
+  ];
+  for (let turn = 0; turn < 2 * TURNS; turn++)
+    rows.push([turn % 2 ? 'with' : 'without', ...(await minute(turn % 2 === 1)).map((figure) => figure.toFixed(1))]);
   printTable(rows);
   await ensemble.stop();
 }
@@ -59,23 +73,45 @@ const drawing = (label) => `new Promise((resolve) => {
 async function month() {
   const root = join(import.meta.dirname, '..');
   await build({
-    configFile: false, root, logLevel: 'error', ssr: { noExternal: true }, resolve: { alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' } },
-    build: { ssr: 'test/support/monitoring/month.ts', outDir: workDirectory, emptyOutDir: false, target: 'node20', rollupOptions: { output: { entryFileNames: 'month.mjs' } } },
+    configFile: false,
+    root,
+    logLevel: 'error',
+    ssr: { noExternal: true },
+    resolve: { alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' } },
+    build: {
+      ssr: 'test/support/monitoring/month.ts',
+      outDir: workDirectory,
+      emptyOutDir: false,
+      target: 'node20',
+      rollupOptions: { output: { entryFileNames: 'month.mjs' } },
+    },
   });
   const server = await startBenchServer('ours', 'month');
   const app = await serveApp(hostsOf([server.port]));
   const folder = join(app.home, 'health');
   const [{ id }] = JSON.parse(readFileSync(join(app.home, 'profiles.json'), 'utf8')).profiles;
-  execFileSync(process.execPath, ['--expose-gc', join(workDirectory, 'month.mjs'), folder, `c${id}`], { stdio: 'inherit' });
-  console.log(`${(readdirSync(folder).reduce((sum, name) => sum + statSync(join(folder, name)).size, 0) / 1e6).toFixed(1)} MB on disk`);
+  execFileSync(process.execPath, ['--expose-gc', join(workDirectory, 'month.mjs'), folder, `c${id}`], {
+    stdio: 'inherit',
+  });
+  console.log(
+    `${(readdirSync(folder).reduce((sum, name) => sum + statSync(join(folder, name)).size, 0) / 1e6).toFixed(1)} MB on disk`,
+  );
   const browser = await launchBrowser();
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(app.url);
   await page.getByRole('button', { name: 'Health' }).click();
   await page.getByRole('slider').waitFor();
-  const times = { Month: /** @type {number[]} */ ([]), Day: /** @type {number[]} */ ([]), '6 h': /** @type {number[]} */ ([]) };
-  for (let turn = 0; turn < 9; turn++) for (const [label, own] of Object.entries(times)) own.push(Number(await page.evaluate(drawing(label))));
-  printTable([['span', 'click to frame, median ms'], ...Object.entries(times).map(([label, own]) => [label, median(own).toFixed(0)])]);
+  const times = {
+    Month: /** @type {number[]} */ ([]),
+    Day: /** @type {number[]} */ ([]),
+    '6 h': /** @type {number[]} */ ([]),
+  };
+  for (let turn = 0; turn < 9; turn++)
+    for (const [label, own] of Object.entries(times)) own.push(Number(await page.evaluate(drawing(label))));
+  printTable([
+    ['span', 'click to frame, median ms'],
+    ...Object.entries(times).map(([label, own]) => [label, median(own).toFixed(0)]),
+  ]);
   await page.screenshot({ path: join(root, 'out/screenshots/health-month.png') });
   await browser.close();
   await Promise.all([app.stop(), server.stop()]);

@@ -16,7 +16,10 @@ import { CLI, hostsOf, openSession, startWatch } from './lib/watching.mjs';
 const kind = process.argv.includes('ours') ? 'ours' : 'apache';
 const withPrometheus = process.argv.includes('--prometheus');
 const metricsPorts = [await freePort(), await freePort(), await freePort()];
-const PROVIDER = ['metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider', `metricsProvider.httpHost=${host}`];
+const PROVIDER = [
+  'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
+  `metricsProvider.httpHost=${host}`,
+];
 const ensemble = await startBenchEnsemble(kind, 'faults', [], (index) => [
   'snapCount=20000',
   ...(process.argv.includes('--srvr-only') ? ['4lw.commands.whitelist=srvr'] : []),
@@ -26,11 +29,15 @@ const hosts = hostsOf(ensemble.ports);
 const pagePort = await freePort();
 
 let beganMs = Date.now();
-const say = (/** @type {string} */ text) => console.log(`${String(Math.round((Date.now() - beganMs) / 1000)).padStart(6)} s  ${text}`);
+const say = (/** @type {string} */ text) =>
+  console.log(`${String(Math.round((Date.now() - beganMs) / 1000)).padStart(6)} s  ${text}`);
 const seconds = (/** @type {number} */ count) => sleep(count * 1000);
 const watch = startWatch([hosts, '--probe', '--listen', String(pagePort)], (line) => {
   if (line['type'] === 'alarm') say(`${line['state']}: ${line['title']}`);
-  if (line['type'] === 'event') say(`(${line['kind']} ${line['server']}${line['leaderlessMs'] ? `, ${line['leaderlessMs']} ms without a leader` : ''})`);
+  if (line['type'] === 'event')
+    say(
+      `(${line['kind']} ${line['server']}${line['leaderlessMs'] ? `, ${line['leaderlessMs']} ms without a leader` : ''})`,
+    );
 });
 
 /** Says each alert when it begins to fire. */
@@ -38,19 +45,39 @@ async function startPrometheus() {
   const rules = join(workDirectory, 'alerts.yml');
   const config = join(workDirectory, 'prometheus.yml');
   const address = hostsOf([await freePort()]);
-  const exported = (/** @type {string} */ tool) => execFileSync(process.execPath, [CLI, 'rules', '--for', tool, '--release', '3.8'], { encoding: 'utf8' });
-  const job = (/** @type {string} */ name, /** @type {number[]} */ ports) => ({ job_name: name, static_configs: [{ targets: hostsOf(ports).split(',') }] });
+  const exported = (/** @type {string} */ tool) =>
+    execFileSync(process.execPath, [CLI, 'rules', '--for', tool, '--release', '3.8'], { encoding: 'utf8' });
+  const job = (/** @type {string} */ name, /** @type {number[]} */ ports) => ({
+    job_name: name,
+    static_configs: [{ targets: hostsOf(ports).split(',') }],
+  });
   writeFileSync(rules, exported('prometheus'));
-  writeFileSync(config, JSON.stringify({
-    global: { scrape_interval: '5s', evaluation_interval: '5s' }, rule_files: [rules], scrape_configs: [job('zookeeper', metricsPorts), job('zookeeper-zooscope', [pagePort])],
-  }));
+  writeFileSync(
+    config,
+    JSON.stringify({
+      global: { scrape_interval: '5s', evaluation_interval: '5s' },
+      rule_files: [rules],
+      scrape_configs: [job('zookeeper', metricsPorts), job('zookeeper-zooscope', [pagePort])],
+    }),
+  );
   console.log(execFileSync('promtool', ['check', 'config', config], { encoding: 'utf8' }));
   console.log(`servers' pages: ${hostsOf(metricsPorts)}; Prometheus: ${address}`);
-  spawnTied('prometheus', [`--config.file=${config}`, `--storage.tsdb.path=${join(workDirectory, 'tsdb')}`, `--web.listen-address=${address}`], 'ignore');
+  spawnTied(
+    'prometheus',
+    [
+      `--config.file=${config}`,
+      `--storage.tsdb.path=${join(workDirectory, 'tsdb')}`,
+      `--web.listen-address=${address}`,
+    ],
+    'ignore',
+  );
   /** @param {string} expr @returns {Promise<{ metric: Record<string, string> }[]>} */
-  const query = async (expr) => JSON.parse(await (await fetch(`http://${address}/api/v1/query?query=${encodeURIComponent(expr)}`)).text()).data.result;
+  const query = async (expr) =>
+    JSON.parse(await (await fetch(`http://${address}/api/v1/query?query=${encodeURIComponent(expr)}`)).text()).data
+      .result;
   await seconds(30);
-  for (const { title, targets } of JSON.parse(exported('grafana')).panels) console.log(`panel ${title}: ${(await query(targets[0].expr)).length} lines`);
+  for (const { title, targets } of JSON.parse(exported('grafana')).panels)
+    console.log(`panel ${title}: ${(await query(targets[0].expr)).length} lines`);
   let firing = new Set();
   setInterval(async () => {
     const now = new Set((await query('ALERTS{alertstate="firing"}')).map(({ metric }) => metric['alertname']));
@@ -61,7 +88,8 @@ async function startPrometheus() {
 
 /** So many requests a second, in ten bursts. @param {number} perSecond @param {number} forSeconds @param {() => Promise<unknown>} request */
 async function load(perSecond, forSeconds, request) {
-  for (const endMs = Date.now() + forSeconds * 1000; Date.now() < endMs;) await Promise.allSettled([sleep(100), ...Array.from({ length: perSecond / 10 }, request)]);
+  for (const endMs = Date.now() + forSeconds * 1000; Date.now() < endMs;)
+    await Promise.allSettled([sleep(100), ...Array.from({ length: perSecond / 10 }, request)]);
 }
 
 /** @param {string} name @param {() => Promise<unknown>} play */
@@ -74,7 +102,8 @@ async function scene(name, play) {
 }
 
 const indexOf = async (/** @type {string} */ mode) => (await ensemble.modes()).indexOf(mode);
-const memberAt = (/** @type {number} */ index) => /** @type {typeof ensemble.members[number]} */ (ensemble.members[index]);
+const memberAt = (/** @type {number} */ index) =>
+  /** @type {typeof ensemble.members[number]} */ (ensemble.members[index]);
 const zk = await openSession(hosts);
 await Promise.all(['/steady', '/grows'].map((path) => zk.create(path, null)));
 const write = () => zk.setData('/steady', Buffer.alloc(100), -1);
@@ -104,13 +133,29 @@ await scene('a follower is paused', async () => {
 });
 await scene('each fsync of the leader takes 300 ms', async () => {
   const { pid } = memberAt(await indexOf('leader'));
-  const slow = spawnTied('strace', ['-qq', '-f', '-o', '/dev/null', '-p', String(pid), '-e', 'trace=fsync,fdatasync', '-e', 'inject=fsync,fdatasync:delay_enter=300ms'], 'inherit');
+  const slow = spawnTied(
+    'strace',
+    [
+      '-qq',
+      '-f',
+      '-o',
+      '/dev/null',
+      '-p',
+      String(pid),
+      '-e',
+      'trace=fsync,fdatasync',
+      '-e',
+      'inject=fsync,fdatasync:delay_enter=300ms',
+    ],
+    'inherit',
+  );
   await seconds(210);
   slow.kill('SIGTERM');
 });
 await scene('a client sends 4,000 reads a second', () => load(4_000, 160, () => zk.exists('/steady')));
 await scene('a node grows from 700 kB by 5 kB a second', async () => {
-  for (let bytes = 700_000; bytes <= 1_000_000; bytes += 25_000) await Promise.all([zk.setData('/grows', Buffer.alloc(bytes), -1), seconds(5)]);
+  for (let bytes = 700_000; bytes <= 1_000_000; bytes += 25_000)
+    await Promise.all([zk.setData('/grows', Buffer.alloc(bytes), -1), seconds(5)]);
 });
 await scene('two servers are killed', async () => {
   await Promise.all([await indexOf('leader'), await indexOf('follower')].map((index) => memberAt(index).stop()));

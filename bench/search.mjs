@@ -37,7 +37,10 @@ async function plant(port) {
     const part = `/bench/part-${Math.floor(n / PART_NODES)}`;
     const group = `${part}/group-${Math.floor(n / GROUP_NODES)}`;
     if (n % PART_NODES === 0) await session.send(op.create, createBody(part, ''));
-    await session.send(op.create, createBody(n % GROUP_NODES === 0 ? group : `${group}/node-${n}`, `{"host":"db-${n % 997}"}`.padEnd(100)));
+    await session.send(
+      op.create,
+      createBody(n % GROUP_NODES === 0 ? group : `${group}/node-${n}`, `{"host":"db-${n % 997}"}`.padEnd(100)),
+    );
   }
   await session.close();
 }
@@ -45,19 +48,43 @@ async function plant(port) {
 /** @param {number} port */
 async function measureCommands(port) {
   const connect = `${host}:${port}`;
-  const ours = (/** @type {string} */ verb, /** @type {string[]} */ ...args) => [process.execPath, cli, verb, connect, ...args, '--quiet'];
+  const ours = (/** @type {string} */ verb, /** @type {string[]} */ ...args) => [
+    process.execPath,
+    cli,
+    verb,
+    connect,
+    ...args,
+    '--quiet',
+  ];
   const probe = await startProbe(host, port);
   const felt = () => {
     const { read, write } = probe.take();
     return [read, write].map((times) => times.map((ms) => ms.toFixed(1)).join(' / '));
   };
   await delay(4_000);
-  const rows = [['', 'nodes', 's', 'nodes/s', 'peak MB', 'other reads, median / p99 ms', 'other writes'], ['idle', '', '', '', '', ...felt()]];
-  const run = async (/** @type {string} */ name, /** @type {number} */ nodes, /** @type {string[]} */ [command = '', ...args]) => {
+  const rows = [
+    ['', 'nodes', 's', 'nodes/s', 'peak MB', 'other reads, median / p99 ms', 'other writes'],
+    ['idle', '', '', '', '', ...felt()],
+  ];
+  const run = async (
+    /** @type {string} */ name,
+    /** @type {number} */ nodes,
+    /** @type {string[]} */ [command = '', ...args],
+  ) => {
     const { ms, peak } = await measuredRun(command, args);
-    rows.push([name, String(nodes), (ms / 1000).toFixed(1), ((nodes * 1000) / ms).toFixed(0), (peak / 1e6).toFixed(0), ...felt()]);
+    rows.push([
+      name,
+      String(nodes),
+      (ms / 1000).toFixed(1),
+      ((nodes * 1000) / ms).toFixed(0),
+      (peak / 1e6).toFixed(0),
+      ...felt(),
+    ]);
   };
-  for (const [by = '', text = ''] of [['name', 'node-777'], ['value', 'db-777']]) {
+  for (const [by = '', text = ''] of [
+    ['name', 'node-777'],
+    ['value', 'db-777'],
+  ]) {
     await run(`kazoo by ${by}`, PART_NODES, [python, script, by, connect, PART, text]);
     await run(`zooscope by ${by}`, PART_NODES, ours('find', PART, `${by} ${text}`));
     await run(`zooscope by ${by}`, all, ours('find', '/bench', `${by} ${text}`));
@@ -91,15 +118,30 @@ async function measureWindow(port) {
   try {
     const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: 'en-US' });
     await page.goto(app.url);
-    await page.getByRole('button', { name: /^Search/ }).first().click();
+    await page
+      .getByRole('button', { name: /^Search/ })
+      .first()
+      .click();
     const rows = [['in the window', 'hits', 'first after ms', 'frames', 'longest ms', 'over 50 ms']];
-    for (const [pace = '', filter = ''] of [['Gentle', 'value db-7'], ['Quick', 'value db-7'], ['Quick', 'value host']]) {
+    for (const [pace = '', filter = ''] of [
+      ['Gentle', 'value db-7'],
+      ['Quick', 'value db-7'],
+      ['Quick', 'value host'],
+    ]) {
       await page.getByRole('radio', { name: pace }).click();
       await page.getByRole('combobox', { name: 'Filter' }).fill(`below ${PART} ${filter}`);
       await delay(4_000);
-      const { firstMs, frames } = /** @type {{ firstMs: number, frames: number[] }} */ (await page.evaluate(framesOfSearch));
+      const { firstMs, frames } = /** @type {{ firstMs: number, frames: number[] }} */ (
+        await page.evaluate(framesOfSearch)
+      );
       const hits = await page.locator('.search header h2').innerText();
-      rows.push([`${pace}: ${filter}`, hits, ...[firstMs, frames.length, Math.max(...frames), frames.filter((ms) => Math.round(ms) > 50).length].map((figure) => figure.toFixed(0))]);
+      rows.push([
+        `${pace}: ${filter}`,
+        hits,
+        ...[firstMs, frames.length, Math.max(...frames), frames.filter((ms) => Math.round(ms) > 50).length].map(
+          (figure) => figure.toFixed(0),
+        ),
+      ]);
     }
     printTable(rows);
   } finally {
@@ -109,7 +151,11 @@ async function measureWindow(port) {
 }
 
 try {
-  const server = await startServer({ name: 'bench-search', options: ['-Xmx3g', '-XX:TieredStopAtLevel=4'], config: { snapCount: '10000000' } });
+  const server = await startServer({
+    name: 'bench-search',
+    options: ['-Xmx3g', '-XX:TieredStopAtLevel=4'],
+    config: { snapCount: '10000000' },
+  });
   await plant(server.port);
   if (values.only !== 'window') await measureCommands(server.port);
   await measureWindow(server.port);

@@ -21,9 +21,14 @@ import { median, printTable, ratio } from './lib/table.mjs';
 process.on('exit', cleanUp);
 
 /** @param {string} name @param {number} fallback */
-const option = (name, fallback) => Number(process.argv.find((argument) => argument.startsWith(`--${name}=`))?.split('=')[1] ?? fallback);
+const option = (name, fallback) =>
+  Number(process.argv.find((argument) => argument.startsWith(`--${name}=`))?.split('=')[1] ?? fallback);
 /** @param {string} name */
-const list = (name) => process.argv.find((argument) => argument.startsWith(`--${name}=`))?.split('=')[1]?.split(',');
+const list = (name) =>
+  process.argv
+    .find((argument) => argument.startsWith(`--${name}=`))
+    ?.split('=')[1]
+    ?.split(',');
 const [profiled] = list('profile') ?? [];
 const onlyLoads = list('loads');
 const rounds = option('rounds', 3);
@@ -76,7 +81,20 @@ async function measureStarts() {
 
 /** @param {BenchServer[]} servers */
 async function measureLoads(servers) {
-  const rows = [['load, connections', 'Apache /s', 'ours /s', 'ratio', 'Apache p50', 'ours p50', 'Apache p99', 'ours p99', 'Apache CPU', 'ours CPU']];
+  const rows = [
+    [
+      'load, connections',
+      'Apache /s',
+      'ours /s',
+      'ratio',
+      'Apache p50',
+      'ours p50',
+      'Apache p99',
+      'ours p99',
+      'Apache CPU',
+      'ours CPU',
+    ],
+  ];
   for (const kind of loads) {
     for (const server of servers) await run(server, { kind, connections: 64, seconds: warmUpSeconds });
     for (const connections of connectionCounts) {
@@ -85,16 +103,30 @@ async function measureLoads(servers) {
       for (let round = 0; round < rounds; round++) {
         for (const server of servers) results[server.kind]?.push(await run(server, { kind, connections }));
       }
-      const of = (/** @type {string} */ server, /** @type {'perSecond' | 'p50' | 'p99' | 'cpu'} */ what) => median((results[server] ?? []).map((result) => result[what]));
+      const of = (/** @type {string} */ server, /** @type {'perSecond' | 'p50' | 'p99' | 'cpu'} */ what) =>
+        median((results[server] ?? []).map((result) => result[what]));
       rows.push([
-        `${kind}, ${connections}`, of('apache', 'perSecond').toFixed(0), of('ours', 'perSecond').toFixed(0), ratio(of('ours', 'perSecond'), of('apache', 'perSecond')),
-        of('apache', 'p50').toFixed(2), of('ours', 'p50').toFixed(2), of('apache', 'p99').toFixed(2), of('ours', 'p99').toFixed(2),
-        of('apache', 'cpu').toFixed(0), of('ours', 'cpu').toFixed(0),
+        `${kind}, ${connections}`,
+        of('apache', 'perSecond').toFixed(0),
+        of('ours', 'perSecond').toFixed(0),
+        ratio(of('ours', 'perSecond'), of('apache', 'perSecond')),
+        of('apache', 'p50').toFixed(2),
+        of('ours', 'p50').toFixed(2),
+        of('apache', 'p99').toFixed(2),
+        of('ours', 'p99').toFixed(2),
+        of('apache', 'cpu').toFixed(0),
+        of('ours', 'cpu').toFixed(0),
       ]);
     }
   }
   printTable(rows);
-  return [['resident memory after the loads, MiB', ...servers.map((server) => mib(server.memory())), ratio(servers[1]?.memory(), servers[0]?.memory())]];
+  return [
+    [
+      'resident memory after the loads, MiB',
+      ...servers.map((server) => mib(server.memory())),
+      ratio(servers[1]?.memory(), servers[0]?.memory()),
+    ],
+  ];
 }
 
 async function measureMemory() {
@@ -103,7 +135,11 @@ async function measureMemory() {
   for (const kind of kinds) {
     const server = await startBenchServer(kind, `memory-${kind}`);
     await plant(server);
-    await (await run(server, { kind: 'create', connections: 8, inFlight: 64, nodes: treeNodes, seconds: 0, prefix: 'n' })).end().catch(() => undefined);
+    await (
+      await run(server, { kind: 'create', connections: 8, inFlight: 64, nodes: treeNodes, seconds: 0, prefix: 'n' })
+    )
+      .end()
+      .catch(() => undefined);
     const filled = server.memory();
     await server.stop();
     const again = await restartBenchServer(server);
@@ -112,19 +148,39 @@ async function measureMemory() {
   }
   const [apache, ours] = seen;
   return [
-    [`resident memory with ${treeNodes} nodes, MiB`, mib(apache?.nodes ?? 0), mib(ours?.nodes ?? 0), ratio(ours?.nodes, apache?.nodes)],
-    ['start with them after kill -9, ms', apache?.restartMs.toFixed(0) ?? '', ours?.restartMs.toFixed(0) ?? '', ratio(ours?.restartMs, apache?.restartMs)],
-    ['resident memory after it, MiB', mib(apache?.restarted ?? 0), mib(ours?.restarted ?? 0), ratio(ours?.restarted, apache?.restarted)],
+    [
+      `resident memory with ${treeNodes} nodes, MiB`,
+      mib(apache?.nodes ?? 0),
+      mib(ours?.nodes ?? 0),
+      ratio(ours?.nodes, apache?.nodes),
+    ],
+    [
+      'start with them after kill -9, ms',
+      apache?.restartMs.toFixed(0) ?? '',
+      ours?.restartMs.toFixed(0) ?? '',
+      ratio(ours?.restartMs, apache?.restartMs),
+    ],
+    [
+      'resident memory after it, MiB',
+      mib(apache?.restarted ?? 0),
+      mib(ours?.restarted ?? 0),
+      ratio(ours?.restarted, apache?.restarted),
+    ],
   ];
 }
 
 /** @param {string} kind */
 async function profile(kind) {
-  const server = await startBenchServer('ours', 'profile', ['--cpu-prof', `--cpu-prof-dir=${process.cwd()}/out/profile`]);
+  const server = await startBenchServer('ours', 'profile', [
+    '--cpu-prof',
+    `--cpu-prof-dir=${process.cwd()}/out/profile`,
+  ]);
   await plant(server);
   for (const connections of connectionCounts) {
     const { perSecond, p50, p99, cpu } = await run(server, { kind, connections, seconds: 3 });
-    console.log(`${kind}, ${connections}: ${perSecond.toFixed(0)}/s, p50 ${p50.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms, CPU ${cpu.toFixed(1)} µs`);
+    console.log(
+      `${kind}, ${connections}: ${perSecond.toFixed(0)}/s, p50 ${p50.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms, CPU ${cpu.toFixed(1)} µs`,
+    );
   }
   await server.stop('SIGTERM');
   console.log('the profile is in out/profile');

@@ -19,13 +19,21 @@ import { launchPlainTab } from './lib/plain-tab.mjs';
 import { descendants } from './lib/process-tree.mjs';
 import { median, printTable } from './lib/table.mjs';
 
-const { values } = parseArgs({ options: { runs: { type: 'string', default: '5' }, browser: { type: 'string', default: 'open,launched' } } });
+const { values } = parseArgs({
+  options: { runs: { type: 'string', default: '5' }, browser: { type: 'string', default: 'open,launched' } },
+});
 
 const STEP_MS = 100;
 /** A new browser is busy with itself for a moment. */
 const SETTLE_MS = 2_000;
 /** Who a process is, by the first that its command line fits. */
-const WHO = { page: /--type=renderer(?!.*--top-chrome-webui)/, browser: /chrom/, servers: /zoo\.cfg/, app: / serve /, 'guard, sample clients': /./ };
+const WHO = {
+  page: /--type=renderer(?!.*--top-chrome-webui)/,
+  browser: /chrom/,
+  servers: /zoo\.cfg/,
+  app: / serve /,
+  'guard, sample clients': /./,
+};
 const ROWS = 'rows are drawn';
 const USABLE = 'a click has shown children';
 
@@ -35,17 +43,18 @@ const USABLE = 'a click has shown children';
 /** Within the page, so that no message to and from the browser is in the figures. @param {{ later: boolean, names: string[] }} how */
 async function usePage({ later, names: [rows = '', usable = ''] }) {
   /** @param {string} selector @returns {Promise<Element>} after the frame that has it */
-  const drawn = (selector) => new Promise((resolve) => {
-    const observer = new MutationObserver(() => look());
-    const look = () => {
-      const found = document.querySelector(selector);
-      if (found === null) return;
-      observer.disconnect();
-      requestAnimationFrame(() => setTimeout(() => resolve(found)));
-    };
-    observer.observe(document, { childList: true, subtree: true, attributes: true });
-    look();
-  });
+  const drawn = (selector) =>
+    new Promise((resolve) => {
+      const observer = new MutationObserver(() => look());
+      const look = () => {
+        const found = document.querySelector(selector);
+        if (found === null) return;
+        observer.disconnect();
+        requestAnimationFrame(() => setTimeout(() => resolve(found)));
+      };
+      observer.observe(document, { childList: true, subtree: true, attributes: true });
+      look();
+    });
   const click = (/** @type {Element} */ element) => element.dispatchEvent(new MouseEvent('click', { bubbles: true }));
   /** @type {Marks} */
   const marks = { 'the page has come': Date.now() };
@@ -87,7 +96,8 @@ function watchProcessors() {
 /** From the times of the servers' files. @param {string} home @returns {Marks} */
 function serverMarks(home) {
   const files = readdirSync(home, { recursive: true, encoding: 'utf8' });
-  const written = (/** @type {RegExp} */ name) => Math.max(...files.filter((file) => name.test(file)).map((file) => statSync(join(home, file)).mtimeMs));
+  const written = (/** @type {RegExp} */ name) =>
+    Math.max(...files.filter((file) => name.test(file)).map((file) => statSync(join(home, file)).mtimeMs));
   return { 'three servers are started': written(/running/), 'they have a leader': written(/currentEpoch$/) };
 }
 
@@ -104,10 +114,17 @@ async function start(home, later, open) {
   try {
     if (waiting === null) marks['the browser has a tab'] = Date.now();
     await page.goto(app.url);
-    const late = delay(30_000, null, { ref: false }).then(() => Promise.reject(new Error('no usable tree within 30 s')));
+    const late = delay(30_000, null, { ref: false }).then(() =>
+      Promise.reject(new Error('no usable tree within 30 s')),
+    );
     Object.assign(marks, await Promise.race([page.evaluate(usePage, { later, names: [ROWS, USABLE] }), late]));
     const steps = stopWatching();
-    return { steps, marks: Object.fromEntries(Object.entries({ ...marks, ...serverMarks(home) }).map(([name, ms]) => [name, ms - beganMs])) };
+    return {
+      steps,
+      marks: Object.fromEntries(
+        Object.entries({ ...marks, ...serverMarks(home) }).map(([name, ms]) => [name, ms - beganMs]),
+      ),
+    };
   } finally {
     await Promise.all([app.stop(), page.close()]);
   }
@@ -118,10 +135,17 @@ function printSteps(title, { marks, steps }) {
   console.log(`${title}: processor time in ms, in the median run`);
   const names = Object.keys(WHO);
   const rows = Array.from({ length: Math.floor((marks[USABLE] ?? 0) / STEP_MS) + 1 }, (_, at) => [
-    String((at + 1) * STEP_MS), ...names.map((who) => String(steps[at]?.[who] || '')),
-    Object.keys(marks).filter((name) => Math.floor((marks[name] ?? NaN) / STEP_MS) === at).join('; '),
+    String((at + 1) * STEP_MS),
+    ...names.map((who) => String(steps[at]?.[who] || '')),
+    Object.keys(marks)
+      .filter((name) => Math.floor((marks[name] ?? NaN) / STEP_MS) === at)
+      .join('; '),
   ]);
-  printTable([['until', ...names, 'by then'], ...rows, ['in all', ...names.map((who) => String(steps.reduce((sum, step) => sum + (step[who] ?? 0), 0)))]]);
+  printTable([
+    ['until', ...names, 'by then'],
+    ...rows,
+    ['in all', ...names.map((who) => String(steps.reduce((sum, step) => sum + (step[who] ?? 0), 0)))],
+  ]);
 }
 
 const table = [['ms from the command', 'address', 'rows', 'usable', 'usable, slowest']];
@@ -140,7 +164,11 @@ for (const kind of values.browser.split(',')) {
     const times = (/** @type {string} */ name) => list.map(({ marks }) => marks[name] ?? NaN);
     const middle = list.find(({ marks }) => marks[USABLE] === median(times(USABLE)));
     if (middle !== undefined) printSteps(title, middle);
-    table.push([title, ...['the address is printed', ROWS, USABLE].map((name) => String(median(times(name)))), String(Math.max(...times(USABLE)))]);
+    table.push([
+      title,
+      ...['the address is printed', ROWS, USABLE].map((name) => String(median(times(name)))),
+      String(Math.max(...times(USABLE))),
+    ]);
   }
 }
 printTable(table);

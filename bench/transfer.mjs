@@ -21,8 +21,12 @@ import { median, printTable } from './lib/table.mjs';
 
 const { values } = parseArgs({
   options: {
-    sizes: { type: 'string', default: '100000' }, runs: { type: 'string', default: '2' }, data: { type: 'string', default: '100' },
-    'no-kazoo': { type: 'boolean', default: false }, 'no-delete': { type: 'boolean', default: false }, heap: { type: 'string', default: '2g' },
+    sizes: { type: 'string', default: '100000' },
+    runs: { type: 'string', default: '2' },
+    data: { type: 'string', default: '100' },
+    'no-kazoo': { type: 'boolean', default: false },
+    'no-delete': { type: 'boolean', default: false },
+    heap: { type: 'string', default: '2g' },
   },
 });
 const cli = process.env['ZOOSCOPE_CLI'] ?? new URL('../out/main/cli.js', import.meta.url).pathname;
@@ -69,7 +73,10 @@ function report(rows, size) {
   for (const what of ['export', 'import']) {
     const ours = rows.get(`zooscope ${what}`);
     const theirs = rows.get(`kazoo ${what}`);
-    if (ours && theirs) console.log(`${what}, run by run: ${ours.map(({ ms }, n) => ((theirs[n]?.ms ?? NaN) / ms).toFixed(1)).join(', ')} times kazoo's rate`);
+    if (ours && theirs)
+      console.log(
+        `${what}, run by run: ${ours.map(({ ms }, n) => ((theirs[n]?.ms ?? NaN) / ms).toFixed(1)).join(', ')} times kazoo's rate`,
+      );
   }
 }
 
@@ -81,19 +88,35 @@ async function measureSize({ port, pid }, size) {
   const probe = await startProbe(host, port);
   await delay(IDLE_MS);
   const idle = probe.take();
-  console.log(`\n${size} nodes of ${values.data} bytes; another client, idle: read ${times(idle.read)} ms, write ${times(idle.write)} ms`);
+  console.log(
+    `\n${size} nodes of ${values.data} bytes; another client, idle: read ${times(idle.read)} ms, write ${times(idle.write)} ms`,
+  );
   /** @type {Map<string, Run[]>} */
   const rows = new Map();
   const run = async (/** @type {string} */ name, /** @type {string} */ command, /** @type {string[]} */ args) => {
     probe.take();
     const before = cpuMicros(pid());
     const measured = await measuredRun(command, args);
-    rows.set(name, [...(rows.get(name) ?? []), { ...measured, ...probe.take(), serverMicros: cpuMicros(pid()) - before }]);
+    rows.set(name, [
+      ...(rows.get(name) ?? []),
+      { ...measured, ...probe.take(), serverMicros: cpuMicros(pid()) - before },
+    ]);
   };
-  const zooscope = (/** @type {string} */ name, /** @type {string[]} */ args) => run(`zooscope ${name}`, process.execPath, [cli, ...args, '--quiet']);
-  const kazoo = (/** @type {string} */ name, /** @type {string[]} */ args) => run(`kazoo ${name}`, python, [script, ...args]);
+  const zooscope = (/** @type {string} */ name, /** @type {string[]} */ args) =>
+    run(`zooscope ${name}`, process.execPath, [cli, ...args, '--quiet']);
+  const kazoo = (/** @type {string} */ name, /** @type {string[]} */ args) =>
+    run(`kazoo ${name}`, python, [script, ...args]);
   // A server that has only just started is still compiling its reads, at the cost of whoever comes first.
-  if (!values['no-kazoo']) await measuredRun(process.execPath, [cli, 'export', connect, root, '-o', join(workDirectory, `warm-${size}`), '--quiet']);
+  if (!values['no-kazoo'])
+    await measuredRun(process.execPath, [
+      cli,
+      'export',
+      connect,
+      root,
+      '-o',
+      join(workDirectory, `warm-${size}`),
+      '--quiet',
+    ]);
   for (let n = 0; n < Number(values.runs); n++) {
     const ours = join(workDirectory, `ours-${n}`);
     const theirs = join(workDirectory, `theirs-${n}`);
@@ -111,7 +134,11 @@ async function measureSize({ port, pid }, size) {
 
 try {
   for (const size of values.sizes.split(',').map(Number)) {
-    const server = await startServer({ name: `bench-${size}`, options: [`-Xmx${values.heap}`, ...AS_USUAL], config: { snapCount: '1000000' } });
+    const server = await startServer({
+      name: `bench-${size}`,
+      options: [`-Xmx${values.heap}`, ...AS_USUAL],
+      config: { snapCount: '1000000' },
+    });
     await measureSize(server, size);
     await server.kill();
   }

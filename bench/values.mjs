@@ -12,7 +12,11 @@ import { median, printTable, ratio } from './lib/table.mjs';
 /** Sources, bundled as the app's are. @param {string} file */
 async function bundled(file) {
   const entry = fileURLToPath(new URL(`../${file}`, import.meta.url));
-  const built = await build({ configFile: false, logLevel: 'silent', build: { write: false, lib: { entry, formats: ['es'] } } });
+  const built = await build({
+    configFile: false,
+    logLevel: 'silent',
+    build: { write: false, lib: { entry, formats: ['es'] } },
+  });
   const code = Array.isArray(built) ? built[0]?.output[0].code : '';
   return import(`data:text/javascript,${encodeURIComponent(code ?? '')}`);
 }
@@ -38,7 +42,13 @@ for (const command of ['gzip', 'zstd', 'lz4']) {
     const stored = new Uint8Array(execFileSync(command, ['-c'], { input: text, maxBuffer: text.length }));
     const opened = openValue(stored);
     const save = () => closeValue(opened, text.replace('30', '31'));
-    rows.push([command, (text.length / 1e6).toFixed(1), timed(() => openValue(stored)), timed(save), ratio(save().length, stored.length)]);
+    rows.push([
+      command,
+      (text.length / 1e6).toFixed(1),
+      timed(() => openValue(stored)),
+      timed(save),
+      ratio(save().length, stored.length),
+    ]);
   }
 }
 printTable(rows);

@@ -13,7 +13,8 @@ import { javaLiveBytes, nodeLiveBytes } from './lib/live-memory.mjs';
 process.on('exit', cleanUp);
 
 /** @param {string} name @param {number} fallback */
-const option = (name, fallback) => Number(process.argv.find((argument) => argument.startsWith(`--${name}=`))?.split('=')[1] ?? fallback);
+const option = (name, fallback) =>
+  Number(process.argv.find((argument) => argument.startsWith(`--${name}=`))?.split('=')[1] ?? fallback);
 const nodes = option('nodes', 100_000);
 const sessionCount = option('sessions', 200);
 const PERSISTENT = 0;
@@ -30,7 +31,8 @@ const cases = [
   { name: 'persistent, one session', sessions: 1, request: (n) => [op.addWatch, pathInt(nodePath(n), PERSISTENT)] },
   { name: 'recursive, one session', sessions: 1, request: (n) => [op.addWatch, pathInt(nodePath(n), RECURSIVE)] },
   {
-    name: `data, ${sessionCount} sessions on the same nodes`, sessions: sessionCount,
+    name: `data, ${sessionCount} sessions on the same nodes`,
+    sessions: sessionCount,
     request: (n) => [op.getData, pathWatch(nodePath(n % Math.floor(nodes / sessionCount)), true)],
   },
 ];

@@ -20,7 +20,11 @@ import { bareListingMs, makeWideNode } from './lib/populate.mjs';
 import { median, printTable, ratio } from './lib/table.mjs';
 
 const { values } = parseArgs({
-  options: { sizes: { type: 'string', default: '10000,100000,1000000' }, runs: { type: 'string', default: '3' }, 'round-trip': { type: 'string' } },
+  options: {
+    sizes: { type: 'string', default: '10000,100000,1000000' },
+    runs: { type: 'string', default: '3' },
+    'round-trip': { type: 'string' },
+  },
 });
 const sizes = values.sizes.split(',').map(Number);
 const runs = Number(values.runs);
@@ -71,7 +75,7 @@ function scrollThrough(frames) {
       last = now;
       if (n++ >= frames) return resolve(lengths);
       // Slow drags, leaps, and the way back.
-      const share = n < frames / 2 ? (n * 37) % (frames / 2) / (frames / 2) : 1 - (n - frames / 2) / (frames / 2);
+      const share = n < frames / 2 ? ((n * 37) % (frames / 2)) / (frames / 2) : 1 - (n - frames / 2) / (frames / 2);
       tree.scrollTop = far * share;
       requestAnimationFrame(step);
     };
@@ -92,7 +96,7 @@ function longestFrame({ selector, text, until }) {
     const look = () => {
       const now = performance.now();
       longest = Math.max(longest, now - last);
-        last = now;
+      last = now;
       if (document.querySelector(until) !== null) return resolve(longest);
       if (now - start > 60_000) return reject(new Error(`no ${until} within a minute`));
       requestAnimationFrame(look);
@@ -106,12 +110,22 @@ function longestFrame({ selector, text, until }) {
 /** Filters the tree, then lists and filters the node's table. @param {Awaited<ReturnType<typeof launchPlainTab>>} page @param {string} path */
 async function filterAndTable(page, path) {
   const field = '.pane .filter input';
-  const filtering = await page.evaluate(longestFrame, { selector: field, text: '00009999', until: `[data-key="${path}/child-00009999"]` });
+  const filtering = await page.evaluate(longestFrame, {
+    selector: field,
+    text: '00009999',
+    until: `[data-key="${path}/child-00009999"]`,
+  });
   await page.evaluate(longestFrame, { selector: `[data-key="${path}"]`, until: '.children .list, .children button' });
   await delay(SETTLE_MS / 4);
   const asks = await page.evaluate(() => document.querySelector('.children .list') === null, null);
-  const listing = asks ? await page.evaluate(longestFrame, { selector: '.children button', until: '.children .named' }) : 0;
-  const narrowing = await page.evaluate(longestFrame, { selector: '.children input', text: '00009999', until: '.children [title="child-00009999"]' });
+  const listing = asks
+    ? await page.evaluate(longestFrame, { selector: '.children button', until: '.children .named' })
+    : 0;
+  const narrowing = await page.evaluate(longestFrame, {
+    selector: '.children input',
+    text: '00009999',
+    until: '.children [title="child-00009999"]',
+  });
   return { filtering, table: Math.max(listing, narrowing) };
 }
 
@@ -124,12 +138,21 @@ async function measure(port, path) {
     const bare = await bareListingMs(port, path);
     const before = await received(port);
     let seen = await page.evaluate(clickToRows, { path, selector: `[data-key="${path}"] .twisty`, mayAsk: true });
-    if (seen.asks) seen = await page.evaluate(clickToRows, { path, selector: `[data-key="${path}//note"] .action`, mayAsk: false });
+    if (seen.asks)
+      seen = await page.evaluate(clickToRows, { path, selector: `[data-key="${path}//note"] .action`, mayAsk: false });
     const requests = (await received(port)) - before - 1;
     const opened = largestRendererBytes();
     const scrolling = Math.max(...(await page.evaluate(scrollThrough, 120)));
     const memory = { page: Math.max(opened, largestRendererBytes()) / 1e6, app: app.hostBytes() / 1e6 };
-    return { bare, rows: seen.ms, opening: seen.longest, scrolling, ...memory, requests, ...await filterAndTable(page, path) };
+    return {
+      bare,
+      rows: seen.ms,
+      opening: seen.longest,
+      scrolling,
+      ...memory,
+      requests,
+      ...(await filterAndTable(page, path)),
+    };
   } finally {
     await Promise.all([page.close(), app.stop()]);
   }
@@ -137,8 +160,23 @@ async function measure(port, path) {
 
 const server = await startServer({ name: 'wide', options: ['-Dzookeeper.forceSync=no', '-Xmx3g'] });
 for (const children of sizes) await makeWideNode(server.port, `/wide${children}`, children);
-const proxy = values['round-trip'] === undefined ? null : await startDelayProxy(server.port, Number(values['round-trip']) / 2);
-const table = [['children', 'bare socket, ms', 'click to rows, ms', 'times', 'longest frame opening, ms', 'scrolling', 'filtering', 'table', 'page, MB', 'app, MB', 'requests']];
+const proxy =
+  values['round-trip'] === undefined ? null : await startDelayProxy(server.port, Number(values['round-trip']) / 2);
+const table = [
+  [
+    'children',
+    'bare socket, ms',
+    'click to rows, ms',
+    'times',
+    'longest frame opening, ms',
+    'scrolling',
+    'filtering',
+    'table',
+    'page, MB',
+    'app, MB',
+    'requests',
+  ],
+];
 try {
   for (const children of sizes) {
     const path = `/wide${children}`;
@@ -149,7 +187,13 @@ try {
     for (let run = 0; run < runs; run++) all.push(await measure((proxy ?? server).port, path));
     const middle = (/** @type {string} */ name) => median(all.map((figures) => figures[name] ?? NaN));
     const whole = (/** @type {string} */ name) => middle(name).toFixed(0);
-    table.push([String(children), middle('bare').toFixed(1), whole('rows'), ratio(middle('rows'), middle('bare')), ...['opening', 'scrolling', 'filtering', 'table', 'page', 'app', 'requests'].map(whole)]);
+    table.push([
+      String(children),
+      middle('bare').toFixed(1),
+      whole('rows'),
+      ratio(middle('rows'), middle('bare')),
+      ...['opening', 'scrolling', 'filtering', 'table', 'page', 'app', 'requests'].map(whole),
+    ]);
   }
 } finally {
   proxy?.close();

@@ -10,7 +10,11 @@ import { fileURLToPath } from 'node:url';
 
 const NODE_LOWEST = [20, 19];
 /** The verbs that are built as one file, too, to start quickly. A package has only the first: without the build's cache the other gains little. */
-const STARTERS = new Map([['sh', 'sh-start.cjs'], ['open', 'app-start.cjs'], ['serve', 'app-start.cjs']]);
+const STARTERS = new Map([
+  ['sh', 'sh-start.cjs'],
+  ['open', 'app-start.cjs'],
+  ['serve', 'app-start.cjs'],
+]);
 
 /** @param {string} file */
 const at = (file) => new URL(`../${file}`, import.meta.url);
@@ -39,5 +43,6 @@ if (existsSync(at('src'))) {
   );
 }
 const starter = STARTERS.get(process.argv[2] ?? 'open');
-if (starter !== undefined && existsSync(at(`out/main/${starter}`))) createRequire(import.meta.url)(`../out/main/${starter}`);
+if (starter !== undefined && existsSync(at(`out/main/${starter}`)))
+  createRequire(import.meta.url)(`../out/main/${starter}`);
 else await import(at('out/main/cli.js').href);

@@ -11,7 +11,14 @@ import { fileURLToPath } from 'node:url';
 const BUILD_WAIT_MS = 120_000;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const outputs = ['main/cli.js', 'main/sh-start.cjs', 'main/server.js', 'main/main.js', 'preload/preload.cjs', 'renderer/index.html'].map((file) => join(root, 'out', file));
+const outputs = [
+  'main/cli.js',
+  'main/sh-start.cjs',
+  'main/server.js',
+  'main/main.js',
+  'preload/preload.cjs',
+  'renderer/index.html',
+].map((file) => join(root, 'out', file));
 const sources = ['src', 'package.json', 'electron.vite.config.ts'].map((file) => join(root, file));
 const lock = join(root, 'out', '.building');
 
@@ -41,7 +48,10 @@ function build() {
   const builder = join(root, 'node_modules', 'electron-vite', 'bin', 'electron-vite.js');
   if (!existsSync(builder)) fail(`the app is not built and its packages are missing: run \`npm ci\` in ${root}`);
   say('building the app, which takes a few seconds');
-  const { status, stdout, stderr } = spawnSync(process.execPath, [builder, 'build', '--logLevel', 'warn'], { cwd: root, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [builder, 'build', '--logLevel', 'warn'], {
+    cwd: root,
+    encoding: 'utf8',
+  });
   if (status === 0 && outputs.every((file) => existsSync(file))) return;
   process.stderr.write(`${stdout ?? ''}${stderr ?? ''}`);
   fail('the app could not be built');

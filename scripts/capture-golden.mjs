@@ -23,11 +23,11 @@ const target = fileURLToPath(new URL('../test/vectors/', import.meta.url));
 /** @type {Record<string, string>} */
 const abouts = {
   handmade: 'Hand-made requests to a standalone server: every opcode, every record, most errors.',
-  zkcli: 'Apache\'s zkCli, a genuine Java client.',
-  java: 'Apache\'s Java API, a genuine client.',
+  zkcli: "Apache's zkCli, a genuine Java client.",
+  java: "Apache's Java API, a genuine client.",
   kazoo: 'kazoo 2.8.0, a genuine Python client.',
   forbidden: 'What a client must never send, to a server that was thrown away.',
-  sasl: 'DIGEST-MD5 between Apache\'s Java client and a server that demands SASL.',
+  sasl: "DIGEST-MD5 between Apache's Java client and a server that demands SASL.",
   readonly: 'A server in read-only mode.',
   reconfig: 'A follower of a three-server ensemble with reconfig and local sessions on.',
 };
@@ -58,7 +58,10 @@ async function captureStandalone() {
   });
   version = /Zookeeper version: ([\d.]+)/.exec(await fourLetterWord(server.port, 'srvr'))?.[1] ?? '';
   const conversations = /** @type {const} */ ([
-    ['handmade', handmadeConversation], ['zkcli', zkCliConversation], ['java', javaConversation], ['kazoo', kazooConversation],
+    ['handmade', handmadeConversation],
+    ['zkcli', zkCliConversation],
+    ['java', javaConversation],
+    ['kazoo', kazooConversation],
   ]);
   for (const [name, converse] of conversations) {
     const recorder = await startRecorder(server.port);
@@ -80,7 +83,8 @@ function save(name, entries) {
   const content = {
     about: abouts[name],
     server: `Apache ZooKeeper ${version}`,
-    format: 'In the order of the wire. hex is the payload of one frame: the 4-byte length before it is left out. zxid is decimal.',
+    format:
+      'In the order of the wire. hex is the payload of one frame: the 4-byte length before it is left out. zxid is decimal.',
     entries,
   };
   writeFileSync(join(target, `${name}.json`), compactJson(content, 'entries'));
@@ -93,7 +97,9 @@ function checkCoverage() {
   const unanswered = new Set([op.check, op.createSession]);
   const missing = Object.entries(op).flatMap(([name, code]) => {
     const directions = new Set(all.filter((entry) => entry.opcode === code).map((entry) => entry.direction));
-    const wanted = /** @type {const} */ (['request', 'response']).filter((one) => one === 'request' || !unanswered.has(code));
+    const wanted = /** @type {const} */ (['request', 'response']).filter(
+      (one) => one === 'request' || !unanswered.has(code),
+    );
     return wanted.filter((one) => !directions.has(one)).map((one) => `${name} ${one}`);
   });
   if (missing.length > 0) throw new Error(`not captured: ${missing.join(', ')}`);

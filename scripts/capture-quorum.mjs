@@ -8,7 +8,16 @@ import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cleanUp, fourLetterWord, freePort, host, sleep, spawnTied, startServer, waitServing } from './golden/launch.mjs';
+import {
+  cleanUp,
+  fourLetterWord,
+  freePort,
+  host,
+  sleep,
+  spawnTied,
+  startServer,
+  waitServing,
+} from './golden/launch.mjs';
 import { startTap } from './golden/quorum-tap.mjs';
 
 /** @typedef {Awaited<ReturnType<typeof startServer>>} Server */
@@ -57,7 +66,12 @@ async function startEnsemble() {
       const ports = /** @type {Ports} */ (other === id ? real.get(id) : taps.get(other));
       return `server.${other}=${host}:${ports.quorum}:${ports.election}${other === observer ? ':observer' : ''}`;
     });
-    const config = { tickTime: '500', initLimit: '20', syncLimit: '10', ...(id === observer ? { peerType: 'observer' } : {}) };
+    const config = {
+      tickTime: '500',
+      initLimit: '20',
+      syncLimit: '10',
+      ...(id === observer ? { peerType: 'observer' } : {}),
+    };
     servers.set(id, await startServer({ name: `member-${id}`, id, config, serverLines, waitServing: false }));
   }
   const first = /** @type {Server} */ (servers.get(1));
@@ -106,6 +120,9 @@ function save(about) {
   const connections = [...new Set(all)];
   const head = { about, server: `Apache ZooKeeper ${version}`, format: 'README.md' };
   const lines = connections.map((one) => `    ${one}`).join(',\n');
-  writeFileSync(join(target, 'ensemble.json'), `${JSON.stringify(head, null, 2).slice(0, -2)},\n  "connections": [\n${lines}\n  ]\n}\n`);
+  writeFileSync(
+    join(target, 'ensemble.json'),
+    `${JSON.stringify(head, null, 2).slice(0, -2)},\n  "connections": [\n${lines}\n  ]\n}\n`,
+  );
   console.log(`${connections.length} connections`);
 }

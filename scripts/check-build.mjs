@@ -9,7 +9,12 @@ import { importsOf } from './lib/imports.mjs';
 import { report, rootFromArguments, scriptsOf, textOf } from './lib/sources.mjs';
 
 /** @type {Readonly<Record<string, readonly string[]>>} entry -> packages it may import */
-const entries = { 'out/main/cli.js': [], 'out/main/server.js': [], 'out/main/client.js': [], 'out/main/main.js': ['electron', 'electron-updater'] };
+const entries = {
+  'out/main/cli.js': [],
+  'out/main/server.js': [],
+  'out/main/client.js': [],
+  'out/main/main.js': ['electron', 'electron-updater'],
+};
 
 /** Loaded on first use, and missed without harm. */
 const optional = ['@napi-rs/keyring', 'kerberos'];
@@ -27,7 +32,11 @@ function problemsOf(root, entry, packages) {
     for (const script of scriptsOf(file, textOf(root, file))) {
       for (const { specifier, kind } of importsOf(script).imports) {
         if (specifier.startsWith('.')) reached.add(posix.join(posix.dirname(file), specifier));
-        else if (!specifier.startsWith('node:') && !packages.includes(specifier) && !(kind === 'lazy' && optional.includes(specifier))) {
+        else if (
+          !specifier.startsWith('node:') &&
+          !packages.includes(specifier) &&
+          !(kind === 'lazy' && optional.includes(specifier))
+        ) {
           problems.push(`${entry}: reaches ${file}, which imports ${specifier}`);
         }
       }
@@ -40,6 +49,9 @@ const root = rootFromArguments();
 const missing = ['out/preload/preload.cjs', 'out/renderer/index.html'].filter((file) => !existsSync(join(root, file)));
 report(
   'build',
-  [...missing.map((file) => `${file}: missing`), ...Object.entries(entries).flatMap(([entry, packages]) => problemsOf(root, entry, packages))],
+  [
+    ...missing.map((file) => `${file}: missing`),
+    ...Object.entries(entries).flatMap(([entry, packages]) => problemsOf(root, entry, packages)),
+  ],
   `${Object.keys(entries).length} entries load nothing from node_modules`,
 );

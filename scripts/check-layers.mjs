@@ -102,7 +102,10 @@ function faultOf(root, zone, found, target) {
 function packageFault(zone, specifier) {
   if (specifier.startsWith('node:')) return zone.node ? undefined : `${zone.name} may not import ${specifier}`;
   if (isBuiltin(specifier)) return `'${specifier}' is Node's: write node:${specifier}, where it is allowed`;
-  const name = specifier.split('/').slice(0, specifier.startsWith('@') ? 2 : 1).join('/');
+  const name = specifier
+    .split('/')
+    .slice(0, specifier.startsWith('@') ? 2 : 1)
+    .join('/');
   return zone.packages.includes(name) ? undefined : `${zone.name} may not import the package ${name}`;
 }
 

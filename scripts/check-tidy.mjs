@@ -72,7 +72,11 @@ function findingsIn(file, text) {
       const length = ts.isFunctionLike(node) && 'body' in node && node.body ? linesOf(script, node) : 0;
       if (length <= FUNCTION_LINES_MAX) return;
       const called = nameOf(node);
-      add(lineOf(script, node), `function ${called} has ${length} lines, at most ${FUNCTION_LINES_MAX}`, keyOf(file, called));
+      add(
+        lineOf(script, node),
+        `function ${called} has ${length} lines, at most ${FUNCTION_LINES_MAX}`,
+        keyOf(file, called),
+      );
     });
   }
   return findings;
@@ -90,7 +94,10 @@ const isTidyName = (name) =>
 function syntaxFault(file, node) {
   if (ts.isEnumDeclaration(node)) return 'enum: use an `as const` object';
   if (ts.isExportAssignment(node) && !file.endsWith('.vue')) return 'default export: export a name';
-  if (ts.canHaveModifiers(node) && ts.getModifiers(node)?.some((modifier) => modifier.kind === ts.SyntaxKind.DefaultKeyword)) {
+  if (
+    ts.canHaveModifiers(node) &&
+    ts.getModifiers(node)?.some((modifier) => modifier.kind === ts.SyntaxKind.DefaultKeyword)
+  ) {
     return 'default export: export a name';
   }
   if (ts.isExportSpecifier(node) && node.name.text === 'default') return 'default export: export a name';
@@ -103,7 +110,10 @@ function impurity(node) {
   const { parent, text } = node;
   const isMember = ts.isPropertyAccessExpression(parent) && parent.name === node;
   if (isMember && text === 'random' && parent.expression.getText() === 'Math') return 'Math.random: take a Random';
-  const isName = isMember || ((ts.isPropertyAssignment(parent) || ts.isTypeElement(parent) || ts.isClassElement(parent)) && parent.name === node);
+  const isName =
+    isMember ||
+    ((ts.isPropertyAssignment(parent) || ts.isTypeElement(parent) || ts.isClassElement(parent)) &&
+      parent.name === node);
   return text === 'Date' && !isName ? 'Date: take a Clock' : undefined;
 }
 

@@ -18,28 +18,46 @@ const WINDOWS_SIZES = [16, 24, 32, 48, 64, 128, 256];
  * The types of an icns file that hold a PNG, by its size in pixels: 16@2x, 32@2x, 128, 128@2x, 256, 256@2x, 512, 512@2x.
  * @type {readonly (readonly [string, number])[]}
  */
-const MAC_TYPES = [['ic11', 32], ['ic12', 64], ['ic07', 128], ['ic13', 256], ['ic08', 256], ['ic14', 512], ['ic09', 512], ['ic10', 1024]];
+const MAC_TYPES = [
+  ['ic11', 32],
+  ['ic12', 64],
+  ['ic07', 128],
+  ['ic13', 256],
+  ['ic08', 256],
+  ['ic14', 512],
+  ['ic09', 512],
+  ['ic10', 1024],
+];
 
 /** @typedef {{ png: Buffer, rgba: Buffer }} Picture */
 
 /** @param {readonly number[]} sizes @returns {Promise<Map<number, Picture>>} */
 async function draw(sizes) {
-  const browser = await chromium.launch({ executablePath: process.env['CHROMIUM_PATH'] ?? '/usr/bin/chromium', args: ['--no-sandbox'] });
+  const browser = await chromium.launch({
+    executablePath: process.env['CHROMIUM_PATH'] ?? '/usr/bin/chromium',
+    args: ['--no-sandbox'],
+  });
   try {
     const page = await browser.newPage();
     const source = `data:image/svg+xml;base64,${readFileSync(join(root, 'resources', 'icon.svg')).toString('base64')}`;
     /** @type {Map<number, Picture>} */
     const pictures = new Map();
     for (const size of sizes) {
-      const { png, rgba } = await page.evaluate(async ({ url, side }) => {
-        const image = new Image();
-        image.src = url;
-        await image.decode();
-        const canvas = Object.assign(document.createElement('canvas'), { width: side, height: side });
-        const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
-        context.drawImage(image, 0, 0, side, side);
-        return { png: canvas.toDataURL('image/png').split(',')[1] ?? '', rgba: [...context.getImageData(0, 0, side, side).data] };
-      }, { url: source, side: size });
+      const { png, rgba } = await page.evaluate(
+        async ({ url, side }) => {
+          const image = new Image();
+          image.src = url;
+          await image.decode();
+          const canvas = Object.assign(document.createElement('canvas'), { width: side, height: side });
+          const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
+          context.drawImage(image, 0, 0, side, side);
+          return {
+            png: canvas.toDataURL('image/png').split(',')[1] ?? '',
+            rgba: [...context.getImageData(0, 0, side, side).data],
+          };
+        },
+        { url: source, side: size },
+      );
       pictures.set(size, { png: Buffer.from(png, 'base64'), rgba: Buffer.from(rgba) });
     }
     return pictures;

@@ -16,7 +16,12 @@ const END = '<!-- layers:end -->';
 export function layersAsMarkdown() {
   const rows = zones.map((zone) => {
     const packages = [...(zone.node ? ['node:*'] : []), ...zone.packages].map((name) => `\`${name}\``);
-    const cells = [`\`${zone.at}\``, zone.imports.map(edgeText).join(', '), packages.join(', '), zone.pure ? 'yes' : ''];
+    const cells = [
+      `\`${zone.at}\``,
+      zone.imports.map(edgeText).join(', '),
+      packages.join(', '),
+      zone.pure ? 'yes' : '',
+    ];
     return `| ${cells.map((cell) => cell || '-').join(' | ')} |`;
   });
   return [
@@ -30,7 +35,10 @@ export function layersAsMarkdown() {
 
 /** @param {import('./layers.mjs').Edge} edge */
 function edgeText(edge) {
-  const notes = [...edge.files.map((file) => `\`${file.slice(file.lastIndexOf('/') + 1)}\` only`), ...(edge.types ? ['types'] : [])];
+  const notes = [
+    ...edge.files.map((file) => `\`${file.slice(file.lastIndexOf('/') + 1)}\` only`),
+    ...(edge.types ? ['types'] : []),
+  ];
   return notes.length > 0 ? `${edge.to} (${notes.join(', ')})` : edge.to;
 }
 
@@ -58,5 +66,9 @@ export function updateDocument(root, checkOnly) {
 }
 
 if (process.argv[1] === import.meta.filename) {
-  report('layers-doc', updateDocument(rootFromArguments(), process.argv.includes('--check')), `${DOCUMENT} is up to date`);
+  report(
+    'layers-doc',
+    updateDocument(rootFromArguments(), process.argv.includes('--check')),
+    `${DOCUMENT} is up to date`,
+  );
 }

@@ -41,17 +41,35 @@ const typesOnly = (to, ...files) => ({ to, types: true, files });
 
 /** @param {string} name @param {string} at @param {Edge[]} imports @param {string[]} packages @returns {Zone} */
 const pure = (name, at, imports, packages = []) => ({
-  name, at, imports, packages, pure: true, node: false, lazy: false,
+  name,
+  at,
+  imports,
+  packages,
+  pure: true,
+  node: false,
+  lazy: false,
 });
 
 /** @param {string} name @param {string} at @param {Edge[]} imports @param {string[]} packages @returns {Zone} */
 const onNode = (name, at, imports, packages = []) => ({
-  name, at, imports, packages, pure: false, node: true, lazy: name.startsWith('hosts') || name === 'platform',
+  name,
+  at,
+  imports,
+  packages,
+  pure: false,
+  node: true,
+  lazy: name.startsWith('hosts') || name === 'platform',
 });
 
 /** @param {string} name @param {string} at @param {Edge[]} imports @param {string[]} packages @returns {Zone} */
 const inBrowser = (name, at, imports, packages = []) => ({
-  name, at, imports, packages, pure: false, node: false, lazy: true,
+  name,
+  at,
+  imports,
+  packages,
+  pure: false,
+  node: false,
+  lazy: true,
 });
 
 /** @param {string[]} names */
@@ -62,10 +80,41 @@ const part = (...names) => names.map((name) => `view/${name}`);
 
 const wireAndBelow = values('base', 'model', 'wire');
 const stages = stage(
-  'txn', 'tree', 'watches', 'processors', 'log', 'replication', 'replication/quorum', 'replication/election', 'admin', 'config', 'clients', 'roles',
+  'txn',
+  'tree',
+  'watches',
+  'processors',
+  'log',
+  'replication',
+  'replication/quorum',
+  'replication/election',
+  'admin',
+  'config',
+  'clients',
+  'roles',
 );
 const hostsMayImport = values(
-  'base', 'model', 'values', 'filter', 'wire', 'client', 'tasks', 'transfer', 'lenses', 'recipes', 'recipes/client', 'ensemble', 'ensemble/server', 'ensemble/peer', ...stages, 'platform', 'contract', 'lab', 'monitoring', 'offline', 'services',
+  'base',
+  'model',
+  'values',
+  'filter',
+  'wire',
+  'client',
+  'tasks',
+  'transfer',
+  'lenses',
+  'recipes',
+  'recipes/client',
+  'ensemble',
+  'ensemble/server',
+  'ensemble/peer',
+  ...stages,
+  'platform',
+  'contract',
+  'lab',
+  'monitoring',
+  'offline',
+  'services',
 );
 const hostPackages = ['@msgpack/msgpack', 'birpc', 'commander', 'valibot', 'ws'];
 const seenByPages = values(...part('base', 'editor', 'i18n', 'stores', 'theme'));
@@ -83,32 +132,45 @@ export const zones = [
   pure('transfer', 'src/transfer/', values('base', 'model', 'values', 'client', 'tasks')),
   pure('recipes', 'src/recipes/', values('base', 'model')),
   // Who takes part in a line orders it as those do who look at it.
-  pure('recipes/client', 'src/recipes/client/', [...values('base', 'model', 'client'), only('recipes', 'src/recipes/names.ts'), only('recipes', 'src/recipes/order.ts')]),
+  pure('recipes/client', 'src/recipes/client/', [
+    ...values('base', 'model', 'client'),
+    only('recipes', 'src/recipes/names.ts'),
+    only('recipes', 'src/recipes/order.ts'),
+  ]),
 
   pure('ensemble/txn', 'src/ensemble/txn/', wireAndBelow),
   pure('ensemble/tree', 'src/ensemble/tree/', [...wireAndBelow, ...values('ensemble/txn')]),
   pure('ensemble/watches', 'src/ensemble/watches/', [
-    ...wireAndBelow, ...values('ensemble/txn'), typesOnly('ensemble/tree', 'src/ensemble/tree/changes.ts'),
+    ...wireAndBelow,
+    ...values('ensemble/txn'),
+    typesOnly('ensemble/tree', 'src/ensemble/tree/changes.ts'),
   ]),
   pure('ensemble/processors', 'src/ensemble/processors/', [
-    ...wireAndBelow, ...values(...stage('txn', 'tree', 'watches')),
+    ...wireAndBelow,
+    ...values(...stage('txn', 'tree', 'watches')),
   ]),
   pure('ensemble/log', 'src/ensemble/log/', [...wireAndBelow, ...values('ensemble/txn')]),
   pure('ensemble/replication', 'src/ensemble/replication/', [
-    ...wireAndBelow, ...values(...stage('txn', 'replication/quorum')),
+    ...wireAndBelow,
+    ...values(...stage('txn', 'replication/quorum')),
   ]),
   pure('ensemble/replication/quorum', 'src/ensemble/replication/quorum/', [
-    ...wireAndBelow, ...values('ensemble/config'),
+    ...wireAndBelow,
+    ...values('ensemble/config'),
   ]),
   pure('ensemble/replication/election', 'src/ensemble/replication/election/', [
-    ...wireAndBelow, ...values(...stage('config', 'replication/quorum')),
+    ...wireAndBelow,
+    ...values(...stage('config', 'replication/quorum')),
   ]),
   pure('ensemble/admin', 'src/ensemble/admin/', [
-    ...wireAndBelow, ...values(...stage('txn', 'tree', 'watches', 'processors')), typesOnly('ensemble/config', 'src/ensemble/config/admin-settings.ts'),
+    ...wireAndBelow,
+    ...values(...stage('txn', 'tree', 'watches', 'processors')),
+    typesOnly('ensemble/config', 'src/ensemble/config/admin-settings.ts'),
   ]),
   pure('ensemble/config', 'src/ensemble/config/', wireAndBelow),
   pure('ensemble/clients', 'src/ensemble/clients/', [
-    ...wireAndBelow, ...values(...stage('txn', 'tree', 'watches', 'processors', 'config')),
+    ...wireAndBelow,
+    ...values(...stage('txn', 'tree', 'watches', 'processors', 'config')),
   ]),
   pure('ensemble/roles', 'src/ensemble/roles/', [...wireAndBelow, ...values(...stage('txn', 'processors'))]),
   pure('ensemble', 'src/ensemble/*', [...wireAndBelow, ...values(...stages)]),
@@ -118,54 +180,120 @@ export const zones = [
   pure('contract', 'src/contract/', values('base', 'model'), ['valibot']),
   pure('lab', 'src/lab/', values('base', 'model'), ['valibot']),
   pure('monitoring', 'src/monitoring/', [...values('base', 'model', 'filter'), ...types('contract')]),
-  pure('lenses', 'src/lenses/', [...values('base', 'model', 'values', 'filter', 'tasks'), typesOnly('contract', 'src/contract/lenses.ts')], ['jsonc-parser', 'valibot']),
+  pure(
+    'lenses',
+    'src/lenses/',
+    [...values('base', 'model', 'values', 'filter', 'tasks'), typesOnly('contract', 'src/contract/lenses.ts')],
+    ['jsonc-parser', 'valibot'],
+  ),
   pure('offline', 'src/offline/', [
-    ...wireAndBelow, ...values('client', 'tasks', 'transfer', 'recipes', 'contract', ...stage('txn', 'tree', 'log')),
+    ...wireAndBelow,
+    ...values('client', 'tasks', 'transfer', 'recipes', 'contract', ...stage('txn', 'tree', 'log')),
     only('ensemble/processors', 'src/ensemble/processors/reply/reply-frames.ts'),
   ]),
   pure('simulator', 'src/simulator/', [
-    ...wireAndBelow, ...values(...stage('txn', 'replication', 'replication/quorum', 'replication/election')), ...types('contract'),
+    ...wireAndBelow,
+    ...values(...stage('txn', 'replication', 'replication/quorum', 'replication/election')),
+    ...types('contract'),
   ]),
-  pure('services', 'src/services/', [
-    only('simulator', 'src/simulator/run-protocol.ts'),
-    ...values('base', 'model', 'values', 'filter', 'client', 'tasks', 'transfer', 'lenses', 'recipes', 'recipes/client', 'contract', 'lab', 'monitoring', 'offline'),
-    // ZooInspector keeps its connection in the format of zoo.cfg.
-    only('ensemble/config', 'src/ensemble/config/properties.ts'),
-  ], ['valibot']),
+  pure(
+    'services',
+    'src/services/',
+    [
+      only('simulator', 'src/simulator/run-protocol.ts'),
+      ...values(
+        'base',
+        'model',
+        'values',
+        'filter',
+        'client',
+        'tasks',
+        'transfer',
+        'lenses',
+        'recipes',
+        'recipes/client',
+        'contract',
+        'lab',
+        'monitoring',
+        'offline',
+      ),
+      // ZooInspector keeps its connection in the format of zoo.cfg.
+      only('ensemble/config', 'src/ensemble/config/properties.ts'),
+    ],
+    ['valibot'],
+  ),
 
-  onNode('platform', 'src/platform/', [
-    ...values('base'), only('model', 'src/model/errors.ts', 'src/model/server-names.ts', 'src/model/cluster-names.ts', 'src/model/principal.ts'), ...types('model', 'wire', 'client', 'ensemble', 'ensemble/peer', ...stages, 'transfer', 'offline', 'services'),
-  ], ['@napi-rs/keyring', 'kerberos', 'tar-stream', 'yauzl']),
+  onNode(
+    'platform',
+    'src/platform/',
+    [
+      ...values('base'),
+      only(
+        'model',
+        'src/model/errors.ts',
+        'src/model/server-names.ts',
+        'src/model/cluster-names.ts',
+        'src/model/principal.ts',
+      ),
+      ...types('model', 'wire', 'client', 'ensemble', 'ensemble/peer', ...stages, 'transfer', 'offline', 'services'),
+    ],
+    ['@napi-rs/keyring', 'kerberos', 'tar-stream', 'yauzl'],
+  ),
 
   onNode('hosts', 'src/hosts/*', [...hostsMayImport, ...values('hosts/local-ensemble')], hostPackages),
   onNode('hosts/local-ensemble', 'src/hosts/local-ensemble/', hostsMayImport),
-  onNode('hosts/electron', 'src/hosts/electron/', [...hostsMayImport, ...values('hosts')], ['electron', 'electron-updater', ...hostPackages]),
+  onNode(
+    'hosts/electron',
+    'src/hosts/electron/',
+    [...hostsMayImport, ...values('hosts')],
+    ['electron', 'electron-updater', ...hostPackages],
+  ),
   onNode('hosts/web', 'src/hosts/web/', [...hostsMayImport, ...values('hosts')], hostPackages),
-  onNode('hosts/library', 'src/hosts/library/', values('base', 'model', 'client', 'recipes/client', 'contract', 'platform')),
+  onNode(
+    'hosts/library',
+    'src/hosts/library/',
+    values('base', 'model', 'client', 'recipes/client', 'contract', 'platform'),
+  ),
   onNode('hosts/server', 'src/hosts/server/', [...hostsMayImport, ...values('hosts')], hostPackages),
-  onNode('hosts/cli', 'src/hosts/cli/', [
-    ...hostsMayImport, ...values('hosts', 'hosts/local-ensemble', 'hosts/web', 'hosts/server'),
-  ], hostPackages),
+  onNode(
+    'hosts/cli',
+    'src/hosts/cli/',
+    [...hostsMayImport, ...values('hosts', 'hosts/local-ensemble', 'hosts/web', 'hosts/server')],
+    hostPackages,
+  ),
 
   inBrowser('view/base', 'src/view/base/', values('model'), ['@lucide/vue', 'vue']),
   inBrowser('view/theme', 'src/view/theme/', values('view/base'), ['vue']),
   inBrowser('view/i18n', 'src/view/i18n/', values('model', 'monitoring', 'view/base'), ['vue', 'vue-i18n']),
   inBrowser('view/editor', 'src/view/editor/', values('model', 'values', 'filter', ...part('base', 'i18n', 'theme')), [
-    'monaco-editor', 'vue',
+    'monaco-editor',
+    'vue',
   ]),
   inBrowser('view/api', 'src/view/api/', values('model', 'contract', 'view/base'), ['@msgpack/msgpack', 'birpc']),
-  inBrowser('view/stores', 'src/view/stores/', values('model', 'values', 'lab', 'monitoring', 'contract', ...part('api', 'base', 'editor', 'i18n', 'theme')), [
-    'pinia', 'vue',
-  ]),
-  inBrowser('view/components', 'src/view/components/', [
-    ...values('model', 'values', 'lab', 'monitoring', 'filter'), ...types('contract'), ...seenByPages,
-  ], widgetPackages),
-  inBrowser('view/pages', 'src/view/pages/', [
-    ...values('model'), ...types('contract'), ...seenByPages, ...values('view/components'),
-  ], widgetPackages),
-  inBrowser('view', 'src/view/*', [
-    ...values('model', 'contract'), ...seenByPages, ...values(...part('api', 'components', 'pages')),
-  ], ['pinia', 'vue', 'vue-i18n']),
+  inBrowser(
+    'view/stores',
+    'src/view/stores/',
+    values('model', 'values', 'lab', 'monitoring', 'contract', ...part('api', 'base', 'editor', 'i18n', 'theme')),
+    ['pinia', 'vue'],
+  ),
+  inBrowser(
+    'view/components',
+    'src/view/components/',
+    [...values('model', 'values', 'lab', 'monitoring', 'filter'), ...types('contract'), ...seenByPages],
+    widgetPackages,
+  ),
+  inBrowser(
+    'view/pages',
+    'src/view/pages/',
+    [...values('model'), ...types('contract'), ...seenByPages, ...values('view/components')],
+    widgetPackages,
+  ),
+  inBrowser(
+    'view',
+    'src/view/*',
+    [...values('model', 'contract'), ...seenByPages, ...values(...part('api', 'components', 'pages'))],
+    ['pinia', 'vue', 'vue-i18n'],
+  ),
 ];
 
 /**

@@ -32,7 +32,11 @@ const jsonOf = (file) => JSON.parse(readFileSync(file, 'utf8'));
 
 /** Runs it to its end; whatever fails ends this, too. @param {string} command @param {readonly string[]} args @param {string} [cwd] */
 function run(command, args, cwd = root) {
-  const { status, error } = spawnSync(command, args, { cwd, stdio: 'inherit', shell: platform === 'win32' && command === 'npm' });
+  const { status, error } = spawnSync(command, args, {
+    cwd,
+    stdio: 'inherit',
+    shell: platform === 'win32' && command === 'npm',
+  });
   if (status === 0) return;
   say(`${[command, ...args].join(' ')} failed${error === undefined ? '' : `: ${error.message}`}`);
   process.exit(1);
@@ -49,7 +53,11 @@ function installTools() {
 
 /** What `npm pack` would take. */
 function packedFiles() {
-  const { stdout, stderr, status } = spawnSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], { cwd: root, encoding: 'utf8', shell: platform === 'win32' });
+  const { stdout, stderr, status } = spawnSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
+    cwd: root,
+    encoding: 'utf8',
+    shell: platform === 'win32',
+  });
   if (status !== 0) {
     say(`npm pack failed: ${stderr}`);
     process.exit(1);
@@ -67,19 +75,40 @@ function stageApp(system) {
   const keychain = '@napi-rs/keyring';
   const keychains = [keychain, ...PROCESSORS.map((processor) => `${keychain}-${NATIVE[system]?.(processor)}`)];
   const described = {
-    name, version, description, license, type, main,
+    name,
+    version,
+    description,
+    license,
+    type,
+    main,
     // By this Electron finds the window's place in Linux's menus.
     desktopName: 'zooscope.desktop',
     // Debian packages ask for these; whoever publishes packages puts the real ones here.
     homepage: 'https://zooscope.example',
     author: { name: 'The Zooscope authors', email: 'authors@zooscope.example' },
-    dependencies: { ...jsonOf(join(tools, 'package.json')).dependencies, ...Object.fromEntries(keychains.map((one) => [one, optionalDependencies[keychain]])) },
+    dependencies: {
+      ...jsonOf(join(tools, 'package.json')).dependencies,
+      ...Object.fromEntries(keychains.map((one) => [one, optionalDependencies[keychain]])),
+    },
   };
   writeFileSync(join(app, 'package.json'), `${JSON.stringify(described, null, 2)}\n`);
   // For the versions that are listed there.
   cpSync(join(tools, 'package-lock.json'), join(app, 'package-lock.json'));
   // By force, since one of the two is not for this machine.
-  run('npm', ['install', '--force', '--ignore-scripts', '--omit=dev', '--omit=optional', '--no-audit', '--no-fund', '--loglevel=error'], app);
+  run(
+    'npm',
+    [
+      'install',
+      '--force',
+      '--ignore-scripts',
+      '--omit=dev',
+      '--omit=optional',
+      '--no-audit',
+      '--no-fund',
+      '--loglevel=error',
+    ],
+    app,
+  );
   // Those that their packages leave out.
   cpSync(join(tools, 'licences'), join(app, 'node_modules'), { recursive: true });
 }
@@ -113,7 +142,11 @@ function signing(system) {
   const keys = { linux: [], mac: ['CSC_LINK', 'CSC_NAME'], win: ['WIN_CSC_LINK', 'CSC_LINK'] }[system] ?? [];
   for (const key of Object.keys(env)) if (/^(WIN_)?CSC_|^APPLE_/.test(key) && env[key] === '') delete env[key];
   if (keys.some((key) => env[key] !== undefined)) return [];
-  say(system === 'linux' ? 'packages for Linux are not signed: that is for the archive that has them' : `not signed: ${keys.join(' or ')} is not set (docs/install.md)`);
+  say(
+    system === 'linux'
+      ? 'packages for Linux are not signed: that is for the archive that has them'
+      : `not signed: ${keys.join(' or ')} is not set (docs/install.md)`,
+  );
   // Apple's processors run nothing without a signature, be it nobody's.
   return system === 'mac' ? ['-c.mac.identity=-', '-c.mac.hardenedRuntime=false'] : [];
 }
@@ -128,9 +161,11 @@ async function makePackages(given) {
   }
   const [system = here] = chosen;
   const args = [
-    ...chosen.length === 0 ? [`--${system}`] : [],
+    ...(chosen.length === 0 ? [`--${system}`] : []),
     ...given,
-    ...PROCESSORS.some((processor) => given.includes(`--${processor}`)) ? [] : PROCESSORS.map((processor) => `--${processor}`),
+    ...(PROCESSORS.some((processor) => given.includes(`--${processor}`))
+      ? []
+      : PROCESSORS.map((processor) => `--${processor}`)),
   ];
   await buildWhereStale();
   installTools();
@@ -146,5 +181,6 @@ if (!existsSync(join(root, 'node_modules', 'electron-vite'))) {
   say('run `npm ci` first');
   process.exit(1);
 }
-if (given.includes('--check')) run(execPath, [join(root, 'node_modules', 'vitest', 'vitest.mjs'), 'run', '--project', 'interop', CHECK]);
+if (given.includes('--check'))
+  run(execPath, [join(root, 'node_modules', 'vitest', 'vitest.mjs'), 'run', '--project', 'interop', CHECK]);
 else await makePackages(given);

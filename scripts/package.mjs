@@ -8,7 +8,18 @@
  * - `prepare`: before an install from a git address is packed. Also after every `npm ci`, where nothing has to be built.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, renameSync, statSync, unlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  statSync,
+  unlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, join } from 'node:path';
 import { buildWhereStale } from './build-where-stale.mjs';
 
@@ -39,9 +50,14 @@ function keepPrepareScript(wanted) {
 function repairGlobalInstall() {
   if (!existsSync(join(root, 'node_modules', 'electron-vite'))) {
     const words = ['ci', '--global=false', '--include=dev', '--ignore-scripts'];
-    if (spawnSync(execPath, [env['npm_execpath'] ?? '', ...words], { cwd: root, stdio: 'inherit' }).status !== 0) process.exit(1);
+    if (spawnSync(execPath, [env['npm_execpath'] ?? '', ...words], { cwd: root, stdio: 'inherit' }).status !== 0)
+      process.exit(1);
   }
-  const place = join(env['npm_config_global_prefix'] ?? root, platform === 'win32' ? 'node_modules' : 'lib/node_modules', 'zooscope');
+  const place = join(
+    env['npm_config_global_prefix'] ?? root,
+    platform === 'win32' ? 'node_modules' : 'lib/node_modules',
+    'zooscope',
+  );
   const isLink = lstatSync(place, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
   if (!isLink || realpathSync(place) !== realpathSync(root)) return;
   unlinkSync(place);
@@ -51,7 +67,10 @@ function repairGlobalInstall() {
 /** What `zooscope/client` gives, for TypeScript. Only packages need it, and so a build does not make it. */
 function writeClientTypes() {
   const compiler = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
-  const { status } = spawnSync(execPath, [compiler, '-p', join(root, 'src', 'hosts', 'library')], { cwd: root, stdio: 'inherit' });
+  const { status } = spawnSync(execPath, [compiler, '-p', join(root, 'src', 'hosts', 'library')], {
+    cwd: root,
+    stdio: 'inherit',
+  });
   if (status !== 0) process.exit(1);
 }
 

@@ -17,7 +17,11 @@ const LAST_FRAME = ['-final_delay', '400'];
 
 /** Ends this script when the command fails. @param {string} command @param {string[]} args */
 function run(command, args) {
-  const { status, error } = spawnSync(command, args, { cwd: root, stdio: 'inherit', env: { ...process.env, CI: 'true', ZOOSCOPE_PICTURES: taken } });
+  const { status, error } = spawnSync(command, args, {
+    cwd: root,
+    stdio: 'inherit',
+    env: { ...process.env, CI: 'true', ZOOSCOPE_PICTURES: taken },
+  });
   if (status === 0) return;
   console.error(`pictures: ${command} ${error === undefined ? 'failed' : 'is not installed'}`);
   process.exit(1);
@@ -30,5 +34,16 @@ await buildWhereStale();
 rmSync(taken, { recursive: true, force: true });
 run('npx', ['vitest', 'run', '--project', 'e2e', '--bail=1', 'test/e2e/pictures.test.ts']);
 mkdirSync(packed, { recursive: true });
-ffmpeg('-f', 'concat', '-i', join(taken, 'film.txt'), ...PALETTE, '-fps_mode', 'vfr', ...LAST_FRAME, join(packed, 'film.gif'));
-for (const name of readdirSync(taken).filter((file) => file.endsWith('.png'))) ffmpeg('-i', join(taken, name), ...PALETTE, join(packed, name));
+ffmpeg(
+  '-f',
+  'concat',
+  '-i',
+  join(taken, 'film.txt'),
+  ...PALETTE,
+  '-fps_mode',
+  'vfr',
+  ...LAST_FRAME,
+  join(packed, 'film.gif'),
+);
+for (const name of readdirSync(taken).filter((file) => file.endsWith('.png')))
+  ffmpeg('-i', join(taken, name), ...PALETTE, join(packed, name));

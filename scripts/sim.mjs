@@ -48,7 +48,18 @@ const from = only === undefined ? Number(values.from) : Number(only);
 const jobs = Math.min(seeds, Number(values.jobs));
 
 const startedMs = performance.now();
-const sums = { done: 0, steps: 0, epochs: 0, transactions: 0, answers: 0, readOnlyAnswers: 0, reconfigurations: 0, diff: 0, trunc: 0, snap: 0 };
+const sums = {
+  done: 0,
+  steps: 0,
+  epochs: 0,
+  transactions: 0,
+  answers: 0,
+  readOnlyAnswers: 0,
+  reconfigurations: 0,
+  diff: 0,
+  trunc: 0,
+  snap: 0,
+};
 /** @type {number[]} */
 const failed = [];
 /** @type {Set<import('node:child_process').ChildProcess>} */
@@ -79,20 +90,27 @@ function report(line) {
 function progress() {
   const seconds = (performance.now() - startedMs) / 1000;
   const { done, steps, epochs, transactions, answers, readOnlyAnswers, reconfigurations, diff, trunc, snap } = sums;
-  console.log(`${done} of ${seeds} seeds in ${seconds.toFixed(0)} s, ${failed.length} not clean; ${steps} steps, ${epochs} epochs, ${transactions} transactions, ${answers} answers, ${readOnlyAnswers} read-only answers, ${reconfigurations} reconfigurations; ${diff} DIFF, ${trunc} TRUNC, ${snap} SNAP`);
+  console.log(
+    `${done} of ${seeds} seeds in ${seconds.toFixed(0)} s, ${failed.length} not clean; ${steps} steps, ${epochs} epochs, ${transactions} transactions, ${answers} answers, ${readOnlyAnswers} read-only answers, ${reconfigurations} reconfigurations; ${diff} DIFF, ${trunc} TRUNC, ${snap} SNAP`,
+  );
 }
 
 /** @param {string} program @param {number} job @returns {Promise<void>} */
 function work(program, job) {
   const count = Math.ceil((seeds - job) / jobs);
-  const child = spawn(process.execPath, [program, String(from + job), String(count), String(jobs)], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, [program, String(from + job), String(count), String(jobs)], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   children.add(child);
   const lines = createInterface({ input: child.stdout });
   lines.on('line', report);
   return new Promise((resolve) => child.on('close', () => resolve()));
 }
 
-const program = await buildSimulator(out, values.changes === undefined ? [] : JSON.parse(readFileSync(values.changes, 'utf8')));
+const program = await buildSimulator(
+  out,
+  values.changes === undefined ? [] : JSON.parse(readFileSync(values.changes, 'utf8')),
+);
 const timer = setInterval(progress, PROGRESS_MS);
 await Promise.all(Array.from({ length: jobs }, (_, job) => work(program, job)));
 clearInterval(timer);

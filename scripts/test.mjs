@@ -15,7 +15,8 @@ import { findFlakyTests, formatTimings } from './lib/test-summary.mjs';
 const root = join(import.meta.dirname, '..');
 const results = join(root, 'out', 'test-results');
 
-const PURE = /^test\/unit\/(base|client|ensemble|filter|lab|lenses|model|monitoring|offline|recipes|services|simulator|transfer|values|wire)\//;
+const PURE =
+  /^test\/unit\/(base|client|ensemble|filter|lab|lenses|model|monitoring|offline|recipes|services|simulator|transfer|values|wire)\//;
 
 /** Tests of pure layers share processes, and with them what is imported, unless they mock or weigh the heap. @param {string} file */
 const sharesProcess = (file) => PURE.test(file) && !/\bvi\.|memoryUsage/.test(readFileSync(join(root, file), 'utf8'));
@@ -32,7 +33,8 @@ const MOST_RUN_AGAIN = process.env['CI'] === 'true' ? 8 : 0;
 /** @typedef {(command: string, args: string[]) => Promise<boolean>} Runner resolves to whether the command ended with 0 */
 
 /** @param {import('node:child_process').ChildProcess} child @returns {Promise<boolean>} */
-const endsWell = (child) => new Promise((resolve) => child.once('exit', (code) => resolve(code === 0)).once('error', () => resolve(false)));
+const endsWell = (child) =>
+  new Promise((resolve) => child.once('exit', (code) => resolve(code === 0)).once('error', () => resolve(false)));
 
 /** @param {string} command @param {string[]} args */
 const titleOf = (command, args) => `\n--- ${[command, ...args.filter((word) => !word.endsWith('.test.ts'))].join(' ')}`;
@@ -49,7 +51,8 @@ async function runBehind(command, args) {
   const log = openSync(file, 'w');
   const child = spawn(command, args, { cwd: root, stdio: ['ignore', log, log] });
   closeSync(log);
-  if (child.pid !== undefined) setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
+  if (child.pid !== undefined)
+    setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
   const endedWell = await endsWell(child);
   console.log(`${titleOf(command, args)}\n${readFileSync(file, 'utf8')}`);
   return endedWell;
@@ -68,18 +71,27 @@ const MOST_SHOWN = 10;
 
 /** The failures of a suite, for a reader who has only the end of the log. @param {string} suite @param {readonly TestFile[]} files */
 function showFailures(suite, files) {
-  const failures = files.flatMap((file) => {
-    const name = relative(root, file.name);
-    const failed = file.assertionResults.filter((test) => test.status === 'failed');
-    if (failed.length === 0) return file.status === 'failed' ? [`${name}\n${file.message ?? ''}`] : [];
-    return failed.map((test) => [`${name} > ${test.fullName}`, ...test.failureMessages ?? []].join('\n'));
-  }).map((text) => text.split('\n').filter((line) => !/^\s+at .*node_modules/.test(line)).join('\n'));
-  for (const text of failures.slice(0, MOST_SHOWN)) console.log(`\nfailed in ${suite}: ${text.slice(0, MESSAGE_CHARACTERS)}`);
+  const failures = files
+    .flatMap((file) => {
+      const name = relative(root, file.name);
+      const failed = file.assertionResults.filter((test) => test.status === 'failed');
+      if (failed.length === 0) return file.status === 'failed' ? [`${name}\n${file.message ?? ''}`] : [];
+      return failed.map((test) => [`${name} > ${test.fullName}`, ...(test.failureMessages ?? [])].join('\n'));
+    })
+    .map((text) =>
+      text
+        .split('\n')
+        .filter((line) => !/^\s+at .*node_modules/.test(line))
+        .join('\n'),
+    );
+  for (const text of failures.slice(0, MOST_SHOWN))
+    console.log(`\nfailed in ${suite}: ${text.slice(0, MESSAGE_CHARACTERS)}`);
   if (failures.length > MOST_SHOWN) console.log(`\nfailed in ${suite}: ${failures.length - MOST_SHOWN} more`);
 }
 
 /** @param {readonly TestFile[]} files @param {string} status @returns {number} */
-const testsWith = (files, status) => files.flatMap((file) => file.assertionResults).filter((test) => test.status === status).length;
+const testsWith = (files, status) =>
+  files.flatMap((file) => file.assertionResults).filter((test) => test.status === status).length;
 
 /**
  * What a suite's files say. One that could not be loaded has no tests to count: it counts as one failure.
@@ -89,7 +101,9 @@ const testsWith = (files, status) => files.flatMap((file) => file.assertionResul
  */
 function countOf(files, endedWell) {
   if (files === null) return { passed: 0, failed: 1, skipped: 0 };
-  const brokenFiles = files.filter((one) => one.status === 'failed' && !one.assertionResults.some((test) => test.status === 'failed'));
+  const brokenFiles = files.filter(
+    (one) => one.status === 'failed' && !one.assertionResults.some((test) => test.status === 'failed'),
+  );
   const passed = testsWith(files, 'passed');
   const failedTests = testsWith(files, 'failed');
   const failed = failedTests + brokenFiles.length;
@@ -104,7 +118,14 @@ function countOf(files, endedWell) {
 
 /** @param {Runner} run @param {string} suite @param {string} report @param {string[]} args @returns {Promise<Outcome>} */
 async function runFiles(run, suite, report, args) {
-  const endedWell = await run('npx', ['vitest', 'run', '--project', suite, `--outputFile.json=${join(results, `${report}.json`)}`, ...args]);
+  const endedWell = await run('npx', [
+    'vitest',
+    'run',
+    '--project',
+    suite,
+    `--outputFile.json=${join(results, `${report}.json`)}`,
+    ...args,
+  ]);
   return { files: read(report), endedWell };
 }
 
@@ -113,8 +134,16 @@ async function runEachFile(run, suite, files) {
   const pure = files.filter(sharesProcess);
   if (pure.length === 0) return runFiles(run, suite, suite, []);
   const shared = await runFiles(run, suite, `${suite}-pure`, [...pure, '--no-isolate']);
-  const alone = await runFiles(run, suite, suite, files.filter((file) => !pure.includes(file)));
-  return { files: shared.files && alone.files && [...shared.files, ...alone.files], endedWell: shared.endedWell && alone.endedWell };
+  const alone = await runFiles(
+    run,
+    suite,
+    suite,
+    files.filter((file) => !pure.includes(file)),
+  );
+  return {
+    files: shared.files && alone.files && [...shared.files, ...alone.files],
+    endedWell: shared.endedWell && alone.endedWell,
+  };
 }
 
 /**
@@ -126,7 +155,9 @@ async function runEachFile(run, suite, files) {
  */
 async function runSuite(run, suite) {
   const folders = suites[suite] ?? [];
-  const present = folders.flatMap((folder) => filesBelow(root, `test/${folder}`)).filter((file) => file.endsWith('.test.ts'));
+  const present = folders
+    .flatMap((folder) => filesBelow(root, `test/${folder}`))
+    .filter((file) => file.endsWith('.test.ts'));
   if (present.length === 0) {
     console.log(`\n--- ${suite}: no test file yet`);
     return { files: [], endedWell: true };
@@ -136,7 +167,12 @@ async function runSuite(run, suite) {
   if (failed.length === 0 || failed.length > MOST_RUN_AGAIN) return first;
   showFailures(suite, failed);
   console.log(`\n${suite}: run once more: ${failed.map(({ name }) => relative(root, name)).join(', ')}`);
-  const again = await runFiles(run, suite, `${suite}-again`, failed.map(({ name }) => relative(root, name)));
+  const again = await runFiles(
+    run,
+    suite,
+    `${suite}-again`,
+    failed.map(({ name }) => relative(root, name)),
+  );
   flakyTests.push(...findFlakyTests(root, failed, again.files ?? []));
   const renewed = new Map((again.files ?? []).map((file) => [file.name, file]));
   return { files: (first.files ?? []).map((file) => renewed.get(file.name) ?? file), endedWell: again.endedWell };

@@ -22,19 +22,68 @@ const TTL_MS = 30n * 24n * 3600n * 1000n;
 const BIG_BYTES = 1_048_575 - 1_500;
 
 const WORDS = [
-  'node', 'with space', ' leading', 'trailing ', '100%', '%2Fpercent%20', 'שלום', 'مرحبا بالعالم', '配置中心', 'データ', '한국어', 'e\u0301',
-  'quo"te', "apo'strophe", 'back\\slash', 'semi;colon', '#hash', '?query', '*', '[brackets]', '{}', '..', '...', '.hidden', '=', 'a=b', '\u00a0nbsp',
-  'lock-0000000007', 'lock--000000005', 'ﷺ', '￠', 'nul', 'CON', '-dash', '~', '$HOME', '`tick`', '\u202ertl\u202c', '\u2028',
+  'node',
+  'with space',
+  ' leading',
+  'trailing ',
+  '100%',
+  '%2Fpercent%20',
+  'שלום',
+  'مرحبا بالعالم',
+  '配置中心',
+  'データ',
+  '한국어',
+  'e\u0301',
+  'quo"te',
+  "apo'strophe",
+  'back\\slash',
+  'semi;colon',
+  '#hash',
+  '?query',
+  '*',
+  '[brackets]',
+  '{}',
+  '..',
+  '...',
+  '.hidden',
+  '=',
+  'a=b',
+  '\u00a0nbsp',
+  'lock-0000000007',
+  'lock--000000005',
+  'ﷺ',
+  '￠',
+  'nul',
+  'CON',
+  '-dash',
+  '~',
+  '$HOME',
+  '`tick`',
+  '\u202ertl\u202c',
+  '\u2028',
 ];
 
 /** @type {Readonly<Record<string, readonly Acl[]>>} */
 const ACLS = {
   world: [[31, 'world', 'anyone']],
   read: [[1, 'world', 'anyone']],
-  digest: [[31, 'digest', 'alice:4vGkJZKJNKzGb8CqLPZCJYJ3YsI='], [1, 'digest', 'bob:G2RdrM8e0u0f1vNCj/TI99ebRMw=']],
-  ip: [[31, 'ip', '127.0.0.1'], [5, 'ip', '10.0.0.0/8'], [1, 'world', 'anyone']],
-  sasl: [[31, 'sasl', 'zk/host.example.com@EXAMPLE.COM'], [3, 'sasl', 'alice']],
-  x509: [[31, 'x509', 'CN=alice,OU=Ops,O=Example: Ltd,C=US'], [16, 'world', 'anyone']],
+  digest: [
+    [31, 'digest', 'alice:4vGkJZKJNKzGb8CqLPZCJYJ3YsI='],
+    [1, 'digest', 'bob:G2RdrM8e0u0f1vNCj/TI99ebRMw='],
+  ],
+  ip: [
+    [31, 'ip', '127.0.0.1'],
+    [5, 'ip', '10.0.0.0/8'],
+    [1, 'world', 'anyone'],
+  ],
+  sasl: [
+    [31, 'sasl', 'zk/host.example.com@EXAMPLE.COM'],
+    [3, 'sasl', 'alice'],
+  ],
+  x509: [
+    [31, 'x509', 'CN=alice,OU=Ops,O=Example: Ltd,C=US'],
+    [16, 'world', 'anyone'],
+  ],
 };
 
 /** The same numbers for the same seed (splitmix32). @param {number} seed */
@@ -82,7 +131,10 @@ export function* uglyTree({ nodes, seed, depth, big, schemes, ttl }) {
   yield node('big');
   for (let i = 0; i < big; i++) {
     const acl = ACLS[lists[i % lists.length] ?? ''] ?? [];
-    yield node(`big/${i}`, { data: i % 2 === 0 ? random.bytes(BIG_BYTES) : Buffer.alloc(BIG_BYTES, 'text \u0001'), acl });
+    yield node(`big/${i}`, {
+      data: i % 2 === 0 ? random.bytes(BIG_BYTES) : Buffer.alloc(BIG_BYTES, 'text \u0001'),
+      acl,
+    });
   }
   yield node('kinds');
   for (let i = 0; i < Math.max(3, Math.floor(nodes / 100)); i++) {
@@ -122,14 +174,22 @@ function uglyName(random, count) {
 /** @param {ReturnType<typeof randomOf>} random @param {number} count */
 function dataOf(random, count) {
   switch (count % 9) {
-    case 0: return null;
-    case 1: return Buffer.alloc(0);
-    case 2: return random.bytes(4 * (1 + random.below(60)));
-    case 3: return gzipSync(Buffer.from(`compressed ${count} `.repeat(8)), { level: 1 });
-    case 4: return Buffer.from(JSON.stringify({ host: `10.0.0.${count % 250}`, port: count, 名: 'ü' }));
-    case 5: return Buffer.from('\ufeffbyte order mark\r\n\u0000\ufffd');
-    case 6: return Buffer.from([0xff, 0xfe, 0x00, 0xd8]);
-    default: return Buffer.from(`value ${count}`);
+    case 0:
+      return null;
+    case 1:
+      return Buffer.alloc(0);
+    case 2:
+      return random.bytes(4 * (1 + random.below(60)));
+    case 3:
+      return gzipSync(Buffer.from(`compressed ${count} `.repeat(8)), { level: 1 });
+    case 4:
+      return Buffer.from(JSON.stringify({ host: `10.0.0.${count % 250}`, port: count, 名: 'ü' }));
+    case 5:
+      return Buffer.from('\ufeffbyte order mark\r\n\u0000\ufffd');
+    case 6:
+      return Buffer.from([0xff, 0xfe, 0x00, 0xd8]);
+    default:
+      return Buffer.from(`value ${count}`);
   }
 }
 
@@ -160,18 +220,29 @@ export async function plant({ host, port, root, auth }, shape) {
 async function main() {
   const { values } = parseArgs({
     options: {
-      connect: { type: 'string' }, root: { type: 'string', default: '/ugly' }, nodes: { type: 'string', default: '100000' },
-      seed: { type: 'string', default: '1' }, depth: { type: 'string', default: '200' }, big: { type: 'string', default: '20' },
-      schemes: { type: 'string', default: Object.keys(ACLS).join(',') }, auth: { type: 'string', multiple: true, default: [] },
+      connect: { type: 'string' },
+      root: { type: 'string', default: '/ugly' },
+      nodes: { type: 'string', default: '100000' },
+      seed: { type: 'string', default: '1' },
+      depth: { type: 'string', default: '200' },
+      big: { type: 'string', default: '20' },
+      schemes: { type: 'string', default: Object.keys(ACLS).join(',') },
+      auth: { type: 'string', multiple: true, default: [] },
       ttl: { type: 'boolean', default: false },
     },
   });
   const [host = '', port = '2181'] = (values.connect ?? '').split(':');
   if (host === '') throw new Error('--connect host:port is needed');
-  const auth = values.auth.map((text) => /** @type {const} */ ([text.slice(0, text.indexOf(':')), text.slice(text.indexOf(':') + 1)]));
+  const auth = values.auth.map(
+    (text) => /** @type {const} */ ([text.slice(0, text.indexOf(':')), text.slice(text.indexOf(':') + 1)]),
+  );
   const shape = {
-    nodes: Number(values.nodes), seed: Number(values.seed), depth: Number(values.depth), big: Number(values.big),
-    schemes: values.schemes.split(','), ttl: values.ttl,
+    nodes: Number(values.nodes),
+    seed: Number(values.seed),
+    depth: Number(values.depth),
+    big: Number(values.big),
+    schemes: values.schemes.split(','),
+    ttl: values.ttl,
   };
   const beganMs = performance.now();
   const planted = await plant({ host, port: Number(port), root: values.root, auth }, shape);

@@ -16,7 +16,9 @@ const SESSION_MS = 40_000;
 
 /** @returns {Promise<Operations>} */
 async function zooscope() {
-  const library = await import(process.env['ZOOSCOPE_CLIENT'] ?? new URL('../../out/main/client.js', import.meta.url).href);
+  const library = await import(
+    process.env['ZOOSCOPE_CLIENT'] ?? new URL('../../out/main/client.js', import.meta.url).href
+  );
   const client = await library.connect(server, { sessionTimeoutMs: SESSION_MS, inFlightMax: 256 });
   return {
     get: (path, done) => () => client.getData(path).then(() => done(), done),
@@ -42,7 +44,12 @@ async function inJavaScript() {
 /** @returns {Promise<Operations>} */
 async function overC() {
   const ZooKeeper = load('zookeeper');
-  const client = new ZooKeeper({ connect: server, timeout: SESSION_MS, debug_level: ZooKeeper.constants.ZOO_LOG_LEVEL_ERROR, host_order_deterministic: false });
+  const client = new ZooKeeper({
+    connect: server,
+    timeout: SESSION_MS,
+    debug_level: ZooKeeper.constants.ZOO_LOG_LEVEL_ERROR,
+    host_order_deterministic: false,
+  });
   // Else it ends its session over a reply that takes more than a few reads.
   client.init({ response_counter_limit: 100_000 });
   await once(client, 'connect');
@@ -68,7 +75,7 @@ async function bareSocket() {
   socket.on('close', () => answered('the server closed the connection'));
   socket.on('data', (chunk) => {
     socket.cork();
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       for (; headBytes < 4 && at < chunk.length; headBytes++) left = (left << 8) | (chunk[at++] ?? 0);
       const passed = Math.min(left, chunk.length - at);
       at += passed;
@@ -109,7 +116,12 @@ function keepBusy(operation, path, inFlight, ms) {
   });
 }
 
-const open = new Map([['zooscope', zooscope], ['node-zookeeper-client', inJavaScript], ['zookeeper', overC], ['bare-socket', bareSocket]]).get(name);
+const open = new Map([
+  ['zooscope', zooscope],
+  ['node-zookeeper-client', inJavaScript],
+  ['zookeeper', overC],
+  ['bare-socket', bareSocket],
+]).get(name);
 if (open === undefined) throw new Error('no client has this name');
 const operations = await open();
 console.log('ready');

@@ -17,7 +17,9 @@ import { CLIENTS, startClients } from './clients.mjs';
 
 const { values } = parseArgs({
   options: {
-    runs: { type: 'string', default: '3' }, ms: { type: 'string', default: '400' }, names: { type: 'string', default: '100000' },
+    runs: { type: 'string', default: '3' },
+    ms: { type: 'string', default: '400' },
+    names: { type: 'string', default: '100000' },
     only: { type: 'string', default: CLIENTS.join(',') },
   },
 });
@@ -29,9 +31,14 @@ const WARM_TURNS_MAX = 6;
 
 /** Many in flight come first: they give the compilers of server and clients their practice. */
 const loads = [
-  ...[256, 1].flatMap((inFlight) => ['get', 'set', 'create'].map((operation) => (
-    { label: `${operation}, ${inFlight} in flight`, operation, inFlight, path: operation === 'create' ? '/made/node-' : '/value' }
-  ))),
+  ...[256, 1].flatMap((inFlight) =>
+    ['get', 'set', 'create'].map((operation) => ({
+      label: `${operation}, ${inFlight} in flight`,
+      operation,
+      inFlight,
+      path: operation === 'create' ? '/made/node-' : '/value',
+    })),
+  ),
   ...widths.map((names) => ({ label: `list of ${names}`, operation: 'list', inFlight: 1, path: `/wide-${names}` })),
 ];
 
@@ -48,11 +55,16 @@ async function plant(port) {
 async function inTurns(clients, load) {
   const ms = Number(values.ms);
   for (const client of clients) {
-    for (let turns = load.inFlight === 1 ? 2 : WARM_TURNS_MAX, done = 0; turns > 0 && done < WARM_OPERATIONS; turns--) done += (await client.run(load, ms)).operations;
+    for (let turns = load.inFlight === 1 ? 2 : WARM_TURNS_MAX, done = 0; turns > 0 && done < WARM_OPERATIONS; turns--)
+      done += (await client.run(load, ms)).operations;
   }
   const each = clients.map((client) => ({ client, runs: /** @type {import('./clients.mjs').Figures[]} */ ([]) }));
-  for (let n = 0; n < Number(values.runs); n++) for (const { client, runs } of each) runs.push(await client.run(load, ms));
-  return { rates: each.map(({ runs }) => median(runs.map(({ rate }) => rate))), micros: each.map(({ runs }) => median(runs.map(({ micros }) => micros))) };
+  for (let n = 0; n < Number(values.runs); n++)
+    for (const { client, runs } of each) runs.push(await client.run(load, ms));
+  return {
+    rates: each.map(({ runs }) => median(runs.map(({ rate }) => rate))),
+    micros: each.map(({ runs }) => median(runs.map(({ micros }) => micros))),
+  };
 }
 
 try {

@@ -28,7 +28,8 @@ export async function serveHome(home, args) {
   const url = /https?:\/\/\S+/.exec(String(line))?.[0];
   if (url === undefined) throw new Error(`no address in: ${String(line)}`);
   return {
-    url, home,
+    url,
+    home,
     hostBytes: () => residentBytes(child.pid ?? 0),
     async stop() {
       const exit = once(child, 'exit');
@@ -43,8 +44,13 @@ export function browserCommand() {
   const executablePath = ['/usr/bin/chromium', '/usr/bin/google-chrome'].find((path) => existsSync(path));
   if (executablePath === undefined) throw new Error('Chromium is not installed');
   const args = [
-    '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
-    '--disable-component-update', '--disable-sync',
+    '--no-sandbox',
+    '--disable-gpu',
+    '--disable-quic',
+    '--no-first-run',
+    '--disable-background-networking',
+    '--disable-component-update',
+    '--disable-sync',
   ];
   return { executablePath, args };
 }
@@ -60,5 +66,10 @@ export function residentBytes(pid) {
 
 /** Resident memory of the renderer processes of this browser: the largest one. */
 export function largestRendererBytes() {
-  return Math.max(0, ...descendants().filter(({ command }) => command.includes('--type=renderer')).map(({ pid }) => residentBytes(pid)));
+  return Math.max(
+    0,
+    ...descendants()
+      .filter(({ command }) => command.includes('--type=renderer'))
+      .map(({ pid }) => residentBytes(pid)),
+  );
 }

@@ -21,11 +21,25 @@ async function writeFiles(directory, ports, settings) {
     const dataDir = join(home, 'data');
     mkdirSync(dataDir, { recursive: true });
     writeFileSync(join(dataDir, 'myid'), `${id}\n`);
-    writeFileSync(join(home, 'zoo.cfg'), [
-      'tickTime=2000', 'initLimit=10', 'syncLimit=5', `dataDir=${dataDir}`, `clientPort=${ports[index]}`, `clientPortAddress=${host}`,
-      'maxClientCnxns=0', 'admin.enableServer=false', '4lw.commands.whitelist=*', 'extendedTypesEnabled=true', 'autopurge.purgeInterval=1',
-      ...lines, ...settings(index), '',
-    ].join('\n'));
+    writeFileSync(
+      join(home, 'zoo.cfg'),
+      [
+        'tickTime=2000',
+        'initLimit=10',
+        'syncLimit=5',
+        `dataDir=${dataDir}`,
+        `clientPort=${ports[index]}`,
+        `clientPortAddress=${host}`,
+        'maxClientCnxns=0',
+        'admin.enableServer=false',
+        '4lw.commands.whitelist=*',
+        'extendedTypesEnabled=true',
+        'autopurge.purgeInterval=1',
+        ...lines,
+        ...settings(index),
+        '',
+      ].join('\n'),
+    );
   }
 }
 
@@ -64,7 +78,11 @@ export async function startBenchEnsemble(kind, name, nodeOptions = [], settings 
   await allServe();
 
   return {
-    kind, ports, firstWriteMs, members, modes,
+    kind,
+    ports,
+    firstWriteMs,
+    members,
+    modes,
     /** Starts a member that was stopped. @param {number} index */
     async startAgain(index) {
       members[index] = spawn(/** @type {string} */ (homes[index]));

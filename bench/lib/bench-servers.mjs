@@ -18,7 +18,10 @@ export const kinds = /** @type {const} */ (['apache', 'ours']);
 /** @param {typeof kinds[number]} kind @param {string} configFile @param {readonly string[]} nodeOptions @returns {[string, string[]]} */
 function commandLine(kind, configFile, nodeOptions) {
   if (kind === 'apache') {
-    return ['java', [...APACHE_OPTIONS, '-cp', classpath(), 'org.apache.zookeeper.server.quorum.QuorumPeerMain', configFile]];
+    return [
+      'java',
+      [...APACHE_OPTIONS, '-cp', classpath(), 'org.apache.zookeeper.server.quorum.QuorumPeerMain', configFile],
+    ];
   }
   if (!existsSync(ENTRY)) throw new Error(`${ENTRY} is not there: npm run build first`);
   return [process.execPath, [...nodeOptions, ENTRY, configFile]];
@@ -85,10 +88,19 @@ export async function startBenchServer(kind, name, nodeOptions = []) {
   rmSync(home, { recursive: true, force: true });
   mkdirSync(home, { recursive: true });
   const port = await freePort();
-  writeFileSync(join(home, 'zoo.cfg'), [
-    'tickTime=2000', `dataDir=${join(home, 'data')}`, `clientPort=${port}`, `clientPortAddress=${host}`,
-    'maxClientCnxns=0', 'admin.enableServer=false', '4lw.commands.whitelist=*', '',
-  ].join('\n'));
+  writeFileSync(
+    join(home, 'zoo.cfg'),
+    [
+      'tickTime=2000',
+      `dataDir=${join(home, 'data')}`,
+      `clientPort=${port}`,
+      `clientPortAddress=${host}`,
+      'maxClientCnxns=0',
+      'admin.enableServer=false',
+      '4lw.commands.whitelist=*',
+      '',
+    ].join('\n'),
+  );
   return restartBenchServer({ kind, home, port }, nodeOptions);
 }
 

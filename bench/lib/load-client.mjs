@@ -43,7 +43,10 @@ function frameFor(name) {
 }
 
 /** @param {number} n the number of the request in the whole run */
-const request = (n) => (kind.ownNodes === true ? frameFor(`${load.prefix}${n}`) : (framesByNode[n % load.nodes] ??= frameFor(String(n % load.nodes))));
+const request = (n) =>
+  kind.ownNodes === true
+    ? frameFor(`${load.prefix}${n}`)
+    : (framesByNode[n % load.nodes] ??= frameFor(String(n % load.nodes)));
 
 class Connection {
   #socket;
@@ -63,7 +66,9 @@ class Connection {
   /** @param {() => void} onIdle  nothing is in flight any more */
   async open(onIdle) {
     this.onIdle = onIdle;
-    this.#socket.on('error', (error) => { throw error; });
+    this.#socket.on('error', (error) => {
+      throw error;
+    });
     await once(this.#socket, 'connect');
     const payload = connectPayload({ timeoutMs: 30_000 });
     this.#socket.write(Buffer.concat([int(payload.length), payload]));
@@ -124,12 +129,21 @@ class Connection {
   }
 }
 
-const connections = Array.from({ length: load.connections }, (_, n) => new Connection(/** @type {number} */ (load.ports[n % load.ports.length])));
+const connections = Array.from(
+  { length: load.connections },
+  (_, n) => new Connection(/** @type {number} */ (load.ports[n % load.ports.length])),
+);
 let busy = connections.length;
 /** @type {() => void} */
 let allIdle = () => undefined;
 const done = /** @type {Promise<void>} */ (new Promise((resolve) => (allIdle = resolve)));
-await Promise.all(connections.map((connection) => connection.open(() => { if (--busy === 0) allIdle(); })));
+await Promise.all(
+  connections.map((connection) =>
+    connection.open(() => {
+      if (--busy === 0) allIdle();
+    }),
+  ),
+);
 for (const connection of connections) connection.begin();
 // The first moments belong to connecting and filling the pipe.
 if (load.seconds > 0) await new Promise((resolve) => setTimeout(resolve, 200));
@@ -144,8 +158,11 @@ ending = load.seconds > 0;
 await done;
 const tookAllMs = load.seconds > 0 ? tookMs : performance.now() - beganMs;
 latencies.sort((a, b) => a - b);
-const share = (/** @type {number} */ part) => latencies[Math.min(latencies.length - 1, Math.floor(latencies.length * part))] ?? NaN;
-process.stdout.write(`${JSON.stringify({ perSecond: (answered / tookAllMs) * 1000, p50: share(0.5), p99: share(0.99), refused, started })}\n`);
+const share = (/** @type {number} */ part) =>
+  latencies[Math.min(latencies.length - 1, Math.floor(latencies.length * part))] ?? NaN;
+process.stdout.write(
+  `${JSON.stringify({ perSecond: (answered / tookAllMs) * 1000, p50: share(0.5), p99: share(0.99), refused, started })}\n`,
+);
 if (load.linger === true) {
   process.stdin.resume();
   await once(process.stdin, 'end');

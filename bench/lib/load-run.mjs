@@ -26,23 +26,45 @@ let runs = 0;
  * @returns what the client saw, the processor time of the servers for each request in µs, and a way to end a client that lingers
  */
 export async function runLoad(target, what) {
-  const load = { host, ports: target.ports, kind: 'get', connections: 1, inFlight: IN_FLIGHT, nodes: NODES, dataBytes: DATA_BYTES, seconds: 1, prefix: `r${++runs}-`, ...what };
+  const load = {
+    host,
+    ports: target.ports,
+    kind: 'get',
+    connections: 1,
+    inFlight: IN_FLIGHT,
+    nodes: NODES,
+    dataBytes: DATA_BYTES,
+    seconds: 1,
+    prefix: `r${++runs}-`,
+    ...what,
+  };
   const child = spawnTied(process.execPath, [CLIENT, JSON.stringify(load)], ['pipe', 'pipe', 'inherit']);
   let out = '';
   const cpuBefore = target.cpuMicros();
   child.stdout?.setEncoding('utf8').on('data', (text) => (out += text));
   const exit = once(child, 'exit');
-  while (!out.includes('\n') && child.exitCode === null) await Promise.race([exit, once(/** @type {import('node:stream').Readable} */ (child.stdout), 'data')]);
-  const result = /** @type {{ perSecond: number, p50: number, p99: number, refused: number, started: number }} */ (JSON.parse(out));
+  while (!out.includes('\n') && child.exitCode === null)
+    await Promise.race([exit, once(/** @type {import('node:stream').Readable} */ (child.stdout), 'data')]);
+  const result = /** @type {{ perSecond: number, p50: number, p99: number, refused: number, started: number }} */ (
+    JSON.parse(out)
+  );
   if (result.refused > 0) throw new Error(`${result.refused} requests of ${load.kind} were refused`);
   const cpu = (target.cpuMicros() - cpuBefore) / result.started;
-  return { ...result, cpu, end: async () => { child.stdin?.end(); await exit; } };
+  return {
+    ...result,
+    cpu,
+    end: async () => {
+      child.stdin?.end();
+      await exit;
+    },
+  };
 }
 
 /** The nodes that loads read and set, and the parent of those that they create. @param {Target} target */
 export async function plantNodes({ ports: [port = 0] }, dataBytes = DATA_BYTES) {
   const session = await PipelinedSession.open(host, port);
-  const names = (/** @type {string} */ start, /** @type {number} */ length) => Array.from({ length }, (_, n) => `${start}${n}`);
+  const names = (/** @type {string} */ start, /** @type {number} */ length) =>
+    Array.from({ length }, (_, n) => `${start}${n}`);
   const paths = [PARENT, WIDE, ...names(`${PARENT}/`, NODES), ...names(`${WIDE}/member-00000000`, WIDE_NAMES)];
   for (const path of paths) await session.send(op.create, createBody(path, 'd'.repeat(dataBytes)));
   await session.close();

@@ -1,5 +1,15 @@
 /** What the neutral client can ask of a server, again and again. */
-import { createBody, multiBody, op, openAcl, pathInt, pathWatch, setAclBody, setDataBody, string } from '../../scripts/golden/raw.mjs';
+import {
+  createBody,
+  multiBody,
+  op,
+  openAcl,
+  pathInt,
+  pathWatch,
+  setAclBody,
+  setDataBody,
+  string,
+} from '../../scripts/golden/raw.mjs';
 
 export const PARENT = '/bench';
 /** It has as many children as `WIDE_NAMES` says. */
@@ -25,7 +35,16 @@ export const LOADS = {
   sync: { request: (path) => [op.sync, string(path)] },
   set: { request: (path, data) => [op.setData, setDataBody(path, data)] },
   setAcl: { request: (path) => [op.setACL, setAclBody(path, openAcl)] },
-  multi: { request: (path, data) => [op.multi, multiBody([[op.check, pathInt(PARENT, 0)], [op.setData, setDataBody(path, data)], [op.setData, setDataBody(WIDE, data)]])] },
+  multi: {
+    request: (path, data) => [
+      op.multi,
+      multiBody([
+        [op.check, pathInt(PARENT, 0)],
+        [op.setData, setDataBody(path, data)],
+        [op.setData, setDataBody(WIDE, data)],
+      ]),
+    ],
+  },
   refused: { request: (path, data) => [op.create, createBody(path, data)], answer: NODE_EXISTS },
   delete: { request: (path) => [op.delete, pathInt(path, -1)], ownNodes: true },
   create: { request: (path, data) => [op.create, createBody(path, data)], ownNodes: true },

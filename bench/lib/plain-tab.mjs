@@ -34,8 +34,15 @@ export async function launchPlainTab() {
   const { executablePath, args } = browserCommand();
   const profile = mkdtempSync(join(tmpdir(), 'zooscope-bench-'));
   const own = [
-    '--headless', '--remote-debugging-pipe', `--user-data-dir=${profile}`, '--window-size=1280,860', '--no-startup-window', '--disable-extensions',
-    '--disable-field-trial-config', '--no-proxy-server', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
+    '--headless',
+    '--remote-debugging-pipe',
+    `--user-data-dir=${profile}`,
+    '--window-size=1280,860',
+    '--no-startup-window',
+    '--disable-extensions',
+    '--disable-field-trial-config',
+    '--no-proxy-server',
+    '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
   ];
   const browser = spawn(executablePath, [...args, ...own], { stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'] });
   const send = devTools(browser);
@@ -52,7 +59,11 @@ export async function launchPlainTab() {
      * @param {(given: Given) => Made} work @param {Given} given @returns {Promise<Awaited<Made>>}
      */
     async evaluate(work, given) {
-      const { result, exceptionDetails } = await call('Runtime.evaluate', { expression: `(${work.toString()})(${JSON.stringify(given)})`, awaitPromise: true, returnByValue: true });
+      const { result, exceptionDetails } = await call('Runtime.evaluate', {
+        expression: `(${work.toString()})(${JSON.stringify(given)})`,
+        awaitPromise: true,
+        returnByValue: true,
+      });
       if (exceptionDetails !== undefined) throw new Error(result.description);
       return result.value;
     },

@@ -48,15 +48,19 @@ export async function makeWideNode(port, parent, children) {
  */
 export async function bareListingMs(port, path) {
   const socket = connect({ host: '127.0.0.1', port, noDelay: true });
-  const exchange = (/** @type {Uint8Array} */ payload) => new Promise((resolve, reject) => {
-    /** @type {number | undefined} */
-    let left;
-    socket.removeAllListeners('data').once('error', reject).on('data', (/** @type {Buffer} */ chunk) => {
-      left = (left ?? 4 + chunk.readInt32BE(0)) - chunk.length;
-      if (left === 0) resolve(undefined);
+  const exchange = (/** @type {Uint8Array} */ payload) =>
+    new Promise((resolve, reject) => {
+      /** @type {number | undefined} */
+      let left;
+      socket
+        .removeAllListeners('data')
+        .once('error', reject)
+        .on('data', (/** @type {Buffer} */ chunk) => {
+          left = (left ?? 4 + chunk.readInt32BE(0)) - chunk.length;
+          if (left === 0) resolve(undefined);
+        });
+      socket.write(Buffer.concat([int(payload.length), payload]));
     });
-    socket.write(Buffer.concat([int(payload.length), payload]));
-  });
   await exchange(connectPayload());
   const beganMs = performance.now();
   await exchange(Buffer.concat([int(1), int(GET_CHILDREN2), int(path.length), Buffer.from(path), Buffer.of(0)]));
@@ -79,4 +83,3 @@ async function* frames(socket) {
   }
   return undefined;
 }
-

@@ -6,7 +6,8 @@ import { PipelinedSession } from '../../scripts/lib/pipelined-session.mjs';
 const PAUSE_MS = 20;
 
 /** @param {number[]} list @param {number} share */
-const quantile = (list, share) => [...list].sort((a, b) => a - b)[Math.min(list.length - 1, Math.floor(list.length * share))] ?? NaN;
+const quantile = (list, share) =>
+  [...list].sort((a, b) => a - b)[Math.min(list.length - 1, Math.floor(list.length * share))] ?? NaN;
 
 /** @param {string} host @param {number} port */
 export async function startProbe(host, port) {
@@ -36,7 +37,10 @@ export async function startProbe(host, port) {
     take() {
       const { read, write } = times;
       times = { read: [], write: [] };
-      return { read: [quantile(read, 0.5), quantile(read, 0.99)], write: [quantile(write, 0.5), quantile(write, 0.99)] };
+      return {
+        read: [quantile(read, 0.5), quantile(read, 0.99)],
+        write: [quantile(write, 0.5), quantile(write, 0.99)],
+      };
     },
     async stop() {
       ended = true;

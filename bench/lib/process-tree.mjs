@@ -11,15 +11,24 @@ const strangers = new Set();
 export function descendants() {
   const own = new Set([process.pid]);
   const found = [];
-  for (const pid of readdirSync('/proc').map(Number).filter((each) => each > 0 && !strangers.has(each))) {
+  for (const pid of readdirSync('/proc')
+    .map(Number)
+    .filter((each) => each > 0 && !strangers.has(each))) {
     try {
-      const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/^.*\) /s, '').split(' ').map(Number);
+      const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
+        .replace(/^.*\) /s, '')
+        .split(' ')
+        .map(Number);
       const parent = fields[1] ?? 0;
       const user = fields[11] ?? 0;
       const system = fields[12] ?? 0;
       if (own.has(parent)) {
         own.add(pid);
-        found.push({ pid, command: readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' '), cpuMs: (user + system) * TICK_MS });
+        found.push({
+          pid,
+          command: readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' '),
+          cpuMs: (user + system) * TICK_MS,
+        });
       } else strangers.add(pid);
     } catch {
       // The process ended while we looked.

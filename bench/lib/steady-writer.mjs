@@ -57,11 +57,17 @@ export class SteadyWriter {
   /** Until the connection ends. @param {number} port */
   async #session(port) {
     const socket = connect({ host, port, noDelay: true });
-    const closed = once(socket, 'close').then(() => null, () => null);
+    const closed = once(socket, 'close').then(
+      () => null,
+      () => null,
+    );
     socket.on('error', () => undefined);
     /** @type {(frame: Buffer) => void} */
     let take = () => undefined;
-    socket.on('data', framesOf((frame) => take(frame)));
+    socket.on(
+      'data',
+      framesOf((frame) => take(frame)),
+    );
     const ask = (/** @type {Uint8Array} */ payload, /** @type {number} */ withinMs) => {
       const answer = /** @type {Promise<Buffer>} */ (new Promise((resolve) => (take = resolve)));
       socket.write(Buffer.concat([int(payload.length), payload]));
@@ -75,7 +81,7 @@ export class SteadyWriter {
       this.#password = Buffer.from(welcome.subarray(20, 36));
       this.port = port;
     }
-    for (let fine = welcome !== null; fine && !this.#ended; ) {
+    for (let fine = welcome !== null; fine && !this.#ended;) {
       const sentMs = performance.now();
       const reply = await ask(WRITE, ANSWER_WITHIN_MS);
       fine = reply !== null && reply.readInt32BE(12) === 0;

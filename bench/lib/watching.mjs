@@ -15,12 +15,17 @@ export const CLI = fileURLToPath(new URL('../../out/main/cli.js', import.meta.ur
 export const hostsOf = (ports) => ports.map((port) => `${host}:${port}`).join(',');
 
 /** @param {string} hosts @returns {Promise<import('../../src/client/api.ts').ZooKeeper>} */
-export const openSession = async (hosts) => (await import(new URL('../../out/main/client.js', import.meta.url).href)).connect(hosts, { sessionTimeoutMs: 40_000 });
+export const openSession = async (hosts) =>
+  (await import(new URL('../../out/main/client.js', import.meta.url).href)).connect(hosts, {
+    sessionTimeoutMs: 40_000,
+  });
 
 /** @param {readonly string[]} args @param {(line: Record<string, unknown>) => void} onLine */
 export function startWatch(args, onLine) {
   const child = spawnTied(process.execPath, [CLI, 'watch', ...args, '--json'], ['ignore', 'pipe', 'inherit']);
-  createInterface({ input: /** @type {import('node:stream').Readable} */ (child.stdout) }).on('line', (line) => onLine(JSON.parse(line)));
+  createInterface({ input: /** @type {import('node:stream').Readable} */ (child.stdout) }).on('line', (line) =>
+    onLine(JSON.parse(line)),
+  );
   return {
     pid: child.pid ?? 0,
     cpuMs() {

@@ -48,13 +48,24 @@ export async function captureDisk(server, recorder, target) {
   kazoo.kill();
 
   const files = [];
-  for (const name of readdirSync(data).filter((file) => file.startsWith('log.')).sort()) {
+  for (const name of readdirSync(data)
+    .filter((file) => file.startsWith('log.'))
+    .sort()) {
     const whole = readFileSync(join(data, name));
     const { end, entries } = endOfLog(whole);
     writeFileSync(join(target, name), whole.subarray(0, end + paddingKept));
-    files.push({ file: name, entries, bytes: end, note: `real length ${whole.length}; cut to ${paddingKept} of its zero bytes` });
+    files.push({
+      file: name,
+      entries,
+      bytes: end,
+      note: `real length ${whole.length}; cut to ${paddingKept} of its zero bytes`,
+    });
   }
-  for (const [method, option] of [['', ''], ['gz', 'gz'], ['snappy', 'snappy']]) {
+  for (const [method, option] of [
+    ['', ''],
+    ['gz', 'gz'],
+    ['snappy', 'snappy'],
+  ]) {
     await server.start(option ? [`-Dzookeeper.snapshot.compression.method=${option}`] : []);
     await server.kill();
     const suffix = method ? `.${method}` : '';
@@ -76,7 +87,10 @@ export async function captureDisk(server, recorder, target) {
     containers: walked.ok.map(pathOf).filter((/** @type {string} */ path) => /container$/.test(path)),
     ttls: walked.ok.map(pathOf).filter((/** @type {string} */ path) => /\/(ttl(-\d+)?|t)$/.test(path)),
     digests: digests.split('\n'),
-    nodes: walked.ok.map((/** @type {{ data: { $bytes: string } | null }} */ node) => ({ ...node, data: node.data?.$bytes ?? null })),
+    nodes: walked.ok.map((/** @type {{ data: { $bytes: string } | null }} */ node) => ({
+      ...node,
+      data: node.data?.$bytes ?? null,
+    })),
   };
   writeFileSync(join(target, 'tree.json'), compactJson(tree, 'nodes'));
 }
@@ -96,7 +110,10 @@ function ephemerals(dump) {
   const text = dump.slice(start, dump.indexOf('Connections dump'));
   return [...text.matchAll(/^(0x[0-9a-f]+):\n((?:\t.*\n?)*)/gm)].map((match) => ({
     session: match[1],
-    paths: (match[2] ?? '').trim().split(/\s*\n\s*/).sort(),
+    paths: (match[2] ?? '')
+      .trim()
+      .split(/\s*\n\s*/)
+      .sort(),
   }));
 }
 

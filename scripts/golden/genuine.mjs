@@ -14,14 +14,49 @@ import { host, sleep, spawnJava, spawnTied } from './launch.mjs';
  * @type {readonly string[]}
  */
 const cliCommands = [
-  'create /cli root', 'create -e /cli/ephemeral e', 'create -s /cli/sequential- s', 'create -s -e /cli/both- b',
-  'create -c /cli/container c', 'create -t 86400000 /cli/ttl t', 'create -s -t 86400000 /cli/ttl- t', 'create /cli/no-data',
-  'get /cli', 'get -s /cli', 'set /cli changed', 'set -s -v 1 /cli again', 'stat /cli', 'ls /cli', 'ls -s /cli',
-  'getAcl -s /cli', 'addauth digest bob:bobsecret', 'create /cli/guarded g', 'setAcl -s /cli/guarded auth::cdrwa', 'getAcl /cli/guarded',
-  'getEphemerals /cli', 'getAllChildrenNumber /cli', 'whoami', 'sync /cli', 'config', 'setquota -n 10 /cli', 'listquota /cli',
-  'get -w /cli', 'ls -w /cli', 'stat -w /cli/later', 'addWatch -m PERSISTENT /cli/no-data', 'addWatch -m PERSISTENT_RECURSIVE /cli',
-  'cut', 'set /cli fires', 'create /cli/later', 'removewatches /cli/no-data', 'delete /cli/later', 'delquota -n /cli',
-  'create /cli/deep', 'create /cli/deep/a', 'create /cli/deep/b', 'deleteall /cli/deep', 'close',
+  'create /cli root',
+  'create -e /cli/ephemeral e',
+  'create -s /cli/sequential- s',
+  'create -s -e /cli/both- b',
+  'create -c /cli/container c',
+  'create -t 86400000 /cli/ttl t',
+  'create -s -t 86400000 /cli/ttl- t',
+  'create /cli/no-data',
+  'get /cli',
+  'get -s /cli',
+  'set /cli changed',
+  'set -s -v 1 /cli again',
+  'stat /cli',
+  'ls /cli',
+  'ls -s /cli',
+  'getAcl -s /cli',
+  'addauth digest bob:bobsecret',
+  'create /cli/guarded g',
+  'setAcl -s /cli/guarded auth::cdrwa',
+  'getAcl /cli/guarded',
+  'getEphemerals /cli',
+  'getAllChildrenNumber /cli',
+  'whoami',
+  'sync /cli',
+  'config',
+  'setquota -n 10 /cli',
+  'listquota /cli',
+  'get -w /cli',
+  'ls -w /cli',
+  'stat -w /cli/later',
+  'addWatch -m PERSISTENT /cli/no-data',
+  'addWatch -m PERSISTENT_RECURSIVE /cli',
+  'cut',
+  'set /cli fires',
+  'create /cli/later',
+  'removewatches /cli/no-data',
+  'delete /cli/later',
+  'delquota -n /cli',
+  'create /cli/deep',
+  'create /cli/deep/a',
+  'create /cli/deep/b',
+  'deleteall /cli/deep',
+  'close',
 ];
 
 /** @param {Recorder} recorder */
@@ -52,7 +87,11 @@ export async function zkCliConversation(recorder) {
 export async function javaConversation(recorder, options = [], more = []) {
   const source = fileURLToPath(new URL('GoldenClient.java', import.meta.url));
   const quiet = '-Dorg.slf4j.simpleLogger.defaultLogLevel=error';
-  const child = spawnJava([quiet, ...options], [source, `${host}:${recorder.port}`, ...more], ['pipe', 'pipe', 'ignore']);
+  const child = spawnJava(
+    [quiet, ...options],
+    [source, `${host}:${recorder.port}`, ...more],
+    ['pipe', 'pipe', 'ignore'],
+  );
   const exit = once(child, 'exit');
   if (child.stdout === null || child.stdin === null) throw new Error('no pipes to the Java client');
   for await (const line of createInterface({ input: child.stdout })) {
@@ -91,13 +130,27 @@ const kazooSteps = [
   ['set acls', 'zk.set_acls("/kazoo/two", [make_digest_acl("bob", "bobsecret", all=True)])'],
   ['get a guarded node', 'zk.get("/kazoo/two")'],
   ['sync', 'zk.sync("/kazoo")'],
-  ['transaction', [
-    't = zk.transaction()', 't.create("/kazoo/t", b"t")', 't.set_data("/kazoo/t", b"u", version=0)', 't.check("/kazoo/t", 1)',
-    't.delete("/kazoo/t")', 'result = t.commit()',
-  ].join('; ')],
-  ['transaction failed', [
-    't = zk.transaction()', 't.create("/kazoo/t", b"t")', 't.check("/kazoo/t", 7)', 't.delete("/kazoo/t")', 'result = t.commit()',
-  ].join('; ')],
+  [
+    'transaction',
+    [
+      't = zk.transaction()',
+      't.create("/kazoo/t", b"t")',
+      't.set_data("/kazoo/t", b"u", version=0)',
+      't.check("/kazoo/t", 1)',
+      't.delete("/kazoo/t")',
+      'result = t.commit()',
+    ].join('; '),
+  ],
+  [
+    'transaction failed',
+    [
+      't = zk.transaction()',
+      't.create("/kazoo/t", b"t")',
+      't.check("/kazoo/t", 7)',
+      't.delete("/kazoo/t")',
+      'result = t.commit()',
+    ].join('; '),
+  ],
 ];
 
 /** @param {Recorder} recorder */

@@ -3,8 +3,23 @@
  * directions, and the error answers. In: a recorder in front of the server. Out: its entries.
  */
 import {
-  RawClient, authBody, buffer, bool, createBody, createTtlBody, int, long, multiBody, op, pathInt, pathWatch, reconfigBody,
-  setAclBody, setDataBody, string, strings,
+  RawClient,
+  authBody,
+  buffer,
+  bool,
+  createBody,
+  createTtlBody,
+  int,
+  long,
+  multiBody,
+  op,
+  pathInt,
+  pathWatch,
+  reconfigBody,
+  setAclBody,
+  setDataBody,
+  string,
+  strings,
 } from './raw.mjs';
 
 /** @typedef {import('./recorder.mjs').Recorder} Recorder */
@@ -33,14 +48,22 @@ export async function handmadeConversation(recorder) {
 /** @param {Recorder} recorder */
 async function handshakes(recorder) {
   const old = new RawClient(recorder);
-  await old.connect('connect without the readOnly byte', { readOnly: 'omit' }, '44 bytes, as clients up to 3.3 send it');
-  await old.ask('close the old client\'s session', op.closeSession);
+  await old.connect(
+    'connect without the readOnly byte',
+    { readOnly: 'omit' },
+    '44 bytes, as clients up to 3.3 send it',
+  );
+  await old.ask("close the old client's session", op.closeSession);
   await old.end();
   const nullPassword = new RawClient(recorder);
   await nullPassword.connect('connect with a null password', { password: null });
   await nullPassword.ask('close the session made with a null password', op.closeSession);
   const lowTimeout = new RawClient(recorder);
-  await lowTimeout.connect('connect asking for 1 ms', { timeoutMs: 1, readOnly: true }, 'readOnly true; the server\'s least timeout comes back');
+  await lowTimeout.connect(
+    'connect asking for 1 ms',
+    { timeoutMs: 1, readOnly: true },
+    "readOnly true; the server's least timeout comes back",
+  );
   await lowTimeout.ask('close the 1 ms session', op.closeSession);
   const expired = new RawClient(recorder);
   const unknown = { sessionId: 0x1234n, password: Buffer.alloc(16, 7) };
@@ -74,9 +97,15 @@ async function creates(a) {
   await a.ask('createTTL sequential', op.createTTL, createTtlBody('/raw/ttl-', 't', 6, 0xffffffffffn), {
     note: 'the longest ttl there is, 2^40 - 1 ms',
   });
-  await a.ask('create with several ACL entries', op.create, createBody('/raw/acl', 'guarded', 0, [
-    [31, 'digest', userDigest], [1, 'world', 'anyone'], [3, 'ip', '127.0.0.0/8'],
-  ]));
+  await a.ask(
+    'create with several ACL entries',
+    op.create,
+    createBody('/raw/acl', 'guarded', 0, [
+      [31, 'digest', userDigest],
+      [1, 'world', 'anyone'],
+      [3, 'ip', '127.0.0.0/8'],
+    ]),
+  );
 }
 
 /** @param {RawClient} a */
@@ -158,7 +187,14 @@ async function acls(a, b) {
   await a.ask('setACL: NoNode', op.setACL, setAclBody('/missing', [[31, 'world', 'anyone']]));
   await a.ask('setACL: InvalidACL', op.setACL, setAclBody('/raw/acl', []));
   await a.ask('getACL as administrator', op.getACL, string('/raw/acl'));
-  await a.ask('create a readable node', op.create, createBody('/raw/readable', 'r', 0, [[16, 'digest', userDigest], [1, 'world', 'anyone']]));
+  await a.ask(
+    'create a readable node',
+    op.create,
+    createBody('/raw/readable', 'r', 0, [
+      [16, 'digest', userDigest],
+      [1, 'world', 'anyone'],
+    ]),
+  );
   await b.ask('getACL masked', op.getACL, string('/raw/readable'), { note: 'without ADMIN the digest shows as x' });
   await b.ask('getData: NoAuth', op.getData, pathWatch('/raw/acl'));
   await b.ask('getChildren: NoAuth', op.getChildren, pathWatch('/raw/acl'));
@@ -173,41 +209,70 @@ async function acls(a, b) {
 
 /** @param {RawClient} a */
 async function multis(a) {
-  await a.ask('multi of every kind', op.multi, multiBody([
-    [op.create, createBody('/raw/multi', 'm')],
-    [op.create2, createBody('/raw/multi/two', 'm')],
-    [op.createContainer, createBody('/raw/multi/container', 'm', 4)],
-    [op.createTTL, createTtlBody('/raw/multi/ttl', 'm', 5, 86_400_000n)],
-    [op.create, createBody('/raw/multi/sequential-', 'm', 2)],
-    [op.setData, setDataBody('/raw/multi', 'changed', 0)],
-    [op.check, pathInt('/raw/multi', 1)],
-    [op.delete, pathInt('/raw/multi/two', 0)],
-  ]));
+  await a.ask(
+    'multi of every kind',
+    op.multi,
+    multiBody([
+      [op.create, createBody('/raw/multi', 'm')],
+      [op.create2, createBody('/raw/multi/two', 'm')],
+      [op.createContainer, createBody('/raw/multi/container', 'm', 4)],
+      [op.createTTL, createTtlBody('/raw/multi/ttl', 'm', 5, 86_400_000n)],
+      [op.create, createBody('/raw/multi/sequential-', 'm', 2)],
+      [op.setData, setDataBody('/raw/multi', 'changed', 0)],
+      [op.check, pathInt('/raw/multi', 1)],
+      [op.delete, pathInt('/raw/multi/two', 0)],
+    ]),
+  );
   await a.ask('multi empty', op.multi, multiBody([]), { note: 'consumes a zxid' });
-  await a.ask('multi failed in the middle', op.multi, multiBody([
-    [op.create, createBody('/raw/never', '')],
-    [op.check, pathInt('/raw/multi', 99)],
-    [op.delete, pathInt('/raw/multi', -1)],
-  ]), { note: 'the reply header has err 0; results are 0, -103, -2' });
-  await a.ask('multi failed at once', op.multi, multiBody([
-    [op.setData, setDataBody('/missing', '')],
-    [op.create, createBody('/raw/never', '')],
-  ]));
-  await a.ask('multiRead', op.multiRead, multiBody([
-    [op.getData, pathWatch('/raw')], [op.getChildren, pathWatch('/raw/multi')],
-  ]));
-  await a.ask('multiRead with failures', op.multiRead, multiBody([
-    [op.getData, pathWatch('/missing')], [op.getData, pathWatch('/raw/null')], [op.getChildren, pathWatch('/missing')],
-  ]));
+  await a.ask(
+    'multi failed in the middle',
+    op.multi,
+    multiBody([
+      [op.create, createBody('/raw/never', '')],
+      [op.check, pathInt('/raw/multi', 99)],
+      [op.delete, pathInt('/raw/multi', -1)],
+    ]),
+    { note: 'the reply header has err 0; results are 0, -103, -2' },
+  );
+  await a.ask(
+    'multi failed at once',
+    op.multi,
+    multiBody([
+      [op.setData, setDataBody('/missing', '')],
+      [op.create, createBody('/raw/never', '')],
+    ]),
+  );
+  await a.ask(
+    'multiRead',
+    op.multiRead,
+    multiBody([
+      [op.getData, pathWatch('/raw')],
+      [op.getChildren, pathWatch('/raw/multi')],
+    ]),
+  );
+  await a.ask(
+    'multiRead with failures',
+    op.multiRead,
+    multiBody([
+      [op.getData, pathWatch('/missing')],
+      [op.getData, pathWatch('/raw/null')],
+      [op.getChildren, pathWatch('/missing')],
+    ]),
+  );
 }
 
 /** @param {RawClient} a */
 async function others(a) {
   await a.ask('reconfig: ReconfigDisabled', op.reconfig, reconfigBody(null, '3', null, -1n));
   await a.ask('sasl without a configured server', op.sasl, buffer(Buffer.from('token')));
-  await a.ask('setWatches of nothing', op.setWatches, Buffer.concat([long(0n), strings([]), strings([]), strings([])]), {
-    xid: -8,
-  });
+  await a.ask(
+    'setWatches of nothing',
+    op.setWatches,
+    Buffer.concat([long(0n), strings([]), strings([]), strings([])]),
+    {
+      xid: -8,
+    },
+  );
 }
 
 /**
@@ -264,7 +329,9 @@ async function watches(a, b) {
  * @param {RawClient} b  makes changes meanwhile
  */
 async function reconnect(recorder, a, b) {
-  const before = /** @type {{ body: Buffer }} */ (await a.ask('stat before the reconnect', op.exists, pathWatch('/raw/multi')));
+  const before = /** @type {{ body: Buffer }} */ (
+    await a.ask('stat before the reconnect', op.exists, pathWatch('/raw/multi'))
+  );
   const seen = before.body.readBigInt64BE(8);
   await a.drop();
   await b.ask('meanwhile: data changed', op.setData, setDataBody('/raw/multi', 'meanwhile'));
@@ -273,13 +340,29 @@ async function reconnect(recorder, a, b) {
   const again = new RawClient(recorder);
   const identity = { sessionId: a.sessionId, password: a.password, lastZxid: seen };
   await again.connect('reconnect to a living session', identity, 'session id and password come back');
-  await again.ask('setWatches with catch-up', op.setWatches, Buffer.concat([
-    long(seen), strings(['/raw/multi', '/raw/w', '/raw/empty']), strings(['/raw/multi/meanwhile', '/raw/none']),
-    strings(['/raw/multi', '/raw/container']),
-  ]), { xid: -8, note: 'the missed events come before the reply' });
-  await again.ask('setWatches2', op.setWatches2, Buffer.concat([
-    long(seen), strings(['/raw/empty']), strings([]), strings([]), strings(['/raw/multi']), strings(['/raw']),
-  ]));
+  await again.ask(
+    'setWatches with catch-up',
+    op.setWatches,
+    Buffer.concat([
+      long(seen),
+      strings(['/raw/multi', '/raw/w', '/raw/empty']),
+      strings(['/raw/multi/meanwhile', '/raw/none']),
+      strings(['/raw/multi', '/raw/container']),
+    ]),
+    { xid: -8, note: 'the missed events come before the reply' },
+  );
+  await again.ask(
+    'setWatches2',
+    op.setWatches2,
+    Buffer.concat([
+      long(seen),
+      strings(['/raw/empty']),
+      strings([]),
+      strings([]),
+      strings(['/raw/multi']),
+      strings(['/raw']),
+    ]),
+  );
   again.notifications.length = 0;
   await b.ask('event after setWatches2', op.setData, setDataBody('/raw/multi', 'again'));
   await again.events(1);
@@ -295,10 +378,12 @@ async function endings(recorder, b) {
   const refused = new RawClient(recorder);
   await refused.connect('session for an unknown auth scheme');
   await refused.ask('auth digest with an empty credential', op.auth, authBody('digest', ''), {
-    xid: -4, note: 'accepted',
+    xid: -4,
+    note: 'accepted',
   });
   await refused.ask('auth: AuthFailed', op.auth, authBody('nothing', 'x'), {
-    xid: -4, note: 'an unknown scheme; the server then closes',
+    xid: -4,
+    note: 'an unknown scheme; the server then closes',
   });
   await refused.end();
   const unknown = new RawClient(recorder);
@@ -327,7 +412,10 @@ export async function forbiddenConversation(recorder) {
   await a.ask('createTTL: Unimplemented', op.createTTL, createTtlBody('/ttl', '', 5, 1000n), {
     note: 'extendedTypesEnabled is off here',
   });
-  recorder.label('check outside a multi', '3.8.0 never answers, and cannot load its log afterwards; 3.8.5 and later: err -6, then close');
+  recorder.label(
+    'check outside a multi',
+    '3.8.0 never answers, and cannot load its log afterwards; 3.8.5 and later: err -6, then close',
+  );
   a.send(Buffer.concat([int(1000), int(op.check), pathInt('/', -1)]));
   await recorder.quiet(300);
   const negative = new RawClient(recorder);

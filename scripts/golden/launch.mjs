@@ -87,11 +87,21 @@ export async function startServer(spec) {
   mkdirSync(dataDir, { recursive: true });
   const port = spec.port ?? (await freePort());
   const config = {
-    tickTime: '2000', initLimit: '10', syncLimit: '5', dataDir, clientPort: String(port), clientPortAddress: host,
-    maxClientCnxns: '0', 'admin.enableServer': 'false', '4lw.commands.whitelist': '*', ...spec.config,
+    tickTime: '2000',
+    initLimit: '10',
+    syncLimit: '5',
+    dataDir,
+    clientPort: String(port),
+    clientPortAddress: host,
+    maxClientCnxns: '0',
+    'admin.enableServer': 'false',
+    '4lw.commands.whitelist': '*',
+    ...spec.config,
   };
   // An empty value takes a default away.
-  const lines = Object.entries(config).filter(([, value]) => value !== '').map(([key, value]) => `${key}=${value}`);
+  const lines = Object.entries(config)
+    .filter(([, value]) => value !== '')
+    .map(([key, value]) => `${key}=${value}`);
   const configFile = join(home, 'zoo.cfg');
   const logFile = join(home, 'server.log');
   if (spec.id !== undefined) writeFileSync(join(dataDir, 'myid'), `${spec.id}\n`);

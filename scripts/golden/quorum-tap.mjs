@@ -48,13 +48,16 @@ export async function startTap(id, real) {
     election,
     quorum,
     /** What was said on each connection. @returns {Recorded[]} */
-    recorded: () => lines.filter(({ bytes }) => bytes.toListener.length > 0).map((line) => ({
-      port: line.port,
-      from: callerOf(line),
-      to: id,
-      toListener: line.bytes.toListener.toString('hex'),
-      toCaller: line.bytes.toCaller.toString('hex'),
-    })),
+    recorded: () =>
+      lines
+        .filter(({ bytes }) => bytes.toListener.length > 0)
+        .map((line) => ({
+          port: line.port,
+          from: callerOf(line),
+          to: id,
+          toListener: line.bytes.toListener.toString('hex'),
+          toCaller: line.bytes.toCaller.toString('hex'),
+        })),
   };
 }
 

@@ -7,11 +7,37 @@ import { framesOf } from './recorder.mjs';
 import { host } from './launch.mjs';
 
 export const op = /** @type {const} */ ({
-  createSession: -10, closeSession: -11, create: 1, delete: 2, exists: 3, getData: 4, setData: 5, getACL: 6, setACL: 7,
-  getChildren: 8, sync: 9, ping: 11, getChildren2: 12, check: 13, multi: 14, create2: 15, reconfig: 16,
-  checkWatches: 17, removeWatches: 18, createContainer: 19, deleteContainer: 20, createTTL: 21, multiRead: 22,
-  auth: 100, setWatches: 101, sasl: 102, getEphemerals: 103, getAllChildrenNumber: 104, setWatches2: 105,
-  addWatch: 106, whoAmI: 107,
+  createSession: -10,
+  closeSession: -11,
+  create: 1,
+  delete: 2,
+  exists: 3,
+  getData: 4,
+  setData: 5,
+  getACL: 6,
+  setACL: 7,
+  getChildren: 8,
+  sync: 9,
+  ping: 11,
+  getChildren2: 12,
+  check: 13,
+  multi: 14,
+  create2: 15,
+  reconfig: 16,
+  checkWatches: 17,
+  removeWatches: 18,
+  createContainer: 19,
+  deleteContainer: 20,
+  createTTL: 21,
+  multiRead: 22,
+  auth: 100,
+  setWatches: 101,
+  sasl: 102,
+  getEphemerals: 103,
+  getAllChildrenNumber: 104,
+  setWatches2: 105,
+  addWatch: 106,
+  whoAmI: 107,
 });
 
 /** @typedef {readonly [perms: number, scheme: string, id: string]} Acl */
@@ -43,7 +69,9 @@ export const vector = (items) => (items === null ? int(-1) : Buffer.concat([int(
 export const strings = (items) => vector(items.map(string));
 /** @param {readonly Acl[] | null} acls */
 export const aclVector = (acls) =>
-  vector(acls === null ? null : acls.map(([perms, scheme, id]) => Buffer.concat([int(perms), string(scheme), string(id)])));
+  vector(
+    acls === null ? null : acls.map(([perms, scheme, id]) => Buffer.concat([int(perms), string(scheme), string(id)])),
+  );
 
 /** @param {string | Uint8Array | null} data */
 const dataOf = (data) => buffer(typeof data === 'string' ? Buffer.from(data, 'utf8') : data);
@@ -74,7 +102,9 @@ export const authBody = (scheme, credential) =>
 export const multiBody = (parts) =>
   Buffer.concat([
     ...parts.flatMap(([type, body]) => [int(type), bool(false), int(-1), body]),
-    int(-1), bool(true), int(-1),
+    int(-1),
+    bool(true),
+    int(-1),
   ]);
 /** @param {string | null} joining @param {string | null} leaving @param {string | null} members @param {bigint} from */
 export const reconfigBody = (joining, leaving, members, from) =>
@@ -108,7 +138,10 @@ export class RawClient {
   constructor(recorder) {
     this.#recorder = recorder;
     this.#socket = connect({ host, port: recorder.port, noDelay: true });
-    this.#socket.on('data', framesOf((payload) => this.#frames.push(payload)));
+    this.#socket.on(
+      'data',
+      framesOf((payload) => this.#frames.push(payload)),
+    );
     this.#socket.on('error', () => {});
     this.#socket.on('close', () => {
       this.closed = true;
@@ -154,7 +187,8 @@ export class RawClient {
         this.#recorder.noteLast('the server closed the connection without an answer');
         return null;
       }
-      if (frame.readInt32BE(0) !== -1 || frame.length < 16) return { err: frame.readInt32BE(12), body: frame.subarray(16) };
+      if (frame.readInt32BE(0) !== -1 || frame.length < 16)
+        return { err: frame.readInt32BE(12), body: frame.subarray(16) };
       this.notifications.push(frame);
     }
   }

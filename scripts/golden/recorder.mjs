@@ -122,7 +122,10 @@ export class Recorder {
     const asked = new Map();
     const fromClient = framesOf((payload, index) => this.#onClientFrame(connection, index, payload, asked));
     const fromServer = framesOf((payload, index) => this.#onServerFrame(connection, index, payload, asked));
-    for (const [from, to, parse] of /** @type {const} */ ([[client, server, fromClient], [server, client, fromServer]])) {
+    for (const [from, to, parse] of /** @type {const} */ ([
+      [client, server, fromClient],
+      [server, client, fromServer],
+    ])) {
       this.#sockets.add(from);
       from.on('data', (bytes) => {
         parse(bytes);
@@ -169,7 +172,15 @@ export class Recorder {
       const label = request?.label ?? this.#label;
       if (payload.length === replyHeaderBytes) {
         // A reply header instead of a ConnectResponse: a read-only server refuses the session this way.
-        this.#add({ connection, direction: 'response', label, payload, note: request?.note, opcode: CREATE_SESSION, ...headerOf(payload) });
+        this.#add({
+          connection,
+          direction: 'response',
+          label,
+          payload,
+          note: request?.note,
+          opcode: CREATE_SESSION,
+          ...headerOf(payload),
+        });
         return;
       }
       this.#add({ connection, direction: 'connectResponse', label, payload, note: request?.note });
@@ -185,7 +196,13 @@ export class Recorder {
     if (request === undefined) {
       // Only a client-sent createSession is answered without a reply header.
       const odd = [...asked.values()].flat().find((one) => one.opcode === CREATE_SESSION);
-      this.#add({ connection, direction: 'connectResponse', label: odd?.label ?? this.#label, payload, note: odd?.note });
+      this.#add({
+        connection,
+        direction: 'connectResponse',
+        label: odd?.label ?? this.#label,
+        payload,
+        note: odd?.note,
+      });
       return;
     }
     const { label, opcode, note } = request;
@@ -236,7 +253,10 @@ const headerOf = (payload) => ({
 
 /** @param {Entry['direction']} direction */
 function wordFor(direction) {
-  return { connectRequest: 'connect request', connectResponse: 'connect response' }[/** @type {string} */ (direction)] ?? direction;
+  return (
+    { connectRequest: 'connect request', connectResponse: 'connect response' }[/** @type {string} */ (direction)] ??
+    direction
+  );
 }
 
 /**
@@ -271,4 +291,3 @@ export function framesOf(onFrame) {
     }
   };
 }
-

@@ -24,7 +24,10 @@ export async function captureForbidden() {
 export async function captureSasl() {
   const jaas = join(workDirectory, 'jaas.conf');
   const module = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
-  writeFileSync(jaas, `Server { ${module} user_bob="bobsecret"; };\nClient { ${module} username="bob" password="bobsecret"; };\n`);
+  writeFileSync(
+    jaas,
+    `Server { ${module} user_bob="bobsecret"; };\nClient { ${module} username="bob" password="bobsecret"; };\n`,
+  );
   const login = `-Djava.security.auth.login.config=${jaas}`;
   const provider = '-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider';
   const enforce = ['-Dzookeeper.enforce.auth.enabled=true', '-Dzookeeper.enforce.auth.schemes=sasl'];
@@ -45,7 +48,10 @@ async function startReadOnlyServer(name, localSessions) {
   const lines = [];
   for (const id of [1, 2]) lines.push(`server.${id}=${host}:${await freePort()}:${await freePort()}`);
   return startServer({
-    name, id: 1, serverLines: lines, options: ['-Dreadonlymode.enabled=true'],
+    name,
+    id: 1,
+    serverLines: lines,
+    options: ['-Dreadonlymode.enabled=true'],
     config: { tickTime: '500', localSessionsEnabled: localSessions },
   });
 }
@@ -55,7 +61,8 @@ export async function captureReadOnly() {
   const strict = await startReadOnlyServer('read-only-strict', 'false');
   const strictRecorder = await startRecorder(strict.port);
   const turnedAway = new RawClient(strictRecorder);
-  const note = 'without localSessionsEnabled the answer is a bare reply header with NotReadOnly, then the server closes';
+  const note =
+    'without localSessionsEnabled the answer is a bare reply header with NotReadOnly, then the server closes';
   await turnedAway.connect('connect to a read-only server without local sessions', { readOnly: true }, note);
   await turnedAway.drop();
   await strictRecorder.close();
@@ -93,11 +100,24 @@ export async function captureReconfig() {
     lines.push(`server.${id}=${host}:${await freePort()}:${await freePort()}:participant;${host}:${port}`);
   }
   const options = ['-Dzookeeper.skipACL=yes', '-Dzookeeper.extendedTypesEnabled=true'];
-  const servers = await Promise.all(ids.map((id, index) =>
-    startServer({
-      name: `ensemble-${id}`, id, port: ports[index] ?? 0, serverLines: lines, options,
-      config: { tickTime: '500', reconfigEnabled: 'true', localSessionsEnabled: 'true', clientPort: '', clientPortAddress: '' },
-    })));
+  const servers = await Promise.all(
+    ids.map((id, index) =>
+      startServer({
+        name: `ensemble-${id}`,
+        id,
+        port: ports[index] ?? 0,
+        serverLines: lines,
+        options,
+        config: {
+          tickTime: '500',
+          reconfigEnabled: 'true',
+          localSessionsEnabled: 'true',
+          clientPort: '',
+          clientPortAddress: '',
+        },
+      }),
+    ),
+  );
   const modes = await Promise.all(servers.map((server) => fourLetterWord(server.port, 'srvr')));
   const leader = modes.findIndex((text) => text.includes('Mode: leader'));
   const follower = servers.findIndex((_, index) => index !== leader);
@@ -123,7 +143,9 @@ async function reconfigConversation(recorder, leaving, line, strangers) {
   await a.ask('ensemble: getConfig with watch', op.getData, pathWatch('/zookeeper/config', true));
   await a.ask('reconfig: BadArguments', op.reconfig, reconfigBody('server.9=nonsense', null, null, -1n));
   await a.ask('reconfig: BadVersion', op.reconfig, reconfigBody(null, leaving, null, 77n));
-  const newMembers = strangers.map((port, index) => `server.${index + 8}=${host}:${port}:${port + 1}:participant;${host}:${port + 2}`);
+  const newMembers = strangers.map(
+    (port, index) => `server.${index + 8}=${host}:${port}:${port + 1}:participant;${host}:${port + 2}`,
+  );
   await a.ask('reconfig: NewConfigNoQuorum', op.reconfig, reconfigBody(null, null, newMembers.join(','), -1n));
   await a.ask('reconfig: a server leaves', op.reconfig, reconfigBody(null, leaving, null, -1n));
   await a.events(1);

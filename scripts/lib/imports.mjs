@@ -21,7 +21,11 @@ export function importsOf(script) {
   const imports = [];
   /** @type {{ line: number, what: string }[]} */
   const untraceable = [];
-  const references = [...script.ast.referencedFiles, ...script.ast.typeReferenceDirectives, ...script.ast.libReferenceDirectives];
+  const references = [
+    ...script.ast.referencedFiles,
+    ...script.ast.typeReferenceDirectives,
+    ...script.ast.libReferenceDirectives,
+  ];
   for (const reference of references) {
     untraceable.push({ line: script.firstLine, what: `/// <reference> to ${reference.fileName}: use an import` });
   }
@@ -45,7 +49,9 @@ function importAt(node) {
     return literal(node.moduleSpecifier, node.isTypeOnly ? 'types' : 'value');
   }
   if (ts.isImportTypeNode(node)) {
-    return ts.isLiteralTypeNode(node.argument) ? literal(node.argument.literal, 'types') : { what: 'import type of no literal' };
+    return ts.isLiteralTypeNode(node.argument)
+      ? literal(node.argument.literal, 'types')
+      : { what: 'import type of no literal' };
   }
   if (ts.isImportEqualsDeclaration(node)) return { what: 'import = : use an import declaration' };
   if (ts.isMetaProperty(node)) return globAt(node);

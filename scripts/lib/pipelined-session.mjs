@@ -48,13 +48,18 @@ export class PipelinedSession {
     await once(socket, 'connect');
     const session = new PipelinedSession(socket);
     session.#write(connectPayload({ timeoutMs: TIMEOUT_MS }));
-    for (const [scheme, credentials] of auth) session.#write(Buffer.concat([int(AUTH_XID), int(op.auth), authBody(scheme, credentials)]));
+    for (const [scheme, credentials] of auth)
+      session.#write(Buffer.concat([int(AUTH_XID), int(op.auth), authBody(scheme, credentials)]));
     return session;
   }
 
   /** Sends a request; resolves when there is room for the next. @param {number} type @param {Uint8Array} body */
   async send(type, body) {
-    while (this.#pending.length >= WINDOW || (this.#pendingBytes + body.length > WINDOW_BYTES && this.#pending.length > 0)) await this.#answer();
+    while (
+      this.#pending.length >= WINDOW ||
+      (this.#pendingBytes + body.length > WINDOW_BYTES && this.#pending.length > 0)
+    )
+      await this.#answer();
     if (this.#failure !== null) throw this.#failure;
     this.#pending.push(body.length);
     this.#pendingBytes += body.length;

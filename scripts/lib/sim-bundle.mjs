@@ -20,8 +20,16 @@ const ENTRY = 'test/sim/quorum/ensemble/main.ts';
  * @type {readonly Change[]}
  */
 const SMALL = [
-  { file: 'src/ensemble/log/snapshot-writer.ts', find: 'const CHUNK_BYTES = 64 * 1024;', replace: 'const CHUNK_BYTES = 150;' },
-  { file: 'src/ensemble/replication/leader/committed-log.ts', find: 'export const COMMIT_LOG_COUNT = 500;', replace: 'export const COMMIT_LOG_COUNT = 25;' },
+  {
+    file: 'src/ensemble/log/snapshot-writer.ts',
+    find: 'const CHUNK_BYTES = 64 * 1024;',
+    replace: 'const CHUNK_BYTES = 150;',
+  },
+  {
+    file: 'src/ensemble/replication/leader/committed-log.ts',
+    find: 'export const COMMIT_LOG_COUNT = 500;',
+    replace: 'export const COMMIT_LOG_COUNT = 25;',
+  },
 ];
 
 /**
@@ -38,7 +46,11 @@ export async function buildSimulator(outDir, planted = []) {
     logLevel: 'error',
     plugins: [{ name: 'planted', enforce: 'pre', transform: (code, id) => changed(code, id, changes, done) }],
     build: {
-      ssr: join(root, ENTRY), outDir, emptyOutDir: false, target: 'node20', minify: false,
+      ssr: join(root, ENTRY),
+      outDir,
+      emptyOutDir: false,
+      target: 'node20',
+      minify: false,
       rollupOptions: { output: { entryFileNames: 'sim.mjs', codeSplitting: false } },
     },
   });

@@ -16,7 +16,10 @@ import { relative } from 'node:path';
 const SLOWEST_FILES = 10;
 
 /** @param {string} name @param {number} ms */
-const formatRow = (name, ms) => `${Math.round(ms / 1000).toString().padStart(6)} s  ${name}`;
+const formatRow = (name, ms) =>
+  `${Math.round(ms / 1000)
+    .toString()
+    .padStart(6)} s  ${name}`;
 
 /**
  * @param {string} root

@@ -14,7 +14,7 @@ const ADLER_RUN_BYTES = 3800;
 export function adler32(bytes: Uint8Array, start = 1): number {
   let a = start & 0xffff;
   let b = start >>> 16;
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const end = Math.min(at + ADLER_RUN_BYTES, bytes.length);
     for (; at + 4 <= end; at += 4) {
       const first = (a + (bytes[at] as number)) | 0;
@@ -66,14 +66,22 @@ export function useCrc32(routine: Crc32 | null): void {
  * @returns an unsigned 32-bit number
  */
 export function crc32(bytes: Uint8Array, start = 0, from = 0, to = bytes.length): number {
-  if (to - from >= RUNTIME_FROM_BYTES && runtimeCrc32 !== null) return runtimeCrc32(bytes.subarray(from, to), start >>> 0);
+  if (to - from >= RUNTIME_FROM_BYTES && runtimeCrc32 !== null)
+    return runtimeCrc32(bytes.subarray(from, to), start >>> 0);
   const t = CRC_TABLES;
   let c = ~start;
   let i = from;
   for (; i + 4 <= to; i += 4) {
-    c ^= (bytes[i] as number) | ((bytes[i + 1] as number) << 8) | ((bytes[i + 2] as number) << 16) | ((bytes[i + 3] as number) << 24);
-    c = (t[768 + (c & 0xff)] as number) ^ (t[512 + ((c >>> 8) & 0xff)] as number)
-      ^ (t[256 + ((c >>> 16) & 0xff)] as number) ^ (t[c >>> 24] as number);
+    c ^=
+      (bytes[i] as number) |
+      ((bytes[i + 1] as number) << 8) |
+      ((bytes[i + 2] as number) << 16) |
+      ((bytes[i + 3] as number) << 24);
+    c =
+      (t[768 + (c & 0xff)] as number) ^
+      (t[512 + ((c >>> 8) & 0xff)] as number) ^
+      (t[256 + ((c >>> 16) & 0xff)] as number) ^
+      (t[c >>> 24] as number);
   }
   for (; i < to; i++) c = (t[(c ^ (bytes[i] as number)) & 0xff] as number) ^ (c >>> 8);
   return ~c >>> 0;

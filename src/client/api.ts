@@ -184,17 +184,31 @@ export interface ZooKeeper {
   /** getChildren2 */
   getChildren(path: string, options?: ReadOptions): Promise<WithStat & { readonly children: readonly string[] }>;
   /** getChildren2 without decoding: `names` is the vector as it came, its count first. */
-  getChildrenRaw(path: string, options?: ReadOptions): Promise<WithStat & { readonly names: Uint8Array; readonly count: number }>;
+  getChildrenRaw(
+    path: string,
+    options?: ReadOptions,
+  ): Promise<WithStat & { readonly names: Uint8Array; readonly count: number }>;
   sync(path: string, options?: CallOptions): Promise<ReplyInfo>;
   /**
    * All or nothing. When a part fails it rejects with MultiError (a KeeperError with `results` and `failedIndex`).
    */
-  multi(ops: readonly MultiOp[], options?: CallOptions): Promise<{ readonly results: readonly MultiResult[]; readonly reply: ReplyInfo }>;
+  multi(
+    ops: readonly MultiOp[],
+    options?: CallOptions,
+  ): Promise<{ readonly results: readonly MultiResult[]; readonly reply: ReplyInfo }>;
   /** Each part succeeds or fails by itself. */
-  multiRead(ops: readonly MultiReadOp[], options?: CallOptions): Promise<{ readonly results: readonly MultiResult[]; readonly reply: ReplyInfo }>;
+  multiRead(
+    ops: readonly MultiReadOp[],
+    options?: CallOptions,
+  ): Promise<{ readonly results: readonly MultiResult[]; readonly reply: ReplyInfo }>;
   addWatch(path: string, mode: AddWatchMode, watch: Watcher, options?: CallOptions): Promise<void>;
   /** @param watch null removes every watcher of the type; @throws KeeperError NoWatcher */
-  removeWatches(path: string, watch: Watcher | null, type: WatcherType, options?: CallOptions & { readonly local?: boolean }): Promise<void>;
+  removeWatches(
+    path: string,
+    watch: Watcher | null,
+    type: WatcherType,
+    options?: CallOptions & { readonly local?: boolean },
+  ): Promise<void>;
   getEphemerals(prefix: string, options?: CallOptions): Promise<readonly string[]>;
   getAllChildrenNumber(path: string, options?: CallOptions): Promise<number>;
   whoAmI(options?: CallOptions): Promise<readonly { readonly authScheme: string; readonly user: string }[]>;

@@ -58,7 +58,11 @@ const copy = (bytes: Uint8Array | null): Uint8Array | null => (bytes === null ? 
 const nothing = (): void => undefined;
 const withStat = ({ stat }: { readonly stat: Stat }, _call: Call, reply: ReplyInfo): WithStat => ({ stat, reply });
 
-const created = ({ path, stat }: Create2Response, call: Call, reply: ReplyInfo): Created => ({ path: withoutChroot(call.chroot, path), stat, reply });
+const created = ({ path, stat }: Create2Response, call: Call, reply: ReplyInfo): Created => ({
+  path: withoutChroot(call.chroot, path),
+  stat,
+  reply,
+});
 export const CREATE = kind(create2, created);
 export const CREATE_CONTAINER = kind(createContainer, created);
 export const CREATE_TTL = kind(createTtl, created);
@@ -104,7 +108,8 @@ export const MULTI = kind(multi, (results, call, reply): Multi => {
 });
 
 export const MULTI_READ = kind(multiRead, (results, _call, reply): Multi => ({
-  results: results.map((each) => (each.type === Op.getData ? { ...each, data: copy(each.data) } : each)), reply,
+  results: results.map((each) => (each.type === Op.getData ? { ...each, data: copy(each.data) } : each)),
+  reply,
 }));
 
 export const ADD_WATCH = unread(addWatch, nothing);
@@ -114,6 +119,8 @@ export const SET_WATCHES = unread(setWatches, nothing);
 export const SET_WATCHES2 = unread(setWatches2, nothing);
 export const CLOSE_SESSION = unread(closeSession, (_reader, _call, reply) => reply);
 
-export const GET_EPHEMERALS = kind(getEphemerals, ({ ephemerals }, call) => ephemerals.map((path) => withoutChroot(call.chroot, path)));
+export const GET_EPHEMERALS = kind(getEphemerals, ({ ephemerals }, call) =>
+  ephemerals.map((path) => withoutChroot(call.chroot, path)),
+);
 export const GET_ALL_CHILDREN_NUMBER = kind(getAllChildrenNumber, ({ totalNumber }) => totalNumber);
 export const WHO_AM_I = kind(whoAmI, ({ clientInfo }) => clientInfo);

@@ -38,7 +38,8 @@ export function checkAuth({ auth }: AuthInfo): void {
 
 /** Letters in the place of the number would be written as no permission at all. @throws UsageError BadArguments */
 export function checkAcl(acl: readonly Acl[]): void {
-  for (const { perms } of acl) if (!Number.isInteger(perms)) throw misfit('the perms of an ACL are a sum of Perms', perms);
+  for (const { perms } of acl)
+    if (!Number.isInteger(perms)) throw misfit('the perms of an ACL are a sum of Perms', perms);
 }
 
 /** @throws UsageError BadArguments */
@@ -48,7 +49,8 @@ export function checkWatcher(watcher: unknown): void {
 
 /** Other clients take a mode, an ACL or a watcher in this place, which would go unheeded. @throws UsageError BadArguments */
 export function checkOptions(options: object): void {
-  if (typeof options !== 'object' || Array.isArray(options)) throw misfit('options are an object, such as { mode }, { acl } or { watch }', options);
+  if (typeof options !== 'object' || Array.isArray(options))
+    throw misfit('options are an object, such as { mode }, { acl } or { watch }', options);
 }
 
 /** Also those of another realm, as in Jest's sandbox, where `instanceof` fails. */

@@ -26,6 +26,8 @@ export function opsWithChroot<Op extends MultiOp | MultiReadOp>(chroot: string, 
 export function resultsWithoutChroot(chroot: string, results: readonly MultiResult[]): readonly MultiResult[] {
   if (chroot === '') return results;
   return results.map((result) =>
-    result.type === Op.create || result.type === Op.create2 ? { ...result, path: withoutChroot(chroot, result.path) } : result,
+    result.type === Op.create || result.type === Op.create2
+      ? { ...result, path: withoutChroot(chroot, result.path) }
+      : result,
   );
 }

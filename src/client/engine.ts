@@ -8,7 +8,12 @@ import { Emitter } from '../base/emitter.ts';
 import { silentLogger, type Logger } from '../base/logger.ts';
 import { onCancel } from '../base/signal.ts';
 import {
-  AuthFailedError, CancelledError, ConnectionLostError, SessionExpiredError, UsageError, type ZooError,
+  AuthFailedError,
+  CancelledError,
+  ConnectionLostError,
+  SessionExpiredError,
+  UsageError,
+  type ZooError,
 } from '../model/errors.ts';
 import { KeeperState } from '../model/watch.ts';
 import { encodeFrame, part } from '../wire/framing.ts';
@@ -72,7 +77,14 @@ export class Engine {
     this.#logger = options.logger ?? silentLogger;
     this.#transport = options.transport;
     this.deliveries = new Deliveries(this.#logger);
-    this.#logins = options.sasl === undefined ? null : new Logins(options.sasl, (frame) => this.#write(frame), (end) => this.#loginEnded(end));
+    this.#logins =
+      options.sasl === undefined
+        ? null
+        : new Logins(
+            options.sasl,
+            (frame) => this.#write(frame),
+            (end) => this.#loginEnded(end),
+          );
     this.chroot = target.chroot;
     this.requestBytesMax = requestBytesMax;
     this.session = new Session(
@@ -172,7 +184,8 @@ export class Engine {
   /** Registers what is watched at a path once more. @param path the server's */
   watchAgain(path: string): void {
     const { watches, lastZxid } = this.exchange;
-    for (const call of renewalCalls(watches.at(path), lastZxid, this.requestBytesMax, this.#logger)) this.submit(call, undefined);
+    for (const call of renewalCalls(watches.at(path), lastZxid, this.requestBytesMax, this.#logger))
+      this.submit(call, undefined);
   }
 
   /** Calls a listener in order with replies and events. */
@@ -290,9 +303,11 @@ export class Engine {
 
   #goodbye(): void {
     this.exchange.loseQueued(() => this.#endError());
-    this.exchange.sendNow(goodbyeCall(() => {
-      if (this.session.phase === 'closing') this.#step({ kind: 'closeAnswered' });
-    }));
+    this.exchange.sendNow(
+      goodbyeCall(() => {
+        if (this.session.phase === 'closing') this.#step({ kind: 'closeAnswered' });
+      }),
+    );
   }
 
   #drop(): void {
@@ -306,7 +321,9 @@ export class Engine {
 
   #lose(lost: { readonly reason: string; readonly unsent: boolean }): void {
     if (isEnded(this.session.phase)) this.#endReason = lost.reason;
-    this.exchange.loseSent(() => new ConnectionLostError(`the connection was lost before the reply came: ${lost.reason}`, true));
+    this.exchange.loseSent(
+      () => new ConnectionLostError(`the connection was lost before the reply came: ${lost.reason}`, true),
+    );
     if (!lost.unsent) return;
     // As Apache's client does: a request must not take effect after an earlier one of the same caller was lost.
     this.exchange.loseQueued(() =>

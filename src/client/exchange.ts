@@ -227,7 +227,8 @@ export class Exchange {
 
   #record(call: Call, bytesIn: number, err: number | null, failure: string | null, zxid: bigint | null): void {
     if (this.requests.size === 0) return;
-    const latencyMs = call.xid === 0 ? null : (err === null ? this.#options.clock.monotonicMs() : this.#nowMs) - call.sentAtMs;
+    const latencyMs =
+      call.xid === 0 ? null : (err === null ? this.#options.clock.monotonicMs() : this.#nowMs) - call.sentAtMs;
     const atMs = this.#options.clock.wallMs();
     const record = requestRecord(call, { bytesIn, err, failure, zxid, latencyMs, server: this.#server, atMs });
     this.#options.deliveries.guard(() => this.requests.emit(record));

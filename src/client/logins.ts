@@ -43,7 +43,13 @@ export class Logins {
 
   /** @param serverCount how many the session may go to */
   begin(server: ServerAddress, serverCount: number): void {
-    const attempt = { exchange: this.#login.begin(server), server: formatServer(server), serverCount, xid: 0, awaitsReply: false };
+    const attempt = {
+      exchange: this.#login.begin(server),
+      server: formatServer(server),
+      serverCount,
+      xid: 0,
+      awaitsReply: false,
+    };
     this.#attempt = attempt;
     this.#follow(attempt, attempt.exchange.first());
   }
@@ -53,12 +59,19 @@ export class Logins {
     const attempt = this.#attempt;
     const reader = new JuteReader(payload);
     const { xid, err } = ReplyHeader.read(reader);
-    if (attempt?.awaitsReply !== true || xid !== attempt.xid) throw new WireError(`a reply to request ${xid} during the login`);
+    if (attempt?.awaitsReply !== true || xid !== attempt.xid)
+      throw new WireError(`a reply to request ${xid} during the login`);
     attempt.awaitsReply = false;
     // The payload lies in the socket's memory, and a login may take its time.
-    if (err === ErrorCode.Ok) this.#follow(attempt, attempt.exchange.next(SaslToken.read(reader).token?.slice() ?? null));
-    else if (err === ErrorCode.AuthFailed || err === ErrorCode.SessionClosedRequireSaslAuth) this.#follow(attempt, attempt.exchange.denied());
-    else this.#follow(attempt, { kind: 'refused', reason: `the login of ${this.#login.user} was refused: ${errorText(err)}` });
+    if (err === ErrorCode.Ok)
+      this.#follow(attempt, attempt.exchange.next(SaslToken.read(reader).token?.slice() ?? null));
+    else if (err === ErrorCode.AuthFailed || err === ErrorCode.SessionClosedRequireSaslAuth)
+      this.#follow(attempt, attempt.exchange.denied());
+    else
+      this.#follow(attempt, {
+        kind: 'refused',
+        reason: `the login of ${this.#login.user} was refused: ${errorText(err)}`,
+      });
   }
 
   /** Gives up the login that is under way, if there is one. */
@@ -73,7 +86,12 @@ export class Logins {
       void step.then((found) => this.#follow(attempt, found));
     } else if (step.kind === 'response') {
       attempt.awaitsReply = true;
-      this.#write(encodeFrame(part(RequestHeader, { xid: ++attempt.xid, type: saslOperation.code }), part(SaslToken, { token: step.token })));
+      this.#write(
+        encodeFrame(
+          part(RequestHeader, { xid: ++attempt.xid, type: saslOperation.code }),
+          part(SaslToken, { token: step.token }),
+        ),
+      );
     } else {
       this.stop();
       this.#onEnd(step.kind === 'done' ? this.#taken() : this.#refused(attempt, step));
@@ -88,7 +106,8 @@ export class Logins {
 
   /** Each server gets one try. Only a session that has stood waits for better times: a new one says at once what is wrong. */
   #refused({ server, serverCount }: Attempt, { reason, retry }: Extract<SaslStep, { kind: 'refused' }>): LoginEnd {
-    const triesAnother = retry === 'elsewhere' && !this.#refusedBy.has(server) && this.#refusedBy.size + 1 < serverCount;
+    const triesAnother =
+      retry === 'elsewhere' && !this.#refusedBy.has(server) && this.#refusedBy.size + 1 < serverCount;
     if (triesAnother) this.#refusedBy.add(server);
     const waits = retry === 'later' && this.#hasLoggedIn;
     return { kind: triesAnother || waits ? 'lost' : 'authRefused', reason: `${server}: ${reason}` };

@@ -20,6 +20,9 @@ export const Op = {
   /** @param version -1 for any */
   delete: (path: string, version: number): MultiOp => ({ type: 2, request: { path, version } }),
   /** @param version -1 for any */
-  setData: (path: string, data: Uint8Array | null, version: number): MultiOp => ({ type: 5, request: { path, data, version } }),
+  setData: (path: string, data: Uint8Array | null, version: number): MultiOp => ({
+    type: 5,
+    request: { path, data, version },
+  }),
   check: (path: string, version: number): MultiOp => ({ type: 13, request: { path, version } }),
 } as const;

@@ -26,6 +26,10 @@ export function goodbyeCall(answered: () => void): Call {
   return ownCall(CLOSE_SESSION, frame, { resolve: answered, reject: () => undefined });
 }
 
-function ownCall(kind: CallKind<unknown>, frame: Uint8Array, waiter: { resolve(): void; reject(error: Error): void }): Call {
+function ownCall(
+  kind: CallKind<unknown>,
+  frame: Uint8Array,
+  waiter: { resolve(): void; reject(error: Error): void },
+): Call {
   return new Call({ kind, path: null, serverPath: '', chroot: '', frame, watch: null }, waiter);
 }

@@ -11,7 +11,11 @@ import type { CallOptions, ReplyInfo, ZooKeeper } from './api.ts';
 type Asked = Pick<ZooKeeper, 'exists'>;
 
 /** @returns undefined for a node that is there, and does not show its Stat */
-export async function statIfShown(client: Asked, path: string, options?: CallOptions): Promise<Stat | null | undefined> {
+export async function statIfShown(
+  client: Asked,
+  path: string,
+  options?: CallOptions,
+): Promise<Stat | null | undefined> {
   try {
     return (await client.exists(path, options)).stat;
   } catch (error) {
@@ -31,7 +35,9 @@ export async function isThere(client: Asked, path: string, options?: CallOptions
  * @throws KeeperError NoAuth for a node that is there, and does not show its Stat
  */
 export async function findStat(
-  client: Pick<ZooKeeper, 'exists' | 'getACL'>, path: string, options?: CallOptions,
+  client: Pick<ZooKeeper, 'exists' | 'getACL'>,
+  path: string,
+  options?: CallOptions,
 ): Promise<{ readonly stat: Stat | null; readonly reply: ReplyInfo }> {
   try {
     return await client.exists(path, options);

@@ -62,7 +62,10 @@ export function removeWatches(
     }
     const send = ({ kind, type: asked }: Request, answered: () => void, refused: (error: Error) => void): void => {
       const frame = requestFrame(kind.code, kind.request, { path: serverPath, type: asked }, engine.requestBytesMax);
-      const call = new Call({ kind, path, serverPath, chroot: engine.chroot, frame, watch: null }, { resolve: answered, reject: refused });
+      const call = new Call(
+        { kind, path, serverPath, chroot: engine.chroot, frame, watch: null },
+        { resolve: answered, reject: refused },
+      );
       engine.submit(call, options.signal);
     };
     const fail = (error: Error): void => {
@@ -73,7 +76,10 @@ export function removeWatches(
     const next = (): void => {
       const request = requests.shift();
       if (request === undefined) finish();
-      else send(request, next, (error) => (isUnknownType(error, request) ? send(REMOVE_ALL, finishOld, fail) : fail(error)));
+      else
+        send(request, next, (error) =>
+          isUnknownType(error, request) ? send(REMOVE_ALL, finishOld, fail) : fail(error),
+        );
     };
     const finishOld = (): void => {
       finish();
@@ -100,7 +106,8 @@ function isUnknownType(error: Error, { type }: Request): boolean {
 }
 
 function removeHere(engine: Engine, path: string, serverPath: string, watch: Watcher | null, type: WatcherType): void {
-  const state: KeeperState = engine.session.state === 'connectedReadOnly' ? State.ConnectedReadOnly : State.SyncConnected;
+  const state: KeeperState =
+    engine.session.state === 'connectedReadOnly' ? State.ConnectedReadOnly : State.SyncConnected;
   for (const { kind, watcher } of engine.exchange.watches.remove(serverPath, watch, type)) {
     const event: WatchedEvent = { type: REMOVED[kind], state, path, zxid: null };
     engine.tell(() => watcher(event));

@@ -19,7 +19,12 @@ let page = new JuteWriter(PAGE_BYTES);
  * @param bytesMax the server's jute.maxbuffer; a payload of exactly this length is taken
  * @throws UsageError RequestTooLarge
  */
-export function requestFrame<T>(code: number, body: Pick<Codec<T>, 'write'> | null, value: T, bytesMax: number): Uint8Array {
+export function requestFrame<T>(
+  code: number,
+  body: Pick<Codec<T>, 'write'> | null,
+  value: T,
+  bytesMax: number,
+): Uint8Array {
   const start = page.length;
   try {
     page.int(0);

@@ -59,7 +59,10 @@ export function digestMd5Login({ digests, random, user, password }: DigestMd5Opt
     throw new UsageError('NoMd5', 'this machine does not allow MD5 (FIPS mode), which a login by DIGEST-MD5 needs');
   }
   const mechanism = 'DIGEST-MD5';
-  const unknown: SaslStep = { kind: 'refused', reason: `the login of ${user} was refused (${mechanism}): the user is not known there, or the password is another` };
+  const unknown: SaslStep = {
+    kind: 'refused',
+    reason: `the login of ${user} was refused (${mechanism}): the user is not known there, or the password is another`,
+  };
   return {
     mechanism,
     user,
@@ -73,7 +76,9 @@ export function digestMd5Login({ digests, random, user, password }: DigestMd5Opt
           if (token === null) return challenged ? unknown : { kind: 'refused', reason: noMechanism(mechanism) };
           challenged = true;
           const step = exchange.next(token);
-          return step.kind === 'refused' ? { kind: 'refused', reason: `the login of ${user} failed: ${step.reason}` } : step;
+          return step.kind === 'refused'
+            ? { kind: 'refused', reason: `the login of ${user} failed: ${step.reason}` }
+            : step;
         },
         denied: () => unknown,
       };
@@ -83,6 +88,9 @@ export function digestMd5Login({ digests, random, user, password }: DigestMd5Opt
 
 /** Apache's servers answer so without a section for the mechanism, and in FIPS mode, where they have no DIGEST-MD5. */
 function noMechanism(mechanism: string): string {
-  const fips = mechanism === 'DIGEST-MD5' ? ', or it runs in FIPS mode, as newer ones do by default, which rules out DIGEST-MD5 (zookeeper.fips-mode=false allows it)' : '';
+  const fips =
+    mechanism === 'DIGEST-MD5'
+      ? ', or it runs in FIPS mode, as newer ones do by default, which rules out DIGEST-MD5 (zookeeper.fips-mode=false allows it)'
+      : '';
   return `the server takes no logins by ${mechanism}: it has no Server section in its jaas.conf${fips}`;
 }

@@ -16,7 +16,11 @@ export const HELD_MS = 1_000;
  * @param negotiatedMs 0 before the first answer
  */
 export function attemptLimitMs(
-  settings: { readonly connectTimeoutMs: number | null; readonly sessionTimeoutMs: number; readonly servers: readonly unknown[] },
+  settings: {
+    readonly connectTimeoutMs: number | null;
+    readonly sessionTimeoutMs: number;
+    readonly servers: readonly unknown[];
+  },
   negotiatedMs: number,
 ): number {
   if (settings.connectTimeoutMs !== null) return settings.connectTimeoutMs;

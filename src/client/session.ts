@@ -13,7 +13,15 @@ import { PASSWORD_BYTES, type ConnectRequest, type ConnectResponse } from '../wi
 import type { ClientState } from './api.ts';
 import { HostList } from './host-list.ts';
 import { checkMove, isEnded, isServing, publicState, type Phase } from './session-phase.ts';
-import { attemptLimitMs, closeLimitMs, patienceMs, surelyExpiredMs, HELD_MS, pingEveryMs, readLimitMs } from './session-timing.ts';
+import {
+  attemptLimitMs,
+  closeLimitMs,
+  patienceMs,
+  surelyExpiredMs,
+  HELD_MS,
+  pingEveryMs,
+  readLimitMs,
+} from './session-timing.ts';
 import type { ServerAddress } from './transport.ts';
 
 export interface SessionSettings {
@@ -157,7 +165,8 @@ export class Session {
   get wakeAtMs(): number {
     if (isEnded(this.#phase)) return Infinity;
     if (isServing(this.#phase)) return Math.min(this.#pingAtMs(), this.#readUntilMs());
-    if (this.#phase === 'closing' || this.#phase === 'greeting' || this.#phase === 'loggingIn') return this.#phaseUntilMs;
+    if (this.#phase === 'closing' || this.#phase === 'greeting' || this.#phase === 'loggingIn')
+      return this.#phaseUntilMs;
     return Math.min(this.#phaseUntilMs, this.#patienceEndsMs());
   }
 
@@ -214,7 +223,9 @@ export class Session {
     }
     if (nowMs < this.#phaseUntilMs) return NONE;
     if (this.#phase === 'resting') return this.#open(nowMs);
-    const what = { opening: 'no connection', greeting: 'no answer to the handshake' }[this.#phase as string] ?? 'no answer to the login';
+    const what =
+      { opening: 'no connection', greeting: 'no answer to the handshake' }[this.#phase as string] ??
+      'no answer to the login';
     return this.#lost(`${what} within ${this.#attemptMs()} ms`, nowMs, true);
   }
 
@@ -245,7 +256,8 @@ export class Session {
     invariant(this.#phase === 'greeting', `a handshake was answered while ${this.#phase}`);
     if (response.timeoutMs <= 0) return this.#end('expired', 'the server does not know the session any more');
     // ClickHouse Keeper takes no session up again, and hands out a new one without a word.
-    if (this.#confirmed && response.sessionId !== this.#sessionId) return this.#end('expired', 'the server has given another session in its place');
+    if (this.#confirmed && response.sessionId !== this.#sessionId)
+      return this.#end('expired', 'the server has given another session in its place');
     if (this.#asks) {
       // The question has kept the session alive: the next one must leave it the time to expire.
       this.#asksFromMs = nowMs + surelyExpiredMs(this.#timeoutMs);
@@ -278,8 +290,8 @@ export class Session {
     // One that goes down at once each time must not be hammered: only a connection that held ends the round.
     if (wasServing && nowMs - this.#connectedAtMs >= HELD_MS) this.#hosts.held();
     if (wasServing) {
-    this.#waitsSinceMs = nowMs;
-    this.#asksFromMs = nowMs + surelyExpiredMs(this.#timeoutMs);
+      this.#waitsSinceMs = nowMs;
+      this.#asksFromMs = nowMs + surelyExpiredMs(this.#timeoutMs);
     }
     this.#asks = !drop && this.#shouldAsk(nowMs);
     this.#leaves = false;
@@ -300,7 +312,14 @@ export class Session {
    * zxid. That connection is never used: it may show the past.
    */
   #shouldAsk(nowMs: number): boolean {
-    return this.#phase === 'greeting' && !this.#asks && !this.#leaves && this.#confirmed && this.lastZxid > 0n && nowMs >= this.#asksFromMs;
+    return (
+      this.#phase === 'greeting' &&
+      !this.#asks &&
+      !this.#leaves &&
+      this.#confirmed &&
+      this.lastZxid > 0n &&
+      nowMs >= this.#asksFromMs
+    );
   }
 
   /** An attempt that is under way goes on. */

@@ -21,11 +21,7 @@ const emptyLists = (): Lists => ({ data: [], exist: [], child: [], persistent: [
  *
  * @param relativeZxid the last zxid this client has seen: what changed since fires at once
  */
-export function renewalBatches(
-  watches: Watched,
-  relativeZxid: bigint,
-  bytesMax = RENEWAL_BYTES_MAX,
-): RenewalBatch[] {
+export function renewalBatches(watches: Watched, relativeZxid: bigint, bytesMax = RENEWAL_BYTES_MAX): RenewalBatch[] {
   const batches: RenewalBatch[] = [];
   let lists = emptyLists();
   let bytes = 0;

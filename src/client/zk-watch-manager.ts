@@ -107,7 +107,11 @@ export class ZkWatchManager {
   }
 
   /** Takes watchers out, and says which went from which table. @param watcher null for all of the type */
-  remove(path: string, watcher: Watcher | null, type: WatcherType): { readonly kind: WatchKind; readonly watcher: Watcher }[] {
+  remove(
+    path: string,
+    watcher: Watcher | null,
+    type: WatcherType,
+  ): { readonly kind: WatchKind; readonly watcher: Watcher }[] {
     const out: { kind: WatchKind; watcher: Watcher }[] = [];
     for (const kind of KINDS_OF_TYPE[type]) {
       for (const each of [...(this.#tables[kind].get(path) ?? [])]) {

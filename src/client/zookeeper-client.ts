@@ -11,13 +11,36 @@ import type { CreateTtlRequest } from '../wire/operations/create-ttl.ts';
 import type { PathWatchRequest } from '../wire/operations/exists.ts';
 import type { PathRecord } from '../wire/operations/get-acl.ts';
 import type {
-  CallOptions, ClientState, CreateOptions, MultiOp, MultiReadOp, MultiResult, ReadOptions, ReplyInfo, RequestRecord,
-  ReconfigChange, StateChange, WatchedEvent, Watcher, WithStat, ZooKeeper,
+  CallOptions,
+  ClientState,
+  CreateOptions,
+  MultiOp,
+  MultiReadOp,
+  MultiResult,
+  ReadOptions,
+  ReplyInfo,
+  RequestRecord,
+  ReconfigChange,
+  StateChange,
+  WatchedEvent,
+  Watcher,
+  WithStat,
+  ZooKeeper,
 } from './api.ts';
 import { addAuth } from './add-auth.ts';
 import { Call, type CallKind, type CallWatch } from './call.ts';
 import * as kinds from './call-kinds.ts';
-import { checkAcl, checkCreatePath, checkData, checkOptions, checkParts, checkPath, checkTtl, checkVersion, checkWatcher } from './checks.ts';
+import {
+  checkAcl,
+  checkCreatePath,
+  checkData,
+  checkOptions,
+  checkParts,
+  checkPath,
+  checkTtl,
+  checkVersion,
+  checkWatcher,
+} from './checks.ts';
 import { opsWithChroot, withChroot } from './chroot.ts';
 import type { Engine } from './engine.ts';
 import { requestFrame } from './request-frame.ts';
@@ -84,7 +107,11 @@ export class ZooKeeperClient implements ZooKeeper {
     options: CreateOptions = NO_OPTIONS,
   ): Promise<WithStat & { readonly path: string }> {
     const mode = options.mode ?? CreateMode.PERSISTENT;
-    const kind: CallKind<WithStat & { readonly path: string }, CreateTtlRequest> = isTtl(mode) ? kinds.CREATE_TTL : isContainer(mode) ? kinds.CREATE_CONTAINER : kinds.CREATE;
+    const kind: CallKind<WithStat & { readonly path: string }, CreateTtlRequest> = isTtl(mode)
+      ? kinds.CREATE_TTL
+      : isContainer(mode)
+        ? kinds.CREATE_CONTAINER
+        : kinds.CREATE;
     return this.#call(kind, path, options, (serverPath) => {
       checkCreatePath(path, mode);
       checkData(data);
@@ -103,7 +130,10 @@ export class ZooKeeperClient implements ZooKeeper {
     });
   }
 
-  exists(path: string, options: ReadOptions = NO_OPTIONS): Promise<{ readonly stat: Stat | null; readonly reply: ReplyInfo }> {
+  exists(
+    path: string,
+    options: ReadOptions = NO_OPTIONS,
+  ): Promise<{ readonly stat: Stat | null; readonly reply: ReplyInfo }> {
     return this.#read(kinds.EXISTS, path, options, 'data');
   }
 
@@ -111,7 +141,12 @@ export class ZooKeeperClient implements ZooKeeper {
     return this.#read(kinds.GET_DATA, path, options, 'data');
   }
 
-  setData(path: string, data: Uint8Array | null, version: number, options: CallOptions = NO_OPTIONS): Promise<WithStat> {
+  setData(
+    path: string,
+    data: Uint8Array | null,
+    version: number,
+    options: CallOptions = NO_OPTIONS,
+  ): Promise<WithStat> {
     return this.#call(kinds.SET_DATA, path, options, (serverPath) => {
       checkPath(path);
       checkData(data);
@@ -133,7 +168,10 @@ export class ZooKeeperClient implements ZooKeeper {
     });
   }
 
-  getChildren(path: string, options: ReadOptions = NO_OPTIONS): Promise<WithStat & { readonly children: readonly string[] }> {
+  getChildren(
+    path: string,
+    options: ReadOptions = NO_OPTIONS,
+  ): Promise<WithStat & { readonly children: readonly string[] }> {
     return this.#read(kinds.GET_CHILDREN, path, options, 'child');
   }
 
@@ -150,27 +188,43 @@ export class ZooKeeperClient implements ZooKeeper {
 
   multi(ops: readonly MultiOp[], options: CallOptions = NO_OPTIONS): Promise<Multi> {
     const paths = ops.map((op) => op.request.path);
-    return this.#call(kinds.MULTI, null, options, () => {
-      checkParts(ops);
-      return opsWithChroot(this.chroot, ops);
-    }, null, paths);
+    return this.#call(
+      kinds.MULTI,
+      null,
+      options,
+      () => {
+        checkParts(ops);
+        return opsWithChroot(this.chroot, ops);
+      },
+      null,
+      paths,
+    );
   }
 
   multiRead(ops: readonly MultiReadOp[], options: CallOptions = NO_OPTIONS): Promise<Multi> {
     return this.#call(kinds.MULTI_READ, null, options, () => {
       for (const op of ops) checkPath(op.request.path);
-      const unwatched = ops.map((op): MultiReadOp => ({ type: op.type, request: { path: op.request.path, watch: false } }));
+      const unwatched = ops.map((op): MultiReadOp => ({
+        type: op.type,
+        request: { path: op.request.path, watch: false },
+      }));
       return opsWithChroot(this.chroot, unwatched);
     });
   }
 
   addWatch(path: string, mode: AddWatchMode, watch: Watcher, options: CallOptions = NO_OPTIONS): Promise<void> {
     const kind: WatchKind = mode === AddWatchMode.PERSISTENT_RECURSIVE ? 'recursive' : 'persistent';
-    return this.#call(kinds.ADD_WATCH, path, options, (serverPath) => {
-      checkPath(path);
-      checkWatcher(watch);
-      return { path: serverPath, mode };
-    }, { kind, watcher: watch });
+    return this.#call(
+      kinds.ADD_WATCH,
+      path,
+      options,
+      (serverPath) => {
+        checkPath(path);
+        checkWatcher(watch);
+        return { path: serverPath, mode };
+      },
+      { kind, watcher: watch },
+    );
   }
 
   removeWatches(
@@ -193,7 +247,9 @@ export class ZooKeeperClient implements ZooKeeper {
     return this.#path(kinds.GET_ALL_CHILDREN_NUMBER, path, options);
   }
 
-  whoAmI(options: CallOptions = NO_OPTIONS): Promise<readonly { readonly authScheme: string; readonly user: string }[]> {
+  whoAmI(
+    options: CallOptions = NO_OPTIONS,
+  ): Promise<readonly { readonly authScheme: string; readonly user: string }[]> {
     return this.#call(kinds.WHO_AM_I, null, options, () => null);
   }
 
@@ -208,7 +264,12 @@ export class ZooKeeperClient implements ZooKeeper {
 
   reconfigure(change: ReconfigChange, options: CallOptions = NO_OPTIONS): Promise<Data> {
     const { joiningServers = null, leavingServers = null, newMembers = null, fromConfig = -1n } = change;
-    return this.#call(kinds.RECONFIG, null, options, () => ({ joiningServers, leavingServers, newMembers, curConfigId: fromConfig }));
+    return this.#call(kinds.RECONFIG, null, options, () => ({
+      joiningServers,
+      leavingServers,
+      newMembers,
+      curConfigId: fromConfig,
+    }));
   }
 
   addAuth(scheme: string, auth: Uint8Array, options: CallOptions = NO_OPTIONS): Promise<void> {
@@ -246,10 +307,18 @@ export class ZooKeeperClient implements ZooKeeper {
       checkPath(path);
       checkOptions(options);
       if (watcher !== undefined) checkWatcher(watcher);
-      const frame = requestFrame(kind.code, kind.request, { path: serverPath, watch: watcher !== undefined }, this.#engine.requestBytesMax);
+      const frame = requestFrame(
+        kind.code,
+        kind.request,
+        { path: serverPath, watch: watcher !== undefined },
+        this.#engine.requestBytesMax,
+      );
       const watch = watcher === undefined ? null : { kind: table, watcher };
       const waiter = { resolve: resolve as (value: unknown) => void, reject };
-      this.#engine.submit(new Call({ kind, path, serverPath, chroot: this.chroot, frame, watch }, waiter), options.signal);
+      this.#engine.submit(
+        new Call({ kind, path, serverPath, chroot: this.chroot, frame, watch }, waiter),
+        options.signal,
+      );
     });
   }
 

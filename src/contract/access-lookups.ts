@@ -19,7 +19,11 @@ export const KubeContext = v.object({ name: v.string(), namespace: v.string(), c
 export type KubeContext = v.InferOutput<typeof KubeContext>;
 
 /** A service, or the pods of one set, with a port of ZooKeeper's. */
-export const KubeServers = v.object({ kind: v.picklist(['service', 'pods']), name: v.string(), servers: v.array(v.string()) });
+export const KubeServers = v.object({
+  kind: v.picklist(['service', 'pods']),
+  name: v.string(),
+  servers: v.array(v.string()),
+});
 export type KubeServers = v.InferOutput<typeof KubeServers>;
 
 export const accessLookupCommands = {

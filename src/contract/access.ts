@@ -80,16 +80,24 @@ export const direct = (): Access => ({ tls: null, sasl: null, ssh: null, address
 export const isTunnelled = ({ ssh, kubernetes }: Access): boolean => ssh !== null || kubernetes !== undefined;
 
 /** Tells one cluster and namespace from another; undefined outside of Kubernetes. */
-export const networkOf = ({ kubernetes }: Access): string | undefined => kubernetes && JSON.stringify([kubernetes.kubeconfig, kubernetes.context, kubernetes.namespace]);
+export const networkOf = ({ kubernetes }: Access): string | undefined =>
+  kubernetes && JSON.stringify([kubernetes.kubeconfig, kubernetes.context, kubernetes.namespace]);
 
 /** What a TLS handshake showed (model/certificate.ts). */
 export const CertificateReportShape = v.object({
   host: v.string(),
   protocol: v.string(),
-  chain: v.array(v.object({
-    subject: v.string(), names: v.array(v.string()), issuer: v.string(),
-    fromMs: v.number(), untilMs: v.number(), fingerprint: v.string(), pem: v.string(),
-  })),
+  chain: v.array(
+    v.object({
+      subject: v.string(),
+      names: v.array(v.string()),
+      issuer: v.string(),
+      fromMs: v.number(),
+      untilMs: v.number(),
+      fingerprint: v.string(),
+      pem: v.string(),
+    }),
+  ),
   problem: v.nullable(v.picklist(['name', 'expired', 'notYetValid', 'untrusted', 'selfSigned', 'other'])),
   accepted: v.boolean(),
 });

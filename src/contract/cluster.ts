@@ -84,7 +84,11 @@ export const clusterCommands = {
    * Starts or stops asking; the answers come by `cluster.changed`. At the interval of the settings and for every
    * figure; `seldom`: some times a minute, and no more than it takes to know who is up.
    */
-  'cluster.watch': command('read', v.object({ connectionId: v.string(), on: v.boolean(), seldom: v.optional(v.boolean()) }), v.null()),
+  'cluster.watch': command(
+    'read',
+    v.object({ connectionId: v.string(), on: v.boolean(), seldom: v.optional(v.boolean()) }),
+    v.null(),
+  ),
 };
 
 export const clusterEvents = { 'cluster.changed': ClusterStatus };

@@ -15,7 +15,18 @@ export type ProtocolFault = v.InferOutput<typeof ProtocolFault>;
 const Decision = v.picklist(['commit', 'abort']);
 export type ProtocolDecision = v.InferOutput<typeof Decision>;
 
-const Happening = v.picklist([...Decision.options, 'logged', 'precommitted', 'accepted', 'timeout', 'leads', 'truncated', 'killed', 'cut', 'back']);
+const Happening = v.picklist([
+  ...Decision.options,
+  'logged',
+  'precommitted',
+  'accepted',
+  'timeout',
+  'leads',
+  'truncated',
+  'killed',
+  'cut',
+  'back',
+]);
 export type ProtocolHappening = v.InferOutput<typeof Happening>;
 
 /** Machines are 1 to 3. */
@@ -62,14 +73,28 @@ export const LockTrial = v.object({
 });
 export type LockTrial = v.InferOutput<typeof LockTrial>;
 
-export const LockRace = v.object({ leaseMs: Count, holderUntilMs: Count, totalMs: Count, elapsedMs: v.number(), trials: v.array(LockTrial) });
+export const LockRace = v.object({
+  leaseMs: Count,
+  holderUntilMs: Count,
+  totalMs: Count,
+  elapsedMs: v.number(),
+  trials: v.array(LockTrial),
+});
 export type LockRace = v.InferOutput<typeof LockRace>;
 
 export const comparisonCommands = {
   /** `moment` null: the worst one, found by trying all. */
-  'comparisons.protocol': command('read', v.object({ protocol: v.picklist(PROTOCOL_NAMES), fault: ProtocolFault, moment: v.nullable(Count) }), ProtocolRun),
+  'comparisons.protocol': command(
+    'read',
+    v.object({ protocol: v.picklist(PROTOCOL_NAMES), fault: ProtocolFault, moment: v.nullable(Count) }),
+    ProtocolRun,
+  ),
   /** Takes some seconds, on a local ensemble; told by `comparisons.race` meanwhile. Cancellable. */
-  'comparisons.locks': command('write', v.object({ connectionId: v.string(), raceId: v.string(), fate: HolderFate }), LockRace),
+  'comparisons.locks': command(
+    'write',
+    v.object({ connectionId: v.string(), raceId: v.string(), fate: HolderFate }),
+    LockRace,
+  ),
 };
 
 export const comparisonEvents = { 'comparisons.race': v.object({ raceId: v.string(), race: LockRace }) };

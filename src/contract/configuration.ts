@@ -32,5 +32,9 @@ export type SettingsReport = v.InferOutput<typeof SettingsReport>;
 
 export const configurationCommands = {
   /** Two requests for each node below the path, a few at a time. Cancellable. */
-  'configuration.read': command('read', v.object({ connectionId: v.string(), path: ZPath, nodesMax: v.pipe(Count, v.maxValue(20_000)) }), SettingsReport),
+  'configuration.read': command(
+    'read',
+    v.object({ connectionId: v.string(), path: ZPath, nodesMax: v.pipe(Count, v.maxValue(20_000)) }),
+    SettingsReport,
+  ),
 };

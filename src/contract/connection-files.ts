@@ -36,7 +36,11 @@ export const connectionFileCommands = {
   'connectionFiles.installed': command('read', v.object({}), v.array(v.object({ tool: Tool, file: v.string() }))),
   'connectionFiles.preview': command('read', v.object({ source: ImportSource }), ImportPreview),
   /** Saves the new ones of `chosen`, which are places in the preview. Changes none that is saved, and connects to none. */
-  'connectionFiles.import': command('admin', v.object({ source: ImportSource, chosen: v.array(Count), passwords: v.boolean() }), v.array(Profile)),
+  'connectionFiles.import': command(
+    'admin',
+    v.object({ source: ImportSource, chosen: v.array(Count), passwords: v.boolean() }),
+    v.array(Profile),
+  ),
   /** The text of a file with these connections, and without any secret. */
   'connectionFiles.export': command('read', v.object({ ids: v.array(v.string()) }), v.string()),
 };

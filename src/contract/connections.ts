@@ -78,7 +78,14 @@ export const PROFILE_DEFAULTS = {
   access: direct(),
 } as const;
 
-export const SessionState = v.picklist(['connecting', 'connected', 'connectedReadOnly', 'expired', 'authFailed', 'closed']);
+export const SessionState = v.picklist([
+  'connecting',
+  'connected',
+  'connectedReadOnly',
+  'expired',
+  'authFailed',
+  'closed',
+]);
 
 /** What the ensemble's configuration says of its servers, and the saved connection does not. */
 export const EnsembleNews = v.object({
@@ -152,8 +159,22 @@ export const TEST_STEPS = ['tunnel', 'kubernetes', 'name', 'socket', 'tls', 'ses
 /** What a line of a connection test says in words; the view has a text for each. */
 const TestSaid = v.object({
   key: v.picklist([
-    'address', 'connected', 'exception', 'session', 'accepted', 'digest', 'sasl', 'kerberos', 'children',
-    'noAddress', 'notTried', 'endsBefore', 'noServer', 'noSession', 'noCredentials', 'refused',
+    'address',
+    'connected',
+    'exception',
+    'session',
+    'accepted',
+    'digest',
+    'sasl',
+    'kerberos',
+    'children',
+    'noAddress',
+    'notTried',
+    'endsBefore',
+    'noServer',
+    'noSession',
+    'noCredentials',
+    'refused',
   ]),
   values: v.record(v.string(), v.union([v.string(), v.number()])),
 });
@@ -206,7 +227,11 @@ export const connectionCommands = {
    */
   'connections.give': command(
     'admin',
-    v.object({ profileId: v.string(), secrets: v.array(v.object({ id: v.string(), secret: v.nullable(v.string()) })), keep: v.boolean() }),
+    v.object({
+      profileId: v.string(),
+      secrets: v.array(v.object({ id: v.string(), secret: v.nullable(v.string()) })),
+      keep: v.boolean(),
+    }),
     v.null(),
   ),
   /**
@@ -220,7 +245,11 @@ export const connectionCommands = {
   /** Makes the chroot with what is missing above it, then opens a new session on it. */
   'connections.makeChroot': command('write', ConnectionRef, ConnectionState),
   /** Lets a read-only connection write for WRITE_PERMIT_MINUTES, or ends that. What is saved stays as it is. */
-  'connections.allowWrites': command('admin', v.object({ ...ConnectionRef.entries, allowed: v.boolean() }), ConnectionState),
+  'connections.allowWrites': command(
+    'admin',
+    v.object({ ...ConnectionRef.entries, allowed: v.boolean() }),
+    ConnectionState,
+  ),
   /** What would end with the session. */
   'connections.ending': command('read', ConnectionRef, SessionEnding),
   'connections.list': command('read', v.object({}), v.array(ConnectionState)),
@@ -228,7 +257,11 @@ export const connectionCommands = {
    * Opens an export to be browsed: it is gone through to its end first, told by `connections.openingFile`. Cancellable.
    * One that is open already is given back. `edited`: it was changed on purpose, its checksum and counts need not fit.
    */
-  'connections.openFile': command('admin', v.object({ file: v.string(), edited: v.optional(v.boolean()) }), ConnectionState),
+  'connections.openFile': command(
+    'admin',
+    v.object({ file: v.string(), edited: v.optional(v.boolean()) }),
+    ConnectionState,
+  ),
   /** Adds credentials to the running session. */
   'connections.addAuth': command(
     'admin',

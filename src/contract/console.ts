@@ -8,7 +8,11 @@ import { Count } from './shapes.ts';
 export const CONSOLE_INPUT_MAX = 2_000_000;
 
 /** A piece of a line; one with a path opens that node. */
-export const ConsolePart = v.object({ text: v.string(), path: v.optional(v.string()), strong: v.optional(v.literal(true)) });
+export const ConsolePart = v.object({
+  text: v.string(),
+  path: v.optional(v.string()),
+  strong: v.optional(v.literal(true)),
+});
 export type ConsolePart = v.InferOutput<typeof ConsolePart>;
 
 export const ConsoleLine = v.object({
@@ -24,7 +28,8 @@ export type ConsoleOffers = v.InferOutput<typeof ConsoleOffers>;
 /** Of lines that are shown, counted by `lineWeight`; older ones go. */
 export const CONSOLE_LINES_MAX = 2_000;
 /** What a line costs the window, in short lines. */
-export const lineWeight = ({ parts }: ConsoleLine): number => Math.ceil(parts.reduce((sum, { text }) => sum + 20 + text.length, 1) / 200);
+export const lineWeight = ({ parts }: ConsoleLine): number =>
+  Math.ceil(parts.reduce((sum, { text }) => sum + 20 + text.length, 1) / 200);
 
 /** The view chooses the id; the console lives until that view goes, or its connection is closed. */
 const of = { consoleId: v.pipe(v.string(), v.maxLength(100)), connectionId: v.string() };
@@ -32,7 +37,11 @@ const Input = v.pipe(v.string(), v.maxLength(CONSOLE_INPUT_MAX));
 
 export const consoleCommands = {
   /** Whether it writes depends on the text: the console itself refuses that on a read-only connection. Cancellable. */
-  'console.run': command('admin', v.object({ ...of, text: Input, language: v.picklist(['en', 'zh-CN']) }), v.object({ directory: v.string() })),
+  'console.run': command(
+    'admin',
+    v.object({ ...of, text: Input, language: v.picklist(['en', 'zh-CN']) }),
+    v.object({ directory: v.string() }),
+  ),
   'console.answer': command('admin', v.object({ ...of, answer: Input }), v.null()),
   'console.complete': command('read', v.object({ ...of, text: Input }), ConsoleOffers),
   /** What was typed on this connection, oldest first. */
@@ -42,6 +51,11 @@ export const consoleCommands = {
 export const consoleEvents = {
   /** `dropped`: lines before these that were too many to be shown. */
   'console.output': v.object({
-    consoleId: v.string(), cleared: v.boolean(), dropped: Count, lines: v.array(ConsoleLine), progress: v.nullable(v.string()), question: v.nullable(v.string()),
+    consoleId: v.string(),
+    cleared: v.boolean(),
+    dropped: Count,
+    lines: v.array(ConsoleLine),
+    progress: v.nullable(v.string()),
+    question: v.nullable(v.string()),
   }),
 };

@@ -26,17 +26,31 @@ export const Participant = v.object({
   /** Of a lock that readers share. */
   mode: v.nullable(v.picklist(['read', 'write'])),
   /** Of a service: where it is offered, and what the instance says of itself. Of a table of names: the name as `id`, and its addresses. */
-  instance: v.nullable(v.object({
-    id: v.string(),
-    address: v.string(),
-    /** False: it takes no requests just now. */
-    enabled: v.boolean(),
-    says: v.array(v.object({ name: v.string(), value: v.string() })),
-  })),
+  instance: v.nullable(
+    v.object({
+      id: v.string(),
+      address: v.string(),
+      /** False: it takes no requests just now. */
+      enabled: v.boolean(),
+      says: v.array(v.object({ name: v.string(), value: v.string() })),
+    }),
+  ),
 });
 export type Participant = v.InferOutput<typeof Participant>;
 
-export const COORDINATION_KINDS = ['lock', 'readWriteLock', 'semaphore', 'election', 'lease', 'barrier', 'queue', 'group', 'service', 'nameTable', 'sequence'] as const;
+export const COORDINATION_KINDS = [
+  'lock',
+  'readWriteLock',
+  'semaphore',
+  'election',
+  'lease',
+  'barrier',
+  'queue',
+  'group',
+  'service',
+  'nameTable',
+  'sequence',
+] as const;
 export const Coordination = v.object({
   path: ZPath,
   kind: v.picklist(COORDINATION_KINDS),
@@ -80,13 +94,26 @@ export type CoordinationReport = v.InferOutput<typeof CoordinationReport>;
 
 export const coordinationCommands = {
   /** Looks at well-known paths and those of `also` (`path` null), or below a path, with at most a thousand requests. */
-  'coordination.find': command('read', v.object({ connectionId: v.string(), path: v.nullable(ZPath), also: v.optional(v.array(ZPath)) }), CoordinationReport),
+  'coordination.find': command(
+    'read',
+    v.object({ connectionId: v.string(), path: v.nullable(ZPath), also: v.optional(v.array(ZPath)) }),
+    CoordinationReport,
+  ),
   /** One of them, with all who wait up to a thousand. `watch`: `tree.stale` tells when its nodes come and go. Null: there is none. */
-  'coordination.read': command('read', v.object({ connectionId: v.string(), path: ZPath, watch: v.boolean() }), v.nullable(CoordinationReport)),
+  'coordination.read': command(
+    'read',
+    v.object({ connectionId: v.string(), path: ZPath, watch: v.boolean() }),
+    v.nullable(CoordinationReport),
+  ),
   /** Goes through every node below a path, in sessions of its own; progress by `coordination.progress`. Cancellable. */
   'coordination.search': command(
     'read',
-    v.object({ ...ConnectionRef.entries, path: ZPath, searchId: v.string(), nodesPerSecondMax: v.nullable(v.number()) }),
+    v.object({
+      ...ConnectionRef.entries,
+      path: ZPath,
+      searchId: v.string(),
+      nodesPerSecondMax: v.nullable(v.number()),
+    }),
     CoordinationReport,
   ),
 };

@@ -5,7 +5,16 @@ import { command } from './define.ts';
 import { ConnectionRef, Count, Id64, ZPath } from './shapes.ts';
 import { SessionDeeds, TransferNode, WriteWork } from './transfer.ts';
 
-export const CHANGE_KINDS = ['create', 'setData', 'setACL', 'delete', 'createSession', 'closeSession', 'reconfig', 'error'] as const;
+export const CHANGE_KINDS = [
+  'create',
+  'setData',
+  'setACL',
+  'delete',
+  'createSession',
+  'closeSession',
+  'reconfig',
+  'error',
+] as const;
 export type ChangeKind = (typeof CHANGE_KINDS)[number];
 const Kind = v.picklist(CHANGE_KINDS);
 
@@ -26,15 +35,34 @@ export type ChangeQuery = v.InferOutput<typeof ChangeQuery>;
 const header = { zxid: Id64, atMs: v.number(), session: Id64 };
 
 /** One transaction, with the first of its parts that fit. */
-export const LoggedChange = v.object({ ...header, multi: v.boolean(), parts: v.array(v.object({ kind: Kind, path: v.nullable(v.string()) })), partsTotal: Count });
+export const LoggedChange = v.object({
+  ...header,
+  multi: v.boolean(),
+  parts: v.array(v.object({ kind: Kind, path: v.nullable(v.string()) })),
+  partsTotal: Count,
+});
 export type LoggedChange = v.InferOutput<typeof LoggedChange>;
 
 /** What one session deleted at or below `path` without a pause. */
-export const DeletionRun = v.object({ session: Id64, path: v.string(), nodes: Count, firstZxid: Id64, lastZxid: Id64, firstMs: v.number(), lastMs: v.number() });
+export const DeletionRun = v.object({
+  session: Id64,
+  path: v.string(),
+  nodes: Count,
+  firstZxid: Id64,
+  lastZxid: Id64,
+  firstMs: v.number(),
+  lastMs: v.number(),
+});
 export type DeletionRun = v.InferOutput<typeof DeletionRun>;
 
 /** Transactions without a hole between them. */
-export const LogSpan = v.object({ firstZxid: Id64, lastZxid: Id64, firstMs: v.number(), lastMs: v.number(), count: Count });
+export const LogSpan = v.object({
+  firstZxid: Id64,
+  lastZxid: Id64,
+  firstMs: v.number(),
+  lastMs: v.number(),
+  count: Count,
+});
 export type LogSpan = v.InferOutput<typeof LogSpan>;
 
 export const LogSummary = v.object({
@@ -71,11 +99,24 @@ export const PastSession = v.object({
 export type PastSession = v.InferOutput<typeof PastSession>;
 
 /** What a session did to nodes, by kind, each at or below `path`. `more`: only its newest changes were counted. */
-export const SessionTally = v.object({ kinds: v.array(v.object({ kind: Kind, count: Count, path: v.string() })), more: v.boolean() });
+export const SessionTally = v.object({
+  kinds: v.array(v.object({ kind: Kind, count: Count, path: v.string() })),
+  more: v.boolean(),
+});
 export type SessionTally = v.InferOutput<typeof SessionTally>;
 
 export const FileProblem = v.object({
-  code: v.picklist(['snapshotDamaged', 'logDamaged', 'logEmpty', 'logTorn', 'gap', 'noSnapshot', 'noLogs', 'inexact', 'epoch']),
+  code: v.picklist([
+    'snapshotDamaged',
+    'logDamaged',
+    'logEmpty',
+    'logTorn',
+    'gap',
+    'noSnapshot',
+    'noLogs',
+    'inexact',
+    'epoch',
+  ]),
   /** A server does not start because of it, or starts without some changes. */
   fatal: v.boolean(),
   file: v.string(),
@@ -84,11 +125,18 @@ export const FileProblem = v.object({
 export type FileProblem = v.InferOutput<typeof FileProblem>;
 
 export const Inspection = v.object({
-  files: v.array(v.object({
-    name: v.string(), kind: v.picklist(['snapshot', 'log']), bytes: Count, sound: v.boolean(), firstZxid: Id64, lastZxid: v.nullable(Id64),
-    /** Nodes of a snapshot, transactions of a log. */
-    count: Count,
-  })),
+  files: v.array(
+    v.object({
+      name: v.string(),
+      kind: v.picklist(['snapshot', 'log']),
+      bytes: Count,
+      sound: v.boolean(),
+      firstZxid: Id64,
+      lastZxid: v.nullable(Id64),
+      /** Nodes of a snapshot, transactions of a log. */
+      count: Count,
+    }),
+  ),
   problems: v.array(FileProblem),
   starts: v.boolean(),
   /** The last whole state, and how many readable transactions come after it; null where there is none. */
@@ -120,11 +168,23 @@ export const dataDirCommands = {
   /** The new moment is told by `connections.changed`. False: there is no further step. */
   'dataDir.move': command('read', v.object({ ...of, wish: MomentWish }), v.boolean()),
   /** One page, the newest first. */
-  'dataDir.changes': command('read', v.object({ ...of, query: ChangeQuery }), v.object({ changes: v.array(LoggedChange), more: v.boolean() })),
+  'dataDir.changes': command(
+    'read',
+    v.object({ ...of, query: ChangeQuery }),
+    v.object({ changes: v.array(LoggedChange), more: v.boolean() }),
+  ),
   /** One page, the newest first. */
-  'dataDir.life': command('read', v.object({ ...of, path: ZPath, lastZxid: v.optional(Id64) }), v.object({ events: v.array(LifeEvent), more: v.boolean() })),
+  'dataDir.life': command(
+    'read',
+    v.object({ ...of, path: ZPath, lastZxid: v.optional(Id64) }),
+    v.object({ events: v.array(LifeEvent), more: v.boolean() }),
+  ),
   /** A node around a transaction; null where it is not there, or not known. */
-  'dataDir.difference': command('read', v.object({ ...of, path: ZPath, zxid: Id64 }), v.object({ before: v.nullable(TransferNode), after: v.nullable(TransferNode) })),
+  'dataDir.difference': command(
+    'read',
+    v.object({ ...of, path: ZPath, zxid: Id64 }),
+    v.object({ before: v.nullable(TransferNode), after: v.nullable(TransferNode) }),
+  ),
   'dataDir.session': command('read', v.object({ ...of, session: Id64 }), PastSession),
   'dataDir.tally': command('read', v.object({ ...of, session: Id64 }), SessionTally),
   'dataDir.inspect': command('read', ConnectionRef, Inspection),

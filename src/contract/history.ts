@@ -46,8 +46,11 @@ export const historyCommands = {
   'history.list': command(
     'read',
     v.object({
-      profileId: v.nullable(v.string()), path: v.nullable(ZPath), below: v.boolean(),
-      from: Count, count: v.pipe(Count, v.maxValue(500)),
+      profileId: v.nullable(v.string()),
+      path: v.nullable(ZPath),
+      below: v.boolean(),
+      from: Count,
+      count: v.pipe(Count, v.maxValue(500)),
     }),
     v.object({ operations: v.array(HistoryOperation), total: Count, bytesOnDisk: Count }),
   ),
@@ -66,8 +69,10 @@ export const historyCommands = {
   'history.undo': command(
     'write',
     v.object({
-      connectionId: v.string(), operationId: v.string(),
-      indexes: v.nullable(v.array(Count)), conflicts: v.picklist(['leave', 'overwrite']),
+      connectionId: v.string(),
+      operationId: v.string(),
+      indexes: v.nullable(v.array(Count)),
+      conflicts: v.picklist(['leave', 'overwrite']),
     }),
     TransferJob,
   ),

@@ -27,14 +27,20 @@ export type CopyState = v.InferOutput<typeof CopyState>;
 
 /** Null: not known, or it does not apply. */
 const Cell = v.union([
-  v.null(), v.number(), Phrase,
+  v.null(),
+  v.number(),
+  Phrase,
   v.object({ text: Phrase, tone: v.picklist(['wrong', 'risky', 'leads']) }),
   v.object({ copies: v.array(v.object({ name: v.string(), state: CopyState })) }),
 ]);
 export type Cell = v.InferOutput<typeof Cell>;
 
 /** `bar` is a number beside its share of the largest; `span` is in ms. */
-const LensColumn = v.object({ key: v.string(), label: Phrase, kind: v.picklist(['text', 'mono', 'number', 'bar', 'bytes', 'span', 'copies']) });
+const LensColumn = v.object({
+  key: v.string(),
+  label: Phrase,
+  kind: v.picklist(['text', 'mono', 'number', 'bar', 'bytes', 'span', 'copies']),
+});
 export type LensColumn = v.InferOutput<typeof LensColumn>;
 
 /** What a value says, field by field; secrets are masked. */
@@ -100,7 +106,11 @@ const ProductSearch = v.object({
   more: v.boolean(),
   requests: Count,
   /** Where people's own lenses are, which were loaded, and why the others were not. */
-  own: v.object({ folder: v.string(), names: v.array(v.string()), problems: v.array(v.object({ file: v.string(), problem: v.string() })) }),
+  own: v.object({
+    folder: v.string(),
+    names: v.array(v.string()),
+    problems: v.array(v.object({ file: v.string(), problem: v.string() })),
+  }),
 });
 export type ProductSearch = v.InferOutput<typeof ProductSearch>;
 
@@ -108,9 +118,17 @@ export const lensCommands = {
   /** Looks where products usually are (`below` null), or level by level below a path. Both are bounded. */
   'lenses.find': command('read', v.object({ ...ConnectionRef.entries, below: v.nullable(ZPath) }), ProductSearch),
   /** Null: that product is not there. `all` lifts the first bound; progress by `lenses.progress`. Cancellable. */
-  'lenses.read': command('read', v.object({ ...ConnectionRef.entries, lens: v.string(), root: ZPath, all: v.boolean() }), v.nullable(LensReport)),
+  'lenses.read': command(
+    'read',
+    v.object({ ...ConnectionRef.entries, lens: v.string(), root: ZPath, all: v.boolean() }),
+    v.nullable(LensReport),
+  ),
   /** What a node is to its product. Outside of those `known`, nothing is read unless a name in the path gives one away. */
-  'lenses.explain': command('read', v.object({ ...ConnectionRef.entries, path: ZPath, known: v.array(Product) }), v.nullable(NodeMeaning)),
+  'lenses.explain': command(
+    'read',
+    v.object({ ...ConnectionRef.entries, path: ZPath, known: v.array(Product) }),
+    v.nullable(NodeMeaning),
+  ),
 };
 
 export const lensEvents = {

@@ -110,7 +110,11 @@ export const labCommands = {
   /** Whether its servers go on when the app ends. Counts at once, also for those that run. */
   'lab.setStays': command('admin', v.object({ labId: v.string(), stays: v.boolean() }), Lab),
   /** Whose servers run on its files from now on; refused while one runs. */
-  'lab.setEngine': command('admin', v.object({ labId: v.string(), engine: v.picklist(LAB_ENGINES), zookeeper: v.nullable(Folder) }), Lab),
+  'lab.setEngine': command(
+    'admin',
+    v.object({ labId: v.string(), engine: v.picklist(LAB_ENGINES), zookeeper: v.nullable(Folder) }),
+    Lab,
+  ),
   /** Starts every server that does not run. Resolves when a write has succeeded. */
   'lab.start': command('admin', LabRef, Lab),
   'lab.stop': command('admin', LabRef, Lab),

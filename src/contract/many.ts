@@ -9,7 +9,8 @@ export const MANY_NODES_MAX = 5_000;
 /** Of the values that are read for one change. */
 export const MANY_BYTES_MAX = 16 * 1024 * 1024;
 
-const upToMany = <S extends v.GenericSchema>(each: S) => v.pipe(v.array(each), v.minLength(1), v.maxLength(MANY_NODES_MAX));
+const upToMany = <S extends v.GenericSchema>(each: S) =>
+  v.pipe(v.array(each), v.minLength(1), v.maxLength(MANY_NODES_MAX));
 
 export const OneOfMany = v.variant('kind', [
   v.object({ kind: v.literal('value'), path: ZPath, stat: StatShape, data: Data }),
@@ -20,7 +21,12 @@ export const OneOfMany = v.variant('kind', [
 export type OneOfMany = v.InferOutput<typeof OneOfMany>;
 
 /** A new value, and the node that it was made for. */
-const ValueChange = v.object({ path: ZPath, data: Data, version: v.pipe(Version, v.minValue(0)), shown: v.object({ czxid: Id64, ctime: Id64 }) });
+const ValueChange = v.object({
+  path: ZPath,
+  data: Data,
+  version: v.pipe(Version, v.minValue(0)),
+  shown: v.object({ czxid: Id64, ctime: Id64 }),
+});
 export type ValueChange = v.InferOutput<typeof ValueChange>;
 
 export const ValuesOutcome = v.object({
@@ -61,7 +67,11 @@ export const manyCommands = {
    */
   'many.writeAcl': command(
     'write',
-    v.object({ connectionId: v.string(), acl: v.pipe(v.array(AclShape), v.minLength(1)), nodes: upToMany(v.object({ path: ZPath, aversion: Version, czxid: Id64 })) }),
+    v.object({
+      connectionId: v.string(),
+      acl: v.pipe(v.array(AclShape), v.minLength(1)),
+      nodes: upToMany(v.object({ path: ZPath, aversion: Version, czxid: Id64 })),
+    }),
     v.object({ written: Count, path: ZPath, changed: v.array(ZPath), refused: v.array(FailureShape) }),
   ),
 };

@@ -6,7 +6,10 @@ import { Finding } from './finding.ts';
 import { Count } from './shapes.ts';
 
 /** A finding about servers, or with none about the whole ensemble. The facts `value` and `limit` are in the fact `unit`. */
-export const HealthFinding = v.object({ ...v.pick(Finding, ['code', 'tone', 'facts', 'paths']).entries, servers: v.array(v.string()) });
+export const HealthFinding = v.object({
+  ...v.pick(Finding, ['code', 'tone', 'facts', 'paths']).entries,
+  servers: v.array(v.string()),
+});
 export type HealthFinding = v.InferOutput<typeof HealthFinding>;
 
 /** A finding that has lasted as long as its rule asks. */
@@ -40,7 +43,9 @@ export const HealthSpan = v.object({
   toMs: v.number(),
   servers: v.array(v.string()),
   /** `joined`: there is no gap in the readings before it. `leader`: null for none, empty where it is not known. */
-  points: v.array(v.object({ atMs: v.number(), joined: v.boolean(), leader: v.nullable(v.string()), epoch: v.nullable(v.number()) })),
+  points: v.array(
+    v.object({ atMs: v.number(), joined: v.boolean(), leader: v.nullable(v.string()), epoch: v.nullable(v.number()) }),
+  ),
   /** By metric, server and point. A metric that no server told is left out. */
   lines: v.record(v.string(), v.array(v.array(v.nullable(v.number())))),
   events: v.array(HealthEvent),
@@ -83,9 +88,16 @@ const connectionId = v.string();
 export const monitoringCommands = {
   'monitoring.state': command('read', v.object({ connectionId }), MonitorState),
   /** From what is kept; no server is asked. */
-  'monitoring.span': command('read', v.object({
-    connectionId, fromMs: v.number(), toMs: v.number(), pointsMax: v.pipe(Count, v.minValue(1), v.maxValue(100_000)),
-  }), HealthSpan),
+  'monitoring.span': command(
+    'read',
+    v.object({
+      connectionId,
+      fromMs: v.number(),
+      toMs: v.number(),
+      pointsMax: v.pipe(Count, v.minValue(1), v.maxValue(100_000)),
+    }),
+    HealthSpan,
+  ),
   'monitoring.check': command('read', v.object({ connectionId }), Checkup),
   /** Replaces the rules of a saved connection. One that is read-only runs no probe, whatever they say. */
   'monitoring.saveRules': command('admin', v.object({ connectionId, rules: v.string() }), v.null()),

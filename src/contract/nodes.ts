@@ -67,7 +67,13 @@ export const WriteOutcome = v.variant('kind', [
 export type WriteOutcome = v.InferOutput<typeof WriteOutcome>;
 
 export const NODE_KINDS = [
-  'persistent', 'ephemeral', 'persistentSequential', 'ephemeralSequential', 'container', 'ttl', 'ttlSequential',
+  'persistent',
+  'ephemeral',
+  'persistentSequential',
+  'ephemeralSequential',
+  'container',
+  'ttl',
+  'ttlSequential',
 ] as const;
 
 /** What takes another name with a node. */
@@ -137,11 +143,7 @@ const Shown = v.optional(v.object({ czxid: Id64, ctime: Id64 }));
 
 export const nodeCommands = {
   /** One getChildren2, or one exists when the node is wider than `wideAbove`. `watch` leaves a child watch with it. */
-  'tree.children': command(
-    'read',
-    v.object({ ...at, wideAbove: v.nullable(Count), watch: v.boolean() }),
-    Children,
-  ),
+  'tree.children': command('read', v.object({ ...at, wideAbove: v.nullable(Count), watch: v.boolean() }), Children),
   /** Stats of the rows on screen, pipelined, in the order asked; cancellable. At most 500 at once. */
   'tree.stats': command(
     'read',
@@ -161,7 +163,11 @@ export const nodeCommands = {
   'node.read': command('read', v.object({ ...at, watch: v.boolean(), newest: v.optional(v.boolean()) }), NodeValue),
   'node.stat': command('read', v.object(at), v.nullable(v.object({ stat: StatShape, read: ReadInfo }))),
   /** `version`: the one that was shown. -1 (any) is refused: an overwrite sends the version of the conflict. */
-  'node.write': command('write', v.object({ ...at, data: Data, version: v.pipe(Version, v.minValue(0)), shown: Shown }), WriteOutcome),
+  'node.write': command(
+    'write',
+    v.object({ ...at, data: Data, version: v.pipe(Version, v.minValue(0)), shown: Shown }),
+    WriteOutcome,
+  ),
   'node.create': command(
     'write',
     v.object({

@@ -15,14 +15,20 @@ const First = v.object({
 
 export const Inhabitant = v.variant('kind', [
   v.object({
-    kind: v.literal('locks'), ...found,
+    kind: v.literal('locks'),
+    ...found,
     /** Up to three, those with the most waiting first. */
     locks: v.array(v.object({ name: v.string(), holder: First, waiting: Count })),
     /** Locks below the path, held or not; null where not all were looked at. */
     held: v.nullable(Count),
   }),
   v.object({ kind: v.literal('election'), ...found, leader: First, standby: Count }),
-  v.object({ kind: v.literal('services'), ...found, services: v.array(v.object({ name: v.string(), instances: Count })), more: Count }),
+  v.object({
+    kind: v.literal('services'),
+    ...found,
+    services: v.array(v.object({ name: v.string(), instances: Count })),
+    more: Count,
+  }),
   v.object({ kind: v.literal('queue'), ...found, waiting: Count }),
   v.object({ kind: v.literal('config'), ...found, entries: Count }),
   /** Another product, by the names of its nodes. */
@@ -32,11 +38,15 @@ export type Inhabitant = v.InferOutput<typeof Inhabitant>;
 
 export const overviewCommands = {
   /** Reads well-known paths below the root, a bounded number of them, and leaves no watch. */
-  'overview.inhabitants': command('read', ConnectionRef, v.object({
-    inhabitants: v.array(Inhabitant),
-    /** Nodes directly below the root. */
-    children: Count,
-    /** Of those that were looked at. */
-    unreadable: v.array(ZPath),
-  })),
+  'overview.inhabitants': command(
+    'read',
+    ConnectionRef,
+    v.object({
+      inhabitants: v.array(Inhabitant),
+      /** Nodes directly below the root. */
+      children: Count,
+      /** Of those that were looked at. */
+      unreadable: v.array(ZPath),
+    }),
+  ),
 };

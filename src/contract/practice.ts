@@ -56,13 +56,21 @@ const Taker = v.object({ ...One.entries, recipe: v.picklist(LASTING_RECIPES) });
 export const practiceCommands = {
   'practice.list': command('read', ConnectionRef, v.array(PracticeClient)),
   /** Asks for the lock, stands for election, takes an entry, registers. `name` stands in its node, for people who look. */
-  'practice.begin': command('write', v.object({ ...Taker.entries, path: ZPath, name: v.pipe(v.string(), v.maxLength(100)) }), v.null()),
+  'practice.begin': command(
+    'write',
+    v.object({ ...Taker.entries, path: ZPath, name: v.pipe(v.string(), v.maxLength(100)) }),
+    v.null(),
+  ),
   /** Gives it back, withdraws, is done with the entry; one that waits waits no more. Its session ends. */
   'practice.end': command('write', Taker, v.null()),
   /** Drops its connection without a goodbye. */
   'practice.crash': command('write', Taker, v.null()),
   /** Puts an entry into a queue. */
-  'practice.put': command('write', v.object({ ...One.entries, path: ZPath, text: v.pipe(v.string(), v.maxLength(1_000)) }), v.null()),
+  'practice.put': command(
+    'write',
+    v.object({ ...One.entries, path: ZPath, text: v.pipe(v.string(), v.maxLength(1_000)) }),
+    v.null(),
+  ),
   /** Adds 1 to a counter. */
   'practice.count': command('write', v.object({ ...One.entries, path: ZPath }), v.null()),
 };

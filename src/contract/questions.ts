@@ -36,7 +36,11 @@ export const questionCommands = {
   /** Asks to be the view that shows it. False: another one does, or it is over. */
   'questions.take': command('admin', QuestionRef, v.boolean()),
   /** @property answer null: the person gives up, and with it the attempt. One that is over is ignored. */
-  'questions.answer': command('admin', v.object({ id: v.string(), answer: v.nullable(v.string()), keep: v.boolean() }), v.null()),
+  'questions.answer': command(
+    'admin',
+    v.object({ id: v.string(), answer: v.nullable(v.string()), keep: v.boolean() }),
+    v.null(),
+  ),
 };
 
 export const questionEvents = {

@@ -57,9 +57,17 @@ const walk = { connectionId: v.string(), walkId: v.string(), nodesPerSecondMax: 
 
 export const searchCommands = {
   /** Nodes at and below a path, by one request; null where the source cannot count them. */
-  'walk.cost': command('read', v.object({ connectionId: v.string(), path: ZPath }), v.object({ nodes: v.nullable(Count) })),
+  'walk.cost': command(
+    'read',
+    v.object({ connectionId: v.string(), path: ZPath }),
+    v.object({ nodes: v.nullable(Count) }),
+  ),
   /** Nothing happens to one that has ended. */
-  'walk.steer': command('read', v.object({ walkId: v.string(), paused: v.boolean(), nodesPerSecondMax: Rate }), v.null()),
+  'walk.steer': command(
+    'read',
+    v.object({ walkId: v.string(), paused: v.boolean(), nodesPerSecondMax: Rate }),
+    v.null(),
+  ),
   /** Hits come as events, all before the result. Cancellable. */
   'search.run': command('read', v.object({ ...walk, filter: v.string(), zoneMinutes: v.number() }), WalkCounts),
   /** `sample`: of an ensemble only some nodes are read; a file is always counted. Cancellable. */

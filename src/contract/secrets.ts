@@ -7,7 +7,14 @@ import { command } from './define.ts';
 export const SECRET_KINDS = ['keychain', 'passphrase', 'memory'] as const;
 
 /** The same in more detail, for words beside a field. `desktopKeychain`: only the desktop app can open them. */
-export const SECRET_PLACES = ['macKeychain', 'windowsKeychain', 'linuxKeychain', 'desktopKeychain', 'passphraseFile', 'memory'] as const;
+export const SECRET_PLACES = [
+  'macKeychain',
+  'windowsKeychain',
+  'linuxKeychain',
+  'desktopKeychain',
+  'passphraseFile',
+  'memory',
+] as const;
 
 export const SecretsState = v.object({
   kind: v.picklist(SECRET_KINDS),

@@ -107,17 +107,33 @@ export const sessionCommands = {
    * @property everything asks for `dump` although it is long there
    * @property further reads more than well-known paths, a few thousand nodes
    */
-  'sessions.list': command('read', v.object({
-    connectionId: v.string(), anew: v.optional(v.boolean()), everything: v.optional(v.boolean()), further: v.optional(v.boolean()),
-  }), SessionsReport),
+  'sessions.list': command(
+    'read',
+    v.object({
+      connectionId: v.string(),
+      anew: v.optional(v.boolean()),
+      everything: v.optional(v.boolean()),
+      further: v.optional(v.boolean()),
+    }),
+    SessionsReport,
+  ),
   /** Lists all watches of all servers, which may slow them down: only when a person asks for it. Null: no server tells. */
   'sessions.watches': command('read', ConnectionRef, v.nullable(v.object({ atMs: v.number(), watches: Count }))),
   /** All that is one session's own, as it was read last: up to a thousand of each. */
-  'sessions.belongings': command('read', v.object({ connectionId: v.string(), session: Id64 }), v.object({
-    nodes: v.array(v.string()), watched: v.nullable(v.array(v.string())),
-  })),
+  'sessions.belongings': command(
+    'read',
+    v.object({ connectionId: v.string(), session: Id64 }),
+    v.object({
+      nodes: v.array(v.string()),
+      watched: v.nullable(v.array(v.string())),
+    }),
+  ),
   /** Where a session that has ended was seen last, within a week; null: it was not. */
   'sessions.remembered': command('read', v.object({ connectionId: v.string(), session: Id64 }), v.nullable(LastSeen)),
   /** @property watchers asks all servers who watches it, which may slow them down */
-  'sessions.who': command('read', v.object({ connectionId: v.string(), path: ZPath, watchers: v.boolean() }), NodePeople),
+  'sessions.who': command(
+    'read',
+    v.object({ connectionId: v.string(), path: ZPath, watchers: v.boolean() }),
+    NodePeople,
+  ),
 };

@@ -57,7 +57,19 @@ export type ReadInfo = v.InferOutput<typeof ReadInfo>;
 export const ConnectionRef = v.object({ connectionId: v.string() });
 
 /** The layer that failed, from the outside in. */
-export const FailureLayer = v.picklist(['tunnel', 'kubernetes', 'name', 'socket', 'tls', 'session', 'auth', 'permission', 'node', 'request', 'app']);
+export const FailureLayer = v.picklist([
+  'tunnel',
+  'kubernetes',
+  'name',
+  'socket',
+  'tls',
+  'session',
+  'auth',
+  'permission',
+  'node',
+  'request',
+  'app',
+]);
 export type FailureLayer = v.InferOutput<typeof FailureLayer>;
 
 /** An error as it crosses to the view: whole. */

@@ -15,7 +15,13 @@ export const StageServer = v.object({
 export type StageServer = v.InferOutput<typeof StageServer>;
 
 /** A line with a fault; its ends are numbers of servers, or names of clients. */
-export const StageLine = v.object({ a: v.string(), b: v.string(), cut: v.boolean(), delayMs: v.number(), lossPercent: v.number() });
+export const StageLine = v.object({
+  a: v.string(),
+  b: v.string(),
+  cut: v.boolean(),
+  delayMs: v.number(),
+  lossPercent: v.number(),
+});
 export type StageLine = v.InferOutput<typeof StageLine>;
 
 export const StageState = v.object({
@@ -45,7 +51,11 @@ export const stageCommands = {
   /** Starts them again as they were. */
   'stage.close': command('admin', v.object({ labId }), v.null()),
   /** How it stands, and the events after one. null: it is not open. */
-  'stage.read': command('read', v.object({ labId, after: v.number() }), v.nullable(v.object({ state: StageState, events: v.array(Event) }))),
+  'stage.read': command(
+    'read',
+    v.object({ labId, after: v.number() }),
+    v.nullable(v.object({ state: StageState, events: v.array(Event) })),
+  ),
   /** Runs a script to its end, or to the line that fails. It cannot start programs. */
   'stage.run': command('admin', v.object({ labId, script: v.string() }), v.null()),
   /** Undoes all faults and removes what a walkthrough left. @param walkthrough another one begins */

@@ -6,13 +6,21 @@ import { command } from './define.ts';
 import { AclShape, Count, Data, FailureShape, Id64, StatShape, ZPath } from './shapes.ts';
 
 /** What a session did at or below a path, in a server's logs. */
-export const SessionDeeds = v.object({ session: Id64, path: ZPath, firstZxid: v.optional(Id64), lastZxid: v.optional(Id64), onlyDeletions: v.boolean() });
+export const SessionDeeds = v.object({
+  session: Id64,
+  path: ZPath,
+  firstZxid: v.optional(Id64),
+  lastZxid: v.optional(Id64),
+  onlyDeletions: v.boolean(),
+});
 export type SessionDeeds = v.InferOutput<typeof SessionDeeds>;
 
 const LiveRef = v.object({ kind: v.literal('live'), connectionId: v.string(), path: ZPath });
 /** A file of the machine on which the app runs, by its absolute path; `below`: a part of it, relative, empty for all. */
 const FileRef = v.object({
-  kind: v.literal('file'), file: v.string(), below: v.string(),
+  kind: v.literal('file'),
+  file: v.string(),
+  below: v.string(),
   /** It was changed on purpose: its checksum and counts need not fit. */
   edited: v.optional(v.boolean()),
   /** It is a data directory: its tree at this zxid, or the nodes as they were before these deeds. */
@@ -31,8 +39,12 @@ const target = { connectionId: v.string(), path: ZPath };
 const taking = { ephemerals: v.boolean(), acl: v.boolean() };
 
 export const ExportWork = v.object({
-  kind: v.literal('export'), ...target, ...taking,
-  file: v.string(), compression: v.picklist(['none', 'gzip', 'zstd']), overwriteFile: v.boolean(),
+  kind: v.literal('export'),
+  ...target,
+  ...taking,
+  file: v.string(),
+  compression: v.picklist(['none', 'gzip', 'zstd']),
+  overwriteFile: v.boolean(),
   /** Filled in by the app where `connectionId` is that of a data directory. */
   from: v.optional(FileRef),
   /** Left out: our own, which holds everything. */
@@ -43,14 +55,28 @@ export const ExportWork = v.object({
 export const CompareWork = v.object({ kind: v.literal('compare'), a: TransferSide, b: TransferSide, ...taking });
 /** Import, copy, and "apply these to that side" (`only` names the chosen nodes, relative). */
 export const WriteWork = v.object({
-  kind: v.literal('write'), from: TransferSide, ...target, ...taking,
-  policy: TransferPolicy, removeExtra: v.boolean(), only: v.nullable(v.pipe(v.array(Choice), v.maxLength(100_000))),
+  kind: v.literal('write'),
+  from: TransferSide,
+  ...target,
+  ...taking,
+  policy: TransferPolicy,
+  removeExtra: v.boolean(),
+  only: v.nullable(v.pipe(v.array(Choice), v.maxLength(100_000))),
 });
-export const MoveWork = v.object({ kind: v.literal('move'), from: LiveRef, ...target, ...taking, policy: TransferPolicy });
+export const MoveWork = v.object({
+  kind: v.literal('move'),
+  from: LiveRef,
+  ...target,
+  ...taking,
+  policy: TransferPolicy,
+});
 export const DeleteWork = v.object({ kind: v.literal('delete'), ...target, ...taking });
 export const SetAclWork = v.object({
-  kind: v.literal('setAcl'), ...target, ...taking,
-  acl: v.pipe(v.array(AclShape), v.minLength(1)), mode: v.picklist(['replace', 'add', 'remove']),
+  kind: v.literal('setAcl'),
+  ...target,
+  ...taking,
+  acl: v.pipe(v.array(AclShape), v.minLength(1)),
+  mode: v.picklist(['replace', 'add', 'remove']),
   /** The current ACLs that the user approved. A znode with any other ACL is skipped with reason `aclChanged`. */
   onlyIfAcl: v.optional(v.array(v.array(AclShape))),
   /** Absolute paths that are left unchanged, each with its descendants. */
@@ -66,7 +92,14 @@ export type AnyTransferWork = v.InferOutput<typeof AnyWork>;
 
 export const TransferAction = v.picklist(['create', 'change', 'remove', 'same', 'leave', 'fail']);
 export type TransferAction = v.InferOutput<typeof TransferAction>;
-export const TransferCounts = v.object({ create: Count, change: Count, remove: Count, same: Count, leave: Count, fail: Count });
+export const TransferCounts = v.object({
+  create: Count,
+  change: Count,
+  remove: Count,
+  same: Count,
+  leave: Count,
+  fail: Count,
+});
 
 export const TransferItem = v.object({
   /** Relative to the job's root; empty for the root itself. */
@@ -84,7 +117,15 @@ export const TransferItem = v.object({
 export type TransferItem = v.InferOutput<typeof TransferItem>;
 
 /** running, paused, waiting (not reachable, tried again), done, stopped, cancelled; interrupted: found so when the app started. */
-export const TransferState = v.picklist(['running', 'paused', 'waiting', 'done', 'stopped', 'cancelled', 'interrupted']);
+export const TransferState = v.picklist([
+  'running',
+  'paused',
+  'waiting',
+  'done',
+  'stopped',
+  'cancelled',
+  'interrupted',
+]);
 export type TransferState = v.InferOutput<typeof TransferState>;
 
 const TransferWarning = v.object({ kind: v.picklist(WARNING_KINDS), count: Count, paths: v.array(v.string()) });
@@ -118,9 +159,16 @@ export const TransferJob = v.object({
   zxidBefore: v.nullable(Id64),
   zxidAfter: v.nullable(Id64),
   /** What is to be known although nothing failed, each with its first node. */
-  cautions: v.optional(v.array(v.object({
-    kind: v.picklist(['secrets', 'sequence']), path: v.string(), others: v.optional(v.array(v.string())), more: v.optional(v.literal(true)),
-  }))),
+  cautions: v.optional(
+    v.array(
+      v.object({
+        kind: v.picklist(['secrets', 'sequence']),
+        path: v.string(),
+        others: v.optional(v.array(v.string())),
+        more: v.optional(v.literal(true)),
+      }),
+    ),
+  ),
   /** Effects on access and on undo that the user should know about; see JobWarning. */
   warnings: v.optional(v.array(TransferWarning)),
   failure: v.nullable(FailureShape),
@@ -167,7 +215,12 @@ export const transferCommands = {
    */
   'transfer.write': command(
     'write',
-    v.object({ connectionId: v.string(), work: TransferWork, previewId: v.nullable(v.string()), nodesPerSecondMax: v.nullable(v.number()) }),
+    v.object({
+      connectionId: v.string(),
+      work: TransferWork,
+      previewId: v.nullable(v.string()),
+      nodesPerSecondMax: v.nullable(v.number()),
+    }),
     TransferJob,
   ),
   /** Running ones first, then by their start, newest first. */
@@ -175,7 +228,12 @@ export const transferCommands = {
   /** A page of a job's report or preview, in the order of the tree; `actions` null for all. `cutAt`: the job had more items than so many, which are kept. */
   'transfer.items': command(
     'read',
-    v.object({ jobId: v.string(), actions: v.nullable(v.array(TransferAction)), from: Count, count: v.pipe(Count, v.maxValue(1_000)) }),
+    v.object({
+      jobId: v.string(),
+      actions: v.nullable(v.array(TransferAction)),
+      from: Count,
+      count: v.pipe(Count, v.maxValue(1_000)),
+    }),
     v.object({ items: v.array(TransferItem), total: Count, cutAt: v.optional(Count) }),
   ),
   /** Both sides of one node of a comparison, or of a preview (a: what is written, b: what stands there), read now. */
@@ -190,11 +248,23 @@ export const transferCommands = {
     v.object({ jobId: v.string(), action: v.picklist(['pause', 'resume', 'cancel', 'forget']) }),
     v.object({}),
   ),
-  'transfer.setRate': command('admin', v.object({ jobId: v.string(), nodesPerSecondMax: v.nullable(v.number()) }), v.object({})),
+  'transfer.setRate': command(
+    'admin',
+    v.object({ jobId: v.string(), nodesPerSecondMax: v.nullable(v.number()) }),
+    v.object({}),
+  ),
   /** A file that does not exist yet, in the folder for exports, named after the node. */
-  'transfer.suggestFile': command('read', v.object({ connectionId: v.string(), path: ZPath }), v.object({ file: v.string() })),
+  'transfer.suggestFile': command(
+    'read',
+    v.object({ connectionId: v.string(), path: ZPath }),
+    v.object({ file: v.string() }),
+  ),
   /** The exports of the folder for exports, newest first; at most 200. */
-  'transfer.files': command('read', v.object({}), v.object({ folder: v.string(), files: v.array(v.object({ file: v.string(), bytes: Count, atMs: v.number() })) })),
+  'transfer.files': command(
+    'read',
+    v.object({}),
+    v.object({ folder: v.string(), files: v.array(v.object({ file: v.string(), bytes: Count, atMs: v.number() })) }),
+  ),
   /** Reads the beginning of an export. @throws UsageError BadExport, FileFailed */
   'transfer.fileInfo': command('read', v.object({ file: v.string() }), ExportFileInfo),
   /** The system's own dialog. `supported` false where the host has none (a browser): then a path is typed. */
@@ -221,4 +291,4 @@ export function kindOfWork(work: AnyTransferWork): JobKind {
 
 /** How many nodes a job has created, changed or removed. One that was moved counts once. */
 export const nodesWritten = ({ work, counts: { create, change, remove } }: TransferJob): number =>
-  (work.kind === 'move' ? Math.max(create + change, remove) : create + change + remove);
+  work.kind === 'move' ? Math.max(create + change, remove) : create + change + remove;

@@ -75,11 +75,19 @@ export type RequestEntry = v.InferOutput<typeof RequestEntry>;
 export const REQUEST_ENTRIES_MAX = 5_000;
 
 export const watchCommands = {
-  'watches.add': command('read', v.object({ connectionId: v.string(), path: ZPath, kind: v.picklist(WATCH_KINDS) }), WatchInfo),
+  'watches.add': command(
+    'read',
+    v.object({ connectionId: v.string(), path: ZPath, kind: v.picklist(WATCH_KINDS) }),
+    WatchInfo,
+  ),
   'watches.remove': command('read', v.object({ connectionId: v.string(), watchId: v.string() }), v.null()),
   'watches.list': command('read', ConnectionRef, v.array(WatchInfo)),
   'feed.history': command('read', v.object({ connectionId: v.string(), afterSeq: v.number() }), v.array(FeedEntry)),
-  'requests.history': command('read', v.object({ connectionId: v.string(), afterSeq: v.number() }), v.array(RequestEntry)),
+  'requests.history': command(
+    'read',
+    v.object({ connectionId: v.string(), afterSeq: v.number() }),
+    v.array(RequestEntry),
+  ),
 };
 
 /** Entries come in batches, at most a few a second, so that a storm of events cannot drown the view. */
@@ -88,5 +96,9 @@ export const watchEvents = {
   'requests.entries': v.array(RequestEntry),
   'watches.changed': v.object({ connectionId: v.string(), watches: v.array(WatchInfo) }),
   /** Something on screen changed: re-read it. Sent for the watches that reading with `watch` left. */
-  'tree.stale': v.object({ connectionId: v.string(), path: ZPath, what: v.picklist(['data', 'children', 'deleted', 'created']) }),
+  'tree.stale': v.object({
+    connectionId: v.string(),
+    path: ZPath,
+    what: v.picklist(['data', 'children', 'deleted', 'created']),
+  }),
 };

@@ -6,7 +6,8 @@
 
 import type { Failure } from './shapes.ts';
 
-export type CallOutcome = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly failure: Failure };
+export type CallOutcome =
+  { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly failure: Failure };
 
 /** Served by the host. */
 export interface HostFunctions {

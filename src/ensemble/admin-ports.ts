@@ -8,10 +8,18 @@ import type { AdminSettings, HttpSettings } from './config/admin-settings.ts';
 import type { ServerEnvironment } from './environment.ts';
 
 /** Opens what the configuration asks for. A port in use is logged, as by Apache's server. */
-export async function openAdminPorts(environment: ServerEnvironment, settings: AdminSettings, server: AdminControl): Promise<HttpListener[]> {
+export async function openAdminPorts(
+  environment: ServerEnvironment,
+  settings: AdminSettings,
+  server: AdminControl,
+): Promise<HttpListener[]> {
   const { listenHttp, logger } = environment;
   const open: HttpListener[] = [];
-  const add = async <T extends HttpSettings>(name: string, at: T | null, handler: (at: T) => HttpHandler): Promise<void> => {
+  const add = async <T extends HttpSettings>(
+    name: string,
+    at: T | null,
+    handler: (at: T) => HttpHandler,
+  ): Promise<void> => {
     if (at === null) return;
     try {
       const listener = await listenHttp(at, handler(at));

@@ -58,7 +58,13 @@ interface Deed {
 }
 
 const MODES = [
-  'persistent', 'ephemeral', 'persistent_sequential', 'ephemeral_sequential', 'container', 'persistent_with_ttl', 'persistent_sequential_with_ttl',
+  'persistent',
+  'ephemeral',
+  'persistent_sequential',
+  'ephemeral_sequential',
+  'container',
+  'persistent_with_ttl',
+  'persistent_sequential_with_ttl',
 ];
 
 export class AuditTrail {
@@ -69,7 +75,12 @@ export class AuditTrail {
   }
 
   /** A transaction was applied. @param request who waits for it here; null when nobody does */
-  applied({ header, body }: Transaction, request: Request | null, result: ApplyResult, changes: readonly TreeChange[]): void {
+  applied(
+    { header, body }: Transaction,
+    request: Request | null,
+    result: ApplyResult,
+    changes: readonly TreeChange[],
+  ): void {
     if (body.type === Op.closeSession) this.#ephemeralsGone(header.sessionId, body.paths, changes);
     if (request?.connection == null) return;
     if (body.type === Op.multi && result.type === Op.multi) this.#multi(request, body.parts, result.parts);
@@ -90,7 +101,8 @@ export class AuditTrail {
     const deleted = new Set(gone);
     const event = { session, user: this.#parts.serverUser, operation: 'ephemeralZNodeDeletionOnSessionCloseOrExpire' };
     for (const znode of named ?? gone) this.#write({ ...event, znode }, deleted.has(znode) ? 'success' : 'failure');
-    if (named !== null) for (const znode of gone.filter((path) => !named.includes(path))) this.#write({ ...event, znode }, 'success');
+    if (named !== null)
+      for (const znode of gone.filter((path) => !named.includes(path))) this.#write({ ...event, znode }, 'success');
   }
 
   #one(request: Request, body: TxnBody, result: ApplyResult): void {
@@ -99,7 +111,10 @@ export class AuditTrail {
     const { operation, mode, acl } = deed;
     const failed = result.type === -1;
     const znode = failed || !('path' in body) ? deed.path : body.path;
-    this.#write({ ...this.#asker(request), operation, znode, mode, ...(acl === undefined ? {} : { acl }) }, failed ? 'failure' : 'success');
+    this.#write(
+      { ...this.#asker(request), operation, znode, mode, ...(acl === undefined ? {} : { acl }) },
+      failed ? 'failure' : 'success',
+    );
   }
 
   /** Each part that was done; of one that failed only that it did. */
@@ -113,13 +128,19 @@ export class AuditTrail {
     for (const body of bodies) {
       const operation = PARTS.get(body.type);
       if (operation === undefined || !('path' in body)) continue;
-      this.#write({ ...asker, operation, znode: body.path, mode: operation === 'create' ? modes.get(body.path) : undefined }, 'success');
+      this.#write(
+        { ...asker, operation, znode: body.path, mode: operation === 'create' ? modes.get(body.path) : undefined },
+        'success',
+      );
     }
   }
 
   #asker(request: Request): Pick<Event, 'session' | 'user' | 'ip'> {
     const { access, addressOf } = this.#parts;
-    const users = request.identities.map((id) => access.userName(id)).filter((name) => name.trim() !== '').join(',');
+    const users = request.identities
+      .map((id) => access.userName(id))
+      .filter((name) => name.trim() !== '')
+      .join(',');
     return {
       session: request.sessionId,
       ...(users === '' ? {} : { user: users }),
@@ -129,8 +150,14 @@ export class AuditTrail {
 
   #write({ session, user, ip, operation, znode, mode, acl }: Event, outcome: Outcome): void {
     const fields: [string, string | null | undefined][] = [
-      ['session', session === undefined ? null : formatId(session)], ['user', user], ['ip', ip], ['operation', operation],
-      ['znode', znode], ['znode_type', mode], ['acl', acl], ['result', outcome],
+      ['session', session === undefined ? null : formatId(session)],
+      ['user', user],
+      ['ip', ip],
+      ['operation', operation],
+      ['znode', znode],
+      ['znode_type', mode],
+      ['acl', acl],
+      ['result', outcome],
     ];
     const line = fields.flatMap(([name, value]) => (value == null ? [] : [`${name}=${oneLine(value)}`])).join('\t');
     this.#parts.sink.write(line, outcome === 'failure');
@@ -139,8 +166,12 @@ export class AuditTrail {
 
 /** Parts of a multi whose doing is told. */
 const PARTS: ReadonlyMap<number, string> = new Map([
-  [Op.create, 'create'], [Op.create2, 'create'], [Op.createContainer, 'create'], [Op.createTtl, 'create'],
-  [Op.delete, 'delete'], [Op.setData, 'setData'],
+  [Op.create, 'create'],
+  [Op.create2, 'create'],
+  [Op.createContainer, 'create'],
+  [Op.createTtl, 'create'],
+  [Op.delete, 'delete'],
+  [Op.setData, 'setData'],
 ]);
 
 /** Of a create, delete or setData that cannot be read, what was read is told (ByteBufferRequestRecord keeps it). */
@@ -149,7 +180,11 @@ function deedOf(request: Request): Deed | null {
   if (deed !== undefined) return deed;
   const operation = PARTS.get(request.type);
   if (operation === undefined) return null;
-  return { operation, path: ifReadable(() => decodeBody(nullableUstring, request)) ?? null, mode: operation === 'create' ? MODES[0] : undefined };
+  return {
+    operation,
+    path: ifReadable(() => decodeBody(nullableUstring, request)) ?? null,
+    mode: operation === 'create' ? MODES[0] : undefined,
+  };
 }
 
 function ifReadable<T>(read: () => T): T | undefined {
@@ -167,7 +202,8 @@ function readDeed(request: Request): Deed | null {
     case Op.create2:
     case Op.createContainer:
     case Op.createTtl: {
-      const { path, flags } = request.type === Op.createTtl ? decodeBody(CreateTtlRequest, request) : decodeBody(CreateRequest, request);
+      const { path, flags } =
+        request.type === Op.createTtl ? decodeBody(CreateTtlRequest, request) : decodeBody(CreateRequest, request);
       return isCreateMode(flags) ? { operation: 'create', path, mode: MODES[flags] } : null;
     }
     case Op.delete:
@@ -192,7 +228,11 @@ const aclText = (acl: readonly Acl[]): string => acl.map(formatAcl).join('');
 
 /** By the path that was asked for: what a sequence number was put behind is not found. */
 function modesIn(request: Request): ReadonlyMap<string, string | undefined> {
-  return new Map(decodeBody(MultiRequest, request).flatMap((op) => ('flags' in op.request ? [[op.request.path, MODES[op.request.flags]] as const] : [])));
+  return new Map(
+    decodeBody(MultiRequest, request).flatMap((op) =>
+      'flags' in op.request ? [[op.request.path, MODES[op.request.flags]] as const] : [],
+    ),
+  );
 }
 
 const CONTROL = /[\u0000-\u001f\u007f-\u009f\u2028\u2029]/g;

@@ -78,21 +78,27 @@ export class Housekeeping {
   }
 
   #every(name: string, periodMs: number, fn: () => void): void {
-    this.#timers.set(name, this.#parts.clock.after(periodMs, () => {
-      if (this.#stopped) return;
-      fn();
-      this.#every(name, periodMs, fn);
-    }));
+    this.#timers.set(
+      name,
+      this.#parts.clock.after(periodMs, () => {
+        if (this.#stopped) return;
+        fn();
+        this.#every(name, periodMs, fn);
+      }),
+    );
   }
 
   #armExpiry(name: string, sessions: Expiring): void {
     const { clock, requests } = this.#parts;
     const waitMs = Math.max(1, sessions.nextDeadlineMs - clock.monotonicMs());
-    this.#timers.set(name, clock.after(waitMs, () => {
-      if (this.#stopped) return;
-      for (const sessionId of sessions.expire(clock.monotonicMs())) requests.expire(sessionId);
-      this.#armExpiry(name, sessions);
-    }));
+    this.#timers.set(
+      name,
+      clock.after(waitMs, () => {
+        if (this.#stopped) return;
+        for (const sessionId of sessions.expire(clock.monotonicMs())) requests.expire(sessionId);
+        this.#armExpiry(name, sessions);
+      }),
+    );
   }
 
   /** Closes sockets on which nothing came for as long as their session may be silent. */

@@ -97,7 +97,8 @@ function connectionBuckets(all: readonly ClientConnection[], sessionlessTimeoutM
   const buckets = new Map<number, ConnectionView[]>();
   for (const connection of all) {
     const limitMs = connection.sessionId === 0n ? sessionlessTimeoutMs : connection.timeoutMs;
-    const deadlineMs = (Math.floor((connection.lastActivityMs + limitMs) / CONNECTION_STEP_MS) + 1) * CONNECTION_STEP_MS;
+    const deadlineMs =
+      (Math.floor((connection.lastActivityMs + limitMs) / CONNECTION_STEP_MS) + 1) * CONNECTION_STEP_MS;
     const bucket = buckets.get(deadlineMs);
     if (bucket === undefined) buckets.set(deadlineMs, [connection]);
     else bucket.push(connection);

@@ -58,12 +58,20 @@ export class StandaloneServer {
   #stopping = false;
   #restoring: Promise<bigint> | null = null;
 
-  private constructor(environment: ServerEnvironment, options: StandaloneServerOptions, config: ServerConfig, database: ZkDatabase) {
+  private constructor(
+    environment: ServerEnvironment,
+    options: StandaloneServerOptions,
+    config: ServerConfig,
+    database: ZkDatabase,
+  ) {
     this.#environment = environment;
     this.#config = config;
     this.#options = options;
     this.#stats = new ServerStats(config.admin.prometheus !== null);
-    this.#connections = new ClientConnections({ perAddress: config.maxClientCnxns, all: config.settings.connectionsMax });
+    this.#connections = new ClientConnections({
+      perAddress: config.maxClientCnxns,
+      all: config.settings.connectionsMax,
+    });
     this.#standing = this.#stand(database);
   }
 
@@ -75,12 +83,23 @@ export class StandaloneServer {
     const stats = this.#stats;
     const { settings } = config;
     const sessions = sessionsOf(environment, config, database);
-    const syncProcessor = openSyncProcessor(environment, settings, { database, stats }, {
-      onDurable: (zxid) => serving.durable(zxid),
-      onFailure,
-    });
+    const syncProcessor = openSyncProcessor(
+      environment,
+      settings,
+      { database, stats },
+      {
+        onDurable: (zxid) => serving.durable(zxid),
+        onFailure,
+      },
+    );
     const parts: ZooKeeperServerParts = {
-      environment, config, settings, database, stats, jaas, configText,
+      environment,
+      config,
+      settings,
+      database,
+      stats,
+      jaas,
+      configText,
       connections: this.#connections,
       port: () => this.port,
       tls: { port: () => this.#ports?.securePort ?? -1, handshakes: () => this.#ports?.handshakes ?? 0 },
@@ -109,7 +128,14 @@ export class StandaloneServer {
     const { snapshots, logs, logger, random, gzip, clock } = environment;
     const { trustEmptySnapshot: trustEmpty } = settings;
     const newTarget = emptyDatabases(settings, random);
-    const recovered = await recover(snapshots, { newTarget, codecs: new SnapshotCodecs(gzip), logs, trustEmpty, logger, nowMs: () => clock.monotonicMs() });
+    const recovered = await recover(snapshots, {
+      newTarget,
+      codecs: new SnapshotCodecs(gzip),
+      logs,
+      trustEmpty,
+      logger,
+      nowMs: () => clock.monotonicMs(),
+    });
     const server = new StandaloneServer(environment, options, config, recovered.target);
     server.#stats.recovered(recovered);
     await server.#open(recovered);
@@ -156,7 +182,11 @@ export class StandaloneServer {
     if (recovered.fresh) await this.#standing.syncProcessor.firstSnapshot();
     const { listen, clock, logger } = this.#environment;
     this.#ports = await ClientPorts.open(this.#config, this.#config.clientPorts, {
-      listen, clock, logger, stats: this.#stats, connections: this.#connections,
+      listen,
+      clock,
+      logger,
+      stats: this.#stats,
+      connections: this.#connections,
       accept: (socket, onSecurePort) => this.#standing.serving.accept(socket, onSecurePort),
     });
     this.#standing.serving.start();
@@ -179,7 +209,8 @@ export class StandaloneServer {
         return { zxid, bytes: await snapshots.size(name), read: () => snapshots.stream(name) };
       },
       restore: async (snapshot) => {
-        if (this.#restoring !== null || this.#stopping) throw new UsageError('Busy', 'a snapshot is being restored, or the server stops');
+        if (this.#restoring !== null || this.#stopping)
+          throw new UsageError('Busy', 'a snapshot is being restored, or the server stops');
         this.#restoring = this.#restore(snapshot, emptyDatabases(this.#config.settings, random)()).finally(() => {
           this.#restoring = null;
         });
@@ -193,7 +224,12 @@ export class StandaloneServer {
     const { clock, logger } = this.#environment;
     const startedMs = clock.monotonicMs();
     await readNamelessSnapshot(snapshot, database);
-    if (database.digestMismatches > 0) logger.log('warn', 'the restored snapshot was written while its server was at work: it may be no state that ever was', {});
+    if (database.digestMismatches > 0)
+      logger.log(
+        'warn',
+        'the restored snapshot was written while its server was at work: it may be no state that ever was',
+        {},
+      );
     const before = this.#standing;
     before.serving.stop();
     await before.syncProcessor.close();
@@ -218,7 +254,10 @@ export class StandaloneServer {
 }
 
 /** Makes databases with nothing in them. */
-function emptyDatabases({ extendedTypes, digestEnabled }: Settings, random: ServerEnvironment['random']): () => ZkDatabase {
+function emptyDatabases(
+  { extendedTypes, digestEnabled }: Settings,
+  random: ServerEnvironment['random'],
+): () => ZkDatabase {
   const hashSeed = random.uint32();
   return () => new ZkDatabase({ extendedTypes, digestEnabled, hashSeed });
 }

@@ -56,13 +56,29 @@ export interface SyncProcessorEvents {
 
 /** The sync stage of a server with these settings. */
 export function openSyncProcessor(
-  environment: ServerEnvironment, settings: Settings, state: { readonly database: ZkDatabase; readonly stats: ServerStats }, events: SyncProcessorEvents,
+  environment: ServerEnvironment,
+  settings: Settings,
+  state: { readonly database: ZkDatabase; readonly stats: ServerStats },
+  events: SyncProcessorEvents,
 ): SyncRequestProcessor {
   const { clock, random, logger, defer, snapshots, logs, gzip } = environment;
-  const { preallocateBytes, forceSync, logBytesMax, snapCount, snapshotLogBytes, fsyncWarningMs, snapshotCompression: compression, snapshotsEndWithZxid: withLastZxid } = settings;
+  const {
+    preallocateBytes,
+    forceSync,
+    logBytesMax,
+    snapCount,
+    snapshotLogBytes,
+    fsyncWarningMs,
+    snapshotCompression: compression,
+    snapshotsEndWithZxid: withLastZxid,
+  } = settings;
   const log = new TxnLog(logs, { preallocateBytes, forceSync, fileBytesMax: Math.max(0, logBytesMax) });
   const parts = { log, snapshots, codecs: new SnapshotCodecs(gzip), clock, random, logger, defer, ...state };
-  return new SyncRequestProcessor(parts, { snapCount, snapshotLogBytes, fsyncWarningMs, compression, withLastZxid }, events);
+  return new SyncRequestProcessor(
+    parts,
+    { snapCount, snapshotLogBytes, fsyncWarningMs, compression, withLastZxid },
+    events,
+  );
 }
 
 export class SyncRequestProcessor {
@@ -116,9 +132,14 @@ export class SyncRequestProcessor {
   async namedSnapshot(): Promise<NamedSnapshot> {
     while (this.#snapshot !== null) await this.#snapshot;
     const writing = this.#writeSnapshot({ compression: 'none', withLastZxid: true });
-    this.#snapshot = writing.then(() => undefined, () => undefined).finally(() => {
-      this.#snapshot = null;
-    });
+    this.#snapshot = writing
+      .then(
+        () => undefined,
+        () => undefined,
+      )
+      .finally(() => {
+        this.#snapshot = null;
+      });
     return writing;
   }
 
@@ -151,7 +172,7 @@ export class SyncRequestProcessor {
 
   async #flush(): Promise<void> {
     try {
-      for (let syncing = this.#beginSync(); syncing !== null; ) {
+      for (let syncing = this.#beginSync(); syncing !== null;) {
         const { upTo, startedMs, done } = syncing;
         await done;
         this.#noteSync(this.#parts.clock.monotonicMs() - startedMs);
@@ -185,7 +206,10 @@ export class SyncRequestProcessor {
     const limitMs = this.#options.fsyncWarningMs;
     if (tookMs <= limitMs) return;
     stats.count('fsync_threshold_exceed_count');
-    logger.log('warn', 'the disk is slow to take the transaction log, which makes every write wait', { tookMs, limitMs });
+    logger.log('warn', 'the disk is slow to take the transaction log, which makes every write wait', {
+      tookMs,
+      limitMs,
+    });
   }
 
   #considerSnapshot(): void {
@@ -219,7 +243,10 @@ export class SyncRequestProcessor {
   }
 
   /** @throws StorageError */
-  async #writeSnapshot({ compression, withLastZxid }: Pick<SyncProcessorOptions, 'compression' | 'withLastZxid'>): Promise<NamedSnapshot> {
+  async #writeSnapshot({
+    compression,
+    withLastZxid,
+  }: Pick<SyncProcessorOptions, 'compression' | 'withLastZxid'>): Promise<NamedSnapshot> {
     const { snapshots, codecs, database, clock, stats, logger, defer } = this.#parts;
     const started = clock.monotonicMs();
     const giveWay = (): Promise<void> => new Promise((resolve) => defer(resolve));

@@ -124,11 +124,15 @@ export class ZooKeeperServer implements ConnectionOwner {
     this.#finalProcessor = this.#makeFinalProcessor(access);
     this.#role = role.make(access);
     this.#send = role.send;
-    this.#sessionUpgrade = role.upgradesSessions ? new SessionUpgrade(role.sessions, parts.config.localSessionsUpgradingEnabled) : null;
+    this.#sessionUpgrade = role.upgradesSessions
+      ? new SessionUpgrade(role.sessions, parts.config.localSessionsUpgradingEnabled)
+      : null;
     this.#requests = this.#makeRequests(access, this.#makeSasl(parts.jaas), role);
     this.#housekeeping = this.#makeHousekeeping(role.expires);
     this.#view = serverView({
-      ...parts, database, access,
+      ...parts,
+      database,
+      access,
       sessionlessTimeoutMs: settings.sessionlessTimeoutMs,
       role: this.#role,
       sessions: this.#sessions,
@@ -233,7 +237,9 @@ export class ZooKeeperServer implements ConnectionOwner {
   submit(request: Request): void {
     const { clock } = this.#parts.environment;
     const judged = this.#judged(request);
-    this.perform(this.#role.step({ kind: 'request', request: judged, wallMs: clock.wallMs(), monotonicMs: request.receivedMs }));
+    this.perform(
+      this.#role.step({ kind: 'request', request: judged, wallMs: clock.wallMs(), monotonicMs: request.receivedMs }),
+    );
   }
 
   #submitOwn(request: Request): void {
@@ -248,7 +254,10 @@ export class ZooKeeperServer implements ConnectionOwner {
   #judged(request: Request): Request {
     if (request.refusal !== undefined || request.local === true) return request;
     if (isWrite(request.type)) {
-      const refusal = this.#eagerAccess === null || request.connection === null ? null : eagerRefusal(request, this.#parts.database.tree, this.#eagerAccess);
+      const refusal =
+        this.#eagerAccess === null || request.connection === null
+          ? null
+          : eagerRefusal(request, this.#parts.database.tree, this.#eagerAccess);
       return refusal === null ? request : { ...request, refusal };
     }
     const code = this.#sessions.check(request.sessionId);
@@ -262,8 +271,13 @@ export class ZooKeeperServer implements ConnectionOwner {
   }
 
   #makeAudit(access: AccessControl): AuditTrail {
-    const { connections, environment: { audit, logger, host } } = this.#parts;
-    const sink: AuditSink = audit ?? { write: (line, failed) => logger.log(failed ? 'error' : 'info', `audit: ${line}`) };
+    const {
+      connections,
+      environment: { audit, logger, host },
+    } = this.#parts;
+    const sink: AuditSink = audit ?? {
+      write: (line, failed) => logger.log(failed ? 'error' : 'info', `audit: ${line}`),
+    };
     const serverUser = new Map(host.environment()).get('user.name') ?? '<NA>';
     return new AuditTrail({ sink, access, serverUser, addressOf: (key) => connections.addressOf(key) });
   }
@@ -272,19 +286,29 @@ export class ZooKeeperServer implements ConnectionOwner {
     const { settings, config, environment } = this.#parts;
     const { security, saslInAcls, saslAnyUser, digestAuthEnabled: digestEnabled } = settings;
     const knowsX509 = security.x509InAcls || config.clientPorts.tls !== null;
-    const access = new AccessControl({
-      ...settings, digestEnabled,
-      sasl: saslInAcls ? saslProvider(saslAnyUser) : null,
-      x509: knowsX509 ? x509Provider(security.x509SuperUser) : null,
-    }, environment.digests);
+    const access = new AccessControl(
+      {
+        ...settings,
+        digestEnabled,
+        sasl: saslInAcls ? saslProvider(saslAnyUser) : null,
+        x509: knowsX509 ? x509Provider(security.x509SuperUser) : null,
+      },
+      environment.digests,
+    );
     checkEnforcedSchemes(security, (scheme) => access.knows(scheme));
     return access;
   }
 
   #makeThrottle(): RequestThrottler {
-    const { environment: { clock }, settings, stats, connections } = this.#parts;
+    const {
+      environment: { clock },
+      settings,
+      stats,
+      connections,
+    } = this.#parts;
     return new RequestThrottler(settings.throttle.requests, {
-      clock, stats,
+      clock,
+      stats,
       inProcess: () => this.#role.pending,
       submit: (request) => this.#submitOwn(request),
       waiter: (key) => connections.get(key),
@@ -312,18 +336,39 @@ export class ZooKeeperServer implements ConnectionOwner {
   }
 
   #makeSasl(jaas: string | null): SaslServer | null {
-    const { settings, environment: { random, digests } } = this.#parts;
+    const {
+      settings,
+      environment: { random, digests },
+    } = this.#parts;
     const { saslSection, saslSuperPassword } = settings;
     const users = jaas === null ? null : saslUsers(jaas, saslSection, saslSuperPassword);
     if (users === null) return null;
-    if (digests.digest('MD5', NO_BYTES) === null) throw new ConfigError('SASL DIGEST-MD5 needs MD5, which this machine refuses');
+    if (digests.digest('MD5', NO_BYTES) === null)
+      throw new ConfigError('SASL DIGEST-MD5 needs MD5, which this machine refuses');
     return new SaslServer(settings, { random, digests, users });
   }
 
-  #makeRequests(access: AccessControl, sasl: SaslServer | null, { revalidate, readOnly = false }: RoleOptions): ClientRequests {
-    const { environment: { clock, logger }, connections, stats, config, settings, database } = this.#parts;
+  #makeRequests(
+    access: AccessControl,
+    sasl: SaslServer | null,
+    { revalidate, readOnly = false }: RoleOptions,
+  ): ClientRequests {
+    const {
+      environment: { clock, logger },
+      connections,
+      stats,
+      config,
+      settings,
+      database,
+    } = this.#parts;
     return new ClientRequests({
-      clock, logger, access, sasl, connections, stats, revalidate,
+      clock,
+      logger,
+      access,
+      sasl,
+      connections,
+      stats,
+      revalidate,
       sessions: this.#sessions,
       tap: this.#tap,
       finalProcessor: this.#finalProcessor,
@@ -337,10 +382,23 @@ export class ZooKeeperServer implements ConnectionOwner {
   }
 
   #makeHousekeeping(expires: Expiring | null): Housekeeping {
-    const { environment: { clock, logger, snapshots, logs }, connections, stats, config, settings, database } = this.#parts;
-    const { sessionlessTimeoutMs, containerCheckMs, containerDeletesPerMinute, containerNeverUsedMs, extendedTypes } = settings;
+    const {
+      environment: { clock, logger, snapshots, logs },
+      connections,
+      stats,
+      config,
+      settings,
+      database,
+    } = this.#parts;
+    const { sessionlessTimeoutMs, containerCheckMs, containerDeletesPerMinute, containerNeverUsedMs, extendedTypes } =
+      settings;
     const parts = {
-      clock, logger, snapshots, logs, connections, stats,
+      clock,
+      logger,
+      snapshots,
+      logs,
+      connections,
+      stats,
       sessions: expires,
       localSessions: this.#sessions.local,
       requests: this.#requests,
@@ -348,7 +406,9 @@ export class ZooKeeperServer implements ConnectionOwner {
       ownersWithoutSession: () => database.ownersWithoutSession(),
     };
     return new Housekeeping(parts, {
-      sessionlessTimeoutMs, containerCheckMs, containerDeletesPerMinute,
+      sessionlessTimeoutMs,
+      containerCheckMs,
+      containerDeletesPerMinute,
       containers: { neverUsedMs: containerNeverUsedMs, extendedTypes },
       snapRetainCount: config.snapRetainCount,
       purgeIntervalMs: config.purgeIntervalMs,
@@ -358,7 +418,11 @@ export class ZooKeeperServer implements ConnectionOwner {
 
 /** The stage that decides, for the servers that do: one alone, and a leader. */
 export function makePrepProcessor(
-  { config, settings, database, environment: { logger, clock } }: ZooKeeperServerParts, access: AccessControl, sessions: DecidingSessions, lastZxid: bigint, reconfigure?: Reconfigure,
+  { config, settings, database, environment: { logger, clock } }: ZooKeeperServerParts,
+  access: AccessControl,
+  sessions: DecidingSessions,
+  lastZxid: bigint,
+  reconfigure?: Reconfigure,
 ): PrepRequestProcessor {
   const { tree } = database;
   const options = { ...settings, reconfigEnabled: config.reconfigEnabled };

@@ -10,15 +10,29 @@ const units = (rows: Readonly<Record<string, number>>): Units =>
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
 export const COUNTS = units({ '': 1, k: 1e3, m: 1e6 });
-export const SIZES = units({ '': 1, 'b byte bytes': 1, 'k kb': 1e3, 'm mb': 1e6, 'g gb': 1e9, kib: 2 ** 10, mib: 2 ** 20, gib: 2 ** 30 });
+export const SIZES = units({
+  '': 1,
+  'b byte bytes': 1,
+  'k kb': 1e3,
+  'm mb': 1e6,
+  'g gb': 1e9,
+  kib: 2 ** 10,
+  mib: 2 ** 20,
+  gib: 2 ** 30,
+});
 export const SPANS = units({
-  's sec second seconds': 1_000, 'm min minute minutes': MINUTE_MS, 'h hour hours': 60 * MINUTE_MS,
-  'd day days': DAY_MS, 'w week weeks': 7 * DAY_MS, 'y year years': 365 * DAY_MS,
+  's sec second seconds': 1_000,
+  'm min minute minutes': MINUTE_MS,
+  'h hour hours': 60 * MINUTE_MS,
+  'd day days': DAY_MS,
+  'w week weeks': 7 * DAY_MS,
+  'y year years': 365 * DAY_MS,
 });
 
 /** `10,000`, `1.5 MB`. @returns null where number or unit is not known */
 export function readAmount(text: string, known: Units): number | null {
-  const [, digits, unit = ''] = /^(-?(?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?)\s*([a-z]*)$/.exec(text.trim().toLowerCase()) ?? [];
+  const [, digits, unit = ''] =
+    /^(-?(?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?)\s*([a-z]*)$/.exec(text.trim().toLowerCase()) ?? [];
   const factor = known.get(unit);
   return digits === undefined || factor === undefined ? null : Number(digits.replaceAll(',', '')) * factor;
 }
@@ -26,15 +40,23 @@ export function readAmount(text: string, known: Units): number | null {
 /** Days from 1970 to the first of a month; years are counted from March, which puts the leap day last. */
 function daysTo(year: number, month: number): number {
   const [y, m] = month < 3 ? [year - 1, month + 9] : [year, month - 3];
-  return 365 * y + Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400) + Math.floor((153 * m + 2) / 5) - 719_468;
+  return (
+    365 * y + Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400) + Math.floor((153 * m + 2) / 5) - 719_468
+  );
 }
 
 /** `2026-01-31`, `2026-01-31 14:05`, `2026-01-31T14:05:09Z`. @returns null when there is no such date */
 export function readDate(text: string): Moment | null {
   const parts = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d?):(\d\d)(?::(\d\d(?:\.\d+)?))?)?(Z)?$/i.exec(text);
   if (parts === null) return null;
-  const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = parts.slice(1, 7).map((part) => Number(part ?? 0));
+  const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = parts
+    .slice(1, 7)
+    .map((part) => Number(part ?? 0));
   const days = daysTo(year, month) + day - 1;
-  if (month < 1 || month > 12 || day < 1 || days >= daysTo(year, month + 1) || hour > 23 || minute > 59 || second >= 60) return null;
-  return { atMs: days * DAY_MS + (hour * 60 + minute) * MINUTE_MS + Math.round(second * 1_000), local: parts[7] === undefined };
+  if (month < 1 || month > 12 || day < 1 || days >= daysTo(year, month + 1) || hour > 23 || minute > 59 || second >= 60)
+    return null;
+  return {
+    atMs: days * DAY_MS + (hour * 60 + minute) * MINUTE_MS + Math.round(second * 1_000),
+    local: parts[7] === undefined,
+  };
 }

@@ -67,4 +67,5 @@ export function readsNamesOnly(filter: Filter): boolean {
 }
 
 /** Whether any node's value may have to be read for it. */
-export const readsValues = (filter: Filter): boolean => conditionsOf(filter).some(({ on }) => on === 'value' || on === 'field');
+export const readsValues = (filter: Filter): boolean =>
+  conditionsOf(filter).some(({ on }) => on === 'value' || on === 'field');

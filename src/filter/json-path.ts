@@ -33,7 +33,7 @@ const BRACKET_STEP = new RegExp(
 export function parseJsonPath(text: string): JsonPath | null {
   const rest = /^\$(?:[.[]|$)/.test(text) ? text.slice(1) : /^[.[]/.test(text) ? text : `.${text}`;
   const steps: JsonStep[] = [];
-  for (let at = 0; at < rest.length; ) {
+  for (let at = 0; at < rest.length;) {
     const match = matchAt(BRACKET_STEP, rest, at) ?? matchAt(DOT_STEP, rest, at);
     if (match === null) return null;
     const { dots, index, name, double, single } = match.groups ?? {};
@@ -58,7 +58,7 @@ export function parseJson(text: string): JsonNode | null {
   const errors: ParseError[] = [];
   try {
     const root = parseTree(text, errors);
-    return errors.length === 0 ? root ?? null : null;
+    return errors.length === 0 ? (root ?? null) : null;
   } catch (error) {
     // Nested deeper than the stack.
     if (error instanceof RangeError) return null;
@@ -91,4 +91,4 @@ export function fieldsAt(root: JsonNode, path: JsonPath): JsonNode[] {
 
 /** A string without its quotes; anything else as it is written. */
 export const fieldText = (text: string, { type, value, offset, length }: JsonNode): string =>
-  (type === 'string' ? (value as string) : text.slice(offset, offset + length));
+  type === 'string' ? (value as string) : text.slice(offset, offset + length);

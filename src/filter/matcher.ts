@@ -51,17 +51,22 @@ function combined(filter: Filter, judge: (condition: Condition) => Verdict): Ver
   return verdict;
 }
 
-export const verdictOn = (filter: Filter, node: Candidate, around: Circumstances): Verdict => combined(filter, (condition) => meets(condition, node, around));
+export const verdictOn = (filter: Filter, node: Candidate, around: Circumstances): Verdict =>
+  combined(filter, (condition) => meets(condition, node, around));
 
 /** Whether the node at a path, or anything below it, can fit. */
 export const mayLeadTo = (filter: Filter, path: string): boolean =>
-  combined(filter, (condition) => (condition.on !== 'below' ? null : isWithin(path, condition.path) || (isWithin(condition.path, path) ? null : false))) !== false;
+  combined(filter, (condition) =>
+    condition.on !== 'below' ? null : isWithin(path, condition.path) || (isWithin(condition.path, path) ? null : false),
+  ) !== false;
 
 /** The deepest node at or below which everything lies that fits. */
 export function rootOf(filter: Filter): string {
   if (filter.on === 'below') return filter.path;
   if (filter.on === 'any') return topOf(filter.of.map(rootOf));
-  return filter.on === 'all' ? filter.of.map(rootOf).reduce((deepest, root) => (root.length > deepest.length ? root : deepest), '/') : '/';
+  return filter.on === 'all'
+    ? filter.of.map(rootOf).reduce((deepest, root) => (root.length > deepest.length ? root : deepest), '/')
+    : '/';
 }
 
 /** Where a value has what the filter looks for. */
@@ -73,16 +78,23 @@ export function placeIn(filter: Filter, text: string): Span | null {
   return null;
 }
 
-function meets(condition: Condition, { path, kind, stat, acl, text, storedText, bytes }: Candidate, around: Circumstances): Verdict {
+function meets(
+  condition: Condition,
+  { path, kind, stat, acl, text, storedText, bytes }: Candidate,
+  around: Circumstances,
+): Verdict {
   switch (condition.on) {
-    case 'name': case 'path': {
+    case 'name':
+    case 'path': {
       const name = condition.on === 'name' ? nodeName(path) : path;
       if (condition.pattern.find(name) !== null) return true;
       const decoded = condition.pattern.how === 'differs' ? null : decodedName(name);
       return decoded !== null && condition.pattern.find(decoded) !== null;
     }
-    case 'below': return isWithin(path, condition.path);
-    case 'value': case 'field': {
+    case 'below':
+      return isWithin(path, condition.path);
+    case 'value':
+    case 'field': {
       const value = text ?? (stat?.dataLength === 0 ? '' : null);
       if (value === null) return null;
       const fits = inValue(condition, value) !== null;
@@ -90,19 +102,34 @@ function meets(condition: Condition, { path, kind, stat, acl, text, storedText, 
       const storedFits = inValue(condition, storedText) !== null;
       return condition.pattern.how === 'differs' ? fits && storedFits : fits || storedFits;
     }
-    case 'kind': return condition.kind === 'sequential' ? splitSequence(nodeName(path)) !== null : kind && kind === condition.kind;
-    case 'dataLength': case 'numChildren': case 'version': {
+    case 'kind':
+      return condition.kind === 'sequential' ? splitSequence(nodeName(path)) !== null : kind && kind === condition.kind;
+    case 'dataLength':
+    case 'numChildren':
+    case 'version': {
       const amount = stat?.[condition.on] ?? (condition.on === 'dataLength' ? bytes : undefined);
       return amount === undefined ? null : holds(amount, condition.bound);
     }
-    case 'ctime': case 'mtime': {
+    case 'ctime':
+    case 'mtime': {
       const { moment } = condition;
-      const atMs = 'agoMs' in moment ? around.nowMs - moment.agoMs : moment.atMs - (moment.local ? around.zoneMinutes * 60_000 : 0);
-      return stat && (Number(stat[condition.on]) < atMs) === condition.before;
+      const atMs =
+        'agoMs' in moment
+          ? around.nowMs - moment.agoMs
+          : moment.atMs - (moment.local ? around.zoneMinutes * 60_000 : 0);
+      return stat && Number(stat[condition.on]) < atMs === condition.before;
     }
-    case 'session': return stat && stat.ephemeralOwner === condition.session;
-    case 'machine': return stat && around.sessionsOf.get(condition.address)?.has(stat.ephemeralOwner) === true;
-    case 'acl': return acl && acl.some((entry) => (entry.perms & condition.perms) === condition.perms && namesOf(entry).includes(condition.who));
+    case 'session':
+      return stat && stat.ephemeralOwner === condition.session;
+    case 'machine':
+      return stat && around.sessionsOf.get(condition.address)?.has(stat.ephemeralOwner) === true;
+    case 'acl':
+      return (
+        acl &&
+        acl.some(
+          (entry) => (entry.perms & condition.perms) === condition.perms && namesOf(entry).includes(condition.who),
+        )
+      );
   }
 }
 
@@ -125,7 +152,9 @@ function inValue(condition: Condition, text: string): Span | null {
   const field = (root === null ? [] : fieldsAt(root, path)).find((each) => {
     if (test === null) return true;
     const value = fieldText(text, each);
-    return 'find' in test ? test.find(value) !== null : value.trim() !== '' && !Number.isNaN(Number(value)) && holds(Number(value), test);
+    return 'find' in test
+      ? test.find(value) !== null
+      : value.trim() !== '' && !Number.isNaN(Number(value)) && holds(Number(value), test);
   });
   return field === undefined ? null : { start: field.offset, end: field.offset + field.length };
 }

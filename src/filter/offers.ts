@@ -16,13 +16,23 @@ export interface Offers {
 }
 
 const CHOICES: Readonly<Partial<Record<Expected, readonly string[]>>> = {
-  condition: Object.keys(WORDS), bracket: Object.keys(WORDS), kind: FILTER_KINDS, when: WHENS, right: RIGHTS,
+  condition: Object.keys(WORDS),
+  bracket: Object.keys(WORDS),
+  kind: FILTER_KINDS,
+  when: WHENS,
+  right: RIGHTS,
 };
 
 /** The same text anywhere in a value, where it was looked for in names alone, or as a whole value; else null. */
 export function widerFilter(filter: Filter): string | null {
   const [only, second] = conditionsOf(filter, true).filter(({ on }) => on !== 'below');
-  if (only === undefined || second !== undefined || !('pattern' in only) || only.pattern.how !== (only.on === 'value' ? 'equals' : 'contains')) return null;
+  if (
+    only === undefined ||
+    second !== undefined ||
+    !('pattern' in only) ||
+    only.pattern.how !== (only.on === 'value' ? 'equals' : 'contains')
+  )
+    return null;
   const root = rootOf(filter);
   return `${root === '/' ? '' : `below ${asToken(visible(root))} `}value ${asToken(only.pattern.text)}`;
 }
@@ -34,6 +44,8 @@ export function offersFor(typed: string): Offers {
   const begun = typed.slice(start).toLowerCase();
   const { problem } = parseFilter(typed.slice(0, start));
   const expected = problem === null ? 'condition' : problem.start === start ? problem.expected : null;
-  const words = (expected === null ? [] : CHOICES[expected] ?? []).filter((word) => word.startsWith(begun) && word !== begun);
+  const words = (expected === null ? [] : (CHOICES[expected] ?? [])).filter(
+    (word) => word.startsWith(begun) && word !== begun,
+  );
   return { start, words, isPath: expected === 'path' };
 }

@@ -5,11 +5,29 @@ import { readVisible } from '../model/visible-text.ts';
 import { pathProblem } from '../model/zpath.ts';
 import { parseId } from '../model/zxid.ts';
 import { COUNTS, readAmount, readDate, SIZES, SPANS, type Units } from './amounts.ts';
-import { COMPARISONS, FILTER_KINDS, RIGHTS, WHENS, WORDS, type Bound, type Condition, type Filter, type Moment, type Word } from './filter.ts';
+import {
+  COMPARISONS,
+  FILTER_KINDS,
+  RIGHTS,
+  WHENS,
+  WORDS,
+  type Bound,
+  type Condition,
+  type Filter,
+  type Moment,
+  type Word,
+} from './filter.ts';
 import { parseJsonPath } from './json-path.ts';
 import { FilterProblem, type Expected } from './problem.ts';
 import {
-  containing, equalTo, glob, matching, otherThan, readVisibleGlob, type Span, type TextPattern,
+  containing,
+  equalTo,
+  glob,
+  matching,
+  otherThan,
+  readVisibleGlob,
+  type Span,
+  type TextPattern,
 } from './text-pattern.ts';
 import { tokensOf, type Token } from './tokens.ts';
 
@@ -19,14 +37,18 @@ const WORD_NAMES = Object.keys(WORDS) as Word[];
 const FOREIGN_WORD = /^(?:data|content|text|contains|type|grep|regex|modified|mtime|ctime|older|newer)$/i;
 const FOREIGN_SIGN = /^(?:[|&]+$|!)/;
 
-export type FilterReading = { /** Where the filter's own words stand, as far as it was read. */ readonly words: readonly Span[] } & (
-  | { readonly filter: Filter; readonly problem: null }
-  | { readonly filter: null; readonly problem: FilterProblem }
-);
+export type FilterReading = {
+  /** Where the filter's own words stand, as far as it was read. */ readonly words: readonly Span[];
+} & ({ readonly filter: Filter; readonly problem: null } | { readonly filter: null; readonly problem: FilterProblem });
 
 /** An empty text means every node. Never throws. */
 export function parseFilter(text: string): FilterReading {
-  if (text.length > FILTER_LENGTH_MAX) return { words: [], filter: null, problem: new FilterProblem('shorter', { start: FILTER_LENGTH_MAX, end: text.length }) };
+  if (text.length > FILTER_LENGTH_MAX)
+    return {
+      words: [],
+      filter: null,
+      problem: new FilterProblem('shorter', { start: FILTER_LENGTH_MAX, end: text.length }),
+    };
   const parser = new Parser(text);
   try {
     return { filter: parser.whole(), problem: null, words: parser.words };
@@ -67,7 +89,9 @@ class Parser {
 
   #sees<T extends string>(choices: readonly T[]): T | undefined {
     const next = this.#next;
-    return next?.kind === 'plain' || next?.kind === 'sign' ? choices.find((choice) => choice === next.text.toLowerCase()) : undefined;
+    return next?.kind === 'plain' || next?.kind === 'sign'
+      ? choices.find((choice) => choice === next.text.toLowerCase())
+      : undefined;
   }
 
   #take<T extends string>(choices: readonly T[]): T | undefined {
@@ -120,7 +144,8 @@ class Parser {
     const token = this.#next;
     if (token === undefined || token.kind === 'sign' || this.#sees(['or', 'and'])) this.#fail('condition');
     // Other tools write `name:x`, which would find nothing here without a word why.
-    const glued = token.kind === 'plain' ? WORD_NAMES.find((word) => token.text.toLowerCase().startsWith(`${word}:`)) : undefined;
+    const glued =
+      token.kind === 'plain' ? WORD_NAMES.find((word) => token.text.toLowerCase().startsWith(`${word}:`)) : undefined;
     if (glued !== undefined) this.#fail('condition');
     if (token.kind === 'plain' && FOREIGN_SIGN.test(token.text)) this.#fail('joining');
     const on = token.text.includes('/') ? 'path' : 'name';
@@ -132,19 +157,40 @@ class Parser {
   #condition(word: Word): Condition {
     if (word === 'kind' || word === 'owner') this.#take(['=']);
     switch (word) {
-      case 'name': case 'path': return { on: word, pattern: this.#pattern(word) };
-      case 'value': return this.#next?.kind === 'plain' && /^\$[.[]/.test(this.#next.text) ? this.#field() : { on: word, pattern: this.#pattern(word) };
-      case 'below': return { on: word, path: this.#read('path', pathOf) };
-      case 'kind': return { on: word, kind: this.#take(FILTER_KINDS) ?? this.#fail('kind') };
-      case 'size': return { on: 'dataLength', bound: this.#bound('size', SIZES) };
-      case 'children': return { on: 'numChildren', bound: this.#bound('number', COUNTS) };
-      case 'version': return { on: word, bound: this.#bound('number', COUNTS) };
-      case 'changed': case 'created':
-        return { on: word === 'changed' ? 'mtime' : 'ctime', before: (this.#takeWord(WHENS) ?? this.#fail('when')) === 'before', moment: this.#moment() };
+      case 'name':
+      case 'path':
+        return { on: word, pattern: this.#pattern(word) };
+      case 'value':
+        return this.#next?.kind === 'plain' && /^\$[.[]/.test(this.#next.text)
+          ? this.#field()
+          : { on: word, pattern: this.#pattern(word) };
+      case 'below':
+        return { on: word, path: this.#read('path', pathOf) };
+      case 'kind':
+        return { on: word, kind: this.#take(FILTER_KINDS) ?? this.#fail('kind') };
+      case 'size':
+        return { on: 'dataLength', bound: this.#bound('size', SIZES) };
+      case 'children':
+        return { on: 'numChildren', bound: this.#bound('number', COUNTS) };
+      case 'version':
+        return { on: word, bound: this.#bound('number', COUNTS) };
+      case 'changed':
+      case 'created':
+        return {
+          on: word === 'changed' ? 'mtime' : 'ctime',
+          before: (this.#takeWord(WHENS) ?? this.#fail('when')) === 'before',
+          moment: this.#moment(),
+        };
       case 'age':
-        return { on: 'ctime', before: (this.#take(['>', '>=', '<', '<=']) ?? this.#fail('age')).startsWith('>'), moment: { agoMs: this.#amount('age', SPANS) } };
-      case 'owner': return this.#read('owner', ownerOf);
-      case 'acl': return this.#acl();
+        return {
+          on: 'ctime',
+          before: (this.#take(['>', '>=', '<', '<=']) ?? this.#fail('age')).startsWith('>'),
+          moment: { agoMs: this.#amount('age', SPANS) },
+        };
+      case 'owner':
+        return this.#read('owner', ownerOf);
+      case 'acl':
+        return this.#acl();
     }
   }
 
@@ -152,18 +198,27 @@ class Parser {
     const who = this.#read('text', (text) => text);
     const entry = parseAcl(who);
     if (entry !== null) return { on: 'acl', who: `${entry.id.scheme}:${entry.id.id}`, perms: entry.perms };
-    return { on: 'acl', who, perms: this.#takeWord(['can']) ? 1 << RIGHTS.indexOf(this.#take(RIGHTS) ?? this.#fail('right')) : 0 };
+    return {
+      on: 'acl',
+      who,
+      perms: this.#takeWord(['can']) ? 1 << RIGHTS.indexOf(this.#take(RIGHTS) ?? this.#fail('right')) : 0,
+    };
   }
 
   #pattern(of: 'name' | 'path' | 'value'): TextPattern {
     const how = this.#take(['=', '!=', '~']) ?? this.#takeWord(['like', 'contains']);
-    if (how === '~') return this.#read('expression', (text, { kind, end }) => (kind === 'plain' && this.#sees(['(']) && this.#next?.start === end ? null : matching(text)));
-    if (how === undefined && this.#next?.kind === 'plain' && /^\/.*\\[dsw.].*\/$/.test(this.#next.text)) this.#fail('expression');
+    if (how === '~')
+      return this.#read('expression', (text, { kind, end }) =>
+        kind === 'plain' && this.#sees(['(']) && this.#next?.start === end ? null : matching(text),
+      );
+    if (how === undefined && this.#next?.kind === 'plain' && /^\/.*\\[dsw.].*\/$/.test(this.#next.text))
+      this.#fail('expression');
     return this.#read('text', (typed, { kind }) => {
       const text = of === 'value' ? typed : readVisible(typed);
       if (how === '=' || how === '!=') return (how === '=' ? equalTo : otherThan)(text);
       const anyCase = kind === 'plain' && text === text.toLowerCase();
-      if (how === undefined && kind === 'plain' && of === 'value' && text.includes('*')) return glob(`*${text}*`, anyCase, false);
+      if (how === undefined && kind === 'plain' && of === 'value' && text.includes('*'))
+        return glob(`*${text}*`, anyCase, false);
       const isGlob = how === 'like' || (how === undefined && kind === 'plain' && of !== 'value' && /[*?]/.test(text));
       if (!isGlob) return containing(text, anyCase);
       return glob(of === 'value' ? typed : readVisibleGlob(typed), anyCase, of === 'path');
@@ -190,7 +245,9 @@ class Parser {
       this.#take(['ago']);
       return { agoMs };
     }
-    return this.#read('moment', (day) => readDate(/^\d\d?:\d\d/.test(this.#next?.text ?? '') ? `${day} ${this.#read('moment', (time) => time)}` : day));
+    return this.#read('moment', (day) =>
+      readDate(/^\d\d?:\d\d/.test(this.#next?.text ?? '') ? `${day} ${this.#read('moment', (time) => time)}` : day),
+    );
   }
 }
 
@@ -200,7 +257,8 @@ function pathOf(text: string): string | null {
 }
 
 function ownerOf(text: string): Condition | null {
-  if (/^(?:\d{1,3}(?:\.\d{1,3}){3}|[\da-f]*:[\da-f]*:[\da-f:.]*)$/i.test(text)) return { on: 'machine', address: text.toLowerCase() };
+  if (/^(?:\d{1,3}(?:\.\d{1,3}){3}|[\da-f]*:[\da-f]*:[\da-f:.]*)$/i.test(text))
+    return { on: 'machine', address: text.toLowerCase() };
   const session = parseId(text);
   return session === null ? null : { on: 'session', session };
 }

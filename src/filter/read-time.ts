@@ -12,11 +12,16 @@ const DAY_MS = 86_400_000;
  * @returns ms since 1970; null for what is none of these
  */
 export function readTime(typed: string, nowMs: number, zoneMinutesAt: (atMs: number) => number): number | null {
-  const text = typed.trim().toLowerCase().replace(/\s+/g, ' ').replace(/(:\d\d),(\d+)/, '$1.$2');
+  const text = typed
+    .trim()
+    .toLowerCase()
+    .replace(/\s+/g, ' ')
+    .replace(/(:\d\d),(\d+)/, '$1.$2');
   if (text === '') return null;
   const agoMs = text === 'now' ? 0 : readAmount(text.replace(/^-| ago$/, ''), SPANS);
   if (agoMs !== null) return nowMs - agoMs;
-  const ofLocal = (localMs: number): number => localMs - zoneMinutesAt(localMs - zoneMinutesAt(localMs) * MINUTE_MS) * MINUTE_MS;
+  const ofLocal = (localMs: number): number =>
+    localMs - zoneMinutesAt(localMs - zoneMinutesAt(localMs) * MINUTE_MS) * MINUTE_MS;
   const [relative, day, clock = '0:00'] = /^(today|yesterday)? ?(\d\d?:[\d:.]+)?$/.exec(text) ?? [];
   if (relative !== undefined) {
     const days = Math.floor((nowMs + zoneMinutesAt(nowMs) * MINUTE_MS) / DAY_MS) - Number(day === 'yesterday');
@@ -26,6 +31,7 @@ export function readTime(typed: string, nowMs: number, zoneMinutesAt: (atMs: num
   const [, plain = text, sign, hours, minutes] = /^(.{10,14}:[\d:.]+) ?([+-])(\d\d):?(\d\d)$/.exec(text) ?? [];
   const date = readDate(plain);
   if (date === null || !('atMs' in date)) return null;
-  if (sign !== undefined) return date.atMs - (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * MINUTE_MS;
+  if (sign !== undefined)
+    return date.atMs - (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * MINUTE_MS;
   return date.local ? ofLocal(date.atMs) : date.atMs;
 }

@@ -26,7 +26,8 @@ const whole = (text: string, fits: boolean): Span | null => (fits ? { start: 0, 
 export function containing(text: string, anyCase: boolean): TextPattern {
   const literal = new RegExp(escaped(text), anyCase ? 'iu' : 'u');
   return {
-    how: 'contains', text,
+    how: 'contains',
+    text,
     find(within) {
       const found = literal.exec(within);
       return found && { start: found.index, end: found.index + found[0].length };
@@ -34,8 +35,16 @@ export function containing(text: string, anyCase: boolean): TextPattern {
   };
 }
 
-export const equalTo = (text: string): TextPattern => ({ how: 'equals', text, find: (other) => whole(other, other === text) });
-export const otherThan = (text: string): TextPattern => ({ how: 'differs', text, find: (other) => whole(other, other !== text) });
+export const equalTo = (text: string): TextPattern => ({
+  how: 'equals',
+  text,
+  find: (other) => whole(other, other === text),
+});
+export const otherThan = (text: string): TextPattern => ({
+  how: 'differs',
+  text,
+  find: (other) => whole(other, other !== text),
+});
 
 /** @returns null when it is no expression of RE2. `^` and `$` are the ends of lines */
 export function compileExpression(text: string, flags = RE2JS.MULTILINE): RE2JS | null {
@@ -49,13 +58,16 @@ export function compileExpression(text: string, flags = RE2JS.MULTILINE): RE2JS 
 /** @returns null as compileExpression */
 export function matching(text: string): TextPattern | null {
   const expression = compileExpression(text);
-  return expression && {
-    how: 'expression', text,
-    find(within) {
-      const matcher = expression.test(within) ? expression.matcher(within) : null;
-      return matcher?.find() === true ? { start: matcher.start(), end: matcher.end() } : null;
-    },
-  };
+  return (
+    expression && {
+      how: 'expression',
+      text,
+      find(within) {
+        const matcher = expression.test(within) ? expression.matcher(within) : null;
+        return matcher?.find() === true ? { start: matcher.start(), end: matcher.end() } : null;
+      },
+    }
+  );
 }
 
 /** Reads the `\uXXXX` escapes of a displayed name in a glob. An escaped backslash must not escape what follows it. */
@@ -75,12 +87,18 @@ export function readVisibleGlob(typed: string): string {
 export function glob(text: string, anyCase: boolean, ofPath: boolean): TextPattern | null {
   const one = ofPath ? '[^/]' : '.';
   const wild: Readonly<Record<string, string>> = { '/**/': '/(?:.*/)?', '**': '.*', '*': `${one}*`, '?': one };
-  const sourceOf = (part: string): string => part.replace(/\/\*\*\/|\*\*|\{[^{},]*,[^{}]*\}|\[[!^]?[^\]]+\]|\\?[^]/gu, (piece) => {
-    if (piece.length > 2 && piece.startsWith('{')) return `(?:${piece.slice(1, -1).split(',').map(sourceOf).join('|')})`;
-    if (piece.length > 2 && piece.startsWith('[')) return `[${piece.slice(1, -1).replace(/^!/, '^').replace(/[\\[]/g, '\\$&')}]`;
-    return wild[piece] ?? escaped(piece.length > 1 && piece.startsWith('\\') ? piece.slice(1) : piece);
-  });
+  const sourceOf = (part: string): string =>
+    part.replace(/\/\*\*\/|\*\*|\{[^{},]*,[^{}]*\}|\[[!^]?[^\]]+\]|\\?[^]/gu, (piece) => {
+      if (piece.length > 2 && piece.startsWith('{'))
+        return `(?:${piece.slice(1, -1).split(',').map(sourceOf).join('|')})`;
+      if (piece.length > 2 && piece.startsWith('['))
+        return `[${piece.slice(1, -1).replace(/^!/, '^').replace(/[\\[]/g, '\\$&')}]`;
+      return wild[piece] ?? escaped(piece.length > 1 && piece.startsWith('\\') ? piece.slice(1) : piece);
+    });
   const source = sourceOf(text);
-  const expression = compileExpression(ofPath && !text.startsWith('/') ? `.*/${source}` : source, RE2JS.DOTALL | (anyCase ? RE2JS.CASE_INSENSITIVE : 0));
+  const expression = compileExpression(
+    ofPath && !text.startsWith('/') ? `.*/${source}` : source,
+    RE2JS.DOTALL | (anyCase ? RE2JS.CASE_INSENSITIVE : 0),
+  );
   return expression && { how: 'glob', text, find: (other) => whole(other, expression.testExact(other)) };
 }

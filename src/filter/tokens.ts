@@ -10,10 +10,11 @@ export interface Token {
 }
 
 /** Chats and Chinese keyboards make quotes curly. */
-const CLOSING: Readonly<Record<string, string>> = { '"': '"', '\'': '\'', '“': '”', '‘': '’' };
+const CLOSING: Readonly<Record<string, string>> = { '"': '"', "'": "'", '“': '”', '‘': '’' };
 const SIGN = /[<>!]=|==|[<>=~()]/y;
 /** A sign ends these without a blank, as in `size>1kB`; other text keeps its signs, as `port=2181` does. */
-const BEFORE_SIGN = /(?:name|path|value|kind|size|children|age|owner|version)(?=[<>=~]|!=)|\$(?=[.[])(?:\[[^\]]*\]|[^\s()<>=~!])+/iy;
+const BEFORE_SIGN =
+  /(?:name|path|value|kind|size|children|age|owner|version)(?=[<>=~]|!=)|\$(?=[.[])(?:\[[^\]]*\]|[^\s()<>=~!])+/iy;
 const PLAIN = /[^\s()]+/y;
 
 function foundAt(pattern: RegExp, text: string, at: number): string | undefined {
@@ -46,11 +47,17 @@ function quotedAt(text: string, start: number, closing: string): Token {
   let end = text.indexOf(closing, start + 1);
   while (end >= 0 && text[end + 1] === closing) end = text.indexOf(closing, end + 2);
   if (end < 0) return { kind: 'unclosed', text: text.slice(start + 1), start, end: text.length };
-  return { kind: 'quoted', text: text.slice(start + 1, end).replaceAll(closing + closing, closing), start, end: end + 1 };
+  return {
+    kind: 'quoted',
+    text: text.slice(start + 1, end).replaceAll(closing + closing, closing),
+    start,
+    end: end + 1,
+  };
 }
 
 /** Any text as one token that means it to the letter. */
 export const quoted = (text: string): string => `"${text.replaceAll('"', '""')}"`;
 
 /** The same without quotes where it needs none. */
-export const asToken = (text: string): string => (/^[\p{L}\p{N}/_.*?-][\p{L}\p{N}/_.*?:%@-]*$/u.test(text) && !/^(?:like|contains)$/i.test(text) ? text : quoted(text));
+export const asToken = (text: string): string =>
+  /^[\p{L}\p{N}/_.*?-][\p{L}\p{N}/_.*?:%@-]*$/u.test(text) && !/^(?:like|contains)$/i.test(text) ? text : quoted(text);

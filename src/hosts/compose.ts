@@ -107,7 +107,10 @@ export async function composeApp(options: AppOptions): Promise<App> {
   const { dataDirectory, logger } = options;
   const lock = await takeInstanceLock(dataDirectory);
   if (lock === null) {
-    throw new UsageError('AlreadyRunning', `Zooscope is already running on ${dataDirectory} (ZOOSCOPE_HOME names another directory)`);
+    throw new UsageError(
+      'AlreadyRunning',
+      `Zooscope is already running on ${dataDirectory} (ZOOSCOPE_HOME names another directory)`,
+    );
   }
   installNodeText();
   // One call may have hundreds of requests under way, each listening to its signal; Node suspects a leak above 10.
@@ -135,7 +138,13 @@ function portsOf({ host, files, dataDirectory, secrets, logger, serverEnv, choos
   // With that variable Node reads all its certificates before anything else, and these processes call nobody who has one.
   const localEnv = { ...serverEnv, NODE_EXTRA_CA_CERTS: '' };
   return {
-    app: { version: files.version, host, platform: process.platform, serversMayStay: mayStay(process.env), zstd: hasZstd },
+    app: {
+      version: files.version,
+      host,
+      platform: process.platform,
+      serversMayStay: mayStay(process.env),
+      zstd: hasZstd,
+    },
     openStore: (name) => nodeStore(join(dataDirectory, `${name}.json`)),
     secrets,
     localServers: localServers({
@@ -145,7 +154,11 @@ function portsOf({ host, files, dataDirectory, secrets, logger, serverEnv, choos
       env: localEnv,
       guard: guardOf(files.cliEntry, localEnv),
       guardDirectory: dataDirectory,
-      onGuardLost: () => logger.log('warn', 'the process that ends the local servers when this one is killed could not be started: then they would go on'),
+      onGuardLost: () =>
+        logger.log(
+          'warn',
+          'the process that ends the local servers when this one is killed could not be started: then they would go on',
+        ),
     }),
     stageMachine,
     startSampleClients: (connectString) => startSampleClients(files.cliEntry, localEnv, connectString),
@@ -183,16 +196,24 @@ function exportFolder(): string {
   return own === undefined || own === '' ? join(homedir(), 'zooscope-exports') : resolve(own);
 }
 
-async function chooseStart(services: Services, connect: string | null, { connection, access, environment, onFirstRun, secrets = {}, file }: StartWay, logger: Logger): Promise<void> {
+async function chooseStart(
+  services: Services,
+  connect: string | null,
+  { connection, access, environment, onFirstRun, secrets = {}, file }: StartWay,
+  logger: Logger,
+): Promise<void> {
   if (file !== undefined) return services.setStart({ profileId: null, file });
   const named = connection === undefined ? null : await services.profileNamed(connection);
   const choose = async (begins: () => void): Promise<StartChoice> => {
     try {
-      const profileId = named ?? (connect === null ? await services.firstRun(begins) : await services.profileFor(connect, access, environment));
+      const profileId =
+        named ??
+        (connect === null ? await services.firstRun(begins) : await services.profileFor(connect, access, environment));
       if (profileId !== null) services.handIn(profileId, secrets);
       return { profileId, file: null };
     } catch (error) {
-      if (!(error instanceof CancelledError)) logger.log('error', error instanceof Error ? error.message : String(error));
+      if (!(error instanceof CancelledError))
+        logger.log('error', error instanceof Error ? error.message : String(error));
       return { profileId: null, file: null };
     }
   };

@@ -93,7 +93,12 @@ function authorise(services: Services, name: string, params: unknown): Failure |
   return makeFailure('denied', 'ReadOnlyConnection', `the connection is read-only: ${name} is refused`, pathOf(params));
 }
 
-async function carryOut(services: Services, name: CommandName, params: unknown, context: CallContext): Promise<CallOutcome> {
+async function carryOut(
+  services: Services,
+  name: CommandName,
+  params: unknown,
+  context: CallContext,
+): Promise<CallOutcome> {
   const checked = v.safeParse((COMMANDS[name] as Command).params, params);
   if (!checked.success) {
     const [issue] = checked.issues;

@@ -29,6 +29,7 @@ export function linesOf(file: string, what: string): readonly string[] {
 /** The first line of a file that holds a password; blanks count, they may belong to it. @throws UsageError FileFailed */
 export function firstLineOf(file: string, what: string): string {
   const [line = ''] = linesOf(file, what);
-  if (line === '') throw new UsageError('FileFailed', `${what}: the first line of ${file} is empty; the password has to stand there`);
+  if (line === '')
+    throw new UsageError('FileFailed', `${what}: the first line of ${file} is empty; the password has to stand there`);
   return line;
 }

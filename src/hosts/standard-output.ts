@@ -48,7 +48,7 @@ function completeShortWrites(): void {
   if (!isFileOrDevice()) return;
   process.stdout._write = (chunk: Buffer, _encoding, done) => {
     try {
-      for (let written = 0; written < chunk.length; ) written += writeSync(STDOUT, chunk, written);
+      for (let written = 0; written < chunk.length;) written += writeSync(STDOUT, chunk, written);
     } catch (error) {
       done(error as Error);
       return;

@@ -27,7 +27,8 @@ export function streamLogger(write: (line: string) => void, lowest: LogLevel): L
 
 function shown(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value);
-  if (typeof value === 'object' && value !== null) return JSON.stringify(value, (_key, member: unknown) => plain(member));
+  if (typeof value === 'object' && value !== null)
+    return JSON.stringify(value, (_key, member: unknown) => plain(member));
   return String(value);
 }
 

@@ -56,22 +56,25 @@ export function serveView(channel: ViewChannel, openDoor: OpenDoor, logger: Logg
   const cancel: HostFunctions['cancel'] = (callId) => door.cancel(callId);
 
   let receive: (frame: unknown) => void = () => undefined;
-  const rpc = createBirpc<ViewFunctions, HostFunctions>({ call, cancel }, {
-    post: (frame) => {
-      if (open) channel.send(frame, isAnswer(frame) ? 'answer' : 'event');
+  const rpc = createBirpc<ViewFunctions, HostFunctions>(
+    { call, cancel },
+    {
+      post: (frame) => {
+        if (open) channel.send(frame, isAnswer(frame) ? 'answer' : 'event');
+      },
+      on: (listener) => {
+        receive = listener;
+      },
+      // Never what every object inherits.
+      resolver: (name) => (name === 'call' ? call : name === 'cancel' ? cancel : undefined),
+      timeout: -1,
+      onGeneralError(error) {
+        logger.log('error', `an answer could not be sent to the view: ${error.message}`);
+        channel.close('an answer could not be sent');
+        return true;
+      },
     },
-    on: (listener) => {
-      receive = listener;
-    },
-    // Never what every object inherits.
-    resolver: (name) => (name === 'call' ? call : name === 'cancel' ? cancel : undefined),
-    timeout: -1,
-    onGeneralError(error) {
-      logger.log('error', `an answer could not be sent to the view: ${error.message}`);
-      channel.close('an answer could not be sent');
-      return true;
-    },
-  });
+  );
 
   const stopEvents = door.onEvent((name, payload) => {
     void rpc.event.asEvent(name, ownBytes(payload)).catch((error: unknown) => {

@@ -18,7 +18,8 @@ const OF_FOLDER = new RegExp(`^create ${WRITES_FOLDER}(: (OK|NodeExists)|/.*: No
 const writerOf = (id: number): string => `writer${id}`;
 
 /** One that waits is kept: a new one of its name would end its write. */
-const hasWriter = ({ clients }: WithClients, id: number): boolean => clients.some(({ name, server, waits }) => name === writerOf(id) && (server === id || waits));
+const hasWriter = ({ clients }: WithClients, id: number): boolean =>
+  clients.some(({ name, server, waits }) => name === writerOf(id) && (server === id || waits));
 
 /** By the answers: a request for it may have been lost, and somebody may have deleted it. */
 function hasFolder(events: readonly LabEvent[]): boolean {
@@ -39,6 +40,7 @@ export function writeScript(stage: WithClients, id: number, events: readonly Lab
 /** A new session takes a quorum, so the leader's writer gets its own before a line is cut: else it could propose nothing afterwards. */
 export function switchScript(stage: WithClients, line: string): string {
   const id = leaderOf(stage.servers)?.id;
-  if (id === undefined || !/^(cut|partition) /.test(line) || hasWriter(stage, id) || !reachesQuorum(stage, id)) return line;
+  if (id === undefined || !/^(cut|partition) /.test(line) || hasWriter(stage, id) || !reachesQuorum(stage, id))
+    return line;
   return `client ${writerOf(id)} on ${id}\n${line}`;
 }

@@ -34,7 +34,11 @@ export class Recorder {
   add(script: string, lines: string, [before, after]: readonly [Standing, Standing], seconds = 0): string {
     // It was emptied, or another one was opened.
     if (script.trim() === '' || !this.#given.every((name) => script.includes(` as ${name}`))) this.#forget();
-    const written = [script.trimEnd() || headOf(before), ...(seconds > 0 ? [`wait ${seconds}s`] : []), ...this.#cast(before)];
+    const written = [
+      script.trimEnd() || headOf(before),
+      ...(seconds > 0 ? [`wait ${seconds}s`] : []),
+      ...this.#cast(before),
+    ];
     for (const line of lines.split('\n')) written.push(...this.#byRoles(line, before, after, written.join('\n')));
     return `${written.join('\n')}\n`;
   }
@@ -56,14 +60,22 @@ export class Recorder {
   #cast(stage: Standing): string[] {
     const leader = leaderOf(stage.servers);
     const serving = stage.servers.filter(({ role }) => role === 'follower' || role === 'observer');
-    return [...(leader === undefined ? [] : [leader]), ...serving].filter(({ id }) => !this.#names.has(id)).map(({ id, role }) => `name ${role} as ${this.#name(id, role, stage)}`);
+    return [...(leader === undefined ? [] : [leader]), ...serving]
+      .filter(({ id }) => !this.#names.has(id))
+      .map(({ id, role }) => `name ${role} as ${this.#name(id, role, stage)}`);
   }
 
   /** After an election, which may go otherwise in a replay: the new leader gets a name of its own, and a follower has to be one. */
   #makeSure(id: number, stage: Standing): string[] {
     const leader = leaderOf(stage.servers)?.id;
     const name = this.#names.get(id);
-    if (name === undefined || leader === undefined || this.#sureUnder.get(id) === leader || !reachesQuorum(stage, leader)) return [];
+    if (
+      name === undefined ||
+      leader === undefined ||
+      this.#sureUnder.get(id) === leader ||
+      !reachesQuorum(stage, leader)
+    )
+      return [];
     if (id === leader) return [`expect leader as ${this.#name(id, 'leader', stage)}`];
     if (!stage.servers.some((server) => server.id === id && server.role === 'follower')) return [];
     this.#sureUnder.set(id, leader);
@@ -71,10 +83,14 @@ export class Recorder {
   }
 
   #byRoles(line: string, before: Standing, after: Standing, script: string): string[] {
-    const added = line.startsWith('add ') ? after.servers.find(({ id }) => before.servers.every((server) => server.id !== id)) : undefined;
+    const added = line.startsWith('add ')
+      ? after.servers.find(({ id }) => before.servers.every((server) => server.id !== id))
+      : undefined;
     if (added !== undefined) return [`${line} as ${this.#name(added.id, 'added', after)}`];
     const [writer, through = ''] = /writer(\d+)/.exec(line) ?? [];
-    const sure = (writer === undefined ? line.match(SERVERS) ?? [] : [through]).flatMap((id) => this.#makeSure(Number(id), before));
+    const sure = (writer === undefined ? (line.match(SERVERS) ?? []) : [through]).flatMap((id) =>
+      this.#makeSure(Number(id), before),
+    );
     const named = line.replace(SERVERS, (id) => this.#names.get(Number(id)) ?? id);
     if (writer === undefined) return [...sure, named];
     const server = this.#names.get(Number(through)) ?? through;
@@ -86,6 +102,10 @@ export class Recorder {
       ...(comes || `${script}\n${line}`.includes(FOLDER_LINE) ? [] : [`${client} ${FOLDER_LINE}`]),
     ];
     this.#writers.set(writer, client);
-    return [...sure, ...needed, named.replace(writer, client).replace(`${WRITES_FOLDER}/via${through}`, `${WRITES_FOLDER}/via-${server}`)];
+    return [
+      ...sure,
+      ...needed,
+      named.replace(writer, client).replace(`${WRITES_FOLDER}/via${through}`, `${WRITES_FOLDER}/via-${server}`),
+    ];
   }
 }

@@ -52,11 +52,15 @@ export function obstacleOf(standing: Standing): 'tooFew' | 'unreached' | null {
   const voters = standing.servers.filter(({ observer }) => !observer);
   const running = voters.filter(({ state }) => state === 'running');
   if (running.length * 2 <= voters.length) return 'tooFew';
-  return running.some((one) => running.filter(({ id }) => !isCut(standing, id, one.id)).length * 2 > voters.length) ? null : 'unreached';
+  return running.some((one) => running.filter(({ id }) => !isCut(standing, id, one.id)).length * 2 > voters.length)
+    ? null
+    : 'unreached';
 }
 
 /** The lines of a script that undo every fault. */
 export function mendingScript({ servers, lines }: Standing): string {
-  const starts = servers.filter(({ state }) => state !== 'running').map(({ id, state }) => `${state === 'paused' ? 'resume' : 'start'} ${id}`);
+  const starts = servers
+    .filter(({ state }) => state !== 'running')
+    .map(({ id, state }) => `${state === 'paused' ? 'resume' : 'start'} ${id}`);
   return [...(lines.length > 0 ? ['heal'] : []), ...starts].join('\n');
 }

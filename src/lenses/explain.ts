@@ -9,8 +9,15 @@ import type { Reader } from './kit/reader.ts';
 import { Tree } from './kit/tree.ts';
 
 /** The nearest product that knows the node explains it. Reads that node at most, and never a secret one. */
-export async function explainNode(reader: Reader, lenses: readonly Lens[], products: readonly Product[], path: string): Promise<NodeMeaning | null> {
-  for (const product of products.filter(({ root }) => isWithin(path, root)).sort((a, b) => b.root.length - a.root.length)) {
+export async function explainNode(
+  reader: Reader,
+  lenses: readonly Lens[],
+  products: readonly Product[],
+  path: string,
+): Promise<NodeMeaning | null> {
+  for (const product of products
+    .filter(({ root }) => isWithin(path, root))
+    .sort((a, b) => b.root.length - a.root.length)) {
     const names = partsOf(path.slice(product.root.length));
     for (const [pattern, words, value] of lenses.find(({ id }) => id === product.lens)?.nodes ?? []) {
       const captures = matchPath(pattern, names);

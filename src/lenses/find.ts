@@ -15,28 +15,42 @@ const SIBLINGS_A_ROUND = 12;
 export async function recogniseAt(reader: Reader, lens: Lens, root: string, expected = false): Promise<Product | null> {
   const names = await reader.names(root);
   const seen = names == null ? null : await lens.recognise(new Tree(reader, root), names, expected);
-  return seen && { lens: lens.id, name: lens.name, root, certain: seen.certain, brief: seen.brief, ordinary: seen.ordinary ?? false };
+  return (
+    seen && {
+      lens: lens.id,
+      name: lens.name,
+      root,
+      certain: seen.certain,
+      brief: seen.brief,
+      ordinary: seen.ordinary ?? false,
+    }
+  );
 }
 
 /** The products at `/` and at the paths that their manuals give them. */
 export async function findUsual(reader: Reader, lenses: readonly Lens[]): Promise<Product[]> {
   // A chroot or an export hides the name by which its root would be known.
   const isChroot = (await reader.names('/'))?.includes('zookeeper') === false;
-  const found = await Promise.all(lenses.map(async (lens) => {
-    const products: Product[] = [];
-    for (const pattern of ['', ...lens.usual]) {
-      for (const { path } of await expand(new Tree(reader, '/'), pattern, USUAL_MAX)) {
-        const product = products.some(({ root }) => covers(lens, root, path)) ? null : await recogniseAt(reader, lens, path, path === '/' && isChroot && lens.gathers !== true);
-        if (product !== null) products.push(product);
+  const found = await Promise.all(
+    lenses.map(async (lens) => {
+      const products: Product[] = [];
+      for (const pattern of ['', ...lens.usual]) {
+        for (const { path } of await expand(new Tree(reader, '/'), pattern, USUAL_MAX)) {
+          const product = products.some(({ root }) => covers(lens, root, path))
+            ? null
+            : await recogniseAt(reader, lens, path, path === '/' && isChroot && lens.gathers !== true);
+          if (product !== null) products.push(product);
+        }
       }
-    }
-    return products;
-  }));
+      return products;
+    }),
+  );
   return found.flat();
 }
 
 /** One at `/` may have others of its kind in chroots below it. */
-const covers = (lens: Lens, root: string, path: string): boolean => (root === '/' && lens.gathers !== true ? path === root : isWithin(path, root));
+const covers = (lens: Lens, root: string, path: string): boolean =>
+  root === '/' && lens.gathers !== true ? path === root : isWithin(path, root);
 
 /** The products at or below a path, until the reader's bound. Nothing is looked for within a product. */
 export async function findBelow(reader: Reader, lenses: readonly Lens[], top: string): Promise<Product[]> {
@@ -53,7 +67,10 @@ export async function findBelow(reader: Reader, lenses: readonly Lens[], top: st
   };
   // Level by level, but of each node only a few children in a round: a queue of thousands must not use up the bound.
   for (let siblings = [[top]]; siblings.length > 0;) {
-    const below = await new Tree(reader, top).each(siblings.flatMap((paths) => paths.splice(0, SIBLINGS_A_ROUND)), visit);
+    const below = await new Tree(reader, top).each(
+      siblings.flatMap((paths) => paths.splice(0, SIBLINGS_A_ROUND)),
+      visit,
+    );
     siblings = [...siblings, ...below].filter((paths) => paths.length > 0);
     if (reader.isSpent && reader.unread > 0) break;
   }

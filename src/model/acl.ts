@@ -28,7 +28,8 @@ export const CREATOR_ALL_ACL: readonly Acl[] = [{ perms: Perms.ALL, id: AUTH_ID 
  * Schemes of ACLs under which every server refuses credentials, and ends the connection: `world` and `auth` have no
  * provider, and SASL is a login of its own (SASLAuthenticationProvider.handleAuthentication).
  */
-export const takesNoCredentials = (scheme: string): boolean => scheme === 'world' || scheme === 'auth' || scheme === 'sasl';
+export const takesNoCredentials = (scheme: string): boolean =>
+  scheme === 'world' || scheme === 'auth' || scheme === 'sasl';
 
 const LETTERS: readonly (readonly [string, number])[] = [
   ['c', Perms.CREATE],

@@ -43,17 +43,28 @@ interface Creation {
 export const asCommand = {
   create(path: string, data: Uint8Array | null, { mode, acl, ttlMs, parents }: Creation): string {
     const words = [
-      'create', parents && '-p', isSequential(mode) && '-s', isEphemeral(mode) && '-e', isContainer(mode) && '-c', ttlMs !== undefined && `-t ${ttlMs}`,
-      !equalAcls(acl, OPEN_ACL) && `--acl ${aclWord(acl)}`, pathWord(path), data !== null && valueWords(path, data),
+      'create',
+      parents && '-p',
+      isSequential(mode) && '-s',
+      isEphemeral(mode) && '-e',
+      isContainer(mode) && '-c',
+      ttlMs !== undefined && `-t ${ttlMs}`,
+      !equalAcls(acl, OPEN_ACL) && `--acl ${aclWord(acl)}`,
+      pathWord(path),
+      data !== null && valueWords(path, data),
     ];
     return words.filter((word) => word !== false).join(' ');
   },
-  set: (path: string, data: Uint8Array | null): string => (data === null ? `zero ${pathWord(path)}` : `set ${pathWord(path)} ${valueWords(path, data)}`),
-  setAcl: (path: string, acl: readonly Acl[], recursive = false): string => `setAcl ${recursive ? '-R ' : ''}${pathWord(path)} ${aclWord(acl)}`,
+  set: (path: string, data: Uint8Array | null): string =>
+    data === null ? `zero ${pathWord(path)}` : `set ${pathWord(path)} ${valueWords(path, data)}`,
+  setAcl: (path: string, acl: readonly Acl[], recursive = false): string =>
+    `setAcl ${recursive ? '-R ' : ''}${pathWord(path)} ${aclWord(acl)}`,
   /** @param replaces whether the path has a quota, whose other limits `setquota` would keep */
   quota(path: string, limits: ReadonlyMap<string, number>, replaces: boolean): string {
     const flags = QUOTA_FLAGS.flatMap(([flag, key]) => (limits.has(key) ? [`${flag} ${limits.get(key)}`] : []));
-    return [...(replaces ? ['delquota'] : []), ...(flags.length > 0 ? [`setquota ${flags.join(' ')}`] : [])].map((each) => `${each} ${pathWord(path)}`).join('; ');
+    return [...(replaces ? ['delquota'] : []), ...(flags.length > 0 ? [`setquota ${flags.join(' ')}`] : [])]
+      .map((each) => `${each} ${pathWord(path)}`)
+      .join('; ');
   },
   /** A command with its flags, on these paths. */
   on: (command: string, paths: readonly string[]): string => [command, ...paths.map(endWord)].join(' '),

@@ -10,6 +10,12 @@ interface Told {
 }
 
 /** Which sentence it is, and the nodes that it names, as paths are shown. */
-export function cautionWords({ kind, path, others = [], more }: Told): { readonly key: Told['kind'] | 'moreSecrets'; readonly paths: string } {
-  return { key: more === true ? 'moreSecrets' : kind, paths: [path, ...others].map((each) => visible(each)).join(', ') };
+export function cautionWords({ kind, path, others = [], more }: Told): {
+  readonly key: Told['kind'] | 'moreSecrets';
+  readonly paths: string;
+} {
+  return {
+    key: more === true ? 'moreSecrets' : kind,
+    paths: [path, ...others].map((each) => visible(each)).join(', '),
+  };
 }

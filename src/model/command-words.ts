@@ -24,7 +24,16 @@ const GAP = /(?:[ \t\r\u00a0\u3000\ufeff]|\\\r?\n)+|#(?=[\s!#\u4e00-\u9fff]|$)[^
 /** Before a command: any comment, and a prompt as it is copied out of a tutorial. */
 const LEAD = /#[^\n]*|[$>] |\[zk(?:shell)?: ?[^\]\n]*\]/y;
 const WORD_END = /[ \t\r\n\u00a0]|;(?=\s|$)|$/y;
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', e: '\u001b', 0: '\0', '\\': '\\', '\'': '\'', '"': '"' };
+const ESCAPES: Readonly<Record<string, string>> = {
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  e: '\u001b',
+  0: '\0',
+  '\\': '\\',
+  "'": "'",
+  '"': '"',
+};
 
 function lengthAt(pattern: RegExp, text: string, at: number): number | null {
   pattern.lastIndex = at;
@@ -41,7 +50,7 @@ export function splitCommands(text: string): CommandWords {
     if (gap !== null) {
       at += gap;
     } else if (text[at] === '\n' || text[at] === ';') {
-      if (words.length > 0) commands.push(words = []);
+      if (words.length > 0) commands.push((words = []));
       at++;
     } else {
       const word = readWord(text, at);
@@ -88,11 +97,13 @@ function bracketsEnd(text: string, start: number): number {
 function readPiece(text: string, at: number): Piece {
   const char = text.charAt(at);
   const next = text.charAt(at + 1);
-  if (char === '\'') return readQuoted(text, at + 1, char, null);
+  if (char === "'") return readQuoted(text, at + 1, char, null);
   if (char === '"') return readQuoted(text, at + 1, char, (inner) => inner.replace(/\\(["\\$`])|\\\n/g, '$1'));
-  if (char === '$' && next === '\'') return readQuoted(text, at + 2, next, unescaped);
+  if (char === '$' && next === "'") return readQuoted(text, at + 2, next, unescaped);
   if (char !== '\\' || /[\p{L}\p{N}]/u.test(next)) return { text: char, end: at + 1, open: null };
-  return next === '' ? { text: '', end: at + 1, open: char } : { text: next === '\n' ? '' : next, end: at + 2, open: null };
+  return next === ''
+    ? { text: '', end: at + 1, open: char }
+    : { text: next === '\n' ? '' : next, end: at + 2, open: null };
 }
 
 /** @param unescape null where a backslash is a letter like any other */
@@ -100,16 +111,23 @@ function readQuoted(text: string, start: number, quote: string, unescape: ((inne
   let at = start;
   while (at < text.length && text[at] !== quote) at += unescape !== null && text[at] === '\\' ? 2 : 1;
   const inner = text.slice(start, at);
-  return { text: unescape?.(inner) ?? inner, end: Math.min(at + 1, text.length), open: at < text.length ? null : quote };
+  return {
+    text: unescape?.(inner) ?? inner,
+    end: Math.min(at + 1, text.length),
+    open: at < text.length ? null : quote,
+  };
 }
 
-const unescaped = (inner: string): string => inner.replace(/\\(x[0-7][\da-fA-F]|u[\da-fA-F]{4}|[^])/g, (whole, code: string) =>
-  (code.length > 1 ? String.fromCharCode(Number.parseInt(code.slice(1), 16)) : ESCAPES[code] ?? whole));
+const unescaped = (inner: string): string =>
+  inner.replace(/\\(x[0-7][\da-fA-F]|u[\da-fA-F]{4}|[^])/g, (whole, code: string) =>
+    code.length > 1 ? String.fromCharCode(Number.parseInt(code.slice(1), 16)) : (ESCAPES[code] ?? whole),
+  );
 
 /** A text as one word on one line, which is taken for no flag and no file. */
 export function quoteWord(text: string): string {
   if (/^[\p{L}\p{N}_/.][\p{L}\p{N}_/.:,=+%@-]*$/u.test(text)) return text;
   if (!/['\p{C}\p{Zl}\p{Zp}]/u.test(text)) return `'${text}'`;
-  const escape = (unit: string): string => `\\${Object.keys(ESCAPES).find((key) => ESCAPES[key] === unit) ?? `u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`}`;
+  const escape = (unit: string): string =>
+    `\\${Object.keys(ESCAPES).find((key) => ESCAPES[key] === unit) ?? `u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`}`;
   return `$'${text.replace(/['\\\p{C}\p{Zl}\p{Zp}]/gu, (found) => found.split('').map(escape).join(''))}'`;
 }

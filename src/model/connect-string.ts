@@ -21,7 +21,18 @@ export interface ConnectTarget {
 
 /** What is wrong with a connect string, and with which part of it: for whoever words it in another language. */
 export interface ConnectFault {
-  readonly what: 'required' | 'tooLong' | 'url' | 'login' | 'noServer' | 'space' | 'host' | 'port' | 'bracket' | 'chroot' | 'chrootInside';
+  readonly what:
+    | 'required'
+    | 'tooLong'
+    | 'url'
+    | 'login'
+    | 'noServer'
+    | 'space'
+    | 'host'
+    | 'port'
+    | 'bracket'
+    | 'chroot'
+    | 'chrootInside';
   readonly entry: string;
 }
 
@@ -51,7 +62,10 @@ class Refused extends Error {
 
   constructor(what: ConnectFault['what'], entry = '') {
     super(what);
-    this.fault = { what, entry: what === 'chroot' || entry.length <= SHOWN_MAX ? entry : `${entry.slice(0, SHOWN_MAX)}…` };
+    this.fault = {
+      what,
+      entry: what === 'chroot' || entry.length <= SHOWN_MAX ? entry : `${entry.slice(0, SHOWN_MAX)}…`,
+    };
   }
 }
 
@@ -150,7 +164,10 @@ function read(typed: string): { readonly target: ConnectTarget; readonly text: s
   const servers = [...entries.values()];
   return {
     target: { servers: servers.map(({ host, port }) => ({ host, port: port ?? DEFAULT_PORT })), chroot },
-    text: servers.map(({ host, port }) => `${host.includes(':') ? `[${host}]` : host}${port === null ? '' : `:${port}`}`).join(',') + chroot,
+    text:
+      servers
+        .map(({ host, port }) => `${host.includes(':') ? `[${host}]` : host}${port === null ? '' : `:${port}`}`)
+        .join(',') + chroot,
   };
 }
 
@@ -171,7 +188,9 @@ function withoutScheme(text: string): string {
   const query = rest.indexOf('?');
   const place = (query < 0 ? rest : rest.slice(0, query)).replace(/([\s,;，；、])(?:zk|zookeeper):\/\//gi, '$1');
   const backup = query < 0 ? undefined : /[?&]backup=([^&]*)/.exec(rest.slice(query))?.[1];
-  return backup === undefined ? place : place.replace(/(?=\/)|$/, `,${backup.replace(/%2c/gi, ',').replace(/%3a/gi, ':')}`);
+  return backup === undefined
+    ? place
+    : place.replace(/(?=\/)|$/, `,${backup.replace(/%2c/gi, ',').replace(/%3a/gi, ':')}`);
 }
 
 /** Servers between separators. A blank is one only where each word beside it looks like a server: it may be a sentence. */
@@ -180,14 +199,18 @@ function readList(listed: string): Entry[] {
   const text = listed.normalize('NFKC').replace(INVISIBLE, '').replace(/。/g, '.');
   return text.split(/[,;、\r\n]/).flatMap((part) => {
     const words = part.split(/\s+/).filter((word) => word !== '');
-    if (words.length > 1 && !words.every((word) => /^\[|^[^:.]+[:.]|^localhost$/i.test(word))) throw new Refused('space', words.join(' '));
+    if (words.length > 1 && !words.every((word) => /^\[|^[^:.]+[:.]|^localhost$/i.test(word)))
+      throw new Refused('space', words.join(' '));
     return words.map(readEntry);
   });
 }
 
 function readEntry(entry: string): Entry {
   const found = splitAddress(entry);
-  const isV6 = found?.bracketed === true && /^[\da-f:.]*:[\da-f:.]*(%[\w.-]+)?$/i.test(found.host) && addressBytes(found.host) !== null;
+  const isV6 =
+    found?.bracketed === true &&
+    /^[\da-f:.]*:[\da-f:.]*(%[\w.-]+)?$/i.test(found.host) &&
+    addressBytes(found.host) !== null;
   if (found === null || (!isV6 && (found.bracketed || found.host.includes(':')))) throw new Refused('bracket', entry);
   const { host, port } = found;
   if (!isV6 && (!HOST.test(host) || /^\d+$/.test(host))) throw new Refused('host', entry);
@@ -205,7 +228,9 @@ function readChroot(path: string): { readonly chroot: string; readonly more: rea
   const [first = '', ...others] = path.split(BETWEEN).filter((piece) => piece !== '');
   const again = others.map((piece) => {
     const slash = piece.indexOf('/');
-    return slash < 0 ? { server: piece, chroot: '' } : { server: piece.slice(0, slash), chroot: withoutEnd(piece.slice(slash)) };
+    return slash < 0
+      ? { server: piece, chroot: '' }
+      : { server: piece.slice(0, slash), chroot: withoutEnd(piece.slice(slash)) };
   });
   const chroot = withoutEnd(first);
   if (again.every((each) => each.server !== '' && each.chroot === chroot)) {

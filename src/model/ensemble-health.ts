@@ -64,8 +64,26 @@ export interface RoundFacts {
  * - none: not one can be reached from here; unknown: not asked yet
  */
 export type Verdict =
-  | 'all' | 'brittle' | 'stands' | 'last' | 'electing' | 'stopped' | 'seen' | 'atLeast' | 'adrift' | 'uneven' | 'mute'
-  | 'member' | 'single' | 'singleDown' | 'singleHangs' | 'singleMute' | 'singleLeaderless' | 'apart' | 'none' | 'unknown';
+  | 'all'
+  | 'brittle'
+  | 'stands'
+  | 'last'
+  | 'electing'
+  | 'stopped'
+  | 'seen'
+  | 'atLeast'
+  | 'adrift'
+  | 'uneven'
+  | 'mute'
+  | 'member'
+  | 'single'
+  | 'singleDown'
+  | 'singleHangs'
+  | 'singleMute'
+  | 'singleLeaderless'
+  | 'apart'
+  | 'none'
+  | 'unknown';
 
 /** Something beside the verdict, about the servers named. */
 export interface HealthNote {
@@ -94,7 +112,15 @@ export interface EnsembleHealth {
   readonly notes: readonly HealthNote[];
 }
 
-const UNKNOWN: EnsembleHealth = { verdict: 'unknown', tone: 'unknown', up: 0, all: 0, more: 0, weighed: false, notes: [] };
+const UNKNOWN: EnsembleHealth = {
+  verdict: 'unknown',
+  tone: 'unknown',
+  up: 0,
+  all: 0,
+  more: 0,
+  weighed: false,
+  notes: [],
+};
 
 /** Judges one round. */
 export function judgeHealth(facts: RoundFacts): EnsembleHealth {
@@ -127,8 +153,10 @@ interface Sorted {
 }
 
 function sortAnswers({ servers, members }: RoundFacts): Sorted {
-  const serving = (...roles: readonly ServerFact['role'][]): ServerFact[] => servers.filter(({ answer, role }) => answer === 'serves' && roles.includes(role));
-  const answered = (...answers: readonly Answer[]): ServerFact[] => servers.filter(({ answer }) => answers.includes(answer));
+  const serving = (...roles: readonly ServerFact['role'][]): ServerFact[] =>
+    servers.filter(({ answer, role }) => answer === 'serves' && roles.includes(role));
+  const answered = (...answers: readonly Answer[]): ServerFact[] =>
+    servers.filter(({ answer }) => answers.includes(answer));
   const quorum = serving('leader', 'follower');
   const observers = serving('observer');
   const alone = serving('standalone');
@@ -137,7 +165,9 @@ function sortAnswers({ servers, members }: RoundFacts): Sorted {
   const mayVote = servers.filter(({ isObserver, role }) => !isObserver && role !== 'observer').length;
   const voters = members?.filter(({ votes }) => votes).length ?? 0;
   return {
-    quorum, observers, alone,
+    quorum,
+    observers,
+    alone,
     leaderless: outside.filter(({ isObserver }) => !isObserver),
     outside: [...outside, ...alone],
     // A role that no release had until now tells as little as none.
@@ -150,7 +180,14 @@ function sortAnswers({ servers, members }: RoundFacts): Sorted {
 }
 
 function judgeAlone({ servers }: RoundFacts, { alone, gone }: Sorted): EnsembleHealth {
-  const made = (verdict: Verdict, tone: EnsembleHealth['tone']): EnsembleHealth => ({ ...UNKNOWN, verdict, tone, up: alone.length, all: servers.length, notes: notesOn(gone) });
+  const made = (verdict: Verdict, tone: EnsembleHealth['tone']): EnsembleHealth => ({
+    ...UNKNOWN,
+    verdict,
+    tone,
+    up: alone.length,
+    all: servers.length,
+    notes: notesOn(gone),
+  });
   if (alone.length > 1) return made('apart', 'bad');
   if (alone.length === 1) return made('single', servers.length === 1 ? 'good' : 'warning');
   switch (servers[0]?.answer) {
@@ -168,7 +205,15 @@ function judgeAlone({ servers }: RoundFacts, { alone, gone }: Sorted): EnsembleH
 /** Nobody says that it has a leader. */
 function judgeStopped(facts: RoundFacts, { leaderless, mute, gone, all, unasked, alone }: Sorted): EnsembleHealth {
   const up = leaderless.length + mute.length;
-  const made = (verdict: Verdict, tone: EnsembleHealth['tone']): EnsembleHealth => ({ ...UNKNOWN, verdict, tone, up, all, weighed: facts.grouping !== null, notes: [...notesOn(gone), ...note('outside', alone)] });
+  const made = (verdict: Verdict, tone: EnsembleHealth['tone']): EnsembleHealth => ({
+    ...UNKNOWN,
+    verdict,
+    tone,
+    up,
+    all,
+    weighed: facts.grouping !== null,
+    notes: [...notesOn(gone), ...note('outside', alone)],
+  });
   if (up === 0) return made(alone.length > 0 ? 'stopped' : 'none', 'bad');
   if (mute.length > 0) return made('mute', up < all ? 'warning' : 'unknown');
   const verifier = verifierOf(facts, all);
@@ -181,7 +226,10 @@ function judgeStopped(facts: RoundFacts, { leaderless, mute, gone, all, unasked,
 /** Somebody has a leader. */
 function judgeServing(facts: RoundFacts, sorted: Sorted): EnsembleHealth {
   const { quorum, mute, leaderless, outside, all, unasked } = sorted;
-  const counted = quorum.reduce<number | null>((most, { inSync }) => (inSync === null ? most : Math.max(most ?? 0, inSync)), null);
+  const counted = quorum.reduce<number | null>(
+    (most, { inSync }) => (inSync === null ? most : Math.max(most ?? 0, inSync)),
+    null,
+  );
   // A leader counts a follower a moment before that takes clients.
   const up = Math.min(all, Math.max(quorum.length, Math.min(counted ?? 0, all - leaderless.length)));
   const notes = [...notesOfGone(facts, sorted, up), ...note('outside', outside)];
@@ -193,13 +241,24 @@ function judgeServing(facts: RoundFacts, sorted: Sorted): EnsembleHealth {
     const answering = Math.min(all, up + mute.length);
     // Whoever has a leader is in a quorum, and so are others.
     const quorum = facts.grouping === null ? Math.floor(all / 2) + 1 : 0;
-    if (unasked > 0) return { ...base, verdict: 'atLeast', up: Math.max(answering, quorum), tone: isWhole ? 'good' : 'warning' };
+    if (unasked > 0)
+      return { ...base, verdict: 'atLeast', up: Math.max(answering, quorum), tone: isWhole ? 'good' : 'warning' };
     return { ...base, verdict: 'mute', up: answering, tone: isWhole ? 'unknown' : 'warning' };
   }
   const verifier = verifierOf(facts, all);
-  const ids = up === all ? verifier.voters : quorum.length === up ? idsOf(facts, quorum) : facts.grouping === null ? someOf(verifier, up) : null;
+  const ids =
+    up === all
+      ? verifier.voters
+      : quorum.length === up
+        ? idsOf(facts, quorum)
+        : facts.grouping === null
+          ? someOf(verifier, up)
+          : null;
   if (ids === null) return { ...base, verdict: 'uneven', tone: 'warning' };
-  if (!verifier.hasQuorum(ids)) return counted === null && !facts.isLocal ? { ...base, verdict: 'seen', tone: 'warning' } : { ...base, verdict: 'stopped', tone: 'bad' };
+  if (!verifier.hasQuorum(ids))
+    return counted === null && !facts.isLocal
+      ? { ...base, verdict: 'seen', tone: 'warning' }
+      : { ...base, verdict: 'stopped', tone: 'bad' };
   const more = facts.grouping === null ? ids.size - Math.floor(all / 2) - 1 : failuresStood(verifier, ids);
   if (up === all) return { ...base, more, verdict: more === 0 ? 'brittle' : 'all', tone: isWhole ? 'good' : 'warning' };
   return { ...base, more, verdict: more === 0 ? 'last' : 'stands', tone: 'warning' };
@@ -215,7 +274,13 @@ function notesOfGone({ members }: RoundFacts, { quorum, gone, all }: Sorted, up:
 
 function notesOn(gone: readonly ServerFact[]): HealthNote[] {
   const hangs = gone.filter(({ answer }) => answer === 'hangs');
-  return [...note('hangs', hangs), ...note('unreachable', gone.filter((fact) => fact.answer === 'unreachable'))];
+  return [
+    ...note('hangs', hangs),
+    ...note(
+      'unreachable',
+      gone.filter((fact) => fact.answer === 'unreachable'),
+    ),
+  ];
 }
 
 function note(kind: HealthNote['kind'], facts: readonly ServerFact[]): HealthNote[] {

@@ -70,7 +70,8 @@ const TEXTS: Record<ErrorCodeName, string> = {
   NoWatcher: 'no such watch',
   RequestTimeout: 'no reply came in time',
   ReconfigDisabled: 'reconfiguration is switched off on the server (reconfigEnabled)',
-  SessionClosedRequireSaslAuth: 'the server demands authentication before any request, such as a login by Kerberos or SASL',
+  SessionClosedRequireSaslAuth:
+    'the server demands authentication before any request, such as a login by Kerberos or SASL',
   QuotaExceeded: 'the quota is used up',
   ThrottledOp: 'the server is overloaded and turned the request away',
 };

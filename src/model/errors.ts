@@ -39,7 +39,8 @@ export class KeeperError extends ZooError {
 }
 
 /** Whether a server answered with one of these codes. */
-export const isAnswer = (error: unknown, ...codes: readonly ErrorWord[]): error is KeeperError => error instanceof KeeperError && codes.includes(error.code);
+export const isAnswer = (error: unknown, ...codes: readonly ErrorWord[]): error is KeeperError =>
+  error instanceof KeeperError && codes.includes(error.code);
 
 /** A message as a key and what fills it in, for a view to say it in another language. */
 export interface Reason {

@@ -31,7 +31,9 @@ function v4Bytes(text: string): number[] | null {
 function v6Bytes(text: string): number[] | null {
   const halves = text.split('::');
   if (halves.length > 2) return null;
-  const [head, tail] = [halves[0] as string, halves[1]].map((half) => (half === undefined || half === '' ? [] : groupBytes(half)));
+  const [head, tail] = [halves[0] as string, halves[1]].map((half) =>
+    half === undefined || half === '' ? [] : groupBytes(half),
+  );
   if (head === null || tail === null || head === undefined || tail === undefined) return null;
   const missing = 16 - head.length - tail.length;
   if (halves.length === 2 ? missing < 0 : missing !== 0) return null;
@@ -43,7 +45,8 @@ function groupBytes(text: string): number[] | null {
   for (const group of text.split(':')) {
     const v4 = group.includes('.') ? v4Bytes(group) : null;
     if (v4 !== null) out.push(...v4);
-    else if (/^[0-9a-fA-F]{1,4}$/.test(group)) out.push(Number.parseInt(group, 16) >> 8, Number.parseInt(group, 16) & 0xff);
+    else if (/^[0-9a-fA-F]{1,4}$/.test(group))
+      out.push(Number.parseInt(group, 16) >> 8, Number.parseInt(group, 16) & 0xff);
     else return null;
   }
   return out;

@@ -38,7 +38,7 @@ function keptPairs(a: readonly string[], b: readonly string[]): { a: Set<number>
       lengths[i * width + j] = a[i] === b[j] ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
     }
   }
-  for (let i = 0, j = 0; i < a.length && j < b.length; ) {
+  for (let i = 0, j = 0; i < a.length && j < b.length;) {
     if (a[i] === b[j]) {
       kept.a.add(i++);
       kept.b.add(j++);

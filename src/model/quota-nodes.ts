@@ -8,7 +8,12 @@ import { isWithin } from './zpath.ts';
 
 export const QUOTA_ROOT = '/zookeeper/quota';
 /** zkCli's flag for each limit. */
-export const QUOTA_FLAGS = [['-n', 'count'], ['-b', 'bytes'], ['-N', 'countHardLimit'], ['-B', 'byteHardLimit']] as const;
+export const QUOTA_FLAGS = [
+  ['-n', 'count'],
+  ['-b', 'bytes'],
+  ['-N', 'countHardLimit'],
+  ['-B', 'byteHardLimit'],
+] as const;
 const LIMITS_NAME = 'zookeeper_limits';
 const STATS_NAME = 'zookeeper_stats';
 
@@ -65,7 +70,12 @@ export function movedQuota(data: Uint8Array | null, bytes: number, count: number
 
 /** The stats node's content for these numbers. */
 export function quotaStats(bytes: number, count: number): Uint8Array {
-  return formatQuota(new Map([['count', count], ['bytes', bytes]]));
+  return formatQuota(
+    new Map([
+      ['count', count],
+      ['bytes', bytes],
+    ]),
+  );
 }
 
 /** Count and bytes come first, and an odd `=` hides the rest from parsers before 3.7. */

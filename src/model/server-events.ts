@@ -37,21 +37,37 @@ export interface VotedFor {
 export type ServerEvent =
   | { readonly kind: 'started'; readonly version: number }
   | { readonly kind: 'dropped'; readonly count: number }
-  | { readonly kind: 'vote'; readonly round: number; readonly why: VoteReason; readonly over?: VotedFor } & VotedFor
+  | ({ readonly kind: 'vote'; readonly round: number; readonly why: VoteReason; readonly over?: VotedFor } & VotedFor)
   | { readonly kind: 'elected'; readonly leader: number; readonly supporters: readonly number[] }
   | { readonly kind: 'serving'; readonly role: MemberRole; readonly epoch: number }
   | { readonly kind: 'ended'; readonly reason: string }
-  | { readonly kind: 'sent'; readonly peer: number; readonly cut?: true } & Packet
-  | { readonly kind: 'received'; readonly peer: number } & Packet
+  | ({ readonly kind: 'sent'; readonly peer: number; readonly cut?: true } & Packet)
+  | ({ readonly kind: 'received'; readonly peer: number } & Packet)
   | {
-    readonly kind: 'catchUp'; readonly peer: number; readonly how: 'DIFF' | 'TRUNC' | 'SNAP'; readonly from: string; readonly zxid: string;
-    readonly count: number; readonly changes: readonly Change[];
-  }
-  | { readonly kind: 'proposed'; readonly zxid: string } & Change
+      readonly kind: 'catchUp';
+      readonly peer: number;
+      readonly how: 'DIFF' | 'TRUNC' | 'SNAP';
+      readonly from: string;
+      readonly zxid: string;
+      readonly count: number;
+      readonly changes: readonly Change[];
+    }
+  | ({ readonly kind: 'proposed'; readonly zxid: string } & Change)
   | { readonly kind: 'logged'; readonly zxid: string }
-  | { readonly kind: 'quorum'; readonly zxid: string; readonly acks: readonly number[]; readonly voters: number } & Change
-  | { readonly kind: 'request'; readonly session: string; readonly write: boolean } & Change
-  | { readonly kind: 'reply'; readonly session: string; readonly write: boolean; readonly ms: number; readonly error?: string } & Change
+  | ({
+      readonly kind: 'quorum';
+      readonly zxid: string;
+      readonly acks: readonly number[];
+      readonly voters: number;
+    } & Change)
+  | ({ readonly kind: 'request'; readonly session: string; readonly write: boolean } & Change)
+  | ({
+      readonly kind: 'reply';
+      readonly session: string;
+      readonly write: boolean;
+      readonly ms: number;
+      readonly error?: string;
+    } & Change)
   | { readonly kind: 'attached'; readonly session: string }
   | { readonly kind: 'expired'; readonly session: string }
   | { readonly kind: 'watch'; readonly session: string; readonly type: string; readonly path: string };
@@ -69,6 +85,10 @@ export type OutsideEvent =
   | { readonly kind: 'said'; readonly client: string; readonly text: string };
 
 /** `at`: ms since 1970, with fractions. `server`: 0 for what no server did. `seq` counts up in the order of arrival. */
-export type LabEvent = (ServerEvent | OutsideEvent) & { readonly at: number; readonly server: number; readonly seq: number };
+export type LabEvent = (ServerEvent | OutsideEvent) & {
+  readonly at: number;
+  readonly server: number;
+  readonly seq: number;
+};
 
 export type LabEventOf<K extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: K }>;

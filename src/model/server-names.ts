@@ -35,13 +35,15 @@ export function readMember(line: string): EnsembleMember[] {
   const [, id, places = '', client = '', secure = ''] = MEMBER.exec(line) ?? [];
   if (id === undefined) return [];
   const addresses = places.split('|').map((place) => ADDRESS.exec(place));
-  return [{
-    id: BigInt(id),
-    votes: !addresses.some((address) => address?.[2]?.toLowerCase() === 'observer'),
-    hosts: addresses.map((address) => plainHost(address?.[1] ?? '')),
-    client: readClient(client),
-    secure: readClient(secure),
-  }];
+  return [
+    {
+      id: BigInt(id),
+      votes: !addresses.some((address) => address?.[2]?.toLowerCase() === 'observer'),
+      hosts: addresses.map((address) => plainHost(address?.[1] ?? '')),
+      client: readClient(client),
+      secure: readClient(secure),
+    },
+  ];
 }
 
 function readClient(text: string): HostPort | null {
@@ -64,7 +66,8 @@ export const isLoopback = (host: string): boolean => /^(localhost|127\.\d+\.\d+\
 
 /** Where a server is, as far as a person has said so. One entry for the port goes before one for all of them. */
 export function placeOf(server: HostPort, known: readonly KnownPlace[]): HostPort {
-  const fitting = known.map(({ name, address }) => ({ name: split(name), address: split(address) }))
+  const fitting = known
+    .map(({ name, address }) => ({ name: split(name), address: split(address) }))
     .filter(({ name }) => name.host.toLowerCase() === server.host.toLowerCase());
   const found = fitting.find(({ name }) => name.port === server.port) ?? fitting.find(({ name }) => name.port === null);
   return found === undefined ? server : { host: found.address.host, port: found.address.port ?? server.port };
@@ -82,7 +85,9 @@ function split(text: string): { readonly host: string; readonly port: number | n
  *
  * @returns null where a bracket is not closed, or something else follows it
  */
-export function splitAddress(text: string): { readonly host: string; readonly port: string | null; readonly bracketed: boolean } | null {
+export function splitAddress(
+  text: string,
+): { readonly host: string; readonly port: string | null; readonly bracketed: boolean } | null {
   if (text.startsWith('[')) {
     const match = /^\[([^\]]*)\](?::(.*))?$/.exec(text);
     return match === null ? null : { host: match[1] ?? '', port: match[2] ?? null, bracketed: true };
@@ -93,4 +98,5 @@ export function splitAddress(text: string): { readonly host: string; readonly po
 }
 
 /** An address as text, as `splitAddress` reads it. */
-export const formatAddress = ({ host, port }: HostPort): string => (host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`);
+export const formatAddress = ({ host, port }: HostPort): string =>
+  host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;

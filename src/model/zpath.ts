@@ -26,7 +26,8 @@ export function pathFault(path: string): PathFault | null {
   }
   for (let i = 1; i < path.length; i++) {
     const unit = path.charCodeAt(i);
-    if (isForbiddenUnit(unit)) return { kind: 'character', unit: `U+${unit.toString(16).toUpperCase().padStart(4, '0')}`, at: i };
+    if (isForbiddenUnit(unit))
+      return { kind: 'character', unit: `U+${unit.toString(16).toUpperCase().padStart(4, '0')}`, at: i };
   }
   return null;
 }
@@ -66,7 +67,10 @@ export function pathProblem(path: string): string | null {
 
 function isForbiddenUnit(unit: number): boolean {
   return (
-    unit <= 0x1f || (unit >= 0x7f && unit <= 0x9f) || (unit >= 0xd800 && unit <= 0xf8ff) || (unit >= 0xfff0 && unit <= 0xffff)
+    unit <= 0x1f ||
+    (unit >= 0x7f && unit <= 0x9f) ||
+    (unit >= 0xd800 && unit <= 0xf8ff) ||
+    (unit >= 0xfff0 && unit <= 0xffff)
   );
 }
 

@@ -18,12 +18,19 @@ export function factsOfRound({ servers, members, takesWrites }: ClusterStatus, l
   return {
     servers: servers.map((status): ServerFact => {
       const ended = endedHere(status.server);
-      const isObserver = status.observes || (members?.some((member) => !member.votes && member.server === status.server) ?? false);
+      const isObserver =
+        status.observes || (members?.some((member) => !member.votes && member.server === status.server) ?? false);
       if (ended !== null) return { server: status.server, answer: ended, role: null, isObserver, inSync: null };
       const { syncedFollowers, role } = status;
       // A leader goes on counting a follower that was paused here a moment ago.
       const counts = role === 'leader' && syncedFollowers !== null && lab === undefined;
-      return { server: status.server, answer: answerIn(status), role, isObserver, inSync: counts ? syncedFollowers + 1 : null };
+      return {
+        server: status.server,
+        answer: answerIn(status),
+        role,
+        isObserver,
+        inSync: counts ? syncedFollowers + 1 : null,
+      };
     }),
     members: members?.map(({ id, votes, server }) => ({ id, votes, server })) ?? null,
     grouping: groupingOf(members),
@@ -36,8 +43,21 @@ export function factsOfRound({ servers, members, takesWrites }: ClusterStatus, l
 export function factsOfLab({ servers }: Lab): RoundFacts | null {
   if (!servers.some(({ state }) => state === 'running' || state === 'paused')) return null;
   return {
-    servers: servers.map((server): ServerFact => ({ server: addressOf(server), answer: answerOf(server), role: server.role, isObserver: server.observer, inSync: null })),
-    members: servers.length === 1 ? null : servers.map((server): MemberFact => ({ id: BigInt(server.id), votes: !server.observer, server: addressOf(server) })),
+    servers: servers.map((server): ServerFact => ({
+      server: addressOf(server),
+      answer: answerOf(server),
+      role: server.role,
+      isObserver: server.observer,
+      inSync: null,
+    })),
+    members:
+      servers.length === 1
+        ? null
+        : servers.map((server): MemberFact => ({
+            id: BigInt(server.id),
+            votes: !server.observer,
+            server: addressOf(server),
+          })),
     grouping: null,
     takesWrites: false,
     isLocal: true,

@@ -16,9 +16,18 @@ const ERRORS = ['digest_mismatches_count', 'unrecoverable_error_count', 'snapsho
 const SIZES = ['proposal_size', 'client_response_size'];
 const LATENCIES = ['readlatency', 'updatelatency'];
 const WANTED = [
-  ...ERRORS, ...SIZES.flatMap((name) => [`last_${name}`, `max_${name}`]),
-  ...[...LATENCIES, 'fsynctime', 'snapshottime', 'leader_unavailable_time'].flatMap((name) => [`sum_${name}`, `cnt_${name}`]),
-  'watch_count', 'approximate_data_size', 'open_file_descriptor_count', 'max_file_descriptor_count', 'stale_sessions_expired', 'uptime',
+  ...ERRORS,
+  ...SIZES.flatMap((name) => [`last_${name}`, `max_${name}`]),
+  ...[...LATENCIES, 'fsynctime', 'snapshottime', 'leader_unavailable_time'].flatMap((name) => [
+    `sum_${name}`,
+    `cnt_${name}`,
+  ]),
+  'watch_count',
+  'approximate_data_size',
+  'open_file_descriptor_count',
+  'max_file_descriptor_count',
+  'stale_sessions_expired',
+  'uptime',
   'process_cpu_seconds_total',
 ];
 
@@ -27,17 +36,20 @@ const prometheusNameOf = (name: string): string => name.replace(/^sum_(.*)/, '$1
 
 /** The few of a server's hundreds of figures that are used. @param read by the name that mntr has for it */
 export function pickFigures(read: (name: string) => number | null): Record<string, number> {
-  return Object.fromEntries(WANTED.flatMap((name) => {
-    const value = read(name) ?? read(prometheusNameOf(name));
-    return value === null || value < 0 ? [] : [[name, value]];
-  }));
+  return Object.fromEntries(
+    WANTED.flatMap((name) => {
+      const value = read(name) ?? read(prometheusNameOf(name));
+      return value === null || value < 0 ? [] : [[name, value]];
+    }),
+  );
 }
 
 /** NaN where the server did not tell it. */
 export const figureOf = (status: ServerStatus | undefined, name: string): number => status?.figures?.[name] ?? NaN;
 
 /** Whether servers answer, and none of them has a leader. */
-export const isLeaderless = ({ verdict }: EnsembleHealth): boolean => ['electing', 'stopped', 'singleLeaderless', 'adrift'].includes(verdict);
+export const isLeaderless = ({ verdict }: EnsembleHealth): boolean =>
+  ['electing', 'stopped', 'singleLeaderless', 'adrift'].includes(verdict);
 
 export type Values = Partial<Record<MetricName, number>>;
 
@@ -53,7 +65,8 @@ export interface Reading {
 
 const rise = (now: number, before: number): number => (now >= before ? now - before : NaN);
 const known = (values: readonly number[]): number[] => values.filter((value) => !Number.isNaN(value));
-const total = (values: readonly number[]): number => (values.length === 0 ? NaN : values.reduce((sum, value) => sum + value));
+const total = (values: readonly number[]): number =>
+  values.length === 0 ? NaN : values.reduce((sum, value) => sum + value);
 const highest = (values: readonly number[]): number => (values.length === 0 ? NaN : Math.max(...values));
 
 function meanOf(names: readonly string[], read: (name: string) => number): number {
@@ -65,7 +78,9 @@ function valuesOf(now: ServerStatus, before: ServerStatus | undefined, packetByt
   const figure = (name: string): number => figureOf(now, name);
   const risen = (name: string): number => rise(figure(name), figureOf(before, name));
   // The largest stands until the server ends, and the last while it is idle: each is news only when it has changed.
-  const packets = SIZES.flatMap((name) => [`max_${name}`, `last_${name}`]).filter((name) => before !== undefined && figure(name) !== figureOf(before, name)).map(figure);
+  const packets = SIZES.flatMap((name) => [`max_${name}`, `last_${name}`])
+    .filter((name) => before !== undefined && figure(name) !== figureOf(before, name))
+    .map(figure);
   const latency = meanOf(LATENCIES, risen);
   const seconds = (now.atMs - (before?.atMs ?? NaN)) / SECOND;
   return {
@@ -95,7 +110,8 @@ export function lifetimeValues(status: ServerStatus, packetBytesMax: number): Va
   };
 }
 
-const isGone = ({ reach, failure, refused }: ServerStatus): boolean => reach !== 'up' && failure?.code !== 'NotServing' && !refused.includes('srvr');
+const isGone = ({ reach, failure, refused }: ServerStatus): boolean =>
+  reach !== 'up' && failure?.code !== 'NotServing' && !refused.includes('srvr');
 
 /** Remembers of one ensemble what the next reading is compared with. */
 export class Sampler {
@@ -107,13 +123,16 @@ export class Sampler {
   #leaderlessSinceMs: number | null = null;
 
   /** The sample of a reading, and what has happened since the one before. */
-  take({ status, health, packetBytesMax, beside }: Reading): { readonly sample: Sample; readonly events: HealthEvent[] } {
+  take({ status, health, packetBytesMax, beside }: Reading): {
+    readonly sample: Sample;
+    readonly events: HealthEvent[];
+  } {
     const { atMs, servers } = status;
     const joined = this.#before !== null && atMs > this.#before.atMs && atMs - this.#before.atMs <= GAP_MS;
     if (!joined) {
-    this.#before = null;
-    this.#epoch = null;
-    this.#leaderlessSinceMs = null;
+      this.#before = null;
+      this.#epoch = null;
+      this.#leaderlessSinceMs = null;
     }
     const newestFirst = servers.filter(({ epoch }) => epoch !== null).sort((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0));
     const leader = newestFirst.find(({ role }) => role === 'leader' || role === 'standalone');
@@ -122,21 +141,44 @@ export class Sampler {
     const values = servers.flatMap((now) => {
       const before = this.#before?.servers.find(({ server, reach }) => server === now.server && reach === 'up');
       const elected = election !== null && now === witness;
-      const own: Values = now.reach !== 'up' ? {} : {
-        ...valuesOf(now, before, packetBytesMax), ...beside.get(now.server),
-        elections: elected ? 1 : 0, leaderless: elected ? (election.leaderlessMs ?? NaN) : 0,
-      };
+      const own: Values =
+        now.reach !== 'up'
+          ? {}
+          : {
+              ...valuesOf(now, before, packetBytesMax),
+              ...beside.get(now.server),
+              elections: elected ? 1 : 0,
+              leaderless: elected ? (election.leaderlessMs ?? NaN) : 0,
+            };
       return METRIC_NAMES.map((name) => (Number.isFinite(own[name]) ? rounded(own[name] ?? NaN) : NaN));
     });
-    const events = [...servers.flatMap((now) => this.#change(atMs, now, election !== null)), ...this.#majority(atMs, health), ...(election === null ? [] : [election])];
+    const events = [
+      ...servers.flatMap((now) => this.#change(atMs, now, election !== null)),
+      ...this.#majority(atMs, health),
+      ...(election === null ? [] : [election]),
+    ];
     this.#before = status;
     this.#served = new Map(servers.map((now) => [now.server, now.reach === 'up' ? now : this.#served.get(now.server)]));
     const names = servers.map(({ server }) => server);
-    return { sample: { atMs, joined, leader: isLeaderless(health) ? null : (leader?.server ?? ''), epoch: this.#epoch, servers: names, values }, events };
+    return {
+      sample: {
+        atMs,
+        joined,
+        leader: isLeaderless(health) ? null : (leader?.server ?? ''),
+        epoch: this.#epoch,
+        servers: names,
+        values,
+      },
+      events,
+    };
   }
 
   /** A new leader knows how long there was none; else the readings tell it, as exactly as they are frequent. */
-  #election(atMs: number, witness: ServerStatus | undefined, leaderless: boolean): (HealthEvent & { kind: 'election' }) | null {
+  #election(
+    atMs: number,
+    witness: ServerStatus | undefined,
+    leaderless: boolean,
+  ): (HealthEvent & { kind: 'election' }) | null {
     if (leaderless) this.#leaderlessSinceMs ??= atMs;
     if (leaderless || witness?.epoch == null || witness.role === 'standalone') return null;
     const epoch = this.#epoch;
@@ -145,7 +187,10 @@ export class Sampler {
     this.#epoch = witness.role === 'leader' ? witness.epoch : Math.max(epoch ?? 0, witness.epoch);
     this.#leaderlessSinceMs = null;
     if (epoch === null || witness.epoch <= epoch) return null;
-    const toldMs = rise(figureOf(witness, 'sum_leader_unavailable_time'), figureOf(this.#served.get(witness.server), 'sum_leader_unavailable_time'));
+    const toldMs = rise(
+      figureOf(witness, 'sum_leader_unavailable_time'),
+      figureOf(this.#served.get(witness.server), 'sum_leader_unavailable_time'),
+    );
     // One that has just started has seen only the end of it.
     const atLeastMs = sinceMs === null ? 0 : (this.#before?.atMs ?? atMs) - sinceMs;
     const leaderlessMs = toldMs > atLeastMs ? toldMs : sinceMs !== null && atLeastMs > 0 ? atMs - sinceMs : null;

@@ -12,12 +12,29 @@ export type Unit = 'count' | 'ms' | 'bytes' | 'percent';
 const STEPS: Readonly<Record<Unit, readonly (readonly [sign: string, factor: number])[]>> = {
   count: [['', 1]],
   percent: [['%', 1]],
-  ms: [[' ms', 1], [' s', SECOND], [' min', MINUTE], [' h', HOUR], [' d', DAY]],
-  bytes: [[' B', 1], [' kB', 1e3], [' MB', 1e6], [' GB', 1e9]],
+  ms: [
+    [' ms', 1],
+    [' s', SECOND],
+    [' min', MINUTE],
+    [' h', HOUR],
+    [' d', DAY],
+  ],
+  bytes: [
+    [' B', 1],
+    [' kB', 1e3],
+    [' MB', 1e6],
+    [' GB', 1e9],
+  ],
 };
-const TYPED: Readonly<Record<Unit, Units>> = { count: COUNTS, percent: new Map([['', 1]]), ms: new Map([...SPANS, ['ms', 1]]), bytes: SIZES };
+const TYPED: Readonly<Record<Unit, Units>> = {
+  count: COUNTS,
+  percent: new Map([['', 1]]),
+  ms: new Map([...SPANS, ['ms', 1]]),
+  bytes: SIZES,
+};
 
-const grouped = (value: number): string => String(value).replace(/^\d+/, (digits) => digits.replace(/\B(?=(\d{3})+$)/g, ','));
+const grouped = (value: number): string =>
+  String(value).replace(/^\d+/, (digits) => digits.replace(/\B(?=(\d{3})+$)/g, ','));
 
 /** Rounded for reading: `148 ms`, `2.4 s`, `9,840`. */
 export function formatValue(value: number, unit: Unit): string {
@@ -29,7 +46,10 @@ export function formatValue(value: number, unit: Unit): string {
 /** Exact, so that `readValue` gives it back. */
 export function writeValue(value: number, unit: Unit): string {
   if (value === 0 && unit === 'ms') return '0 s';
-  const [sign, factor] = STEPS[unit].findLast(([, step]) => step === 1 || (value >= step && value % step === 0)) ?? ['', 1];
+  const [sign, factor] = STEPS[unit].findLast(([, step]) => step === 1 || (value >= step && value % step === 0)) ?? [
+    '',
+    1,
+  ];
   return grouped(value / factor) + sign;
 }
 
@@ -37,5 +57,7 @@ export function writeValue(value: number, unit: Unit): string {
 export function readValue(text: string, unit: Unit): number | null {
   if (text.trim() === '0') return 0;
   const value = readAmount(unit === 'percent' ? text.replace(/%\s*$/, '') : text, TYPED[unit]);
-  return value === null || value < 0 || value > (unit === 'percent' ? 100 : 1e12) ? null : Math.round(value * 1000) / 1000;
+  return value === null || value < 0 || value > (unit === 'percent' ? 100 : 1e12)
+    ? null
+    : Math.round(value * 1000) / 1000;
 }

@@ -35,7 +35,14 @@ export async function* findChanges(dir: DataDir, query: LogQuery, watch: ReadWat
     const txns = await log.read(block);
     for (const { header, body } of back ? txns.reverse() : txns) {
       const { zxid, timeMs, sessionId } = header;
-      if (zxid < firstZxid || zxid > lastZxid || timeMs < sinceMs || timeMs > untilMs || (session ?? sessionId) !== sessionId) continue;
+      if (
+        zxid < firstZxid ||
+        zxid > lastZxid ||
+        timeMs < sinceMs ||
+        timeMs > untilMs ||
+        (session ?? sessionId) !== sessionId
+      )
+        continue;
       const parts = partsOf(body).filter((part) => partFits(part, query));
       if (parts.length === 0) continue;
       // A learner may have logged a transaction twice.
@@ -54,22 +61,39 @@ export async function firstChange(dir: DataDir, query: LogQuery, watch: ReadWatc
 /** Whether a part is of the query's kinds and path. */
 export function partFits({ kind, path, body }: TxnPart, query: LogQuery): boolean {
   if (query.kinds?.includes(kind) === false) return false;
-  if (query.introductions === true && kind !== 'createSession' && kind !== 'closeSession' && !createsEphemeral(body)) return false;
+  if (query.introductions === true && kind !== 'createSession' && kind !== 'closeSession' && !createsEphemeral(body))
+    return false;
   if (query.path === undefined) return true;
   return path !== null && (query.exact === true ? path === query.path : isWithin(path, query.path));
 }
 
-function blockTest({ path, exact = false, session, kinds = [...CHANGE_KINDS], introductions }: LogQuery): (block: LogBlock) => boolean {
+function blockTest({
+  path,
+  exact = false,
+  session,
+  kinds = [...CHANGE_KINDS],
+  introductions,
+}: LogQuery): (block: LogBlock) => boolean {
   const bits = kinds.reduce((all, kind) => all | kindBit(kind), 0);
   // Of each list, one key must be there.
   const needed: number[][] = [];
-  if (session !== undefined) needed.push([sessionKey(session, introductions === true ? KeyRole.introduced : KeyRole.acted)]);
+  if (session !== undefined)
+    needed.push([sessionKey(session, introductions === true ? KeyRole.introduced : KeyRole.acted)]);
   if (path !== undefined && (exact || path !== '/')) {
-    const roles = [KeyRole.node, ...(kinds.includes('setData') ? [KeyRole.value] : []), ...(exact ? [] : [KeyRole.below])];
+    const roles = [
+      KeyRole.node,
+      ...(kinds.includes('setData') ? [KeyRole.value] : []),
+      ...(exact ? [] : [KeyRole.below]),
+    ];
     needed.push(roles.map((role) => pathKey(path, role)));
   }
-  return ({ kinds: has, bloom }) => (has & bits) !== 0 && needed.every((keys) => keys.some((key) => bloom === null || mayHave(bloom, key)));
+  return ({ kinds: has, bloom }) =>
+    (has & bits) !== 0 && needed.every((keys) => keys.some((key) => bloom === null || mayHave(bloom, key)));
 }
 
 /** A transaction's header as views and scripts get it. */
-export const headerFields = ({ zxid, timeMs, sessionId }: TxnHeader): Pick<LoggedChange, 'zxid' | 'atMs' | 'session'> => ({ zxid, atMs: Number(timeMs), session: sessionId });
+export const headerFields = ({
+  zxid,
+  timeMs,
+  sessionId,
+}: TxnHeader): Pick<LoggedChange, 'zxid' | 'atMs' | 'session'> => ({ zxid, atMs: Number(timeMs), session: sessionId });

@@ -37,12 +37,22 @@ export class DataDir {
   }
 
   /** The blocks that reach into a range of zxids. @throws as IndexedLog.index */
-  async *blocks(firstZxid: bigint, lastZxid: bigint, back: boolean, { signal, onPart }: ReadWatch): AsyncGenerator<readonly [LogBlock, IndexedLog]> {
-    const start = Math.max(0, this.logs.findLastIndex(({ zxid }) => zxid <= firstZxid));
+  async *blocks(
+    firstZxid: bigint,
+    lastZxid: bigint,
+    back: boolean,
+    { signal, onPart }: ReadWatch,
+  ): AsyncGenerator<readonly [LogBlock, IndexedLog]> {
+    const start = Math.max(
+      0,
+      this.logs.findLastIndex(({ zxid }) => zxid <= firstZxid),
+    );
     const logs = this.logs.slice(start).filter(({ zxid }) => zxid <= lastZxid);
     for (const [done, log] of (back ? logs.reverse() : logs).entries()) {
       onPart?.(done / logs.length);
-      const blocks = (await log.index(signal)).blocks.filter((block) => block.lastZxid >= firstZxid && block.firstZxid <= lastZxid);
+      const blocks = (await log.index(signal)).blocks.filter(
+        (block) => block.lastZxid >= firstZxid && block.firstZxid <= lastZxid,
+      );
       for (const block of back ? blocks.reverse() : blocks) {
         throwIfCancelled(signal);
         yield [block, log];
@@ -53,11 +63,18 @@ export class DataDir {
   /** Whether nothing is missing between two transactions. Between epochs only a snapshot's name can show that something is. */
   adjoins(before: bigint, after: bigint): boolean {
     if (after <= before + 1n) return true;
-    return follows(before, after) && !this.snapshots.some(({ zxid }) => zxid > before && zxid < after && counterOf(zxid) !== 0);
+    return (
+      follows(before, after) &&
+      !this.snapshots.some(({ zxid }) => zxid > before && zxid < after && counterOf(zxid) !== 0)
+    );
   }
 
   /** Streams a snapshot into a target. @returns what is wrong with it; null when it is sound @throws UsageError FileFailed; CancelledError */
-  async readSnapshot({ file, zxid }: SnapshotFile, target: Partial<SnapshotTarget>, { signal, onNodes }: ReadWatch): Promise<string | null> {
+  async readSnapshot(
+    { file, zxid }: SnapshotFile,
+    target: Partial<SnapshotTarget>,
+    { signal, onNodes }: ReadWatch,
+  ): Promise<string | null> {
     let nodes = 0;
     const ignore = (): void => undefined;
     const addNode = (node: SnapshotNode): void => {
@@ -68,7 +85,15 @@ export class DataDir {
     };
     try {
       const chunks = new SnapshotCodecs(this.files.gzip).unpack(file.name, file.chunks());
-      await readSnapshot(file.name, zxid, chunks, { addSession: ignore, addAcl: ignore, finish: ignore, replay: ignore, awaitedDigest: null, ...target, addNode });
+      await readSnapshot(file.name, zxid, chunks, {
+        addSession: ignore,
+        addAcl: ignore,
+        finish: ignore,
+        replay: ignore,
+        awaitedDigest: null,
+        ...target,
+        addNode,
+      });
       return null;
     } catch (error) {
       if (error instanceof StorageError) return error.message;

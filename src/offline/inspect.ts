@@ -15,7 +15,10 @@ type Report = Pick<Inspection, 'files' | 'problems'>;
 
 /** The same files, with no index taken on trust. */
 export function unindexed({ files }: DataDir): DataDir {
-  return new DataDir({ ...files, files: files.files.map((file) => ({ ...file, keptIndex: () => Promise.resolve(null) })) });
+  return new DataDir({
+    ...files,
+    files: files.files.map((file) => ({ ...file, keptIndex: () => Promise.resolve(null) })),
+  });
 }
 
 /** @throws UsageError FileFailed; CancelledError */
@@ -33,39 +36,89 @@ export async function inspectFiles(dir: DataDir, watch: ReadWatch): Promise<Insp
   for (const [at, { firstZxid }] of spans.entries()) {
     const before = spans[at - 1]?.lastZxid ?? past?.snapshot?.zxid;
     if (before === undefined || dir.adjoins(before, firstZxid)) continue;
-    problems.push({ code: 'gap', fatal: !dir.adjoins(base, firstZxid), file: '', detail: `${formatId(before)} … ${formatId(firstZxid)}` });
+    problems.push({
+      code: 'gap',
+      fatal: !dir.adjoins(base, firstZxid),
+      file: '',
+      detail: `${formatId(before)} … ${formatId(firstZxid)}`,
+    });
   }
   if (past?.snapshot == null) problems.push({ code: 'noSnapshot', fatal: true, file: '', detail: '' });
   if (dir.logs.length === 0 && base > 0n) problems.push({ code: 'noLogs', fatal: false, file: '', detail: '' });
-  if (past?.precision === 'about') problems.push({ code: 'inexact', fatal: past.zxid < past.horizon, file: past.snapshot?.file.name ?? '', detail: '' });
+  if (past?.precision === 'about')
+    problems.push({
+      code: 'inexact',
+      fatal: past.zxid < past.horizon,
+      file: past.snapshot?.file.name ?? '',
+      detail: '',
+    });
   problems.push(...(await epochProblems(dir, past?.zxid ?? 0n)));
   problems.sort((a, b) => Number(b.fatal) - Number(a.fatal));
-  const whole = past === null || past.precision === 'partial' ? null : { zxid: past.zxid, atMs: past.atMs, nodes: past.nodes, lost: await countAfter(dir, past.zxid, watch) };
+  const whole =
+    past === null || past.precision === 'partial'
+      ? null
+      : { zxid: past.zxid, atMs: past.atMs, nodes: past.nodes, lost: await countAfter(dir, past.zxid, watch) };
   return { ...report, starts: !problems.some(({ fatal }) => fatal), whole };
 }
 
-async function checkSnapshots(dir: DataDir, past: PastTree | null, { files, problems }: Report, watch: ReadWatch): Promise<void> {
+async function checkSnapshots(
+  dir: DataDir,
+  past: PastTree | null,
+  { files, problems }: Report,
+  watch: ReadWatch,
+): Promise<void> {
   for (const snapshot of dir.snapshots) {
-    const { file: { name, bytes }, zxid } = snapshot;
+    const {
+      file: { name, bytes },
+      zxid,
+    } = snapshot;
     let count = 0;
     const detail = await dir.readSnapshot(snapshot, { addNode: () => void count++ }, watch);
     files.push({ name, kind: 'snapshot', bytes, sound: detail === null, firstZxid: zxid, lastZxid: null, count });
-    if (detail !== null) problems.push({ code: 'snapshotDamaged', fatal: zxid > (past?.zxid ?? 0n), file: name, detail: detail.replace(`${name} is damaged at `, '') });
+    if (detail !== null)
+      problems.push({
+        code: 'snapshotDamaged',
+        fatal: zxid > (past?.zxid ?? 0n),
+        file: name,
+        detail: detail.replace(`${name} is damaged at `, ''),
+      });
   }
 }
 
-async function checkLogs(dir: DataDir, base: bigint, { files, problems }: Report, { signal }: ReadWatch): Promise<void> {
+async function checkLogs(
+  dir: DataDir,
+  base: bigint,
+  { files, problems }: Report,
+  { signal }: ReadWatch,
+): Promise<void> {
   const firstNeeded = dir.logs.findLastIndex(({ zxid }) => zxid <= base);
   for (const [at, log] of dir.logs.entries()) {
     const { name, bytes } = log.file;
-    const { blocks, damages: [damage] } = await log.index(signal);
+    const {
+      blocks,
+      damages: [damage],
+    } = await log.index(signal);
     const isTorn = damage?.torn === true && damage.entriesAfter === 0;
     const isEmpty = damage === undefined && beginsAsLog(await readRange(log.file, 0, LOG_HEADER_BYTES)) !== true;
     const sound = !isEmpty && (damage === undefined || isTorn);
-    files.push({ name, kind: 'log', bytes, sound, firstZxid: log.zxid, lastZxid: blocks.at(-1)?.lastZxid ?? null, count: blocks.reduce((sum, { count }) => sum + count, 0) });
+    files.push({
+      name,
+      kind: 'log',
+      bytes,
+      sound,
+      firstZxid: log.zxid,
+      lastZxid: blocks.at(-1)?.lastZxid ?? null,
+      count: blocks.reduce((sum, { count }) => sum + count, 0),
+    });
     const fatal = !sound && at >= firstNeeded;
     if (isEmpty) problems.push({ code: 'logEmpty', fatal, file: name, detail: '' });
-    if (damage !== undefined) problems.push({ code: isTorn ? 'logTorn' : 'logDamaged', fatal, file: name, detail: `byte ${damage.offset}: ${damage.what}` });
+    if (damage !== undefined)
+      problems.push({
+        code: isTorn ? 'logTorn' : 'logDamaged',
+        fatal,
+        file: name,
+        detail: `byte ${damage.offset}: ${damage.what}`,
+      });
   }
 }
 
@@ -74,7 +127,8 @@ async function epochProblems(dir: DataDir, zxid: bigint): Promise<FileProblem[]>
   for (const file of ['currentEpoch', 'acceptedEpoch']) {
     const text = await dir.note(file);
     if (text === null) continue;
-    if (!/^\d+$/.test(text) || Number(text) < least) return [{ code: 'epoch', fatal: true, file, detail: `${JSON.stringify(text)} < ${least}` }];
+    if (!/^\d+$/.test(text) || Number(text) < least)
+      return [{ code: 'epoch', fatal: true, file, detail: `${JSON.stringify(text)} < ${least}` }];
     least = Number(text);
   }
   return [];
@@ -83,10 +137,19 @@ async function epochProblems(dir: DataDir, zxid: bigint): Promise<FileProblem[]>
 /** How many transactions after a zxid the logs have, damaged ones too. */
 export async function countAfter(dir: DataDir, zxid: bigint, { signal }: ReadWatch): Promise<number> {
   let lost = 0;
-  for (const log of dir.logs.slice(Math.max(0, dir.logs.findLastIndex((each) => each.zxid <= zxid)))) {
-    const { blocks, damages: [damage] } = await log.index(signal);
+  for (const log of dir.logs.slice(
+    Math.max(
+      0,
+      dir.logs.findLastIndex((each) => each.zxid <= zxid),
+    ),
+  )) {
+    const {
+      blocks,
+      damages: [damage],
+    } = await log.index(signal);
     for (const { firstZxid, count } of blocks) if (firstZxid > zxid) lost += count;
-    if (damage !== undefined && (blocks.at(-1)?.lastZxid ?? log.zxid) >= zxid) lost += damage.entriesAfter + (damage.torn ? 0 : 1);
+    if (damage !== undefined && (blocks.at(-1)?.lastZxid ?? log.zxid) >= zxid)
+      lost += damage.entriesAfter + (damage.torn ? 0 : 1);
   }
   return lost;
 }

@@ -18,14 +18,30 @@ import { spansOf } from './summary.ts';
 const FIELDS_MAX = 4;
 
 /** The changes of a node, the newest first. Before 3.6 the end of a session does not name its ephemerals: it is looked up. */
-export async function* changesOfNode(dir: DataDir, path: string, upTo: bigint, watch: ReadWatch): AsyncGenerator<FoundTxn, void> {
+export async function* changesOfNode(
+  dir: DataDir,
+  path: string,
+  upTo: bigint,
+  watch: ReadWatch,
+): AsyncGenerator<FoundTxn, void> {
   let lastZxid = upTo;
   let ended = false;
-  for await (const found of findChanges(dir, { path, exact: true, lastZxid, back: true, kinds: ['create', 'delete', 'closeSession'] }, watch)) {
+  for await (const found of findChanges(
+    dir,
+    { path, exact: true, lastZxid, back: true, kinds: ['create', 'delete', 'closeSession'] },
+    watch,
+  )) {
     const { header, parts } = found;
     const last = parts.at(-1) as TxnPart;
-    const query: LogQuery = { session: header.sessionId, introductions: true, kinds: ['closeSession'], firstZxid: header.zxid, lastZxid };
-    const closing: FoundTxn | null = createsEphemeral(last.body) && !ended ? await firstChange(dir, query, watch) : null;
+    const query: LogQuery = {
+      session: header.sessionId,
+      introductions: true,
+      kinds: ['closeSession'],
+      firstZxid: header.zxid,
+      lastZxid,
+    };
+    const closing: FoundTxn | null =
+      createsEphemeral(last.body) && !ended ? await firstChange(dir, query, watch) : null;
     if (closing !== null) yield closing;
     yield* findChanges(dir, { path, exact: true, firstZxid: header.zxid, lastZxid, back: true }, watch);
     ended = parts[0]?.kind !== 'create';
@@ -35,14 +51,25 @@ export async function* changesOfNode(dir: DataDir, path: string, upTo: bigint, w
 }
 
 /** One page of a node's life. @param deletions tell which deletions were part of something larger */
-export async function lifeOf(changes: AsyncIterable<FoundTxn>, deletions: readonly DeletionRun[], most: number): Promise<{ events: LifeEvent[]; more: boolean }> {
+export async function lifeOf(
+  changes: AsyncIterable<FoundTxn>,
+  deletions: readonly DeletionRun[],
+  most: number,
+): Promise<{ events: LifeEvent[]; more: boolean }> {
   const events: LifeEvent[] = [];
   let newer: { readonly event: LifeEvent; readonly data: Uint8Array | null } | null = null;
   for await (const { header, parts } of changes) {
     const { kind, body } = parts.at(-1) as TxnPart;
     if ('data' in body && newer?.event.kind === 'setData') newer.event.fields = changedFields(body.data, newer.data);
     if (events.length === most) return { events, more: true };
-    const deletion = deletions.find((run) => kind === 'delete' && run.session === header.sessionId && run.firstZxid <= header.zxid && header.zxid <= run.lastZxid) ?? null;
+    const deletion =
+      deletions.find(
+        (run) =>
+          kind === 'delete' &&
+          run.session === header.sessionId &&
+          run.firstZxid <= header.zxid &&
+          header.zxid <= run.lastZxid,
+      ) ?? null;
     const event: LifeEvent = { ...headerFields(header), kind, fields: [], deletion };
     events.push(event);
     if ('data' in body) newer = { event, data: body.data };
@@ -53,13 +80,17 @@ export async function lifeOf(changes: AsyncIterable<FoundTxn>, deletions: readon
 function changedFields(...values: readonly (Uint8Array | null)[]): string[] {
   const [before, after] = values.map((data) => (data === null ? null : readObject(decodeUtf8(data))));
   if (!before || !after) return [];
-  const fields = Object.keys({ ...before, ...after }).filter((field) => JSON.stringify(before[field]) !== JSON.stringify(after[field]));
+  const fields = Object.keys({ ...before, ...after }).filter(
+    (field) => JSON.stringify(before[field]) !== JSON.stringify(after[field]),
+  );
   return fields.length > FIELDS_MAX ? [] : fields;
 }
 
 /** The kind of a node by its owner as it is stored. */
 export function kindOfOwner(owner: bigint): Pick<TransferNode, 'kind' | 'ttlMs'> {
-  const kind = ({ none: 'persistent', session: 'ephemeral', container: 'container', ttl: 'ttl' } as const)[ownerKind(owner, true)];
+  const kind = ({ none: 'persistent', session: 'ephemeral', container: 'container', ttl: 'ttl' } as const)[
+    ownerKind(owner, true)
+  ];
   return { kind, ttlMs: kind === 'ttl' ? ttlOf(owner) : null };
 }
 
@@ -74,7 +105,11 @@ export async function nodeAt(dir: DataDir, path: string, zxid: bigint, watch: Re
   const span = (await spansOf(dir, watch, zxid + 1n)).at(-1);
   const firstZxid = span?.firstZxid ?? 0n;
   const last = async (...kinds: ChangeKind[]): Promise<{ header: TxnHeader; body: TxnBody } | null> => {
-    const found = await firstChange(dir, { path, exact: true, kinds: ['create', ...kinds], firstZxid, lastZxid: zxid, back: true }, watch);
+    const found = await firstChange(
+      dir,
+      { path, exact: true, kinds: ['create', ...kinds], firstZxid, lastZxid: zxid, back: true },
+      watch,
+    );
     return found && { header: found.header, body: (found.parts.at(-1) as TxnPart).body };
   };
   const birth = await last('delete', 'closeSession');
@@ -88,23 +123,44 @@ export async function nodeAt(dir: DataDir, path: string, zxid: bigint, watch: Re
   if (data === undefined) return null;
   const acl = rights !== undefined && 'acl' in rights ? rights.acl : known?.acl;
   const kind = kindOfOwner(known?.owner ?? 0n);
-  const closing: LogQuery = { session: known?.owner, introductions: true, kinds: ['closeSession'], firstZxid, lastZxid: zxid };
+  const closing: LogQuery = {
+    session: known?.owner,
+    introductions: true,
+    kinds: ['closeSession'],
+    firstZxid,
+    lastZxid: zxid,
+  };
   if (kind.kind === 'ephemeral' && (await firstChange(dir, closing, watch)) !== null) return null;
   return { data: data?.slice() ?? null, acl: acl?.slice() ?? null, aclMasked: false, stat: null, ...kind };
 }
 
 /** From the oldest sound snapshot of a range, which is the least likely to have something later. */
-async function inSnapshot(dir: DataDir, path: string, firstZxid: bigint, lastZxid: bigint, watch: ReadWatch): Promise<Known | null> {
+async function inSnapshot(
+  dir: DataDir,
+  path: string,
+  firstZxid: bigint,
+  lastZxid: bigint,
+  watch: ReadWatch,
+): Promise<Known | null> {
   const wanted = encodeUtf8(path === '/' ? '' : path);
   for (const snapshot of dir.snapshots.filter(({ zxid }) => dir.adjoins(zxid, firstZxid + 1n) && zxid <= lastZxid)) {
     const acls = new Map<bigint, readonly Acl[]>([[-1n, OPEN_ACL]]);
     let known: Known | null = null;
-    const problem = await dir.readSnapshot(snapshot, {
-      addAcl: ({ key, acl }) => void acls.set(key, acl),
-      addNode(node) {
-        if (equalBytes(node.path, wanted) && node.mzxid <= lastZxid) known = { data: node.data?.slice() ?? null, acl: acls.get(node.aclKey) ?? null, owner: node.ephemeralOwner };
+    const problem = await dir.readSnapshot(
+      snapshot,
+      {
+        addAcl: ({ key, acl }) => void acls.set(key, acl),
+        addNode(node) {
+          if (equalBytes(node.path, wanted) && node.mzxid <= lastZxid)
+            known = {
+              data: node.data?.slice() ?? null,
+              acl: acls.get(node.aclKey) ?? null,
+              owner: node.ephemeralOwner,
+            };
+        },
       },
-    }, watch);
+      watch,
+    );
     if (problem === null) return known;
   }
   return null;

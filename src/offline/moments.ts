@@ -20,7 +20,11 @@ async function zxidAtOrBefore(dir: DataDir, zxid: bigint, watch: ReadWatch): Pro
 /** The last transaction at or before a time. @throws UsageError NoSuchMoment */
 export async function zxidAtTime(dir: DataDir, atMs: number, watch: ReadWatch): Promise<bigint> {
   const found = await firstChange(dir, { untilMs: atMs, back: true }, watch);
-  if (found === null) throw new UsageError('NoSuchMoment', 'the logs have no transaction that early: the line of time and zooscope inspect tell when they begin');
+  if (found === null)
+    throw new UsageError(
+      'NoSuchMoment',
+      'the logs have no transaction that early: the line of time and zooscope inspect tell when they begin',
+    );
   return found.header.zxid;
 }
 
@@ -30,7 +34,11 @@ export async function newestTree(dir: DataDir, watch: ReadWatch): Promise<PastTr
   for (const snapshot of dir.snapshots.toReversed()) past ??= await PastTree.ofSnapshot(dir, snapshot, watch);
   if (past === null) {
     const first = await dir.blocks(0n, ZXID_MAX, false, watch).next();
-    if (first.done === true) throw new UsageError('BadDataDirectory', `${dir.files.path}: no snapshot is sound and no log has a whole transaction; zooscope inspect tells what is wrong with each`);
+    if (first.done === true)
+      throw new UsageError(
+        'BadDataDirectory',
+        `${dir.files.path}: no snapshot is sound and no log has a whole transaction; zooscope inspect tells what is wrong with each`,
+      );
     past = PastTree.before(first.value[0].firstZxid);
   }
   await past.advance(dir, ZXID_MAX, watch);
@@ -40,7 +48,8 @@ export async function newestTree(dir: DataDir, watch: ReadWatch): Promise<PastTr
 /** The tree after a transaction. @throws UsageError NoSuchMoment, FileFailed; CancelledError */
 export async function treeAt(dir: DataDir, wanted: bigint, watch: ReadWatch): Promise<PastTree> {
   const zxid = await zxidAtOrBefore(dir, wanted, watch);
-  if (zxid === null && counterOf(wanted) === 0 && dir.logs[0]?.zxid === wanted + 1n) return PastTree.before(wanted + 1n);
+  if (zxid === null && counterOf(wanted) === 0 && dir.logs[0]?.zxid === wanted + 1n)
+    return PastTree.before(wanted + 1n);
   // An epoch's zxid 0 is no transaction: it stands for the state that the epoch began with.
   const beginsEpoch = counterOf(wanted) === 0 && (await zxidAtOrBefore(dir, wanted + 1n, watch)) === wanted + 1n;
   if (zxid === null || (zxid !== wanted && !beginsEpoch)) throw noSuchMoment(wanted, zxid);
@@ -64,10 +73,17 @@ export async function treeAt(dir: DataDir, wanted: bigint, watch: ReadWatch): Pr
 }
 
 function noSuchMoment(wanted: bigint, nearest: bigint | null): UsageError {
-  return new UsageError('NoSuchMoment', `the files do not have ${formatId(wanted)}${nearest === null ? '' : `; the last before it is ${formatId(nearest)}`}`);
+  return new UsageError(
+    'NoSuchMoment',
+    `the files do not have ${formatId(wanted)}${nearest === null ? '' : `; the last before it is ${formatId(nearest)}`}`,
+  );
 }
 
 /** What is written anywhere must be known whole. @throws UsageError NoSuchMoment */
 export function refusePartial({ precision, zxid }: PastTree): void {
-  if (precision === 'partial') throw new UsageError('NoSuchMoment', `no snapshot leads to ${formatId(zxid)}, so values and ACLs are missing: add an older snapshot with its logs`);
+  if (precision === 'partial')
+    throw new UsageError(
+      'NoSuchMoment',
+      `no snapshot leads to ${formatId(zxid)}, so values and ACLs are missing: add an older snapshot with its logs`,
+    );
 }

@@ -21,12 +21,16 @@ export function filesOfTree(past: PastTree): Map<string, Chunks> {
 /** The same with what a member of an ensemble has besides: its id, and epochs that fit. */
 export async function repairedFiles(dir: DataDir, past: PastTree): Promise<NewFiles> {
   const files = filesOfTree(past);
-  const [myid, current, accepted] = await Promise.all(['myid', 'currentEpoch', 'acceptedEpoch'].map((name) => dir.note(name)));
+  const [myid, current, accepted] = await Promise.all(
+    ['myid', 'currentEpoch', 'acceptedEpoch'].map((name) => dir.note(name)),
+  );
   if (myid != null) files.set('myid', [encodeUtf8(`${myid}\n`)]);
   if (current == null && accepted == null) return files;
   // With a later epoch than its data it would win elections against members that have more.
   const epoch = epochOf(past.zxid);
   files.set('version-2/currentEpoch', [encodeUtf8(String(epoch))]);
-  files.set('version-2/acceptedEpoch', [encodeUtf8(String(Math.max(epoch, Number(current) || 0, Number(accepted) || 0)))]);
+  files.set('version-2/acceptedEpoch', [
+    encodeUtf8(String(Math.max(epoch, Number(current) || 0, Number(accepted) || 0))),
+  ]);
   return files;
 }

@@ -38,21 +38,25 @@ export class PastTree {
     const { database } = past;
     let newest = snapshot.zxid;
     let mtime = 0n;
-    const problem = await dir.readSnapshot(snapshot, {
-      addSession: (session) => database.addSession(session),
-      addAcl: (acl) => database.addAcl(acl),
-      addNode(node) {
-        database.addNode(node);
-        newest = later(newest, later(node.mzxid, node.pzxid));
-        mtime = later(mtime, node.mtime);
+    const problem = await dir.readSnapshot(
+      snapshot,
+      {
+        addSession: (session) => database.addSession(session),
+        addAcl: (acl) => database.addAcl(acl),
+        addNode(node) {
+          database.addNode(node);
+          newest = later(newest, later(node.mzxid, node.pzxid));
+          mtime = later(mtime, node.mtime);
+        },
+        finish(zxid, digest) {
+          database.finish(zxid, null);
+          past.horizon = later(newest, digest?.zxid ?? 0n);
+          // One that is named after the beginning of an epoch was taken at rest.
+          past.#bounded = digest !== null || counterOf(zxid) === 0;
+        },
       },
-      finish(zxid, digest) {
-        database.finish(zxid, null);
-        past.horizon = later(newest, digest?.zxid ?? 0n);
-        // One that is named after the beginning of an epoch was taken at rest.
-        past.#bounded = digest !== null || counterOf(zxid) === 0;
-      },
-    }, watch);
+      watch,
+    );
     database.setBetween(true);
     past.atMs = Number(mtime);
     past.snapshot = snapshot;
@@ -109,16 +113,22 @@ export class PastTree {
     }
     // A server writes one snapshot at a time, and none has more than was logged.
     const base = this.snapshot?.zxid ?? 0n;
-    this.#bounded ||= dir.snapshots.some((next) => next.zxid > base && next.zxid <= this.zxid)
-      || (this.zxid > base && (await dir.blocks(this.zxid + 1n, ZXID_MAX, false, watch).next()).done === true);
+    this.#bounded ||=
+      dir.snapshots.some((next) => next.zxid > base && next.zxid <= this.zxid) ||
+      (this.zxid > base && (await dir.blocks(this.zxid + 1n, ZXID_MAX, false, watch).next()).done === true);
   }
 
   /** Nodes that must have been there; nothing else is known of them. */
   #supplyMissing({ body }: Transaction): void {
     for (const { kind, path } of partsOf(body)) {
       const lineage = path === null ? [] : pathLineage(path);
-      for (const missing of (kind === 'create' ? lineage.slice(0, -1) : lineage).filter((each) => !this.tree.has(each))) {
-        this.tree.state.create({ path: missing, data: null, acl: [], owner: 0n, parentCVersion: -1 }, { zxid: 0n, timeMs: 0n, changes: null });
+      for (const missing of (kind === 'create' ? lineage.slice(0, -1) : lineage).filter(
+        (each) => !this.tree.has(each),
+      )) {
+        this.tree.state.create(
+          { path: missing, data: null, acl: [], owner: 0n, parentCVersion: -1 },
+          { zxid: 0n, timeMs: 0n, changes: null },
+        );
       }
     }
   }

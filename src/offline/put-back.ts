@@ -26,10 +26,16 @@ export interface BeforeDeeds {
 
 /** @throws UsageError NotInFile when it did nothing, NoSuchMoment, FileFailed; CancelledError */
 export async function beforeDeeds(dir: DataDir, deeds: SessionDeeds, watch: ReadWatch): Promise<BeforeDeeds> {
-  const query: LogQuery = { ...deeds, kinds: deeds.onlyDeletions ? ['delete'] : ['create', 'setData', 'setACL', 'delete'] };
+  const query: LogQuery = {
+    ...deeds,
+    kinds: deeds.onlyDeletions ? ['delete'] : ['create', 'setData', 'setACL', 'delete'],
+  };
   const first = await firstChange(dir, query, watch);
   const last = await firstChange(dir, { ...query, back: true }, watch);
-  const nothing = new UsageError('NothingToPutBack', `in these logs the session ${formatId(deeds.session)} changed no persistent node at or below ${deeds.path}`);
+  const nothing = new UsageError(
+    'NothingToPutBack',
+    `in these logs the session ${formatId(deeds.session)} changed no persistent node at or below ${deeds.path}`,
+  );
   if (first === null || last === null) throw nothing;
   const running = await treeAt(dir, first.header.zxid - 1n, watch);
   refusePartial(running);
@@ -42,13 +48,25 @@ export async function beforeDeeds(dir: DataDir, deeds: SessionDeeds, watch: Read
     if (header.sessionId !== deeds.session) return;
     for (const part of partsOf(body)) {
       const { path } = part;
-      if (path === null || touched.has(path) || !partFits(part, query) || createsEphemeral(part.body) || (running.tree.stat(path)?.ephemeralOwner ?? 0n) !== 0n) continue;
+      if (
+        path === null ||
+        touched.has(path) ||
+        !partFits(part, query) ||
+        createsEphemeral(part.body) ||
+        (running.tree.stat(path)?.ephemeralOwner ?? 0n) !== 0n
+      )
+        continue;
       // What it created itself stays away, and with it all below.
-      for (const each of pathLineage(path)) if (!touched.has(each) && (each === path || !past.tree.has(each))) copyNode(running.tree, past.tree, each);
+      for (const each of pathLineage(path))
+        if (!touched.has(each) && (each === path || !past.tree.has(each))) copyNode(running.tree, past.tree, each);
       touched.add(path);
     }
   });
-  if (running.zxid !== last.header.zxid) throw new UsageError('NoSuchMoment', `the logs have a hole after ${formatId(running.zxid)}, while that session was at work`);
+  if (running.zxid !== last.header.zxid)
+    throw new UsageError(
+      'NoSuchMoment',
+      `the logs have a hole after ${formatId(running.zxid)}, while that session was at work`,
+    );
   if (touched.size === 0) throw nothing;
   return { past, touched };
 }
@@ -57,7 +75,11 @@ function copyNode(from: DataTree, to: DataTree, path: string): void {
   const node = from.node(path);
   if (node === undefined) return;
   const { data, acl } = node;
-  if (!to.has(path)) to.state.create({ path, data: null, acl, owner: node.ephemeralOwner, parentCVersion: -1 }, { zxid: node.czxid, timeMs: node.ctime, changes: null });
+  if (!to.has(path))
+    to.state.create(
+      { path, data: null, acl, owner: node.ephemeralOwner, parentCVersion: -1 },
+      { zxid: node.czxid, timeMs: node.ctime, changes: null },
+    );
   to.state.setData(path, data, node.version, { zxid: node.mzxid, timeMs: node.mtime, changes: null });
   to.state.setAcl(path, acl, node.aversion);
 }
@@ -65,5 +87,7 @@ function copyNode(from: DataTree, to: DataTree, path: string): void {
 /** Nodes as a job at `root` is given them; their ancestors are made where they are missing, and else left alone. */
 export function choicesOf(root: string, paths: ReadonlySet<string>, below: boolean): Choice[] {
   const all = new Set([...paths].flatMap((path) => pathLineage(path)));
-  return [...all].filter((path) => isWithin(path, root)).map((path) => ({ path: relativePath(root, path), below: below && paths.has(path), ifMissing: !paths.has(path) }));
+  return [...all]
+    .filter((path) => isWithin(path, root))
+    .map((path) => ({ path: relativePath(root, path), below: below && paths.has(path), ifMissing: !paths.has(path) }));
 }

@@ -19,7 +19,8 @@ export async function spansOf(dir: DataDir, watch: ReadWatch, upTo = ZXID_MAX): 
   const spans: LogSpan[] = [];
   for await (const [{ firstZxid, lastZxid, firstMs, lastMs, count }] of dir.blocks(0n, upTo, false, watch)) {
     const span = spans.at(-1);
-    if (span === undefined || !dir.adjoins(span.lastZxid, firstZxid)) spans.push({ firstZxid, lastZxid, firstMs, lastMs, count });
+    if (span === undefined || !dir.adjoins(span.lastZxid, firstZxid))
+      spans.push({ firstZxid, lastZxid, firstMs, lastMs, count });
     else if (lastZxid > span.lastZxid) {
       span.count += Math.min(count, Number(lastZxid - span.lastZxid));
       span.lastZxid = lastZxid;
@@ -37,7 +38,8 @@ export async function summariseLogs(dir: DataDir, watch: ReadWatch): Promise<Log
   for (const log of dir.logs) {
     const { blocks, deletions: own } = await log.index(watch.signal);
     for (const run of own) runs.add(run);
-    for (const { firstZxid, firstMs } of blocks) if (counterOf(firstZxid) === 1 && epochOf(firstZxid) > 1) electionsMs.push(firstMs);
+    for (const { firstZxid, firstMs } of blocks)
+      if (counterOf(firstZxid) === 1 && epochOf(firstZxid) > 1) electionsMs.push(firstMs);
   }
   // A lock that was taken in one log and let go in the next is not known to be ephemeral, but by its name.
   const deletions = runs.largest().filter(({ nodes, path }) => nodes > 1 || readName(nodeName(path))?.row == null);
@@ -49,7 +51,8 @@ export async function findDeletions(dir: DataDir, query: ChangeQuery, watch: Rea
   const runs = new DeletionRuns();
   for await (const { header, parts } of findChanges(dir, { ...query, kinds: ['delete'] }, watch)) {
     const { zxid, atMs, session } = headerFields(header);
-    for (const { path } of parts) runs.add({ session, path: path ?? '/', nodes: 1, firstZxid: zxid, lastZxid: zxid, firstMs: atMs, lastMs: atMs });
+    for (const { path } of parts)
+      runs.add({ session, path: path ?? '/', nodes: 1, firstZxid: zxid, lastZxid: zxid, firstMs: atMs, lastMs: atMs });
   }
   return runs.largest();
 }
@@ -58,7 +61,11 @@ export async function findDeletions(dir: DataDir, query: ChangeQuery, watch: Rea
 export async function tallySession(dir: DataDir, session: bigint, watch: ReadWatch): Promise<SessionTally> {
   const kinds: SessionTally['kinds'] = [];
   let txns = 0;
-  for await (const { parts } of findChanges(dir, { session, kinds: ['create', 'setData', 'setACL', 'delete'], back: true }, watch)) {
+  for await (const { parts } of findChanges(
+    dir,
+    { session, kinds: ['create', 'setData', 'setACL', 'delete'], back: true },
+    watch,
+  )) {
     if (txns++ === TALLIED_TXNS_MAX) return { kinds, more: true };
     for (const { kind, path } of parts) {
       const row = kinds.find((each) => each.kind === kind);
@@ -87,7 +94,11 @@ export async function timeBars(dir: DataDir, sinceMs: number, untilMs: number, w
       continue;
     }
     for (const { header, body } of await log.read(block)) {
-      add(Number(header.timeMs), { count: 1, deleted: partsOf(body).filter(({ kind }) => kind === 'delete').length, closed: Number(body.type === Op.closeSession) });
+      add(Number(header.timeMs), {
+        count: 1,
+        deleted: partsOf(body).filter(({ kind }) => kind === 'delete').length,
+        closed: Number(body.type === Op.closeSession),
+      });
     }
   }
   return bars;

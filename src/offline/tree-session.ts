@@ -32,14 +32,33 @@ export interface TreeSessionParts {
 }
 
 /** The subtree at a path, as jobs and searches read it. The tree must not move while they do. */
-export function treeSide(name: string, { tree, atMs }: PastTree, path: string, { clock, random, breathe }: TreeSessionParts): LiveSide {
+export function treeSide(
+  name: string,
+  { tree, atMs }: PastTree,
+  path: string,
+  { clock, random, breathe }: TreeSessionParts,
+): LiveSide {
   const transport = treeTransport(tree, breathe);
   return {
-    kind: 'live', path,
+    kind: 'live',
+    path,
     kinds: { kindOf: (at) => kindOfOwner(tree.summary(at)?.ephemeralOwner ?? 0n) },
     source: {
-      name, asOfMs: atMs, requestBytesMax: JUTE_MAX_BUFFER_DEFAULT, identities: [],
-      open: () => Promise.resolve(connectZooKeeper({ connectString: 'files', sessionTimeoutMs: SESSION_TIMEOUT_MS, inFlightMax: 512, transport, clock, random })),
+      name,
+      asOfMs: atMs,
+      requestBytesMax: JUTE_MAX_BUFFER_DEFAULT,
+      identities: [],
+      open: () =>
+        Promise.resolve(
+          connectZooKeeper({
+            connectString: 'files',
+            sessionTimeoutMs: SESSION_TIMEOUT_MS,
+            inFlightMax: 512,
+            transport,
+            clock,
+            random,
+          }),
+        ),
       close: (client) => client.close(),
       multiRead: () => Promise.resolve(true),
     },
@@ -56,10 +75,12 @@ function treeTransport(tree: DataTree, breathe: () => Promise<void>): Transport 
       const soon = (tell: () => void): void => void breathe().then(() => (closed ? undefined : tell()));
       soon(() => events.onOpen());
       return {
-        write: (bytes) => decoder.push(bytes, (request) => {
-          if (replies.push(greeted ? replyTo(tree, request).slice() : greeting()) === 1) soon(() => events.onData(concatBytes(replies.splice(0))));
-          greeted = true;
-        }),
+        write: (bytes) =>
+          decoder.push(bytes, (request) => {
+            if (replies.push(greeted ? replyTo(tree, request).slice() : greeting()) === 1)
+              soon(() => events.onData(concatBytes(replies.splice(0))));
+            greeted = true;
+          }),
         close() {
           closed = true;
         },
@@ -69,7 +90,13 @@ function treeTransport(tree: DataTree, breathe: () => Promise<void>): Transport 
 }
 
 function greeting(): Uint8Array {
-  const response = { protocolVersion: 0, timeoutMs: SESSION_TIMEOUT_MS, sessionId: 1n, password: new Uint8Array(PASSWORD_BYTES), readOnly: false };
+  const response = {
+    protocolVersion: 0,
+    timeoutMs: SESSION_TIMEOUT_MS,
+    sessionId: 1n,
+    password: new Uint8Array(PASSWORD_BYTES),
+    readOnly: false,
+  };
   return encodeFrame((writer) => ConnectResponse.write(writer, response));
 }
 
@@ -77,7 +104,9 @@ function replyTo(tree: DataTree, request: Uint8Array): Uint8Array {
   const reader = new JuteReader(request);
   const { xid, type } = RequestHeader.read(reader);
   const body = read(tree, type, reader);
-  return typeof body === 'number' ? replyFrame(xid, tree.lastZxid, body) : replyFrame(xid, tree.lastZxid, 0, OPERATIONS.get(type)?.response ?? null, body);
+  return typeof body === 'number'
+    ? replyFrame(xid, tree.lastZxid, body)
+    : replyFrame(xid, tree.lastZxid, 0, OPERATIONS.get(type)?.response ?? null, body);
 }
 
 const childrenOf = (tree: DataTree, path: string): object => ({ children: tree.children(path) });
@@ -102,7 +131,9 @@ function read(tree: DataTree, type: number, reader: JuteReader): object | number
   if (type in NODE_READS) return readNode(tree, type, ustring.read(reader)) ?? ErrorCode.NoNode;
   switch (type) {
     case Op.multiRead:
-      return MultiReadRequest.read(reader).map((op) => readNode(tree, op.type, op.request.path) ?? { type: Op.error, err: ErrorCode.NoNode });
+      return MultiReadRequest.read(reader).map(
+        (op) => readNode(tree, op.type, op.request.path) ?? { type: Op.error, err: ErrorCode.NoNode },
+      );
     case Op.sync:
       return { path: ustring.read(reader) };
     case Op.getEphemerals:

@@ -57,7 +57,10 @@ function ringFrom(start: bigint, waits: Waits): readonly Step[] | null {
   return null;
 }
 
-function stepsTo(start: bigint, cameBy: ReadonlyMap<bigint, { readonly from: bigint; readonly path: string }>): readonly Step[] {
+function stepsTo(
+  start: bigint,
+  cameBy: ReadonlyMap<bigint, { readonly from: bigint; readonly path: string }>,
+): readonly Step[] {
   const edges: { readonly from: bigint; readonly path: string }[] = [];
   let session = start;
   do {
@@ -65,5 +68,9 @@ function stepsTo(start: bigint, cameBy: ReadonlyMap<bigint, { readonly from: big
     edges.unshift(edge);
     session = edge.from;
   } while (session !== start);
-  return edges.map(({ from, path }, at) => ({ session: from, waitsFor: path, holds: (edges[(at || edges.length) - 1] as { path: string }).path }));
+  return edges.map(({ from, path }, at) => ({
+    session: from,
+    waitsFor: path,
+    holds: (edges[(at || edges.length) - 1] as { path: string }).path,
+  }));
 }

@@ -29,11 +29,17 @@ export function readInstance({ name, value }: RecipeNode): Instance | null {
   if (value == null) return null;
   const fields = readObject(decodeUtf8(value).trim());
   if (fields === null) return null;
-  if (typeof fields['name'] !== 'string' || typeof fields['id'] !== 'string' || !('address' in fields || 'uriSpec' in fields)) return readPlain(name, fields);
+  if (
+    typeof fields['name'] !== 'string' ||
+    typeof fields['id'] !== 'string' ||
+    !('address' in fields || 'uriSpec' in fields)
+  )
+    return readPlain(name, fields);
   const { id, address, port, sslPort, enabled, registrationTimeUTC: at, payload } = fields;
   const shown = port ?? sslPort;
   return {
-    madeBy: 'Curator', id,
+    madeBy: 'Curator',
+    id,
     address: `${typeof address === 'string' ? address : ''}${typeof shown === 'number' ? `:${shown}` : ''}`,
     enabled: enabled !== false,
     registeredMs: typeof at === 'number' ? at : null,
@@ -42,16 +48,29 @@ export function readInstance({ name, value }: RecipeNode): Instance | null {
 }
 
 /** Only under a name that no recipe gives: whoever waits for a lock may say its address, too. */
-function readPlain(name: string, { address, host = address, port, ...payload }: Readonly<Record<string, unknown>>): Instance | null {
+function readPlain(
+  name: string,
+  { address, host = address, port, ...payload }: Readonly<Record<string, unknown>>,
+): Instance | null {
   if (typeof host !== 'string' || !Number.isInteger(port) || (readName(name)?.row ?? null) !== null) return null;
-  return { madeBy: null, id: name, address: `${host}:${String(port)}`, enabled: true, registeredMs: null, says: flat(payload) };
+  return {
+    madeBy: null,
+    id: name,
+    address: `${host}:${String(port)}`,
+    enabled: true,
+    registeredMs: null,
+    says: flat(payload),
+  };
 }
 
 /** The fields of a payload, nested ones by their path; Java's class is of no interest. */
 function flat(payload: unknown, above = ''): [string, string][] {
   if (payload === null || payload === undefined) return [];
-  if (typeof payload !== 'object' || Array.isArray(payload)) return [[above === '' ? 'payload' : above, typeof payload === 'string' ? payload : JSON.stringify(payload)]];
-  return Object.entries(payload).flatMap(([name, value]) => (name === '@class' ? [] : flat(value, above === '' ? name : `${above}.${name}`)));
+  if (typeof payload !== 'object' || Array.isArray(payload))
+    return [[above === '' ? 'payload' : above, typeof payload === 'string' ? payload : JSON.stringify(payload)]];
+  return Object.entries(payload).flatMap(([name, value]) =>
+    name === '@class' ? [] : flat(value, above === '' ? name : `${above}.${name}`),
+  );
 }
 
 /** `dubbo://10.0.0.1:20880/com.Api?version=1.0`, percent-encoded. */
@@ -68,6 +87,15 @@ function readDubbo(name: string): Instance | null {
     return at < 1 ? [] : [[pair.slice(0, at), pair.slice(at + 1)]];
   });
   const stamp = Number(says.find(([key]) => key === 'timestamp')?.[1] ?? Number.NaN);
-  const enabled = !says.some(([key, value]) => (key === 'disabled' && value === 'true') || (key === 'enabled' && value === 'false'));
-  return { madeBy: 'Dubbo', id: says.find(([key]) => key === 'application')?.[1] ?? '', address, enabled, registeredMs: Number.isFinite(stamp) ? stamp : null, says };
+  const enabled = !says.some(
+    ([key, value]) => (key === 'disabled' && value === 'true') || (key === 'enabled' && value === 'false'),
+  );
+  return {
+    madeBy: 'Dubbo',
+    id: says.find(([key]) => key === 'application')?.[1] ?? '',
+    address,
+    enabled,
+    registeredMs: Number.isFinite(stamp) ? stamp : null,
+    says,
+  };
 }

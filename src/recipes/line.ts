@@ -15,8 +15,13 @@ const IN_LINE = new Set(['exclusive', 'candidate', 'read', 'write']);
 const ELECTION = /elect|leader|master|latch/i;
 const LOCK = /lock|mutex|semaphore/i;
 
-export const placeOf = ({ name, stat, value }: RecipeNode, above = '', mode: Place['mode'] = null): Place =>
-  ({ node: `${above}/${name}`, mode, stat: stat ?? null, who: whoOf(value), claimsLead: claimsLead(value) });
+export const placeOf = ({ name, stat, value }: RecipeNode, above = '', mode: Place['mode'] = null): Place => ({
+  node: `${above}/${name}`,
+  mode,
+  stat: stat ?? null,
+  who: whoOf(value),
+  claimsLead: claimsLead(value),
+});
 
 /** Whether a node is known to belong to no session. */
 export const isLasting = ({ stat }: RecipeNode | Place): boolean => stat != null && stat.ephemeralOwner === 0n;
@@ -25,21 +30,36 @@ export const isLasting = ({ stat }: RecipeNode | Place): boolean => stat != null
 export function recogniseLine(folder: Folder, limit: number | null): Recipe | null {
   const read = folder.children.flatMap((node): InLine[] => {
     const reading = readName(node.name);
-    if (reading === null || reading.sequence === null || (reading.row !== null && !IN_LINE.has(reading.row.role))) return [];
+    if (reading === null || reading.sequence === null || (reading.row !== null && !IN_LINE.has(reading.row.role)))
+      return [];
     return [{ ...node, row: reading.row, sequence: reading.sequence }];
   });
   const named = read.filter(({ row }) => row !== null);
   if (named.length === 0 && !isUnnamedLine(folder, read)) return null;
   const line = inOrder(named.length === 0 ? read : named);
   const tongues = [...new Set(line.map(({ row }) => row?.tongue ?? ''))];
-  const heads = new Set(tongues.flatMap((tongue) => headsOf(line.filter(({ row }) => (row?.tongue ?? '') === tongue), limit ?? 1)));
+  const heads = new Set(
+    tongues.flatMap((tongue) =>
+      headsOf(
+        line.filter(({ row }) => (row?.tongue ?? '') === tongue),
+        limit ?? 1,
+      ),
+    ),
+  );
   const shared = line.some(({ row }) => row?.role === 'read' || row?.role === 'write');
-  const place = (node: InLine): Place => placeOf(node, '', shared ? (node.row?.role === 'read' ? 'read' : 'write') : null);
+  const place = (node: InLine): Place =>
+    placeOf(node, '', shared ? (node.row?.role === 'read' ? 'read' : 'write') : null);
   const makers = [...new Set(line.flatMap(({ row }) => row?.madeBy ?? []))];
   return {
-    kind: kindOf(folder, line, shared, limit), madeBy: makers.length === 0 ? null : makers.join(', '),
-    holders: line.filter((node) => heads.has(node)).map(place), waiting: line.filter((node) => !heads.has(node)).map(place),
-    limit: shared ? null : (limit ?? 1), rivals: tongues.length > 1, ephemeral: true, untilMs: null, wants: [],
+    kind: kindOf(folder, line, shared, limit),
+    madeBy: makers.length === 0 ? null : makers.join(', '),
+    holders: line.filter((node) => heads.has(node)).map(place),
+    waiting: line.filter((node) => !heads.has(node)).map(place),
+    limit: shared ? null : (limit ?? 1),
+    rivals: tongues.length > 1,
+    ephemeral: true,
+    untilMs: null,
+    wants: [],
   };
 }
 

@@ -10,9 +10,13 @@ import { splitSequence } from '../model/zpath.ts';
 
 export type Role =
   /** Stands in a line: the first has it. */
-  | 'exclusive' | 'candidate' | 'read' | 'write'
+  | 'exclusive'
+  | 'candidate'
+  | 'read'
+  | 'write'
   /** Has it, however many there are. */
-  | 'lease' | 'member'
+  | 'lease'
+  | 'member'
   /** Something to be done. */
   | 'item'
   /** A service at an address. */
@@ -32,8 +36,14 @@ export interface NameRow {
   readonly tongue: string;
 }
 
-const row = (madeBy: string | null, role: Role, stem: RegExp, sequential: boolean, tongue = madeBy ?? ''): NameRow =>
-  ({ madeBy, role, stem, sequential, ephemeral: role !== 'item', tongue });
+const row = (madeBy: string | null, role: Role, stem: RegExp, sequential: boolean, tongue = madeBy ?? ''): NameRow => ({
+  madeBy,
+  role,
+  stem,
+  sequential,
+  ephemeral: role !== 'item',
+  tongue,
+});
 
 const NAME_ROWS: readonly NameRow[] = [
   row('Curator InterProcessMutex', 'exclusive', /^lock-$/, true, 'lock-'),

@@ -19,7 +19,19 @@ export interface Folder {
   readonly beside?: Readonly<Record<string, readonly RecipeNode[]>>;
 }
 
-export const RECIPE_KINDS = ['lock', 'readWriteLock', 'semaphore', 'election', 'lease', 'barrier', 'queue', 'group', 'service', 'nameTable', 'sequence'] as const;
+export const RECIPE_KINDS = [
+  'lock',
+  'readWriteLock',
+  'semaphore',
+  'election',
+  'lease',
+  'barrier',
+  'queue',
+  'group',
+  'service',
+  'nameTable',
+  'sequence',
+] as const;
 export type RecipeKind = (typeof RECIPE_KINDS)[number];
 
 /** One that takes part. */
@@ -56,4 +68,13 @@ export interface Recipe {
 }
 
 /** What a recipe says where it does not say more. */
-export const NOBODY = { madeBy: null, holders: [], waiting: [], limit: null, rivals: false, ephemeral: true, untilMs: null, wants: [] } as const;
+export const NOBODY = {
+  madeBy: null,
+  holders: [],
+  waiting: [],
+  limit: null,
+  rivals: false,
+  ephemeral: true,
+  untilMs: null,
+  wants: [],
+} as const;

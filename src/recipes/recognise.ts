@@ -19,15 +19,34 @@ export interface RecogniseOptions {
 }
 
 export function recognise(folder: Folder, { limit = null }: RecogniseOptions = {}): Recipe | null {
-  return leaderNode(folder) ?? lease(folder) ?? curatorSemaphore(folder) ?? lockingQueue(folder) ?? dubboInterface(folder) ?? doubleBarrier(folder) ?? service(folder)
-    ?? recogniseLine(folder, limit) ?? queue(folder) ?? kazooSemaphore(folder) ?? members(folder) ?? recogniseSequence(folder) ?? recogniseNameTable(folder);
+  return (
+    leaderNode(folder) ??
+    lease(folder) ??
+    curatorSemaphore(folder) ??
+    lockingQueue(folder) ??
+    dubboInterface(folder) ??
+    doubleBarrier(folder) ??
+    service(folder) ??
+    recogniseLine(folder, limit) ??
+    queue(folder) ??
+    kazooSemaphore(folder) ??
+    members(folder) ??
+    recogniseSequence(folder) ??
+    recogniseNameTable(folder)
+  );
 }
 
 function leaderNode({ path, stat, value }: Folder): Recipe | null {
   const found = LEADER_NODES.find((each) => each.path.test(path));
   // What ever had children is a folder that happens to be called so.
   if (found === undefined || (stat?.cversion ?? 0) !== 0) return null;
-  return { ...NOBODY, kind: 'election', madeBy: found.madeBy, limit: 1, holders: [{ node: '', mode: null, stat: stat ?? null, who: whoOf(value), claimsLead: false }] };
+  return {
+    ...NOBODY,
+    kind: 'election',
+    madeBy: found.madeBy,
+    limit: 1,
+    holders: [{ node: '', mode: null, stat: stat ?? null, who: whoOf(value), claimsLead: false }],
+  };
 }
 
 /** kazoo's NonBlockingLease: a persistent node with its holder and its end in UTC. */
@@ -35,7 +54,15 @@ function lease({ children }: Folder): Recipe | null {
   const node = children.find(({ name }) => name === 'lease_holder');
   if (node === undefined) return null;
   const { end } = (node.value == null ? null : readObject(decodeUtf8(node.value))) ?? {};
-  return { ...NOBODY, kind: 'lease', madeBy: 'kazoo NonBlockingLease', limit: 1, ephemeral: false, holders: [placeOf(node)], untilMs: typeof end === 'string' ? readUtc(end) : null };
+  return {
+    ...NOBODY,
+    kind: 'lease',
+    madeBy: 'kazoo NonBlockingLease',
+    limit: 1,
+    ephemeral: false,
+    holders: [placeOf(node)],
+    untilMs: typeof end === 'string' ? readUtc(end) : null,
+  };
 }
 
 /** `2026-01-02T03:04:05`, maybe with a fraction: ms since 1970, by the days of years that begin in March; null: no time. */
@@ -56,10 +83,12 @@ const hasOnly = (children: readonly RecipeNode[], ...names: readonly string[]): 
   children.length === names.length && children.every(({ name }) => names.includes(name));
 
 const ordered = (nodes: readonly RecipeNode[]): RecipeNode[] =>
-  inOrder(nodes.flatMap((node) => {
-    const sequence = readName(node.name)?.sequence ?? null;
-    return sequence === null ? [] : [{ ...node, sequence }];
-  }));
+  inOrder(
+    nodes.flatMap((node) => {
+      const sequence = readName(node.name)?.sequence ?? null;
+      return sequence === null ? [] : [{ ...node, sequence }];
+    }),
+  );
 
 /**
  * Curator's InterProcessSemaphoreV2. Whoever takes a place has the lock in `locks` meanwhile, and makes its node in
@@ -77,7 +106,8 @@ function curatorSemaphore({ children, beside }: Folder): Recipe | null {
   const isFull = line.length > 0 && held.length > 1;
   const settled = line.length > 0 && held.length === 1 ? 1 : 0;
   return {
-    ...base, limit: isFull ? held.length - 1 : null,
+    ...base,
+    limit: isFull ? held.length - 1 : null,
     holders: (isFull ? held.slice(0, -1) : held).map((node) => placeOf(node, '/leases')),
     waiting: line.slice(settled).map((node) => placeOf(node, '/locks')),
   };
@@ -88,7 +118,14 @@ const PUT_RECEIPT = /^_c_[-0-9a-f]{36}-put$/;
 
 /** kazoo's LockingQueue: a node in `taken` for each entry that somebody works on. */
 function lockingQueue({ children, beside }: Folder): Recipe | null {
-  if (!hasOnly(children.filter(({ name }) => !PUT_RECEIPT.test(name)), 'entries', 'taken')) return null;
+  if (
+    !hasOnly(
+      children.filter(({ name }) => !PUT_RECEIPT.test(name)),
+      'entries',
+      'taken',
+    )
+  )
+    return null;
   const entries = beside?.['/entries'];
   const taken = beside?.['/taken'];
   const base = { ...NOBODY, kind: 'queue', madeBy: 'kazoo LockingQueue', ephemeral: false } as const;
@@ -124,22 +161,34 @@ const rowsOf = (children: readonly RecipeNode[], role: NameRow['role']): (NameRo
 function queue({ children }: Folder): Recipe | null {
   const items = rowsOf(children, 'item');
   if (items.length === 0) return null;
-  return { ...NOBODY, kind: 'queue', madeBy: items[0]?.madeBy ?? null, ephemeral: false, waiting: inQueue(items.map(({ node }) => node)).map((node) => placeOf(node)) };
+  return {
+    ...NOBODY,
+    kind: 'queue',
+    madeBy: items[0]?.madeBy ?? null,
+    ephemeral: false,
+    waiting: inQueue(items.map(({ node }) => node)).map((node) => placeOf(node)),
+  };
 }
 
 const HEX_NAME = /^[0-9a-f]{32}$/;
 
 /** kazoo's Semaphore: its own value is how many may hold it, and those who wait have a lock beside it. */
 function kazooSemaphore({ children, value, beside }: Folder): Recipe | null {
-  if (children.length === 0 || !children.every(({ name }) => HEX_NAME.test(name)) || children.some(isLasting)) return null;
+  if (children.length === 0 || !children.every(({ name }) => HEX_NAME.test(name)) || children.some(isLasting))
+    return null;
   const limit = value == null ? Number.NaN : Number(decodeUtf8(value));
   if (value !== undefined && !(Number.isInteger(limit) && limit > 0)) return null;
   const line = beside?.['-__lock__'];
   // Whoever has the lock beside it looks for room.
   const waiting = ordered(line ?? []).map((node) => placeOf(node, '-__lock__'));
   return {
-    ...NOBODY, kind: 'semaphore', madeBy: 'kazoo Semaphore', limit: Number.isInteger(limit) ? limit : null,
-    holders: children.map((node) => placeOf(node)), waiting, wants: line === undefined ? ['-__lock__'] : [],
+    ...NOBODY,
+    kind: 'semaphore',
+    madeBy: 'kazoo Semaphore',
+    limit: Number.isInteger(limit) ? limit : null,
+    holders: children.map((node) => placeOf(node)),
+    waiting,
+    wants: line === undefined ? ['-__lock__'] : [],
   };
 }
 
@@ -153,8 +202,13 @@ function dubboInterface({ path, children, beside }: Folder): Recipe | null {
   const consumers = beside?.['/consumers'];
   if (providers === undefined || consumers === undefined) return { ...base, wants: ['/providers', '/consumers'] };
   const all = [...providers, ...consumers];
-  if (all.length === 0 ? !path.includes('/dubbo/') : all.some((node) => readInstance(node)?.madeBy !== 'Dubbo')) return null;
-  return { ...base, holders: providers.map((node) => placeOf(node, '/providers')), waiting: consumers.map((node) => placeOf(node, '/consumers')) };
+  if (all.length === 0 ? !path.includes('/dubbo/') : all.some((node) => readInstance(node)?.madeBy !== 'Dubbo'))
+    return null;
+  return {
+    ...base,
+    holders: providers.map((node) => placeOf(node, '/providers')),
+    waiting: consumers.map((node) => placeOf(node, '/consumers')),
+  };
 }
 
 /** Instances of a service, whose names may be sequential: what they say tells them from a line. */
@@ -162,14 +216,26 @@ function service({ path, children }: Folder): Recipe | null {
   const instance = children.map(readInstance).find((each) => each !== null);
   // Dubbo names its consumers and its rules as it names providers.
   if (instance?.madeBy === 'Dubbo' && /\/(?:consumers|routers|configurators)$/.test(path)) return null;
-  return instance == null ? null : { ...NOBODY, kind: 'service', madeBy: instance.madeBy, holders: children.map((node) => placeOf(node)) };
+  return instance == null
+    ? null
+    : { ...NOBODY, kind: 'service', madeBy: instance.madeBy, holders: children.map((node) => placeOf(node)) };
 }
 
 /** Nodes of sessions side by side: members of a group. */
 function members({ path, children }: Folder): Recipe | null {
   if (children.every(({ name }) => LEADER_NODES.some((each) => each.path.test(`${path}/${name}`)))) return null;
   const [named] = rowsOf(children, 'member');
-  if (named !== undefined) return { ...NOBODY, kind: 'group', madeBy: named.madeBy, holders: rowsOf(children, 'member').map(({ node }) => placeOf(node)) };
-  const isGroup = children.length > 0 && children.every(({ name, stat }) => stat !== undefined && stat.ephemeralOwner !== 0n && readName(name)?.sequence == null);
+  if (named !== undefined)
+    return {
+      ...NOBODY,
+      kind: 'group',
+      madeBy: named.madeBy,
+      holders: rowsOf(children, 'member').map(({ node }) => placeOf(node)),
+    };
+  const isGroup =
+    children.length > 0 &&
+    children.every(
+      ({ name, stat }) => stat !== undefined && stat.ephemeralOwner !== 0n && readName(name)?.sequence == null,
+    );
   return isGroup ? { ...NOBODY, kind: 'group', holders: children.map((node) => placeOf(node)) } : null;
 }

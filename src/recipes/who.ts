@@ -17,7 +17,8 @@ export function whoOf(value: Uint8Array | null | undefined): string | null {
   return short(text.replace(/^b'(.*)'$/, '$1')) ?? whoInRecord(value);
 }
 
-const short = (text: string): string | null => (text.length <= WHO_LENGTH_MAX && /^[^\p{C}{\uFFFD]+$/u.test(text) ? text : null);
+const short = (text: string): string | null =>
+  text.length <= WHO_LENGTH_MAX && /^[^\p{C}{\uFFFD]+$/u.test(text) ? text : null;
 
 function whoInJson(text: string): string | null {
   const fields = readObject(text);
@@ -36,7 +37,9 @@ export function claimsLead(value: Uint8Array | null | undefined): boolean {
   const text = decodeUtf8(value).trim();
   if (!text.startsWith('{')) return LEADING.test(text);
   const { role, state, leader, isLeader } = readObject(text) ?? {};
-  return leader === true || isLeader === true || [role, state].some((word) => typeof word === 'string' && LEADING.test(word));
+  return (
+    leader === true || isLeader === true || [role, state].some((word) => typeof word === 'string' && LEADING.test(word))
+  );
 }
 
 /** The fields of a JSON object; null for any other text. */

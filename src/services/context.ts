@@ -15,7 +15,10 @@ export interface CallContext {
   readonly caller: Caller;
 }
 
-export type Handler<N extends CommandName> = (params: Params<N>, context: CallContext) => Promise<Result<N>> | Result<N>;
+export type Handler<N extends CommandName> = (
+  params: Params<N>,
+  context: CallContext,
+) => Promise<Result<N>> | Result<N>;
 export type Handlers = { readonly [N in CommandName]: Handler<N> };
 /** Some of the handlers, as one service brings them. */
 export type HandlersOf<N extends CommandName> = Pick<Handlers, N>;
@@ -23,4 +26,6 @@ export type HandlersOf<N extends CommandName> = Pick<Handlers, N>;
 /** Tells every view. */
 export type Tell = <N extends EventName>(name: N, payload: EventPayload<N>) => void;
 
-export type ServiceEvent = { readonly [N in EventName]: { readonly name: N; readonly payload: EventPayload<N> } }[EventName];
+export type ServiceEvent = {
+  readonly [N in EventName]: { readonly name: N; readonly payload: EventPayload<N> };
+}[EventName];

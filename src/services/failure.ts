@@ -242,9 +242,24 @@ export function toFailure(error: unknown, path: string | null = null): Failure {
  *
  * @param reason says what the message says
  */
-export function makeFailure(kind: Failure['kind'], code: FailureCode, message: string, path: string | null = null, reason: Reason | null = null): Failure {
+export function makeFailure(
+  kind: Failure['kind'],
+  code: FailureCode,
+  message: string,
+  path: string | null = null,
+  reason: Reason | null = null,
+): Failure {
   const { layer, hint } = ROWS[code];
-  return { kind, code, message, layer, hint, path, retrySafe: kind === 'denied' || kind === 'usage', ...(reason === null ? {} : { reason }) };
+  return {
+    kind,
+    code,
+    message,
+    layer,
+    hint,
+    path,
+    retrySafe: kind === 'denied' || kind === 'usage',
+    ...(reason === null ? {} : { reason }),
+  };
 }
 
 const rowOf = (code: string): Row | undefined => (Object.hasOwn(ROWS, code) ? ROWS[code as FailureCode] : undefined);

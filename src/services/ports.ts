@@ -159,7 +159,12 @@ export interface LocalServers {
    * @throws UsageError `LocalServerFailed`, its message ending with the tail of the log, when it ends before it listens;
    *   `PortTaken`; `NoZooKeeper` or `NoJava`, saying where it was looked for
    */
-  start(dir: string, id: number, how: LocalServerStart, onExit: (exit: LocalServerExit) => void): Promise<LocalServerProcess>;
+  start(
+    dir: string,
+    id: number,
+    how: LocalServerStart,
+    onExit: (exit: LocalServerExit) => void,
+  ): Promise<LocalServerProcess>;
   /**
    * Takes up a server that runs although this app did not start it since it began. A process that only has the number
    * of one is left alone.
@@ -167,7 +172,12 @@ export interface LocalServers {
    * @param onExit called once when the process ends, also after stop(); its code and signal are not known
    * @returns null when it does not run
    */
-  find(dir: string, id: number, stays: boolean, onExit: (exit: LocalServerExit) => void): Promise<FoundLocalServer | null>;
+  find(
+    dir: string,
+    id: number,
+    stays: boolean,
+    onExit: (exit: LocalServerExit) => void,
+  ): Promise<FoundLocalServer | null>;
   /** What a person may want to read of a server. @throws UsageError `LocalServerFailed` when its files cannot be read */
   files(dir: string, id: number): Promise<LabFiles>;
   /** What Apache's servers need. @param zookeeper a folder of a person's choice: then nothing else is looked at */
@@ -215,7 +225,11 @@ export interface ExportFiles {
   readonly folder: string;
   input(file: string): ExportInput;
   /** @param options `overwrite`: whether a file of this name may be replaced */
-  output(options: { readonly file: string; readonly compression: ExportCompression; readonly overwrite: boolean }): ExportOutput;
+  output(options: {
+    readonly file: string;
+    readonly compression: ExportCompression;
+    readonly overwrite: boolean;
+  }): ExportOutput;
   /** The exports in the folder; none when there is no folder. @throws UsageError FileFailed */
   list(): Promise<readonly { readonly file: string; readonly bytes: number; readonly atMs: number }[]>;
   /** @throws UsageError FileFailed when it is not there */
@@ -225,7 +239,10 @@ export interface ExportFiles {
   /** Whether the system would take it as an absolute path. */
   isAbsolute(file: string): boolean;
   /** The system's dialog; `supported` false where there is none. `file` null: the person chose none. */
-  choose(mode: 'open' | 'folder' | 'save', suggested: string | null): Promise<{ readonly supported: boolean; readonly file: string | null }>;
+  choose(
+    mode: 'open' | 'folder' | 'save',
+    suggested: string | null,
+  ): Promise<{ readonly supported: boolean; readonly file: string | null }>;
 }
 
 /** Files of jobs on many nodes, and of the journal of what was overwritten. */

@@ -78,7 +78,14 @@ export interface Services {
 
 /** Three servers with the sample tree, which end with the app. */
 const FIRST_RUN: LabOptions = {
-  name: null, servers: 3, observers: 0, clientPort: null, engine: 'embedded', zookeeper: null, stays: false, sampleTree: true,
+  name: null,
+  servers: 3,
+  observers: 0,
+  clientPort: null,
+  engine: 'embedded',
+  zookeeper: null,
+  stays: false,
+  sampleTree: true,
 };
 
 /** Puts the services together. */
@@ -98,36 +105,85 @@ export function createServices(ports: Ports): Services {
   const logins = new RecentLogins(clock);
   const window = createWindowDesk(clock, tell, ports.window);
   const closeConnections = (profileId: string): Promise<void> => connections.closeOf(profileId);
-  const lab = createLab({ ports, openClient, askServer, profiles, notices, tell, closeConnections, membersChanged: (id, servers) => connections.takeServers(id, servers) });
+  const lab = createLab({
+    ports,
+    openClient,
+    askServer,
+    profiles,
+    notices,
+    tell,
+    closeConnections,
+    membersChanged: (id, servers) => connections.takeServers(id, servers),
+  });
   const connections: ConnectionsService = createConnections({
-    ports, openClient, askServer, profiles, needs, questions, tell,
+    ports,
+    openClient,
+    askServer,
+    profiles,
+    needs,
+    questions,
+    tell,
     beforeOpen: labStarter(lab, profiles),
     afterReopen: (connection) => setWatchesAgain(askServer, connection),
   });
   const journal = journalOf(ports, tell);
   const jobParts = { ports, openClient, askServer, askAdmin: adminAskerOf(ports), connections, journal };
-  const transfers = new TransferService({ ...jobParts, notices, tell, createJob, pastTree: (...side) => sources.files.pastTree(...side) });
+  const transfers = new TransferService({
+    ...jobParts,
+    notices,
+    tell,
+    createJob,
+    pastTree: (...side) => sources.files.pastTree(...side),
+  });
   const consoles = new Consoles({ ...jobParts, tell });
   const practice = createPractice({ ...jobParts, tell });
   const cluster = createCluster({ ports, askServer, connections, settings, tell });
   tellCluster(cluster, lab, events);
-  const monitoring = new MonitoringService({ ...jobParts, cluster, profiles, events, tell, isOnStage: lab.isOnStage, isStopped: lab.isStopped });
+  const monitoring = new MonitoringService({
+    ...jobParts,
+    cluster,
+    profiles,
+    events,
+    tell,
+    isOnStage: lab.isOnStage,
+    isStopped: lab.isStopped,
+  });
   const identityParts: IdentityParts = { hash: ports.hash, askServer, logger };
   const sources = new Sources({ ...identityParts, ports, connections, tell });
 
   const handlers = allHandlers({
-    ...jobParts, tell, start: () => start, identityParts, notices, settings, window, profiles, needs, questions, logins,
-    lab, sources, transfers, consoles, practice, cluster, monitoring,
+    ...jobParts,
+    tell,
+    start: () => start,
+    identityParts,
+    notices,
+    settings,
+    window,
+    profiles,
+    needs,
+    questions,
+    logins,
+    lab,
+    sources,
+    transfers,
+    consoles,
+    practice,
+    cluster,
+    monitoring,
   });
   return {
-    handlers, events, logger, window,
+    handlers,
+    events,
+    logger,
+    window,
     guard: (connectionId) => sources.guard(connectionId),
     async firstRun(begins) {
       if ((await profiles.list()).length > 0) return null;
       begins?.();
       return (await lab.create(FIRST_RUN)).profileId;
     },
-    profileFor: (connectString, access = direct(), environment = environmentOf(connectString)) => profileFor(profiles, connectString, access, environment),
+    profileFor: (connectString, access = direct(), environment = environmentOf(connectString)) =>
+      profileFor(profiles, connectString, access, environment),
     profileNamed: async (name) => profileByName(await profiles.list(), name).id,
     handIn: (profileId, secrets) => needs.handIn(profileId, secrets),
     setStart: (chosen) => void (start = chosen),
@@ -146,11 +202,14 @@ export function createServices(ports: Ports): Services {
 /** The journal of what was overwritten, told to every view. */
 function journalOf({ clock, random, logger, transfer }: Ports, tell: Tell): Journal {
   return new Journal({
-    clock, random, logger,
+    clock,
+    random,
+    logger,
     folder: transfer.history,
     base64: transfer.tools.base64,
     onChanged: (operation) => tell('history.operation', operation),
-    onForgotten: (operationIds) => tell('history.forgotten', { operationIds: operationIds === null ? null : [...operationIds] }),
+    onForgotten: (operationIds) =>
+      tell('history.forgotten', { operationIds: operationIds === null ? null : [...operationIds] }),
   });
 }
 
@@ -168,7 +227,10 @@ function askerOf({ transport, clock }: Ports): AskServer {
 }
 
 function adminAskerOf({ transport, clock, askAdmin }: Ports): AskServer {
-  return askAdmin ?? ((server, command, options) => adminCommand(options.transport ?? transport, clock, server, command, options));
+  return (
+    askAdmin ??
+    ((server, command, options) => adminCommand(options.transport ?? transport, clock, server, command, options))
+  );
 }
 
 /** A connection to local servers starts them first, unless some run: those that do not may be ended on purpose. */
@@ -188,10 +250,23 @@ function environmentOf(connectString: string): ProfileEnvironment {
   return reading.ok && reading.target.servers.every(({ host }) => isLoopback(host)) ? 'local' : 'production';
 }
 
-async function profileFor(profiles: ProfilesService, connectString: string, access: Access, environment: ProfileEnvironment): Promise<string> {
+async function profileFor(
+  profiles: ProfilesService,
+  connectString: string,
+  access: Access,
+  environment: ProfileEnvironment,
+): Promise<string> {
   const wanted = plainConnectString(connectString);
   const present = profileReaching(await profiles.list(), wanted, access);
   if (present !== undefined) return present.id;
-  const saved = await profiles.save({ ...PROFILE_DEFAULTS, auth: [], id: null, name: wanted.slice(0, 200), environment, connectString: wanted, access });
+  const saved = await profiles.save({
+    ...PROFILE_DEFAULTS,
+    auth: [],
+    id: null,
+    name: wanted.slice(0, 200),
+    environment,
+    connectString: wanted,
+    access,
+  });
   return saved.id;
 }

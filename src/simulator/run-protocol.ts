@@ -29,5 +29,14 @@ export function runProtocol(protocol: ProtocolName, fault: ProtocolFault, wanted
   const worstMoment = ranks.lastIndexOf(Math.min(...ranks)) + 1;
   const moment = Math.max(1, Math.min(moments, wanted ?? worstMoment));
   const run = runs[moment - 1] as Simulated;
-  return { moment, moments, worstMoment, steps: run.steps, meanwhile: run.meanwhile, finally: run.finally, blocked: run.blocked, verdict: verdictOf(run) };
+  return {
+    moment,
+    moments,
+    worstMoment,
+    steps: run.steps,
+    meanwhile: run.meanwhile,
+    finally: run.finally,
+    blocked: run.blocked,
+    verdict: verdictOf(run),
+  };
 }

@@ -5,7 +5,13 @@
  */
 
 import { invariant } from '../base/invariant.ts';
-import type { ProtocolDecision, ProtocolFault, ProtocolHappening, ProtocolRun, ProtocolStep } from '../contract/comparisons.ts';
+import type {
+  ProtocolDecision,
+  ProtocolFault,
+  ProtocolHappening,
+  ProtocolRun,
+  ProtocolStep,
+} from '../contract/comparisons.ts';
 
 /** The highest id, since that is who ZooKeeper elects among equals. */
 export const LEADER = 3;
@@ -70,7 +76,7 @@ class Simulation<Message> {
   run(): Simulated {
     const leader = this.#machine(LEADER);
     this.#phase(() => this.#machines.forEach((machine) => machine.start?.()));
-    const steps: ProtocolStep[] = this.#steps = [];
+    const steps: ProtocolStep[] = (this.#steps = []);
     this.#phase(() => leader.request());
     const meanwhile = [...this.#decisions];
     const blocked = MACHINES.filter((id) => id !== LEADER && this.#machine(id).waits);
@@ -122,7 +128,13 @@ class Simulation<Message> {
 
   /** What the leader sent before the fault arrives; what is on its way to it does not. */
   #send(from: number, to: number, label: string | null, message: Message): void {
-    const step = { kind: 'message' as const, from, to, label: label ?? '', lost: this.#away && (from === LEADER || to === LEADER) };
+    const step = {
+      kind: 'message' as const,
+      from,
+      to,
+      label: label ?? '',
+      lost: this.#away && (from === LEADER || to === LEADER),
+    };
     this.#after(DELAY_MS, () => {
       step.lost ||= this.#away && to === LEADER;
       if (!step.lost) this.#machine(to).receive(from, message);
@@ -135,9 +147,15 @@ class Simulation<Message> {
     const now = (): number => this.#nowMs;
     const note = (what: ProtocolHappening): void => this.#act(id, { kind: 'happening', machine: id, what });
     return {
-      id, note, others: MACHINES.filter((other) => other !== id).reverse(),
-      get nowMs() { return now(); },
-      get decision() { return decisions[id - 1] ?? null; },
+      id,
+      note,
+      others: MACHINES.filter((other) => other !== id).reverse(),
+      get nowMs() {
+        return now();
+      },
+      get decision() {
+        return decisions[id - 1] ?? null;
+      },
       send: (to, label, message) => this.#send(id, to, label, message),
       decide(decision) {
         if (decisions[id - 1] === decision) return;
@@ -155,7 +173,11 @@ class Simulation<Message> {
 }
 
 /** The same run for the same arguments. @param moment from 1 */
-export const simulate = <Message>(protocol: SimulatedProtocol<Message>, fault: ProtocolFault, moment: number): Simulated => new Simulation(protocol, fault, moment).run();
+export const simulate = <Message>(
+  protocol: SimulatedProtocol<Message>,
+  fault: ProtocolFault,
+  moment: number,
+): Simulated => new Simulation(protocol, fault, moment).run();
 
 /** Calls `due` when a machine is still undecided after its timeout; those of lower ids wait longer, so that one goes first. */
 export function onSilence<Message>(world: MachineWorld<Message>, due: () => void): void {

@@ -6,7 +6,9 @@ import type { ExportOutput } from './ports.ts';
 export function anew(output: ExportOutput): ExportOutput {
   return {
     name: output.name,
-    kept: () => ({ [Symbol.asyncIterator]: () => ({ next: () => Promise.resolve({ done: true as const, value: undefined }) }) }),
+    kept: () => ({
+      [Symbol.asyncIterator]: () => ({ next: () => Promise.resolve({ done: true as const, value: undefined }) }),
+    }),
     begin: (bytes) => output.begin(bytes),
     write: (lines) => output.write(lines),
     checkpoint: () => output.checkpoint(),

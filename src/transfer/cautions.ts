@@ -31,7 +31,8 @@ export class Cautions {
   exported(root: string, { path, data }: NodeRecord): void {
     if (data === null || this.#secrets.length > SECRETS_NAMED) return;
     const name = path === '' ? root : path.slice(path.lastIndexOf('/') + 1);
-    if (holdsSecret(name, decodeUtf8(data, 0, Math.min(data.length, LOOKED_AT_BYTES)))) this.#secrets.push(absolutePath(root, path));
+    if (holdsSecret(name, decodeUtf8(data, 0, Math.min(data.length, LOOKED_AT_BYTES))))
+      this.#secrets.push(absolutePath(root, path));
   }
 
   /** A node is created, or would be. Told in the order of the walk. */
@@ -50,14 +51,24 @@ export class Cautions {
     this.#leave(null);
     const [path, ...others] = this.#secrets.slice(0, SECRETS_NAMED);
     const found: Caution[] = [];
-    if (path !== undefined) found.push({ kind: 'secrets', path, ...(others.length > 0 && { others }), ...(this.#secrets.length > SECRETS_NAMED && { more: true }) });
+    if (path !== undefined)
+      found.push({
+        kind: 'secrets',
+        path,
+        ...(others.length > 0 && { others }),
+        ...(this.#secrets.length > SECRETS_NAMED && { more: true }),
+      });
     if (this.#sequence !== null) found.push({ kind: 'sequence', path: this.#sequence });
     return found;
   }
 
   /** Judges the parents that get no more children. @param at null: all */
   #leave(at: string | null): void {
-    for (let last = this.#parents.at(-1); last !== undefined && (at === null || !isAtOrBelow(at, last.path)); last = this.#parents.at(-1)) {
+    for (
+      let last = this.#parents.at(-1);
+      last !== undefined && (at === null || !isAtOrBelow(at, last.path));
+      last = this.#parents.at(-1)
+    ) {
       if (last.highest >= last.children) this.#sequence ??= absolutePath(last.root, last.path);
       this.#parents.pop();
     }

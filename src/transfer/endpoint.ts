@@ -9,7 +9,14 @@ import type { ZooKeeper } from '../client/api.ts';
 import { isThere } from '../client/presence.ts';
 import type { SessionIdentities } from '../model/acl-rights.ts';
 import type { Id } from '../model/acl.ts';
-import { AuthFailedError, CancelledError, ConnectionLostError, KeeperError, UsageError, ZooError } from '../model/errors.ts';
+import {
+  AuthFailedError,
+  CancelledError,
+  ConnectionLostError,
+  KeeperError,
+  UsageError,
+  ZooError,
+} from '../model/errors.ts';
 import { pause, throwIfCancelled, withTimeout } from '../tasks/cancel.ts';
 import { Pace, type RequestKind } from './pace.ts';
 
@@ -89,7 +96,8 @@ export class Endpoint {
    * @throws AuthFailedError; UsageError Unreachable when none comes in time; CancelledError; what `open` refuses
    */
   async client(): Promise<ZooKeeper> {
-    const client = this.ready ?? (await (this.#connecting ??= this.#connect().finally(() => (this.#connecting = null))));
+    const client =
+      this.ready ?? (await (this.#connecting ??= this.#connect().finally(() => (this.#connecting = null))));
     return client;
   }
 
@@ -124,7 +132,9 @@ export class Endpoint {
   /** Runs a request once. @throws what it throws, weather included; and as `client` */
   once<T>(kind: RequestKind, request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     const client = this.ready;
-    return client === null ? this.client().then((connected) => this.#send(connected, kind, request)) : this.#send(client, kind, request);
+    return client === null
+      ? this.client().then((connected) => this.#send(connected, kind, request))
+      : this.#send(client, kind, request);
   }
 
   /**
@@ -180,10 +190,13 @@ export class Endpoint {
   /** The nodes at and below a path; null where the servers do not count them, which came with multiRead. */
   async countAt(path: string): Promise<number | null> {
     if (!this.multiRead) return null;
-    return this.read('bulk', (client) => client.getAllChildrenNumber(path)).then((below) => below + 1, (error: unknown) => {
-      if (error instanceof KeeperError) return null;
-      throw error;
-    });
+    return this.read('bulk', (client) => client.getAllChildrenNumber(path)).then(
+      (below) => below + 1,
+      (error: unknown) => {
+        if (error instanceof KeeperError) return null;
+        throw error;
+      },
+    );
   }
 
   /** Ends the session, if it has one. Never rejects. */
@@ -219,7 +232,10 @@ export class Endpoint {
     } finally {
       this.#onWaiting(false);
     }
-    throw new UsageError('Unreachable', `${this.source.name}: not reached within ${Math.round(this.#patienceMs / 1000)} s: ${why}`);
+    throw new UsageError(
+      'Unreachable',
+      `${this.source.name}: not reached within ${Math.round(this.#patienceMs / 1000)} s: ${why}`,
+    );
   }
 
   async #current(): Promise<ZooKeeper> {
@@ -242,7 +258,14 @@ export function isWeather(error: unknown): error is ZooError {
 }
 
 /** Answers of a server that cannot serve just now: later the same request may succeed. */
-const BUSY = new Set(['ThrottledOp', 'OperationTimeout', 'RequestTimeout', 'NotReadOnly', 'SessionExpired', 'UnknownSession']);
+const BUSY = new Set([
+  'ThrottledOp',
+  'OperationTimeout',
+  'RequestTimeout',
+  'NotReadOnly',
+  'SessionExpired',
+  'UnknownSession',
+]);
 
 /** Whether the same request may be answered later. */
 export function isPassing(error: unknown): boolean {

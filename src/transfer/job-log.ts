@@ -174,8 +174,10 @@ export class JobLog {
   }
 
   #check(line: Line): void {
-    if (!('job' in line) || line.job !== LOG_VERSION) throw new UsageError('LogMismatch', 'this is not the log of a job');
-    if (line.work !== this.#work) throw new UsageError('LogMismatch', 'the interrupted job was another: it cannot be gone on with by this one');
+    if (!('job' in line) || line.job !== LOG_VERSION)
+      throw new UsageError('LogMismatch', 'this is not the log of a job');
+    if (line.work !== this.#work)
+      throw new UsageError('LogMismatch', 'the interrupted job was another: it cannot be gone on with by this one');
   }
 
   /** What lies behind the checkpoint is all that touches are asked for. */
@@ -192,7 +194,10 @@ export class JobLog {
     const { items, checkpoint } = this.#next;
     this.#next = null;
     this.#settle(checkpoint, items);
-    const lines = [...items.map((item) => JSON.stringify({ item } satisfies Line)), JSON.stringify({ checkpoint } satisfies Line)];
+    const lines = [
+      ...items.map((item) => JSON.stringify({ item } satisfies Line)),
+      JSON.stringify({ checkpoint } satisfies Line),
+    ];
     if (this.#grown > COMPACT_BYTES) await this.#compact();
     else await this.#write(lines);
   }

@@ -72,17 +72,33 @@ class EngineJob implements Job {
   async #end(state: JobEnd['state'], failure: ZooError | null): Promise<JobEnd> {
     const run = this.#run;
     await run.close(state);
-    const resumable = state !== 'done' && this.#keeps && run.log.keeps && !(failure !== null && FINAL.has(failure.code));
+    const resumable =
+      state !== 'done' && this.#keeps && run.log.keeps && !(failure !== null && FINAL.has(failure.code));
     return {
-      state, resumable, progress: run.progress, failure: state === 'cancelled' ? null : failure,
-      zxidBefore: run.zxidBefore, zxidAfter: run.zxidAfter, changed: run.report.changed, cautions: run.cautions.end(),
+      state,
+      resumable,
+      progress: run.progress,
+      failure: state === 'cancelled' ? null : failure,
+      zxidBefore: run.zxidBefore,
+      zxidAfter: run.zxidAfter,
+      changed: run.report.changed,
+      cautions: run.cautions.end(),
       warnings: run.report.warnings,
     };
   }
 }
 
 /** Refusals that a second try meets again. */
-const FINAL = new Set(['SystemPath', 'RootRefused', 'IntoItself', 'BadExport', 'NotInFile', 'LogMismatch', 'BadPath', 'NoNode']);
+const FINAL = new Set([
+  'SystemPath',
+  'RootRefused',
+  'IntoItself',
+  'BadExport',
+  'NotInFile',
+  'LogMismatch',
+  'BadPath',
+  'NoNode',
+]);
 
 function runWork(run: JobRun, work: Work, from: Checkpoint | null): Promise<void> {
   switch (work.kind) {
@@ -106,13 +122,34 @@ function fingerprint(work: Work, acl: boolean, ephemerals: boolean): string {
   const options = { acl, ephemerals };
   switch (work.kind) {
     case 'export':
-      return JSON.stringify({ kind: work.kind, from: sideText(work.from), to: work.to.name, options, format: work.format, only: work.only ?? undefined });
+      return JSON.stringify({
+        kind: work.kind,
+        from: sideText(work.from),
+        to: work.to.name,
+        options,
+        format: work.format,
+        only: work.only ?? undefined,
+      });
     case 'write': {
       const { policy, removeExtra, only } = work;
-      return JSON.stringify({ kind: work.kind, from: sideText(work.from), to: sideText(work.to), policy, removeExtra, only, options });
+      return JSON.stringify({
+        kind: work.kind,
+        from: sideText(work.from),
+        to: sideText(work.to),
+        policy,
+        removeExtra,
+        only,
+        options,
+      });
     }
     case 'move':
-      return JSON.stringify({ kind: work.kind, from: sideText(work.from), to: sideText(work.to), policy: work.policy, options });
+      return JSON.stringify({
+        kind: work.kind,
+        from: sideText(work.from),
+        to: sideText(work.to),
+        policy: work.policy,
+        options,
+      });
     case 'delete':
       return JSON.stringify({ kind: work.kind, at: sideText(work.at), options });
     case 'setAcl': {

@@ -38,11 +38,21 @@ async function openLive(run: JobRun, side: LiveSide, options: ReadOptions): Prom
   run.zxidBefore ??= last;
   const since = options.since ?? last;
   const { acl, data, ephemerals } = options;
-  const walk = new LiveWalk(endpoint, side.path, { acl, data, ephemerals, within: options.within ?? null, kinds: side.kinds ?? null, since });
+  const walk = new LiveWalk(endpoint, side.path, {
+    acl,
+    data,
+    ephemerals,
+    within: options.within ?? null,
+    kinds: side.kinds ?? null,
+    since,
+  });
   const source: RecordSource = {
     kinds: walk.kinds,
     acls: walk.acls,
-    read: (after) => (options.needsRoot === false ? walk.read(after) : withRoot(walk.read(after), side.path, options.needsRoot !== 'unread')),
+    read: (after) =>
+      options.needsRoot === false
+        ? walk.read(after)
+        : withRoot(walk.read(after), side.path, options.needsRoot !== 'unread'),
   };
   return { source, nodesTotal: await run.countOf(side) };
 }
@@ -94,7 +104,8 @@ export async function* onlyChosen(
   for await (const batch of batches) {
     // What cannot be read stands for the chosen nodes below it: they are not taken for missing.
     const out = batch.filter((entry) => isChosen(entry.path) || (isLeft(entry) && leads?.(entry.path) === true));
-    if (out.length > 0) yield out.map((entry) => (implied.has(entry.path) && !isLeft(entry) ? { ...entry, implied: true } : entry));
+    if (out.length > 0)
+      yield out.map((entry) => (implied.has(entry.path) && !isLeft(entry) ? { ...entry, implied: true } : entry));
   }
 }
 
@@ -102,7 +113,8 @@ export async function* onlyChosen(
 export function leadsTo(chosen: readonly Choice[] | null): ((path: string) => boolean) | null {
   if (chosen === null) return null;
   const above = new Set<string>();
-  for (const { path } of chosen) for (let at = path.indexOf('/'); at > 0; at = path.indexOf('/', at + 1)) above.add(path.slice(0, at));
+  for (const { path } of chosen)
+    for (let at = path.indexOf('/'); at > 0; at = path.indexOf('/', at + 1)) above.add(path.slice(0, at));
   const isChosen = chooser(chosen);
   return (path) => above.has(path) || isChosen(path);
 }

@@ -60,7 +60,10 @@ export function differencesOf(a: NodeRecord, b: NodeRecord, kinds: boolean): Dif
 
 /** As the server shows it to a session without ADMIN: users of digest ids, and not their hashes (ZOOKEEPER-1634). */
 export function maskAcl(acl: readonly Acl[]): readonly Acl[] {
-  return acl.map(({ perms, id: { scheme, id } }) => ({ perms, id: { scheme, id: scheme === 'digest' ? id.replace(/:.*$/, ':x') : id } }));
+  return acl.map(({ perms, id: { scheme, id } }) => ({
+    perms,
+    id: { scheme, id: scheme === 'digest' ? id.replace(/:.*$/, ':x') : id },
+  }));
 }
 
 /** Whether both are the same bytes; null equals only null. */

@@ -52,6 +52,7 @@ export function overlapOf(from: Place, to: Place, removes: boolean): string | nu
   const target = realPath(to);
   if (target === source) return `${to.path} is the source itself`;
   if (isWithin(target, source)) return `${to.path} is below the source ${from.path}`;
-  if (removes && isWithin(source, target)) return `the source ${from.path} is below ${to.path}, where nodes would be removed`;
+  if (removes && isWithin(source, target))
+    return `the source ${from.path} is below ${to.path}, where nodes would be removed`;
   return null;
 }

@@ -144,8 +144,14 @@ export class JobRun {
   checkpoint(at: string | null, postponed: readonly Postponed[], fileBytes: number | null): void {
     if (!this.log.keeps) return;
     const checkpoint: Checkpoint = {
-      ...this.report.state, phase: this.phase, at, nodes: this.meter.nodes, bytes: this.meter.bytes,
-      zxidBefore: this.zxidBefore === null ? null : formatId(this.zxidBefore), postponed, fileBytes,
+      ...this.report.state,
+      phase: this.phase,
+      at,
+      nodes: this.meter.nodes,
+      bytes: this.meter.bytes,
+      zxidBefore: this.zxidBefore === null ? null : formatId(this.zxidBefore),
+      postponed,
+      fileBytes,
     };
     this.log.checkpoint(checkpoint, this.report.takeLogged());
   }
@@ -184,7 +190,9 @@ export class JobRun {
 
 /** The root of what is read must be there. @throws KeeperError NoNode, NoAuth */
 export async function* withRoot(
-  entries: AsyncIterable<readonly SourceEntry[]>, path: string, readable: boolean,
+  entries: AsyncIterable<readonly SourceEntry[]>,
+  path: string,
+  readable: boolean,
 ): AsyncGenerator<readonly SourceEntry[]> {
   for await (const batch of entries) {
     const first = batch[0];

@@ -63,10 +63,14 @@ async function seeTheSame(from: End, to: End): Promise<boolean> {
   return true;
 }
 
-const placeOf = async ({ endpoint, side }: End): Promise<Place> => ({ client: await endpoint.client(), path: side.path });
+const placeOf = async ({ endpoint, side }: End): Promise<Place> => ({
+  client: await endpoint.client(),
+  path: side.path,
+});
 
 /** Whether a session's chroot lets it see the path. */
-const isWithinReach = ({ client: { chroot } }: Place, path: string): boolean => path === chroot || path.startsWith(`${chroot}/`);
+const isWithinReach = ({ client: { chroot } }: Place, path: string): boolean =>
+  path === chroot || path.startsWith(`${chroot}/`);
 
 /** @returns as statIfShown */
 function statAt({ endpoint }: End, { client: { chroot } }: Place, path: string): Promise<Stat | null | undefined> {
@@ -74,5 +78,7 @@ function statAt({ endpoint }: End, { client: { chroot } }: Place, path: string):
 }
 
 function isSame(a: Stat, b: Stat): boolean {
-  return a.czxid === b.czxid && a.ctime === b.ctime && a.mzxid === b.mzxid && a.mtime === b.mtime && a.pzxid === b.pzxid;
+  return (
+    a.czxid === b.czxid && a.ctime === b.ctime && a.mzxid === b.mzxid && a.mtime === b.mtime && a.pzxid === b.pzxid
+  );
 }

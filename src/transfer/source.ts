@@ -85,11 +85,14 @@ export interface CheckedFile {
  * @param onNodes told how many nodes have been gone through; may throw to end it
  * @throws UsageError BadExport with the line and the reason, FileFailed
  */
-export type CheckFile = (input: ExportInput, tools: TransferTools, onNodes: (nodes: number) => void) => Promise<CheckedFile>;
+export type CheckFile = (
+  input: ExportInput,
+  tools: TransferTools,
+  onNodes: (nodes: number) => void,
+) => Promise<CheckedFile>;
 
 /** Which kinds nodes have, where something else than the protocol tells it: a data directory on this machine. */
 export interface KindTeller {
   /** @param path absolute, chroot included @returns null where it does not know the node */
   kindOf(path: string, czxid: bigint): { readonly kind: Kind; readonly ttlMs: bigint | null } | null;
 }
-

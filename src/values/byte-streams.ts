@@ -7,7 +7,8 @@ import { ValueError, wellFormed } from './value-error.ts';
 export const magicBytes = (text: string): Uint8Array => Uint8Array.from(text, (char) => char.charCodeAt(0));
 
 /** Whether `magic` stands at this place. */
-export const hasMagic = (bytes: Uint8Array, magic: Uint8Array, at = 0): boolean => bytes[at] === magic[0] && magic.every((byte, index) => bytes[at + index] === byte);
+export const hasMagic = (bytes: Uint8Array, magic: Uint8Array, at = 0): boolean =>
+  bytes[at] === magic[0] && magic.every((byte, index) => bytes[at + index] === byte);
 
 /** Reads from the front. */
 export class ByteInput {

@@ -3,7 +3,8 @@
  * doubled keys and the order of members stay as they are (RFC 8259). In: text. Out: text, or where it is wrong.
  */
 
-export type JsonFault = 'empty' | 'value' | 'string' | 'number' | 'colon' | 'comma' | 'key' | 'end' | 'trailing' | 'deep';
+export type JsonFault =
+  'empty' | 'value' | 'string' | 'number' | 'colon' | 'comma' | 'key' | 'end' | 'trailing' | 'deep';
 
 export interface TextProblem<Fault extends string> {
   readonly fault: Fault;
@@ -71,7 +72,9 @@ export interface Packing {
 /** The same JSON on one line; null when the text is no JSON. */
 export function packJson(text: string, { gap, tail }: Packing): string | null {
   const out: string[] = [];
-  const fault = walk(text, ({ kind, start, end }) => out.push(kind === ':' || kind === ',' ? kind + gap : text.slice(start, end)));
+  const fault = walk(text, ({ kind, start, end }) =>
+    out.push(kind === ':' || kind === ',' ? kind + gap : text.slice(start, end)),
+  );
   return fault === null ? out.join('') + tail : null;
 }
 
@@ -99,7 +102,11 @@ function walk(text: string, visit: (token: Token) => void): { fault: JsonFault; 
   for (;;) {
     const token = nextToken(text, at);
     const inside = stack.at(-1);
-    if ('fault' in token) return { fault: (token.fault === 'value' ? misplaced('scalar', expect, inside) : null) ?? token.fault, at: token.at };
+    if ('fault' in token)
+      return {
+        fault: (token.fault === 'value' ? misplaced('scalar', expect, inside) : null) ?? token.fault,
+        at: token.at,
+      };
     if (token.kind === 'end') return endFault(text, token.start, stack.length, expect);
     const fault = misplaced(token.kind, expect, inside);
     if (fault !== null) return { fault, at: token.start };
@@ -155,7 +162,8 @@ function nextToken(text: string, from: number): Token | { fault: JsonFault; at: 
   while (start < text.length && isSpace(text.charCodeAt(start))) start++;
   if (start === text.length) return { kind: 'end', start, end: start };
   const char = text.charAt(start);
-  if (char === ',' || char === ':' || char === '{' || char === '}' || char === '[' || char === ']') return { kind: char, start, end: start + 1 };
+  if (char === ',' || char === ':' || char === '{' || char === '}' || char === '[' || char === ']')
+    return { kind: char, start, end: start + 1 };
   if (char === '"') {
     const end = matchEnd(STRING, text, start);
     return end === -1 ? { fault: 'string', at: start } : { kind: 'string', start, end };

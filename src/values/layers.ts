@@ -40,7 +40,13 @@ export const LAYER_NAMES = Object.keys(LAYERS) as readonly LayerName[];
 const bare = (name: string): string => name.toLowerCase().replace(/[-_]/g, '');
 const SPELLINGS = new Map<string, LayerName>([
   ...LAYER_NAMES.map((name) => [bare(name), name] as const),
-  ['gz', 'gzip'], ['zlib', 'deflate'], ['utf16', 'utf-16be'], ['iso88591', 'latin-1'], ['cp1252', 'windows-1252'], ['gb2312', 'gbk'], ['sjis', 'shift-jis'],
+  ['gz', 'gzip'],
+  ['zlib', 'deflate'],
+  ['utf16', 'utf-16be'],
+  ['iso88591', 'latin-1'],
+  ['cp1252', 'windows-1252'],
+  ['gb2312', 'gbk'],
+  ['sjis', 'shift-jis'],
 ]);
 
 /**
@@ -49,9 +55,12 @@ const SPELLINGS = new Map<string, LayerName>([
  * @throws ValueError for an unknown name
  */
 export function parseLayerNames(text: string): LayerName[] {
-  return text.split(/[\s,+>›]+/).filter((word) => word !== '' && bare(word) !== 'utf8').map((word) => {
-    const name = SPELLINGS.get(bare(word));
-    if (name === undefined) throw new ValueError('unknownLayer', LAYER_NAMES.join(', '), word);
-    return name;
-  });
+  return text
+    .split(/[\s,+>›]+/)
+    .filter((word) => word !== '' && bare(word) !== 'utf8')
+    .map((word) => {
+      const name = SPELLINGS.get(bare(word));
+      if (name === undefined) throw new ValueError('unknownLayer', LAYER_NAMES.join(', '), word);
+      return name;
+    });
 }

@@ -40,7 +40,10 @@ export interface OpenOptions {
 }
 
 /** Takes off as many layers as come off. Never throws. */
-export function openValue(stored: Uint8Array, { layers: chosen, bytesMax = UNPACKED_BYTES_MAX }: OpenOptions = {}): OpenedValue {
+export function openValue(
+  stored: Uint8Array,
+  { layers: chosen, bytesMax = UNPACKED_BYTES_MAX }: OpenOptions = {},
+): OpenedValue {
   if (chosen === undefined) return recognised(stored, bytesMax, 0);
   const layers: Layer[] = [];
   let bytes = stored;
@@ -67,11 +70,14 @@ function recognised(bytes: Uint8Array, bytesMax: number, depth: number): OpenedV
   const asItIs = { layers: [], bytes, stopped: null };
   const sure = LAYER_NAMES.find((name) => LAYERS[name].magic !== undefined && hasMagic(bytes, LAYERS[name].magic));
   const isText = plainText(bytes) !== null;
-  for (const name of sure === undefined || isText ? LAYER_NAMES.filter((other) => LAYERS[other].mayBe?.(bytes, isText)) : [sure]) {
+  for (const name of sure === undefined || isText
+    ? LAYER_NAMES.filter((other) => LAYERS[other].mayBe?.(bytes, isText))
+    : [sure]) {
     const layer = takenOff(name, bytes, bytesMax, depth);
     const proves = name === sure || LAYERS[name].checksummed === true;
     if (layer instanceof ValueError) {
-      if (name === sure || (proves && layer.fault === 'tooLarge')) return { ...asItIs, stopped: stoppedAt(name, layer, bytesMax) };
+      if (name === sure || (proves && layer.fault === 'tooLarge'))
+        return { ...asItIs, stopped: stoppedAt(name, layer, bytesMax) };
       continue;
     }
     const inside = recognised(layer.inner, bytesMax, depth + 1);
@@ -86,12 +92,17 @@ const KNOWN_TEXT_BYTES_MIN = 4;
 const KNOWN_ENCODED_BYTES_MIN = 48;
 
 function isKnown({ layers: [first], bytes, stopped }: OpenedValue): boolean {
-  if (first !== undefined) return LAYERS[first.name].kind === 'packing' || first.outer.length >= KNOWN_ENCODED_BYTES_MIN;
-  return stopped !== null || hasReaderMagic(bytes) || (bytes.length >= KNOWN_TEXT_BYTES_MIN && plainText(bytes) !== null);
+  if (first !== undefined)
+    return LAYERS[first.name].kind === 'packing' || first.outer.length >= KNOWN_ENCODED_BYTES_MIN;
+  return (
+    stopped !== null || hasReaderMagic(bytes) || (bytes.length >= KNOWN_TEXT_BYTES_MIN && plainText(bytes) !== null)
+  );
 }
 
 function recognisedEncoding(bytes: Uint8Array, bytesMax: number, depth: number): Layer | null {
-  const likely = LAYER_NAMES.map((name) => ({ name, likeness: LAYERS[name].likeness?.(bytes) ?? 0 })).filter(({ likeness }) => likeness >= LIKENESS_MIN);
+  const likely = LAYER_NAMES.map((name) => ({ name, likeness: LAYERS[name].likeness?.(bytes) ?? 0 })).filter(
+    ({ likeness }) => likeness >= LIKENESS_MIN,
+  );
   for (const { name } of likely.sort((a, b) => b.likeness - a.likeness)) {
     const layer = takenOff(name, bytes, bytesMax, depth);
     if (!(layer instanceof ValueError) && plainText(layer.inner) !== null) return layer;
@@ -99,7 +110,8 @@ function recognisedEncoding(bytes: Uint8Array, bytesMax: number, depth: number):
   return null;
 }
 
-const bytesOf = (content: Uint8Array | string): Uint8Array => (typeof content === 'string' ? utf8Bytes(content) : content);
+const bytesOf = (content: Uint8Array | string): Uint8Array =>
+  typeof content === 'string' ? utf8Bytes(content) : content;
 
 function wrapped(name: LayerName, wrap: Wrap, inner: Uint8Array): Uint8Array {
   const outer = attempt(() => wrap(inner));
@@ -113,7 +125,10 @@ function wrapped(name: LayerName, wrap: Wrap, inner: Uint8Array): Uint8Array {
  * @throws ValueError for a character that the encoding lacks
  */
 export function closeValue({ layers }: Pick<OpenedValue, 'layers'>, content: Uint8Array | string): Uint8Array {
-  return layers.reduceRight((bytes, { name, inner, outer, wrap }) => (equalBytes(bytes, inner) ? outer : wrapped(name, wrap, bytes)), bytesOf(content));
+  return layers.reduceRight(
+    (bytes, { name, inner, outer, wrap }) => (equalBytes(bytes, inner) ? outer : wrapped(name, wrap, bytes)),
+    bytesOf(content),
+  );
 }
 
 /**
@@ -127,8 +142,10 @@ export function encodeValue(names: readonly LayerName[], content: Uint8Array | s
 
 /** The layers that are written otherwise here than by whoever wrote the value: the same content in other bytes. Packs each once. */
 export function inexactLayers({ layers }: Pick<OpenedValue, 'layers'>): LayerName[] {
-  return layers.filter(({ inner, outer, wrap }) => {
-    const again = attempt(() => wrap(inner));
-    return again instanceof ValueError || !equalBytes(again, outer);
-  }).map(({ name }) => name);
+  return layers
+    .filter(({ inner, outer, wrap }) => {
+      const again = attempt(() => wrap(inner));
+      return again instanceof ValueError || !equalBytes(again, outer);
+    })
+    .map(({ name }) => name);
 }

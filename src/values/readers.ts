@@ -31,12 +31,14 @@ export interface Reading {
 }
 
 /** Whether the bytes name their format themselves. */
-export const hasReaderMagic = (bytes: Uint8Array): boolean => READER_NAMES.some((name) => READERS[name].hasMagic?.(bytes));
+export const hasReaderMagic = (bytes: Uint8Array): boolean =>
+  READER_NAMES.some((name) => READERS[name].hasMagic?.(bytes));
 
 /** Reads bytes that are no text, by the chosen reader or the first that fits. Null when none can. */
 export function readValue(bytes: Uint8Array, chosen?: ReaderName): Reading | null {
   if (bytes.length > READ_BYTES_MAX) return null;
-  const fitting = (how: 'hasMagic' | 'mayBe'): ReaderName[] => READER_NAMES.filter((name) => READERS[name][how]?.(bytes));
+  const fitting = (how: 'hasMagic' | 'mayBe'): ReaderName[] =>
+    READER_NAMES.filter((name) => READERS[name][how]?.(bytes));
   for (const reader of chosen === undefined ? [...fitting('hasMagic'), ...fitting('mayBe')] : [chosen]) {
     const text = orNull(() => jsonOf(READERS[reader].read(bytes)));
     if (text !== null) return { reader, text };

@@ -2,24 +2,31 @@
 
 export const HIDDEN = '••••••';
 /** Words that name what is not for every eye, also at the end of a longer one: `dbpassword`, `keystorepass`. */
-const SECRET = /(passwords?|passwd|pwd|passphrase|secrets?|tokens?|credentials?|(api|private|access|secret)key|^(db|key|\w{0,8}store|require)?pass|密码|密钥)\d{0,3}$/;
+const SECRET =
+  /(passwords?|passwd|pwd|passphrase|secrets?|tokens?|credentials?|(api|private|access|secret)key|^(db|key|\w{0,8}store|require)?pass|密码|密钥)\d{0,3}$/;
 
 /** Whether a name, or one above it in a path, says that its value is a secret. `key` counts at the end, as in `signing.key`. */
 export function isSecret(name: string): boolean {
   return name.split('/').some((part) => {
-    const words = part.replace(/([a-z0-9])([A-Z])/g, '$1 $2').toLowerCase().split(/[^\p{L}\p{N}]+/u).filter((word) => word !== '');
+    const words = part
+      .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
+      .toLowerCase()
+      .split(/[^\p{L}\p{N}]+/u)
+      .filter((word) => word !== '');
     return words.some((word) => SECRET.test(word)) || words.at(-1) === 'key' || words.at(-1) === 'keys';
   });
 }
 
 /** A name and what leads to its value: `a=`, `"a": `, `\"a\":` within a string, `<a>`, `a</name><value>`, `"a" value=`. */
-const NAMED = /(?<![\p{L}\w.-])([\p{L}\w.-]{1,200})(?:<\/name>\s{0,200}<value>|" value=|\\?["']?[ \t]{0,200}[=:][ \t]{0,200}|(?<=<\1)>)/gu;
+const NAMED =
+  /(?<![\p{L}\w.-])([\p{L}\w.-]{1,200})(?:<\/name>\s{0,200}<value>|" value=|\\?["']?[ \t]{0,200}[=:][ \t]{0,200}|(?<=<\1)>)/gu;
 const QUOTED = /"(?:[^"\\\n]|\\.){0,65536}"?|'[^'\n]*'?|\\"[^"\n]*"?|\[[^\]]*\]?|\{\s*"[^}]*\}?/y;
 const IN_ELEMENT = /\s*(?:<!\[CDATA\[.*|[^<\s][^<]*)/y;
 const REST_OF_LINE = /\S.*/y;
 const WORD = /(?:\{\w+\})?[^\s,;}"]+/y;
 /** Secrets by their own shape: the password in an address, and a private key. */
-const UNNAMED = /(?<=:\/\/[^\s:/@"]{0,200}:)[^\s/@"]+(?=@)|(?<=BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s{0,2})[\w+/\\](?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
+const UNNAMED =
+  /(?<=:\/\/[^\s:/@"]{0,200}:)[^\s/@"]+(?=@)|(?<=BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s{0,2})[\w+/\\](?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
 
 export interface SecretSpan {
   readonly start: number;
@@ -50,7 +57,10 @@ export function secretSpans(text: string): SecretSpan[] {
     const end = valueEnd(text, index, start);
     if (end !== null) named.push({ start, end });
   }
-  const unnamed = Array.from(text.matchAll(UNNAMED), ({ index, 0: secret }) => ({ start: index, end: index + secret.trimEnd().length }));
+  const unnamed = Array.from(text.matchAll(UNNAMED), ({ index, 0: secret }) => ({
+    start: index,
+    end: index + secret.trimEnd().length,
+  }));
   const spans: SecretSpan[] = [];
   for (const span of [...named, ...unnamed].sort((a, b) => a.start - b.start)) {
     const last = spans.at(-1);
@@ -72,11 +82,16 @@ const ENCODED_PASSWORD = /(%3A%2F%2F[\w.-]{0,200}%3A)(?:(?!%2F|%3F)[^/]){1,600}(
 
 /** A path whose names may be percent-encoded addresses, as Dubbo's are, with their tokens and passwords dotted out. */
 export function pathWithoutSecrets(path: string): string {
-  return path.replace(ENCODED_PASSWORD, `$1${HIDDEN}`).replace(ENCODED_PARAMETER, (whole, name: string) => (isSecret(name) ? `${name}%3D${HIDDEN}` : whole));
+  return path
+    .replace(ENCODED_PASSWORD, `$1${HIDDEN}`)
+    .replace(ENCODED_PARAMETER, (whole, name: string) => (isSecret(name) ? `${name}%3D${HIDDEN}` : whole));
 }
 
 /** The text with its secrets dotted out, as in `db.password=x` or `"apiToken": "x"`. */
 export function withoutSecrets(text: string): string {
   const spans = secretSpans(text);
-  return spans.map(({ start }, at) => text.slice(spans[at - 1]?.end ?? 0, start) + HIDDEN).join('') + text.slice(spans.at(-1)?.end ?? 0);
+  return (
+    spans.map(({ start }, at) => text.slice(spans[at - 1]?.end ?? 0, start) + HIDDEN).join('') +
+    text.slice(spans.at(-1)?.end ?? 0)
+  );
 }

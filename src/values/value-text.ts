@@ -21,7 +21,9 @@ export function valueText(stored: Uint8Array, options: OpenOptions = {}): ValueT
   const labels = opened.layers.map(({ name }) => LAYERS[name].label);
   const text = plainText(opened.bytes);
   const reading = text === null && opened.stopped === null ? readValue(opened.bytes) : null;
-  return reading === null ? { opened, text, reader: null, labels } : { opened, ...reading, labels: [...labels, READERS[reading.reader].label] };
+  return reading === null
+    ? { opened, text, reader: null, labels }
+    : { opened, ...reading, labels: [...labels, READERS[reading.reader].label] };
 }
 
 /** Labels in one line: `gzip › JSON`. */

@@ -47,9 +47,14 @@ const several = computed(() => connections.list.length > 1);
 
 watchEffect(() => {
   const { shown } = workbench;
-  const where = shown === undefined ? [] : [shown.name, ...(shown.source === undefined ? [t(`connection.environments.${shown.environment}`)] : [])];
+  const where =
+    shown === undefined
+      ? []
+      : [shown.name, ...(shown.source === undefined ? [t(`connection.environments.${shown.environment}`)] : [])];
   // Seen also where the page is one of many.
-  const bad = connections.list.flatMap(({ connectionId }) => health.of(connectionId) ?? []).find((view) => view.health.tone === 'bad');
+  const bad = connections.list
+    .flatMap(({ connectionId }) => health.of(connectionId) ?? [])
+    .find((view) => view.health.tone === 'bad');
   document.title = [...(bad === undefined ? [] : [`⚠ ${brief(bad)}`]), ...where, t('common.appName')].join(' · ');
 });
 
@@ -58,7 +63,13 @@ useArrivals();
 useReporting();
 
 function onKey(event: KeyboardEvent): void {
-  if (!event.defaultPrevented && dialogs.current === null && secrets.question === null && commands.press(event, ['global'])) event.preventDefault();
+  if (
+    !event.defaultPrevented &&
+    dialogs.current === null &&
+    secrets.question === null &&
+    commands.press(event, ['global'])
+  )
+    event.preventDefault();
 }
 
 onMounted(() => window.addEventListener('keydown', onKey));
@@ -73,8 +84,16 @@ useCommand('settings', () => dialogs.open({ kind: 'settings' }));
 useCommand('startPage', () => workbench.show(null));
 useCommand('showJobs', () => activity.showJob(null));
 useCommand('showHistory', () => activity.showHistory());
-useCommand('nextConnection', () => workbench.stepConnection(1), () => several.value);
-useCommand('previousConnection', () => workbench.stepConnection(-1), () => several.value);
+useCommand(
+  'nextConnection',
+  () => workbench.stepConnection(1),
+  () => several.value,
+);
+useCommand(
+  'previousConnection',
+  () => workbench.stepConnection(-1),
+  () => several.value,
+);
 useCommand('themeSystem', () => void app.change({ theme: 'system' }, t('common.settings')));
 useCommand('themeLight', () => void app.change({ theme: 'light' }, t('common.settings')));
 useCommand('themeDark', () => void app.change({ theme: 'dark' }, t('common.settings')));
@@ -92,7 +111,11 @@ useCommand('languageChinese', () => void app.change({ language: 'zh-CN' }, t('co
         <h1 class="sr-only">{{ t('common.appName') }}</h1>
         <KeepAlive :max="PAGES_KEPT_MAX">
           <ActivityPage v-if="activity.shown" />
-          <WorkbenchPage v-else-if="workbench.shown" :key="workbench.shown.connectionId" :connection-id="workbench.shown.connectionId" />
+          <WorkbenchPage
+            v-else-if="workbench.shown"
+            :key="workbench.shown.connectionId"
+            :connection-id="workbench.shown.connectionId"
+          />
           <StartPage v-else />
         </KeepAlive>
       </main>

@@ -42,8 +42,13 @@ export async function startView(link: Link, element: Element): Promise<VueApp> {
   useMenusStore().start();
   app.mount(element);
   const started = [
-    useAppStore().start(), useProfilesStore().start(), useConnectionsStore().start(), useLocalEnsemblesStore().start(), useTransfersStore().start(),
-    useQuestionsStore().start(), useKeepingStore().start(),
+    useAppStore().start(),
+    useProfilesStore().start(),
+    useConnectionsStore().start(),
+    useLocalEnsemblesStore().start(),
+    useTransfersStore().start(),
+    useQuestionsStore().start(),
+    useKeepingStore().start(),
   ];
   useHistoryStore();
   useMonitoringStore();
@@ -67,7 +72,10 @@ async function showFirst(toasts: ReturnType<typeof useToastsStore>): Promise<voi
   const open = connections.list.at(-1);
   // A reload must not put another ensemble under somebody's hands.
   const before = sessionStorage.getItem(SHOWN_KEY) ?? '';
-  watch(() => workbench.shownId, (id) => sessionStorage.setItem(SHOWN_KEY, id ?? ''));
+  watch(
+    () => workbench.shownId,
+    (id) => sessionStorage.setItem(SHOWN_KEY, id ?? ''),
+  );
   try {
     if (connections.byId.has(before)) workbench.show(before);
     else if (startFile !== undefined) useDialogsStore().open({ kind: 'openFile', file: startFile });
@@ -85,5 +93,8 @@ function tellInterrupted(): void {
   if (first === undefined) return;
   const { t, count } = useText();
   const show = (): void => useActivityStore().showJob(first.jobId);
-  useToastsStore().say(count('transfer.job.interrupted', jobs.length), 'info', { label: t('transfer.job.show'), run: show });
+  useToastsStore().say(count('transfer.job.interrupted', jobs.length), 'info', {
+    label: t('transfer.job.show'),
+    run: show,
+  });
 }

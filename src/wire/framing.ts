@@ -83,7 +83,8 @@ export class FrameDecoder {
     if (this.#head < 0 || this.#head > this.#limit) {
       throw new WireError(`a frame of ${this.#head} bytes; the limit is ${this.#limit}`);
     }
-    if (this.#mayCome?.(this.#head) === false) throw new WireError(`a frame of ${this.#head} bytes, and no room for it now`);
+    if (this.#mayCome?.(this.#head) === false)
+      throw new WireError(`a frame of ${this.#head} bytes, and no room for it now`);
     this.#need = this.#head;
     return at;
   }

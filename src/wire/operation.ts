@@ -39,6 +39,8 @@ export function permsOf({ permission }: Pick<Operation, 'permission'>): number {
 }
 
 /** Keeps the exact types of the records of one operation. */
-export function operation<Req, Res, const Code extends number>(op: Operation<Req, Res, Code>): Operation<Req, Res, Code> {
+export function operation<Req, Res, const Code extends number>(
+  op: Operation<Req, Res, Code>,
+): Operation<Req, Res, Code> {
   return op;
 }

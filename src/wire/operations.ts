@@ -22,9 +22,36 @@ import { addWatch, checkWatches, removeWatches, setWatches, setWatches2 } from '
 
 /** Every operation that a client may send, and createSession, which it may not. */
 const TABLE = {
-  create, delete: deleteNode, exists, getData, setData, getAcl, setAcl, getChildren, sync, ping, getChildren2, check, multi,
-  create2, reconfig, checkWatches, removeWatches, createContainer, createTtl, multiRead, auth, setWatches, sasl,
-  getEphemerals, getAllChildrenNumber, setWatches2, addWatch, whoAmI, closeSession, createSession,
+  create,
+  delete: deleteNode,
+  exists,
+  getData,
+  setData,
+  getAcl,
+  setAcl,
+  getChildren,
+  sync,
+  ping,
+  getChildren2,
+  check,
+  multi,
+  create2,
+  reconfig,
+  checkWatches,
+  removeWatches,
+  createContainer,
+  createTtl,
+  multiRead,
+  auth,
+  setWatches,
+  sasl,
+  getEphemerals,
+  getAllChildrenNumber,
+  setWatches2,
+  addWatch,
+  whoAmI,
+  closeSession,
+  createSession,
 };
 type Table = typeof TABLE;
 /** What only servers say. */
@@ -32,12 +59,16 @@ const OWN = { error: -1, notification: 0, deleteContainer: 20 } as const;
 
 /** The codes by name (ZooDefs.OpCode). */
 export const Op = {
-  ...(Object.fromEntries(Object.entries(TABLE).map(([name, { code }]) => [name, code])) as { readonly [Name in keyof Table]: Table[Name]['code'] }),
+  ...(Object.fromEntries(Object.entries(TABLE).map(([name, { code }]) => [name, code])) as {
+    readonly [Name in keyof Table]: Table[Name]['code'];
+  }),
   ...OWN,
 };
 
 /** By code. */
-export const OPERATIONS: ReadonlyMap<number, Operation> = new Map((Object.values(TABLE) as unknown as Operation[]).map((op) => [op.code, op]));
+export const OPERATIONS: ReadonlyMap<number, Operation> = new Map(
+  (Object.values(TABLE) as unknown as Operation[]).map((op) => [op.code, op]),
+);
 
 /** The operation's name, or `op<code>` for one that is not known here. */
 export function operationName(code: number): string {

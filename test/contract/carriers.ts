@@ -91,9 +91,13 @@ const webSocket: CarrierKind = {
       openView() {
         let last: WebSocket | undefined;
         const link = webSocketLink(
-          linkOptions(host.origin, () => page, (socket) => {
-            last = socket;
-          }),
+          linkOptions(
+            host.origin,
+            () => page,
+            (socket) => {
+              last = socket;
+            },
+          ),
         );
         links.push(link);
         return Promise.resolve({

@@ -21,15 +21,29 @@ const writes = (connectionId: string): Partial<Record<CommandName, unknown>> => 
   'node.delete': { connectionId, path: '/a', token: 't', jobId: 'j' },
   'acl.write': { connectionId, path: '/a', acl: [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }], aversion: 0 },
   'transfer.write': {
-    connectionId, previewId: null, nodesPerSecondMax: null,
+    connectionId,
+    previewId: null,
+    nodesPerSecondMax: null,
     work: { kind: 'delete', connectionId, path: '/a', ephemerals: false, acl: true },
   },
   'history.undo': { connectionId, operationId: 'o', indexes: null, conflicts: 'leave' },
   'connections.makeChroot': { connectionId },
   'node.rename': { connectionId, path: '/a', to: '/b' },
-  'many.writeAcl': { connectionId, acl: [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }], nodes: [{ path: '/a', aversion: 0, czxid: 1n }] },
-  'quota.write': { connectionId, path: '/a', limits: { count: 1, bytes: null, countHardLimit: null, byteHardLimit: null }, shown: null },
-  'many.writeValues': { connectionId, changes: [{ path: '/a', data: null, version: 0, shown: { czxid: 1n, ctime: 1n } }] },
+  'many.writeAcl': {
+    connectionId,
+    acl: [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }],
+    nodes: [{ path: '/a', aversion: 0, czxid: 1n }],
+  },
+  'quota.write': {
+    connectionId,
+    path: '/a',
+    limits: { count: 1, bytes: null, countHardLimit: null, byteHardLimit: null },
+    shown: null,
+  },
+  'many.writeValues': {
+    connectionId,
+    changes: [{ path: '/a', data: null, version: 0, shown: { czxid: 1n, ctime: 1n } }],
+  },
   'comparisons.locks': { connectionId, raceId: 'r', fate: 'dies' },
   'practice.begin': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock', path: '/a', name: 'n' },
   'practice.end': { connectionId, who: PRACTICE_CLIENTS[0], recipe: 'lock' },
@@ -50,7 +64,11 @@ describe('what is let through', () => {
     h.ensemble.put('/a', 'one');
     const outcome = await h.dispatcher.call('1', name, writes(connectionId)[name]);
     expect(failureOf(outcome)).toMatchObject({
-      kind: 'denied', code: 'ReadOnlyConnection', layer: 'permission', hint: 'hint.readOnlyConnection', retrySafe: true,
+      kind: 'denied',
+      code: 'ReadOnlyConnection',
+      layer: 'permission',
+      hint: 'hint.readOnlyConnection',
+      retrySafe: true,
     });
     expect(h.client.counts.size).toBe(0);
   });
@@ -58,10 +76,26 @@ describe('what is let through', () => {
   test.each(writeNames)('%s is refused whatever else its params are', async (name) => {
     const h = createHarness();
     const connectionId = await h.open({ readOnly: true });
-    expect(failureOf(await h.dispatcher.call('1', name, { connectionId }))).toMatchObject({ code: 'ReadOnlyConnection' });
-    expect(failureOf(await h.dispatcher.call('2', name, { connectionId: 'other' }))).toMatchObject({ code: 'UnknownConnection' });
-    for (const params of [null, undefined, 7, 'x', [], {}, { connectionId: 7 }, Object.create({ connectionId }) as object]) {
-      expect(failureOf(await h.dispatcher.call('3', name, params))).toMatchObject({ kind: 'usage', code: 'InvalidParams' });
+    expect(failureOf(await h.dispatcher.call('1', name, { connectionId }))).toMatchObject({
+      code: 'ReadOnlyConnection',
+    });
+    expect(failureOf(await h.dispatcher.call('2', name, { connectionId: 'other' }))).toMatchObject({
+      code: 'UnknownConnection',
+    });
+    for (const params of [
+      null,
+      undefined,
+      7,
+      'x',
+      [],
+      {},
+      { connectionId: 7 },
+      Object.create({ connectionId }) as object,
+    ]) {
+      expect(failureOf(await h.dispatcher.call('3', name, params))).toMatchObject({
+        kind: 'usage',
+        code: 'InvalidParams',
+      });
     }
     expect(h.client.counts.size).toBe(0);
   });
@@ -107,23 +141,33 @@ const stat = { connectionId: 'c', path: '/a' };
 
 describe('calls', () => {
   test('a bug comes out as one, whole, and the next call is served', async () => {
-    const dispatcher = createDispatcher(servicesWith(() => {
-      throw new InvariantError('3 is not 4');
-    }));
+    const dispatcher = createDispatcher(
+      servicesWith(() => {
+        throw new InvariantError('3 is not 4');
+      }),
+    );
     expect(failureOf(await dispatcher.call('1', 'node.stat', stat))).toMatchObject({
-      kind: 'bug', code: 'Bug', message: 'InvariantError: 3 is not 4', path: '/a',
+      kind: 'bug',
+      code: 'Bug',
+      message: 'InvariantError: 3 is not 4',
+      path: '/a',
     });
     expect(await dispatcher.call('2', 'app.info', {})).toMatchObject({ ok: true });
   });
 
   test('are cancelled by id, once they run and no other', async () => {
     const aborted: string[] = [];
-    const dispatcher = createDispatcher(servicesWith(({ path }, { signal }) => new Promise((resolve) => {
-      signal.addEventListener('abort', () => {
-        aborted.push(path);
-        resolve(null);
-      });
-    })));
+    const dispatcher = createDispatcher(
+      servicesWith(
+        ({ path }, { signal }) =>
+          new Promise((resolve) => {
+            signal.addEventListener('abort', () => {
+              aborted.push(path);
+              resolve(null);
+            });
+          }),
+      ),
+    );
     const one = dispatcher.call('1', 'node.stat', { connectionId: 'c', path: '/1' });
     void dispatcher.call('2', 'node.stat', { connectionId: 'c', path: '/2' });
     dispatcher.cancel('1');
@@ -144,7 +188,11 @@ describe('calls', () => {
     const one = dispatcher.call('1', 'node.stat', stat);
     void dispatcher.call('2', 'node.stat', stat);
     expect(failureOf(await dispatcher.call('1', 'node.stat', stat))).toMatchObject({ code: 'DuplicateCall' });
-    expect(failureOf(await dispatcher.call('3', 'node.stat', stat))).toMatchObject({ kind: 'denied', code: 'TooManyCalls', retrySafe: true });
+    expect(failureOf(await dispatcher.call('3', 'node.stat', stat))).toMatchObject({
+      kind: 'denied',
+      code: 'TooManyCalls',
+      retrySafe: true,
+    });
     release[0]?.();
     await one;
     expect(await dispatcher.call('3', 'app.info', {})).toMatchObject({ ok: true });
@@ -170,11 +218,21 @@ describe('events', () => {
     await h.call('cluster.status', { connectionId });
     const { token } = await h.call('node.deletePreview', { connectionId, path: '/a', limit: 10, jobId: 'j' });
     await h.call('node.delete', { connectionId, path: '/a', token, jobId: 'j' });
-    const work = { kind: 'export', connectionId, path: '/', ephemerals: false, acl: true, file: '/exports/a', compression: 'none', overwriteFile: false } as const;
+    const work = {
+      kind: 'export',
+      connectionId,
+      path: '/',
+      ephemerals: false,
+      acl: true,
+      file: '/exports/a',
+      compression: 'none',
+      overwriteFile: false,
+    } as const;
     const { jobId } = await h.call('transfer.read', { work, dryRun: false });
     await h.clock.advance(2_000);
     await h.call('transfer.control', { jobId, action: 'cancel' });
-    for (let i = 0; i < 50 && h.told('transfer.job').every(({ endedAtMs }) => endedAtMs === null); i++) await h.clock.advance(2_000);
+    for (let i = 0; i < 50 && h.told('transfer.job').every(({ endedAtMs }) => endedAtMs === null); i++)
+      await h.clock.advance(2_000);
     await h.call('transfer.control', { jobId, action: 'forget' });
     await h.call('history.forget', { operationIds: null });
     h.transfer.files.contents.set('/exports/b', encodeUtf8('#App Config\n/app=port=5432\n'));
@@ -187,7 +245,22 @@ describe('events', () => {
     const names = new Set(h.events.map(({ name }) => name));
     const missing = (Object.keys(EVENTS) as EventName[]).filter((name) => !names.has(name));
     // Nothing is damaged, monitored, searched or tried here, no way to a server asks anything, and no window is there.
-    expect(missing).toEqual(['app.notice', 'console.output', 'comparisons.race', 'monitoring.changed', 'monitoring.news', 'coordination.progress', 'lenses.progress', 'walk.progress', 'dataDir.progress', 'practice.changed', 'questions.changed', 'window.arrived', 'window.closing', 'window.chosen']);
+    expect(missing).toEqual([
+      'app.notice',
+      'console.output',
+      'comparisons.race',
+      'monitoring.changed',
+      'monitoring.news',
+      'coordination.progress',
+      'lenses.progress',
+      'walk.progress',
+      'dataDir.progress',
+      'practice.changed',
+      'questions.changed',
+      'window.arrived',
+      'window.closing',
+      'window.chosen',
+    ]);
     stop();
     const count = seen.length;
     await h.call('settings.set', { theme: 'light' });

@@ -13,7 +13,13 @@ type AnyOn = (name: string, listener: (payload: unknown) => void) => () => void;
 const BIG_BYTES = 20 * 1024 * 1024;
 
 const VALUES: Readonly<Record<string, unknown>> = {
-  ids: { sessionId: 0x1000_0000_0000_0001n, negative: -1n, zero: 0n, highest: 0x7fff_ffff_ffff_ffffn, count: 4_294_967_296 },
+  ids: {
+    sessionId: 0x1000_0000_0000_0001n,
+    negative: -1n,
+    zero: 0n,
+    highest: 0x7fff_ffff_ffff_ffffn,
+    count: 4_294_967_296,
+  },
   bytes: { empty: new Uint8Array(0), some: Uint8Array.of(0, 1, 254, 255), none: null },
   optional: { absent: undefined, nothing: null, given: 'x' },
   nothing: undefined,
@@ -112,7 +118,12 @@ describe.each(carriers)('$name', (kind) => {
   test('turns an exception of the dispatcher into a bug that says so', async () => {
     const { call } = await openApi();
     const { failure } = await failureOf(call('throw', {}));
-    expect(failure).toMatchObject({ kind: 'bug', code: 'Bug', message: 'a bug of the dispatcher', hint: 'hint.report' });
+    expect(failure).toMatchObject({
+      kind: 'bug',
+      code: 'Bug',
+      message: 'a bug of the dispatcher',
+      hint: 'hint.report',
+    });
     expect(await call('echo', 1)).toBe(1);
   });
 

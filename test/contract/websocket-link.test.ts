@@ -36,7 +36,11 @@ beforeEach(async () => {
   states = [];
   accepted = () => Promise.resolve(true);
   link = webSocketLink({
-    ...linkOptions(host.origin, () => page, (socket) => sockets.push(socket)),
+    ...linkOptions(
+      host.origin,
+      () => page,
+      (socket) => sockets.push(socket),
+    ),
     accepted: () => accepted(),
   });
   link.onState((state) => states.push(state));

@@ -39,7 +39,11 @@ beforeAll(() => {
 afterAll(() => removeTemporaryDirectory(home));
 
 const zooscope = (...args: readonly string[]): string =>
-  execFileSync(platform === 'win32' ? `"${command}"` : command, args, { encoding: 'utf8', env: { ...env, ZOOSCOPE_HOME: home }, shell: platform === 'win32' });
+  execFileSync(platform === 'win32' ? `"${command}"` : command, args, {
+    encoding: 'utf8',
+    env: { ...env, ZOOSCOPE_HOME: home },
+    shell: platform === 'win32',
+  });
 
 test('the command runs from the archive', () => {
   expect(zooscope('--version').trim()).toBe(version);
@@ -51,19 +55,34 @@ test('so does a server, which takes a write before it is said to be there', () =
 
 test('the window shows the app, and the app ends with it', async () => {
   const port = await freePort();
-  const child = spawn(program, [`--remote-debugging-port=${port}`], { env: { ...env, ZOOSCOPE_HOME: home }, stdio: 'inherit' });
+  const child = spawn(program, [`--remote-debugging-port=${port}`], {
+    env: { ...env, ZOOSCOPE_HOME: home },
+    stdio: 'inherit',
+  });
   guardProcess(child);
   const ended = new Promise((resolve) => {
     child.once('close', resolve);
   });
   const address = `http://127.0.0.1:${port}`;
-  await expect.poll(() => fetch(`${address}/json/version`).then(({ status }) => status, () => 0), { timeout: 60_000 }).toBe(200);
+  await expect
+    .poll(
+      () =>
+        fetch(`${address}/json/version`).then(
+          ({ status }) => status,
+          () => 0,
+        ),
+      { timeout: 60_000 },
+    )
+    .toBe(200);
   const browser = await chromium.connectOverCDP(address);
-  const page = await vi.waitFor(() => {
-    const [found] = browser.contexts().flatMap((context) => context.pages());
-    expect(found).toBeDefined();
-    return found!;
-  }, { timeout: 30_000 });
+  const page = await vi.waitFor(
+    () => {
+      const [found] = browser.contexts().flatMap((context) => context.pages());
+      expect(found).toBeDefined();
+      return found!;
+    },
+    { timeout: 30_000 },
+  );
   // The first start opens a sample tree, which takes the preload's bridge, the main process and servers.
   await page.getByRole('treeitem').first().waitFor({ timeout: 60_000 });
   await page.close();

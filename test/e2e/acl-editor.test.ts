@@ -47,7 +47,12 @@ describeWith(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL editor', () =>
   const checkbox = (within: Page | Locator, name: string): Locator => within.getByRole('checkbox', { name });
   const waitForEntries = (page: Page, path: string, count: number): Promise<void> =>
     eventually(async () => {
-      expect(await page.getByRole('table', { name: `ACL of ${path}` }).getByRole('textbox').count()).toBe(count);
+      expect(
+        await page
+          .getByRole('table', { name: `ACL of ${path}` })
+          .getByRole('textbox')
+          .count(),
+      ).toBe(count);
     });
 
   test('a subtree change skips excluded znodes, and open tabs follow it, its undo and the console', async () => {

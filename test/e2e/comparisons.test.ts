@@ -40,8 +40,12 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium', 'sqlite', 'redis'], 'sid
       return page.locator('.lock').allInnerTexts();
     };
     const like = (...patterns: RegExp[]) => patterns.map((pattern): unknown => expect.stringMatching(pattern));
-    expect(await race('A dies')).toEqual(like(/SQLite 3[^]*Nobody notices/, /Redis \d[^]*The key expired/, /ended A’s session/));
-    expect(await race('A works too long')).toEqual(like(/A gave it back/, /Two holders, and nothing tells A/, /A gave it back/));
+    expect(await race('A dies')).toEqual(
+      like(/SQLite 3[^]*Nobody notices/, /Redis \d[^]*The key expired/, /ended A’s session/),
+    );
+    expect(await race('A works too long')).toEqual(
+      like(/A gave it back/, /Two holders, and nothing tells A/, /A gave it back/),
+    );
     expect(await race('A is paused')).toEqual(like(/A gave it back/, /nothing tells A/, /Two holders until A hears/));
     await gallery(app, page, 'comparisons-locks');
     expect(await axeFindings(page)).toEqual([]);
@@ -52,15 +56,25 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium', 'sqlite', 'redis'], 'sid
     await eventually(async () => expect(await suite.other.run('result = zk.get_children("/")')).toEqual(['zookeeper']));
   });
 
-  test.each(['table', 'redis'] as const)('the model of %s answers as the real one, which is missed without harm', async (kind) => {
-    const answers = async (store: LockStore): Promise<boolean[]> => {
-      const taken = [await store.tryTake('A', 60_000), await store.release('B').then(() => store.tryTake('B', 1)), await store.release('A').then(() => store.tryTake('B', 1))];
-      await delay(20);
-      return [...taken, await store.tryTake('A', 1).finally(() => store.close())];
-    };
-    const wanted = [true, false, true, kind === 'redis'];
-    expect([await answers(modelStore(kind, nodeClock)), await answers((await nodeLockStore(kind))!)]).toEqual([wanted, wanted]);
-    vi.stubEnv('PATH', import.meta.dirname);
-    expect(await nodeLockStore(kind).finally(() => vi.unstubAllEnvs())).toBeNull();
-  });
+  test.each(['table', 'redis'] as const)(
+    'the model of %s answers as the real one, which is missed without harm',
+    async (kind) => {
+      const answers = async (store: LockStore): Promise<boolean[]> => {
+        const taken = [
+          await store.tryTake('A', 60_000),
+          await store.release('B').then(() => store.tryTake('B', 1)),
+          await store.release('A').then(() => store.tryTake('B', 1)),
+        ];
+        await delay(20);
+        return [...taken, await store.tryTake('A', 1).finally(() => store.close())];
+      };
+      const wanted = [true, false, true, kind === 'redis'];
+      expect([await answers(modelStore(kind, nodeClock)), await answers((await nodeLockStore(kind))!)]).toEqual([
+        wanted,
+        wanted,
+      ]);
+      vi.stubEnv('PATH', import.meta.dirname);
+      expect(await nodeLockStore(kind).finally(() => vi.unstubAllEnvs())).toBeNull();
+    },
+  );
 });

@@ -8,7 +8,13 @@ import { startApp, type WebApp } from './support/app.ts';
 import { gallery, launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import { eventually, isConnected, jobDone, row, rowMenu, statusLine, toast } from './support/workbench.ts';
 
-const VALUES = { 'db/url': 'jdbc:mysql://db-1/shop', 'db/pool': '10', 'db/password': 'hunter2', 'features.json': '{\n  "cart": true\n}', greeting: 'hello' };
+const VALUES = {
+  'db/url': 'jdbc:mysql://db-1/shop',
+  'db/pool': '10',
+  'db/password': 'hunter2',
+  'features.json': '{\n  "cart": true\n}',
+  greeting: 'hello',
+};
 
 describeWith(['chromium', 'kazoo'], 'configuration on the embedded server', () => {
   let app: WebApp;
@@ -21,7 +27,11 @@ describeWith(['chromium', 'kazoo'], 'configuration on the embedded server', () =
     [app, browser] = await Promise.all([startApp(null), launchBrowser()]);
     open = await openPage(browser, app.url);
     await isConnected(open.page);
-    other = await startKazoo((await statusLine(open.page).getByText(/^127\.0\.0\.1:\d+$/).textContent()) ?? '');
+    other = await startKazoo(
+      (await statusLine(open.page)
+        .getByText(/^127\.0\.0\.1:\d+$/)
+        .textContent()) ?? '',
+    );
     for (const path of ['/shop', '/shop/db']) await other.create(path, '');
     for (const [name, value] of Object.entries(VALUES)) await other.create(`/shop/${name}`, value);
   });
@@ -46,7 +56,9 @@ describeWith(['chromium', 'kazoo'], 'configuration on the embedded server', () =
     await row(page, '/shop').waitFor();
     await rowMenu(page, '/shop', 'Show as configuration');
     await view(page).getByRole('heading', { name: '5 values below /shop' }).waitFor();
-    await view(page).getByRole('row', { name: /db\/password hidden/ }).waitFor();
+    await view(page)
+      .getByRole('row', { name: /db\/password hidden/ })
+      .waitFor();
     await type(page, 'db/pool', '20');
     await type(page, 'greeting', 'welcome');
     await shot(page, 'configuration');
@@ -66,23 +78,37 @@ describeWith(['chromium', 'kazoo'], 'configuration on the embedded server', () =
 
     await toast(page, 'Changed 2 values').waitFor();
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).last().click();
-    await page.getByRole('dialog', { name: /^Undo: shop/ }).getByRole('button', { name: 'Undo', exact: true }).click();
+    await page
+      .getByRole('dialog', { name: /^Undo: shop/ })
+      .getByRole('button', { name: 'Undo', exact: true })
+      .click();
     await eventually(async () => expect([await text('db/pool'), await text('greeting')]).toEqual(['10', 'good day']));
-    await view(page).getByRole('row', { name: /greeting good day/ }).waitFor();
+    await view(page)
+      .getByRole('row', { name: /greeting good day/ })
+      .waitFor();
     await jobDone(page, 'Undo');
   });
 
   test('a value of another environment is taken over', async () => {
     const { page } = open;
     await page.locator('header .tab').first().click();
-    for (const [path, value] of [['/staging', ''], ['/staging/greeting', 'hi there'], ['/staging/db', ''], ['/staging/db/pool', '10'], ['/staging/limit', '5']]) await other.create(path as string, value);
+    for (const [path, value] of [
+      ['/staging', ''],
+      ['/staging/greeting', 'hi there'],
+      ['/staging/db', ''],
+      ['/staging/db/pool', '10'],
+      ['/staging/limit', '5'],
+    ])
+      await other.create(path as string, value);
     await view(page).getByRole('button', { name: 'Compare…' }).click();
     const bar = page.getByRole('group', { name: 'Compare with' });
     await bar.getByLabel('Path there').fill('/staging');
     await bar.getByLabel('Path there').press('Enter');
     await view(page).getByRole('heading', { name: '5 values differ from /staging' }).waitFor();
     await bar.getByRole('checkbox', { name: 'Only what differs' }).click();
-    await view(page).getByRole('row', { name: /^db\/pool/ }).waitFor({ state: 'detached' });
+    await view(page)
+      .getByRole('row', { name: /^db\/pool/ })
+      .waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Take this value over' }).click();
     await gallery(app, page, 'configuration-compare');
     await view(page).getByRole('button', { name: 'Review 1 change…' }).click();

@@ -44,10 +44,17 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data directory', () 
     await openFiles(page, suite.server.dataDir);
     await page.getByText('A server could start from these files').waitFor();
     await button(page, '/catalogue');
-    await page.getByRole('complementary', { name: /41 nodes deleted/ }).getByText('10.0.1.44').waitFor();
+    await page
+      .getByRole('complementary', { name: /41 nodes deleted/ })
+      .getByText('10.0.1.44')
+      .waitFor();
     await page.getByRole('button', { name: 'Undo all that the session did…' }).waitFor();
     // A part of the subtitle that begins a line begins at its edge: its dot lies outside.
-    expect(await page.getByRole('button', { name: 'Read again' }).evaluate((part) => getComputedStyle(part, '::before').position)).toBe('absolute');
+    expect(
+      await page
+        .getByRole('button', { name: 'Read again' })
+        .evaluate((part) => getComputedStyle(part, '::before').position),
+    ).toBe('absolute');
     await gallery(app, page, 'data-dir-overview');
     expect(await axeFindings(page)).toEqual([]);
     await button(page, 'Show the tree just before');
@@ -76,11 +83,16 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data directory', () 
     await eventually(async () => {
       const [job] = (await api.call('transfer.list', {})).filter(({ dryRun }) => !dryRun);
       const connectionId = job?.work.kind === 'write' ? job.work.connectionId : '';
-      expect(await api.call('feed.history', { connectionId, afterSeq: -1 })).toContainEqual(expect.objectContaining({ kind: 'write', type: 'putBack', path: '/catalogue' }));
+      expect(await api.call('feed.history', { connectionId, afterSeq: -1 })).toContainEqual(
+        expect.objectContaining({ kind: 'write', type: 'putBack', path: '/catalogue' }),
+      );
     });
     await page.getByRole('button', { name: /^Jobs and history/ }).click();
     await page.getByRole('tab', { name: 'History' }).click();
-    await page.getByRole('region', { name: '/catalogue', exact: true }).getByRole('heading', { name: 'Put back' }).waitFor();
+    await page
+      .getByRole('region', { name: '/catalogue', exact: true })
+      .getByRole('heading', { name: 'Put back' })
+      .waitFor();
   }, 180_000);
 
   it('searches the logs, starts a moment as a local server, and repairs a copy', async () => {
@@ -96,7 +108,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data directory', () 
     await page.getByText(`Written to ${copy}-repaired`).waitFor();
     await page.getByRole('slider', { name: 'Line of time' }).press('Home');
     await row(page, '/catalogue').waitFor({ state: 'detached' });
-    const line = await page.getByRole('slider', { name: 'Line of time' }).boundingBox() ?? { x: 0, y: 0, width: 0 };
+    const line = (await page.getByRole('slider', { name: 'Line of time' }).boundingBox()) ?? { x: 0, y: 0, width: 0 };
     await page.mouse.move(line.x + 2, line.y + 30);
     await page.mouse.down();
     await page.mouse.move(line.x + line.width + 5, line.y + 30);
@@ -108,7 +120,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data directory', () 
     await page.getByRole('cell', { name: '/catalogue/7' }).click();
     await page.getByText(/^Before: /).waitFor();
     // The price is the end of a line that is wider than its side: it is in sight all the same.
-    for (const [side, mark] of [['original', 'char-delete'], ['modified', 'char-insert']]) {
+    for (const [side, mark] of [
+      ['original', 'char-delete'],
+      ['modified', 'char-insert'],
+    ]) {
       const frame = page.locator(`.editor.${side}`);
       await eventually(async () => {
         const outer = await frame.boundingBox();
@@ -133,6 +148,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data directory', () 
     await rowMenu(page, '/catalogue', 'Export');
     await page.getByLabel('File on this machine').fill(join(app.home, 'then.jsonl'));
     await button(page, 'Export');
-    await eventually(async () => expect((await readFile(join(app.home, 'then.jsonl'), 'utf8')).match(/"path":/g)).toHaveLength(41));
+    await eventually(async () =>
+      expect((await readFile(join(app.home, 'then.jsonl'), 'utf8')).match(/"path":/g)).toHaveLength(41),
+    );
   }, 180_000);
 });

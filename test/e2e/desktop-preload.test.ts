@@ -33,7 +33,11 @@ beforeEach(() => {
       off: (channel: string, listener: () => void) => ipc.off(channel, listener),
     },
     contextBridge: {
-      exposeInMainWorld: (name: string, api: object) => page.expose(name, page.makeFrozen(Object.entries(api).map(([key, member]) => [key, pass(member, preload, page)]))),
+      exposeInMainWorld: (name: string, api: object) =>
+        page.expose(
+          name,
+          page.makeFrozen(Object.entries(api).map(([key, member]) => [key, pass(member, preload, page)])),
+        ),
     },
     webUtils: { getPathForFile: (file: { readonly name: string }) => `/home/ann/${file.name}` },
   };
@@ -54,12 +58,22 @@ test('shows the page five functions, and no way into its own world', () => {
 
 test('takes 64-bit integers and bytes across, both ways, and no event', () => {
   page.run(`zooscope.send(${FRAME})`);
-  const frame = { id: 0x7fffffffffffffffn, bytes: new Uint8Array([1, 2, 3]), none: null, gone: undefined, list: ['a', { b: -1n }] };
+  const frame = {
+    id: 0x7fffffffffffffffn,
+    bytes: new Uint8Array([1, 2, 3]),
+    none: null,
+    gone: undefined,
+    list: ['a', { b: -1n }],
+  };
   expect(sent).toStrictEqual([['zooscope:frame', frame]]);
   page.run('globalThis.got = []; globalThis.stop = zooscope.onFrame((...args) => got.push(args))');
   ipc.emit('zooscope:frame', { sender: 'never seen' }, frame);
   expect(page.run('got.length === 1 && got[0].length === 1')).toBe(true);
-  expect(page.run('const [[f]] = got; f.id === 0x7fffffffffffffffn && f.bytes instanceof Uint8Array && f.bytes[2] === 3 && f.list[1].b === -1n')).toBe(true);
+  expect(
+    page.run(
+      'const [[f]] = got; f.id === 0x7fffffffffffffffn && f.bytes instanceof Uint8Array && f.bytes[2] === 3 && f.list[1].b === -1n',
+    ),
+  ).toBe(true);
   page.run('stop()');
   ipc.emit('zooscope:frame', {}, frame);
   expect(page.run('got.length')).toBe(1);

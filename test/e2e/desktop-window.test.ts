@@ -10,7 +10,17 @@ import { removeTemporaryDirectory, temporaryDirectory } from '../support/process
 import { describeWith } from '../support/requirements.ts';
 import { launchBrowser, shot } from './support/browser.ts';
 import { startDesktop, type Desktop, type DesktopOptions } from './support/desktop/desktop-app.ts';
-import { edited, editor, eventually, goTo, isConnected, row, rowMenu, toast, waitForText } from './support/workbench.ts';
+import {
+  edited,
+  editor,
+  eventually,
+  goTo,
+  isConnected,
+  row,
+  rowMenu,
+  toast,
+  waitForText,
+} from './support/workbench.ts';
 
 const EXPORT = fileURLToPath(new URL('../vectors/stored/55e0064/samples.jsonl', import.meta.url));
 
@@ -28,7 +38,8 @@ describeWith(['chromium'], 'the desktop window', () => {
     return app;
   };
   /** The page is there and served: it lists what the main process has. */
-  const works = (app: Desktop): Promise<unknown> => eventually(() => app.page.getByText('orders').first().waitFor({ timeout: 1_000 }));
+  const works = (app: Desktop): Promise<unknown> =>
+    eventually(() => app.page.getByText('orders').first().waitFor({ timeout: 1_000 }));
   /** With an edit of the root's data that is not saved. */
   const startEdited = async (): Promise<Desktop> => {
     const app = await start({ connect: servers.connectString });
@@ -109,7 +120,8 @@ describeWith(['chromium'], 'the desktop window', () => {
     const link = `zk://${servers.connectString}/of-the-link`;
     const app = await start({ connect: servers.connectString, args: [link, pathToFileURL(file).href] });
     const dialog = app.page.getByRole('dialog', { name: 'New connection' });
-    const filledIn = (text: string): Promise<void> => eventually(async () => expect(await dialog.getByLabel('Servers', { exact: true }).inputValue()).toBe(text));
+    const filledIn = (text: string): Promise<void> =>
+      eventually(async () => expect(await dialog.getByLabel('Servers', { exact: true }).inputValue()).toBe(text));
     await filledIn(`${servers.connectString}/of-the-link`);
     await shot(app.page, 'desktop-link');
     // The file waits until the dialog has gone. Nothing has connected: its tab is the only one.
@@ -144,11 +156,15 @@ describeWith(['chromium'], 'the desktop window', () => {
     await app.page.keyboard.press('Escape');
     const flags = { canCopy: false, canUndo: false, canRedo: false, canCut: false, canPaste: true, canSelectAll: true };
     app.contents('context-menu', {}, { isEditable: true, selectionText: '', editFlags: flags });
-    await eventually(() => expect(JSON.stringify(app.toldOf('popup'))).toContain('{"role":"paste","label":"粘贴","enabled":true}'));
-    expect(await app.page.evaluate(async () => {
-      await navigator.clipboard.writeText('copied');
-      return navigator.clipboard.readText();
-    })).toBe('copied');
+    await eventually(() =>
+      expect(JSON.stringify(app.toldOf('popup'))).toContain('{"role":"paste","label":"粘贴","enabled":true}'),
+    );
+    expect(
+      await app.page.evaluate(async () => {
+        await navigator.clipboard.writeText('copied');
+        return navigator.clipboard.readText();
+      }),
+    ).toBe('copied');
   });
 
   test('asks for files by dialogs that belong to the window, shows an export in the taskbar, and opens a file that is dropped', async () => {
@@ -180,7 +196,9 @@ describeWith(['chromium'], 'the desktop window', () => {
       document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
     });
     const opening = page.getByRole('dialog', { name: 'Open an export' });
-    await eventually(async () => expect(await opening.getByLabel('File on this machine').inputValue()).toBe('/dropped/gone.jsonl'));
+    await eventually(async () =>
+      expect(await opening.getByLabel('File on this machine').inputValue()).toBe('/dropped/gone.jsonl'),
+    );
   });
 
   test('shows its log, and copies what a report needs', async () => {

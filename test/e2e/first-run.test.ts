@@ -9,7 +9,19 @@ import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import {
-  choose, eventually, goTo, isConnected, node, panel, part, row, rowMenu, save, statusLine, toast, waitForText,
+  choose,
+  eventually,
+  goTo,
+  isConnected,
+  node,
+  panel,
+  part,
+  row,
+  rowMenu,
+  save,
+  statusLine,
+  toast,
+  waitForText,
 } from './support/workbench.ts';
 
 describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', () => {
@@ -33,7 +45,11 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
     const { page } = open;
     await isConnected(page);
     for (const name of ['config', 'locks', 'queue', 'samples', 'services']) await row(page, `/${name}`).waitFor();
-    other = await startKazoo((await statusLine(page).getByText(/^127\.0\.0\.1:\d+$/).textContent()) ?? '');
+    other = await startKazoo(
+      (await statusLine(page)
+        .getByText(/^127\.0\.0\.1:\d+$/)
+        .textContent()) ?? '',
+    );
     expect(await other.children('/')).toContain('samples');
     // Somebody lives there: the worker that the overview names holds its lock with a session.
     await eventually(async () => {
@@ -56,8 +72,13 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
   test('creates a node of each kind', async () => {
     const { page } = open;
     const kinds = [
-      ['Persistent', 'plain'], ['Ephemeral', 'passing'], ['Persistent, sequential', 'seq-'], ['Ephemeral, sequential', 'passing-seq-'],
-      ['Container', 'container'], ['With a time to live', 'ttl'], ['With a time to live, sequential', 'ttl-seq-'],
+      ['Persistent', 'plain'],
+      ['Ephemeral', 'passing'],
+      ['Persistent, sequential', 'seq-'],
+      ['Ephemeral, sequential', 'passing-seq-'],
+      ['Container', 'container'],
+      ['With a time to live', 'ttl'],
+      ['With a time to live, sequential', 'ttl-seq-'],
     ] as const;
     await other.create('/made', '');
     await row(page, '/made').waitFor();
@@ -77,9 +98,15 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
       await dialog.waitFor({ state: 'detached' });
     }
     const made = await other.children('/made');
-    expect(made.map((name) => name.replace(/\d{10}$/, '#'))).toEqual(
-      ['container', 'passing', 'passing-seq-#', 'plain', 'seq-#', 'ttl', 'ttl-seq-#'],
-    );
+    expect(made.map((name) => name.replace(/\d{10}$/, '#'))).toEqual([
+      'container',
+      'passing',
+      'passing-seq-#',
+      'plain',
+      'seq-#',
+      'ttl',
+      'ttl-seq-#',
+    ]);
     const owner = async (name: string): Promise<string> => (await other.exists(`/made/${name}`))?.ephemeralOwner ?? '0';
     expect(BigInt(await owner('passing'))).not.toBe(0n);
     expect(await owner('plain')).toBe('0');
@@ -113,13 +140,19 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
     const dialog = page.getByRole('dialog', { name: 'Add a user' });
     await dialog.getByLabel('User').fill('bob');
     await dialog.getByLabel('Password').fill('bobsecret');
-    await dialog.getByRole('status').getByText(/^bob:.{28}$/).waitFor();
+    await dialog
+      .getByRole('status')
+      .getByText(/^bob:.{28}$/)
+      .waitFor();
     await dialog.getByRole('button', { name: 'Add' }).click();
     await shot(page, 'acl-edited');
     await node(page, '/made/container').getByRole('button', { name: 'Save', exact: true }).click();
     await toast(page, 'Saved the ACL of /made/container').waitFor();
     const { acl } = await other.getAcl('/made/container');
-    expect(acl.map(({ perms, scheme }) => [perms, scheme])).toEqual([[31 - 8, 'world'], [1, 'digest']]);
+    expect(acl.map(({ perms, scheme }) => [perms, scheme])).toEqual([
+      [31 - 8, 'world'],
+      [1, 'digest'],
+    ]);
     await part(page, 'Stat');
     await page.getByRole('rowheader', { name: 'aversion' }).waitFor();
     await shot(page, 'stat');
@@ -130,8 +163,11 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
     const { page } = open;
     await goTo(page, '/made');
     await part(page, 'Watch');
-    await node(page, '/made').getByRole('listitem').filter({ hasText: 'Follow everything below' })
-      .getByRole('button', { name: 'Follow' }).click();
+    await node(page, '/made')
+      .getByRole('listitem')
+      .filter({ hasText: 'Follow everything below' })
+      .getByRole('button', { name: 'Follow' })
+      .click();
     await row(page, '/made').getByLabel('Watched').waitFor();
     const area = await panel(page, 'Feed');
     const feed = area.getByRole('list', { name: /^Live feed/ });
@@ -144,7 +180,8 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
     await shot(page, 'watch-and-feed');
     // Values that are being read are not pushed away.
     await feed.getByRole('button', { name: 'Show the values' }).first().click();
-    for (let at = 0; at < 60; at++) await other.create(`/made/plain/n${at}`, '').then(() => other.delete(`/made/plain/n${at}`));
+    for (let at = 0; at < 60; at++)
+      await other.create(`/made/plain/n${at}`, '').then(() => other.delete(`/made/plain/n${at}`));
     await area.getByRole('button', { name: /^(9\d|1\d\d) new/ }).waitFor();
     const [values, list] = await Promise.all([feed.locator('.values').boundingBox(), feed.boundingBox()]);
     expect(values!.y).toBeGreaterThan(list!.y);
@@ -186,7 +223,10 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
   test('one’s own lock is listed wherever it lies, with the server of its holder', async () => {
     const { page } = open;
     await other.run('zk.Lock("/mine/scheduler", "copy-a").acquire()');
-    await page.getByRole('button', { name: /^Locks/ }).first().click();
+    await page
+      .getByRole('button', { name: /^Locks/ })
+      .first()
+      .click();
     await page.getByRole('button', { name: '/mine/scheduler' }).click();
     await page.getByText(/^Its session is connected to 127\.0\.0\.1:\d+$/).waitFor();
     await shot(page, 'own-lock');
@@ -194,7 +234,11 @@ describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', ()
 
   test('the app’s end leaves no process behind', async () => {
     const servers = serverPids(app.home);
-    const port = /:(\d+)$/.exec((await statusLine(open.page).getByText(/^127\.0\.0\.1:\d+$/).textContent()) ?? '')?.[1];
+    const port = /:(\d+)$/.exec(
+      (await statusLine(open.page)
+        .getByText(/^127\.0\.0\.1:\d+$/)
+        .textContent()) ?? '',
+    )?.[1];
     const clients = pidsOf('--exit-with-parent').filter((pid) => commandOf(pid).includes(`:${port}`));
     expect([servers.length, clients.length]).toEqual([3, 1]);
     const pids = [...servers, ...clients];
@@ -214,7 +258,11 @@ function entry(feed: Locator, what: string, path: string): Locator {
 const serverPids = (home: string): number[] => pidsOf(join(home, 'servers'));
 
 /** Of processes with this text in their command. */
-const pidsOf = (text: string): number[] => readdirSync('/proc').filter((name) => /^\d+$/.test(name)).map(Number).filter((pid) => commandOf(pid).includes(text));
+const pidsOf = (text: string): number[] =>
+  readdirSync('/proc')
+    .filter((name) => /^\d+$/.test(name))
+    .map(Number)
+    .filter((pid) => commandOf(pid).includes(text));
 
 /** Its words, each with a zero byte behind it; empty when it has ended meanwhile. */
 function commandOf(pid: number): string {

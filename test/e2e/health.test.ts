@@ -26,12 +26,18 @@ async function storeYesterday(app: WebApp, server: string): Promise<void> {
     return `${JSON.stringify([thenMs + (at - 12) * 5 * MINUTE, at > 0, server, 0, { [server]: METRIC_NAMES.map((name) => figures[name]) }])}\n`;
   });
   await mkdir(join(app.home, 'health'), { recursive: true });
-  await writeFile(join(app.home, `health/c${profileId.replace(/[^a-z0-9]/gi, '-')}.thin.${Math.floor(thenMs / DAY)}.v1.jsonl`), lines.join(''));
+  await writeFile(
+    join(app.home, `health/c${profileId.replace(/[^a-z0-9]/gi, '-')}.thin.${Math.floor(thenMs / DAY)}.v1.jsonl`),
+    lines.join(''),
+  );
 }
 
 describeWith(['java', 'zookeeper', 'chromium'], 'the view of health', () => {
   test('shows what default servers tell, checks them up, and raises the alarm of a path rule', async () => {
-    const [group, browser] = await Promise.all([startApacheStandalone({ config: { '4lw.commands.whitelist': 'srvr' } }), launchBrowser()]);
+    const [group, browser] = await Promise.all([
+      startApacheStandalone({ config: { '4lw.commands.whitelist': 'srvr' } }),
+      launchBrowser(),
+    ]);
     onTestFinished(() => group.stopAll());
     const app = await startApp(group.connectString, { name: 'orders' });
     onTestFinished(() => browser.close().then(async () => void (await app.stop())));
@@ -40,7 +46,10 @@ describeWith(['java', 'zookeeper', 'chromium'], 'the view of health', () => {
     const click = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).first().click();
     const saved = async (menu: string, item: string): Promise<Buffer> => {
       await click(menu);
-      const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem', { name: item }).click()]);
+      const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        page.getByRole('menuitem', { name: item }).click(),
+      ]);
       return readFile(await download.path());
     };
     await isConnected(page);
@@ -67,21 +76,36 @@ describeWith(['java', 'zookeeper', 'chromium'], 'the view of health', () => {
     await click('Run the check-up');
     await page.getByRole('listitem').filter({ hasText: 'One server holds everything' }).getByRole('button').click();
     await page.getByText('run three servers on three hosts').waitFor();
-    await eventually(async () => expect(await page.evaluate('notified')).toEqual([expect.stringContaining('orders: Alarm: Too few nodes below /zookeeper: 2 of 3')]), 30_000);
+    await eventually(
+      async () =>
+        expect(await page.evaluate('notified')).toEqual([
+          expect.stringContaining('orders: Alarm: Too few nodes below /zookeeper: 2 of 3'),
+        ]),
+      30_000,
+    );
     await page.getByText('Could not be checked').click();
     await page.getByText('Not known whether disks confirm writes quickly: a server refuses').waitFor();
-    await page.getByText(/^\(first seen \d\d:\d\d\)$/).first().waitFor();
+    await page
+      .getByText(/^\(first seen \d\d:\d\d\)$/)
+      .first()
+      .waitFor();
     await click('Silence 1 h');
     await page.getByText('Silent until').waitFor();
     expect(await axeFindings(page)).toEqual([]);
     await gallery(app, page, 'health-alarm');
 
-    expect(String(await saved('Save this span', 'As CSV'))).toMatch(/^time,server,serves,leads,epoch,latency_ms.*\r\n"20.*Z","127\.0\.0\.1:\d+",true/);
+    expect(String(await saved('Save this span', 'As CSV'))).toMatch(
+      /^time,server,serves,leads,epoch,latency_ms.*\r\n"20.*Z","127\.0\.0\.1:\d+",true/,
+    );
     expect((await saved('Save this span', 'As a picture')).subarray(1, 4).toString()).toBe('PNG');
     expect(JSON.parse(String(await saved('Save this span', 'As JSON')))).toMatchObject({
       version: 1,
-      readings: expect.arrayContaining([expect.objectContaining({ server: group.connectString, serves: true, nodes: 5, watches: null })]),
-      events: expect.arrayContaining([expect.objectContaining({ finding: expect.objectContaining({ code: 'tooFew' }) })]),
+      readings: expect.arrayContaining([
+        expect.objectContaining({ server: group.connectString, serves: true, nodes: 5, watches: null }),
+      ]),
+      events: expect.arrayContaining([
+        expect.objectContaining({ finding: expect.objectContaining({ code: 'tooFew' }) }),
+      ]),
     });
     await page.getByText('Yesterday', { exact: true }).click();
     await page.getByText('day before: 9').waitFor();

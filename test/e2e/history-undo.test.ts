@@ -6,7 +6,22 @@ import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { gallery, launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { choose, editor, eventually, goTo, isConnected, jobDone, node, part, paste, row, rowMenu, save, statusLine, waitForText } from './support/workbench.ts';
+import {
+  choose,
+  editor,
+  eventually,
+  goTo,
+  isConnected,
+  jobDone,
+  node,
+  part,
+  paste,
+  row,
+  rowMenu,
+  save,
+  statusLine,
+  waitForText,
+} from './support/workbench.ts';
 
 describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
   let app: WebApp;
@@ -19,7 +34,11 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     [app, browser] = await Promise.all([startApp(null), launchBrowser()]);
     open = await openPage(browser, app.url);
     await isConnected(open.page);
-    other = await startKazoo((await statusLine(open.page).getByText(/^127\.0\.0\.1:\d+$/).textContent()) ?? '');
+    other = await startKazoo(
+      (await statusLine(open.page)
+        .getByText(/^127\.0\.0\.1:\d+$/)
+        .textContent()) ?? '',
+    );
   });
   afterAll(async () => {
     await other?.close();
@@ -30,7 +49,8 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
   const text = async (path: string): Promise<string> => (await other.get(path)).data.toString('utf8');
   const job = (page: Page, kind: string): Locator => page.getByRole('region', { name: kind, exact: true });
   const backToTree = (page: Page): Promise<void> => page.locator('header .tab').first().click();
-  const undoToast = (page: Page): Locator => page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).last();
+  const undoToast = (page: Page): Locator =>
+    page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).last();
 
   test('a save is undone from its message', async () => {
     const { page } = open;
@@ -56,7 +76,10 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     await waitForText(page, '/kept', 'theirs');
     await part(page, 'History');
     const history = node(page, '/kept');
-    await history.getByRole('button', { name: /^Saved \/kept/ }).first().waitFor();
+    await history
+      .getByRole('button', { name: /^Saved \/kept/ })
+      .first()
+      .waitFor();
     await eventually(async () => {
       const lines = (await history.locator('.view-lines').allTextContents()).join('\n');
       expect(lines).toContain('first');
@@ -67,12 +90,17 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     const api = await app.api();
     const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
     const reads = async (): Promise<number> =>
-      (await api.call('requests.history', { connectionId, afterSeq: 0 })).filter(({ operation, path }) => operation === 'getData' && path === '/kept').length;
+      (await api.call('requests.history', { connectionId, afterSeq: 0 })).filter(
+        ({ operation, path }) => operation === 'getData' && path === '/kept',
+      ).length;
     const before = await reads();
     await page.waitForTimeout(1_500);
-    expect(await reads() - before).toBeLessThan(2);
+    expect((await reads()) - before).toBeLessThan(2);
     const undo = async (conflicts: string): Promise<void> => {
-      await history.getByRole('button', { name: /^Saved \/kept/ }).first().click();
+      await history
+        .getByRole('button', { name: /^Saved \/kept/ })
+        .first()
+        .click();
       await history.getByRole('button', { name: 'Undo', exact: true }).click();
       const dialog = page.getByRole('dialog', { name: 'Undo: kept' });
       await choose(dialog, 'A node that somebody has changed since', conflicts);
@@ -179,7 +207,10 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
     await page.getByRole('tab', { name: 'History' }).click();
     await page.getByRole('searchbox', { name: 'Filter by path' }).fill('');
     await page.getByRole('button', { name: 'Forget all…' }).click();
-    await page.getByRole('alertdialog', { name: 'Forget the history?' }).getByRole('button', { name: 'Forget' }).click();
+    await page
+      .getByRole('alertdialog', { name: 'Forget the history?' })
+      .getByRole('button', { name: 'Forget' })
+      .click();
     await page.getByText('No changes have been recorded yet').waitFor();
     await gallery(app, page, 'history-empty');
     expect(open.complaints).toEqual([]);

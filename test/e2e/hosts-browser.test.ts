@@ -68,7 +68,8 @@ describeWith(['chromium'], 'the web host in Chromium', () => {
   });
 
   test('lets a second tab and a reload in, and the printed address again', async () => {
-    const works = (tab: Page): Promise<unknown> => tab.waitForFunction(() => (document.querySelector('#app')?.childElementCount ?? 0) > 0);
+    const works = (tab: Page): Promise<unknown> =>
+      tab.waitForFunction(() => (document.querySelector('#app')?.childElementCount ?? 0) > 0);
     await page.goto(address);
     await works(page);
     await page.reload();
@@ -116,7 +117,11 @@ describeWith(['chromium'], 'the web host in Chromium', () => {
         }),
       [...frame],
     );
-    expect(decodeFrame(Uint8Array.from(answer))).toMatchObject({ t: 's', i: 'r1', r: { ok: true, value: { host: 'web' } } });
+    expect(decodeFrame(Uint8Array.from(answer))).toMatchObject({
+      t: 's',
+      i: 'r1',
+      r: { ok: true, value: { host: 'web' } },
+    });
   });
 
   test('shows the app without a complaint of the browser', async () => {
@@ -159,8 +164,13 @@ describeWith(['chromium'], 'the web host in Chromium', () => {
       await page.goto(other.address);
       const [cookie] = other.cookies;
       expect(cookie).toContain(`zooscope-${new URL(address).port}=`);
-      const socket = new NodeSocket(`${origin().replace('http', 'ws')}/socket`, { origin: origin(), headers: { cookie } });
-      const outcome = await new Promise((resolve) => socket.once('open', () => resolve('open')).once('error', (error) => resolve(error.message)));
+      const socket = new NodeSocket(`${origin().replace('http', 'ws')}/socket`, {
+        origin: origin(),
+        headers: { cookie },
+      });
+      const outcome = await new Promise((resolve) =>
+        socket.once('open', () => resolve('open')).once('error', (error) => resolve(error.message)),
+      );
       expect(outcome).toContain('401');
     } finally {
       other.close();
@@ -178,7 +188,10 @@ describeWith(['chromium'], 'the web host in Chromium', () => {
           opened.onopen = () => resolve('open');
           opened.onclose = () => resolve('refused');
         });
-        const read = fetch(`${target}/`, { credentials: 'include' }).then(() => 'read', () => 'refused');
+        const read = fetch(`${target}/`, { credentials: 'include' }).then(
+          () => 'read',
+          () => 'refused',
+        );
         const frame = new Promise<string>((resolve) => {
           const embedded = document.createElement('iframe');
           embedded.onload = () => resolve(embedded.contentDocument === null ? 'refused' : 'shown');
@@ -209,5 +222,9 @@ async function foreignSite(): Promise<ForeignSite> {
     response.setHeader('Content-Type', 'text/html').end('<body>elsewhere');
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, cookies, close: () => void server.close() };
+  return {
+    address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    cookies,
+    close: () => void server.close(),
+  };
 }

@@ -102,7 +102,10 @@ describe('serve', () => {
     const { startProfileId } = await api.call('app.info', {});
     expect(startProfileId).not.toBeNull();
     const { connectionId } = await api.call('connections.open', { profileId: startProfileId as string });
-    const listed = await vi.waitFor(async () => api.call('tree.children', { connectionId, path: '/', wideAbove: null, watch: false }), { timeout: 10_000 });
+    const listed = await vi.waitFor(
+      async () => api.call('tree.children', { connectionId, path: '/', wideAbove: null, watch: false }),
+      { timeout: 10_000 },
+    );
     expect(listed).toMatchObject({ kind: 'listed' });
     expect(listed.count).toBeGreaterThan(1);
     expect(serverPids()).toHaveLength(3);
@@ -181,11 +184,18 @@ test('open shows the page in a browser where there is a display, by an address t
   writeFileSync(join(programs, 'chromium'), `#!/bin/sh\necho "$@" > ${opened}.new && mv ${opened}.new ${opened}\n`);
   chmodSync(join(programs, 'chromium'), 0o755);
   const PATH = [programs, process.env['PATH'] ?? ''].join(delimiter);
-  const run = start(['open'], { DISPLAY: ':99', PATH, ELECTRON_SKIP_BINARY_DOWNLOAD: '1', ELECTRON_OVERRIDE_DIST_PATH: join(home, 'none') });
+  const run = start(['open'], {
+    DISPLAY: ':99',
+    PATH,
+    ELECTRON_SKIP_BINARY_DOWNLOAD: '1',
+    ELECTRON_OVERRIDE_DIST_PATH: join(home, 'none'),
+  });
   const address = await untilServing(run);
   await vi.waitFor(() => expect(existsSync(opened)).toBe(true), { timeout: 10_000 });
   const [why, ...more] = run.err().split(/(?<=\n)/);
-  expect(why).toBe("zooscope: Electron's program is not here and could not be fetched: serving to the browser instead\n");
+  expect(why).toBe(
+    "zooscope: Electron's program is not here and could not be fetched: serving to the browser instead\n",
+  );
   expect(more.join('')).toMatch(FIRST_START);
   const [, url = ''] = /^--app=(\S+)\n$/.exec(readFileSync(opened, 'utf8')) ?? [];
   expect(new URL(url).origin).toBe(new URL(address).origin);
@@ -200,7 +210,10 @@ test('server runs one server in the foreground, and ends cleanly', async () => {
   const file = join(home, 'zoo.cfg');
   writeFileSync(file, `dataDir=${home}/data\nclientPort=${port}\nclientPortAddress=127.0.0.1\n`);
   const run = start(['server', '-Dzookeeper.4lw.commands.whitelist=*', '-D', 'zookeeper.snapCount=1000', file]);
-  await vi.waitFor(async () => expect(await fourLetterWord('127.0.0.1', port, 'ruok', 1_000)).toBe('imok'), { timeout: 60_000, interval: 100 });
+  await vi.waitFor(async () => expect(await fourLetterWord('127.0.0.1', port, 'ruok', 1_000)).toBe('imok'), {
+    timeout: 60_000,
+    interval: 100,
+  });
   run.child.kill('SIGTERM');
   expect(await run.ended).toBe(0);
 });

@@ -18,7 +18,12 @@ export interface Run {
 }
 
 /** Starts the command with a data directory of its own, without a display unless `env` gives one. */
-export function zooscope(home: string, args: readonly string[], env: Readonly<Record<string, string>> = {}, program = CLI): Run {
+export function zooscope(
+  home: string,
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+  program = CLI,
+): Run {
   const { DISPLAY: _display, WAYLAND_DISPLAY: _wayland, ...rest } = process.env;
   const child = spawn(process.execPath, [program, ...args], {
     env: { ...rest, ZOOSCOPE_HOME: home, ZOOSCOPE_EXPORTS: join(home, 'exports'), ...env },

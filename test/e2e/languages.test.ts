@@ -54,7 +54,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
     await shot(page, 'settings-menu-dark');
     await page.getByRole('menuitemcheckbox', { name: '简体中文' }).click();
     await page.getByRole('tab', { name: '数据' }).waitFor();
-    expect(await page.evaluate(() => [document.documentElement.lang, document.documentElement.dataset['theme']])).toEqual(['zh-CN', 'dark']);
+    expect(
+      await page.evaluate(() => [document.documentElement.lang, document.documentElement.dataset['theme']]),
+    ).toEqual(['zh-CN', 'dark']);
     for (const part of [zhCn.node.tabs.data, zhCn.node.tabs.stat, zhCn.node.tabs.acl, zhCn.node.tabs.watch]) {
       await page.getByRole('tab', { name: part, exact: true }).click();
       expect(await englishShown(page), part).toEqual([]);
@@ -65,7 +67,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
     for (const name of [zhCn.panels.feed, zhCn.panels.cluster, zhCn.panels.requests]) {
       await page.getByRole('tab', { name, exact: true }).click();
       expect(await englishShown(page), name).toEqual([]);
-      await shot(page, `zh-dark-${name === zhCn.panels.feed ? 'feed' : name === zhCn.panels.cluster ? 'cluster' : 'requests'}`);
+      await shot(
+        page,
+        `zh-dark-${name === zhCn.panels.feed ? 'feed' : name === zhCn.panels.cluster ? 'cluster' : 'requests'}`,
+      );
     }
     await row(page, '/zh').click({ button: 'right' });
     expect(await englishShown(page)).toEqual([]);
@@ -87,7 +92,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
     // The choice outlives the page.
     await page.reload();
     await page.getByRole('button', { name: zhCn.common.settings }).waitFor();
-    await eventually(async () => expect(await page.evaluate(() => document.documentElement.dataset['theme'])).toBe('dark'));
+    await eventually(async () =>
+      expect(await page.evaluate(() => document.documentElement.dataset['theme'])).toBe('dark'),
+    );
   });
 
   test.each(['light', 'dark'] as const)('every control has a name and every text can be read: %s', async (theme) => {
@@ -114,7 +121,11 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
     await shot(page, `${theme}-row-menu`);
     await check('the menu of a row');
     await page.keyboard.press('Escape');
-    for (const [keys, what] of [['F1', 'palette'], ['Control+p', 'go-to-path'], ['Control+Alt+n', 'connection']] as const) {
+    for (const [keys, what] of [
+      ['F1', 'palette'],
+      ['Control+p', 'go-to-path'],
+      ['Control+Alt+n', 'connection'],
+    ] as const) {
       await page.keyboard.press(keys);
       await page.getByRole('dialog').waitFor();
       await check(what);
@@ -171,7 +182,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
     await keyboard.press('Control+s');
     await eventually(async () => expect((await suite.other.get('/journey/end')).data.toString('utf8')).toBe('arrived'));
     await keyboard.press('Control+0');
-    await eventually(async () => expect(await page.evaluate(() => document.activeElement?.getAttribute('role'))).toBe('tree'));
+    await eventually(async () =>
+      expect(await page.evaluate(() => document.activeElement?.getAttribute('role'))).toBe('tree'),
+    );
     await shot(page, 'keyboard-journey');
     expect(await row(page, '/journey/end').getAttribute('aria-selected')).toBe('true');
   });

@@ -17,12 +17,25 @@ import { eventually, goTo, isConnected, row } from './support/workbench.ts';
 
 const SIZE = { width: 1440, height: 900 };
 const EVENTS = '/clickhouse/tables/01/events';
-const CROWDS = { ...many(`${EVENTS}/log/log-`, 10_001), ...many(`${EVENTS}/block_numbers/`, 1_100), ...many(`${APPS}/application_1700000000000_`, 10_000) };
+const CROWDS = {
+  ...many(`${EVENTS}/log/log-`, 10_001),
+  ...many(`${EVENTS}/block_numbers/`, 1_100),
+  ...many(`${APPS}/application_1700000000000_`, 10_000),
+};
 const SAID = {
-  ClickHouse: ['Metadata of default.drafts is missing', 'The log of default.events has 10,001 entries', 'has had 1,101 partitions', 'default.visits (ch2) is marked as lost'],
+  ClickHouse: [
+    'Metadata of default.drafts is missing',
+    'The log of default.events has 10,001 entries',
+    'has had 1,101 partitions',
+    'default.visits (ch2) is marked as lost',
+  ],
   Dubbo: ['StockService has consumers and no provider', 'stays registered when it dies', 'is registered twice'],
   Solr: ['Shard reviews/shard1 has no leader', 'is not among the live nodes', 'The config set of reviews is missing'],
-  HDFS: ['Nobody has taken over in nameservice lake', 'but has not fenced nn1', 'No failover controller takes part in nameservice new'],
+  HDFS: [
+    'Nobody has taken over in nameservice lake',
+    'but has not fenced nn1',
+    'No failover controller takes part in nameservice new',
+  ],
   YARN: ['No ResourceManager holds the lock', 'takes 700 kB in the store', 'The store holds 10,002 applications'],
   Patroni: ['No member is healthy enough to be promoted', 'maximum_lag_on_failover allows'],
   ZooKeeper: ['The soft quota of /app is exceeded', 'A quota is left on /old'],
@@ -30,16 +43,27 @@ const SAID = {
 
 const view = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const sidebar = (page: Page, name: string) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name });
+const sidebar = (page: Page, name: string) =>
+  page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name });
 
 describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', () => {
   const suite = useSuite();
   const server = (): string => `127.0.0.1:${suite.server.clientPort}`;
-  beforeAll(() => plant(suite.other, without(Object.assign({}, CROWDS, ...Object.values(BROKEN), CANAL, under('/fake', LOOK_ALIKES)) as Scene, '/kafka/brokers/ids/3')));
+  beforeAll(() =>
+    plant(
+      suite.other,
+      without(
+        Object.assign({}, CROWDS, ...Object.values(BROKEN), CANAL, under('/fake', LOOK_ALIKES)) as Scene,
+        '/kafka/brokers/ids/3',
+      ),
+    ),
+  );
 
   test('Kafka: from the Overview to the trouble, the command and the node', async () => {
     const { page, app } = await suite.open(undefined, {}, SIZE);
-    await view(page, 'What lives here').getByRole('button', { name: /^Kafka.*not checked.*3 topics/ }).waitFor();
+    await view(page, 'What lives here')
+      .getByRole('button', { name: /^Kafka.*not checked.*3 topics/ })
+      .waitFor();
     const third = await startKazoo(server(), { timeoutSeconds: 10 });
     await third.create('/kafka/brokers/ids/3', JSON.stringify(broker(3)), { ephemeral: true });
     await sidebar(page, 'Kafka').click();
@@ -47,7 +71,9 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', () => {
     await third.kill();
     await button(page, 'Read again').click();
     await page.getByText('NodeExists until the session expires').waitFor();
-    expect(await view(page, 'Kafka').innerText()).toMatch(/Broker 2 is gone.*Broker id 3 is held by a session without a connection.*carts-v1 has been marked.*SCRAM-SHA-512\s+•/s);
+    expect(await view(page, 'Kafka').innerText()).toMatch(
+      /Broker 2 is gone.*Broker id 3 is held by a session without a connection.*carts-v1 has been marked.*SCRAM-SHA-512\s+•/s,
+    );
     await gallery(app, page, 'lens-kafka');
     await page.getByRole('listitem').filter({ hasText: 'orders-1 is offline' }).getByRole('button').click();
     await button(page, 'Copy the command').click();
@@ -56,8 +82,13 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', () => {
     await gallery(app, page, 'lens-steps');
     await page.keyboard.press('Escape');
     await page.getByRole('radio', { name: 'Offline 1' }).click();
-    await page.getByRole('table', { name: 'Partitions' }).getByRole('button', { name: /state$/ }).click();
-    expect(await page.getByRole('note', { name: 'What this node is' }).innerText()).toMatch(/leader -1 means offline.*orders-1 is offline/s);
+    await page
+      .getByRole('table', { name: 'Partitions' })
+      .getByRole('button', { name: /state$/ })
+      .click();
+    expect(await page.getByRole('note', { name: 'What this node is' }).innerText()).toMatch(
+      /leader -1 means offline.*orders-1 is offline/s,
+    );
     await page.getByRole('tree').getByRole('img', { name: 'Partition orders-1 is offline' }).waitFor();
     await gallery(app, page, 'lens-node');
     await sidebar(page, 'Overview').click();
@@ -84,7 +115,10 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', () => {
   test('each other product says what is wrong; so does one’s own lens', async () => {
     const { page, app } = await suite.open(undefined, {}, SIZE);
     mkdirSync(join(app.home, 'lenses'));
-    writeFileSync(join(app.home, 'lenses', 'canal.json'), /```json\n(.*?)```/s.exec(readFileSync('docs/writing-a-lens.md', 'utf8'))![1]!);
+    writeFileSync(
+      join(app.home, 'lenses', 'canal.json'),
+      /```json\n(.*?)```/s.exec(readFileSync('docs/writing-a-lens.md', 'utf8'))![1]!,
+    );
     writeFileSync(join(app.home, 'lenses', 'half.json'), '{"version": 1}');
     for (const [name, sentences] of Object.entries({ ...SAID, Canal: ['Nobody runs stock'] })) {
       await sidebar(page, 'More products').click();
@@ -99,7 +133,10 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', () => {
     await button(page, 'Patroni').click();
     const stages = {
       'waiting for leader to bootstrap': recorded('patroni-wiped').scene,
-      'Nobody could take over from the leader': { ...WELL.patroni, '/service/orders/status': node({ optime: 999_000_000 }) },
+      'Nobody could take over from the leader': {
+        ...WELL.patroni,
+        '/service/orders/status': node({ optime: 999_000_000 }),
+      },
       'No member is healthy enough': BROKEN.patroni,
     };
     for (const [sentence, scene] of Object.entries(stages)) {
@@ -118,19 +155,44 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', () => {
       return { code: await run.ended, out: run.out(), err: run.err() };
     };
     const all = await cli('lens', server(), '--json', '--check');
-    expect([all.code, all.out.trimEnd().split('\n').map((line) => (JSON.parse(line) as { lens: string }).lens)]).toEqual([3, Object.keys(BROKEN)]);
-    expect(await cli('lens', server(), '/service')).toMatchObject({ code: 0, err: '', out: expect.stringContaining('patronictl failover orders --candidate pg1') });
-    expect((await cli('lens', server(), '/hadoop-ha/lake/ActiveBreadCrumb', '--explain')).out).toMatch(/^HDFS in \/hadoop-ha: Who was active last in lake.*hostname: nn1.lake.internal/s);
-    expect(await cli('lens', server(), '/fake')).toMatchObject({ code: 1, out: '', err: expect.stringContaining('nothing at /fake is recognised') });
+    expect([
+      all.code,
+      all.out
+        .trimEnd()
+        .split('\n')
+        .map((line) => (JSON.parse(line) as { lens: string }).lens),
+    ]).toEqual([3, Object.keys(BROKEN)]);
+    expect(await cli('lens', server(), '/service')).toMatchObject({
+      code: 0,
+      err: '',
+      out: expect.stringContaining('patronictl failover orders --candidate pg1'),
+    });
+    expect((await cli('lens', server(), '/hadoop-ha/lake/ActiveBreadCrumb', '--explain')).out).toMatch(
+      /^HDFS in \/hadoop-ha: Who was active last in lake.*hostname: nn1.lake.internal/s,
+    );
+    expect(await cli('lens', server(), '/fake')).toMatchObject({
+      code: 1,
+      out: '',
+      err: expect.stringContaining('nothing at /fake is recognised'),
+    });
     await cli('export', server(), '/kafka', '-o', join(home, 'kafka.jsonl'));
     const ofFile = await cli('lens', '--file', join(home, 'kafka.jsonl'));
     expect(ofFile).toMatchObject({ code: 1, out: expect.stringMatching(/orders-1 is offline.*no ephemeral nodes/s) });
     expect(ofFile.out).not.toContain('gone');
-    expect(await cli('lens', suite.server.dataDir, '/kafka')).toMatchObject({ code: 0, out: expect.stringMatching(/Brokers? 2.* gone/) });
+    expect(await cli('lens', suite.server.dataDir, '/kafka')).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/Brokers? 2.* gone/),
+    });
   });
 
   test('look-alikes are no products; a large one at an odd path is met by its node, and read whole when asked', async () => {
-    const large = { ...WELL.kafka, ...topic('clicks', Array.from({ length: 5_100 }, () => [[1], 1, [1]])) };
+    const large = {
+      ...WELL.kafka,
+      ...topic(
+        'clicks',
+        Array.from({ length: 5_100 }, () => [[1], 1, [1]]),
+      ),
+    };
     await plant(suite.other, under('/odd', { ...LOOK_ALIKES, ...under('/eu', large) }));
     const { page, app } = await suite.open(`${server()}/odd`, {}, SIZE);
     await isConnected(page);
@@ -144,8 +206,14 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', () => {
     await button(page, 'Read all').click();
     await page.getByRole('heading', { name: 'All 5,104 partitions have a leader' }).waitFor();
     await page.getByRole('searchbox', { name: 'Filter the tables' }).fill('RETENTION');
-    await eventually(async () => expect(await view(page, 'Kafka').getByRole('row').allInnerTexts()).toEqual([expect.any(String), expect.stringContaining('604800000')]));
-    for (const name of ['cluster', 'controller_epoch', 'isr_change_notification']) await suite.other.delete(`/odd/eu/kafka/${name}`, { recursive: true });
+    await eventually(async () =>
+      expect(await view(page, 'Kafka').getByRole('row').allInnerTexts()).toEqual([
+        expect.any(String),
+        expect.stringContaining('604800000'),
+      ]),
+    );
+    for (const name of ['cluster', 'controller_epoch', 'isr_change_notification'])
+      await suite.other.delete(`/odd/eu/kafka/${name}`, { recursive: true });
     await button(page, 'Read again').click();
     await page.getByText('is not recognised in /eu/kafka').waitFor();
     await gallery(app, page, 'lens-gone');

@@ -8,7 +8,21 @@ import { describeWith } from '../support/requirements.ts';
 import { faintTexts, axeFindings } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { gallery, launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { eventually, goTo, isConnected, node, panel, paste, row, rowMenu, save, serverRow, sessionShown, toast, waitForText } from './support/workbench.ts';
+import {
+  eventually,
+  goTo,
+  isConnected,
+  node,
+  panel,
+  paste,
+  row,
+  rowMenu,
+  save,
+  serverRow,
+  sessionShown,
+  toast,
+  waitForText,
+} from './support/workbench.ts';
 
 describeWith(['chromium'], 'a local ensemble', () => {
   let app: WebApp;
@@ -41,7 +55,10 @@ describeWith(['chromium'], 'a local ensemble', () => {
     await goTo(page, '/readme');
     await waitForText(page, '/readme', /./);
     await toStart(page);
-    for (const id of [1, 2, 3]) await server(page, id).getByText(/^(leader|follower)$/).waitFor();
+    for (const id of [1, 2, 3])
+      await server(page, id)
+        .getByText(/^(leader|follower)$/)
+        .waitFor();
     expect(await lab(page).getByText('leader', { exact: true }).count()).toBe(1);
     await lab(page).getByText('running', { exact: true }).waitFor();
     await gallery(app, page, 'lab-ensemble');
@@ -58,7 +75,9 @@ describeWith(['chromium'], 'a local ensemble', () => {
     await serverMenu(page, leader, 'Kill (kill -9)');
     await server(page, leader).getByText('killed', { exact: true }).waitFor();
     await shot(page, 'lab-killed');
-    await eventually(async () => expect((await serversThat(page, 'leader')).filter((id) => id !== leader)).toHaveLength(1));
+    await eventually(async () =>
+      expect((await serversThat(page, 'leader')).filter((id) => id !== leader)).toHaveLength(1),
+    );
     await page.getByRole('tab', { name: 'Local ensemble' }).click();
     await isConnected(page);
     await writeReadme(page, 'written after the election');
@@ -94,7 +113,9 @@ describeWith(['chromium'], 'a local ensemble', () => {
     await area.getByText('3 of 3 answer').waitFor();
     const ports = await portsOf(page);
     const leading = async (): Promise<number[]> => {
-      const texts = await Promise.all(ports.map((port) => serverRow(page, `127.0.0.1:${port}`).getByRole('cell').first().textContent()));
+      const texts = await Promise.all(
+        ports.map((port) => serverRow(page, `127.0.0.1:${port}`).getByRole('cell').first().textContent()),
+      );
       return ports.filter((_port, index) => texts[index]?.trim() === 'leader');
     };
     const [old = 0] = await eventually(async () => {
@@ -104,7 +125,9 @@ describeWith(['chromium'], 'a local ensemble', () => {
     });
     const session = await sessionShown(page);
     await gallery(app, page, 'lab-cluster-before');
-    await serverRow(page, `127.0.0.1:${old}`).getByRole('button', { name: /^Actions for server/ }).click();
+    await serverRow(page, `127.0.0.1:${old}`)
+      .getByRole('button', { name: /^Actions for server/ })
+      .click();
     await shot(page, 'lab-cluster-menu');
     await page.getByRole('menuitem', { name: 'Kill (kill -9)' }).click();
     await shot(page, 'lab-cluster-during');
@@ -124,7 +147,9 @@ describeWith(['chromium'], 'a local ensemble', () => {
     expect(said.x + said.width).toBeLessThan(below.x);
     expect(await sessionShown(page)).toBe(session);
     const [next = 0] = await leading();
-    await serverRow(page, `127.0.0.1:${next}`).getByRole('button', { name: /^Actions for server/ }).click();
+    await serverRow(page, `127.0.0.1:${next}`)
+      .getByRole('button', { name: /^Actions for server/ })
+      .click();
     await page.getByRole('menuitem', { name: 'Kill (kill -9)' }).click();
     await area.getByText('No leader among those that answer').waitFor();
     const last = ports.find((port) => port !== old && port !== next) ?? 0;
@@ -132,7 +157,9 @@ describeWith(['chromium'], 'a local ensemble', () => {
     await serverRow(page, `127.0.0.1:${next}`).getByText('Killed from here.').waitFor();
     await area.getByText('1 of 3 answer').waitFor();
     await gallery(app, page, 'lab-cluster-no-quorum');
-    await serverRow(page, `127.0.0.1:${next}`).getByRole('button', { name: /^Actions for server/ }).click();
+    await serverRow(page, `127.0.0.1:${next}`)
+      .getByRole('button', { name: /^Actions for server/ })
+      .click();
     await page.getByRole('menuitem', { name: 'Start', exact: true }).click();
     await area.getByText('2 of 3 answer').waitFor();
     await isConnected(page);
@@ -175,7 +202,9 @@ describeWith(['chromium'], 'a local ensemble', () => {
     await page.getByRole('alertdialog').getByRole('button', { name: 'Stop' }).click();
     await lab(page).getByRole('status').getByText('stopped', { exact: true }).waitFor();
     // Members that look for each other on wrong ports elect nobody.
-    const files = readdirSync(join(app.home, 'servers')).flatMap((name) => [1, 2, 3].map((id) => join(app.home, 'servers', name, `server-${id}`, 'zoo.cfg'))).filter((file) => existsSync(file) && readFileSync(file, 'utf8').includes('server.3='));
+    const files = readdirSync(join(app.home, 'servers'))
+      .flatMap((name) => [1, 2, 3].map((id) => join(app.home, 'servers', name, `server-${id}`, 'zoo.cfg')))
+      .filter((file) => existsSync(file) && readFileSync(file, 'utf8').includes('server.3='));
     const texts = files.map((file) => readFileSync(file, 'utf8'));
     for (const [index, file] of files.entries()) {
       const own = new RegExp(`^(server\\.(?!${index + 1}=)\\d=127\\.0\\.0\\.1:\\d+):\\d+`, 'gm');
@@ -186,7 +215,8 @@ describeWith(['chromium'], 'a local ensemble', () => {
     await gallery(app, page, 'lab-start-long');
     await lab(page).getByRole('button', { name: 'Cancel the start of Local ensemble' }).click();
     await lab(page).getByRole('status').getByText('stopped', { exact: true }).waitFor();
-    for (const place of [section(page), page.getByRole('list', { name: 'Notifications' })]) expect(await place.getByRole('alert').count()).toBe(0);
+    for (const place of [section(page), page.getByRole('list', { name: 'Notifications' })])
+      expect(await place.getByRole('alert').count()).toBe(0);
     expect(serverPids(app.home)).toEqual([]);
     for (const [index, file] of files.entries()) writeFileSync(file, texts[index] ?? '');
   });
@@ -214,7 +244,10 @@ describeWith(['chromium'], 'a local ensemble', () => {
     await startAnother(page, 3);
     await isConnected(page);
     await toStart(page);
-    for (const id of [1, 2, 3]) await server(page, id).getByText(/^(leader|follower)$/).waitFor();
+    for (const id of [1, 2, 3])
+      await server(page, id)
+        .getByText(/^(leader|follower)$/)
+        .waitFor();
     const api = await app.api();
     await api.call('settings.set', { theme: 'dark', language: 'zh-CN' });
     await page.getByRole('heading', { name: '本地服务器' }).waitFor();
@@ -234,7 +267,11 @@ describeWith(['chromium'], 'a local ensemble', () => {
     process.kill(made?.servers[0]?.pid ?? 0, 'SIGKILL');
     await page.getByText('其本地服务器出错').waitFor();
     await page.getByRole('button', { name: '起始页' }).click();
-    await page.getByRole('listitem', { name: '本地服务器', exact: true }).getByRole('alert').getByText('服务器 1 被信号 SIGKILL 终止').waitFor();
+    await page
+      .getByRole('listitem', { name: '本地服务器', exact: true })
+      .getByRole('alert')
+      .getByText('服务器 1 被信号 SIGKILL 终止')
+      .waitFor();
     await shot(page, 'lab-zh-failed');
     await api.call('lab.remove', { labId: made?.labId ?? '', typedName: '本地服务器' });
     await api.call('settings.set', { theme: 'light', language: 'en' });
@@ -342,13 +379,20 @@ const toStart = (page: Page): Promise<void> => page.getByRole('button', { name: 
 async function startAnother(page: Page, servers: number): Promise<void> {
   await page.getByRole('button', { name: 'Start another…' }).click();
   const dialog = page.getByRole('dialog', { name: 'New local ensemble' });
-  await dialog.getByRole('radiogroup', { name: 'Servers that vote' }).getByRole('radio', { name: String(servers) }).click();
+  await dialog
+    .getByRole('radiogroup', { name: 'Servers that vote' })
+    .getByRole('radio', { name: String(servers) })
+    .click();
   await dialog.getByRole('button', { name: 'Start', exact: true }).click();
   await dialog.waitFor({ state: 'detached' });
 }
 const section = (page: Page): Locator => page.getByRole('region', { name: 'Local servers' });
-const lab = (page: Page, name = 'Local ensemble'): Locator => section(page).getByRole('listitem', { name, exact: true });
-const server = (page: Page, id: number): Locator => lab(page).getByRole('listitem').filter({ hasText: `Server ${id}` });
+const lab = (page: Page, name = 'Local ensemble'): Locator =>
+  section(page).getByRole('listitem', { name, exact: true });
+const server = (page: Page, id: number): Locator =>
+  lab(page)
+    .getByRole('listitem')
+    .filter({ hasText: `Server ${id}` });
 
 async function serversThat(page: Page, role: string): Promise<number[]> {
   const counts = await Promise.all([1, 2, 3].map((id) => server(page, id).getByText(role, { exact: true }).count()));
@@ -356,12 +400,17 @@ async function serversThat(page: Page, role: string): Promise<number[]> {
 }
 
 async function portsInList(page: Page): Promise<number[]> {
-  const texts = await lab(page).getByText(/^:\d{5}$/).allTextContents();
+  const texts = await lab(page)
+    .getByText(/^:\d{5}$/)
+    .allTextContents();
   return texts.map((text) => Number(text.slice(1)));
 }
 
 async function portsOf(page: Page): Promise<number[]> {
-  const headers = await page.getByRole('table', { name: /^Servers of/ }).getByRole('rowheader').allTextContents();
+  const headers = await page
+    .getByRole('table', { name: /^Servers of/ })
+    .getByRole('rowheader')
+    .allTextContents();
   return headers.map((text) => Number(/127\.0\.0\.1:(\d{5})/.exec(text)?.[1]));
 }
 

@@ -9,10 +9,28 @@ import type { ServersHandle } from '../support/server-group.ts';
 import { axeFindings, faintTexts } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { gallery, launchBrowser, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { connect, eventually, fillConnection, goTo, isConnected, part, paste, saveButton, waitForText } from './support/workbench.ts';
+import {
+  connect,
+  eventually,
+  fillConnection,
+  goTo,
+  isConnected,
+  part,
+  paste,
+  saveButton,
+  waitForText,
+} from './support/workbench.ts';
 
 const INSTANCE = (name: string, id: string, port: number): string =>
-  JSON.stringify({ name, id, address: '10.0.3.17', port, payload: { '@class': 'X', version: '5.1.0', zone: 'eu-west-1b', 'api-key': 'k-123' }, serviceType: 'DYNAMIC', enabled: true });
+  JSON.stringify({
+    name,
+    id,
+    address: '10.0.3.17',
+    port,
+    payload: { '@class': 'X', version: '5.1.0', zone: 'eu-west-1b', 'api-key': 'k-123' },
+    serviceType: 'DYNAMIC',
+    enabled: true,
+  });
 
 /** Two that wait for each other, one that waits for a client that will be killed, two services. */
 const SCENE = `
@@ -48,8 +66,15 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', ()
     const victim = await startKazoo(group.connectString, { timeoutSeconds: 10 });
     await victim.run("lock = zk.Lock('/locks/nightly-report', 'worker-7'); lock.acquire()");
     kazoo = await startKazoo(group.connectString);
-    const services = [['payment', '9f2c41d0', 8443, true], ['payment', 'legacy-1', 8080, false], ['catalogue', 'b7710ae3', 8443, true]] as const;
-    await kazoo.run(SCENE, { hosts: group.connectString, services: services.map(([name, id, port, lives]) => ({ name, id, lives, value: INSTANCE(name, id, port) })) });
+    const services = [
+      ['payment', '9f2c41d0', 8443, true],
+      ['payment', 'legacy-1', 8080, false],
+      ['catalogue', 'b7710ae3', 8443, true],
+    ] as const;
+    await kazoo.run(SCENE, {
+      hosts: group.connectString,
+      services: services.map(([name, id, port, lives]) => ({ name, id, lives, value: INSTANCE(name, id, port) })),
+    });
     app = await startApp(group.connectString);
     open = await openPage(browser, app.url, { width: 1440, height: 900 });
     await isConnected(open.page);
@@ -90,7 +115,10 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', ()
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: /^Delete/ }).click();
     await dialog.waitFor({ state: 'hidden' });
-    await page.getByText(/^Deadlock/).first().waitFor({ state: 'hidden' });
+    await page
+      .getByText(/^Deadlock/)
+      .first()
+      .waitFor({ state: 'hidden' });
   });
 
   test('services: who offers them, what lives, what a value is called that nobody should see', async () => {
@@ -151,7 +179,13 @@ zk.create('/mend/open')`);
 from kazoo.security import make_digest_acl
 zk.create('/bank', acl=[make_digest_acl('ops', 'night', all=True)])
 kept += [lock('/shop/locks/cart', 'worker-2', False), lock('/shop/eu/billing', 'worker-4', False), lock('/shop/eu/billing', 'worker-9')]`);
-    await connect(page, { name: 'prod', connectString: group.connectString, environment: 'Production', user: 'ops', password: 'nihgt' });
+    await connect(page, {
+      name: 'prod',
+      connectString: group.connectString,
+      environment: 'Production',
+      user: 'ops',
+      password: 'nihgt',
+    });
     await page.getByText('This session may not read /bank').waitFor();
     await page.reload();
     await page.getByText('You are logged in as ops').waitFor();

@@ -10,7 +10,23 @@ import type { ServersHandle } from '../support/server-group.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import {
-  edited, editor, eventually, expand, fillConnection, goTo, isConnected, node, panel, paste, row, save, saveButton, serverRow, sessionShown, statusLine, waitForText,
+  edited,
+  editor,
+  eventually,
+  expand,
+  fillConnection,
+  goTo,
+  isConnected,
+  node,
+  panel,
+  paste,
+  row,
+  save,
+  saveButton,
+  serverRow,
+  sessionShown,
+  statusLine,
+  waitForText,
 } from './support/workbench.ts';
 
 describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three Apache servers', () => {
@@ -22,7 +38,11 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three 
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
-    [ensemble, app, browser] = await Promise.all([startApacheEnsemble({ servers: 3 }), startApp(null), launchBrowser()]);
+    [ensemble, app, browser] = await Promise.all([
+      startApacheEnsemble({ servers: 3 }),
+      startApp(null),
+      launchBrowser(),
+    ]);
     other = await startKazoo(ensemble.connectString);
     await other.create('/a', '');
     await other.create('/a/b', '{"limit": 10, "on": true}');
@@ -44,7 +64,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three 
     const steps = await dialog.getByRole('region', { name: 'Test' }).getByRole('listitem').allTextContents();
     // Of several servers each that can be reached takes one line; then one of them is tried to the end.
     expect(steps.filter((step) => /^127\.0\.0\.1:\d+can be reached/.test(step))).toHaveLength(3);
-    expect(steps.slice(3).map((step) => /^(Open a session|Authenticate|Read the root).*(?:passed|skipped)/.exec(step)?.[1])).toEqual(['Open a session', 'Authenticate', 'Read the root']);
+    expect(
+      steps.slice(3).map((step) => /^(Open a session|Authenticate|Read the root).*(?:passed|skipped)/.exec(step)?.[1]),
+    ).toEqual(['Open a session', 'Authenticate', 'Read the root']);
     await shot(page, 'connection-dialog-tested');
     await dialog.getByRole('button', { name: 'Save and open' }).click();
     await page.getByRole('tab', { name: 'orders', selected: true }).waitFor();
@@ -107,7 +129,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three 
     const { page } = open;
     await panel(page, 'Cluster');
     const leader = await ensemble.leader();
-    const roleOf = async (server: ServerHandle): Promise<string> => (await serverRow(page, server.connectString).textContent()) ?? '';
+    const roleOf = async (server: ServerHandle): Promise<string> =>
+      (await serverRow(page, server.connectString).textContent()) ?? '';
     await eventually(async () => {
       expect(await roleOf(leader)).toMatch(/leader/);
       const rest = ensemble.servers.filter(({ id }) => id !== leader.id);
@@ -149,7 +172,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three 
     const heard: string[] = [];
     await page.exposeFunction('hear', (text: string) => heard.push(text));
     await news.evaluate((element) => {
-      new MutationObserver(() => (window as unknown as { hear(text: string | null): void }).hear(element.textContent)).observe(element, { childList: true, characterData: true, subtree: true });
+      new MutationObserver(() =>
+        (window as unknown as { hear(text: string | null): void }).hear(element.textContent),
+      ).observe(element, { childList: true, characterData: true, subtree: true });
     });
     const tab = page.getByRole('tab', { name: 'orders' });
     await tab.getByText('2 of 3 up').waitFor();
@@ -165,11 +190,19 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three 
     await page.getByRole('alert').getByText('1 of 3 up: no majority, nothing can be written').waitFor();
     // The last server may be asked before it has missed the others.
     const between = 'orders: It serves, but only 1 of 3 can be reached from here';
-    await eventually(() => expect(heard.filter((text, at) => at !== 1 || text !== between)).toEqual(['orders: 3 of 3 up', 'orders: 1 of 3 up: no majority, nothing can be written']));
+    await eventually(() =>
+      expect(heard.filter((text, at) => at !== 1 || text !== between)).toEqual([
+        'orders: 3 of 3 up',
+        'orders: 1 of 3 up: no majority, nothing can be written',
+      ]),
+    );
     expect(await page.title()).toMatch(/^⚠ no majority · /);
     await shot(page, 'no-majority');
     await page.getByRole('button', { name: 'Start page' }).click();
-    await page.getByRole('row', { name: 'orders' }).getByText('1 of 3 up: no majority, nothing can be written').waitFor();
+    await page
+      .getByRole('row', { name: 'orders' })
+      .getByText('1 of 3 up: no majority, nothing can be written')
+      .waitFor();
     await shot(page, 'no-majority-start');
     expect(open.complaints).toEqual([]);
   });

@@ -26,7 +26,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemble of contain
 
   beforeAll(async () => {
     group = await prepareReconfigurable({
-      kinds: ['apache', 'apache', 'apache'], members: 3, nameOf, jvm: ['-Dreadonlymode.enabled=true'],
+      kinds: ['apache', 'apache', 'apache'],
+      members: 3,
+      nameOf,
+      jvm: ['-Dreadonlymode.enabled=true'],
       config: { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' },
     });
     [browser] = await Promise.all([launchBrowser(), ...group.servers.map((server) => server.start())]);
@@ -44,7 +47,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemble of contain
   const server = (id: number): ServerHandle => group.servers[id - 1] as ServerHandle;
   const connectString = (...ids: number[]): string => ids.map((id) => server(id).connectString).join();
   const saved = async (): Promise<Profile> => (await (await app.api()).call('profiles.list', {}))[0] as Profile;
-  const news = (page: Page, text: string | RegExp) => page.getByRole('region', { name: 'Panel' }).getByRole('status').filter({ hasText: text });
+  const news = (page: Page, text: string | RegExp) =>
+    page.getByRole('region', { name: 'Panel' }).getByRole('status').filter({ hasText: text });
 
   test('names that lead nowhere from here are told once, and get addresses in the settings', async () => {
     const { page } = open;
@@ -58,13 +62,17 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemble of contain
 
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
     const field = dialog.getByLabel('Addresses of servers');
-    await eventually(async () => expect(await field.evaluate((element) => element === document.activeElement)).toBe(true));
+    await eventually(async () =>
+      expect(await field.evaluate((element) => element === document.activeElement)).toBe(true),
+    );
     expect(await field.inputValue()).toBe([1, 2, 3].map((id) => `${nameOf(id)} = 127.0.0.1`).join('\n'));
     await gallery(app, page, 'ensemble-addresses');
     await dialog.getByRole('button', { name: 'Save and open' }).click();
     await dialog.waitFor({ state: 'detached' });
     await isConnected(page);
-    expect((await saved()).access.addresses).toEqual([1, 2, 3].map((id) => ({ name: nameOf(id), address: '127.0.0.1' })));
+    expect((await saved()).access.addresses).toEqual(
+      [1, 2, 3].map((id) => ({ name: nameOf(id), address: '127.0.0.1' })),
+    );
     await news(page, 'zk-1.invalid').waitFor({ state: 'detached' });
     await note.waitFor({ state: 'detached' });
   });

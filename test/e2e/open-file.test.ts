@@ -9,7 +9,19 @@ import { describeWith } from '../support/requirements.ts';
 import { faintTexts, axeFindings } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { gallery, launchBrowser, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { choose, eventually, expand, goTo, isConnected, jobDone, node, part, row, rowMenu, waitForText } from './support/workbench.ts';
+import {
+  choose,
+  eventually,
+  expand,
+  goTo,
+  isConnected,
+  jobDone,
+  node,
+  part,
+  row,
+  rowMenu,
+  waitForText,
+} from './support/workbench.ts';
 
 describeWith(['chromium'], 'an opened file', () => {
   let app: WebApp;
@@ -26,11 +38,38 @@ describeWith(['chromium'], 'an opened file', () => {
     const api = await app.api();
     const [state] = await api.call('connections.list', {});
     const connectionId = state?.connectionId ?? '';
-    await api.call('node.create', { connectionId, path: '/greeting', kind: 'persistent', data: new TextEncoder().encode('{"hello": "file"}'), acl: null, ttlMs: null, parents: false });
-    await api.call('node.create', { connectionId, path: '/greeting/child', kind: 'persistent', data: null, acl: null, ttlMs: null, parents: false });
-    const work = { kind: 'export', connectionId, path: '/', file, compression: 'gzip', overwriteFile: false, acl: true, ephemerals: false } as const;
+    await api.call('node.create', {
+      connectionId,
+      path: '/greeting',
+      kind: 'persistent',
+      data: new TextEncoder().encode('{"hello": "file"}'),
+      acl: null,
+      ttlMs: null,
+      parents: false,
+    });
+    await api.call('node.create', {
+      connectionId,
+      path: '/greeting/child',
+      kind: 'persistent',
+      data: null,
+      acl: null,
+      ttlMs: null,
+      parents: false,
+    });
+    const work = {
+      kind: 'export',
+      connectionId,
+      path: '/',
+      file,
+      compression: 'gzip',
+      overwriteFile: false,
+      acl: true,
+      ephemerals: false,
+    } as const;
     const { jobId } = await api.call('transfer.read', { dryRun: false, work });
-    await eventually(async () => expect((await api.call('transfer.list', {})).find((job) => job.jobId === jobId)?.state).toBe('done'));
+    await eventually(async () =>
+      expect((await api.call('transfer.list', {})).find((job) => job.jobId === jobId)?.state).toBe('done'),
+    );
   });
   afterAll(async () => {
     await browser?.close();
@@ -49,7 +88,10 @@ describeWith(['chromium'], 'an opened file', () => {
   test('damage is told with its line', async () => {
     const { page } = open;
     const damaged = join(app.home, 'damaged.jsonl');
-    writeFileSync(damaged, gunzipSync(readFileSync(file)).toString('utf8').replace('"path":"greeting"', '"path":"greeting'));
+    writeFileSync(
+      damaged,
+      gunzipSync(readFileSync(file)).toString('utf8').replace('"path":"greeting"', '"path":"greeting'),
+    );
     const dialog = await openFile(page, damaged);
     await dialog.getByText(/line \d+: no JSON object/).waitFor();
     await gallery(app, page, 'file-damaged');

@@ -19,7 +19,15 @@ import { goTo, isConnected, statusLine, waitForText } from './support/workbench.
 const FOLDER = process.env['ZOOSCOPE_PICTURES'];
 const SETTLE_MS = 400;
 const PACKED = '/config/app/shards.json';
-const SHARDS = { name: 'orders', shards: [1, 2, 3].map((n) => ({ name: `shard${n}`, url: `jdbc:postgresql://db-${n}.internal:5432/orders?sslmode=require`, poolSize: 20 * n, readOnly: n === 3 })) };
+const SHARDS = {
+  name: 'orders',
+  shards: [1, 2, 3].map((n) => ({
+    name: `shard${n}`,
+    url: `jdbc:postgresql://db-${n}.internal:5432/orders?sslmode=require`,
+    poolSize: 20 * n,
+    readOnly: n === 3,
+  })),
+};
 let app: WebApp;
 let browser: Browser;
 let page: Page;
@@ -44,15 +52,19 @@ async function frame(seconds: number): Promise<void> {
 
 /** Pictures have no pointer: a ring shows what is clicked. */
 async function click(target: Locator): Promise<void> {
-  await target.evaluate(({ style }) => void Object.assign(style, { outline: '3px solid orange', outlineOffset: '-2px' }));
+  await target.evaluate(
+    ({ style }) => void Object.assign(style, { outline: '3px solid orange', outlineOffset: '-2px' }),
+  );
   await frame(0.8);
   await target.evaluate(({ style }) => void Object.assign(style, { outline: '', outlineOffset: '' }));
   await target.click();
 }
 
 const view = (name: string): Locator => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name });
-const serving = (count: string): Promise<void> => page.getByRole('heading', { name: `leads, ${count} servers serve` }).waitFor();
-const told = (text: RegExp): Promise<void> => page.getByRole('list', { name: 'What happened' }).getByText(text).first().waitFor();
+const serving = (count: string): Promise<void> =>
+  page.getByRole('heading', { name: `leads, ${count} servers serve` }).waitFor();
+const told = (text: RegExp): Promise<void> =>
+  page.getByRole('list', { name: 'What happened' }).getByText(text).first().waitFor();
 
 describeWith(['chromium', 'kazoo'], 'the pictures of the README', () => {
   shotWhenFailed(() => page);
@@ -93,7 +105,10 @@ describeWith(['chromium', 'kazoo'], 'the pictures of the README', () => {
     await serving('3 of 3');
     await isConnected(page);
     await frame(1.5);
-    const name = await page.getByRole('group', { name: /^Server \d$/ }).filter({ hasText: /lead/i }).getAttribute('aria-label');
+    const name = await page
+      .getByRole('group', { name: /^Server \d$/ })
+      .filter({ hasText: /lead/i })
+      .getAttribute('aria-label');
     const leader = page.getByRole('group', { name: name ?? '', exact: true });
     await click(leader.getByRole('button', { name: 'Kill' }));
     await serving('2 of 3');
@@ -107,7 +122,11 @@ describeWith(['chromium', 'kazoo'], 'the pictures of the README', () => {
   });
 
   test('a Kafka in trouble; a packed value, dark and in Chinese', async () => {
-    kafka = await startKazoo(await statusLine(page).getByText(/^127\.0\.0\.1:\d+$/).innerText());
+    kafka = await startKazoo(
+      await statusLine(page)
+        .getByText(/^127\.0\.0\.1:\d+$/)
+        .innerText(),
+    );
     await plant(kafka, BROKEN.kafka);
     await kafka.create(PACKED, gzipSync(JSON.stringify(SHARDS, null, 2)));
     await view('Overview').click();

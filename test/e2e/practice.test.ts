@@ -18,7 +18,10 @@ describeWith(['chromium'], 'trying a lock', () => {
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
     // A crashed client is given up soon, and not before it was looked at.
-    [servers, browser] = await Promise.all([startEmbeddedStandalone({ config: { maxSessionTimeout: '4000' } }), launchBrowser()]);
+    [servers, browser] = await Promise.all([
+      startEmbeddedStandalone({ config: { maxSessionTimeout: '4000' } }),
+      launchBrowser(),
+    ]);
     app = await startApp(servers.connectString);
     open = await openPage(browser, app.url, { width: 1280, height: 720 });
   });

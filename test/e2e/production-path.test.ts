@@ -50,12 +50,18 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
     writeFileSync(jaas, `Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="${ANN}"; };`);
     securePort = await freePort();
     const config = {
-      ...NETTY, ...pemStores(authority, server), secureClientPort: String(securePort), 'ssl.clientAuth': 'none',
+      ...NETTY,
+      ...pemStores(authority, server),
+      secureClientPort: String(securePort),
+      'ssl.clientAuth': 'none',
       'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
     };
     [bastion, servers, browser] = await Promise.all([
       startBastion(),
-      startApacheStandalone({ config, jvm: [`-Djava.security.auth.login.config=${jaas}`, '-Dzookeeper.sessionRequireClientSASLAuth=true'] }),
+      startApacheStandalone({
+        config,
+        jvm: [`-Djava.security.auth.login.config=${jaas}`, '-Dzookeeper.sessionRequireClientSASLAuth=true'],
+      }),
       launchBrowser(),
     ]);
     await portOpens('127.0.0.1', securePort);
@@ -67,7 +73,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
     open = await openPage(browser, app.url, { height: 900 });
     const note = (where: string, text: string | Buffer): void => void sent.push({ where, bytes: Buffer.from(text) });
     open.page.on('request', (request) => note('an address', request.url()));
-    open.page.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => note('what the page was sent', payload)));
+    open.page.on('websocket', (socket) =>
+      socket.on('framereceived', ({ payload }) => note('what the page was sent', payload)),
+    );
     // With its key, which it has when it shows something.
     await open.page.getByRole('button', { name: 'Start page' }).waitFor({ timeout: 60_000 });
     await open.page.reload();
@@ -84,12 +92,21 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
   shotWhenFailed(() => open.page);
 
   /** What somebody sends who has the settings of a client at hand. */
-  const message = (): string => [
-    `zookeeper.connect=${NAME}:${securePort}`, 'zookeeper.ssl.client.enable=true',
-    `zookeeper.ssl.truststore.location=${authority.own.certificateFile}`,
-    `zookeeper.ssl.keystore.location=${alice.pemFile}`, `zookeeper.ssl.keystore.password=${KEY}`, 'group.id=orders', '',
-    'Client {', '  org.apache.zookeeper.server.auth.DigestLoginModule required', '  username="ann"', `  password="${ANN}";`, '};',
-  ].join('\n');
+  const message = (): string =>
+    [
+      `zookeeper.connect=${NAME}:${securePort}`,
+      'zookeeper.ssl.client.enable=true',
+      `zookeeper.ssl.truststore.location=${authority.own.certificateFile}`,
+      `zookeeper.ssl.keystore.location=${alice.pemFile}`,
+      `zookeeper.ssl.keystore.password=${KEY}`,
+      'group.id=orders',
+      '',
+      'Client {',
+      '  org.apache.zookeeper.server.auth.DigestLoginModule required',
+      '  username="ann"',
+      `  password="${ANN}";`,
+      '};',
+    ].join('\n');
 
   async function paste(page: Page, text: string): Promise<void> {
     await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
@@ -104,7 +121,11 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
     await dialog.getByText('or paste a client’s settings').waitFor();
     await dialog.getByLabel('Servers', { exact: true }).fill('');
     await paste(page, message());
-    await dialog.getByText(/Taken from what you pasted: 1 server, TLS, trusted authorities, a certificate, the login of ann, 2 passwords/).waitFor();
+    await dialog
+      .getByText(
+        /Taken from what you pasted: 1 server, TLS, trusted authorities, a certificate, the login of ann, 2 passwords/,
+      )
+      .waitFor();
     expect(await dialog.getByLabel('Servers', { exact: true }).inputValue()).toBe(`${NAME}:${securePort}`);
     await dialog.getByRole('radio', { name: 'Production' }).click();
     expect(await dialog.getByRole('checkbox', { name: 'Read-only' }).isChecked()).toBe(true);
@@ -145,9 +166,18 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
       return () => input.fill(before);
     };
     const changed = bastion.host('changed', { known: 'other' });
-    await (await tried('SSH host', changed, /The key of the SSH host has changed/, 'host-key'))();
-    await (await tried('Password', 'of somebody else', /password/, 'login'))();
-    await tried('Trusted authorities', new Authority().own.certificateFile, /Nobody you trust has signed it/, 'authority');
+    await (
+      await tried('SSH host', changed, /The key of the SSH host has changed/, 'host-key')
+    )();
+    await (
+      await tried('Password', 'of somebody else', /password/, 'login')
+    )();
+    await tried(
+      'Trusted authorities',
+      new Authority().own.certificateFile,
+      /Nobody you trust has signed it/,
+      'authority',
+    );
     await dialog.getByRole('button', { name: `Accept for ${NAME}:${securePort}` }).click();
     await dialog.getByRole('button', { name: /^Test/ }).click();
     await steps.getByText('with a certificate that you accepted').waitFor();
@@ -156,7 +186,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
     // Taken back, and saved with a mistake.
     await dialog.getByRole('button', { name: `No longer accept the certificate of ${NAME}:${securePort}` }).click();
     await dialog.getByRole('button', { name: 'Save and open' }).click();
-    const banner = page.getByRole('alert').filter({ hasText: 'Nobody you trust has signed it' }).or(page.getByRole('alert').filter({ hasText: 'is not trusted' }));
+    const banner = page
+      .getByRole('alert')
+      .filter({ hasText: 'Nobody you trust has signed it' })
+      .or(page.getByRole('alert').filter({ hasText: 'is not trusted' }));
     await banner.getByRole('button', { name: 'Reopen' }).waitFor();
     expect(await banner.textContent()).not.toContain('cannot be reached');
     await gallery(app, page, 'mistake-opened');
@@ -170,34 +203,72 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
   test('no password stands in a file, a log, an address, the list of processes or the page', async () => {
     const { page } = open;
     const api = await app.api();
-    const [profile] = (await api.call('profiles.list', {})).filter(({ connectString }) => connectString.startsWith(NAME));
+    const [profile] = (await api.call('profiles.list', {})).filter(({ connectString }) =>
+      connectString.startsWith(NAME),
+    );
     const [connection] = (await api.call('connections.list', {})).filter(({ profileId }) => profileId === profile?.id);
     const { connectionId } = connection as { connectionId: string };
-    await api.call('profiles.save', { ...(profile as NonNullable<typeof profile>), readOnly: false, auth: [{ id: null, scheme: 'digest', user: 'eve', secret: EVE }] });
+    await api.call('profiles.save', {
+      ...(profile as NonNullable<typeof profile>),
+      readOnly: false,
+      auth: [{ id: null, scheme: 'digest', user: 'eve', secret: EVE }],
+    });
     await api.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'eve', secret: EVE });
     const data = new TextEncoder().encode('x');
-    await api.call('node.create', { connectionId, path: '/kept', kind: 'persistent', data, acl: null, ttlMs: null, parents: false });
+    await api.call('node.create', {
+      connectionId,
+      path: '/kept',
+      kind: 'persistent',
+      data,
+      acl: null,
+      ttlMs: null,
+      parents: false,
+    });
     await api.call('node.write', { connectionId, path: '/kept', data, version: 0 });
     const { file } = await api.call('transfer.suggestFile', { connectionId, path: '/kept' });
     const { jobId } = await api.call('transfer.read', {
-      work: { kind: 'export', connectionId, path: '/kept', file, compression: 'gzip', overwriteFile: false, ephemerals: false, acl: true }, dryRun: false,
+      work: {
+        kind: 'export',
+        connectionId,
+        path: '/kept',
+        file,
+        compression: 'gzip',
+        overwriteFile: false,
+        ephemerals: false,
+        acl: true,
+      },
+      dryRun: false,
     });
-    await expect.poll(async () => (await api.call('transfer.list', {})).find((job) => job.jobId === jobId)?.state).toBe('done');
+    await expect
+      .poll(async () => (await api.call('transfer.list', {})).find((job) => job.jobId === jobId)?.state)
+      .toBe('done');
     const requests = await api.call('requests.history', { connectionId, afterSeq: 0 });
     expect(requests.length).toBeGreaterThan(3);
-    const shown = await page.evaluate(() => JSON.stringify([document.documentElement.outerHTML, { ...localStorage }, { ...sessionStorage }, location.href]));
+    const shown = await page.evaluate(() =>
+      JSON.stringify([document.documentElement.outerHTML, { ...localStorage }, { ...sessionStorage }, location.href]),
+    );
     // Seen from outside, for the files are whole once it has ended.
     await app.end();
 
     const files = filesBelow(app.home);
-    expect(files.map(({ where }) => where.replace(app.home, ''))).toEqual(expect.arrayContaining([expect.stringMatching(/^.secrets/), expect.stringMatching(/^.profiles/), expect.stringMatching(/^.history/)]));
+    expect(files.map(({ where }) => where.replace(app.home, ''))).toEqual(
+      expect.arrayContaining([
+        expect.stringMatching(/^.secrets/),
+        expect.stringMatching(/^.profiles/),
+        expect.stringMatching(/^.history/),
+      ]),
+    );
     const everything = [
-      ...files, ...sent, ...processes.seen(),
-      { where: 'the page', bytes: Buffer.from(shown) }, { where: 'what was printed', bytes: Buffer.from(app.printed()) },
+      ...files,
+      ...sent,
+      ...processes.seen(),
+      { where: 'the page', bytes: Buffer.from(shown) },
+      { where: 'what was printed', bytes: Buffer.from(app.printed()) },
     ];
     // What may be known is found in each of them.
     const known = leaksIn([NAME], everything).join('\n');
-    for (const where of ['profiles.json', 'exports', 'what the page was sent', 'the page']) expect(known).toContain(where);
+    for (const where of ['profiles.json', 'exports', 'what the page was sent', 'the page'])
+      expect(known).toContain(where);
     expect(leaksIn([ANN, KEY, EVE, VAULT, PASSPHRASE], everything)).toStrictEqual([]);
   });
 });

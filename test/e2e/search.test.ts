@@ -34,7 +34,8 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
   beforeAll(async () => void (await suite.other.run(TREE, Number(process.env['ZOOSCOPE_SEARCH_NODES'] ?? 1_500))));
 
   const view = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
-  const values = (paths: readonly string[]): Promise<string[]> => Promise.all(paths.map(async (path) => (await suite.other.get(path)).data.toString()));
+  const values = (paths: readonly string[]): Promise<string[]> =>
+    Promise.all(paths.map(async (path) => (await suite.other.get(path)).data.toString()));
 
   test('a property is changed in 30 nodes while another client changes one: nothing is lost, and it is undone as one', async () => {
     const { page, app } = await suite.open(undefined, { environment: 'production' });
@@ -55,7 +56,10 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
     await search.getByRole('heading', { name: '30 found' }).waitFor();
     await search.getByText('1 node could not be read').waitFor();
     await search.getByRole('button', { name: 'Save to a file' }).click();
-    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem', { name: 'Paths, one a line' }).click()]);
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('menuitem', { name: 'Paths, one a line' }).click(),
+    ]);
     expect(readFileSync(await download.path(), 'utf8')).toBe(`${PATHS.join('\n')}\n`);
     await search.getByRole('checkbox', { name: 'Choose all' }).click();
     await gallery(app, page, 'search-results');
@@ -105,7 +109,10 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
     await dialog.getByRole('button', { name: 'Change 2 nodes' }).click();
     await dialog.waitFor({ state: 'detached' });
     expect(await values(['/blobs/a.json', '/blobs/b.json'])).toEqual(['{"port": 2}', '{"port":2}']);
-    await page.getByRole('toolbar', { name: /chosen rows/ }).getByRole('button', { name: 'More actions' }).click();
+    await page
+      .getByRole('toolbar', { name: /chosen rows/ })
+      .getByRole('button', { name: 'More actions' })
+      .click();
     await page.getByRole('menuitem', { name: 'Set ACL…' }).click();
     await dialog.getByRole('checkbox', { name: /write/i }).click();
     await gallery(app, page, 'many-acl');
@@ -134,7 +141,10 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
     await view(page, 'Search').getByText('Only names were looked at.', { exact: true }).waitFor();
     await gallery(app, page, 'search-none');
     await page.getByRole('button', { name: 'Look for it in values' }).click();
-    await view(page, 'Search').getByRole('option', { name: /db\.properties/ }).first().click();
+    await view(page, 'Search')
+      .getByRole('option', { name: /db\.properties/ })
+      .first()
+      .click();
     await node(page, PATHS[0]!).waitFor();
 
     await page.getByRole('button', { name: 'Space', exact: true }).click();
@@ -147,7 +157,10 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () 
     await gallery(app, page, 'quota');
     await dialog.getByRole('button', { name: 'Save' }).click();
     await space.getByText('900 kB of 1 MB, hard').waitFor();
-    await space.getByRole('row', { name: /^\/blobs/ }).getByRole('button', { name: 'Go in' }).click();
+    await space
+      .getByRole('row', { name: /^\/blobs/ })
+      .getByRole('button', { name: 'Go in' })
+      .click();
     await space.getByRole('heading', { name: '900 kB in 4 nodes' }).waitFor();
     await gallery(app, page, 'space-within');
     expect(await axeFindings(page)).toEqual([]);

@@ -78,7 +78,10 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions on a selection
     await suite.other.set('/jobs/done/3', 'running again');
     await page.keyboard.press('ControlOrMeta+Shift+P');
     await dialog.getByRole('combobox').fill('Delete');
-    await dialog.getByRole('option', { name: /^Delete/ }).first().click();
+    await dialog
+      .getByRole('option', { name: /^Delete/ })
+      .first()
+      .click();
     const deleting = page.getByRole('dialog', { name: /^Delete/ });
     await page.getByRole('dialog', { name: 'Delete 3 nodes of jobs?' }).waitFor();
     await deleting.getByText(/has descendants that are not being deleted: \/jobs\/done$/).waitFor();

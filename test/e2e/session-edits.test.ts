@@ -6,7 +6,17 @@ import { describeWith } from '../support/requirements.ts';
 import type { WebApp } from './support/app.ts';
 import { gallery } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';
-import { edited, editor, eventually, goTo, isConnected, node, sessionShown, toast, waitForText } from './support/workbench.ts';
+import {
+  edited,
+  editor,
+  eventually,
+  goTo,
+  isConnected,
+  node,
+  sessionShown,
+  toast,
+  waitForText,
+} from './support/workbench.ts';
 
 const KEEPER = { perms: 31, scheme: 'auth', id: '' };
 const LARGE = 300_000;
@@ -16,7 +26,15 @@ async function createEphemeral(app: WebApp, path: string): Promise<void> {
   const api = await app.api();
   const [connection] = await api.call('connections.list', {});
   const connectionId = connection?.connectionId ?? '';
-  await api.call('node.create', { connectionId, path, kind: 'ephemeral', data: null, acl: null, ttlMs: null, parents: false });
+  await api.call('node.create', {
+    connectionId,
+    path,
+    kind: 'ephemeral',
+    data: null,
+    acl: null,
+    ttlMs: null,
+    parents: false,
+  });
 }
 const ending = (page: Page, name: string | RegExp): Locator => page.getByRole('alertdialog', { name });
 
@@ -24,7 +42,13 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'what is typed and what
   const suite = useSuite();
 
   test('a large value is saved as it is on screen, right after a key; closing its tab right after one asks', async () => {
-    await suite.other.create('/large', 'x'.repeat(99).concat('\n').repeat(LARGE / 100));
+    await suite.other.create(
+      '/large',
+      'x'
+        .repeat(99)
+        .concat('\n')
+        .repeat(LARGE / 100),
+    );
     const { page } = await suite.open();
     await goTo(page, '/large');
     await waitForText(page, '/large', 'xxx');

@@ -22,7 +22,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree and a file',
     await suite.other.create(top, 'top');
     for (const name of ['database', 'limits']) {
       await suite.other.create(`${top}/${name}`, name);
-      await Promise.all(Array.from({ length: each }, (_, i) => suite.other.create(`${top}/${name}/n-${i}`, `value ${i}`)));
+      await Promise.all(
+        Array.from({ length: each }, (_, i) => suite.other.create(`${top}/${name}/n-${i}`, `value ${i}`)),
+      );
     }
   }
 
@@ -66,7 +68,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree and a file',
     await differences.getByRole('treeitem', { name: 'n-2, only in B' }).waitFor();
     await differences.getByRole('treeitem', { name: 'n-1, data' }).click();
     await eventually(async () => {
-      const shown = (await detail(page, 'Compare').locator('.view-lines').allTextContents()).join('\n').replaceAll('\u00a0', ' ');
+      const shown = (await detail(page, 'Compare').locator('.view-lines').allTextContents())
+        .join('\n')
+        .replaceAll('\u00a0', ' ');
       expect(shown).toContain('value 1');
       expect(shown).toContain('changed');
     });
@@ -106,7 +110,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree and a file',
     const told = await job.getByText(/^\d+ nodes? changed while (it was|they were) read\.$/).textContent();
     await job.getByText(/They are marked in the file/).waitFor();
     await shot(page, 'transfer-changed');
-    const marked = gunzipSync(readFileSync(file)).toString('utf8').split('\n').filter((line) => line.includes('"changed":true'));
+    const marked = gunzipSync(readFileSync(file))
+      .toString('utf8')
+      .split('\n')
+      .filter((line) => line.includes('"changed":true'));
     expect(marked.length).toBeGreaterThan(0);
     expect(told).toMatch(new RegExp(`^${marked.length} nodes? `));
   });

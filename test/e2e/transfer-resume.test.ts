@@ -80,7 +80,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a transfer that is cut
     await cut.getByText('done', { exact: true }).waitFor();
     const names = await other.children('/to');
     expect(names).toHaveLength(60);
-    for (const name of names) expect((await other.get(`/to/${name}`)).data.toString('utf8')).toBe(`value ${name.slice(2)}`);
+    for (const name of names)
+      expect((await other.get(`/to/${name}`)).data.toString('utf8')).toBe(`value ${name.slice(2)}`);
   });
 
   test('one node of a comparison is made like the other side at once, and nothing else', async () => {

@@ -32,7 +32,11 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
     await row(page, '/away').waitFor();
     await rowMenu(page, '/away', 'Export…');
     const exporting = page.getByRole('dialog', { name: 'Export away' });
-    await eventually(async () => expect(await exporting.getByLabel('File on this machine').inputValue()).toMatch(/away-\d{4}-\d\d-\d\d\.jsonl\.gz$/));
+    await eventually(async () =>
+      expect(await exporting.getByLabel('File on this machine').inputValue()).toMatch(
+        /away-\d{4}-\d\d-\d\d\.jsonl\.gz$/,
+      ),
+    );
     await shot(page, 'transfer-export');
     await exporting.getByLabel('File on this machine').fill(file);
     await exporting.getByRole('button', { name: 'Export', exact: true }).click();
@@ -65,9 +69,13 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
     await shot(page, 'transfer-import-refused');
     const choosing = page.waitForEvent('filechooser');
     await importing.getByRole('button', { name: 'Upload…' }).click();
-    await (await choosing).setFiles({ name: 'away.jsonl.gz', mimeType: 'application/gzip', buffer: readFileSync(brought) });
+    await (
+      await choosing
+    ).setFiles({ name: 'away.jsonl.gz', mimeType: 'application/gzip', buffer: readFileSync(brought) });
     await importing.getByText(/^Zooscope export, /).waitFor();
-    expect(await importing.getByLabel('File on this machine').inputValue()).toBe(join(app.home, 'exports', 'away-2.jsonl.gz'));
+    expect(await importing.getByLabel('File on this machine').inputValue()).toBe(
+      join(app.home, 'exports', 'away-2.jsonl.gz'),
+    );
     // Back to where it was, whatever node was chosen, unless a person wants it there.
     await eventually(async () => expect(await target.inputValue()).toBe('/away'));
     await gallery(app, page, 'transfer-import');
@@ -147,7 +155,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
     await detail(page, 'Compare').getByText('B /right: persistent, 4 B').waitFor();
     await differences.getByText('n-3', { exact: true }).click();
     await eventually(async () => {
-      const shown = (await detail(page, 'Compare').locator('.view-lines').allTextContents()).join('\n').replaceAll('\u00a0', ' ');
+      const shown = (await detail(page, 'Compare').locator('.view-lines').allTextContents())
+        .join('\n')
+        .replaceAll('\u00a0', ' ');
       expect(shown).toContain('value 3');
       expect(shown).toContain('changed');
     });

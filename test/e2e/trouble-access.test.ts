@@ -5,7 +5,18 @@ import { describeWith } from '../support/requirements.ts';
 import { shot } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';
 import {
-  editor, expand, fillConnection, goTo, isConnected, node, noteBelow, part, row, saveButton, statusLine, waitForText,
+  editor,
+  expand,
+  fillConnection,
+  goTo,
+  isConnected,
+  node,
+  noteBelow,
+  part,
+  row,
+  saveButton,
+  statusLine,
+  waitForText,
 } from './support/workbench.ts';
 
 const KEEPER = { perms: 31, scheme: 'auth', id: '' };
@@ -160,7 +171,12 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'what may not be done',
 
     const api = await app.api();
     const [connection] = await api.call('connections.list', {});
-    const write = api.call('node.write', { connectionId: connection?.connectionId ?? '', path: '/look', data: new Uint8Array(1), version: 0 });
+    const write = api.call('node.write', {
+      connectionId: connection?.connectionId ?? '',
+      path: '/look',
+      data: new Uint8Array(1),
+      version: 0,
+    });
     await expect(write).rejects.toMatchObject({ failure: { code: 'ReadOnlyConnection', kind: 'denied' } });
     expect((await other.get('/look')).stat.version).toBe(0);
   });

@@ -18,7 +18,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords that were lo
 
   beforeEach(async () => {
     const { connectString } = suite.server;
-    const auth = [{ id: null, scheme: 'digest', user: 'keeper', secret: 'of-keys' }, { id: null, scheme: 'digest', user: 'reader', secret: 'x' }];
+    const auth = [
+      { id: null, scheme: 'digest', user: 'keeper', secret: 'of-keys' },
+      { id: null, scheme: 'digest', user: 'reader', secret: 'x' },
+    ];
     before = await startApp(connectString, { name: 'orders', environment: 'production', auth });
     await before.end();
     app = await startApp(connectString, {}, before.home);
@@ -63,7 +66,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords that were lo
   test('that are locked under a passphrase can be unlocked later than they were asked for', async () => {
     const { connectString } = suite.server;
     process.env['ZOOSCOPE_PASSPHRASE'] = 'opens all';
-    const first = await startApp(connectString, { name: 'orders', auth: [{ id: null, scheme: 'digest', user: 'keeper', secret: 'of-keys' }] });
+    const first = await startApp(connectString, {
+      name: 'orders',
+      auth: [{ id: null, scheme: 'digest', user: 'keeper', secret: 'of-keys' }],
+    });
     delete process.env['ZOOSCOPE_PASSPHRASE'];
     await first.end();
     const locked = await startApp(connectString, {}, first.home);

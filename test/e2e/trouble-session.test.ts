@@ -8,7 +8,21 @@ import type { WebApp } from './support/app.ts';
 import { shot } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';
 import {
-  edited, eventually, expand, goTo, isConnected, node, panel, paste, row, save, saveButton, sessionShown, statusLine, tree, waitForText,
+  edited,
+  eventually,
+  expand,
+  goTo,
+  isConnected,
+  node,
+  panel,
+  paste,
+  row,
+  save,
+  saveButton,
+  sessionShown,
+  statusLine,
+  tree,
+  waitForText,
 } from './support/workbench.ts';
 
 describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a failing network and an ended session', () => {
@@ -21,7 +35,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a failing network and 
   });
 
   /** The app on the server through a proxy, with a node open that has an edit. */
-  async function editing(path: string, sessionTimeoutMs = 30_000): Promise<{ page: Page; app: WebApp; network: FaultProxy }> {
+  async function editing(
+    path: string,
+    sessionTimeoutMs = 30_000,
+  ): Promise<{ page: Page; app: WebApp; network: FaultProxy }> {
     const network = await startFaultProxy({ port: suite.server.clientPort });
     proxy = network;
     await suite.other.create(path, 'as it was');
@@ -39,8 +56,12 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a failing network and 
     const session = await sessionShown(page);
     await network.refuse();
     network.cut();
-    await statusLine(page).getByText(/^Disconnected since .*, retrying$/).waitFor();
-    await node(page, path).getByText(/^Not connected: as it was read/).waitFor();
+    await statusLine(page)
+      .getByText(/^Disconnected since .*, retrying$/)
+      .waitFor();
+    await node(page, path)
+      .getByText(/^Not connected: as it was read/)
+      .waitFor();
     const banner = page.getByRole('alert').filter({ hasText: /Not connected .*edits are kept/ });
     await banner.getByText('connection refused').waitFor();
     await waitForText(page, path, 'hours of typing');
@@ -80,7 +101,15 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a failing network and 
     };
     const api = await app.api();
     const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
-    await api.call('node.create', { connectionId, path: '/lock', kind: 'ephemeral', data: null, acl: null, ttlMs: null, parents: false });
+    await api.call('node.create', {
+      connectionId,
+      path: '/lock',
+      kind: 'ephemeral',
+      data: null,
+      acl: null,
+      ttlMs: null,
+      parents: false,
+    });
     const session = await expire();
     const banner = page.getByRole('alert').filter({ hasText: 'The session expired' });
     await banner.getByText('Its ephemeral node is gone: /lock').waitFor();
@@ -111,10 +140,15 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a failing network and 
     const { page, network } = await editing(path, 3_000);
     network.blackhole();
     await network.halfOpen();
-    await statusLine(page).getByText(/^Disconnected since .*, retrying$/).waitFor();
+    await statusLine(page)
+      .getByText(/^Disconnected since .*, retrying$/)
+      .waitFor();
     await waitForText(page, path, 'hours of typing');
     await network.heal();
-    await statusLine(page).getByText(/^(Connected$|Session expired)/).first().waitFor();
+    await statusLine(page)
+      .getByText(/^(Connected$|Session expired)/)
+      .first()
+      .waitFor();
     await waitForText(page, path, 'hours of typing');
   });
 
@@ -123,7 +157,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a failing network and 
     proxy = network;
     await network.refuse();
     const { page } = await suite.open(network.connectString);
-    await statusLine(page).getByText(/^Connecting since/).waitFor();
+    await statusLine(page)
+      .getByText(/^Connecting since/)
+      .waitFor();
     const middle = page.getByRole('region', { name: 'Not connected yet' });
     await middle.getByText(/connection refused .* has tried since/).waitFor();
     // Which layer it is, without being asked.

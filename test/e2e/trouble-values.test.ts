@@ -6,7 +6,17 @@ import { describeWith } from '../support/requirements.ts';
 import { shot } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';
 import {
-  edited, editor, eventually, goTo, node, part, paste, row, save, saveButton, waitForText,
+  edited,
+  editor,
+  eventually,
+  goTo,
+  node,
+  part,
+  paste,
+  row,
+  save,
+  saveButton,
+  waitForText,
 } from './support/workbench.ts';
 
 describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'values in danger', () => {
@@ -22,7 +32,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'values in danger', () 
     await paste(page, path, '{"who": "me"}');
     await edited(page, path).waitFor();
     await suite.other.set(path, '{"who": "them"}');
-    await node(page, path).getByText(/^Changed on the server while you edit: version 1/).waitFor();
+    await node(page, path)
+      .getByText(/^Changed on the server while you edit: version 1/)
+      .waitFor();
     await waitForText(page, path, '"me"');
     return page;
   }
@@ -157,7 +169,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'values in danger', () 
     await waitForText(page, path, '"a"');
     await paste(page, path, '{"a":2}');
     await edited(page, path).waitFor();
-    const rightEdge = (): Promise<number> => page.getByRole('button', { name: 'Actions of the node' }).evaluate((button) => button.getBoundingClientRect().right);
+    const rightEdge = (): Promise<number> =>
+      page
+        .getByRole('button', { name: 'Actions of the node' })
+        .evaluate((button) => button.getBoundingClientRect().right);
     expect(await rightEdge()).toBeLessThanOrEqual(720);
     await part(page, 'ACL');
     expect((await page.getByRole('textbox', { name: 'Id of entry 1' }).boundingBox())?.width).toBeGreaterThan(140);

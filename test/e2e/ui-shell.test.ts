@@ -5,7 +5,17 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
 import { launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
-import { choose, eventually, expand, fillConnection, isConnected, node, panel, row, rowMenu } from './support/workbench.ts';
+import {
+  choose,
+  eventually,
+  expand,
+  fillConnection,
+  isConnected,
+  node,
+  panel,
+  row,
+  rowMenu,
+} from './support/workbench.ts';
 
 describeWith(['chromium'], 'the shell', () => {
   let app: WebApp;
@@ -39,7 +49,8 @@ describeWith(['chromium'], 'the shell', () => {
   test('the menus of the desktop stand behind one button: by keys alone, with keys and states, and back to where one was', async () => {
     const { page } = open;
     await row(page, '/readme').click();
-    const focused = (): Promise<string | undefined> => page.evaluate(() => (document.activeElement as HTMLElement | null)?.outerHTML.slice(0, 80));
+    const focused = (): Promise<string | undefined> =>
+      page.evaluate(() => (document.activeElement as HTMLElement | null)?.outerHTML.slice(0, 80));
     const before = await focused();
     await page.keyboard.press('F10');
     await page.getByRole('menuitem', { name: 'File', exact: true }).waitFor();
@@ -51,7 +62,9 @@ describeWith(['chromium'], 'the shell', () => {
     await page.getByRole('menuitem', { name: 'Show all commands Ctrl+Shift+P' }).waitFor();
     await page.getByRole('menuitemcheckbox', { name: 'Theme: dark', checked: true }).waitFor();
     await page.getByRole('menuitemcheckbox', { name: 'Theme: light', checked: false }).press('Enter');
-    await eventually(async () => expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe('light'));
+    await eventually(async () =>
+      expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe('light'),
+    );
   });
 
   test('going to a path completes it from the children of what is typed', async () => {
@@ -96,7 +109,12 @@ describeWith(['chromium'], 'the shell', () => {
     const browserKeys = await page.context().newCDPSession(page);
     const whileComposing = async (key: string): Promise<void> => {
       await browserKeys.send('Input.imeSetComposition', { text: 'pei', selectionStart: 3, selectionEnd: 3 });
-      await browserKeys.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', key, code: key, windowsVirtualKeyCode: 229 });
+      await browserKeys.send('Input.dispatchKeyEvent', {
+        type: 'rawKeyDown',
+        key,
+        code: key,
+        windowsVirtualKeyCode: 229,
+      });
       await browserKeys.send('Input.insertText', { text: '配' });
     };
     await page.keyboard.press('F1');
@@ -131,7 +149,9 @@ describeWith(['chromium'], 'the shell', () => {
     await row(page, '/readme').dblclick();
     await panel(page, 'Requests');
     const kept = (): Promise<string> => page.evaluate(() => Object.values(localStorage).join());
-    await eventually(async () => expect(await kept()).toMatch(/"tabs":\[[^\]]*"\/readme".*"panel":"requests".*"expanded":\[[^\]]*"\/queue"/));
+    await eventually(async () =>
+      expect(await kept()).toMatch(/"tabs":\[[^\]]*"\/readme".*"panel":"requests".*"expanded":\[[^\]]*"\/queue"/),
+    );
     await page.reload();
     await node(page, '/readme').waitFor();
     await page.locator('[data-key="/queue"][aria-expanded="true"]').waitFor();
@@ -147,7 +167,9 @@ describeWith(['chromium'], 'the shell', () => {
     await shot(page, 'shell-chinese');
     await page.getByRole('button', { name: '起始页' }).click();
     await page.getByRole('heading', { name: '本地服务器' }).waitFor();
-    const english = await page.locator('main').evaluate((main) => (main as HTMLElement).innerText.match(/[A-Za-z]{3,} [a-z]{3,}/g) ?? []);
+    const english = await page
+      .locator('main')
+      .evaluate((main) => (main as HTMLElement).innerText.match(/[A-Za-z]{3,} [a-z]{3,}/g) ?? []);
     expect(english.filter((words) => !/Local ensemble|Apache ZooKeeper/.test(words))).toEqual([]);
     await page.getByRole('button', { name: '设置' }).click();
     await page.getByRole('menuitemcheckbox', { name: 'English' }).click();
@@ -159,11 +181,18 @@ describeWith(['chromium'], 'the shell', () => {
     const dialog = await fillConnection(page, { name: '', connectString: 'zk1:2181,zk2:99999' });
     await dialog.getByRole('button', { name: 'Save', exact: true }).click();
     await dialog.getByText('The port of “zk2:99999” must be a number from 1 to 65535.').waitFor();
-    await eventually(async () => expect(await dialog.getByLabel('Servers', { exact: true }).evaluate((input) => input === document.activeElement)).toBe(true));
+    await eventually(async () =>
+      expect(
+        await dialog.getByLabel('Servers', { exact: true }).evaluate((input) => input === document.activeElement),
+      ).toBe(true),
+    );
     await dialog.getByLabel('Servers', { exact: true }).fill('zk1,zk2:2182/app');
     await dialog.getByText('2 servers, below /app').waitFor();
     await page.keyboard.press('Escape');
-    await page.getByRole('alertdialog', { name: 'Discard what you typed?' }).getByRole('button', { name: 'Keep editing' }).click();
+    await page
+      .getByRole('alertdialog', { name: 'Discard what you typed?' })
+      .getByRole('button', { name: 'Keep editing' })
+      .click();
     await dialog.getByLabel('Name', { exact: true }).fill('orders');
     await dialog.getByRole('button', { name: 'Advanced' }).click();
     await dialog.getByLabel('Group').fill('Shop');
@@ -197,7 +226,10 @@ describeWith(['chromium'], 'the shell', () => {
 
   test('connections are searched, duplicated and removed', async () => {
     const { page } = open;
-    const rows = page.getByRole('region', { name: 'Connections' }).getByRole('row').filter({ has: page.getByRole('button') });
+    const rows = page
+      .getByRole('region', { name: 'Connections' })
+      .getByRole('row')
+      .filter({ has: page.getByRole('button') });
     await page.getByRole('row', { name: /orders/ }).click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Duplicate' }).click();
     const dialog = page.getByRole('dialog', { name: 'New connection' });
@@ -210,7 +242,10 @@ describeWith(['chromium'], 'the shell', () => {
     await shot(page, 'start-page-search');
     await rows.first().getByRole('button', { name: 'More actions' }).click();
     await page.getByRole('menuitem', { name: 'Remove…' }).click();
-    await page.getByRole('alertdialog', { name: 'Remove “orders (copy)”?' }).getByRole('button', { name: 'Remove' }).click();
+    await page
+      .getByRole('alertdialog', { name: 'Remove “orders (copy)”?' })
+      .getByRole('button', { name: 'Remove' })
+      .click();
     await page.getByText('Nothing matches the filter').waitFor();
     await page.getByRole('searchbox', { name: 'Filter by name, group or server' }).press('Escape');
     await eventually(async () => expect(await rows.count()).toBe(1));

@@ -19,7 +19,15 @@ describeWith(['chromium'], 'the tree', () => {
   let open: OpenPage;
 
   const create = async (path: string): Promise<void> => {
-    await api.call('node.create', { connectionId, path, kind: 'persistent', data: null, acl: null, ttlMs: null, parents: true });
+    await api.call('node.create', {
+      connectionId,
+      path,
+      kind: 'persistent',
+      data: null,
+      acl: null,
+      ttlMs: null,
+      parents: true,
+    });
   };
 
   shotWhenFailed(() => open?.page);
@@ -29,7 +37,8 @@ describeWith(['chromium'], 'the tree', () => {
     open = await openPage(browser, app.url, { width: 1280, height: 720 });
     await isConnected(open.page);
     connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
-    for (const path of ['/keys/alpha/one', '/keys/alpha/two', '/keys/beta/three', '/keys/bravo', '/wide']) await create(path);
+    for (const path of ['/keys/alpha/one', '/keys/alpha/two', '/keys/beta/three', '/keys/bravo', '/wide'])
+      await create(path);
     for (let i = 0; i < WIDE; i += 200) {
       await Promise.all(Array.from({ length: 200 }, (_, n) => create(`/wide/item-${String(i + n).padStart(5, '0')}`)));
     }
@@ -86,7 +95,10 @@ describeWith(['chromium'], 'the tree', () => {
     await row(page, '/keys/alpha/one').waitFor();
     await row(page, '/keys/beta/three').waitFor();
     await page.keyboard.press('Enter');
-    await page.getByRole('tablist', { name: 'Open nodes' }).getByRole('tab', { name: 'alpha', selected: true }).waitFor();
+    await page
+      .getByRole('tablist', { name: 'Open nodes' })
+      .getByRole('tab', { name: 'alpha', selected: true })
+      .waitFor();
     await page.keyboard.press('Shift+F10');
     await page.getByRole('menuitem', { name: 'Create a child…' }).waitFor();
     await page.keyboard.press('Escape');
@@ -95,14 +107,21 @@ describeWith(['chromium'], 'the tree', () => {
   test('a single click previews, a double click keeps', async () => {
     const { page } = open;
     // Beside those that a first start opens.
-    const tabs = page.getByRole('tablist', { name: 'Open nodes' }).getByRole('tab').filter({ hasNotText: /Overview|readme/ });
+    const tabs = page
+      .getByRole('tablist', { name: 'Open nodes' })
+      .getByRole('tab')
+      .filter({ hasNotText: /Overview|readme/ });
     await row(page, '/keys/bravo').click();
     await tabs.filter({ hasText: 'bravo' }).waitFor();
     await row(page, '/keys/alpha/two').click();
-    await eventually(async () => expect((await tabs.allTextContents()).map((text) => text.trim())).toEqual(['alpha', 'two']));
+    await eventually(async () =>
+      expect((await tabs.allTextContents()).map((text) => text.trim())).toEqual(['alpha', 'two']),
+    );
     await row(page, '/keys/alpha/one').dblclick();
     await row(page, '/keys/bravo').click();
-    await eventually(async () => expect((await tabs.allTextContents()).map((text) => text.trim())).toEqual(['alpha', 'one', 'bravo']));
+    await eventually(async () =>
+      expect((await tabs.allTextContents()).map((text) => text.trim())).toEqual(['alpha', 'one', 'bravo']),
+    );
   });
 
   test('a wide node asks first; then a few rows stand for all of them', async () => {
@@ -121,7 +140,9 @@ describeWith(['chromium'], 'the tree', () => {
     await eventually(async () => expect(await active(page)).toBe('/wide/item-00000'));
     await page.keyboard.press('End');
     await row(page, '/zookeeper').waitFor();
-    const scrolled = await tree(page).evaluate((element) => element.scrollHeight - element.scrollTop - element.clientHeight);
+    const scrolled = await tree(page).evaluate(
+      (element) => element.scrollHeight - element.scrollTop - element.clientHeight,
+    );
     expect(scrolled).toBeLessThan(2);
     await tree(page).evaluate((element) => element.scrollTo(0, element.scrollHeight / 2));
     await eventually(async () => expect(await page.locator('[data-key^="/wide/item-01"]').count()).toBeGreaterThan(10));
@@ -134,7 +155,11 @@ describeWith(['chromium'], 'the tree', () => {
     const unknown = page.locator('[data-key^="/wide/item-01"][aria-expanded]');
     await eventually(async () => expect(await unknown.count()).toBeLessThanOrEqual(16));
     const log = await api.call('requests.history', { connectionId, afterSeq: 0 });
-    const asked = new Set(log.filter(({ operation, path }) => /exists/i.test(operation) && path?.startsWith('/wide/')).map(({ path }) => path));
+    const asked = new Set(
+      log
+        .filter(({ operation, path }) => /exists/i.test(operation) && path?.startsWith('/wide/'))
+        .map(({ path }) => path),
+    );
     expect(asked.size).toBeGreaterThan(10);
     expect(asked.size).toBeLessThan(400);
   });
@@ -154,8 +179,9 @@ describeWith(['chromium'], 'the tree', () => {
     const seen = await page.locator('[data-key="/wide/item-01500"]').boundingBox();
     await create('/0-first');
     await eventually(async () => {
-      const { length } = await api.call('requests.history', { connectionId, afterSeq: 0 }).then((log) =>
-        log.filter(({ operation, path }) => /children/i.test(operation) && path === '/'));
+      const { length } = await api
+        .call('requests.history', { connectionId, afterSeq: 0 })
+        .then((log) => log.filter(({ operation, path }) => /children/i.test(operation) && path === '/'));
       expect(length).toBeGreaterThan(1);
       expect((await page.locator('[data-key="/wide/item-01500"]').boundingBox())?.y).toBeCloseTo(seen?.y ?? 0, 0);
     });
@@ -178,7 +204,8 @@ describeWith(['chromium'], 'the tree', () => {
     for (const name of ['a', 'b', 'c/below', 'd']) await create(`/many/${name}`);
     await goTo(page, '/many');
     const list = page.getByRole('listbox', { name: 'Children of /many' });
-    const chosen = async (): Promise<string[]> => (await list.getByRole('option', { selected: true }).allTextContents()).map((text) => text.trim().charAt(0));
+    const chosen = async (): Promise<string[]> =>
+      (await list.getByRole('option', { selected: true }).allTextContents()).map((text) => text.trim().charAt(0));
     await list.getByRole('option').nth(3).waitFor();
     await list.focus();
     for (const key of ['Home', 'ArrowDown', 'Shift+ArrowDown']) await page.keyboard.press(key);
@@ -219,11 +246,24 @@ describeWith(['chromium'], 'the tree', () => {
 
   test('no name poses as another, and what is shown can be typed', async () => {
     const { page } = open;
-    for (const name of ['\u202egpj.exe', 'lock', 'lock ', 'dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders', '_c_3f2a71-9b04-4c1e-8d55-write-lock-of-the-orders-table-0000000012']) await create(`/names/${name}`);
+    for (const name of [
+      '\u202egpj.exe',
+      'lock',
+      'lock ',
+      'dubbo%3A%2F%2F10.0.0.7%3A20880%2Forders',
+      '_c_3f2a71-9b04-4c1e-8d55-write-lock-of-the-orders-table-0000000012',
+    ])
+      await create(`/names/${name}`);
     await row(page, '/names').dblclick();
-    await eventually(async () => expect(await row(page, '/names/\u202egpj.exe').getAttribute('aria-label')).toBe('\\u202egpj.exe'));
-    const sequence = await row(page, '/names/_c_3f2a71-9b04-4c1e-8d55-write-lock-of-the-orders-table-0000000012').getByText('0000000012', { exact: true }).boundingBox();
-    expect((sequence?.x ?? Infinity) + (sequence?.width ?? 0)).toBeLessThan((await tree(page).boundingBox())?.width ?? 0);
+    await eventually(async () =>
+      expect(await row(page, '/names/\u202egpj.exe').getAttribute('aria-label')).toBe('\\u202egpj.exe'),
+    );
+    const sequence = await row(page, '/names/_c_3f2a71-9b04-4c1e-8d55-write-lock-of-the-orders-table-0000000012')
+      .getByText('0000000012', { exact: true })
+      .boundingBox();
+    expect((sequence?.x ?? Infinity) + (sequence?.width ?? 0)).toBeLessThan(
+      (await tree(page).boundingBox())?.width ?? 0,
+    );
     await goTo(page, '/names/lock\\u0020');
     const opened = page.getByRole('tablist', { name: 'Open nodes' }).getByRole('tab', { selected: true });
     expect((await opened.textContent())?.trim()).toBe('lock\\u0020');
@@ -241,14 +281,17 @@ describeWith(['chromium'], 'the tree', () => {
     const { page } = open;
     // Notifications of earlier tests stand below the tree, whose lower edge would move when their time is up.
     const notifications = page.getByRole('list', { name: 'Notifications' });
-    await notifications.getByRole('button', { name: 'Dismiss' }).evaluateAll((buttons) => buttons.forEach((button) => (button as HTMLElement).click()));
+    await notifications
+      .getByRole('button', { name: 'Dismiss' })
+      .evaluateAll((buttons) => buttons.forEach((button) => (button as HTMLElement).click()));
     await eventually(async () => expect(await notifications.getByRole('listitem').count()).toBe(0));
     await Promise.all(Array.from({ length: 50 }, (_, n) => create(`/edge/n-${n}/child`)));
     await goTo(page, '/edge/n-0');
     await row(page, '/edge/n-0').waitFor();
     await goTo(page, '/edge/n-40');
-    const list = await tree(page).boundingBox() ?? { x: NaN, y: NaN, height: NaN };
-    const seenPx = async (path: string): Promise<number> => Math.round(list.y + list.height - ((await row(page, path).boundingBox())?.y ?? NaN));
+    const list = (await tree(page).boundingBox()) ?? { x: NaN, y: NaN, height: NaN };
+    const seenPx = async (path: string): Promise<number> =>
+      Math.round(list.y + list.height - ((await row(page, path).boundingBox())?.y ?? NaN));
     await eventually(async () => expect(await seenPx('/edge/n-40')).toBe(22));
     await tree(page).evaluate((element) => element.scrollBy(0, 8));
     await eventually(async () => expect(await seenPx('/edge/n-41')).toBe(8));
@@ -299,7 +342,9 @@ describeWith(['chromium'], 'the tree', () => {
 
   test('comfortable rows are higher', async () => {
     await api.call('settings.set', { comfortable: true });
-    await eventually(async () => expect((await open.page.getByRole('treeitem').first().boundingBox())?.height).toBe(26));
+    await eventually(async () =>
+      expect((await open.page.getByRole('treeitem').first().boundingBox())?.height).toBe(26),
+    );
   });
 
   test('the browser had nothing to complain about', () => expect(open.complaints).toEqual([]));

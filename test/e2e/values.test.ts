@@ -13,18 +13,53 @@ import { repetitiveBytes, stateJson } from '../support/sample-values.ts';
 import { axeFindings } from './support/accessible.ts';
 import { gallery } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';
-import { edited, editor, eventually, goTo, node, part, paste, save, saveButton, waitForText } from './support/workbench.ts';
+import {
+  edited,
+  editor,
+  eventually,
+  goTo,
+  node,
+  part,
+  paste,
+  save,
+  saveButton,
+  waitForText,
+} from './support/workbench.ts';
 
-const PACKINGS = ['gzip', 'deflate', 'deflate-raw', 'zstd', 'lz4', 'lz4-java', 'lz4-sized', 'lz4-raw', 'snappy', 'snappy-java', 'snappy-framed', 'base64'];
+const PACKINGS = [
+  'gzip',
+  'deflate',
+  'deflate-raw',
+  'zstd',
+  'lz4',
+  'lz4-java',
+  'lz4-sized',
+  'lz4-raw',
+  'snappy',
+  'snappy-java',
+  'snappy-framed',
+  'base64',
+];
 /** How Java writes it, the chips that it gets, and words for it. */
 const WAYS: readonly (readonly [string, string, string])[] = [
   ...PACKINGS.map((name) => [name, name, 'orders'] as const),
-  ['curator', 'gzip', '订单'], ['zstd-stream', 'zstd', '订单'], ['lz4-checked', 'lz4', '订单'], ['base64-mime', 'base64', '订单'],
-  ['GBK', 'GBK', '订单服务'], ['Big5', 'Big5', '訂單服務'], ['Shift_JIS', 'Shift_JIS', '注文サービス'], ['ISO-8859-1', 'Latin-1', 'Größe'],
-  ['windows-1252', 'Windows-1252', '5 €'], ['UTF-16', 'UTF-16BE', '订单'], ['UTF-16LE', 'UTF-16LE', '订单'], ['base64-url,gzip,GBK', 'base64 › gzip › GBK', '订单服务'],
+  ['curator', 'gzip', '订单'],
+  ['zstd-stream', 'zstd', '订单'],
+  ['lz4-checked', 'lz4', '订单'],
+  ['base64-mime', 'base64', '订单'],
+  ['GBK', 'GBK', '订单服务'],
+  ['Big5', 'Big5', '訂單服務'],
+  ['Shift_JIS', 'Shift_JIS', '注文サービス'],
+  ['ISO-8859-1', 'Latin-1', 'Größe'],
+  ['windows-1252', 'Windows-1252', '5 €'],
+  ['UTF-16', 'UTF-16BE', '订单'],
+  ['UTF-16LE', 'UTF-16LE', '订单'],
+  ['base64-url,gzip,GBK', 'base64 › gzip › GBK', '订单服务'],
 ];
 /** With ZOOSCOPE_ALL_LAYERS=1 each of them is typed into, in the window. */
-const TYPED = WAYS.filter(([ways]) => process.env['ZOOSCOPE_ALL_LAYERS'] !== undefined || ways === 'zstd' || ways.includes(','));
+const TYPED = WAYS.filter(
+  ([ways]) => process.env['ZOOSCOPE_ALL_LAYERS'] !== undefined || ways === 'zstd' || ways.includes(','),
+);
 
 describeWith(['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'], 'values as people store them', () => {
   const suite = useSuite();
@@ -35,11 +70,16 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'], 'v
   afterAll(() => java?.kill());
 
   const ask = async (...words: string[]): Promise<Buffer> => Buffer.from((await java.ask(...words))[0] ?? '', 'base64');
-  const write = (path: string, ways: string, content: string | Uint8Array): Promise<Buffer> => ask('write', path, ways, Buffer.from(content).toString('base64'));
+  const write = (path: string, ways: string, content: string | Uint8Array): Promise<Buffer> =>
+    ask('write', path, ways, Buffer.from(content).toString('base64'));
   const read = async (path: string, ways: string): Promise<string> => (await ask('read', path, ways)).toString();
   const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
   const hasChips = (page: Page, chips: string): Promise<void> =>
-    eventually(async () => expect(chainOf(await page.getByRole('list', { name: 'Layers' }).getByRole('listitem').allTextContents())).toBe(chips));
+    eventually(async () =>
+      expect(chainOf(await page.getByRole('list', { name: 'Layers' }).getByRole('listitem').allTextContents())).toBe(
+        chips,
+      ),
+    );
   async function pick(page: Page, menu: string, item: string): Promise<void> {
     await button(page, menu).click();
     await page.getByRole('menu').getByText(item, { exact: true }).click();
@@ -49,7 +89,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'], 'v
     await waitForText(page, path, text);
   }
   async function press(page: Page, path: string, ...keys: string[]): Promise<void> {
-    await node(page, path).getByRole('textbox', { name: `Data of ${path}` }).focus();
+    await node(page, path)
+      .getByRole('textbox', { name: `Data of ${path}` })
+      .focus();
     for (const key of keys) await page.keyboard.press(key);
   }
 
@@ -71,17 +113,28 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'], 'v
       const ours = repetitiveBytes(random, 1 + below(random, 2 << round));
       const opened = openValue(await write('/any', ways, theirs));
       await suite.other.set('/any', Buffer.from(closeValue({ layers: opened.layers.slice(0, 1) }, ours)));
-      expect([theirs.equals(opened.layers[0]!.inner), (await ask('read', '/any', ways)).equals(ours)], `round ${round}`).toEqual([true, true]);
+      expect(
+        [theirs.equals(opened.layers[0]!.inner), (await ask('read', '/any', ways)).equals(ours)],
+        `round ${round}`,
+      ).toEqual([true, true]);
     }
   });
 
   test.each([
-    ['int', '-2'], ['long', '9007199254740993'], ['java-utf', '"nightly 订单😀"'],
-    ['msgpack', '{"host":"db-7","7":-9223372036854775808,"more":[null,1.5,-300,{"@timestamp":1700000000,"nanoseconds":5}]}'],
+    ['int', '-2'],
+    ['long', '9007199254740993'],
+    ['java-utf', '"nightly 订单😀"'],
+    [
+      'msgpack',
+      '{"host":"db-7","7":-9223372036854775808,"more":[null,1.5,-300,{"@timestamp":1700000000,"nanoseconds":5}]}',
+    ],
     ['protobuf', '{"1":"orders","2":[{"1":"get","3":1},{"1":"put"}],"7":-1}'],
-    ['java', '{"@class":"JavaValues$Job","id":9223372036854775807,"load":0.1,"hosts":{"@class":"java.util.ArrayList","items":["db-7","db-7"]},'
-      + '"limits":{"@class":"java.util.concurrent.ConcurrentHashMap","entries":{"cpu":4}},"name":"nightly 订单😀","ports":[80,-1],'
-      + '"@id":9,"self":{"@class":"JavaValues$Job","@ref":9},"since":{"@class":"java.util.Date","time":1700000000000},"unit":"HOURS"}'],
+    [
+      'java',
+      '{"@class":"JavaValues$Job","id":9223372036854775807,"load":0.1,"hosts":{"@class":"java.util.ArrayList","items":["db-7","db-7"]},' +
+        '"limits":{"@class":"java.util.concurrent.ConcurrentHashMap","entries":{"cpu":4}},"name":"nightly 订单😀","ports":[80,-1],' +
+        '"@id":9,"self":{"@class":"JavaValues$Job","@ref":9},"since":{"@class":"java.util.Date","time":1700000000000},"unit":"HOURS"}',
+    ],
   ])('%s is read; damaged, it is read otherwise or not at all', async (name, json) => {
     const stored = await ask('sample', '/sample', name);
     expect(minifyJson(valueText(stored).text ?? '')).toBe(json);
@@ -100,7 +153,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'], 'v
       await write(path, ways, text);
       await show(page, path, `"name": "${words}"`);
       await hasChips(page, `${chips} › JSON`);
-      if (/zstd|gzip/.test(ways)) expect(await page.getByText('not packed to the byte').count()).toBe(chips === 'zstd' ? 1 : 0);
+      if (/zstd|gzip/.test(ways))
+        expect(await page.getByText('not packed to the byte').count()).toBe(chips === 'zstd' ? 1 : 0);
       await press(page, path, 'ControlOrMeta+Home', 'ArrowDown', 'End', 'ArrowLeft', 'Backspace', '1');
       if (ways === 'zstd') await gallery(app, page, 'value-layers');
       await saveButton(page, path).click();
@@ -150,7 +204,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'], 'v
   test('readings, tables and secrets; what is chosen holds for the kind of path', async () => {
     for (const name of ['orders', 'users']) await write(`/collections/${name}/state.json`, 'deflate', stateJson(12));
     for (const name of ['java', 'long', 'protobuf']) await ask('sample', `/shop/${name}`, name);
-    await suite.other.create('/shop/cut', (await write('/shop/db', 'base64,gzip', 'host=db-7\npassword=hunter2 too\npool=5\n')).subarray(0, 40));
+    await suite.other.create(
+      '/shop/cut',
+      (await write('/shop/db', 'base64,gzip', 'host=db-7\npassword=hunter2 too\npool=5\n')).subarray(0, 40),
+    );
     await write('/shop/api-token', 'UTF-8', 'hunter2');
     await write('/shop/rare', 'GBK', '喆堃');
     const { page, app } = await suite.open();
@@ -196,8 +253,21 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'], 'v
     const app = startApp();
     onTestFinished(() => app.close());
     const connectionId = await app.open(suite.server.connectString);
-    for (const [words, found] of [['= hunter2', 1], [`= "${btoa('hunter2')}"`, 1], ['!= hunter2', 0], [`!= "${btoa('hunter2')}"`, 0]] as const) {
-      expect(await app.call('search.run', { connectionId, walkId: words, filter: `below /token value ${words}`, zoneMinutes: 0, nodesPerSecondMax: null })).toMatchObject({ found });
+    for (const [words, found] of [
+      ['= hunter2', 1],
+      [`= "${btoa('hunter2')}"`, 1],
+      ['!= hunter2', 0],
+      [`!= "${btoa('hunter2')}"`, 0],
+    ] as const) {
+      expect(
+        await app.call('search.run', {
+          connectionId,
+          walkId: words,
+          filter: `below /token value ${words}`,
+          zoneMinutes: 0,
+          nodesPerSecondMax: null,
+        }),
+      ).toMatchObject({ found });
     }
   });
 
@@ -207,7 +277,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'], 'v
     for (const way of ways) await write(`/many/${way}`, way, text);
     await ask('sample', '/many/msgpack', 'msgpack');
     const { page, app } = await suite.open();
-    await page.getByRole('button', { name: /^Search/ }).first().click();
+    await page
+      .getByRole('button', { name: /^Search/ })
+      .first()
+      .click();
     await page.getByText(/nodes to go through/).waitFor();
     await page.getByRole('combobox', { name: 'Filter' }).fill('below /many value $.host = db-7');
     await page.keyboard.press('Enter');
@@ -221,6 +294,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'], 'v
     await page.getByText('1 value, further down the list').waitFor();
     await gallery(app, page, 'value-many');
     await page.getByRole('button', { name: 'Change 3 nodes' }).click();
-    for (const way of ways) await eventually(async () => expect(await read(`/many/${way}`, way)).toBe(text.replace('db-7', 'db-8')));
+    for (const way of ways)
+      await eventually(async () => expect(await read(`/many/${way}`, way)).toBe(text.replace('db-7', 'db-8')));
   });
 });

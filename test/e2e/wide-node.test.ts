@@ -62,7 +62,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a node with 100,000 ch
     // The click also opens a tab, whose read is not part of the listing.
     await expect.poll(() => sentAbout(api, WIDE), { timeout: 15_000 }).toContain('getData');
     const before = (await sentAbout(api, WIDE)).length;
-    const received = async (): Promise<number> => Number(/Received: (\d+)/.exec(await suite.server.fourLetterWord('srvr'))?.[1]);
+    const received = async (): Promise<number> =>
+      Number(/Received: (\d+)/.exec(await suite.server.fourLetterWord('srvr'))?.[1]);
     await note.getByRole('button', { name: 'List them' }).click();
     await row(page, child(0)).waitFor();
     const sent = (await sentAbout(api, WIDE)).slice(before);
@@ -82,13 +83,19 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a node with 100,000 ch
     await tree(page).focus();
     await page.keyboard.press('End');
     await row(page, child(CHILDREN - 1)).waitFor();
-    expect(await activeRow(page)).toEqual({ key: child(CHILDREN - 1), position: String(CHILDREN), size: String(CHILDREN) });
+    expect(await activeRow(page)).toEqual({
+      key: child(CHILDREN - 1),
+      position: String(CHILDREN),
+      size: String(CHILDREN),
+    });
     expect(await page.getByRole('treeitem').count()).toBeLessThan(120);
     await shot(page, 'wide-end');
 
     await page.keyboard.type('child-00050000');
     await row(page, child(50_000)).waitFor();
-    await eventually(async () => expect(await activeRow(page)).toEqual({ key: child(50_000), position: '50001', size: String(CHILDREN) }));
+    await eventually(async () =>
+      expect(await activeRow(page)).toEqual({ key: child(50_000), position: '50001', size: String(CHILDREN) }),
+    );
     await page.keyboard.press('PageDown');
     expect(Number((await activeRow(page)).position)).toBeGreaterThan(50_010);
     await page.keyboard.press('Home');
@@ -103,8 +110,13 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a node with 100,000 ch
     await row(page, child(0)).waitFor();
     await page.getByRole('textbox', { name: 'Filters the names that are loaded' }).fill('0004242');
     await row(page, child(42_420)).waitFor();
-    const shown = await page.getByRole('treeitem').evaluateAll((rows) => rows.map((one) => (one as HTMLElement).dataset['key'] ?? ''));
-    expect(shown.filter((key) => key.startsWith(`${WIDE}/`))).toEqual([child(4_242), ...Array.from({ length: 10 }, (_, n) => child(42_420 + n))]);
+    const shown = await page
+      .getByRole('treeitem')
+      .evaluateAll((rows) => rows.map((one) => (one as HTMLElement).dataset['key'] ?? ''));
+    expect(shown.filter((key) => key.startsWith(`${WIDE}/`))).toEqual([
+      child(4_242),
+      ...Array.from({ length: 10 }, (_, n) => child(42_420 + n)),
+    ]);
     await shot(page, 'wide-filtered');
     await suite.other.set(child(42_424), 'deep down');
     await row(page, child(42_424)).click();
@@ -129,7 +141,10 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a node with 100,000 ch
 
     await page.getByRole('button', { name: 'List them' }).click();
     const table = page.getByRole('listbox', { name: `Children of ${WIDE}` });
-    const begins = (n: number): Promise<void> => eventually(async () => expect(`${WIDE}/${await table.locator('.name').first().getAttribute('title')}`).toBe(child(n)));
+    const begins = (n: number): Promise<void> =>
+      eventually(async () =>
+        expect(`${WIDE}/${await table.locator('.name').first().getAttribute('title')}`).toBe(child(n)),
+      );
     await begins(0);
     await page.getByRole('button', { name: 'Name', exact: true }).click();
     await begins(CHILDREN - 1);

@@ -45,14 +45,22 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
     authority = new Authority();
     alice = authority.issue({ subject: '/CN=alice', password: KEY });
     const server = authority.issue({ subject: '/CN=server', names: 'DNS:localhost,IP:127.0.0.1' });
-    const jaas = authority.file('jaas.conf', `Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="${ANN}"; };`);
+    const jaas = authority.file(
+      'jaas.conf',
+      `Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="${ANN}"; };`,
+    );
     const port = await freePort();
     const config = {
-      ...NETTY, ...pemStores(authority, server), secureClientPort: String(port),
+      ...NETTY,
+      ...pemStores(authority, server),
+      secureClientPort: String(port),
       'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
     };
     [group, bastion] = await Promise.all([
-      startApacheStandalone({ config, jvm: [`-Djava.security.auth.login.config=${jaas}`, '-Dzookeeper.sessionRequireClientSASLAuth=true'] }),
+      startApacheStandalone({
+        config,
+        jvm: [`-Djava.security.auth.login.config=${jaas}`, '-Dzookeeper.sessionRequireClientSASLAuth=true'],
+      }),
       startBastion(),
     ]);
     await portOpens('127.0.0.1', port);
@@ -61,7 +69,11 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
     options = ['--ca', authority.own.certificateFile, '--cert', alice.pemFile, '--sasl', 'ann', '--ssh', 'bastion'];
     // As Notepad saves it.
     writeFileSync(join(home, 'sasl'), `\ufeff${ANN}\r\n`);
-    passwords = { ZOOSCOPE_CERT_PASSWORD: KEY, ZOOSCOPE_SASL_PASSWORD_FILE: join(home, 'sasl'), ZOOSCOPE_SSH_PASSWORD: PASSPHRASE };
+    passwords = {
+      ZOOSCOPE_CERT_PASSWORD: KEY,
+      ZOOSCOPE_SASL_PASSWORD_FILE: join(home, 'sasl'),
+      ZOOSCOPE_SSH_PASSWORD: PASSPHRASE,
+    };
     await save({ name: 'orders', readOnly: true });
     await save({ name: 'payments', group: 'shop' });
   }, 60_000);
@@ -76,18 +88,33 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
     const vault = openAppSecrets({ dataDirectory: home, logger: silentLogger });
     if (!existsSync(join(home, 'secrets'))) await vault.keeping.keep({ kind: 'passphrase', passphrase: VAULT });
     else await vault.keeping.unlock(VAULT);
-    const profiles = createProfiles(nodeStore(join(home, 'profiles.json')), vault, nodeRandom, { add: () => undefined, list: () => [] }, () => undefined);
+    const profiles = createProfiles(
+      nodeStore(join(home, 'profiles.json')),
+      vault,
+      nodeRandom,
+      { add: () => undefined, list: () => [] },
+      () => undefined,
+    );
     await profiles.save({
-      ...PROFILE_DEFAULTS, auth: [], id: null, connectString: secure, ...draft,
+      ...PROFILE_DEFAULTS,
+      auth: [],
+      id: null,
+      connectString: secure,
+      ...draft,
       access: {
-        ...direct(), ssh: { destination: 'bastion', port: null }, sasl: { mechanism: 'DIGEST-MD5', user: 'ann' },
+        ...direct(),
+        ssh: { destination: 'bastion', port: null },
+        sasl: { mechanism: 'DIGEST-MD5', user: 'ann' },
         tls: { trustFile: authority.own.certificateFile, certificateFile: alice.pemFile, keyFile: null, accepted: [] },
       },
       accessSecrets: { certificateFile: KEY, sasl: ANN, ssh: PASSPHRASE },
     });
   }
 
-  const run = async (argv: readonly string[], env: Record<string, string> = {}): Promise<{ code: number | string; out: string; err: string }> => {
+  const run = async (
+    argv: readonly string[],
+    env: Record<string, string> = {},
+  ): Promise<{ code: number | string; out: string; err: string }> => {
     const command = zooscope(home, argv, { ZOOSCOPE_KEYCHAIN: 'no', ZOOSCOPE_SSH_CONFIG: bastion.configFile, ...env });
     const code = await command.ended;
     return { code, out: command.out(), err: command.err() };
@@ -107,8 +134,16 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
 
   test('without the login that servers demand, nothing looks fine or empty; a wrong one is no trouble of the network', async () => {
     const { connectString } = group;
-    expect(await run(['check', connectString])).toMatchObject({ code: 3, out: expect.stringMatching(/^Wrong\n +login +The servers demand a login/) });
-    for (const verb of ['locks', 'find']) expect(await run([verb, connectString])).toMatchObject({ code: 1, out: '', err: expect.stringContaining('demand a login: say --sasl') });
+    expect(await run(['check', connectString])).toMatchObject({
+      code: 3,
+      out: expect.stringMatching(/^Wrong\n +login +The servers demand a login/),
+    });
+    for (const verb of ['locks', 'find'])
+      expect(await run([verb, connectString])).toMatchObject({
+        code: 1,
+        out: '',
+        err: expect.stringContaining('demand a login: say --sasl'),
+      });
     const wrong = { ZOOSCOPE_SASL_PASSWORD: 'another' };
     expect(await refused(['du', connectString, '--sasl', 'ann'], wrong)).toContain('zooscope: the login failed: ');
     expect(await refused(['sh', '--sasl', 'ann', connectString, 'ls', '/'], wrong)).toContain('The login failed: ');
@@ -129,11 +164,23 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
       ['import', file, '/copy', '--connection', 'payments'],
       ['diff', file, '/copy', '--connection', 'payments'],
       ['copy', '/copy', '/second', '--connection', 'shop/payments'],
-      ['move', '/second', secure, '/third', '--connection-from', 'payments', ...options.map((word) => word.replace(/^--\w+$/, '$&-to'))],
+      [
+        'move',
+        '/second',
+        secure,
+        '/third',
+        '--connection-from',
+        'payments',
+        ...options.map((word) => word.replace(/^--\w+$/, '$&-to')),
+      ],
       ['diff', '/copy', '/third', '--connection', 'payments'],
       ['delete', '/third', '--recursive', '--yes', '--connection', 'payments'],
     ];
-    for (const argv of steps) expect(await run([...argv, '--quiet'], { ...env, ...passwords }), argv.join(' ')).toMatchObject({ code: 0, err: '' });
+    for (const argv of steps)
+      expect(await run([...argv, '--quiet'], { ...env, ...passwords }), argv.join(' ')).toMatchObject({
+        code: 0,
+        err: '',
+      });
   }, 60_000);
 
   test('what is wrong is said at once, with what to do', async () => {
@@ -143,17 +190,34 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
     expect(await refused([...argv, '--tls'])).toMatch(/^3 .*not trusted.*--ca FILE/);
     expect(await refused([...argv, ca, new Authority().own.certificateFile])).toMatch(/^3 .*not trusted.*--ca FILE/);
     expect(await refused([...argv, ca, trust])).toMatch(/^3 .*asks for a client certificate.*--cert FILE/);
-    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_CERT_PASSWORD: '' })).toMatch(/^2 .*password of .*\.pem is needed: set ZOOSCOPE_CERT_PASSWORD/);
-    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_CERT_PASSWORD: 'other' })).toMatch(/^2 .*the password is wrong.*ZOOSCOPE_CERT_PASSWORD/);
-    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_SASL_PASSWORD: 'other' })).toMatch(/^3 .*ann.*password/);
-    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_SSH_PASSWORD: 'other' })).toMatch(/^3 .*SSH to bastion: the passphrase that was given is not that of the key/);
-    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_SSH_PASSWORD: '' })).toMatch(/^3 .*has a passphrase.*set ZOOSCOPE_SSH_PASSWORD/);
+    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_CERT_PASSWORD: '' })).toMatch(
+      /^2 .*password of .*\.pem is needed: set ZOOSCOPE_CERT_PASSWORD/,
+    );
+    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_CERT_PASSWORD: 'other' })).toMatch(
+      /^2 .*the password is wrong.*ZOOSCOPE_CERT_PASSWORD/,
+    );
+    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_SASL_PASSWORD: 'other' })).toMatch(
+      /^3 .*ann.*password/,
+    );
+    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_SSH_PASSWORD: 'other' })).toMatch(
+      /^3 .*SSH to bastion: the passphrase that was given is not that of the key/,
+    );
+    expect(await refused([...argv, ...options], { ...passwords, ZOOSCOPE_SSH_PASSWORD: '' })).toMatch(
+      /^3 .*has a passphrase.*set ZOOSCOPE_SSH_PASSWORD/,
+    );
   }, 90_000);
 
   test('an SSH host that is down is waited for by its name', async () => {
     bastion.host('down', { port: await freePort() });
-    const command = zooscope(home, ['export', secure, '/zookeeper', '-o', join(home, 'none.jsonl'), '--tls', '--ssh', 'down'], { ZOOSCOPE_SSH_CONFIG: bastion.configFile });
-    await vi.waitFor(() => expect(command.err()).toMatch(/^zooscope: waiting: SSH to down: .*refused the connection/), { timeout: 20_000, interval: 100 });
+    const command = zooscope(
+      home,
+      ['export', secure, '/zookeeper', '-o', join(home, 'none.jsonl'), '--tls', '--ssh', 'down'],
+      { ZOOSCOPE_SSH_CONFIG: bastion.configFile },
+    );
+    await vi.waitFor(() => expect(command.err()).toMatch(/^zooscope: waiting: SSH to down: .*refused the connection/), {
+      timeout: 20_000,
+      interval: 100,
+    });
     command.child.kill('SIGINT');
     expect(await command.ended).toBe(130);
     expect(command.err().match(/SSH to down/g)).toHaveLength(1);
@@ -162,25 +226,47 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
   test('saved connections: one that is not there, one that may only be read, passwords that are locked', async () => {
     const file = join(home, 'options.jsonl');
     expect(await refused(['export', '/x', '-o', file, '--connection', 'ordres'])).toMatch(/^2 .*did you mean 'orders'/);
-    expect(await refused(['export', secure, '/x', '-o', file, '--connection', 'orders'])).toMatch(/^2 .*leave one of them out/);
+    expect(await refused(['export', secure, '/x', '-o', file, '--connection', 'orders'])).toMatch(
+      /^2 .*leave one of them out/,
+    );
     expect(await refused(['serve', '--connection', 'paymnets'])).toMatch(/^1 .*did you mean 'shop\/payments'/);
-    expect(await refused(['import', file, '/copy', '--connection', 'orders'], { ZOOSCOPE_PASSPHRASE: VAULT })).toMatch(/^2 .*'orders' is read-only/);
-    expect(await refused(['export', '/x', '-o', file, '--connection', 'orders'])).toMatch(/^2 .*ZOOSCOPE_PASSPHRASE_FILE/);
+    expect(await refused(['import', file, '/copy', '--connection', 'orders'], { ZOOSCOPE_PASSPHRASE: VAULT })).toMatch(
+      /^2 .*'orders' is read-only/,
+    );
+    expect(await refused(['export', '/x', '-o', file, '--connection', 'orders'])).toMatch(
+      /^2 .*ZOOSCOPE_PASSPHRASE_FILE/,
+    );
   });
 
   test('whoever is at the terminal is asked, once for both sides, and does not show what is typed', async () => {
     const { python } = requireParts('kazoo').kazoo;
     const atTerminal = (questions: readonly (readonly [string, string])[], argv: readonly string[]): string => {
-      const env = { ...process.env, ZOOSCOPE_HOME: home, ZOOSCOPE_KEYCHAIN: 'no', ZOOSCOPE_SSH_CONFIG: bastion.configFile };
+      const env = {
+        ...process.env,
+        ZOOSCOPE_HOME: home,
+        ZOOSCOPE_KEYCHAIN: 'no',
+        ZOOSCOPE_SSH_CONFIG: bastion.configFile,
+      };
       const command = [AT_TERMINAL, JSON.stringify(questions), process.execPath, CLI, ...argv];
       const { status, stdout } = spawnSync(python, command, { env, encoding: 'utf8' });
       return `${status} ${stdout}`;
     };
     const typed = atTerminal(
-      [['SASL user ann', ANN], ['password of .*pem', KEY], ['Enter passphrase for key', 'wrong'], ['not accepted', PASSPHRASE]],
+      [
+        ['SASL user ann', ANN],
+        ['password of .*pem', KEY],
+        ['Enter passphrase for key', 'wrong'],
+        ['not accepted', PASSPHRASE],
+      ],
       ['diff', secure, '/zookeeper', secure, '/zookeeper', ...options],
     );
-    const saved = atTerminal([['The passphrase of the saved', 'wrong'], ['The passphrase of the saved', VAULT]], ['diff', '/zookeeper', '/zookeeper', '--connection', 'payments']);
+    const saved = atTerminal(
+      [
+        ['The passphrase of the saved', 'wrong'],
+        ['The passphrase of the saved', VAULT],
+      ],
+      ['diff', '/zookeeper', '/zookeeper', '--connection', 'payments'],
+    );
     for (const shown of [typed, saved]) {
       expect(shown).toMatch(/^0 /);
       for (const secret of [ANN, KEY, PASSPHRASE, VAULT]) expect(shown).not.toContain(secret);

@@ -68,7 +68,9 @@ for (const topology of topologies) {
       const zk = await readyClient(`localhost:${servers.server(1).clientPort}`);
       expect((await zk.exists('/')).stat).not.toBeNull();
       const lost = openClient('no-such-host.invalid:2181');
-      const reason = await new Promise<string | null>((resolve) => lost.stateChanges.on((change) => resolve(change.reason)));
+      const reason = await new Promise<string | null>((resolve) =>
+        lost.stateChanges.on((change) => resolve(change.reason)),
+      );
       expect(reason).toMatch(/^no-such-host\.invalid:2181: the name/);
     });
   });
@@ -107,8 +109,16 @@ describeWith(['java', 'zookeeper'], 'Apache 3 nodes, servers killed', () => {
     await killed.kill();
     onTestFinished(() => killed.start());
     // Writes go on as soon as there is a quorum and a connection; until then each failure says whether it was sent.
-    const writer = await readyClient(servers.servers.filter((each) => each !== killed).map((each) => each.connectString).join());
-    await until('a write goes through', async () => (await codeOf(writer.setData(base, bytes('after'), -1))) === 'fulfilled');
+    const writer = await readyClient(
+      servers.servers
+        .filter((each) => each !== killed)
+        .map((each) => each.connectString)
+        .join(),
+    );
+    await until(
+      'a write goes through',
+      async () => (await codeOf(writer.setData(base, bytes('after'), -1))) === 'fulfilled',
+    );
     await until('the session is connected', () => zk.state === 'connected');
     await until('the change is seen', () => data.lines.length > 0);
 

@@ -11,7 +11,18 @@ import { probeHandshake, probeSocket } from '../support/probe.ts';
 import { topologies, type ServersHandle } from '../support/embedded.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { connectRaw } from '../support/raw-client.ts';
-import { bytes, codeOf, describeTopology, nodeClock, openClient, readyClient, recorder, text, transport, until } from './client-support.ts';
+import {
+  bytes,
+  codeOf,
+  describeTopology,
+  nodeClock,
+  openClient,
+  readyClient,
+  recorder,
+  text,
+  transport,
+  until,
+} from './client-support.ts';
 
 for (const topology of topologies.filter((each) => each.serverCount === 1)) {
   describeTopology(topology, () => {
@@ -37,7 +48,11 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
       const path = fresh();
       await zk.create(path, bytes('some data'));
       const seen = recorder();
-      const answers = await Promise.all([zk.getData(path, { watch: seen.watcher }), zk.getChildren('/f'), zk.setData(path, null, 0)]);
+      const answers = await Promise.all([
+        zk.getData(path, { watch: seen.watcher }),
+        zk.getChildren('/f'),
+        zk.setData(path, null, 0),
+      ]);
       expect(text(answers[0].data)).toBe('some data');
       expect(answers[1].children).toContain(path.slice(3));
       expect(seen.lines).toEqual([`NodeDataChanged ${path}`]);
@@ -90,9 +105,14 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
       await zk.ready();
       expect(text((await queued).data)).toBe('away');
       expect(zk.sessionId).toBe(id);
-      expect(changes.map((change) => change.state).filter((state, i, all) => state !== all[i - 1])).toEqual(['connecting', 'connected']);
+      expect(changes.map((change) => change.state).filter((state, i, all) => state !== all[i - 1])).toEqual([
+        'connecting',
+        'connected',
+      ]);
       expect([data.lines, child.lines, exist.lines]).toEqual([
-        [`NodeDataChanged ${path}`], ['NodeChildrenChanged /f'], [`NodeCreated ${path}-later`],
+        [`NodeDataChanged ${path}`],
+        ['NodeChildrenChanged /f'],
+        [`NodeCreated ${path}-later`],
       ]);
       // Persistent watches learn nothing of the time away, and everything afterwards.
       const missed = recursive.lines.length;
@@ -174,7 +194,10 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
       await until('lost', () => zk.state === 'connecting');
       await expect(zk.getData('/f')).rejects.toThrow(/no server could be reached/);
       expect(zk.state).toBe('connecting');
-      await until('the server has closed the session', async () => !(await servers.server(1).fourLetterWord('dump')).includes(zk.sessionId.toString(16)));
+      await until(
+        'the server has closed the session',
+        async () => !(await servers.server(1).fourLetterWord('dump')).includes(zk.sessionId.toString(16)),
+      );
       await proxy.heal();
       await until('the watcher is told', () => seen.lines.length === 1);
       expect(zk.state).toBe('expired');
@@ -238,7 +261,12 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
       expect(await fourLetterWord(transport, nodeClock, { host, port }, 'srvr')).toMatch(/^Mode: standalone$/m);
       expect(await fourLetterWord(transport, nodeClock, { host, port }, 'isro')).toBe('rw');
       expect((await probeSocket(transport, nodeClock, { host, port }, options)).tookMs).toBeGreaterThan(0);
-      const shaken = await probeHandshake(transport, nodeClock, { host, port }, { ...options, sessionTimeoutMs: 4_000 });
+      const shaken = await probeHandshake(
+        transport,
+        nodeClock,
+        { host, port },
+        { ...options, sessionTimeoutMs: 4_000 },
+      );
       expect(shaken).toMatchObject({ sessionTimeoutMs: 4_000, readOnly: false });
       expect(shaken.sessionId).not.toBe(0n);
 
@@ -247,9 +275,13 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
       expect(refused).toMatchObject({ code: 'ConnectionLoss', retrySafe: true });
       await using proxy = await proxyTo();
       await proxy.halfOpen();
-      const silent = await fourLetterWord(transport, nodeClock, proxy, 'srvr', { timeoutMs: 200 }).catch((caught: unknown) => caught);
+      const silent = await fourLetterWord(transport, nodeClock, proxy, 'srvr', { timeoutMs: 200 }).catch(
+        (caught: unknown) => caught,
+      );
       expect(silent).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
-      expect(await codeOf(fourLetterWord(transport, nodeClock, { host, port }, 'mntr', { bytesMax: 10 }))).toBe('Malformed');
+      expect(await codeOf(fourLetterWord(transport, nodeClock, { host, port }, 'mntr', { bytesMax: 10 }))).toBe(
+        'Malformed',
+      );
       const control = new AbortController();
       const cancelled = fourLetterWord(transport, nodeClock, proxy, 'srvr', { signal: control.signal });
       control.abort();
@@ -271,9 +303,16 @@ test.each([
   const { port } = server.address() as AddressInfo;
   try {
     const zk = openClient(`127.0.0.1:${port}`);
-    const reason = await new Promise<string | null>((resolve) => zk.stateChanges.on((change) => resolve(change.reason)));
+    const reason = await new Promise<string | null>((resolve) =>
+      zk.stateChanges.on((change) => resolve(change.reason)),
+    );
     expect(reason).toMatch(message);
-    const probe = probeHandshake(transport, nodeClock, { host: '127.0.0.1', port }, { timeoutMs: 2_000, sessionTimeoutMs: 4_000 });
+    const probe = probeHandshake(
+      transport,
+      nodeClock,
+      { host: '127.0.0.1', port },
+      { timeoutMs: 2_000, sessionTimeoutMs: 4_000 },
+    );
     await expect(probe).rejects.toBeInstanceOf(WireError);
     await expect(probe).rejects.toThrow(message);
     await zk.close();
@@ -294,7 +333,12 @@ test('a server that refuses a session by a reply header is quoted', async () => 
   const zk = openClient(`127.0.0.1:${port}`, { canBeReadOnly: true });
   const reason = await new Promise<string | null>((resolve) => zk.stateChanges.on((change) => resolve(change.reason)));
   expect(reason).toContain('the server refused a session: this server is read-only');
-  const probe = probeHandshake(transport, nodeClock, { host: '127.0.0.1', port }, { timeoutMs: 2_000, sessionTimeoutMs: 4_000 });
+  const probe = probeHandshake(
+    transport,
+    nodeClock,
+    { host: '127.0.0.1', port },
+    { timeoutMs: 2_000, sessionTimeoutMs: 4_000 },
+  );
   await expect(probe).rejects.toThrow('the server refused a session');
   await zk.close();
   server.close();

@@ -37,17 +37,24 @@ describeWith(['java', 'zookeeper'], 'the client as a module', () => {
   });
 
   test('the example of its page runs as it stands there', async () => {
-    const [, example = ''] = /```js\n([\s\S]*?)```/.exec(readFileSync(join(REPOSITORY, 'docs/client.md'), 'utf8')) ?? [];
+    const [, example = ''] =
+      /```js\n([\s\S]*?)```/.exec(readFileSync(join(REPOSITORY, 'docs/client.md'), 'utf8')) ?? [];
     writeFileSync(join(folder, 'example.mjs'), example);
     const env = { ...process.env, ZK: servers.connectString };
     for (const runs of [1, 2]) {
       const { stdout } = await run(process.execPath, ['example.mjs'], { cwd: folder, env });
-      expect(stdout).toMatch(new RegExp(`^/locks/nightly-report/_c_[-0-9a-f]{36}-lock-\\d{10} is held\nworking on to: anna\nruns so far: ${runs}\n$`));
+      expect(stdout).toMatch(
+        new RegExp(
+          `^/locks/nightly-report/_c_[-0-9a-f]{36}-lock-\\d{10} is held\nworking on to: anna\nruns so far: ${runs}\n$`,
+        ),
+      );
     }
   });
 
   test('a program learns why it has no session and what its listeners throw, gives back its lock, and ends', async () => {
-    writeFileSync(join(folder, 'careless.mjs'), `
+    writeFileSync(
+      join(folder, 'careless.mjs'),
+      `
       import { connect, takeLock } from 'zooscope/client';
       await connect('127.0.0.1:${await freePort()}', { signal: AbortSignal.timeout(500) }).catch((error) => console.log(error.code, error.message));
       const zk = await connect('${servers.connectString}');
@@ -56,9 +63,12 @@ describeWith(['java', 'zookeeper'], 'the client as a module', () => {
       await zk.exists(lock.path, { watch() { throw new Error('of the watch'); } });
       await lock.release();
       console.log((await zk.exists(lock.path)).stat);
-      await zk.close();`);
+      await zk.close();`,
+    );
     const { stdout, stderr } = await run(process.execPath, ['careless.mjs'], { cwd: folder });
-    expect(stdout).toMatch(/^Cancelled cancelled before there was a session with 127\.0\.0\.1:\d+: .*refused.*\nnull\n$/);
+    expect(stdout).toMatch(
+      /^Cancelled cancelled before there was a session with 127\.0\.0\.1:\d+: .*refused.*\nnull\n$/,
+    );
     expect(stderr).toMatch(/ZooscopeWarning: a listener threw\nError: of the lock[^]*Error: of the watch/);
   });
 
@@ -67,10 +77,16 @@ describeWith(['java', 'zookeeper'], 'the client as a module', () => {
     const first = await takeLock({ client: one, random: nodeRandom }, '/locks/shared');
     const stop = new AbortController();
     const given = takeLock({ client: two, random: nodeRandom }, '/locks/shared', { signal: stop.signal });
-    await until('the second stands in line', async () => (await one.getChildren('/locks/shared')).children.length === 2);
+    await until(
+      'the second stands in line',
+      async () => (await one.getChildren('/locks/shared')).children.length === 2,
+    );
     stop.abort();
     await expect(given).rejects.toMatchObject({ code: 'Cancelled' });
-    await until('who gave up leaves the line', async () => (await one.getChildren('/locks/shared')).children.length === 1);
+    await until(
+      'who gave up leaves the line',
+      async () => (await one.getChildren('/locks/shared')).children.length === 1,
+    );
     const second = takeLock({ client: two, random: nodeRandom }, '/locks/shared');
     await one.delete(first.path, -1);
     const held = await second;
@@ -81,21 +97,35 @@ describeWith(['java', 'zookeeper'], 'the client as a module', () => {
   });
 
   /** What recipes need, on a session of their own. */
-  const newParts = async (chroot = ''): Promise<Parts> => ({ client: await readyClient(servers.connectString + chroot), random: nodeRandom });
+  const newParts = async (chroot = ''): Promise<Parts> => ({
+    client: await readyClient(servers.connectString + chroot),
+    random: nodeRandom,
+  });
 
   test('waits that are given up, and turns at a busy lock, leave no watches to pile up', async () => {
     const [one, two] = await Promise.all([newParts(), newParts()]);
     const held = await takeLock(one, '/locks/busy');
     for (let round = 0; round < 10; round++) {
       const signal = AbortSignal.timeout(40);
-      expect(await Promise.all([codeOf(openQueue(two, '/idle').take({ signal })), codeOf(takeLock(two, '/locks/busy', { signal }))])).toEqual(['Cancelled', 'Cancelled']);
+      expect(
+        await Promise.all([
+          codeOf(openQueue(two, '/idle').take({ signal })),
+          codeOf(takeLock(two, '/locks/busy', { signal })),
+        ]),
+      ).toEqual(['Cancelled', 'Cancelled']);
     }
     await until('only the two folders and the holder are watched', () => two.client.load.watches <= 3, 5_000);
     await held.release();
-    await Promise.all([one, two].map(async (parts) => {
-      for (let round = 0; round < 30; round++) await (await takeLock(parts, '/locks/busy')).release();
-    }));
-    await until('only the two folders are watched', () => one.client.load.watches + two.client.load.watches <= 2, 5_000);
+    await Promise.all(
+      [one, two].map(async (parts) => {
+        for (let round = 0; round < 30; round++) await (await takeLock(parts, '/locks/busy')).release();
+      }),
+    );
+    await until(
+      'only the two folders are watched',
+      () => one.client.load.watches + two.client.load.watches <= 2,
+      5_000,
+    );
   });
 
   test('who waits hears that the client is closed, and that the place is given back or deleted', async () => {
@@ -104,7 +134,12 @@ describeWith(['java', 'zookeeper'], 'the client as a module', () => {
     const withdrawn = await standForElection(two, '/waiting');
     const deleted = await standForElection(two, '/waiting');
     const last = await standForElection(two, '/waiting');
-    const [first, second, ...others] = [withdrawn.leads(), deleted.leads(), last.leads(), openQueue(two, '/idle').take()].map(codeOf);
+    const [first, second, ...others] = [
+      withdrawn.leads(),
+      deleted.leads(),
+      last.leads(),
+      openQueue(two, '/idle').take(),
+    ].map(codeOf);
     await until('all wait', () => two.client.load.watches === 6);
     await one.client.delete(deleted.path, -1);
     expect([await second, deleted.hold]).toEqual(['PlaceLost', 'lost']);
@@ -119,7 +154,9 @@ describeWith(['java', 'zookeeper'], 'the client as a module', () => {
     const { client } = parts;
     await client.create('/spent', null);
     // Names as Apache's server gives them at the end of the counter. The new candidate comes last, with the smallest number.
-    const names = ['2147483647', '-2147483648', '2147483647'].map((number) => `/spent/_c_${newId(nodeRandom)}-latch-${number}`);
+    const names = ['2147483647', '-2147483648', '2147483647'].map(
+      (number) => `/spent/_c_${newId(nodeRandom)}-latch-${number}`,
+    );
     for (const name of names) await client.create(name, null, { mode: CreateMode.EPHEMERAL });
     const candidate = await standForElection(parts, '/spent');
     for (const [gone, name] of names.entries()) {
@@ -130,7 +167,9 @@ describeWith(['java', 'zookeeper'], 'the client as a module', () => {
   });
 
   test('a chroot is made where its parent is there, and folders that are there need no right to make them', async () => {
-    await expect(takeLock(await newParts('/team/app'), '/lock')).rejects.toThrow('the chroot /team/app is not there, nor is its parent');
+    await expect(takeLock(await newParts('/team/app'), '/lock')).rejects.toThrow(
+      'the chroot /team/app is not there, nor is its parent',
+    );
     const parts = await newParts('/team');
     expect((await takeLock(parts, '/lock')).hold).toBe('held');
     for (const path of ['/jobs', '/jobs/entries', '/jobs/taken']) await parts.client.create(path, null);
@@ -143,7 +182,8 @@ describeWith(['java', 'zookeeper'], 'the client as a module', () => {
 
   test('of two instances with one id the later one stays, and nobody deletes what has become another’s', async () => {
     const [old, young] = await Promise.all([newParts(), newParts()]);
-    const start = (parts: Parts, port: number): Promise<Registration> => register(parts, '/services', 'twice', { id: 'a', address: 'h', port }, 0);
+    const start = (parts: Parts, port: number): Promise<Registration> =>
+      register(parts, '/services', 'twice', { id: 'a', address: 'h', port }, 0);
     const earlier = await start(old, 1);
     await start(young, 2);
     const latest = await start(young, 3);
@@ -172,15 +212,35 @@ describeWith(['java', 'zookeeper'], 'the client as a module', () => {
     await leader.release();
     await next.leads();
 
-    const { path, close } = await register(parts, '/services', 'mail', { id: 'a', address: '10.0.0.1', port: 25 }, 1_700_000_000_000);
+    const { path, close } = await register(
+      parts,
+      '/services',
+      'mail',
+      { id: 'a', address: '10.0.0.1', port: 25 },
+      1_700_000_000_000,
+    );
     await zk.delete(path, -1);
     await until('it is back', async () => (await zk.exists(path)).stat !== null);
-    expect(JSON.parse(text((await zk.getData(path)).data) ?? '')).toMatchObject({ name: 'mail', id: 'a', address: '10.0.0.1', port: 25, serviceType: 'DYNAMIC' });
+    expect(JSON.parse(text((await zk.getData(path)).data) ?? '')).toMatchObject({
+      name: 'mail',
+      id: 'a',
+      address: '10.0.0.1',
+      port: 25,
+      serviceType: 'DYNAMIC',
+    });
     await close();
     expect((await zk.exists(path)).stat).toBeNull();
-    expect((await register(parts, '/services', 'mail', { address: '10.0.0.2', port: 25 }, 0)).path).toBe('/services/mail/10.0.0.2:25');
-    for (const odd of [{ host: 'h', port: 25 }, { address: 'h', port: '25' }, { id: 'a/b', address: 'h', port: 25 }]) {
-      await expect(register(parts, '/services', 'mail', odd as never, 0)).rejects.toMatchObject({ code: 'BadArguments' });
+    expect((await register(parts, '/services', 'mail', { address: '10.0.0.2', port: 25 }, 0)).path).toBe(
+      '/services/mail/10.0.0.2:25',
+    );
+    for (const odd of [
+      { host: 'h', port: 25 },
+      { address: 'h', port: '25' },
+      { id: 'a/b', address: 'h', port: 25 },
+    ]) {
+      await expect(register(parts, '/services', 'mail', odd as never, 0)).rejects.toMatchObject({
+        code: 'BadArguments',
+      });
     }
     await zk.close();
   });

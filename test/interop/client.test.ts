@@ -4,7 +4,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createHash } from 'node:crypto';
 import { OPEN_ACL, Perms, type Acl } from '../../src/model/acl.ts';
 import { CreateMode } from '../../src/model/create-mode.ts';
-import { AuthFailedError, CancelledError, KeeperError, SessionExpiredError, UsageError } from '../../src/model/errors.ts';
+import {
+  AuthFailedError,
+  CancelledError,
+  KeeperError,
+  SessionExpiredError,
+  UsageError,
+} from '../../src/model/errors.ts';
 import { AddWatchMode, WatcherType } from '../../src/model/watch.ts';
 import { MultiError } from '../../src/client/multi-error.ts';
 import type { MultiOp, RequestRecord, StateChange } from '../../src/client/api.ts';
@@ -37,7 +43,14 @@ for (const topology of topologies) {
         const path = fresh();
         const created = await zk.create(path, bytes('one'));
         expect(created.path).toBe(path);
-        expect(created.stat).toMatchObject({ version: 0, cversion: 0, aversion: 0, dataLength: 3, numChildren: 0, ephemeralOwner: 0n });
+        expect(created.stat).toMatchObject({
+          version: 0,
+          cversion: 0,
+          aversion: 0,
+          dataLength: 3,
+          numChildren: 0,
+          ephemeralOwner: 0n,
+        });
         expect(created.stat.czxid).toBe(created.reply.zxid);
 
         const read = await zk.getData(path);
@@ -104,7 +117,10 @@ for (const topology of topologies) {
         expect(container.stat.ephemeralOwner).toBe(0n);
         const ttl = await zk.create(`${path}/ttl`, null, { mode: CreateMode.PERSISTENT_WITH_TTL, ttlMs: 600_000n });
         expect(ttl.path).toBe(`${path}/ttl`);
-        const both = await zk.create(`${path}/ttl-`, null, { mode: CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL, ttlMs: 600_000n });
+        const both = await zk.create(`${path}/ttl-`, null, {
+          mode: CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL,
+          ttlMs: 600_000n,
+        });
         expect(both.path).toBe(`${path}/ttl-0000000004`);
         const other = await readyClient(at);
         await zk.close();
@@ -153,7 +169,11 @@ for (const topology of topologies) {
           .catch((caught: unknown) => caught);
         expect(error).toBeInstanceOf(MultiError);
         expect(error).toMatchObject({ code: 'BadVersion', path: '/t', failedIndex: 1 });
-        expect((error as MultiError).results).toEqual([{ type: -1, err: 0 }, { type: -1, err: -103 }, { type: -1, err: -2 }]);
+        expect((error as MultiError).results).toEqual([
+          { type: -1, err: 0 },
+          { type: -1, err: -103 },
+          { type: -1, err: -2 },
+        ]);
         expect((await zk.exists(path)).stat).toBeNull();
       });
 
@@ -166,7 +186,11 @@ for (const topology of topologies) {
           { type: 4, request: { path: '/t/none', watch: false } },
           { type: 8, request: { path, watch: false } },
         ]);
-        expect(results).toMatchObject([{ type: 4, data: bytes('x') }, { type: -1, err: -101 }, { type: 8, children: [] }]);
+        expect(results).toMatchObject([
+          { type: 4, data: bytes('x') },
+          { type: -1, err: -101 },
+          { type: 8, children: [] },
+        ]);
       });
     });
 
@@ -274,10 +298,16 @@ for (const topology of topologies) {
         await zk.delete(path, -1);
         await Promise.all([zk.sync('/t'), other.sync('/t')]);
         expect(persistent.lines).toEqual(
-          ['NodeChildrenChanged', 'NodeDataChanged', 'NodeChildrenChanged', 'NodeDeleted'].map((type) => `${type} ${path}`),
+          ['NodeChildrenChanged', 'NodeDataChanged', 'NodeChildrenChanged', 'NodeDeleted'].map(
+            (type) => `${type} ${path}`,
+          ),
         );
         expect(recursive.lines).toEqual([
-          `NodeCreated ${path}/c`, `NodeDataChanged ${path}`, `NodeDataChanged ${path}/c`, `NodeDeleted ${path}/c`, `NodeDeleted ${path}`,
+          `NodeCreated ${path}/c`,
+          `NodeDataChanged ${path}`,
+          `NodeDataChanged ${path}/c`,
+          `NodeDeleted ${path}/c`,
+          `NodeDeleted ${path}`,
         ]);
       });
 
@@ -326,31 +356,40 @@ for (const topology of topologies) {
         expect(await codeOf(zk.removeWatches(path, a.watcher, WatcherType.Any))).toBe('NoWatcher');
       });
 
-      test.each([AddWatchMode.PERSISTENT, AddWatchMode.PERSISTENT_RECURSIVE])('a persistent watch of mode %i ends at the server, too, beside others at its path', async (mode) => {
-        const zk = await readyClient(at);
-        const writer = await readyClient(at);
-        const path = fresh();
-        await zk.create(path, null);
-        const once = recorder();
-        const lasting = recorder();
-        await zk.getData(path, { watch: once.watcher });
-        await zk.addWatch(path, mode, lasting.watcher);
-        await zk.getChildren(path, { watch: once.watcher });
-        await zk.removeWatches(path, lasting.watcher, mode === AddWatchMode.PERSISTENT ? WatcherType.Persistent : WatcherType.PersistentRecursive);
-        const sent = async (): Promise<number> => {
-          await zk.sync(path);
-          const server = servers.servers.find(({ clientPort }) => clientPort === zk.server?.port);
-          const line = (await server!.fourLetterWord('cons')).split('\n').find((each) => each.includes(`sid=0x${zk.sessionId.toString(16)}`));
-          return Number(/sent=(\d+)/.exec(line ?? '')?.[1]);
-        };
-        const before = await sent();
-        for (let i = 0; i < 20; i++) await writer.create(`${path}/${i}`, null);
-        await writer.setData(path, bytes('1'), -1);
-        // One event for each watch that fires once, the answer to the sync, and perhaps to a ping.
-        expect((await sent()) - before).toBeLessThan(10);
-        expect(lasting.lines).toEqual([`PersistentWatchRemoved ${path}`]);
-        expect(once.lines).toEqual([`NodeChildrenChanged ${path}`, `NodeDataChanged ${path}`]);
-      });
+      test.each([AddWatchMode.PERSISTENT, AddWatchMode.PERSISTENT_RECURSIVE])(
+        'a persistent watch of mode %i ends at the server, too, beside others at its path',
+        async (mode) => {
+          const zk = await readyClient(at);
+          const writer = await readyClient(at);
+          const path = fresh();
+          await zk.create(path, null);
+          const once = recorder();
+          const lasting = recorder();
+          await zk.getData(path, { watch: once.watcher });
+          await zk.addWatch(path, mode, lasting.watcher);
+          await zk.getChildren(path, { watch: once.watcher });
+          await zk.removeWatches(
+            path,
+            lasting.watcher,
+            mode === AddWatchMode.PERSISTENT ? WatcherType.Persistent : WatcherType.PersistentRecursive,
+          );
+          const sent = async (): Promise<number> => {
+            await zk.sync(path);
+            const server = servers.servers.find(({ clientPort }) => clientPort === zk.server?.port);
+            const line = (await server!.fourLetterWord('cons'))
+              .split('\n')
+              .find((each) => each.includes(`sid=0x${zk.sessionId.toString(16)}`));
+            return Number(/sent=(\d+)/.exec(line ?? '')?.[1]);
+          };
+          const before = await sent();
+          for (let i = 0; i < 20; i++) await writer.create(`${path}/${i}`, null);
+          await writer.setData(path, bytes('1'), -1);
+          // One event for each watch that fires once, the answer to the sync, and perhaps to a ping.
+          expect((await sent()) - before).toBeLessThan(10);
+          expect(lasting.lines).toEqual([`PersistentWatchRemoved ${path}`]);
+          expect(once.lines).toEqual([`NodeChildrenChanged ${path}`, `NodeDataChanged ${path}`]);
+        },
+      );
     });
 
     describe('chroot', () => {
@@ -365,7 +404,9 @@ for (const topology of topologies) {
         expect((await zk.create('/a', null)).path).toBe('/a');
         const sequential = await zk.create('/e-', null, { mode: CreateMode.EPHEMERAL_SEQUENTIAL });
         expect(await zk.getEphemerals('/')).toEqual([sequential.path]);
-        const { results } = await zk.multi([{ type: 15, request: { path: '/m', data: null, acl: OPEN_ACL as Acl[], flags: 0 } }]);
+        const { results } = await zk.multi([
+          { type: 15, request: { path: '/m', data: null, acl: OPEN_ACL as Acl[], flags: 0 } },
+        ]);
         expect(results[0]).toMatchObject({ path: '/m' });
         const seen = recorder();
         await zk.addWatch('/', AddWatchMode.PERSISTENT_RECURSIVE, seen.watcher);
@@ -406,11 +447,20 @@ for (const topology of topologies) {
           await zk.multi(
             Array.from({ length: 2_500 }, (_, i) => ({
               type: 1 as const,
-              request: { path: `${path}/child-with-a-long-name-${start + i}`, data: null, acl: OPEN_ACL as Acl[], flags: 0 },
+              request: {
+                path: `${path}/child-with-a-long-name-${start + i}`,
+                data: null,
+                acl: OPEN_ACL as Acl[],
+                flags: 0,
+              },
             })),
           );
         }
-        const [listed, raw, there] = await Promise.all([zk.getChildren(path), zk.getChildrenRaw(path), zk.exists(path)]);
+        const [listed, raw, there] = await Promise.all([
+          zk.getChildren(path),
+          zk.getChildrenRaw(path),
+          zk.exists(path),
+        ]);
         expect(raw.names.length).toBeGreaterThan(2_000_000);
         expect(new Set(listed.children).size).toBe(count);
         expect(raw.count).toBe(count);
@@ -541,7 +591,10 @@ for (const topology of topologies) {
         await zk.addAuth('digest', bytes('a:b'));
         await zk.close();
         expect(records.map(({ operation, path, err }) => [operation, path, err])).toEqual([
-          ['getData', '/t', 0], ['delete', '/t/none', -101], ['auth', null, 0], ['closeSession', null, 0],
+          ['getData', '/t', 0],
+          ['delete', '/t/none', -101],
+          ['auth', null, 0],
+          ['closeSession', null, 0],
         ]);
         expect(records[0]).toMatchObject({ failure: null, bytesOut: 4 + 8 + 4 + 2 + 1 });
         expect(records[0]?.latencyMs).toBeGreaterThan(0);
@@ -562,7 +615,9 @@ for (const topology of topologies) {
         expect(await codeOf(zk.delete('/t', 1.5))).toBe('BadArguments');
         expect(await codeOf(zk.setData('/t', null, 2 ** 31))).toBe('BadArguments');
         expect(await codeOf(zk.create('/t/x', null, { mode: CreateMode.PERSISTENT_WITH_TTL }))).toBe('BadTtl');
-        expect(await codeOf(zk.create('/t/x', null, { mode: CreateMode.PERSISTENT_WITH_TTL, ttlMs: 1n << 40n }))).toBe('BadTtl');
+        expect(await codeOf(zk.create('/t/x', null, { mode: CreateMode.PERSISTENT_WITH_TTL, ttlMs: 1n << 40n }))).toBe(
+          'BadTtl',
+        );
         expect(await codeOf(zk.create('/t/x', null, { ttlMs: 5n }))).toBe('BadTtl');
       });
     });

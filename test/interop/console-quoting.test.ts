@@ -12,10 +12,26 @@ import { runCliScript } from './zkcli.ts';
 
 const SEED = Number(process.env['ZOOSCOPE_SEED'] ?? 31);
 const RANDOM_LINES = Number(process.env['ZOOSCOPE_LINES'] ?? 200);
-const PIECES = [...'ab1.\'\'""\\\\  \t$;#{}[]@|>=`中😀\u00a0\u3000\u2028\u0085\f', '\\u0020', '$\'', '; '];
+const PIECES = [...'ab1.\'\'""\\\\  \t$;#{}[]@|>=`中😀\u00a0\u3000\u2028\u0085\f', '\\u0020', "$'", '; '];
 const EXAMPLES = [
-  String.raw`^\d+\.\d+$`, "it's", 'plain', "don't", '"two words"', 'two words', '{"a":"b"}', '{"a": 1}', "'a'b",
-  '""', '@home', 'a;', 'x world:anyone:cdrwa', '-- -5', String.raw`C:\\dir\\`, '#', '"unclosed', "'a\u2028b'",
+  String.raw`^\d+\.\d+$`,
+  "it's",
+  'plain',
+  "don't",
+  '"two words"',
+  'two words',
+  '{"a":"b"}',
+  '{"a": 1}',
+  "'a'b",
+  '""',
+  '@home',
+  'a;',
+  'x world:anyone:cdrwa',
+  '-- -5',
+  String.raw`C:\\dir\\`,
+  '#',
+  '"unclosed',
+  "'a\u2028b'",
 ];
 
 /** Each line writes one child of `/ID`, so that its effect can be compared by itself. */

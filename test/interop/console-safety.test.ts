@@ -24,8 +24,12 @@ describeWith(['java', 'zookeeper'], 'safe writes in the console', () => {
   test('json_set, json_get and find read the same path', async () => {
     await main.ok('create /k {"config":{"retention.ms":"1"},"all":[{"a":1},{"a":2}]}');
     await main.ok(`json_set /k '$.config["retention.ms"]' 5000 str`);
-    expect(await main.ok(`get /k; json_get /k '$.config["retention.ms"]'; json_get /k $.all[*].a`))
-      .toEqual(['{"config":{"retention.ms":"5000"},"all":[{"a":1},{"a":2}]}', '5000', '1', '2']);
+    expect(await main.ok(`get /k; json_get /k '$.config["retention.ms"]'; json_get /k $.all[*].a`)).toEqual([
+      '{"config":{"retention.ms":"5000"},"all":[{"a":1},{"a":2}]}',
+      '5000',
+      '1',
+      '2',
+    ]);
     expect(await main.ok(`find /k 'value $.config["retention.ms"] = 5000'`)).toEqual([expect.stringContaining('/k')]);
     expect((await main.type('json_set /k $.config["retention.ms"] 1')).error).toContain('not a valid JSON path');
     expect((await main.type('json_set /k $..a 1')).error).toContain('several fields');

@@ -33,7 +33,14 @@ export function openConsole(app: RealApp, connectionId: string): TestConsole {
   let waiting: Answer[] = [];
   let answering = false;
   const texts = (all: readonly ConsoleLine[], ...kinds: string[]): string[] =>
-    all.filter(({ kind }) => kinds.includes(kind)).flatMap(({ parts }) => parts.map(({ text }) => text).join('').split('\n'));
+    all
+      .filter(({ kind }) => kinds.includes(kind))
+      .flatMap(({ parts }) =>
+        parts
+          .map(({ text }) => text)
+          .join('')
+          .split('\n'),
+      );
   async function answer(next: Answer = ''): Promise<void> {
     answering = true;
     const given = await (typeof next === 'string' ? Promise.resolve(next) : next());
@@ -50,10 +57,16 @@ export function openConsole(app: RealApp, connectionId: string): TestConsole {
     lines = [];
     waiting = answers;
     await app.call('console.run', { ...ids, text, language: 'en' });
-    return { data: texts(lines, 'data'), notes: texts(lines, 'note', 'removed', 'added').join('\n'), error: texts(lines, 'error').join('\n') || null };
+    return {
+      data: texts(lines, 'data'),
+      notes: texts(lines, 'note', 'removed', 'added').join('\n'),
+      error: texts(lines, 'error').join('\n') || null,
+    };
   }
   return {
-    type, events, ids,
+    type,
+    events,
+    ids,
     async ok(text) {
       const { data, error, notes } = await type(text, ...Array<string>(10).fill('y'));
       if (error !== null) throw new Error(`${text}\n${notes}\n${error}`);

@@ -24,9 +24,12 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
   let group: ServersHandle;
   let other: TestConsole;
   let opened = 0;
-  const open = async (draft: Partial<ProfileDraft> = {}): Promise<TestConsole> => openConsole(app, await app.open(group.connectString, { name: `zk-${++opened}`, ...draft }));
+  const open = async (draft: Partial<ProfileDraft> = {}): Promise<TestConsole> =>
+    openConsole(app, await app.open(group.connectString, { name: `zk-${++opened}`, ...draft }));
   beforeAll(async () => {
-    group = await startApacheStandalone({ config: { '4lw.commands.whitelist': 'srvr,mntr,cons,dump,ruok,stat,srst', maxClientCnxns: '0' } });
+    group = await startApacheStandalone({
+      config: { '4lw.commands.whitelist': 'srvr,mntr,cons,dump,ruok,stat,srst', maxClientCnxns: '0' },
+    });
     other = await open();
   });
   afterAll(async () => {
@@ -37,26 +40,45 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
 
   test('a tutorial for 3.4, typed as it stands', async () => {
     const { ok, type, events } = await open();
-    expect(await ok('[zk: localhost:2181(CONNECTED) 0] create /zk_test my_data world:anyone:cdrwa')).toEqual(['Created /zk_test']);
-    expect(await ok('create -s -e /zk_test/n {"name": "张三", "tags":["a"]}  # a sequential one')).toEqual(['Created /zk_test/n0000000000']);
+    expect(await ok('[zk: localhost:2181(CONNECTED) 0] create /zk_test my_data world:anyone:cdrwa')).toEqual([
+      'Created /zk_test',
+    ]);
+    expect(await ok('create -s -e /zk_test/n {"name": "张三", "tags":["a"]}  # a sequential one')).toEqual([
+      'Created /zk_test/n0000000000',
+    ]);
     expect(await ok('get /zk_test/n0000000000')).toEqual(['{"name": "张三", "tags":["a"]}']);
     expect(await ok('ls2 /zk_test')).toEqual(expect.arrayContaining(['[n0000000000]', 'numChildren = 1']));
     await ok('get /zk_test watch\nls /zk_test true\nset /zk_test junk 0\nstat /zk_test watch');
     expect((await type('set /zk_test again 0')).error).toContain('version No is not valid');
-    await ok('delete /zk_test/n0000000000 0; addauth digest tom:123; setAcl /zk_test auth:tom:123:cdrwa; rmr /zk_test; sync /');
-    expect(events.map((event) => event.split('type:')[1])).toEqual(['NodeDataChanged path:/zk_test', 'NodeChildrenChanged path:/zk_test', 'NodeDeleted path:/zk_test']);
+    await ok(
+      'delete /zk_test/n0000000000 0; addauth digest tom:123; setAcl /zk_test auth:tom:123:cdrwa; rmr /zk_test; sync /',
+    );
+    expect(events.map((event) => event.split('type:')[1])).toEqual([
+      'NodeDataChanged path:/zk_test',
+      'NodeChildrenChanged path:/zk_test',
+      'NodeDeleted path:/zk_test',
+    ]);
   });
 
   test('children are deleted by a pattern only where that is asked for', async () => {
     const { ok, type } = await open();
     await ok('create -p /wild/test-1/a; create /wild/test-2; create /wild/keep; create /wild/*; deleteall /wild/*');
-    expect(await type('deleteall /wild/*')).toMatchObject({ error: 'Node does not exist: /wild/*', notes: expect.stringContaining('--name') });
+    expect(await type('deleteall /wild/*')).toMatchObject({
+      error: 'Node does not exist: /wild/*',
+      notes: expect.stringContaining('--name'),
+    });
     expect((await type('rm -r /wild')).notes).toContain('"deleteall"');
-    expect(await ok('deleteall --name none* /wild; deleteall --name test-* /wild; ls /wild; undo; ls /wild')).toEqual(['[keep]', '[keep, test-1, test-2]']);
+    expect(await ok('deleteall --name none* /wild; deleteall --name test-* /wild; ls /wild; undo; ls /wild')).toEqual([
+      '[keep]',
+      '[keep, test-1, test-2]',
+    ]);
   });
 
   test.each([
-    ['setAcl / auth:crdwa', 'auth::cdrwa'], ['create /hint x ip:10.0.0.*:r', '10.0.0.0/24'], ['create /hint x x509:CN=a:r', 'authProvider'], ['set /hint -f file', '@FILE'],
+    ['setAcl / auth:crdwa', 'auth::cdrwa'],
+    ['create /hint x ip:10.0.0.*:r', '10.0.0.0/24'],
+    ['create /hint x x509:CN=a:r', 'authProvider'],
+    ['set /hint -f file', '@FILE'],
   ])('%s is refused with the way that works', async (command, way) => {
     const { error, notes } = await other.type(command);
     expect(`${error} ${notes}`).toContain(way);
@@ -67,51 +89,109 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     await ok('create -p /guarded/z; setAcl /guarded world:anyone:r,username_password:foo:foo:cdrwa');
     expect((await type('cp /guarded /half true true', 'y')).error).toContain('Nothing was written');
     expect((await type('stat /half')).error).toContain('does not exist');
-    for (const command of ['create /guarded/y', 'delete /guarded/z']) expect((await type(command)).notes).toContain('ACL of the parent');
+    for (const command of ['create /guarded/y', 'delete /guarded/z'])
+      expect((await type(command)).notes).toContain('ACL of the parent');
     expect((await type('deleteall /guarded', 'y')).notes).toContain('Deleted 0 nodes');
-    expect(await ok('undo --list /guarded')).toEqual([expect.stringContaining('setAcl'), expect.stringContaining('create')]);
+    expect(await ok('undo --list /guarded')).toEqual([
+      expect.stringContaining('setAcl'),
+      expect.stringContaining('create'),
+    ]);
   });
 
   test('a copy says when the next sequential name will clash, and an export when it holds secrets', async () => {
     const { ok, type } = await open();
     await ok('create -p -s /line/n-; create -s /line/n- password=x');
     expect((await type('cp -r /line /line2', 'y')).notes).not.toContain('Sequence');
-    expect((await type('delete /line/n-0000000000; cp -r /line /line3', 'y')).notes).toContain('new sequential nodes below /line3');
+    expect((await type('delete /line/n-0000000000; cp -r /line /line3', 'y')).notes).toContain(
+      'new sequential nodes below /line3',
+    );
     expect((await type('create -s /line3/n-')).error).toContain('already exists');
     expect((await type(`cp -r /line json://${folder}/line.jsonl`)).notes).toContain('secrets, in /line/n-0000000001.');
   });
 
   test('zk_shell: moving about, searching, counting, scripts', async () => {
     const { ok } = await open();
-    await ok('create /z/a/b Hello false false true; cd /z; create e "" ephemeral=true; create a/member_ x false true; cd a; cd -');
+    await ok(
+      'create /z/a/b Hello false false true; cd /z; create e "" ephemeral=true; create a/member_ x false true; cd a; cd -',
+    );
     for (const [command, printed] of Object.entries({
-      'pwd': ['/z'], 'ls . false ,': ['a,e'], 'ls -1 a/': ['b', 'member_0000000001'], 'get a/../a/b': ['Hello'], 'get -b a/b': ['SGVsbG8='],
+      pwd: ['/z'],
+      'ls . false ,': ['a,e'],
+      'ls -1 a/': ['b', 'member_0000000001'],
+      'get a/../a/b': ['Hello'],
+      'get -b a/b': ['SGVsbG8='],
       'get -x a/b': [`00000000  ${'48 65 6c 6c 6f'.padEnd(48)} Hello`],
-      'tree': ['/z', '├── a', '│   ├── b', '│   └── member_0000000001', '└── e'], 'tree 1': ['/z', '├── a', '└── e'],
-      'child-count': ['/z/a: 2', '/z/e: 0'], 'find /z b$': ['/z/a/b'], 'ifind /z MEMBER': ['/z/a/member_0000000001'], 'find kind ephemeral': ['/z/e'],
-      'find . size > 3': ['/z/a/b'], 'find --value ell --size \'<1k\'': ['/z/a/b: Hello'], 'find --limit 1': ['/z'], 'grep /z l+o false': ['/z/a/b'], 'igrep hello': ['/z/a/b: Hello'],
-      'child_matches /z member_': ['/z/a'], 'get_acls /z 1': ['/z: world:anyone:cdrwa', '/z/a: world:anyone:cdrwa'],
-      'echo "it is %s" "get a/b"': ['it is Hello'], 'loop 2 0 "get a/b" pwd': ['Hello', '/z', 'Hello', '/z'], 'time ls /z': ['[a, e]'], 'history tree': ['7 - tree', '8 - tree 1', '23 - history tree'],
-      'redo 1': ['/z'], 'ruok': ['imok'], 'flwc stat --match Mode': ['Mode: standalone'], 'chkzk': ['passed'], 'session_info state': ['state=connected'], 'du a/b': ['5'],
-      'fill a/b X 3; get a/b; zero a/b; get a/b': ['XXX', 'null'], 'reconnect; getEphemerals': ['[/z/e]'],
-    })) expect.soft(await ok(command), command).toEqual(printed);
+      tree: ['/z', '├── a', '│   ├── b', '│   └── member_0000000001', '└── e'],
+      'tree 1': ['/z', '├── a', '└── e'],
+      'child-count': ['/z/a: 2', '/z/e: 0'],
+      'find /z b$': ['/z/a/b'],
+      'ifind /z MEMBER': ['/z/a/member_0000000001'],
+      'find kind ephemeral': ['/z/e'],
+      'find . size > 3': ['/z/a/b'],
+      "find --value ell --size '<1k'": ['/z/a/b: Hello'],
+      'find --limit 1': ['/z'],
+      'grep /z l+o false': ['/z/a/b'],
+      'igrep hello': ['/z/a/b: Hello'],
+      'child_matches /z member_': ['/z/a'],
+      'get_acls /z 1': ['/z: world:anyone:cdrwa', '/z/a: world:anyone:cdrwa'],
+      'echo "it is %s" "get a/b"': ['it is Hello'],
+      'loop 2 0 "get a/b" pwd': ['Hello', '/z', 'Hello', '/z'],
+      'time ls /z': ['[a, e]'],
+      'history tree': ['7 - tree', '8 - tree 1', '23 - history tree'],
+      'redo 1': ['/z'],
+      ruok: ['imok'],
+      'flwc stat --match Mode': ['Mode: standalone'],
+      chkzk: ['passed'],
+      'session_info state': ['state=connected'],
+      'du a/b': ['5'],
+      'fill a/b X 3; get a/b; zero a/b; get a/b': ['XXX', 'null'],
+      'reconnect; getEphemerals': ['[/z/e]'],
+    }))
+      expect.soft(await ok(command), command).toEqual(printed);
     expect((await ok('summary /z'))[2]).toMatch(/^\d{4}-.* 0x\w+ +0 +0 {2}e$/);
-    expect(await ok(`ephemeral_endpoint /z ${group.connectString} true`)).toEqual([expect.stringMatching(/^\/z\/e: 0x\w+ 127.0.0.1:\d+ 127.0.0.1:\d+$/)]);
+    expect(await ok(`ephemeral_endpoint /z ${group.connectString} true`)).toEqual([
+      expect.stringMatching(/^\/z\/e: 0x\w+ 127.0.0.1:\d+ 127.0.0.1:\d+$/),
+    ]);
   });
 
   test('JSON is changed at one place, within its layers', async () => {
     const { ok, type } = await open();
-    await ok(`create -p -b /j/a ${gzipSync('{"id": 9007199254740993, "v": ["a", "b"]}\n').toString('base64')}; create /j/b {"db":{"port":5}}; create /j/c no`);
-    await ok('json_set /j/a db.port 5 int; json_append /j/a v c str; json_remove /j/a v a str; json_set_many /j/b on true bool name 7 str');
-    expect(gunzipSync(Buffer.from((await ok('get -b /j/a'))[0]!, 'base64')).toString()).toBe('{"id": 9007199254740993, "v": ["b", "c"], "db": {"port": 5}}\n');
-    expect(await ok('get /j/b; json_get /j/a "#{id}:#{v.0}"; json_valid /j true; json_count_values /j db.port; json_dupes_for_keys /j db.port'))
-      .toEqual(['{"db":{"port":5},"on":true,"name":"7"}', '9007199254740993:b', '/j/a: yes.', '/j/b: yes.', '/j/c: no.', '5 = 2', '/j/b']);
+    await ok(
+      `create -p -b /j/a ${gzipSync('{"id": 9007199254740993, "v": ["a", "b"]}\n').toString('base64')}; create /j/b {"db":{"port":5}}; create /j/c no`,
+    );
+    await ok(
+      'json_set /j/a db.port 5 int; json_append /j/a v c str; json_remove /j/a v a str; json_set_many /j/b on true bool name 7 str',
+    );
+    expect(gunzipSync(Buffer.from((await ok('get -b /j/a'))[0]!, 'base64')).toString()).toBe(
+      '{"id": 9007199254740993, "v": ["b", "c"], "db": {"port": 5}}\n',
+    );
+    expect(
+      await ok(
+        'get /j/b; json_get /j/a "#{id}:#{v.0}"; json_valid /j true; json_count_values /j db.port; json_dupes_for_keys /j db.port',
+      ),
+    ).toEqual([
+      '{"db":{"port":5},"on":true,"name":"7"}',
+      '9007199254740993:b',
+      '/j/a: yes.',
+      '/j/b: yes.',
+      '/j/c: no.',
+      '5 = 2',
+      '/j/b',
+    ]);
     expect(await ok('grep /j 9007199 false; set /j/c -- @-; get /j/c')).toEqual(['/j/a', '@-']);
     expect((await ok('undo --list /j/c'))[0]).toMatch(/setData .* \/j\/c$/);
-    expect((await type(`create -b /j/huge ${gzipSync(Buffer.alloc(5_000_000, 'a')).toString('base64')}; grep /j aaa`)).notes).toContain('too large; the first is /j/huge');
+    expect(
+      (await type(`create -b /j/huge ${gzipSync(Buffer.alloc(5_000_000, 'a')).toString('base64')}; grep /j aaa`)).notes,
+    ).toContain('too large; the first is /j/huge');
     expect(await ok('json_cat /j/a')).toContain('  "id": 9007199254740993,');
-    expect(await type('set /j/a plain')).toMatchObject({ notes: expect.stringContaining('The stored value is gzip'), error: 'Nothing was written.' });
-    expect(await type('set --encode /j/a plain; get /j/a')).toMatchObject({ data: ['plain'], notes: expect.stringContaining('gzip, ') });
+    expect(await type('set /j/a plain')).toMatchObject({
+      notes: expect.stringContaining('The stored value is gzip'),
+      error: 'Nothing was written.',
+    });
+    expect(await type('set --encode /j/a plain; get /j/a')).toMatchObject({
+      data: ['plain'],
+      notes: expect.stringContaining('gzip, '),
+    });
   });
 
   test('every kind of write is taken back, newest first', async () => {
@@ -120,8 +200,19 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     const state = (): Promise<string[]> => other.ok('getAcl -R /u; grep /u .+; ls -R /zookeeper/quota');
     const states: string[][] = [];
     for (const command of [
-      'create -p /u/n/m x', 'set /u/n/m y', 'delete /u/n/m', 'setAcl /u/c world:anyone:rwa', 'setAcl -R /u/a world:anyone:cdrwa,ip:10.0.0.1:r', 'cp /u/a /u/copy true', 'mv /u/copy /u/moved',
-      'txn "create /u/t a" "check /u/t 0" "set /u/t b" "set /u/c 3" "rm /u/a/b 0"', 'mirror /u/a /u/moved', 'mirror /u/a /u/fresh', 'setquota -n 50 /u', 'delquota /u', 'rmr /u/a /u/c',
+      'create -p /u/n/m x',
+      'set /u/n/m y',
+      'delete /u/n/m',
+      'setAcl /u/c world:anyone:rwa',
+      'setAcl -R /u/a world:anyone:cdrwa,ip:10.0.0.1:r',
+      'cp /u/a /u/copy true',
+      'mv /u/copy /u/moved',
+      'txn "create /u/t a" "check /u/t 0" "set /u/t b" "set /u/c 3" "rm /u/a/b 0"',
+      'mirror /u/a /u/moved',
+      'mirror /u/a /u/fresh',
+      'setquota -n 50 /u',
+      'delquota /u',
+      'rmr /u/a /u/c',
     ]) {
       states.push(await state());
       await ok(command);
@@ -144,7 +235,9 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     });
     await ok('create -p /v/a old; create /v/b; get /v/a');
     await other.ok('set /v/a theirs');
-    expect((await type('set /v/a mine')).notes).toMatch(/version 0 then, 1 now.\n- theirs\n\+ mine\n.*\n.* is production/);
+    expect((await type('set /v/a mine')).notes).toMatch(
+      /version 0 then, 1 now.\n- theirs\n\+ mine\n.*\n.* is production/,
+    );
     expect((await type('set --yes /v/a mine')).error).toContain('Nothing was written');
     const meanwhile = (answer: string) => () => other.ok('set /v/a later').then(() => answer);
     expect((await type('set /v/a mine', meanwhile('y'))).error).toContain('version No is not valid');
@@ -153,7 +246,10 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     expect(await ok('ls /v; get /v/a; set /v/a mine')).toEqual(['[a]', 'later']);
     await other.ok('set /v/a last');
     const { error } = await type('undo', 'y');
-    expect(await ok(`get /v/a; ${/"(undo --overwrite \w+)"/.exec(error ?? '')![1]}; get /v/a`)).toEqual(['last', 'later']);
+    expect(await ok(`get /v/a; ${/"(undo --overwrite \w+)"/.exec(error ?? '')![1]}; get /v/a`)).toEqual([
+      'last',
+      'later',
+    ]);
   });
 
   test('read-only and a dry run send no write, whatever the command', async () => {
@@ -161,26 +257,66 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     const readOnly = await open();
     const dry = await open();
     for (const each of [readOnly, dry]) await each.ok('create -s /r/own-');
-    const { profileId } = (await app.call('connections.list', {})).find(({ connectionId }) => connectionId === readOnly.ids.connectionId)!;
+    const { profileId } = (await app.call('connections.list', {})).find(
+      ({ connectionId }) => connectionId === readOnly.ids.connectionId,
+    )!;
     await app.call('profiles.save', draftFor(group.connectString, { id: profileId, name: 'looking', readOnly: true }));
     const zxid = await other.ok('srvr --match Zxid');
     const writes = [
-      'create /r/n', 'set /r/a x', 'zero /r/a', 'fill /r/a x 1', 'delete /r/a', 'rm /r/a', 'txn "rm /r/a"', 'undo', 'deleteall /r', 'cp /r/a /r/n', 'mirror /r/a /r/n', 'mv /r/a /r/n',
-      'json_set /r/a k 1', 'json_set_many /r/a k 1 int', 'json_append /r/a v 2', 'json_remove /r/a v 1', 'setAcl /r ip:1.1.1.1:a', 'setAcl -R /r ip:1.1.1.1:a', 'setquota -n 5 /r',
-      'delquota /r', 'reconfig -remove 2', 'srst', 'loop 1 0 "set /r/a x"', 'echo %s "rm /r/a"',
+      'create /r/n',
+      'set /r/a x',
+      'zero /r/a',
+      'fill /r/a x 1',
+      'delete /r/a',
+      'rm /r/a',
+      'txn "rm /r/a"',
+      'undo',
+      'deleteall /r',
+      'cp /r/a /r/n',
+      'mirror /r/a /r/n',
+      'mv /r/a /r/n',
+      'json_set /r/a k 1',
+      'json_set_many /r/a k 1 int',
+      'json_append /r/a v 2',
+      'json_remove /r/a v 1',
+      'setAcl /r ip:1.1.1.1:a',
+      'setAcl -R /r ip:1.1.1.1:a',
+      'setquota -n 5 /r',
+      'delquota /r',
+      'reconfig -remove 2',
+      'srst',
+      'loop 1 0 "set /r/a x"',
+      'echo %s "rm /r/a"',
     ];
     for (const write of writes) {
       expect.soft((await readOnly.type(`${write} --yes`)).error, write).toContain('read-only');
-      expect.soft(await dry.type(`${write} --yes --dry-run`), write).toMatchObject({ error: null, notes: expect.stringContaining('Dry run') });
+      expect
+        .soft(await dry.type(`${write} --yes --dry-run`), write)
+        .toMatchObject({ error: null, notes: expect.stringContaining('Dry run') });
     }
     expect(await other.ok('srvr --match Zxid')).toEqual(zxid);
-    expect(ALL_COMMANDS.filter(({ name, command }) => command.needs === 'write' && !writes.some((write) => write.startsWith(`${name} `))).map(({ name }) => name)).toEqual(['edit']);
+    expect(
+      ALL_COMMANDS.filter(
+        ({ name, command }) => command.needs === 'write' && !writes.some((write) => write.startsWith(`${name} `)),
+      ).map(({ name }) => name),
+    ).toEqual(['edit']);
   });
 
   test.each([
-    ['deleteall /zookeeper/', 'is no path'], ['deleteall ""', 'is no path'], ['cd /none; create /never', 'Node does not exist: /none'], ['set /a two words', 'goes in quotes'],
-    ['create /a it\'s', 'ends within \''], ['create /a x world:anyone:xyz', 'an ACL is expected'], ['ls / | wc', 'has no "|"'], ['gte /a', 'Similar: get'], ['create -t 5 /a', 'extendedTypesEnabled'],
-    ['setquota -n 1 /zookeeper', 'belongs to ZooKeeper'], ['create /a @none', 'none'], ['connect 127.0.0.1:1', 'reaches only'], ['wchs', 'No answer'], ['fill /a x 99999999999', 'jute.maxbuffer'],
+    ['deleteall /zookeeper/', 'is no path'],
+    ['deleteall ""', 'is no path'],
+    ['cd /none; create /never', 'Node does not exist: /none'],
+    ['set /a two words', 'goes in quotes'],
+    ["create /a it's", "ends within '"],
+    ['create /a x world:anyone:xyz', 'an ACL is expected'],
+    ['ls / | wc', 'has no "|"'],
+    ['gte /a', 'Similar: get'],
+    ['create -t 5 /a', 'extendedTypesEnabled'],
+    ['setquota -n 1 /zookeeper', 'belongs to ZooKeeper'],
+    ['create /a @none', 'none'],
+    ['connect 127.0.0.1:1', 'reaches only'],
+    ['wchs', 'No answer'],
+    ['fill /a x 99999999999', 'jute.maxbuffer'],
   ])('%s is refused', async (text, why) => {
     expect((await other.type(text)).error).toContain(why);
     expect((await other.ok('ls -1 /')).filter((name) => ['a', 'never'].includes(name))).toEqual([]);
@@ -190,10 +326,18 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     const { ok, type } = await open();
     const value = join(folder, 'value');
     const tree = join(folder, 'tree.jsonl');
-    await ok(`create -p -b /f/a/b AP8K; cp /f/a/b file://${value}; cp -r /f/a json://${tree}; cp json://${tree.replaceAll('/', '!')}/ zk://${group.connectString}/f/back true`);
+    await ok(
+      `create -p -b /f/a/b AP8K; cp /f/a/b file://${value}; cp -r /f/a json://${tree}; cp json://${tree.replaceAll('/', '!')}/ zk://${group.connectString}/f/back true`,
+    );
     expect([...readFileSync(value)]).toEqual([0, 255, 10]);
-    expect(await ok(`diff /f/a /f/back; set -p /f/back/c @${value}; get -b /f/back/c`)).toEqual(['Created /f/back/c', 'AP8K']);
-    expect(await type('set /f/a x; diff /f/a /f/back')).toMatchObject({ data: ['+- .', '++ c'], error: 'They differ in 2 nodes.' });
+    expect(await ok(`diff /f/a /f/back; set -p /f/back/c @${value}; get -b /f/back/c`)).toEqual([
+      'Created /f/back/c',
+      'AP8K',
+    ]);
+    expect(await type('set /f/a x; diff /f/a /f/back')).toMatchObject({
+      data: ['+- .', '++ c'],
+      error: 'They differ in 2 nodes.',
+    });
   });
 
   test('watches that stay, and a command that is cancelled', async () => {
@@ -201,8 +345,14 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
     await ok('create /w; create /w2; watch start /w; child_watch /w2 true; create /w/a; set /w/a 1; create /w2/x');
     expect(await ok('watch stats /w; watch stop /w')).toEqual(['/w/a: 2']);
     await until('the children', () => events.includes('/w2: 1 [x]'));
-    const tail = app.dispatcher.call('tail', 'console.run', { ...ids, text: 'tail /w; create /w/never', language: 'en' });
-    await until('a change', () => other.ok('set /w/a 2').then(() => events.some((event) => event.endsWith('NodeDataChanged  /w/a'))));
+    const tail = app.dispatcher.call('tail', 'console.run', {
+      ...ids,
+      text: 'tail /w; create /w/never',
+      language: 'en',
+    });
+    await until('a change', () =>
+      other.ok('set /w/a 2').then(() => events.some((event) => event.endsWith('NodeDataChanged  /w/a'))),
+    );
     app.dispatcher.cancel('tail');
     await tail;
     expect(await ok('ls /w; session_info watches')).toEqual(['[a]', 'watches=1']);
@@ -211,14 +361,24 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
   test('completion gives words that name the node', async () => {
     const { ok, complete } = await open();
     await ok('create -p /c/deep/er; create "/c/it\'s here" found; cd /c');
-    expect([await complete('getA'), await complete('get --d'), await complete('ls /c/deep'), await complete('ls /; ls deep/'), await complete('set deep ')])
-      .toEqual([['getAcl', 'getAllChildrenNumber'], ['--decode', '--dry-run'], ['/c/deep/'], ['deep/er'], []]);
-    for (const begun of ['i', '"/c/i', '\'i']) expect(await ok(`get ${(await complete(`get ${begun}`))[0]}`)).toEqual(['found']);
+    expect([
+      await complete('getA'),
+      await complete('get --d'),
+      await complete('ls /c/deep'),
+      await complete('ls /; ls deep/'),
+      await complete('set deep '),
+    ]).toEqual([['getAcl', 'getAllChildrenNumber'], ['--decode', '--dry-run'], ['/c/deep/'], ['deep/er'], []]);
+    for (const begun of ['i', '"/c/i', "'i"])
+      expect(await ok(`get ${(await complete(`get ${begun}`))[0]}`)).toEqual(['found']);
   });
 
-  test('its session has the window\'s credentials, harms the window\'s in no way, and ends with the connection', async () => {
+  test("its session has the window's credentials, harms the window's in no way, and ends with the connection", async () => {
     await other.ok('create /own; create /locked secret username_password:ann:pw:cdrwa');
-    const { ok, type, ids: { connectionId } } = await open();
+    const {
+      ok,
+      type,
+      ids: { connectionId },
+    } = await open();
     expect((await type('get /locked')).error).toContain('Insufficient permission');
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'ann', secret: 'pw' });
     expect(await ok('get /locked')).toEqual(['secret']);
@@ -231,25 +391,48 @@ describeWith(['java', 'zookeeper'], 'the console', () => {
   });
 
   test('what was done by mouse, copied as commands, does the same', async () => {
-    const { ok, ids: { connectionId } } = await open();
-    const create = (path: string, data: Uint8Array<ArrayBuffer> | null) => app.call('node.create', { connectionId, path, data, kind: 'persistent', ttlMs: null, parents: true, acl: [{ perms: 19, id: ANYONE }] });
-    await create('/m/it\'s; here', encodeUtf8('@a "b"\r\n-c\\').slice());
+    const {
+      ok,
+      ids: { connectionId },
+    } = await open();
+    const create = (path: string, data: Uint8Array<ArrayBuffer> | null) =>
+      app.call('node.create', {
+        connectionId,
+        path,
+        data,
+        kind: 'persistent',
+        ttlMs: null,
+        parents: true,
+        acl: [{ perms: 19, id: ANYONE }],
+      });
+    await create("/m/it's; here", encodeUtf8('@a "b"\r\n-c\\').slice());
     await create('/m/bytes', null);
     await app.call('node.write', { connectionId, path: '/m/bytes', data: Uint8Array.of(0xfb, 0), version: 0 });
     await app.call('acl.write', { connectionId, path: '/m/bytes', acl: [...OPEN_ACL], aversion: 0 });
     await app.call('node.rename', { connectionId, path: '/m/bytes', to: '/m/renamed' });
-    const commands = (): string[] => app.told('feed.entries').flat().flatMap(({ command }) => command ?? []);
+    const commands = (): string[] =>
+      app
+        .told('feed.entries')
+        .flat()
+        .flatMap(({ command }) => command ?? []);
     await until('the feed', () => commands().length === 5);
     await ok(`mv /m /by-mouse\n${commands().join('\n')}`);
-    expect(await ok('diff /m /by-mouse; ls /m')).toEqual(['[it\'s; here, renamed]']);
+    expect(await ok('diff /m /by-mouse; ls /m')).toEqual(["[it's; here, renamed]"]);
   });
 
   test('a member leaves and joins, in the words of both shells', async () => {
     await using ensemble = await prepareReconfigurable({ kinds: ['apache', 'apache', 'apache'], members: 3 });
     await Promise.all(ensemble.servers.map((server) => server.start()));
-    const { ok, type } = openConsole(app, await app.open(ensemble.servers.map(({ connectString }) => connectString).join(), { name: 'three' }));
-    const roles = await until('all to serve', async () => type('chkzk verbose=true').then(({ data, error }) => (error === null ? data : null)));
-    const [leader, follower] = ['leader', 'follower'].map((role) => ensemble.servers[roles.findIndex((each) => each.includes(role))]);
+    const { ok, type } = openConsole(
+      app,
+      await app.open(ensemble.servers.map(({ connectString }) => connectString).join(), { name: 'three' }),
+    );
+    const roles = await until('all to serve', async () =>
+      type('chkzk verbose=true').then(({ data, error }) => (error === null ? data : null)),
+    );
+    const [leader, follower] = ['leader', 'follower'].map(
+      (role) => ensemble.servers[roles.findIndex((each) => each.includes(role))],
+    );
     await ok(`connect ${leader!.connectString}`);
     const line = (await ok('config')).find((each) => each.startsWith(`server.${follower!.id}=`))!;
     expect((await type(`reconfig -v 7 -remove ${follower!.id}`, 'y')).error).toContain('version No is not valid');

@@ -32,7 +32,10 @@ for name in args['names']:
     client(name)
 `;
 
-async function zooscopeRun(home: string, ...argv: string[]): Promise<{ code: number | string; out: string; err: string }> {
+async function zooscopeRun(
+  home: string,
+  ...argv: string[]
+): Promise<{ code: number | string; out: string; err: string }> {
   const run = zooscope(home, argv);
   const code = await run.ended;
   return { code, out: run.out(), err: run.err() };
@@ -57,8 +60,12 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'locks on a real server', () => {
     await group?.stopAll();
   });
 
-  const read = async (path: string): Promise<Coordination | undefined> => (await app.call('coordination.read', { connectionId, path, watch: false }))?.found[0];
-  const line = (one: Coordination | undefined): unknown => [one?.holders.map(({ who }) => who), one?.waiting.map(({ who }) => who)];
+  const read = async (path: string): Promise<Coordination | undefined> =>
+    (await app.call('coordination.read', { connectionId, path, watch: false }))?.found[0];
+  const line = (one: Coordination | undefined): unknown => [
+    one?.holders.map(({ who }) => who),
+    one?.waiting.map(({ who }) => who),
+  ];
 
   test('holder and queue are those that the clients believe in, while they come and go', async () => {
     await kazoo.run("locks = {name: each.Lock('/locks/nightly', identifier=name) for name, each in clients.items()}");
@@ -66,7 +73,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'locks on a real server', () => {
     for (let round = 0; round < 12; round++) {
       const name = 'abcd'[below(random, 4)] as string;
       // Who has it gives it back, who waits gives up, and who does neither asks for it.
-      await kazoo.run(`
+      await kazoo.run(
+        `
 lock = locks[args]
 if lock.is_acquired:
     lock.release()
@@ -75,13 +83,23 @@ elif args in lock.contenders():
 else:
     later(lock.acquire)
 time.sleep(0.1)
-`, name);
-      await vi.waitFor(async () => {
-        const believed = (await kazoo.run("result = [[name for name, lock in locks.items() if lock.is_acquired], locks['a'].contenders()]")) as [string[], string[]];
-        const found = await read('/locks/nightly');
-        expect([...(found?.holders ?? []), ...(found?.waiting ?? [])].map(({ who }) => who), `round ${round}`).toStrictEqual(believed[1]);
-        expect(found?.holders.map(({ who }) => who) ?? []).toStrictEqual(believed[0]);
-      }, { timeout: 10_000 });
+`,
+        name,
+      );
+      await vi.waitFor(
+        async () => {
+          const believed = (await kazoo.run(
+            "result = [[name for name, lock in locks.items() if lock.is_acquired], locks['a'].contenders()]",
+          )) as [string[], string[]];
+          const found = await read('/locks/nightly');
+          expect(
+            [...(found?.holders ?? []), ...(found?.waiting ?? [])].map(({ who }) => who),
+            `round ${round}`,
+          ).toStrictEqual(believed[1]);
+          expect(found?.holders.map(({ who }) => who) ?? []).toStrictEqual(believed[0]);
+        },
+        { timeout: 10_000 },
+      );
     }
   });
 
@@ -111,7 +129,11 @@ time.sleep(0.5)
       '/leases': ['lease', ['a'], [], 1],
     });
     expect(findings).toStrictEqual([]);
-    expect(found.find(({ path }) => path === '/election/main')?.holders[0]).toMatchObject({ connected: true, address: expect.stringMatching(/^127\.0\.0\.1:\d+$/), server: group.connectString });
+    expect(found.find(({ path }) => path === '/election/main')?.holders[0]).toMatchObject({
+      connected: true,
+      address: expect.stringMatching(/^127\.0\.0\.1:\d+$/),
+      server: group.connectString,
+    });
   });
 
   test('a planted deadlock, and a search finds it where nobody looks unasked', async () => {
@@ -122,9 +144,21 @@ later(clients['a'].Lock('/jobs/stock/1', 'a').acquire); later(clients['b'].Lock(
 time.sleep(0.5)
 `);
     expect((await app.call('walk.cost', { connectionId, path: '/jobs' })).nodes).toBe(9);
-    const { found, findings } = await app.call('coordination.search', { connectionId, path: '/jobs', searchId: 's', nodesPerSecondMax: null });
+    const { found, findings } = await app.call('coordination.search', {
+      connectionId,
+      path: '/jobs',
+      searchId: 's',
+      nodesPerSecondMax: null,
+    });
     expect(found.map(({ path }) => path)).toStrictEqual(['/jobs/orders/1', '/jobs/stock/1']);
-    expect(findings).toMatchObject([{ code: 'deadlock', tone: 'wrong', facts: { clients: 2 }, paths: expect.arrayContaining(['/jobs/orders/1', '/jobs/stock/1']) }]);
+    expect(findings).toMatchObject([
+      {
+        code: 'deadlock',
+        tone: 'wrong',
+        facts: { clients: 2 },
+        paths: expect.arrayContaining(['/jobs/orders/1', '/jobs/stock/1']),
+      },
+    ]);
   });
 
   test('the command line tells the same: a table, one queue, and a lock a line as JSON', async () => {
@@ -135,14 +169,40 @@ time.sleep(0.5)
       expect(all.out).toMatch(/^\/locks\/rw +read-write lock +a and 1 more +127\.0\.0\.1:\d+ +\d+ s +1 +\d+ s$/m);
       // Below a chroot, in a search of everything.
       const jobs = await zooscopeRun(home, 'locks', `${group.connectString}/jobs`, '/', '--json');
-      expect(jobs).toMatchObject({ code: 0, err: expect.stringMatching(/^going through 9 nodes below \/\n.*deadlock: . and . wait for each other at \/\w+\/1, \/\w+\/1$/ms) });
-      const [orders, stock] = jobs.out.trim().split('\n').map((line) => JSON.parse(line) as Record<string, unknown>);
-      const somebody = (who: string): unknown => expect.objectContaining({ who, node: expect.stringMatching(/^\/\w+\/1\/\w+__lock__\d{10}$/), session: expect.stringMatching(/^0x[0-9a-f]+$/), address: expect.stringMatching(/^127\.0\.0\.1:\d+$/) });
-      expect(orders).toMatchObject({ path: '/orders/1', kind: 'lock', holder: somebody('a'), waiting: [somebody('b')], findings: ['deadlock'] });
+      expect(jobs).toMatchObject({
+        code: 0,
+        err: expect.stringMatching(
+          /^going through 9 nodes below \/\n.*deadlock: . and . wait for each other at \/\w+\/1, \/\w+\/1$/ms,
+        ),
+      });
+      const [orders, stock] = jobs.out
+        .trim()
+        .split('\n')
+        .map((line) => JSON.parse(line) as Record<string, unknown>);
+      const somebody = (who: string): unknown =>
+        expect.objectContaining({
+          who,
+          node: expect.stringMatching(/^\/\w+\/1\/\w+__lock__\d{10}$/),
+          session: expect.stringMatching(/^0x[0-9a-f]+$/),
+          address: expect.stringMatching(/^127\.0\.0\.1:\d+$/),
+        });
+      expect(orders).toMatchObject({
+        path: '/orders/1',
+        kind: 'lock',
+        holder: somebody('a'),
+        waiting: [somebody('b')],
+        findings: ['deadlock'],
+      });
       expect(stock).toMatchObject({ path: '/stock/1', holder: somebody('b'), waiting: [somebody('a')] });
       const one = await zooscopeRun(home, 'locks', group.connectString, '/locks/rw');
-      expect(one.out).toMatch(/^\/locks\/rw: read-write lock\nPLACE .*\nhas it +a +read .*\nhas it +b +read .*\n1 +c +write /);
-      expect(await zooscopeRun(home, 'locks', group.connectString, '/nowhere')).toMatchObject({ code: 1, out: '', err: 'zooscope: /nowhere does not exist\n' });
+      expect(one.out).toMatch(
+        /^\/locks\/rw: read-write lock\nPLACE .*\nhas it +a +read .*\nhas it +b +read .*\n1 +c +write /,
+      );
+      expect(await zooscopeRun(home, 'locks', group.connectString, '/nowhere')).toMatchObject({
+        code: 1,
+        out: '',
+        err: 'zooscope: /nowhere does not exist\n',
+      });
     } finally {
       removeTemporaryDirectory(home);
     }
@@ -157,13 +217,17 @@ time.sleep(0.5)
     await victim.kill();
     const report = await vi.waitFor(async () => {
       const now = await app.call('coordination.read', { connectionId, path: '/locks/report', watch: false });
-      expect(now?.findings).toMatchObject([{ code: 'holderGone', facts: { who: 'worker-7', next: 'worker-4', waiting: 1 } }]);
+      expect(now?.findings).toMatchObject([
+        { code: 'holderGone', facts: { who: 'worker-7', next: 'worker-4', waiting: 1 } },
+      ]);
       return now;
     });
     const endsInMs = Number(report?.findings[0]?.facts['expiresAtMs']) - Date.now();
     expect(endsInMs).toBeGreaterThan(-1_500);
     expect(endsInMs).toBeLessThan(6_000);
-    await vi.waitFor(async () => expect(line(await read('/locks/report'))).toStrictEqual([['worker-4'], []]), { timeout: 15_000 });
+    await vi.waitFor(async () => expect(line(await read('/locks/report'))).toStrictEqual([['worker-4'], []]), {
+      timeout: 15_000,
+    });
   });
 
   describeWith(['curator'], "Curator's own recipes", () => {
@@ -176,23 +240,37 @@ time.sleep(0.5)
     afterAll(() => curator?.kill());
 
     test.each([
-      ['/c/mutex', 'lock', ['mutex']], ['/c/rw', 'readWriteLock', ['read', 'read', 'write']], ['/c/one', 'semaphore', ['semaphoreMutex']],
-      ['/c/two', 'semaphore', ['semaphore']], ['/c/first', 'election', ['latch']], ['/c/leader', 'election', ['selector']],
-    ])('%s, %s: the holders are those who believe so, and one that comes back stands last', async (path, kind, recipes) => {
-      let asked: string[] = [];
-      for (const [step, name] of [...'abcdaabc'].entries()) {
-        const leaves = asked.includes(name);
-        await curator.ask(leaves ? 'release' : (recipes[step % recipes.length] as string), name, path);
-        asked = leaves ? asked.filter((each) => each !== name) : [...asked, name];
-        await soon(async () => {
-          const believed = await curator.ask('holders', name, path);
-          const found = await read(path);
-          expect([found?.kind, line(found)]).toStrictEqual([kind, [asked.filter((each) => believed.includes(each)), asked.filter((each) => !believed.includes(each))]]);
-        });
-      }
-    });
+      ['/c/mutex', 'lock', ['mutex']],
+      ['/c/rw', 'readWriteLock', ['read', 'read', 'write']],
+      ['/c/one', 'semaphore', ['semaphoreMutex']],
+      ['/c/two', 'semaphore', ['semaphore']],
+      ['/c/first', 'election', ['latch']],
+      ['/c/leader', 'election', ['selector']],
+    ])(
+      '%s, %s: the holders are those who believe so, and one that comes back stands last',
+      async (path, kind, recipes) => {
+        let asked: string[] = [];
+        for (const [step, name] of [...'abcdaabc'].entries()) {
+          const leaves = asked.includes(name);
+          await curator.ask(leaves ? 'release' : (recipes[step % recipes.length] as string), name, path);
+          asked = leaves ? asked.filter((each) => each !== name) : [...asked, name];
+          await soon(async () => {
+            const believed = await curator.ask('holders', name, path);
+            const found = await read(path);
+            expect([found?.kind, line(found)]).toStrictEqual([
+              kind,
+              [asked.filter((each) => believed.includes(each)), asked.filter((each) => !believed.includes(each))],
+            ]);
+          });
+        }
+      },
+    );
 
-    test.each([['member', 'group'], ['barrier', 'barrier'], ['queue', 'queue']])('%s is told as %s', async (recipe, kind) => {
+    test.each([
+      ['member', 'group'],
+      ['barrier', 'barrier'],
+      ['queue', 'queue'],
+    ])('%s is told as %s', async (recipe, kind) => {
       for (const name of 'ab') await curator.ask(recipe, name, `/c/${recipe}`);
       await soon(async () => {
         const found = await read(`/c/${recipe}`);
@@ -202,8 +280,15 @@ time.sleep(0.5)
 
     test('we read its instance, and it finds one that was registered by hand', async () => {
       await curator.ask('service', 'a', '/c');
-      await soon(async () => expect(await read('/c/pay')).toMatchObject({ kind: 'service', madeBy: 'Curator', holders: [{ connected: true, instance: { address: 'a:1' } }] }));
-      const { path = '', value = '' } = newInstance({ folder: '/c/pay', address: 'legacy:8080', lasting: true }, Date.now()) ?? {};
+      await soon(async () =>
+        expect(await read('/c/pay')).toMatchObject({
+          kind: 'service',
+          madeBy: 'Curator',
+          holders: [{ connected: true, instance: { address: 'a:1' } }],
+        }),
+      );
+      const { path = '', value = '' } =
+        newInstance({ folder: '/c/pay', address: 'legacy:8080', lasting: true }, Date.now()) ?? {};
       await kazoo.create(path, value);
       expect(await curator.ask('instances', 'b', '/c')).toStrictEqual(['a:1', 'legacy:8080']);
     });

@@ -45,7 +45,11 @@ function write(client: ZooKeeper): Promise<unknown> {
     () => client.setData(path, data, -1),
     () => client.setACL(path, [...OPEN_ACL, { perms: 1, id: { scheme: 'ip', id: `10.0.0.${below(200)}` } }], -1),
     () => client.delete(path, -1),
-    () => client.multi([{ type: 2, request: { path, version: -1 } }, { type: 1, request: { path, data, acl: [...OPEN_ACL], flags: 0 } }]),
+    () =>
+      client.multi([
+        { type: 2, request: { path, version: -1 } },
+        { type: 1, request: { path, data, acl: [...OPEN_ACL], flags: 0 } },
+      ]),
   ];
   return (writes[below(writes.length)] as () => Promise<unknown>)();
 }
@@ -53,9 +57,12 @@ function write(client: ZooKeeper): Promise<unknown> {
 async function killUnderLoad({ servers, connectString }: ServersHandle): Promise<void> {
   const clients = await Promise.all([0, 1, 2].map(() => readyClient(connectString)));
   let done = 0;
-  const load = clients.flatMap((client) => Array.from({ length: 12 }, async () => {
-    for (; client.state === 'connected'; done++) await write(client).catch(() => new Promise((next) => void setImmediate(next)));
-  }));
+  const load = clients.flatMap((client) =>
+    Array.from({ length: 12 }, async () => {
+      for (; client.state === 'connected'; done++)
+        await write(client).catch(() => new Promise((next) => void setImmediate(next)));
+    }),
+  );
   await until('half of the writes', () => done > WRITES_PER_LIFE / 2, 90_000);
   await clients[0]?.close();
   await until('the writes', () => done > WRITES_PER_LIFE, 90_000);
@@ -68,50 +75,81 @@ async function killUnderLoad({ servers, connectString }: ServersHandle): Promise
 function hashOf(tree: DataTree, path = '/', hash = createHash('sha256')): typeof hash {
   const node = tree.node(path);
   if (node === undefined || path === '/zookeeper') return hash;
-  const fields: unknown[] = [path, node.data === null, Object.values(tree.stat(path) ?? {}), node.acl.map(({ perms, id }) => [perms, id.scheme, id.id])];
+  const fields: unknown[] = [
+    path,
+    node.data === null,
+    Object.values(tree.stat(path) ?? {}),
+    node.acl.map(({ perms, id }) => [perms, id.scheme, id.id]),
+  ];
   hash.update(`[${fields.flat(2).join(', ')}]`).update(node.data ?? '');
   for (const name of tree.children(path)?.toSorted() ?? []) hashOf(tree, joinPath(path, name), hash);
   return hash;
 }
 
-const options = (...more: string[]): { jvm: string[] } =>
-  ({ jvm: [...allNodeKinds, '-Dznode.container.checkIntervalMs=200', ...['snapCount=400', 'preAllocSize=64', ...more].map((each) => `-Dzookeeper.${each}`)] });
+const options = (...more: string[]): { jvm: string[] } => ({
+  jvm: [
+    ...allNodeKinds,
+    '-Dznode.container.checkIntervalMs=200',
+    ...['snapCount=400', 'preAllocSize=64', ...more].map((each) => `-Dzookeeper.${each}`),
+  ],
+});
 const WRITERS: readonly (readonly [string, () => Promise<ServersHandle>])[] = [
   ['Apache, gz', () => startApacheStandalone(options('snapshot.compression.method=gz'))],
   ['ours, snappy', () => startEmbeddedStandalone(options('snapshot.compression.method=snappy'))],
-  ['Apache, in the format before 3.6', () => startApacheStandalone(options('digest.enabled=false', 'closeSessionTxn.enabled=false'))],
+  [
+    'Apache, in the format before 3.6',
+    () => startApacheStandalone(options('digest.enabled=false', 'closeSessionTxn.enabled=false')),
+  ],
   ['three of Apache', () => startApacheEnsemble({ servers: 3, ...options() })],
 ];
 
 describeWith(['java', 'zookeeper'], 'the tree of a moment', () => {
-  it.each(IS_LONG ? WRITERS : WRITERS.slice(0, 2))('%s', async (_name, begin) => {
-    const group = await begin();
-    const home = await mkdtemp(join(tmpdir(), 'zooscope-moments-'));
-    try {
-      for (let life = 0; life < (IS_LONG ? 4 : 2); life++) {
-        if (life > 0) await Promise.all(group.servers.map((server) => server.start()));
-        await killUnderLoad(group);
+  it.each(IS_LONG ? WRITERS : WRITERS.slice(0, 2))(
+    '%s',
+    async (_name, begin) => {
+      const group = await begin();
+      const home = await mkdtemp(join(tmpdir(), 'zooscope-moments-'));
+      try {
+        for (let life = 0; life < (IS_LONG ? 4 : 2); life++) {
+          if (life > 0) await Promise.all(group.servers.map((server) => server.start()));
+          await killUnderLoad(group);
+        }
+        const folder = join(group.servers.at(-1)?.dataDir ?? '', 'version-2');
+        const dir = new DataDir(await appDataDisk(home).open(folder, watch.signal));
+        const logged: bigint[] = [];
+        for await (const { header } of findChanges(dir, {}, watch)) logged.push(header.zxid);
+        // Right behind its name a snapshot is at its fuzziest.
+        const zxids = new Set(dir.snapshots.map(({ zxid }) => zxid + 1n).filter((zxid) => logged.includes(zxid)));
+        expect(zxids.size).toBeGreaterThan(2);
+        for (const wanted = Math.min(logged.length, zxids.size + MOMENTS); zxids.size < wanted;)
+          zxids.add(logged[below(logged.length)] ?? 0n);
+        const { java, zookeeper } = requireParts('java', 'zookeeper');
+        const program = fileURLToPath(new URL('../support/TreesAt.java', import.meta.url));
+        const { stdout } = await promisify(execFile)(
+          java.command,
+          [
+            '-XX:TieredStopAtLevel=1',
+            ...allNodeKinds,
+            '-cp',
+            zookeeper.classpath,
+            program,
+            folder,
+            ...[...zxids].map(String),
+          ],
+          { maxBuffer: 1e8 },
+        );
+        const wrong: string[] = [];
+        for (const zxid of zxids) {
+          const { tree, precision } = await treeAt(dir, zxid, watch);
+          if (precision !== 'exact' || !stdout.includes(`tree ${zxid} ${hashOf(tree).digest('base64')}`))
+            wrong.push(`${formatId(zxid)} ${precision}`);
+        }
+        expect(wrong).toEqual([]);
+      } finally {
+        await group.stopAll();
+        await rm(home, { recursive: true });
       }
-      const folder = join(group.servers.at(-1)?.dataDir ?? '', 'version-2');
-      const dir = new DataDir(await appDataDisk(home).open(folder, watch.signal));
-      const logged: bigint[] = [];
-      for await (const { header } of findChanges(dir, {}, watch)) logged.push(header.zxid);
-      // Right behind its name a snapshot is at its fuzziest.
-      const zxids = new Set(dir.snapshots.map(({ zxid }) => zxid + 1n).filter((zxid) => logged.includes(zxid)));
-      expect(zxids.size).toBeGreaterThan(2);
-      for (const wanted = Math.min(logged.length, zxids.size + MOMENTS); zxids.size < wanted;) zxids.add(logged[below(logged.length)] ?? 0n);
-      const { java, zookeeper } = requireParts('java', 'zookeeper');
-      const program = fileURLToPath(new URL('../support/TreesAt.java', import.meta.url));
-      const { stdout } = await promisify(execFile)(java.command, ['-XX:TieredStopAtLevel=1', ...allNodeKinds, '-cp', zookeeper.classpath, program, folder, ...[...zxids].map(String)], { maxBuffer: 1e8 });
-      const wrong: string[] = [];
-      for (const zxid of zxids) {
-        const { tree, precision } = await treeAt(dir, zxid, watch);
-        if (precision !== 'exact' || !stdout.includes(`tree ${zxid} ${hashOf(tree).digest('base64')}`)) wrong.push(`${formatId(zxid)} ${precision}`);
-      }
-      expect(wrong).toEqual([]);
-    } finally {
-      await group.stopAll();
-      await rm(home, { recursive: true });
-    }
-  }, 900_000);
+    },
+    900_000,
+  );
 });

@@ -26,7 +26,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], "a server's files", () => {
   let session = 0n;
   let before = 0n;
   const run = (...argv: string[]): Promise<Ended> => cli({ home, auth: null }, ...argv);
-  const valueOf = async (path: string, client = owner): Promise<string | null> => text((await client.getData(path)).data);
+  const valueOf = async (path: string, client = owner): Promise<string | null> =>
+    text((await client.getData(path)).data);
 
   beforeAll(async () => {
     [group, home] = await Promise.all([startApacheStandalone({ jvm }), mkdtemp(join(tmpdir(), 'zooscope-files-'))]);
@@ -44,7 +45,10 @@ describeWith(['java', 'zookeeper', 'kazoo'], "a server's files", () => {
     data = join(home, 'data');
     await cp(group.servers[0]?.dataDir ?? '', data, { recursive: true });
     await mkdir(join(home, 'logs'));
-    await writeFile(join(home, 'logs/zookeeper_audit.log'), `INFO audit: session=${formatId(session)}\tuser=10.0.0.9,marta\tip=10.0.0.9\toperation=delete\r\n`);
+    await writeFile(
+      join(home, 'logs/zookeeper_audit.log'),
+      `INFO audit: session=${formatId(session)}\tuser=10.0.0.9,marta\tip=10.0.0.9\toperation=delete\r\n`,
+    );
   });
   afterAll(async () => {
     await owner.close();
@@ -55,9 +59,15 @@ describeWith(['java', 'zookeeper', 'kazoo'], "a server's files", () => {
   it('stand for a connect string, also packed', async () => {
     execFileSync('tar', ['czf', 'a.tgz', 'data'], { cwd: home });
     execFileSync('python3', ['-m', 'zipfile', '-c', 'a.zip', 'data', 'logs'], { cwd: home });
-    expect((await run('find', join(home, 'a.tgz'), '/', '--value', 'late', '--at', formatId(before))).out).toBe('/app/old/late\n');
-    expect((await run('log', join(home, 'a.zip'), '--deletions')).out).toMatch(/\/app\/old\/late .* marta, 10\.0\.0\.9/);
-    expect((await run('log', data, '--deletions', '--path', '/app/old/late')).err).toContain('1 setData at or below /app/db');
+    expect((await run('find', join(home, 'a.tgz'), '/', '--value', 'late', '--at', formatId(before))).out).toBe(
+      '/app/old/late\n',
+    );
+    expect((await run('log', join(home, 'a.zip'), '--deletions')).out).toMatch(
+      /\/app\/old\/late .* marta, 10\.0\.0\.9/,
+    );
+    expect((await run('log', data, '--deletions', '--path', '/app/old/late')).err).toContain(
+      '1 setData at or below /app/db',
+    );
     expect((await run('log', data, '--node', '/app/db')).err).toContain('was marta, 10.0.0.9');
     expect(await run('diff', data, '/app', group.connectString, '/app')).toMatchObject({ code: 0 });
     expect((await run('move', data, '/app', group.connectString, '/b')).err).toContain('only read');
@@ -72,41 +82,89 @@ describeWith(['java', 'zookeeper', 'kazoo'], "a server's files", () => {
     Object.assign(app.ports, { dataDisk: appDataDisk(home) });
     const targetId = await app.open(`${group.connectString}/app`);
     const { connectionId } = await app.call('connections.openFile', { file: data });
-    const work = await app.call('dataDir.planPutBack', { connectionId, targetId, wish: { what: 'deeds', deeds: { session, path: '/', onlyDeletions: false } } });
+    const work = await app.call('dataDir.planPutBack', {
+      connectionId,
+      targetId,
+      wish: { what: 'deeds', deeds: { session, path: '/', onlyDeletions: false } },
+    });
     await app.call('connections.close', { connectionId });
     await app.call('transfer.write', { connectionId: targetId, work, previewId: null, nodesPerSecondMax: null });
-    const { operationId } = await until('the job', () => app.told('transfer.job').find(({ endedAtMs }) => endedAtMs !== null));
-    expect(await Promise.all(['/app', '/app/db', '/app/old', '/app/old/late'].map((path) => valueOf(path)))).toEqual(['newer', 'first', 'first', 'late']);
+    const { operationId } = await until('the job', () =>
+      app.told('transfer.job').find(({ endedAtMs }) => endedAtMs !== null),
+    );
+    expect(await Promise.all(['/app', '/app/db', '/app/old', '/app/old/late'].map((path) => valueOf(path)))).toEqual([
+      'newer',
+      'first',
+      'first',
+      'late',
+    ]);
     expect((await owner.getACL('/app/old')).acl).toEqual(GUARDED);
     expect((await owner.exists('/app/junk')).stat).toBeNull();
     const request = { connectionId: targetId, operationId: operationId ?? '', indexes: null };
     const undo = await app.call('history.undo', { ...request, conflicts: 'leave' });
     await until('the undo', async () =>
-      (await app.call('transfer.list', {})).some((job) => job.jobId === undo.jobId && job.endedAtMs !== null));
+      (await app.call('transfer.list', {})).some((job) => job.jobId === undo.jobId && job.endedAtMs !== null),
+    );
     expect(await valueOf('/app/db')).toBe('wrong');
     expect((await owner.exists('/app/junk')).stat).not.toBeNull();
     expect((await owner.exists('/app/old')).stat).toBeNull();
-    await run('copy', data, '/', group.connectString, '/', '--undo-session', formatId(session), '--policy', 'overwrite', '--remove-extra');
-    expect([await valueOf('/app'), await valueOf('/app/db'), (await owner.exists('/app/junk')).stat]).toEqual(['newer', 'first', null]);
+    await run(
+      'copy',
+      data,
+      '/',
+      group.connectString,
+      '/',
+      '--undo-session',
+      formatId(session),
+      '--policy',
+      'overwrite',
+      '--remove-extra',
+    );
+    expect([await valueOf('/app'), await valueOf('/app/db'), (await owner.exists('/app/junk')).stat]).toEqual([
+      'newer',
+      'first',
+      null,
+    ]);
   });
 
   const DAMAGES: readonly (readonly [string, boolean, string, (folder: string, log: Buffer) => Promise<void>])[] = [
-    ['a wrong checksum', false, 'first', (folder, log) => writeFile(join(folder, 'log.1'), log.fill(1, log.indexOf('newer'), log.indexOf('newer') + 1))],
-    ['half a transaction', true, 'first', (folder, log) => writeFile(join(folder, 'log.1'), log.fill(0, log.indexOf('newer')))],
+    [
+      'a wrong checksum',
+      false,
+      'first',
+      (folder, log) => writeFile(join(folder, 'log.1'), log.fill(1, log.indexOf('newer'), log.indexOf('newer') + 1)),
+    ],
+    [
+      'half a transaction',
+      true,
+      'first',
+      (folder, log) => writeFile(join(folder, 'log.1'), log.fill(0, log.indexOf('newer'))),
+    ],
     ['no snapshot', false, 'newer', (folder) => rm(join(folder, 'snapshot.0'))],
     ['an unfinished snapshot', true, 'newer', (folder) => writeFile(join(folder, 'snapshot.5'), 'ZKSN and no more')],
     ['a log without a header', false, 'newer', (folder) => writeFile(join(folder, 'log.ff'), '')],
   ];
 
-  it.each(process.env['ZOOSCOPE_DAMAGES'] === 'all' ? DAMAGES : DAMAGES.slice(0, 1))('with %s are judged as Apache does, and repaired', async (name, starts, value, damage) => {
-    const dataDir = join(home, name);
-    const repaired = join(home, `${name}, repaired`);
-    await cp(data, dataDir, { recursive: true });
-    await damage(join(dataDir, 'version-2'), await readFile(join(dataDir, 'version-2/log.1')));
-    expect(JSON.parse((await run('inspect', dataDir, '--json', '--repair-to', repaired)).out)).toMatchObject({ starts });
-    expect(await startApacheStandalone({ dataDir, jvm }).then((started) => started.stopAll().then(() => true), () => false)).toBe(starts);
-    const mended = await startApacheStandalone({ dataDir: repaired, jvm });
-    const client = await readyClient(mended.connectString);
-    expect(await valueOf('/app', client).finally(() => client.close().then(() => mended.stopAll()))).toBe(value);
-  }, 180_000);
+  it.each(process.env['ZOOSCOPE_DAMAGES'] === 'all' ? DAMAGES : DAMAGES.slice(0, 1))(
+    'with %s are judged as Apache does, and repaired',
+    async (name, starts, value, damage) => {
+      const dataDir = join(home, name);
+      const repaired = join(home, `${name}, repaired`);
+      await cp(data, dataDir, { recursive: true });
+      await damage(join(dataDir, 'version-2'), await readFile(join(dataDir, 'version-2/log.1')));
+      expect(JSON.parse((await run('inspect', dataDir, '--json', '--repair-to', repaired)).out)).toMatchObject({
+        starts,
+      });
+      expect(
+        await startApacheStandalone({ dataDir, jvm }).then(
+          (started) => started.stopAll().then(() => true),
+          () => false,
+        ),
+      ).toBe(starts);
+      const mended = await startApacheStandalone({ dataDir: repaired, jvm });
+      const client = await readyClient(mended.connectString);
+      expect(await valueOf('/app', client).finally(() => client.close().then(() => mended.stopAll()))).toBe(value);
+    },
+    180_000,
+  );
 });

@@ -4,7 +4,17 @@
  */
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  cpSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -42,33 +52,72 @@ describeWith(['registry'], 'a desktop package', () => {
 
   beforeAll(() => {
     folder = temporaryDirectory();
-    const made = spawnSync(process.execPath, [
-      join(REPOSITORY, 'scripts/package-desktop.mjs'), '--linux', 'dir', '--x64',
-      `-c.electronDist=${standIn()}`, `-c.directories.output=${join(folder, 'dist')}`,
-    ], { encoding: 'utf8' });
+    const made = spawnSync(
+      process.execPath,
+      [
+        join(REPOSITORY, 'scripts/package-desktop.mjs'),
+        '--linux',
+        'dir',
+        '--x64',
+        `-c.electronDist=${standIn()}`,
+        `-c.directories.output=${join(folder, 'dist')}`,
+      ],
+      { encoding: 'utf8' },
+    );
     expect(made.status, made.stdout + made.stderr).toBe(0);
     installed = join(folder, 'dist', 'linux-unpacked');
     archive = join(installed, 'resources', 'app.asar');
     archiveBytes = readFileSync(archive).length;
-    execFileSync(process.execPath, [join(REPOSITORY, 'build/node_modules/@electron/asar/bin/asar.js'), 'extract', archive, `${archive}.new`]);
+    execFileSync(process.execPath, [
+      join(REPOSITORY, 'build/node_modules/@electron/asar/bin/asar.js'),
+      'extract',
+      archive,
+      `${archive}.new`,
+    ]);
     rmSync(archive);
     renameSync(`${archive}.new`, archive);
   });
   afterAll(() => removeTemporaryDirectory(folder));
 
   const filesIn = (of: string): string[] =>
-    readdirSync(of, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile()).map((entry) => relative(of, join(entry.parentPath, entry.name)));
+    readdirSync(of, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) => relative(of, join(entry.parentPath, entry.name)));
 
   test('has the built app, docs and licences, and nothing that it was made of', () => {
     expect(archiveBytes).toBeLessThan(MOST_ARCHIVE_BYTES);
-    expect(readdirSync(archive).sort()).toEqual(['LICENSE', 'README.md', 'bin', 'docs', 'node_modules', 'out', 'package.json', 'resources']);
+    expect(readdirSync(archive).sort()).toEqual([
+      'LICENSE',
+      'README.md',
+      'bin',
+      'docs',
+      'node_modules',
+      'out',
+      'package.json',
+      'resources',
+    ]);
     const files = filesIn(archive);
-    expect(files).toEqual(expect.arrayContaining([
-      'bin/zooscope.js', 'out/main/main.js', 'out/main/cli.js', 'out/main/server.js', 'out/preload/preload.cjs', 'out/renderer/index.html',
-      'out/main/licences.md', 'out/preload/licences.md', 'out/renderer/licences.md', 'out/renderer/licences-monaco-editor.txt', 'out/renderer/licences-fonts.txt',
-      'node_modules/@napi-rs/keyring/LICENSE', 'resources/icon.png', 'docs/install.md',
-    ]));
-    expect(files.filter((file) => /^(src|test|scripts|bench|build)\/|\.map$|\.ts$|\.tsbuildinfo$/.test(file))).toEqual([]);
+    expect(files).toEqual(
+      expect.arrayContaining([
+        'bin/zooscope.js',
+        'out/main/main.js',
+        'out/main/cli.js',
+        'out/main/server.js',
+        'out/preload/preload.cjs',
+        'out/renderer/index.html',
+        'out/main/licences.md',
+        'out/preload/licences.md',
+        'out/renderer/licences.md',
+        'out/renderer/licences-monaco-editor.txt',
+        'out/renderer/licences-fonts.txt',
+        'node_modules/@napi-rs/keyring/LICENSE',
+        'resources/icon.png',
+        'docs/install.md',
+      ]),
+    );
+    expect(files.filter((file) => /^(src|test|scripts|bench|build)\/|\.map$|\.ts$|\.tsbuildinfo$/.test(file))).toEqual(
+      [],
+    );
     expect(files.filter((file) => /^node_modules\/(argparse|js-yaml\/(bin|dist))\//.test(file))).toEqual([]);
     expect(readdirSync(join(archive, 'node_modules/@napi-rs'))).toEqual(['keyring', 'keyring-linux-x64-gnu']);
     expect(filesIn(`${archive}.unpacked`)).toContainEqual(expect.stringMatching(/\.node$/));
@@ -80,9 +129,15 @@ describeWith(['registry'], 'a desktop package', () => {
   });
 
   test('has the licence of every package that comes as it is', () => {
-    const packages = filesIn(join(archive, 'node_modules')).filter((file) => /^(@[^/]+\/)?[^/]+\/package\.json$/.test(file)).map(dirname);
+    const packages = filesIn(join(archive, 'node_modules'))
+      .filter((file) => /^(@[^/]+\/)?[^/]+\/package\.json$/.test(file))
+      .map(dirname);
     expect(packages).toContain('electron-updater');
-    expect(packages.filter((name) => !readdirSync(join(archive, 'node_modules', name)).some((file) => /^licen[cs]e/i.test(file)))).toEqual([]);
+    expect(
+      packages.filter(
+        (name) => !readdirSync(join(archive, 'node_modules', name)).some((file) => /^licen[cs]e/i.test(file)),
+      ),
+    ).toEqual([]);
   });
 
   test('runs as plain Node where it is asked to, and otherwise only its own archive', () => {
@@ -106,7 +161,10 @@ describeWith(['registry'], 'a desktop package', () => {
     const server = run('ensemble', '--servers', '1', '--client-port', '0', '--dir', join(home, 'ensemble'), '--json');
     await expect.poll(server.out, { timeout: 20_000 }).toContain('\n');
     const { connect } = JSON.parse(server.out()) as { connect: string };
-    for (const args of [['export', connect, '/', '-o', join(home, 'all.jsonl')], ['import', join(home, 'all.jsonl'), connect, '/written']]) {
+    for (const args of [
+      ['export', connect, '/', '-o', join(home, 'all.jsonl')],
+      ['import', join(home, 'all.jsonl'), connect, '/written'],
+    ]) {
       const done = run(...args, '--quiet');
       expect(await done.ended, done.err()).toBe(0);
     }
@@ -117,7 +175,11 @@ describeWith(['registry'], 'a desktop package', () => {
   test('starts its main process, which shows the view and ends cleanly', () => {
     standInForElectron(archive);
     const env = { ...process.env, ZOOSCOPE_HOME: join(folder, 'desktop') };
-    const { status, stdout, stderr } = spawnSync(process.execPath, [join(archive, 'out/main/main.js')], { encoding: 'utf8', timeout: 30_000, env });
+    const { status, stdout, stderr } = spawnSync(process.execPath, [join(archive, 'out/main/main.js')], {
+      encoding: 'utf8',
+      timeout: 30_000,
+      env,
+    });
     expect(stdout, stderr).toContain('<title>Zooscope</title>');
     expect(status, stderr).toBe(0);
   });
@@ -125,7 +187,9 @@ describeWith(['registry'], 'a desktop package', () => {
   test('has the updater, with all that it needs', () => {
     standInForElectron(archive);
     const script = `process.resourcesPath = '${installed}/resources'; const { default: { autoUpdater } } = await import('electron-updater'); console.log(typeof autoUpdater.checkForUpdates, typeof autoUpdater.downloadUpdate)`;
-    expect(execFileSync(process.execPath, ['--input-type=module', '--eval', script], { cwd: archive, encoding: 'utf8' })).toBe('function function\n');
+    expect(
+      execFileSync(process.execPath, ['--input-type=module', '--eval', script], { cwd: archive, encoding: 'utf8' }),
+    ).toBe('function function\n');
   });
 });
 
@@ -133,10 +197,18 @@ describeWith(['registry'], 'a desktop package', () => {
 function standInForElectron(app: string): void {
   const place = join(app, 'node_modules/electron');
   const main = readFileSync(join(app, 'out/main/main.js'), 'utf8');
-  const names = [...main.matchAll(/import \{([^}]*)\} from "electron"/g)].flatMap(([, list = '']) => list.split(',').map((name) => name.trim().split(' ')[0]));
+  const names = [...main.matchAll(/import \{([^}]*)\} from "electron"/g)].flatMap(([, list = '']) =>
+    list.split(',').map((name) => name.trim().split(' ')[0]),
+  );
   expect(names).toContain('BrowserWindow');
   mkdirSync(place, { recursive: true });
   cpSync(fileURLToPath(new URL('../support/electron-module.mjs', import.meta.url)), join(place, 'known.mjs'));
   writeFileSync(join(place, 'package.json'), '{ "type": "module", "exports": "./index.js" }');
-  writeFileSync(join(place, 'index.js'), [`import { valueOf } from './known.mjs';`, ...names.map((name) => `export const ${name} = valueOf('${name}');`)].join('\n'));
+  writeFileSync(
+    join(place, 'index.js'),
+    [
+      `import { valueOf } from './known.mjs';`,
+      ...names.map((name) => `export const ${name} = valueOf('${name}');`),
+    ].join('\n'),
+  );
 }

@@ -103,12 +103,17 @@ describeWith(['java', 'zookeeper', 'kazoo'], "Apache's data directory, recovered
     if (how.endsWith('restart')) {
       await server.kill();
       await server.start();
-      await kazoo.run('from kazoo.retry import KazooRetry\nKazooRetry(max_tries=60, delay=0.1, backoff=1)(zk.create, "/after", b"1")');
+      await kazoo.run(
+        'from kazoo.retry import KazooRetry\nKazooRetry(max_tries=60, delay=0.1, backoff=1)(zk.create, "/after", b"1")',
+      );
     }
     const seen = await walkWithKazoo(kazoo);
     const session = kazoo.sessionId;
     const lastZxid = parseId(/^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? '');
-    const history = (await server.fourLetterWord('hash')).trim().split('\n').filter((line) => line !== '');
+    const history = (await server.fourLetterWord('hash'))
+      .trim()
+      .split('\n')
+      .filter((line) => line !== '');
     const metrics = await metricsOf(server);
     await kazoo.kill();
     if (how === 'stopped') await server.stop();

@@ -19,7 +19,8 @@ const VALUE = 'some value that can be packed, '.repeat(20);
 async function fill(server: ServerHandle, name: string): Promise<void> {
   const client = await connectRaw(server.host, server.clientPort);
   await client.connectSession({ timeoutMs: 10_000 });
-  for (let i = 0; i < NODES; i++) expect((await client.request(1, ask.create(`/${name}${i}`, `${VALUE}${i}`))).err).toBe(0);
+  for (let i = 0; i < NODES; i++)
+    expect((await client.request(1, ask.create(`/${name}${i}`, `${VALUE}${i}`))).err).toBe(0);
   expect((await client.request(-11)).err).toBe(0);
   client.destroy();
 }
@@ -28,7 +29,7 @@ const packed = (dataDir: string, kind: string): string[] =>
   readdirSync(join(dataDir, 'version-2')).filter((name) => name.startsWith('snapshot.') && name.endsWith(`.${kind}`));
 
 async function untilPacked(dataDir: string, kind: string): Promise<void> {
-  for (const deadline = Date.now() + 20_000; packed(dataDir, kind).length === 0; ) {
+  for (const deadline = Date.now() + 20_000; packed(dataDir, kind).length === 0;) {
     if (Date.now() > deadline) throw new Error('no snapshot was written');
     await new Promise((resolve) => setTimeout(resolve, 20));
   }
@@ -63,7 +64,8 @@ describeWith(['java', 'zookeeper'], 'compressed snapshots', () => {
     await using apache = await startApacheStandalone({ dataDir });
     const server = apache.server(1);
     const after = await metricsOf(server);
-    for (const key of ['znode_count', 'approximate_data_size', 'global_sessions']) expect(after.get(key), key).toBe(before.get(key));
+    for (const key of ['znode_count', 'approximate_data_size', 'global_sessions'])
+      expect(after.get(key), key).toBe(before.get(key));
     expect(after.get('digest_mismatches_count')).toBe('0');
     expect(server.log()).toMatch(new RegExp(`Reading snapshot .*/snapshot\\.\\w+\\.${kind}`));
     await fill(server, 'more');

@@ -31,7 +31,7 @@ interface Entry {
 function entriesOf(file: string): Entry[] {
   const bytes = readFileSync(file);
   const out: Entry[] = [];
-  for (let at = 16; at + 13 <= bytes.length && bytes.readInt32BE(at + 8) > 0; ) {
+  for (let at = 16; at + 13 <= bytes.length && bytes.readInt32BE(at + 8) > 0;) {
     const end = at + bytes.readInt32BE(at + 8) + 13;
     out.push({ at, end });
     at = end;
@@ -48,8 +48,10 @@ class Patient {
 
   constructor() {
     cpSync(base, this.dataDir, { recursive: true });
-    const named = (prefix: string): string[] => readdirSync(this.directory).filter((name) => name.startsWith(prefix))
-      .sort((a, b) => Number.parseInt(a.split('.')[1] ?? '', 16) - Number.parseInt(b.split('.')[1] ?? '', 16));
+    const named = (prefix: string): string[] =>
+      readdirSync(this.directory)
+        .filter((name) => name.startsWith(prefix))
+        .sort((a, b) => Number.parseInt(a.split('.')[1] ?? '', 16) - Number.parseInt(b.split('.')[1] ?? '', 16));
     this.logs = named('log.');
     this.snapshots = named('snapshot.');
   }
@@ -112,76 +114,148 @@ const lastOf = (entries: readonly Entry[]): Entry => entries.at(-1) as Entry;
 const cases: readonly Case[] = [
   { name: 'nothing', spoil: () => undefined, ours: 'all', apache: 'all' },
   { name: 'an empty last log', spoil: (p) => writeFileSync(p.next(), ''), ours: 'all', apache: 'refused' },
-  { name: 'a last log with half a header', spoil: (p) => writeFileSync(p.next(), header(p).subarray(0, 8)), ours: 'all', apache: 'refused' },
-  { name: 'a last log of zeros', spoil: (p) => writeFileSync(p.next(), Buffer.alloc(9000)), ours: 'all', apache: 'refused' },
-  { name: 'a last log with a header only', spoil: (p) => writeFileSync(p.next(), header(p)), ours: 'all', apache: 'all' },
-  { name: 'a last entry cut short', spoil: (p) => truncateSync(p.last.file, lastOf(p.last.entries).at + 30), ours: 'one less', apache: 'less' },
   {
-    name: 'a last entry of which only the beginning was written, with room behind it', ours: 'one less', apache: 'less',
+    name: 'a last log with half a header',
+    spoil: (p) => writeFileSync(p.next(), header(p).subarray(0, 8)),
+    ours: 'all',
+    apache: 'refused',
+  },
+  {
+    name: 'a last log of zeros',
+    spoil: (p) => writeFileSync(p.next(), Buffer.alloc(9000)),
+    ours: 'all',
+    apache: 'refused',
+  },
+  {
+    name: 'a last log with a header only',
+    spoil: (p) => writeFileSync(p.next(), header(p)),
+    ours: 'all',
+    apache: 'all',
+  },
+  {
+    name: 'a last entry cut short',
+    spoil: (p) => truncateSync(p.last.file, lastOf(p.last.entries).at + 30),
+    ours: 'one less',
+    apache: 'less',
+  },
+  {
+    name: 'a last entry of which only the beginning was written, with room behind it',
+    ours: 'one less',
+    apache: 'less',
     spoil: (p) => {
       const { at, end } = lastOf(p.last.entries);
       for (let i = at + 30; i < end; i++) p.change(p.last.file, i, () => 0);
     },
   },
-  { name: 'a last mark that is missing', spoil: (p) => p.change(p.last.file, lastOf(p.last.entries).end - 1, () => 0), ours: 'one less', apache: 'less' },
   {
-    name: 'a changed byte in the last entry', ours: 'refused', apache: 'refused', says: /the checksum of an entry is wrong.*needs a backup/,
+    name: 'a last mark that is missing',
+    spoil: (p) => p.change(p.last.file, lastOf(p.last.entries).end - 1, () => 0),
+    ours: 'one less',
+    apache: 'less',
+  },
+  {
+    name: 'a changed byte in the last entry',
+    ours: 'refused',
+    apache: 'refused',
+    says: /the checksum of an entry is wrong.*needs a backup/,
     spoil: (p) => p.change(p.last.file, lastOf(p.last.entries).at + 40, (byte) => byte ^ 0x10),
   },
   {
-    name: 'a changed mark in the middle', ours: 'refused', apache: 'less', says: /the mark behind an entry is missing.*\d+ transactions that come after it/,
+    name: 'a changed mark in the middle',
+    ours: 'refused',
+    apache: 'less',
+    says: /the mark behind an entry is missing.*\d+ transactions that come after it/,
     spoil: (p) => p.change(p.last.file, middle(p.last.entries).end - 1, (byte) => byte ^ 0x10),
   },
   {
-    name: 'a length of 0 in the middle', ours: 'refused', apache: 'less', says: /there are bytes behind its end/,
+    name: 'a length of 0 in the middle',
+    ours: 'refused',
+    apache: 'less',
+    says: /there are bytes behind its end/,
     spoil: (p) => {
       for (let i = 0; i < 4; i++) p.change(p.last.file, middle(p.last.entries).at + 8 + i, () => 0);
     },
   },
   {
-    name: 'a length beyond the file', ours: 'refused', apache: 'less', says: /an entry of \d+ bytes/,
+    name: 'a length beyond the file',
+    ours: 'refused',
+    apache: 'less',
+    says: /an entry of \d+ bytes/,
     spoil: (p) => p.change(p.last.file, middle(p.last.entries).at + 9, () => 5),
   },
   {
-    name: 'a log that was taken from the middle, and the snapshot that covered it', ours: 'refused', apache: 'all', says: /transactions are missing: after 0x\w+ comes 0x\w+ in log/,
+    name: 'a log that was taken from the middle, and the snapshot that covered it',
+    ours: 'refused',
+    apache: 'all',
+    says: /transactions are missing: after 0x\w+ comes 0x\w+ in log/,
     spoil: (p) => {
       rmSync(p.path(p.logs.at(-2)));
       rmSync(p.path(p.snapshots.at(-1)));
     },
   },
-  { name: 'a changed byte in the newest snapshot', spoil: (p) => p.change(p.path(p.snapshots.at(-1)), 300, (byte) => byte ^ 1), ours: 'all', apache: 'all' },
-  { name: 'a newest snapshot cut short', spoil: (p) => truncateSync(p.path(p.snapshots.at(-1)), 200), ours: 'all', apache: 'all' },
   {
-    name: 'a newest snapshot cut short, and the log before it gone', ours: 'refused', apache: 'less', says: /snapshot\.\w+ cannot be used.*transactions up to 0x\w+ are missing.*move that file away/,
+    name: 'a changed byte in the newest snapshot',
+    spoil: (p) => p.change(p.path(p.snapshots.at(-1)), 300, (byte) => byte ^ 1),
+    ours: 'all',
+    apache: 'all',
+  },
+  {
+    name: 'a newest snapshot cut short',
+    spoil: (p) => truncateSync(p.path(p.snapshots.at(-1)), 200),
+    ours: 'all',
+    apache: 'all',
+  },
+  {
+    name: 'a newest snapshot cut short, and the log before it gone',
+    ours: 'refused',
+    apache: 'less',
+    says: /snapshot\.\w+ cannot be used.*transactions up to 0x\w+ are missing.*move that file away/,
     spoil: (p) => {
       truncateSync(p.path(p.snapshots.at(-1)), 200);
-      for (const name of p.logs.slice(p.logs.findLastIndex((log) => zxidOf(log) <= zxidOf(p.snapshots.at(-1))))) rmSync(p.path(name));
+      for (const name of p.logs.slice(p.logs.findLastIndex((log) => zxidOf(log) <= zxidOf(p.snapshots.at(-1)))))
+        rmSync(p.path(name));
     },
   },
   { name: 'the newest snapshot gone', spoil: (p) => rmSync(p.path(p.snapshots.at(-1))), ours: 'all', apache: 'all' },
   {
-    name: 'every snapshot gone', ours: 'refused', apache: 'refused', says: /no snapshot.*Put the snapshots back/,
+    name: 'every snapshot gone',
+    ours: 'refused',
+    apache: 'refused',
+    says: /no snapshot.*Put the snapshots back/,
     spoil: (p) => {
       for (const name of p.snapshots) rmSync(p.path(name));
     },
   },
   {
-    name: 'every snapshot cut short', ours: 'refused', apache: 'refused', says: /no snapshot can be used: snapshot\.\w+ was not written to its end/,
+    name: 'every snapshot cut short',
+    ours: 'refused',
+    apache: 'refused',
+    says: /no snapshot can be used: snapshot\.\w+ was not written to its end/,
     spoil: (p) => {
       for (const name of p.snapshots) truncateSync(p.path(name), 100);
     },
   },
-  { name: 'a changed magic number', spoil: (p) => p.change(p.last.file, 1, () => 0), ours: 'refused', apache: 'refused', says: /does not begin as a transaction log does/ },
+  {
+    name: 'a changed magic number',
+    spoil: (p) => p.change(p.last.file, 1, () => 0),
+    ours: 'refused',
+    apache: 'refused',
+    says: /does not begin as a transaction log does/,
+  },
 ];
 
 describeWith(['java', 'zookeeper'], 'a damaged directory', () => {
   beforeAll(async () => {
     base = temporaryDirectory();
-    await using apache = await startApacheStandalone({ dataDir: base, jvm: ['-Dzookeeper.snapCount=60', '-Dzookeeper.preAllocSize=64'] });
+    await using apache = await startApacheStandalone({
+      dataDir: base,
+      jvm: ['-Dzookeeper.snapCount=60', '-Dzookeeper.preAllocSize=64'],
+    });
     const server = apache.server(1);
     const client = await connectRaw(server.host, server.clientPort);
     await client.connectSession({ timeoutMs: 10_000 });
-    for (let i = 0; i < TXNS; i++) expect((await client.request(1, ask.create('/n-', `data of node ${i}`, 2))).err).toBe(0);
+    for (let i = 0; i < TXNS; i++)
+      expect((await client.request(1, ask.create('/n-', `data of node ${i}`, 2))).err).toBe(0);
     all = /^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? '';
     client.destroy();
     await server.kill();

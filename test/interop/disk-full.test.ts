@@ -26,14 +26,20 @@ const limited: Launcher = (configFile, jvm) => {
 };
 
 function startLimited(dataDir: string, config: Readonly<Record<string, string>>): Promise<ServersHandle> {
-  return startServers({ name: 'embedded, little room', quorum: false, config, members: [{ kind: 'embedded', launcher: limited, dataDir }] });
+  return startServers({
+    name: 'embedded, little room',
+    quorum: false,
+    config,
+    members: [{ kind: 'embedded', launcher: limited, dataDir }],
+  });
 }
 
 /** Writes until the connection breaks. @returns how many were answered */
 async function fill(server: ServerHandle): Promise<number> {
   const client = await connectRaw(server.host, server.clientPort);
   await client.connectSession({ timeoutMs: 30_000 });
-  const send = (i: number): void => client.sendFrame(Buffer.concat([jute.int(i + 1), jute.int(1), ask.create(`/n${i}`, VALUE)]));
+  const send = (i: number): void =>
+    client.sendFrame(Buffer.concat([jute.int(i + 1), jute.int(1), ask.create(`/n${i}`, VALUE)]));
   try {
     for (let i = 0; i < IN_FLIGHT; i++) send(i);
     for (let answered = 0; ; answered++) {
@@ -48,7 +54,7 @@ async function fill(server: ServerHandle): Promise<number> {
 }
 
 async function untilEnded(server: ServerHandle): Promise<void> {
-  for (const deadline = Date.now() + 10_000; server.running; ) {
+  for (const deadline = Date.now() + 10_000; server.running;) {
     if (Date.now() > deadline) throw new Error(`it still runs:\n${server.log()}`);
     await new Promise((resolve) => setTimeout(resolve, 20));
   }
@@ -69,7 +75,9 @@ describeWith(['java', 'zookeeper'], 'a disk without room', () => {
     const server = little.server(1);
     const answered = await fill(server);
     await untilEnded(server);
-    expect(server.log()).toMatch(/zooscope: the server stops: the transaction log cannot be written: .*EFBIG.*Check the disk for space/);
+    expect(server.log()).toMatch(
+      /zooscope: the server stops: the transaction log cannot be written: .*EFBIG.*Check the disk for space/,
+    );
     expect(answered).toBeGreaterThan(20);
     expect(answered).toBeLessThan(WRITES);
 

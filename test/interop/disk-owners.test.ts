@@ -42,11 +42,12 @@ async function plant(server: ServerHandle): Promise<void> {
 }
 
 /** Error codes of exists. */
-const seen = (server: ServerHandle): Promise<number[]> => withClient(server, async (client) => {
-  const codes: number[] = [];
-  for (const path of PATHS) codes.push((await client.request(3, ask.read(path))).err);
-  return codes;
-});
+const seen = (server: ServerHandle): Promise<number[]> =>
+  withClient(server, async (client) => {
+    const codes: number[] = [];
+    for (const path of PATHS) codes.push((await client.request(3, ask.read(path))).err);
+    return codes;
+  });
 
 describeWith(['java', 'zookeeper'], 'an owner that is no session', () => {
   test('loses its nodes at the next start, here as there', async () => {

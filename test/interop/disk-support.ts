@@ -87,5 +87,7 @@ function asText(stat: object): Record<string, string> {
 /** The numbers of `mntr`, by key without its prefix. */
 export async function metricsOf(server: ServerHandle): Promise<ReadonlyMap<string, string>> {
   const lines = (await server.fourLetterWord('mntr')).split('\n');
-  return new Map(lines.map((line) => line.split('\t')).map(([key = '', value = '']) => [key.replace(/^zk_/, ''), value]));
+  return new Map(
+    lines.map((line) => line.split('\t')).map(([key = '', value = '']) => [key.replace(/^zk_/, ''), value]),
+  );
 }

@@ -13,7 +13,16 @@ import { startKazoo } from '../support/kazoo.ts';
 import { temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
 import { TxnMaker } from '../unit/ensemble/tree/txn-maker.ts';
-import { allNodeKinds, codecs, metricsOf, newDatabase, recoverDirectory, storageOf, walkDatabase, walkWithKazoo } from './disk-support.ts';
+import {
+  allNodeKinds,
+  codecs,
+  metricsOf,
+  newDatabase,
+  recoverDirectory,
+  storageOf,
+  walkDatabase,
+  walkWithKazoo,
+} from './disk-support.ts';
 
 const auth = [['digest', 'super:admin']] as const;
 /** Apache's super user, who reads everything. */
@@ -41,10 +50,15 @@ async function writeDirectory(dataDir: string, seed: number, compression: Compre
     await log.sync();
     log.roll();
     // Some 20 transactions between any two chunks: as fuzzy as it gets.
-    await writeSnapshot(storage, database.snapshot(), async () => {
-      for (let i = 0; i < 20; i++) commit(database, log, maker);
-      await log.sync();
-    }, form);
+    await writeSnapshot(
+      storage,
+      database.snapshot(),
+      async () => {
+        for (let i = 0; i < 20; i++) commit(database, log, maker);
+        await log.sync();
+      },
+      form,
+    );
     await purge(storage, 3);
   }
   for (let i = 0; i < 300; i++) commit(database, log, maker);
@@ -53,7 +67,11 @@ async function writeDirectory(dataDir: string, seed: number, compression: Compre
 }
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'our data directory, served by Apache', () => {
-  test.each([[1, 'none'], [2, 'gz'], [3, 'snappy']] as const)('seed %i, compression: %s', async (seed, compression) => {
+  test.each([
+    [1, 'none'],
+    [2, 'gz'],
+    [3, 'snappy'],
+  ] as const)('seed %i, compression: %s', async (seed, compression) => {
     const dataDir = temporaryDirectory();
     const database = await writeDirectory(dataDir, seed, compression);
     const again = await recoverDirectory(dataDir);

@@ -23,7 +23,12 @@ type Step =
   | { readonly kind: 'write'; readonly zxid: bigint };
 
 /** Sends a request and keeps the notifications that come before its reply. */
-async function ask(client: RawClient, events: string[], opcode: number, body: Buffer): Promise<{ err: number; zxid: bigint }> {
+async function ask(
+  client: RawClient,
+  events: string[],
+  opcode: number,
+  body: Buffer,
+): Promise<{ err: number; zxid: bigint }> {
   client.sendFrame(Buffer.concat([jute.int(1), jute.int(opcode), body]));
   for (;;) {
     const reply = parseReply(await client.readFrame());
@@ -51,7 +56,8 @@ function kindsOf(connection: number, path: string): readonly WatchKind[] {
 
 function writeOf(random: Random, path: string): [number, Buffer] {
   const dice = below(random, 10);
-  if (dice < 5) return [1, Buffer.concat([jute.string(path), jute.buffer(null), openAcl, jute.int(dice === 0 ? 1 : 0)])];
+  if (dice < 5)
+    return [1, Buffer.concat([jute.string(path), jute.buffer(null), openAcl, jute.int(dice === 0 ? 1 : 0)])];
   if (dice < 7) return [5, Buffer.concat([jute.string(path), jute.buffer(Buffer.of(dice)), jute.int(-1)])];
   if (dice < 8) return [14, multiOf(path)];
   return [2, Buffer.concat([jute.string(path), jute.int(-1)])];
@@ -60,7 +66,8 @@ function writeOf(random: Random, path: string): [number, Buffer] {
 /** Creates a node with a child and takes both away again. */
 function multiOf(path: string): Buffer {
   const head = (type: number, done = false): Buffer => Buffer.concat([jute.int(type), jute.bool(done), jute.int(-1)]);
-  const create = (at: string): Buffer => Buffer.concat([head(1), jute.string(at), jute.buffer(null), openAcl, jute.int(0)]);
+  const create = (at: string): Buffer =>
+    Buffer.concat([head(1), jute.string(at), jute.buffer(null), openAcl, jute.int(0)]);
   const remove = (at: string): Buffer => Buffer.concat([head(2), jute.string(at), jute.int(-1)]);
   const child = `${path}/m`;
   return Buffer.concat([create(child), create(`${child}/n`), remove(`${child}/n`), remove(child), head(-1, true)]);
@@ -81,20 +88,27 @@ describeWith(['java', 'zookeeper'], 'the order of notifications', () => {
       if (below(random, 3) === 0) {
         const kinds = kindsOf(connection, path);
         const watch = kinds[below(random, kinds.length)] as WatchKind;
-        const { err } = await ask(watchers[connection] as RawClient, seen[connection] as string[], ...requests[watch](path));
+        const { err } = await ask(
+          watchers[connection] as RawClient,
+          seen[connection] as string[],
+          ...requests[watch](path),
+        );
         if (err === 0 || watch === 'exist') steps.push({ kind: 'watch', connection, path, watch });
         continue;
       }
       // Closing its session takes the ephemerals of the writer away, all in one transaction.
       const close = below(random, 20) === 0;
-      const { zxid } = close ? await ask(writer, [], -11, Buffer.alloc(0)) : await ask(writer, [], ...writeOf(random, path));
+      const { zxid } = close
+        ? await ask(writer, [], -11, Buffer.alloc(0))
+        : await ask(writer, [], ...writeOf(random, path));
       if (close) {
         writer.destroy();
         writer = await opened(server);
       }
       steps.push({ kind: 'write', zxid });
       // The events of a write come before the reply to a read that follows it.
-      for (const [n, watcher] of watchers.entries()) await ask(watcher, seen[n] as string[], 3, Buffer.concat([jute.string('/'), jute.bool(false)]));
+      for (const [n, watcher] of watchers.entries())
+        await ask(watcher, seen[n] as string[], 3, Buffer.concat([jute.string('/'), jute.bool(false)]));
     }
     await server.kill();
 

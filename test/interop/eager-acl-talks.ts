@@ -52,7 +52,9 @@ const ASKED: readonly (readonly [string, number, Uint8Array])[] = [
   ['deleting what cannot be', DELETE, ask.delete('/zookeeper')],
   ['setData of nothing', SET, ask.setData('/none', 'x')],
   // Later leaders propose its refusal under a zxid that is used already, and their ensemble stops answering writes.
-  ...(apacheHas('unreadableWithoutZxid') ? [] : [['cut off', SET, ask.setData('/closed', 'x').subarray(0, 9)] as const]),
+  ...(apacheHas('unreadableWithoutZxid')
+    ? []
+    : [['cut off', SET, ask.setData('/closed', 'x').subarray(0, 9)] as const]),
   ['what is allowed', SET, ask.setData('/open', 'x')],
 ];
 

@@ -15,18 +15,41 @@ const ROLES: readonly Role[] = ['leader', 'first', 'second', 'observer'];
 const SERVERS = 4;
 
 const COMMANDS = [
-  'configuration', 'connections', 'dump', 'observer_connection_stat_reset', 'get_trace_mask', 'hash', 'is_read_only', 'last_snapshot', 'leader', 'observers', 'ruok', 'server_stats', 'stats',
-  'voting_view', 'watches', 'watches_by_path', 'watch_summary', 'zabstate',
+  'configuration',
+  'connections',
+  'dump',
+  'observer_connection_stat_reset',
+  'get_trace_mask',
+  'hash',
+  'is_read_only',
+  'last_snapshot',
+  'leader',
+  'observers',
+  'ruok',
+  'server_stats',
+  'stats',
+  'voting_view',
+  'watches',
+  'watches_by_path',
+  'watch_summary',
+  'zabstate',
 ];
 const WORDS = ['conf', 'cons', 'dump', 'gtmk', 'hash', 'isro', 'ruok', 'srvr', 'stat', 'wchc', 'wchp', 'wchs'];
 
 /** Figures that 3.8.0 does not have yet, or has only once there is something to count. */
 const NEWER: ReadonlySet<string> = new Set([
-  'zk_auth_failed_count', 'zk_ttl_node_deleted_count', 'zk_snapshot_error_count', 'zk_fsync_threshold_exceed_count', 'zk_snapshot_rate_limited_count',
-  'zk_restore_rate_limited_count', 'zk_restore_error_count', ...['avg', 'min', 'max', 'cnt', 'sum'].map((what) => `zk_${what}_restore_time`),
+  'zk_auth_failed_count',
+  'zk_ttl_node_deleted_count',
+  'zk_snapshot_error_count',
+  'zk_fsync_threshold_exceed_count',
+  'zk_snapshot_rate_limited_count',
+  'zk_restore_rate_limited_count',
+  'zk_restore_error_count',
+  ...['avg', 'min', 'max', 'cnt', 'sum'].map((what) => `zk_${what}_restore_time`),
 ]);
 /** Figures that only some roles have. */
-const OF_ROLES = /^zk_(server_state|peer_state|quorum_size|learners|leader_uptime|pending_syncs|(global|local)_sessions|observer_master_id|synced_.*|.*_proposal_size)$/;
+const OF_ROLES =
+  /^zk_(server_state|peer_state|quorum_size|learners|leader_uptime|pending_syncs|(global|local)_sessions|observer_master_id|synced_.*|.*_proposal_size)$/;
 
 class Side {
   readonly name: string;
@@ -47,9 +70,20 @@ class Side {
     const adminPorts = await freePorts(SERVERS);
     const launcher = kind === 'apache' ? apacheLauncher : embeddedLauncher;
     const group = await startServers({
-      name: kind, quorum: true,
-      config: { 'admin.enableServer': 'true', 'admin.serverAddress': '127.0.0.1', tickTime: '2000', maxClientCnxns: '60' },
-      members: adminPorts.map((port, at) => ({ kind, launcher, observer: at === SERVERS - 1, config: { 'admin.serverPort': String(port) } })),
+      name: kind,
+      quorum: true,
+      config: {
+        'admin.enableServer': 'true',
+        'admin.serverAddress': '127.0.0.1',
+        tickTime: '2000',
+        maxClientCnxns: '60',
+      },
+      members: adminPorts.map((port, at) => ({
+        kind,
+        launcher,
+        observer: at === SERVERS - 1,
+        config: { 'admin.serverPort': String(port) },
+      })),
     });
     const side = new Side(kind, group, adminPorts);
     await side.#prepare();
@@ -61,7 +95,9 @@ class Side {
     await letLead(this.group, 3);
     this.places = await Places.of(this.group);
     const [any] = this.group.servers;
-    for (const [, sid = '', quorum = '', election = ''] of readFileSync(any?.configFile ?? '', 'utf8').matchAll(/^server\.(\d)=.*?:(\d+):(\d+)/gm)) {
+    for (const [, sid = '', quorum = '', election = ''] of readFileSync(any?.configFile ?? '', 'utf8').matchAll(
+      /^server\.(\d)=.*?:(\d+):(\d+)/gm,
+    )) {
       this.#names.set(quorum, `QUORUM-${sid}`).set(election, `ELECTION-${sid}`);
     }
     for (const { id, clientPort } of this.group.servers) this.#names.set(String(clientPort), `CLIENT-${id}`);
@@ -71,7 +107,9 @@ class Side {
       await client.create(`/of-${role}`, 'x', { ephemeral: true });
       await client.watch(`/of-${role}`, 'data');
       const { sessionId } = client;
-      this.#names.set(BigInt(sessionId).toString(), `SESSION-${role}`).set(BigInt.asUintN(64, BigInt(sessionId)).toString(16), `SESSION-${role}`);
+      this.#names
+        .set(BigInt(sessionId).toString(), `SESSION-${role}`)
+        .set(BigInt.asUintN(64, BigInt(sessionId)).toString(16), `SESSION-${role}`);
     }
     await this.places.settle();
   }
@@ -101,7 +139,10 @@ class Side {
 
 /** Places, times, sizes, versions: what must differ. Zxids are those of equal histories, but for their epochs. */
 const MASKS: readonly (readonly [RegExp, string])[] = [
-  [/("(?:data_dir|data_log_dir|remote_socket_address|established|last_response_time|last_latency|min_latency|avg_latency|max_latency|timestamp|data_dir_size|log_dir_size|uptime|last_buffer_size|min_buffer_size|max_buffer_size|packets_sent|packets_received|last_cxid|last_operation|queued_packets_size|requests|num_alive_client_connections|fsync_threshold_exceed_count|max_file_descriptor_count)" : )[^,\n]*/g, '$1#'],
+  [
+    /("(?:data_dir|data_log_dir|remote_socket_address|established|last_response_time|last_latency|min_latency|avg_latency|max_latency|timestamp|data_dir_size|log_dir_size|uptime|last_buffer_size|min_buffer_size|max_buffer_size|packets_sent|packets_received|last_cxid|last_operation|queued_packets_size|requests|num_alive_client_connections|fsync_threshold_exceed_count|max_file_descriptor_count)" : )[^,\n]*/g,
+    '$1#',
+  ],
   [/"(last_zxid|last_processed_zxid|zab_epoch|zab_counter|zxid)" : [^,\n]*/g, '"$1" : #'],
   // Moments at which nothing expires are left out: Apache's server keeps those that have passed.
   [/^ *"\d{5,}" : \[ \],?\n/gm, ''],
@@ -123,9 +164,17 @@ const EXPIRY_FIELD = /"expiry_time_to_session_ids" : \{[^}]*\}/;
 
 function masked(text: string): string {
   const sessions = (EXPIRY_FIELD.exec(text)?.[0] ?? '').match(/SESSION-\w+/g)?.sort() ?? [];
-  return MASKS.reduce((so, [pattern, by]) => so.replace(pattern, by), text.replace(EXPIRY_FIELD, `"expiry_time_to_session_ids" : ${sessions.join(' ')}`)).replace(/^expire\n/gm, '');
+  return MASKS.reduce(
+    (so, [pattern, by]) => so.replace(pattern, by),
+    text.replace(EXPIRY_FIELD, `"expiry_time_to_session_ids" : ${sessions.join(' ')}`),
+  ).replace(/^expire\n/gm, '');
 }
-const inOrder = (text: string): string => masked(text).split('\n').map((line) => line.replace(/,$/, '')).sort().join('\n');
+const inOrder = (text: string): string =>
+  masked(text)
+    .split('\n')
+    .map((line) => line.replace(/,$/, ''))
+    .sort()
+    .join('\n');
 
 /**
  * What is told is of one moment: a ping on its way, a connection that is not read just then. So it is asked until both
@@ -148,15 +197,20 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'what members tell of themselves, b
 
   for (const role of ROLES) {
     test.each(COMMANDS)(`${role}: the command %s`, async (command) => {
-      await eventually(async () => expect(inOrder(await ours.command(role, command))).toBe(inOrder(await apache.command(role, command))));
+      await eventually(async () =>
+        expect(inOrder(await ours.command(role, command))).toBe(inOrder(await apache.command(role, command))),
+      );
     });
 
     test.each(WORDS)(`${role}: the word %s`, async (word) => {
-      await eventually(async () => expect(inOrder(await ours.word(role, word))).toBe(inOrder(await apache.word(role, word))));
+      await eventually(async () =>
+        expect(inOrder(await ours.word(role, word))).toBe(inOrder(await apache.word(role, word))),
+      );
     });
 
     test(`${role}: the word mntr`, async () => {
-      const keys = (text: string): Set<string> => new Set(text.split('\n').map((line) => line.split('\t')[0] as string));
+      const keys = (text: string): Set<string> =>
+        new Set(text.split('\n').map((line) => line.split('\t')[0] as string));
       const theirs = keys(await apache.word(role, 'mntr'));
       const own = keys(await ours.word(role, 'mntr'));
       expect([...own].filter((key) => !theirs.has(key) && !NEWER.has(key))).toEqual([]);

@@ -22,7 +22,9 @@ const cramped = new Map<string, number>();
 const launcher: Launcher = (configFile, jvm) => {
   const { command, args } = embeddedLauncher(configFile, jvm);
   const kb = cramped.get(configFile);
-  return kb !== undefined ? { command: '/bin/bash', args: ['-c', `ulimit -f ${kb}; exec "$0" "$@"`, command, ...args] } : { command, args };
+  return kb !== undefined
+    ? { command: '/bin/bash', args: ['-c', `ulimit -f ${kb}; exec "$0" "$@"`, command, ...args] }
+    : { command, args };
 };
 
 const folderOf = ({ dataDir }: ServerHandle): string => join(dataDir, 'version-2');
@@ -34,7 +36,9 @@ function newest(server: ServerHandle, prefix: string): string {
 }
 
 function everyLog(server: ServerHandle): string[] {
-  return readdirSync(folderOf(server)).filter((name) => name.startsWith('log.')).map((name) => join(folderOf(server), name));
+  return readdirSync(folderOf(server))
+    .filter((name) => name.startsWith('log.'))
+    .map((name) => join(folderOf(server), name));
 }
 
 /** Where the entry with this text in it lies; the file of it. */
@@ -54,11 +58,14 @@ function change(file: string, at: number, bytes: readonly number[]): void {
 
 /** Without the zeros behind a log, which are only room. */
 function contentOf(server: ServerHandle): unknown {
-  return readdirSync(folderOf(server)).filter((name) => !name.endsWith('.sock')).sort().map((name) => {
-    const bytes = readFileSync(join(folderOf(server), name));
-    const end = bytes.findLastIndex((byte) => byte !== 0) + 1;
-    return [name, bytes.subarray(0, end).toString('base64')];
-  });
+  return readdirSync(folderOf(server))
+    .filter((name) => !name.endsWith('.sock'))
+    .sort()
+    .map((name) => {
+      const bytes = readFileSync(join(folderOf(server), name));
+      const end = bytes.findLastIndex((byte) => byte !== 0) + 1;
+      return [name, bytes.subarray(0, end).toString('base64')];
+    });
 }
 
 interface Damage {
@@ -81,7 +88,8 @@ const DAMAGES: readonly Damage[] = [
   {
     name: 'no snapshot left',
     spoil: (server) => {
-      for (const name of readdirSync(folderOf(server))) if (name.startsWith('snapshot.')) rmSync(join(folderOf(server), name));
+      for (const name of readdirSync(folderOf(server)))
+        if (name.startsWith('snapshot.')) rmSync(join(folderOf(server), name));
     },
     says: new RegExp(`transaction logs \\(from log\\.[0-9a-f]+\\) but no snapshot.*${COPY.source}`),
   },
@@ -90,7 +98,8 @@ const DAMAGES: readonly Damage[] = [
     spoil: (server) => {
       const kept = newest(server, 'snapshot.');
       truncateSync(kept, 100);
-      for (const name of readdirSync(folderOf(server))) if (name.startsWith('snapshot.') && !kept.endsWith(name)) rmSync(join(folderOf(server), name));
+      for (const name of readdirSync(folderOf(server)))
+        if (name.startsWith('snapshot.') && !kept.endsWith(name)) rmSync(join(folderOf(server), name));
     },
     says: new RegExp(`snapshot\\.[0-9a-f]+ was not written to its end.*${COPY.source}`),
   },
@@ -116,7 +125,12 @@ describeWith(['kazoo'], 'a member of three', () => {
   let written = 0;
   beforeAll(async () => {
     const member = { kind: 'embedded', launcher } as const;
-    servers = await startServers({ name: 'three of ours', members: [member, member, member], quorum: true, config: { preAllocSize: '64' } });
+    servers = await startServers({
+      name: 'three of ours',
+      members: [member, member, member],
+      quorum: true,
+      config: { preAllocSize: '64' },
+    });
     await writeSome(await servers.leader(), '/kept', 100);
   });
   afterAll(() => servers?.stopAll());
@@ -145,18 +159,21 @@ describeWith(['kazoo'], 'a member of three', () => {
     return server.log().slice(before);
   }
 
-  test.each(DAMAGES)('$name: it does not start, says why, changes nothing; the others go on; emptied, it has everything', async ({ spoil, says }) => {
-    const victim = await follower();
-    await victim.stop();
-    spoil(victim);
-    const spoilt = contentOf(victim);
-    expect(await refusal(victim)).toMatch(says);
-    expect(contentOf(victim)).toEqual(spoilt);
-    await goOn();
-    rmSync(folderOf(victim), { recursive: true });
-    await victim.start();
-    await expectEqualTrees(servers);
-  });
+  test.each(DAMAGES)(
+    '$name: it does not start, says why, changes nothing; the others go on; emptied, it has everything',
+    async ({ spoil, says }) => {
+      const victim = await follower();
+      await victim.stop();
+      spoil(victim);
+      const spoilt = contentOf(victim);
+      expect(await refusal(victim)).toMatch(says);
+      expect(contentOf(victim)).toEqual(spoilt);
+      await goOn();
+      rmSync(folderOf(victim), { recursive: true });
+      await victim.start();
+      await expectEqualTrees(servers);
+    },
+  );
 
   test('a log that ends within an entry, as a crash leaves it: it starts, and what is missing comes from the leader', async () => {
     const victim = await follower();
@@ -208,20 +225,23 @@ describeWith(['kazoo'], 'a member of three', () => {
     await expectEqualTrees(servers);
   });
 
-  test.each(['follower', 'leader'] as const)('the disk of a %s is full: it ends and says why, the others go on, and with room it has everything', async (role) => {
-    const victim = role === 'leader' ? await servers.leader() : await follower();
-    await victim.stop();
-    const sizes = readdirSync(folderOf(victim)).map((name) => statSync(join(folderOf(victim), name)).size);
-    cramped.set(victim.configFile, Math.ceil(Math.max(...sizes) / 1024) + ROOM_KB);
-    await victim.start();
-    if (role === 'leader') await untilLeads(victim);
-    await writeUntilEnded(victim);
-    expect(victim.log()).toMatch(/the server stops: [^\n]*cannot be written: [^\n]*EFBIG/);
-    await goOn();
-    cramped.delete(victim.configFile);
-    await victim.start();
-    await expectEqualTrees(servers);
-  });
+  test.each(['follower', 'leader'] as const)(
+    'the disk of a %s is full: it ends and says why, the others go on, and with room it has everything',
+    async (role) => {
+      const victim = role === 'leader' ? await servers.leader() : await follower();
+      await victim.stop();
+      const sizes = readdirSync(folderOf(victim)).map((name) => statSync(join(folderOf(victim), name)).size);
+      cramped.set(victim.configFile, Math.ceil(Math.max(...sizes) / 1024) + ROOM_KB);
+      await victim.start();
+      if (role === 'leader') await untilLeads(victim);
+      await writeUntilEnded(victim);
+      expect(victim.log()).toMatch(/the server stops: [^\n]*cannot be written: [^\n]*EFBIG/);
+      await goOn();
+      cramped.delete(victim.configFile);
+      await victim.start();
+      await expectEqualTrees(servers);
+    },
+  );
 
   /** The others are restarted until this one leads. */
   async function untilLeads(wanted: ServerHandle): Promise<void> {
@@ -235,7 +255,12 @@ describeWith(['kazoo'], 'a member of three', () => {
 
   /** Everything that is answered must be there. */
   async function writeUntilEnded(victim: ServerHandle): Promise<void> {
-    const kazoo = await startKazoo(servers.servers.filter((server) => server !== victim).map(({ connectString }) => connectString).join());
+    const kazoo = await startKazoo(
+      servers.servers
+        .filter((server) => server !== victim)
+        .map(({ connectString }) => connectString)
+        .join(),
+    );
     const prefix = `/filled${++written}`;
     await kazoo.create(prefix, '');
     let made = 0;
@@ -248,7 +273,9 @@ describeWith(['kazoo'], 'a member of three', () => {
       }
     }
     await until('it has ended', () => !victim.running);
-    await until('another leads', async () => (await Promise.all(servers.servers.map((server) => server.mode()))).includes('leader'));
+    await until('another leads', async () =>
+      (await Promise.all(servers.servers.map((server) => server.mode()))).includes('leader'),
+    );
     for (let i = 0; i < made; i++) expect(await kazoo.exists(`${prefix}/n${i}`), `n${i}`).not.toBeNull();
     await kazoo.close();
   }

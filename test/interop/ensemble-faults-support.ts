@@ -22,7 +22,14 @@ export const SEED = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
 export const rounds = (few: number): number => Number(process.env['ZOOSCOPE_KILLS'] ?? few);
 
 /** A dead leader is noticed within a second. Sessions may be long, so that a client can wait for a paused server. */
-export const FAULT_CONFIG = { tickTime: '200', initLimit: '30', syncLimit: '5', maxSessionTimeout: '60000', preAllocSize: '64', snapCount: '3000' };
+export const FAULT_CONFIG = {
+  tickTime: '200',
+  initLimit: '30',
+  syncLimit: '5',
+  maxSessionTimeout: '60000',
+  preAllocSize: '64',
+  snapCount: '3000',
+};
 
 const REGISTERS = ['/r0', '/r1', '/r2'] as const;
 const NUMBERED = '/numbered';
@@ -140,8 +147,12 @@ class Player {
     const result = await answered(zk.setData(path, bytes(value), expects ?? -1));
     if (result === null) return false;
     const answeredMs = 'unknown' in result ? Infinity : now();
-    const outcome = 'unknown' in result ? { kind: 'unknown' } as const
-      : 'refused' in result ? { kind: 'badVersion' } as const : { kind: 'written', version: result.value.stat.version } as const;
+    const outcome =
+      'unknown' in result
+        ? ({ kind: 'unknown' } as const)
+        : 'refused' in result
+          ? ({ kind: 'badVersion' } as const)
+          : ({ kind: 'written', version: result.value.stat.version } as const);
     this.#note(path, calledMs, answeredMs, { kind: 'write', value, expects, outcome });
     if ('value' in result) {
       this.#ledger.written++;
@@ -170,7 +181,9 @@ class Player {
 
   async #number(zk: ZooKeeper): Promise<boolean> {
     const wish: Wish = { id: `${this.#name}.${++this.#count}`, path: null };
-    const result = await answered(zk.create(`${NUMBERED}/n-`, bytes(wish.id), { mode: CreateMode.PERSISTENT_SEQUENTIAL }));
+    const result = await answered(
+      zk.create(`${NUMBERED}/n-`, bytes(wish.id), { mode: CreateMode.PERSISTENT_SEQUENTIAL }),
+    );
     if (result === null) return false;
     this.#ledger.wishes.push(wish);
     if ('value' in result) wish.path = result.value.path;
@@ -191,7 +204,15 @@ class Player {
 
   #answered(path: string, calledMs: number, { version }: Stat, zxid: bigint, kind: Answered['kind']): void {
     this.#known.set(path, version);
-    this.#ledger.answers.push({ client: `${this.#name}-${this.sessions.length}`, calledMs, answeredMs: now(), zxid, kind, path, version });
+    this.#ledger.answers.push({
+      client: `${this.#name}-${this.sessions.length}`,
+      calledMs,
+      answeredMs: now(),
+      zxid,
+      kind,
+      path,
+      version,
+    });
   }
 }
 
@@ -200,12 +221,21 @@ async function readBehindSync(zk: ZooKeeper, path: string, client: string, ledge
   const calledMs = now();
   const connection = zk.server;
   const [synced, result] = await Promise.all([answered(zk.sync(path)), answered(zk.getData(path))]);
-  if (synced === null || result === null || !('value' in synced) || !('value' in result) || connection !== zk.server) return null;
+  if (synced === null || result === null || !('value' in synced) || !('value' in result) || connection !== zk.server)
+    return null;
   const { data, stat, reply } = result.value;
   const answeredMs = now();
   const saw = { version: stat.version, value: text(data) ?? '' };
   ledger.operations.get(path)?.push({ client, calledMs, answeredMs, action: { kind: 'read', saw } });
-  ledger.answers.push({ client, calledMs, answeredMs, zxid: reply.zxid, kind: 'syncedRead', path, version: stat.version });
+  ledger.answers.push({
+    client,
+    calledMs,
+    answeredMs,
+    zxid: reply.zxid,
+    kind: 'syncedRead',
+    path,
+    version: stat.version,
+  });
   return stat;
 }
 
@@ -233,7 +263,9 @@ export async function startLoad(servers: ServersHandle): Promise<Load> {
   const ledger = new Ledger();
   const players = [
     ...servers.servers.map(({ id, connectString }) => player(`patient${id}`, connectString, PATIENT_MS, id)),
-    ...Array.from({ length: ROAMING }, (_, index) => player(`quick${index}`, servers.connectString, QUICK_MS, 100 + index)),
+    ...Array.from({ length: ROAMING }, (_, index) =>
+      player(`quick${index}`, servers.connectString, QUICK_MS, 100 + index),
+    ),
   ];
   function player(name: string, connectString: string, sessionTimeoutMs: number, seed: number): Player {
     const connect = (): ZooKeeper => openClient(connectString, { sessionTimeoutMs, connectTimeoutMs: 1_000 });
@@ -269,25 +301,33 @@ async function judge(servers: ServersHandle, players: readonly Player[], ledger:
   await Promise.all(players.map(({ done }) => done));
   for (const [index, { sessions }] of players.entries()) {
     // Patient sessions would take a minute to expire.
-    for (const { zk } of sessions) await (index % 2 === 0 || index < servers.servers.length ? zk.close() : zk.abandon());
+    for (const { zk } of sessions)
+      await (index % 2 === 0 || index < servers.servers.length ? zk.close() : zk.abandon());
   }
   const reader = openClient(servers.connectString);
-  await until('all ephemerals are gone', async () => {
-    await reader.sync('/');
-    const { children } = await reader.getChildren(EPHEMERALS);
-    ledger.listings.push({ calledMs: now(), answeredMs: now(), names: new Set(children) });
-    return children.length === 0;
-  }, 90_000);
+  await until(
+    'all ephemerals are gone',
+    async () => {
+      await reader.sync('/');
+      const { children } = await reader.getChildren(EPHEMERALS);
+      ledger.listings.push({ calledMs: now(), answeredMs: now(), names: new Set(children) });
+      return children.length === 0;
+    },
+    90_000,
+  );
   for (const path of REGISTERS) await lastRead(reader, path, ledger);
-  for (const [path, operations] of ledger.operations) expect(explainHistory({ version: 0, value: '' }, operations), path).toBeNull();
+  for (const [path, operations] of ledger.operations)
+    expect(explainHistory({ version: 0, value: '' }, operations), path).toBeNull();
   expect(complainOfOrder(ledger.answers)).toEqual([]);
   expect(complainOfPresence(ledger.ephemerals, inOrder(ledger.listings))).toEqual([]);
   await judgeNumbered(reader, ledger);
   await reader.close();
   await expectEqualTrees(servers);
   const operations = [...ledger.operations.values()].reduce((sum, { length }) => sum + length, 0);
-  return `${ledger.answers.length} answers and ${operations} operations in order (${ledger.written} writes, ${ledger.unknown} of unknown outcome), ` +
-    `${ledger.wishes.length} numbered nodes, ${ledger.listings.length} listings of ${ledger.ephemerals.length} ephemerals`;
+  return (
+    `${ledger.answers.length} answers and ${operations} operations in order (${ledger.written} writes, ${ledger.unknown} of unknown outcome), ` +
+    `${ledger.wishes.length} numbered nodes, ${ledger.listings.length} listings of ${ledger.ephemerals.length} ephemerals`
+  );
 }
 
 async function lastRead(reader: ZooKeeper, path: string, ledger: Ledger): Promise<void> {
@@ -295,7 +335,9 @@ async function lastRead(reader: ZooKeeper, path: string, ledger: Ledger): Promis
   await reader.sync(path);
   const { data, stat } = await reader.getData(path);
   const saw = { version: stat.version, value: text(data) ?? '' };
-  ledger.operations.get(path)?.push({ client: 'at the end', calledMs, answeredMs: now(), action: { kind: 'read', saw } });
+  ledger.operations
+    .get(path)
+    ?.push({ client: 'at the end', calledMs, answeredMs: now(), action: { kind: 'read', saw } });
 }
 
 /** Those that do not overlap: of others nobody knows which was first. */
@@ -320,27 +362,38 @@ async function judgeNumbered(reader: ZooKeeper, { wishes }: Ledger): Promise<voi
   }
   for (const { id, path } of wishes) if (path !== null) expect(made.get(id), `${id} was acknowledged`).toBe(path);
   const asked = new Set(wishes.map(({ id }) => id));
-  expect([...made.keys()].filter((id) => !asked.has(id)), 'nobody asked for them').toEqual([]);
+  expect(
+    [...made.keys()].filter((id) => !asked.has(id)),
+    'nobody asked for them',
+  ).toEqual([]);
 }
 
 /** The running server that leads and is none of these. */
 export async function anotherLeads(servers: ServersHandle, not: readonly ServerHandle[]): Promise<ServerHandle> {
   let found: ServerHandle | undefined;
-  await until('another server leads', async () => {
-    const others = servers.servers.filter((server) => server.running && !not.includes(server));
-    const modes = await Promise.all(others.map((server) => server.mode()));
-    found = others[modes.indexOf('leader')];
-    return found !== undefined;
-  }, 60_000);
+  await until(
+    'another server leads',
+    async () => {
+      const others = servers.servers.filter((server) => server.running && !not.includes(server));
+      const modes = await Promise.all(others.map((server) => server.mode()));
+      found = others[modes.indexOf('leader')];
+      return found !== undefined;
+    },
+    60_000,
+  );
   return found as ServerHandle;
 }
 
 /** One leads, and all others are in step with it. */
 export async function allInStep(servers: ServersHandle): Promise<void> {
-  await until('one leads and all others follow', async () => {
-    const modes = await Promise.all(servers.servers.map((server) => server.mode()));
-    const leader = servers.servers[modes.indexOf('leader')];
-    if (leader === undefined || modes.filter((mode) => mode === 'follower').length !== modes.length - 1) return false;
-    return (await figure(leader, 'zk_synced_followers')) === modes.length - 1;
-  }, 60_000);
+  await until(
+    'one leads and all others follow',
+    async () => {
+      const modes = await Promise.all(servers.servers.map((server) => server.mode()));
+      const leader = servers.servers[modes.indexOf('leader')];
+      if (leader === undefined || modes.filter((mode) => mode === 'follower').length !== modes.length - 1) return false;
+      return (await figure(leader, 'zk_synced_followers')) === modes.length - 1;
+    },
+    60_000,
+  );
 }

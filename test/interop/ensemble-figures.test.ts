@@ -25,8 +25,14 @@ const CHILDREN = 8;
 
 /** Figures that 3.8.0 does not have yet, or has only once there is something to count. */
 const NEWER: ReadonlySet<string> = new Set([
-  'auth_failed_count', 'ttl_node_deleted_count', 'snapshot_error_count', 'fsync_threshold_exceed_count', 'snapshot_rate_limited_count',
-  'restore_rate_limited_count', 'restore_error_count', 'restore_time',
+  'auth_failed_count',
+  'ttl_node_deleted_count',
+  'snapshot_error_count',
+  'fsync_threshold_exceed_count',
+  'snapshot_rate_limited_count',
+  'restore_rate_limited_count',
+  'restore_error_count',
+  'restore_time',
 ]);
 
 /** What docs/server-configuration.md says is not there, by group. */
@@ -45,8 +51,18 @@ const ABSENT: readonly RegExp[] = [
 
 /** The figures of each distribution count as one, and so do those that are kept for each server. */
 function groups(mntr: string): Set<string> {
-  const keys = mntr.split('\n').map((line) => line.split('\t')[0] ?? '').filter((key) => key !== '');
-  return new Set(keys.map((key) => key.replace(/^zk_/, '').replace(/^(avg|min|max|cnt|sum|p50|p95|p99|p999)_(?!(latency|client_response_size|proposal_size)$)/, '').replace(/^\d+_/, '')));
+  const keys = mntr
+    .split('\n')
+    .map((line) => line.split('\t')[0] ?? '')
+    .filter((key) => key !== '');
+  return new Set(
+    keys.map((key) =>
+      key
+        .replace(/^zk_/, '')
+        .replace(/^(avg|min|max|cnt|sum|p50|p95|p99|p999)_(?!(latency|client_response_size|proposal_size)$)/, '')
+        .replace(/^\d+_/, ''),
+    ),
+  );
 }
 
 function expectSameFigures(ours: string, apache: string): void {
@@ -59,12 +75,38 @@ function expectSameFigures(ours: string, apache: string): void {
 
 /** What must be the same number in the same role when the same things happen. */
 const COUNTED = [
-  'looking_count', 'diff_count', 'snap_count', 'revalidate_count', 'proposal_count', 'commit_count', 'learner_proposal_received_count',
-  'learner_commit_received_count', 'quit_leading_due_to_disloyal_voter', 'connection_request_count', 'connection_revalidate_count',
-  ...['election_time', 'unavailable_time', 'leader_unavailable_time', 'follower_sync_time', 'observer_sync_time', 'dbinittime', 'startup_snap_load_time',
-    'proposal_latency', 'quorum_ack_latency', 'propagation_latency'].map((name) => `cnt_${name}`),
-  ...['inflight_snap_count', 'inflight_diff_count', 'startup_txns_loaded', 'node_created_watch_count', 'node_deleted_watch_count', 'node_changed_watch_count',
-    'node_children_watch_count'].flatMap((name) => [`cnt_${name}`, `sum_${name}`]),
+  'looking_count',
+  'diff_count',
+  'snap_count',
+  'revalidate_count',
+  'proposal_count',
+  'commit_count',
+  'learner_proposal_received_count',
+  'learner_commit_received_count',
+  'quit_leading_due_to_disloyal_voter',
+  'connection_request_count',
+  'connection_revalidate_count',
+  ...[
+    'election_time',
+    'unavailable_time',
+    'leader_unavailable_time',
+    'follower_sync_time',
+    'observer_sync_time',
+    'dbinittime',
+    'startup_snap_load_time',
+    'proposal_latency',
+    'quorum_ack_latency',
+    'propagation_latency',
+  ].map((name) => `cnt_${name}`),
+  ...[
+    'inflight_snap_count',
+    'inflight_diff_count',
+    'startup_txns_loaded',
+    'node_created_watch_count',
+    'node_deleted_watch_count',
+    'node_changed_watch_count',
+    'node_children_watch_count',
+  ].flatMap((name) => [`cnt_${name}`, `sum_${name}`]),
 ];
 
 /** A server that comes back may have to look a second time, of either kind: these are only told as 0 or more. */
@@ -73,7 +115,9 @@ const ROUNDS: ReadonlySet<string> = new Set(['looking_count', 'cnt_election_time
 type Figures = Readonly<Record<string, number>>;
 
 async function counted(server: ServerHandle): Promise<Figures> {
-  const found = new Map((await server.fourLetterWord('mntr')).split('\n').map((line) => line.split('\t') as [string, string]));
+  const found = new Map(
+    (await server.fourLetterWord('mntr')).split('\n').map((line) => line.split('\t') as [string, string]),
+  );
   return Object.fromEntries(COUNTED.map((name) => [name, Number(found.get(`zk_${name}`))]));
 }
 
@@ -94,7 +138,8 @@ class Side {
   static async start(kind: 'apache' | 'embedded'): Promise<Side> {
     const launcher = kind === 'apache' ? apacheLauncher : embeddedLauncher;
     const group = await startServers({
-      name: kind, quorum: true,
+      name: kind,
+      quorum: true,
       jvm: ['-Dzookeeper.snapshotSizeFactor=-1'],
       members: Array.from({ length: SERVERS }, (_, at) => ({ kind, launcher, observer: at === SERVERS - 1 })),
     });
@@ -122,7 +167,9 @@ class Side {
     for (const role of ROLES) {
       const before = this.#before.get(role) ?? {};
       const now = await counted(this.places.at(role));
-      const more = COUNTED.map((name) => [name, (now[name] ?? NaN) - (before[name] ?? 0)] as const).filter(([, by]) => by !== 0);
+      const more = COUNTED.map((name) => [name, (now[name] ?? NaN) - (before[name] ?? 0)] as const).filter(
+        ([, by]) => by !== 0,
+      );
       out[role] = Object.fromEntries(more.map(([name, by]) => [name, ROUNDS.has(name) ? Math.min(by, 1) : by]));
     }
     return out;
@@ -133,46 +180,91 @@ type Happening = (side: Side) => Promise<void>;
 
 /** The same on both sides, and what is certain of it. */
 const HAPPENINGS: readonly (readonly [string, Happening, Growth])[] = [
-  ['writes at every server', async ({ places }) => {
-    for (const role of ROLES) {
-      const talker = await places.join(role, role);
-      await talker.do(CREATE, ask.create(`/of-${role}`, 'x'));
-      await talker.do(SET, ask.setData('/nobody', 'x'));
-    }
-  }, { leader: { proposal_count: 16, commit_count: 16 }, first: { learner_proposal_received_count: 16, learner_commit_received_count: 16 }, observer: { learner_commit_received_count: 16 } }],
-  ['watches that fire', async ({ places }) => {
-    const writer = await places.join('w', 'leader');
-    const one = await places.join('a', 'first');
-    const other = await places.join('b', 'first');
-    await writer.do(CREATE, ask.create('/watched', 'x'));
-    await places.settle();
-    for (const watcher of [one, other]) {
-      await watcher.do(GET, ask.read('/watched', true));
-      await watcher.do(CHILDREN, ask.read('/watched', true));
-    }
-    await writer.do(SET, ask.setData('/watched', 'y'));
-    await writer.do(CREATE, ask.create('/watched/below', 'x'));
-    await places.settle();
-    await one.do(GET, ask.read('/watched/below', true));
-    await writer.do(DELETE, ask.delete('/watched/below'));
-  }, { first: { cnt_node_changed_watch_count: 1, sum_node_changed_watch_count: 2, cnt_node_children_watch_count: 1, sum_node_children_watch_count: 2, cnt_node_deleted_watch_count: 1, sum_node_deleted_watch_count: 1 } }],
-  ['a session that moves to another follower', async ({ places }) => {
-    const talker = await places.join('a', 'first');
-    await places.settle();
-    talker.raw.destroy();
-    await places.rejoin(talker, 'second');
-  }, { leader: { revalidate_count: 1 }, second: { connection_revalidate_count: 1 } }],
-  ['a session that moves to the leader, which need not ask', async ({ places }) => {
-    const talker = await places.join('a', 'first');
-    await places.settle();
-    talker.raw.destroy();
-    await places.rejoin(talker, 'leader');
-  }, { leader: { connection_revalidate_count: 1 } }],
-  ['a follower that is started again', (side) => side.again('first'), { leader: { diff_count: 1, cnt_inflight_diff_count: 2, sum_inflight_diff_count: 1 }, first: { looking_count: 1, cnt_follower_sync_time: 1 } }],
-  ['an observer that is started again', (side) => side.again('observer'), { leader: { diff_count: 1 }, observer: { looking_count: 1, cnt_observer_sync_time: 1 } }],
-  ['a follower that has lost everything', (side) => side.again('second', ({ dataDir }) => rmSync(join(dataDir, 'version-2'), { recursive: true })), {
-    leader: { snap_count: 1, cnt_inflight_snap_count: 2, sum_inflight_snap_count: 1 }, second: { looking_count: 1, cnt_follower_sync_time: 1 },
-  }],
+  [
+    'writes at every server',
+    async ({ places }) => {
+      for (const role of ROLES) {
+        const talker = await places.join(role, role);
+        await talker.do(CREATE, ask.create(`/of-${role}`, 'x'));
+        await talker.do(SET, ask.setData('/nobody', 'x'));
+      }
+    },
+    {
+      leader: { proposal_count: 16, commit_count: 16 },
+      first: { learner_proposal_received_count: 16, learner_commit_received_count: 16 },
+      observer: { learner_commit_received_count: 16 },
+    },
+  ],
+  [
+    'watches that fire',
+    async ({ places }) => {
+      const writer = await places.join('w', 'leader');
+      const one = await places.join('a', 'first');
+      const other = await places.join('b', 'first');
+      await writer.do(CREATE, ask.create('/watched', 'x'));
+      await places.settle();
+      for (const watcher of [one, other]) {
+        await watcher.do(GET, ask.read('/watched', true));
+        await watcher.do(CHILDREN, ask.read('/watched', true));
+      }
+      await writer.do(SET, ask.setData('/watched', 'y'));
+      await writer.do(CREATE, ask.create('/watched/below', 'x'));
+      await places.settle();
+      await one.do(GET, ask.read('/watched/below', true));
+      await writer.do(DELETE, ask.delete('/watched/below'));
+    },
+    {
+      first: {
+        cnt_node_changed_watch_count: 1,
+        sum_node_changed_watch_count: 2,
+        cnt_node_children_watch_count: 1,
+        sum_node_children_watch_count: 2,
+        cnt_node_deleted_watch_count: 1,
+        sum_node_deleted_watch_count: 1,
+      },
+    },
+  ],
+  [
+    'a session that moves to another follower',
+    async ({ places }) => {
+      const talker = await places.join('a', 'first');
+      await places.settle();
+      talker.raw.destroy();
+      await places.rejoin(talker, 'second');
+    },
+    { leader: { revalidate_count: 1 }, second: { connection_revalidate_count: 1 } },
+  ],
+  [
+    'a session that moves to the leader, which need not ask',
+    async ({ places }) => {
+      const talker = await places.join('a', 'first');
+      await places.settle();
+      talker.raw.destroy();
+      await places.rejoin(talker, 'leader');
+    },
+    { leader: { connection_revalidate_count: 1 } },
+  ],
+  [
+    'a follower that is started again',
+    (side) => side.again('first'),
+    {
+      leader: { diff_count: 1, cnt_inflight_diff_count: 2, sum_inflight_diff_count: 1 },
+      first: { looking_count: 1, cnt_follower_sync_time: 1 },
+    },
+  ],
+  [
+    'an observer that is started again',
+    (side) => side.again('observer'),
+    { leader: { diff_count: 1 }, observer: { looking_count: 1, cnt_observer_sync_time: 1 } },
+  ],
+  [
+    'a follower that has lost everything',
+    (side) => side.again('second', ({ dataDir }) => rmSync(join(dataDir, 'version-2'), { recursive: true })),
+    {
+      leader: { snap_count: 1, cnt_inflight_snap_count: 2, sum_inflight_snap_count: 1 },
+      second: { looking_count: 1, cnt_follower_sync_time: 1 },
+    },
+  ],
 ];
 
 describeWith(['java', 'zookeeper'], 'the figures of members, beside Apache’s', () => {
@@ -187,20 +279,27 @@ describeWith(['java', 'zookeeper'], 'the figures of members, beside Apache’s',
     await ours?.group.stopAll();
   });
 
-  test.each(HAPPENINGS)('%s', async (_, happen, certain) => {
-    for (const side of [apache, ours]) {
-      await side.begin();
-      await happen(side);
-      await side.places.leave();
-    }
-    await until('Apache’s have counted it', () => apache.growth().then((growth) => contains(growth, certain)));
-    const theirs = await apache.growth();
-    expect(theirs).toMatchObject(certain);
-    await expect.poll(() => ours.growth(), { timeout: 10_000 }).toEqual(theirs);
-  }, 60_000);
+  test.each(HAPPENINGS)(
+    '%s',
+    async (_, happen, certain) => {
+      for (const side of [apache, ours]) {
+        await side.begin();
+        await happen(side);
+        await side.places.leave();
+      }
+      await until('Apache’s have counted it', () => apache.growth().then((growth) => contains(growth, certain)));
+      const theirs = await apache.growth();
+      expect(theirs).toMatchObject(certain);
+      await expect.poll(() => ours.growth(), { timeout: 10_000 }).toEqual(theirs);
+    },
+    60_000,
+  );
 
   test.each(ROLES)('%s: the same figures are there', async (role) => {
-    expectSameFigures(await ours.places.at(role).fourLetterWord('mntr'), await apache.places.at(role).fourLetterWord('mntr'));
+    expectSameFigures(
+      await ours.places.at(role).fourLetterWord('mntr'),
+      await apache.places.at(role).fourLetterWord('mntr'),
+    );
   });
 
   test('srst begins them anew, and the sizes of proposals too', async () => {
@@ -208,7 +307,10 @@ describeWith(['java', 'zookeeper'], 'the figures of members, beside Apache’s',
       const leader = side.places.at('leader');
       expect(await figure(leader, 'zk_max_proposal_size')).toBeGreaterThan(0);
       expect(await leader.fourLetterWord('srst')).toContain('Server stats reset.');
-      expect(Object.values(await counted(leader)).filter((value) => value !== 0), leader.kind).toEqual([]);
+      expect(
+        Object.values(await counted(leader)).filter((value) => value !== 0),
+        leader.kind,
+      ).toEqual([]);
       expect(await figure(leader, 'zk_max_proposal_size'), leader.kind).toBe(-1);
       expect(await figure(leader, 'zk_cnt_fsynctime'), leader.kind).toBe(0);
       expect(await figure(leader, 'zk_cnt_updatelatency'), leader.kind).toBe(0);
@@ -238,7 +340,9 @@ describeWith(['java', 'zookeeper'], 'the figures of members, beside Apache’s',
 
 /** Whether at least so much has been counted. */
 function contains(growth: Growth, certain: Growth): boolean {
-  return ROLES.every((role) => Object.entries(certain[role] ?? {}).every(([name, more]) => (growth[role]?.[name] ?? 0) >= more));
+  return ROLES.every((role) =>
+    Object.entries(certain[role] ?? {}).every(([name, more]) => (growth[role]?.[name] ?? 0) >= more),
+  );
 }
 
 describeWith(['java', 'zookeeper'], 'the figures of a server alone, beside Apache’s', () => {
@@ -261,7 +365,12 @@ describeWith(['java', 'zookeeper'], 'the figures of a server alone, beside Apach
         }
       }
       const [theirs = {}, own = {}] = seen;
-      expect(theirs).toMatchObject({ cnt_dbinittime: 1, cnt_startup_snap_load_time: 1, cnt_startup_txns_loaded: 1, sum_startup_txns_loaded: 5 });
+      expect(theirs).toMatchObject({
+        cnt_dbinittime: 1,
+        cnt_startup_snap_load_time: 1,
+        cnt_startup_txns_loaded: 1,
+        sum_startup_txns_loaded: 5,
+      });
       expect(own).toEqual(theirs);
       expectSameFigures(texts[1] ?? '', texts[0] ?? '');
     }, 60_000);

@@ -15,14 +15,22 @@ const GROUPS = { 'group.1': '1:2:3', 'group.2': '4' };
 const WEIGHTS = { 'group.1': '1:2:3', 'weight.1': '1', 'weight.2': '0', 'weight.3': '2' };
 
 const FOUR: readonly Kinds[] = [
-  ['apache', 'apache', 'apache', 'apache'], ['embedded', 'embedded', 'embedded', 'embedded'],
-  ['apache', 'embedded', 'embedded', 'apache'], ['embedded', 'apache', 'apache', 'embedded'],
+  ['apache', 'apache', 'apache', 'apache'],
+  ['embedded', 'embedded', 'embedded', 'embedded'],
+  ['apache', 'embedded', 'embedded', 'apache'],
+  ['embedded', 'apache', 'apache', 'embedded'],
 ];
-const THREE: readonly Kinds[] = [['apache', 'apache', 'apache'], ['embedded', 'embedded', 'embedded'], ['apache', 'embedded', 'apache'], ['embedded', 'apache', 'embedded']];
+const THREE: readonly Kinds[] = [
+  ['apache', 'apache', 'apache'],
+  ['embedded', 'embedded', 'embedded'],
+  ['apache', 'embedded', 'apache'],
+  ['embedded', 'apache', 'embedded'],
+];
 
 const named = (all: readonly Kinds[]): [string, Kinds][] => all.map((kinds) => [kinds.join(', '), kinds]);
 
-const modes = (servers: ServersHandle, ids: readonly number[]): Promise<(string | undefined)[]> => Promise.all(ids.map((id) => servers.server(id).mode()));
+const modes = (servers: ServersHandle, ids: readonly number[]): Promise<(string | undefined)[]> =>
+  Promise.all(ids.map((id) => servers.server(id).mode()));
 
 /** A write through one server is committed. */
 async function writes(servers: ServersHandle, id: number, path: string): Promise<void> {
@@ -33,7 +41,9 @@ async function writes(servers: ServersHandle, id: number, path: string): Promise
 }
 
 async function nobodyServes(servers: ServersHandle, ids: readonly number[]): Promise<void> {
-  await until(`none of ${ids.join()} serves`, async () => (await modes(servers, ids)).every((mode) => mode === undefined));
+  await until(`none of ${ids.join()} serves`, async () =>
+    (await modes(servers, ids)).every((mode) => mode === undefined),
+  );
 }
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'a quorum of groups', () => {

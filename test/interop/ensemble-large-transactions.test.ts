@@ -26,21 +26,30 @@ for part in range(${SESSION_NODES / 1000}):
   await kazoo.close();
 }
 
-const epochOf = async (servers: ServersHandle): Promise<string> => /^Zxid: 0x(\w+)\w{8}$/m.exec(await (await servers.leader()).fourLetterWord('srvr'))?.[1] ?? '';
+const epochOf = async (servers: ServersHandle): Promise<string> =>
+  /^Zxid: 0x(\w+)\w{8}$/m.exec(await (await servers.leader()).fourLetterWord('srvr'))?.[1] ?? '';
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'a session with more ephemerals than a transaction can name', () => {
   test.each([
     ['ours', ['embedded', 'embedded', 'embedded']],
     // Of equals the one with the highest id leads.
     ['two of Apache’s that follow ours', ['apache', 'apache', 'embedded']],
-  ] as const)('is closed, and nobody elects anew: %s', async (_who, kinds: readonly Kind[]) => {
-    await using servers = await startMembers(kinds.map((kind) => ({ kind })));
-    const leader = await leaderOfKind(servers, 'embedded');
-    const epoch = await epochOf(servers);
-    await comeAndGo(servers, leader.id);
-    await until('they are gone everywhere', async () => (await Promise.all(servers.servers.map((server) => figure(server, 'zk_ephemerals_count')))).every((count) => count === 0));
-    expect(await epochOf(servers)).toBe(epoch);
-    await expectEqualTrees(servers);
-    await expectNoMismatch(servers);
-  }, 180_000);
+  ] as const)(
+    'is closed, and nobody elects anew: %s',
+    async (_who, kinds: readonly Kind[]) => {
+      await using servers = await startMembers(kinds.map((kind) => ({ kind })));
+      const leader = await leaderOfKind(servers, 'embedded');
+      const epoch = await epochOf(servers);
+      await comeAndGo(servers, leader.id);
+      await until('they are gone everywhere', async () =>
+        (await Promise.all(servers.servers.map((server) => figure(server, 'zk_ephemerals_count')))).every(
+          (count) => count === 0,
+        ),
+      );
+      expect(await epochOf(servers)).toBe(epoch);
+      await expectEqualTrees(servers);
+      await expectNoMismatch(servers);
+    },
+    180_000,
+  );
 });

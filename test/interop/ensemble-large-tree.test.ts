@@ -31,21 +31,31 @@ describeWith(['kazoo'], 'a tree of more than 64 MB', () => {
     const member = { kind: 'embedded', launcher: embeddedLauncher } as const;
     // Together less than the tree takes.
     const config = { tickTime: '100', initLimit: '20', syncLimit: '20', maxSessionTimeout: '60000' };
-    await using servers = await startServers({ name: 'three of ours', members: [member, member, member], quorum: true, config, between });
+    await using servers = await startServers({
+      name: 'three of ours',
+      members: [member, member, member],
+      quorum: true,
+      config,
+      between,
+    });
     const [victim] = await servers.followers();
     const leader = await servers.leader();
     if (victim === undefined) throw new Error('nobody follows');
     await victim.kill();
     const kazoo = await startKazoo(leader.connectString, { timeoutSeconds: 60 });
-    await kazoo.run(`
+    await kazoo.run(
+      `
 zk.ensure_path('/large')
 for i in range(args['nodes']):
     zk.create('/large/n%03d' % i, bytes([i % 256]) * args['bytes'])
-    zk.create('/large/n%03d/child' % i, b'')`, { nodes: NODES, bytes: NODE_BYTES });
+    zk.create('/large/n%03d/child' % i, b'')`,
+      { nodes: NODES, bytes: NODE_BYTES },
+    );
     rmSync(join(victim.dataDir, 'version-2'), { recursive: true });
     for (const { to, proxy } of proxies) if (to === leader.id) proxy.setChunking(SLOW);
     await victim.start({ waitServing: false });
-    await kazoo.run(`
+    await kazoo.run(
+      `
 import threading, time
 state = {'stop': False, 'count': 0}
 def change():
@@ -56,7 +66,9 @@ def change():
         if state['count'] % 3 == 1: zk.delete('/large/n%03d/more' % ((i - 37) % args['nodes']))
         state['count'] += 1
 thread = threading.Thread(target=change)
-thread.start()`, { nodes: NODES });
+thread.start()`,
+      { nodes: NODES },
+    );
     await victim.waitServing();
     const changes = await kazoo.run(`
 state['stop'] = True
@@ -64,7 +76,9 @@ thread.join()
 result = state['count']`);
     for (const { proxy } of proxies) proxy.setChunking(undefined);
     expect(changes).toBeGreaterThan(50);
-    expect(Math.max(...proxies.map(({ proxy }) => proxy.counters().bytesToClient))).toBeGreaterThan(AT_ONCE_BYTES * 1.3);
+    expect(Math.max(...proxies.map(({ proxy }) => proxy.counters().bytesToClient))).toBeGreaterThan(
+      AT_ONCE_BYTES * 1.3,
+    );
     await expectEqualTrees(servers);
     await kazoo.close();
     await Promise.all(proxies.map(({ proxy }) => proxy.close()));

@@ -40,13 +40,23 @@ describeWith(['kazoo'], 'a dynamic configuration file', () => {
     const third = again.servers[2];
     process.kill(third?.pid ?? 0, 'SIGKILL');
     await until('it is told', () => launcher.err().includes('ended by itself'));
-    await write(again.servers.slice(0, 2).map(({ client }) => client).join(','), '/without-three');
+    await write(
+      again.servers
+        .slice(0, 2)
+        .map(({ client }) => client)
+        .join(','),
+      '/without-three',
+    );
 
     const child = spawn(process.execPath, [CLI, 'server', third?.config ?? ''], { stdio: 'ignore' });
     guardProcess(child);
     const port = Number(third?.client.split(':')[1]);
-    await until('it serves', async () => /^Mode: (follower|leader)/m.test(await fourLetterWord('127.0.0.1', port, 'srvr', 1_000).catch(() => '')));
-    expect(Object.keys(await equalTree(again))).toEqual(expect.arrayContaining(['/static/n00039', '/without-three/n00039']));
+    await until('it serves', async () =>
+      /^Mode: (follower|leader)/m.test(await fourLetterWord('127.0.0.1', port, 'srvr', 1_000).catch(() => '')),
+    );
+    expect(Object.keys(await equalTree(again))).toEqual(
+      expect.arrayContaining(['/static/n00039', '/without-three/n00039']),
+    );
     child.kill('SIGTERM');
     await until('it has stopped', () => child.exitCode !== null || child.signalCode !== null);
     expect(child.exitCode).toBe(0);

@@ -55,7 +55,8 @@ export interface LaunchOptions {
 /** Starts a launcher. */
 export function launch(args: readonly string[], { env = {}, before }: LaunchOptions = {}): Launcher {
   const line = [process.execPath, CLI, 'ensemble', ...args];
-  const [command = '', ...rest] = before === undefined ? line : ['/bin/bash', '-c', `${before}; exec "$0" "$@"`, ...line];
+  const [command = '', ...rest] =
+    before === undefined ? line : ['/bin/bash', '-c', `${before}; exec "$0" "$@"`, ...line];
   const child = spawn(command, rest, { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
   guardProcess(child);
   let out = '';
@@ -89,7 +90,8 @@ export function launch(args: readonly string[], { env = {}, before }: LaunchOpti
 }
 
 /** Runs it to its end. */
-export const launchToEnd = (args: readonly string[], options?: LaunchOptions): Promise<Ended> => launch(args, options).ended;
+export const launchToEnd = (args: readonly string[], options?: LaunchOptions): Promise<Ended> =>
+  launch(args, options).ended;
 
 /** Whether it runs; one that waits only to be collected does not. */
 export function isRunning(pid: number): boolean {
@@ -104,7 +106,9 @@ export function isRunning(pid: number): boolean {
 
 /** Every process whose command line names the directory, the guard's as well. @param word only those that name it too */
 export function processesOf(directory: string, word = ''): number[] {
-  return commandLines().filter(([pid, line]) => line.includes(directory) && line.includes(word) && isRunning(pid)).map(([pid]) => pid);
+  return commandLines()
+    .filter(([pid, line]) => line.includes(directory) && line.includes(word) && isRunning(pid))
+    .map(([pid]) => pid);
 }
 
 function commandLines(): [number, string][] {
@@ -112,13 +116,15 @@ function commandLines(): [number, string][] {
     const { stdout } = spawnSync('ps', ['-Ao', 'pid=,command='], { encoding: 'utf8' });
     return stdout.split('\n').map((line) => [Number.parseInt(line, 10), line]);
   }
-  return readdirSync('/proc').filter((name) => /^\d+$/.test(name)).map((name) => {
-    try {
-      return [Number(name), readFileSync(join('/proc', name, 'cmdline'), 'utf8')];
-    } catch {
-      return [Number(name), ''];
-    }
-  });
+  return readdirSync('/proc')
+    .filter((name) => /^\d+$/.test(name))
+    .map((name) => {
+      try {
+        return [Number(name), readFileSync(join('/proc', name, 'cmdline'), 'utf8')];
+      } catch {
+        return [Number(name), ''];
+      }
+    });
 }
 
 /** Waits until nothing that has to do with the directory runs. */
@@ -173,7 +179,10 @@ export type Tree = Readonly<Record<string, unknown>>;
 
 /** The trees of all servers, which have to be equal. @returns the one tree */
 export async function equalTree({ servers }: Ready): Promise<Tree> {
-  const trees = await runKazoo(TREES, servers.map(({ client }) => client)) as Tree[];
+  const trees = (await runKazoo(
+    TREES,
+    servers.map(({ client }) => client),
+  )) as Tree[];
   const [first = {}, ...others] = trees;
   for (const other of others) expect(other).toEqual(first);
   return first;

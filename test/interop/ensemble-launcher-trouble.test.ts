@@ -1,6 +1,16 @@
 /** `zooscope ensemble` where something is in the way: one clear line, nothing lost, nothing left running. */
 
-import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
@@ -10,7 +20,16 @@ import { describeWith } from '../support/requirements.ts';
 import { connectRaw } from '../support/raw-client.ts';
 import { ask } from './server-conversation.ts';
 import { until } from './ensemble-support.ts';
-import { equalTree, launch, launchToEnd, processesOf, write, type Ended, type Ready, type Tree } from './ensemble-launcher-support.ts';
+import {
+  equalTree,
+  launch,
+  launchToEnd,
+  processesOf,
+  write,
+  type Ended,
+  type Ready,
+  type Tree,
+} from './ensemble-launcher-support.ts';
 
 const ONE_LINE = /^zooscope: [^\n]+\n$/;
 const servers: Server[] = [];
@@ -33,9 +52,13 @@ function expectRefused(ended: Ended, message: string, directory: string): void {
 
 /** Names and times of everything in it, but for what the locks need. */
 function contentOf(directory: string): unknown {
-  return readdirSync(directory, { recursive: true, encoding: 'utf8' }).sort()
+  return readdirSync(directory, { recursive: true, encoding: 'utf8' })
+    .sort()
     .filter((name) => !name.startsWith('.guard') && !name.endsWith('.sock'))
-    .map((name) => [name, statSync(join(directory, name)).isFile() ? readFileSync(join(directory, name)).toString('base64') : null]);
+    .map((name) => [
+      name,
+      statSync(join(directory, name)).isFile() ? readFileSync(join(directory, name)).toString('base64') : null,
+    ]);
 }
 
 describe('before there is an ensemble', () => {
@@ -44,14 +67,22 @@ describe('before there is an ensemble', () => {
     const port = await freePort();
     await take(port);
     // The last of the three.
-    expectRefused(await launchToEnd(['--dir', dir, '--client-port', String(port - 2)]), `client port ${port} of server 3 is taken: choose others with --client-port`, dir);
+    expectRefused(
+      await launchToEnd(['--dir', dir, '--client-port', String(port - 2)]),
+      `client port ${port} of server 3 is taken: choose others with --client-port`,
+      dir,
+    );
     expect(contentOf(dir)).toEqual([]);
   });
 
   test("somebody else's directory, and one that is none", async () => {
     const dir = temporaryDirectory();
     writeFileSync(join(dir, 'notes.txt'), 'mine');
-    expectRefused(await launchToEnd(['--dir', dir, '--client-port', '0']), `${dir} holds other things (notes.txt) and no ensemble`, dir);
+    expectRefused(
+      await launchToEnd(['--dir', dir, '--client-port', '0']),
+      `${dir} holds other things (notes.txt) and no ensemble`,
+      dir,
+    );
     expect(readdirSync(dir).filter((name) => !name.startsWith('.'))).toEqual(['notes.txt']);
     const file = join(dir, 'notes.txt');
     expectRefused(await launchToEnd(['--dir', file, '--client-port', '0']), `${file} cannot be used: `, file);
@@ -60,7 +91,11 @@ describe('before there is an ensemble', () => {
   test('Apache ZooKeeper that is not where it was said to be', async () => {
     const dir = join(temporaryDirectory(), 'not-made');
     const ended = await launchToEnd(['--engine', 'apache', '--zookeeper', '/nowhere/at/all', '--dir', dir]);
-    expectRefused(ended, 'Apache ZooKeeper was not found: /nowhere/at/all is not there. Name its folder with --zookeeper or ZOOKEEPER_HOME', dir);
+    expectRefused(
+      ended,
+      'Apache ZooKeeper was not found: /nowhere/at/all is not there. Name its folder with --zookeeper or ZOOKEEPER_HOME',
+      dir,
+    );
     expect(existsSync(dir)).toBe(false);
   });
 });
@@ -85,7 +120,9 @@ describeWith(['kazoo'], 'an ensemble that is there', () => {
 
   test('has a server whose data is damaged: the others do not run on alone, and nothing is lost', async () => {
     const folder = join(dir(), 'server-2', 'data', 'version-2');
-    const [log = '', ...more] = readdirSync(folder).filter((name) => name.startsWith('log.')).map((name) => join(folder, name));
+    const [log = '', ...more] = readdirSync(folder)
+      .filter((name) => name.startsWith('log.'))
+      .map((name) => join(folder, name));
     expect(more).toEqual([]);
     const whole = readFileSync(log);
     const damaged = Buffer.from(whole);
@@ -94,7 +131,9 @@ describeWith(['kazoo'], 'an ensemble that is there', () => {
     writeFileSync(log, damaged);
     const ended = await launchToEnd(['--dir', dir()]);
     expect(ended).toMatchObject({ code: 2, out: '' });
-    expect(ended.err).toMatch(/^zooscope: server 2 did not start: exit code 2: [^\n]*damaged[^\n]*; its log: [^\n]*server-2\/server\.log\n$/);
+    expect(ended.err).toMatch(
+      /^zooscope: server 2 did not start: exit code 2: [^\n]*damaged[^\n]*; its log: [^\n]*server-2\/server\.log\n$/,
+    );
     expect(processesOf(dir())).toEqual([]);
     expect(readFileSync(log).equals(damaged)).toBe(true);
     writeFileSync(log, whole);
@@ -104,7 +143,11 @@ describeWith(['kazoo'], 'an ensemble that is there', () => {
   test('is not of another shape, and nothing in it changes', async () => {
     const before = contentOf(dir());
     const refused = async (args: readonly string[], message: string): Promise<void> => {
-      expectRefused(await launchToEnd(['--dir', dir(), ...args]), `${dir()} holds an ensemble of 3 servers, not of ${message}: choose another directory`, dir());
+      expectRefused(
+        await launchToEnd(['--dir', dir(), ...args]),
+        `${dir()} holds an ensemble of 3 servers, not of ${message}: choose another directory`,
+        dir(),
+      );
     };
     await refused(['--servers', '5'], '5 servers');
     await refused(['--servers', '1'], '1 server');
@@ -117,7 +160,8 @@ describeWith(['kazoo'], 'an ensemble that is there', () => {
     cpSync(dir(), copy, { recursive: true, filter: (name) => !name.endsWith('.sock') });
     expectRefused(
       await launchToEnd(['--dir', copy]),
-      `${join(copy, 'server-1', 'zoo.cfg')}: dataDir is ${join(dir(), 'server-1', 'data')}, not ${join(copy, 'server-1', 'data')}: was the directory moved or copied?`, copy,
+      `${join(copy, 'server-1', 'zoo.cfg')}: dataDir is ${join(dir(), 'server-1', 'data')}, not ${join(copy, 'server-1', 'data')}: was the directory moved or copied?`,
+      copy,
     );
   });
 
@@ -125,14 +169,22 @@ describeWith(['kazoo'], 'an ensemble that is there', () => {
     const text = readFileSync(join(dir(), 'server-1', 'zoo.cfg'), 'utf8');
     const [, quorumPort = ''] = /^server\.2=127\.0\.0\.1:(\d+)/m.exec(text) ?? [];
     await take(Number(quorumPort));
-    expectRefused(await launchToEnd(['--dir', dir()]), `quorum port ${quorumPort} of server 2 is taken: choose another in the line server.2 of every zoo.cfg`, dir());
+    expectRefused(
+      await launchToEnd(['--dir', dir()]),
+      `quorum port ${quorumPort} of server 2 is taken: choose another in the line server.2 of every zoo.cfg`,
+      dir(),
+    );
     servers.pop()?.close();
 
     await using running = launch(['--dir', dir(), '--client-port', '0', '--json']);
     const ready = await running.ready();
     expect(ready.servers[0]?.client).not.toBe(/^clientPort=(\d+)/m.exec(text)?.[1]);
     const second = await launchToEnd(['--dir', dir()]);
-    expect(second).toEqual({ code: 2, out: '', err: `zooscope: ${dir()} is in use by another launcher: choose another directory with --dir, or end that one with --stop\n` });
+    expect(second).toEqual({
+      code: 2,
+      out: '',
+      err: `zooscope: ${dir()} is in use by another launcher: choose another directory with --dir, or end that one with --stop\n`,
+    });
     expect(await equalTree(ready)).toEqual(tree);
   });
 
@@ -199,12 +251,16 @@ describeWith(['kazoo'], 'a disk without room', () => {
     const answered = await fill(await little.ready());
     await until('it is told', () => little.err().endsWith('\n'));
     const { err } = await little.stop();
-    expect(err).toMatch(/^(zooscope: server \d \(pid \d+\) ended by itself: exit code 1: [^\n]*cannot be written: [^\n]*EFBIG[^\n]*\n)+$/);
+    expect(err).toMatch(
+      /^(zooscope: server \d \(pid \d+\) ended by itself: exit code 1: [^\n]*cannot be written: [^\n]*EFBIG[^\n]*\n)+$/,
+    );
     expect(processesOf(dir)).toEqual([]);
     expect(answered).toBeGreaterThan(20);
 
     await using roomy = launch(['--dir', dir, '--json']);
     const tree = await equalTree(await roomy.ready());
-    expect(Object.keys(tree)).toEqual(expect.arrayContaining(Array.from({ length: answered }, (_, index) => `/n${index}`)));
+    expect(Object.keys(tree)).toEqual(
+      expect.arrayContaining(Array.from({ length: answered }, (_, index) => `/n${index}`)),
+    );
   });
 });

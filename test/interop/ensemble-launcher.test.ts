@@ -8,7 +8,17 @@ import { expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
 import { guardProcess, temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
-import { CLI, equalTree, isRunning, launch, leaderOf, processesOf, untilNothingRuns, write, type Ready } from './ensemble-launcher-support.ts';
+import {
+  CLI,
+  equalTree,
+  isRunning,
+  launch,
+  leaderOf,
+  processesOf,
+  untilNothingRuns,
+  write,
+  type Ready,
+} from './ensemble-launcher-support.ts';
 import { until } from './ensemble-support.ts';
 
 const anywhere = ['--client-port', '0', '--json'];
@@ -21,15 +31,23 @@ describeWith(['kazoo'], 'zooscope ensemble', () => {
     const ready = await first.ready();
     expect(Object.keys(ready)).toEqual(['connect', 'servers']);
     const port = Number(ready.servers[0]?.client.split(':')[1]);
-    expect(ready.servers).toEqual([1, 2, 3, 4, 5].map((id) => ({
-      id, pid: expect.any(Number) as number, client: `127.0.0.1:${port + id - 1}`, config: join(dir, `server-${id}`, 'zoo.cfg'), engine: 'embedded',
-    })));
+    expect(ready.servers).toEqual(
+      [1, 2, 3, 4, 5].map((id) => ({
+        id,
+        pid: expect.any(Number) as number,
+        client: `127.0.0.1:${port + id - 1}`,
+        config: join(dir, `server-${id}`, 'zoo.cfg'),
+        engine: 'embedded',
+      })),
+    );
     expect(ready.connect).toBe(ready.servers.map(({ client }) => client).join(','));
     for (const { id, pid, config } of ready.servers) {
       expect(isRunning(pid)).toBe(true);
       expect(readFileSync(join(dir, `server-${id}`, 'data', 'myid'), 'utf8')).toBe(`${id}\n`);
       const text = readFileSync(config, 'utf8');
-      expect(text).toContain(`\ndataDir=${join(dir, `server-${id}`, 'data')}\nclientPort=${port + id - 1}\nclientPortAddress=127.0.0.1\n`);
+      expect(text).toContain(
+        `\ndataDir=${join(dir, `server-${id}`, 'data')}\nclientPort=${port + id - 1}\nclientPortAddress=127.0.0.1\n`,
+      );
       expect(text.match(/^server\.\d=127\.0\.0\.1:\d+:\d+(:observer)?$/gm)).toHaveLength(5);
       expect(text.includes('peerType=observer')).toBe(id > 3);
     }
@@ -88,13 +106,17 @@ describeWith(['kazoo'], 'zooscope ensemble', () => {
   });
 
   test('a guard kills what does not end when it is told to', async () => {
-    const deaf = spawn('/bin/sh', ['-c', 'trap "" TERM; echo deaf; while :; do sleep 1; done'], { stdio: ['ignore', 'pipe', 'ignore'] });
+    const deaf = spawn('/bin/sh', ['-c', 'trap "" TERM; echo deaf; while :; do sleep 1; done'], {
+      stdio: ['ignore', 'pipe', 'ignore'],
+    });
     guardProcess(deaf);
     await once(deaf.stdout, 'data');
-    const guard = spawn(process.execPath, [CLI, 'ensemble-guard', temporaryDirectory(), String(deaf.pid)], { stdio: ['pipe', 'pipe', 'inherit'] });
+    const guard = spawn(process.execPath, [CLI, 'ensemble-guard', temporaryDirectory(), String(deaf.pid)], {
+      stdio: ['pipe', 'pipe', 'inherit'],
+    });
     guardProcess(guard);
     const gone = once(deaf, 'exit');
-    expect(String((await once(guard.stdout, 'data') as unknown[])[0])).toBe('ready\n');
+    expect(String(((await once(guard.stdout, 'data')) as unknown[])[0])).toBe('ready\n');
     guard.stdin.end();
     expect(await gone).toEqual([null, 'SIGKILL']);
   });
@@ -110,9 +132,19 @@ describeWith(['kazoo'], 'zooscope ensemble', () => {
     expect(readFileSync(join(dir, 'server-1', 'zoo.cfg'), 'utf8')).not.toMatch(/^server\./m);
     expect(existsSync(join(dir, 'server-1', 'data', 'myid'))).toBe(false);
     await using kazoo = await startKazoo(ready.connect);
-    for (const path of ['/config/app', '/services/catalogue', '/locks', '/samples/binary', '/kinds/container', '/kinds/ttl-one-day']) expect(await kazoo.exists(path), path).not.toBeNull();
+    for (const path of [
+      '/config/app',
+      '/services/catalogue',
+      '/locks',
+      '/samples/binary',
+      '/kinds/container',
+      '/kinds/ttl-one-day',
+    ])
+      expect(await kazoo.exists(path), path).not.toBeNull();
     expect(await kazoo.children('/samples/wide')).toHaveLength(200);
-    expect((await kazoo.get('/zookeeper/quota/samples/wide/zookeeper_stats')).data.toString()).toMatch(/^count=201,bytes=/);
+    expect((await kazoo.get('/zookeeper/quota/samples/wide/zookeeper_stats')).data.toString()).toMatch(
+      /^count=201,bytes=/,
+    );
     expect((await first.stop()).err).toBe('');
     await using second = launch(args, options);
     await using other = await startKazoo((await second.ready()).connect);
@@ -130,17 +162,25 @@ describeWith(['kazoo'], 'zooscope ensemble', () => {
     process.kill(leader.pid, 'SIGKILL');
     await until('it is told', () => launcher.err().endsWith('\n'));
     expect(launcher.err()).toBe(
-      `zooscope: server ${leader.id} (pid ${leader.pid}) ended by itself: signal SIGKILL; its log: ${join(dir, `server-${leader.id}`, 'server.log')}. `
-      + '2 of 3 run on, and it is not started again\n',
+      `zooscope: server ${leader.id} (pid ${leader.pid}) ended by itself: signal SIGKILL; its log: ${join(dir, `server-${leader.id}`, 'server.log')}. ` +
+        '2 of 3 run on, and it is not started again\n',
     );
-    await write(ready.servers.filter((server) => server !== leader).map(({ client }) => client).join(','), '/after');
+    await write(
+      ready.servers
+        .filter((server) => server !== leader)
+        .map(({ client }) => client)
+        .join(','),
+      '/after',
+    );
     await until('the session goes on', async () => (await kazoo.exists('/mine').catch(() => null)) !== null);
     expect((await kazoo.get('/mine')).stat.ephemeralOwner).toBe(String(kazoo.sessionId));
 
     for (const { pid } of ready.servers) if (isRunning(pid)) process.kill(pid, 'SIGKILL');
     const { code, err } = await launcher.ended;
     expect(code).toBe(1);
-    expect(err).toMatch(/these are no majority, and serve nothing until others are started\nzooscope: [^\n]*\. No server runs any more\n$/);
+    expect(err).toMatch(
+      /these are no majority, and serve nothing until others are started\nzooscope: [^\n]*\. No server runs any more\n$/,
+    );
 
     await using again = launch(['--dir', dir, '--json']);
     expect(Object.keys(await equalTree(await again.ready()))).toContain('/after/n00039');

@@ -29,27 +29,37 @@ async function silentLeader(servers: ServersHandle): Promise<ServerHandle> {
 }
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'leaderServes=no', () => {
-  test.each(KINDS.map((kinds) => [kinds.join(', '), kinds] as const))('%s: the leader turns clients away, and serves as a follower', async (_name, kinds) => {
-    await using servers = await startMixedEnsemble(kinds, { config: { leaderServes: 'no' }, waitServing: false });
-    const leader = await silentLeader(servers);
-    for (const word of ['srvr', 'mntr', 'stat']) {
-      expect(await leader.fourLetterWord(word)).toBe('This ZooKeeper instance is not currently serving requests\n');
-    }
-    expect([await leader.fourLetterWord('ruok'), await leader.fourLetterWord('isro')]).toEqual(['imok', 'null']);
-    const room = new Room(leader.host, leader.clientPort);
-    await room.join('client');
-    await room.join('reader', { readOnly: true });
-    expect(room.lines).toEqual(['client', 'reader'].map((name) => `${name}: closed instead of an answer to the connect request`));
+  test.each(KINDS.map((kinds) => [kinds.join(', '), kinds] as const))(
+    '%s: the leader turns clients away, and serves as a follower',
+    async (_name, kinds) => {
+      await using servers = await startMixedEnsemble(kinds, { config: { leaderServes: 'no' }, waitServing: false });
+      const leader = await silentLeader(servers);
+      for (const word of ['srvr', 'mntr', 'stat']) {
+        expect(await leader.fourLetterWord(word)).toBe('This ZooKeeper instance is not currently serving requests\n');
+      }
+      expect([await leader.fourLetterWord('ruok'), await leader.fourLetterWord('isro')]).toEqual(['imok', 'null']);
+      const room = new Room(leader.host, leader.clientPort);
+      await room.join('client');
+      await room.join('reader', { readOnly: true });
+      expect(room.lines).toEqual(
+        ['client', 'reader'].map((name) => `${name}: closed instead of an answer to the connect request`),
+      );
 
-    const kazoo = await startKazoo(servers.connectString, { timeoutSeconds: 10 });
-    await kazoo.create('/through-a-follower', 'x');
-    await leader.kill();
-    // Only a new leader takes a write; before, one that looks for it might be taken for it.
-    await until('the client writes again', async () => kazoo.create('/after', 'x').then(() => true, (error: unknown) => /NodeExists/.test(String(error))));
-    const next = await silentLeader(servers);
-    expect(next.id).not.toBe(leader.id);
-    await leader.start();
-    expect(await leader.mode()).toBe('follower');
-    await kazoo.close();
-  });
+      const kazoo = await startKazoo(servers.connectString, { timeoutSeconds: 10 });
+      await kazoo.create('/through-a-follower', 'x');
+      await leader.kill();
+      // Only a new leader takes a write; before, one that looks for it might be taken for it.
+      await until('the client writes again', async () =>
+        kazoo.create('/after', 'x').then(
+          () => true,
+          (error: unknown) => /NodeExists/.test(String(error)),
+        ),
+      );
+      const next = await silentLeader(servers);
+      expect(next.id).not.toBe(leader.id);
+      await leader.start();
+      expect(await leader.mode()).toBe('follower');
+      await kazoo.close();
+    },
+  );
 });

@@ -42,16 +42,20 @@ export async function startLoad(connectString: string, clients = 4): Promise<Ens
   await kazoo.run(`${PYTHON}\nload = Load(args['hosts'], args['clients'], 20.0)`, { hosts: connectString, clients });
   const answered = async (): Promise<number[]> => {
     expect(await kazoo.run('result = load.found()')).toEqual([]);
-    return await kazoo.run('result = load.answered()') as number[];
+    return (await kazoo.run('result = load.answered()')) as number[];
   };
   const stop = async (): Promise<void> => void (await kazoo.run('load.stop()'));
-  const compare = async (): Promise<LoadReport> => await kazoo.run('result = load.compare()') as LoadReport;
+  const compare = async (): Promise<LoadReport> => (await kazoo.run('result = load.compare()')) as LoadReport;
   return {
     stop,
     compare,
     async goesOn(answers = 30) {
       const before = await answered();
-      await until('every client goes on', async () => (await answered()).every((count, index) => count >= (before[index] ?? 0) + answers), 60_000);
+      await until(
+        'every client goes on',
+        async () => (await answered()).every((count, index) => count >= (before[index] ?? 0) + answers),
+        60_000,
+      );
     },
     async finish(servers) {
       await stop();

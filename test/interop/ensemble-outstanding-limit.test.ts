@@ -18,14 +18,19 @@ const ASKED = 150;
 const CREATE = 1;
 /** Three voters: the leader and its followers take half each. */
 const SHARED = LIMIT / 2;
-const ROLES: readonly (readonly [Role, number])[] = [['leader', SHARED], ['first', SHARED], ['observer', LIMIT]];
+const ROLES: readonly (readonly [Role, number])[] = [
+  ['leader', SHARED],
+  ['first', SHARED],
+  ['observer', LIMIT],
+];
 
 /** How many requests of one client each server takes in while the others are stopped. */
 async function takenIn(kind: 'apache' | 'embedded'): Promise<ReadonlyMap<Role, number>> {
   const launcher = kind === 'apache' ? apacheLauncher : embeddedLauncher;
   const taken = new Map<Role, number>();
   const group = await startServers({
-    name: kind, quorum: true,
+    name: kind,
+    quorum: true,
     // Nobody is to be given up while it is stopped.
     config: { tickTime: '2000', syncLimit: '30', globalOutstandingLimit: String(LIMIT) },
     members: [0, 1, 2, 3].map((at) => ({ kind, launcher, observer: at === 3 })),
@@ -41,7 +46,8 @@ async function takenIn(kind: 'apache' | 'embedded'): Promise<ReadonlyMap<Role, n
       const others = group.servers.filter(({ id }) => id !== server.id);
       await Promise.all(others.map((other) => other.pause()));
       try {
-        for (let at = 0; at < ASKED; at++) raw.sendFrame(Buffer.concat([jute.int(at + 1), jute.int(CREATE), ask.create(`/${role}-${at}`, 'x')]));
+        for (let at = 0; at < ASKED; at++)
+          raw.sendFrame(Buffer.concat([jute.int(at + 1), jute.int(CREATE), ask.create(`/${role}-${at}`, 'x')]));
         let before = -1;
         let now = 0;
         await until('no more are taken in', async () => {

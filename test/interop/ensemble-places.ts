@@ -78,7 +78,8 @@ export class Places {
     const talker = new Talker(`${name}@${role}`, await connectRaw(host, clientPort), this.lines);
     this.#talkers.push(talker);
     await talker.connect(options);
-    if (talker.sessionId !== 0n && options.sessionId === undefined) this.note(`${talker.name}: its id is of the ${this.#ownerOf(talker.sessionId)}`);
+    if (talker.sessionId !== 0n && options.sessionId === undefined)
+      this.note(`${talker.name}: its id is of the ${this.#ownerOf(talker.sessionId)}`);
     return talker;
   }
 
@@ -110,7 +111,9 @@ export class Places {
   /** Waits for a figure of `mntr`, and writes it down. */
   async expectFigure(role: Role, name: string, value: number): Promise<void> {
     const seen = async (): Promise<number> => figure(this.at(role), name);
-    await until(`${name} is ${value} at the ${role}`, async () => (await seen()) === value, FIGURE_MS).catch(async () => undefined);
+    await until(`${name} is ${value} at the ${role}`, async () => (await seen()) === value, FIGURE_MS).catch(
+      async () => undefined,
+    );
     this.note(`${role}: ${name} ${await seen()}`);
   }
 
@@ -136,7 +139,10 @@ async function zxidOf(server: ServerHandle): Promise<bigint> {
 
 /** Zxids as `zxid n` and in stats, counted from a base. */
 function fromBase(line: string, base: bigint): string {
-  return line.replace(/\b(zxid |[cmp])(\d{9,})\b/g, (_, name: string, zxid: string) => `${name}+${(BigInt(zxid) & COUNTER) - base}`);
+  return line.replace(
+    /\b(zxid |[cmp])(\d{9,})\b/g,
+    (_, name: string, zxid: string) => `${name}+${(BigInt(zxid) & COUNTER) - base}`,
+  );
 }
 
 /** Stops whoever else leads, until this server does. Of servers that have the same, the greatest id wins. */

@@ -21,14 +21,24 @@ const READ_ONLY = ['-Dreadonlymode.enabled=true'];
 
 /** Server 1 is Apache's, all others are ours; 1 and 2 stay when the others go. */
 async function startFive(localSessions: boolean, adminPorts: readonly number[] = []): Promise<ServersHandle> {
-  const admin = (i: number): Record<string, string> => (adminPorts[i] === undefined ? {} : { 'admin.enableServer': 'true', 'admin.serverPort': String(adminPorts[i]) });
+  const admin = (i: number): Record<string, string> =>
+    adminPorts[i] === undefined ? {} : { 'admin.enableServer': 'true', 'admin.serverPort': String(adminPorts[i]) };
   const ours = { kind: 'embedded', launcher: embeddedLauncher } as const;
   return startServers({
-    name: 'five', quorum: true,
+    name: 'five',
+    quorum: true,
     members: [
       // Without local sessions Apache's server answers a connect request with a bare header of -119.
-      { kind: 'apache', launcher: apacheLauncher, jvm: READ_ONLY, config: { ...admin(0), localSessionsEnabled: String(localSessions) } },
-      { ...ours, jvm: READ_ONLY, config: admin(1) }, ours, ours, ours,
+      {
+        kind: 'apache',
+        launcher: apacheLauncher,
+        jvm: READ_ONLY,
+        config: { ...admin(0), localSessionsEnabled: String(localSessions) },
+      },
+      { ...ours, jvm: READ_ONLY, config: admin(1) },
+      ours,
+      ours,
+      ours,
     ],
   });
 }
@@ -37,16 +47,18 @@ async function startFive(localSessions: boolean, adminPorts: readonly number[] =
 function masked(text: string): string[] {
   // Apache's server keeps groups of sessions that nobody is left in.
   const lines = text.split('\n').filter((line) => !line.startsWith('0 expire at'));
-  return lines.map((line) => line
-    .replace(/Sets \(\d+\)/, 'Sets (n)')
-    .replace(/^Zookeeper version: .*/, 'Zookeeper version: (version)')
-    .replace(/^(Latency .*): .*/, '$1: (ms)')
-    // Apache's server never forgets a request that it refused, and counts in its requests of before.
-    .replace(/^(Received|Sent|Outstanding): \d+/, '$1: (n)')
-    .replace(/^(clientPort|dataDir|dataDirSize|dataLogDir|dataLogSize|serverId|electionPort|quorumPort)=.*/, '$1=')
-    .replace(/expire at .*:/, 'expire at (time):')
-    .replace(/0x[0-9a-f]{10,}/, '(session)')
-    .replace(/\/127\.0\.0\.1:\d+(\[\d\]\(.*\))?/, '(connection)'));
+  return lines.map((line) =>
+    line
+      .replace(/Sets \(\d+\)/, 'Sets (n)')
+      .replace(/^Zookeeper version: .*/, 'Zookeeper version: (version)')
+      .replace(/^(Latency .*): .*/, '$1: (ms)')
+      // Apache's server never forgets a request that it refused, and counts in its requests of before.
+      .replace(/^(Received|Sent|Outstanding): \d+/, '$1: (n)')
+      .replace(/^(clientPort|dataDir|dataDirSize|dataLogDir|dataLogSize|serverId|electionPort|quorumPort)=.*/, '$1=')
+      .replace(/expire at .*:/, 'expire at (time):')
+      .replace(/0x[0-9a-f]{10,}/, '(session)')
+      .replace(/\/127\.0\.0\.1:\d+(\[\d\]\(.*\))?/, '(connection)'),
+  );
 }
 
 async function becomesReadOnly(server: ServerHandle): Promise<void> {
@@ -86,34 +98,41 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a minority in read-only mode', () 
     writer = await room.join('writer');
     for (const path of ['/r', '/r/a', '/r/b']) await writer.do(1, ask.create(path, path));
     await writer.do(1, ask.create('/r-ephemeral', 'x', 1));
-    await until('both have it', async () => /^Zxid: (.*)$/m.exec(await apache.fourLetterWord('srvr'))?.[1] === `0x${writer.lastZxid.toString(16)}`);
+    await until(
+      'both have it',
+      async () =>
+        /^Zxid: (.*)$/m.exec(await apache.fourLetterWord('srvr'))?.[1] === `0x${writer.lastZxid.toString(16)}`,
+    );
     await parted();
   }, 120_000);
 
   afterAll(() => servers.stopAll());
 
-  test('refuses whoever may not read only, and whoever has seen more', () => both((room) => knock(room, writer.lastZxid)));
+  test('refuses whoever may not read only, and whoever has seen more', () =>
+    both((room) => knock(room, writer.lastZxid)));
 
   test('answers every read, and no write', () => both(askEverything));
 
   test('keeps sessions of its own', () => both(comeBack));
 
-  test('takes no session of the ensemble', () => both(async (room) => {
-    const { sessionId, password } = writer;
-    const talker = await room.enter('writer');
-    expect(await talker.connect({ readOnly: true, sessionId, password })).toBe(false);
-  }));
+  test('takes no session of the ensemble', () =>
+    both(async (room) => {
+      const { sessionId, password } = writer;
+      const talker = await room.enter('writer');
+      expect(await talker.connect({ readOnly: true, sessionId, password })).toBe(false);
+    }));
 
-  test('expires its sessions', () => both(async (room) => {
-    const talker = await room.join('silent', { readOnly: true, timeoutMs: 1_000 });
-    await talker.closed();
-    // The connection may go before the session.
-    const server = servers.servers.find(({ clientPort }) => clientPort === room.port) as ServerHandle;
-    await until('its session is gone', async () => (await figure(server, 'zk_local_sessions')) === 0);
-    const { sessionId, password } = talker;
-    const again = await room.join('again', { readOnly: true, timeoutMs: 1_000, sessionId, password });
-    await again.closed();
-  }));
+  test('expires its sessions', () =>
+    both(async (room) => {
+      const talker = await room.join('silent', { readOnly: true, timeoutMs: 1_000 });
+      await talker.closed();
+      // The connection may go before the session.
+      const server = servers.servers.find(({ clientPort }) => clientPort === room.port) as ServerHandle;
+      await until('its session is gone', async () => (await figure(server, 'zk_local_sessions')) === 0);
+      const { sessionId, password } = talker;
+      const again = await room.join('again', { readOnly: true, timeoutMs: 1_000, sessionId, password });
+      await again.closed();
+    }));
 
   test.each(['stat', 'srvr', 'conf', 'isro', 'ruok', 'wchs', 'dump'])('says the same to %s', async (word) => {
     const said: string[][] = [];
@@ -128,7 +147,15 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a minority in read-only mode', () 
   });
 
   test('shows the same in mntr', async () => {
-    const keys = ['server_state', 'global_sessions', 'local_sessions', 'znode_count', 'ephemerals_count', 'peer_state', 'quorum_size'];
+    const keys = [
+      'server_state',
+      'global_sessions',
+      'local_sessions',
+      'znode_count',
+      'ephemerals_count',
+      'peer_state',
+      'quorum_size',
+    ];
     const said: unknown[] = [];
     for (const server of [apache, ours]) {
       const room = new Room(server.host, server.clientPort);
@@ -141,27 +168,37 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a minority in read-only mode', () 
     expect(said[1]).toEqual(['read-only', '1', '1', '9', '1', undefined, undefined]);
   });
 
-  test.each(['is_read_only', 'leader', 'voting_view', 'zabstate'])('shows the same in AdminServer’s %s', async (command) => {
-    const [of, own] = await Promise.all(adminPorts.map(async (port) => (await fetch(`http://127.0.0.1:${port}/commands/${command}`)).json() as unknown));
-    expect(own).toEqual(of);
-  });
+  test.each(['is_read_only', 'leader', 'voting_view', 'zabstate'])(
+    'shows the same in AdminServer’s %s',
+    async (command) => {
+      const [of, own] = await Promise.all(
+        adminPorts.map(async (port) => (await fetch(`http://127.0.0.1:${port}/commands/${command}`)).json() as unknown),
+      );
+      expect(own).toEqual(of);
+    },
+  );
 
   test('serves kazoo and zkCli -r', async () => {
     for (const server of [apache, ours]) {
       const kazoo = await startKazoo(server.connectString, { readOnly: true });
-      expect((await kazoo.run("result = [zk.get('/r/a')[0].decode(), zk.client_state]")) as unknown, `server ${server.id}`).toEqual(['/r/a', 'CONNECTED_RO']);
+      expect(
+        (await kazoo.run("result = [zk.get('/r/a')[0].decode(), zk.client_state]")) as unknown,
+        `server ${server.id}`,
+      ).toEqual(['/r/a', 'CONNECTED_RO']);
       await expect(kazoo.create('/from-kazoo', 'x')).rejects.toMatchObject({ kazooType: 'NotReadOnlyCallError' });
       await kazoo.close();
     }
     const reports = [];
-    for (const server of [apache, ours]) reports.push((await runCliOnce(server.connectString, ['-r', 'get', '/r/a'])).outputs);
+    for (const server of [apache, ours])
+      reports.push((await runCliOnce(server.connectString, ['-r', 'get', '/r/a'])).outputs);
     expect(reports[1]).toEqual(reports[0]);
     expect(JSON.stringify(reports[1])).toContain('/r/a');
   });
 
   test('ends all that when there is a quorum again, and its writer goes on', async () => {
     const readers: Talker[] = [];
-    for (const { host, clientPort } of [apache, ours]) readers.push(await new Room(host, clientPort).join('reader', { readOnly: true, timeoutMs: 10_000 }));
+    for (const { host, clientPort } of [apache, ours])
+      readers.push(await new Room(host, clientPort).join('reader', { readOnly: true, timeoutMs: 10_000 }));
     const pings = setInterval(() => readers.forEach((reader) => reader.send(11, Buffer.alloc(0), -2)), 500);
     await Promise.all([3, 4, 5].map((id) => servers.server(id).start()));
     await Promise.all(readers.map((reader) => reader.raw.closed));
@@ -176,7 +213,9 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a minority in read-only mode', () 
     }
     expect(heard[1]).toEqual(heard[0]);
     const back = await new Room(ours.host, ours.clientPort).enter('writer');
-    expect(await back.connect({ sessionId: writer.sessionId, password: writer.password, lastZxidSeen: writer.lastZxid })).toBe(true);
+    expect(
+      await back.connect({ sessionId: writer.sessionId, password: writer.password, lastZxidSeen: writer.lastZxid }),
+    ).toBe(true);
     expect(back.sessionId).toBe(writer.sessionId);
     back.raw.destroy();
   });

@@ -38,7 +38,11 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the app on an ensemble that is rec
     await until('the session goes on', async () => (await state())?.state === 'connected');
     const after = await state();
     expect(after).toMatchObject({ sessionId: before?.sessionId, servers: named(leader, staying) });
-    expect(after?.ensemble).toMatchObject({ connectString: named(leader, staying).join(), added: named(staying), removed: named(leaving) });
+    expect(after?.ensemble).toMatchObject({
+      connectString: named(leader, staying).join(),
+      added: named(staying),
+      removed: named(leaving),
+    });
   });
 });
 
@@ -54,7 +58,9 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a reconfiguration', () => {
     const { servers, line } = group;
     const [first, second, third, fourth] = servers as [ServerHandle, ServerHandle, ServerHandle, ServerHandle];
     await Promise.all([first, second, third].map((server) => server.start()));
-    await until('a leader', async () => (await Promise.all([first, second, third].map((server) => server.mode()))).includes('leader'));
+    await until('a leader', async () =>
+      (await Promise.all([first, second, third].map((server) => server.mode()))).includes('leader'),
+    );
     expect(await configOf(first)).toMatch(/version=1\d{8}$/);
     await writeSome(first, '/before', 20);
 
@@ -62,7 +68,9 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a reconfiguration', () => {
     await until('the newcomer is in step', async () => (await fourth.mode()) === 'follower');
     const joined = await reconfig(first, line(4), '');
     expect(joined).toContain(line(4));
-    await until('everybody has it', async () => (await Promise.all(servers.map(configOf))).every((config) => config === joined));
+    await until('everybody has it', async () =>
+      (await Promise.all(servers.map(configOf))).every((config) => config === joined),
+    );
     await writeSome(fourth, '/with-four', 20);
 
     const leader = await leaderOf(servers);
@@ -76,12 +84,16 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a reconfiguration', () => {
     const successor = rest.find((server) => server !== leader) as ServerHandle;
     await reconfig(successor, '', String(leader.id)).catch(() => 'the connection may be gone with the change');
     const two = rest.filter((server) => server !== leader);
-    await until('another leads', async () => (await Promise.all(two.map((server) => server.mode()))).includes('leader'));
+    await until('another leads', async () =>
+      (await Promise.all(two.map((server) => server.mode()))).includes('leader'),
+    );
     for (const server of two) expect(await configOf(server)).not.toContain(`server.${leader.id}=`);
     await leader.kill();
     await writeSome(successor, '/with-two', 20);
     for (const server of two) await server.restart({ waitServing: false });
-    await until('both serve again', async () => (await Promise.all(two.map((server) => server.mode()))).every((mode) => mode === 'leader' || mode === 'follower'));
+    await until('both serve again', async () =>
+      (await Promise.all(two.map((server) => server.mode()))).every((mode) => mode === 'leader' || mode === 'follower'),
+    );
     for (const server of two) expect(await configOf(server)).not.toContain(`server.${leader.id}=`);
     await writeSome(successor, '/again', 5);
   });
@@ -91,28 +103,31 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a server that begins alone, as ope
   test.each([
     ['ours', 'participant', ['embedded', 'apache', 'embedded']],
     ['Apache’s', 'observer', ['apache', 'embedded', 'embedded']],
-  ] as const)('%s: two join that call themselves %s, and all but the last leave, with writes all the time', async (_name, newcomer, kinds) => {
-    await using group = await prepareReconfigurable({ kinds, members: 1, newcomer });
-    const { servers, line } = group;
-    const [first, ...others] = servers as [ServerHandle, ...ServerHandle[]];
-    await first.start();
-    expect(await configOf(first)).toBe(`${line(1)}\nversion=100000000`);
-    for (const server of others) {
-      await server.start();
-      expect(await reconfig(first, line(server.id), '')).toContain(line(server.id));
-      await until('it follows', async () => (await server.mode()) === 'follower');
-      await writeSome(server, `/with-${server.id}`, 20);
-    }
-    await expectSameTree(servers);
-    const last = others[1] as ServerHandle;
-    for (const server of [first, others[0] as ServerHandle]) {
-      await reconfig(last, '', String(server.id)).catch(() => 'the connection may be gone with the change');
-      await until('who stays knows it', async () => !(await configOf(last)).includes(`server.${server.id}=`));
-      await server.kill();
-      await writeSome(last, `/without-${server.id}`, 20);
-    }
-    expect([await last.mode(), (await configOf(last)).split('\n')[0]]).toEqual(['leader', line(3)]);
-  });
+  ] as const)(
+    '%s: two join that call themselves %s, and all but the last leave, with writes all the time',
+    async (_name, newcomer, kinds) => {
+      await using group = await prepareReconfigurable({ kinds, members: 1, newcomer });
+      const { servers, line } = group;
+      const [first, ...others] = servers as [ServerHandle, ...ServerHandle[]];
+      await first.start();
+      expect(await configOf(first)).toBe(`${line(1)}\nversion=100000000`);
+      for (const server of others) {
+        await server.start();
+        expect(await reconfig(first, line(server.id), '')).toContain(line(server.id));
+        await until('it follows', async () => (await server.mode()) === 'follower');
+        await writeSome(server, `/with-${server.id}`, 20);
+      }
+      await expectSameTree(servers);
+      const last = others[1] as ServerHandle;
+      for (const server of [first, others[0] as ServerHandle]) {
+        await reconfig(last, '', String(server.id)).catch(() => 'the connection may be gone with the change');
+        await until('who stays knows it', async () => !(await configOf(last)).includes(`server.${server.id}=`));
+        await server.kill();
+        await writeSome(last, `/without-${server.id}`, 20);
+      }
+      expect([await last.mode(), (await configOf(last)).split('\n')[0]]).toEqual(['leader', line(3)]);
+    },
+  );
 });
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'a follower', () => {
@@ -130,14 +145,17 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a follower', () => {
     await fourth.start({ waitServing: false });
     await until('the newcomer is in step', async () => (await fourth.mode()) === 'follower');
     await using session = await startKazoo(fourth.connectString);
-    await session.run("states = []\nzk.add_listener(lambda state: states.append(str(state)) and None)");
-    for (const [joining, leaving] of [[line(4), ''], ['', '4']] as const) {
+    await session.run('states = []\nzk.add_listener(lambda state: states.append(str(state)) and None)');
+    for (const [joining, leaving] of [
+      [line(4), ''],
+      ['', '4'],
+    ] as const) {
       const config = await reconfig(leader, joining, leaving);
       await session.run("zk.sync('/')");
       expect(await configOf(fourth)).toBe(config);
       await writeSome(fourth, joining === '' ? '/without-a-vote' : '/with-a-vote', 5);
     }
-    expect(await session.run("result = states")).toEqual([]);
+    expect(await session.run('result = states')).toEqual([]);
   });
 });
 
@@ -146,42 +164,46 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
     ['ours among Apache’s', ['apache', 'apache', 'apache', 'embedded']],
     ['Apache’s among ours', ['embedded', 'embedded', 'embedded', 'apache']],
     ['ours among both', ['embedded', 'apache', 'apache', 'embedded']],
-  ] as const)('%s: joins, becomes a voter that counts, and an observer again, with a session on it', async (_name, kinds) => {
-    await using group = await prepareReconfigurable({ kinds, members: 3, newcomer: 'observer' });
-    const { servers, line } = group;
-    const fourth = servers[3] as ServerHandle;
-    const voters = servers.slice(0, 3);
-    await Promise.all(voters.map((server) => server.start()));
-    const leader = await leaderOf(voters);
-    await writeSome(leader, '/before', 20);
-    await fourth.start();
-    expect(await reconfig(leader, line(4, 'observer'), '')).toContain(line(4, 'observer'));
-    await until('it observes', async () => (await fourth.mode()) === 'observer');
-    await using session = await startKazoo(fourth.connectString);
-    await session.create('/mine', '', { ephemeral: true });
+  ] as const)(
+    '%s: joins, becomes a voter that counts, and an observer again, with a session on it',
+    async (_name, kinds) => {
+      await using group = await prepareReconfigurable({ kinds, members: 3, newcomer: 'observer' });
+      const { servers, line } = group;
+      const fourth = servers[3] as ServerHandle;
+      const voters = servers.slice(0, 3);
+      await Promise.all(voters.map((server) => server.start()));
+      const leader = await leaderOf(voters);
+      await writeSome(leader, '/before', 20);
+      await fourth.start();
+      expect(await reconfig(leader, line(4, 'observer'), '')).toContain(line(4, 'observer'));
+      await until('it observes', async () => (await fourth.mode()) === 'observer');
+      await using session = await startKazoo(fourth.connectString);
+      await session.create('/mine', '', { ephemeral: true });
 
-    expect(await reconfig(leader, line(4), '')).toContain(line(4));
-    await until('it follows', async () => (await fourth.mode()) === 'follower');
-    // Of four voters three must agree: without another of them, nothing is written but with the new one.
-    const other = voters.find((server) => server !== leader) as ServerHandle;
-    await other.kill();
-    await writeSome(fourth, '/with-its-vote', 20);
-    await until('the session is back', async () => (await session.exists('/mine').catch(() => null)) !== null);
-    expect((await session.get('/mine')).stat.ephemeralOwner).toBe(String(session.sessionId));
-    await other.start();
+      expect(await reconfig(leader, line(4), '')).toContain(line(4));
+      await until('it follows', async () => (await fourth.mode()) === 'follower');
+      // Of four voters three must agree: without another of them, nothing is written but with the new one.
+      const other = voters.find((server) => server !== leader) as ServerHandle;
+      await other.kill();
+      await writeSome(fourth, '/with-its-vote', 20);
+      await until('the session is back', async () => (await session.exists('/mine').catch(() => null)) !== null);
+      expect((await session.get('/mine')).stat.ephemeralOwner).toBe(String(session.sessionId));
+      await other.start();
 
-    await reconfig(leader, line(4, 'observer'), '');
-    await until('it observes again', async () => (await fourth.mode()) === 'observer');
-    await writeSome(fourth, '/observed', 20);
-    await until('the session is back', async () => (await session.exists('/mine').catch(() => null)) !== null);
-    await expectSameTree(servers);
-  });
+      await reconfig(leader, line(4, 'observer'), '');
+      await until('it observes again', async () => (await fourth.mode()) === 'observer');
+      await writeSome(fourth, '/observed', 20);
+      await until('the session is back', async () => (await session.exists('/mine').catch(() => null)) !== null);
+      await expectSameTree(servers);
+    },
+  );
 });
 
 async function expectSameTree(servers: readonly ServerHandle[]): Promise<void> {
   const [first, ...others] = await Promise.all(servers.map((server) => treeOf(server)));
   for (const other of others) expect(other).toEqual(first);
-  for (const server of servers) expect(await figure(server, 'zk_digest_mismatches_count'), `server ${server.id}`).toBe(0);
+  for (const server of servers)
+    expect(await figure(server, 'zk_digest_mismatches_count'), `server ${server.id}`).toBe(0);
 }
 
 async function leaderOf(servers: readonly ServerHandle[]): Promise<ServerHandle> {

@@ -41,7 +41,9 @@ async function replaceAll(servers: ServersHandle, kind: Kind, order: Order, load
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'an ensemble of Apache’s, replaced by ours and back under load', () => {
   test.each(CASES)('%s', async (_name, order, config) => {
-    await using servers = await startMixedEnsemble(['apache', 'apache', 'apache'], { config: { maxSessionTimeout: '40000', ...config } });
+    await using servers = await startMixedEnsemble(['apache', 'apache', 'apache'], {
+      config: { maxSessionTimeout: '40000', ...config },
+    });
     await using load = await startLoad(servers.connectString);
     await load.goesOn();
     await replaceAll(servers, 'embedded', order, load);

@@ -25,7 +25,16 @@ describeWith(['kazoo'], 'zooscope ensemble in a script', () => {
 
   test('told to end, it tells the command, and stops when that has ended', async () => {
     const dir = temporaryDirectory();
-    const launcher = launch(['--servers', '1', '--dir', dir, '--client-port', '0', '--exec', 'trap "echo told; exit 5" TERM; echo runs >&2; while :; do sleep 0.1; done']);
+    const launcher = launch([
+      '--servers',
+      '1',
+      '--dir',
+      dir,
+      '--client-port',
+      '0',
+      '--exec',
+      'trap "echo told; exit 5" TERM; echo runs >&2; while :; do sleep 0.1; done',
+    ]);
     await until('the command runs', () => launcher.err().includes('runs'));
     expect(await launcher.stop()).toMatchObject({ code: 5, out: 'told\n' });
     expect(processesOf(dir)).toEqual([]);
@@ -34,7 +43,9 @@ describeWith(['kazoo'], 'zooscope ensemble in a script', () => {
   test('in the background: the shell gets the answer at once, the end of a server is written down, and --stop ends the rest', async () => {
     const dir = join(temporaryDirectory(), 'of a script');
     const line = `R=$("$0" "$1" ensemble --detach --json --client-port 0 --dir "$2"); echo "$R"`;
-    const ready = JSON.parse(execFileSync('/bin/sh', ['-c', line, process.execPath, CLI, dir], { encoding: 'utf8', timeout: 60_000 })) as Ready;
+    const ready = JSON.parse(
+      execFileSync('/bin/sh', ['-c', line, process.execPath, CLI, dir], { encoding: 'utf8', timeout: 60_000 }),
+    ) as Ready;
     try {
       await using kazoo = await startKazoo(ready.connect);
       await kazoo.create('/there', 'x');
@@ -44,16 +55,22 @@ describeWith(['kazoo'], 'zooscope ensemble in a script', () => {
       const second = await launchToEnd(['--detach', '--dir', dir]);
       expect(second).toMatchObject({ code: 2, out: '', err: expect.stringContaining('end that one with --stop') });
       // As docs/ensemble.md says: it is not the launcher's, and ends with the rest all the same.
-      const byHand = spawn(process.execPath, [CLI, 'server', ready.servers[2]?.config ?? ''], { stdio: ['ignore', 'pipe', 'inherit'] });
+      const byHand = spawn(process.execPath, [CLI, 'server', ready.servers[2]?.config ?? ''], {
+        stdio: ['ignore', 'pipe', 'inherit'],
+      });
       guardProcess(byHand);
       let said = '';
       byHand.stdout.setEncoding('utf8').on('data', (text: string) => (said += text));
       await until('it serves', () => /^serving on /m.test(said));
-      expect(said).toMatch(/^(waiting for a quorum of server\.1, server\.2, server\.3; .*\n)?serving on 127\.0\.0\.1:\d+, data in .*\n$/);
+      expect(said).toMatch(
+        /^(waiting for a quorum of server\.1, server\.2, server\.3; .*\n)?serving on 127\.0\.0\.1:\d+, data in .*\n$/,
+      );
     } finally {
       expect(await launchToEnd(['--stop', '--dir', dir])).toEqual({ code: 0, out: '', err: '' });
     }
     expect(processesOf(dir)).toEqual([]);
-    expect(spawnSync(process.execPath, [CLI, 'ensemble', '--stop', '--dir', `${dir}-not`], { encoding: 'utf8' })).toMatchObject({ status: 2 });
+    expect(
+      spawnSync(process.execPath, [CLI, 'ensemble', '--stop', '--dir', `${dir}-not`], { encoding: 'utf8' }),
+    ).toMatchObject({ status: 2 });
   });
 });

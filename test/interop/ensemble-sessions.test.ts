@@ -5,6 +5,10 @@ import { holdEverywhere } from './ensemble-talks.ts';
 import { MOVE_TALKS } from './session-move-talks.ts';
 
 holdEverywhere('members', [
-  { name: 'the eager check of ACLs', options: { jvm: ['-Dzookeeper.enableEagerACLCheck=true'], config: { extendedTypesEnabled: 'true' } }, talks: EAGER_TALKS },
+  {
+    name: 'the eager check of ACLs',
+    options: { jvm: ['-Dzookeeper.enableEagerACLCheck=true'], config: { extendedTypesEnabled: 'true' } },
+    talks: EAGER_TALKS,
+  },
   { name: 'sessions that move', options: {}, talks: MOVE_TALKS },
 ]);

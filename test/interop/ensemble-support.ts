@@ -66,7 +66,9 @@ const SENDS_TREE = /Sending snapshot last zxid/;
  */
 function excused(server: ServerHandle, { servers }: ServersHandle): boolean {
   const apache = servers.filter(({ kind }) => kind === 'apache').map((one) => one.log());
-  return server.kind === 'apache' ? wroteTwice(server) : apache.some((log) => WRITTEN_TWICE.test(log) || SENDS_TREE.test(log));
+  return server.kind === 'apache'
+    ? wroteTwice(server)
+    : apache.some((log) => WRITTEN_TWICE.test(log) || SENDS_TREE.test(log));
 }
 
 /** Whether Apache's server has found a transaction in its log again. */
@@ -77,9 +79,16 @@ export function wroteTwice(server: ServerHandle): boolean {
 /** Servers list the digest of every 128th transaction: what two of them list must be the same. */
 export async function expectEqualDigests(servers: ServersHandle): Promise<void> {
   const sound = servers.servers.filter((server) => !excused(server, servers));
-  const lists = await Promise.all(sound.map(async (server) => new Map(
-    [...(await server.fourLetterWord('hash')).matchAll(/^([0-9a-f]+): (\S+)$/gm)].map(([, zxid = '', digest = '']) => [zxid, digest] as const),
-  )));
+  const lists = await Promise.all(
+    sound.map(
+      async (server) =>
+        new Map(
+          [...(await server.fourLetterWord('hash')).matchAll(/^([0-9a-f]+): (\S+)$/gm)].map(
+            ([, zxid = '', digest = '']) => [zxid, digest] as const,
+          ),
+        ),
+    ),
+  );
   const [first = new Map<string, string>(), ...others] = lists;
   for (const other of others) {
     const common = [...other.keys()].filter((zxid) => first.has(zxid));
@@ -94,7 +103,11 @@ export async function figure(server: ServerHandle, name: string): Promise<number
   return Number(new RegExp(`^${name}\\t(\\S+)$`, 'm').exec(text)?.[1] ?? Number.NaN);
 }
 
-export async function until(what: string, condition: () => boolean | Promise<boolean>, timeoutMs = 30_000): Promise<void> {
+export async function until(
+  what: string,
+  condition: () => boolean | Promise<boolean>,
+  timeoutMs = 30_000,
+): Promise<void> {
   const deadline = Date.now() + timeoutMs;
   while (!(await condition())) {
     if (Date.now() > deadline) throw new Error(`not within ${timeoutMs} ms: ${what}`);
@@ -107,11 +120,14 @@ export async function writeSome(at: ServerHandle, prefix: string, count: number)
   await at.waitServing();
   const kazoo = await startKazoo(at.connectString);
   try {
-    await kazoo.run(`
+    await kazoo.run(
+      `
 zk.ensure_path(args['prefix'])
 handles = [zk.create_async('%s/n%05d' % (args['prefix'], i), b'x' * (i % 300)) for i in range(args['count'])]
 for handle in handles: handle.get(30)
-result = len(handles)`, { prefix, count });
+result = len(handles)`,
+      { prefix, count },
+    );
   } finally {
     await kazoo.close();
   }

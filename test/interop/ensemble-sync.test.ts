@@ -45,10 +45,12 @@ async function leaveUncommitted(servers: ServersHandle, leader: ServerHandle): P
   await until('the leader has them in its log', () => logBytes(leader) > logged + 5 * ENTRY_BYTES_MIN);
   await leader.kill();
   await kazoo.kill();
-  await Promise.all(others.map(async (other) => {
-    await other.kill();
-    await other.start();
-  }));
+  await Promise.all(
+    others.map(async (other) => {
+      await other.kill();
+      await other.start();
+    }),
+  );
 }
 
 const ENTRY_BYTES_MIN = 60;
@@ -62,7 +64,10 @@ async function lastZxid(server: ServerHandle): Promise<string | undefined> {
 /** Bytes of transactions in a server's newest log, without the zeros behind them. */
 function logBytes({ dataDir }: ServerHandle): number {
   const directory = join(dataDir, 'version-2');
-  const newest = readdirSync(directory).filter((name) => name.startsWith('log.')).sort((a, b) => a.length - b.length || (a < b ? -1 : 1)).at(-1);
+  const newest = readdirSync(directory)
+    .filter((name) => name.startsWith('log.'))
+    .sort((a, b) => a.length - b.length || (a < b ? -1 : 1))
+    .at(-1);
   if (newest === undefined) return 0;
   const bytes = readFileSync(join(directory, newest));
   let end = bytes.length;
@@ -138,10 +143,15 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a member that was away', () => {
     expect((await servers.leader()).id).toBe(2);
   });
 
-  test.each(CASES.flatMap(([name, kinds]) => [
-    [`${name}: what only a lost leader had is cut off`, kinds, false],
-    [`${name}: what only a lost leader had gives way to what came after`, kinds, true],
-  ] as const))('%s', async (_name, kinds, meanwhile) => {
+  test.each(
+    CASES.flatMap(
+      ([name, kinds]) =>
+        [
+          [`${name}: what only a lost leader had is cut off`, kinds, false],
+          [`${name}: what only a lost leader had gives way to what came after`, kinds, true],
+        ] as const,
+    ),
+  )('%s', async (_name, kinds, meanwhile) => {
     await using servers = await startMixedEnsemble(kinds, { jvm });
     const lost = await thirdLeads(servers);
     await writeSome(lost, '/before', 20);
@@ -159,20 +169,23 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a member that was away', () => {
     expect(await comeBack(servers)).toEqual(said(kinds, 'DIFF'));
   });
 
-  test.each(CASES.filter(([, kinds]) => kinds[2] === 'embedded'))('%s: when every snapshot of ours has what must be cut off, it takes the leader’s tree', async (_name, kinds) => {
-    await using servers = await startMixedEnsemble(kinds);
-    const lost = await thirdLeads(servers);
-    await writeSome(lost, '/before', 20);
-    await leaveUncommitted(servers, lost);
-    expect((await servers.leader()).id).toBe(2);
-    await onlyNewSnapshots(lost);
-    await lost.start();
-    expect(lost.log()).toContain('its tree is asked for');
-    await expectEqualTrees(servers);
-    await writeSome(lost, '/after', 20);
-    await lost.restart();
-    await expectEqualTrees(servers);
-  });
+  test.each(CASES.filter(([, kinds]) => kinds[2] === 'embedded'))(
+    '%s: when every snapshot of ours has what must be cut off, it takes the leader’s tree',
+    async (_name, kinds) => {
+      await using servers = await startMixedEnsemble(kinds);
+      const lost = await thirdLeads(servers);
+      await writeSome(lost, '/before', 20);
+      await leaveUncommitted(servers, lost);
+      expect((await servers.leader()).id).toBe(2);
+      await onlyNewSnapshots(lost);
+      await lost.start();
+      expect(lost.log()).toContain('its tree is asked for');
+      await expectEqualTrees(servers);
+      await writeSome(lost, '/after', 20);
+      await lost.restart();
+      await expectEqualTrees(servers);
+    },
+  );
 });
 
 /** As if its last snapshot had been taken at the very end, and the ones before had been purged. */

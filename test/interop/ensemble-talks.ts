@@ -21,7 +21,12 @@ export interface Way {
 }
 
 /** Where each conversation is held, and who else takes part. */
-const PAIRS: readonly (readonly [Role, Role])[] = [['leader', 'first'], ['first', 'leader'], ['second', 'first'], ['observer', 'second']];
+const PAIRS: readonly (readonly [Role, Role])[] = [
+  ['leader', 'first'],
+  ['first', 'leader'],
+  ['second', 'first'],
+  ['observer', 'second'],
+];
 
 type Said = ReadonlyMap<string, readonly string[]>;
 
@@ -42,27 +47,35 @@ export function holdEverywhere(title: string, ways: readonly Way[]): void {
       let apache: Said = new Map();
       const startApache = (): Promise<ServersHandle> => startApacheEnsemble({ servers: 3, observers: 1, ...options });
 
-      test(`${way}: Apache’s`, async () => {
-        await using group = await startApache();
-        apache = await holdTalks(group, talks);
-        expect(apache.size).toBe(PAIRS.length * talks.length);
-      }, PLENTY_MS);
+      test(
+        `${way}: Apache’s`,
+        async () => {
+          await using group = await startApache();
+          apache = await holdTalks(group, talks);
+          expect(apache.size).toBe(PAIRS.length * talks.length);
+        },
+        PLENTY_MS,
+      );
 
-      test.each(SIDES)(`${way}: %s`, async (_name, start) => {
-        await using group = await start(options);
-        const ours = new Map(await holdTalks(group, talks));
-        expect(ours.size).toBeGreaterThanOrEqual(3 * talks.length);
-        const theirs = new Map([...apache].filter(([key]) => ours.has(key)));
-        for (let again = 0; again < AGAIN_MAX && different(ours, theirs).size > 0; again++) {
-          // Both anew: the numbers of sequential nodes count what was before.
-          await using others = await startApache();
-          await using mine = await start(options);
-          const wanted = different(ours, theirs);
-          for (const [key, lines] of await holdTalks(others, talks, wanted)) theirs.set(key, lines);
-          for (const [key, lines] of await holdTalks(mine, talks, wanted)) ours.set(key, lines);
-        }
-        expect(Object.fromEntries(ours)).toEqual(Object.fromEntries(theirs));
-      }, PLENTY_MS);
+      test.each(SIDES)(
+        `${way}: %s`,
+        async (_name, start) => {
+          await using group = await start(options);
+          const ours = new Map(await holdTalks(group, talks));
+          expect(ours.size).toBeGreaterThanOrEqual(3 * talks.length);
+          const theirs = new Map([...apache].filter(([key]) => ours.has(key)));
+          for (let again = 0; again < AGAIN_MAX && different(ours, theirs).size > 0; again++) {
+            // Both anew: the numbers of sequential nodes count what was before.
+            await using others = await startApache();
+            await using mine = await start(options);
+            const wanted = different(ours, theirs);
+            for (const [key, lines] of await holdTalks(others, talks, wanted)) theirs.set(key, lines);
+            for (const [key, lines] of await holdTalks(mine, talks, wanted)) ours.set(key, lines);
+          }
+          expect(Object.fromEntries(ours)).toEqual(Object.fromEntries(theirs));
+        },
+        PLENTY_MS,
+      );
     }
   });
 }

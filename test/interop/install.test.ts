@@ -20,7 +20,11 @@ const NODE_22 = '22.24.0';
 const PACKED_BYTES_MAX = 4_000_000;
 
 /** A machine that neither fetches nor compiles the optional package kerberos. */
-const NO_COMPILER = { npm_config_build_from_source: 'true', npm_config_nodedir: dirname(dirname(process.execPath)), CXX: 'false' };
+const NO_COMPILER = {
+  npm_config_build_from_source: 'true',
+  npm_config_nodedir: dirname(dirname(process.execPath)),
+  CXX: 'false',
+};
 
 describeWith(['registry'], 'installed by npm', () => {
   let folder: string;
@@ -29,8 +33,18 @@ describeWith(['registry'], 'installed by npm', () => {
   let packed: string;
   let newerPath: string;
 
-  const run = (command: string, args: readonly string[], cwd: string, env: Readonly<Record<string, string>> = {}): string =>
-    execFileSync(command, args, { cwd, encoding: 'utf8', env: { ...process.env, ...NO_COMPILER, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
+  const run = (
+    command: string,
+    args: readonly string[],
+    cwd: string,
+    env: Readonly<Record<string, string>> = {},
+  ): string =>
+    execFileSync(command, args, {
+      cwd,
+      encoding: 'utf8',
+      env: { ...process.env, ...NO_COMPILER, ...env },
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
   const empty = (name: string): string => {
     mkdirSync(join(folder, name));
     return join(folder, name);
@@ -39,11 +53,18 @@ describeWith(['registry'], 'installed by npm', () => {
   beforeAll(() => {
     folder = temporaryDirectory();
     checkout = empty('checkout');
-    const files = run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], REPOSITORY).split('\0').filter((file) => file !== '' && existsSync(join(REPOSITORY, file)));
-    for (const file of [...files, 'out/main', 'out/preload', 'out/renderer']) cpSync(join(REPOSITORY, file), join(checkout, file), { recursive: true, preserveTimestamps: true });
+    const files = run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], REPOSITORY)
+      .split('\0')
+      .filter((file) => file !== '' && existsSync(join(REPOSITORY, file)));
+    for (const file of [...files, 'out/main', 'out/preload', 'out/renderer'])
+      cpSync(join(REPOSITORY, file), join(checkout, file), { recursive: true, preserveTimestamps: true });
     run('git', ['init', '--quiet'], checkout);
     run('git', ['add', '--all'], checkout);
-    run('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', 'commit', '--quiet', '--message', 'as it is'], checkout);
+    run(
+      'git',
+      ['-c', 'user.name=test', '-c', 'user.email=test@example.com', 'commit', '--quiet', '--message', 'as it is'],
+      checkout,
+    );
     symlinkSync(join(REPOSITORY, 'node_modules'), join(checkout, 'node_modules'));
     const [{ filename }] = JSON.parse(run('npm', ['pack', '--json', '--silent'], checkout)) as [{ filename: string }];
     packed = join(checkout, filename);
@@ -52,7 +73,11 @@ describeWith(['registry'], 'installed by npm', () => {
     writeFileSync(join(newer, 'package.json'), '{}');
     const node = `node-${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`;
     run('npm', ['install', '--silent', '--ignore-scripts', `${node}@${NODE_22}`, 'npm@12'], newer);
-    newerPath = [join(newer, 'node_modules', node, 'bin'), join(newer, 'node_modules', '.bin'), process.env['PATH']].join(delimiter);
+    newerPath = [
+      join(newer, 'node_modules', node, 'bin'),
+      join(newer, 'node_modules', '.bin'),
+      process.env['PATH'],
+    ].join(delimiter);
   }, 120_000);
   afterAll(() => removeTemporaryDirectory(folder));
 
@@ -60,54 +85,92 @@ describeWith(['registry'], 'installed by npm', () => {
 
   test('the packed file has the built app, docs and licences, and nothing that it was made of', () => {
     expect(statSync(packed).size).toBeLessThan(PACKED_BYTES_MAX);
-    const names = run('tar', ['tzf', packed], folder).split('\n').map((name) => name.replace(/^package\//, ''));
-    expect(names).toEqual(expect.arrayContaining(['bin/zooscope.js', 'out/main/cli.js', 'out/main/server.js', 'out/main/client.js', 'out/client-types/hosts/library/client.d.ts', 'out/renderer/index.html', 'out/main/licences.md', 'docs/transfer.md', 'LICENSE']));
+    const names = run('tar', ['tzf', packed], folder)
+      .split('\n')
+      .map((name) => name.replace(/^package\//, ''));
+    expect(names).toEqual(
+      expect.arrayContaining([
+        'bin/zooscope.js',
+        'out/main/cli.js',
+        'out/main/server.js',
+        'out/main/client.js',
+        'out/client-types/hosts/library/client.d.ts',
+        'out/renderer/index.html',
+        'out/main/licences.md',
+        'docs/transfer.md',
+        'LICENSE',
+      ]),
+    );
     expect(names.filter((name) => /^(src|test|scripts|bench)\/|\.map$|(?<!\.d)\.ts$/.test(name))).toEqual([]);
     expect(run('git', ['status', '--porcelain', 'package.json'], checkout)).toBe('');
   });
 
-  test.each(['11', '12'])('from the packed file, by npm %s: it serves, has an ensemble, and exports from it', async (npm) => {
-    const prefix = empty(`packed-${npm}`);
-    const path = npm === '12' ? newerPath : (process.env['PATH'] ?? '');
-    const said = run('npm', ['install', '--global', '--prefix', prefix, packed], folder, { PATH: path });
-    expect(said).toMatch(/added \d+ packages?/);
-    expect(readdirSync(homeOf(prefix)).sort()).toEqual(['LICENSE', 'README.md', 'bin', 'docs', 'node_modules', 'out', 'package.json', 'resources']);
+  test.each(['11', '12'])(
+    'from the packed file, by npm %s: it serves, has an ensemble, and exports from it',
+    async (npm) => {
+      const prefix = empty(`packed-${npm}`);
+      const path = npm === '12' ? newerPath : (process.env['PATH'] ?? '');
+      const said = run('npm', ['install', '--global', '--prefix', prefix, packed], folder, { PATH: path });
+      expect(said).toMatch(/added \d+ packages?/);
+      expect(readdirSync(homeOf(prefix)).sort()).toEqual([
+        'LICENSE',
+        'README.md',
+        'bin',
+        'docs',
+        'node_modules',
+        'out',
+        'package.json',
+        'resources',
+      ]);
 
-    const home = empty(`home-${npm}`);
-    const cli = { PATH: path, ZOOSCOPE_KEYCHAIN: 'no' };
-    const program = join(homeOf(prefix), 'bin', 'zooscope.js');
-    const serving = zooscope(home, ['serve', '--port', '0'], cli, program);
-    await expect.poll(() => addressIn(serving.out()), { timeout: 20_000 }).toBeDefined();
-    const address = addressIn(serving.out()) as string;
-    const { cookie } = await enterWeb(address);
-    expect(await (await fetch(new URL(address).origin, { headers: { cookie } })).text()).toContain('<title>Zooscope</title>');
-    serving.child.kill('SIGTERM');
-    expect(await serving.ended).toBe(0);
+      const home = empty(`home-${npm}`);
+      const cli = { PATH: path, ZOOSCOPE_KEYCHAIN: 'no' };
+      const program = join(homeOf(prefix), 'bin', 'zooscope.js');
+      const serving = zooscope(home, ['serve', '--port', '0'], cli, program);
+      await expect.poll(() => addressIn(serving.out()), { timeout: 20_000 }).toBeDefined();
+      const address = addressIn(serving.out()) as string;
+      const { cookie } = await enterWeb(address);
+      expect(await (await fetch(new URL(address).origin, { headers: { cookie } })).text()).toContain(
+        '<title>Zooscope</title>',
+      );
+      serving.child.kill('SIGTERM');
+      expect(await serving.ended).toBe(0);
 
-    const ensemble = zooscope(home, ['ensemble', '--servers', '1', '--dir', join(home, 'ensemble'), '--json'], cli, program);
-    await expect.poll(ensemble.out, { timeout: 20_000 }).toContain('\n');
-    const { connect } = JSON.parse(ensemble.out()) as { connect: string };
-    const file = join(home, 'all.jsonl');
-    const good = async (...args: readonly string[]): Promise<void> => {
-      const done = zooscope(home, [...args, '--quiet'], cli, program);
-      expect(await done.ended, done.err()).toBe(0);
-    };
-    await good('export', connect, '/', '-o', file);
-    await good('import', file, connect, '/written');
-    await good('export', connect, '/written', '-o', `${file}.gz`);
-    ensemble.child.kill('SIGTERM');
-    expect(await ensemble.ended).toBe(0);
-  }, 120_000);
+      const ensemble = zooscope(
+        home,
+        ['ensemble', '--servers', '1', '--dir', join(home, 'ensemble'), '--json'],
+        cli,
+        program,
+      );
+      await expect.poll(ensemble.out, { timeout: 20_000 }).toContain('\n');
+      const { connect } = JSON.parse(ensemble.out()) as { connect: string };
+      const file = join(home, 'all.jsonl');
+      const good = async (...args: readonly string[]): Promise<void> => {
+        const done = zooscope(home, [...args, '--quiet'], cli, program);
+        expect(await done.ended, done.err()).toBe(0);
+      };
+      await good('export', connect, '/', '-o', file);
+      await good('import', file, connect, '/written');
+      await good('export', connect, '/written', '-o', `${file}.gz`);
+      ensemble.child.kill('SIGTERM');
+      expect(await ensemble.ended).toBe(0);
+    },
+    120_000,
+  );
 
   test.each([
     ['11', []],
     ['12', ['--allow-git=root']],
-  ])('from a git address, by npm %s', (npm, options) => {
-    const prefix = empty(`git-${npm}`);
-    const env = npm === '12' ? { PATH: newerPath } : {};
-    run('npm', ['install', '--global', '--prefix', prefix, ...options, `git+file://${checkout}`], folder, env);
-    const program = join(homeOf(prefix), 'bin', 'zooscope.js');
-    expect(run(process.execPath, [program, '--version'], dirname(program))).toBe(`${appFiles(REPOSITORY).version}\n`);
-    expect(existsSync(join(homeOf(prefix), 'out', 'renderer', 'index.html'))).toBe(true);
-  }, 240_000);
+  ])(
+    'from a git address, by npm %s',
+    (npm, options) => {
+      const prefix = empty(`git-${npm}`);
+      const env = npm === '12' ? { PATH: newerPath } : {};
+      run('npm', ['install', '--global', '--prefix', prefix, ...options, `git+file://${checkout}`], folder, env);
+      const program = join(homeOf(prefix), 'bin', 'zooscope.js');
+      expect(run(process.execPath, [program, '--version'], dirname(program))).toBe(`${appFiles(REPOSITORY).version}\n`);
+      expect(existsSync(join(homeOf(prefix), 'out', 'renderer', 'index.html'))).toBe(true);
+    },
+    240_000,
+  );
 });

@@ -44,8 +44,11 @@ function starter(kind: Kind, servers: Size): ClusterStarter {
   return (wish) => {
     const config = { ...wish.config, ...harness };
     const jvm = [...wish.jvm, '-Dreadonlymode.enabled=true', ...(kind === 'apache' ? ['-Dfile.encoding=UTF-8'] : [])];
-    if (servers === 1) return kind === 'apache' ? startApacheStandalone({ config, jvm }) : startEmbeddedStandalone({ config, jvm });
-    return kind === 'apache' ? startApacheEnsemble({ servers, config, jvm }) : startEmbeddedEnsemble({ servers, config, jvm });
+    if (servers === 1)
+      return kind === 'apache' ? startApacheStandalone({ config, jvm }) : startEmbeddedStandalone({ config, jvm });
+    return kind === 'apache'
+      ? startApacheEnsemble({ servers, config, jvm })
+      : startEmbeddedEnsemble({ servers, config, jvm });
   };
 }
 
@@ -57,7 +60,10 @@ interface Run {
 }
 
 /** Runs the tests, and those that fail though they should pass once more with less going on. */
-async function runAll({ kind, servers, tests, known }: Run, shouldPass: (id: string) => boolean): Promise<Map<string, Outcome>> {
+async function runAll(
+  { kind, servers, tests, known }: Run,
+  shouldPass: (id: string) => boolean,
+): Promise<Map<string, Outcome>> {
   const seconds = (id: string): number => (known.tests[id]?.[1] ?? 1) + 0.05;
   const start = starter(kind, servers);
   const outcomes = await runKazooTests(start, tests, width[kind][servers], seconds);
@@ -72,7 +78,8 @@ function whatFailed(ids: readonly string[], outcomes: ReadonlyMap<string, Outcom
   });
 }
 
-const expectedFile = (servers: Size): string => fileURLToPath(new URL(`kazoo-suite-${servers}.expected.json`, import.meta.url));
+const expectedFile = (servers: Size): string =>
+  fileURLToPath(new URL(`kazoo-suite-${servers}.expected.json`, import.meta.url));
 const readExpected = (servers: Size): Expected => JSON.parse(readFileSync(expectedFile(servers), 'utf8')) as Expected;
 
 async function record(servers: Size): Promise<void> {
@@ -100,29 +107,38 @@ if (recording) {
   });
 }
 
-describe.each(recording ? [] : sizes)("kazoo's test suite with %d of our servers", (servers) => describeWith(['kazoo'], 'has what it has with Apache’s', () => {
-  const known = readExpected(servers);
-  const recorded = Object.entries(known.tests).flatMap(([id, [outcome]]) => (outcome === 'passed' && id.includes(only) ? [id] : []));
-  const passing = new Set(recorded);
-  let outcomes = new Map<string, Outcome>();
+describe.each(recording ? [] : sizes)("kazoo's test suite with %d of our servers", (servers) =>
+  describeWith(['kazoo'], 'has what it has with Apache’s', () => {
+    const known = readExpected(servers);
+    const recorded = Object.entries(known.tests).flatMap(([id, [outcome]]) =>
+      outcome === 'passed' && id.includes(only) ? [id] : [],
+    );
+    const passing = new Set(recorded);
+    let outcomes = new Map<string, Outcome>();
 
-  beforeAll(async () => {
-    const tests = (await listKazooTests()).tests.filter((id) => id.includes(only));
-    if ((servers === 1 || asked === '3') && has('java', 'zookeeper')) {
-      const apache = await runAll({ kind: 'apache', servers, tests, known }, () => false);
-      for (const { test: id, outcome } of apache.values()) if (outcome === 'passed') passing.add(id);
-    }
-    outcomes = await runAll({ kind: 'embedded', servers, tests, known }, (id) => passing.has(id));
-  }, 900_000);
+    beforeAll(async () => {
+      const tests = (await listKazooTests()).tests.filter((id) => id.includes(only));
+      if ((servers === 1 || asked === '3') && has('java', 'zookeeper')) {
+        const apache = await runAll({ kind: 'apache', servers, tests, known }, () => false);
+        for (const { test: id, outcome } of apache.values()) if (outcome === 'passed') passing.add(id);
+      }
+      outcomes = await runAll({ kind: 'embedded', servers, tests, known }, (id) => passing.has(id));
+    }, 900_000);
 
-  test.each([...new Set(recorded.map(moduleOf))])('%s', (module) => {
-    // Another version of kazoo may lack some tests.
-    const ran = [...passing].filter((id) => moduleOf(id) === module && outcomes.has(id));
-    expect(ran.length).toBeGreaterThan(0);
-    expect(whatFailed(ran, outcomes)).toEqual([]);
-  });
+    test.each([...new Set(recorded.map(moduleOf))])('%s', (module) => {
+      // Another version of kazoo may lack some tests.
+      const ran = [...passing].filter((id) => moduleOf(id) === module && outcomes.has(id));
+      expect(ran.length).toBeGreaterThan(0);
+      expect(whatFailed(ran, outcomes)).toEqual([]);
+    });
 
-  test('what the record does not have', () => {
-    expect(whatFailed([...passing].filter((id) => known.tests[id] === undefined), outcomes)).toEqual([]);
-  });
-}));
+    test('what the record does not have', () => {
+      expect(
+        whatFailed(
+          [...passing].filter((id) => known.tests[id] === undefined),
+          outcomes,
+        ),
+      ).toEqual([]);
+    });
+  }),
+);

@@ -75,7 +75,8 @@ export async function runKazooTests(
     divide(tests, processes, expectedSeconds).map(async (share) => {
       const complaint = await runShare(start, share, (outcome) => outcomes.set(outcome.test, outcome));
       for (const test of share) {
-        if (!outcomes.has(test)) outcomes.set(test, { test, outcome: 'failed', seconds: 0, detail: `not run: ${complaint}` });
+        if (!outcomes.has(test))
+          outcomes.set(test, { test, outcome: 'failed', seconds: 0, detail: `not run: ${complaint}` });
       }
     }),
   );
@@ -94,7 +95,9 @@ function divide(tests: readonly string[], parts: number, seconds: (test: string)
     lightest.seconds += seconds(test);
     lightest.tests.push(test);
   }
-  return shares.map((share, index) => [...share.tests.sort(), ...(index === 0 ? sasl : [])]).filter((share) => share.length > 0);
+  return shares
+    .map((share, index) => [...share.tests.sort(), ...(index === 0 ? sasl : [])])
+    .filter((share) => share.length > 0);
 }
 
 /** @returns what the process printed last, for tests it never got to */

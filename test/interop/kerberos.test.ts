@@ -38,7 +38,12 @@ describeWith(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 'Kerberos on 
     securePort = await freePort();
     const stores = pemStores(authority, authority.issue({ subject: '/CN=server', names: 'DNS:localhost' }));
     [server, ahead] = await Promise.all([
-      startKerberosServer(realm, { ...NETTY, ...stores, secureClientPort: String(securePort), 'ssl.clientAuth': 'none' }),
+      startKerberosServer(realm, {
+        ...NETTY,
+        ...stores,
+        secureClientPort: String(securePort),
+        'ssl.clientAuth': 'none',
+      }),
       startKerberosServer(realm, {}, shiftedClock('+20m')),
     ]);
     await portOpens('127.0.0.1', securePort);
@@ -46,9 +51,19 @@ describeWith(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 'Kerberos on 
   afterAll(() => Promise.all([server?.stopAll(), ahead?.stopAll(), realm?.stop()]));
 
   /** @returns `read`, or what the command complains of */
-  async function read(options: readonly string[], env: Record<string, string> = {}, connect = named(server), program?: string): Promise<string> {
-    const run = zooscope(realm.file('home'), ['find', connect, '/zookeeper', '--name', 'quota', '--timeout', '40', ...options], { ...realm.env, ...env }, program);
-    return await run.ended === 0 && run.out().includes('/zookeeper/quota') ? 'read' : run.err();
+  async function read(
+    options: readonly string[],
+    env: Record<string, string> = {},
+    connect = named(server),
+    program?: string,
+  ): Promise<string> {
+    const run = zooscope(
+      realm.file('home'),
+      ['find', connect, '/zookeeper', '--name', 'quota', '--timeout', '40', ...options],
+      { ...realm.env, ...env },
+      program,
+    );
+    return (await run.ended) === 0 && run.out().includes('/zookeeper/quota') ? 'read' : run.err();
   }
 
   test('with the ticket of kinit', async () => {
@@ -71,26 +86,39 @@ describeWith(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 'Kerberos on 
   });
 
   test('a server that is called otherwise than its principal needs that said', async () => {
-    expect(await read(['--kerberos'], {}, server.connectString)).toContain(`the KDC does not know the server zookeeper/127.0.0.1@${REALM}`);
+    expect(await read(['--kerberos'], {}, server.connectString)).toContain(
+      `the KDC does not know the server zookeeper/127.0.0.1@${REALM}`,
+    );
     expect(await read(['--server-principal', `zookeeper/localhost@${REALM}`], {}, server.connectString)).toBe('read');
   });
 
   test('a wrong realm', async () => {
-    expect(await read(['--server-principal', 'zookeeper/_HOST@WRONG.TEST'])).toContain('the realm WRONG.TEST is not known or not trusted');
-    expect(await read(['--keytab', realm.file('anna.keytab'), '--principal', 'anna@WRONG.TEST'])).toContain(`no key for anna@WRONG.TEST, only for anna@${REALM}`);
+    expect(await read(['--server-principal', 'zookeeper/_HOST@WRONG.TEST'])).toContain(
+      'the realm WRONG.TEST is not known or not trusted',
+    );
+    expect(await read(['--keytab', realm.file('anna.keytab'), '--principal', 'anna@WRONG.TEST'])).toContain(
+      `no key for anna@WRONG.TEST, only for anna@${REALM}`,
+    );
   });
 
   test('no ticket, that of somebody else, and one that has expired', async () => {
-    expect(await read(['--kerberos'], { KRB5CCNAME: realm.file('empty') })).toContain('there is no Kerberos ticket: run kinit');
+    expect(await read(['--kerberos'], { KRB5CCNAME: realm.file('empty') })).toContain(
+      'there is no Kerberos ticket: run kinit',
+    );
     expect(await read(['--principal', 'bob'])).toContain('there is no Kerberos ticket for bob');
-    await expect.poll(() => read(['--kerberos'], { KRB5CCNAME: realm.file('short') }), { timeout: 20_000 }).toContain('the Kerberos ticket has expired: run kinit');
+    await expect
+      .poll(() => read(['--kerberos'], { KRB5CCNAME: realm.file('short') }), { timeout: 20_000 })
+      .toContain('the Kerberos ticket has expired: run kinit');
   });
 
   test('a keytab that cannot be read, is none, or is out of date: the ticket does not stand in for it', async () => {
     expect(await read(['--keytab', realm.file('gone')])).toContain('gone cannot be read: there is no such file');
     expect(await read(['--keytab', realm.env.KRB5_CONFIG])).toContain('is no keytab, or is damaged');
-    for (const query of ['addprinc -randkey old', `ktadd -k ${realm.file('old.keytab')} old`, 'cpw -randkey old']) realm.admin(query);
-    expect(await read(['--keytab', realm.file('old.keytab')])).toContain(`the KDC does not take the key of old@${REALM}`);
+    for (const query of ['addprinc -randkey old', `ktadd -k ${realm.file('old.keytab')} old`, 'cpw -randkey old'])
+      realm.admin(query);
+    expect(await read(['--keytab', realm.file('old.keytab')])).toContain(
+      `the KDC does not take the key of old@${REALM}`,
+    );
   });
 
   test('a keytab that is cut off anywhere names nobody else', () => {
@@ -102,9 +130,17 @@ describeWith(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 'Kerberos on 
   test('a server whose clock is off is named, and passed over where there is another', async ({ onTestFinished }) => {
     expect(await read(['--kerberos'], {}, named(ahead))).toContain(`the clock of ${named(ahead)} is 20 minutes ahead`);
     // A session of the one is not known to the other, which a new client does not mind.
-    const sasl = nodeKerberos(ROOT).login({ principal: null, keytab: realm.file('anna.keytab'), serverPrincipal: null, configFile: realm.env.KRB5_CONFIG }, false);
+    const sasl = nodeKerberos(ROOT).login(
+      { principal: null, keytab: realm.file('anna.keytab'), serverPrincipal: null, configFile: realm.env.KRB5_CONFIG },
+      false,
+    );
     const client = connectZooKeeper({
-      connectString: `${named(ahead)},${named(server)}`, keepServerOrder: true, sasl, transport: nodeTransport({ random: nodeRandom }), clock: nodeClock, random: nodeRandom,
+      connectString: `${named(ahead)},${named(server)}`,
+      keepServerOrder: true,
+      sasl,
+      transport: nodeTransport({ random: nodeRandom }),
+      clock: nodeClock,
+      random: nodeRandom,
     });
     onTestFinished(() => client.close());
     expect(await client.whoAmI()).toContainEqual({ authScheme: 'sasl', user: `anna@${REALM}` });
@@ -115,13 +151,18 @@ describeWith(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 'Kerberos on 
     onTestFinished(() => void silent.close());
     await once(silent.listen(0, '127.0.0.1'), 'listening');
     writeFileSync(realm.file('silent.conf'), krb5Conf((silent.address() as AddressInfo).port));
-    expect(await read(['--keytab', realm.file('anna.keytab'), '--krb5-conf', realm.file('silent.conf')])).toContain('the KDC does not answer');
+    expect(await read(['--keytab', realm.file('anna.keytab'), '--krb5-conf', realm.file('silent.conf')])).toContain(
+      'the KDC does not answer',
+    );
   });
 
   test('without the optional package, that is named with its command', async () => {
     const bare = realm.file('node_modules/zooscope');
-    for (const part of ['package.json', 'bin', 'out/main']) cpSync(join(ROOT, part), join(bare, part), { recursive: true, filter: (file) => !file.endsWith('.map') });
+    for (const part of ['package.json', 'bin', 'out/main'])
+      cpSync(join(ROOT, part), join(bare, part), { recursive: true, filter: (file) => !file.endsWith('.map') });
     const said = await read(['--kerberos'], { NODE_PATH: '' }, named(server), join(bare, 'bin/zooscope.js'));
-    expect(said).toContain(`the optional package kerberos is missing or not built: run "npm install --omit=dev" in ${bare}`);
+    expect(said).toContain(
+      `the optional package kerberos is missing or not built: run "npm install --omit=dev" in ${bare}`,
+    );
   });
 });

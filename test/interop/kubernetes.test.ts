@@ -46,7 +46,11 @@ describeWith(['java', 'zookeeper', 'kubectl'], 'through kubectl port-forward', (
   });
 
   function open(access: Partial<KubernetesAccess>): Way {
-    way = nodeWays({ random: nodeRandom })({ name: '', access: { ...direct(), kubernetes: { ...CURRENT, ...access } }, secrets: {} });
+    way = nodeWays({ random: nodeRandom })({
+      name: '',
+      access: { ...direct(), kubernetes: { ...CURRENT, ...access } },
+      secrets: {},
+    });
     return way;
   }
 
@@ -55,10 +59,19 @@ describeWith(['java', 'zookeeper', 'kubectl'], 'through kubectl port-forward', (
     const config = readFileSync(kube.env.KUBECONFIG, 'utf8');
     writeFileSync(kubeconfig, config);
     const { transport } = open({ kubeconfig });
-    const client = connectZooKeeper({ connectString: 'zk-0.zk-hs.orders.svc.cluster.local:2181', transport, clock: nodeClock, random: nodeRandom });
+    const client = connectZooKeeper({
+      connectString: 'zk-0.zk-hs.orders.svc.cluster.local:2181',
+      transport,
+      clock: nodeClock,
+      random: nodeRandom,
+    });
     await client.create('/large', new Uint8Array(900_000).fill(7));
     const { sessionId } = client;
-    const words = await Promise.all([1, 2, 3, 4].map(() => fourLetterWord(transport, nodeClock, client.server ?? { host: '', port: 0 }, 'ruok', { timeoutMs: 30_000 })));
+    const words = await Promise.all(
+      [1, 2, 3, 4].map(() =>
+        fourLetterWord(transport, nodeClock, client.server ?? { host: '', port: 0 }, 'ruok', { timeoutMs: 30_000 }),
+      ),
+    );
     expect([new Set(words), [...kube.forwards.values()]]).toEqual([new Set(['imok']), ['zk-0', 'zk-0']]);
 
     writeFileSync(kubeconfig, config.replace('"current-context":"shop"', '"current-context":"down"'));
@@ -73,7 +86,17 @@ describeWith(['java', 'zookeeper', 'kubectl'], 'through kubectl port-forward', (
     onTestFinished(() => second.stopAll());
     const other = await startKubeApi([Number(second.connectString.split(':')[1])]);
     onTestFinished(() => other.stop());
-    const run = zooscope(home, ['copy', '--kube-context', 'shop', 'zk-cs:2181', '/large', 'zk-cs:2181', '/large', '--kubeconfig-to', other.env.KUBECONFIG]);
+    const run = zooscope(home, [
+      'copy',
+      '--kube-context',
+      'shop',
+      'zk-cs:2181',
+      '/large',
+      'zk-cs:2181',
+      '/large',
+      '--kubeconfig-to',
+      other.env.KUBECONFIG,
+    ]);
     expect(await run.ended, run.err()).toBe(0);
     const same = zooscope(home, ['diff', 'zk-0', '/large', second.connectString, '/large', '--kubernetes-from']);
     expect(await same.ended, same.err()).toBe(0);
@@ -90,21 +113,32 @@ describeWith(['java', 'zookeeper', 'kubectl'], 'through kubectl port-forward', (
     ['zk-2', {}, 'PodUnreachable: the pod cannot be reached; unable to forward port because pod is not running'],
   ])('%s with %j says why not', async (host, access, expected) => {
     const said = await new Promise<string>((resolve) => {
-      const connection = open(access).transport.connect({ host, port: 2181 }, {
-        onOpen: () => connection.write(Buffer.from('ruok')), onData: () => undefined, onClose: (reason, failure) => resolve(`${failure?.code}: ${reason}`),
-      });
+      const connection = open(access).transport.connect(
+        { host, port: 2181 },
+        {
+          onOpen: () => connection.write(Buffer.from('ruok')),
+          onData: () => undefined,
+          onClose: (reason, failure) => resolve(`${failure?.code}: ${reason}`),
+        },
+      );
     });
     expect(said).toContain(expected);
   });
 
   test('without kubectl a command ends at once', async () => {
-    const run = zooscope(home, ['export', 'zk-cs', '/', '-o', join(home, 'x.jsonl'), '--kubernetes'], { ZOOSCOPE_KUBECTL: join(home, 'kubectl') });
+    const run = zooscope(home, ['export', 'zk-cs', '/', '-o', join(home, 'x.jsonl'), '--kubernetes'], {
+      ZOOSCOPE_KUBECTL: join(home, 'kubectl'),
+    });
     expect(await run.ended).not.toBe(0);
     expect(run.err()).toContain('was not found: install kubectl');
   });
 
   test('an app that is killed takes its kubectl along', async () => {
-    const app = await startApp(server.connectString, { connectString: 'zk-0:2181', access: { ...direct(), kubernetes: CURRENT } }, home);
+    const app = await startApp(
+      server.connectString,
+      { connectString: 'zk-0:2181', access: { ...direct(), kubernetes: CURRENT } },
+      home,
+    );
     const api = await app.api();
     const [profile] = await api.call('profiles.list', {});
     await api.call('connections.open', { profileId: profile?.id ?? '' });

@@ -63,17 +63,35 @@ const ASKED: readonly (readonly [string, number, Uint8Array])[] = [
   ['without an ACL', CREATE, ask.create('/e', 'x', EPHEMERAL, jute.vector([]))],
   ['an unknown flag', CREATE, ask.create('/e', 'x', 99)],
   // Later leaders propose its refusal under a zxid that is used already, and their ensemble stops answering writes.
-  ...(apacheHas('unreadableWithoutZxid') ? [] : [['cut off', CREATE, ask.create('/e', 'x', EPHEMERAL).subarray(0, 12)] as const]),
+  ...(apacheHas('unreadableWithoutZxid')
+    ? []
+    : [['cut off', CREATE, ask.create('/e', 'x', EPHEMERAL).subarray(0, 12)] as const]),
   ['createTTL', CREATE_TTL, ask.createTtl('/e', 5n, EPHEMERAL)],
   ['createContainer', CREATE_CONTAINER, ask.create('/e', 'x', EPHEMERAL)],
-  ['multi', MULTI, ask.multi([1, ask.create('/m', 'x')], [1, ask.create('/m/e', 'x', 0)], [1, ask.create('/e', 'x', EPHEMERAL)], [2, ask.delete('/m/e')], [2, ask.delete('/m')])],
+  [
+    'multi',
+    MULTI,
+    ask.multi(
+      [1, ask.create('/m', 'x')],
+      [1, ask.create('/m/e', 'x', 0)],
+      [1, ask.create('/e', 'x', EPHEMERAL)],
+      [2, ask.delete('/m/e')],
+      [2, ask.delete('/m')],
+    ),
+  ],
   ['multi of create2', MULTI, ask.multi([15, ask.create('/e', 'x', EPHEMERAL)])],
   ['multi that fails before', MULTI, ask.multi([2, ask.delete('/none')], [1, ask.create('/e', 'x', EPHEMERAL)])],
   ['multi that fails behind', MULTI, ask.multi([1, ask.create('/e', 'x', EPHEMERAL)], [13, ask.delete('/none', 1)])],
   ['multi without one', MULTI, ask.multi([1, ask.create('/m', 'x')], [2, ask.delete('/m')])],
   // Before, the flag was the part's own fault, as in no later release.
   ...(apacheHas('create2InMulti')
-    ? [[UNREADABLE_MULTI, MULTI, ask.multi([1, ask.create('/m', 'x', 99)], [1, ask.create('/e', 'x', EPHEMERAL)])] as const]
+    ? [
+        [
+          UNREADABLE_MULTI,
+          MULTI,
+          ask.multi([1, ask.create('/m', 'x', 99)], [1, ask.create('/e', 'x', EPHEMERAL)]),
+        ] as const,
+      ]
     : []),
 ];
 
@@ -104,7 +122,12 @@ async function pipelined(places: Places, role: Role): Promise<void> {
   const talker = await places.join('a', role);
   const types = [CREATE, CREATE, GET, CREATE, EXISTS, CLOSE];
   const bodies = [
-    ask.create('/p', 'x'), ask.create('/p/e', 'x', EPHEMERAL), ask.read('/p/e'), ask.create('/p/f', 'x', EPHEMERAL), ask.read('/p'), Buffer.alloc(0),
+    ask.create('/p', 'x'),
+    ask.create('/p/e', 'x', EPHEMERAL),
+    ask.read('/p/e'),
+    ask.create('/p/f', 'x', EPHEMERAL),
+    ask.read('/p'),
+    Buffer.alloc(0),
   ];
   types.forEach((type, at) => talker.send(type, bodies[at]));
   for (const type of types) await talker.hear(type);
@@ -199,12 +222,23 @@ async function dumped(places: Places, role: Role): Promise<void> {
   await global.do(CREATE, ask.create('/e', 'x', EPHEMERAL, open));
   await places.settle();
   const text = await places.at(role).fourLetterWord('dump');
-  const names = new Map([[local.sessionId, 'local'], [global.sessionId, 'global']]);
+  const names = new Map([
+    [local.sessionId, 'local'],
+    [global.sessionId, 'global'],
+  ]);
   const [sessions = ''] = text.split('Connections dump:');
   const shown = sessions
     .replace(/0x([0-9a-f]{5,})/g, (_, id: string) => names.get(BigInt.asIntN(64, BigInt(`0x${id}`))) ?? 'another')
     .replace(/^0 expire at .*\n/gm, '')
-    .replace(/^(\d+ expire at ).*:\n((?:\t.*\n)*)/gm, (_, head: string, ids: string) => `${head}#: ${ids.split('\n').map((id) => id.trim()).sort().join(' ')}\n`)
+    .replace(
+      /^(\d+ expire at ).*:\n((?:\t.*\n)*)/gm,
+      (_, head: string, ids: string) =>
+        `${head}#: ${ids
+          .split('\n')
+          .map((id) => id.trim())
+          .sort()
+          .join(' ')}\n`,
+    )
     .replace(/Sets \(\d+\)/g, 'Sets (#)');
   for (const line of shown.trimEnd().split('\n')) places.note(line);
 }

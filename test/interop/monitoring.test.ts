@@ -38,18 +38,23 @@ async function listening(server: Server): Promise<string> {
 }
 
 /** Before a server: passes on everything but notifications. */
-const swallowing = (port: number): Server => createServer((near) => {
-  const far = connect(port, '127.0.0.1');
-  let held = Buffer.alloc(0);
-  near.on('error', () => far.destroy()).pipe(far).on('error', () => near.destroy()).on('end', () => near.end(held));
-  far.on('data', (chunk: Buffer) => {
-    held = Buffer.concat([held, chunk]);
-    // The answer to a four-letter word reads as a frame that never ends, and goes out whole at the end.
-    for (let end; held.length >= 8 && held.length >= (end = 4 + held.readUInt32BE(0)); held = held.subarray(end)) {
-      if (held.readInt32BE(4) !== -1) near.write(held.subarray(0, end));
-    }
+const swallowing = (port: number): Server =>
+  createServer((near) => {
+    const far = connect(port, '127.0.0.1');
+    let held = Buffer.alloc(0);
+    near
+      .on('error', () => far.destroy())
+      .pipe(far)
+      .on('error', () => near.destroy())
+      .on('end', () => near.end(held));
+    far.on('data', (chunk: Buffer) => {
+      held = Buffer.concat([held, chunk]);
+      // The answer to a four-letter word reads as a frame that never ends, and goes out whole at the end.
+      for (let end; held.length >= 8 && held.length >= (end = 4 + held.readUInt32BE(0)); held = held.subarray(end)) {
+        if (held.readInt32BE(4) !== -1) near.write(held.subarray(0, end));
+      }
+    });
   });
-});
 
 describeWith(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitoring without a window', () => {
   let group: ServersHandle;
@@ -76,13 +81,26 @@ describeWith(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitoring without a w
     const run = zooscope(home, ['check', group.connectString, '--json', '--rules', file('paths.rules', PATH_RULES)]);
     const lenient = zooscope(home, ['check', group.connectString, '--fail-on', 'wrong', '--skip', 'acl']);
     expect(await Promise.all([run.ended, lenient.ended])).toEqual([3, 0]);
-    const points = run.out().trim().split('\n').map((line) => JSON.parse(line) as { point: string; findings: { title: string }[] });
-    expect(Object.fromEntries(points.map(({ point, findings }) => [point, findings.map(({ title }) => title)]))).toMatchObject({
+    const points = run
+      .out()
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line) as { point: string; findings: { title: string }[] });
+    expect(
+      Object.fromEntries(points.map(({ point, findings }) => [point, findings.map(({ title }) => title)])),
+    ).toMatchObject({
       path: [
-        'Too few nodes below /app: 2 of 3', 'Not allowed below /app: /app/a/deep', 'Too many nodes below /app: 3',
-        'A rule on /secret cannot be checked', '/typo does not exist',
+        'Too few nodes below /app: 2 of 3',
+        'Not allowed below /app: /app/a/deep',
+        'Too many nodes below /app: 3',
+        'A rule on /secret cannot be checked',
+        '/typo does not exist',
       ],
-      acl: ['Everybody may change /, /app'], hosts: ['3 voters run on 127.0.0.1'], voters: [], words: [], leader: [],
+      acl: ['Everybody may change /, /app'],
+      hosts: ['3 voters run on 127.0.0.1'],
+      voters: [],
+      words: [],
+      leader: [],
     });
     expect(lenient.out()).not.toContain('Everybody');
   });
@@ -95,20 +113,43 @@ describeWith(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitoring without a w
   });
 
   test('promtool takes the exported rules of each release', () => {
-    const files = ['3.4', '3.8', '3.10'].map((release) => file(`${release}.yml`, prometheusRules(parseRules(PATH_RULES).rules, { release, job: 'it\'s "zk"', packetBytesMax: 1e6 })));
-    expect(execFileSync('promtool', ['check', 'rules', ...files], { encoding: 'utf8' }).match(/SUCCESS: \d\d rules/g)).toHaveLength(3);
+    const files = ['3.4', '3.8', '3.10'].map((release) =>
+      file(
+        `${release}.yml`,
+        prometheusRules(parseRules(PATH_RULES).rules, { release, job: 'it\'s "zk"', packetBytesMax: 1e6 }),
+      ),
+    );
+    expect(
+      execFileSync('promtool', ['check', 'rules', ...files], { encoding: 'utf8' }).match(/SUCCESS: \d\d rules/g),
+    ).toHaveLength(3);
   });
 
-  test.each([['apache', []], ['ours', ['unrecoverable_error_count', 'jvm_memory_bytes_used', 'jvm_memory_bytes_max']]])('on the figures of %s the exported rules fire where they should', (kind, lacking) => {
+  test.each([
+    ['apache', []],
+    ['ours', ['unrecoverable_error_count', 'jvm_memory_bytes_used', 'jvm_memory_bytes_max']],
+  ])('on the figures of %s the exported rules fire where they should', (kind, lacking) => {
     const page = readFileSync(join(import.meta.dirname, `../vectors/prometheus/${kind}.txt`), 'utf8');
     const scraped = [...`${page}up 1`.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)];
     const rules = prometheusRules(parseRules('nodes > 1').rules, { release: '3.8', job: 'zk', packetBytesMax: 1e6 });
-    expect(rules.match(/\w+(?=\{job="zk")/g)?.filter((name) => !scraped.some(([, told]) => told === name))).toEqual(lacking);
-    const tests = [{
-      interval: '1m',
-      input_series: scraped.map(([, name, labels = '', value]) => ({ series: `${name}{${labels}job="zk"}`, values: `${Number(value)}+0x20` })),
-      promql_expr_test: [{ expr: 'count by (alertname) (ALERTS)', eval_time: '20m', exp_samples: [{ labels: '{alertname="ZooKeeperNodes"}', value: 1 }] }],
-    }];
+    expect(rules.match(/\w+(?=\{job="zk")/g)?.filter((name) => !scraped.some(([, told]) => told === name))).toEqual(
+      lacking,
+    );
+    const tests = [
+      {
+        interval: '1m',
+        input_series: scraped.map(([, name, labels = '', value]) => ({
+          series: `${name}{${labels}job="zk"}`,
+          values: `${Number(value)}+0x20`,
+        })),
+        promql_expr_test: [
+          {
+            expr: 'count by (alertname) (ALERTS)',
+            eval_time: '20m',
+            exp_samples: [{ labels: '{alertname="ZooKeeperNodes"}', value: 1 }],
+          },
+        ],
+      },
+    ];
     const suite = file('suite.yml', JSON.stringify({ rule_files: [file('alerts.yml', rules)], tests }));
     expect(execFileSync('promtool', ['test', 'rules', suite], { encoding: 'utf8' })).toContain('SUCCESS');
   });
@@ -117,18 +158,42 @@ describeWith(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitoring without a w
     const leader = await group.leader();
     const [mute, sound] = await group.followers();
     const titles: string[] = [];
-    const webhook = await listening(createHttpServer((request, response) => void json(request).then((body) => response.end(String(titles.push((body as { title: string }).title))))));
+    const webhook = await listening(
+      createHttpServer(
+        (request, response) =>
+          void json(request).then((body) => response.end(String(titles.push((body as { title: string }).title)))),
+      ),
+    );
     const front = await listening(swallowing(mute?.clientPort ?? 0));
     mkdirSync(join(home, 'alarm-commands'));
     file('alarm-commands/page', '#!/bin/sh\necho "$ZOOSCOPE_ALARM_TITLE" >> "$ZOOSCOPE_HOME/paged"\n');
-    const rules = file('quick.rules', `down for 2 s\ndelivery > 9 s for 0 s\ncommand page\nwebhook http://${webhook}/\n${PATH_RULES}`);
+    const rules = file(
+      'quick.rules',
+      `down for 2 s\ndelivery > 9 s for 0 s\ncommand page\nwebhook http://${webhook}/\n${PATH_RULES}`,
+    );
     const run = zooscope(home, [
-      'watch', `${front},127.0.0.1:${sound?.clientPort},127.0.0.1:${leader.clientPort}`, '--every', '1', '--probe', '/app', '--listen', '0', '--rules', rules,
-      '--name', 'orders', '--exec', 'printf "%s %s\\n" "$ZOOSCOPE_ALARM_TEXT" "$(cat)" >> "$ZOOSCOPE_HOME/executed"',
+      'watch',
+      `${front},127.0.0.1:${sound?.clientPort},127.0.0.1:${leader.clientPort}`,
+      '--every',
+      '1',
+      '--probe',
+      '/app',
+      '--listen',
+      '0',
+      '--rules',
+      rules,
+      '--name',
+      'orders',
+      '--exec',
+      'printf "%s %s\\n" "$ZOOSCOPE_ALARM_TEXT" "$(cat)" >> "$ZOOSCOPE_HOME/executed"',
     ]);
     onTestFinished(() => void run.child.kill('SIGKILL'));
 
-    await until('the alarm of the probe', () => titles.includes(`${front} says it serves, and delivers nothing`), 40_000);
+    await until(
+      'the alarm of the probe',
+      () => titles.includes(`${front} says it serves, and delivers nothing`),
+      40_000,
+    );
     const page = await (await fetch(/http:\S+/.exec(run.err())?.[0] ?? '')).text();
     execFileSync('promtool', ['check', 'metrics'], { input: page });
     expect(page.match(/(?<=^zooscope_probe_success\S+ )\d/gm)).toEqual(['0', '1', '1']);
@@ -137,17 +202,38 @@ describeWith(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitoring without a w
     expect(run.err()).toContain('/typo does not exist');
 
     await leader.kill();
-    await until('the alarm of the leader', () => readFileSync(join(home, 'paged'), 'utf8').includes(`:${leader.clientPort} is down`) && run.out().includes('leads now'), 40_000);
+    await until(
+      'the alarm of the leader',
+      () =>
+        readFileSync(join(home, 'paged'), 'utf8').includes(`:${leader.clientPort} is down`) &&
+        run.out().includes('leads now'),
+      40_000,
+    );
     await leader.start();
     await until('its return', () => run.out().includes('answers again'));
     run.child.kill('SIGTERM');
     expect(await run.ended).toBe(0);
-    expect(readFileSync(join(home, 'executed'), 'utf8')).toMatch(/^orders: Not allowed below \/app.* \{"version":1,"ensemble":"orders",.*\}$/m);
-    await until('no node of a probe', async () => (await kazoo.run("result = len(zk.retry(zk.get_children, '/app'))")) === 2, 40_000);
+    expect(readFileSync(join(home, 'executed'), 'utf8')).toMatch(
+      /^orders: Not allowed below \/app.* \{"version":1,"ensemble":"orders",.*\}$/m,
+    );
+    await until(
+      'no node of a probe',
+      async () => (await kazoo.run("result = len(zk.retry(zk.get_children, '/app'))")) === 2,
+      40_000,
+    );
   }, 150_000);
 
   test('path gauges are absent during an outage, which ends with a member whose epoch file inspect has repaired', async () => {
-    const run = zooscope(home, ['watch', group.connectString, '--every', '1', '--listen', '0', '--rules', file('one.rules', 'in /app at least 1')]);
+    const run = zooscope(home, [
+      'watch',
+      group.connectString,
+      '--every',
+      '1',
+      '--listen',
+      '0',
+      '--rules',
+      file('one.rules', 'in /app at least 1'),
+    ]);
     onTestFinished(() => void run.child.kill('SIGKILL'));
     const url = await until('the page', () => /http:\S+/.exec(run.err())?.[0], 40_000);
     const scrape = async (): Promise<string> => (await fetch(url)).text();
@@ -163,7 +249,9 @@ describeWith(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitoring without a w
     const inspect = zooscope(home, ['inspect', apache.dataDir, '--repair-to', join(home, 'repaired')]);
     await inspect.ended;
     expect(inspect.out()).toContain('currentEpoch does not fit the data');
-    expect(['myid', 'version-2/acceptedEpoch'].map((name) => readFileSync(join(home, 'repaired', name), 'utf8'))).toEqual(['1\n', accepted]);
+    expect(
+      ['myid', 'version-2/acceptedEpoch'].map((name) => readFileSync(join(home, 'repaired', name), 'utf8')),
+    ).toEqual(['1\n', accepted]);
     rmSync(folder, { recursive: true });
     cpSync(join(home, 'repaired/version-2'), folder, { recursive: true });
     await apache.start();

@@ -23,23 +23,38 @@ describe('practice', () => {
   });
 
   const lastOf = (recipe: PracticeClient['recipe'], who: PracticeWho): PracticeClient | undefined =>
-    app.told('practice.changed').at(-1)?.clients.find((each) => each.recipe === recipe && each.who === who);
-  const becomes = (recipe: PracticeClient['recipe'], who: PracticeWho, state: PracticeClient['state']): Promise<PracticeClient> =>
+    app
+      .told('practice.changed')
+      .at(-1)
+      ?.clients.find((each) => each.recipe === recipe && each.who === who);
+  const becomes = (
+    recipe: PracticeClient['recipe'],
+    who: PracticeWho,
+    state: PracticeClient['state'],
+  ): Promise<PracticeClient> =>
     until(`${who}: ${state}`, () => {
       const client = lastOf(recipe, who);
       return client?.state === state ? client : null;
     });
   const begin = (recipe: 'lock' | 'election' | 'queue' | 'service', who: PracticeWho, path: string): Promise<null> =>
     app.call('practice.begin', { connectionId, recipe, who, path, name: who });
-  const children = async (path: string): Promise<number> => (await app.call('node.read', { connectionId, path, watch: false })).stat.numChildren;
+  const children = async (path: string): Promise<number> =>
+    (await app.call('node.read', { connectionId, path, watch: false })).stat.numChildren;
 
   test('the one who waits gets the lock of a crashed one when its session ends, with a larger fence', async () => {
     await begin('lock', 'you', '/locks/try');
     const first = await becomes('lock', 'you', 'has');
     await begin('lock', 'second', '/locks/try');
     expect(await becomes('lock', 'second', 'waits')).toMatchObject({ ahead: 1, sessionTimeoutMs: 2_000 });
-    const { found: [seen] } = await app.call('coordination.find', { connectionId, path: null });
-    expect(seen).toMatchObject({ path: '/locks/try', kind: 'lock', holders: [{ who: 'you', session: first.session }], waiting: [{ who: 'second' }] });
+    const {
+      found: [seen],
+    } = await app.call('coordination.find', { connectionId, path: null });
+    expect(seen).toMatchObject({
+      path: '/locks/try',
+      kind: 'lock',
+      holders: [{ who: 'you', session: first.session }],
+      waiting: [{ who: 'second' }],
+    });
 
     await app.call('practice.crash', { connectionId, recipe: 'lock', who: 'you' });
     const crashed = await becomes('lock', 'you', 'crashed');
@@ -61,7 +76,12 @@ describe('practice', () => {
     await becomes('election', 'second', 'waits');
     await app.call('practice.end', { connectionId, recipe: 'election', who: 'you' });
     const { node } = await becomes('election', 'second', 'has');
-    const { token } = await app.call('node.deletePreview', { connectionId, path: node as string, limit: 10, jobId: 'preview' });
+    const { token } = await app.call('node.deletePreview', {
+      connectionId,
+      path: node as string,
+      limit: 10,
+      jobId: 'preview',
+    });
     await app.call('node.delete', { connectionId, path: node as string, token, jobId: 'delete' });
     await becomes('election', 'second', 'deleted');
   });
@@ -74,9 +94,21 @@ describe('practice', () => {
     await app.call('practice.end', { connectionId, recipe: 'queue', who: 'second' });
     expect(await children('/queue/try/entries')).toBe(0);
 
-    await Promise.all((['you', 'second', 'you', 'second'] as const).map((who) => app.call('practice.count', { connectionId, who, path: '/counters/try' })));
+    await Promise.all(
+      (['you', 'second', 'you', 'second'] as const).map((who) =>
+        app.call('practice.count', { connectionId, who, path: '/counters/try' }),
+      ),
+    );
     expect([lastOf('counter', 'you')?.number, lastOf('counter', 'second')?.number]).toContain(4n);
-    await app.call('node.create', { connectionId, path: '/words', kind: 'persistent', data: text('ten'), acl: null, ttlMs: null, parents: false });
+    await app.call('node.create', {
+      connectionId,
+      path: '/words',
+      kind: 'persistent',
+      data: text('ten'),
+      acl: null,
+      ttlMs: null,
+      parents: false,
+    });
     await app.call('practice.count', { connectionId, who: 'you', path: '/words' });
     expect(lastOf('counter', 'you')?.failure).toMatchObject({ code: 'NotANumber' });
   });
@@ -85,10 +117,15 @@ describe('practice', () => {
     await begin('service', 'you', '/services/try');
     await becomes('service', 'you', 'has');
     const other = await app.open(`${servers.connectString}/services`, { environment: 'development' });
-    expect(await app.fail('practice.begin', { connectionId: other, recipe: 'lock', who: 'you', path: '/l', name: '' })).toMatchObject({ code: 'NotLocal' });
-    expect(await app.fail('practice.count', { connectionId: other, who: 'you', path: '/l' })).toMatchObject({ code: 'NotLocal' });
+    expect(
+      await app.fail('practice.begin', { connectionId: other, recipe: 'lock', who: 'you', path: '/l', name: '' }),
+    ).toMatchObject({ code: 'NotLocal' });
+    expect(await app.fail('practice.count', { connectionId: other, who: 'you', path: '/l' })).toMatchObject({
+      code: 'NotLocal',
+    });
     await app.call('connections.close', { connectionId });
-    const list = async (): Promise<number> => (await app.call('node.read', { connectionId: other, path: '/try', watch: false })).stat.numChildren;
+    const list = async (): Promise<number> =>
+      (await app.call('node.read', { connectionId: other, path: '/try', watch: false })).stat.numChildren;
     await until('the instance is gone', async () => (await list()) === 0);
   });
 });

@@ -4,7 +4,12 @@ import { createServer, type Socket } from 'node:net';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { formatMembership, makeMembership, parseMembershipText, type Membership } from '../../src/ensemble/replication/quorum/membership.ts';
+import {
+  formatMembership,
+  makeMembership,
+  parseMembershipText,
+  type Membership,
+} from '../../src/ensemble/replication/quorum/membership.ts';
 import { readLearnerPacket, type LearnerPacket } from '../../src/wire/quorum/learner-packets.ts';
 import { STATE } from '../../src/wire/quorum/notification.ts';
 import { QuorumPacketDecoder } from '../../src/wire/quorum/quorum-packet.ts';
@@ -24,16 +29,26 @@ interface Setting {
 }
 
 /** A membership of these ids; all but ours are Apache's servers, prepared and not started. */
-async function prepare(sids: readonly bigint[], ours: bigint, config: Readonly<Record<string, string>> = {}): Promise<Setting> {
+async function prepare(
+  sids: readonly bigint[],
+  ours: bigint,
+  config: Readonly<Record<string, string>> = {},
+): Promise<Setting> {
   const ports = await freePorts(sids.length * 3);
-  const membership = makeMembership(sids.map((sid, i) => ({
-    sid,
-    addresses: [{ host, quorumPort: ports[i * 3] ?? 0, electionPort: ports[i * 3 + 1] ?? 0 }],
-    role: 'participant',
-    client: null, secureClient: null, unreadClients: null,
-  })));
+  const membership = makeMembership(
+    sids.map((sid, i) => ({
+      sid,
+      addresses: [{ host, quorumPort: ports[i * 3] ?? 0, electionPort: ports[i * 3 + 1] ?? 0 }],
+      role: 'participant',
+      client: null,
+      secureClient: null,
+      unreadClients: null,
+    })),
+  );
   const directory = temporaryDirectory();
-  const lines = formatMembership(membership).split('\n').filter((line) => line.startsWith('server.'));
+  const lines = formatMembership(membership)
+    .split('\n')
+    .filter((line) => line.startsWith('server.'));
   const servers = new Map<bigint, ServerHandle>();
   sids.forEach((sid, i) => {
     if (sid === ours) return;
@@ -43,13 +58,35 @@ async function prepare(sids: readonly bigint[], ours: bigint, config: Readonly<R
     writeFileSync(join(dataDir, 'myid'), `${sid}\n`);
     const clientPort = ports[i * 3 + 2] ?? 0;
     const settings = {
-      tickTime: '500', initLimit: '10', syncLimit: '5', dataDir, clientPort: String(clientPort), clientPortAddress: host,
-      'admin.enableServer': 'false', '4lw.commands.whitelist': '*', ...config,
+      tickTime: '500',
+      initLimit: '10',
+      syncLimit: '5',
+      dataDir,
+      clientPort: String(clientPort),
+      clientPortAddress: host,
+      'admin.enableServer': 'false',
+      '4lw.commands.whitelist': '*',
+      ...config,
     };
     const configFile = join(home, 'zoo.cfg');
-    writeFileSync(configFile, [...Object.entries(settings).map(([key, value]) => `${key}=${value}`), ...lines, ''].join('\n'));
+    writeFileSync(
+      configFile,
+      [...Object.entries(settings).map(([key, value]) => `${key}=${value}`), ...lines, ''].join('\n'),
+    );
     const logFile = join(home, 'server.log');
-    servers.set(sid, createServerProcess({ id: Number(sid), kind: 'apache', clientPort, dataDir, configFile, logFile, jvm: [], launcher: apacheLauncher }));
+    servers.set(
+      sid,
+      createServerProcess({
+        id: Number(sid),
+        kind: 'apache',
+        clientPort,
+        dataDir,
+        configFile,
+        logFile,
+        jvm: [],
+        launcher: apacheLauncher,
+      }),
+    );
   });
   return {
     membership,
@@ -88,11 +125,15 @@ describeWith(['java', 'zookeeper'], 'our voter among Apache servers', () => {
     await setting.apache(3n).waitServing();
     await setting.apache(2n).waitServing();
     expect(await setting.apache(3n).mode()).toBe('leader');
-    expect(setting.apache(3n).log()).toMatch(/n\.sid:1, n\.state:LOOKING, n\.leader:\d, n\.round:0x1, n\.peerEpoch:0x0, n\.zxid:0x0, message format version:0x2, n\.config version:0x0/);
+    expect(setting.apache(3n).log()).toMatch(
+      /n\.sid:1, n\.state:LOOKING, n\.leader:\d, n\.round:0x1, n\.peerEpoch:0x0, n\.zxid:0x0, message format version:0x2, n\.config version:0x0/,
+    );
 
     // In FOLLOWING, it tells a server that comes back whom it follows.
     await setting.apache(2n).restart();
-    await until('the answer to the server that came back', () => /my state:LOOKING; n\.sid:1, n\.state:FOLLOWING, n\.leader:3/.test(setting.apache(2n).log()));
+    await until('the answer to the server that came back', () =>
+      /my state:LOOKING; n\.sid:1, n\.state:FOLLOWING, n\.leader:3/.test(setting.apache(2n).log()),
+    );
     expect(ours.logged).toEqual([]);
   });
 
@@ -106,7 +147,9 @@ describeWith(['java', 'zookeeper'], 'our voter among Apache servers', () => {
     expect(first.supporters).toEqual(new Set([2n, 3n]));
 
     await setting.apache(3n).kill();
-    await until('server 2 looks for a leader', () => /my state:LOOKING; n\.sid:1, n\.state:FOLLOWING/.test(setting.apache(2n).log()));
+    await until('server 2 looks for a leader', () =>
+      /my state:LOOKING; n\.sid:1, n\.state:FOLLOWING/.test(setting.apache(2n).log()),
+    );
     ours.look(nothing);
     const second = await ours.outcome();
     expect([second.state, second.vote.leader, second.vote.peerEpoch]).toEqual([STATE.following, 2n, 1n]);
@@ -123,10 +166,12 @@ describeWith(['java', 'zookeeper'], 'our voter among Apache servers', () => {
       sockets.add(socket);
       const decoder = new QuorumPacketDecoder();
       socket.on('error', () => undefined);
-      socket.on('data', (chunk) => decoder.push(chunk, (packet) => {
-        const message = readLearnerPacket(packet);
-        if (message !== null) infos.push(message);
-      }));
+      socket.on('data', (chunk) =>
+        decoder.push(chunk, (packet) => {
+          const message = readLearnerPacket(packet);
+          if (message !== null) infos.push(message);
+        }),
+      );
     }).listen(quorumPort, host);
     try {
       await using machine = await startElectionHost({ sid: ours, membership: setting.membership });
@@ -134,7 +179,10 @@ describeWith(['java', 'zookeeper'], 'our voter among Apache servers', () => {
       machine.look({ lastZxid: 0x3_0000_0007n, currentEpoch: 3n });
       const outcome = await machine.outcome();
       expect([outcome.state, outcome.vote.leader]).toEqual([STATE.leading, ours]);
-      await until('both followers', () => new Set(infos.flatMap((info) => (info.kind === 'info' ? [info.sid] : []))).size === 2);
+      await until(
+        'both followers',
+        () => new Set(infos.flatMap((info) => (info.kind === 'info' ? [info.sid] : []))).size === 2,
+      );
       const info = { kind: 'info', observer: false, acceptedEpoch: 0, protocolVersion: 0x1_0000, configVersion: 0n };
       expect(infos).toContainEqual({ ...info, sid: 1n });
       expect(infos).toContainEqual({ ...info, sid: 33n });

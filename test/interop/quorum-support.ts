@@ -19,19 +19,27 @@ export interface MemberOf {
 }
 
 /** An ensemble, its members in id order. */
-export function startMembers(members: readonly MemberOf[], options: { readonly config?: Keys; readonly waitServing?: boolean } = {}): Promise<ServersHandle> {
+export function startMembers(
+  members: readonly MemberOf[],
+  options: { readonly config?: Keys; readonly waitServing?: boolean } = {},
+): Promise<ServersHandle> {
   return startServers({
     name: members.map(({ kind }) => kind).join(', '),
     quorum: true,
     ...options,
-    members: members.map((member) => ({ ...member, launcher: member.kind === 'apache' ? apacheLauncher : embeddedLauncher })),
+    members: members.map((member) => ({
+      ...member,
+      launcher: member.kind === 'apache' ? apacheLauncher : embeddedLauncher,
+    })),
   });
 }
 
 /** Writes keys into a server's zoo.cfg, over those that are there; it reads them when it starts the next time. */
 export function setKeys(server: ServerHandle, keys: Keys): void {
   const names = Object.keys(keys);
-  const kept = readFileSync(server.configFile, 'utf8').split('\n').filter((line) => line !== '' && !names.some((name) => line.startsWith(`${name}=`)));
+  const kept = readFileSync(server.configFile, 'utf8')
+    .split('\n')
+    .filter((line) => line !== '' && !names.some((name) => line.startsWith(`${name}=`)));
   writeFileSync(server.configFile, [...kept, ...names.map((name) => `${name}=${keys[name]}`), ''].join('\n'));
 }
 

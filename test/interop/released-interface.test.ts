@@ -99,7 +99,10 @@ function parseDocuments(stdout: string): unknown[] {
   try {
     return [JSON.parse(stdout)];
   } catch {
-    return stdout.split('\n').filter(Boolean).map((line): unknown => JSON.parse(line));
+    return stdout
+      .split('\n')
+      .filter(Boolean)
+      .map((line): unknown => JSON.parse(line));
   }
 }
 

@@ -28,7 +28,10 @@ describeWith(['java', 'zookeeper'], 'creating znodes', () => {
 
   async function readAcl(path: string): Promise<string> {
     const lines = await admin.ok(`getAcl ${path}`);
-    return lines.join('').replaceAll(/['\s]/g, '').replace(/digest,(\w+):[^:]{28}/g, '$1');
+    return lines
+      .join('')
+      .replaceAll(/['\s]/g, '')
+      .replace(/digest,(\w+):[^:]{28}/g, '$1');
   }
 
   async function undoLast(): Promise<void> {

@@ -52,22 +52,46 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
     removeTemporaryDirectory(home);
   });
 
-  const asked = (filter: string, nodesPerSecondMax: number | null = null) => ({ connectionId, walkId: filter, filter, zoneMinutes: 0, nodesPerSecondMax });
+  const asked = (filter: string, nodesPerSecondMax: number | null = null) => ({
+    connectionId,
+    walkId: filter,
+    filter,
+    zoneMinutes: 0,
+    nodesPerSecondMax,
+  });
   const eventsOf = (walkId: string) => app.told('walk.progress').filter((event) => event.walkId === walkId);
-  const search = async (filter: string) => ({ ...(await app.call('search.run', asked(filter))), paths: eventsOf(filter).flatMap(({ hits }) => hits.map(({ path }) => path)) });
-  const measure = (path: string, sample: boolean) => app.call('space.measure', { connectionId, walkId: 'space', nodesPerSecondMax: null, path, sample });
+  const search = async (filter: string) => ({
+    ...(await app.call('search.run', asked(filter))),
+    paths: eventsOf(filter).flatMap(({ hits }) => hits.map(({ path }) => path)),
+  });
+  const measure = (path: string, sample: boolean) =>
+    app.call('space.measure', { connectionId, walkId: 'space', nodesPerSecondMax: null, path, sample });
   async function cli(...argv: string[]): Promise<{ code: number | string; out: string; err: string }> {
     const run = zooscope(home, argv);
     return { code: await run.ended, out: run.out(), err: run.err() };
   }
   async function undoNewest(): Promise<void> {
-    const { operations: [newest] } = await app.call('history.list', { profileId: null, path: null, below: false, from: 0, count: 1 });
-    await app.call('history.undo', { connectionId, operationId: newest!.operationId, indexes: null, conflicts: 'leave' });
-    await until('undone', () => app.told('history.operation').some(({ operationId, state }) => operationId === newest!.operationId && state === 'undone'));
+    const {
+      operations: [newest],
+    } = await app.call('history.list', { profileId: null, path: null, below: false, from: 0, count: 1 });
+    await app.call('history.undo', {
+      connectionId,
+      operationId: newest!.operationId,
+      indexes: null,
+      conflicts: 'leave',
+    });
+    await until('undone', () =>
+      app
+        .told('history.operation')
+        .some(({ operationId, state }) => operationId === newest!.operationId && state === 'undone'),
+    );
   }
 
   test('values are found, and what may not be read is named', async () => {
-    expect(await search('value db-7')).toMatchObject({ paths: ['/app/pool.json', ...SEVENS], unreadablePaths: ['/closed/secret'] });
+    expect(await search('value db-7')).toMatchObject({
+      paths: ['/app/pool.json', ...SEVENS],
+      unreadablePaths: ['/closed/secret'],
+    });
   });
 
   test('nothing is read that the filter has decided', async () => {
@@ -108,36 +132,61 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
     expect(whole.lists[0]).toEqual({ path: '/big/g00', children: 400, bytes: 20 + 400 * 8 });
     expect(whole.subtrees.filter(({ nodes }) => nodes === 401)).toHaveLength(30);
     expect(sample).toMatchObject({ estimated: true, total: whole.total, counts: { nodes: 1_031 } });
-    expect(await measure('/app', true)).toMatchObject({ estimated: false, total: { nodes: 4, bytes: 900_019, ephemerals: 1 } });
+    expect(await measure('/app', true)).toMatchObject({
+      estimated: false,
+      total: { nodes: 4, bytes: 900_019, ephemerals: 1 },
+    });
   });
 
   test('an ACL for many is not written over a change of somebody else, and is undone as one', async () => {
     const acl = [{ perms: 17, id: { scheme: 'world', id: 'anyone' } }];
-    const shown = async () => (await app.call('many.read', { connectionId, paths: SEVENS, part: 'acl' })).nodes
-      .flatMap((node) => (node.kind === 'acl' ? [{ path: node.path, aversion: node.stat.aversion, czxid: node.stat.czxid }] : []));
-    const perms = (): Promise<unknown> => kazoo.run('result = list({zk.get_acls(path)[0][0].perms for path in args})', SEVENS);
+    const shown = async () =>
+      (await app.call('many.read', { connectionId, paths: SEVENS, part: 'acl' })).nodes.flatMap((node) =>
+        node.kind === 'acl' ? [{ path: node.path, aversion: node.stat.aversion, czxid: node.stat.czxid }] : [],
+      );
+    const perms = (): Promise<unknown> =>
+      kazoo.run('result = list({zk.get_acls(path)[0][0].perms for path in args})', SEVENS);
     const nodes = await shown();
     await kazoo.setAcl(SEVENS[3]!, (await kazoo.getAcl(SEVENS[3]!)).acl);
-    expect(await app.call('many.writeAcl', { connectionId, acl, nodes })).toMatchObject({ written: 0, changed: [SEVENS[3]] });
-    expect(await app.call('many.writeAcl', { connectionId, acl, nodes: await shown() })).toMatchObject({ written: 30, refused: [] });
+    expect(await app.call('many.writeAcl', { connectionId, acl, nodes })).toMatchObject({
+      written: 0,
+      changed: [SEVENS[3]],
+    });
+    expect(await app.call('many.writeAcl', { connectionId, acl, nodes: await shown() })).toMatchObject({
+      written: 30,
+      refused: [],
+    });
     expect(await perms()).toEqual([17]);
     await undoNewest();
     expect(await perms()).toEqual([31]);
-    await app.call('many.writeAcl', { connectionId, acl: [{ ...acl[0]!, perms: 15 }], nodes: (await shown()).slice(0, 1) });
-    expect(await app.call('many.writeAcl', { connectionId, acl, nodes: await shown() })).toMatchObject({ written: 29, refused: [{ code: 'NoAuth' }] });
-    expect((await app.call('history.list', { profileId: null, path: null, below: false, from: 0, count: 1 })).operations).toMatchObject([{ nodes: 29 }]);
+    await app.call('many.writeAcl', {
+      connectionId,
+      acl: [{ ...acl[0]!, perms: 15 }],
+      nodes: (await shown()).slice(0, 1),
+    });
+    expect(await app.call('many.writeAcl', { connectionId, acl, nodes: await shown() })).toMatchObject({
+      written: 29,
+      refused: [{ code: 'NoAuth' }],
+    });
+    expect(
+      (await app.call('history.list', { profileId: null, path: null, below: false, from: 0, count: 1 })).operations,
+    ).toMatchObject([{ nodes: 29 }]);
     await undoNewest();
   });
 
   test('chosen nodes are deleted in one transaction; one that was changed since stays', async () => {
     const at = { connectionId, path: '/big', jobId: 'delete' };
-    const preview = async (): Promise<string> => (await app.call('node.deletePreview', { ...at, only: ['g00/n007', 'g01/n007'], limit: 100 })).token;
+    const preview = async (): Promise<string> =>
+      (await app.call('node.deletePreview', { ...at, only: ['g00/n007', 'g01/n007'], limit: 100 })).token;
     expect((await app.call('node.delete', { ...at, token: await preview() })).deleted).toBe(2);
     expect(await kazoo.run('result = zk.exists("/big/g00").pzxid == zk.exists("/big/g01").pzxid')).toBe(true);
     await undoNewest();
     const token = await preview();
     await kazoo.set('/big/g01/n007', 'host=db-7\n');
-    expect(await app.call('node.delete', { ...at, token })).toMatchObject({ deleted: 1, left: [{ path: '/big/g01/n007' }] });
+    expect(await app.call('node.delete', { ...at, token })).toMatchObject({
+      deleted: 1,
+      left: [{ path: '/big/g01/n007' }],
+    });
     expect(app.told('history.operation').at(-1)).toMatchObject({ kind: 'delete', nodes: 1 });
     await undoNewest();
   });
@@ -149,11 +198,20 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
     await app.call('quota.write', { ...at, limits, shown: null });
     // Not by kazoo 2.8, which hangs on this answer.
     expect(JSON.stringify(await runCliOnce(group.connectString, ['create', '/q/a/c']))).toMatch(/quota has exceeded/i);
-    expect(JSON.stringify(await runCliOnce(group.connectString, ['listquota', '/q/a']))).toMatch(/bytes=500.*countHardLimit=2/);
+    expect(JSON.stringify(await runCliOnce(group.connectString, ['listquota', '/q/a']))).toMatch(
+      /bytes=500.*countHardLimit=2/,
+    );
     expect(await quotas()).toMatchObject([{ path: '/q/a', limits, used: { count: 2, bytes: 0 } }]);
-    for (const path of ['/q', '/q/a/b']) expect((await app.fail('quota.write', { connectionId, path, limits, shown: null })).message).toContain('/q/a has a quota');
+    for (const path of ['/q', '/q/a/b'])
+      expect((await app.fail('quota.write', { connectionId, path, limits, shown: null })).message).toContain(
+        '/q/a has a quota',
+      );
     expect((await app.fail('quota.write', { ...at, limits, shown: 1n })).code).toBe('BadVersion');
-    await app.call('quota.write', { ...at, limits: { ...limits, countHardLimit: 3 }, shown: (await quotas())[0]!.mzxid });
+    await app.call('quota.write', {
+      ...at,
+      limits: { ...limits, countHardLimit: 3 },
+      shown: (await quotas())[0]!.mzxid,
+    });
     await kazoo.create('/q/a/c');
     await app.call('quota.write', { ...at, limits: NO_LIMITS, shown: (await quotas())[0]!.mzxid });
     expect(await kazoo.run('result = zk.get_children("/zookeeper/quota")')).toEqual([]);
@@ -164,17 +222,36 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a rea
 
   test('find prints a path a line, and says by its exit code whether it saw all', async () => {
     const { connectString } = group;
-    expect(await cli('find', connectString, '/big', '--name', 'n00*', '--value', 'db-7', '--limit', '2', '--quiet')).toEqual({ code: 0, out: `${SEVENS[0]}\n${SEVENS[1]}\n`, err: '' });
-    expect(JSON.parse((await cli('find', connectString, '/app', 'value $.hosts[0] = db-7', '--json')).out)).toMatchObject({ path: '/app/pool.json', stat: { dataLength: 19, ephemeralOwner: '0x0' } });
-    expect(await cli('find', connectString, '/closed', 'value x')).toMatchObject({ code: 1, out: '', err: expect.stringContaining('/closed/secret') });
-    expect(await cli('find', connectString, '/', 'size > lots')).toMatchObject({ code: 2, err: expect.stringContaining('  size > lots\n         ^^^^') });
+    expect(
+      await cli('find', connectString, '/big', '--name', 'n00*', '--value', 'db-7', '--limit', '2', '--quiet'),
+    ).toEqual({ code: 0, out: `${SEVENS[0]}\n${SEVENS[1]}\n`, err: '' });
+    expect(
+      JSON.parse((await cli('find', connectString, '/app', 'value $.hosts[0] = db-7', '--json')).out),
+    ).toMatchObject({ path: '/app/pool.json', stat: { dataLength: 19, ephemeralOwner: '0x0' } });
+    expect(await cli('find', connectString, '/closed', 'value x')).toMatchObject({
+      code: 1,
+      out: '',
+      err: expect.stringContaining('/closed/secret'),
+    });
+    expect(await cli('find', connectString, '/', 'size > lots')).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('  size > lots\n         ^^^^'),
+    });
   });
 
   test('find and du go through an export as through its ensemble', async () => {
     const file = join(home, 'app.jsonl');
     await cli('export', group.connectString, '/app', '-o', file);
     expect((await cli('find', '--file', file, '/', '--value', 'db-7')).out).toBe('/pool.json\n');
-    expect(JSON.parse((await cli('du', '--file', file, '--depth', '0', '--json')).out)).toMatchObject({ path: '/', bytes: 900_019, nodes: 3 });
-    expect(await cli('du', group.connectString, '/app')).toMatchObject({ code: 0, out: expect.stringMatching(/\/app\n.*\/app\/large\n/), err: expect.stringContaining('86% of jute.maxbuffer') });
+    expect(JSON.parse((await cli('du', '--file', file, '--depth', '0', '--json')).out)).toMatchObject({
+      path: '/',
+      bytes: 900_019,
+      nodes: 3,
+    });
+    expect(await cli('du', group.connectString, '/app')).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/\/app\n.*\/app\/large\n/),
+      err: expect.stringContaining('86% of jute.maxbuffer'),
+    });
   });
 });

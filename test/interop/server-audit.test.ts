@@ -37,16 +37,27 @@ async function act(servers: ServersHandle): Promise<void> {
   await a.do(2, ask.delete('/zookeeper'));
   await a.do(7, ask.setAcl('/n0', jute.vector([jute.acl(5, 'world', 'anyone'), jute.acl(26, 'ip', '10.0.0.0/8')])));
   await a.do(7, ask.setAcl('/n0', open, 3));
-  await a.do(14, ask.multi(
-    [1, ask.create('/m', 'x')], [1, ask.create('/m/s', 'x', 2)], [15, ask.create('/m/e', 'x', 1)], [5, ask.setData('/m', 'z')], [13, ask.pathInt('/m', 1)], [2, ask.delete('/m/e')],
-  ));
+  await a.do(
+    14,
+    ask.multi(
+      [1, ask.create('/m', 'x')],
+      [1, ask.create('/m/s', 'x', 2)],
+      [15, ask.create('/m/e', 'x', 1)],
+      [5, ask.setData('/m', 'z')],
+      [13, ask.pathInt('/m', 1)],
+      [2, ask.delete('/m/e')],
+    ),
+  );
   await a.do(14, ask.multi([5, ask.setData('/m', 'z')], [2, ask.delete('/missing')], [5, ask.setData('/m', 'z')]));
   await a.do(14, ask.multi());
   await a.do(14, Buffer.from([0, 0, 0, 1]));
   await a.do(1, Buffer.from([0, 0, 0, 1]));
   for (const type of [1, 2, 5, 7]) await a.do(type, jute.string('/cut-off'));
   await a.do(4, ask.read('/m'));
-  await a.do(16, Buffer.concat([jute.string(null), jute.string(null), jute.string('server.1=x:1:2;3'), jute.long(-1n)]));
+  await a.do(
+    16,
+    Buffer.concat([jute.string(null), jute.string(null), jute.string('server.1=x:1:2;3'), jute.long(-1n)]),
+  );
   const b = await room.join('b');
   await b.do(100, ask.auth('digest', 'bob:bobsecret'), -4);
   await b.do(100, ask.auth('digest', 'super:admin'), -4);
@@ -68,10 +79,12 @@ const linesOf = (text: string): string[] =>
 /** Sessions by the order in which they come. */
 function masked(lines: readonly string[]): string[] {
   const sessions: string[] = [];
-  return lines.map((line) => line.replace(/session=(0x[0-9a-f]+)/, (_all, id: string) => {
-    if (!sessions.includes(id)) sessions.push(id);
-    return `session=#${sessions.indexOf(id)}`;
-  }));
+  return lines.map((line) =>
+    line.replace(/session=(0x[0-9a-f]+)/, (_all, id: string) => {
+      if (!sessions.includes(id)) sessions.push(id);
+      return `session=#${sessions.indexOf(id)}`;
+    }),
+  );
 }
 
 describeWith(['java', 'zookeeper'], 'the audit log beside Apache’s', () => {
@@ -115,7 +128,11 @@ describeWith([], 'the audit log', () => {
       const file = join(on.server(1).dataDir, 'zookeeper_audit.log');
       expect(existsSync(file)).toBe(true);
       const lines = linesOf(readFileSync(file, 'utf8'));
-      expect(lines.map((line) => line.split('\t').at(-1))).toEqual(['result=success', 'result=failure', 'result=invoked']);
+      expect(lines.map((line) => line.split('\t').at(-1))).toEqual([
+        'result=success',
+        'result=failure',
+        'result=invoked',
+      ]);
       expect(lines[1]).toContain('\tznode=/x\\u000asession=0x0\\u0009user=root\tznode_type=persistent\tresult=failure');
     } finally {
       await off.stopAll();

@@ -77,8 +77,13 @@ quit
 async function zkCliTour(server: ServerHandle): Promise<string[]> {
   const { java, zookeeper } = requireParts('java', 'zookeeper');
   const cli = spawn(java.command, [
-    ...quickJava(), '-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-cp', zookeeper.classpath,
-    'org.apache.zookeeper.ZooKeeperMain', '-server', server.connectString,
+    ...quickJava(),
+    '-Dorg.slf4j.simpleLogger.defaultLogLevel=off',
+    '-cp',
+    zookeeper.classpath,
+    'org.apache.zookeeper.ZooKeeperMain',
+    '-server',
+    server.connectString,
   ]);
   let out = '';
   cli.stdout.setEncoding('utf8').on('data', (text: string) => (out += text));
@@ -164,13 +169,16 @@ result = [[str(item) if isinstance(item, str) else type(item).__name__ for item 
     await changer.create('/not-yet');
     await expect.poll(() => watcher.events.length).toBe(3);
     expect(watcher.events.map(({ type, path }) => `${type} ${path}`)).toEqual([
-      'CHILD /watched', 'CHANGED /watched', 'CREATED /not-yet',
+      'CHILD /watched',
+      'CHANGED /watched',
+      'CREATED /not-yet',
     ]);
   });
 
   test('runs its recipes: locks, counters, elections, queues', async () => {
     await using kazoo = await startKazoo(group.connectString);
-    const result = await kazoo.run(`
+    const result = await kazoo.run(
+      `
 import threading
 hosts = args
 done = []
@@ -192,7 +200,9 @@ leaders = []
 election = zk.Election('/election', 'one')
 election.run(lambda: leaders.append(election.contenders()))
 result = [len(done), zk.Counter('/counter').value, taken, leaders, zk.get_children('/lock')]
-`, group.connectString);
+`,
+      group.connectString,
+    );
     expect(result).toEqual([40, 40, ['0', '1', '2', '3', '4'], [['one']], []]);
   });
 
@@ -245,7 +255,11 @@ describe('sessions', () => {
     await server.kill();
     await server.start();
     const after = await connectRaw(server.host, server.clientPort);
-    const again = await after.connectSession({ timeoutMs: 8_000, sessionId: session.sessionId, password: session.password });
+    const again = await after.connectSession({
+      timeoutMs: 8_000,
+      sessionId: session.sessionId,
+      password: session.password,
+    });
     expect(again.sessionId).toBe(session.sessionId);
     expect((await after.request(3, ask.read('/mine'))).err).toBe(0);
     expect((await after.request(-11)).err).toBe(0);

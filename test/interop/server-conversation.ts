@@ -5,7 +5,13 @@
  */
 
 import { apacheHas } from '../support/apache-releases.ts';
-import { connectRaw, connectRequestPayload, jute, type RawClient, type RawConnectOptions } from '../support/raw-client.ts';
+import {
+  connectRaw,
+  connectRequestPayload,
+  jute,
+  type RawClient,
+  type RawConnectOptions,
+} from '../support/raw-client.ts';
 
 export const open = jute.vector([jute.acl(31, 'world', 'anyone')]);
 
@@ -26,8 +32,14 @@ export const ask = {
   path: (path: string | null) => jute.string(path),
   pathInt: (path: string, value: number) => Buffer.concat([jute.string(path), jute.int(value)]),
   multi: (...ops: readonly (readonly [number, Uint8Array])[]) => {
-    const body = Buffer.concat([...ops.flatMap(([type, part]) => [multiHeader(type, false), part]), multiHeader(-1, true)]);
-    partsOf.set(body, ops.map(([type]) => type));
+    const body = Buffer.concat([
+      ...ops.flatMap(([type, part]) => [multiHeader(type, false), part]),
+      multiHeader(-1, true),
+    ]);
+    partsOf.set(
+      body,
+      ops.map(([type]) => type),
+    );
     return body;
   },
   setWatches: (zxid: bigint, ...lists: readonly (readonly string[])[]) =>
@@ -148,7 +160,9 @@ class Cursor {
       case 22:
         return this.multi();
       case 107:
-        return `[${Array.from({ length: this.int() }, () => `${this.text()}:${this.text()}`).sort().join(' ')}]`;
+        return `[${Array.from({ length: this.int() }, () => `${this.text()}:${this.text()}`)
+          .sort()
+          .join(' ')}]`;
       default:
         return this.rest();
     }
@@ -230,7 +244,9 @@ export class Talker {
     } else {
       const rest = body.body(type);
       const left = body.bytes.length - body.at;
-      this.note(`op ${type} xid ${xid} zxid ${frame.readBigInt64BE(4)} err ${frame.readInt32BE(12)} ${rest}${left > 0 ? ` +${left}` : ''}`.trim());
+      this.note(
+        `op ${type} xid ${xid} zxid ${frame.readBigInt64BE(4)} err ${frame.readInt32BE(12)} ${rest}${left > 0 ? ` +${left}` : ''}`.trim(),
+      );
     }
     return xid;
   }

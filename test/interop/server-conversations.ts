@@ -7,9 +7,32 @@ import { sessionConversation } from './server-session-talk.ts';
 import { ask, open, type Conversation, type Room, type Talker } from './server-conversation.ts';
 
 const ODD_PATHS = [
-  '', '/', 'x', '//', '/a/', '/a//b', '/a/.', '/a/..', '/a/./b', '/.', '/..', '/a b', '/a\u0000b', '/a\u0001', '/a\u007f',
-  '/a\u009f', '/\ue000', '/\ufff0', '/\u00e9', '/\u4e2d\u6587', '/missing/x', '/zookeeper', '/zookeeper/quota',
-  '/zookeeper/config', '/zookeeper/mine', '/a\ud83d\ude00',
+  '',
+  '/',
+  'x',
+  '//',
+  '/a/',
+  '/a//b',
+  '/a/.',
+  '/a/..',
+  '/a/./b',
+  '/.',
+  '/..',
+  '/a b',
+  '/a\u0000b',
+  '/a\u0001',
+  '/a\u007f',
+  '/a\u009f',
+  '/\ue000',
+  '/\ufff0',
+  '/\u00e9',
+  '/\u4e2d\u6587',
+  '/missing/x',
+  '/zookeeper',
+  '/zookeeper/quota',
+  '/zookeeper/config',
+  '/zookeeper/mine',
+  '/a\ud83d\ude00',
 ];
 
 const acl = (...entries: readonly (readonly [number, string | null, string | null])[]): Uint8Array =>
@@ -104,12 +127,32 @@ export const conversations: readonly Conversation[] = [
       const a = await room.join('a');
       await a.do(107);
       const lists = [
-        jute.vector(null), jute.vector([]), acl([31, 'auth', '']), acl([31, 'world', 'someone']), acl([31, 'digest', 'x']),
-        acl([31, 'digest', 'a:b:c']), acl([31, 'digest', 'a:']), acl([31, 'digest', ':b']), acl([31, 'ip', '1.2.3']),
-        acl([31, 'ip', '1.2.3.4/33']), acl([31, 'ip', '1.2.3.4/8']), acl([31, 'sasl', 'bob']), acl([31, 'nope', 'x']),
-        acl([0, 'world', 'anyone']), acl([99, 'world', 'anyone']), acl([1, 'world', 'anyone'], [1, 'world', 'anyone']),
-        acl([31, 'super', '']), acl([1, 'x509', 'CN=a']), acl([31, 'ip', '127.0.0.1/32']), acl([31, null, 'x']), acl([31, null, null]),
-        acl([31, 'digest', null]), acl([31, 'world', null]), acl([31, 'ip', null]), acl([31, 'auth', null]), acl([31, '', 'x']),
+        jute.vector(null),
+        jute.vector([]),
+        acl([31, 'auth', '']),
+        acl([31, 'world', 'someone']),
+        acl([31, 'digest', 'x']),
+        acl([31, 'digest', 'a:b:c']),
+        acl([31, 'digest', 'a:']),
+        acl([31, 'digest', ':b']),
+        acl([31, 'ip', '1.2.3']),
+        acl([31, 'ip', '1.2.3.4/33']),
+        acl([31, 'ip', '1.2.3.4/8']),
+        acl([31, 'sasl', 'bob']),
+        acl([31, 'nope', 'x']),
+        acl([0, 'world', 'anyone']),
+        acl([99, 'world', 'anyone']),
+        acl([1, 'world', 'anyone'], [1, 'world', 'anyone']),
+        acl([31, 'super', '']),
+        acl([1, 'x509', 'CN=a']),
+        acl([31, 'ip', '127.0.0.1/32']),
+        acl([31, null, 'x']),
+        acl([31, null, null]),
+        acl([31, 'digest', null]),
+        acl([31, 'world', null]),
+        acl([31, 'ip', null]),
+        acl([31, 'auth', null]),
+        acl([31, '', 'x']),
       ];
       for (const [at, list] of lists.entries()) {
         await a.do(1, ask.create(`/acl${at}`, 'x', 0, list));
@@ -172,7 +215,14 @@ export const conversations: readonly Conversation[] = [
   {
     name: 'authentication that fails',
     async hold(room) {
-      for (const [scheme, credential] of [['nope', 'x'], ['world', 'anyone'], ['sasl', 'x'], ['x509', 'x'], ['auth', ''], ['super', '']] as const) {
+      for (const [scheme, credential] of [
+        ['nope', 'x'],
+        ['world', 'anyone'],
+        ['sasl', 'x'],
+        ['x509', 'x'],
+        ['auth', ''],
+        ['super', ''],
+      ] as const) {
         const a = await room.join(scheme);
         await a.do(100, ask.auth(scheme, credential), -4);
         await a.closed();
@@ -186,23 +236,59 @@ export const conversations: readonly Conversation[] = [
     async hold(room) {
       const a = await room.join('a');
       await a.do(14, ask.multi());
-      await a.do(14, ask.multi([1, ask.create('/x', '1')], [15, ask.create('/x/y', '2')], [5, ask.setData('/x', '3', 0)], [13, ask.pathInt('/x', 1)]));
+      await a.do(
+        14,
+        ask.multi(
+          [1, ask.create('/x', '1')],
+          [15, ask.create('/x/y', '2')],
+          [5, ask.setData('/x', '3', 0)],
+          [13, ask.pathInt('/x', 1)],
+        ),
+      );
       await a.do(14, ask.multi([1, ask.create('/x/z', '1')], [2, ask.delete('/x/z', 0)], [1, ask.create('/x/z', '2')]));
       await a.do(4, ask.read('/x/z'));
       await a.do(3, ask.read('/x'));
-      await a.do(14, ask.multi([1, ask.create('/w', '1')], [13, ask.pathInt('/x', 9)], [2, ask.delete('/x')], [5, ask.setData('/x', '')]));
+      await a.do(
+        14,
+        ask.multi(
+          [1, ask.create('/w', '1')],
+          [13, ask.pathInt('/x', 9)],
+          [2, ask.delete('/x')],
+          [5, ask.setData('/x', '')],
+        ),
+      );
       await a.do(3, ask.read('/w'));
       await a.do(14, ask.multi([2, ask.delete('/nope')]));
       await a.do(14, ask.multi([1, ask.create('bad', '')], [1, ask.create('/ok', '')]));
-      await a.do(14, ask.multi([1, ask.create('/x/s', '', 2)], [1, ask.create('/x/s', '', 2)], [15, ask.create('/x/e', '', 3)]));
-      await a.do(14, ask.multi([1, ask.create('/x/cont', '', 4)], [15, ask.create('/x/cont15', '', 4)], [19, ask.create('/x/cont19', '', 4)]));
+      await a.do(
+        14,
+        ask.multi([1, ask.create('/x/s', '', 2)], [1, ask.create('/x/s', '', 2)], [15, ask.create('/x/e', '', 3)]),
+      );
+      await a.do(
+        14,
+        ask.multi(
+          [1, ask.create('/x/cont', '', 4)],
+          [15, ask.create('/x/cont15', '', 4)],
+          [19, ask.create('/x/cont19', '', 4)],
+        ),
+      );
       // What is wrong with one part's flags spoils the whole since create2 is told from create there.
-      if (apacheHas('create2InMulti')) await a.do(14, ask.multi([2, ask.delete('/nope')], [1, ask.create('/x/bad', '', 9)]));
+      if (apacheHas('create2InMulti'))
+        await a.do(14, ask.multi([2, ask.delete('/nope')], [1, ask.create('/x/bad', '', 9)]));
       await a.do(14, ask.multi([21, ask.createTtl('/x/ttl', 5n)]));
       await a.do(14, ask.multi([4, ask.read('/x')]));
       await a.do(14, ask.multi([7, ask.setAcl('/x', open)]));
       await a.do(3, ask.read('/x'));
-      await a.do(22, ask.multi([4, ask.read('/x')], [8, ask.read('/x')], [4, ask.read('/nope')], [8, ask.read('/nope')], [4, ask.read('/')]));
+      await a.do(
+        22,
+        ask.multi(
+          [4, ask.read('/x')],
+          [8, ask.read('/x')],
+          [4, ask.read('/nope')],
+          [8, ask.read('/nope')],
+          [4, ask.read('/')],
+        ),
+      );
       await a.do(22, ask.multi());
       await a.do(22);
       await a.do(14);
@@ -287,32 +373,44 @@ export const conversations: readonly Conversation[] = [
       await a.do(106, ask.pathInt('/w', 0));
       await b.do(2, ask.delete('/w'));
       await a.do(11);
-      await a.do(14, ask.multi([1, ask.create('/w', '')], [1, ask.create('/w/c', '')], [5, ask.setData('/w', 'x')], [2, ask.delete('/w/c')]));
+      await a.do(
+        14,
+        ask.multi(
+          [1, ask.create('/w', '')],
+          [1, ask.create('/w/c', '')],
+          [5, ask.setData('/w', 'x')],
+          [2, ask.delete('/w/c')],
+        ),
+      );
       await a.do(2, ask.delete('/w'));
     },
   },
-  ...(apacheHas('watchKinds') ? [{
-    name: 'several ways of watching one path',
-    async hold(room: Room) {
-      const a = await room.join('a');
-      const b = await room.join('b');
-      const types = [1, 2, 3, 4, 5];
-      const watchAll = async (): Promise<void> => {
-        await each([4, 8], (op) => a.do(op, ask.read('/', true)));
-        await each([0, 1], (mode) => a.do(106, ask.pathInt('/', mode)));
-      };
-      await each(types, (type) => a.do(17, ask.pathInt('/', type)));
-      for (const type of types) {
-        await watchAll();
-        await b.do(17, ask.pathInt('/', type));
-        await each([18, 17, 18], (op) => a.do(op, ask.pathInt('/', type)));
-        await each(types, (other) => a.do(17, ask.pathInt('/', other)));
-        await changes(a, b);
-        await changes(a, b);
-      }
-      await a.do(18, ask.pathInt('/', 6));
-    },
-  }] : []),
+  ...(apacheHas('watchKinds')
+    ? [
+        {
+          name: 'several ways of watching one path',
+          async hold(room: Room) {
+            const a = await room.join('a');
+            const b = await room.join('b');
+            const types = [1, 2, 3, 4, 5];
+            const watchAll = async (): Promise<void> => {
+              await each([4, 8], (op) => a.do(op, ask.read('/', true)));
+              await each([0, 1], (mode) => a.do(106, ask.pathInt('/', mode)));
+            };
+            await each(types, (type) => a.do(17, ask.pathInt('/', type)));
+            for (const type of types) {
+              await watchAll();
+              await b.do(17, ask.pathInt('/', type));
+              await each([18, 17, 18], (op) => a.do(op, ask.pathInt('/', type)));
+              await each(types, (other) => a.do(17, ask.pathInt('/', other)));
+              await changes(a, b);
+              await changes(a, b);
+            }
+            await a.do(18, ask.pathInt('/', 6));
+          },
+        },
+      ]
+    : []),
   {
     name: 'watches registered again',
     async hold(room) {
@@ -462,7 +560,8 @@ function seeds(): readonly number[] {
 
 /** By seed, which stands in the name. */
 export const randomConversations = seeds().flatMap((seed) => [
-  randomConversation(seed, RANDOM_REQUESTS), sessionConversation(seed, RANDOM_REQUESTS),
+  randomConversation(seed, RANDOM_REQUESTS),
+  sessionConversation(seed, RANDOM_REQUESTS),
 ]);
 
 const lastConversation: Conversation = {
@@ -470,13 +569,16 @@ const lastConversation: Conversation = {
   ownZxids: apacheHas('unreadableWithoutZxid'),
   async hold(room) {
     const a = await room.join('a');
-    for (const body of [Buffer.alloc(0), jute.int(-1), jute.int(0x7fff_ffff)]) await each([1, 2, 5, 7, 15, 19, 21], (op) => a.do(op, body));
+    for (const body of [Buffer.alloc(0), jute.int(-1), jute.int(0x7fff_ffff)])
+      await each([1, 2, 5, 7, 15, 19, 21], (op) => a.do(op, body));
   },
 };
 
 /** Conversations by chance alone when seeds are asked for: sessions that the others leave would expire meanwhile. */
 export const chosenConversations =
-  process.env['ZOOSCOPE_SEEDS'] === undefined ? [...conversations, ...randomConversations, lastConversation] : randomConversations;
+  process.env['ZOOSCOPE_SEEDS'] === undefined
+    ? [...conversations, ...randomConversations, lastConversation]
+    : randomConversations;
 
 /** Holds all conversations in one room, one after the other. */
 export async function holdAll(room: Room): Promise<Map<string, readonly string[]>> {
@@ -486,7 +588,10 @@ export async function holdAll(room: Room): Promise<Map<string, readonly string[]
     await conversation.hold(room);
     await room.leave();
     const lines = room.lines.slice(from);
-    out.set(conversation.name, conversation.ownZxids === true ? lines.map((line) => line.replace(/ zxid \d+/, '')) : lines);
+    out.set(
+      conversation.name,
+      conversation.ownZxids === true ? lines.map((line) => line.replace(/ zxid \d+/, '')) : lines,
+    );
   }
   return out;
 }

@@ -23,7 +23,10 @@ describeWith(['java', 'zookeeper'], 'conversations with Apache ZooKeeper and wit
     // No container and no session that a conversation leaves behind goes meanwhile: the moment would be each server's own.
     const jvm = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=3600000'];
     const config = { enforceQuota: 'true', tickTime: '6000' };
-    running = await Promise.all([startApacheStandalone({ config, jvm }), startEmbeddedStandalone({ config, jvm: [...jvm, ...asApache] })]);
+    running = await Promise.all([
+      startApacheStandalone({ config, jvm }),
+      startEmbeddedStandalone({ config, jvm: [...jvm, ...asApache] }),
+    ]);
     const rooms = running.map((group) => new Room(group.server(1).host, group.server(1).clientPort));
     [apache, embedded] = (await Promise.all(rooms.map(holdAll))) as [typeof apache, typeof embedded];
   });

@@ -50,7 +50,8 @@ async function act(room: Room): Promise<void> {
 }
 
 /** How often the server looks decides which numbers the transactions get. */
-const masked = (lines: readonly string[]): string[] => lines.map((line) => line.replace(/ zxid -?\d+| [cmp]\d+(?= |$)|\{c\d+ m\d+ p\d+/g, ' #'));
+const masked = (lines: readonly string[]): string[] =>
+  lines.map((line) => line.replace(/ zxid -?\d+| [cmp]\d+(?= |$)|\{c\d+ m\d+ p\d+/g, ' #'));
 
 describeWith(['java', 'zookeeper'], 'nodes that go by themselves', () => {
   test('go on both servers, as their watchers hear', async () => {

@@ -69,7 +69,8 @@ async function startWriter(server: ServerHandle, ledger: Ledger): Promise<{ read
     for (let answered = 0; ; answered++) {
       const reply = parseReply(await client.readFrame(20_000));
       const write = sent[answered];
-      if (reply.err !== 0 || write === undefined) throw new Error(`write ${answered} of ${ledger.path} failed: ${reply.err}`);
+      if (reply.err !== 0 || write === undefined)
+        throw new Error(`write ${answered} of ${ledger.path} failed: ${reply.err}`);
       if ('child' in write) ledger.children.add(write.child);
       else ledger.value = write.value;
       send();
@@ -101,8 +102,14 @@ async function expectAllThere(server: ServerHandle, ledgers: readonly Ledger[]):
       expect(value).toBeLessThanOrEqual(ledger.sent);
       const children = await client.request(8, ask.read(ledger.path));
       const names = namesIn(children.body);
-      expect([...ledger.children].filter((name) => !names.has(name)), `missing below ${ledger.path}`).toEqual([]);
-      expect([...names].filter((name) => !ledger.wanted.has(name)), `nobody asked for them below ${ledger.path}`).toEqual([]);
+      expect(
+        [...ledger.children].filter((name) => !names.has(name)),
+        `missing below ${ledger.path}`,
+      ).toEqual([]);
+      expect(
+        [...names].filter((name) => !ledger.wanted.has(name)),
+        `nobody asked for them below ${ledger.path}`,
+      ).toEqual([]);
     }
   });
 }
@@ -188,53 +195,68 @@ afterEach(() => {
 });
 
 describe('a server that is killed under load', () => {
-  test('has every acknowledged write when it comes back', async () => {
-    await using group = await startEmbeddedStandalone({ dataDir: newDirectory(), config });
-    const server = group.server(1);
-    const ledgers = await plant(server);
-    const random = seededRandom(SEED);
-    for (let round = 0; round < ROUNDS; round++) {
-      await writeAndKill(server, ledgers, random);
-      await startPersistently(server, random);
-      await expectAllThere(server, ledgers);
-    }
-    expect(ledgers.every((ledger) => ledger.children.size > 100)).toBe(true);
-  }, ROUNDS * SECONDS_A_ROUND * 1000);
+  test(
+    'has every acknowledged write when it comes back',
+    async () => {
+      await using group = await startEmbeddedStandalone({ dataDir: newDirectory(), config });
+      const server = group.server(1);
+      const ledgers = await plant(server);
+      const random = seededRandom(SEED);
+      for (let round = 0; round < ROUNDS; round++) {
+        await writeAndKill(server, ledgers, random);
+        await startPersistently(server, random);
+        await expectAllThere(server, ledgers);
+      }
+      expect(ledgers.every((ledger) => ledger.children.size > 100)).toBe(true);
+    },
+    ROUNDS * SECONDS_A_ROUND * 1000,
+  );
 });
 
 describeWith(['java', 'zookeeper'], 'what a kill leaves', () => {
-  test('is the same tree to Apache ZooKeeper', async () => {
-    const dataDir = newDirectory();
-    await using group = await startEmbeddedStandalone({ dataDir, config });
-    const ledgers = await plant(group.server(1));
-    const random = seededRandom(SEED + 1);
-    for (let round = 0; round < Math.ceil(ROUNDS / 8); round++) {
-      if (round > 0) await group.server(1).start();
-      await writeAndKill(group.server(1), ledgers, random);
-      await expectSameByApache(dataDir);
-    }
-  }, ROUNDS * SECONDS_A_ROUND * 1000);
+  test(
+    'is the same tree to Apache ZooKeeper',
+    async () => {
+      const dataDir = newDirectory();
+      await using group = await startEmbeddedStandalone({ dataDir, config });
+      const ledgers = await plant(group.server(1));
+      const random = seededRandom(SEED + 1);
+      for (let round = 0; round < Math.ceil(ROUNDS / 8); round++) {
+        if (round > 0) await group.server(1).start();
+        await writeAndKill(group.server(1), ledgers, random);
+        await expectSameByApache(dataDir);
+      }
+    },
+    ROUNDS * SECONDS_A_ROUND * 1000,
+  );
 });
 
 describeWith(['java', 'zookeeper'], 'a directory that goes to and fro after kills', () => {
-  test('is taken over by Apache ZooKeeper and given back, with every acknowledged write', async () => {
-    const dataDir = newDirectory();
-    let ledgers: Ledger[] = [];
-    const random = seededRandom(SEED + 2);
-    for (let round = 0; round < Math.ceil(ROUNDS / 2); round++) {
-      await using ours = await startEmbeddedStandalone({ dataDir, config });
-      const server = ours.server(1);
-      if (round === 0) ledgers = await plant(server);
-      await expectAllThere(server, ledgers);
-      await writeAndKill(server, ledgers, random);
+  test(
+    'is taken over by Apache ZooKeeper and given back, with every acknowledged write',
+    async () => {
+      const dataDir = newDirectory();
+      let ledgers: Ledger[] = [];
+      const random = seededRandom(SEED + 2);
+      for (let round = 0; round < Math.ceil(ROUNDS / 2); round++) {
+        await using ours = await startEmbeddedStandalone({ dataDir, config });
+        const server = ours.server(1);
+        if (round === 0) ledgers = await plant(server);
+        await expectAllThere(server, ledgers);
+        await writeAndKill(server, ledgers, random);
 
-      await using theirs = await startApacheStandalone({ dataDir, jvm: ['-Dzookeeper.snapCount=400', '-Dzookeeper.preAllocSize=64'] });
-      await expectAllThere(theirs.server(1), ledgers);
-      await writeAndKill(theirs.server(1), ledgers, random);
-    }
-    await using last = await startEmbeddedStandalone({ dataDir, config });
-    await expectAllThere(last.server(1), ledgers);
-    const mntr = await last.server(1).fourLetterWord('mntr');
-    expect(mntr).toContain('zk_digest_mismatches_count\t0\n');
-  }, ROUNDS * SECONDS_A_ROUND * 1000);
+        await using theirs = await startApacheStandalone({
+          dataDir,
+          jvm: ['-Dzookeeper.snapCount=400', '-Dzookeeper.preAllocSize=64'],
+        });
+        await expectAllThere(theirs.server(1), ledgers);
+        await writeAndKill(theirs.server(1), ledgers, random);
+      }
+      await using last = await startEmbeddedStandalone({ dataDir, config });
+      await expectAllThere(last.server(1), ledgers);
+      const mntr = await last.server(1).fourLetterWord('mntr');
+      expect(mntr).toContain('zk_digest_mismatches_count\t0\n');
+    },
+    ROUNDS * SECONDS_A_ROUND * 1000,
+  );
 });

@@ -43,8 +43,18 @@ function run(...args: readonly string[]): Run {
 
 function config(port: number, more: Readonly<Record<string, string>> = {}): string {
   const file = join(directory, 'zoo.cfg');
-  const keys = { tickTime: '500', dataDir: join(directory, 'data').replaceAll('\\', '/'), clientPort: String(port), ...more };
-  writeFileSync(file, Object.entries(keys).map(([key, value]) => `${key}=${value}\n`).join(''));
+  const keys = {
+    tickTime: '500',
+    dataDir: join(directory, 'data').replaceAll('\\', '/'),
+    clientPort: String(port),
+    ...more,
+  };
+  writeFileSync(
+    file,
+    Object.entries(keys)
+      .map(([key, value]) => `${key}=${value}\n`)
+      .join(''),
+  );
   return file;
 }
 
@@ -85,33 +95,47 @@ describe('the command line', () => {
     ['secureClientPort', '2281', /ssl\.keyStore\.location is not set/],
     ['tickTime', 'soon', /tickTime=soon: a whole number is needed/],
     ['clientPort', '70000', /clientPort=70000/],
-    ['clientPort', '2181 # clients', /clientPort=2181 # clients: a whole number is needed.*comments have lines of their own/],
-    ['initLimit', '5\nsyncLimit=2\nserver.1=a:1:2\nserver.2=b:1:2', /myid is not there: it has to hold the number of this server and nothing else, 1 for a:1, 2 for b:1$/m],
+    [
+      'clientPort',
+      '2181 # clients',
+      /clientPort=2181 # clients: a whole number is needed.*comments have lines of their own/,
+    ],
+    [
+      'initLimit',
+      '5\nsyncLimit=2\nserver.1=a:1:2\nserver.2=b:1:2',
+      /myid is not there: it has to hold the number of this server and nothing else, 1 for a:1, 2 for b:1$/m,
+    ],
     ['snapCount', 'x', /zookeeper\.snapCount=x/],
     ['standaloneEnabled', 'maybe', /standaloneEnabled=maybe/],
   ])('refuses %s=%s', async (key, value, message) => {
     await expectRefused(run(config(await freePort(), { [key]: value })), message);
   });
 
-  test.each(['zoo.cfg', 'a dynamic file'])('takes the client port of the only server from its line in %s, as in the configuration of the Docker image', async (where) => {
-    const port = await freePort();
-    const spare = await freePort();
-    const line = `server.1=localhost:2888:3888;127.0.0.1:${port}\n`;
-    const dynamic = join(directory, 'zoo.cfg.dynamic');
-    writeFileSync(dynamic, line);
-    const file = join(directory, 'zoo.cfg');
-    const base = `dataDir=${join(directory, 'data')}\nstandaloneEnabled=true\n${where === 'zoo.cfg' ? line : `dynamicConfigFile=${dynamic}\n`}`;
-    mkdirSync(join(directory, 'data'));
-    writeFileSync(join(directory, 'data', 'myid'), '1\n');
-    writeFileSync(file, base);
-    const server = run(file);
-    await serving(server);
-    expect(server.out()).toContain(`serving on 127.0.0.1:${port}, `);
-    server.child.kill('SIGTERM');
-    expect(await server.ended).toBe(0);
-    writeFileSync(file, `${base}clientPort=${spare}\n`);
-    await expectRefused(run(file), new RegExp(`clientPort=${spare}: server\\.1 says that clients come to 127\\.0\\.0\\.1, port ${port}`));
-  });
+  test.each(['zoo.cfg', 'a dynamic file'])(
+    'takes the client port of the only server from its line in %s, as in the configuration of the Docker image',
+    async (where) => {
+      const port = await freePort();
+      const spare = await freePort();
+      const line = `server.1=localhost:2888:3888;127.0.0.1:${port}\n`;
+      const dynamic = join(directory, 'zoo.cfg.dynamic');
+      writeFileSync(dynamic, line);
+      const file = join(directory, 'zoo.cfg');
+      const base = `dataDir=${join(directory, 'data')}\nstandaloneEnabled=true\n${where === 'zoo.cfg' ? line : `dynamicConfigFile=${dynamic}\n`}`;
+      mkdirSync(join(directory, 'data'));
+      writeFileSync(join(directory, 'data', 'myid'), '1\n');
+      writeFileSync(file, base);
+      const server = run(file);
+      await serving(server);
+      expect(server.out()).toContain(`serving on 127.0.0.1:${port}, `);
+      server.child.kill('SIGTERM');
+      expect(await server.ended).toBe(0);
+      writeFileSync(file, `${base}clientPort=${spare}\n`);
+      await expectRefused(
+        run(file),
+        new RegExp(`clientPort=${spare}: server\\.1 says that clients come to 127\\.0\\.0\\.1, port ${port}`),
+      );
+    },
+  );
 
   test('takes Java properties', async () => {
     const port = await freePort();
@@ -120,7 +144,9 @@ describe('the command line', () => {
     const server = run('-D', digest, '-Dzookeeper.4lw.commands.whitelist=ruok', config(port));
     await serving(server);
     expect(await fourLetterWord('127.0.0.1', port, 'ruok')).toBe('imok');
-    expect(await fourLetterWord('127.0.0.1', port, 'stat')).toBe('stat is not executed because it is not in the whitelist.\n');
+    expect(await fourLetterWord('127.0.0.1', port, 'stat')).toBe(
+      'stat is not executed because it is not in the whitelist.\n',
+    );
     const client = await connectRaw('127.0.0.1', port);
     await client.connectSession();
     const noAcl = jute.vector([jute.acl(0, 'world', 'anyone')]);
@@ -156,7 +182,10 @@ describe('directories and ports', () => {
 
   test('a directory that cannot be used', async () => {
     writeFileSync(join(directory, 'file'), '');
-    await expectRefused(run(config(await freePort(), { dataDir: join(directory, 'file', 'below') })), /dataDir=.*below/);
+    await expectRefused(
+      run(config(await freePort(), { dataDir: join(directory, 'file', 'below') })),
+      /dataDir=.*below/,
+    );
   });
 
   test('a damaged log', async () => {
@@ -215,7 +244,8 @@ describe('starting and ending', () => {
     await serving(first);
     const client = await connectRaw('127.0.0.1', port);
     await client.connectSession();
-    for (let i = 0; i < 200; i++) client.sendFrame(Buffer.concat([jute.int(i + 1), jute.int(1), ask.create(`/n${i}`, '')]));
+    for (let i = 0; i < 200; i++)
+      client.sendFrame(Buffer.concat([jute.int(i + 1), jute.int(1), ask.create(`/n${i}`, '')]));
     let answered = 0;
     const reading = (async () => {
       for (;;) {

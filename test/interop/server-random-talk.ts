@@ -5,10 +5,30 @@ import { jute } from '../support/raw-client.ts';
 import { Dice, type Asked } from './server-dice.ts';
 import { ask, open, type Conversation, type Room, type Talker } from './server-conversation.ts';
 
-const PATHS = ['/', '/a', '/b', '/a/x', '/a/y', '/a/x/1', '/b/z', '/locked', '/locked/in', '/zookeeper/quota', '/none/such', '/a/', 'bad', ''];
+const PATHS = [
+  '/',
+  '/a',
+  '/b',
+  '/a/x',
+  '/a/y',
+  '/a/x/1',
+  '/b/z',
+  '/locked',
+  '/locked/in',
+  '/zookeeper/quota',
+  '/none/such',
+  '/a/',
+  'bad',
+  '',
+];
 const ACLS = [
-  open, open, open, jute.vector([jute.acl(1, 'world', 'anyone')]), jute.vector([jute.acl(31, 'auth', '')]),
-  jute.vector([jute.acl(6, 'world', 'anyone'), jute.acl(31, 'ip', '127.0.0.1')]), jute.vector([]),
+  open,
+  open,
+  open,
+  jute.vector([jute.acl(1, 'world', 'anyone')]),
+  jute.vector([jute.acl(31, 'auth', '')]),
+  jute.vector([jute.acl(6, 'world', 'anyone'), jute.acl(31, 'ip', '127.0.0.1')]),
+  jute.vector([]),
   jute.vector([jute.acl(31, 'digest', 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U='), jute.acl(4, 'world', 'anyone')]),
 ];
 
@@ -22,7 +42,15 @@ class PathDice extends Dice {
     switch (this.below(7)) {
       case 0:
       case 1:
-        return [1, ask.create(this.path(), this.data(), this.pick([0, 0, 0, 1, 2, 3, inMulti && !apacheHas('create2InMulti') ? 0 : 9]), this.pick(ACLS))];
+        return [
+          1,
+          ask.create(
+            this.path(),
+            this.data(),
+            this.pick([0, 0, 0, 1, 2, 3, inMulti && !apacheHas('create2InMulti') ? 0 : 9]),
+            this.pick(ACLS),
+          ),
+        ];
       case 2:
         return [15, ask.create(this.path(), this.data(), this.pick([0, 2]), open)];
       case 3:

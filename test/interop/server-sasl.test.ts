@@ -53,7 +53,8 @@ interface Attempt {
 }
 
 const bob = { user: 'bob', password: 'plain' };
-const without = (name: string) => (fields: Fields) => Object.fromEntries(Object.entries(fields).filter(([key]) => key !== name));
+const without = (name: string) => (fields: Fields) =>
+  Object.fromEntries(Object.entries(fields).filter(([key]) => key !== name));
 
 const attempts: readonly Attempt[] = [
   { name: 'a good login', ...bob },
@@ -91,7 +92,9 @@ const attempts: readonly Attempt[] = [
 ];
 
 function joined(fields: Fields, separator = ','): string {
-  return Object.entries(fields).map(([key, value]) => `${key}=${value}`).join(separator);
+  return Object.entries(fields)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(separator);
 }
 
 function md5(...parts: readonly (string | Uint8Array)[]): Buffer {
@@ -115,8 +118,15 @@ function respond(challenge: string, { user, password }: Attempt): { fields: Fiel
   const value = (method: string): string =>
     md5(`${secret}:${nonce}:00000001:${cnonce}:auth:${md5(`${method}:${uri}`).toString('hex')}`).toString('hex');
   const fields = {
-    charset: 'utf-8', username: quoted(user), realm: '"zk-sasl-md5"', nonce: `"${nonce}"`, nc: '00000001',
-    cnonce: `"${cnonce}"`, 'digest-uri': `"${uri}"`, response: value('AUTHENTICATE'), qop: 'auth',
+    charset: 'utf-8',
+    username: quoted(user),
+    realm: '"zk-sasl-md5"',
+    nonce: `"${nonce}"`,
+    nc: '00000001',
+    cnonce: `"${cnonce}"`,
+    'digest-uri': `"${uri}"`,
+    response: value('AUTHENTICATE'),
+    qop: 'auth',
   };
   return { fields, rspauth: `rspauth=${value('')}` };
 }
@@ -138,7 +148,7 @@ async function say(client: RawClient, opcode: number, body: Uint8Array): Promise
 
 function identitiesIn(body: Buffer): string[] {
   const texts: string[] = [];
-  for (let at = 4; at < body.length; ) {
+  for (let at = 4; at < body.length;) {
     const length = body.readInt32BE(at);
     texts.push(body.toString('utf8', at + 4, at + 4 + length));
     at += 4 + length;
@@ -160,9 +170,12 @@ async function tryLogin(server: ServersHandle, attempt: Attempt): Promise<string
     const token = tokenIn(answered.body);
     const who = await say(client, WHO_AM_I, Buffer.alloc(0));
     return [
-      challenged.line, challenge.replace(/nonce="[^"]+"/, 'nonce'),
-      answered.line, token === rspauth ? 'the right proof' : token.replace(/=[0-9a-f]{32}$/, '=(another proof)'),
-      who.line, ...identitiesIn(who.body),
+      challenged.line,
+      challenge.replace(/nonce="[^"]+"/, 'nonce'),
+      answered.line,
+      token === rspauth ? 'the right proof' : token.replace(/=[0-9a-f]{32}$/, '=(another proof)'),
+      who.line,
+      ...identitiesIn(who.body),
     ];
   } finally {
     client.destroy();
@@ -178,7 +191,12 @@ async function login(server: ServersHandle, user: string, password: string): Pro
 }
 
 function create(path: string, scheme: string, id: string, perms = 31): Buffer {
-  return Buffer.concat([jute.string(path), jute.string('data'), jute.vector([jute.acl(perms, scheme, id)]), jute.int(0)]);
+  return Buffer.concat([
+    jute.string(path),
+    jute.string('data'),
+    jute.vector([jute.acl(perms, scheme, id)]),
+    jute.int(0),
+  ]);
 }
 
 /** What SASL ids in ACLs do: which are valid, and who gets at what. */
@@ -188,11 +206,14 @@ async function useAcls(server: ServersHandle): Promise<string[]> {
   try {
     const out: string[] = [];
     const ids = ['', 'bob', 'a/b', 'a@b', 'a/b@c', 'a/b/c@d', 'a@b@c', '@', '@b', 'a@', ' ', 'a b', 'everybody'];
-    for (const [at, id] of ids.entries()) out.push(`${id}: ${(await say(bobs, CREATE, create(`/sasl-${at}`, 'sasl', id))).line}`);
+    for (const [at, id] of ids.entries())
+      out.push(`${id}: ${(await say(bobs, CREATE, create(`/sasl-${at}`, 'sasl', id))).line}`);
     out.push((await say(bobs, CREATE, create('/own', 'auth', ''))).line);
     for (const client of [bobs, alices]) {
       for (const path of ['/own', '/sasl-1', `/sasl-${ids.indexOf('everybody')}`, '/sasl-0']) {
-        out.push(`${path} ${(await say(client, GET_DATA, Buffer.concat([jute.string(path), jute.bool(false)]))).line.slice(0, 8)}`);
+        out.push(
+          `${path} ${(await say(client, GET_DATA, Buffer.concat([jute.string(path), jute.bool(false)]))).line.slice(0, 8)}`,
+        );
       }
     }
     out.push((await say(bobs, AUTH, Buffer.concat([jute.int(0), jute.string('sasl'), jute.string('bob')]))).line);
@@ -206,7 +227,13 @@ async function useAcls(server: ServersHandle): Promise<string[]> {
 /** Opens a session with a login. @returns who it is there, or why there is none */
 async function logIn(server: ServersHandle, user: string, password: string): Promise<string> {
   const sasl = digestMd5Login({ digests: nodeDigests, random: nodeRandom, user, password });
-  const client = connectZooKeeper({ connectString: server.connectString, transport: nodeTransport({ random: nodeRandom }), clock: nodeClock, random: nodeRandom, sasl });
+  const client = connectZooKeeper({
+    connectString: server.connectString,
+    transport: nodeTransport({ random: nodeRandom }),
+    clock: nodeClock,
+    random: nodeRandom,
+    sasl,
+  });
   try {
     await client.ready();
     return (await client.whoAmI()).map(({ authScheme, user: id }) => `${authScheme}:${id}`).join(' ');
@@ -225,13 +252,22 @@ const variants = [
     name: 'with every option',
     config: provider,
     jvm: [
-      '-Dzookeeper.allowSaslFailedClients=true', '-Dzookeeper.superUser=bob', '-Dzookeeper.letAnySaslUserDoX=everybody',
-      '-Dzookeeper.SASLAuthenticationProvider.superPassword=another', '-Dzookeeper.sasl.serverconfig=Server',
+      '-Dzookeeper.allowSaslFailedClients=true',
+      '-Dzookeeper.superUser=bob',
+      '-Dzookeeper.letAnySaslUserDoX=everybody',
+      '-Dzookeeper.SASLAuthenticationProvider.superPassword=another',
+      '-Dzookeeper.sasl.serverconfig=Server',
     ],
     withFile: true,
     failsAreRefused: false,
   },
-  { name: 'with a section that is not there', config: provider, jvm: ['-Dzookeeper.sasl.serverconfig=Nowhere'], withFile: true, failsAreRefused: false },
+  {
+    name: 'with a section that is not there',
+    config: provider,
+    jvm: ['-Dzookeeper.sasl.serverconfig=Nowhere'],
+    withFile: true,
+    failsAreRefused: false,
+  },
   { name: 'without the provider', config: {}, jvm: [], withFile: true, failsAreRefused: true },
   { name: 'without a JAAS file', config: provider, jvm: [], withFile: false, failsAreRefused: false },
 ];
@@ -258,23 +294,36 @@ describeWith(['java', 'zookeeper'], 'SASL with Apache ZooKeeper and with the emb
 
     // Apache's servers share one callback handler among all connections: an unknown user's login is checked against
     // the password of whoever logged in before, and an empty name ends in an exception and a closed connection.
-    const strangers = [['nobody', 'plain'], ['', 'plain'], ['', '']] as const;
-    if (failsAreRefused) test.each(strangers)('ours refuses %j with %j', async (user, password) => {
-      const [, embedded] = running;
-      if (embedded === undefined) throw new Error('no embedded server');
-      await tryLogin(embedded, { name: '', user: 'bob', password: 'plain' });
-      expect((await tryLogin(embedded, { name: '', user, password })).slice(2)).toEqual(['err -115 zxid 0', 'null', 'closed']);
-    });
+    const strangers = [
+      ['nobody', 'plain'],
+      ['', 'plain'],
+      ['', ''],
+    ] as const;
+    if (failsAreRefused)
+      test.each(strangers)('ours refuses %j with %j', async (user, password) => {
+        const [, embedded] = running;
+        if (embedded === undefined) throw new Error('no embedded server');
+        await tryLogin(embedded, { name: '', user: 'bob', password: 'plain' });
+        expect((await tryLogin(embedded, { name: '', user, password })).slice(2)).toEqual([
+          'err -115 zxid 0',
+          'null',
+          'closed',
+        ]);
+      });
 
     test('our client logs in, or says why it cannot', async () => {
       const offers = withFile && !jvm.some((each) => each.endsWith('=Nowhere'));
       for (const server of running) {
         // The password of `super` is another one in one variant, and Apache's servers let unknown users in.
-        const logins = attempts.filter(({ change, raw, initial, user }) => (change ?? raw ?? initial) === undefined && !['nobody', 'super'].includes(user));
+        const logins = attempts.filter(
+          ({ change, raw, initial, user }) =>
+            (change ?? raw ?? initial) === undefined && !['nobody', 'super'].includes(user),
+        );
         for (const { user, password } of logins) {
           const told = await logIn(server, user, password);
           if (!offers) expect(told).toMatch(/takes no logins by DIGEST-MD5: it has no Server section/);
-          else if (password === 'wrong') expect(told).toMatch(/the login of bob was refused .* the password is another/);
+          else if (password === 'wrong')
+            expect(told).toMatch(/the login of bob was refused .* the password is another/);
           // Without its provider a server knows the name, and does not tell it.
           else expect(told).toContain(config === provider ? `sasl:${user}` : 'sasl:');
         }

@@ -9,14 +9,23 @@ import { ask, open, type Conversation, type Room, type Talker } from './server-c
 
 const PATHS = ['/a', '/b', '/a/x', '/a/y', '/a/x/1', '/b/z', '/c/q', '/own', '/none/such'];
 const QUOTA_HOMES = ['/a', '/b', '/c/q'];
-const LIMITS = ['count=3,bytes=40', 'count=-1,bytes=-1=;byteHardLimit=24;countHardLimit=3', 'count=5,bytes=-1=;countHardLimit=2', 'count=-1,bytes=20'];
+const LIMITS = [
+  'count=3,bytes=40',
+  'count=-1,bytes=-1=;byteHardLimit=24;countHardLimit=3',
+  'count=5,bytes=-1=;countHardLimit=2',
+  'count=-1,bytes=20',
+];
 const OWNERS = [
   jute.vector([jute.acl(31, 'auth', '')]),
   jute.vector([jute.acl(31, 'digest', 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=')]),
   jute.vector([jute.acl(1, 'world', 'anyone'), jute.acl(30, 'auth', '')]),
   jute.vector([jute.acl(12, 'world', 'anyone')]),
 ];
-const LOGINS = [['digest', 'bob:bobsecret'], ['digest', 'alice:a'], ['ip', 'x']] as const;
+const LOGINS = [
+  ['digest', 'bob:bobsecret'],
+  ['digest', 'alice:a'],
+  ['ip', 'x'],
+] as const;
 const PING = 11;
 /** The talker that watches for good; the others watch once. */
 const LASTING = 2;
@@ -168,7 +177,9 @@ class Sitting {
         return [7, ask.setAcl(path, this.#acl(), dice.version())];
       case 3:
       case 4:
-        return who === LASTING ? [106, ask.pathInt(path, lastingMode(path))] : [dice.pick([3, 4, 8, 12]), ask.read(path, true)];
+        return who === LASTING
+          ? [106, ask.pathInt(path, lastingMode(path))]
+          : [dice.pick([3, 4, 8, 12]), ask.read(path, true)];
       case 5:
         return [dice.pick([3, 4, 8, 12]), ask.read(path)];
       case 6:
@@ -209,7 +220,10 @@ class Sitting {
         return [21, ask.createTtl(`${path}/t`, dice.pick([100_000n, 0n, 900_000n]), dice.pick([5, 6, 6, 0]))];
       case 6:
       case 7:
-        return [2, ask.delete(dice.pick([path, path, `${path}/e${dice.below(4)}`, `${path}/k${dice.below(2)}`]), dice.version())];
+        return [
+          2,
+          ask.delete(dice.pick([path, path, `${path}/e${dice.below(4)}`, `${path}/k${dice.below(2)}`]), dice.version()),
+        ];
       case 8:
         return [13, ask.pathInt(path, dice.version())];
       default:

@@ -35,12 +35,15 @@ async function join(server: ServerHandle, timeoutMs = 20_000): Promise<RawClient
 async function answersFor(server: ServerHandle, clients: readonly RawClient[]): Promise<number> {
   const ports = new Set(clients.map(({ socket }) => String(socket.localPort)));
   const lines = (await server.fourLetterWord('cons')).split('\n').map((line) => /:(\d+)\[.*sent=(\d+)/.exec(line));
-  return lines.reduce((sum, found) => sum + (found !== null && ports.has(found[1] as string) ? Number(found[2]) : 0), 0);
+  return lines.reduce(
+    (sum, found) => sum + (found !== null && ports.has(found[1] as string) ? Number(found[2]) : 0),
+    0,
+  );
 }
 
 /** Until it stays as it is. */
 async function untilSteady(read: () => Promise<number>): Promise<number> {
-  for (let before = -1, same = 0; ; ) {
+  for (let before = -1, same = 0; ;) {
     const now = await read();
     same = now === before ? same + 1 : 0;
     if (same === 5) return now;
@@ -59,7 +62,8 @@ test('answers that nobody reads are not made', async () => {
   const slow = await Promise.all(Array.from({ length: SLOW }, () => join(server)));
   for (const client of slow) {
     client.socket.pause();
-    for (let xid = 1; xid <= REQUESTS; xid++) client.sendFrame(Buffer.concat([jute.int(xid), jute.int(4), ask.read('/large')]));
+    for (let xid = 1; xid <= REQUESTS; xid++)
+      client.sendFrame(Buffer.concat([jute.int(xid), jute.int(4), ask.read('/large')]));
   }
   const made = await untilSteady(async () => {
     // Meanwhile somebody else is served.
@@ -81,7 +85,9 @@ test('answers that nobody reads are not made', async () => {
 });
 
 test('frames that are begun and never ended, and silence, cost little and end', async () => {
-  await using group = await startEmbeddedStandalone({ config: { maxClientCnxns: '0', 'nio.sessionlessCnxnTimeout': '1500' } });
+  await using group = await startEmbeddedStandalone({
+    config: { maxClientCnxns: '0', 'nio.sessionlessCnxnTimeout': '1500' },
+  });
   const server = group.server(1);
   const other = await join(server);
   const before = residentBytes(server.pid);

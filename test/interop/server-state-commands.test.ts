@@ -25,8 +25,12 @@ async function start(config: Record<string, string> = {}): Promise<Administered>
   const port = await freePort();
   const servers = await startEmbeddedStandalone({
     config: {
-      'admin.enableServer': 'true', 'admin.serverPort': String(port), 'admin.serverAddress': '127.0.0.1',
-      'admin.rateLimiterIntervalInMS': '0', tickTime: '2000', ...config,
+      'admin.enableServer': 'true',
+      'admin.serverPort': String(port),
+      'admin.serverAddress': '127.0.0.1',
+      'admin.rateLimiterIntervalInMS': '0',
+      tickTime: '2000',
+      ...config,
     },
   });
   return { servers, kazoo: await startKazoo(servers.connectString), url: `http://127.0.0.1:${port}/commands` };
@@ -107,10 +111,12 @@ describeWith(['kazoo'], 'snapshot and restore', () => {
       await server.kazoo.create('/later', 'x');
       // This client's session is in the snapshot: it goes on, and sees what there was.
       expect((await restore(server.url, bytes)).status).toBe(200);
-      expect(await server.kazoo.run(`
+      expect(
+        await server.kazoo.run(`
 from kazoo.exceptions import ConnectionLoss, SessionExpiredError
 result = zk.retry(zk.exists, "/later")
-`)).toBeNull();
+`),
+      ).toBeNull();
       expect(await server.kazoo.run('result = zk.retry(zk.get, "/kept/e")[0]')).toEqual(Buffer.from('mine'));
     } finally {
       await stop(server);
@@ -143,7 +149,9 @@ result = zk.retry(zk.exists, "/later")
     const sender = connect({ host: url.hostname, port: Number(url.port) });
     try {
       sender.on('error', () => undefined);
-      sender.write(`POST /commands/restore HTTP/1.1\r\nHost: x\r\nAuthorization: ${AUTH.authorization}\r\nContent-Length: 1000\r\n\r\nZKSN`);
+      sender.write(
+        `POST /commands/restore HTTP/1.1\r\nHost: x\r\nAuthorization: ${AUTH.authorization}\r\nContent-Length: 1000\r\n\r\nZKSN`,
+      );
       // Asked after it: by now the restore is waiting for more.
       expect((await fetch(`${server.url}/ruok`)).status).toBe(200);
       await server.kazoo.kill();
@@ -158,7 +166,8 @@ result = zk.retry(zk.exists, "/later")
 
   test('who may not, gets neither', async () => {
     const server = await start({ 'admin.rateLimiterIntervalInMS': '3600000' });
-    const ask = (headers: Record<string, string>): Promise<Response> => fetch(`${server.url}/snapshot?streaming=false`, { headers });
+    const ask = (headers: Record<string, string>): Promise<Response> =>
+      fetch(`${server.url}/snapshot?streaming=false`, { headers });
     try {
       const told: [number, unknown][] = [];
       for (const authorization of ['', 'digest', 'world anyone', 'nosuch x', 'digest a b']) {
@@ -166,7 +175,10 @@ result = zk.retry(zk.exists, "/later")
         told.push([response.status, JSON.parse(await response.text())]);
       }
       const said = (error: string): [number, unknown] => [401, { command: 'snapshot', error }];
-      expect(told).toEqual([said('Auth info is missing for the command'), ...Array<unknown>(4).fill(said('Not authenticated'))]);
+      expect(told).toEqual([
+        said('Auth info is missing for the command'),
+        ...Array<unknown>(4).fill(said('Not authenticated')),
+      ]);
       expect((await fetch(`${server.url}/restore`, { headers: AUTH })).status).toBe(405);
       expect((await fetch(`${server.url}/snapshot`, { headers: AUTH, method: 'POST' })).status).toBe(405);
 
@@ -178,14 +190,19 @@ result = zk.retry(zk.exists, "/later")
 
       await server.kazoo.setAcl('/', [{ perms: 30, scheme: 'world', id: 'anyone' }]);
       const forbidden = await restore(server.url, Buffer.alloc(0));
-      expect([forbidden.status, JSON.parse(await forbidden.text())]).toEqual([403, { command: 'restore', error: 'Not authorized' }]);
+      expect([forbidden.status, JSON.parse(await forbidden.text())]).toEqual([
+        403,
+        { command: 'restore', error: 'Not authorized' },
+      ]);
     } finally {
       await stop(server);
     }
   });
 
   test.each([
-    ['admin.snapshot.enabled', 503, 500], ['admin.restore.enabled', 200, 503], ['serializeLastProcessedZxid.enabled', 500, 500],
+    ['admin.snapshot.enabled', 503, 500],
+    ['admin.restore.enabled', 200, 503],
+    ['serializeLastProcessedZxid.enabled', 500, 500],
   ])('%s=false', async (key, snapshot, restored) => {
     const server = await start({ [key]: 'false' });
     try {
@@ -215,8 +232,11 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'snapshots that go to and from Apac
       await kazoo.kill();
       await apache.server(1).stop();
       await apache.server(1).start();
-      const newest = readdirSync(join(dataDir, 'version-2')).filter((name) => name.startsWith('snapshot.'))
-        .sort((a, b) => Number.parseInt(a.slice(9), 16) - Number.parseInt(b.slice(9), 16)).at(-1) ?? '';
+      const newest =
+        readdirSync(join(dataDir, 'version-2'))
+          .filter((name) => name.startsWith('snapshot.'))
+          .sort((a, b) => Number.parseInt(a.slice(9), 16) - Number.parseInt(b.slice(9), 16))
+          .at(-1) ?? '';
       expect((await restore(ours.url, readFileSync(join(dataDir, 'version-2', newest)))).status).toBe(200);
       expect(await walk(ours.servers.connectString)).toEqual(seen);
     } finally {
@@ -230,7 +250,12 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'snapshots that go to and from Apac
     const port = await freePort();
     const to = await startEmbeddedStandalone({
       dataDir,
-      config: { 'admin.enableServer': 'true', 'admin.serverPort': String(port), 'admin.serverAddress': '127.0.0.1', tickTime: '60000' },
+      config: {
+        'admin.enableServer': 'true',
+        'admin.serverPort': String(port),
+        'admin.serverAddress': '127.0.0.1',
+        tickTime: '60000',
+      },
     });
     try {
       await plant(from.kazoo);

@@ -16,7 +16,16 @@ import { describeWith } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
 import { runCliOnce } from './zkcli.ts';
 import {
-  createWith, keysOf, NETTY, onBoth, pemStores, say, startPair, tryJoin, type PairOptions, type TlsServer,
+  createWith,
+  keysOf,
+  NETTY,
+  onBoth,
+  pemStores,
+  say,
+  startPair,
+  tryJoin,
+  type PairOptions,
+  type TlsServer,
 } from './tls-support.ts';
 
 async function withPair<T>(options: PairOptions, use: (pair: TlsServer[]) => Promise<T>): Promise<T> {
@@ -93,8 +102,18 @@ describeWith(['java', 'zookeeper', 'openssl'], 'keys of TLS, Apache ZooKeeper be
       'ssl.ciphersuites': 'TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256',
     };
     authority.keytool([
-      '-importcert', '-noprompt', '-alias', 'authority', '-file', authority.own.certificateFile,
-      '-keystore', config['ssl.trustStore.location'], '-storetype', 'PKCS12', '-storepass', 'trust password',
+      '-importcert',
+      '-noprompt',
+      '-alias',
+      'authority',
+      '-file',
+      authority.own.certificateFile,
+      '-keystore',
+      config['ssl.trustStore.location'],
+      '-storetype',
+      'PKCS12',
+      '-storepass',
+      'trust password',
     ]);
     await withPair({ config }, async (pair) => {
       const [apache, ours] = await onBoth(pair, async (server) => {
@@ -107,7 +126,9 @@ describeWith(['java', 'zookeeper', 'openssl'], 'keys of TLS, Apache ZooKeeper be
       });
       expect(ours).toEqual(apache);
       expect(ours?.slice(0, 3)).toEqual([
-        'joined as x509:CN=alice ip:127.0.0.1', 'refused', 'TLSv1.2 TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384',
+        'joined as x509:CN=alice ip:127.0.0.1',
+        'refused',
+        'TLSv1.2 TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384',
       ]);
       for (const { group } of pair) expect(group.server(1).log()).not.toMatch(/(key|trust) password/);
     });
@@ -127,7 +148,9 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS to a quorum of Apache’s se
       quorum: true,
       config: { ...NETTY, ...pemStores(authority, own) },
       members: kinds.map((kind, at) => ({
-        kind, launcher: kind === 'apache' ? apacheLauncher : embeddedLauncher, config: { secureClientPort: String(ports[at]) },
+        kind,
+        launcher: kind === 'apache' ? apacheLauncher : embeddedLauncher,
+        config: { secureClientPort: String(ports[at]) },
       })),
     });
     try {
@@ -166,18 +189,32 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'other clients over TLS'
     const stores = pemStores(authority, own);
     await withPair({ config: stores }, async (pair) => {
       const [apache, ours] = await onBoth(pair, async ({ host, securePort }) => {
-        const kazoo = await runKazoo(`
+        const kazoo = await runKazoo(
+          `
 zk = KazooClient(hosts=args["hosts"], use_ssl=True, certfile=args["cert"], keyfile=args["key"], ca=args["ca"], verify_certs=True)
 zk.start(timeout=20)
 zk.create("/mine", b"x", acl=[ACL(31, Id("auth", ""))])
 zk.create("/child", b"x" * 500000)
 result = [zk.get_acls("/mine")[0], len(zk.get("/child")[0]), sorted(zk.get_children("/"))]
 zk.stop()
-`, { hosts: `${host}:${securePort}`, cert: alice.certificateFile, key: alice.keyFile, ca: authority.own.certificateFile });
-        const cli = await runCliOnce(`${host}:${securePort}`, ['getAcl', '/mine'], [
-          '-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty', '-Dzookeeper.client.secure=true',
-          `-Dzookeeper.ssl.keyStore.location=${alice.pemFile}`, `-Dzookeeper.ssl.trustStore.location=${stores['ssl.trustStore.location'] ?? ''}`,
-        ]);
+`,
+          {
+            hosts: `${host}:${securePort}`,
+            cert: alice.certificateFile,
+            key: alice.keyFile,
+            ca: authority.own.certificateFile,
+          },
+        );
+        const cli = await runCliOnce(
+          `${host}:${securePort}`,
+          ['getAcl', '/mine'],
+          [
+            '-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty',
+            '-Dzookeeper.client.secure=true',
+            `-Dzookeeper.ssl.keyStore.location=${alice.pemFile}`,
+            `-Dzookeeper.ssl.trustStore.location=${stores['ssl.trustStore.location'] ?? ''}`,
+          ],
+        );
         return { kazoo, cli };
       });
       expect(ours).toEqual(apache);

@@ -8,7 +8,18 @@ import { Authority, type Certificate, type IssueOptions } from '../support/certi
 import { connectRaw, connectRawTls, fourLetterWord, jute } from '../support/raw-client.ts';
 import { freePorts } from '../support/ports.ts';
 import { describeWith } from '../support/requirements.ts';
-import { createWith, identities, join, keysOf, onBoth, pemStores, say, startPair, tryJoin, type TlsServer } from './tls-support.ts';
+import {
+  createWith,
+  identities,
+  join,
+  keysOf,
+  onBoth,
+  pemStores,
+  say,
+  startPair,
+  tryJoin,
+  type TlsServer,
+} from './tls-support.ts';
 
 const CREATE = 1;
 const GET_DATA = 4;
@@ -48,7 +59,9 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
     adminPorts = await freePorts(2);
     pair = await startPair({
       configOf: (name) => ({
-        'admin.enableServer': 'true', 'admin.serverAddress': '127.0.0.1', 'admin.serverPort': String(adminPorts[name === 'apache' ? 0 : 1]),
+        'admin.enableServer': 'true',
+        'admin.serverAddress': '127.0.0.1',
+        'admin.serverPort': String(adminPorts[name === 'apache' ? 0 : 1]),
         // What 3.8.0 speaks by itself. 3.9.5 speaks 1.3 alone, and a test takes up a session of 1.2.
         ...(name === 'apache' ? { 'ssl.enabledProtocols': 'TLSv1.2' } : {}),
       }),
@@ -63,7 +76,10 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
     const [apache, ours] = await onBoth(pair, async (server) => {
       const client = await join(server, keysOf(certificate));
       const who = await identities(client);
-      await client.request(CREATE, createWith(`/own-${options.subject.replaceAll('/', '_').replaceAll('\\', '')}`, 'auth', ''));
+      await client.request(
+        CREATE,
+        createWith(`/own-${options.subject.replaceAll('/', '_').replaceAll('\\', '')}`, 'auth', ''),
+      );
       client.destroy();
       return who;
     });
@@ -82,13 +98,25 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
       const out = [await identities(a), await identities(top)].flat();
       out.push(await say(a, CREATE, createWith('/alice', 'auth', '')));
       out.push((await a.request(GET_ACL, jute.string('/alice'))).body.toString('latin1').slice(0, 40));
-      out.push(await say(a, CREATE, createWith('/bob', 'x509', 'CN=bob,O=Zoo')), await say(a, CREATE, createWith('/spaced', 'x509', 'CN=alice, O=Zoo')));
+      out.push(
+        await say(a, CREATE, createWith('/bob', 'x509', 'CN=bob,O=Zoo')),
+        await say(a, CREATE, createWith('/spaced', 'x509', 'CN=alice, O=Zoo')),
+      );
       for (const path of ['/alice', '/bob', '/spaced']) {
-        for (const client of [a, b, top, plain]) out.push(`${path} ${(await say(client, GET_DATA, Buffer.concat([jute.string(path), jute.bool(false)]))).slice(0, 16)}`);
+        for (const client of [a, b, top, plain])
+          out.push(
+            `${path} ${(await say(client, GET_DATA, Buffer.concat([jute.string(path), jute.bool(false)]))).slice(0, 16)}`,
+          );
       }
-      out.push(await say(a, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4), ...(await identities(a)));
+      out.push(
+        await say(a, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4),
+        ...(await identities(a)),
+      );
       out.push(await say(plain, CREATE, createWith('/plain', 'auth', '')));
-      out.push(await say(plain, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4), await say(plain, GET_DATA));
+      out.push(
+        await say(plain, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4),
+        await say(plain, GET_DATA),
+      );
       for (const client of [a, b, top, plain]) client.destroy();
       return out.map((line) => line.replaceAll('\0', ''));
     });
@@ -97,13 +125,39 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
 
   test('which names may stand in an ACL', async () => {
     const names = [
-      '', 'CN=a', 'cn = a , o=b', 'CN=a;O=b', 'CN=a+OU=b', 'CN=', 'CN', '=a', 'anyone', 'CN=a,', ',CN=a', 'CN="a,b"', 'CN="a', 'CN=a\\,b', 'CN=a\\',
-      'CN=a\\C3\\A9', 'CN=#0c0161', 'CN=#0c', '1.2.3=a', 'OID.1.2.3=a', '3.1=a', 'X=a', 'EMAILADDRESS=a@b', 'E=a@b', 'CN=a"b', 'CN=a<b', 'CN=é',
+      '',
+      'CN=a',
+      'cn = a , o=b',
+      'CN=a;O=b',
+      'CN=a+OU=b',
+      'CN=',
+      'CN',
+      '=a',
+      'anyone',
+      'CN=a,',
+      ',CN=a',
+      'CN="a,b"',
+      'CN="a',
+      'CN=a\\,b',
+      'CN=a\\',
+      'CN=a\\C3\\A9',
+      'CN=#0c0161',
+      'CN=#0c',
+      '1.2.3=a',
+      'OID.1.2.3=a',
+      '3.1=a',
+      'X=a',
+      'EMAILADDRESS=a@b',
+      'E=a@b',
+      'CN=a"b',
+      'CN=a<b',
+      'CN=é',
     ];
     const [apache, ours] = await onBoth(pair, async (server) => {
       const client = await join(server, keysOf(boss));
       const out: string[] = [];
-      for (const [at, name] of names.entries()) out.push(`${name}: ${await say(client, CREATE, createWith(`/name-${at}`, 'x509', name))}`);
+      for (const [at, name] of names.entries())
+        out.push(`${name}: ${await say(client, CREATE, createWith(`/name-${at}`, 'x509', name))}`);
       client.destroy();
       return out;
     });
@@ -146,7 +200,9 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
       const ticket = tickets[0] ?? (first.socket as unknown as { getSession(): Buffer | undefined }).getSession();
       first.destroy();
       const second = await connectRawTls(server.host, server.securePort, {
-        ...keysOf(alice), maxVersion: 'TLSv1.2', ...(ticket === undefined ? {} : { session: ticket }),
+        ...keysOf(alice),
+        maxVersion: 'TLSv1.2',
+        ...(ticket === undefined ? {} : { session: ticket }),
       });
       const again = await second.connectSession({ sessionId, password });
       const out = [again.sessionId === sessionId, await identities(second)];
@@ -158,7 +214,8 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
 
   test('the AdminServer tells the ports apart', async () => {
     const client = issue({ subject: '/CN=admin' });
-    const own = /"(remote_socket_address|session_id|established|last_response_time|last_zxid|\w*latency|packets_\w+|last_cxid|last_operation)" : .*/g;
+    const own =
+      /"(remote_socket_address|session_id|established|last_response_time|last_zxid|\w*latency|packets_\w+|last_cxid|last_operation)" : .*/g;
     const [apache, ours] = await onBoth(pair, async (server) => {
       const plain = await connectRaw(server.host, server.plainPort);
       await plain.connectSession();
@@ -177,7 +234,11 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
 
   test('four-letter words on either port', async () => {
     const alice = issue({ subject: '/CN=words' });
-    const masked = (text: string): string => text.replace(/:\d+\[[^\n]*/g, ':(a connection)').replace(/\d+(\.\d+)?/g, '9').replace(/(version: |built on ).*/g, '$1');
+    const masked = (text: string): string =>
+      text
+        .replace(/:\d+\[[^\n]*/g, ':(a connection)')
+        .replace(/\d+(\.\d+)?/g, '9')
+        .replace(/(version: |built on ).*/g, '$1');
     const [apache, ours] = await onBoth(pair, async (server) => {
       const client = await join(server, keysOf(alice));
       const plain = await connectRaw(server.host, server.plainPort);
@@ -190,13 +251,15 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
         asker.sendBytes(Buffer.from(word));
         await asker.closed;
         out.push(`TLS ${word}: ${masked(Buffer.concat(chunks).toString())}`);
-        if (word !== 'conf') out.push(`plain ${word}: ${masked(await fourLetterWord(server.host, server.plainPort, word))}`);
+        if (word !== 'conf')
+          out.push(`plain ${word}: ${masked(await fourLetterWord(server.host, server.plainPort, word))}`);
       }
       client.destroy();
       plain.destroy();
       return out.map((line) => line.replaceAll(server.group.server(1).dataDir, '(dir)'));
     });
-    const directories = (lines: readonly string[] | undefined): string[] => (lines ?? []).map((line) => line.replace(/=\/[^\n]*/g, '=(dir)'));
+    const directories = (lines: readonly string[] | undefined): string[] =>
+      (lines ?? []).map((line) => line.replace(/=\/[^\n]*/g, '=(dir)'));
     expect(directories(ours)).toEqual(directories(apache));
   });
 });

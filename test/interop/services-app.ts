@@ -2,7 +2,14 @@
 
 import * as v from 'valibot';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../src/contract/connections.ts';
-import { COMMANDS, type CommandName, type EventName, type EventPayload, type Params, type Result } from '../../src/contract/contract.ts';
+import {
+  COMMANDS,
+  type CommandName,
+  type EventName,
+  type EventPayload,
+  type Params,
+  type Result,
+} from '../../src/contract/contract.ts';
 import type { Failure } from '../../src/contract/shapes.ts';
 import { silentLogger } from '../../src/base/logger.ts';
 import { CONFIG_PATH } from '../../src/model/zpath.ts';
@@ -107,12 +114,16 @@ export function startApp(
       const { id } = await app.call('profiles.save', draftFor(connectString, draft));
       const { connectionId } = await app.call('connections.open', { profileId: id });
       await until('connected', async () =>
-        (await app.call('connections.list', {})).some((each) => each.connectionId === connectionId && each.state.startsWith('connected')),
+        (await app.call('connections.list', {})).some(
+          (each) => each.connectionId === connectionId && each.state.startsWith('connected'),
+        ),
       );
       return connectionId;
     },
     async operations(connectionId) {
-      return (await app.call('requests.history', { connectionId, afterSeq: 0 })).flatMap(({ operation, path }) => (path === CONFIG_PATH ? [] : operation));
+      return (await app.call('requests.history', { connectionId, afterSeq: 0 })).flatMap(({ operation, path }) =>
+        path === CONFIG_PATH ? [] : operation,
+      );
     },
     close,
     [Symbol.asyncDispose]: close,

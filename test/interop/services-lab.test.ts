@@ -40,19 +40,32 @@ test('one server with the sample tree; killed, it has failed, and comes back wit
   const { connectionId } = await app.call('connections.open', { profileId });
   const wide = await app.call('tree.children', { connectionId, path: '/samples/wide', wideAbove: 20_000, watch: true });
   expect(wide).toMatchObject({ kind: 'listed', count: 200 });
-  const rows = await app.call('tree.stats', { connectionId, paths: ['/samples/protected', '/samples/shared', '/samples/null'] });
+  const rows = await app.call('tree.stats', {
+    connectionId,
+    paths: ['/samples/protected', '/samples/shared', '/samples/null'],
+  });
   expect(rows.map(({ locked }) => locked)).toEqual([true, false, false]);
   const shared = await app.call('acl.read', { connectionId, path: '/samples/shared' });
   expect(shared).toMatchObject({ masked: true, rights: { read: true, write: false } });
   const readme = await app.call('node.read', { connectionId, path: '/readme', watch: true });
-  const written = await app.call('node.write', { connectionId, path: '/readme', data: text('mine'), version: readme.stat.version });
+  const written = await app.call('node.write', {
+    connectionId,
+    path: '/readme',
+    data: text('mine'),
+    version: readme.stat.version,
+  });
   expect(written.kind).toBe('written');
   const status = await app.call('cluster.status', { connectionId });
   expect(status.servers).toMatchObject([{ reach: 'up', role: 'standalone', lag: 0, current: true, refused: [] }]);
 
   process.kill(pid!, 'SIGKILL');
-  const failed = await until('failed', async () => (await app.call('lab.list', {})).find(({ state }) => state === 'failed'));
-  expect(failed).toMatchObject({ servers: [{ state: 'failed', pid: null }], failure: { code: 'LocalServerFailed', hint: 'hint.localServer' } });
+  const failed = await until('failed', async () =>
+    (await app.call('lab.list', {})).find(({ state }) => state === 'failed'),
+  );
+  expect(failed).toMatchObject({
+    servers: [{ state: 'failed', pid: null }],
+    failure: { code: 'LocalServerFailed', hint: 'hint.localServer' },
+  });
   await until('connecting', async () => (await app.call('connections.list', {}))[0]?.state === 'connecting');
 
   const again = await app.call('lab.start', { labId });
@@ -69,7 +82,9 @@ test('one server with the sample tree; killed, it has failed, and comes back wit
   const reopened = await app.call('connections.open', { profileId });
   const running = await app.call('lab.list', {});
   expect(running[0]?.state).toBe('running');
-  expect((await app.call('node.stat', { connectionId: reopened.connectionId, path: '/samples/wide' }))?.stat.numChildren).toBe(200);
+  expect(
+    (await app.call('node.stat', { connectionId: reopened.connectionId, path: '/samples/wide' }))?.stat.numChildren,
+  ).toBe(200);
   await app.services.close();
   expect(alive(running[0]!.servers[0]!.pid!)).toBe(false);
 }, 60_000);
@@ -78,14 +93,36 @@ test('a server that an earlier release made, in the directory itself, still open
   const dir = join(directory, 'servers', 'old');
   mkdirSync(join(dir, 'data'), { recursive: true });
   const port = await freePort();
-  writeFileSync(join(dir, 'zoo.cfg'), `tickTime=2000\ndataDir=${join(dir, 'data')}\nclientPort=${port}\nclientPortAddress=127.0.0.1\n4lw.commands.whitelist=*\nadmin.enableServer=false\n`);
-  const stores = { profiles: memoryStore(), settings: memoryStore(), lab: memoryStore({ kind: 'document', value: { schema: 1, servers: [{ labId: 'old', name: 'of old', dir, profileId: '' }] } }) };
+  writeFileSync(
+    join(dir, 'zoo.cfg'),
+    `tickTime=2000\ndataDir=${join(dir, 'data')}\nclientPort=${port}\nclientPortAddress=127.0.0.1\n4lw.commands.whitelist=*\nadmin.enableServer=false\n`,
+  );
+  const stores = {
+    profiles: memoryStore(),
+    settings: memoryStore(),
+    lab: memoryStore({
+      kind: 'document',
+      value: { schema: 1, servers: [{ labId: 'old', name: 'of old', dir, profileId: '' }] },
+    }),
+  };
   await using later = startApp(builtLocalServers(directory), undefined, (name) => stores[name]);
-  expect(await later.call('lab.list', {})).toMatchObject([{ name: 'of old', state: 'stopped', connectString: `127.0.0.1:${port}` }]);
+  expect(await later.call('lab.list', {})).toMatchObject([
+    { name: 'of old', state: 'stopped', connectString: `127.0.0.1:${port}` },
+  ]);
   const { profileId } = await later.call('lab.start', { labId: 'old' });
   const { connectionId } = await later.call('connections.open', { profileId });
-  await later.call('node.create', { connectionId, path: '/a', kind: 'persistent', data: null, acl: null, ttlMs: null, parents: false });
-  expect((await later.call('cluster.status', { connectionId })).servers).toMatchObject([{ reach: 'up', role: 'standalone' }]);
+  await later.call('node.create', {
+    connectionId,
+    path: '/a',
+    kind: 'persistent',
+    data: null,
+    acl: null,
+    ttlMs: null,
+    parents: false,
+  });
+  expect((await later.call('cluster.status', { connectionId })).servers).toMatchObject([
+    { reach: 'up', role: 'standalone' },
+  ]);
   await later.call('lab.remove', { labId: 'old', typedName: 'of old' });
   expect(existsSync(dir)).toBe(false);
 }, 30_000);

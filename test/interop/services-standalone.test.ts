@@ -37,7 +37,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     await apache?.stopAll();
   });
 
-  test('edit: written over the version shown; another client\'s change is a conflict; deleted is gone', async () => {
+  test("edit: written over the version shown; another client's change is a conflict; deleted is gone", async () => {
     const connectionId = await app.open(apache.connectString);
     await other.create('/edit', 'one');
     const shown = await app.call('node.read', { connectionId, path: '/edit', watch: true });
@@ -47,7 +47,10 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     const write = { connectionId, path: '/edit', data: text('mine'), version: shown.stat.version };
     const conflict = await app.call('node.write', write);
     expect(conflict).toMatchObject({ kind: 'conflict', current: { data: text('theirs'), stat: { version: 1 } } });
-    expect(await app.call('node.write', { ...write, version: 1 })).toMatchObject({ kind: 'written', stat: { version: 2 } });
+    expect(await app.call('node.write', { ...write, version: 1 })).toMatchObject({
+      kind: 'written',
+      stat: { version: 2 },
+    });
     expect((await other.get('/edit')).data.toString()).toBe('mine');
     await other.delete('/edit');
     expect(await app.call('node.write', { ...write, version: 2 })).toEqual({ kind: 'gone' });
@@ -56,11 +59,30 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
 
   test('all seven kinds of nodes, with missing parents', async () => {
     const connectionId = await app.open(apache.connectString);
-    const create = (path: string, kind: 'persistent' | 'ephemeral' | 'persistentSequential' | 'ephemeralSequential' | 'container' | 'ttl' | 'ttlSequential') =>
+    const create = (
+      path: string,
+      kind:
+        | 'persistent'
+        | 'ephemeral'
+        | 'persistentSequential'
+        | 'ephemeralSequential'
+        | 'container'
+        | 'ttl'
+        | 'ttlSequential',
+    ) =>
       app.call('node.create', {
-        connectionId, path, kind, data: text(kind), acl: null, ttlMs: kind.startsWith('ttl') ? 60_000n : null, parents: true,
+        connectionId,
+        path,
+        kind,
+        data: text(kind),
+        acl: null,
+        ttlMs: kind.startsWith('ttl') ? 60_000n : null,
+        parents: true,
       });
-    expect(await create('/kinds/deep/p', 'persistent')).toMatchObject({ path: '/kinds/deep/p', createdParents: ['/kinds', '/kinds/deep'] });
+    expect(await create('/kinds/deep/p', 'persistent')).toMatchObject({
+      path: '/kinds/deep/p',
+      createdParents: ['/kinds', '/kinds/deep'],
+    });
     expect((await create('/kinds/e', 'ephemeral')).stat.ephemeralOwner).not.toBe(0n);
     expect((await create('/kinds/', 'persistentSequential')).path).toBe('/kinds/0000000002');
     expect((await create('/kinds/es-', 'ephemeralSequential')).path).toBe('/kinds/es-0000000003');
@@ -82,20 +104,32 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     const paths = ['/auth/locked', '/auth/open', '/auth/none'];
     const rows = () => app.call('tree.stats', { connectionId, paths });
     const lockedRow = [true, apacheHas('existsNeedsRead') ? 'NoAuth' : null];
-    expect((await rows()).map(({ locked, error }) => [locked, error])).toEqual([lockedRow, [false, null], [null, 'NoNode']]);
+    expect((await rows()).map(({ locked, error }) => [locked, error])).toEqual([
+      lockedRow,
+      [false, null],
+      [null, 'NoNode'],
+    ]);
     expect(await app.fail('node.read', { connectionId, path: '/auth/locked', watch: false })).toMatchObject({
-      code: 'NoAuth', layer: 'permission', hint: 'hint.addAuth', path: '/auth/locked',
+      code: 'NoAuth',
+      layer: 'permission',
+      hint: 'hint.addAuth',
+      path: '/auth/locked',
     });
     expect((await app.fail('acl.read', { connectionId, path: '/auth/locked' })).code).toBe('NoAuth');
 
     // The server ends a connection over a scheme that it does not know, and this session goes on.
-    expect((await app.fail('connections.addAuth', { connectionId, scheme: 'digets', user: '', secret: 'bob:bobsecret' })).code).toBe('AuthFailed');
+    expect(
+      (await app.fail('connections.addAuth', { connectionId, scheme: 'digets', user: '', secret: 'bob:bobsecret' }))
+        .code,
+    ).toBe('AuthFailed');
     await app.call('connections.addAuth', { connectionId, scheme: 'ip', user: '', secret: 'x' });
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'wrong' });
     expect((await rows())[0]?.locked).toBe(true);
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'bobsecret' });
     expect((await rows())[0]?.locked).toBe(false);
-    expect((await app.call('node.read', { connectionId, path: '/auth/locked', watch: false })).data).toEqual(text('secret'));
+    expect((await app.call('node.read', { connectionId, path: '/auth/locked', watch: false })).data).toEqual(
+      text('secret'),
+    );
     const value = await app.call('acl.read', { connectionId, path: '/auth/locked' });
     expect(value).toMatchObject({ acl, masked: false, rights: { read: true, admin: true } });
     expect(value.identities).toEqual(expect.arrayContaining(['ip:127.0.0.1', 'digest:bob']));
@@ -105,22 +139,56 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
   test('ACLs: masked without ADMIN, a conflict, what the server makes of auth entries', async () => {
     const connectionId = await app.open(apache.connectString);
     const { id } = await app.call('acl.digest', { user: 'ann', password: 'a' });
-    const shared = [{ perms: Perms.ALL, id: { scheme: 'digest', id } }, { perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
-    await app.call('node.create', { connectionId, path: '/acl', kind: 'persistent', data: null, acl: shared, ttlMs: null, parents: false });
+    const shared = [
+      { perms: Perms.ALL, id: { scheme: 'digest', id } },
+      { perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } },
+    ];
+    await app.call('node.create', {
+      connectionId,
+      path: '/acl',
+      kind: 'persistent',
+      data: null,
+      acl: shared,
+      ttlMs: null,
+      parents: false,
+    });
     const blind = await app.call('acl.read', { connectionId, path: '/acl' });
     expect(blind).toMatchObject({ masked: true, rights: { read: true, write: false, admin: false } });
     expect(blind.acl[0]?.id.id).toBe('ann:x');
-    expect((await app.fail('acl.write', { connectionId, path: '/acl', acl: blind.acl, aversion: 0 })).code).toBe('MaskedAcl');
-    expect((await app.fail('acl.write', { connectionId, path: '/acl', acl: [...OPEN_ACL].map((entry) => ({ ...entry })), aversion: 0 })).code).toBe('NoAuth');
+    expect((await app.fail('acl.write', { connectionId, path: '/acl', acl: blind.acl, aversion: 0 })).code).toBe(
+      'MaskedAcl',
+    );
+    expect(
+      (
+        await app.fail('acl.write', {
+          connectionId,
+          path: '/acl',
+          acl: [...OPEN_ACL].map((entry) => ({ ...entry })),
+          aversion: 0,
+        })
+      ).code,
+    ).toBe('NoAuth');
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'ann', secret: 'a' });
     const byAuth = [{ perms: Perms.ALL, id: { scheme: 'auth', id: '' } }];
     const written = await app.call('acl.write', { connectionId, path: '/acl', acl: byAuth, aversion: 0 });
-    expect(written).toMatchObject({ kind: 'written', value: { acl: [{ perms: Perms.ALL, id: { scheme: 'digest', id } }], stat: { aversion: 1 } } });
-    expect(await app.call('acl.write', { connectionId, path: '/acl', acl: shared, aversion: 0 })).toMatchObject({
-      kind: 'conflict', current: { stat: { aversion: 1 } },
+    expect(written).toMatchObject({
+      kind: 'written',
+      value: { acl: [{ perms: Perms.ALL, id: { scheme: 'digest', id } }], stat: { aversion: 1 } },
     });
-    expect((await app.fail('acl.write', { connectionId, path: '/acl', acl: [{ perms: 31, id: { scheme: 'nonsense', id: 'x' } }], aversion: 1 }))).toMatchObject({
-      code: 'InvalidAcl', hint: 'hint.checkAcl',
+    expect(await app.call('acl.write', { connectionId, path: '/acl', acl: shared, aversion: 0 })).toMatchObject({
+      kind: 'conflict',
+      current: { stat: { aversion: 1 } },
+    });
+    expect(
+      await app.fail('acl.write', {
+        connectionId,
+        path: '/acl',
+        acl: [{ perms: 31, id: { scheme: 'nonsense', id: 'x' } }],
+        aversion: 1,
+      }),
+    ).toMatchObject({
+      code: 'InvalidAcl',
+      hint: 'hint.checkAcl',
     });
     await app.call('connections.close', { connectionId });
   });
@@ -137,15 +205,25 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
 
   test('a deletion takes what the preview showed, and leaves what changed meanwhile', async () => {
     const connectionId = await app.open(apache.connectString);
-    for (const path of ['/gone/a/1', '/gone/a/2', '/gone/b', '/gone/c']) await other.create(path, path, { makepath: true });
-    const { token, ...shown } = await app.call('node.deletePreview', { connectionId, path: '/gone', limit: 100, jobId: 'p' });
+    for (const path of ['/gone/a/1', '/gone/a/2', '/gone/b', '/gone/c'])
+      await other.create(path, path, { makepath: true });
+    const { token, ...shown } = await app.call('node.deletePreview', {
+      connectionId,
+      path: '/gone',
+      limit: 100,
+      jobId: 'p',
+    });
     expect(shown).toMatchObject({ nodes: 6, ephemerals: 0, unreadable: [], truncated: false });
     await other.set('/gone/b', 'changed');
     await other.create('/gone/c/new', '');
     const outcome = await app.call('node.delete', { connectionId, path: '/gone', token, jobId: 'd' });
     expect(outcome.deleted).toBe(3);
     expect(new Map(outcome.left.map(({ path, failure }) => [path, failure.code]))).toEqual(
-      new Map([['/gone/b', 'BadVersion'], ['/gone/c', 'NotEmpty'], ['/gone', 'NotEmpty']]),
+      new Map([
+        ['/gone/b', 'BadVersion'],
+        ['/gone/c', 'NotEmpty'],
+        ['/gone', 'NotEmpty'],
+      ]),
     );
     expect((await other.children('/gone')).sort()).toEqual(['b', 'c']);
     await app.call('connections.close', { connectionId });
@@ -155,18 +233,34 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     const owner = await app.open(apache.connectString);
     const connectionId = await app.open(apache.connectString);
     await app.call('connections.addAuth', { connectionId: owner, scheme: 'digest', user: 'bob', secret: 'b' });
-    const bob = { perms: Perms.ALL, id: { scheme: 'digest', id: (await app.call('acl.digest', { user: 'bob', password: 'b' })).id } };
+    const bob = {
+      perms: Perms.ALL,
+      id: { scheme: 'digest', id: (await app.call('acl.digest', { user: 'bob', password: 'b' })).id },
+    };
     const create = { kind: 'persistent', data: text('x'), ttlMs: null, parents: true } as const;
     await app.call('node.create', { ...create, connectionId: owner, path: '/hidden', acl: [...OPEN_ACL] });
-    for (const path of ['/hidden/one', '/hidden/full']) await app.call('node.create', { ...create, connectionId: owner, path, acl: [bob] });
+    for (const path of ['/hidden/one', '/hidden/full'])
+      await app.call('node.create', { ...create, connectionId: owner, path, acl: [bob] });
     await app.call('node.create', { ...create, connectionId: owner, path: '/hidden/full/below', acl: [...OPEN_ACL] });
-    await app.call('node.create', { ...create, connectionId: owner, path: '/drop', acl: [bob, { perms: Perms.CREATE, id: ANYONE }] });
+    await app.call('node.create', {
+      ...create,
+      connectionId: owner,
+      path: '/drop',
+      acl: [bob, { perms: Perms.CREATE, id: ANYONE }],
+    });
 
     const created = await app.call('node.create', { ...create, connectionId, path: '/drop/a', acl: [...OPEN_ACL] });
     expect(created.path).toBe('/drop/a');
-    const { token, ...shown } = await app.call('node.deletePreview', { connectionId, path: '/hidden', limit: 100, jobId: 'p' });
+    const { token, ...shown } = await app.call('node.deletePreview', {
+      connectionId,
+      path: '/hidden',
+      limit: 100,
+      jobId: 'p',
+    });
     // A server that shows their Stat shows that one of them has children, too.
-    expect(shown).toMatchObject(apacheHas('existsNeedsRead') ? { nodes: 3, staying: 0, unseen: 2 } : { nodes: 1, staying: 2, unseen: 0 });
+    expect(shown).toMatchObject(
+      apacheHas('existsNeedsRead') ? { nodes: 3, staying: 0, unseen: 2 } : { nodes: 1, staying: 2, unseen: 0 },
+    );
     const outcome = await app.call('node.delete', { connectionId, path: '/hidden', token, jobId: 'd' });
     expect(outcome).toMatchObject({ deleted: 1, leftCount: 2 });
     expect(await other.children('/hidden')).toEqual(['full']);
@@ -175,18 +269,33 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
 
   test('100,000 children: one listing beside an exists, and 5,000 of them deleted with a bounded pipeline', async () => {
     const { transport, clock } = app.ports;
-    const maker = connectZooKeeper({ connectString: apache.connectString, transport, clock, random: seededRandom(7), queuedMax: 200_000 });
-    const create = (path: string) => ({ type: 15 as const, request: { path, data: null, acl: [...OPEN_ACL], flags: 0 } });
+    const maker = connectZooKeeper({
+      connectString: apache.connectString,
+      transport,
+      clock,
+      random: seededRandom(7),
+      queuedMax: 200_000,
+    });
+    const create = (path: string) => ({
+      type: 15 as const,
+      request: { path, data: null, acl: [...OPEN_ACL], flags: 0 },
+    });
     await maker.multi([create('/wide'), create('/narrow')]);
     const batches = (parent: string, count: number) =>
       Array.from({ length: count / 1_000 }, (_, batch) =>
-        maker.multi(Array.from({ length: 1_000 }, (_, n) => create(`${parent}/child-${String(batch * 1_000 + n).padStart(8, '0')}`))),
+        maker.multi(
+          Array.from({ length: 1_000 }, (_, n) =>
+            create(`${parent}/child-${String(batch * 1_000 + n).padStart(8, '0')}`),
+          ),
+        ),
       );
     await Promise.all([...batches('/wide', 100_000), ...batches('/narrow', 5_000)]);
     await maker.close();
 
     const connectionId = await app.open(apache.connectString);
-    expect(await app.call('tree.children', { connectionId, path: '/wide', wideAbove: 20_000, watch: false })).toMatchObject({ kind: 'wide', count: 100_000 });
+    expect(
+      await app.call('tree.children', { connectionId, path: '/wide', wideAbove: 20_000, watch: false }),
+    ).toMatchObject({ kind: 'wide', count: 100_000 });
     expect(await app.operations(connectionId)).toEqual(['exists']);
     const listed = await app.call('tree.children', { connectionId, path: '/wide', wideAbove: 200_000, watch: true });
     expect(listed).toMatchObject({ kind: 'listed', count: 100_000 });
@@ -194,7 +303,12 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     expect((listed as { names: Uint8Array }).names.length).toBeGreaterThan(1_048_575);
     expect((await app.operations(connectionId)).length).toBe(2);
 
-    const { token, nodes } = await app.call('node.deletePreview', { connectionId, path: '/narrow', limit: 10_000, jobId: 'p' });
+    const { token, nodes } = await app.call('node.deletePreview', {
+      connectionId,
+      path: '/narrow',
+      limit: 10_000,
+      jobId: 'p',
+    });
     expect(nodes).toBe(5_001);
     expect((await app.call('node.delete', { connectionId, path: '/narrow', token, jobId: 'd' })).deleted).toBe(5_001);
     expect(await other.exists('/narrow')).toBeNull();
@@ -210,22 +324,34 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     const recursive = await app.call('watches.add', { connectionId, path: '/below', kind: 'recursive' });
     const seen = async (type: string, path: string) =>
       until(`${type} ${path}`, async () =>
-        (await app.call('feed.history', { connectionId, afterSeq: 0 })).findLast((entry) => entry.type === type && entry.path === path));
+        (await app.call('feed.history', { connectionId, afterSeq: 0 })).findLast(
+          (entry) => entry.type === type && entry.path === path,
+        ),
+      );
     await other.set('/watched', 'two');
-    expect(await seen('NodeDataChanged', '/watched')).toMatchObject({ watchId, before: text('one'), after: text('two') });
+    expect(await seen('NodeDataChanged', '/watched')).toMatchObject({
+      watchId,
+      before: text('one'),
+      after: text('two'),
+    });
     await other.create('/watched/child', 'x');
     await other.create('/below/child', 'x');
     expect(await seen('NodeCreated', '/below/child')).toMatchObject({ watchId: recursive.watchId });
     expect(await seen('NodeChildrenChanged', '/watched')).toMatchObject({ watchId });
 
-    const stateOf = async () => (await app.call('connections.list', {})).find((each) => each.connectionId === connectionId);
+    const stateOf = async () =>
+      (await app.call('connections.list', {})).find((each) => each.connectionId === connectionId);
     const before = await stateOf();
     proxy.cut();
-    await until('gap', async () => (await app.call('feed.history', { connectionId, afterSeq: 0 })).find(({ kind }) => kind === 'gap'));
+    await until('gap', async () =>
+      (await app.call('feed.history', { connectionId, afterSeq: 0 })).find(({ kind }) => kind === 'gap'),
+    );
     await until('back', async () => (await stateOf())?.state === 'connected');
     expect((await stateOf())?.sessionId).toBe(before?.sessionId);
     // The watches are set again just after the session is back.
-    await until('its watches are there', async () => (await apache.servers[0]!.fourLetterWord('wchp')).includes('/below'));
+    await until('its watches are there', async () =>
+      (await apache.servers[0]!.fourLetterWord('wchp')).includes('/below'),
+    );
     await other.set('/below/child', 'after the gap');
     expect(await seen('NodeDataChanged', '/below/child')).toMatchObject({ watchId: recursive.watchId });
 
@@ -244,7 +370,10 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     if (apacheHas('watchKinds')) {
       const second = await app.call('watches.add', { connectionId, path: '/both', kind: 'recursive' });
       await app.call('watches.remove', { connectionId, watchId: second.watchId });
-    } else expect((await app.fail('watches.add', { connectionId, path: '/both', kind: 'recursive' })).code).toBe('WatchConflict');
+    } else
+      expect((await app.fail('watches.add', { connectionId, path: '/both', kind: 'recursive' })).code).toBe(
+        'WatchConflict',
+      );
     for (let round = 1; round <= 3; round++) {
       await app.call('node.read', { connectionId, path: '/both', watch: true });
       await app.call('tree.children', { connectionId, path: '/both', wideAbove: null, watch: true });
@@ -256,7 +385,12 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
       });
     }
     await until('both told as stale', () => {
-      const whats = new Set(app.told('tree.stale').filter(({ path }) => path === '/both').map(({ what }) => what));
+      const whats = new Set(
+        app
+          .told('tree.stale')
+          .filter(({ path }) => path === '/both')
+          .map(({ what }) => what),
+      );
       return whats.has('data') && whats.has('children');
     });
     await app.call('connections.close', { connectionId });
@@ -269,46 +403,89 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     await client.close();
     expect((await other.children('/samples/wide')).length).toBe(200);
     expect(await other.children('/queue')).toContain('job-0000000002');
-    const connectionId = await app.open(apache.connectString, { auth: [{ id: null, scheme: 'digest', user: 'demo', secret: 'demo' }] });
-    expect((await app.call('node.read', { connectionId, path: '/samples/protected', watch: false })).data).toEqual(text('only demo reads this'));
+    const connectionId = await app.open(apache.connectString, {
+      auth: [{ id: null, scheme: 'digest', user: 'demo', secret: 'demo' }],
+    });
+    expect((await app.call('node.read', { connectionId, path: '/samples/protected', watch: false })).data).toEqual(
+      text('only demo reads this'),
+    );
     expect((await app.call('node.read', { connectionId, path: '/samples/null', watch: false })).data).toBeNull();
-    expect((await app.call('node.read', { connectionId, path: '/samples/empty', watch: false })).data).toEqual(text(''));
+    expect((await app.call('node.read', { connectionId, path: '/samples/empty', watch: false })).data).toEqual(
+      text(''),
+    );
     await app.call('connections.close', { connectionId });
   });
 
   test('the connection test says which layer failed, and leaves no session', async () => {
     const port = apache.servers[0]!.clientPort;
     const walk = async (connectString: string, draft: Partial<ProfileDraft> = {}) => {
-      const steps = await app.call('profiles.test', { testId: 't', draft: draftFor(connectString, { connectTimeoutMs: 1_500, ...draft }) });
-      return steps.map(({ step, outcome, failure }) => [step, outcome, ...(failure === null ? [] : [failure.code])].join(' '));
+      const steps = await app.call('profiles.test', {
+        testId: 't',
+        draft: draftFor(connectString, { connectTimeoutMs: 1_500, ...draft }),
+      });
+      return steps.map(({ step, outcome, failure }) =>
+        [step, outcome, ...(failure === null ? [] : [failure.code])].join(' '),
+      );
     };
     const before = await sessions();
     expect(await walk(apache.connectString)).toEqual(['name ok', 'socket ok', 'session ok', 'auth skipped', 'root ok']);
     expect(await walk(`no-such-host.invalid:${port}`)).toEqual([
-      'name failed NameNotFound', 'socket skipped', 'session skipped', 'auth skipped', 'root skipped',
+      'name failed NameNotFound',
+      'socket skipped',
+      'session skipped',
+      'auth skipped',
+      'root skipped',
     ]);
     expect(await walk(`127.0.0.1:${await freePort()}`)).toEqual([
-      'name ok', 'socket failed SocketFailed', 'session skipped', 'auth skipped', 'root skipped',
+      'name ok',
+      'socket failed SocketFailed',
+      'session skipped',
+      'auth skipped',
+      'root skipped',
     ]);
-    expect((await walk(`no-such-host.invalid:1,localhost:${port}`)).slice(-3)).toEqual(['session ok', 'auth skipped', 'root ok']);
+    expect((await walk(`no-such-host.invalid:1,localhost:${port}`)).slice(-3)).toEqual([
+      'session ok',
+      'auth skipped',
+      'root ok',
+    ]);
 
-    const stranger = createServer((socket) => socket.on('error', () => undefined).on('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')));
+    const stranger = createServer((socket) =>
+      socket.on('error', () => undefined).on('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')),
+    );
     await new Promise<void>((resolve) => stranger.listen(0, '127.0.0.1', resolve));
     expect(await walk(`127.0.0.1:${(stranger.address() as AddressInfo).port}`)).toEqual([
-      'name ok', 'socket ok', 'session failed SpeaksHttp', 'auth skipped', 'root skipped',
+      'name ok',
+      'socket ok',
+      'session failed SpeaksHttp',
+      'auth skipped',
+      'root skipped',
     ]);
     stranger.close();
 
-    expect(await walk(apache.connectString, { auth: [{ id: null, scheme: 'nonsense', user: '', secret: 'x' }] })).toEqual([
-      'name ok', 'socket ok', 'session ok', 'auth failed AuthFailed', 'root skipped',
+    expect(
+      await walk(apache.connectString, { auth: [{ id: null, scheme: 'nonsense', user: '', secret: 'x' }] }),
+    ).toEqual(['name ok', 'socket ok', 'session ok', 'auth failed AuthFailed', 'root skipped']);
+    expect(await walk(`${apache.connectString}/no/such/chroot`)).toEqual([
+      'name ok',
+      'socket ok',
+      'session ok',
+      'auth skipped',
+      'root failed NoNode',
     ]);
-    expect(await walk(`${apache.connectString}/no/such/chroot`)).toEqual(['name ok', 'socket ok', 'session ok', 'auth skipped', 'root failed NoNode']);
 
-    const connectionId = await app.open(apache.connectString, { auth: [{ id: null, scheme: 'digest', user: 'root', secret: 'r' }] });
+    const connectionId = await app.open(apache.connectString, {
+      auth: [{ id: null, scheme: 'digest', user: 'root', secret: 'r' }],
+    });
     const own = [{ perms: Perms.ALL, id: { scheme: 'auth', id: '' } }];
     const closed = await app.call('acl.write', { connectionId, path: '/', acl: own, aversion: 0 });
     expect(closed.kind).toBe('written');
-    expect(await walk(apache.connectString)).toEqual(['name ok', 'socket ok', 'session ok', 'auth skipped', 'root warning NoAuth']);
+    expect(await walk(apache.connectString)).toEqual([
+      'name ok',
+      'socket ok',
+      'session ok',
+      'auth skipped',
+      'root warning NoAuth',
+    ]);
     const right = [{ id: null, scheme: 'digest', user: 'root', secret: 'r' }];
     expect((await walk(apache.connectString, { auth: right })).slice(-2)).toEqual(['auth ok', 'root ok']);
     const wrong = [{ id: null, scheme: 'digest', user: 'root', secret: 'wrong' }];
@@ -316,9 +493,18 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
 
     // An unreadable root stops nothing below it.
     const blind = await app.open(apache.connectString);
-    expect((await app.fail('tree.children', { connectionId: blind, path: '/', wideAbove: null, watch: false })).code).toBe('NoAuth');
-    expect(await app.call('tree.children', { connectionId: blind, path: '/samples', wideAbove: null, watch: false })).toMatchObject({ kind: 'listed' });
-    await app.call('acl.write', { connectionId, path: '/', acl: [...OPEN_ACL].map((entry) => ({ ...entry })), aversion: 1 });
+    expect(
+      (await app.fail('tree.children', { connectionId: blind, path: '/', wideAbove: null, watch: false })).code,
+    ).toBe('NoAuth');
+    expect(
+      await app.call('tree.children', { connectionId: blind, path: '/samples', wideAbove: null, watch: false }),
+    ).toMatchObject({ kind: 'listed' });
+    await app.call('acl.write', {
+      connectionId,
+      path: '/',
+      acl: [...OPEN_ACL].map((entry) => ({ ...entry })),
+      aversion: 1,
+    });
     await app.call('connections.close', { connectionId });
     await app.call('connections.close', { connectionId: blind });
     // A server that refuses credentials ends the connection; only that session is left to its timeout.

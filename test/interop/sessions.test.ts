@@ -16,7 +16,12 @@ import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import { nodeClock, nodeRandom, transport } from './client-support.ts';
 
-const terminal = { isTty: false, ask: () => Promise.resolve(null), askHidden: () => Promise.resolve(null), say: () => undefined };
+const terminal = {
+  isTty: false,
+  ask: () => Promise.resolve(null),
+  askHidden: () => Promise.resolve(null),
+  say: () => undefined,
+};
 
 describeWith(['java', 'zookeeper'], 'who is connected', () => {
   const home = temporaryDirectory();
@@ -31,14 +36,26 @@ describeWith(['java', 'zookeeper'], 'who is connected', () => {
     if (command.kind !== 'look') throw new TypeError(JSON.stringify(command));
     const printed = { out: '', err: '' };
     const exitCode = await runLook({
-      command, dataDirectory: home, env: {}, terminal, logger: silentLogger, signal: new AbortController().signal,
-      stdout: (text) => void (printed.out += text), stderr: (text) => void (printed.err += text),
+      command,
+      dataDirectory: home,
+      env: {},
+      terminal,
+      logger: silentLogger,
+      signal: new AbortController().signal,
+      stdout: (text) => void (printed.out += text),
+      stderr: (text) => void (printed.err += text),
     });
     return { exitCode, ...printed };
   }
 
   async function worker(connectString: string): Promise<bigint> {
-    const client = connectZooKeeper({ connectString, sessionTimeoutMs: 8_000, transport, clock: nodeClock, random: nodeRandom });
+    const client = connectZooKeeper({
+      connectString,
+      sessionTimeoutMs: 8_000,
+      transport,
+      clock: nodeClock,
+      random: nodeRandom,
+    });
     clients.push(client);
     await client.ready();
     await client.create('/locks', null);
@@ -47,7 +64,10 @@ describeWith(['java', 'zookeeper'], 'who is connected', () => {
   }
 
   beforeAll(async () => {
-    [group, open] = await Promise.all([startApacheStandalone({ config: { '4lw.commands.whitelist': 'srvr' } }), startEmbeddedStandalone()]);
+    [group, open] = await Promise.all([
+      startApacheStandalone({ config: { '4lw.commands.whitelist': 'srvr' } }),
+      startEmbeddedStandalone(),
+    ]);
     shy = await worker(group.connectString);
     frank = await worker(open.connectString);
   });
@@ -58,26 +78,39 @@ describeWith(['java', 'zookeeper'], 'who is connected', () => {
     removeTemporaryDirectory(home);
   });
 
-  test('by default Apache\'s server tells little: the owner is known by its node, and the missing line is named', async () => {
+  test("by default Apache's server tells little: the owner is known by its node, and the missing line is named", async () => {
     const { exitCode, out, err } = await look('sessions', group.connectString);
     expect(exitCode).toBe(0);
     expect(out).toMatch(new RegExp(`${formatId(shy)}  worker-3  +${group.connectString}  +1\\n`));
     expect(err).toContain('4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs');
-    expect((await look('who', group.connectString, '/locks/lock-1')).out).toContain(`began on ${group.connectString}; where it is connected is not told`);
+    expect((await look('who', group.connectString, '/locks/lock-1')).out).toContain(
+      `began on ${group.connectString}; where it is connected is not told`,
+    );
   });
 
-  test('where words are allowed it is the client\'s address, with all that is its own', async () => {
-    const lines = (await look('sessions', open.connectString, '--json')).out.trim().split('\n').map((line) => JSON.parse(line) as Record<string, unknown>);
+  test("where words are allowed it is the client's address, with all that is its own", async () => {
+    const lines = (await look('sessions', open.connectString, '--json')).out
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line) as Record<string, unknown>);
     const client = lines.find(({ session }) => session === formatId(frank));
     expect(client).toMatchObject({ who: 'worker-3', server: open.connectString, connected: true, ephemerals: 1 });
     expect(client?.['address']).toMatch(/^127\.0\.0\.1:\d+$/);
-    expect((await look('who', open.connectString, '/locks/lock-1', '--watches')).out).toContain(String(client?.['address']));
+    expect((await look('who', open.connectString, '/locks/lock-1', '--watches')).out).toContain(
+      String(client?.['address']),
+    );
     expect((await look('who', open.connectString, formatId(frank))).out).toContain('owns      /locks/lock-1');
   });
 
   test('a node of nobody, a node that is not there, a session that has ended', async () => {
     expect((await look('who', open.connectString, '/locks')).out).toContain('does not keep who made it');
-    expect(await look('who', open.connectString, '/nothing')).toMatchObject({ exitCode: 1, err: 'zooscope: /nothing does not exist\n' });
-    expect(await look('who', open.connectString, '0x77')).toMatchObject({ exitCode: 1, err: 'zooscope: there is no session 0x77: it has ended\n' });
+    expect(await look('who', open.connectString, '/nothing')).toMatchObject({
+      exitCode: 1,
+      err: 'zooscope: /nothing does not exist\n',
+    });
+    expect(await look('who', open.connectString, '0x77')).toMatchObject({
+      exitCode: 1,
+      err: 'zooscope: there is no session 0x77: it has ended\n',
+    });
   });
 });

@@ -38,8 +38,11 @@ describe('stored by commit 55e0064', () => {
     folder = temporaryDirectory();
     execFileSync('tar', ['xzf', join(samples('55e0064'), 'home.tar.gz'), '-C', folder]);
     const home = join(folder, 'home');
-    const naming = readdirSync(home, { recursive: true, encoding: 'utf8' }).filter((file) => /lab\.json$|zoo\.cfg$/.test(file));
-    for (const file of naming) writeFileSync(join(home, file), readFileSync(join(home, file), 'utf8').replaceAll(WAS, home));
+    const naming = readdirSync(home, { recursive: true, encoding: 'utf8' }).filter((file) =>
+      /lab\.json$|zoo\.cfg$/.test(file),
+    );
+    for (const file of naming)
+      writeFileSync(join(home, file), readFileSync(join(home, file), 'utf8').replaceAll(WAS, home));
     const files = { ...appFiles(import.meta.dirname), serverEntry: embeddedEntry() };
     app = await composeApp({ host: 'web', files, dataDirectory: home, secrets: memorySecrets(), logger: silentLogger });
     const { link, host } = memoryPair();
@@ -52,7 +55,9 @@ describe('stored by commit 55e0064', () => {
   });
 
   const ended = (jobId: string) =>
-    until('the job ends', async () => (await api.call('transfer.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null));
+    until('the job ends', async () =>
+      (await api.call('transfer.list', {})).find((job) => job.jobId === jobId && job.endedAtMs !== null),
+    );
   const textAt = async (path: string): Promise<string> =>
     new TextDecoder().decode((await api.call('node.read', { connectionId, path, watch: false })).data ?? undefined);
 
@@ -60,7 +65,10 @@ describe('stored by commit 55e0064', () => {
     const profiles = await api.call('profiles.list', {});
     expect(profiles.map(({ name }) => name)).toEqual(['Local ensemble', 'orders production']);
     expect(profiles[1]).toMatchObject({
-      group: 'Shop', readOnly: true, connectString: '127.0.0.1:30999,[::1]:30998/orders', auth: [{ user: 'ops', scheme: 'digest' }],
+      group: 'Shop',
+      readOnly: true,
+      connectString: '127.0.0.1:30999,[::1]:30998/orders',
+      auth: [{ user: 'ops', scheme: 'digest' }],
       access: { tls: null, sasl: null, ssh: null },
     });
   });
@@ -72,7 +80,10 @@ describe('stored by commit 55e0064', () => {
     expect(await textAt('/readme')).toContain('ZooKeeper');
   }, 60_000);
 
-  test.each([['samples.jsonl', '/samples'], ['config.jsonl.gz', '/config']])('its export %s is equal to what it was made of', async (file, path) => {
+  test.each([
+    ['samples.jsonl', '/samples'],
+    ['config.jsonl.gz', '/config'],
+  ])('its export %s is equal to what it was made of', async (file, path) => {
     const a = { kind: 'file', file: join(samples('55e0064'), file), below: '' } as const;
     const work = { kind: 'compare', a, b: { kind: 'live', connectionId, path }, ephemerals: false, acl: true } as const;
     const { counts, state } = await ended((await api.call('transfer.read', { work, dryRun: false })).jobId);
@@ -81,10 +92,28 @@ describe('stored by commit 55e0064', () => {
   });
 
   test('its history can be undone', async () => {
-    const { operations } = await api.call('history.list', { profileId: null, path: null, below: false, from: 0, count: 10 });
-    expect(operations.map(({ kind, path }) => `${kind} ${path}`)).toEqual(['delete /services', 'setData /config/app/greeting']);
+    const { operations } = await api.call('history.list', {
+      profileId: null,
+      path: null,
+      below: false,
+      from: 0,
+      count: 10,
+    });
+    expect(operations.map(({ kind, path }) => `${kind} ${path}`)).toEqual([
+      'delete /services',
+      'setData /config/app/greeting',
+    ]);
     const undo = async (at: number) =>
-      ended((await api.call('history.undo', { connectionId, operationId: operations[at]!.operationId, indexes: null, conflicts: 'leave' })).jobId);
+      ended(
+        (
+          await api.call('history.undo', {
+            connectionId,
+            operationId: operations[at]!.operationId,
+            indexes: null,
+            conflicts: 'leave',
+          })
+        ).jobId,
+      );
     expect(await undo(0)).toMatchObject({ state: 'done', counts: { create: 6, leave: 0, fail: 0 } });
     const before = await textAt('/config/app/greeting');
     expect(await undo(1)).toMatchObject({ state: 'done', counts: { change: 1, leave: 0, fail: 0 } });
@@ -98,17 +127,33 @@ test('stored by commit 9dc9b09: a connection with its way and its passwords', as
   const vault = openAppSecrets({ dataDirectory: home, logger: silentLogger });
   await vault.keeping.unlock('opens the sample');
   const notices = { add: () => undefined, list: () => [] };
-  const [profile] = await createProfiles(nodeStore(join(home, 'profiles.json')), vault, nodeRandom, notices, () => undefined).list();
+  const [profile] = await createProfiles(
+    nodeStore(join(home, 'profiles.json')),
+    vault,
+    nodeRandom,
+    notices,
+    () => undefined,
+  ).list();
   expect(profile).toMatchObject({
-    name: 'orders production', environment: 'production', readOnly: true, connectString: 'zk-1.orders.internal:2281,zk-2.orders.internal:2281/orders',
+    name: 'orders production',
+    environment: 'production',
+    readOnly: true,
+    connectString: 'zk-1.orders.internal:2281,zk-2.orders.internal:2281/orders',
     access: {
-      tls: { trustFile: '/etc/orders/authority.pem', certificateFile: '/home/ann/ann.p12', keyFile: null, accepted: [{ server: 'zk-2.orders.internal:2281' }] },
-      sasl: { mechanism: 'DIGEST-MD5', user: 'ann' }, ssh: { destination: 'ops@bastion.example.com', port: 2222 },
+      tls: {
+        trustFile: '/etc/orders/authority.pem',
+        certificateFile: '/home/ann/ann.p12',
+        keyFile: null,
+        accepted: [{ server: 'zk-2.orders.internal:2281' }],
+      },
+      sasl: { mechanism: 'DIGEST-MD5', user: 'ann' },
+      ssh: { destination: 'ops@bastion.example.com', port: 2222 },
       addresses: [{ name: 'zk-1.orders.internal', address: '10.0.3.11' }],
     },
   });
   expect(await createNeeds(vault).secrets(profile!)).toMatchObject({
-    credentials: [{ scheme: 'digest', user: 'ops', secret: 'of ops' }], accessSecrets: { certificateFile: 'of the file', sasl: 'of ann', ssh: 'of the host' },
+    credentials: [{ scheme: 'digest', user: 'ops', secret: 'of ops' }],
+    accessSecrets: { certificateFile: 'of the file', sasl: 'of ann', ssh: 'of the host' },
   });
   removeTemporaryDirectory(home);
 });
@@ -117,12 +162,27 @@ test('stored by commit e4e35dc: a connection by Kerberos and Kubernetes, and its
   const home = temporaryDirectory();
   cpSync(samples('e4e35dc'), home, { recursive: true });
   const notices = { add: () => undefined, list: () => [] };
-  const [profile] = await createProfiles(nodeStore(join(home, 'profiles.json')), memorySecrets(), nodeRandom, notices, () => undefined).list();
+  const [profile] = await createProfiles(
+    nodeStore(join(home, 'profiles.json')),
+    memorySecrets(),
+    nodeRandom,
+    notices,
+    () => undefined,
+  ).list();
   const [exported] = planImport(readFileSync(join(home, 'zooscope-connections.json')), [], undefined).entries;
   const expected = {
-    name: 'orders', group: 'shop', readOnly: true, connectString: 'zk-0:2181,zk-1:2181/hbase', auth: [{ scheme: 'digest', user: 'ops' }],
+    name: 'orders',
+    group: 'shop',
+    readOnly: true,
+    connectString: 'zk-0:2181,zk-1:2181/hbase',
+    auth: [{ scheme: 'digest', user: 'ops' }],
     access: {
-      kerberos: { principal: 'anna@ORDERS.TEST', keytab: '/etc/anna.keytab', serverPrincipal: 'zk/_HOST@ORDERS.TEST', configFile: '/etc/orders.conf' },
+      kerberos: {
+        principal: 'anna@ORDERS.TEST',
+        keytab: '/etc/anna.keytab',
+        serverPrincipal: 'zk/_HOST@ORDERS.TEST',
+        configFile: '/etc/orders.conf',
+      },
       kubernetes: { context: 'shop', namespace: 'orders', kubeconfig: '/etc/kubeconfig' },
     },
   };

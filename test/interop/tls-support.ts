@@ -30,19 +30,26 @@ export interface PairOptions {
 
 /** Apache's server and ours, each with a port for TLS, started at the same time. */
 export function startPair(options: PairOptions): Promise<TlsServer[]> {
-  return Promise.all((['apache', 'embedded'] as const).map(async (name) => {
-    const securePort = await freePort();
-    const config = { ...NETTY, ...(options.securePort === false ? {} : { secureClientPort: String(securePort) }), ...options.config, ...options.configOf?.(name) };
-    const start = name === 'apache' ? startApacheStandalone : startEmbeddedStandalone;
-    const group = await start({ config, jvm: options.jvm ?? [] });
-    // Servers open it after the port in the clear, on which they were asked whether they serve.
-    if (options.securePort !== false) await portOpens(group.server(1).host, securePort);
-    return { name, group, host: group.server(1).host, plainPort: group.server(1).clientPort, securePort };
-  }));
+  return Promise.all(
+    (['apache', 'embedded'] as const).map(async (name) => {
+      const securePort = await freePort();
+      const config = {
+        ...NETTY,
+        ...(options.securePort === false ? {} : { secureClientPort: String(securePort) }),
+        ...options.config,
+        ...options.configOf?.(name),
+      };
+      const start = name === 'apache' ? startApacheStandalone : startEmbeddedStandalone;
+      const group = await start({ config, jvm: options.jvm ?? [] });
+      // Servers open it after the port in the clear, on which they were asked whether they serve.
+      if (options.securePort !== false) await portOpens(group.server(1).host, securePort);
+      return { name, group, host: group.server(1).host, plainPort: group.server(1).clientPort, securePort };
+    }),
+  );
 }
 
 export async function portOpens(host: string, port: number): Promise<void> {
-  for (const deadline = Date.now() + 10_000; ; ) {
+  for (const deadline = Date.now() + 10_000; ;) {
     try {
       (await connectRaw(host, port)).destroy();
       return;
@@ -69,16 +76,25 @@ export function pemStores(authority: Authority, server: Certificate): Record<str
 }
 
 /** A session over TLS, or what kept it from coming about. */
-export async function join(server: TlsServer, options: ConnectionOptions, port = server.securePort): Promise<RawClient> {
+export async function join(
+  server: TlsServer,
+  options: ConnectionOptions,
+  port = server.securePort,
+): Promise<RawClient> {
   const client = await connectRawTls(server.host, port, options);
   await client.connectSession();
   return client;
 }
 
 /** `joined`, or `refused` wherever on the way that was. */
-export async function tryJoin(server: TlsServer, options: ConnectionOptions | null, port = server.securePort): Promise<string> {
+export async function tryJoin(
+  server: TlsServer,
+  options: ConnectionOptions | null,
+  port = server.securePort,
+): Promise<string> {
   try {
-    const client = options === null ? await connectRaw(server.host, port) : await connectRawTls(server.host, port, options);
+    const client =
+      options === null ? await connectRaw(server.host, port) : await connectRawTls(server.host, port, options);
     try {
       await client.connectSession();
       return `joined as ${(await identities(client)).join(' ')}`;
@@ -94,7 +110,7 @@ export async function tryJoin(server: TlsServer, options: ConnectionOptions | nu
 export async function identities(client: RawClient): Promise<string[]> {
   const { body } = await client.request(107);
   const texts: string[] = [];
-  for (let at = 4; at < body.length; ) {
+  for (let at = 4; at < body.length;) {
     const length = body.readInt32BE(at);
     texts.push(body.toString('utf8', at + 4, at + 4 + length));
     at += 4 + length;
@@ -103,7 +119,12 @@ export async function identities(client: RawClient): Promise<string[]> {
 }
 
 /** A request's outcome in one line: the error, or that the connection went. */
-export async function say(client: RawClient, opcode: number, body: Uint8Array = Buffer.alloc(0), xid?: number): Promise<string> {
+export async function say(
+  client: RawClient,
+  opcode: number,
+  body: Uint8Array = Buffer.alloc(0),
+  xid?: number,
+): Promise<string> {
   try {
     const reply = await client.request(opcode, body, xid);
     return `xid ${reply.xid === xid ? 'own' : reply.xid} err ${reply.err}${reply.body.length > 0 ? ` ${reply.body.length} bytes` : ''}`;

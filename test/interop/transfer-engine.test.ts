@@ -20,7 +20,11 @@ import { startFaultProxy } from '../support/fault-proxy.ts';
 import { itemsAt, liveAt, MemoryLog, runJob, startJob } from '../unit/transfer/engine-support.ts';
 import { describeTopology, nodeClock, nodeRandom, readyClient, transport, until } from './client-support.ts';
 
-const JVM = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=200', '-Dznode.container.maxNeverUsedIntervalMs=0'];
+const JVM = [
+  '-Dzookeeper.extendedTypesEnabled=true',
+  '-Dznode.container.checkIntervalMs=200',
+  '-Dznode.container.maxNeverUsedIntervalMs=0',
+];
 const SECRET = { scheme: 'digest', auth: encodeUtf8('user:pass') };
 const USER: Id = { scheme: 'digest', id: 'user:smGaoVKd/cQkjm7b88GyorAUz20=' };
 const OPEN: Acl = { perms: 31, id: { scheme: 'world', id: 'anyone' } };
@@ -31,12 +35,23 @@ interface SourceOptions {
   readonly requestBytesMax?: number;
 }
 
-function sourceOf(connectString: string, { identities = [], sessionTimeoutMs = 8_000, requestBytesMax = 1_048_575 }: SourceOptions = {}): EndpointSource {
+function sourceOf(
+  connectString: string,
+  { identities = [], sessionTimeoutMs = 8_000, requestBytesMax = 1_048_575 }: SourceOptions = {},
+): EndpointSource {
   return {
     name: connectString,
-    open: () => Promise.resolve(connectZooKeeper({
-      connectString, sessionTimeoutMs, transport, clock: nodeClock, random: nodeRandom, auth: identities.length > 0 ? [SECRET] : [],
-    })),
+    open: () =>
+      Promise.resolve(
+        connectZooKeeper({
+          connectString,
+          sessionTimeoutMs,
+          transport,
+          clock: nodeClock,
+          random: nodeRandom,
+          auth: identities.length > 0 ? [SECRET] : [],
+        }),
+      ),
     close: (client) => client.close(),
     requestBytesMax,
     multiRead: () => Promise.resolve(true),
@@ -52,17 +67,42 @@ async function dump(client: ZooKeeper, root: string): Promise<Map<string, string
     const { data } = await client.getData(path);
     const { acl } = await client.getACL(path);
     const { children } = await client.getChildren(path);
-    out.set(path.slice(root.length), `${data === null ? 'null' : Buffer.from(data).toString('base64')} ${JSON.stringify(acl)}`);
+    out.set(
+      path.slice(root.length),
+      `${data === null ? 'null' : Buffer.from(data).toString('base64')} ${JSON.stringify(acl)}`,
+    );
     for (const name of children) await visit(`${path}/${name}`);
   };
   await visit(root);
   return out;
 }
 
-const NAMES = ['plain', 'with space', '%2Fencoded%3A', 'שלום', '配置', 'a'.repeat(200), '"quoted"', '{json}', '￠', '.hidden', 'x=y'];
+const NAMES = [
+  'plain',
+  'with space',
+  '%2Fencoded%3A',
+  'שלום',
+  '配置',
+  'a'.repeat(200),
+  '"quoted"',
+  '{json}',
+  '￠',
+  '.hidden',
+  'x=y',
+];
 const ACLS: readonly (readonly Acl[])[] = [
-  [OPEN], [OPEN], [{ perms: 31, id: USER }], [{ perms: 1, id: OPEN.id }, { perms: 31, id: USER }],
-  [OPEN, { perms: 1, id: { scheme: 'ip', id: '10.0.0.0/8' } }], [{ perms: 31, id: { scheme: 'ip', id: '127.0.0.1' } }, { perms: 31, id: USER }],
+  [OPEN],
+  [OPEN],
+  [{ perms: 31, id: USER }],
+  [
+    { perms: 1, id: OPEN.id },
+    { perms: 31, id: USER },
+  ],
+  [OPEN, { perms: 1, id: { scheme: 'ip', id: '10.0.0.0/8' } }],
+  [
+    { perms: 31, id: { scheme: 'ip', id: '127.0.0.1' } },
+    { perms: 31, id: USER },
+  ],
 ];
 
 /** Names and data of any kind, deep and wide, values just under the limit. */
@@ -75,7 +115,12 @@ async function uglyTree(client: ZooKeeper, root: string): Promise<void> {
     const parent = parents[below(random, Math.min(parents.length, 40))] as string;
     const path = `${parent}/${NAMES[i % NAMES.length] as string}-${i}`;
     const kind = i % 7;
-    const data = kind === 0 ? null : kind === 1 ? new Uint8Array(0) : Uint8Array.from({ length: below(random, 300) }, () => below(random, 256));
+    const data =
+      kind === 0
+        ? null
+        : kind === 1
+          ? new Uint8Array(0)
+          : Uint8Array.from({ length: below(random, 300) }, () => below(random, 256));
     making.push(client.create(path, data, { acl: ACLS[below(random, ACLS.length)] as readonly Acl[] }));
     parents.push(path);
   }
@@ -119,19 +164,45 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
       expect(deleted.images).toHaveLength(before.size);
       expect((await client.exists('/ugly')).stat).toBeNull();
       const input = fileExportInput(file);
-      const imported = await runJob({ kind: 'write', from: { kind: 'file', input, below: '' }, to: liveAt(mine(), '/ugly'), ...write });
+      const imported = await runJob({
+        kind: 'write',
+        from: { kind: 'file', input, below: '' },
+        to: liveAt(mine(), '/ugly'),
+        ...write,
+      });
       expect(imported.end.progress.counts).toMatchObject({ create: before.size, fail: 0, leave: 0 });
       expect(await dump(client, '/ugly')).toEqual(before);
-      const compared = await runJob({ kind: 'compare', a: { kind: 'file', input, below: '' }, b: liveAt(mine(), '/ugly') });
-      expect(compared.end.progress.counts).toEqual({ create: 0, change: 0, remove: 0, same: before.size, leave: 0, fail: 0 });
+      const compared = await runJob({
+        kind: 'compare',
+        a: { kind: 'file', input, below: '' },
+        b: liveAt(mine(), '/ugly'),
+      });
+      expect(compared.end.progress.counts).toEqual({
+        create: 0,
+        change: 0,
+        remove: 0,
+        same: before.size,
+        leave: 0,
+        fail: 0,
+      });
     });
 
     test('a session without credentials carries closed nodes over, and closes them behind it', async () => {
       client = await connect();
-      for (const path of ['/closed', '/closed/a', '/closed/a/b']) await client.create(path, encodeUtf8(path), { acl: [{ perms: 31, id: USER }] });
+      for (const path of ['/closed', '/closed/a', '/closed/a/b'])
+        await client.create(path, encodeUtf8(path), { acl: [{ perms: 31, id: USER }] });
       const file = join(folder, 'closed.jsonl');
-      await runJob({ kind: 'export', from: liveAt(mine(), '/closed'), to: fileExportOutput({ file, compression: 'none', overwrite: false }) });
-      const work = { kind: 'write', from: { kind: 'file', input: fileExportInput(file), below: '' }, to: liveAt(sourceOf(servers.connectString), '/closed2'), ...write } as const;
+      await runJob({
+        kind: 'export',
+        from: liveAt(mine(), '/closed'),
+        to: fileExportOutput({ file, compression: 'none', overwrite: false }),
+      });
+      const work = {
+        kind: 'write',
+        from: { kind: 'file', input: fileExportInput(file), below: '' },
+        to: liveAt(sourceOf(servers.connectString), '/closed2'),
+        ...write,
+      } as const;
       const { end } = await runJob(work);
       expect(end.progress.counts).toMatchObject({ create: 3, fail: 0 });
       expect(await dump(client, '/closed2')).toEqual(await dump(client, '/closed'));
@@ -143,7 +214,8 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
       await client.create('/kinds/container', null, { mode: CreateMode.CONTAINER });
       await client.create('/kinds/container/child', null);
       await client.create('/kinds/ttl', encodeUtf8('t'), { mode: CreateMode.PERSISTENT_WITH_TTL, ttlMs: 3_600_000n });
-      for (const path of ['/kinds/container', '/kinds/ttl']) expect((await client.exists(path)).stat?.ephemeralOwner).toBe(0n);
+      for (const path of ['/kinds/container', '/kinds/ttl'])
+        expect((await client.exists(path)).stat?.ephemeralOwner).toBe(0n);
       const teller: KindTeller = {
         kindOf: (path) => {
           if (path === '/kinds/container') return { kind: 'container', ttlMs: null };
@@ -162,7 +234,12 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
       client = await connect();
       await client.create('/long', null);
       await client.create('/long/just', new Uint8Array(1_048_575 - 100));
-      const { items, end } = await runJob({ kind: 'write', from: liveAt(mine(), '/long'), to: liveAt(mine(), `/${'l'.repeat(200)}`), ...write });
+      const { items, end } = await runJob({
+        kind: 'write',
+        from: liveAt(mine(), '/long'),
+        to: liveAt(mine(), `/${'l'.repeat(200)}`),
+        ...write,
+      });
       expect(itemsAt(items, 'just')).toEqual(['fail tooBig']);
       expect(end).toMatchObject({ state: 'done', progress: { sessionsLost: 0 } });
     });
@@ -180,7 +257,11 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
         if (cutsLeft > 0 && proxy.cut() > 0) cutsLeft--;
       }, 60);
       try {
-        const copy = await runJob({ kind: 'write', from: liveAt(through(), '/ugly'), to: liveAt(through(), '/cut'), ...write }, {}, { log: new MemoryLog() });
+        const copy = await runJob(
+          { kind: 'write', from: liveAt(through(), '/ugly'), to: liveAt(through(), '/cut'), ...write },
+          {},
+          { log: new MemoryLog() },
+        );
         expect(copy.end).toMatchObject({ state: 'done', progress: { counts: { create: before.size, fail: 0 } } });
         expect(await dump(client, '/cut')).toEqual(before);
         cutsLeft = CUTS;
@@ -200,8 +281,14 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
       const through = sourceOf(proxy.connectString, { identities: [USER], sessionTimeoutMs: 1_000 });
       const marker = '/alive-while-the-session-is';
       const opened: ZooKeeper[] = [];
-      const watched: EndpointSource = { ...through, open: async () => (opened.push(await through.open()), opened[opened.length - 1] as ZooKeeper) };
-      const { job } = startJob({ kind: 'write', from: liveAt(watched, '/ugly'), to: liveAt(watched, '/expired'), ...write }, { nodesPerSecondMax: 500 });
+      const watched: EndpointSource = {
+        ...through,
+        open: async () => (opened.push(await through.open()), opened[opened.length - 1] as ZooKeeper),
+      };
+      const { job } = startJob(
+        { kind: 'write', from: liveAt(watched, '/ugly'), to: liveAt(watched, '/expired'), ...write },
+        { nodesPerSecondMax: 500 },
+      );
       const running = job.run();
       await until('it is on its way', () => job.progress.nodes > 50);
       await opened[0]?.create(marker, null, { mode: CreateMode.EPHEMERAL });
@@ -223,14 +310,16 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
     test('two jobs on one subtree: both end, and what is there is what both wanted', async () => {
       client = await connect();
       const before = await dump(client, '/ugly');
-      const work = () => ({ kind: 'write', from: liveAt(mine(), '/ugly'), to: liveAt(mine(), '/twice'), ...write }) as const;
+      const work = () =>
+        ({ kind: 'write', from: liveAt(mine(), '/ugly'), to: liveAt(mine(), '/twice'), ...write }) as const;
       const [one, two] = await Promise.all([runJob(work()), runJob(work())]);
       expect(one.end.state).toBe('done');
       expect(two.end.state).toBe('done');
       expect(await dump(client, '/twice')).toEqual(before);
       expect(one.end.progress.counts.fail + two.end.progress.counts.fail).toBe(0);
       const [a, b] = await Promise.all([
-        runJob({ kind: 'delete', at: liveAt(mine(), '/twice') }), runJob({ kind: 'delete', at: liveAt(mine(), '/twice') }),
+        runJob({ kind: 'delete', at: liveAt(mine(), '/twice') }),
+        runJob({ kind: 'delete', at: liveAt(mine(), '/twice') }),
       ]);
       expect(a.end.progress.counts.fail + b.end.progress.counts.fail).toBe(0);
       expect((await client.exists('/twice')).stat).toBeNull();
@@ -240,18 +329,30 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
       client = await connect();
       const leaves = ALONE_FIRST + 500;
       await client.create('/leaves', null);
-      await Promise.all(Array.from({ length: leaves }, (_, n) => client.create(`/leaves/${n}`, n % 9 === 0 ? null : encodeUtf8(`${n}`), { acl: ACLS[n % ACLS.length]! })));
+      await Promise.all(
+        Array.from({ length: leaves }, (_, n) =>
+          client.create(`/leaves/${n}`, n % 9 === 0 ? null : encodeUtf8(`${n}`), { acl: ACLS[n % ACLS.length]! }),
+        ),
+      );
       const session = await connect();
       const multi = session.multi.bind(session);
-      vi.spyOn(session, 'multi').mockImplementationOnce(multi).mockImplementationOnce((ops) => {
-        void session.create(ops[1]!.request.path, encodeUtf8('in the way'));
-        return multi(ops);
-      });
+      vi.spyOn(session, 'multi')
+        .mockImplementationOnce(multi)
+        .mockImplementationOnce((ops) => {
+          void session.create(ops[1]!.request.path, encodeUtf8('in the way'));
+          return multi(ops);
+        });
       const from = liveAt(mine(), '/leaves');
-      const copied = await runJob({ kind: 'write', from, to: liveAt({ ...mine(), open: () => Promise.resolve(session) }, '/grouped'), ...write });
+      const copied = await runJob({
+        kind: 'write',
+        from,
+        to: liveAt({ ...mine(), open: () => Promise.resolve(session) }, '/grouped'),
+        ...write,
+      });
       expect(copied.end.progress.counts).toMatchObject({ create: leaves, leave: 1, fail: 0 });
       await client.sync('/');
-      const read = (root: string): Promise<string[]> => Promise.all(Array.from({ length: leaves }, async (_, n) => (await dump(client, `${root}/${n}`)).get('')!));
+      const read = (root: string): Promise<string[]> =>
+        Promise.all(Array.from({ length: leaves }, async (_, n) => (await dump(client, `${root}/${n}`)).get('')!));
       const wanted = await read('/leaves');
       const made = await read('/grouped');
       expect(made.filter((text, n) => text !== wanted[n])).toEqual([`${btoa('in the way')} ${JSON.stringify([OPEN])}`]);
@@ -260,7 +361,12 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
     test('a move arrives whole before its source goes', async () => {
       client = await connect();
       const before = await dump(client, '/ugly');
-      const { end } = await runJob({ kind: 'move', from: liveAt(mine(), '/ugly'), to: liveAt(mine(), '/moved'), policy: 'stop' });
+      const { end } = await runJob({
+        kind: 'move',
+        from: liveAt(mine(), '/ugly'),
+        to: liveAt(mine(), '/moved'),
+        policy: 'stop',
+      });
       expect(end).toMatchObject({ state: 'done', failure: null });
       expect(await dump(client, '/moved')).toEqual(before);
       expect((await client.exists('/ugly')).stat).toBeNull();

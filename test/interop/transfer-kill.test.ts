@@ -6,7 +6,16 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
-import { cliWell, differences, endOf, killAt, plantUgly, startUglyStandalone, walk, type CliOptions } from './transfer-support.ts';
+import {
+  cliWell,
+  differences,
+  endOf,
+  killAt,
+  plantUgly,
+  startUglyStandalone,
+  walk,
+  type CliOptions,
+} from './transfer-support.ts';
 
 const NODES = 4_000;
 /** So slow that a run can be killed where it is wanted. */
@@ -33,7 +42,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a command that is killed', () => {
   /** Kills it again and again, each time later, then lets it come to its end. */
   async function killedAndResumed(options: CliOptions, ...args: readonly string[]): Promise<void> {
     let kills = 0;
-    while (kills < KILLS.length && (await killAt(KILLS[kills] as number, options, ...args, ...RATE, '--resume'))) kills++;
+    while (kills < KILLS.length && (await killAt(KILLS[kills] as number, options, ...args, ...RATE, '--resume')))
+      kills++;
     expect(kills).toBeGreaterThanOrEqual(2);
     // A slow machine may have let it come to its end before the last kill.
     if (kills === KILLS.length) await cliWell(options, ...args, '--resume');

@@ -18,10 +18,19 @@ function ownersOnDisk(server: ServerHandle): Map<string, string> {
   const { java, zookeeper } = requireParts('java', 'zookeeper');
   const folder = join(server.dataDir, 'version-2');
   const zxidOf = (name: string): bigint => BigInt(`0x${name.split('.')[1] ?? '0'}`);
-  const newest = readdirSync(folder).filter((name) => name.startsWith('snapshot.')).sort((a, b) => (zxidOf(a) < zxidOf(b) ? -1 : 1)).at(-1) ?? '';
-  const { stdout, stderr } = spawnSync(java.command, ['-cp', zookeeper.classpath, 'org.apache.zookeeper.server.SnapshotFormatter', join(folder, newest)], {
-    encoding: 'utf8', maxBuffer: 64 * 1024 * 1024,
-  });
+  const newest =
+    readdirSync(folder)
+      .filter((name) => name.startsWith('snapshot.'))
+      .sort((a, b) => (zxidOf(a) < zxidOf(b) ? -1 : 1))
+      .at(-1) ?? '';
+  const { stdout, stderr } = spawnSync(
+    java.command,
+    ['-cp', zookeeper.classpath, 'org.apache.zookeeper.server.SnapshotFormatter', join(folder, newest)],
+    {
+      encoding: 'utf8',
+      maxBuffer: 64 * 1024 * 1024,
+    },
+  );
   const owners = new Map<string, string>();
   let path = '';
   for (const line of stdout.split('\n')) {
@@ -53,10 +62,13 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'containers and TTL nodes', () => {
   afterEach(() => removeTemporaryDirectory(home));
 
   const kindsIn = (file: string): string[] =>
-    readFileSync(file, 'utf8').split('\n').filter((line) => line.includes('"kind":')).map((line) => {
-      const { path, kind, ttlMs } = JSON.parse(line) as { path: string; kind: string; ttlMs?: number };
-      return `${path} ${kind} ${ttlMs ?? ''}`;
-    });
+    readFileSync(file, 'utf8')
+      .split('\n')
+      .filter((line) => line.includes('"kind":'))
+      .map((line) => {
+        const { path, kind, ttlMs } = JSON.parse(line) as { path: string; kind: string; ttlMs?: number };
+        return `${path} ${kind} ${ttlMs ?? ''}`;
+      });
 
   test('are persistent by the protocol, and themselves with a data directory, all the way', async () => {
     const file = join(home, 'a');
@@ -76,20 +88,37 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'containers and TTL nodes', () => {
 
     // From the log, then from the snapshot that a start writes.
     for (const name of ['c', 'd']) {
-      await cliWell({ home }, 'export', connect, '/ugly', '-o', join(home, name), '--data-dir', join(server.dataDir, 'version-2'));
+      await cliWell(
+        { home },
+        'export',
+        connect,
+        '/ugly',
+        '-o',
+        join(home, name),
+        '--data-dir',
+        join(server.dataDir, 'version-2'),
+      );
       expect(kindsIn(join(home, name))).toStrictEqual(kinds);
       await server.restart();
     }
     const owners = ownersOnDisk(server);
     const stored = [...owners].filter(([path, owner]) => path.startsWith('/ugly') && BigInt(owner) !== 0n);
-    expect(stored.map(([path]) => path.slice('/ugly/'.length)).sort()).toStrictEqual(kinds.map((line) => line.split(/ (?:container|ttl) \d*$/)[0]).sort());
+    expect(stored.map(([path]) => path.slice('/ugly/'.length)).sort()).toStrictEqual(
+      kinds.map((line) => line.split(/ (?:container|ttl) \d*$/)[0]).sort(),
+    );
     for (const [path, owner] of stored) {
-      expect(BigInt(owner), path).toBe(path.includes('/container') ? 0x8000_0000_0000_0000n : 0xff00_0000_0000_0000n | 2_592_000_000n);
+      expect(BigInt(owner), path).toBe(
+        path.includes('/container') ? 0x8000_0000_0000_0000n : 0xff00_0000_0000_0000n | 2_592_000_000n,
+      );
     }
   });
 
   test('a folder that is no data directory is refused', async () => {
-    await expect(cli({ home }, 'export', connect, '/ugly', '-o', join(home, 'x'), '--data-dir', home)).resolves.toMatchObject({ code: 2, err: expect.stringContaining(home) });
-    await expect(cli({ home }, 'export', connect, '/ugly', '-o', join(home, 'x'), '--data-dir', join(home, 'none'))).resolves.toMatchObject({ code: 2, err: expect.stringContaining('ENOENT') });
+    await expect(
+      cli({ home }, 'export', connect, '/ugly', '-o', join(home, 'x'), '--data-dir', home),
+    ).resolves.toMatchObject({ code: 2, err: expect.stringContaining(home) });
+    await expect(
+      cli({ home }, 'export', connect, '/ugly', '-o', join(home, 'x'), '--data-dir', join(home, 'none')),
+    ).resolves.toMatchObject({ code: 2, err: expect.stringContaining('ENOENT') });
   });
 });

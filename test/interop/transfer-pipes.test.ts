@@ -39,7 +39,10 @@ for path, data in (('/app/db', b'host=db-7\\n'), ('/app/bytes', bytes(range(256)
 
   /** In it `$0 $1` is the command, `$2` the server, `$3` a folder. */
   const shell = (line: string): { readonly status: number | null; readonly stdout: string; readonly stderr: string } =>
-    spawnSync('/bin/bash', ['-c', `set -o pipefail; ${line}`, process.execPath, CLI, connect, home], { encoding: 'utf8', env: { ...process.env, ZOOSCOPE_HOME: home } });
+    spawnSync('/bin/bash', ['-c', `set -o pipefail; ${line}`, process.execPath, CLI, connect, home], {
+      encoding: 'utf8',
+      env: { ...process.env, ZOOSCOPE_HOME: home },
+    });
 
   test('leaves no copy behind when its import is ended while the pipe is read', () => {
     const ended = shell(`mkdir "$3/tmp"; mkfifo "$3/pipe"; TMPDIR="$3/tmp" "$0" "$1" import "$3/pipe" "$2" /never &
@@ -55,7 +58,9 @@ for path, data in (('/app/db', b'host=db-7\\n'), ('/app/bytes', bytes(range(256)
     expect(named, named.stderr).toMatchObject({ status: 0 });
     await cliWell({ home }, 'diff', connect, '/piped', connect, '/named');
     await cliWell({ home }, 'diff', file, connect, '/piped');
-    expect(shell(`(${zooscope} export "$2" /app -o -; echo "ended with $?" >&2) | true`).stderr).toMatch(/nobody reads it any more[^]*ended with 4/);
+    expect(shell(`(${zooscope} export "$2" /app -o -; echo "ended with $?" >&2) | true`).stderr).toMatch(
+      /nobody reads it any more[^]*ended with 4/,
+    );
   });
 
   test('with a host name replaced is refused with the way on, and then taken', async () => {

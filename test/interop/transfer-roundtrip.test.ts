@@ -20,8 +20,15 @@ const TIME = 3 * MINUTES + (NODES / 1000) * 6_000;
 
 /** The lines of a file's nodes, kinds included, without what the server gives anew: a digest of them. */
 function nodesIn(file: string): { readonly count: number; readonly kinds: number; readonly digest: string } {
-  const lines = readFileSync(file, 'utf8').split('\n').slice(1, -2).map((line) => line.replace(/,"stat":\[[^\]]*\]\}$/, '}'));
-  return { count: lines.length, kinds: lines.filter((line) => line.includes('"kind":')).length, digest: createHash('sha256').update(lines.join('\n')).digest('hex') };
+  const lines = readFileSync(file, 'utf8')
+    .split('\n')
+    .slice(1, -2)
+    .map((line) => line.replace(/,"stat":\[[^\]]*\]\}$/, '}'));
+  return {
+    count: lines.length,
+    kinds: lines.filter((line) => line.includes('"kind":')).length,
+    digest: createHash('sha256').update(lines.join('\n')).digest('hex'),
+  };
 }
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache servers', () => {
@@ -43,50 +50,70 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache serv
   });
   afterEach(() => removeTemporaryDirectory(home));
 
-  test('export, delete, import: every byte, ACL and kind is back', async () => {
-    const file = join(home, 'ugly.jsonl');
-    const { dataDir } = await servers.leader();
-    const exported = endOf(await cliWell({ home }, 'export', connect, '/ugly', '-o', file, '--data-dir', dataDir, '--json'));
-    expect(exported).toMatchObject({ state: 'done', changed: 0, progress: { counts: { create: before.length, fail: 0, leave: 0 } } });
+  test(
+    'export, delete, import: every byte, ACL and kind is back',
+    async () => {
+      const file = join(home, 'ugly.jsonl');
+      const { dataDir } = await servers.leader();
+      const exported = endOf(
+        await cliWell({ home }, 'export', connect, '/ugly', '-o', file, '--data-dir', dataDir, '--json'),
+      );
+      expect(exported).toMatchObject({
+        state: 'done',
+        changed: 0,
+        progress: { counts: { create: before.length, fail: 0, leave: 0 } },
+      });
 
-    await cliWell({ home }, 'delete', connect, '/ugly', '--recursive', '--yes');
-    await expect(walk(connect, '/ugly')).rejects.toThrow(/NoNode/);
-    await cliWell({ home }, 'import', file, connect, '/ugly');
-    expect(differences(before, await walk(connect, '/ugly'))).toStrictEqual([]);
+      await cliWell({ home }, 'delete', connect, '/ugly', '--recursive', '--yes');
+      await expect(walk(connect, '/ugly')).rejects.toThrow(/NoNode/);
+      await cliWell({ home }, 'import', file, connect, '/ugly');
+      expect(differences(before, await walk(connect, '/ugly'))).toStrictEqual([]);
 
-    const again = endOf(await cliWell({ home }, 'import', file, connect, '/ugly', '--json'));
-    expect(again.progress.counts).toMatchObject({ same: before.length, create: 0, change: 0 });
-    expect(endOf(await cliWell({ home }, 'diff', file, connect, '/ugly', '--json')).progress.counts).toMatchObject({ same: before.length });
-    await cliWell({ home }, 'export', connect, '/ugly', '-o', `${file}.again`, '--data-dir', dataDir);
-    expect(nodesIn(`${file}.again`)).toStrictEqual(nodesIn(file));
-    expect(readdirSync(join(home, 'transfers'))).toStrictEqual([]);
-  }, TIME);
+      const again = endOf(await cliWell({ home }, 'import', file, connect, '/ugly', '--json'));
+      expect(again.progress.counts).toMatchObject({ same: before.length, create: 0, change: 0 });
+      expect(endOf(await cliWell({ home }, 'diff', file, connect, '/ugly', '--json')).progress.counts).toMatchObject({
+        same: before.length,
+      });
+      await cliWell({ home }, 'export', connect, '/ugly', '-o', `${file}.again`, '--data-dir', dataDir);
+      expect(nodesIn(`${file}.again`)).toStrictEqual(nodesIn(file));
+      expect(readdirSync(join(home, 'transfers'))).toStrictEqual([]);
+    },
+    TIME,
+  );
 
-  test('compressed, onto another path, and compared', async () => {
-    const file = join(home, 'ugly.jsonl.gz');
-    await cliWell({ home }, 'export', connect, '/ugly', '-o', file);
-    expect(gunzipSync(readFileSync(file)).length).toBeGreaterThan(statSync(file).size);
-    const dry = endOf(await cliWell({ home }, 'import', file, connect, '/other', '--dry-run', '--json'));
-    expect(dry.progress.counts).toMatchObject({ create: before.length });
-    await expect(walk(connect, '/other')).rejects.toThrow(/NoNode/);
-    await cliWell({ home }, 'import', file, connect, '/other');
-    expect(differences(before, await walk(connect, '/other'))).toStrictEqual([]);
-    await cliWell({ home }, 'diff', connect, '/ugly', connect, '/other');
-    await cliWell({ home }, 'delete', connect, '/other', '--recursive', '--yes');
-  }, TIME);
+  test(
+    'compressed, onto another path, and compared',
+    async () => {
+      const file = join(home, 'ugly.jsonl.gz');
+      await cliWell({ home }, 'export', connect, '/ugly', '-o', file);
+      expect(gunzipSync(readFileSync(file)).length).toBeGreaterThan(statSync(file).size);
+      const dry = endOf(await cliWell({ home }, 'import', file, connect, '/other', '--dry-run', '--json'));
+      expect(dry.progress.counts).toMatchObject({ create: before.length });
+      await expect(walk(connect, '/other')).rejects.toThrow(/NoNode/);
+      await cliWell({ home }, 'import', file, connect, '/other');
+      expect(differences(before, await walk(connect, '/other'))).toStrictEqual([]);
+      await cliWell({ home }, 'diff', connect, '/ugly', connect, '/other');
+      await cliWell({ home }, 'delete', connect, '/other', '--recursive', '--yes');
+    },
+    TIME,
+  );
 
-  test('copied, and moved, within and between ensembles', async () => {
-    await cliWell({ home }, 'copy', connect, '/ugly', connect, '/copy');
-    expect(differences(before, await walk(connect, '/copy'))).toStrictEqual([]);
-    const other = await startUglyEnsemble();
-    try {
-      await cliWell({ home }, 'move', connect, '/copy', other.connectString, '/moved');
-      expect(differences(before, await walk(other.connectString, '/moved'))).toStrictEqual([]);
-      await expect(walk(connect, '/copy')).rejects.toThrow(/NoNode/);
-    } finally {
-      await other.stopAll();
-    }
-  }, TIME);
+  test(
+    'copied, and moved, within and between ensembles',
+    async () => {
+      await cliWell({ home }, 'copy', connect, '/ugly', connect, '/copy');
+      expect(differences(before, await walk(connect, '/copy'))).toStrictEqual([]);
+      const other = await startUglyEnsemble();
+      try {
+        await cliWell({ home }, 'move', connect, '/copy', other.connectString, '/moved');
+        expect(differences(before, await walk(other.connectString, '/moved'))).toStrictEqual([]);
+        await expect(walk(connect, '/copy')).rejects.toThrow(/NoNode/);
+      } finally {
+        await other.stopAll();
+      }
+    },
+    TIME,
+  );
 
   describe('what is said of single nodes', () => {
     test('a dry run of a deletion counts, and leaves everything', async () => {
@@ -101,7 +128,11 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache serv
       await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });
       await zk.create('/self', 'root');
       await zk.create('/self/a', 'one');
-      for (const [from, to, path] of [[first, second, '/self'], [second, first, '/self/a/new'], [first, `${second}/self`, '/a/new']] as const) {
+      for (const [from, to, path] of [
+        [first, second, '/self'],
+        [second, first, '/self/a/new'],
+        [first, `${second}/self`, '/a/new'],
+      ] as const) {
         const moved = await cli({ home }, 'move', from, '/self', to, path, '--policy', 'overwrite');
         expect(moved).toMatchObject({ code: 2, err: expect.stringContaining('the source') });
       }
@@ -115,19 +146,31 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache serv
       await zk.create('/small/b', Buffer.alloc(0));
       const file = join(home, 'small.jsonl');
       await cliWell({ home }, 'export', connect, '/small', '-o', file);
-      await expect(cli({ home }, 'export', connect, '/small', '-o', file)).resolves.toMatchObject({ code: 2, err: expect.stringContaining('there already') });
+      await expect(cli({ home }, 'export', connect, '/small', '-o', file)).resolves.toMatchObject({
+        code: 2,
+        err: expect.stringContaining('there already'),
+      });
       await zk.set('/small/a', 'two');
       await zk.create('/small/extra', 'x');
       await zk.delete('/small/b');
 
       const diff = await cli({ home }, 'diff', file, connect, '/small');
-      expect(diff).toMatchObject({ code: 1, out: expect.stringContaining('differs    /a  data\nonly in A  /b\nonly in B  /extra\n') });
-      await expect(cli({ home }, 'import', file, connect, '/small')).resolves.toMatchObject({ code: 3, out: expect.stringContaining('failed   /small/a') });
+      expect(diff).toMatchObject({
+        code: 1,
+        out: expect.stringContaining('differs    /a  data\nonly in A  /b\nonly in B  /extra\n'),
+      });
+      await expect(cli({ home }, 'import', file, connect, '/small')).resolves.toMatchObject({
+        code: 3,
+        out: expect.stringContaining('failed   /small/a'),
+      });
       expect((await zk.get('/small/a')).data.toString()).toBe('two');
       await cliWell({ home }, 'import', file, connect, '/small', '--policy', 'skip');
       expect((await zk.get('/small/a')).data.toString()).toBe('two');
       expect((await zk.get('/small/b')).data).toHaveLength(0);
-      await expect(cli({ home }, 'import', file, connect, '/small', '--policy', 'unchanged')).resolves.toMatchObject({ code: 1, out: expect.stringContaining('left     /small/a  changed') });
+      await expect(cli({ home }, 'import', file, connect, '/small', '--policy', 'unchanged')).resolves.toMatchObject({
+        code: 1,
+        out: expect.stringContaining('left     /small/a  changed'),
+      });
       await cliWell({ home }, 'import', file, connect, '/small', '--policy', 'overwrite', '--remove-extra');
       expect((await zk.get('/small/a')).data.toString()).toBe('one');
       expect(await zk.children('/small')).toStrictEqual(['a', 'b']);
@@ -150,13 +193,26 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache serv
       await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });
       await zk.create('/foreign', 'kept');
       const zkui = join(home, 'zkui.txt');
-      writeFileSync(zkui, '#App Config Dashboard (ACD) dump created on :Mon\n/foreign/app=url=jdbc:a=b\n/foreign/app=two=1\\n2\n');
+      writeFileSync(
+        zkui,
+        '#App Config Dashboard (ACD) dump created on :Mon\n/foreign/app=url=jdbc:a=b\n/foreign/app=two=1\\n2\n',
+      );
       await cliWell({ home }, 'import', zkui, connect, '/');
       expect((await zk.get('/foreign')).data.toString()).toBe('kept');
       expect((await zk.get('/foreign/app/url')).data.toString()).toBe('jdbc:a=b');
       expect((await zk.get('/foreign/app/two')).data.toString()).toBe('1\n2');
       const zkShell = join(home, 'backup.json');
-      writeFileSync(zkShell, JSON.stringify({ '/foreign/b': { content: 'AAE=', acls: [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }] }, '/foreign/b/c d': { content: null, acls: [] } }, null, 4));
+      writeFileSync(
+        zkShell,
+        JSON.stringify(
+          {
+            '/foreign/b': { content: 'AAE=', acls: [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }] },
+            '/foreign/b/c d': { content: null, acls: [] },
+          },
+          null,
+          4,
+        ),
+      );
       await cliWell({ home }, 'import', zkShell, connect, '/foreign/shell', '--part', '/foreign');
       expect((await zk.get('/foreign/shell/b')).data).toStrictEqual(Buffer.of(0, 1));
       expect((await zk.getAcl('/foreign/shell/b')).acl).toStrictEqual([{ perms: 1, scheme: 'world', id: 'anyone' }]);
@@ -173,7 +229,11 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache serv
         [text.replace('container 0', 'container 9'), /line \d+:/],
       ] as const) {
         writeFileSync(file, damaged);
-        await expect(cli({ home }, 'import', file, connect, '/damaged')).resolves.toMatchObject({ code: 2, out: '', err: expect.stringMatching(reason) });
+        await expect(cli({ home }, 'import', file, connect, '/damaged')).resolves.toMatchObject({
+          code: 2,
+          out: '',
+          err: expect.stringMatching(reason),
+        });
       }
       await expect(walk(connect, '/damaged')).rejects.toThrow(/NoNode/);
     });

@@ -79,7 +79,8 @@ export function cli(options: CliOptions, ...args: readonly string[]): Promise<En
 /** Runs one to its end, which must be a good one. */
 export async function cliWell(options: CliOptions, ...args: readonly string[]): Promise<Ended> {
   const ended = await cli(options, ...args);
-  if (ended.code !== 0) throw new Error(`${args.join(' ')} ended with ${ended.code}\n${ended.out.slice(-3000)}\n${ended.err.slice(-3000)}`);
+  if (ended.code !== 0)
+    throw new Error(`${args.join(' ')} ended with ${ended.code}\n${ended.out.slice(-3000)}\n${ended.err.slice(-3000)}`);
   return ended;
 }
 
@@ -113,11 +114,28 @@ export interface TreeShape {
 }
 
 /** Plants the ugly tree. */
-export async function plantUgly({ servers }: ServersHandle, { nodes, root = '/ugly', seed = 1, depth = 200, big = 2, ttl = true }: TreeShape): Promise<void> {
+export async function plantUgly(
+  { servers }: ServersHandle,
+  { nodes, root = '/ugly', seed = 1, depth = 200, big = 2, ttl = true }: TreeShape,
+): Promise<void> {
   const [first] = servers;
   const args = [
-    at('../../scripts/ugly-tree.mjs'), '--connect', `${first?.host}:${first?.clientPort}`, '--root', root, '--nodes', String(nodes),
-    '--seed', String(seed), '--depth', String(depth), '--big', String(big), '--auth', SUPER, ...(ttl ? ['--ttl'] : []),
+    at('../../scripts/ugly-tree.mjs'),
+    '--connect',
+    `${first?.host}:${first?.clientPort}`,
+    '--root',
+    root,
+    '--nodes',
+    String(nodes),
+    '--seed',
+    String(seed),
+    '--depth',
+    String(depth),
+    '--big',
+    String(big),
+    '--auth',
+    SUPER,
+    ...(ttl ? ['--ttl'] : []),
   ];
   const { code, err } = await run(process.execPath, args).ended;
   if (code !== 0) throw new Error(`the tree was not planted: ${err}`);
@@ -135,11 +153,23 @@ export async function walk(connect: string, root: string, auth = SUPER): Promise
 export function differences(before: readonly string[], after: readonly string[]): string[] {
   const old = new Set(before);
   const now = new Set(after);
-  const out = [...before.filter((line) => !now.has(line)).map((line) => `- ${line}`), ...after.filter((line) => !old.has(line)).map((line) => `+ ${line}`)];
+  const out = [
+    ...before.filter((line) => !now.has(line)).map((line) => `- ${line}`),
+    ...after.filter((line) => !old.has(line)).map((line) => `+ ${line}`),
+  ];
   return out.slice(0, 20);
 }
 
 /** The last line of a JSON report. */
-export function endOf({ out }: Ended): Record<string, unknown> & { readonly progress: { readonly counts: Record<string, number>; readonly leftOut: Record<string, number>; readonly nodes: number; readonly sessionsLost: number } } {
+export function endOf({
+  out,
+}: Ended): Record<string, unknown> & {
+  readonly progress: {
+    readonly counts: Record<string, number>;
+    readonly leftOut: Record<string, number>;
+    readonly nodes: number;
+    readonly sessionsLost: number;
+  };
+} {
   return JSON.parse(out.trimEnd().split('\n').at(-1) ?? '') as never;
 }

@@ -13,7 +13,20 @@ import { fourLetterWord } from '../support/raw-client.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { cli, cliWell, differences, endOf, plantUgly, start, startUglyEnsemble, startUglyStandalone, uglyServer, walk, type CliOptions, type Ended } from './transfer-support.ts';
+import {
+  cli,
+  cliWell,
+  differences,
+  endOf,
+  plantUgly,
+  start,
+  startUglyEnsemble,
+  startUglyStandalone,
+  uglyServer,
+  walk,
+  type CliOptions,
+  type Ended,
+} from './transfer-support.ts';
 
 const NODES = 3_000;
 /** So slow that something can happen meanwhile. */
@@ -55,13 +68,18 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
   }
 
   /** Runs a command with --json, and calls `meanwhile` when so many nodes are through, each time once. */
-  async function meanwhile(options: CliOptions, args: readonly string[], moments: readonly (readonly [nodes: number, act: () => unknown])[]): Promise<Ended> {
+  async function meanwhile(
+    options: CliOptions,
+    args: readonly string[],
+    moments: readonly (readonly [nodes: number, act: () => unknown])[],
+  ): Promise<Ended> {
     const running = start(options, ...args, '--json');
     const waiting = [...moments];
     const acts: Promise<unknown>[] = [];
     createInterface({ input: running.child.stdout as NodeJS.ReadableStream }).on('line', (line) => {
       const told = JSON.parse(line) as { readonly type: string; readonly nodes?: number };
-      while (told.type === 'progress' && waiting[0] !== undefined && (told.nodes ?? 0) >= waiting[0][0]) acts.push(Promise.resolve(waiting.shift()?.[1]()));
+      while (told.type === 'progress' && waiting[0] !== undefined && (told.nodes ?? 0) >= waiting[0][0])
+        acts.push(Promise.resolve(waiting.shift()?.[1]()));
     });
     const ended = await running.ended;
     await Promise.all(acts);
@@ -77,7 +95,11 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
     const written = await meanwhile({ home }, ['import', file, proxy.connectString, '/cut', ...slowly], cuts);
     expect(written, written.err).toMatchObject({ code: 0 });
     expect(differences(before, await walk(connect, '/cut'))).toStrictEqual([]);
-    const deleted = await meanwhile({ home }, ['delete', proxy.connectString, '/cut', '--recursive', '--yes', ...slowly], cuts);
+    const deleted = await meanwhile(
+      { home },
+      ['delete', proxy.connectString, '/cut', '--recursive', '--yes', ...slowly],
+      cuts,
+    );
     expect(deleted, deleted.err).toMatchObject({ code: 0 });
     await expect(walk(connect, '/cut')).rejects.toThrow(/NoNode/);
   });
@@ -90,7 +112,11 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
       killed = await ensemble.leader();
       await killed.kill();
     };
-    const ended = await meanwhile({ home }, ['import', file, ensemble.connectString, '/led', '--rate', '800'], [[800, kill]]);
+    const ended = await meanwhile(
+      { home },
+      ['import', file, ensemble.connectString, '/led', '--rate', '800'],
+      [[800, kill]],
+    );
     expect(ended, ended.err).toMatchObject({ code: 0 });
     expect(killed).not.toBeNull();
     expect(differences(before, await walk(ensemble.connectString, '/led'))).toStrictEqual([]);
@@ -108,7 +134,11 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
       proxy.cut();
       await proxy.heal();
     };
-    const ended = await meanwhile({ home }, ['import', file, proxy.connectString, '/expired', '--timeout', '2', ...RATE], [[500, expire]]);
+    const ended = await meanwhile(
+      { home },
+      ['import', file, proxy.connectString, '/expired', '--timeout', '2', ...RATE],
+      [[500, expire]],
+    );
     expect(ended, ended.err).toMatchObject({ code: 0 });
     expect(endOf(ended).progress.sessionsLost).toBeGreaterThanOrEqual(1);
     expect(differences(before, await walk(connect, '/expired'))).toStrictEqual([]);
@@ -134,7 +164,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
     test('a small file system', async (context) => {
       const small = join(home, 'small');
       mkdirSync(small);
-      if (spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'none', small]).status !== 0) return context.skip('no right to mount a small file system');
+      if (spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'none', small]).status !== 0)
+        return context.skip('no right to mount a small file system');
       try {
         await untilFull({ home }, join(small, 'x'), []);
         expect(spawnSync('mount', ['-o', 'remount,size=64m', small]).status).toBe(0);
@@ -177,23 +208,37 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
 
     test('what may be deleted and not read is deleted', async () => {
       await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });
-      await zk.create('/shut', 'x', { acl: [{ perms: 31, scheme: 'digest', id: 'super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss=' }] });
+      await zk.create('/shut', 'x', {
+        acl: [{ perms: 31, scheme: 'digest', id: 'super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss=' }],
+      });
       await zk.create('/open', 'x');
-      await zk.create('/open/shut', 'x', { acl: [{ perms: 31, scheme: 'digest', id: 'super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss=' }] });
-      expect(await cli({ home, auth: null }, 'delete', connect, '/shut', '--recursive', '--yes')).toMatchObject({ code: 0 });
-      expect(await cli({ home, auth: null }, 'delete', connect, '/open', '--recursive', '--yes', '--ephemerals')).toMatchObject({ code: 0 });
+      await zk.create('/open/shut', 'x', {
+        acl: [{ perms: 31, scheme: 'digest', id: 'super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss=' }],
+      });
+      expect(await cli({ home, auth: null }, 'delete', connect, '/shut', '--recursive', '--yes')).toMatchObject({
+        code: 0,
+      });
+      expect(
+        await cli({ home, auth: null }, 'delete', connect, '/open', '--recursive', '--yes', '--ephemerals'),
+      ).toMatchObject({ code: 0 });
       expect([await zk.exists('/shut'), await zk.exists('/open')]).toEqual([null, null]);
     });
 
     test('rights that are taken away half way: what is not done is named, and done when they are back', async () => {
       await exported();
       await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });
-      await zk.create('/mine', 'x', { acl: [{ perms: 31, scheme: 'digest', id: 'super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss=' }] });
+      await zk.create('/mine', 'x', {
+        acl: [{ perms: 31, scheme: 'digest', id: 'super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss=' }],
+      });
       await zk.create('/shared', 'x');
       const revoke = async (): Promise<void> => {
         await zk.setAcl('/shared/ugly/wide', [{ perms: 1, scheme: 'world', id: 'anyone' }]);
       };
-      const half = await meanwhile({ home, auth: null }, ['import', file, connect, '/shared/ugly', '--rate', '700'], [[1_600, revoke]]);
+      const half = await meanwhile(
+        { home, auth: null },
+        ['import', file, connect, '/shared/ugly', '--rate', '700'],
+        [[1_600, revoke]],
+      );
       expect(half.code, half.err).toBe(1);
       expect(half.out).toContain('"reason":"NoAuth"');
       const again = await cli({ home }, 'import', file, connect, '/shared/ugly', '--policy', 'overwrite');
@@ -205,7 +250,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
   test('the password is changed on the server half way: what it no longer opens is named, and nothing is lost', async () => {
     await exported();
     const dataDir = temporaryDirectory();
-    const begin = (password: string): Promise<ServersHandle> => startApacheStandalone({ dataDir, jvm: uglyServer(password) });
+    const begin = (password: string): Promise<ServersHandle> =>
+      startApacheStandalone({ dataDir, jvm: uglyServer(password) });
     let now = await begin('secret');
     const way = await startFaultProxy({ port: now.servers[0]?.clientPort ?? 0 });
     try {
@@ -217,7 +263,11 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
       // Over other nodes: what the job makes itself it keeps its own way into, until all of it is there.
       await plantUgly(now, { nodes: NODES, seed: 2 });
       const over = ['--policy', 'overwrite', '--remove-extra'];
-      const half = await meanwhile({ home }, ['import', file, way.connectString, '/ugly', ...over, '--rate', '500'], [[300, change]]);
+      const half = await meanwhile(
+        { home },
+        ['import', file, way.connectString, '/ugly', ...over, '--rate', '500'],
+        [[300, change]],
+      );
       expect(half.code, half.err).toBe(1);
       expect(half.out).toContain('"reason":"NoAuth"');
       await cliWell({ home, auth: 'digest:super:other' }, 'import', file, way.connectString, '/ugly', ...over);
@@ -234,7 +284,9 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
       await exported();
       const other = temporaryDirectory();
       try {
-        const both = await Promise.all([home, other].map((each) => cli({ home: each }, 'import', file, connect, '/twice', '--policy', 'overwrite')));
+        const both = await Promise.all(
+          [home, other].map((each) => cli({ home: each }, 'import', file, connect, '/twice', '--policy', 'overwrite')),
+        );
         for (const each of both) expect([0, 1], `${each.out}${each.err}`).toContain(each.code);
         await cliWell({ home }, 'import', file, connect, '/twice', '--policy', 'overwrite');
         expect(differences(before, await walk(connect, '/twice'))).toStrictEqual([]);
@@ -252,8 +304,12 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
           cli({ home }, 'import', file, connect, '/fought', '--policy', 'overwrite'),
           cli({ home: other }, 'delete', connect, '/fought', '--recursive', '--yes'),
         ]);
-        for (const { code, out, err } of [written, deleted]) expect([0, 1, 3], `${out.slice(-2000)}${err}`).toContain(code);
-        for (const [line, ended] of [['import', written], ['delete', deleted]] as const) {
+        for (const { code, out, err } of [written, deleted])
+          expect([0, 1, 3], `${out.slice(-2000)}${err}`).toContain(code);
+        for (const [line, ended] of [
+          ['import', written],
+          ['delete', deleted],
+        ] as const) {
           if (ended.code === 1) expect(ended.out, line).toMatch(/^(failed|left) /m);
         }
         rmSync(join(home, 'transfers'), { recursive: true, force: true });
@@ -273,7 +329,10 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
           if (Number(/"phase":"running","nodes":(\d+)/.exec(String(chunk))?.[1]) > 600) resolve();
         });
       });
-      expect(await cli({ home }, 'import', file, connect, '/once')).toMatchObject({ code: 2, err: expect.stringContaining('running already') });
+      expect(await cli({ home }, 'import', file, connect, '/once')).toMatchObject({
+        code: 2,
+        err: expect.stringContaining('running already'),
+      });
       first.child.kill('SIGINT');
       const interrupted = await first.ended;
       expect(interrupted).toMatchObject({ code: 130 });

@@ -29,7 +29,8 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
   let servers: ServersHandle;
   let app: RealApp;
   const before = new Set<string>();
-  const folders = (): string[] => readdirSync(tmpdir()).filter((name) => /^zooscope-\w{6}$/.test(name) && !before.has(name));
+  const folders = (): string[] =>
+    readdirSync(tmpdir()).filter((name) => /^zooscope-\w{6}$/.test(name) && !before.has(name));
 
   beforeAll(async () => {
     for (const name of folders()) before.add(name);
@@ -46,14 +47,21 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
 
   /** Whatever runs with the bastion's configuration, or through a socket of ours. */
   const processes = (): string[] =>
-    execFileSync('ps', ['-eo', 'pid,args'], { encoding: 'utf8' }).split('\n')
+    execFileSync('ps', ['-eo', 'pid,args'], { encoding: 'utf8' })
+      .split('\n')
       .filter((line) => line.includes(bastion.configFile) || /ControlPath=\S*zooscope-|zooscope-tunnel/.test(line));
 
   const begin = (shares = true): void => {
-    const openTunnel = sshTunnels({ ssh: { program: 'ssh', configFile: bastion.configFile }, node: { command: process.execPath }, folders: [], shares });
+    const openTunnel = sshTunnels({
+      ssh: { program: 'ssh', configFile: bastion.configFile },
+      node: { command: process.execPath },
+      folders: [],
+      shares,
+    });
     app = startApp(undefined, undefined, undefined, nodeWays({ random: nodeRandom, openTunnel }));
   };
-  const asked = async (): Promise<Question> => until('a question', async () => (await app.call('questions.list', {}))[0]);
+  const asked = async (): Promise<Question> =>
+    until('a question', async () => (await app.call('questions.list', {}))[0]);
   const reasonOf = (code: RegExp): Promise<string> =>
     until(`the reason ${code.source}`, async () => {
       const reason = (await app.call('connections.list', {}))[0]?.reason ?? '';
@@ -61,35 +69,57 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
     });
   const openThrough = async (destination: string, draft: Partial<ProfileDraft> = {}): Promise<string> => {
     const access = { ...direct(), ssh: { destination, port: null } };
-    const profile = await app.call('profiles.save', draftFor(servers.connectString, { name: destination, access, ...draft }));
+    const profile = await app.call(
+      'profiles.save',
+      draftFor(servers.connectString, { name: destination, access, ...draft }),
+    );
     return (await app.call('connections.open', { profileId: profile.id })).connectionId;
   };
-  const connected = (): Promise<unknown> => until('connected', async () => (await app.call('connections.list', {}))[0]?.state === 'connected');
+  const connected = (): Promise<unknown> =>
+    until('connected', async () => (await app.call('connections.list', {}))[0]?.state === 'connected');
 
-  test.each([['one login for all', true], ['a login each, as on Windows', false]])('a passphrase is asked once for the session and four-letter words: %s', async (_, shares) => {
-    begin(shares);
-    const logins = bastion.logins();
-    const connectionId = await openThrough(bastion.host(`locked-${shares}`, { key: 'locked' }));
-    const question = await asked();
-    expect(question).toMatchObject({ kind: 'passphrase', connection: `locked-${shares}`, about: `${bastion.folder}/locked`, refused: false });
-    await app.call('questions.answer', { id: question.id, answer: 'wrong', keep: false });
-    const again = await until('asked again', async () => (await app.call('questions.list', {})).find(({ id }) => id !== question.id));
-    expect(again.refused).toBe(true);
-    await app.call('questions.answer', { id: again.id, answer: PASSPHRASE, keep: true });
-    await connected();
-    const status = await app.call('cluster.status', { connectionId });
-    expect(status.servers[0]).toMatchObject({ reach: 'up', role: 'standalone' });
-    if (shares) expect(bastion.logins() - logins).toBe(1);
-    expect((await app.call('profiles.list', {}))[0]?.keptSecrets).toEqual(['ssh']);
-    expect(app.told('questions.changed').length).toBe(4);
-  }, 60_000);
+  test.each([
+    ['one login for all', true],
+    ['a login each, as on Windows', false],
+  ])(
+    'a passphrase is asked once for the session and four-letter words: %s',
+    async (_, shares) => {
+      begin(shares);
+      const logins = bastion.logins();
+      const connectionId = await openThrough(bastion.host(`locked-${shares}`, { key: 'locked' }));
+      const question = await asked();
+      expect(question).toMatchObject({
+        kind: 'passphrase',
+        connection: `locked-${shares}`,
+        about: `${bastion.folder}/locked`,
+        refused: false,
+      });
+      await app.call('questions.answer', { id: question.id, answer: 'wrong', keep: false });
+      const again = await until('asked again', async () =>
+        (await app.call('questions.list', {})).find(({ id }) => id !== question.id),
+      );
+      expect(again.refused).toBe(true);
+      await app.call('questions.answer', { id: again.id, answer: PASSPHRASE, keep: true });
+      await connected();
+      const status = await app.call('cluster.status', { connectionId });
+      expect(status.servers[0]).toMatchObject({ reach: 'up', role: 'standalone' });
+      if (shares) expect(bastion.logins() - logins).toBe(1);
+      expect((await app.call('profiles.list', {}))[0]?.keptSecrets).toEqual(['ssh']);
+      expect(app.told('questions.changed').length).toBe(4);
+    },
+    60_000,
+  );
 
   test('an unknown host is shown with its fingerprint, and remembered by ssh when it is trusted', async () => {
     begin();
     const name = bastion.host('unknown', { known: 'nothing' });
     await openThrough(name);
     const question = await asked();
-    expect(question).toMatchObject({ kind: 'hostKey', fingerprint: { keyType: 'ED25519', value: bastion.fingerprint }, canKeep: false });
+    expect(question).toMatchObject({
+      kind: 'hostKey',
+      fingerprint: { keyType: 'ED25519', value: bastion.fingerprint },
+      canKeep: false,
+    });
     await app.call('questions.answer', { id: question.id, answer: 'yes', keep: false });
     await connected();
     expect(readFileSync(bastion.knownHosts(name), 'utf8')).toContain('ssh-ed25519');
@@ -100,17 +130,31 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
     await openThrough(bastion.host('slow', { key: 'locked' }));
     const first = await asked();
     await app.call('questions.answer', { id: first.id, answer: 'wrong', keep: false });
-    const second = await until('asked again', async () => (await app.call('questions.list', {})).find(({ id }) => id !== first.id));
+    const second = await until('asked again', async () =>
+      (await app.call('questions.list', {})).find(({ id }) => id !== first.id),
+    );
     // As when the host has waited for too long (LoginGraceTime).
-    for (const line of processes()) if (line.includes('ControlMaster')) process.kill(Number.parseInt(line, 10), 'SIGKILL');
-    const third = await until('asked anew', async () => (await app.call('questions.list', {})).find(({ id }) => id !== second.id), 30_000);
+    for (const line of processes())
+      if (line.includes('ControlMaster')) process.kill(Number.parseInt(line, 10), 'SIGKILL');
+    const third = await until(
+      'asked anew',
+      async () => (await app.call('questions.list', {})).find(({ id }) => id !== second.id),
+      30_000,
+    );
     await app.call('questions.answer', { id: third.id, answer: PASSPHRASE, keep: false });
     await connected();
   });
 
   test('an answer that comes after the host has closed is that of the next login', async () => {
-    await using patient = Object.assign(await startBastion('LoginGraceTime 2'), { [Symbol.asyncDispose]: () => patient.stop() });
-    const openTunnel = sshTunnels({ ssh: { program: 'ssh', configFile: patient.configFile }, node: { command: process.execPath }, folders: [], shares: true });
+    await using patient = Object.assign(await startBastion('LoginGraceTime 2'), {
+      [Symbol.asyncDispose]: () => patient.stop(),
+    });
+    const openTunnel = sshTunnels({
+      ssh: { program: 'ssh', configFile: patient.configFile },
+      node: { command: process.execPath },
+      folders: [],
+      shares: true,
+    });
     app = startApp(undefined, undefined, undefined, nodeWays({ random: nodeRandom, openTunnel }));
     await openThrough(patient.host('late', { key: 'locked' }));
     const question = await asked();
@@ -138,20 +182,33 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
   test('whoever is asked may take longer than a connection may; a test of the connection asks, too', async () => {
     begin();
     const name = bastion.host('slow', { key: 'locked' });
-    const draft = draftFor(servers.connectString, { name, access: { ...direct(), ssh: { destination: name, port: null } }, connectTimeoutMs: 1_000 });
+    const draft = draftFor(servers.connectString, {
+      name,
+      access: { ...direct(), ssh: { destination: name, port: null } },
+      connectTimeoutMs: 1_000,
+    });
     const tested = app.call('profiles.test', { testId: 't', draft });
     const first = await asked();
     expect(first.canKeep).toBe(false);
     await new Promise((resolve) => setTimeout(resolve, 1_500));
     await app.call('questions.answer', { id: first.id, answer: PASSPHRASE, keep: false });
     const steps = await tested;
-    expect(steps.map(({ step, outcome }) => `${step} ${outcome}`)).toEqual(['tunnel ok', 'socket ok', 'session ok', 'auth skipped', 'root ok']);
+    expect(steps.map(({ step, outcome }) => `${step} ${outcome}`)).toEqual([
+      'tunnel ok',
+      'socket ok',
+      'session ok',
+      'auth skipped',
+      'root ok',
+    ]);
     expect(steps[0]?.detail).toMatch(/@127.0.0.1:\d+ \(publickey\)/);
     // Whoever has just logged in for the test is not asked again.
     const connectionId = await openThrough(name, draft);
     await connected();
     expect(await app.call('questions.list', {})).toEqual([]);
-    const reasons = app.told('connections.changed').filter((state) => state.connectionId === connectionId).map(({ reason }) => reason);
+    const reasons = app
+      .told('connections.changed')
+      .filter((state) => state.connectionId === connectionId)
+      .map(({ reason }) => reason);
     expect(new Set(reasons)).toEqual(new Set([null]));
   }, 60_000);
 
@@ -164,7 +221,9 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
       const question = await asked();
       expect(question).toMatchObject({ kind: 'password', refused: true, canKeep: true });
       await app.call('questions.answer', { id: question.id, answer: 'right', keep: true });
-      const code = await until('the code', async () => (await app.call('questions.list', {})).find(({ kind }) => kind === 'code'));
+      const code = await until('the code', async () =>
+        (await app.call('questions.list', {})).find(({ kind }) => kind === 'code'),
+      );
       expect(code.text).toContain('Verification code');
       await app.call('questions.answer', { id: code.id, answer: '123456', keep: false });
       await connected();
@@ -186,9 +245,17 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
   test('nothing is left of a tunnel when the app is killed', async () => {
     const outDir = join(bastion.folder, 'holder');
     const entry = fileURLToPath(new URL('../support/tunnel-holder.ts', import.meta.url));
-    await build({ configFile: false, logLevel: 'error', build: { ssr: entry, outDir, emptyOutDir: false, rollupOptions: { output: { entryFileNames: 'holder.mjs' } } } });
+    await build({
+      configFile: false,
+      logLevel: 'error',
+      build: { ssr: entry, outDir, emptyOutDir: false, rollupOptions: { output: { entryFileNames: 'holder.mjs' } } },
+    });
     const [server] = servers.connectString.split(',');
-    const child = spawn(process.execPath, [join(outDir, 'holder.mjs'), bastion.configFile, bastion.host('killed'), server?.split(':')[1] ?? ''], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(
+      process.execPath,
+      [join(outDir, 'holder.mjs'), bastion.configFile, bastion.host('killed'), server?.split(':')[1] ?? ''],
+      { stdio: ['ignore', 'pipe', 'inherit'] },
+    );
     await new Promise((resolve) => child.stdout.once('data', resolve).once('end', resolve));
     expect(folders()).toHaveLength(1);
     expect(processes().length).toBeGreaterThan(1);
@@ -208,11 +275,15 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
     ['stranger', { key: 'stranger' }, /login of .* was refused \(tried: key .*stranger; the host takes: publickey\)/],
     ['fenced', { key: 'fenced' }, /does not allow to go on to 127\.0\.0\.1:\d+/],
     ['nobody', { port: 1 }, /refused the connection: no SSH server listens on port 1/],
-  ])('what goes wrong is said: %s', async (name, entry, reason) => {
-    begin();
-    await openThrough(bastion.host(name, entry));
-    await reasonOf(reason);
-  }, 30_000);
+  ])(
+    'what goes wrong is said: %s',
+    async (name, entry, reason) => {
+      begin();
+      await openThrough(bastion.host(name, entry));
+      await reasonOf(reason);
+    },
+    30_000,
+  );
 
   test('a tunnel that is cut comes back by itself, with the answers it had, and the session goes on', async () => {
     begin();

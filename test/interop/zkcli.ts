@@ -37,7 +37,11 @@ export async function runCliScript(server: string, commands: readonly string[]):
 }
 
 /** Runs one command given as arguments. @param jvm Java options, such as those of a client that speaks TLS */
-export async function runCliOnce(server: string, command: readonly string[], jvm: readonly string[] = []): Promise<CliReport> {
+export async function runCliOnce(
+  server: string,
+  command: readonly string[],
+  jvm: readonly string[] = [],
+): Promise<CliReport> {
   const { text, exitCode } = await runCli(server, command, '', jvm);
   const masked = text.map((line) => masks(line, server)).filter((line) => line !== '' && line !== 'WATCHER::');
   return { outputs: [[command.join(' '), ...masked.filter((line) => !isEvent(line))]], events: [], exitCode };
@@ -51,7 +55,7 @@ function isEvent(line: string): boolean {
 function sortRemovals(events: readonly string[]): readonly string[] {
   const isRemoval = (event: string): boolean => event.includes('WatchRemoved ');
   const out: string[] = [];
-  for (let at = 0; at < events.length; ) {
+  for (let at = 0; at < events.length;) {
     let end = at;
     while (end < events.length && isRemoval(events[end] ?? '')) end++;
     if (end === at) out.push(events[at++] ?? '');
@@ -76,16 +80,30 @@ function masks(line: string, server: string): string {
 }
 
 async function runCli(
-  server: string, command: readonly string[], input: string, jvm: readonly string[] = [],
+  server: string,
+  command: readonly string[],
+  input: string,
+  jvm: readonly string[] = [],
 ): Promise<{ text: string[]; exitCode: number | null }> {
   const { java, zookeeper } = requireParts('java', 'zookeeper');
   const args = [
-    ...quickJava(), '-Dfile.encoding=UTF-8', '-Dsun.jnu.encoding=UTF-8',
-    '-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-Dlogback.configurationFile=none.xml', ...jvm,
-    '-cp', zookeeper.classpath, 'org.apache.zookeeper.ZooKeeperMain', '-server', server, ...command,
+    ...quickJava(),
+    '-Dfile.encoding=UTF-8',
+    '-Dsun.jnu.encoding=UTF-8',
+    '-Dorg.slf4j.simpleLogger.defaultLogLevel=off',
+    '-Dlogback.configurationFile=none.xml',
+    ...jvm,
+    '-cp',
+    zookeeper.classpath,
+    'org.apache.zookeeper.ZooKeeperMain',
+    '-server',
+    server,
+    ...command,
   ];
   // Errors go where results go, in the order in which they are printed.
-  const child = spawn('/bin/sh', ['-c', 'exec "$0" "$@" 2>&1', java.command, ...args], { stdio: ['pipe', 'pipe', 'ignore'] });
+  const child = spawn('/bin/sh', ['-c', 'exec "$0" "$@" 2>&1', java.command, ...args], {
+    stdio: ['pipe', 'pipe', 'ignore'],
+  });
   guardProcess(child);
   let output = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => {

@@ -18,21 +18,52 @@ type Step = (visit: Visit) => Promise<unknown>;
 const { command, view } = en;
 const VALUE = '/config/app/features.json';
 
-const run = (name: string): Step => async ({ page }) => {
-  await page.keyboard.press('F1');
-  await page.getByRole('dialog').getByRole('combobox').fill(name);
-  await page.getByRole('option', { name }).first().click();
-};
-const press = (name: string | RegExp): Step => ({ page }) => page.getByRole('button', { name, exact: true }).last().click();
-const pick = (name: string): Step => ({ page }) => page.getByRole('radio', { name }).click();
-const see = (text: string | RegExp): Step => ({ page }) => page.getByText(text).first().waitFor();
-const fill = (label: string, text: string): Step => ({ page }) => page.getByLabel(label, { exact: true }).last().fill(text);
-const key = (name: string): Step => ({ page }) => page.keyboard.press(name);
-const open = (path: string): Step => ({ page }) => goTo(page, path);
-const tab = (name: string): Step => ({ page }) => part(page, name);
+const run =
+  (name: string): Step =>
+  async ({ page }) => {
+    await page.keyboard.press('F1');
+    await page.getByRole('dialog').getByRole('combobox').fill(name);
+    await page.getByRole('option', { name }).first().click();
+  };
+const press =
+  (name: string | RegExp): Step =>
+  ({ page }) =>
+    page.getByRole('button', { name, exact: true }).last().click();
+const pick =
+  (name: string): Step =>
+  ({ page }) =>
+    page.getByRole('radio', { name }).click();
+const see =
+  (text: string | RegExp): Step =>
+  ({ page }) =>
+    page.getByText(text).first().waitFor();
+const fill =
+  (label: string, text: string): Step =>
+  ({ page }) =>
+    page.getByLabel(label, { exact: true }).last().fill(text);
+const key =
+  (name: string): Step =>
+  ({ page }) =>
+    page.keyboard.press(name);
+const open =
+  (path: string): Step =>
+  ({ page }) =>
+    goTo(page, path);
+const tab =
+  (name: string): Step =>
+  ({ page }) =>
+    part(page, name);
 const firstRow: Step = ({ page }) => page.locator('[data-row]').first().click();
-const dialog = (name: string): Step[] => [run(name), ({ page }) => page.getByRole('dialog').getByRole('button').first().waitFor()];
-const search = (filter: string): Step[] => [run(view.search.show), fill(en.search.field, filter), key('Enter'), see(/^Went through/)];
+const dialog = (name: string): Step[] => [
+  run(name),
+  ({ page }) => page.getByRole('dialog').getByRole('button').first().waitFor(),
+];
+const search = (filter: string): Step[] => [
+  run(view.search.show),
+  fill(en.search.field, filter),
+  key('Enter'),
+  see(/^Went through/),
+];
 const chooseAll: Step = ({ page }) => page.getByRole('checkbox', { name: en.common.chooseAll }).check();
 
 /** Within a group each screen begins where the one before has ended, with its dialog closed. */
@@ -66,12 +97,21 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
     stat: [tab('Stat')],
     acl: [tab('ACL'), see(en.node.acl.rights)],
     watch: [tab('Watch')],
-    history: [tab('Data'), ({ page }) => paste(page, VALUE, '{"cart": true}'), key('ControlOrMeta+s'), tab('History'), see(en.history.was)],
+    history: [
+      tab('Data'),
+      ({ page }) => paste(page, VALUE, '{"cart": true}'),
+      key('ControlOrMeta+s'),
+      tab('History'),
+      see(en.history.was),
+    ],
     menu: [({ page }) => row(page, VALUE).click({ button: 'right' })],
   },
   acl: {
     subtree: [open('/config'), run(command.setAclBelow), see(/znodes scanned/)],
-    lockout: [({ page }) => page.getByRole('checkbox', { name: 'Admin for entry 1' }).click(), see(/^You lose ADMIN on/)],
+    lockout: [
+      ({ page }) => page.getByRole('checkbox', { name: 'Admin for entry 1' }).click(),
+      see(/^You lose ADMIN on/),
+    ],
     cancelled: [press(en.common.cancel)],
   },
   dialogs: {
@@ -81,7 +121,12 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
     quota: dialog(command.editQuota),
     export: dialog(command.exportNode),
     import: dialog(command.importNode),
-    preview: [...dialog(command.copyNode), fill('Path', '/copied'), press('Preview'), see(en.transfer.preview.undoable)],
+    preview: [
+      ...dialog(command.copyNode),
+      fill('Path', '/copied'),
+      press('Preview'),
+      see(en.transfer.preview.undoable),
+    ],
     connection: dialog(command.newConnection),
     sharing: dialog(command.importConnections),
     settings: dialog(command.settings),
@@ -98,19 +143,35 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
   },
   pages: {
     exported: [open('/services'), ...dialog(command.exportNode), press('Export'), see(/Exported .* Left out/)],
-    jobs: [open('/config/app'), ...dialog(command.compareNode), fill('Path', '/services'), press('Compare'), see('only in A')],
+    jobs: [
+      open('/config/app'),
+      ...dialog(command.compareNode),
+      fill('Path', '/services'),
+      press('Compare'),
+      see('only in A'),
+    ],
     history: [run(command.showHistory)],
     start: [run(command.startPage)],
     ensemble: dialog(command.startLocalEnsemble),
   },
   files: {
     open: dialog(command.openFile),
-    overview: [...dialog(command.openFile), (visit) => fill(en.transfer.form.file, visit.dataDir)(visit), press('Open'), see(en.dataDir.health.starts)],
+    overview: [
+      ...dialog(command.openFile),
+      (visit) => fill(en.transfer.form.file, visit.dataDir)(visit),
+      press('Open'),
+      see(en.dataDir.health.starts),
+    ],
     changes: [run(view.changes.show), firstRow],
     life: [open(VALUE), tab('Life')],
   },
   bare: {
-    overview: [run(command.startPage), ({ page, bare }) => connect(page, { name: 'orders', connectString: bare.connectString, environment: 'Production' }), see(en.overview.livesNothing)],
+    overview: [
+      run(command.startPage),
+      ({ page, bare }) =>
+        connect(page, { name: 'orders', connectString: bare.connectString, environment: 'Production' }),
+      see(en.overview.livesNothing),
+    ],
     health: [run(view.health.show)],
     sessions: [run(view.sessions.show), see(en.sessions.setting.title)],
     locks: [run(view.locks.show), see(en.locks.title.noneUsual)],

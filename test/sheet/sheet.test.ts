@@ -21,9 +21,20 @@ import type { ServersHandle } from '../support/server-group.ts';
 import { SCREENS, type Visit } from './screens.ts';
 
 const FOLDER = join(import.meta.dirname, '../../out/sheet');
-const SIZES = [{ width: 2560, height: 1440 }, { width: 1280, height: 720 }] as const;
-const LOOKS = SIZES.flatMap((size) => (['zh-CN', 'en'] as const).flatMap((language) => (['dark', 'light'] as const).map((theme) =>
-  ({ size, language, theme, name: `${language}.${theme}.${size.width}` }))));
+const SIZES = [
+  { width: 2560, height: 1440 },
+  { width: 1280, height: 720 },
+] as const;
+const LOOKS = SIZES.flatMap((size) =>
+  (['zh-CN', 'en'] as const).flatMap((language) =>
+    (['dark', 'light'] as const).map((theme) => ({
+      size,
+      language,
+      theme,
+      name: `${language}.${theme}.${size.width}`,
+    })),
+  ),
+);
 /** In which the ways to the screens are gone. */
 const USUAL = LOOKS.at(-1)!;
 const WANTED = LOOKS.filter(({ name }) => process.env['ZOOSCOPE_LOOKS']?.split(',').includes(name) ?? true);
@@ -50,11 +61,16 @@ async function wear({ size, language, theme }: typeof USUAL): Promise<void> {
 
 /** A row for each screen, a column for each look; pictures of earlier runs stay. */
 function sheet(): string {
-  const rows = Object.entries(SCREENS).flatMap(([group, screens]) => Object.keys(screens).map((screen) => {
-    const files = LOOKS.toReversed().map(({ name }) => `${group}-${screen}.${name}.png`).filter((file) => existsSync(join(FOLDER, file)));
-    return `<h2>${group}: ${screen}</h2><p>${files.map((file) => `<a href="${file}"><img src="${file}" alt="${file}" loading="lazy"></a>`).join('')}</p>`;
-  }));
-  const style = 'body { background: #888; font: 12px sans-serif } p { display: grid; grid-template-columns: repeat(4, 1fr); gap: 8px } img { width: 100%; aspect-ratio: 16 / 9 }';
+  const rows = Object.entries(SCREENS).flatMap(([group, screens]) =>
+    Object.keys(screens).map((screen) => {
+      const files = LOOKS.toReversed()
+        .map(({ name }) => `${group}-${screen}.${name}.png`)
+        .filter((file) => existsSync(join(FOLDER, file)));
+      return `<h2>${group}: ${screen}</h2><p>${files.map((file) => `<a href="${file}"><img src="${file}" alt="${file}" loading="lazy"></a>`).join('')}</p>`;
+    }),
+  );
+  const style =
+    'body { background: #888; font: 12px sans-serif } p { display: grid; grid-template-columns: repeat(4, 1fr); gap: 8px } img { width: 100%; aspect-ratio: 16 / 9 }';
   return `<!doctype html><title>Zooscope: every screen</title><style>${style}</style>\n${rows.join('\n')}\n`;
 }
 
@@ -70,7 +86,9 @@ beforeAll(async () => {
   await kazoo.create('/samples/cut-short.gz', gzipSync('a value that was not written to its end').subarray(0, 30));
   await open.page.addInitScript(IDLE_BY_TIMER);
   await open.page.reload();
-  const files = readdirSync(app.home, { recursive: true, encoding: 'utf8' }).find((file) => file.endsWith('version-2'))!;
+  const files = readdirSync(app.home, { recursive: true, encoding: 'utf8' }).find((file) =>
+    file.endsWith('version-2'),
+  )!;
   visit = { page: open.page, dataDir: dirname(join(app.home, files)), bare };
 });
 
@@ -98,8 +116,11 @@ describe.each(Object.entries(SCREENS))('%s', (group, screens) => {
         await page.screenshot({ path: join(FOLDER, `${group}-${screen}.${look.name}.png`), caret: 'initial' });
       }
       await wear(USUAL);
-      if (await page.locator('[role=dialog], [role=menu]').count() > 0) await page.keyboard.press('Escape');
+      if ((await page.locator('[role=dialog], [role=menu]').count()) > 0) await page.keyboard.press('Escape');
     }
-    expect(await page.locator('.page').evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length), 'views wider than their room').toBe(0);
+    expect(
+      await page.locator('.page').evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length),
+      'views wider than their room',
+    ).toBe(0);
   });
 });

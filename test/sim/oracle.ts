@@ -25,7 +25,7 @@ export class Oracle {
   /** Entries on their way to a log, as they are in the file. */
   appended(bytes: Uint8Array): void {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const length = view.getInt32(at + 8);
       this.#lineage.push(decodeTransaction(bytes.slice(at + 12, at + 12 + length)));
       at += length + 13;
@@ -63,12 +63,15 @@ export class Oracle {
    */
   recovered(tree: TreeReader, sessions: readonly bigint[], mismatches: number): void {
     const zxid = tree.lastZxid;
-    if (zxid < this.told) throw new BrokenPromise(`a client was told of ${formatId(this.told)}, but only ${formatId(zxid)} came back`);
-    if (zxid > BigInt(this.#lineage.length)) throw new BrokenPromise(`${formatId(zxid)} came back, which was never written`);
+    if (zxid < this.told)
+      throw new BrokenPromise(`a client was told of ${formatId(this.told)}, but only ${formatId(zxid)} came back`);
+    if (zxid > BigInt(this.#lineage.length))
+      throw new BrokenPromise(`${formatId(zxid)} came back, which was never written`);
     this.#lineage = this.#lineage.slice(0, Number(zxid));
     const { model, open, made } = this.#replayed();
     for (const session of this.#toldSessions) {
-      if (!made.has(session)) throw new BrokenPromise(`session ${formatId(session)} was given to a client, and its beginning is lost`);
+      if (!made.has(session))
+        throw new BrokenPromise(`session ${formatId(session)} was given to a client, and its beginning is lost`);
     }
     try {
       expect(tree.digest).toBe(model.digest());

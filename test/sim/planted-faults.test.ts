@@ -21,7 +21,10 @@ describe('a planted fault is found', () => {
   test('a log that somebody took away is refused, by name', async () => {
     const broken = [...(await brokenPromises(40, { faults: { losesLogs: true } })).values()];
     expect(broken.length).toBeGreaterThan(5);
-    for (const what of broken) expect(what).toMatch(/it does not start again: StorageError: .*(transactions are missing|needs the transactions|is damaged)/);
+    for (const what of broken)
+      expect(what).toMatch(
+        /it does not start again: StorageError: .*(transactions are missing|needs the transactions|is damaged)/,
+      );
   });
 });
 
@@ -29,6 +32,7 @@ test('a seed gives the same run again', async () => {
   const one = await simulate({ seed: 77, steps: 600 });
   const two = await simulate({ seed: 77, steps: 600 });
   expect({ ...one, disk: null }).toEqual({ ...two, disk: null });
-  expect([...one.disk.files].map(([name, { view }]) => [name, Buffer.from(view).toString('base64')]))
-    .toEqual([...two.disk.files].map(([name, { view }]) => [name, Buffer.from(view).toString('base64')]));
+  expect([...one.disk.files].map(([name, { view }]) => [name, Buffer.from(view).toString('base64')])).toEqual(
+    [...two.disk.files].map(([name, { view }]) => [name, Buffer.from(view).toString('base64')]),
+  );
 });

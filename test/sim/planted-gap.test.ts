@@ -3,7 +3,10 @@
 import { expect, test, vi } from 'vitest';
 import { brokenPromises } from './first-broken.ts';
 
-vi.mock('../../src/ensemble/log/log-format.ts', async (original) => ({ ...(await original<object>()), follows: () => true }));
+vi.mock('../../src/ensemble/log/log-format.ts', async (original) => ({
+  ...(await original<object>()),
+  follows: () => true,
+}));
 
 test('ignoring a gap is found', async () => {
   const broken = [...(await brokenPromises(60, { faults: { losesLogs: true } })).values()];

@@ -71,9 +71,10 @@ class Cable implements Connection, ClientSocket {
       this.#events.onOpen();
       return;
     }
-    const [queue, deliver] = below(random, 2) === 0
-      ? [this.#toServer, (bytes: Uint8Array) => this.#handler?.onData(bytes)] as const
-      : [this.#toClient, (bytes: Uint8Array) => this.#events.onData(bytes)] as const;
+    const [queue, deliver] =
+      below(random, 2) === 0
+        ? ([this.#toServer, (bytes: Uint8Array) => this.#handler?.onData(bytes)] as const)
+        : ([this.#toClient, (bytes: Uint8Array) => this.#events.onData(bytes)] as const);
     const next = queue.shift();
     if (next !== undefined) deliver(next);
   }
@@ -137,7 +138,12 @@ export class RecipesWorld {
     await starting;
     const running = actors.map((actor) => this.#live(actor));
     let ended = false;
-    const all = Promise.all(running).then(() => this.#judge(judge)).then(() => (ended = true), (error: unknown) => (this.#broken = error));
+    const all = Promise.all(running)
+      .then(() => this.#judge(judge))
+      .then(
+        () => (ended = true),
+        (error: unknown) => (this.#broken = error),
+      );
     for (let at = 0; at < steps && this.#broken === null; at++) await this.#turn();
     this.#healing = true;
     for (let at = 0; at < 40_000 && !ended && this.#broken === null; at++) await this.#turn();
@@ -148,7 +154,9 @@ export class RecipesWorld {
 
   /** Whether the server still knows a session. */
   lives(session: bigint): boolean {
-    return this.#server?.view.sessionBuckets().some((bucket) => bucket.sessions.some((each) => each === session)) ?? false;
+    return (
+      this.#server?.view.sessionBuckets().some((bucket) => bucket.sessions.some((each) => each === session)) ?? false
+    );
   }
 
   pause(ms: number): Promise<void> {
@@ -156,7 +164,13 @@ export class RecipesWorld {
   }
 
   #connect(): ZooKeeper {
-    return connectZooKeeper({ connectString: 'a:1', transport: this.#wires, clock: this.clock, random: this.random, sessionTimeoutMs: SESSION_MS });
+    return connectZooKeeper({
+      connectString: 'a:1',
+      transport: this.#wires,
+      clock: this.clock,
+      random: this.random,
+      sessionTimeoutMs: SESSION_MS,
+    });
   }
 
   async #judge(judge: Actor): Promise<void> {
@@ -183,7 +197,7 @@ export class RecipesWorld {
   async #turn(): Promise<void> {
     const { random } = this;
     const dice = below(random, 1000);
-    const cables = this.#wires.all = this.#wires.all.filter(({ over }) => !over);
+    const cables = (this.#wires.all = this.#wires.all.filter(({ over }) => !over));
     const cable = cables[below(random, Math.max(1, cables.length))];
     if (dice < 250 && this.disk.waiting > 0) this.disk.step();
     else if (dice < 400 && this.#deferred.length > 0) this.#deferred.shift()?.();
@@ -214,10 +228,19 @@ export class RecipesWorld {
 
   async #start(): Promise<void> {
     const storage = this.disk.open();
-    const config = parseZooCfg([`tickTime=${TICK_MS}`, 'dataDir=/data', 'clientPort=2181', 'preAllocSize=0'].join('\n'));
+    const config = parseZooCfg(
+      [`tickTime=${TICK_MS}`, 'dataDir=/data', 'clientPort=2181', 'preAllocSize=0'].join('\n'),
+    );
     const environment = {
-      clock: this.clock, random: this.random, logger: silentLogger, digests: nodeDigests, gzip: nodeGzip,
-      snapshots: storage, logs: storage, snapshotDirectory: '/data/version-2', logDirectory: '/data/version-2',
+      clock: this.clock,
+      random: this.random,
+      logger: silentLogger,
+      digests: nodeDigests,
+      gzip: nodeGzip,
+      snapshots: storage,
+      logs: storage,
+      snapshotDirectory: '/data/version-2',
+      logDirectory: '/data/version-2',
       defer: (fn: () => void) => void this.#deferred.push(fn),
       host: { environment: () => [], openFiles: () => null, formatDate: String },
       listenHttp: () => Promise.reject(new Error('no HTTP here')),
@@ -227,7 +250,10 @@ export class RecipesWorld {
       },
     };
     try {
-      this.#server = await StandaloneServer.start(environment, { config, onFailure: (error) => void (this.#broken = error) });
+      this.#server = await StandaloneServer.start(environment, {
+        config,
+        onFailure: (error) => void (this.#broken = error),
+      });
     } catch (error) {
       this.#broken = error;
     }

@@ -15,7 +15,10 @@ import { reading } from '../../src/recipes/client/steady.ts';
 import { RecipesWorld, type Actor } from './recipes-world.ts';
 
 const only = process.env['ZOOSCOPE_SEED'];
-const seeds = only === undefined ? Array.from({ length: Number(process.env['ZOOSCOPE_SEEDS'] ?? 40) }, (_, at) => at + 1) : [Number(only)];
+const seeds =
+  only === undefined
+    ? Array.from({ length: Number(process.env['ZOOSCOPE_SEEDS'] ?? 40) }, (_, at) => at + 1)
+    : [Number(only)];
 const STEPS = 6_000;
 
 /** Runs each seed and names the one that breaks. */
@@ -27,37 +30,48 @@ async function everySeed(run: (seed: number) => Promise<void>): Promise<void> {
   }
 }
 
-test.each([['a lock', takeLock], ['a leader', async (...args: Parameters<typeof takeLock>) => {
-  const candidate = await standForElection(...args);
-  await candidate.leads();
-  return candidate;
-}]] as const)('%s is held by one living session at a time, and each later one has a larger fence', async (_name, take) => {
-  let taken = 0;
-  let cuts = 0;
-  let lost = 0;
-  await everySeed(async (seed) => {
-    const world = new RecipesWorld(seed);
-    const holders = new Map<Held, bigint>();
-    let fence = 0n;
-    const actor: Actor = async (parts) => {
-      const held = await take(parts, '/locks/one', {});
-      for (const [other, session] of holders) {
-        if (other.hold !== 'released' && world.lives(session)) throw new TypeError(`two have it: ${other.path} and ${held.path}`);
-      }
-      if (held.fence <= fence) throw new TypeError('a fence that does not grow');
-      fence = held.fence;
-      holders.set(held, parts.client.sessionId);
-      taken++;
-      await world.pause(below(world.random, 400));
-      await held.release();
-      holders.delete(held);
-    };
-    await world.run(STEPS, [actor, actor, actor]);
-    cuts += world.cuts;
-    lost += world.sessionsLost;
-  });
-  if (only === undefined) expect(Math.min(taken / seeds.length / 10, cuts / seeds.length / 10, lost / 10)).toBeGreaterThan(1);
-});
+test.each([
+  ['a lock', takeLock],
+  [
+    'a leader',
+    async (...args: Parameters<typeof takeLock>) => {
+      const candidate = await standForElection(...args);
+      await candidate.leads();
+      return candidate;
+    },
+  ],
+] as const)(
+  '%s is held by one living session at a time, and each later one has a larger fence',
+  async (_name, take) => {
+    let taken = 0;
+    let cuts = 0;
+    let lost = 0;
+    await everySeed(async (seed) => {
+      const world = new RecipesWorld(seed);
+      const holders = new Map<Held, bigint>();
+      let fence = 0n;
+      const actor: Actor = async (parts) => {
+        const held = await take(parts, '/locks/one', {});
+        for (const [other, session] of holders) {
+          if (other.hold !== 'released' && world.lives(session))
+            throw new TypeError(`two have it: ${other.path} and ${held.path}`);
+        }
+        if (held.fence <= fence) throw new TypeError('a fence that does not grow');
+        fence = held.fence;
+        holders.set(held, parts.client.sessionId);
+        taken++;
+        await world.pause(below(world.random, 400));
+        await held.release();
+        holders.delete(held);
+      };
+      await world.run(STEPS, [actor, actor, actor]);
+      cuts += world.cuts;
+      lost += world.sessionsLost;
+    });
+    if (only === undefined)
+      expect(Math.min(taken / seeds.length / 10, cuts / seeds.length / 10, lost / 10)).toBeGreaterThan(1);
+  },
+);
 
 const nameOf = ({ data }: QueueEntry): string => decodeUtf8(data ?? new Uint8Array(0));
 
@@ -83,10 +97,12 @@ test('every queue entry is enqueued once and finished, even when replies and wor
     const worker: Actor = async (parts) => {
       const stop = new AbortController();
       const timer = world.clock.after(2_000, () => stop.abort());
-      const entry = await openQueue(parts, '/queue').take({ signal: stop.signal }).catch((error: unknown) => {
-        if (stop.signal.aborted) return null;
-        throw error;
-      });
+      const entry = await openQueue(parts, '/queue')
+        .take({ signal: stop.signal })
+        .catch((error: unknown) => {
+          if (stop.signal.aborted) return null;
+          throw error;
+        });
       timer();
       if (entry === null) return;
       checkUnique(entry);
@@ -118,13 +134,20 @@ test('an instance that was taken out is gone, also when it was just registering 
     let named = 0;
     const actor: Actor = async (parts) => {
       const { client } = parts;
-      const { path, close } = await register(parts, '/services', 'mail', { id: `${named++}`, address: 'h', port: 1 }, 0);
+      const { path, close } = await register(
+        parts,
+        '/services',
+        'mail',
+        { id: `${named++}`, address: 'h', port: 1 },
+        0,
+      );
       await client.delete(path, -1).catch(() => undefined);
       await world.pause(below(world.random, 200));
       if (below(world.random, 2) === 0) client.reconnect();
       await close();
       await world.pause(200);
-      if ((await reading(parts, undefined, () => client.exists(path))).stat !== null) throw new TypeError(`${path} is still there`);
+      if ((await reading(parts, undefined, () => client.exists(path))).stat !== null)
+        throw new TypeError(`${path} is still there`);
     };
     await world.run(STEPS, [actor]);
   });

@@ -53,16 +53,21 @@ export class SimClient {
   }
 
   connect(accept: Accept): void {
-    const socket = new SimSocket((frame) => this.#frame(frame), () => {
-      if (this.#socket === socket) this.lost();
-    });
+    const socket = new SimSocket(
+      (frame) => this.#frame(frame),
+      () => {
+        if (this.#socket === socket) this.lost();
+      },
+    );
     const handler = accept(socket);
     if (handler === null) return;
     socket.handler = handler;
     this.#socket = socket;
     this.#askedMs = this.#nowMs();
     const { id = 0n, password = Buffer.alloc(16) } = this.#session ?? {};
-    socket.sendFrame(connectRequestPayload({ timeoutMs: TIMEOUT_MS, sessionId: id, password, lastZxidSeen: this.#seen }));
+    socket.sendFrame(
+      connectRequestPayload({ timeoutMs: TIMEOUT_MS, sessionId: id, password, lastZxidSeen: this.#seen }),
+    );
   }
 
   disconnect(): void {
@@ -98,7 +103,14 @@ export class SimClient {
       case 6:
         return [2, ask.delete(path, version)];
       case 7:
-        return [14, ask.multi([1, ask.create(path, this.#payload())], [5, ask.setData('/a', this.#payload())], [2, ask.delete(`${path}/x`)])];
+        return [
+          14,
+          ask.multi(
+            [1, ask.create(path, this.#payload())],
+            [5, ask.setData('/a', this.#payload())],
+            [2, ask.delete(`${path}/x`)],
+          ),
+        ];
       case 8:
         return [14, ask.multi([1, ask.create(`/m${below(random, 5)}`, 'm')], [5, ask.setData('/', this.#payload())])];
       case 9:
@@ -112,7 +124,9 @@ export class SimClient {
 
   /** Text that no sector of is zeros. */
   #payload(): string {
-    return String.fromCharCode(97 + below(this.#random, 26)).repeat(PAYLOAD_BYTES[below(this.#random, PAYLOAD_BYTES.length)] as number);
+    return String.fromCharCode(97 + below(this.#random, 26)).repeat(
+      PAYLOAD_BYTES[below(this.#random, PAYLOAD_BYTES.length)] as number,
+    );
   }
 
   #frame(payload: Buffer): void {
@@ -123,7 +137,8 @@ export class SimClient {
     const reply = parseReply(payload);
     if (reply.xid === -1) return;
     const sent = this.#sent.shift();
-    if (sent?.xid !== reply.xid) throw new BrokenPromise(`an answer to ${reply.xid}, but ${sent?.xid ?? 'nothing'} was due`);
+    if (sent?.xid !== reply.xid)
+      throw new BrokenPromise(`an answer to ${reply.xid}, but ${sent?.xid ?? 'nothing'} was due`);
     this.answered++;
     if (reply.zxid > this.#seen) this.#seen = reply.zxid;
     this.#oracle.tell(reply.zxid);
@@ -147,7 +162,12 @@ export class SimClient {
     }
     // Only because it was closed, or asked for it, or because it was silent for so long that it is about to be.
     const silentMs = this.#nowMs() - this.#spokeMs;
-    if (this.#session !== null && !this.#saidGoodbye && silentMs < TIMEOUT_MS && !this.#oracle.wasClosed(this.#session.id)) {
+    if (
+      this.#session !== null &&
+      !this.#saidGoodbye &&
+      silentMs < TIMEOUT_MS &&
+      !this.#oracle.wasClosed(this.#session.id)
+    ) {
       throw new BrokenPromise(`session 0x${this.#session.id.toString(16)} is gone, and nobody closed it`);
     }
     this.#session = null;

@@ -62,7 +62,8 @@ export class SimDisk {
     for (const file of this.files.values()) file.powerCut(this.#random);
     const logs = [...this.files.keys()].filter((name) => name.startsWith('log.'));
     // Not the last one with something in it: nothing tells that there ever was one.
-    if (this.#faults.losesLogs === true && logs.length > 2) this.files.delete(logs[below(this.#random, logs.length - 2)] as string);
+    if (this.#faults.losesLogs === true && logs.length > 2)
+      this.files.delete(logs[below(this.#random, logs.length - 2)] as string);
   }
 
   /** A process's view of the disk; what another one before it had asked for is over. */
@@ -74,12 +75,16 @@ export class SimDisk {
       readTail: (name, bytes) => this.#soon(() => this.#file(name).view.slice(-bytes)),
       stream: (name, from = 0) => this.#stream(name, from),
       size: (name) => this.#soon(() => this.#file(name).view.length),
-      create: (name, first) => this.#soon(() => {
-        if (this.files.has(name)) throw new Error(`EEXIST ${name}`);
-        this.#mustFit();
-        this.files.set(name, SimFile.of(first));
-        return this.#handle(name, first.length);
-      }, () => this.files.set(name, SimFile.of(first))),
+      create: (name, first) =>
+        this.#soon(
+          () => {
+            if (this.files.has(name)) throw new Error(`EEXIST ${name}`);
+            this.#mustFit();
+            this.files.set(name, SimFile.of(first));
+            return this.#handle(name, first.length);
+          },
+          () => this.files.set(name, SimFile.of(first)),
+        ),
       writeWhole: async (name, parts) => {
         const all: Uint8Array[] = [];
         for await (const part of parts) all.push(part.slice());
@@ -91,14 +96,19 @@ export class SimDisk {
           put();
         }, put);
       },
-      truncate: (name, bytes, doubtful = bytes) => this.#soon(() => {
-        const file = this.#file(name);
-        file.resize(bytes);
-        if (this.#faults.forgetsDoubt !== true) file.write(doubtful, file.view.slice(doubtful));
-        // A sync makes durable what was written since the last one, and only that.
-        this.#sync(file);
-      }),
-      remove: (name) => this.#soon(() => void this.files.delete(name), () => void this.files.delete(name)),
+      truncate: (name, bytes, doubtful = bytes) =>
+        this.#soon(() => {
+          const file = this.#file(name);
+          file.resize(bytes);
+          if (this.#faults.forgetsDoubt !== true) file.write(doubtful, file.view.slice(doubtful));
+          // A sync makes durable what was written since the last one, and only that.
+          this.#sync(file);
+        }),
+      remove: (name) =>
+        this.#soon(
+          () => void this.files.delete(name),
+          () => void this.files.delete(name),
+        ),
     };
   }
 
@@ -120,9 +130,10 @@ export class SimDisk {
         }, some);
       },
       sync: () => this.#soon(() => this.#sync(file)),
-      preallocate: (bytes) => this.#soon(() => {
-        if (bytes > file.view.length) file.resize(bytes);
-      }),
+      preallocate: (bytes) =>
+        this.#soon(() => {
+          if (bytes > file.view.length) file.resize(bytes);
+        }),
       close: () => Promise.resolve(),
     };
   }

@@ -28,7 +28,8 @@ export class SimFile {
     if (bytes.length === 0) return;
     if (at + bytes.length > this.view.length) this.resize(at + bytes.length);
     this.view.set(bytes, at);
-    for (let sector = Math.floor(at / SECTOR_BYTES); sector * SECTOR_BYTES < at + bytes.length; sector++) this.#dirty.add(sector);
+    for (let sector = Math.floor(at / SECTOR_BYTES); sector * SECTOR_BYTES < at + bytes.length; sector++)
+      this.#dirty.add(sector);
   }
 
   resize(bytes: number): void {
@@ -43,7 +44,8 @@ export class SimFile {
   sync(): void {
     const next = new Uint8Array(this.view.length);
     next.set(this.durable.subarray(0, next.length));
-    for (const sector of this.#dirty) next.set(this.view.subarray(sector * SECTOR_BYTES, (sector + 1) * SECTOR_BYTES), sector * SECTOR_BYTES);
+    for (const sector of this.#dirty)
+      next.set(this.view.subarray(sector * SECTOR_BYTES, (sector + 1) * SECTOR_BYTES), sector * SECTOR_BYTES);
     this.durable = next;
     this.#dirty.clear();
     this.#lengthDirty = false;

@@ -16,9 +16,12 @@ test.each(Array.from({ length: PARTS }, (_, part) => part))('no promise is broke
   let crashes = 0;
   let answers = 0;
   let steps = 0;
-  const seeds = only === undefined
-    ? Array.from({ length: Math.ceil(count / PARTS) }, (_, i) => part + 1 + i * PARTS)
-    : part === 0 ? [Number(only)] : [];
+  const seeds =
+    only === undefined
+      ? Array.from({ length: Math.ceil(count / PARTS) }, (_, i) => part + 1 + i * PARTS)
+      : part === 0
+        ? [Number(only)]
+        : [];
   for (const seed of seeds) {
     const report = await simulate({ seed, steps: STEPS });
     crashes += report.crashes;

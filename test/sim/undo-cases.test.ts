@@ -83,7 +83,10 @@ test('overwriting an open znode restricts its ACL before it restores the secret'
   const start = world.changes.length;
   expect(await undo(await newest(), null, 'overwrite')).toEqual([]);
   const states = world.changes.slice(start).map(({ after }) => [after?.data, after?.acl]);
-  expect(states).toEqual([['theirs', `${ALICE}:cdrwa`], ['old /t', `${ALICE}:cdrwa`]]);
+  expect(states).toEqual([
+    ['theirs', `${ALICE}:cdrwa`],
+    ['old /t', `${ALICE}:cdrwa`],
+  ]);
 });
 
 test('undoing a copy restores a wider ACL only after it has removed the copied secret', async () => {
@@ -92,7 +95,10 @@ test('undoing a copy restores a wider ACL only after it has removed the copied s
   const start = world.changes.length;
   expect(await undo(await newest())).toEqual([]);
   const states = world.changes.slice(start).map(({ after }) => [after?.data, after?.acl]);
-  expect(states).toEqual([['old /t', `${ALICE}:cdrwa`], ['old /t', OPEN]]);
+  expect(states).toEqual([
+    ['old /t', `${ALICE}:cdrwa`],
+    ['old /t', OPEN],
+  ]);
 });
 
 test('an overwriting undo whose reply is lost does not overwrite a later write', async () => {

@@ -11,10 +11,14 @@ const only = process.env['ZOOSCOPE_SEED'];
 const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? 40);
 const seeds = only === undefined ? Array.from({ length: count }, (_, index) => index + 1) : [Number(only)];
 
-test('undo restores or reports every write, and never destroys the work of another client', async () => {
-  const counts = new Map<string, number>();
-  for (const seed of seeds) await runScenario(seed, counts);
-  if (seeds.length < 40) return;
-  const expected = [...Object.keys(OPERATIONS), 'loseReply', 'loseRequest', 'changed', 'exists', 'hasChildren'];
-  expect(expected.filter((name) => !counts.has(name))).toEqual([]);
-}, Math.max(120_000, seeds.length * 2_000));
+test(
+  'undo restores or reports every write, and never destroys the work of another client',
+  async () => {
+    const counts = new Map<string, number>();
+    for (const seed of seeds) await runScenario(seed, counts);
+    if (seeds.length < 40) return;
+    const expected = [...Object.keys(OPERATIONS), 'loseReply', 'loseRequest', 'changed', 'exists', 'hasChildren'];
+    expect(expected.filter((name) => !counts.has(name))).toEqual([]);
+  },
+  Math.max(120_000, seeds.length * 2_000),
+);

@@ -22,7 +22,15 @@ import { memoryLogs, type MemoryLogs } from '../unit/services/memory-logs.ts';
 import type { Accept } from './sim-client.ts';
 import { SimDisk } from './sim-disk.ts';
 
-const ZOO_CFG = ['tickTime=2000', 'dataDir=/data', 'clientPort=2181', 'preAllocSize=0', 'snapCount=200', 'autopurge.purgeInterval=1', '4lw.commands.whitelist=*'];
+const ZOO_CFG = [
+  'tickTime=2000',
+  'dataDir=/data',
+  'clientPort=2181',
+  'preAllocSize=0',
+  'snapCount=200',
+  'autopurge.purgeInterval=1',
+  '4lw.commands.whitelist=*',
+];
 const PATIENCE_MS = 120_000;
 
 /** One window on the app. */
@@ -57,23 +65,40 @@ export class WeekWorld {
       clock: this.clock,
       logger: { ...silentLogger, log: (level, text) => void (level === 'error' && this.errors.push(text)) },
       transport: { connect: ({ port }, events) => this.#connect(port, events) },
-      transfer: { ...fakes.transfer, jobs: this.#folder('jobs'), history: this.#folder('history'), sessions: this.#folder('sessions') },
+      transfer: {
+        ...fakes.transfer,
+        jobs: this.#folder('jobs'),
+        history: this.#folder('history'),
+        sessions: this.#folder('sessions'),
+      },
       monitoring: { folder: this.#folder('health'), messenger: { post: settle, run: settle } },
     });
   }
 
   startServer(): Promise<StandaloneServer> {
-    return this.finish(StandaloneServer.start({
-      clock: this.clock, random: this.#random, logger: silentLogger, digests: nodeDigests, gzip: nodeGzip,
-      snapshots: this.#storage, logs: this.#storage, snapshotDirectory: '/data/version-2', logDirectory: '/data/version-2',
-      defer: queueMicrotask,
-      host: { environment: () => [], openFiles: () => null, formatDate: String },
-      listenHttp: () => Promise.reject(new Error('no HTTP here')),
-      listen: (_options, accept) => {
-        this.#accept = accept;
-        return Promise.resolve({ host: '127.0.0.1', port: 2181, close: settle });
-      },
-    }, { config: parseZooCfg(ZOO_CFG.join('\n')), onFailure: (error) => void this.errors.push(String(error)) }));
+    return this.finish(
+      StandaloneServer.start(
+        {
+          clock: this.clock,
+          random: this.#random,
+          logger: silentLogger,
+          digests: nodeDigests,
+          gzip: nodeGzip,
+          snapshots: this.#storage,
+          logs: this.#storage,
+          snapshotDirectory: '/data/version-2',
+          logDirectory: '/data/version-2',
+          defer: queueMicrotask,
+          host: { environment: () => [], openFiles: () => null, formatDate: String },
+          listenHttp: () => Promise.reject(new Error('no HTTP here')),
+          listen: (_options, accept) => {
+            this.#accept = accept;
+            return Promise.resolve({ host: '127.0.0.1', port: 2181, close: settle });
+          },
+        },
+        { config: parseZooCfg(ZOO_CFG.join('\n')), onFailure: (error) => void this.errors.push(String(error)) },
+      ),
+    );
   }
 
   openWindow(): AppWindow {
@@ -125,12 +150,19 @@ export class WeekWorld {
   /** The app's and the server's, as `folder/name`. */
   async files(): Promise<string[]> {
     const ofServer = await this.finish(this.#storage.list());
-    return [...ofServer.map((name) => `server/${name}`), ...[...this.#folders].flatMap(([folder, { files }]) => [...files.keys()].map((name) => `${folder}/${name}`))];
+    return [
+      ...ofServer.map((name) => `server/${name}`),
+      ...[...this.#folders].flatMap(([folder, { files }]) => [...files.keys()].map((name) => `${folder}/${name}`)),
+    ];
   }
 
   /** What is left after a collection. Whatever holds on to a listener, a call or a connection holds functions or promises. */
   heap(): { functions: number; promises: number; bytes: number } {
-    return { functions: queryObjects(Function, { format: 'count' }), promises: queryObjects(Promise, { format: 'count' }), bytes: process.memoryUsage().heapUsed };
+    return {
+      functions: queryObjects(Function, { format: 'count' }),
+      promises: queryObjects(Promise, { format: 'count' }),
+      bytes: process.memoryUsage().heapUsed,
+    };
   }
 
   /** As on a disk, a log is open from its first line until it is closed. */
@@ -141,7 +173,11 @@ export class WeekWorld {
       ...folder,
       log: (file) => {
         const log = folder.log(file);
-        return { ...log, append: (lines) => (this.#openLogs.add(log), log.append(lines)), close: async () => void this.#openLogs.delete(log) };
+        return {
+          ...log,
+          append: (lines) => (this.#openLogs.add(log), log.append(lines)),
+          close: async () => void this.#openLogs.delete(log),
+        };
       },
     };
   }
@@ -154,15 +190,25 @@ export class WeekWorld {
       const copy = bytes.slice();
       soon(() => (to === server || to === client ? to?.onData(copy) : undefined));
     };
-    const cut = (): void => soon(() => {
-      this.#cables.delete(cut);
-      server?.onClose();
-      client?.onClose(server === null ? 'connection refused' : null);
-    });
+    const cut = (): void =>
+      soon(() => {
+        this.#cables.delete(cut);
+        server?.onClose();
+        client?.onClose(server === null ? 'connection refused' : null);
+      });
     this.#cables.add(cut);
     soon(() => {
       const place = { remoteAddress: '127.0.0.1', remotePort: 1_024 + (++this.#serial % 60_000), bufferedBytes: 0 };
-      if (port === 2181) server = this.#accept?.({ ...place, write: (bytes) => send(bytes, client), pause() {}, resume() {}, end: cut, destroy: cut }) ?? null;
+      if (port === 2181)
+        server =
+          this.#accept?.({
+            ...place,
+            write: (bytes) => send(bytes, client),
+            pause() {},
+            resume() {},
+            end: cut,
+            destroy: cut,
+          }) ?? null;
       if (server === null) cut();
       else client?.onOpen();
     });

@@ -27,8 +27,9 @@ async function jobDone(window: AppWindow, { jobId }: TransferJob): Promise<void>
 
 async function connected(window: AppWindow, connectionId: string): Promise<void> {
   await world.pass(15 * SECOND);
-  const state = async () => (await window.call('connections.list', {})).find((each) => each.connectionId === connectionId)?.state;
-  if (await state() === 'expired') await window.call('connections.reopen', { connectionId });
+  const state = async () =>
+    (await window.call('connections.list', {})).find((each) => each.connectionId === connectionId)?.state;
+  if ((await state()) === 'expired') await window.call('connections.reopen', { connectionId });
   await world.pass(SECOND);
   expect(await state()).toBe('connected');
 }
@@ -37,7 +38,9 @@ async function look(window: AppWindow, connectionId: string, path: string): Prom
   const walk = { connectionId, walkId: path, nodesPerSecondMax: null };
   await window.call('cluster.watch', { connectionId, on: true, seldom: true });
   await window.call('tree.children', { connectionId, path, wideAbove: null, watch: true });
-  expect((await window.call('search.run', { ...walk, filter: `below ${path} value two`, zoneMinutes: 0 })).found).toBe(1);
+  expect((await window.call('search.run', { ...walk, filter: `below ${path} value two`, zoneMinutes: 0 })).found).toBe(
+    1,
+  );
   await window.call('space.measure', { ...walk, path, sample: false });
   await window.call('sessions.list', { connectionId, anew: true });
   await window.call('coordination.find', { connectionId, path });
@@ -52,14 +55,35 @@ async function work(window: AppWindow, connectionId: string, path: string): Prom
   const { watchId } = await window.call('watches.add', { ...top, kind: 'recursive' });
   await window.call('node.create', { ...leaf, ...PLAIN, data: text('one') });
   await window.call('node.read', { ...leaf, watch: true });
-  await window.call('console.run', { connectionId, consoleId: path, text: `create -e ${path}/e x; get -w ${path}/e; set ${path}/e y`, language: 'en' });
+  await window.call('console.run', {
+    connectionId,
+    consoleId: path,
+    text: `create -e ${path}/e x; get -w ${path}/e; set ${path}/e y`,
+    language: 'en',
+  });
   await window.call('node.write', { ...leaf, data: text('two'), version: 0 });
   await look(window, connectionId, path);
 
-  const { operations: [saved] } = await window.call('history.list', { profileId: null, path: leaf.path, below: false, from: 0, count: 1 });
-  await jobDone(window, await window.call('history.undo', { connectionId, operationId: saved?.operationId ?? '', indexes: null, conflicts: 'leave' }));
+  const {
+    operations: [saved],
+  } = await window.call('history.list', { profileId: null, path: leaf.path, below: false, from: 0, count: 1 });
+  await jobDone(
+    window,
+    await window.call('history.undo', {
+      connectionId,
+      operationId: saved?.operationId ?? '',
+      indexes: null,
+      conflicts: 'leave',
+    }),
+  );
   const file = '/exports/week.jsonl';
-  await jobDone(window, await window.call('transfer.read', { work: { kind: 'export', ...top, ...TAKING, file, compression: 'none', overwriteFile: true }, dryRun: false }));
+  await jobDone(
+    window,
+    await window.call('transfer.read', {
+      work: { kind: 'export', ...top, ...TAKING, file, compression: 'none', overwriteFile: true },
+      dryRun: false,
+    }),
+  );
   const opened = await window.call('connections.openFile', { file });
   await window.call('connections.close', { connectionId: opened.connectionId });
 
@@ -90,14 +114,16 @@ test('a week of use leaves no growth of timers, connections, files or memory', a
   setMaxListeners(1_000);
   const server = await world.startServer();
   const window = world.openWindow();
-  const save = async (name: string) => (await window.call('profiles.save', draftOf({ name, connectString: '127.0.0.1:2181' }))).id;
+  const save = async (name: string) =>
+    (await window.call('profiles.save', draftOf({ name, connectString: '127.0.0.1:2181' }))).id;
   const { connectionId } = await window.call('connections.open', { profileId: await save('standing') });
   const passing = await save('passing');
   await window.call('watches.add', { connectionId, path: '/', kind: 'recursive' });
   await window.call('monitoring.saveRules', { connectionId, rules: 'probe on' });
 
   const liveDays = async (from: number, to: number) => {
-    for (let visit = from * VISITS_A_DAY; visit < to * VISITS_A_DAY; visit++) await liveVisit(visit, connectionId, passing);
+    for (let visit = from * VISITS_A_DAY; visit < to * VISITS_A_DAY; visit++)
+      await liveVisit(visit, connectionId, passing);
     await connected(window, connectionId);
     // History is meant to grow, up to bounds that a week does not reach (journal.test.ts).
     await window.call('history.forget', { operationIds: null });
@@ -108,7 +134,8 @@ test('a week of use leaves no growth of timers, connections, files or memory', a
   const late = await liveDays(3, 7);
 
   expect(late.handles).toEqual(early.handles);
-  const moreFiles = (names: RegExp): number => late.files.filter((name) => names.test(name)).length - early.files.filter((name) => names.test(name)).length;
+  const moreFiles = (names: RegExp): number =>
+    late.files.filter((name) => names.test(name)).length - early.files.filter((name) => names.test(name)).length;
   expect(moreFiles(/^jobs|^history|\.raw\./)).toBe(0);
   // Between two purges.
   expect(moreFiles(/^server/)).toBeLessThanOrEqual(2);

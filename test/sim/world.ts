@@ -97,15 +97,24 @@ class World {
     this.#random = seededRandom(options.seed);
     this.disk = new SimDisk(this.#random, options.faults);
     this.disk.onAppend = (_name, bytes) => this.#oracle.appended(bytes);
-    this.#clients = Array.from({ length: CLIENTS }, () => new SimClient(this.#random, this.#oracle, () => this.#clock.nowMs));
+    this.#clients = Array.from(
+      { length: CLIENTS },
+      () => new SimClient(this.#random, this.#oracle, () => this.#clock.nowMs),
+    );
     const keys = {
-      tickTime: String(TICK_MS), dataDir: '/data', clientPort: '2181',
+      tickTime: String(TICK_MS),
+      dataDir: '/data',
+      clientPort: '2181',
       preAllocSize: String([0, 0, 4, 16][below(this.#random, 4)]),
       snapCount: String([5, 20, 60, 1000][below(this.#random, 4)]),
       'snapshot.compression.method': below(this.#random, 3) === 0 ? 'snappy' : '',
       ...options.config,
     };
-    this.#config = parseZooCfg(Object.entries(keys).map(([key, value]) => `${key}=${value}`).join('\n'));
+    this.#config = parseZooCfg(
+      Object.entries(keys)
+        .map(([key, value]) => `${key}=${value}`)
+        .join('\n'),
+    );
   }
 
   async run(): Promise<RunReport> {
@@ -118,7 +127,13 @@ class World {
     if (this.#answers < answersBefore + 20) throw new BrokenPromise('the server does not come to life again');
     this.#crash(true);
     for (let i = 0; i < HEALING_STEPS && this.#life?.accept == null; i++) await this.#turn();
-    return { steps: this.#steps, crashes: this.#crashes, answers: this.#answers, transactions: this.#oracle.length, disk: this.disk };
+    return {
+      steps: this.#steps,
+      crashes: this.#crashes,
+      answers: this.#answers,
+      transactions: this.#oracle.length,
+      disk: this.disk,
+    };
   }
 
   get #answers(): number {
@@ -143,7 +158,10 @@ class World {
     if (dice < 400 && this.disk.waiting > 0) this.disk.step();
     else if (dice < 600 && life.deferred.length > 0) life.deferred.shift()?.();
     else if (dice < 960) this.#client(life);
-    else if (dice < 990) this.#clock.advance(below(this.#random, 40) === 0 ? below(this.#random, 20 * TICK_MS) : below(this.#random, TICK_MS));
+    else if (dice < 990)
+      this.#clock.advance(
+        below(this.#random, 40) === 0 ? below(this.#random, 20 * TICK_MS) : below(this.#random, TICK_MS),
+      );
     else if (!this.#healing) this.#disturb();
   }
 
@@ -188,8 +206,15 @@ class World {
     const storage = this.disk.open();
     let accept: Accept | null = null;
     const environment = {
-      clock: this.#clock, random: this.#random, logger: silentLogger, digests: nodeDigests, gzip: nodeGzip,
-      snapshots: storage, logs: storage, snapshotDirectory: '/data/version-2', logDirectory: '/data/version-2',
+      clock: this.#clock,
+      random: this.#random,
+      logger: silentLogger,
+      digests: nodeDigests,
+      gzip: nodeGzip,
+      snapshots: storage,
+      logs: storage,
+      snapshotDirectory: '/data/version-2',
+      logDirectory: '/data/version-2',
       defer: (fn: () => void) => void life.deferred.push(fn),
       host: { environment: () => [], openFiles: () => null, formatDate: String },
       listenHttp: () => Promise.reject(new Error('no HTTP here')),
@@ -211,7 +236,9 @@ class World {
         if (life.over) return;
         // A disk without room, or one that fails, is a reason not to start; damage is not, for there was none.
         if (/ENOSPC|EIO/.test(String(error))) fail(error);
-        else this.#broken = error instanceof BrokenPromise ? error : new BrokenPromise(`it does not start again: ${String(error)}`);
+        else
+          this.#broken =
+            error instanceof BrokenPromise ? error : new BrokenPromise(`it does not start again: ${String(error)}`);
       },
     );
   }

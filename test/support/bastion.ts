@@ -48,12 +48,28 @@ export async function startBastion(...more: readonly string[]): Promise<BastionS
   for (const name of ['host', 'other', 'plain', 'fenced', 'stranger']) keygen(name);
   keygen('locked', PASSPHRASE);
   const publicKey = (name: string): string => readFileSync(join(folder, `${name}.pub`), 'utf8').trim();
-  writeFileSync(join(folder, 'authorized'), `${publicKey('plain')}\n${publicKey('locked')}\nrestrict ${publicKey('fenced')}\n`);
+  writeFileSync(
+    join(folder, 'authorized'),
+    `${publicKey('plain')}\n${publicKey('locked')}\nrestrict ${publicKey('fenced')}\n`,
+  );
   const port = await freePort();
-  writeFileSync(join(folder, 'sshd_config'), [
-    `Port ${port}`, 'ListenAddress 127.0.0.1', `HostKey ${folder}/host`, `AuthorizedKeysFile ${folder}/authorized`, 'PidFile none',
-    'UsePAM no', 'StrictModes no', 'PasswordAuthentication no', 'KbdInteractiveAuthentication no', 'LogLevel VERBOSE', 'MaxStartups 100', ...more,
-  ].join('\n'));
+  writeFileSync(
+    join(folder, 'sshd_config'),
+    [
+      `Port ${port}`,
+      'ListenAddress 127.0.0.1',
+      `HostKey ${folder}/host`,
+      `AuthorizedKeysFile ${folder}/authorized`,
+      'PidFile none',
+      'UsePAM no',
+      'StrictModes no',
+      'PasswordAuthentication no',
+      'KbdInteractiveAuthentication no',
+      'LogLevel VERBOSE',
+      'MaxStartups 100',
+      ...more,
+    ].join('\n'),
+  );
   // sshd as root wants this folder, which Debian's service makes when it starts.
   if (userInfo().uid === 0) mkdirSync('/run/sshd', { recursive: true, mode: 0o755 });
   const logFile = join(folder, 'log');
@@ -69,14 +85,25 @@ export async function startBastion(...more: readonly string[]): Promise<BastionS
   writeFileSync(configFile, '');
   const knownHosts = (name: string): string => join(folder, `known-${name}`);
   return {
-    folder, port, configFile, knownHosts, log,
-    fingerprint: execFileSync('ssh-keygen', ['-l', '-f', join(folder, 'host.pub')], { encoding: 'utf8' }).split(' ')[1] ?? '',
+    folder,
+    port,
+    configFile,
+    knownHosts,
+    log,
+    fingerprint:
+      execFileSync('ssh-keygen', ['-l', '-f', join(folder, 'host.pub')], { encoding: 'utf8' }).split(' ')[1] ?? '',
     host(name, { key = 'plain', known = 'right', port: at = port, more = [] } = {}) {
       const keyOf = known === 'right' ? publicKey('host') : publicKey('other');
       writeFileSync(knownHosts(name), known === 'nothing' ? '' : `[127.0.0.1]:${at} ${keyOf}\n`);
       const lines = [
-        ...more, 'HostName 127.0.0.1', `Port ${at}`, `IdentityFile ${folder}/${key}`, 'IdentitiesOnly yes', 'IdentityAgent none',
-        `UserKnownHostsFile ${knownHosts(name)}`, 'GlobalKnownHostsFile /dev/null',
+        ...more,
+        'HostName 127.0.0.1',
+        `Port ${at}`,
+        `IdentityFile ${folder}/${key}`,
+        'IdentitiesOnly yes',
+        'IdentityAgent none',
+        `UserKnownHostsFile ${knownHosts(name)}`,
+        'GlobalKnownHostsFile /dev/null',
       ];
       writeFileSync(configFile, `Host ${name}\n${lines.map((line) => `  ${line}\n`).join('')}`, { flag: 'a' });
       return name;

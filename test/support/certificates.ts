@@ -57,13 +57,21 @@ export class Authority {
   /** Runs openssl in the authority's directory. */
   openssl(args: readonly string[], input = ''): string {
     const { command } = requireParts('openssl').openssl;
-    return execFileSync(command, args, { cwd: this.directory, encoding: 'utf8', input, stdio: ['pipe', 'pipe', 'pipe'] });
+    return execFileSync(command, args, {
+      cwd: this.directory,
+      encoding: 'utf8',
+      input,
+      stdio: ['pipe', 'pipe', 'pipe'],
+    });
   }
 
   /** Runs the keytool that belongs to Java. */
   keytool(args: readonly string[]): void {
     const { command } = requireParts('java').java;
-    execFileSync(command.replace(/java([^/\\]*)$/, 'keytool$1'), args, { cwd: this.directory, stdio: ['ignore', 'pipe', 'pipe'] });
+    execFileSync(command.replace(/java([^/\\]*)$/, 'keytool$1'), args, {
+      cwd: this.directory,
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
   }
 
   /** A file of the authority's directory. */
@@ -77,7 +85,8 @@ export class Authority {
   pkcs12(of: Certificate, password: string, what: 'key' | 'certificates', more: readonly string[] = []): string {
     this.#count++;
     const file = this.file(`store-${this.#count}.p12`);
-    const source = what === 'key' ? ['-inkey', of.keyFile, '-in', of.certificateFile] : ['-nokeys', '-in', of.certificateFile];
+    const source =
+      what === 'key' ? ['-inkey', of.keyFile, '-in', of.certificateFile] : ['-nokeys', '-in', of.certificateFile];
     this.openssl(['pkcs12', '-export', ...source, '-out', file, '-passout', `pass:${password}`, ...more]);
     return file;
   }
@@ -95,17 +104,56 @@ export class Authority {
       ...(options.names === undefined ? [] : [`subjectAltName=${options.names}`]),
       ...(options.usage === undefined ? [] : [`extendedKeyUsage=${options.usage}`]),
     ];
-    const config = this.file(`${this.#count}.cnf`, [
-      '[req]', 'distinguished_name=name', `string_mask=${options.stringMask ?? 'utf8only'}`, 'utf8=yes', '[name]', '[extensions]', ...extensions, '',
-    ].join('\n'));
+    const config = this.file(
+      `${this.#count}.cnf`,
+      [
+        '[req]',
+        'distinguished_name=name',
+        `string_mask=${options.stringMask ?? 'utf8only'}`,
+        'utf8=yes',
+        '[name]',
+        '[extensions]',
+        ...extensions,
+        '',
+      ].join('\n'),
+    );
     const request = at('.csr');
     const phrase = options.password === undefined ? [] : ['-passin', `pass:${options.password}`];
-    this.openssl(['req', '-new', '-utf8', '-multivalue-rdn', '-config', config, '-key', keyFile, ...phrase, '-subj', options.subject, '-out', request]);
+    this.openssl([
+      'req',
+      '-new',
+      '-utf8',
+      '-multivalue-rdn',
+      '-config',
+      config,
+      '-key',
+      keyFile,
+      ...phrase,
+      '-subj',
+      options.subject,
+      '-out',
+      request,
+    ]);
     if (options.from === undefined) {
-      const signing = signer === null ? ['-key', keyFile] : ['-CA', signer.certificateFile, '-CAkey', signer.keyFile, '-CAcreateserial'];
+      const signing =
+        signer === null
+          ? ['-key', keyFile]
+          : ['-CA', signer.certificateFile, '-CAkey', signer.keyFile, '-CAcreateserial'];
       this.openssl([
-        'x509', '-req', '-in', request, ...signing, '-days', String(options.days ?? 30), '-sha256',
-        '-extfile', config, '-extensions', 'extensions', '-out', certificateFile,
+        'x509',
+        '-req',
+        '-in',
+        request,
+        ...signing,
+        '-days',
+        String(options.days ?? 30),
+        '-sha256',
+        '-extfile',
+        config,
+        '-extensions',
+        'extensions',
+        '-out',
+        certificateFile,
       ]);
     } else {
       this.#signFrom(options.from, signer ?? this.own, { request, config, certificateFile });
@@ -117,15 +165,50 @@ export class Authority {
   }
 
   /** `openssl x509` begins every certificate today. */
-  #signFrom(day: string, signer: Certificate, files: { readonly request: string; readonly config: string; readonly certificateFile: string }): void {
-    const config = this.file('ca.cnf', [
-      '[ca]', 'default_ca=own', '[own]', `database=${this.file('index', '')}`, `new_certs_dir=${this.directory}`, 'rand_serial=yes',
-      'default_md=sha256', 'policy=any', '[any]', 'commonName=supplied', '',
-    ].join('\n'));
+  #signFrom(
+    day: string,
+    signer: Certificate,
+    files: { readonly request: string; readonly config: string; readonly certificateFile: string },
+  ): void {
+    const config = this.file(
+      'ca.cnf',
+      [
+        '[ca]',
+        'default_ca=own',
+        '[own]',
+        `database=${this.file('index', '')}`,
+        `new_certs_dir=${this.directory}`,
+        'rand_serial=yes',
+        'default_md=sha256',
+        'policy=any',
+        '[any]',
+        'commonName=supplied',
+        '',
+      ].join('\n'),
+    );
     const end = `${Number(day.slice(0, 4)) + 1}${day.slice(4)}`;
     this.openssl([
-      'ca', '-batch', '-notext', '-config', config, '-cert', signer.certificateFile, '-keyfile', signer.keyFile, '-in', files.request,
-      '-startdate', `${day}000000Z`, '-enddate', `${end}000000Z`, '-extfile', files.config, '-extensions', 'extensions', '-out', files.certificateFile,
+      'ca',
+      '-batch',
+      '-notext',
+      '-config',
+      config,
+      '-cert',
+      signer.certificateFile,
+      '-keyfile',
+      signer.keyFile,
+      '-in',
+      files.request,
+      '-startdate',
+      `${day}000000Z`,
+      '-enddate',
+      `${end}000000Z`,
+      '-extfile',
+      files.config,
+      '-extensions',
+      'extensions',
+      '-out',
+      files.certificateFile,
     ]);
   }
 }

@@ -44,7 +44,8 @@ export async function startElectionHost(options: ElectionHostOptions): Promise<E
   const opened = new Map<number, ElectionFrameDecoder>();
   const logger: Logger = { log: (_level, message) => logged.push(message) };
   const peer = new ElectionPeer({
-    sid, logger,
+    sid,
+    logger,
     memberships: { current: membership, lastSeen: membership },
     reconfigEnabled: false,
     multiAddress: options.multiAddress ?? false,
@@ -66,7 +67,8 @@ export async function startElectionHost(options: ElectionHostOptions): Promise<E
     if (outcome !== null) outcomes.push(outcome);
     cancel();
     const due = peer.deadlineMs;
-    if (due !== null) cancel = nodeClock.after(Math.max(0, due - nodeClock.monotonicMs()), () => step({ kind: 'tick' }));
+    if (due !== null)
+      cancel = nodeClock.after(Math.max(0, due - nodeClock.monotonicMs()), () => step({ kind: 'tick' }));
   };
   const network = new NodeElectionNetwork(step);
   await network.listen(own.host, own.electionPort);
@@ -77,7 +79,11 @@ export async function startElectionHost(options: ElectionHostOptions): Promise<E
   };
   let expected = 0;
   return {
-    peer, outcomes, heard, logged, close,
+    peer,
+    outcomes,
+    heard,
+    logged,
+    close,
     look(standing) {
       expected = outcomes.length + 1;
       step({ kind: 'look', standing });

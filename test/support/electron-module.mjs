@@ -12,18 +12,27 @@ const nothing = new Proxy(function () {}, {
 });
 
 /** @param {object} known */
-const withTheRest = (known) => new Proxy(known, {
-  get(target, name) {
-    const value = Reflect.get(target, name);
-    return value === undefined && name !== 'then' ? nothing : typeof value === 'function' ? value.bind(target) : value;
-  },
-});
+const withTheRest = (known) =>
+  new Proxy(known, {
+    get(target, name) {
+      const value = Reflect.get(target, name);
+      return value === undefined && name !== 'then'
+        ? nothing
+        : typeof value === 'function'
+          ? value.bind(target)
+          : value;
+    },
+  });
 
 const events = new EventEmitter();
 /** @param {string} name @returns {boolean} whether nobody held it up */
 function asked(name) {
   let held = false;
-  events.emit(name, { preventDefault: () => { held = true; } });
+  events.emit(name, {
+    preventDefault: () => {
+      held = true;
+    },
+  });
   return !held;
 }
 
@@ -32,7 +41,10 @@ const app = withTheRest({
   once: events.once.bind(events),
   requestSingleInstanceLock: () => true,
   getVersion: () => '0.0.0',
-  whenReady: () => new Promise((resolve) => { setTimeout(resolve, 10); }),
+  whenReady: () =>
+    new Promise((resolve) => {
+      setTimeout(resolve, 10);
+    }),
   quit: () => void (asked('before-quit') && asked('will-quit') && process.exit(0)),
   exit: (code = 0) => process.exit(code),
 });

@@ -30,11 +30,18 @@ import { OPEN_ACL } from '../../src/model/acl.ts';
 import { joinPath, parentPath, pathLineage } from '../../src/model/zpath.ts';
 import type { InferOutput } from 'valibot';
 
-export type Handlers = { [N in CommandName]: (params: Params<N>, signal: AbortSignal) => Result<N> | Promise<Result<N>> };
+export type Handlers = {
+  [N in CommandName]: (params: Params<N>, signal: AbortSignal) => Result<N> | Promise<Result<N>>;
+};
 
 /** A failure as a host would send it. */
 const FAKE_INHABITANTS: Result<'overview.inhabitants'>['inhabitants'] = [
-  { kind: 'locks', path: '/locks', locks: [{ name: 'nightly-report', holder: { who: 'worker-1', ephemeral: true }, waiting: 2 }], held: 1 },
+  {
+    kind: 'locks',
+    path: '/locks',
+    locks: [{ name: 'nightly-report', holder: { who: 'worker-1', ephemeral: true }, waiting: 2 }],
+    held: 1,
+  },
   { kind: 'election', path: '/election', leader: { who: 'scheduler-a', ephemeral: true }, standby: 1 },
 ];
 
@@ -43,14 +50,28 @@ export class FakeFailure extends Error {
 
   constructor(code: string, fields: Partial<Failure> = {}) {
     super(fields.message ?? code);
-    this.failure = { kind: 'answer', code, message: code, layer: 'node', hint: null, path: null, retrySafe: true, ...fields };
+    this.failure = {
+      kind: 'answer',
+      code,
+      message: code,
+      layer: 'node',
+      hint: null,
+      path: null,
+      retrySafe: true,
+      ...fields,
+    };
   }
 }
 
 const refusals: Readonly<Record<string, Partial<Failure>>> = {
   NoAuth: { layer: 'permission', hint: 'hint.addAuth', message: 'no permission' },
   NoNode: { hint: 'hint.refresh', message: 'the node does not exist' },
-  ConnectionLoss: { kind: 'weather', layer: 'socket', hint: 'hint.lookThenRetry', message: 'the connection was lost before the reply came' },
+  ConnectionLoss: {
+    kind: 'weather',
+    layer: 'socket',
+    hint: 'hint.lookThenRetry',
+    message: 'the connection was lost before the reply came',
+  },
 };
 
 const wait = (ms: number, signal: AbortSignal): Promise<void> =>
@@ -73,8 +94,22 @@ export class FakeBackend {
   readonly tree: FakeTree = sampleTree();
   profiles: Profile[];
   settings: Settings = DEFAULT_SETTINGS;
-  info: InferOutput<typeof AppInfo> = { version: '0.1.0', host: 'web', platform: 'linux', serversMayStay: true, zstd: false, startProfileId: null };
-  secrets: SecretsState = { kind: 'memory', place: 'memory', chosen: false, locked: false, asked: false, keychainProblem: 'no secret service runs' };
+  info: InferOutput<typeof AppInfo> = {
+    version: '0.1.0',
+    host: 'web',
+    platform: 'linux',
+    serversMayStay: true,
+    zstd: false,
+    startProfileId: null,
+  };
+  secrets: SecretsState = {
+    kind: 'memory',
+    place: 'memory',
+    chosen: false,
+    locked: false,
+    asked: false,
+    keychainProblem: 'no secret service runs',
+  };
   labs: Lab[] = [];
   jobs = fakeJobs();
   operations = fakeOperations();
@@ -130,7 +165,8 @@ export class FakeBackend {
       const refused = this.refuse.get(name);
       if (refused !== undefined) return { ok: false, failure: refused };
       const handler = this.handlers[name] as ((params: never, signal: AbortSignal) => unknown) | undefined;
-      if (handler === undefined) return { ok: false, failure: makeFailure('usage', 'UnknownCommand', `the made-up backend has no ${name}`) };
+      if (handler === undefined)
+        return { ok: false, failure: makeFailure('usage', 'UnknownCommand', `the made-up backend has no ${name}`) };
       return { ok: true, value: await handler(params as never, abort.signal) };
     } catch (thrown) {
       if (thrown instanceof FakeFailure) return { ok: false, failure: thrown.failure };
@@ -150,7 +186,8 @@ export class FakeBackend {
     const node = this.tree.find(path);
     const hidden = this.states.get(connectionId)?.name === 'payments' && (path === '/' || path === '/config');
     const code = node === undefined ? 'NoNode' : hidden ? 'NoAuth' : null;
-    if (code !== null) throw new FakeFailure(code, { ...refusals[code], path, message: `${refusals[code]?.message ?? code}: ${path}` });
+    if (code !== null)
+      throw new FakeFailure(code, { ...refusals[code], path, message: `${refusals[code]?.message ?? code}: ${path}` });
     return node as FakeNode;
   }
 
@@ -174,12 +211,21 @@ export class FakeBackend {
   }
 
   /** What walks or changes many nodes is tested on real servers alone. */
-  readonly handlers: Partial<Handlers> & Omit<Handlers, `${'stage' | 'monitoring' | 'console' | 'access' | 'connectionFiles' | 'comparisons' | 'walk' | 'search' | 'space' | 'dataDir' | 'many' | 'quota'}.${string}`> = {
+  readonly handlers: Partial<Handlers> &
+    Omit<
+      Handlers,
+      `${'stage' | 'monitoring' | 'console' | 'access' | 'connectionFiles' | 'comparisons' | 'walk' | 'search' | 'space' | 'dataDir' | 'many' | 'quota'}.${string}`
+    > = {
     'app.info': () => this.info,
     'app.notices': () => [],
     'secrets.state': () => this.secrets,
     'secrets.unlock': ({ passphrase }) => {
-      if (passphrase === 'wrong') throw new FakeFailure('WrongPassphrase', { kind: 'usage', layer: 'app', message: 'this is not the passphrase of the saved passwords' });
+      if (passphrase === 'wrong')
+        throw new FakeFailure('WrongPassphrase', {
+          kind: 'usage',
+          layer: 'app',
+          message: 'this is not the passphrase of the saved passwords',
+        });
       return this.#keepSecrets({ asked: false, locked: passphrase === null });
     },
     'secrets.keep': ({ kind }) => {
@@ -187,7 +233,11 @@ export class FakeBackend {
       return this.#keepSecrets({ kind, place: places[kind], chosen: true, locked: false });
     },
     'connections.openFile': () => {
-      throw new FakeFailure('BadExport', { kind: 'usage', layer: 'request', message: 'line 7: truncated: the export ends here without its trailer' });
+      throw new FakeFailure('BadExport', {
+        kind: 'usage',
+        layer: 'request',
+        message: 'line 7: truncated: the export ends here without its trailer',
+      });
     },
     'settings.get': () => this.settings,
     'settings.set': (part) => {
@@ -198,7 +248,12 @@ export class FakeBackend {
     'profiles.list': () => this.profiles,
     'profiles.save': (draft) => {
       const id = draft.id ?? `p${this.profiles.length + 1}`;
-      const auth = draft.auth.map((entry, i) => ({ id: entry.id ?? `a${i}`, scheme: entry.scheme, user: entry.user, hasSecret: true }));
+      const auth = draft.auth.map((entry, i) => ({
+        id: entry.id ?? `a${i}`,
+        scheme: entry.scheme,
+        user: entry.user,
+        hasSecret: true,
+      }));
       const profile: Profile = { ...draft, id, auth, keptSecrets: [], labId: null, lastOpenedMs: null };
       this.profiles = [...this.profiles.filter((other) => other.id !== id), profile];
       return profile;
@@ -210,7 +265,11 @@ export class FakeBackend {
     'profiles.test': async ({ testId, draft }, signal) => {
       const steps = fakeSteps(draft);
       for (const [index, step] of steps.entries()) {
-        this.tell('profiles.testStep', { testId, index, step: { ...step, outcome: 'running', failure: null, tookMs: null } });
+        this.tell('profiles.testStep', {
+          testId,
+          index,
+          step: { ...step, outcome: 'running', failure: null, tookMs: null },
+        });
         await wait(120, signal);
         this.tell('profiles.testStep', { testId, index, step });
       }
@@ -290,11 +349,25 @@ export class FakeBackend {
     'node.deletePreview': ({ path }) => {
       const all = this.#subtree(path);
       const sample = all.slice(0, 200).map(([at, node]) => ({
-        path: at, ephemeral: node.stat.ephemeralOwner !== 0n, dataLength: node.stat.dataLength, version: node.stat.version,
+        path: at,
+        ephemeral: node.stat.ephemeralOwner !== 0n,
+        dataLength: node.stat.dataLength,
+        version: node.stat.version,
       }));
       const bytes = all.reduce((sum, [, node]) => sum + node.stat.dataLength, 0);
       const ephemerals = all.filter(([, node]) => node.stat.ephemeralOwner !== 0n).length;
-      return { path, nodes: all.length, bytes, ephemerals, staying: 0, unseen: 0, unreadable: [], truncated: false, sample, token: path };
+      return {
+        path,
+        nodes: all.length,
+        bytes,
+        ephemerals,
+        staying: 0,
+        unseen: 0,
+        unreadable: [],
+        truncated: false,
+        sample,
+        token: path,
+      };
     },
     'node.delete': ({ connectionId, path }) => {
       const deleted = this.#subtree(path).length;
@@ -304,7 +377,13 @@ export class FakeBackend {
     },
     'node.renamePreview': ({ path }) => {
       const all = this.#subtree(path);
-      return { nodes: all.length, ephemerals: all.filter(([, node]) => node.stat.ephemeralOwner !== 0n).length, itself: false, unreadable: 0, atOnce: true };
+      return {
+        nodes: all.length,
+        ephemerals: all.filter(([, node]) => node.stat.ephemeralOwner !== 0n).length,
+        itself: false,
+        unreadable: 0,
+        atOnce: true,
+      };
     },
     'node.rename': ({ connectionId, path, to }) => {
       const all = this.#subtree(path);
@@ -331,16 +410,34 @@ export class FakeBackend {
     },
     'acl.digest': ({ user }) => ({ id: `${user}:Zm9vYmFyYmF6cXV4Zm9vYmFyYmE=` }),
     'watches.add': ({ connectionId, path, kind }) => ({
-      watchId: `w${path}`, connectionId, path, kind, oneShot: kind !== 'persistent' && kind !== 'recursive', setAtMs: Date.now(), events: 0,
+      watchId: `w${path}`,
+      connectionId,
+      path,
+      kind,
+      oneShot: kind !== 'persistent' && kind !== 'recursive',
+      setAtMs: Date.now(),
+      events: 0,
     }),
     'watches.remove': () => null,
     'watches.list': ({ connectionId }) => [
-      { watchId: 'w1', connectionId, path: '/config', kind: 'recursive', oneShot: false, setAtMs: Date.now() - 90_000, events: 4 },
+      {
+        watchId: 'w1',
+        connectionId,
+        path: '/config',
+        kind: 'recursive',
+        oneShot: false,
+        setAtMs: Date.now() - 90_000,
+        events: 4,
+      },
     ],
     'feed.history': ({ connectionId }) => fakeFeed(connectionId),
     'requests.history': ({ connectionId }) => fakeRequests(connectionId),
     'cluster.status': ({ connectionId }) => fakeCluster(connectionId),
-    'cluster.places': ({ connectionId }) => (this.states.get(connectionId)?.ensemble.unknownNames ?? []).map((name, index) => ({ name, address: index === 0 ? '10.0.3.11' : '' })),
+    'cluster.places': ({ connectionId }) =>
+      (this.states.get(connectionId)?.ensemble.unknownNames ?? []).map((name, index) => ({
+        name,
+        address: index === 0 ? '10.0.3.11' : '',
+      })),
     'cluster.watch': ({ connectionId, on }) => {
       if (on) this.tell('cluster.changed', fakeCluster(connectionId));
       return null;
@@ -355,7 +452,12 @@ export class FakeBackend {
     'transfer.difference': () => fakeDifference(),
     'transfer.control': ({ jobId, action }) => {
       const states = { pause: 'paused', resume: 'running', cancel: 'cancelled' } as const;
-      if (action !== 'forget') this.#setJob({ ...this.#job(jobId), state: states[action], endedAtMs: action === 'cancel' ? Date.now() : null });
+      if (action !== 'forget')
+        this.#setJob({
+          ...this.#job(jobId),
+          state: states[action],
+          endedAtMs: action === 'cancel' ? Date.now() : null,
+        });
       else {
         this.jobs = this.jobs.filter((job) => job.jobId !== jobId);
         this.tell('transfer.forgotten', { jobId });
@@ -366,16 +468,34 @@ export class FakeBackend {
       this.#setJob({ ...this.#job(jobId), nodesPerSecondMax });
       return {};
     },
-    'transfer.suggestFile': ({ path }) => ({ file: `/home/ann/zooscope-exports/orders${path.replaceAll('/', '-')}-2026-11-21.jsonl.gz` }),
+    'transfer.suggestFile': ({ path }) => ({
+      file: `/home/ann/zooscope-exports/orders${path.replaceAll('/', '-')}-2026-11-21.jsonl.gz`,
+    }),
     'transfer.files': () => ({
       folder: '/home/ann/zooscope-exports',
       files: ['orders-config-2026-11-20.jsonl.gz', 'orders-services-2026-11-18.jsonl.gz'].map((name, i) => ({
-        file: `/home/ann/zooscope-exports/${name}`, bytes: 120_400 * (i + 1), atMs: Date.now() - 86_400_000 * (i + 1),
+        file: `/home/ann/zooscope-exports/${name}`,
+        bytes: 120_400 * (i + 1),
+        atMs: Date.now() - 86_400_000 * (i + 1),
       })),
     }),
     'transfer.fileInfo': ({ file }) => {
-      if (!file.endsWith('.gz')) throw new FakeFailure('BadExport', { kind: 'usage', layer: 'request', hint: 'hint.checkFile', message: 'line 412: edited: the checksum does not match what stands above' });
-      return { file, bytes: 120_400, format: 'zooscope', source: 'zk1:2181,zk2:2181,zk3:2181', root: '/config', atMs: Date.now() - 86_400_000, zxid: 0x5_0000_1234n };
+      if (!file.endsWith('.gz'))
+        throw new FakeFailure('BadExport', {
+          kind: 'usage',
+          layer: 'request',
+          hint: 'hint.checkFile',
+          message: 'line 412: edited: the checksum does not match what stands above',
+        });
+      return {
+        file,
+        bytes: 120_400,
+        format: 'zooscope',
+        source: 'zk1:2181,zk2:2181,zk3:2181',
+        root: '/config',
+        atMs: Date.now() - 86_400_000,
+        zxid: 0x5_0000_1234n,
+      };
     },
     'transfer.chooseFile': () => ({ supported: false, file: null }),
     'history.list': ({ path, from, count }) => {
@@ -392,7 +512,10 @@ export class FakeBackend {
       return this.#startJob({ kind: 'undo', connectionId, path, operationId }, false);
     },
     'history.forget': ({ operationIds }) => {
-      this.operations = operationIds === null ? [] : this.operations.filter((operation) => !operationIds.includes(operation.operationId));
+      this.operations =
+        operationIds === null
+          ? []
+          : this.operations.filter((operation) => !operationIds.includes(operation.operationId));
       this.tell('history.forgotten', { operationIds });
       return {};
     },
@@ -406,7 +529,12 @@ export class FakeBackend {
     ...fakeCoordination(),
     ...fakeConfiguration(this.tree),
     ...fakePractice(this),
-    'lenses.find': () => ({ products: [], more: false, requests: 2, own: { folder: '/home/me/zooscope/lenses', names: [], problems: [] } }),
+    'lenses.find': () => ({
+      products: [],
+      more: false,
+      requests: 2,
+      own: { folder: '/home/me/zooscope/lenses', names: [], problems: [] },
+    }),
     'lenses.read': () => null,
     'lenses.explain': () => null,
     'overview.inhabitants': () => ({ inhabitants: FAKE_INHABITANTS, children: 12, unreadable: [] }),
@@ -433,8 +561,19 @@ export class FakeBackend {
   /** A job that has ended when it is looked at. */
   #startJob(work: AnyTransferWork, dryRun: boolean): TransferJob {
     const job = fakeJob(`j${this.jobs.length + 1}`, work, {
-      dryRun, state: 'done', phase: 'finished', endedAtMs: Date.now(), startedAtMs: Date.now(), nodes: 640, nodesTotal: 640, nodesPerSecond: 0, remainingMs: null,
-      at: null, counts: { create: 2, change: 3, remove: 1, same: 634, leave: 0, fail: 0 }, zxidBefore: 0x5_0000_1250n, zxidAfter: 0x5_0000_1250n,
+      dryRun,
+      state: 'done',
+      phase: 'finished',
+      endedAtMs: Date.now(),
+      startedAtMs: Date.now(),
+      nodes: 640,
+      nodesTotal: 640,
+      nodesPerSecond: 0,
+      remainingMs: null,
+      at: null,
+      counts: { create: 2, change: 3, remove: 1, same: 634, leave: 0, fail: 0 },
+      zxidBefore: 0x5_0000_1250n,
+      zxidAfter: 0x5_0000_1250n,
     });
     this.#setJob(job);
     return job;
@@ -454,6 +593,14 @@ export class FakeBackend {
     const node = this.tree.find(path);
     if (node === undefined) throw new FakeFailure('NoNode', { ...refusals['NoNode'], path });
     const rights = { read: true, write: true, create: true, delete: true, admin: true };
-    return { path, acl: node.acl, stat: node.stat, rights, identities: ['ip:10.0.0.7'], masked: false, read: this.#read() };
+    return {
+      path,
+      acl: node.acl,
+      stat: node.stat,
+      rights,
+      identities: ['ip:10.0.0.7'],
+      masked: false,
+      read: this.#read(),
+    };
   }
 }

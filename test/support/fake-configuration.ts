@@ -10,7 +10,9 @@ export function fakeConfiguration(tree: FakeTree): Pick<Handlers, 'configuration
     'configuration.read': ({ path }) => {
       const settings = ['/config/db/password', '/config/db/pool', '/config/db/url', path].flatMap((each): Setting[] => {
         const node = tree.find(each);
-        return node === undefined || !isWithin(each, path) ? [] : [{ path: each, stat: node.stat, value: { kind: 'read', data: node.data } }];
+        return node === undefined || !isWithin(each, path)
+          ? []
+          : [{ path: each, stat: node.stat, value: { kind: 'read', data: node.data } }];
       });
       return { settings, nodes: settings.length, requests: 2 * settings.length, more: false, atMs: Date.now() };
     },

@@ -25,9 +25,13 @@ export function fakeLabHandlers(home: LabHome): LocalEnsembleHandlers {
     home.tell('lab.changed', next);
     return next;
   };
-  const setAll = (labId: string, state: LabServer['state']): Lab => put({ ...find(labId), servers: find(labId).servers.map((server) => ({ ...server, state })) });
+  const setAll = (labId: string, state: LabServer['state']): Lab =>
+    put({ ...find(labId), servers: find(labId).servers.map((server) => ({ ...server, state })) });
   const setOne = (labId: string, id: number, state: LabServer['state']): Lab =>
-    put({ ...find(labId), servers: find(labId).servers.map((server) => (server.id === id ? { ...server, state } : server)) });
+    put({
+      ...find(labId),
+      servers: find(labId).servers.map((server) => (server.id === id ? { ...server, state } : server)),
+    });
   return {
     'lab.list': () => home.labs,
     'lab.create': async (options) => {
@@ -48,9 +52,18 @@ export function fakeLabHandlers(home: LabHome): LocalEnsembleHandlers {
     'lab.resumeServer': ({ labId, serverId }) => setOne(labId, serverId, 'running'),
     'lab.setStays': ({ labId, stays }) => put({ ...find(labId), stays }),
     'lab.setEngine': ({ labId, engine, zookeeper }) => put({ ...find(labId), engine, zookeeper }),
-    'lab.findApache': () => ({ java: null, zookeeper: null, javaLooked: ['JAVA_HOME is not set'], zookeeperLooked: ['ZOOKEEPER_HOME is not set'] }),
+    'lab.findApache': () => ({
+      java: null,
+      zookeeper: null,
+      javaLooked: ['JAVA_HOME is not set'],
+      zookeeperLooked: ['ZOOKEEPER_HOME is not set'],
+    }),
     'lab.files': ({ serverId }) => ({
-      configFile: `/data/server-${serverId}/zoo.cfg`, config: 'tickTime=2000\n', logFile: `/data/server-${serverId}/server.log`, log: 'serving', cut: false,
+      configFile: `/data/server-${serverId}/zoo.cfg`,
+      config: 'tickTime=2000\n',
+      logFile: `/data/server-${serverId}/server.log`,
+      log: 'serving',
+      cut: false,
     }),
     'lab.remove': ({ labId }) => {
       home.labs = home.labs.filter((lab) => lab.labId !== labId);
@@ -61,19 +74,48 @@ export function fakeLabHandlers(home: LabHome): LocalEnsembleHandlers {
   };
 }
 
-function made(number: number, { name: asked, servers: voters, observers, engine, zookeeper, stays }: LabOptions): { lab: Lab; profile: Profile } {
+function made(
+  number: number,
+  { name: asked, servers: voters, observers, engine, zookeeper, stays }: LabOptions,
+): { lab: Lab; profile: Profile } {
   const labId = `lab${number}`;
   const servers = Array.from({ length: voters + observers }, (_, index): LabServer => ({
-    id: index + 1, observer: index >= voters, state: 'running', pid: 4_711 + index, clientPort: 21_800 + 10 * number + index, role: null, zxid: 0x1_0000_00f3n, failure: null,
+    id: index + 1,
+    observer: index >= voters,
+    state: 'running',
+    pid: 4_711 + index,
+    clientPort: 21_800 + 10 * number + index,
+    role: null,
+    zxid: 0x1_0000_00f3n,
+    failure: null,
   }));
   const connectString = servers.map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(',');
   const name = asked ?? `${voters === 1 ? 'Local server' : 'Local ensemble'}${number === 1 ? '' : ` ${number}`}`;
   const profile: Profile = {
-    ...(sampleProfiles()[0] as Profile), id: `lab-profile-${number}`, name, group: null, colour: 'green',
-    environment: 'local', readOnly: false, connectString, labId, auth: [],
+    ...(sampleProfiles()[0] as Profile),
+    id: `lab-profile-${number}`,
+    name,
+    group: null,
+    colour: 'green',
+    environment: 'local',
+    readOnly: false,
+    connectString,
+    labId,
+    auth: [],
   };
   const lab: Lab = {
-    labId, name, engine, zookeeper, stays, state: 'running', phase: null, connectString, servers, dataDir: `/data/servers/${labId}`, profileId: profile.id, failure: null,
+    labId,
+    name,
+    engine,
+    zookeeper,
+    stays,
+    state: 'running',
+    phase: null,
+    connectString,
+    servers,
+    dataDir: `/data/servers/${labId}`,
+    profileId: profile.id,
+    failure: null,
   };
   return { lab: withRoles(lab), profile };
 }

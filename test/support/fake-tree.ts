@@ -34,8 +34,17 @@ export class FakeTree {
     this.zxid += 1n;
     const at = BEGAN_MS + (this.zxid & 0xff_ffffn) * 1000n;
     const stat: Stat = {
-      czxid: this.zxid, mzxid: this.zxid, pzxid: this.zxid, ctime: at, mtime: at, version: 0, cversion: 0, aversion: 0,
-      ephemeralOwner: owner, dataLength: data?.length ?? 0, numChildren: 0,
+      czxid: this.zxid,
+      mzxid: this.zxid,
+      pzxid: this.zxid,
+      ctime: at,
+      mtime: at,
+      version: 0,
+      cversion: 0,
+      aversion: 0,
+      ephemeralOwner: owner,
+      dataLength: data?.length ?? 0,
+      numChildren: 0,
     };
     return { data, acl: OPEN, stat, children: new Map(), locked: false, slowMs: 0, failsWith: null };
   }
@@ -54,7 +63,12 @@ export class FakeTree {
     const above = this.find(parent) ?? this.put(parent);
     const node = this.#newNode(bytes, owner);
     above.children.set(nodeName(path), node);
-    above.stat = { ...above.stat, numChildren: above.children.size, cversion: above.stat.cversion + 1, pzxid: this.zxid };
+    above.stat = {
+      ...above.stat,
+      numChildren: above.children.size,
+      cversion: above.stat.cversion + 1,
+      pzxid: this.zxid,
+    };
     return node;
   }
 
@@ -63,7 +77,13 @@ export class FakeTree {
     if (node === undefined) return undefined;
     this.zxid += 1n;
     node.data = data;
-    node.stat = { ...node.stat, version: node.stat.version + 1, mzxid: this.zxid, mtime: node.stat.mtime + 60_000n, dataLength: data?.length ?? 0 };
+    node.stat = {
+      ...node.stat,
+      version: node.stat.version + 1,
+      mzxid: this.zxid,
+      mtime: node.stat.mtime + 60_000n,
+      dataLength: data?.length ?? 0,
+    };
     return node;
   }
 
@@ -71,7 +91,12 @@ export class FakeTree {
     const above = this.find(parentPath(path) ?? '/');
     if (above?.children.delete(nodeName(path)) !== true) return;
     this.zxid += 1n;
-    above.stat = { ...above.stat, numChildren: above.children.size, cversion: above.stat.cversion + 1, pzxid: this.zxid };
+    above.stat = {
+      ...above.stat,
+      numChildren: above.children.size,
+      cversion: above.stat.cversion + 1,
+      pzxid: this.zxid,
+    };
   }
 
   rowStat(path: string): InferOutput<typeof RowStat> {
@@ -105,19 +130,35 @@ export function sampleTree(): FakeTree {
   const tree = new FakeTree();
   tree.put('/zookeeper/config', 'server.1=zk1:2888:3888:participant;0.0.0.0:2181\nversion=100000000');
   tree.put('/zookeeper/quota');
-  tree.put('/config/app', JSON.stringify({ name: 'orders', replicas: 3, features: { search: true, beta: false }, hosts: ['a', 'b'] }, null, 2));
+  tree.put(
+    '/config/app',
+    JSON.stringify(
+      { name: 'orders', replicas: 3, features: { search: true, beta: false }, hosts: ['a', 'b'] },
+      null,
+      2,
+    ),
+  );
   tree.put('/config/feature-flags', '{"checkout":"on","recommendations":"canary"}');
-  tree.put('/config/log4j.properties', 'log4j.rootLogger=INFO, stdout\nlog4j.appender.stdout=org.apache.log4j.ConsoleAppender\n');
+  tree.put(
+    '/config/log4j.properties',
+    'log4j.rootLogger=INFO, stdout\nlog4j.appender.stdout=org.apache.log4j.ConsoleAppender\n',
+  );
   tree.put('/config/service.yaml', 'service:\n  name: orders\n  port: 8080\n');
   for (const id of [1, 2, 3]) {
-    tree.put(`/kafka/brokers/ids/${id}`, JSON.stringify({ host: `broker-${id}.internal`, port: 9092, version: 5 }), SESSION + BigInt(id));
+    tree.put(
+      `/kafka/brokers/ids/${id}`,
+      JSON.stringify({ host: `broker-${id}.internal`, port: 9092, version: 5 }),
+      SESSION + BigInt(id),
+    );
   }
   for (const topic of ['__consumer_offsets', 'orders', 'payments', 'shipments']) {
-    for (let partition = 0; partition < 12; partition++) tree.put(`/kafka/brokers/topics/${topic}/partitions/${partition}/state`, '{"leader":1}');
+    for (let partition = 0; partition < 12; partition++)
+      tree.put(`/kafka/brokers/topics/${topic}/partitions/${partition}/state`, '{"leader":1}');
   }
   tree.put('/kafka/controller', '{"version":2,"brokerid":1,"timestamp":"1790000123456"}', SESSION);
   tree.put('/kafka/controller_epoch', '17');
-  for (let i = 0; i < 14; i++) tree.put(`/locks/checkout/lock-${String(4_210 + i).padStart(10, '0')}`, null, SESSION + BigInt(i));
+  for (let i = 0; i < 14; i++)
+    tree.put(`/locks/checkout/lock-${String(4_210 + i).padStart(10, '0')}`, null, SESSION + BigInt(i));
   for (let i = 0; i < 300; i++) tree.put(`/queue/qn-${String(i).padStart(10, '0')}`, `job ${i}`);
   for (let i = 0; i < 100_000; i++) tree.put(`/many/item-${String(i).padStart(8, '0')}`, null);
   tree.put('/secrets/database', 'hunter2').locked = true;
@@ -130,7 +171,10 @@ export function sampleTree(): FakeTree {
   tree.put('/slow/child');
   tree.put('/unsteady').failsWith = 'ConnectionLoss';
   tree.put('/empty', '');
-  tree.put('/blob', Uint8Array.from({ length: 3_000 }, (_, i) => (i * 31) & 255));
+  tree.put(
+    '/blob',
+    Uint8Array.from({ length: 3_000 }, (_, i) => (i * 31) & 255),
+  );
   tree.put('/订单服务/配置', '{"语言":"中文"}');
   tree.put('/services/a-very-long-service-name-that-does-not-fit-in-a-narrow-pane-at-all/providers', null);
   for (let depth = 1; depth <= 12; depth++) tree.put(`/deep${'/level'.repeat(depth)}`);

@@ -65,7 +65,10 @@ interface ProxyState {
 const host = '127.0.0.1';
 
 /** Starts a proxy to one upstream, plain forwarding until told otherwise. */
-export async function startFaultProxy(upstream: { readonly host?: string; readonly port: number }): Promise<FaultProxy> {
+export async function startFaultProxy(upstream: {
+  readonly host?: string;
+  readonly port: number;
+}): Promise<FaultProxy> {
   const state: ProxyState = {
     mode: 'forward',
     accepted: 0,

@@ -18,7 +18,14 @@ export function startJavaProgram(file: string, connectString: string, ...jars: s
   const { java, zookeeper, curator } = requireParts('java', 'zookeeper', 'curator');
   const source = fileURLToPath(new URL(file, import.meta.url));
   const classpath = [...jars, curator.classpath, zookeeper.classpath].join(delimiter);
-  const child = spawn(java.command, ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', classpath, source, connectString]);
+  const child = spawn(java.command, [
+    '-XX:TieredStopAtLevel=1',
+    '-XX:+UseSerialGC',
+    '-cp',
+    classpath,
+    source,
+    connectString,
+  ]);
   guardProcess(child);
   let log = '';
   child.stderr.on('data', (chunk: Buffer) => (log = (log + chunk.toString()).slice(-4_000)));

@@ -145,8 +145,7 @@ function kazooClient(driver: KazooDriver, sessionId: bigint): KazooClient {
     events: driver.events,
     create: (path, data = '', options = {}) =>
       driver.call('create', { path, data: bytesOf(data), ...(options as KazooRecord) }) as Promise<string>,
-    set: (path, data, version = -1) =>
-      driver.call('set', { path, data: bytesOf(data), version }) as Promise<KazooStat>,
+    set: (path, data, version = -1) => driver.call('set', { path, data: bytesOf(data), version }) as Promise<KazooStat>,
     delete: async (path, options = {}) => {
       await driver.call('delete', { path, ...options });
     },

@@ -27,29 +27,56 @@ export interface KubeApi {
 type Answer = readonly [status: number, body: object];
 
 const labels = { app: 'zk' };
-const SERVICE = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'zk-cs', namespace: 'orders' }, spec: { selector: labels, ports: [{ port: 2181, targetPort: 2181, protocol: 'TCP' }] } };
-const resource = (kind: string): object => ({ name: `${kind.toLowerCase()}s`, singularName: kind.toLowerCase(), kind, namespaced: true, verbs: ['get', 'list'] });
+const SERVICE = {
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata: { name: 'zk-cs', namespace: 'orders' },
+  spec: { selector: labels, ports: [{ port: 2181, targetPort: 2181, protocol: 'TCP' }] },
+};
+const resource = (kind: string): object => ({
+  name: `${kind.toLowerCase()}s`,
+  singularName: kind.toLowerCase(),
+  kind,
+  namespaced: true,
+  verbs: ['get', 'list'],
+});
 const DISCOVERY: Readonly<Record<string, object>> = {
   '/api': { kind: 'APIVersions', versions: ['v1'] },
   '/apis': { kind: 'APIGroupList', apiVersion: 'v1', groups: [] },
   '/api/v1': { kind: 'APIResourceList', groupVersion: 'v1', resources: [resource('Pod'), resource('Service')] },
 };
 
-const refusal = (code: number, reason: string, message: string): Answer => [code, { apiVersion: 'v1', kind: 'Status', status: 'Failure', code, reason, message }];
+const refusal = (code: number, reason: string, message: string): Answer => [
+  code,
+  { apiVersion: 'v1', kind: 'Status', status: 'Failure', code, reason, message },
+];
 
 function answerTo(path: string, pods: KubeApi['pods']): Answer {
   if (path.startsWith('/expired')) return refusal(401, 'Unauthorized', 'Unauthorized');
   if (DISCOVERY[path] !== undefined) return [200, DISCOVERY[path]];
   const [namespace, kind, name] = path.split('/').slice(4);
-  if (namespace === 'vault') return refusal(403, 'Forbidden', `${kind} is forbidden: User "anna" cannot get resource "${kind}" in the namespace "vault"`);
-  const all = kind === 'services' ? [SERVICE] : [...pods].map(([pod, state]) => ({
-    apiVersion: 'v1', kind: 'Pod',
-    metadata: { name: pod, namespace, labels, ownerReferences: [{ kind: 'StatefulSet', name: 'zk' }] },
-    spec: { subdomain: 'zk-hs', containers: [{ name: 'zk', ports: [{ containerPort: 2181, protocol: 'TCP' }] }] },
-    status: { phase: state === 'pending' ? 'Pending' : 'Running', conditions: [{ type: 'Ready', status: typeof state === 'number' ? 'True' : 'False' }] },
-  }));
+  if (namespace === 'vault')
+    return refusal(
+      403,
+      'Forbidden',
+      `${kind} is forbidden: User "anna" cannot get resource "${kind}" in the namespace "vault"`,
+    );
+  const all =
+    kind === 'services'
+      ? [SERVICE]
+      : [...pods].map(([pod, state]) => ({
+          apiVersion: 'v1',
+          kind: 'Pod',
+          metadata: { name: pod, namespace, labels, ownerReferences: [{ kind: 'StatefulSet', name: 'zk' }] },
+          spec: { subdomain: 'zk-hs', containers: [{ name: 'zk', ports: [{ containerPort: 2181, protocol: 'TCP' }] }] },
+          status: {
+            phase: state === 'pending' ? 'Pending' : 'Running',
+            conditions: [{ type: 'Ready', status: typeof state === 'number' ? 'True' : 'False' }],
+          },
+        }));
   const items = namespace === 'orders' ? all : [];
-  if (name === undefined) return [200, { apiVersion: 'v1', kind: kind === 'services' ? 'ServiceList' : 'PodList', metadata: {}, items }];
+  if (name === undefined)
+    return [200, { apiVersion: 'v1', kind: kind === 'services' ? 'ServiceList' : 'PodList', metadata: {}, items }];
   const found = items.find(({ metadata }) => metadata.name === name);
   return found === undefined ? refusal(404, 'NotFound', `${kind} "${name}" not found`) : [200, found];
 }
@@ -63,7 +90,10 @@ export async function startKubeApi(ports: readonly number[]): Promise<KubeApi> {
     response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
   });
   server.on('upgrade', ({ url = '', headers }, socket) => {
-    socket.on('error', () => undefined).on('end', () => socket.destroy()).on('close', () => forwards.delete(socket));
+    socket
+      .on('error', () => undefined)
+      .on('end', () => socket.destroy())
+      .on('close', () => forwards.delete(socket));
     // Newer ones try a WebSocket first.
     if (headers.upgrade !== 'SPDY/3.1') return void socket.end('HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n');
     const pod = url.split('/')[6] ?? '';
@@ -73,16 +103,30 @@ export async function startKubeApi(ports: readonly number[]): Promise<KubeApi> {
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const clusters = Object.entries({ shop: address, expired: `${address}/expired`, down: `http://127.0.0.1:${await freePort()}` });
+  const clusters = Object.entries({
+    shop: address,
+    expired: `${address}/expired`,
+    down: `http://127.0.0.1:${await freePort()}`,
+  });
   const folder = temporaryDirectory('zooscope-kube-');
-  writeFileSync(join(folder, 'config'), JSON.stringify({
-    apiVersion: 'v1', kind: 'Config', 'current-context': 'shop',
-    clusters: clusters.map(([name, url]) => ({ name, cluster: { server: url } })),
-    contexts: clusters.map(([name]) => ({ name, context: { cluster: name, namespace: 'orders' } })),
-  }));
+  writeFileSync(
+    join(folder, 'config'),
+    JSON.stringify({
+      apiVersion: 'v1',
+      kind: 'Config',
+      'current-context': 'shop',
+      clusters: clusters.map(([name, url]) => ({ name, cluster: { server: url } })),
+      contexts: clusters.map(([name]) => ({ name, context: { cluster: name, namespace: 'orders' } })),
+    }),
+  );
   return {
-    env: { KUBECONFIG: join(folder, 'config'), KUBECACHEDIR: join(folder, 'cache'), ZOOSCOPE_KUBECTL: requireParts('kubectl').kubectl.command },
-    pods, forwards,
+    env: {
+      KUBECONFIG: join(folder, 'config'),
+      KUBECACHEDIR: join(folder, 'cache'),
+      ZOOSCOPE_KUBECTL: requireParts('kubectl').kubectl.command,
+    },
+    pods,
+    forwards,
     stop() {
       for (const socket of forwards.keys()) socket.destroy();
       server.close().closeAllConnections();

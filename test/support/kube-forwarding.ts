@@ -30,7 +30,13 @@ export function serveForwarding(socket: Duplex, port: number | null): void {
   };
   const onData = (id: number, flags: number, body: Buffer): void => {
     if (!streams.has(id) && body.length > 0 && port !== null) {
-      streams.set(id, connect(port, '127.0.0.1').on('data', (chunk) => send(id, 0, chunk)).on('error', () => undefined).on('close', () => send(id, FIN)));
+      streams.set(
+        id,
+        connect(port, '127.0.0.1')
+          .on('data', (chunk) => send(id, 0, chunk))
+          .on('error', () => undefined)
+          .on('close', () => send(id, FIN)),
+      );
     }
     const stream = streams.get(id);
     if (stream === undefined) send(id, FIN, Buffer.from(port === null && body.length === 0 ? REFUSED : ''));
@@ -56,5 +62,7 @@ export function serveForwarding(socket: Duplex, port: number | null): void {
     }
   });
   socket.on('close', () => streams.forEach((stream) => stream.destroy()));
-  socket.write('HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: portforward.k8s.io\r\n\r\n');
+  socket.write(
+    'HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: portforward.k8s.io\r\n\r\n',
+  );
 }

@@ -10,12 +10,28 @@ import { embeddedEntry } from './embedded.ts';
 
 /** One embedded server alone, on any port, without a sample tree, that ends with the app. */
 export function labOptions(options: Partial<LabOptions> = {}): LabOptions {
-  return { name: null, servers: 1, observers: 0, clientPort: null, engine: 'embedded', zookeeper: null, stays: false, sampleTree: false, ...options };
+  return {
+    name: null,
+    servers: 1,
+    observers: 0,
+    clientPort: null,
+    engine: 'embedded',
+    zookeeper: null,
+    stays: false,
+    sampleTree: false,
+    ...options,
+  };
 }
 
 /** Needs a build. @param directory holds all they have */
 export function builtLocalServers(directory: string): LocalServers {
   const files = appFiles(import.meta.dirname);
   const guard = guardOf(files.cliEntry);
-  return localServers({ directory: join(directory, 'servers'), command: process.execPath, entry: embeddedEntry(), guard, guardDirectory: directory });
+  return localServers({
+    directory: join(directory, 'servers'),
+    command: process.execPath,
+    entry: embeddedEntry(),
+    guard,
+    guardDirectory: directory,
+  });
 }

@@ -14,17 +14,30 @@ export interface Trace {
 export function leaksIn(passwords: readonly string[], traces: readonly Trace[]): string[] {
   const wanted = passwords.flatMap((password) => formsOf(password).map((form) => ({ password, ...form })));
   return traces.flatMap(({ where, bytes }) =>
-    wanted.filter(({ form }) => bytes.includes(form)).map(({ password, name }) => `"${password}" as ${name} in ${where}`));
+    wanted
+      .filter(({ form }) => bytes.includes(form))
+      .map(({ password, name }) => `"${password}" as ${name} in ${where}`),
+  );
 }
 
 function formsOf(password: string): { readonly name: string; readonly form: Buffer }[] {
   const plain = Buffer.from(password);
-  const text = { 'text': password, 'JSON': JSON.stringify(password).slice(1, -1), 'part of a URL': encodeURIComponent(password), 'form data': encodeURIComponent(password).replaceAll('%20', '+') };
+  const text = {
+    text: password,
+    JSON: JSON.stringify(password).slice(1, -1),
+    'part of a URL': encodeURIComponent(password),
+    'form data': encodeURIComponent(password).replaceAll('%20', '+'),
+  };
   const forms = Object.entries(text).map(([name, form]) => ({ name, form: Buffer.from(form) }));
-  forms.push({ name: 'UTF-16', form: Buffer.from(password, 'utf16le') }, { name: 'hex', form: Buffer.from(plain.toString('hex')) });
+  forms.push(
+    { name: 'UTF-16', form: Buffer.from(password, 'utf16le') },
+    { name: 'hex', form: Buffer.from(plain.toString('hex')) },
+  );
   // What stands before it decides how a password looks in base64; its ends are shared with what is around it.
   for (const before of [0, 1, 2]) {
-    const whole = Buffer.concat([Buffer.alloc(before), plain]).toString('base64').replace(/=+$/, '');
+    const whole = Buffer.concat([Buffer.alloc(before), plain])
+      .toString('base64')
+      .replace(/=+$/, '');
     forms.push({ name: 'base64', form: Buffer.from(whole.slice(before === 0 ? 0 : before + 1, -1)) });
   }
   return forms;
@@ -32,11 +45,13 @@ function formsOf(password: string): { readonly name: string; readonly form: Buff
 
 /** Every file below a folder, unpacked where it is compressed. */
 export function filesBelow(folder: string): Trace[] {
-  return readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile()).map((entry) => {
-    const where = join(entry.parentPath, entry.name);
-    const bytes = readFileSync(where);
-    return { where, bytes: bytes[0] === 0x1f && bytes[1] === 0x8b ? gunzipSync(bytes) : bytes };
-  });
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => {
+      const where = join(entry.parentPath, entry.name);
+      const bytes = readFileSync(where);
+      return { where, bytes: bytes[0] === 0x1f && bytes[1] === 0x8b ? gunzipSync(bytes) : bytes };
+    });
 }
 
 /**

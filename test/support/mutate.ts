@@ -27,12 +27,20 @@ function change(random: Random, bytes: Buffer<ArrayBuffer>, others: readonly Uin
       return bytes;
     case 2:
     case 3:
-      if (bytes.length >= 4) bytes.writeInt32BE((INTERESTING[below(random, INTERESTING.length)] as number) | 0, Math.min(at, bytes.length - 4));
+      if (bytes.length >= 4)
+        bytes.writeInt32BE(
+          (INTERESTING[below(random, INTERESTING.length)] as number) | 0,
+          Math.min(at, bytes.length - 4),
+        );
       return bytes;
     case 4:
       return Buffer.from(bytes.subarray(0, at));
     case 5:
-      return Buffer.concat([bytes.subarray(0, at), Buffer.alloc(below(random, 40), below(random, 256)), bytes.subarray(at)]);
+      return Buffer.concat([
+        bytes.subarray(0, at),
+        Buffer.alloc(below(random, 40), below(random, 256)),
+        bytes.subarray(at),
+      ]);
     case 6: {
       const other = others[below(random, others.length)] as Uint8Array;
       return Buffer.concat([bytes.subarray(0, at), other.subarray(below(random, other.length + 1))]);

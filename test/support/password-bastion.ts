@@ -39,7 +39,11 @@ export async function startPasswordBastion(keyFile: string, password: string, co
       socket.once('error', () => reject());
       socket.once('connect', () => {
         const channel = accept();
-        channel.on('error', () => undefined).pipe(socket).on('error', () => undefined).pipe(channel);
+        channel
+          .on('error', () => undefined)
+          .pipe(socket)
+          .on('error', () => undefined)
+          .pipe(channel);
       });
     });
   });

@@ -92,7 +92,10 @@ export function probeHandshake(
       },
       ended(reason) {
         if (probe !== null) succeed(probe);
-        else fail(new ConnectionLostError(`${formatServer(address)}: ${reason ?? 'the server closed the connection'}`, true));
+        else
+          fail(
+            new ConnectionLostError(`${formatServer(address)}: ${reason ?? 'the server closed the connection'}`, true),
+          );
       },
     };
   });

@@ -49,16 +49,34 @@ export async function startRealm(): Promise<Realm> {
   const file = (name: string): string => join(folder, name);
   const port = await freePort();
   writeFileSync(file('krb5.conf'), krb5Conf(port));
-  writeFileSync(file('kdc.conf'), [
-    '[kdcdefaults]', `kdc_listen = 127.0.0.1:${port}`, `kdc_tcp_listen = 127.0.0.1:${port}`,
-    '[realms]', `${REALM} = {`, `database_name = ${file('principals')}`, `key_stash_file = ${file('stash')}`, '}',
-    '[logging]', `default = FILE:${file('log')}`, '',
-  ].join('\n'));
-  const env = { KRB5_CONFIG: file('krb5.conf'), KRB5CCNAME: `FILE:${file('tickets')}`, KRB5_CLIENT_KTNAME: `FILE:${file('none')}` };
+  writeFileSync(
+    file('kdc.conf'),
+    [
+      '[kdcdefaults]',
+      `kdc_listen = 127.0.0.1:${port}`,
+      `kdc_tcp_listen = 127.0.0.1:${port}`,
+      '[realms]',
+      `${REALM} = {`,
+      `database_name = ${file('principals')}`,
+      `key_stash_file = ${file('stash')}`,
+      '}',
+      '[logging]',
+      `default = FILE:${file('log')}`,
+      '',
+    ].join('\n'),
+  );
+  const env = {
+    KRB5_CONFIG: file('krb5.conf'),
+    KRB5CCNAME: `FILE:${file('tickets')}`,
+    KRB5_CLIENT_KTNAME: `FILE:${file('none')}`,
+  };
   const options = { env: { ...process.env, ...env, KRB5_KDC_PROFILE: file('kdc.conf') }, stdio: 'pipe' } as const;
   const admin = (query: string): void => void execFileSync('/usr/sbin/kadmin.local', ['-q', query], options);
   execFileSync('/usr/sbin/kdb5_util', ['create', '-s', '-P', 'of this test'], options);
-  for (const [principal, keytab] of [['anna', 'anna.keytab'], ['zookeeper/localhost', 'server.keytab']] as const) {
+  for (const [principal, keytab] of [
+    ['anna', 'anna.keytab'],
+    ['zookeeper/localhost', 'server.keytab'],
+  ] as const) {
     admin(`addprinc -randkey ${principal}`);
     admin(`ktadd -k ${file(keytab)} ${principal}`);
   }
@@ -67,7 +85,9 @@ export async function startRealm(): Promise<Realm> {
   const gone = new Promise((resolve) => kdc.once('close', resolve));
   await portOpens('127.0.0.1', port);
   return {
-    env, file, admin,
+    env,
+    file,
+    admin,
     kinit(cache = 'tickets', lifetime = '10h') {
       execFileSync('kinit', ['-k', '-t', file('anna.keytab'), '-c', file(cache), '-l', lifetime, 'anna'], options);
       return `FILE:${file(cache)}`;
@@ -81,17 +101,35 @@ export async function startRealm(): Promise<Realm> {
 }
 
 /** What puts the wall clock of a process off, by `+20m` or the like. */
-export const shiftedClock = (by: string): Record<string, string> =>
-  ({ LD_PRELOAD: requireParts('kerberos').kerberos.faketime, FAKETIME: by, FAKETIME_DONT_FAKE_MONOTONIC: '1', FAKETIME_FORCE_MONOTONIC_FIX: '0' });
+export const shiftedClock = (by: string): Record<string, string> => ({
+  LD_PRELOAD: requireParts('kerberos').kerberos.faketime,
+  FAKETIME: by,
+  FAKETIME_DONT_FAKE_MONOTONIC: '1',
+  FAKETIME_FORCE_MONOTONIC_FIX: '0',
+});
 
 /** Apache's server as `zookeeper/localhost`. It serves nobody who has not logged in. */
-export function startKerberosServer(realm: Realm, config: Readonly<Record<string, string>> = {}, env: Readonly<Record<string, string>> = {}): Promise<ServersHandle> {
+export function startKerberosServer(
+  realm: Realm,
+  config: Readonly<Record<string, string>> = {},
+  env: Readonly<Record<string, string>> = {},
+): Promise<ServersHandle> {
   const login = `useKeyTab=true storeKey=true isInitiator=false keyTab="${realm.file('server.keytab')}" principal="zookeeper/localhost@${REALM}"`;
   writeFileSync(realm.file('jaas.conf'), `Server { com.sun.security.auth.module.Krb5LoginModule required ${login}; };`);
   return startServers({
-    name: 'Apache with Kerberos', quorum: false, waitServing: true,
-    config: { 'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider', maxSessionTimeout: '60000', ...config },
-    jvm: [`-Djava.security.auth.login.config=${realm.file('jaas.conf')}`, `-Djava.security.krb5.conf=${realm.env.KRB5_CONFIG}`, '-Dzookeeper.sessionRequireClientSASLAuth=true'],
+    name: 'Apache with Kerberos',
+    quorum: false,
+    waitServing: true,
+    config: {
+      'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
+      maxSessionTimeout: '60000',
+      ...config,
+    },
+    jvm: [
+      `-Djava.security.auth.login.config=${realm.file('jaas.conf')}`,
+      `-Djava.security.krb5.conf=${realm.env.KRB5_CONFIG}`,
+      '-Dzookeeper.sessionRequireClientSASLAuth=true',
+    ],
     members: [{ kind: 'apache', launcher: (configFile, jvm) => ({ ...apacheLauncher(configFile, jvm), env }) }],
   });
 }

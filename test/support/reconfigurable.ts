@@ -37,7 +37,14 @@ export interface Reconfigurable {
 }
 
 /** Prepares the servers; the caller starts them. */
-export async function prepareReconfigurable({ kinds, members, newcomer = 'participant', nameOf = () => '127.0.0.1', config = {}, jvm = [] }: ReconfigurableSpec): Promise<Reconfigurable> {
+export async function prepareReconfigurable({
+  kinds,
+  members,
+  newcomer = 'participant',
+  nameOf = () => '127.0.0.1',
+  config = {},
+  jvm = [],
+}: ReconfigurableSpec): Promise<Reconfigurable> {
   const ports = await freePorts(kinds.length * 3);
   const directory = temporaryDirectory();
   const ids = kinds.map((_, index) => index + 1);
@@ -55,21 +62,40 @@ export async function prepareReconfigurable({ kinds, members, newcomer = 'partic
     writeFileSync(join(dataDir, 'myid'), `${id}\n`);
     const known = ids.filter((one) => one <= members || one === id);
     const keys = {
-      tickTime: '500', initLimit: '20', syncLimit: '10', dataDir, reconfigEnabled: 'true', 'admin.enableServer': 'false',
-      '4lw.commands.whitelist': '*', standaloneEnabled: 'false', skipACL: 'yes', ...config,
+      tickTime: '500',
+      initLimit: '20',
+      syncLimit: '10',
+      dataDir,
+      reconfigEnabled: 'true',
+      'admin.enableServer': 'false',
+      '4lw.commands.whitelist': '*',
+      standaloneEnabled: 'false',
+      skipACL: 'yes',
+      ...config,
     };
     const dynamic = join(home, 'zoo.cfg.dynamic');
     writeFileSync(dynamic, `${known.map((one) => line(one, one > members ? newcomer : 'participant')).join('\n')}\n`);
     const configFile = join(home, 'zoo.cfg');
-    writeFileSync(configFile, `${Object.entries(keys).map(([key, value]) => `${key}=${value}`).join('\n')}\ndynamicConfigFile=${dynamic}\n`);
+    writeFileSync(
+      configFile,
+      `${Object.entries(keys)
+        .map(([key, value]) => `${key}=${value}`)
+        .join('\n')}\ndynamicConfigFile=${dynamic}\n`,
+    );
     return createServerProcess({
-      id, kind, dataDir, configFile, clientPort: ports[index * 3] ?? 0, logFile: join(home, 'server.log'),
+      id,
+      kind,
+      dataDir,
+      configFile,
+      clientPort: ports[index * 3] ?? 0,
+      logFile: join(home, 'server.log'),
       jvm: [...jvm, ...(kind === 'apache' && nameOf(id) !== '127.0.0.1' ? [`-Djdk.net.hosts.file=${hosts}`] : [])],
       launcher: kind === 'apache' ? apacheLauncher : embeddedLauncher,
     });
   });
   return {
-    servers, line,
+    servers,
+    line,
     async [Symbol.asyncDispose]() {
       await Promise.all(servers.map((server) => server.kill()));
       removeTemporaryDirectory(directory);
@@ -81,7 +107,12 @@ export async function prepareReconfigurable({ kinds, members, newcomer = 'partic
 export async function reconfig(at: ServerHandle, joining: string, leaving: string): Promise<string> {
   const kazoo = await startKazoo(at.connectString);
   try {
-    return String(await kazoo.run('data, stat = zk.reconfig(args["joining"] or None, args["leaving"] or None, None)\nresult = data.decode()', { joining, leaving }));
+    return String(
+      await kazoo.run(
+        'data, stat = zk.reconfig(args["joining"] or None, args["leaving"] or None, None)\nresult = data.decode()',
+        { joining, leaving },
+      ),
+    );
   } finally {
     await kazoo.close();
   }

@@ -9,7 +9,22 @@ import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, test } from 'vitest';
 
-export type PartName = 'java' | 'zookeeper' | 'chromium' | 'kazoo' | 'curator' | 'codecs' | 'openssl' | 'promtool' | 'sqlite' | 'redis' | 'shell' | 'sshd' | 'kerberos' | 'kubectl' | 'registry';
+export type PartName =
+  | 'java'
+  | 'zookeeper'
+  | 'chromium'
+  | 'kazoo'
+  | 'curator'
+  | 'codecs'
+  | 'openssl'
+  | 'promtool'
+  | 'sqlite'
+  | 'redis'
+  | 'shell'
+  | 'sshd'
+  | 'kerberos'
+  | 'kubectl'
+  | 'registry';
 
 export interface JavaPart {
   readonly command: string;
@@ -64,10 +79,10 @@ export interface Parts {
 
 const hints: Readonly<Record<PartName, string>> = {
   java: 'Java not found (put java on PATH or set JAVA_HOME; on Debian: apt install default-jre-headless)',
-  zookeeper:
-    'Apache ZooKeeper not found (set ZOOKEEPER_HOME to an unpacked release; on Debian: apt install zookeeper)',
+  zookeeper: 'Apache ZooKeeper not found (set ZOOKEEPER_HOME to an unpacked release; on Debian: apt install zookeeper)',
   curator: 'Apache Curator not found (on Debian: apt install libcurator-recipes-java libcurator-discovery-java)',
-  codecs: 'Java’s codecs not found (on Debian: apt install libzstd-jni-java liblz4-java libsnappy-java libmsgpack-java libprotobuf-java)',
+  codecs:
+    'Java’s codecs not found (on Debian: apt install libzstd-jni-java liblz4-java libsnappy-java libmsgpack-java libprotobuf-java)',
   chromium: 'Chromium not found (set CHROMIUM_PATH or put chromium or google-chrome on PATH)',
   sqlite: 'sqlite3 not found (on Debian: apt install sqlite3)',
   redis: 'redis-server not found (on Debian: apt install redis-server)',
@@ -75,10 +90,12 @@ const hints: Readonly<Record<PartName, string>> = {
   promtool: 'promtool not found (on Debian: apt install prometheus)',
   openssl: 'the openssl command not found (put it on PATH; on Debian: apt install openssl)',
   sshd: 'sshd, ssh or ssh-keygen not found (on Debian: apt install openssh-server openssh-client)',
-  kerberos: 'a KDC, libfaketime or the package kerberos not found (on Debian: apt install krb5-kdc krb5-admin-server libkrb5-dev libfaketime g++ make, then npm ci)',
+  kerberos:
+    'a KDC, libfaketime or the package kerberos not found (on Debian: apt install krb5-kdc krb5-admin-server libkrb5-dev libfaketime g++ make, then npm ci)',
   kubectl: 'kubectl not found (put it on PATH, or set ZOOSCOPE_KUBECTL)',
   registry: 'npm has no registry (npm ping): there is no network, or npm is not on PATH',
-  kazoo: 'kazoo not found (needs /usr/bin/python3 with kazoo, or set KAZOO_PYTHON; on Debian: apt install python3-kazoo)',
+  kazoo:
+    'kazoo not found (needs /usr/bin/python3 with kazoo, or set KAZOO_PYTHON; on Debian: apt install python3-kazoo)',
 };
 
 const finders: { readonly [Name in PartName]: () => Parts[Name] | undefined } = {
@@ -96,7 +113,8 @@ const finders: { readonly [Name in PartName]: () => Parts[Name] | undefined } = 
   sshd: findSshd,
   kerberos: findKerberos,
   kubectl: findKubectl,
-  registry: () => (spawnSync('npm', ['ping'], { stdio: 'ignore', shell: process.platform === 'win32' }).status === 0 ? {} : undefined),
+  registry: () =>
+    spawnSync('npm', ['ping'], { stdio: 'ignore', shell: process.platform === 'win32' }).status === 0 ? {} : undefined,
 };
 
 const found = new Map<PartName, Parts[PartName] | undefined>();
@@ -170,7 +188,10 @@ function findZooKeeper(): ZooKeeperPart | undefined {
     const lib = join(home, 'lib');
     const version = jarVersion(lib);
     // With JLine, zkCli repeats what it is told between its answers.
-    const jars = version === undefined ? [] : readdirSync(lib).filter((name) => name.endsWith('.jar') && !name.startsWith('jline'));
+    const jars =
+      version === undefined
+        ? []
+        : readdirSync(lib).filter((name) => name.endsWith('.jar') && !name.startsWith('jline'));
     if (version !== undefined) return { classpath: jars.map((name) => join(lib, name)).join(delimiter), version };
   }
   const debian = '/usr/share/java';
@@ -209,7 +230,16 @@ function findKazoo(): KazooPart | undefined {
 }
 
 function findCurator(): Parts['curator'] | undefined {
-  return findJars(['curator-client', 'curator-framework', 'curator-recipes', 'curator-x-discovery', 'guava', 'jackson-core', 'jackson-databind', 'jackson-annotations']);
+  return findJars([
+    'curator-client',
+    'curator-framework',
+    'curator-recipes',
+    'curator-x-discovery',
+    'guava',
+    'jackson-core',
+    'jackson-databind',
+    'jackson-annotations',
+  ]);
 }
 
 function findJars(names: readonly string[]): { classpath: string } | undefined {
@@ -225,13 +255,19 @@ function findOpenssl(): OpensslPart | undefined {
 function findSshd(): SshdPart | undefined {
   // A plain user's PATH often lacks the folder of servers.
   const command = [...onPath('sshd'), '/usr/sbin/sshd', '/usr/bin/sshd'].find(isExecutable);
-  return command === undefined || onPath('ssh').length === 0 || onPath('ssh-keygen').length === 0 ? undefined : { command };
+  return command === undefined || onPath('ssh').length === 0 || onPath('ssh-keygen').length === 0
+    ? undefined
+    : { command };
 }
 
 function findKerberos(): Parts['kerberos'] | undefined {
   if (!['/usr/sbin/krb5kdc', '/usr/sbin/kadmin.local'].every(isExecutable)) return undefined;
-  const faketime = readdirSync('/usr/lib').map((folder) => `/usr/lib/${folder}/faketime/libfaketimeMT.so.1`).find((file) => existsSync(file));
-  const loads = spawnSync(process.execPath, ['-e', 'require("kerberos")'], { cwd: import.meta.dirname, stdio: 'ignore' }).status === 0;
+  const faketime = readdirSync('/usr/lib')
+    .map((folder) => `/usr/lib/${folder}/faketime/libfaketimeMT.so.1`)
+    .find((file) => existsSync(file));
+  const loads =
+    spawnSync(process.execPath, ['-e', 'require("kerberos")'], { cwd: import.meta.dirname, stdio: 'ignore' }).status ===
+    0;
   return faketime !== undefined && loads ? { faketime } : undefined;
 }
 

@@ -8,8 +8,11 @@ export function stateJson(replicas: number): string {
   return JSON.stringify({
     timeout: 30,
     replicas: Array.from({ length: replicas }, (_, at) => ({
-      core: `orders_shard${at >> 1}_replica${at}`, node: `10.0.${below(random, 4)}.${below(random, 250)}:8983`,
-      state: below(random, 9) === 0 ? 'down' : 'active', leader: at % 2 === 0, docs: below(random, 1e6),
+      core: `orders_shard${at >> 1}_replica${at}`,
+      node: `10.0.${below(random, 4)}.${below(random, 250)}:8983`,
+      state: below(random, 9) === 0 ? 'down' : 'active',
+      leader: at % 2 === 0,
+      docs: below(random, 1e6),
     })),
   });
 }

@@ -79,7 +79,9 @@ export async function startServers(spec: GroupSpec): Promise<ServersHandle> {
   const directory = temporaryDirectory();
   try {
     const placed = await place(spec.members);
-    const servers = await Promise.all(placed.map(async (one) => prepare(spec, one, spec.quorum ? await serverLines(spec, one, placed) : [], directory)));
+    const servers = await Promise.all(
+      placed.map(async (one) => prepare(spec, one, spec.quorum ? await serverLines(spec, one, placed) : [], directory)),
+    );
     const group = groupOf(spec.name, servers, directory);
     try {
       await Promise.all(servers.map((server) => server.start({ waitServing: spec.waitServing ?? true })));
@@ -98,7 +100,8 @@ async function place(members: readonly MemberSpec[]): Promise<Placed[]> {
   const ports = await freePorts(members.length * 3);
   return members.map((member, index) => {
     const [clientPort, quorumPort, electionPort] = ports.slice(index * 3, index * 3 + 3);
-    if (clientPort === undefined || quorumPort === undefined || electionPort === undefined) throw new Error('too few free ports');
+    if (clientPort === undefined || quorumPort === undefined || electionPort === undefined)
+      throw new Error('too few free ports');
     return { member, id: index + 1, clientPort, quorumPort, electionPort };
   });
 }
@@ -108,12 +111,15 @@ async function place(members: readonly MemberSpec[]): Promise<Placed[]> {
  * greetings, or it would be called back past that: an address that stands for all of a machine's is passed over.
  */
 function serverLines({ between }: GroupSpec, from: Placed, all: readonly Placed[]): Promise<string[]> {
-  return Promise.all(all.map(async ({ id, member, quorumPort, electionPort }) => {
-    const role = member.observer === true ? ':observer' : '';
-    if (between === undefined) return `server.${id}=${member.quorumHost ?? host}:${quorumPort}:${electionPort}${role}`;
-    if (id === from.id) return `server.${id}=0.0.0.0:${quorumPort}:${electionPort}${role}`;
-    return `server.${id}=${host}:${await between(from.id, id, quorumPort)}:${await between(from.id, id, electionPort)}${role}`;
-  }));
+  return Promise.all(
+    all.map(async ({ id, member, quorumPort, electionPort }) => {
+      const role = member.observer === true ? ':observer' : '';
+      if (between === undefined)
+        return `server.${id}=${member.quorumHost ?? host}:${quorumPort}:${electionPort}${role}`;
+      if (id === from.id) return `server.${id}=0.0.0.0:${quorumPort}:${electionPort}${role}`;
+      return `server.${id}=${host}:${await between(from.id, id, quorumPort)}:${await between(from.id, id, electionPort)}${role}`;
+    }),
+  );
 }
 
 function prepare(spec: GroupSpec, place: Placed, serverLines: readonly string[], directory: string): ServerHandle {

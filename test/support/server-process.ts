@@ -91,7 +91,9 @@ export function createServerProcess(spec: ServerSpec): ServerHandle {
 
   const failure = (what: string): Error => {
     const tail = log().split('\n').slice(-40).join('\n');
-    return new Error(`${engine.kind} server ${spec.id} (${host}:${spec.clientPort}) ${what}. The end of its log:\n${tail}`);
+    return new Error(
+      `${engine.kind} server ${spec.id} (${host}:${spec.clientPort}) ${what}. The end of its log:\n${tail}`,
+    );
   };
   const end = async (signal: NodeJS.Signals): Promise<void> => {
     const ending = child;
@@ -156,7 +158,8 @@ export function createServerProcess(spec: ServerSpec): ServerHandle {
     async waitServing(timeoutMs = startTimeoutMs) {
       const deadline = Date.now() + timeoutMs;
       while (Date.now() < deadline) {
-        if (!alive()) throw failure(`ended with ${child?.exitCode ?? child?.signalCode ?? 'no process'} before it served`);
+        if (!alive())
+          throw failure(`ended with ${child?.exitCode ?? child?.signalCode ?? 'no process'} before it served`);
         if ((await handle.mode()) !== undefined) return;
         await new Promise((resolve) => setTimeout(resolve, pollMs));
       }

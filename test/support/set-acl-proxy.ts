@@ -56,18 +56,26 @@ export async function startSetAclProxy(upstreamPort: number): Promise<SetAclProx
       upstream.write(chunk);
     });
 
-    readFrames(client, (frame) => upstream.write(frame), (frame) => {
-      if (fault !== null && frame.readInt32BE(8) === SET_ACL_OPCODE && passed++ === (fault.after ?? 0)) {
-        failing = { xid: frame.readInt32BE(4), fault };
-        if (fault.lose === 'request') fail(fault);
-        fault = null;
-      }
-      if (!isSilent) upstream.write(frame);
-    });
-    readFrames(upstream, (frame) => client.write(frame), (frame) => {
-      if (frame.readInt32BE(4) === failing?.xid) fail(failing.fault);
-      if (!isSilent) client.write(frame);
-    });
+    readFrames(
+      client,
+      (frame) => upstream.write(frame),
+      (frame) => {
+        if (fault !== null && frame.readInt32BE(8) === SET_ACL_OPCODE && passed++ === (fault.after ?? 0)) {
+          failing = { xid: frame.readInt32BE(4), fault };
+          if (fault.lose === 'request') fail(fault);
+          fault = null;
+        }
+        if (!isSilent) upstream.write(frame);
+      },
+    );
+    readFrames(
+      upstream,
+      (frame) => client.write(frame),
+      (frame) => {
+        if (frame.readInt32BE(4) === failing?.xid) fail(failing.fault);
+        if (!isSilent) client.write(frame);
+      },
+    );
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
 

@@ -49,7 +49,16 @@ const ENCODINGS: readonly Encoding[] = [
 ];
 const LINE_ENDINGS = [['\n'], ['\r\n'], ['\n'], ['\r\n'], ['\r'], ['\n', '\r\n', '\r']];
 const PACKINGS: readonly (readonly LayerName[])[] = [
-  [], [], [], ['gzip'], ['deflate'], ['zstd'], ['lz4'], ['lz4-java'], ['snappy-framed'], ['base64', 'gzip'],
+  [],
+  [],
+  [],
+  ['gzip'],
+  ['deflate'],
+  ['zstd'],
+  ['lz4'],
+  ['lz4-java'],
+  ['snappy-framed'],
+  ['base64', 'gzip'],
 ];
 
 const pick = <T>(random: Random, items: readonly T[]): T => items[below(random, items.length)] as T;

@@ -3,6 +3,17 @@
 import { sshTunnels } from '../../src/platform/way/ssh/ssh-route.ts';
 
 const [, , configFile = '', destination = '', port = ''] = process.argv;
-const openTunnel = sshTunnels({ ssh: { program: 'ssh', configFile }, node: { command: process.execPath }, folders: [], shares: true });
-const route = openTunnel({ name: 'holder', access: { tls: null, sasl: null, addresses: [], ssh: { destination, port: null } }, secrets: {} });
-route.dial({ host: '127.0.0.1', port: Number(port) }, () => undefined).once('connect', () => process.stdout.write('open\n'));
+const openTunnel = sshTunnels({
+  ssh: { program: 'ssh', configFile },
+  node: { command: process.execPath },
+  folders: [],
+  shares: true,
+});
+const route = openTunnel({
+  name: 'holder',
+  access: { tls: null, sasl: null, addresses: [], ssh: { destination, port: null } },
+  secrets: {},
+});
+route
+  .dial({ host: '127.0.0.1', port: Number(port) }, () => undefined)
+  .once('connect', () => process.stdout.write('open\n'));

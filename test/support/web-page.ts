@@ -24,7 +24,11 @@ export async function enterWeb(address: string): Promise<Entered> {
 }
 
 /** The options of a page's link. @param onOpen told of each socket */
-export function linkOptions(address: string, page: () => Entered, onOpen?: (socket: WebSocket) => void): WebSocketLinkOptions {
+export function linkOptions(
+  address: string,
+  page: () => Entered,
+  onOpen?: (socket: WebSocket) => void,
+): WebSocketLinkOptions {
   const { origin } = new URL(address);
   return {
     url: `${origin.replace('http', 'ws')}${SOCKET_PATH}`,

@@ -5,11 +5,16 @@ import { join, sep } from 'node:path';
 import { expect, test } from 'vitest';
 
 const ROOT = join(import.meta.dirname, '../..');
-const named = [...readFileSync(join(ROOT, 'ARCHITECTURE.md'), 'utf8').matchAll(/`([^`\n]+)`/g)].map(([, name = '']) => name);
+const named = [...readFileSync(join(ROOT, 'ARCHITECTURE.md'), 'utf8').matchAll(/`([^`\n]+)`/g)].map(
+  ([, name = '']) => name,
+);
 
 test('every file and folder that it names is there', () => {
   const present = ['src', 'test', 'scripts', 'bench', 'docs'].flatMap((top) =>
-    readdirSync(join(ROOT, top), { recursive: true, encoding: 'utf8' }).map((path) => `/${top}/${path.replaceAll(sep, '/')}`));
+    readdirSync(join(ROOT, top), { recursive: true, encoding: 'utf8' }).map(
+      (path) => `/${top}/${path.replaceAll(sep, '/')}`,
+    ),
+  );
   const places = named.filter((name) => /^[\w-]+((\/[\w.-]+)+|\.ts|\.vue)$/.test(name) && name !== 'zooscope/client');
   expect(places.length).toBeGreaterThan(100);
   expect(places.filter((place) => !present.some((path) => path.endsWith(`/${place}`)))).toEqual([]);

@@ -17,9 +17,21 @@ test('accepts entries that need nothing installed', () => {
 });
 
 test.each([
-  ['electron behind the command', { 'out/main/chunks/deep.js': "import 'electron';\n" }, 'out/main/cli.js: reaches out/main/chunks/deep.js, which imports electron'],
-  ['a package left outside', { 'out/main/server.js': "await import('ws');\n" }, 'out/main/server.js: reaches out/main/server.js, which imports ws'],
-  ['a chunk that is not there', { 'out/main/cli.js': "import './chunks/none.js';\n" }, 'out/main/chunks/none.js: missing'],
+  [
+    'electron behind the command',
+    { 'out/main/chunks/deep.js': "import 'electron';\n" },
+    'out/main/cli.js: reaches out/main/chunks/deep.js, which imports electron',
+  ],
+  [
+    'a package left outside',
+    { 'out/main/server.js': "await import('ws');\n" },
+    'out/main/server.js: reaches out/main/server.js, which imports ws',
+  ],
+  [
+    'a chunk that is not there',
+    { 'out/main/cli.js': "import './chunks/none.js';\n" },
+    'out/main/chunks/none.js: missing',
+  ],
 ])('refuses %s', (_what, changes, complaint) => {
   const verdict = judge('check-build.mjs', workspaceWith({ ...built, ...changes }));
   expect(verdict.output).toContain(complaint);

@@ -11,9 +11,13 @@ test.each<readonly [string, string]>([
   ['part of a URL', `http://h/?p=${encodeURIComponent(PASSWORD)}`],
   ['form data', new URLSearchParams({ p: PASSWORD }).toString()],
   ['hex', Buffer.from(`ann:${PASSWORD}`).toString('hex')],
-  ...['', 'a', 'ab', 'ann:'].map((before) => ['base64', Buffer.from(`${before}${PASSWORD}!`).toString('base64')] as const),
+  ...['', 'a', 'ab', 'ann:'].map(
+    (before) => ['base64', Buffer.from(`${before}${PASSWORD}!`).toString('base64')] as const,
+  ),
 ])('finds it as %s', (name, text) => {
-  expect(leaksIn([PASSWORD, 'another'], [{ where: 'a file', bytes: Buffer.from(text) }])).toContain(`"${PASSWORD}" as ${name} in a file`);
+  expect(leaksIn([PASSWORD, 'another'], [{ where: 'a file', bytes: Buffer.from(text) }])).toContain(
+    `"${PASSWORD}" as ${name} in a file`,
+  );
 });
 
 test('finds nothing where there is nothing', () => {

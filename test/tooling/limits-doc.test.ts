@@ -62,7 +62,8 @@ import { MAX_RECORDED_CREATES } from '../../src/transfer/write/created-journal.t
 
 const number = (value: number): string => value.toLocaleString('en');
 const mebibytes = (bytes: number): string => `${number(bytes / 1024 ** 2)} MiB`;
-const lensBound = ({ requests, bytes, children }: Bound): string => `${number(requests)} requests, ${bytes / 1e6} MB, ${number(children)} children of a node`;
+const lensBound = ({ requests, bytes, children }: Bound): string =>
+  `${number(requests)} requests, ${bytes / 1e6} MB, ${number(children)} children of a node`;
 
 /** The second column of each row, by its first words. */
 const LIMITS: Readonly<Record<string, string>> = {
@@ -73,8 +74,7 @@ const LIMITS: Readonly<Record<string, string>> = {
     `${CONCURRENT_SCANS_MAX} scans at a time`,
   ].join(', '),
   'paths listed for one group of an ACL preview': number(PATHS_PER_GROUP_MAX),
-  'created znodes that History records':
-    `${number(MAX_RECORDED_CREATES)} for a job, ${MAX_RECORDED_SCRIPT_CREATES} for a console script`,
+  'created znodes that History records': `${number(MAX_RECORDED_CREATES)} for a job, ${MAX_RECORDED_SCRIPT_CREATES} for a console script`,
   'opened files': number(FILES_MAX),
   'deletions listed of a data directory': number(DELETION_RUNS_MAX),
   'nodes of a session that the window puts back': number(DEEDS_NODES_MAX),
@@ -100,14 +100,14 @@ const LIMITS: Readonly<Record<string, string>> = {
   'nodes that the configuration view looks at unasked': number(NODES_FIRST),
   'nodes of one `deleteall` in the console': number(PLANNED_MAX),
   'children that the console completes': number(COMPLETED_CHILDREN_MAX),
-  'lines that the console\'s panel shows': number(CONSOLE_LINES_MAX),
+  "lines that the console's panel shows": number(CONSOLE_LINES_MAX),
   'searches and measurings that run at once': number(WALKS_MAX),
   filter: `${number(FILTER_LENGTH_MAX)} characters`,
   'hits that the window lists': number(HITS_MAX),
   'one change of values or ACLs': `${number(MANY_NODES_MAX)} nodes, ${mebibytes(MANY_BYTES_MAX)}`,
   'nodes that a sample of Space reads': number(SAMPLE_NODES_MAX),
   'folders of quotas that one look lists': number(QUOTA_FOLDERS_MAX),
-  'another program\'s export, or an edited one that has to be sorted': mebibytes(FOREIGN_BYTES_MAX),
+  "another program's export, or an edited one that has to be sorted": mebibytes(FOREIGN_BYTES_MAX),
   'nodes that a path rule reads': number(RULE_NODES_MAX),
   'rules for alarms': `${number(RULES_BYTES_MAX)} bytes, ${PATH_RULES_MAX} path rules, ${RECEIVERS_MAX} webhooks and as many commands`,
   'events of Health for one connection': number(EVENTS_MAX),
@@ -123,7 +123,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'rows of the feed, and of the requests, of one connection': number(Math.max(FEED_ENTRIES_MAX, REQUEST_ENTRIES_MAX)),
   'connect string': `${number(CONNECT_STRING_MAX)} characters`,
   request: `${number(JUTE_MAX_BUFFER_DEFAULT)} bytes, or the connection's \`jute.maxbuffer\``,
-  'reply, such as the names of a node\'s children': mebibytes(REPLY_BYTES_MAX),
+  "reply, such as the names of a node's children": mebibytes(REPLY_BYTES_MAX),
   'answer to a four-letter word': mebibytes(BYTES_MAX_DEFAULT),
   'requests of a session that are under way': number(IN_FLIGHT_MAX_DEFAULT),
   'requests that wait': number(QUEUED_MAX_DEFAULT),

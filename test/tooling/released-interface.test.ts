@@ -21,16 +21,38 @@ test('zooscope/client exports every released function, class and constant', () =
 test('zooscope/client exports every released type, with its released options and states', () => {
   expectTypeOf<
     [
-      client.Acl, client.AuthInfo, client.CallOptions, client.Candidate, client.ClientState, client.ConnectOptions,
-      client.CreateOptions, client.Held, client.Hold, client.Instance, client.MultiOp, client.MultiReadOp,
-      client.MultiResult, client.NodeOptions, client.PlaceOptions, client.Queue, client.QueueEntry,
-      client.ReadOptions, client.Registration, client.ReplyInfo, client.StateChange, client.TlsOptions,
-      client.WatchedEvent, client.Watcher, client.WithStat, client.ZooKeeper,
+      client.Acl,
+      client.AuthInfo,
+      client.CallOptions,
+      client.Candidate,
+      client.ClientState,
+      client.ConnectOptions,
+      client.CreateOptions,
+      client.Held,
+      client.Hold,
+      client.Instance,
+      client.MultiOp,
+      client.MultiReadOp,
+      client.MultiResult,
+      client.NodeOptions,
+      client.PlaceOptions,
+      client.Queue,
+      client.QueueEntry,
+      client.ReadOptions,
+      client.Registration,
+      client.ReplyInfo,
+      client.StateChange,
+      client.TlsOptions,
+      client.WatchedEvent,
+      client.Watcher,
+      client.WithStat,
+      client.ZooKeeper,
     ]
   >().toBeArray();
   expectTypeOf<client.Hold>().toEqualTypeOf<'held' | 'unsure' | 'lost' | 'released'>();
-  expectTypeOf<'sessionTimeoutMs' | 'auth' | 'tls' | 'canBeReadOnly' | 'inFlightMax' | 'signal'>()
-    .toExtend<keyof client.ConnectOptions>();
+  expectTypeOf<'sessionTimeoutMs' | 'auth' | 'tls' | 'canBeReadOnly' | 'inFlightMax' | 'signal'>().toExtend<
+    keyof client.ConnectOptions
+  >();
   expectTypeOf<'trustFile' | 'certificateFile' | 'keyFile' | 'passwords'>().toExtend<keyof client.TlsOptions>();
   expectTypeOf<'signal' | 'data'>().toExtend<keyof client.PlaceOptions>();
   expectTypeOf<'id' | 'address' | 'port' | 'payload'>().toExtend<keyof client.Instance>();

@@ -67,7 +67,8 @@ export function dump(view: AdminView): string {
 
 function bucketLines(view: AdminView, mark: string, buckets: readonly ExpiryBucket[]): string[] {
   const lists = buckets.flatMap(({ deadlineMs, sessions }) => [
-    `${sessions.length} expire at ${view.formatDate(deadlineMs)}:`, ...sessions.map((id) => `\t0x${hex(id)}`),
+    `${sessions.length} expire at ${view.formatDate(deadlineMs)}:`,
+    ...sessions.map((id) => `\t0x${hex(id)}`),
   ]);
   return [`${mark}Session ${sets(buckets.map(({ sessions }) => sessions))}`, ...lists];
 }

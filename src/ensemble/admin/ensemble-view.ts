@@ -82,7 +82,13 @@ export interface EnsembleView {
 export const READ_ONLY = 'read-only';
 
 /** The ensemble as far as this server takes part in it: a read-only one does not. */
-export function quorumOf({ mode, ensemble }: { readonly mode: string; readonly ensemble: EnsembleView | null }): EnsembleView | null {
+export function quorumOf({
+  mode,
+  ensemble,
+}: {
+  readonly mode: string;
+  readonly ensemble: EnsembleView | null;
+}): EnsembleView | null {
   return mode === READ_ONLY ? null : ensemble;
 }
 
@@ -94,14 +100,21 @@ const ELECTION_ALGORITHM = 3;
 /** The lines of `conf` that follow the server's id. */
 export function ensembleConfiguration(view: EnsembleView): Pair[] {
   return [
-    ['initLimit', view.initLimit], ['syncLimit', view.syncLimit], ['electionAlg', ELECTION_ALGORITHM],
-    ['electionPort', view.electionPort], ['quorumPort', view.quorumPort], ['peerType', view.observer ? 1 : 0],
+    ['initLimit', view.initLimit],
+    ['syncLimit', view.syncLimit],
+    ['electionAlg', ELECTION_ALGORITHM],
+    ['electionPort', view.electionPort],
+    ['quorumPort', view.quorumPort],
+    ['peerType', view.observer ? 1 : 0],
   ];
 }
 
 /** Figures of `mntr` without their prefix. */
 export function ensembleFigures(view: EnsembleView, mode: string): Pair[] {
-  const state: Pair[] = [['peer_state', `${STATE_WORDS[mode] ?? mode} - broadcast`], ['quorum_size', view.quorumSize]];
+  const state: Pair[] = [
+    ['peer_state', `${STATE_WORDS[mode] ?? mode} - broadcast`],
+    ['quorum_size', view.quorumSize],
+  ];
   const { leading } = view;
   if (leading === null) return [...state, ...learningFigures(view.learning)];
   return [
@@ -125,7 +138,11 @@ function learningFigures(learning: LearningView | null): Pair[] {
   return learning.syncedObservers === null ? [] : [['synced_observers', learning.syncedObservers]];
 }
 
-const STATE_WORDS: Readonly<Record<string, string>> = { leader: 'leading', follower: 'following', observer: 'observing' };
+const STATE_WORDS: Readonly<Record<string, string>> = {
+  leader: 'leading',
+  follower: 'following',
+  observer: 'observing',
+};
 
 /** The last line of a leader's `srvr`. */
 export function proposalLine({ leading }: EnsembleView): string[] {

@@ -15,7 +15,20 @@ type Word = (view: AdminView, onSecurePort: boolean, rest: Uint8Array) => string
 const LONG_BYTES = 8;
 
 const ANSWERS: Readonly<Record<string, Word>> = {
-  conf, cons, crst, dirs, dump, envi, hash, mntr, srst, srvr, stat, wchc, wchp, wchs,
+  conf,
+  cons,
+  crst,
+  dirs,
+  dump,
+  envi,
+  hash,
+  mntr,
+  srst,
+  srvr,
+  stat,
+  wchc,
+  wchp,
+  wchs,
   ruok: () => 'imok',
   isro: ({ mode }) => (mode === READ_ONLY ? 'ro' : 'rw'),
   gtmk: (view) => String(view.traceMask),
@@ -29,7 +42,9 @@ const ANSWERS: Readonly<Record<string, Word>> = {
  * @param allowed 4lw.commands.whitelist
  */
 export async function answerWord(
-  { word, rest = NO_BYTES, onSecurePort = false }: AskedWord, view: AdminView, allowed: ReadonlySet<string> | 'all',
+  { word, rest = NO_BYTES, onSecurePort = false }: AskedWord,
+  view: AdminView,
+  allowed: ReadonlySet<string> | 'all',
 ): Promise<string> {
   if (allowed !== 'all' && !allowed.has(word)) return `${word} is not executed because it is not in the whitelist.\n`;
   return (await ANSWERS[word]?.(view, onSecurePort, rest)) ?? '';

@@ -23,12 +23,18 @@ export function figures(view: AdminView): Figure[] {
 }
 
 export function mntr(view: AdminView): string {
-  return figures(view).map(([key, value]) => `zk_${key}\t${value}\n`).join('');
+  return figures(view)
+    .map(([key, value]) => `zk_${key}\t${value}\n`)
+    .join('');
 }
 
 function state(view: AdminView): Figure[] {
   const ensemble = quorumOf(view);
-  return [['version', SERVER_VERSION], ['server_state', view.mode], ...(ensemble === null ? [] : ensembleFigures(ensemble, view.mode))];
+  return [
+    ['version', SERVER_VERSION],
+    ['server_state', view.mode],
+    ...(ensemble === null ? [] : ensembleFigures(ensemble, view.mode)),
+  ];
 }
 
 /** Those figures of a member that Apache's server registers as gauges. */
@@ -57,7 +63,10 @@ export function gauges(view: AdminView): Figure[] {
     ['local_sessions', view.localSessionCount],
     ...(files === null
       ? []
-      : ([['open_file_descriptor_count', files.open], ['max_file_descriptor_count', files.max]] as const)),
+      : ([
+          ['open_file_descriptor_count', files.open],
+          ['max_file_descriptor_count', files.max],
+        ] as const)),
     ['last_client_response_size', stats.replySizes.last],
     ['max_client_response_size', stats.replySizes.max],
     ['min_client_response_size', stats.replySizes.min],

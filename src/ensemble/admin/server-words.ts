@@ -23,7 +23,10 @@ function figures(view: AdminView): string[] {
 }
 
 function head({ mode }: AdminView): string[] {
-  return [`Zookeeper version: ${SERVER_VERSION}`, ...(mode === READ_ONLY ? ['READ-ONLY mode; serving only read-only clients'] : [])];
+  return [
+    `Zookeeper version: ${SERVER_VERSION}`,
+    ...(mode === READ_ONLY ? ['READ-ONLY mode; serving only read-only clients'] : []),
+  ];
 }
 
 export function srvr(view: AdminView): string {
@@ -58,7 +61,9 @@ export async function dirs(view: AdminView): Promise<string> {
 
 export function envi(view: AdminView): string {
   return lines([
-    'Environment:', `zookeeper.version=${SERVER_VERSION}`, ...view.environment().map(([key, value]) => `${key}=${value}`),
+    'Environment:',
+    `zookeeper.version=${SERVER_VERSION}`,
+    ...view.environment().map(([key, value]) => `${key}=${value}`),
   ]);
 }
 

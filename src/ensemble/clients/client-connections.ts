@@ -18,7 +18,8 @@ export interface Origin {
 
 const NONE_COMING = { ofAddress: 0, all: 0 };
 
-const placeOf = ({ remoteAddress, onSecurePort }: Origin): string => (onSecurePort ? `${remoteAddress} secure` : remoteAddress);
+const placeOf = ({ remoteAddress, onSecurePort }: Origin): string =>
+  onSecurePort ? `${remoteAddress} secure` : remoteAddress;
 
 export class ClientConnections {
   readonly #limits: ConnectionLimits;

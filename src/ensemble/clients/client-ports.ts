@@ -40,8 +40,10 @@ export class ClientPorts {
   static async open(config: ZooCfg, settings: ClientPortSettings, parts: ClientPortParts): Promise<ClientPorts> {
     const ports = new ClientPorts(config, settings, parts);
     try {
-      if (config.clientPort >= 0) ports.#plain = await ports.#listen(config.clientPortAddress, config.clientPort, false);
-      if (config.secureClientPort >= 0) ports.#secure = await ports.#listen(config.secureClientPortAddress, config.secureClientPort, true);
+      if (config.clientPort >= 0)
+        ports.#plain = await ports.#listen(config.clientPortAddress, config.clientPort, false);
+      if (config.secureClientPort >= 0)
+        ports.#secure = await ports.#listen(config.secureClientPortAddress, config.secureClientPort, true);
       return ports;
     } catch (error) {
       await ports.close();

@@ -212,7 +212,12 @@ export class ClientRequests {
       return;
     }
     stats.count('connection_request_count');
-    const facts: AttachFacts = { lastZxid: this.#parts.lastZxid(), minTimeoutMs: timeouts.min, maxTimeoutMs: timeouts.max, readOnly };
+    const facts: AttachFacts = {
+      lastZxid: this.#parts.lastZxid(),
+      minTimeoutMs: timeouts.min,
+      maxTimeoutMs: timeouts.max,
+      readOnly,
+    };
     const decision = decideAttachment(request, facts);
     if (decision.kind === 'close') {
       logger.log('info', 'connection closed', { remote: connection.remoteAddress, reason: decision.reason });
@@ -295,7 +300,11 @@ export class ClientRequests {
   #authenticate(connection: ClientConnection, xid: number, packet: AuthPacket): void {
     const { access, stats, logger } = this.#parts;
     const identities = access.authenticate(
-      connection.identities, packet.scheme, packet.auth, connection.remoteAddress, connection.certificateOwner,
+      connection.identities,
+      packet.scheme,
+      packet.auth,
+      connection.remoteAddress,
+      connection.certificateOwner,
     );
     if (identities === null) {
       stats.count('auth_failed_count');
@@ -310,7 +319,12 @@ export class ClientRequests {
 
   /** Without a mechanism set up, Apache's server answers a null token; asked with one, it stumbles and closes. */
   #sasl(connection: ClientConnection, xid: number, token: Uint8Array | null): void {
-    const { sasl, stats, logger, guards: { saslRequired } } = this.#parts;
+    const {
+      sasl,
+      stats,
+      logger,
+      guards: { saslRequired },
+    } = this.#parts;
     if (token === null) {
       connection.destroy();
       return;

@@ -38,7 +38,13 @@ export class ClientTap {
   reply(request: Request, { zxid, err }: { readonly zxid: bigint; readonly err: number }, nowMs: number): void {
     if (request.type === Op.ping) return;
     const ms = Math.round(nowMs - request.receivedMs);
-    this.#tell({ kind: 'reply', ...asked(request), zxid: formatId(zxid), ms, ...(err === 0 ? {} : { error: errorName(err) }) });
+    this.#tell({
+      kind: 'reply',
+      ...asked(request),
+      zxid: formatId(zxid),
+      ms,
+      ...(err === 0 ? {} : { error: errorName(err) }),
+    });
   }
 
   session(kind: 'attached' | 'expired', sessionId: bigint): void {

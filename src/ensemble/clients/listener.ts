@@ -84,4 +84,7 @@ export interface Listener {
  *
  * @throws UsageError when the address cannot be listened on, or a file with keys or certificates cannot be used
  */
-export type Listen = (options: ListenOptions, accept: (socket: ClientSocket) => SocketHandler | null) => Promise<Listener>;
+export type Listen = (
+  options: ListenOptions,
+  accept: (socket: ClientSocket) => SocketHandler | null,
+) => Promise<Listener>;

@@ -50,20 +50,29 @@ export function readAdminSettings(properties: Properties): AdminSettings {
     const value = keys.given(key)?.trim() ?? null;
     if (value !== null && parseFlag(key, value)) throw new ConfigError(`${key}=${value}: not supported yet`);
   }
-  const adminServer = !keys.flag('admin.enableServer') ? null : {
-    host: hostOf(text('admin.serverAddress')),
-    port: keys.whole('admin.serverPort'),
-    idleTimeoutMs: keys.whole('admin.idleTimeout'),
-    commandUrl: commandUrl(text('admin.commandURL') ?? ''),
-    stateCommands: readStateCommands(keys),
-  };
+  const adminServer = !keys.flag('admin.enableServer')
+    ? null
+    : {
+        host: hostOf(text('admin.serverAddress')),
+        port: keys.whole('admin.serverPort'),
+        idleTimeoutMs: keys.whole('admin.idleTimeout'),
+        commandUrl: commandUrl(text('admin.commandURL') ?? ''),
+        stateCommands: readStateCommands(keys),
+      };
   const provider = text('metricsProvider.className');
   if (provider !== null && !provider.endsWith(PROMETHEUS) && !provider.endsWith('.DefaultMetricsProvider')) {
-    throw new ConfigError(`metricsProvider.className=${provider}: not supported; there are DefaultMetricsProvider and PrometheusMetricsProvider`);
+    throw new ConfigError(
+      `metricsProvider.className=${provider}: not supported; there are DefaultMetricsProvider and PrometheusMetricsProvider`,
+    );
   }
-  const prometheus = provider?.endsWith(PROMETHEUS) === true
-    ? { host: hostOf(text('metricsProvider.httpHost')), port: keys.whole('metricsProvider.httpPort'), idleTimeoutMs: IDLE_MS }
-    : null;
+  const prometheus =
+    provider?.endsWith(PROMETHEUS) === true
+      ? {
+          host: hostOf(text('metricsProvider.httpHost')),
+          port: keys.whole('metricsProvider.httpPort'),
+          idleTimeoutMs: IDLE_MS,
+        }
+      : null;
   return { adminServer, prometheus };
 }
 
@@ -77,10 +86,12 @@ function readStateCommands(keys: KeyReader): StateCommandSettings {
   };
 }
 
-const hostOf = (text: string | null): string | null => (text === null || text === '' || text === '0.0.0.0' ? null : text);
+const hostOf = (text: string | null): string | null =>
+  text === null || text === '' || text === '0.0.0.0' ? null : text;
 
 function commandUrl(text: string): string {
   const url = text.replace(/\/+$/, '');
-  if (!url.startsWith('/')) throw new ConfigError(`admin.commandURL=${text}: it has to begin with a slash, and name something`);
+  if (!url.startsWith('/'))
+    throw new ConfigError(`admin.commandURL=${text}: it has to begin with a slash, and name something`);
   return url;
 }

@@ -15,7 +15,10 @@ const DIGEST_MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule';
  * Login modules whose options `user_<name>="<password>"` are the users. Apache's server reads the options whatever the
  * module is (SaslServerCallbackHandler), and people have Kafka's in the file that they share with it.
  */
-const MODULES: ReadonlySet<string> = new Set([DIGEST_MODULE, 'org.apache.kafka.common.security.plain.PlainLoginModule']);
+const MODULES: ReadonlySet<string> = new Set([
+  DIGEST_MODULE,
+  'org.apache.kafka.common.security.plain.PlainLoginModule',
+]);
 const FLAGS: ReadonlySet<string> = new Set(['required', 'requisite', 'sufficient', 'optional']);
 const USER = 'user_';
 
@@ -27,7 +30,11 @@ const USER = 'user_';
  * @returns null when there is no such section, and so no SASL
  * @throws ConfigError when the file is malformed, or the section asks for what is not supported
  */
-export function saslUsers(text: string, section: string, superPassword: string | null): ReadonlyMap<string, string> | null {
+export function saslUsers(
+  text: string,
+  section: string,
+  superPassword: string | null,
+): ReadonlyMap<string, string> | null {
   const modules = parseJaas(text).get(section);
   if (modules === undefined) return null;
   const users = new Map<string, string>();
@@ -52,12 +59,14 @@ export function saslLogin(text: string, section: string): { readonly user: strin
   const options = modules[0]?.options;
   const user = options?.get('username');
   const password = options?.get('password');
-  if (user === undefined || password === undefined) throw new ConfigError(`the JAAS section ${section} must have username and password`);
+  if (user === undefined || password === undefined)
+    throw new ConfigError(`the JAAS section ${section} must have username and password`);
   return { user, password };
 }
 
 function refuseOthers(section: string, name: string): void {
-  if (!MODULES.has(name)) throw new ConfigError(`the JAAS section ${section} names ${name}: only ${DIGEST_MODULE} is supported`);
+  if (!MODULES.has(name))
+    throw new ConfigError(`the JAAS section ${section} names ${name}: only ${DIGEST_MODULE} is supported`);
 }
 
 /**
@@ -97,7 +106,8 @@ class Tokens {
   /** @param what is there else, as in `a flag such as required` */
   expect(isIt: (text: string) => boolean, what: string): string {
     const { next } = this;
-    if (next !== undefined && !isIt(next)) throw this.#wrong(`${next} stands where ${what} is needed`, this.#tokens[this.#at]);
+    if (next !== undefined && !isIt(next))
+      throw this.#wrong(`${next} stands where ${what} is needed`, this.#tokens[this.#at]);
     return this.take();
   }
 

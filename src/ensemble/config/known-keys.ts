@@ -10,7 +10,9 @@ import type { Properties } from './zoo-cfg.ts';
 const PREFIX = 'zookeeper.';
 /** Keys of which there may be many, and one that means nothing in zoo.cfg, in Apache's server as here. */
 const PATTERNS = [/^authProvider\./, /^superUser(\.|$)/, /^ssl\.x509\./, /^readonlymode\.enabled$/];
-const REFUSED: readonly KeyRow[] = KEY_TABLES.flat().filter(({ here, byPart }) => here === 'refused' && byPart !== true);
+const REFUSED: readonly KeyRow[] = KEY_TABLES.flat().filter(
+  ({ here, byPart }) => here === 'refused' && byPart !== true,
+);
 
 /**
  * Refuses what an operator would rely on and not get.
@@ -43,7 +45,9 @@ export function leftOutProperties(properties: Properties): LeftOut[] {
   });
   const providers = [...properties].flatMap(([name, value]): LeftOut[] => {
     if (!AUTH_PROVIDER.test(name) || PROVIDER_CLASSES.has(value.trim())) return [];
-    return [{ key: name.slice(PREFIX.length), value, so: 'nobody has an identity of its scheme, and no ACL can name one' }];
+    return [
+      { key: name.slice(PREFIX.length), value, so: 'nobody has an identity of its scheme, and no ACL can name one' },
+    ];
   });
   return [...rows, ...providers];
 }

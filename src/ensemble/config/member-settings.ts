@@ -52,7 +52,13 @@ export interface SyncSettings {
   readonly diffsMax: number;
 }
 
-export const SYNC_DEFAULTS: SyncSettings = { commitLogCount: 500, snapshotSizeFactor: null, forceSnapshot: false, snapsMax: 10, diffsMax: 100 };
+export const SYNC_DEFAULTS: SyncSettings = {
+  commitLogCount: 500,
+  snapshotSizeFactor: null,
+  forceSnapshot: false,
+  snapsMax: 10,
+  diffsMax: 100,
+};
 
 /**
  * Reads the properties that only members heed.

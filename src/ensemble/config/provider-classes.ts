@@ -8,5 +8,8 @@ export const X509_PROVIDER_CLASS = `${PACKAGE}X509AuthenticationProvider`;
 
 /** Those that are here. The first two are there without being named. */
 export const PROVIDER_CLASSES: ReadonlySet<string> = new Set([
-  `${PACKAGE}IPAuthenticationProvider`, `${PACKAGE}DigestAuthenticationProvider`, X509_PROVIDER_CLASS, SASL_PROVIDER_CLASS,
+  `${PACKAGE}IPAuthenticationProvider`,
+  `${PACKAGE}DigestAuthenticationProvider`,
+  X509_PROVIDER_CLASS,
+  SASL_PROVIDER_CLASS,
 ]);

@@ -40,9 +40,13 @@ export function readQuorumSasl(properties: Properties): QuorumSaslSettings | nul
   // Members that demand what they do not do themselves could never call each other.
   if (demanded && !callerProves) needs('serverRequireSasl', 'learnerRequireSasl');
   const principal = text('kerberos.servicePrincipal');
-  if (principal !== '') throw new ConfigError(`${PREFIX}kerberos.servicePrincipal=${principal}: not supported; members prove who they are by DIGEST-MD5`);
+  if (principal !== '')
+    throw new ConfigError(
+      `${PREFIX}kerberos.servicePrincipal=${principal}: not supported; members prove who they are by DIGEST-MD5`,
+    );
   const settings = {
-    callerProves, demanded,
+    callerProves,
+    demanded,
     serverSection: text('server.saslLoginContext'),
     learnerSection: text('learner.saslLoginContext'),
   };

@@ -46,9 +46,13 @@ export function readQuorumTls(properties: Properties): QuorumTlsSettings | null 
     if (flag(PREFIX + name)) throw new ConfigError(`${PREFIX}${name}=true: not supported`);
   }
   const supplier = properties.get(`zookeeper.${PREFIX}context.supplier.class`);
-  if (supplier !== undefined) throw new ConfigError(`${PREFIX}context.supplier.class=${supplier}: a Java class cannot be used here`);
+  if (supplier !== undefined)
+    throw new ConfigError(`${PREFIX}context.supplier.class=${supplier}: a Java class cannot be used here`);
   const port = readPortTls(properties, PREFIX);
-  if (port.trustStore === null) throw new ConfigError(`${PREFIX}trustStore.location is not set: no member could show a certificate that is trusted`);
+  if (port.trustStore === null)
+    throw new ConfigError(
+      `${PREFIX}trustStore.location is not set: no member could show a certificate that is trusted`,
+    );
   const checksCalled = flag(`${PREFIX}hostnameVerification`);
   return {
     tls: { ...port, handshakesMax: HANDSHAKES_MAX, reload },

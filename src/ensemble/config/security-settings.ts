@@ -23,7 +23,9 @@ const SCHEMES = 'zookeeper.enforce.auth.schemes';
  */
 export function readSecuritySettings(properties: Properties): SecuritySettings {
   return {
-    x509InAcls: [...properties].some(([name, value]) => AUTH_PROVIDER.test(name) && value.trim() === X509_PROVIDER_CLASS),
+    x509InAcls: [...properties].some(
+      ([name, value]) => AUTH_PROVIDER.test(name) && value.trim() === X509_PROVIDER_CLASS,
+    ),
     x509SuperUser: new KeyReader(properties).text('X509AuthenticationProvider.superUser'),
     enforcedSchemes: readEnforcedSchemes(properties),
   };
@@ -34,8 +36,12 @@ function readEnforcedSchemes(properties: Properties): ReadonlySet<string> | null
   const keys = new KeyReader(properties, { byProperty: true });
   if (keys.flag('sessionRequireClientSASLAuth')) return new Set(['sasl']);
   if (!keys.flag('enforce.auth.enabled')) return null;
-  const schemes = (keys.text('enforce.auth.schemes') ?? '').split(',').map((scheme) => scheme.trim()).filter((scheme) => scheme !== '');
-  if (schemes.length === 0) throw new ConfigError(`zookeeper.enforce.auth.enabled=true: ${SCHEMES} must be set as well`);
+  const schemes = (keys.text('enforce.auth.schemes') ?? '')
+    .split(',')
+    .map((scheme) => scheme.trim())
+    .filter((scheme) => scheme !== '');
+  if (schemes.length === 0)
+    throw new ConfigError(`zookeeper.enforce.auth.enabled=true: ${SCHEMES} must be set as well`);
   return new Set(schemes);
 }
 
@@ -44,8 +50,12 @@ function readEnforcedSchemes(properties: Properties): ReadonlySet<string> | null
  *
  * @throws ConfigError naming the scheme
  */
-export function checkEnforcedSchemes({ enforcedSchemes }: SecuritySettings, isKnown: (scheme: string) => boolean): void {
+export function checkEnforcedSchemes(
+  { enforcedSchemes }: SecuritySettings,
+  isKnown: (scheme: string) => boolean,
+): void {
   for (const scheme of enforcedSchemes ?? []) {
-    if (!isKnown(scheme)) throw new ConfigError(`${SCHEMES}: the authentication scheme ${scheme} is not available on this server`);
+    if (!isKnown(scheme))
+      throw new ConfigError(`${SCHEMES}: the authentication scheme ${scheme} is not available on this server`);
   }
 }

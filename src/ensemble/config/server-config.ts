@@ -35,8 +35,10 @@ export function readServerConfig(cfg: ZooCfg, logger: Logger): ServerConfig {
   const { properties } = cfg;
   const settings = readSettings(properties);
   refuseMissingParts(properties);
-  for (const leftOut of leftOutProperties(properties)) logger.log('warn', 'a setting is left out: it is for something that this server does not have', { ...leftOut });
-  for (const key of unknownProperties(properties)) logger.log('warn', 'a key that no server knows is passed over', { key });
+  for (const leftOut of leftOutProperties(properties))
+    logger.log('warn', 'a setting is left out: it is for something that this server does not have', { ...leftOut });
+  for (const key of unknownProperties(properties))
+    logger.log('warn', 'a key that no server knows is passed over', { key });
   return { ...cfg, settings, admin: readAdminSettings(properties), clientPorts: readClientPortSettings(cfg) };
 }
 

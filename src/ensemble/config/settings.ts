@@ -98,9 +98,13 @@ export function readSettings(properties: Properties): Settings {
     superDigest: keys.text('DigestAuthenticationProvider.superDigest'),
     digestAlgorithm: keys.text('DigestAuthenticationProvider.digestAlg') ?? '',
     digestAuthEnabled: flag('DigestAuthenticationProvider.enabled'),
-    saslInAcls: [...properties].some(([name, value]) => AUTH_PROVIDER.test(name) && value.trim() === SASL_PROVIDER_CLASS),
+    saslInAcls: [...properties].some(
+      ([name, value]) => AUTH_PROVIDER.test(name) && value.trim() === SASL_PROVIDER_CLASS,
+    ),
     saslAnyUser: keys.text('letAnySaslUserDoX'),
-    saslSuperUsers: new Set([...properties].flatMap(([name, value]) => (/^zookeeper\.superUser(\.|$)/.test(name) ? [value] : []))),
+    saslSuperUsers: new Set(
+      [...properties].flatMap(([name, value]) => (/^zookeeper\.superUser(\.|$)/.test(name) ? [value] : [])),
+    ),
     saslSuperPassword: keys.text('SASLAuthenticationProvider.superPassword'),
     saslSection: keys.text('sasl.serverconfig') ?? '',
     saslFailedMayStay: flag('allowSaslFailedClients'),
@@ -131,6 +135,9 @@ function readCompression(text: string): Settings['snapshotCompression'] {
 
 /** Two words may be asked whatever the list says (FourLetterCommands.isEnabled). */
 function readWords(text: string | null, readOnlyMode: boolean): ReadonlySet<string> | 'all' {
-  const words = (text ?? '').split(',').map((word) => word.trim()).filter((word) => word !== '');
+  const words = (text ?? '')
+    .split(',')
+    .map((word) => word.trim())
+    .filter((word) => word !== '');
   return words.includes('*') ? 'all' : new Set([...words, 'srvr', ...(readOnlyMode ? ['isro'] : [])]);
 }

@@ -47,11 +47,14 @@ const SUITES: ReadonlyMap<string, string> = new Map([
  * @throws ConfigError naming the first that is not known
  */
 export function parseCipherSuites(key: string, text: string): string {
-  return names(text).map((name) => {
-    const suite = SUITES.get(name);
-    if (suite === undefined) throw new ConfigError(`${key}: the cipher suite ${name === '' ? '(none)' : name} is not supported`);
-    return suite;
-  }).join(':');
+  return names(text)
+    .map((name) => {
+      const suite = SUITES.get(name);
+      if (suite === undefined)
+        throw new ConfigError(`${key}: the cipher suite ${name === '' ? '(none)' : name} is not supported`);
+      return suite;
+    })
+    .join(':');
 }
 
 /**
@@ -64,7 +67,9 @@ export function parseTlsVersions(key: string, text: string): readonly TlsVersion
   const given = names(text);
   for (const name of given) {
     if (!(TLS_VERSIONS as readonly string[]).includes(name)) {
-      throw new ConfigError(`${key}: the protocol ${name === '' ? '(none)' : name} is not supported; there are ${TLS_VERSIONS.join(' and ')}`);
+      throw new ConfigError(
+        `${key}: the protocol ${name === '' ? '(none)' : name} is not supported; there are ${TLS_VERSIONS.join(' and ')}`,
+      );
     }
   }
   return TLS_VERSIONS.filter((version) => given.includes(version));

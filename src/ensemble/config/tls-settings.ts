@@ -55,7 +55,9 @@ export function readTlsSettings(properties: Properties): TlsSettings {
   refuseUnsupported(properties);
   const port = readPortTls(properties, 'ssl.');
   if (port.clientAuth === 'need' && port.trustStore === null) {
-    throw new ConfigError('ssl.trustStore.location is not set: no client could show a certificate that is trusted; set it, or ssl.clientAuth=none');
+    throw new ConfigError(
+      'ssl.trustStore.location is not set: no client could show a certificate that is trusted; set it, or ssl.clientAuth=none',
+    );
   }
   const keys = new KeyReader(properties);
   return {
@@ -75,7 +77,8 @@ export function readPortTls(properties: Properties, prefix: string): PortTls {
   const keys = new KeyReader(properties, { blankIsUnset: true });
   const get = (name: string): string | null => keys.text(prefix + name)?.trim() ?? null;
   const keyStore = readStore(prefix, 'keyStore', get);
-  if (keyStore === null) throw new ConfigError(`${prefix}keyStore.location is not set: a port for TLS needs a key and a certificate`);
+  if (keyStore === null)
+    throw new ConfigError(`${prefix}keyStore.location is not set: a port for TLS needs a key and a certificate`);
   const suites = get('ciphersuites');
   const detectionMs = keys.whole(`${prefix}handshakeDetectionTimeoutMillis`);
   return {
@@ -94,7 +97,8 @@ function refuseUnsupported(properties: Properties): void {
     if (text !== undefined && parseFlag(key, text)) throw new ConfigError(`${key}=${text}: not supported`);
   }
   const supplier = properties.get(`${PREFIX}context.supplier.class`);
-  if (supplier !== undefined) throw new ConfigError(`ssl.context.supplier.class=${supplier}: a Java class cannot be used here`);
+  if (supplier !== undefined)
+    throw new ConfigError(`ssl.context.supplier.class=${supplier}: a Java class cannot be used here`);
   for (const name of properties.keys()) {
     // Not Apache's, but of builds that are about: whoever sets them counts on other identities than the subject's name.
     if (name.startsWith(`${PREFIX}x509.`)) throw new ConfigError(`${name.slice('zookeeper.'.length)}: not supported`);
@@ -105,7 +109,11 @@ function refuseUnsupported(properties: Properties): void {
   if (own !== X509_PROVIDER_CLASS) throw new ConfigError(`authProvider.x509=${own}: not supported`);
 }
 
-function readStore(prefix: string, name: 'keyStore' | 'trustStore', get: (name: string) => string | null): StoreSettings | null {
+function readStore(
+  prefix: string,
+  name: 'keyStore' | 'trustStore',
+  get: (name: string) => string | null,
+): StoreSettings | null {
   const location = get(`${name}.location`);
   if (location === null) return null;
   checkStoreType(`${prefix}${name}`, get(`${name}.type`));
@@ -121,7 +129,8 @@ function readStore(prefix: string, name: 'keyStore' | 'trustStore', get: (name: 
 const STORE_TYPES: ReadonlySet<string> = new Set(['PEM', 'PKCS12', 'JKS']);
 
 function checkStoreType(key: string, type: string | null): void {
-  if (type !== null && !STORE_TYPES.has(type.toUpperCase())) throw new ConfigError(`${key}.type=${type}: not supported; there are PEM, PKCS12 and JKS`);
+  if (type !== null && !STORE_TYPES.has(type.toUpperCase()))
+    throw new ConfigError(`${key}.type=${type}: not supported; there are PEM, PKCS12 and JKS`);
 }
 
 function readClientAuth(prefix: string, text: string | null): TlsSettings['clientAuth'] {
@@ -136,7 +145,8 @@ function readClientAuth(prefix: string, text: string | null): TlsSettings['clien
  */
 function readVersions(prefix: string, get: (name: string) => string | null): readonly TlsVersion[] {
   const protocol = get('protocol');
-  const highest = protocol === null || protocol === 'TLS' ? 'TLSv1.3' : parseTlsVersions(`${prefix}protocol`, protocol)[0];
+  const highest =
+    protocol === null || protocol === 'TLS' ? 'TLSv1.3' : parseTlsVersions(`${prefix}protocol`, protocol)[0];
   const enabled = get('enabledProtocols');
   if (enabled !== null) return parseTlsVersions(`${prefix}enabledProtocols`, enabled);
   return TLS_VERSIONS.slice(0, TLS_VERSIONS.indexOf(highest ?? 'TLSv1.3') + 1);

@@ -16,5 +16,7 @@ export function keysWithComments(text: string): string[] {
 
 /** What was wrong with a value, with a word on the comment behind it, if there is one. */
 export function withWordOnComments(message: string): string {
-  return COMMENT.test(message) ? `${message}. What stands behind a # belongs to the value: comments have lines of their own` : message;
+  return COMMENT.test(message)
+    ? `${message}. What stands behind a # belongs to the value: comments have lines of their own`
+    : message;
 }

@@ -46,7 +46,8 @@ const UNIT_MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as c
  */
 export function parseInterval(key: string, text: string, unit: keyof typeof UNIT_MS): number {
   const [, number = '', given = ''] = /^\s*([+-]?\d{1,10})(ms|[smhd])?\s*$/i.exec(text) ?? [];
-  if (number === '') throw new ConfigError(`${key}=${text}: a whole number is needed, with or without a unit: ms, s, m, h or d`);
+  if (number === '')
+    throw new ConfigError(`${key}=${text}: a whole number is needed, with or without a unit: ms, s, m, h or d`);
   return parseWhole(key, number) * UNIT_MS[(given === '' ? unit : given.toLowerCase()) as keyof typeof UNIT_MS];
 }
 
@@ -81,6 +82,7 @@ export function parseYesNo(key: string, text: string): boolean {
  */
 export function parseDecimal(key: string, text: string): number {
   const value = text.trim();
-  if (!/^[+-]?\d{1,15}(\.\d{0,15})?$|^[+-]?\.\d{1,15}$/.test(value)) throw new ConfigError(`${key}=${text}: a number is needed`);
+  if (!/^[+-]?\d{1,15}(\.\d{0,15})?$|^[+-]?\.\d{1,15}$/.test(value))
+    throw new ConfigError(`${key}=${text}: a number is needed`);
   return Number(value);
 }

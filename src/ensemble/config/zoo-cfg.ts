@@ -43,19 +43,23 @@ export interface ZooCfg {
 }
 
 /** Keys of an ensemble and of other parts that are not here yet. */
-const UNSUPPORTED = new Set([
-  'dynamicConfigFile', 'oraclePath',
-]);
+const UNSUPPORTED = new Set(['dynamicConfigFile', 'oraclePath']);
 const UNSUPPORTED_START = ['server.', 'group.', 'weight.'];
 /** Switches of such parts: they may stand in a file as long as they are off. */
 const UNSUPPORTED_WHEN_TRUE = new Set(['multiAddress.enabled']);
 /** Keys that only an ensemble uses; their values are checked all the same. */
 const ENSEMBLE_NUMBERS = new Set([
-  'initLimit', 'syncLimit', 'connectToLearnerMasterLimit', 'quorum.cnxn.threads.size',
+  'initLimit',
+  'syncLimit',
+  'connectToLearnerMasterLimit',
+  'quorum.cnxn.threads.size',
   'multiAddress.reachabilityCheckTimeoutMs',
 ]);
 const ENSEMBLE_FLAGS = new Set([
-  'standaloneEnabled', 'syncEnabled', 'quorumListenOnAllIPs', 'multiAddress.reachabilityCheckEnabled',
+  'standaloneEnabled',
+  'syncEnabled',
+  'quorumListenOnAllIPs',
+  'multiAddress.reachabilityCheckEnabled',
 ]);
 
 const PORT = { min: 0, max: 65_535 };
@@ -105,7 +109,11 @@ export interface ZooCfgOptions {
  * @param defines -D properties; a key of the file wins over the property of its name, as in Apache's server
  * @throws ConfigError one line naming what is missing, wrong or not supported
  */
-export function parseZooCfg(text: string, defines: Properties = new Map(), { elsewhere = () => false, portElsewhere = false }: ZooCfgOptions = {}): ZooCfg {
+export function parseZooCfg(
+  text: string,
+  defines: Properties = new Map(),
+  { elsewhere = () => false, portElsewhere = false }: ZooCfgOptions = {},
+): ZooCfg {
   const reader = new Reader(new Map([...parseProperties(text)].filter(([key]) => !elsewhere(key))));
   const cfg = readKeys(reader);
   const properties = new Map(defines);
@@ -131,7 +139,9 @@ function readKeys(reader: Reader): Omit<ZooCfg, 'properties'> {
   const minSessionTimeoutMs = optional(reader.whole('minSessionTimeout'), tickMs * 2);
   const maxSessionTimeoutMs = optional(reader.whole('maxSessionTimeout'), tickMs * 20);
   if (minSessionTimeoutMs > maxSessionTimeoutMs) {
-    throw new ConfigError(`minSessionTimeout=${minSessionTimeoutMs}: must not be above maxSessionTimeout=${maxSessionTimeoutMs}`);
+    throw new ConfigError(
+      `minSessionTimeout=${minSessionTimeoutMs}: must not be above maxSessionTimeout=${maxSessionTimeoutMs}`,
+    );
   }
   const portText = reader.string('clientPort');
   const securePortText = reader.string('secureClientPort');
@@ -149,7 +159,10 @@ function readKeys(reader: Reader): Omit<ZooCfg, 'properties'> {
     minSessionTimeoutMs,
     maxSessionTimeoutMs,
     snapRetainCount: Math.max(SNAPSHOTS_KEPT_MIN, reader.whole('autopurge.snapRetainCount')),
-    purgeIntervalMs: Math.max(0, parseInterval('autopurge.purgeInterval', reader.string('autopurge.purgeInterval') ?? '0', 'h')),
+    purgeIntervalMs: Math.max(
+      0,
+      parseInterval('autopurge.purgeInterval', reader.string('autopurge.purgeInterval') ?? '0', 'h'),
+    ),
     reconfigEnabled: reader.flag('reconfigEnabled'),
     localSessionsEnabled: reader.flag('localSessionsEnabled'),
     localSessionsUpgradingEnabled: reader.flag('localSessionsUpgradingEnabled'),
@@ -158,7 +171,10 @@ function readKeys(reader: Reader): Omit<ZooCfg, 'properties'> {
   return cfg;
 }
 
-function checkPorts({ clientPort, secureClientPort, secureClientPortAddress }: Omit<ZooCfg, 'properties'>, portElsewhere: boolean): void {
+function checkPorts(
+  { clientPort, secureClientPort, secureClientPortAddress }: Omit<ZooCfg, 'properties'>,
+  portElsewhere: boolean,
+): void {
   if (secureClientPort < 0 && secureClientPortAddress !== null) {
     throw new ConfigError('secureClientPortAddress is set, and secureClientPort is not');
   }
@@ -179,7 +195,8 @@ function checkEnsembleKeys(reader: Reader): void {
   }
   const peerType = reader.string('peerType');
   if (peerType === null || peerType.toLowerCase() === 'participant') return;
-  if (peerType.toLowerCase() === 'observer') throw new ConfigError('peerType=observer: an ensemble is not supported yet');
+  if (peerType.toLowerCase() === 'observer')
+    throw new ConfigError('peerType=observer: an ensemble is not supported yet');
   throw new ConfigError(`peerType=${peerType}: participant or observer is needed`);
 }
 

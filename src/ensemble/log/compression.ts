@@ -19,7 +19,10 @@ export class SnapshotCodecs {
   readonly #byEnding: ReadonlyMap<string, StreamCodec>;
 
   constructor(gzip: StreamCodec) {
-    this.#byEnding = new Map([['gz', gzip], ['snappy', { pack: snappyStream, unpack: snappyUnstream }]]);
+    this.#byEnding = new Map([
+      ['gz', gzip],
+      ['snappy', { pack: snappyStream, unpack: snappyUnstream }],
+    ]);
   }
 
   /** What the name of a compressed snapshot ends with. */
@@ -42,7 +45,11 @@ export class SnapshotCodecs {
     if (ending === null) return chunks;
     const codec = this.#byEnding.get(ending);
     if (codec !== undefined) return asWireErrors(codec.unpack(chunks));
-    throw new StorageError('SnapshotUnsupported', `${name} is compressed in a way (${ending}) that this server cannot read`, name);
+    throw new StorageError(
+      'SnapshotUnsupported',
+      `${name} is compressed in a way (${ending}) that this server cannot read`,
+      name,
+    );
   }
 }
 

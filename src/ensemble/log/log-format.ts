@@ -82,7 +82,13 @@ export function beginsAsLog(bytes: Uint8Array): boolean | null {
 
 /** @throws StorageError LogCorrupt, always */
 export function noLog(name: string): never {
-  throw corrupt({ file: name, offset: 0, what: 'it does not begin as a transaction log does', torn: false, entriesAfter: 0 });
+  throw corrupt({
+    file: name,
+    offset: 0,
+    what: 'it does not begin as a transaction log does',
+    torn: false,
+    entriesAfter: 0,
+  });
 }
 
 /** Where the entries of some bytes stop. */
@@ -118,7 +124,8 @@ export function* entriesIn(bytes: Uint8Array, base: number, fileBytes: number): 
     need = end - at;
     if (end > bytes.length) return stop(null);
     const txn = bytes.subarray(at + 12, end - 1);
-    if (view.getUint32(at) !== 0 || view.getUint32(at + 4) !== adler32(txn)) return stop('the checksum of an entry is wrong');
+    if (view.getUint32(at) !== 0 || view.getUint32(at + 4) !== adler32(txn))
+      return stop('the checksum of an entry is wrong');
     if (bytes[end - 1] !== ENTRY_MARK) return stop('the mark behind an entry is missing');
     const decoded = decodeEntry(txn);
     if (typeof decoded === 'string') return stop(`an entry cannot be read: ${decoded}`, true);
@@ -149,7 +156,8 @@ export function damageAt(file: string, { at, what, unknown }: Stop, rest: Uint8A
  * @throws StorageError LogCorrupt when the file is no log at all
  */
 export function* readLog(name: string, bytes: Uint8Array): Generator<LogEntry, Damage | null, undefined> {
-  if (beginsAsLog(bytes) !== true) return bytes.length < LOG_HEADER_BYTES || bytes.every((byte) => byte === 0) ? null : noLog(name);
+  if (beginsAsLog(bytes) !== true)
+    return bytes.length < LOG_HEADER_BYTES || bytes.every((byte) => byte === 0) ? null : noLog(name);
   const stop = yield* entriesIn(bytes.subarray(LOG_HEADER_BYTES), LOG_HEADER_BYTES, bytes.length);
   return damageAt(name, stop, bytes, 0);
 }

@@ -4,7 +4,16 @@
  */
 
 import { concatBytes } from '../../base/bytes.ts';
-import { beginsAsLog, damageAt, entriesIn, LOG_HEADER_BYTES, noLog, type Damage, type LogEntry, type Stop } from './log-format.ts';
+import {
+  beginsAsLog,
+  damageAt,
+  entriesIn,
+  LOG_HEADER_BYTES,
+  noLog,
+  type Damage,
+  type LogEntry,
+  type Stop,
+} from './log-format.ts';
 import { isAllZero, SECTOR_BYTES } from './log-tail.ts';
 import type { Storage } from './storage.ts';
 import { chunksOf, reading } from './storage-access.ts';
@@ -19,19 +28,29 @@ const REST_BYTES_MAX = 1024 * 1024 * 1024;
  * @returns what is wrong with the end of the file; null for a clean end
  * @throws StorageError LogCorrupt when the file is no log at all, ReadFailed when the disk refuses
  */
-export async function readLogFile(storage: Pick<Storage, 'size' | 'stream'>, name: string, take: (entry: LogEntry) => void): Promise<Damage | null> {
+export async function readLogFile(
+  storage: Pick<Storage, 'size' | 'stream'>,
+  name: string,
+  take: (entry: LogEntry) => void,
+): Promise<Damage | null> {
   const fileBytes = await reading(name, storage.size(name));
   if (fileBytes < LOG_HEADER_BYTES) return null;
   const stop = await readEntries(storage, name, fileBytes, take);
   if (stop === null) return (await restOf(storage, name, 0)) === NOTHING ? null : noLog(name);
   const from = Math.floor(stop.at / SECTOR_BYTES) * SECTOR_BYTES;
   const rest = await restOf(storage, name, from);
-  if (rest === TOO_MUCH) return { file: name, offset: stop.at, what: stop.what ?? 'an entry is cut short', torn: false, entriesAfter: 0 };
+  if (rest === TOO_MUCH)
+    return { file: name, offset: stop.at, what: stop.what ?? 'an entry is cut short', torn: false, entriesAfter: 0 };
   return damageAt(name, stop, rest, from);
 }
 
 /** @returns null when the file does not begin as a log */
-async function readEntries(storage: Pick<Storage, 'size' | 'stream'>, name: string, fileBytes: number, take: (entry: LogEntry) => void): Promise<Stop | null> {
+async function readEntries(
+  storage: Pick<Storage, 'size' | 'stream'>,
+  name: string,
+  fileBytes: number,
+  take: (entry: LogEntry) => void,
+): Promise<Stop | null> {
   let stop: Stop = { at: LOG_HEADER_BYTES, what: null, unknown: false, need: 0 };
   let begun = false;
   let waiting: Uint8Array[] = [];

@@ -44,7 +44,11 @@ export function examineTail(bytes: Uint8Array, at: number): Tail | null {
 
 /** Whether there is nothing but zeros. */
 export function isAllZero(bytes: Uint8Array): boolean {
-  const words = new Int32Array(bytes.buffer, bytes.byteOffset % 4 === 0 ? bytes.byteOffset : 0, bytes.byteOffset % 4 === 0 ? bytes.length >> 2 : 0);
+  const words = new Int32Array(
+    bytes.buffer,
+    bytes.byteOffset % 4 === 0 ? bytes.byteOffset : 0,
+    bytes.byteOffset % 4 === 0 ? bytes.length >> 2 : 0,
+  );
   for (let i = 0; i < words.length; i++) if (words[i] !== 0) return false;
   return isZero(bytes, words.length * 4, bytes.length);
 }
@@ -89,10 +93,11 @@ function isWholeBut(bytes: Uint8Array, at: number, dataEnd: number): boolean {
 function countEntries(bytes: Uint8Array, from: number): number {
   const view = viewOf(bytes);
   let count = 0;
-  for (let at = from; at + OVERHEAD_BYTES + TXN_BYTES_MIN <= bytes.length; ) {
+  for (let at = from; at + OVERHEAD_BYTES + TXN_BYTES_MIN <= bytes.length;) {
     const length = view.getInt32(at + LENGTH_AT);
     const end = at + length + OVERHEAD_BYTES;
-    const looksWhole = length >= TXN_BYTES_MIN && end <= bytes.length && bytes[end - 1] === MARK && view.getUint32(at) === 0;
+    const looksWhole =
+      length >= TXN_BYTES_MIN && end <= bytes.length && bytes[end - 1] === MARK && view.getUint32(at) === 0;
     if (looksWhole && view.getUint32(at + CHECKSUM_AT) === adler32(bytes.subarray(at + TXN_AT, end - 1))) {
       count++;
       at = end;

@@ -42,7 +42,11 @@ export async function purge(storage: Storage, keep: number, logs: Storage = stor
   return removed;
 }
 
-async function oldestOfNewest(storage: Storage, snapshots: readonly NamedFile[], keep: number): Promise<NamedFile | null> {
+async function oldestOfNewest(
+  storage: Storage,
+  snapshots: readonly NamedFile[],
+  keep: number,
+): Promise<NamedFile | null> {
   let oldest: NamedFile | null = null;
   let found = 0;
   for (let i = snapshots.length - 1; i >= 0 && found < keep; i--) {

@@ -80,7 +80,15 @@ export async function recover<T extends SnapshotTarget>(
   const base = await readNewest(storage, snapshots, logs, options, logger);
   const snapshotMs = nowMs() - startedMs;
   if (base === null) {
-    return { target: options.newTarget(), zxid: 0n, snapshot: null, txnsReplayed: 0, snapshotMs, replayMs: 0, fresh: true };
+    return {
+      target: options.newTarget(),
+      zxid: 0n,
+      snapshot: null,
+      txnsReplayed: 0,
+      snapshotMs,
+      replayMs: 0,
+      fresh: true,
+    };
   }
   const replay = new Replay(base.target, base.zxid, base.snapshot !== null);
   for (const { name } of logsCovering(logs, base.zxid)) {
@@ -98,7 +106,15 @@ export async function recover<T extends SnapshotTarget>(
     await repairing(name, logStorage.remove(name));
   }
   logger.log('info', 'data recovered', { snapshot: base.snapshot, txns: replay.count, zxid: formatId(replay.zxid) });
-  return { target: base.target, zxid: replay.zxid, snapshot: base.snapshot, txnsReplayed: replay.count, snapshotMs, replayMs: nowMs() - startedMs - snapshotMs, fresh: false };
+  return {
+    target: base.target,
+    zxid: replay.zxid,
+    snapshot: base.snapshot,
+    txnsReplayed: replay.count,
+    snapshotMs,
+    replayMs: nowMs() - startedMs - snapshotMs,
+    fresh: false,
+  };
 }
 
 /** Files in the wrong directory would be passed over (FileTxnSnapLog.checkLogDir, checkSnapDir). */
@@ -106,10 +122,18 @@ function checkPlaces(names: readonly string[], logNames: readonly string[]): voi
   const [log] = logsOf(names);
   const [snapshot] = snapshotsOf(logNames);
   if (log !== undefined) {
-    throw new StorageError('Misplaced', `${log.name} lies in dataDir, but dataLogDir says that logs lie elsewhere: move all logs there, or take dataLogDir away`, log.name);
+    throw new StorageError(
+      'Misplaced',
+      `${log.name} lies in dataDir, but dataLogDir says that logs lie elsewhere: move all logs there, or take dataLogDir away`,
+      log.name,
+    );
   }
   if (snapshot !== undefined) {
-    throw new StorageError('Misplaced', `${snapshot.name} lies in dataLogDir, but snapshots belong in dataDir: move it there, or correct the two settings`, snapshot.name);
+    throw new StorageError(
+      'Misplaced',
+      `${snapshot.name} lies in dataLogDir, but snapshots belong in dataDir: move it there, or correct the two settings`,
+      snapshot.name,
+    );
   }
 }
 
@@ -122,7 +146,12 @@ async function cutOff(storage: Storage, damage: Damage, logger: Logger): Promise
   if (entriesAfter > 0) {
     await repairing(file, storage.writeWhole(`torn-end-of-${file}-at-${offset}`, chunksOf(storage, file, offset)));
   }
-  logger.log('warn', 'the unfinished end of a log is cut off: it was never acknowledged', { file, offset, what, entriesAfter });
+  logger.log('warn', 'the unfinished end of a log is cut off: it was never acknowledged', {
+    file,
+    offset,
+    what,
+    entriesAfter,
+  });
   await repairing(file, storage.truncate(file, offset));
 }
 
@@ -150,7 +179,8 @@ async function readNewest<T extends SnapshotTarget>(
   // A first start that was cut short leaves an unfinished snapshot of nothing, and no log.
   const firstStart = logs.length === 0 && snapshots.every(({ zxid }) => zxid === 0n);
   const [complaint] = complaints;
-  if (complaint !== undefined && !(firstStart && complaint.code === 'SnapshotCorrupt')) throw unusable(complaint, complaints.length);
+  if (complaint !== undefined && !(firstStart && complaint.code === 'SnapshotCorrupt'))
+    throw unusable(complaint, complaints.length);
   if (logs.length === 0) return null;
   if (options.trustEmpty !== true) throw missing(logs);
   logger.log('warn', 'there is no snapshot; starting from the logs alone, as told', { first: logs[0]?.name });

@@ -52,7 +52,8 @@ export class Replay {
     const { zxid } = txn.header;
     // The snapshot has it, or a file before had it.
     if (zxid <= this.zxid) return;
-    if (this.#anchored && !follows(this.zxid, zxid)) throw this.#damage === null ? gap(name, this.zxid, zxid) : corrupt(this.#damage);
+    if (this.#anchored && !follows(this.zxid, zxid))
+      throw this.#damage === null ? gap(name, this.zxid, zxid) : corrupt(this.#damage);
     this.#damage = null;
     this.#target.replay(txn);
     this.zxid = zxid;

@@ -50,7 +50,8 @@ export async function* snappyUnstream(chunks: Chunks): AsyncIterableIterator<Uin
       const length = new DataView(held.buffer, held.byteOffset + at).getInt32(0);
       const isHeader = length === HEADER_AS_LENGTH;
       if (!begun && !isHeader) throw new SnappyError('it does not begin as a snappy stream does');
-      if (!isHeader && (length < 0 || length > BLOCK_BYTES_MAX)) throw new SnappyError(`a snappy block of ${length} bytes`);
+      if (!isHeader && (length < 0 || length > BLOCK_BYTES_MAX))
+        throw new SnappyError(`a snappy block of ${length} bytes`);
       const bytes = isHeader ? HEADER.length : LENGTH_BYTES + length;
       if (held.length - at < bytes) break;
       if (isHeader) checkMagic(held.subarray(at));

@@ -84,7 +84,8 @@ export class SnapshotFeed {
   async more(): Promise<void> {
     void this.adler;
     const unread = this.#window.subarray(this.#reader.offset);
-    if (unread.length + this.#missing > VALUE_BYTES_MAX) throw new WireError(`a value of more than ${VALUE_BYTES_MAX} bytes`);
+    if (unread.length + this.#missing > VALUE_BYTES_MAX)
+      throw new WireError(`a value of more than ${VALUE_BYTES_MAX} bytes`);
     this.#passed += this.#reader.offset;
     this.#window = concatBytes([unread, ...(await this.#atLeast(this.#missing))]);
     this.#missing = 1;
@@ -100,7 +101,7 @@ export class SnapshotFeed {
   /** So many bytes at one go that a large value is not copied again for every chunk; fewer only at the stream's end. */
   async #atLeast(bytes: number): Promise<readonly Uint8Array[]> {
     const chunks: Uint8Array[] = [];
-    for (let have = 0; have < bytes && !this.#ended; ) {
+    for (let have = 0; have < bytes && !this.#ended;) {
       const { done, value } = await this.#chunks.next();
       if (done === true) {
         this.#ended = true;

@@ -9,7 +9,13 @@ import { WireError } from '../../model/errors.ts';
 import { vector } from '../../wire/jute/codec.ts';
 import type { JuteReader } from '../../wire/jute/jute-reader.ts';
 import { AclRecord } from '../../wire/records/shared.ts';
-import type { SnapshotAcl, SnapshotNode, SnapshotSession, SnapshotTarget, ZxidDigest } from '../txn/snapshot-content.ts';
+import type {
+  SnapshotAcl,
+  SnapshotNode,
+  SnapshotSession,
+  SnapshotTarget,
+  ZxidDigest,
+} from '../txn/snapshot-content.ts';
 import type { Chunks } from './stream-codec.ts';
 import { DIGEST_BYTES, LAST_ZXID_BYTES, SEAL_BYTES, SNAPSHOT_MAGIC } from './snapshot-format.ts';
 import { MORE, SnapshotFeed } from './snapshot-feed.ts';
@@ -41,7 +47,12 @@ export async function readSnapshot(name: string, zxid: bigint, chunks: Chunks, t
     target.finish(zxid, (await readTail(feed)).digest);
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
-    throw new StorageError('SnapshotCorrupt', `${name} is damaged at byte ${feed.offset}: ${error.message}`, name, feed.offset);
+    throw new StorageError(
+      'SnapshotCorrupt',
+      `${name} is damaged at byte ${feed.offset}: ${error.message}`,
+      name,
+      feed.offset,
+    );
   } finally {
     await feed.close();
   }
@@ -78,7 +89,12 @@ export async function readNamelessSnapshot(chunks: Chunks, target: SnapshotTarge
     return zxid;
   } catch (error) {
     if (!(error instanceof WireError)) throw error;
-    throw new StorageError('SnapshotCorrupt', `the snapshot is damaged at byte ${feed.offset}: ${error.message}`, null, feed.offset);
+    throw new StorageError(
+      'SnapshotCorrupt',
+      `the snapshot is damaged at byte ${feed.offset}: ${error.message}`,
+      null,
+      feed.offset,
+    );
   } finally {
     await feed.close();
   }
@@ -97,9 +113,12 @@ export async function readContent(feed: SnapshotFeed, target: SnapshotContent): 
 }
 
 async function readEach<T>(
-  feed: SnapshotFeed, count: number, read: (reader: JuteReader) => T, add: (item: T) => void,
+  feed: SnapshotFeed,
+  count: number,
+  read: (reader: JuteReader) => T,
+  add: (item: T) => void,
 ): Promise<void> {
-  for (let left = count; left > 0; ) {
+  for (let left = count; left > 0;) {
     const item = feed.take(read);
     if (item === MORE) {
       await feed.more();
@@ -145,8 +164,10 @@ function readNode(reader: JuteReader): SnapshotNode | null {
 }
 
 /** The digest and the last zxid, which older servers do not write. */
-async function readTail(feed: SnapshotFeed): Promise<{ readonly digest: ZxidDigest | null; readonly lastZxid: bigint | null }> {
-  for (let before = -1; feed.remaining <= TAIL_BYTES_MAX && feed.remaining !== before; ) {
+async function readTail(
+  feed: SnapshotFeed,
+): Promise<{ readonly digest: ZxidDigest | null; readonly lastZxid: bigint | null }> {
+  for (let before = -1; feed.remaining <= TAIL_BYTES_MAX && feed.remaining !== before;) {
     before = feed.remaining;
     await feed.more();
   }

@@ -27,7 +27,11 @@ export async function repairing<T>(name: string, answer: Promise<T>): Promise<T>
 }
 
 /** A file in pieces, from an offset on. @throws StorageError ReadFailed */
-export async function* chunksOf(storage: Pick<Storage, 'stream'>, name: string, from = 0): AsyncIterableIterator<Uint8Array> {
+export async function* chunksOf(
+  storage: Pick<Storage, 'stream'>,
+  name: string,
+  from = 0,
+): AsyncIterableIterator<Uint8Array> {
   const chunks = storage.stream(name, from)[Symbol.asyncIterator]();
   try {
     for (;;) {

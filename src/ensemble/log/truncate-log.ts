@@ -22,7 +22,12 @@ import type { SnapshotTarget } from '../txn/snapshot-content.ts';
  *
  * @returns whether it was done
  */
-export async function truncateAfter(snapshots: Storage, logs: Storage, zxid: bigint, codecs: SnapshotCodecs): Promise<boolean> {
+export async function truncateAfter(
+  snapshots: Storage,
+  logs: Storage,
+  zxid: bigint,
+  codecs: SnapshotCodecs,
+): Promise<boolean> {
   const early = snapshotsOf(await snapshots.list()).filter((file) => file.zxid <= zxid);
   const newest = early.at(-1);
   // One that was written while the server was at work may have more than its name says. The ones before it were whole
@@ -62,7 +67,11 @@ async function reachOf(snapshots: Storage, { name, zxid }: NamedFile, codecs: Sn
   let reach = zxid;
   const nothing = (): void => undefined;
   const target: SnapshotTarget = {
-    addSession: nothing, addAcl: nothing, addNode: nothing, replay: nothing, awaitedDigest: null,
+    addSession: nothing,
+    addAcl: nothing,
+    addNode: nothing,
+    replay: nothing,
+    awaitedDigest: null,
     finish: (_zxid, digest) => {
       if (digest !== null && digest.zxid > reach) reach = digest.zxid;
     },
@@ -78,12 +87,16 @@ async function reachOf(snapshots: Storage, { name, zxid }: NamedFile, codecs: Sn
 
 /** The same without looking whether enough is left: what is to come takes the place of all. */
 export async function removeAfter(snapshots: Storage, logs: Storage, zxid: bigint): Promise<void> {
-  for (const { name } of snapshotsOf(await snapshots.list()).filter((file) => file.zxid > zxid).reverse()) await snapshots.remove(name);
+  for (const { name } of snapshotsOf(await snapshots.list())
+    .filter((file) => file.zxid > zxid)
+    .reverse())
+    await snapshots.remove(name);
   const files = logsOf(await logs.list());
   for (const { name } of files.filter((file) => file.zxid > zxid).reverse()) await logs.remove(name);
   // Apache's followers write transactions again when they live through a change of the leader, in a new file as well:
   // then the file before has more than is wanted, too.
-  for (const { name } of files.filter((file) => file.zxid <= zxid).reverse()) if (!(await cut(logs, name, zxid))) return;
+  for (const { name } of files.filter((file) => file.zxid <= zxid).reverse())
+    if (!(await cut(logs, name, zxid))) return;
 }
 
 /** Ends a log before its first transaction that is beyond. @returns whether there was one */

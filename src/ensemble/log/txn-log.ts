@@ -94,7 +94,8 @@ export class TxnLog {
   append(bytes: Uint8Array, zxid: bigint): void {
     // Asked first: every write passes here, and the messages take longer to make than the rest.
     if (bytes.length === 0) invariant(false, `an empty transaction ${formatId(zxid)}`);
-    if (this.#lastZxid !== null && zxid <= this.#lastZxid) invariant(false, `${formatId(zxid)} logged after ${formatId(this.#lastZxid)}`);
+    if (this.#lastZxid !== null && zxid <= this.#lastZxid)
+      invariant(false, `${formatId(zxid)} logged after ${formatId(this.#lastZxid)}`);
     this.#lastZxid = zxid;
     if (this.#rolled) this.#begin(logName(zxid));
     const entryBytes = this.#batch().add(bytes);

@@ -18,7 +18,11 @@ export interface AuthenticationParts {
 }
 
 /** The network with proofs in front of every conversation on the leader port. The election port has its own, behind greetings. */
-export function authenticatedNetwork(network: QuorumNetwork, auth: PeerAuth, parts: AuthenticationParts): QuorumNetwork {
+export function authenticatedNetwork(
+  network: QuorumNetwork,
+  auth: PeerAuth,
+  parts: AuthenticationParts,
+): QuorumNetwork {
   const lines = new RepeatedLines(parts.logger, () => parts.clock.monotonicMs());
   return {
     election: (onInput) => network.election(onInput),
@@ -26,7 +30,10 @@ export function authenticatedNetwork(network: QuorumNetwork, auth: PeerAuth, par
       const waiting = new Set<ProvingHandler>();
       const listener = await network.listen(at, (socket) => {
         const handler = new ProvingHandler(socket, auth.called(), parts, accept, (reason) => {
-          lines.warn(`learner ${socket.remoteAddress}`, 'a learner is not let in', { remote: socket.remoteAddress, reason });
+          lines.warn(`learner ${socket.remoteAddress}`, 'a learner is not let in', {
+            remote: socket.remoteAddress,
+            reason,
+          });
         });
         waiting.add(handler);
         handler.decided = () => waiting.delete(handler);
@@ -47,11 +54,19 @@ export function authenticatedNetwork(network: QuorumNetwork, auth: PeerAuth, par
         network.connect(options, onOpen, onFail);
         return;
       }
-      network.connect(options, (socket) => new ProvingHandler(socket, caller(), parts, onOpen, (reason) => {
-        const { host, port } = options.to;
-        lines.warn(`leader ${host}:${port}`, 'a leader does not let this server in', { leader: `${host}:${port}`, reason });
-        onFail(reason);
-      }), onFail);
+      network.connect(
+        options,
+        (socket) =>
+          new ProvingHandler(socket, caller(), parts, onOpen, (reason) => {
+            const { host, port } = options.to;
+            lines.warn(`leader ${host}:${port}`, 'a leader does not let this server in', {
+              leader: `${host}:${port}`,
+              reason,
+            });
+            onFail(reason);
+          }),
+        onFail,
+      );
     },
   };
 }
@@ -69,8 +84,11 @@ class ProvingHandler implements SocketHandler {
   decided: () => void = () => undefined;
 
   constructor(
-    socket: ClientSocket, exchange: AuthExchange, { clock, timeoutMs }: AuthenticationParts,
-    open: (socket: ClientSocket) => SocketHandler | null, fail: (reason: string) => void,
+    socket: ClientSocket,
+    exchange: AuthExchange,
+    { clock, timeoutMs }: AuthenticationParts,
+    open: (socket: ClientSocket) => SocketHandler | null,
+    fail: (reason: string) => void,
   ) {
     this.#socket = socket;
     this.#exchange = exchange;

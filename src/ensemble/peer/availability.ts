@@ -36,7 +36,8 @@ export class Availability {
    * to count; Apache's servers then take the time since their machine was started for it.
    */
   elected(observes: boolean): void {
-    if (this.#lookingMs !== null && !observes) this.#stats.add('election_time', this.#clock.monotonicMs() - this.#lookingMs);
+    if (this.#lookingMs !== null && !observes)
+      this.#stats.add('election_time', this.#clock.monotonicMs() - this.#lookingMs);
     this.#lookingMs = null;
   }
 

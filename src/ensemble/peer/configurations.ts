@@ -54,7 +54,9 @@ export function lastSeenAtStart(logged: string | null, next: string | null, last
     const read = text === null ? '' : readAgreed(text);
     return typeof read === 'string' ? null : read;
   });
-  return fromFile !== null && fromFile.version > lastZxid && fromFile.version > (fromLog?.version ?? 0n) ? fromFile : fromLog;
+  return fromFile !== null && fromFile.version > lastZxid && fromFile.version > (fromLog?.version ?? 0n)
+    ? fromFile
+    : fromLog;
 }
 
 export class Configurations {
@@ -67,7 +69,13 @@ export class Configurations {
   #toldOf: Membership | null = null;
 
   /** @param lastSeen as the tree or the disk remember it; null: the one in force */
-  constructor(current: Membership, lastSeen: Membership | null, options: ConfigurationsOptions, files: ConfigFiles | null, onChange: (memberships: Memberships) => void) {
+  constructor(
+    current: Membership,
+    lastSeen: Membership | null,
+    options: ConfigurationsOptions,
+    files: ConfigFiles | null,
+    onChange: (memberships: Memberships) => void,
+  ) {
     this.#current = current;
     this.#lastSeen = lastSeen !== null && lastSeen.version > current.version ? lastSeen : current;
     this.#options = options;
@@ -86,7 +94,11 @@ export class Configurations {
     const which = [this.#lastSeen, this.#current].find(({ unread }) => unread !== null) ?? null;
     if (which === null || which === this.#toldOf) return;
     this.#toldOf = which;
-    this.#options.logger?.log('warn', 'this server follows and does not stand for election: it cannot read all of the configuration that the ensemble has agreed on, which a later version may have made', { problem: which.unread?.problem, version: which.version });
+    this.#options.logger?.log(
+      'warn',
+      'this server follows and does not stand for election: it cannot read all of the configuration that the ensemble has agreed on, which a later version may have made',
+      { problem: which.unread?.problem, version: which.version },
+    );
   }
 
   get current(): Membership {
@@ -164,7 +176,8 @@ export class Configurations {
   judge(synced: () => ReadonlySet<bigint>): Reconfigure {
     return (request, zxid) => {
       if (this.pending) throw new KeeperError(ErrorCode.ReconfigInProgress);
-      if (request.curConfigId !== -1n && request.curConfigId !== this.#lastSeen.version) throw new KeeperError(ErrorCode.BadVersion);
+      if (request.curConfigId !== -1n && request.curConfigId !== this.#lastSeen.version)
+        throw new KeeperError(ErrorCode.BadVersion);
       const next = this.#next(request, zxid);
       if (!next.verifier.hasQuorum(synced())) throw new KeeperError(ErrorCode.NewConfigNoQuorum);
       return encodeUtf8(formatMembership(next));
@@ -185,7 +198,12 @@ export class Configurations {
  * Who leads when a configuration is in force (Leader.getDesignatedLeader): the present leader if it stays where it is,
  * else the voter that has the most.
  */
-export function designateLeader(next: Membership, previous: Membership, sid: bigint, acked: ReadonlyMap<bigint, bigint>): bigint {
+export function designateLeader(
+  next: Membership,
+  previous: Membership,
+  sid: bigint,
+  acked: ReadonlyMap<bigint, bigint>,
+): bigint {
   if (next.verifier.isVoter(sid) && keepsLeader(previous, next, sid)) return sid;
   let best = sid;
   let bestZxid = -1n;
@@ -205,8 +223,14 @@ function roleIn({ members }: Membership, sid: bigint): MemberRole {
 
 /** A voter of both, at the same quorum address. */
 function keepsLeader(previous: Membership, next: Membership, leader: bigint): boolean {
-  const [before, after] = [previous, next].map(({ members, verifier }) => (verifier.isVoter(leader) ? members.get(leader) : undefined));
+  const [before, after] = [previous, next].map(({ members, verifier }) =>
+    verifier.isVoter(leader) ? members.get(leader) : undefined,
+  );
   if (before === undefined || after === undefined) return false;
-  const quorumAddress = (spec: typeof before): string => formatServerSpec({ ...withoutClients(spec), addresses: spec.addresses.map((one) => ({ ...one, electionPort: 0 })) });
+  const quorumAddress = (spec: typeof before): string =>
+    formatServerSpec({
+      ...withoutClients(spec),
+      addresses: spec.addresses.map((one) => ({ ...one, electionPort: 0 })),
+    });
   return quorumAddress(before) === quorumAddress(after);
 }

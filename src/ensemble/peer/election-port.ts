@@ -16,7 +16,9 @@ const BETWEEN_MS = 1_000;
 
 /** @throws ListenError when it is not free at the last try */
 export async function listenForElections(
-  network: ElectionNetwork, { host, port, attempts }: ElectionPort, { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
+  network: ElectionNetwork,
+  { host, port, attempts }: ElectionPort,
+  { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
 ): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {

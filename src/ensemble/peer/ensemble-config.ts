@@ -58,9 +58,20 @@ export function readEnsembleConfig(text: string, dynamic: DynamicConfig | null):
     if (value === undefined) throw new ConfigError(`${key} is not set, which an ensemble needs`);
     return parseWhole(key, value, { min: 1 });
   };
-  const connectLimit = parseWhole('connectToLearnerMasterLimit', entries.get('connectToLearnerMasterLimit')?.trim() ?? '0', { min: 0 });
+  const connectLimit = parseWhole(
+    'connectToLearnerMasterLimit',
+    entries.get('connectToLearnerMasterLimit')?.trim() ?? '0',
+    { min: 0 },
+  );
   const onAllAddresses = flagOf(entries, 'quorumListenOnAllIPs', false);
-  return { membership, initLimit: limit('initLimit'), syncLimit: limit('syncLimit'), standaloneEnabled, connectLimit, onAllAddresses };
+  return {
+    membership,
+    initLimit: limit('initLimit'),
+    syncLimit: limit('syncLimit'),
+    standaloneEnabled,
+    connectLimit,
+    onAllAddresses,
+  };
 }
 
 /**
@@ -83,10 +94,14 @@ function readMembers(entries: ReadonlyMap<string, string>, dynamic: DynamicConfi
     const here = [...entries.keys()].find((key) => isMembershipKey(key) && key !== 'version');
     if (here !== undefined) throw new ConfigError(`${here}: with dynamicConfigFile it belongs into that file`);
     const strange = [...there.keys()].find((key) => !isMembershipKey(key));
-    if (strange !== undefined) throw new ConfigError(`${strange}: stands in the dynamic file, where only server, group, weight and version may`);
+    if (strange !== undefined)
+      throw new ConfigError(`${strange}: stands in the dynamic file, where only server, group, weight and version may`);
   }
   if (![...there.keys()].some(isMembershipKey)) return null;
-  const options = { standaloneEnabled: flagOf(entries, 'standaloneEnabled', true), multiAddress: flagOf(entries, 'multiAddress.enabled', false) };
+  const options = {
+    standaloneEnabled: flagOf(entries, 'standaloneEnabled', true),
+    multiAddress: flagOf(entries, 'multiAddress.enabled', false),
+  };
   const read = parseMembership(there, options);
   return dynamic === null ? read : withVersion(read, dynamic.version);
 }
@@ -105,8 +120,10 @@ function flagOf(entries: ReadonlyMap<string, string>, key: string, fallback: boo
 export function readMyId(myid: string, { members }: Membership): bigint {
   const digits = myid.trim();
   const sid = /^\d{1,19}$/.test(digits) ? BigInt(digits) : null;
-  if (sid === null || sid > SID_MAX) throw new ConfigError(`myid holds ${JSON.stringify(digits)}; a number from 0 to ${SID_MAX} is needed`);
-  if (!members.has(sid)) throw new ConfigError(`myid says server ${sid}, and there is no server.${sid} in the configuration`);
+  if (sid === null || sid > SID_MAX)
+    throw new ConfigError(`myid holds ${JSON.stringify(digits)}; a number from 0 to ${SID_MAX} is needed`);
+  if (!members.has(sid))
+    throw new ConfigError(`myid says server ${sid}, and there is no server.${sid} in the configuration`);
   return sid;
 }
 
@@ -118,26 +135,38 @@ export function readMyId(myid: string, { members }: Membership): bigint {
  * @param addressOf the address that a host has; the host itself where none is found
  * @throws ConfigError naming both
  */
-export async function withClientOfLine(config: ZooCfg, { members }: Membership, sid: bigint, addressOf: (host: string) => Promise<string>): Promise<ZooCfg> {
+export async function withClientOfLine(
+  config: ZooCfg,
+  { members }: Membership,
+  sid: bigint,
+  addressOf: (host: string) => Promise<string>,
+): Promise<ZooCfg> {
   const { client = null, secureClient = null } = members.get(sid) ?? {};
   const check = async (key: string, at: Endpoint, port: number, address: string | null): Promise<void> => {
     if (port < 0) return;
-    const sameHost = address === null || ANY_HOSTS.has(address) || (await addressOf(address)) === (await addressOf(at.host));
+    const sameHost =
+      address === null || ANY_HOSTS.has(address) || (await addressOf(address)) === (await addressOf(at.host));
     if (port === at.port && sameHost) return;
     const here = address === null ? '' : ` and ${key}Address=${address}`;
-    throw new ConfigError(`${key}=${port}${here}: server.${sid} says that clients come to ${at.host}, port ${at.port}; leave out one of the two`);
+    throw new ConfigError(
+      `${key}=${port}${here}: server.${sid} says that clients come to ${at.host}, port ${at.port}; leave out one of the two`,
+    );
   };
   if (client !== null) await check('clientPort', client, config.clientPort, config.clientPortAddress);
-  if (secureClient !== null) await check('secureClientPort', secureClient, config.secureClientPort, config.secureClientPortAddress);
+  if (secureClient !== null)
+    await check('secureClientPort', secureClient, config.secureClientPort, config.secureClientPortAddress);
   return {
     ...config,
     ...(client === null ? {} : { clientPort: client.port, clientPortAddress: client.host }),
-    ...(secureClient === null ? {} : { secureClientPort: secureClient.port, secureClientPortAddress: secureClient.host }),
+    ...(secureClient === null
+      ? {}
+      : { secureClientPort: secureClient.port, secureClientPortAddress: secureClient.host }),
   };
 }
 
 /** What the server's own line says of its role counts; this key is only looked at. */
 function checkPeerType(text: string | undefined): void {
   const word = text?.trim().toLowerCase() ?? 'participant';
-  if (word !== 'observer' && word !== 'participant') throw new ConfigError(`peerType=${text}: participant or observer is needed`);
+  if (word !== 'observer' && word !== 'participant')
+    throw new ConfigError(`peerType=${text}: participant or observer is needed`);
 }

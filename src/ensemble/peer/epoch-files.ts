@@ -41,13 +41,18 @@ export class EpochFiles {
     const current = names.has(CURRENT) ? await read(storage, CURRENT) : logged;
     const accepted = names.has(ACCEPTED) ? await read(storage, ACCEPTED) : Math.max(current, logged);
     if (accepted < current) {
-      throw new StorageError('LogCorrupt', `acceptedEpoch says ${accepted}, and currentEpoch ${current}, which is later: one of them is damaged. ${COPY}`, ACCEPTED);
+      throw new StorageError(
+        'LogCorrupt',
+        `acceptedEpoch says ${accepted}, and currentEpoch ${current}, which is later: one of them is damaged. ${COPY}`,
+        ACCEPTED,
+      );
     }
     const files = new EpochFiles(storage, accepted, current);
     // The log is ahead of the file when the server stopped while it took over a leader's history.
     if (logged > current) await files.setCurrent(logged);
     else if (!names.has(CURRENT)) await files.setCurrent(current);
-    if (files.current > files.accepted || !names.has(ACCEPTED)) await files.setAccepted(Math.max(accepted, files.current));
+    if (files.current > files.accepted || !names.has(ACCEPTED))
+      await files.setAccepted(Math.max(accepted, files.current));
     return files;
   }
 
@@ -71,7 +76,8 @@ export class EpochFiles {
 async function read(storage: Storage, name: string): Promise<number> {
   const text = decodeUtf8(await storage.read(name)).trim();
   const epoch = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
-  if (Number.isNaN(epoch)) throw new StorageError('LogCorrupt', `${name} holds ${JSON.stringify(text)}, which is no epoch. ${COPY}`, name);
+  if (Number.isNaN(epoch))
+    throw new StorageError('LogCorrupt', `${name} holds ${JSON.stringify(text)}, which is no epoch. ${COPY}`, name);
   return epoch;
 }
 

@@ -19,7 +19,10 @@ export interface LeaderConnectorEvents {
   onFail(reason: string): void;
 }
 
-type CallParts = Pick<PeerEpochParts, 'network' | 'clock' | 'logger' | 'connectTimeoutMs' | 'settings' | 'configurations' | 'observerMasters'>;
+type CallParts = Pick<
+  PeerEpochParts,
+  'network' | 'clock' | 'logger' | 'connectTimeoutMs' | 'settings' | 'configurations' | 'observerMasters'
+>;
 
 export class LeaderConnector {
   readonly #parts: CallParts;
@@ -65,21 +68,33 @@ export class LeaderConnector {
     }
     this.#master = place.sid;
     const timeoutMs = Math.max(1, this.#deadlineMs - clock.monotonicMs());
-    network.connect({ to: place.at, timeoutMs }, (socket) => this.#events.onOpen(socket), (reason) => this.#failed(place, reason, attempt));
+    network.connect(
+      { to: place.at, timeoutMs },
+      (socket) => this.#events.onOpen(socket),
+      (reason) => this.#failed(place, reason, attempt),
+    );
   }
 
   #failed({ sid }: ObserverMasterPlace, reason: string, attempt: number): void {
-    const { clock, logger, settings: { leaderRetryMs } } = this.#parts;
+    const {
+      clock,
+      logger,
+      settings: { leaderRetryMs },
+    } = this.#parts;
     if (this.#over) return;
     logger.log('info', 'the leader cannot be reached', { leader: this.#leader, server: sid, reason, attempt });
     const pauseMs = Math.min(EARLY_RETRIES_MS[attempt - 1] ?? leaderRetryMs, leaderRetryMs);
-    if (attempt >= CONNECT_TRIES || clock.monotonicMs() + pauseMs >= this.#deadlineMs) this.#events.onFail('the leader cannot be reached');
+    if (attempt >= CONNECT_TRIES || clock.monotonicMs() + pauseMs >= this.#deadlineMs)
+      this.#events.onFail('the leader cannot be reached');
     else clock.after(pauseMs, () => this.#try(attempt + 1));
   }
 
   /** The leader, or for an observer the next of those who take observers (QuorumPeer.findLearnerMaster). */
   #place(): ObserverMasterPlace | null {
-    const { configurations: { current, lastSeen }, observerMasters } = this.#parts;
+    const {
+      configurations: { current, lastSeen },
+      observerMasters,
+    } = this.#parts;
     if (this.#observer && observerMasters !== null) return observerMasters.next(current, this.#leader);
     const address = current.members.get(this.#leader)?.addresses[0] ?? lastSeen.members.get(this.#leader)?.addresses[0];
     return address === undefined ? null : { sid: this.#leader, at: { host: address.host, port: address.quorumPort } };

@@ -56,20 +56,46 @@ export class LeaderEpoch implements PeerEpoch {
   constructor(parts: PeerEpochParts, voters: ReadonlySet<bigint> = NOBODY) {
     this.#parts = parts;
     this.#voters = new Set(voters);
-    const { sid, stored, configurations, limits, clock, logger, packetBytesMax: bufferMax, settings: { sync } } = parts;
-    this.#tap = parts.eventSink === undefined ? null : new LeaderTap(parts.eventSink, sid, () => configurations.current.verifier.voters);
+    const {
+      sid,
+      stored,
+      configurations,
+      limits,
+      clock,
+      logger,
+      packetBytesMax: bufferMax,
+      settings: { sync },
+    } = parts;
+    this.#tap =
+      parts.eventSink === undefined
+        ? null
+        : new LeaderTap(parts.eventSink, sid, () => configurations.current.verifier.voters);
     const silenceMs = limits.initLimit * limits.tickMs;
-    this.#handlers = new LearnerHandlers({ clock, logger, bufferMax, silenceMs, syncStats: new LearnerSyncStats(parts.stats), database: () => stored.database }, {
-      onMessage: (link, message) => this.#step({ kind: 'message', link, message, nowMs: this.#nowMs() }),
-      onClosed: (link) => this.#gone(link),
-    });
+    this.#handlers = new LearnerHandlers(
+      {
+        clock,
+        logger,
+        bufferMax,
+        silenceMs,
+        syncStats: new LearnerSyncStats(parts.stats),
+        database: () => stored.database,
+      },
+      {
+        onMessage: (link, message) => this.#step({ kind: 'message', link, message, nowMs: this.#nowMs() }),
+        onClosed: (link) => this.#gone(link),
+      },
+    );
     const { snapshotSizeFactor, forceSnapshot, snapsMax: snap, diffsMax: diff } = sync;
     this.#machine = new Leader({
-      ...limits, sid,
+      ...limits,
+      sid,
       rule: configurations.current.verifier,
       reconfiguration: {
         version: () => configurations.lastSeen.version,
-        rules: () => (configurations.pending ? [configurations.current.verifier, configurations.lastSeen.verifier] : [configurations.current.verifier]),
+        rules: () =>
+          configurations.pending
+            ? [configurations.current.verifier, configurations.lastSeen.verifier]
+            : [configurations.current.verifier],
         designate: (_txn, acked) => designateLeader(configurations.lastSeen, configurations.current, sid, acked),
       },
       configVersion: configurations.lastSeen.version,
@@ -109,7 +135,8 @@ export class LeaderEpoch implements PeerEpoch {
   /** A latecomer can win a voter in the moment in which this server decides. Apache's then waits out initLimit, alone. */
   turned(sid: bigint): void {
     if (this.#machine.epoch !== null || !this.#voters.delete(sid)) return;
-    if (!this.#parts.configurations.current.verifier.hasQuorum(this.#voters)) this.stop(`server ${sid} elected this one and has turned to another`);
+    if (!this.#parts.configurations.current.verifier.hasQuorum(this.#voters))
+      this.stop(`server ${sid} elected this one and has turned to another`);
   }
 
   stop(reason: string, designated: Designated | null = null): void {
@@ -145,7 +172,10 @@ export class LeaderEpoch implements PeerEpoch {
       return;
     }
     try {
-      this.#listener = await network.listen({ host: onAllAddresses ? null : own.host, port: own.quorumPort }, (socket) => (this.#over ? null : this.#handlers.accept(socket)));
+      this.#listener = await network.listen(
+        { host: onAllAddresses ? null : own.host, port: own.quorumPort },
+        (socket) => (this.#over ? null : this.#handlers.accept(socket)),
+      );
     } catch (error) {
       logger.log('error', 'the quorum port cannot be listened on', { error });
       this.stop('the quorum port cannot be listened on');
@@ -167,7 +197,8 @@ export class LeaderEpoch implements PeerEpoch {
 
   /** Ends when all learners have gone to the one who leads from now on. */
   #handOver(): void {
-    if (this.#successor !== null && this.#handlers.learners === 0) this.stop('another server leads from now on', this.#successor);
+    if (this.#successor !== null && this.#handlers.learners === 0)
+      this.stop('another server leads from now on', this.#successor);
   }
 
   #armTick(): void {
@@ -279,7 +310,12 @@ export class LeaderEpoch implements PeerEpoch {
     const parts = this.#parts.servingParts(sid, { leading: () => this.#leading(), learning: () => null });
     this.#servingSinceMs = this.#nowMs();
     const nowMs = this.#nowMs();
-    const tracker = new SessionTracker(limits.tickMs, firstSessionId(Number(sid), clock.wallMs()), nowMs, ErrorCode.SessionExpired);
+    const tracker = new SessionTracker(
+      limits.tickMs,
+      firstSessionId(Number(sid), clock.wallMs()),
+      nowMs,
+      ErrorCode.SessionExpired,
+    );
     for (const [id, timeoutMs] of stored.database.sessions.entries()) tracker.track(id, timeoutMs, nowMs);
     const local = parts.config.localSessionsEnabled ? new LocalSessions(limits.tickMs, nowMs) : null;
     const sessions = new LeaderSessions(tracker, local, sid);
@@ -292,7 +328,15 @@ export class LeaderEpoch implements PeerEpoch {
       voters: () => configurations.current.verifier.voters.size,
       revalidate: (sessionId, timeoutMs, answer) => answer(this.#revalidate(sessionId, timeoutMs, 0)),
       make: (access) => {
-        this.#role = new LeaderRole(makePrepProcessor(parts, access, sessions, zxid, configurations.judge(() => this.#machine.synced)));
+        this.#role = new LeaderRole(
+          makePrepProcessor(
+            parts,
+            access,
+            sessions,
+            zxid,
+            configurations.judge(() => this.#machine.synced),
+          ),
+        );
         return this.#role;
       },
       send: (message) => {
@@ -350,7 +394,16 @@ export class LeaderEpoch implements PeerEpoch {
   }
 
   #forwarded(link: LinkId, { sessionId, cxid, type, body, identities }: ForwardedRequest): void {
-    this.#serving?.submit({ connection: null, sessionId, cxid, type, body, identities, receivedMs: this.#nowMs(), owner: link });
+    this.#serving?.submit({
+      connection: null,
+      sessionId,
+      cxid,
+      type,
+      body,
+      identities,
+      receivedMs: this.#nowMs(),
+      owner: link,
+    });
   }
 
   #revalidate(sessionId: bigint, timeoutMs: number, owner: number): boolean {

@@ -27,7 +27,6 @@ import { LeaderConnection } from './leader-connection.ts';
 import { ObserverMasterPort } from './observer-master-port.ts';
 import type { Designated, PeerEpoch, PeerEpochParts } from './peer-epoch.ts';
 
-
 /**
  * What is the leader's transaction must be taken in whatever its length: it is in the leader's log already, and a learner
  * that refuses it refuses it for ever (ZOOKEEPER-4306).
@@ -73,7 +72,8 @@ export class LearnerEpoch implements PeerEpoch {
   #newMachine(): Learner {
     const { sid, stored, configurations, limits } = this.#parts;
     return new Learner({
-      ...limits, sid,
+      ...limits,
+      sid,
       wantsTree: this.#wantsTree,
       observer: this.#observer,
       // Not the one last seen: a server that was elected and never led has seen one that nobody else knows.
@@ -168,7 +168,8 @@ export class LearnerEpoch implements PeerEpoch {
     if (this.#over) return;
     const effects = this.#machine.step(input);
     const { eventSink } = this.#parts;
-    if (eventSink !== undefined) tapLearner(eventSink, { master: this.#connector.master, observer: this.#observer }, input, effects);
+    if (eventSink !== undefined)
+      tapLearner(eventSink, { master: this.#connector.master, observer: this.#observer }, input, effects);
     this.#perform(effects);
   }
 
@@ -220,7 +221,10 @@ export class LearnerEpoch implements PeerEpoch {
         return;
       case 'activate':
         this.#observers?.committed(event.txn, event.designatedLeader);
-        this.#activate(this.#seeTransaction(event.txn), { leader: event.designatedLeader, zxid: event.txn.header.zxid });
+        this.#activate(this.#seeTransaction(event.txn), {
+          leader: event.designatedLeader,
+          zxid: event.txn.header.zxid,
+        });
     }
   }
 
@@ -259,7 +263,11 @@ export class LearnerEpoch implements PeerEpoch {
     stored.database.setBetween(false);
     const parts = this.#parts.servingParts(this.#leader, { leading: () => null, learning: () => this.#learning() });
     const local = parts.config.localSessionsEnabled ? new LocalSessions(limits.tickMs, clock.monotonicMs()) : null;
-    const sessions = new LearnerSessions(firstSessionId(Number(sid), clock.wallMs()), stored.database.sessions.entries(), local);
+    const sessions = new LearnerSessions(
+      firstSessionId(Number(sid), clock.wallMs()),
+      stored.database.sessions.entries(),
+      local,
+    );
     this.#sessions = sessions;
     this.#serving = new ZooKeeperServer(parts, {
       sessions,
@@ -295,7 +303,11 @@ export class LearnerEpoch implements PeerEpoch {
   }
 
   #learning(): LearningView {
-    return { observer: this.#observer, master: this.#connector.master, syncedObservers: this.#observers?.synced ?? null };
+    return {
+      observer: this.#observer,
+      master: this.#connector.master,
+      syncedObservers: this.#observers?.synced ?? null,
+    };
   }
 
   /** @param link of the observer whose client asks; null: a client of this server's */
@@ -322,12 +334,13 @@ export class LearnerEpoch implements PeerEpoch {
   #run(task: Task): void {
     this.#tasks = this.#tasks.then(async () => {
       if (this.#over) return;
-      if (!await this.#work(task)) {
+      if (!(await this.#work(task))) {
         this.#askForTree();
         return;
       }
       const { configurations, stored } = this.#parts;
-      if (task.kind === 'truncate' || task.kind === 'install') configurations.relearn(stored.database.tree.node(CONFIG_PATH)?.data ?? null);
+      if (task.kind === 'truncate' || task.kind === 'install')
+        configurations.relearn(stored.database.tree.node(CONFIG_PATH)?.data ?? null);
       this.#step({ kind: 'done', task });
     });
     this.#tasks.catch((error: unknown) => this.#parts.events.onFailure(error));
@@ -361,15 +374,20 @@ export class LearnerEpoch implements PeerEpoch {
   #askForTree(): void {
     if (this.#over) return;
     if (this.#wantsTree) {
-      this.#parts.events.onFailure(new StorageError(
-        'SnapshotMissing',
-        'the leader wants the end of the log cut off, nothing whole would be left here, and it does not ' +
-          'send its tree. Empty this server’s version-2 and let it copy the data from the others.',
-      ));
+      this.#parts.events.onFailure(
+        new StorageError(
+          'SnapshotMissing',
+          'the leader wants the end of the log cut off, nothing whole would be left here, and it does not ' +
+            'send its tree. Empty this server’s version-2 and let it copy the data from the others.',
+        ),
+      );
       return;
     }
     this.#wantsTree = true;
-    this.#parts.logger.log('warn', 'nothing whole would be left without what the leader wants cut off: its tree is asked for');
+    this.#parts.logger.log(
+      'warn',
+      'nothing whole would be left without what the leader wants cut off: its tree is asked for',
+    );
     this.#connection?.close();
     this.#connection = null;
     this.#machine = this.#newMachine();

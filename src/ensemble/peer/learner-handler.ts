@@ -58,7 +58,12 @@ export class LearnerHandler implements SocketHandler {
   #syncing: SyncWay | null = null;
   readonly establishedMs: number;
 
-  constructor(socket: ClientSocket, database: () => ZkDatabase, { bufferMax, establishedMs, syncStats }: LearnerHandlerOptions, events: LearnerHandlerEvents) {
+  constructor(
+    socket: ClientSocket,
+    database: () => ZkDatabase,
+    { bufferMax, establishedMs, syncStats }: LearnerHandlerOptions,
+    events: LearnerHandlerEvents,
+  ) {
     this.#socket = socket;
     this.#database = database;
     this.#events = events;
@@ -103,7 +108,8 @@ export class LearnerHandler implements SocketHandler {
     const zxid = 'txn' in message ? message.txn.header.zxid : 'zxid' in message ? message.zxid : 0n;
     this.#counts.packetsSent++;
     if (zxid > 0n) this.#counts.lastZxid = zxid;
-    if (message.kind === 'snap' || message.kind === 'diff' || message.kind === 'trunc') this.#beginSync(message.kind === 'snap' ? 'snap' : 'diff');
+    if (message.kind === 'snap' || message.kind === 'diff' || message.kind === 'trunc')
+      this.#beginSync(message.kind === 'snap' ? 'snap' : 'diff');
   }
 
   close(): void {
@@ -159,7 +165,11 @@ export class LearnerHandler implements SocketHandler {
 
   #pump(bytesMax: number): void {
     let bytes = 0;
-    while (this.#tree !== null && !this.#closed && (bytes < bytesMax || this.#socket.bufferedBytes < BUFFERED_BYTES_MAX)) {
+    while (
+      this.#tree !== null &&
+      !this.#closed &&
+      (bytes < bytesMax || this.#socket.bufferedBytes < BUFFERED_BYTES_MAX)
+    ) {
       const { done, value } = this.#tree.next();
       if (done === true) {
         this.#endTree();

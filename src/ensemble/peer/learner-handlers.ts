@@ -52,17 +52,22 @@ export class LearnerHandlers {
   accept(socket: ClientSocket): SocketHandler {
     const { bufferMax, syncStats, clock, logger, database, silenceMs } = this.#parts;
     const link = this.#next++;
-    const handler: LearnerHandler = new LearnerHandler(socket, database, { bufferMax, establishedMs: clock.wallMs(), syncStats }, {
-      onMessage: (message) => {
-        this.#silent.delete(link);
-        this.#events.onMessage(link, message);
+    const handler: LearnerHandler = new LearnerHandler(
+      socket,
+      database,
+      { bufferMax, establishedMs: clock.wallMs(), syncStats },
+      {
+        onMessage: (message) => {
+          this.#silent.delete(link);
+          this.#events.onMessage(link, message);
+        },
+        onClosed: (reason) => {
+          logger.log('info', 'a learner is gone', { remote: handler.remote, reason });
+          this.#forget(link);
+          this.#events.onClosed(link);
+        },
       },
-      onClosed: (reason) => {
-        logger.log('info', 'a learner is gone', { remote: handler.remote, reason });
-        this.#forget(link);
-        this.#events.onClosed(link);
-      },
-    });
+    );
     this.#handlers.set(link, handler);
     this.#silent.set(link, clock.monotonicMs() + silenceMs);
     const [oldest] = this.#silent.keys();

@@ -7,7 +7,11 @@ import type { ServerEnvironment } from '../environment.ts';
 import type { StoredDatabase } from './stored-database.ts';
 
 /** @param view the server as it is now; null while it serves nobody */
-export function memberControl({ clock, logger, snapshots }: ServerEnvironment, stored: StoredDatabase, view: () => AdminView | null): AdminControl {
+export function memberControl(
+  { clock, logger, snapshots }: ServerEnvironment,
+  stored: StoredDatabase,
+  view: () => AdminView | null,
+): AdminControl {
   return {
     get view() {
       return view();

@@ -16,14 +16,27 @@ export interface EnsembleFacts {
   readonly learning: LearningView | null;
 }
 
-export function ensembleView({ sid, initLimit, syncLimit, membership, clientAddress, leader, leading, learning }: EnsembleFacts): EnsembleView {
+export function ensembleView({
+  sid,
+  initLimit,
+  syncLimit,
+  membership,
+  clientAddress,
+  leader,
+  leading,
+  learning,
+}: EnsembleFacts): EnsembleView {
   const { members, verifier } = membership;
   const own = members.get(sid);
   const ports = own?.addresses[0];
   const address = members.get(leader)?.addresses[0];
   const shown = (spec: ServerSpec): MemberView => memberView(spec, spec.sid === sid ? clientAddress : '');
   return {
-    sid, initLimit, syncLimit, leading, learning,
+    sid,
+    initLimit,
+    syncLimit,
+    leading,
+    learning,
     voters: [...members.values()].filter(({ role }) => role === 'participant').map(shown),
     own: own === undefined ? null : shown(own),
     electionPort: ports?.electionPort ?? -1,
@@ -37,7 +50,8 @@ export function ensembleView({ sid, initLimit, syncLimit, membership, clientAddr
 
 function memberView({ sid, role, addresses, client }: ServerSpec, otherwise: string): MemberView {
   return {
-    sid, role,
+    sid,
+    role,
     quorumAddresses: addresses.map(({ host, quorumPort }) => `${host}:${quorumPort}`),
     electionAddresses: addresses.map(({ host, electionPort }) => `${host}:${electionPort}`),
     clientAddress: client === null ? otherwise : `${client.host}:${client.port}`,

@@ -35,14 +35,27 @@ export class ObserverMasterPort {
   constructor(parts: PeerEpochParts, epoch: number, toLeader: ObserverRequests) {
     this.#parts = parts;
     this.#toLeader = toLeader;
-    const { stored, configurations, limits, stats, clock, logger, packetBytesMax: bufferMax, settings: { sync } } = parts;
+    const {
+      stored,
+      configurations,
+      limits,
+      stats,
+      clock,
+      logger,
+      packetBytesMax: bufferMax,
+      settings: { sync },
+    } = parts;
     const silenceMs = limits.initLimit * limits.tickMs;
-    this.#handlers = new LearnerHandlers({ clock, logger, bufferMax, silenceMs, syncStats: new LearnerSyncStats(stats), database: () => stored.database }, {
-      onMessage: (link, message) => this.#step({ kind: 'message', link, message, nowMs: this.#nowMs() }),
-      onClosed: (link) => this.#step({ kind: 'linkClosed', link }),
-    });
+    this.#handlers = new LearnerHandlers(
+      { clock, logger, bufferMax, silenceMs, syncStats: new LearnerSyncStats(stats), database: () => stored.database },
+      {
+        onMessage: (link, message) => this.#step({ kind: 'message', link, message, nowMs: this.#nowMs() }),
+        onClosed: (link) => this.#step({ kind: 'linkClosed', link }),
+      },
+    );
     this.#machine = new ObserverMaster({
-      ...limits, epoch,
+      ...limits,
+      epoch,
       syncsMax: { snap: sync.snapsMax, diff: sync.diffsMax },
       configVersion: () => configurations.current.version,
       configText: () => formatMembership(configurations.lastSeen),
@@ -59,11 +72,13 @@ export class ObserverMasterPort {
   /** Begins to take observers. A port that cannot be listened on is told of; this server follows all the same. */
   open(port: number): void {
     const { sid, configurations, network, onAllAddresses, logger } = this.#parts;
-    const host = onAllAddresses ? null : configurations.current.members.get(sid)?.addresses[0]?.host ?? null;
-    this.#opening = network.listen({ host, port }, (socket) => (this.#over ? null : this.#handlers.accept(socket))).catch((error: unknown) => {
-      logger.log('error', 'observerMasterPort cannot be listened on; observers go to other servers', { port, error });
-      return null;
-    });
+    const host = onAllAddresses ? null : (configurations.current.members.get(sid)?.addresses[0]?.host ?? null);
+    this.#opening = network
+      .listen({ host, port }, (socket) => (this.#over ? null : this.#handlers.accept(socket)))
+      .catch((error: unknown) => {
+        logger.log('error', 'observerMasterPort cannot be listened on; observers go to other servers', { port, error });
+        return null;
+      });
     this.#armTick();
   }
 
@@ -110,7 +125,8 @@ export class ObserverMasterPort {
 
   #event(event: LeaderEvent): void {
     if (event.kind === 'forwarded') this.#toLeader.forward(event.link, event.request);
-    else if (event.kind === 'touched') for (const { id, timeoutMs } of event.sessions) this.#toLeader.touch(id, timeoutMs);
+    else if (event.kind === 'touched')
+      for (const { id, timeoutMs } of event.sessions) this.#toLeader.touch(id, timeoutMs);
     else if (event.kind === 'revalidate') {
       const { link, sessionId, timeoutMs } = event;
       this.#toLeader.revalidate(sessionId, timeoutMs, (valid) => {

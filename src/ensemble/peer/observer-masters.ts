@@ -41,9 +41,12 @@ export class ObserverMasters {
   #shuffle(membership: Membership): void {
     this.#of = membership;
     this.#next = 0;
-    this.#order = shuffled(this.#random, [...membership.members.values()].flatMap(({ sid, role, addresses }) => {
-      const host = addresses[0]?.host;
-      return role !== 'participant' || host === undefined ? [] : [{ sid, at: { host, port: this.#port } }];
-    }));
+    this.#order = shuffled(
+      this.#random,
+      [...membership.members.values()].flatMap(({ sid, role, addresses }) => {
+        const host = addresses[0]?.host;
+        return role !== 'participant' || host === undefined ? [] : [{ sid, at: { host, port: this.#port } }];
+      }),
+    );
   }
 }

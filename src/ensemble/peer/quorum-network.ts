@@ -21,7 +21,14 @@ export interface QuorumNetwork {
   /** @param onInput never called from within `perform` */
   election(onInput: (input: NetworkInput) => void): ElectionNetwork;
   /** @throws ListenError */
-  listen(at: { readonly host: string | null; readonly port: number }, accept: (socket: ClientSocket) => SocketHandler | null): Promise<Listener>;
+  listen(
+    at: { readonly host: string | null; readonly port: number },
+    accept: (socket: ClientSocket) => SocketHandler | null,
+  ): Promise<Listener>;
   /** One of the two is called, once. */
-  connect(options: ConnectOptions, onOpen: (socket: ClientSocket) => SocketHandler, onFail: (reason: string) => void): void;
+  connect(
+    options: ConnectOptions,
+    onOpen: (socket: ClientSocket) => SocketHandler,
+    onFail: (reason: string) => void,
+  ): void;
 }

@@ -47,7 +47,11 @@ export function readLeaderMessage(packet: QuorumPacket): LeaderMessage | null {
     case 'inform':
       return { kind: read.kind, txn: transactionOf(read.zxid, read.txn) };
     case 'informAndActivate':
-      return { kind: 'informAndActivate', txn: transactionOf(read.zxid, read.txn), designatedLeader: read.designatedLeader };
+      return {
+        kind: 'informAndActivate',
+        txn: transactionOf(read.zxid, read.txn),
+        designatedLeader: read.designatedLeader,
+      };
     case 'diff':
     case 'trunc':
     case 'snap':
@@ -65,7 +69,11 @@ export function readLearnerMessage(packet: QuorumPacket): LearnerMessage | null 
   if (read === null) return null;
   if (read.kind === 'info') {
     const { observer, acceptedEpoch, sid, configVersion } = read;
-    if (sid === null) throw new QuorumWireError('PayloadMissing', 'a learner that does not say its id is of a version before 3.4, which is not served');
+    if (sid === null)
+      throw new QuorumWireError(
+        'PayloadMissing',
+        'a learner that does not say its id is of a version before 3.4, which is not served',
+      );
     return { kind: 'info', observer, acceptedEpoch, sid, configVersion };
   }
   if (read.kind !== 'request') return read;
@@ -92,6 +100,7 @@ function toPacket(message: LeaderMessage): LeaderPacket {
 function transactionOf(zxid: bigint, bytes: Uint8Array): Transaction {
   // A copy: the transaction is kept for a while, and a view would keep everything that came with it.
   const txn = decodeTransaction(bytes.slice());
-  if (txn.header.zxid !== zxid) throw new QuorumWireError('PayloadTruncated', `a packet of zxid ${zxid} holds transaction ${txn.header.zxid}`);
+  if (txn.header.zxid !== zxid)
+    throw new QuorumWireError('PayloadTruncated', `a packet of zxid ${zxid} holds transaction ${txn.header.zxid}`);
   return txn;
 }

@@ -103,7 +103,12 @@ export class QuorumPeer {
   #ended: () => void = () => undefined;
 
   private constructor(
-    environment: QuorumPeerEnvironment, options: QuorumPeerOptions, config: PeerConfig, stats: ServerStats, stored: StoredDatabase, auth: PeerAuth | undefined,
+    environment: QuorumPeerEnvironment,
+    options: QuorumPeerOptions,
+    config: PeerConfig,
+    stats: ServerStats,
+    stored: StoredDatabase,
+    auth: PeerAuth | undefined,
   ) {
     this.#environment = environment;
     this.#options = options;
@@ -112,23 +117,39 @@ export class QuorumPeer {
     this.#availability = new Availability(stats, environment.clock);
     this.#stored = stored;
     const { sid, membership, syncLimit } = options;
-    const { member: { observerMasterPort, readOnlyMode, election } } = config;
-    this.#observerMasters = observerMasterPort === null ? null : new ObserverMasters(observerMasterPort, environment.random);
+    const {
+      member: { observerMasterPort, readOnlyMode, election },
+    } = config;
+    this.#observerMasters =
+      observerMasterPort === null ? null : new ObserverMasters(observerMasterPort, environment.random);
     this.#readOnly = new ReadOnlyServer({
       enabled: readOnlyMode,
-      sid, tickMs: config.tickMs, clock: environment.clock, logger: environment.logger,
+      sid,
+      tickMs: config.tickMs,
+      clock: environment.clock,
+      logger: environment.logger,
       servingParts: () => this.#servingParts(NOBODY, NO_STANDING),
     });
     this.#configurations = this.#makeConfigurations();
-    this.#connections = new ClientConnections({ perAddress: config.maxClientCnxns, all: config.settings.connectionsMax });
+    this.#connections = new ClientConnections({
+      perAddress: config.maxClientCnxns,
+      all: config.settings.connectionsMax,
+    });
     const { minIntervalMs, maxIntervalMs, connectTimeoutMs, greetingTimeoutMs } = election;
     this.#election = new ElectionPeer({
-      ...ELECTION_DEFAULTS, minIntervalMs, maxIntervalMs, connectTimeoutMs, sid,
+      ...ELECTION_DEFAULTS,
+      minIntervalMs,
+      maxIntervalMs,
+      connectTimeoutMs,
+      sid,
       logger: environment.logger,
       events: environment.events,
       memberships: this.#configurations.memberships,
       reconfigEnabled: config.reconfigEnabled,
-      ownAddresses: (membership.members.get(sid)?.addresses ?? []).map(({ host, electionPort: port }) => ({ host, port })),
+      ownAddresses: (membership.members.get(sid)?.addresses ?? []).map(({ host, electionPort: port }) => ({
+        host,
+        port,
+      })),
       greetingTimeoutMs: greetingTimeoutMs ?? syncLimit * config.tickMs,
       auth,
     });
@@ -147,10 +168,16 @@ export class QuorumPeer {
     const { network, auth } = securedNetwork(environment, config, options);
     const stats = new ServerStats(config.admin.prometheus !== null);
     let member: QuorumPeer | null = null;
-    const stored = await StoredDatabase.open(environment, config.settings, stats, {
-      onDurable: (zxid) => member?.durable(zxid),
-      onFailure: (error) => options.onFailure(error),
-    }, config.member.sync);
+    const stored = await StoredDatabase.open(
+      environment,
+      config.settings,
+      stats,
+      {
+        onDurable: (zxid) => member?.durable(zxid),
+        onFailure: (error) => options.onFailure(error),
+      },
+      config.member.sync,
+    );
     member = new QuorumPeer({ ...environment, quorum: network }, options, config, stats, stored, auth);
     await member.#open();
     return member;
@@ -207,8 +234,16 @@ export class QuorumPeer {
     const { reconfigEnabled } = this.#config;
     const { tree } = this.#stored.database;
     const logged = tree.node(CONFIG_PATH)?.data ?? null;
-    const lastSeen = reconfigEnabled ? lastSeenAtStart(logged === null ? null : decodeUtf8(logged), configFiles?.next() ?? null, tree.lastZxid) : null;
-    return new Configurations(membership, lastSeen, { reconfigEnabled, standaloneEnabled, logger: this.#environment.logger }, configFiles, (memberships) => this.#election.setMemberships(memberships));
+    const lastSeen = reconfigEnabled
+      ? lastSeenAtStart(logged === null ? null : decodeUtf8(logged), configFiles?.next() ?? null, tree.lastZxid)
+      : null;
+    return new Configurations(
+      membership,
+      lastSeen,
+      { reconfigEnabled, standaloneEnabled, logger: this.#environment.logger },
+      configFiles,
+      (memberships) => this.#election.setMemberships(memberships),
+    );
   }
 
   async #open(): Promise<void> {
@@ -217,18 +252,37 @@ export class QuorumPeer {
     const { bindAttempts: attempts } = config.member.election;
     const { listen, logger, clock } = this.#environment;
     const own = membership.members.get(sid)?.addresses[0];
-    if (own !== undefined) await listenForElections(this.#electionNetwork, { host: onAllAddresses ? null : own.host, port: own.electionPort, attempts }, { clock, logger });
+    if (own !== undefined)
+      await listenForElections(
+        this.#electionNetwork,
+        { host: onAllAddresses ? null : own.host, port: own.electionPort, attempts },
+        { clock, logger },
+      );
     const { words } = config.settings;
     this.#ports = await ClientPorts.open(config, config.clientPorts, {
-      listen, clock, logger, stats: this.#stats, connections: this.#connections,
+      listen,
+      clock,
+      logger,
+      stats: this.#stats,
+      connections: this.#connections,
       accept: (socket, onSecurePort) => {
         if (this.#stopping) return null;
         const serving = this.#servingClients;
-        return serving === null ? turnedAway(socket, (word) => words === 'all' || words.has(word)) : serving.accept(socket, onSecurePort);
+        return serving === null
+          ? turnedAway(socket, (word) => words === 'all' || words.has(word))
+          : serving.accept(socket, onSecurePort);
       },
     });
     this.#reconfiguredPorts = new ReconfiguredPorts(this.#ports, membership.members.get(sid), logger);
-    this.#http = await openAdminPorts(this.#environment, config.admin, memberControl(this.#environment, this.#stored, () => (this.#epoch?.serving ?? this.#readOnly.serving)?.view ?? null));
+    this.#http = await openAdminPorts(
+      this.#environment,
+      config.admin,
+      memberControl(
+        this.#environment,
+        this.#stored,
+        () => (this.#epoch?.serving ?? this.#readOnly.serving)?.view ?? null,
+      ),
+    );
     this.#look();
   }
 
@@ -255,7 +309,8 @@ export class QuorumPeer {
     this.#electionNetwork.perform(network);
     this.#cancelTick();
     const due = this.#election.deadlineMs;
-    if (due !== null) this.#cancelTick = clock.after(Math.max(0, due - clock.monotonicMs()), () => this.#elect({ kind: 'tick' }));
+    if (due !== null)
+      this.#cancelTick = clock.after(Math.max(0, due - clock.monotonicMs()), () => this.#elect({ kind: 'tick' }));
     for (const sid of looking) this.#epoch?.looking?.(sid);
     for (const sid of turned) this.#epoch?.turned?.(sid);
     if (outcome !== null) this.#begin(outcome);
@@ -271,7 +326,10 @@ export class QuorumPeer {
   #beginEpoch(state: number, leader: bigint, voters?: ReadonlySet<bigint>): void {
     const parts = this.#epochParts();
     this.#availability.elected(state === STATE.observing);
-    this.#epoch = state === STATE.leading ? new LeaderEpoch(parts, voters) : new LearnerEpoch(parts, leader, state === STATE.observing);
+    this.#epoch =
+      state === STATE.leading
+        ? new LeaderEpoch(parts, voters)
+        : new LearnerEpoch(parts, leader, state === STATE.observing);
     this.#epoch.start();
   }
 
@@ -282,7 +340,12 @@ export class QuorumPeer {
     const { observerConnectDelayMs: connectDelayMs } = member;
     const limits: PeerEpochLimits = { tickMs, initLimit, syncLimit };
     return {
-      sid, clock, logger, network, limits, onAllAddresses,
+      sid,
+      clock,
+      logger,
+      network,
+      limits,
+      onAllAddresses,
       settings: member,
       eventSink: this.#environment.events,
       connectTimeoutMs: tickMs * (connectLimit === 0 ? initLimit : connectLimit),
@@ -349,7 +412,8 @@ export class QuorumPeer {
   /** What clients read of the configuration, and where they find this server, follows it. */
   #reconfigured(): void {
     this.#showConfiguration();
-    if (!this.#stopping) void this.#reconfiguredPorts?.follow(this.#configurations.current.members.get(this.#options.sid));
+    if (!this.#stopping)
+      void this.#reconfiguredPorts?.follow(this.#configurations.current.members.get(this.#options.sid));
   }
 
   #showConfiguration(): void {
@@ -361,7 +425,16 @@ export class QuorumPeer {
   #ensembleView(leader: bigint, { leading, learning }: EpochView): EnsembleView {
     const { sid, initLimit, syncLimit } = this.#options;
     const clientAddress = `${this.#config.clientPortAddress ?? '0.0.0.0'}:${this.port}`;
-    return ensembleView({ sid, initLimit, syncLimit, clientAddress, leader, leading: leading(), learning: learning(), membership: this.#configurations.current });
+    return ensembleView({
+      sid,
+      initLimit,
+      syncLimit,
+      clientAddress,
+      leader,
+      leading: leading(),
+      learning: learning(),
+      membership: this.#configurations.current,
+    });
   }
 
   #servingParts(leader: bigint, standing: EpochView): ZooKeeperServerParts {
@@ -370,7 +443,9 @@ export class QuorumPeer {
     this.#showConfiguration();
     return {
       environment: this.#environment,
-      config, configText, jaas,
+      config,
+      configText,
+      jaas,
       settings: config.settings,
       database: this.#stored.database,
       stats: this.#stats,

@@ -60,7 +60,11 @@ export class ReadOnlyServer {
     const parts = this.#parts.servingParts();
     const local = new LocalSessions(tickMs, clock.monotonicMs());
     this.#serving = new ZooKeeperServer(parts, {
-      sessions: new LearnerSessions(firstSessionId(Number(sid), clock.wallMs()), parts.database.sessions.entries(), local),
+      sessions: new LearnerSessions(
+        firstSessionId(Number(sid), clock.wallMs()),
+        parts.database.sessions.entries(),
+        local,
+      ),
       expires: null,
       revalidate: null,
       readOnly: true,

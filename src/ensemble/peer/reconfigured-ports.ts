@@ -7,7 +7,10 @@ import type { Logger } from '../../base/logger.ts';
 import type { ClientPorts } from '../clients/client-ports.ts';
 import type { ServerSpec } from '../replication/quorum/server-spec.ts';
 
-const KINDS = [['client', 'port', false], ['secureClient', 'securePort', true]] as const;
+const KINDS = [
+  ['client', 'port', false],
+  ['secureClient', 'securePort', true],
+] as const;
 
 export class ReconfiguredPorts {
   readonly #ports: ClientPorts;
@@ -40,7 +43,11 @@ export class ReconfiguredPorts {
         if (at.port !== this.#ports[port]) await this.#ports.move(at, secure);
         this.#fromLine.add(kind);
       } catch (error) {
-        this.#logger.log('error', `the new ${secure ? 'secure client' : 'client'} port cannot be listened on; the old one stays`, { error });
+        this.#logger.log(
+          'error',
+          `the new ${secure ? 'secure client' : 'client'} port cannot be listened on; the old one stays`,
+          { error },
+        );
       }
     }
   }

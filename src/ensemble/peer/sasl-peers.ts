@@ -13,7 +13,13 @@ import { DigestMd5ClientExchange } from '../../wire/sasl/digest-md5-client.ts';
 import { DigestMd5Exchange } from '../../wire/sasl/digest-md5-server.ts';
 import { QUORUM_SERVICE } from '../../wire/sasl/digest-proof.ts';
 import type { AuthEnd, AuthExchange, AuthProgress, PeerAuth } from '../replication/quorum/peer-auth.ts';
-import { AUTH_STATUS, AuthPacketReader, encodeAuthPacket, type AuthPacket, type AuthStatus } from '../../wire/quorum/auth-packet.ts';
+import {
+  AUTH_STATUS,
+  AuthPacketReader,
+  encodeAuthPacket,
+  type AuthPacket,
+  type AuthStatus,
+} from '../../wire/quorum/auth-packet.ts';
 
 const GOES_ON: AuthProgress = { send: [], end: null };
 
@@ -24,23 +30,33 @@ const GOES_ON: AuthProgress = { send: [], end: null };
  * @throws ConfigError naming the section that is missing or not supported
  */
 export function saslPeers(
-  settings: QuorumSaslSettings, jaas: string | null, { random, digests, logger }: Pick<ServerEnvironment, 'random' | 'digests' | 'logger'>,
+  settings: QuorumSaslSettings,
+  jaas: string | null,
+  { random, digests, logger }: Pick<ServerEnvironment, 'random' | 'digests' | 'logger'>,
 ): PeerAuth {
   const { callerProves, demanded, serverSection, learnerSection } = settings;
-  if (jaas === null) throw new ConfigError('quorum.auth.enableSasl=true: java.security.auth.login.config must name a JAAS file');
+  if (jaas === null)
+    throw new ConfigError('quorum.auth.enableSasl=true: java.security.auth.login.config must name a JAAS file');
   const found = <T>(section: string, what: T | null): T => {
-    if (what === null) throw new ConfigError(`quorum.auth.enableSasl=true: there is no section ${section} in the JAAS file`);
+    if (what === null)
+      throw new ConfigError(`quorum.auth.enableSasl=true: there is no section ${section} in the JAAS file`);
     return what;
   };
   const users = found(serverSection, saslUsers(jaas, serverSection, null));
   const { user, password } = found(learnerSection, saslLogin(jaas, learnerSection));
-  if (digests.digest('MD5', NO_BYTES) === null) throw new ConfigError('SASL DIGEST-MD5 needs MD5, which this machine refuses');
+  if (digests.digest('MD5', NO_BYTES) === null)
+    throw new ConfigError('SASL DIGEST-MD5 needs MD5, which this machine refuses');
   const tools = { random, digests, service: QUORUM_SERVICE };
   return {
     caller: callerProves ? () => new CallerExchange(new DigestMd5ClientExchange({ ...tools, user, password })) : null,
-    called: () => new CalledExchange(new DigestMd5Exchange({ ...tools, users }), demanded, (reason) => {
-      logger.log('warn', 'a server could not prove who it is, and is let in: quorum.auth.serverRequireSasl is false', { reason });
-    }),
+    called: () =>
+      new CalledExchange(new DigestMd5Exchange({ ...tools, users }), demanded, (reason) => {
+        logger.log(
+          'warn',
+          'a server could not prove who it is, and is let in: quorum.auth.serverRequireSasl is false',
+          { reason },
+        );
+      }),
   };
 }
 
@@ -79,14 +95,26 @@ class CallerExchange implements AuthExchange {
   }
 
   #answer({ status, token }: AuthPacket): AuthProgress {
-    if (status === AUTH_STATUS.error) return { send: [], end: failed('it does not believe this server (user or password of the section for learners)') };
+    if (status === AUTH_STATUS.error)
+      return {
+        send: [],
+        end: failed('it does not believe this server (user or password of the section for learners)'),
+      };
     const answer = this.#sasl.next(token);
     if (answer.kind === 'refused') return { send: [], end: failed(answer.reason) };
     if (answer.kind === 'response') {
       // Success without having seen a password is none.
-      return status === AUTH_STATUS.success ? { send: [], end: failed('it asks for no password') } : { send: [packet(AUTH_STATUS.inProgress, answer.token)], end: null };
+      return status === AUTH_STATUS.success
+        ? { send: [], end: failed('it asks for no password') }
+        : { send: [packet(AUTH_STATUS.inProgress, answer.token)], end: null };
     }
-    return { send: [], end: status === AUTH_STATUS.success ? { passed: true, rest: this.#reader.rest() } : failed('it goes on asking after its proof') };
+    return {
+      send: [],
+      end:
+        status === AUTH_STATUS.success
+          ? { passed: true, rest: this.#reader.rest() }
+          : failed('it goes on asking after its proof'),
+    };
   }
 }
 
@@ -113,14 +141,19 @@ class CalledExchange implements AuthExchange {
     if (!this.#proving) {
       const begins = this.#reader.begins();
       if (begins === null) return GOES_ON;
-      if (!begins) return { send: [], end: this.#demanded ? failed('it does not prove who it is (quorum.auth.serverRequireSasl)') : this.#pass() };
+      if (!begins)
+        return {
+          send: [],
+          end: this.#demanded ? failed('it does not prove who it is (quorum.auth.serverRequireSasl)') : this.#pass(),
+        };
       this.#proving = true;
     }
     return this.#prove();
   }
 
   giveUp(reason: string): AuthEnd {
-    if (this.#demanded) return failed(`it does not prove who it is (quorum.auth.serverRequireSasl): ${reason}${IN_FIPS_MODE}`);
+    if (this.#demanded)
+      return failed(`it does not prove who it is (quorum.auth.serverRequireSasl): ${reason}${IN_FIPS_MODE}`);
     return this.#pass();
   }
 
@@ -130,7 +163,8 @@ class CalledExchange implements AuthExchange {
       for (let next = this.#reader.next(); next !== null; next = this.#reader.next()) {
         const answer = this.#sasl.next(next.token);
         if (answer.kind === 'refused') return this.#refuse(send, answer.reason);
-        if (answer.kind === 'done') return { send: [...send, packet(AUTH_STATUS.success, answer.token)], end: this.#pass() };
+        if (answer.kind === 'done')
+          return { send: [...send, packet(AUTH_STATUS.success, answer.token)], end: this.#pass() };
         send.push(packet(AUTH_STATUS.inProgress, answer.token));
       }
     } catch (error) {

@@ -17,7 +17,8 @@ export interface SecuredNetwork {
 /** @throws ConfigError naming the key, or the section of the JAAS file, that is wrong */
 export function securedNetwork(
   environment: ServerEnvironment & { readonly quorum: QuorumNetwork },
-  { quorumSasl, tickMs }: PeerConfig, { initLimit, jaas }: { readonly initLimit: number; readonly jaas: string | null },
+  { quorumSasl, tickMs }: PeerConfig,
+  { initLimit, jaas }: { readonly initLimit: number; readonly jaas: string | null },
 ): SecuredNetwork {
   const { quorum: network, clock, logger } = environment;
   if (quorumSasl === null) return { network, auth: undefined };

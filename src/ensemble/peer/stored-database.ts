@@ -47,7 +47,13 @@ export class StoredDatabase {
   #floor: bigint;
 
   private constructor(
-    environment: ServerEnvironment, settings: Settings, sync: SyncSettings, stats: ServerStats, events: StoredDatabaseEvents, state: State, epochs: EpochFiles,
+    environment: ServerEnvironment,
+    settings: Settings,
+    sync: SyncSettings,
+    stats: ServerStats,
+    events: StoredDatabaseEvents,
+    state: State,
+    epochs: EpochFiles,
   ) {
     this.#sync = sync;
     this.#environment = environment;
@@ -64,7 +70,11 @@ export class StoredDatabase {
 
   /** Brings everything back from the disk. @throws StorageError */
   static async open(
-    environment: ServerEnvironment, settings: Settings, stats: ServerStats, events: StoredDatabaseEvents, sync: SyncSettings = SYNC_DEFAULTS,
+    environment: ServerEnvironment,
+    settings: Settings,
+    stats: ServerStats,
+    events: StoredDatabaseEvents,
+    sync: SyncSettings = SYNC_DEFAULTS,
   ): Promise<StoredDatabase> {
     await finishInstall(environment.snapshots, environment.logs);
     const state = await restore(environment, settings, sync, stats);
@@ -145,7 +155,12 @@ export class StoredDatabase {
     const { snapshots, logs } = this.#environment;
     await this.#syncProcessor.close();
     await installSnapshot(snapshots, logs, database.snapshot());
-    this.#take({ database, committed: new CommittedLog(this.#sync.commitLogCount), floor: database.tree.lastZxid, fresh: false });
+    this.#take({
+      database,
+      committed: new CommittedLog(this.#sync.commitLogCount),
+      floor: database.tree.lastZxid,
+      fresh: false,
+    });
   }
 
   /** An empty state, to be filled with a tree from the leader. */
@@ -189,7 +204,9 @@ export class StoredDatabase {
     const { snapshots } = this.#environment;
     const newest = snapshotsOf(await snapshots.list()).at(-1);
     const bytes = newest === undefined ? 0 : await snapshots.size(newest.name);
-    return snapshotSizeFactor === null ? Math.max(SYNC_BYTES_MIN, bytes * SNAPSHOT_SIZE_FACTOR) : bytes * snapshotSizeFactor;
+    return snapshotSizeFactor === null
+      ? Math.max(SYNC_BYTES_MIN, bytes * SNAPSHOT_SIZE_FACTOR)
+      : bytes * snapshotSizeFactor;
   }
 }
 
@@ -200,7 +217,12 @@ interface State {
   readonly fresh: boolean;
 }
 
-async function restore(environment: ServerEnvironment, settings: Settings, { commitLogCount }: SyncSettings, stats: ServerStats): Promise<State> {
+async function restore(
+  environment: ServerEnvironment,
+  settings: Settings,
+  { commitLogCount }: SyncSettings,
+  stats: ServerStats,
+): Promise<State> {
   const { snapshots, logs, logger, gzip, clock } = environment;
   let committed = new CommittedLog(commitLogCount);
   let done = false;
@@ -212,7 +234,14 @@ async function restore(environment: ServerEnvironment, settings: Settings, { com
   };
   const codecs = new SnapshotCodecs(gzip);
   const { trustEmptySnapshot: trustEmpty } = settings;
-  const recovered = await recover(snapshots, { newTarget, codecs, logs, trustEmpty, logger, nowMs: () => clock.monotonicMs() });
+  const recovered = await recover(snapshots, {
+    newTarget,
+    codecs,
+    logs,
+    trustEmpty,
+    logger,
+    nowMs: () => clock.monotonicMs(),
+  });
   const { target, snapshot, fresh } = recovered;
   done = true;
   stats.recovered(recovered);
@@ -220,7 +249,11 @@ async function restore(environment: ServerEnvironment, settings: Settings, { com
   return { database: target, committed, floor, fresh };
 }
 
-function newDatabase({ random }: ServerEnvironment, settings: Settings, onReplay?: (txn: Transaction) => void): ZkDatabase {
+function newDatabase(
+  { random }: ServerEnvironment,
+  settings: Settings,
+  onReplay?: (txn: Transaction) => void,
+): ZkDatabase {
   const { extendedTypes, digestEnabled } = settings;
   const options = { extendedTypes, digestEnabled, hashSeed: random.uint32() };
   return onReplay === undefined ? new ZkDatabase(options) : new ListeningDatabase(options, onReplay);

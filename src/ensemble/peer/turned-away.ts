@@ -15,7 +15,12 @@ export function turnedAway(socket: ClientSocket, allowed: (word: string) => bool
     onData(chunk) {
       for (const byte of chunk.subarray(0, WORD_BYTES - begun.length)) begun += String.fromCharCode(byte);
       if (begun.length < WORD_BYTES) return;
-      if (WORDS.has(begun)) socket.write(encodeUtf8(allowed(begun) ? answerTo(begun) : `${begun} is not executed because it is not in the whitelist.\n`));
+      if (WORDS.has(begun))
+        socket.write(
+          encodeUtf8(
+            allowed(begun) ? answerTo(begun) : `${begun} is not executed because it is not in the whitelist.\n`,
+          ),
+        );
       socket.end();
     },
     onDrain: () => undefined,

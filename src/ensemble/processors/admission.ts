@@ -35,8 +35,25 @@ export type Admitted =
 
 /** Words that are recognised in place of a first frame, whether they may be asked or not. */
 export const WORDS: ReadonlySet<string> = new Set([
-  'conf', 'cons', 'crst', 'dirs', 'dump', 'envi', 'gtmk', 'hash', 'isro', 'mntr', 'orst', 'ruok', 'srst', 'srvr',
-  'stat', 'stmk', 'wchc', 'wchp', 'wchs',
+  'conf',
+  'cons',
+  'crst',
+  'dirs',
+  'dump',
+  'envi',
+  'gtmk',
+  'hash',
+  'isro',
+  'mntr',
+  'orst',
+  'ruok',
+  'srst',
+  'srvr',
+  'stat',
+  'stmk',
+  'wchc',
+  'wchp',
+  'wchs',
 ]);
 
 /**

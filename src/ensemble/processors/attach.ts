@@ -21,14 +21,16 @@ export type Attachment =
 
 export function decideAttachment(request: ConnectRequest, facts: AttachFacts): Attachment {
   const { readOnly } = facts;
-  if (readOnly !== null && request.readOnly !== true) return { kind: 'close', reason: 'the client may not read only, and this server is read-only' };
+  if (readOnly !== null && request.readOnly !== true)
+    return { kind: 'close', reason: 'the client may not read only, and this server is read-only' };
   if (request.lastZxidSeen > facts.lastZxid) {
     return { kind: 'close', reason: `the client has seen zxid ${request.lastZxidSeen}, this server ${facts.lastZxid}` };
   }
   const timeoutMs = Math.min(Math.max(request.timeoutMs, facts.minTimeoutMs), facts.maxTimeoutMs);
   if (request.sessionId === 0n) return { kind: 'create', timeoutMs };
   // Whether it is alive is for a leader to say (ReadOnlyZooKeeperServer.validateSession).
-  if (readOnly?.isEnsembleSession(request.sessionId) === true) return { kind: 'close', reason: 'the session is the ensemble’s, and this server is read-only' };
+  if (readOnly?.isEnsembleSession(request.sessionId) === true)
+    return { kind: 'close', reason: 'the session is the ensemble’s, and this server is read-only' };
   const passwordFits = isSessionPassword(request.sessionId, request.password);
   return { kind: 'attach', sessionId: request.sessionId, timeoutMs, passwordFits };
 }
@@ -41,7 +43,9 @@ export function decideAttachment(request: ConnectRequest, facts: AttachFacts): A
  * @param readOnlyServer whether this server is
  */
 export function connectResponse(
-  session: { readonly id: bigint; readonly timeoutMs: number } | null, withReadOnly: boolean, readOnlyServer = false,
+  session: { readonly id: bigint; readonly timeoutMs: number } | null,
+  withReadOnly: boolean,
+  readOnlyServer = false,
 ): ConnectResponse {
   return {
     protocolVersion: 0,

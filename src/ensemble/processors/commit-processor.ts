@@ -43,7 +43,8 @@ export class CommitProcessor {
    */
   committed(sessionId: bigint): readonly Request[] {
     const queue = this.#sessions.get(sessionId);
-    if (queue === undefined || queue[0] !== null) throw new InvariantError(`no write of session ${sessionId} is awaited`);
+    if (queue === undefined || queue[0] !== null)
+      throw new InvariantError(`no write of session ${sessionId} is awaited`);
     if (queue.length === 1) {
       this.#sessions.delete(sessionId);
       return NONE;

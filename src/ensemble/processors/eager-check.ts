@@ -20,9 +20,15 @@ import { decodeBody, isSpecialPath, rawParent } from './prepare/prepare-context.
 import type { Request } from './request.ts';
 
 /** These are looked at and nothing else, as in Apache's servers; what they need stands in the table of operations. */
-const LOOKED_AT = new Map([create, create2, deleteNode, setData, setAcl].map((operation) => [
-  operation.code as number, { permission: operation.permission, request: operation.request as Codec<{ readonly path: string; readonly acl?: readonly Acl[] | null }> },
-]));
+const LOOKED_AT = new Map(
+  [create, create2, deleteNode, setData, setAcl].map((operation) => [
+    operation.code as number,
+    {
+      permission: operation.permission,
+      request: operation.request as Codec<{ readonly path: string; readonly acl?: readonly Acl[] | null }>,
+    },
+  ]),
+);
 
 /** What is asked of which node; with the ACL that is to be stored, where there is one. */
 interface Wanted {

@@ -30,7 +30,8 @@ export class LearnerSessions implements Sessions {
 
   newId(): bigint {
     let id = this.#nextId;
-    while (this.#known.has(id) || this.#upgrading.has(id) || this.local?.has(id) === true) id = BigInt.asIntN(64, id + 1n);
+    while (this.#known.has(id) || this.#upgrading.has(id) || this.local?.has(id) === true)
+      id = BigInt.asIntN(64, id + 1n);
     this.#nextId = BigInt.asIntN(64, id + 1n);
     return id;
   }

@@ -32,7 +32,8 @@ export interface Request {
 
 /** What makes a transaction: what the table of operations says, and the server's own. */
 const WRITES: ReadonlySet<number> = new Set([
-  ...[...OPERATIONS.values()].filter(({ writes }) => writes).map(({ code }) => code), Op.deleteContainer,
+  ...[...OPERATIONS.values()].filter(({ writes }) => writes).map(({ code }) => code),
+  Op.deleteContainer,
 ]);
 
 /** True for what makes a transaction. */

@@ -43,7 +43,13 @@ export class SessionUpgrade {
     if (timeoutMs === null) return [request];
     sessions.upgrading(sessionId, timeoutMs, receivedMs);
     const opening: Request = {
-      connection: null, sessionId, cxid: 0, type: Op.createSession, body: encode(int, timeoutMs), identities: [], receivedMs,
+      connection: null,
+      sessionId,
+      cxid: 0,
+      type: Op.createSession,
+      body: encode(int, timeoutMs),
+      identities: [],
+      receivedMs,
     };
     return [opening, request];
   }
@@ -55,7 +61,8 @@ export class SessionUpgrade {
  */
 function wantsEphemeral({ type, body }: Request): boolean {
   try {
-    if (type === Op.create || type === Op.create2) return makesEphemeral(CreateRequest.read(new JuteReader(body)).flags);
+    if (type === Op.create || type === Op.create2)
+      return makesEphemeral(CreateRequest.read(new JuteReader(body)).flags);
     if (type !== Op.multi) return false;
     for (const op of MultiRequest.read(new JuteReader(body))) {
       if (op.type !== Op.create && op.type !== Op.create2) continue;

@@ -63,27 +63,68 @@ export class ReplySizes {
 
 /** Counters that only ever rise, by the name that `mntr` gives them without its prefix. */
 export const COUNTERS = [
-  'auth_failed_count', 'bytes_received_count', 'commit_count', 'connection_drop_count', 'connection_rejected',
-  'connection_request_count', 'connection_revalidate_count', 'response_bytes', 'sessionless_connections_expired',
-  'stale_sessions_expired', 'ttl_node_deleted_count', 'watch_bytes', 'large_requests_rejected', 'snapshot_error_count',
-  'digest_mismatches_count', 'fsync_threshold_exceed_count',
-  'request_throttle_wait_count', 'stale_requests', 'stale_requests_dropped', 'throttled_ops', 'tls_handshake_exceeded',
+  'auth_failed_count',
+  'bytes_received_count',
+  'commit_count',
+  'connection_drop_count',
+  'connection_rejected',
+  'connection_request_count',
+  'connection_revalidate_count',
+  'response_bytes',
+  'sessionless_connections_expired',
+  'stale_sessions_expired',
+  'ttl_node_deleted_count',
+  'watch_bytes',
+  'large_requests_rejected',
+  'snapshot_error_count',
+  'digest_mismatches_count',
+  'fsync_threshold_exceed_count',
+  'request_throttle_wait_count',
+  'stale_requests',
+  'stale_requests_dropped',
+  'throttled_ops',
+  'tls_handshake_exceeded',
   'unsuccessful_handshake',
-  'snapshot_rate_limited_count', 'restore_rate_limited_count', 'restore_error_count',
-  'looking_count', 'diff_count', 'snap_count', 'revalidate_count', 'proposal_count', 'learner_proposal_received_count',
-  'learner_commit_received_count', 'quit_leading_due_to_disloyal_voter',
+  'snapshot_rate_limited_count',
+  'restore_rate_limited_count',
+  'restore_error_count',
+  'looking_count',
+  'diff_count',
+  'snap_count',
+  'revalidate_count',
+  'proposal_count',
+  'learner_proposal_received_count',
+  'learner_commit_received_count',
+  'quit_leading_due_to_disloyal_voter',
 ] as const;
 export type CounterName = (typeof COUNTERS)[number];
 
 /** Apache's server keeps these apart from the others, and does not reset them (ServerStats). */
-const NEVER_RESET: ReadonlySet<CounterName> = new Set<CounterName>(['auth_failed_count', 'fsync_threshold_exceed_count']);
+const NEVER_RESET: ReadonlySet<CounterName> = new Set<CounterName>([
+  'auth_failed_count',
+  'fsync_threshold_exceed_count',
+]);
 
 /** Distributions by the name that `mntr` gives them behind `avg_`, `min_` and so on; in ms where the name does not say `count` or `loaded`. */
 export const SUMMARIES = [
-  'dbinittime', 'startup_snap_load_time', 'startup_txns_load_time', 'startup_txns_loaded',
-  'election_time', 'unavailable_time', 'leader_unavailable_time', 'follower_sync_time', 'observer_sync_time',
-  'inflight_snap_count', 'inflight_diff_count', 'proposal_latency', 'quorum_ack_latency', 'propagation_latency',
-  'node_created_watch_count', 'node_deleted_watch_count', 'node_changed_watch_count', 'node_children_watch_count',
+  'dbinittime',
+  'startup_snap_load_time',
+  'startup_txns_load_time',
+  'startup_txns_loaded',
+  'election_time',
+  'unavailable_time',
+  'leader_unavailable_time',
+  'follower_sync_time',
+  'observer_sync_time',
+  'inflight_snap_count',
+  'inflight_diff_count',
+  'proposal_latency',
+  'quorum_ack_latency',
+  'propagation_latency',
+  'node_created_watch_count',
+  'node_deleted_watch_count',
+  'node_changed_watch_count',
+  'node_children_watch_count',
 ] as const;
 export type SummaryName = (typeof SUMMARIES)[number];
 
@@ -142,7 +183,15 @@ export class ServerStats {
    * What a recovery from disk came to (FileTxnSnapLog.restore, ZKDatabase.loadDataBase): `startup_snap_load_time`,
    * `startup_txns_loaded`, `startup_txns_load_time`, `dbinittime`. Where there was nothing to replay, no replay is counted.
    */
-  recovered({ snapshotMs, replayMs, txnsReplayed }: { readonly snapshotMs: number; readonly replayMs: number; readonly txnsReplayed: number }): void {
+  recovered({
+    snapshotMs,
+    replayMs,
+    txnsReplayed,
+  }: {
+    readonly snapshotMs: number;
+    readonly replayMs: number;
+    readonly txnsReplayed: number;
+  }): void {
     this.add('startup_snap_load_time', snapshotMs);
     this.add('dbinittime', snapshotMs + replayMs);
     if (txnsReplayed === 0) return;
@@ -171,7 +220,15 @@ export class ServerStats {
     this.replySizes.reset();
     if (this.#figuresStay) return;
     for (const name of COUNTERS) if (!NEVER_RESET.has(name)) this.#counters.set(name, 0);
-    for (const summary of [this.reads, this.updates, this.fsync, this.snapshots, this.restores, ...this.#summaries.values()]) summary.reset();
+    for (const summary of [
+      this.reads,
+      this.updates,
+      this.fsync,
+      this.snapshots,
+      this.restores,
+      ...this.#summaries.values(),
+    ])
+      summary.reset();
   }
 }
 

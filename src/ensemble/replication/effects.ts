@@ -38,8 +38,7 @@ export type LeaderEvent =
 
 /** In order: a sync is answered behind what was committed before it, and before what is committed after it. */
 export type LeaderStep =
-  | { readonly kind: 'apply'; readonly txn: Transaction }
-  | { readonly kind: 'event'; readonly event: LeaderEvent };
+  { readonly kind: 'apply'; readonly txn: Transaction } | { readonly kind: 'event'; readonly event: LeaderEvent };
 
 export interface LeaderEffects {
   readonly persist: readonly Transaction[];
@@ -68,8 +67,7 @@ export type LearnerEvent =
 
 /** In the order of the leader's word: transactions and events of one step may depend on each other's order. */
 export type LearnerStep =
-  | { readonly kind: 'apply'; readonly txn: Transaction }
-  | { readonly kind: 'event'; readonly event: LearnerEvent };
+  { readonly kind: 'apply'; readonly txn: Transaction } | { readonly kind: 'event'; readonly event: LearnerEvent };
 
 export interface LearnerEffects {
   readonly persist: readonly Transaction[];

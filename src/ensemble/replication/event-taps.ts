@@ -17,15 +17,24 @@ const CHANGES_NAMED = 8;
 const CATCH_UP = { diff: 'DIFF', trunc: 'TRUNC', snap: 'SNAP' } as const;
 
 function changeOf({ header, body }: Transaction): Change & { readonly zxid: string } {
-  const first = 'parts' in body ? body.parts[0] ?? body : body;
+  const first = 'parts' in body ? (body.parts[0] ?? body) : body;
   const path = 'path' in first ? first.path : 'paths' in first ? first.paths?.[0] : undefined;
   const op = 'err' in body ? 'error' : operationName(body.type);
-  return { zxid: formatId(header.zxid), op, session: formatId(header.sessionId), ...(path === undefined ? {} : { path }) };
+  return {
+    zxid: formatId(header.zxid),
+    op,
+    session: formatId(header.sessionId),
+    ...(path === undefined ? {} : { path }),
+  };
 }
 
 function packetOf(message: LeaderMessage | LearnerMessage): Packet {
   const packet = message.kind === 'revalidated' ? 'REVALIDATE' : message.kind.toUpperCase();
-  if (message.kind === 'info') return { packet: message.observer ? 'OBSERVERINFO' : 'FOLLOWERINFO', zxid: formatId(makeZxid(message.acceptedEpoch, 0)) };
+  if (message.kind === 'info')
+    return {
+      packet: message.observer ? 'OBSERVERINFO' : 'FOLLOWERINFO',
+      zxid: formatId(makeZxid(message.acceptedEpoch, 0)),
+    };
   if (message.kind === 'ackEpoch') return { packet, zxid: formatId(message.lastZxid) };
   if (message.kind === 'request') {
     const { type, sessionId, cxid } = message.request;
@@ -37,17 +46,28 @@ function packetOf(message: LeaderMessage | LearnerMessage): Packet {
   return 'sessionId' in message ? { packet, session: formatId(message.sessionId) } : { packet };
 }
 
-function tellPacket(tell: EventSink, kind: 'sent' | 'received', peer: number, message: LeaderMessage | LearnerMessage): void {
+function tellPacket(
+  tell: EventSink,
+  kind: 'sent' | 'received',
+  peer: number,
+  message: LeaderMessage | LearnerMessage,
+): void {
   if (message.kind !== 'ping') tell({ kind, peer, ...packetOf(message) });
 }
 
 /** Tells of one step of a learner. @param master whom it is connected to */
-export function tapLearner(tell: EventSink, { master, observer }: { master: bigint; observer: boolean }, input: LearnerInput, effects: LearnerEffects): void {
+export function tapLearner(
+  tell: EventSink,
+  { master, observer }: { master: bigint; observer: boolean },
+  input: LearnerInput,
+  effects: LearnerEffects,
+): void {
   if (input.kind === 'message') tellPacket(tell, 'received', Number(master), input.message);
   else if (input.kind === 'durable') tell({ kind: 'logged', zxid: formatId(input.zxid) });
   for (const message of effects.send) tellPacket(tell, 'sent', Number(master), message);
   for (const step of effects.steps) {
-    if (step.kind === 'event' && step.event.kind === 'serve') tell({ kind: 'serving', role: observer ? 'observer' : 'follower', epoch: step.event.epoch });
+    if (step.kind === 'event' && step.event.kind === 'serve')
+      tell({ kind: 'serving', role: observer ? 'observer' : 'follower', epoch: step.event.epoch });
   }
 }
 
@@ -101,10 +121,17 @@ export class LeaderTap {
     if (learner === undefined) return;
     const peer = Number(learner.sid);
     if (message.kind === 'diff' || message.kind === 'trunc' || message.kind === 'snap') {
-      const missed = send.flatMap((each) => (each.link === link && each.message.kind === 'proposal' ? [each.message.txn] : []));
+      const missed = send.flatMap((each) =>
+        each.link === link && each.message.kind === 'proposal' ? [each.message.txn] : [],
+      );
       this.#tell({
-        kind: 'catchUp', peer, how: CATCH_UP[message.kind], from: formatId(learner.from), zxid: formatId(message.zxid),
-        count: missed.length, changes: missed.slice(0, CHANGES_NAMED).map(changeOf),
+        kind: 'catchUp',
+        peer,
+        how: CATCH_UP[message.kind],
+        from: formatId(learner.from),
+        zxid: formatId(message.zxid),
+        count: missed.length,
+        changes: missed.slice(0, CHANGES_NAMED).map(changeOf),
       });
     }
     tellPacket(this.#tell, 'sent', peer, message);
@@ -112,7 +139,14 @@ export class LeaderTap {
 
   #quorum(txn: Transaction): void {
     const voters = this.#voters();
-    const have = [this.#own, ...this.#learners.values()].filter(({ sid, acked }) => voters.has(sid) && acked >= txn.header.zxid);
-    this.#tell({ kind: 'quorum', ...changeOf(txn), acks: have.map(({ sid }) => Number(sid)).sort((a, b) => a - b), voters: voters.size });
+    const have = [this.#own, ...this.#learners.values()].filter(
+      ({ sid, acked }) => voters.has(sid) && acked >= txn.header.zxid,
+    );
+    this.#tell({
+      kind: 'quorum',
+      ...changeOf(txn),
+      acks: have.map(({ sid }) => Number(sid)).sort((a, b) => a - b),
+      voters: voters.size,
+    });
   }
 }

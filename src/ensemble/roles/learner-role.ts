@@ -45,7 +45,8 @@ export class LearnerRole implements ServerRole {
   committed(txn: Transaction): Commit {
     const { sessionId, cxid } = txn.header;
     const [oldest] = this.#forwarded.get(sessionId) ?? [];
-    if (oldest === undefined || oldest.cxid !== cxid || oldest.type === Op.sync) return { txn, request: null, released: [] };
+    if (oldest === undefined || oldest.cxid !== cxid || oldest.type === Op.sync)
+      return { txn, request: null, released: [] };
     return { txn, request: oldest, released: this.#settle(sessionId) };
   }
 

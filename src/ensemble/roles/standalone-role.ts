@@ -55,7 +55,11 @@ export class StandaloneRole implements ServerRole {
     while (count < this.#inFlight.length && (this.#inFlight[count] as InFlight).txn.header.zxid <= zxid) count++;
     if (count === 0) return NO_EFFECTS;
     const done = this.#inFlight.splice(0, count);
-    const apply = done.map(({ txn, request }): Commit => ({ txn, request, released: this.#commitProcessor.committed(request.sessionId) }));
+    const apply = done.map(({ txn, request }): Commit => ({
+      txn,
+      request,
+      released: this.#commitProcessor.committed(request.sessionId),
+    }));
     return { ...NO_EFFECTS, apply };
   }
 }

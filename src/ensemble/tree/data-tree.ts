@@ -119,7 +119,9 @@ export class DataTree implements Tree {
 
   served(path: string): ServedNode | undefined {
     const id = this.state.find(path);
-    return id === NONE ? undefined : { path, data: this.state.store.dataView(id), acl: this.state.acl(id), stat: this.#stat(id) };
+    return id === NONE
+      ? undefined
+      : { path, data: this.state.store.dataView(id), acl: this.state.acl(id), stat: this.#stat(id) };
   }
 
   encodedChildren(path: string): Uint8Array {

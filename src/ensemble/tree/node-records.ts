@@ -104,7 +104,8 @@ export class NodeRecords {
   /** czxid and ctime must be set before all others: mzxid, pzxid and mtime begin with their values. */
   setLong(id: NodeId, field: LongField, value: bigint): void {
     if (field < MORE) this.#nodes.setLong(id, field, value);
-    else if (this.#nodes.int(id, MORE_ID) !== 0 || this.long(id, field) !== value) this.#more.setLong(this.#secondHalf(id), field - MORE, value);
+    else if (this.#nodes.int(id, MORE_ID) !== 0 || this.long(id, field) !== value)
+      this.#more.setLong(this.#secondHalf(id), field - MORE, value);
   }
 
   int(id: NodeId, field: IntField): number {
@@ -200,7 +201,8 @@ export class NodeRecords {
     const known = this.firstChild(parent) === NONE ? NO_CHILDREN : this.#lists.get(parent);
     if (known !== undefined) return known;
     listWriter.int(this.int(parent, Field.childCount));
-    for (let id = this.firstChild(parent); id !== NONE; id = this.nextSibling(id)) listWriter.buffer(this.nameBytes(id));
+    for (let id = this.firstChild(parent); id !== NONE; id = this.nextSibling(id))
+      listWriter.buffer(this.nameBytes(id));
     const list = listWriter.take();
     this.#lists.keep(parent, list);
     return list;

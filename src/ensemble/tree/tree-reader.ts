@@ -50,7 +50,13 @@ export interface NodeSummary extends NodeFields {
 /** The outcome of one part, as the reply needs it. */
 export type ApplyResult =
   | { readonly type: 1 | 15 | 19 | 21; readonly err: 0; readonly path: string; readonly stat: Stat }
-  | { readonly type: 5 | 16 | 7; readonly err: 0; readonly path: string; readonly stat: Stat; readonly data: Uint8Array | null }
+  | {
+      readonly type: 5 | 16 | 7;
+      readonly err: 0;
+      readonly path: string;
+      readonly stat: Stat;
+      readonly data: Uint8Array | null;
+    }
   | { readonly type: 2 | 20 | 13 | -10 | -11; readonly err: 0 }
   | { readonly type: 14; readonly err: 0; readonly parts: readonly ApplyResult[] }
   /** A failed part, or a transaction of type error. */

@@ -98,7 +98,7 @@ export class TreeState {
     const { bytes } = this.path;
     if (end > 0 && bytes[0] !== SLASH) return NONE;
     let id: NodeId = ROOT;
-    for (let from = 1; from <= end && id !== NONE; ) {
+    for (let from = 1; from <= end && id !== NONE;) {
       let to = from;
       while (to < end && bytes[to] !== SLASH) to++;
       id = this.#store.find(id, bytes, from, to);

@@ -39,7 +39,6 @@ export function encodeTransaction(txn: Transaction): Uint8Array {
   return bytes;
 }
 
-
 /** As encodeTransaction, without a copy: the bytes are good until the next transaction is encoded. */
 export function transactionBytes(txn: Transaction): Uint8Array {
   if (last?.txn === txn) return last.bytes;

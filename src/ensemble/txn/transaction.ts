@@ -17,9 +17,29 @@ export interface TxnHeader {
 
 /** What each type does. `type` is the number in the log; version and cversion are the values to store. */
 export type TxnBody =
-  | { readonly type: 1 | 15; readonly path: string; readonly data: Uint8Array | null; readonly acl: readonly Acl[]; readonly ephemeral: boolean; readonly parentCVersion: number }
-  | { readonly type: 19; readonly path: string; readonly data: Uint8Array | null; readonly acl: readonly Acl[]; readonly parentCVersion: number }
-  | { readonly type: 21; readonly path: string; readonly data: Uint8Array | null; readonly acl: readonly Acl[]; readonly parentCVersion: number; readonly ttlMs: bigint }
+  | {
+      readonly type: 1 | 15;
+      readonly path: string;
+      readonly data: Uint8Array | null;
+      readonly acl: readonly Acl[];
+      readonly ephemeral: boolean;
+      readonly parentCVersion: number;
+    }
+  | {
+      readonly type: 19;
+      readonly path: string;
+      readonly data: Uint8Array | null;
+      readonly acl: readonly Acl[];
+      readonly parentCVersion: number;
+    }
+  | {
+      readonly type: 21;
+      readonly path: string;
+      readonly data: Uint8Array | null;
+      readonly acl: readonly Acl[];
+      readonly parentCVersion: number;
+      readonly ttlMs: bigint;
+    }
   | { readonly type: 2 | 20; readonly path: string }
   | { readonly type: 5 | 16; readonly path: string; readonly data: Uint8Array | null; readonly version: number }
   | { readonly type: 7; readonly path: string; readonly acl: readonly Acl[]; readonly version: number }

@@ -101,11 +101,15 @@ export class WatchManager {
   }
 
   #fireAbove(path: string, found: Set<ConnectionKey>): void {
-    for (let end = path.lastIndexOf('/'); end >= 0 && path !== '/'; end = end === 0 ? -1 : path.lastIndexOf('/', end - 1)) {
+    for (
+      let end = path.lastIndexOf('/');
+      end >= 0 && path !== '/';
+      end = end === 0 ? -1 : path.lastIndexOf('/', end - 1)
+    ) {
       const watchers = this.#watchers.get(end === 0 ? '/' : path.slice(0, end));
       if (watchers === undefined) continue;
       if (typeof watchers === 'number') {
-        if ((watchers % MODES & Mode.RECURSIVE) !== 0) found.add(Math.floor(watchers / MODES));
+        if (((watchers % MODES) & Mode.RECURSIVE) !== 0) found.add(Math.floor(watchers / MODES));
         continue;
       }
       for (const [connection, modes] of watchers) if ((modes & Mode.RECURSIVE) !== 0) found.add(connection);
@@ -132,7 +136,13 @@ export class WatchManager {
     else if (watchers === undefined || Math.floor(watchers / MODES) === connection) {
       this.#watchers.set(path, connection * MODES + modes);
     } else {
-      this.#watchers.set(path, new Map([[Math.floor(watchers / MODES), watchers % MODES], [connection, modes]]));
+      this.#watchers.set(
+        path,
+        new Map([
+          [Math.floor(watchers / MODES), watchers % MODES],
+          [connection, modes],
+        ]),
+      );
     }
   }
 

@@ -23,7 +23,14 @@ import { addTransferCommands, TRANSFER_VERBS, type Environment } from './transfe
 export type CliCommand =
   /** `file`: an export to look into; as it was typed. */
   | { readonly kind: 'open'; readonly file?: string }
-  | { readonly kind: 'serve'; readonly host: string; readonly port: number | null; readonly connect: string | null; readonly environment?: ProfileEnvironment; readonly access?: AccessText }
+  | {
+      readonly kind: 'serve';
+      readonly host: string;
+      readonly port: number | null;
+      readonly connect: string | null;
+      readonly environment?: ProfileEnvironment;
+      readonly access?: AccessText;
+    }
   /** Everything behind the word `server`, as it was given. */
   | { readonly kind: 'server'; readonly argv: readonly string[] }
   | ConnectionsCommand
@@ -40,7 +47,22 @@ export type CliCommand =
   /** Nothing to run: help, the version, or a mistake. */
   | { readonly kind: 'end'; readonly exitCode: number; readonly out: string; readonly err: string };
 
-const COMMANDS = ['open', 'serve', 'server', 'ensemble', 'demo', 'lab', 'sh', 'connections', ...TRANSFER_VERBS, ...LOOK_VERBS, ...SEARCH_VERBS, 'lens', ...MONITORING_VERBS, ...DATA_DIR_VERBS];
+const COMMANDS = [
+  'open',
+  'serve',
+  'server',
+  'ensemble',
+  'demo',
+  'lab',
+  'sh',
+  'connections',
+  ...TRANSFER_VERBS,
+  ...LOOK_VERBS,
+  ...SEARCH_VERBS,
+  'lens',
+  ...MONITORING_VERBS,
+  ...DATA_DIR_VERBS,
+];
 
 interface ServeOptions extends AccessOptions {
   readonly host: string;
@@ -88,7 +110,12 @@ export function readCommandLine(argv: readonly string[], version: string, env: E
   return command;
 }
 
-function createProgram(version: string, argv: readonly string[], env: Environment, choose: (command: CliCommand) => void): Command {
+function createProgram(
+  version: string,
+  argv: readonly string[],
+  env: Environment,
+  choose: (command: CliCommand) => void,
+): Command {
   const program = new Command('zooscope')
     .description('An admin client for Apache ZooKeeper, with an embedded ZooKeeper server.')
     .version(version, '-V, --version', 'print the version')
@@ -137,21 +164,41 @@ function addServeCommand(program: Command, choose: (command: CliCommand) => void
     .option('--host <host>', 'name or address to listen on', readHost, '127.0.0.1')
     .option('--port <port>', 'port to listen on; 0 for any free one', readPort)
     .option('--connect <hosts>', 'open this ensemble at start: host:port,host:port/chroot', readConnect)
-    .addOption(new Option('--environment <which>', 'what it is marked as when it is new (production, unless it is on this machine)').choices(ENVIRONMENTS))
+    .addOption(
+      new Option(
+        '--environment <which>',
+        'what it is marked as when it is new (production, unless it is on this machine)',
+      ).choices(ENVIRONMENTS),
+    )
     .allowExcessArguments(false)
     .action(({ host, port, connect, environment, ...options }: ServeOptions) => {
       const marked = environment === undefined ? {} : { environment };
-      choose({ kind: 'serve', host, port: port ?? null, connect: connect ?? null, ...marked, ...accessOfServe(serve, connect, options) });
+      choose({
+        kind: 'serve',
+        host,
+        port: port ?? null,
+        connect: connect ?? null,
+        ...marked,
+        ...accessOfServe(serve, connect, options),
+      });
     });
   for (const option of accessOptions(false)) serve.addOption(option);
 }
 
-function accessOfServe(serve: Command, connect: string | undefined, options: AccessOptions): { readonly access?: AccessText } {
+function accessOfServe(
+  serve: Command,
+  connect: string | undefined,
+  options: AccessOptions,
+): { readonly access?: AccessText } {
   try {
     const access = readAccess(options, '');
     if (access === null) return {};
-    if (access.connection === null && connect === undefined) throw new InvalidArgumentError('--tls, --ca, --cert, --key, --sasl and --ssh go with --connect, as do the options for Kerberos and Kubernetes.');
-    if (access.connection !== null && connect !== undefined) throw new InvalidArgumentError('--connection stands in place of --connect.');
+    if (access.connection === null && connect === undefined)
+      throw new InvalidArgumentError(
+        '--tls, --ca, --cert, --key, --sasl and --ssh go with --connect, as do the options for Kerberos and Kubernetes.',
+      );
+    if (access.connection !== null && connect !== undefined)
+      throw new InvalidArgumentError('--connection stands in place of --connect.');
     return { access };
   } catch (error) {
     if (error instanceof InvalidArgumentError) serve.error(`error: ${error.message}`);

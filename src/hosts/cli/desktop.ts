@@ -38,7 +38,8 @@ export async function runDesktop(options: DesktopOptions): Promise<DesktopEnd> {
   const { machine, files, signal } = options;
   if (!hasDisplay(machine)) return missing('there is no display for a window');
   if (!existsSync(files.desktopEntry)) return missing('the desktop app is not built');
-  if (!existsSync(join(files.root, 'node_modules', 'electron'))) return missing('the desktop app is not in this package (docs/install.md)');
+  if (!existsSync(join(files.root, 'node_modules', 'electron')))
+    return missing('the desktop app is not in this package (docs/install.md)');
   const found = electronBinary(files, machine.env) ?? (await fetchElectron(options));
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
   if (found === null) return missing("Electron's program is not here and could not be fetched");
@@ -61,9 +62,16 @@ function electronBinary({ root }: AppFiles, env: Machine['env']): string | null 
   try {
     if (override === undefined) {
       const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { version: string };
-      if (readFileSync(join(folder, 'dist', 'version'), 'utf8').trim().replace(/^v/, '') !== version) return null;
+      if (
+        readFileSync(join(folder, 'dist', 'version'), 'utf8')
+          .trim()
+          .replace(/^v/, '') !== version
+      )
+        return null;
     }
-    const name = existsSync(join(folder, 'path.txt')) ? readFileSync(join(folder, 'path.txt'), 'utf8').trim() : 'electron';
+    const name = existsSync(join(folder, 'path.txt'))
+      ? readFileSync(join(folder, 'path.txt'), 'utf8').trim()
+      : 'electron';
     const file = join(override ?? join(folder, 'dist'), name);
     return existsSync(file) ? file : null;
   } catch {
@@ -72,7 +80,13 @@ function electronBinary({ root }: AppFiles, env: Machine['env']): string | null 
 }
 
 /** Runs the package's own installer, which checks what it fetches against its list of checksums. */
-async function fetchElectron({ machine, files, tell, signal, fetchWithinMs = FETCH_WITHIN_MS }: DesktopOptions): Promise<string | null> {
+async function fetchElectron({
+  machine,
+  files,
+  tell,
+  signal,
+  fetchWithinMs = FETCH_WITHIN_MS,
+}: DesktopOptions): Promise<string | null> {
   const installer = join(files.root, 'node_modules', 'electron', 'install.js');
   const skipped = (machine.env['ELECTRON_SKIP_BINARY_DOWNLOAD'] ?? '') !== '';
   if (skipped || !existsSync(installer)) return null;

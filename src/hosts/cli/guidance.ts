@@ -16,25 +16,46 @@ const GROUPS = {
 const LOGIN_PROBLEM = connectProblem({ what: 'login', entry: '' });
 const LOGIN_ADVICE = 'Set ZOOSCOPE_AUTH=digest:USER:PASSWORD, or use --sasl USER or --connection NAME.';
 /** What people who know zkCli try first. */
-const OF_THE_CONSOLE = ['ls', 'get', 'set', 'create', 'stat', 'tree', 'rm', 'rmr', 'deleteall', 'getAcl', 'setAcl', 'srvr', 'mntr', 'ruok'];
+const OF_THE_CONSOLE = [
+  'ls',
+  'get',
+  'set',
+  'create',
+  'stat',
+  'tree',
+  'rm',
+  'rmr',
+  'deleteall',
+  'getAcl',
+  'setAcl',
+  'srvr',
+  'mntr',
+  'ruok',
+];
 
 /** Lists the commands by what they are for, and by their names alone, so that the list fits a terminal. */
 export function groupCommands(program: Command): void {
   for (const [heading, names] of Object.entries(GROUPS)) {
     for (const command of program.commands) if (names.includes(command.name())) command.helpGroup(heading);
   }
-  program.configureHelp({ subcommandTerm: (command) => command.name() }).addHelpText('after', '\n"zooscope help COMMAND" tells of one.');
+  program
+    .configureHelp({ subcommandTerm: (command) => command.name() })
+    .addHelpText('after', '\n"zooscope help COMMAND" tells of one.');
 }
 
 /** @param known all commands */
 export function unknownCommand(word: string, known: readonly string[]): string {
-  const advice = OF_THE_CONSOLE.includes(word) ? `the console has it: zooscope sh <connect> ${word}` : `there are ${known.join(', ')}`;
+  const advice = OF_THE_CONSOLE.includes(word)
+    ? `the console has it: zooscope sh <connect> ${word}`
+    : `there are ${known.join(', ')}`;
   return `zooscope: unknown command '${oneLine(word)}'; ${advice}\n`;
 }
 
 /** The parser's complaint as one line; where words are missing or too many, with those that are expected. */
 export function mistakeText(command: Command, complaint: string): string {
-  const text = withoutPassword(complaint).replace(/^error: /, 'zooscope: ').replace('\n(Did', ' (did');
+  const text = withoutPassword(complaint)
+    .replace(/^error: /, 'zooscope: ')
+    .replace('\n(Did', ' (did');
   if (text.includes(LOGIN_PROBLEM)) return `${text.trimEnd()} ${LOGIN_ADVICE}\n`;
   if (!/^zooscope: (?:missing required|too many) argument/.test(text)) return text;
   return `${text.replace(/\.?\n$/, '')}; usage: ${command.createHelp().commandUsage(command)}\n`;
@@ -42,4 +63,7 @@ export function mistakeText(command: Command, complaint: string): string {
 
 /** Somebody looks for an option for a password, and may have typed it behind. */
 const withoutPassword = (text: string): string =>
-  text.replace(/unknown option '(-[\w-]*(?:pass|pwd|secret)[\w-]*)[^]*/i, (_text, name: string) => `unknown option '${name}'. ${NO_PASSWORDS}\n`);
+  text.replace(
+    /unknown option '(-[\w-]*(?:pass|pwd|secret)[\w-]*)[^]*/i,
+    (_text, name: string) => `unknown option '${name}'. ${NO_PASSWORDS}\n`,
+  );

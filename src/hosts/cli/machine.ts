@@ -54,14 +54,25 @@ export function hasDisplay({ platform, env }: Pick<Machine, 'platform' | 'env'>)
 function candidates(name: string, platform: string, env: Machine['env']): string[] {
   if (isAbsolute(name)) return [name];
   const file = platform === 'win32' ? `${name}.exe` : name;
-  return (env['PATH'] ?? '').split(delimiter).filter(isAbsolute).map((folder) => join(folder, file));
+  return (env['PATH'] ?? '')
+    .split(delimiter)
+    .filter(isAbsolute)
+    .map((folder) => join(folder, file));
 }
 
-function run(command: string, args: readonly string[], { output, withinMs, signal, without = [] }: RunOptions): Promise<ProgramEnd> {
+function run(
+  command: string,
+  args: readonly string[],
+  { output, withinMs, signal, without = [] }: RunOptions,
+): Promise<ProgramEnd> {
   return new Promise((resolve) => {
     const began = performance.now();
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !without.includes(name)));
-    const child = spawn(command, args, { env, stdio: output === 'quiet' ? 'ignore' : 'inherit', windowsHide: output === 'quiet' });
+    const child = spawn(command, args, {
+      env,
+      stdio: output === 'quiet' ? 'ignore' : 'inherit',
+      windowsHide: output === 'quiet',
+    });
     const stop = (): void => void child.kill('SIGTERM');
     const timer = withinMs === undefined ? undefined : setTimeout(() => child.kill('SIGKILL'), withinMs);
     const end = (code: number | null, name: string | null): void => {

@@ -5,6 +5,7 @@ import { runProcess } from './run-process.ts';
 
 runProcess(async (argv) => {
   // The guard starts beside the servers, and needs nothing of the other commands.
-  if (argv[0] === GUARD_WORD) return (await import('../../platform/local-ensemble/guard-main.ts')).guardMain(argv.slice(1));
+  if (argv[0] === GUARD_WORD)
+    return (await import('../../platform/local-ensemble/guard-main.ts')).guardMain(argv.slice(1));
   return (await import('./run.ts')).runCli(argv);
 });

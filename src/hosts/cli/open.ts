@@ -8,7 +8,10 @@ import { hasDisplay, type Machine } from './machine.ts';
 import { runServe, type ServeOptions } from './serve.ts';
 import { toldAddress } from './served-address.ts';
 
-export interface OpenOptions extends Pick<ServeOptions, 'files' | 'dataDirectory' | 'logger' | 'stdout' | 'stderr' | 'signal'> {
+export interface OpenOptions extends Pick<
+  ServeOptions,
+  'files' | 'dataDirectory' | 'logger' | 'stdout' | 'stderr' | 'signal'
+> {
   readonly machine: Machine;
   /** An export to look into; absolute. */
   readonly file?: string;
@@ -22,7 +25,13 @@ export async function runOpen(options: OpenOptions): Promise<number> {
   if (end.kind === 'ended') return end.exitCode;
   tell(`${end.what}: serving to the browser instead`);
   try {
-    return await runServe({ ...options, host: '127.0.0.1', port: null, connect: null, ready: (host) => show(machine, host) });
+    return await runServe({
+      ...options,
+      host: '127.0.0.1',
+      port: null,
+      connect: null,
+      ready: (host) => show(machine, host),
+    });
   } catch (error) {
     if (!(error instanceof UsageError) || error.code !== 'AlreadyRunning') throw error;
     throw await withAddress(error, options);

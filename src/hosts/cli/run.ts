@@ -50,9 +50,18 @@ export async function runCli(argv: readonly string[]): Promise<number> {
 }
 
 /** Each verb is loaded when it is run. @param env with the passwords */
-async function runVerb(command: Exclude<CliCommand, { kind: 'end' | 'server' }>, files: AppFiles, env: Environment): Promise<number> {
+async function runVerb(
+  command: Exclude<CliCommand, { kind: 'end' | 'server' }>,
+  files: AppFiles,
+  env: Environment,
+): Promise<number> {
   const home = dataDirectory({ env: process.env, platform: process.platform, home: homedir() });
-  const parts = { dataDirectory: home, logger: streamLogger(stderr, logLevelOf(process.env['ZOOSCOPE_LOG'])), stdout, stderr };
+  const parts = {
+    dataDirectory: home,
+    logger: streamLogger(stderr, logLevelOf(process.env['ZOOSCOPE_LOG'])),
+    stdout,
+    stderr,
+  };
   const reaching = () => ({ ...parts, env, terminal: processTerminal() });
   switch (command.kind) {
     case 'sh':
@@ -66,17 +75,41 @@ async function runVerb(command: Exclude<CliCommand, { kind: 'end' | 'server' }>,
     case 'look':
       return (await import('./look/run-look.ts')).runLook({ ...reaching(), command, signal: endSignal() });
     case 'monitoring':
-      return (await import('./monitoring/run-monitoring.ts')).runMonitoring({ ...reaching(), command, stdout: process.stdout, signal: endSignal() });
+      return (await import('./monitoring/run-monitoring.ts')).runMonitoring({
+        ...reaching(),
+        command,
+        stdout: process.stdout,
+        signal: endSignal(),
+      });
     case 'lens':
       return (await import('./lens/run-lens.ts')).runLens({ ...reaching(), command, signal: endSignal() });
     case 'search':
-      return (await import('./search/run-search.ts')).runSearch({ ...reaching(), command, stdout: process.stdout, signal: endSignal() });
+      return (await import('./search/run-search.ts')).runSearch({
+        ...reaching(),
+        command,
+        stdout: process.stdout,
+        signal: endSignal(),
+      });
     case 'dataDir':
-      return (await import('./data-dir/run-data-dir.ts')).runDataDir({ ...parts, command, stdout: process.stdout, signal: endSignal() });
+      return (await import('./data-dir/run-data-dir.ts')).runDataDir({
+        ...parts,
+        command,
+        stdout: process.stdout,
+        signal: endSignal(),
+      });
     case 'ensemble':
-      return (await import('./ensemble/from-here.ts')).ensembleFromHere({ ...parts, command, files, signal: endSignal() });
+      return (await import('./ensemble/from-here.ts')).ensembleFromHere({
+        ...parts,
+        command,
+        files,
+        signal: endSignal(),
+      });
     case 'connections':
-      return (await import('./connections/run-connections.ts')).runConnections({ ...parts, command, terminal: processTerminal() });
+      return (await import('./connections/run-connections.ts')).runConnections({
+        ...parts,
+        command,
+        terminal: processTerminal(),
+      });
     case 'lab':
       return (await import('./lab/run-lab.ts')).runLab({ ...parts, command, files, signal: endSignal() });
     case 'demo':
@@ -84,7 +117,13 @@ async function runVerb(command: Exclude<CliCommand, { kind: 'end' | 'server' }>,
     case 'serve':
       return (await import('./serve.ts')).runServe({ ...parts, ...command, files, env, signal: endSignal() });
     case 'open':
-      return (await import('./open.ts')).runOpen({ ...parts, files, signal: endSignal(), machine: thisMachine(), ...fileOf(command.file) });
+      return (await import('./open.ts')).runOpen({
+        ...parts,
+        files,
+        signal: endSignal(),
+        machine: thisMachine(),
+        ...fileOf(command.file),
+      });
   }
 }
 

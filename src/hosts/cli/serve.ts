@@ -42,7 +42,8 @@ export interface ServeOptions {
 /** A fixed one keeps the page's origin, and with it the browser's memory of the app, from one start to the next. */
 export const USUAL_PORT = 7181;
 
-const FIRST_RUN = 'zooscope: this is the first start: three servers with a sample tree are started, to look around in. They end with Zooscope, and later start only when you open them\n';
+const FIRST_RUN =
+  'zooscope: this is the first start: three servers with a sample tree are started, to look around in. They end with Zooscope, and later start only when you open them\n';
 
 const WHY_NOT: Readonly<Record<string, string>> = {
   EADDRINUSE: 'the port is taken',
@@ -59,16 +60,27 @@ const WHY_NOT: Readonly<Record<string, string>> = {
  */
 export async function runServe(options: ServeOptions): Promise<number> {
   const { files, dataDirectory, logger, signal } = options;
-  const app = await composeApp({ host: 'web', files, dataDirectory, secrets: openAppSecrets({ dataDirectory, logger }), logger });
+  const app = await composeApp({
+    host: 'web',
+    files,
+    dataDirectory,
+    secrets: openAppSecrets({ dataDirectory, logger }),
+    logger,
+  });
   try {
     const host = await listen(options, app);
     if (host === null) return 1;
     try {
       if (!isLoopback(options.host)) {
-        options.stderr(`zooscope: warning: ${options.host} can be reached from other machines, and what passes is not encrypted\n`);
+        options.stderr(
+          `zooscope: warning: ${options.host} can be reached from other machines, and what passes is not encrypted\n`,
+        );
       }
       // Not waited for when the end comes first.
-      await Promise.race([app.chooseStart(options.connect, { ...wayOf(options), onFirstRun: () => options.stderr(FIRST_RUN) }), aborted(signal)]);
+      await Promise.race([
+        app.chooseStart(options.connect, { ...wayOf(options), onFirstRun: () => options.stderr(FIRST_RUN) }),
+        aborted(signal),
+      ]);
       if (!signal.aborted) {
         const takeBack = await tellAddress(dataDirectory, host.url);
         options.stdout(`Zooscope: ${host.url}\n`);
@@ -90,13 +102,16 @@ function wayOf({ access, environment, env = {}, file }: ServeOptions): StartWay 
   const marked = environment === undefined ? {} : { environment };
   if (access === undefined) return marked;
   const secrets = givenPasswords(env);
-  return access.connection === null ? { ...marked, access: accessOf(access), secrets } : { connection: access.connection, secrets };
+  return access.connection === null
+    ? { ...marked, access: accessOf(access), secrets }
+    : { connection: access.connection, secrets };
 }
 
 async function listen(options: ServeOptions, { openDoor, exportFolder }: App): Promise<WebHost | null> {
   const { files, host, logger } = options;
   const icon = join(files.resources, 'icon.png');
-  const start = (port: number): Promise<WebHost> => startWebHost({ openDoor, folder: files.view, exports: exportFolder, icon, host, port, logger });
+  const start = (port: number): Promise<WebHost> =>
+    startWebHost({ openDoor, folder: files.view, exports: exportFolder, icon, host, port, logger });
   try {
     if (options.port !== null) return await start(options.port);
     return await start(USUAL_PORT).catch((error: unknown) => {
@@ -105,7 +120,9 @@ async function listen(options: ServeOptions, { openDoor, exportFolder }: App): P
     });
   } catch (error) {
     const why = WHY_NOT[systemCode(error)] ?? errorMessage(error);
-    options.stderr(`zooscope: cannot serve on ${host}${options.port === null ? '' : `, port ${options.port}`}: ${why}\n`);
+    options.stderr(
+      `zooscope: cannot serve on ${host}${options.port === null ? '' : `, port ${options.port}`}: ${why}\n`,
+    );
     return null;
   }
 }

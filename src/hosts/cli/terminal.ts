@@ -16,7 +16,10 @@ export interface Terminal {
 }
 
 /** Prints text in which names and messages of others may stand. @param write to a stream */
-export const printer = (write: (text: string) => void) => (text: string): void => write(harmless(text));
+export const printer =
+  (write: (text: string) => void) =>
+  (text: string): void =>
+    write(harmless(text));
 
 /** The terminal of this process: questions go to standard error. */
 export function processTerminal(): Terminal {
@@ -32,7 +35,12 @@ function askLine(question: string, hidden: boolean, over: CancelSignal | undefin
   return new Promise((resolve) => {
     // Readline echoes what is typed: for a password that goes nowhere.
     const nowhere = new Writable({ write: (_chunk, _encoding, done) => done() });
-    const lines = createInterface({ input: process.stdin, output: hidden ? nowhere : process.stderr, terminal: true, historySize: 0 });
+    const lines = createInterface({
+      input: process.stdin,
+      output: hidden ? nowhere : process.stderr,
+      terminal: true,
+      historySize: 0,
+    });
     // Not before: until now the terminal itself shows what is typed, or pasted as soon as the question is seen.
     if (hidden) process.stderr.write(question);
     const stop = onCancel(over, () => lines.close());

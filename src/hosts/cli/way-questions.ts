@@ -20,10 +20,17 @@ export function terminalAsker(terminal: Terminal): AskPerson | undefined {
   };
 }
 
-async function put(terminal: Terminal, { kind, through, text, refused }: WayQuestion, signal: CancelSignal): Promise<WayAnswer | null> {
+async function put(
+  terminal: Terminal,
+  { kind, through, text, refused }: WayQuestion,
+  signal: CancelSignal,
+): Promise<WayAnswer | null> {
   const again = refused ? 'This was not accepted. ' : '';
   const asked = `${again}SSH to ${through} asks:\n${text} `;
-  const answer = kind === 'hostKey' || kind === 'confirm' ? await terminal.ask(asked, signal) : await terminal.askHidden(asked, signal);
+  const answer =
+    kind === 'hostKey' || kind === 'confirm'
+      ? await terminal.ask(asked, signal)
+      : await terminal.askHidden(asked, signal);
   return answer === null ? null : { text: answer, keep: false };
 }
 

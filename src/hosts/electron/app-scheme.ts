@@ -26,7 +26,8 @@ export function isOurPage(url: string): boolean {
 /** Answers requests under the scheme. */
 export function appSchemeHandler(files: StaticFiles): (request: Request) => Promise<Response> {
   return async ({ url, method }) => {
-    const file = isOurPage(url) && (method === 'GET' || method === 'HEAD') ? files.get(new URL(url).pathname) : undefined;
+    const file =
+      isOurPage(url) && (method === 'GET' || method === 'HEAD') ? files.get(new URL(url).pathname) : undefined;
     if (file === undefined) return new Response('Nothing here.', { status: 404, headers: { ...SECURITY_HEADERS } });
     const headers = { ...SECURITY_HEADERS, 'Content-Type': file.type, 'Cache-Control': 'no-store' };
     return new Response(method === 'HEAD' ? null : Uint8Array.from(await readFile(file.file)), { headers });

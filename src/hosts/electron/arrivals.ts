@@ -35,7 +35,12 @@ function fileOfAddress(address: string): string {
 /** The arguments of the app's next start: its own, with what has arrived in the place of what came with this start. */
 export function argumentsAfter(own: readonly string[], arrived: readonly Arrival[]): string[] {
   const left = own.filter((arg) => arrivalsIn([arg], '/').length === 0);
-  return [...left, ...arrived.flatMap((arrival) => (arrival.kind === 'link' ? [arrival.link] : arrival.kind === 'file' ? [arrival.file] : []))];
+  return [
+    ...left,
+    ...arrived.flatMap((arrival) =>
+      arrival.kind === 'link' ? [arrival.link] : arrival.kind === 'file' ? [arrival.file] : [],
+    ),
+  ];
 }
 
 /** Listens for macOS, which tells of them before the app is ready. @returns hands over what came, and what comes */

@@ -14,10 +14,14 @@ export const chooseFile: ExportFiles['choose'] = async (mode, suggested) => {
   const common = { filters: FILTERS, ...(suggested === null ? {} : { defaultPath: suggested }) };
   if (mode === 'save') {
     const options: SaveDialogOptions = { ...common, properties: ['showOverwriteConfirmation', 'createDirectory'] };
-    const { canceled, filePath } = await (window === undefined ? dialog.showSaveDialog(options) : dialog.showSaveDialog(window, options));
+    const { canceled, filePath } = await (window === undefined
+      ? dialog.showSaveDialog(options)
+      : dialog.showSaveDialog(window, options));
     return { supported: true, file: canceled || filePath === '' ? null : filePath };
   }
   const options: OpenDialogOptions = { ...common, properties: [mode === 'folder' ? 'openDirectory' : 'openFile'] };
-  const { canceled, filePaths } = await (window === undefined ? dialog.showOpenDialog(options) : dialog.showOpenDialog(window, options));
+  const { canceled, filePaths } = await (window === undefined
+    ? dialog.showOpenDialog(options)
+    : dialog.showOpenDialog(window, options));
   return { supported: true, file: canceled ? null : (filePaths[0] ?? null) };
 };

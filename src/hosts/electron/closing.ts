@@ -81,8 +81,20 @@ export function careForClosing(window: BrowserWindow, options: ClosingOptions): 
 }
 
 /** The page cannot ask any more. @returns whether to close */
-async function askInItsPlace(window: BrowserWindow, edits: number, jobs: number, { loses, losesText, close, cancel }: Texts): Promise<boolean> {
-  const options = { type: 'warning' as const, message: loses, detail: losesText(edits, jobs), buttons: [cancel, close], defaultId: 0, cancelId: 0 };
+async function askInItsPlace(
+  window: BrowserWindow,
+  edits: number,
+  jobs: number,
+  { loses, losesText, close, cancel }: Texts,
+): Promise<boolean> {
+  const options = {
+    type: 'warning' as const,
+    message: loses,
+    detail: losesText(edits, jobs),
+    buttons: [cancel, close],
+    defaultId: 0,
+    cancelId: 0,
+  };
   const { response } = await dialog.showMessageBox(window, options);
   return response === 1;
 }

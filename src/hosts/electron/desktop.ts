@@ -4,7 +4,19 @@
  */
 
 import { join } from 'node:path';
-import { app, dialog, ipcMain, Menu, nativeTheme, powerMonitor, protocol, safeStorage, session, shell, type BrowserWindow } from 'electron';
+import {
+  app,
+  dialog,
+  ipcMain,
+  Menu,
+  nativeTheme,
+  powerMonitor,
+  protocol,
+  safeStorage,
+  session,
+  shell,
+  type BrowserWindow,
+} from 'electron';
 import type { Logger } from '../../base/logger.ts';
 import { errorMessage } from '../../base/thrown.ts';
 import type { Arrival, PageMenu } from '../../contract/window.ts';
@@ -72,7 +84,12 @@ async function show(options: DesktopOptions): Promise<void> {
   const texts = await speakAsTheApp(own, composed.window);
 
   await composed.chooseStart(null);
-  const window = await makeWindow({ preload: files.preload, icon: join(files.resources, 'icon.png'), store: nodeStore(join(dataDirectory, 'window.json')), logger });
+  const window = await makeWindow({
+    preload: files.preload,
+    icon: join(files.resources, 'icon.png'),
+    store: nodeStore(join(dataDirectory, 'window.json')),
+    logger,
+  });
   careForWindow(window, composed, own, texts, logger);
   options.arrivals((arrival) => {
     composed.window.arrive(arrival);
@@ -84,16 +101,20 @@ async function show(options: DesktopOptions): Promise<void> {
 
 function careForWindow(window: BrowserWindow, composed: App, own: CallDoor, texts: () => Texts, logger: Logger): void {
   const desk = composed.window;
-  const jobs = followJobs(own, showJobSigns(window, {
-    texts,
-    onChosen(jobId) {
-      desk.arrive({ kind: 'job', jobId });
-      bringToFront(window);
-    },
-  }));
+  const jobs = followJobs(
+    own,
+    showJobSigns(window, {
+      texts,
+      onChosen(jobId) {
+        desk.arrive({ kind: 'job', jobId });
+        bringToFront(window);
+      },
+    }),
+  );
   const closing = careForClosing(window, { app, powerMonitor, desk, texts, jobs: () => underWay(jobs()).length });
   careForPage(window, {
-    texts, logger,
+    texts,
+    logger,
     onNeverShown(reason) {
       logger.log('error', `the window could not be shown: ${reason}`);
       void composed.close().finally(() => app.exit(DESKTOP_FAILED));
@@ -121,19 +142,34 @@ function compose({ files, dataDirectory, logger, logFile }: DesktopOptions): Pro
   const { platform } = process;
   const former = { safeStorage, platform, store: nodeStore(join(dataDirectory, 'secrets.json')), logger };
   const secrets = openAppSecrets({
-    dataDirectory, logger,
+    dataDirectory,
+    logger,
     otherKeychain: safeStorageKeychain({ safeStorage, platform }),
     former: formerDesktopSecrets(former),
   });
   const window = hostWindow({ shell, logFile, version: files.version, language: app.getLocale() });
-  return composeApp({ chooseFile, window, host: 'electron', files, dataDirectory, secrets, logger, serverEnv: { ELECTRON_RUN_AS_NODE: '1' } });
+  return composeApp({
+    chooseFile,
+    window,
+    host: 'electron',
+    files,
+    dataDirectory,
+    secrets,
+    logger,
+    serverEnv: { ELECTRON_RUN_AS_NODE: '1' },
+  });
 }
 
 /** Menus and questions of the system in the app's language, its frames in the app's theme. @returns the texts as they are now */
 async function speakAsTheApp(own: CallDoor, desk: WindowDesk): Promise<() => Texts> {
   let texts = textsIn('system', app.getPreferredSystemLanguages());
   let menus: readonly PageMenu[] = [];
-  const showMenus = (): void => Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate({ platform: process.platform, texts, menus, choose: (command) => desk.choose(command) })));
+  const showMenus = (): void =>
+    Menu.setApplicationMenu(
+      Menu.buildFromTemplate(
+        menuTemplate({ platform: process.platform, texts, menus, choose: (command) => desk.choose(command) }),
+      ),
+    );
   desk.onMenus((now) => {
     menus = now;
     showMenus();

@@ -11,7 +11,10 @@ export interface JobSignsOptions {
 }
 
 /** @returns to be told of every change */
-export function showJobSigns(window: BrowserWindow, { texts, onChosen }: JobSignsOptions): (now: Jobs, before: Jobs) => void {
+export function showJobSigns(
+  window: BrowserWindow,
+  { texts, onChosen }: JobSignsOptions,
+): (now: Jobs, before: Jobs) => void {
   let blocker: number | null = null;
   let shown = -1;
   // One that is not held is collected, and its click comes to nothing.
@@ -38,6 +41,7 @@ export function showJobSigns(window: BrowserWindow, { texts, onChosen }: JobSign
     if (progress !== shown) window.setProgressBar(progress);
     shown = progress;
     if (window.isFocused() || !Notification.isSupported()) return;
-    for (const job of newlyEnded(now, before)) notify(job.jobId, job.state === 'done' ? texts().jobDone : texts().jobStopped, placeOf(job));
+    for (const job of newlyEnded(now, before))
+      notify(job.jobId, job.state === 'done' ? texts().jobDone : texts().jobStopped, placeOf(job));
   };
 }

@@ -9,7 +9,8 @@ export type Jobs = ReadonlyMap<string, TransferJob>;
 const LONG_MS = 10_000;
 
 /** Whether it does something, or waits to: its end would be missed. A preview is part of its dialog. */
-const isUnderWay = ({ state, dryRun }: TransferJob): boolean => !dryRun && (state === 'running' || state === 'paused' || state === 'waiting');
+const isUnderWay = ({ state, dryRun }: TransferJob): boolean =>
+  !dryRun && (state === 'running' || state === 'paused' || state === 'waiting');
 
 export const underWay = (jobs: Jobs): readonly TransferJob[] => [...jobs.values()].filter(isUnderWay);
 
@@ -29,7 +30,9 @@ export function progressOf(jobs: Jobs): number {
 export const newlyEnded = (now: Jobs, before: Jobs): readonly TransferJob[] =>
   underWay(before).flatMap(({ jobId }) => {
     const job = now.get(jobId);
-    return job !== undefined && (job.state === 'done' || job.state === 'stopped') && job.elapsedMs >= LONG_MS ? [job] : [];
+    return job !== undefined && (job.state === 'done' || job.state === 'stopped') && job.elapsedMs >= LONG_MS
+      ? [job]
+      : [];
   });
 
 /** The node that a job works on. */

@@ -52,7 +52,9 @@ export function lockDownSession(session: Session): void {
   session.setPermissionRequestHandler((contents, permission, answer) => {
     answer(PERMISSIONS.has(permission) && isOurPage(contents.getURL()));
   });
-  session.setPermissionCheckHandler((_contents, permission, origin) => PERMISSIONS.has(permission) && isOurPage(origin));
+  session.setPermissionCheckHandler(
+    (_contents, permission, origin) => PERMISSIONS.has(permission) && isOurPage(origin),
+  );
   session.setDevicePermissionHandler(() => false);
   session.webRequest.onBeforeRequest(({ url }, answer) => {
     answer({ cancel: !URL.canParse(url) || !LOCAL_SCHEMES.has(new URL(url).protocol) });

@@ -27,7 +27,10 @@ process.stderr.on('error', () => undefined);
 
 if (app.requestSingleInstanceLock()) {
   const file = join(directory, 'logs', 'zooscope.log');
-  const toFile = streamLogger(logFile(file, () => new Date()), 'info');
+  const toFile = streamLogger(
+    logFile(file, () => new Date()),
+    'info',
+  );
   const toTerminal = streamLogger((line) => void process.stderr.write(line), logLevelOf(env['ZOOSCOPE_LOG']));
   const logger: Logger = {
     log(...report) {

@@ -22,10 +22,19 @@ export interface MenuOptions {
 export function menuTemplate({ platform, texts, menus, choose }: MenuOptions): MenuItemConstructorOptions[] {
   const mac = platform === 'darwin';
   const quit: MenuItemConstructorOptions = { role: 'quit', label: texts.quit };
-  const of = (name: PageMenu['name']): MenuItemConstructorOptions[] => itemsOf(menus.find((menu) => menu.name === name), choose);
+  const of = (name: PageMenu['name']): MenuItemConstructorOptions[] =>
+    itemsOf(
+      menus.find((menu) => menu.name === name),
+      choose,
+    );
   const edit: MenuItemConstructorOptions[] = [
-    { role: 'undo', label: texts.undo }, { role: 'redo', label: texts.redo }, SEPARATOR,
-    { role: 'cut', label: texts.cut }, { role: 'copy', label: texts.copy }, { role: 'paste', label: texts.paste }, SEPARATOR,
+    { role: 'undo', label: texts.undo },
+    { role: 'redo', label: texts.redo },
+    SEPARATOR,
+    { role: 'cut', label: texts.cut },
+    { role: 'copy', label: texts.copy },
+    { role: 'paste', label: texts.paste },
+    SEPARATOR,
     { role: 'selectAll', label: texts.selectAll },
   ];
   const whole: { readonly label: string; readonly items: MenuItemConstructorOptions[] }[] = [
@@ -41,11 +50,14 @@ export function menuTemplate({ platform, texts, menus, choose }: MenuOptions): M
   return whole.filter(({ items }) => items.length > 0).map(({ label, items }) => ({ label, submenu: items }));
 }
 
-const labelOf = (menus: readonly PageMenu[], name: PageMenu['name']): string => menus.find((menu) => menu.name === name)?.label ?? '';
+const labelOf = (menus: readonly PageMenu[], name: PageMenu['name']): string =>
+  menus.find((menu) => menu.name === name)?.label ?? '';
 
 /** Both, with a line between them. */
-const lined = (first: MenuItemConstructorOptions[], second: MenuItemConstructorOptions[]): MenuItemConstructorOptions[] =>
-  [...first, ...(first.length > 0 ? [SEPARATOR] : []), ...second];
+const lined = (
+  first: MenuItemConstructorOptions[],
+  second: MenuItemConstructorOptions[],
+): MenuItemConstructorOptions[] => [...first, ...(first.length > 0 ? [SEPARATOR] : []), ...second];
 
 function sizeItems(texts: Texts): MenuItemConstructorOptions[] {
   return [
@@ -53,8 +65,15 @@ function sizeItems(texts: Texts): MenuItemConstructorOptions[] {
     { role: 'resetZoom', label: texts.actualSize, accelerator: 'CommandOrControl+num0' },
     { role: 'zoomIn', label: texts.zoomIn },
     // The same key without Shift: where + stands above =.
-    { role: 'zoomIn', label: texts.zoomIn, accelerator: 'CommandOrControl+=', visible: false, acceleratorWorksWhenHidden: true },
-    { role: 'zoomOut', label: texts.zoomOut }, SEPARATOR,
+    {
+      role: 'zoomIn',
+      label: texts.zoomIn,
+      accelerator: 'CommandOrControl+=',
+      visible: false,
+      acceleratorWorksWhenHidden: true,
+    },
+    { role: 'zoomOut', label: texts.zoomOut },
+    SEPARATOR,
     { role: 'togglefullscreen', label: texts.fullScreen },
   ];
 }
@@ -64,7 +83,10 @@ function itemsOf(menu: PageMenu | undefined, choose: (command: string) => void):
 }
 
 /** The keys are only shown: the page takes them itself, so that a command never runs twice. */
-function itemOf({ command, label, keys, enabled, chosen }: MenuEntry, choose: (command: string) => void): MenuItemConstructorOptions {
+function itemOf(
+  { command, label, keys, enabled, chosen }: MenuEntry,
+  choose: (command: string) => void,
+): MenuItemConstructorOptions {
   return {
     label: label.replaceAll('&', '&&'),
     enabled,
@@ -80,19 +102,31 @@ const acceleratorOf = (keys: string): string => keys.replace('Mod', 'CommandOrCo
 /** What macOS has in the menu of every app. */
 function appItems(texts: Texts): MenuItemConstructorOptions[] {
   return [
-    { role: 'about', label: texts.about }, SEPARATOR,
-    { role: 'services', label: texts.services }, SEPARATOR,
-    { role: 'hide', label: texts.hide }, { role: 'hideOthers', label: texts.hideOthers }, { role: 'unhide', label: texts.showAll },
+    { role: 'about', label: texts.about },
+    SEPARATOR,
+    { role: 'services', label: texts.services },
+    SEPARATOR,
+    { role: 'hide', label: texts.hide },
+    { role: 'hideOthers', label: texts.hideOthers },
+    { role: 'unhide', label: texts.showAll },
   ];
 }
 
 /** The menu of a text field or of chosen text; empty elsewhere, and where the page shows a menu of its own. */
-export function textMenu({ isEditable, selectionText, editFlags }: Pick<ContextMenuParams, 'isEditable' | 'selectionText' | 'editFlags'>, texts: Texts): MenuItemConstructorOptions[] {
+export function textMenu(
+  { isEditable, selectionText, editFlags }: Pick<ContextMenuParams, 'isEditable' | 'selectionText' | 'editFlags'>,
+  texts: Texts,
+): MenuItemConstructorOptions[] {
   const copy: MenuItemConstructorOptions = { role: 'copy', label: texts.copy, enabled: editFlags.canCopy };
   if (!isEditable) return selectionText.trim() === '' ? [] : [copy];
   return [
-    { role: 'undo', label: texts.undo, enabled: editFlags.canUndo }, { role: 'redo', label: texts.redo, enabled: editFlags.canRedo }, SEPARATOR,
-    { role: 'cut', label: texts.cut, enabled: editFlags.canCut }, copy, { role: 'paste', label: texts.paste, enabled: editFlags.canPaste }, SEPARATOR,
+    { role: 'undo', label: texts.undo, enabled: editFlags.canUndo },
+    { role: 'redo', label: texts.redo, enabled: editFlags.canRedo },
+    SEPARATOR,
+    { role: 'cut', label: texts.cut, enabled: editFlags.canCut },
+    copy,
+    { role: 'paste', label: texts.paste, enabled: editFlags.canPaste },
+    SEPARATOR,
     { role: 'selectAll', label: texts.selectAll, enabled: editFlags.canSelectAll },
   ];
 }

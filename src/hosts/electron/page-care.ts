@@ -70,19 +70,38 @@ export function careForPage(window: BrowserWindow, options: PageCareOptions): vo
 }
 
 /** @returns whether the page is to be loaded again */
-async function askAfterCrashes(window: BrowserWindow, { crashed, crashedText, loadAgain, quit }: Texts): Promise<boolean> {
+async function askAfterCrashes(
+  window: BrowserWindow,
+  { crashed, crashedText, loadAgain, quit }: Texts,
+): Promise<boolean> {
   const buttons = [loadAgain, quit];
-  const { response } = await dialog.showMessageBox(window, { type: 'error', message: crashed, detail: crashedText, buttons, defaultId: 0, cancelId: 0 });
+  const { response } = await dialog.showMessageBox(window, {
+    type: 'error',
+    message: crashed,
+    detail: crashedText,
+    buttons,
+    defaultId: 0,
+    cancelId: 0,
+  });
   return response === 0;
 }
 
 /** Asks while the page hangs; the question goes when the page answers again. */
-async function askWhenHung(window: BrowserWindow, { unresponsive, unresponsiveText, wait, loadAgain }: Texts): Promise<void> {
+async function askWhenHung(
+  window: BrowserWindow,
+  { unresponsive, unresponsiveText, wait, loadAgain }: Texts,
+): Promise<void> {
   const abort = new AbortController();
   const answers = (): void => abort.abort();
   window.once('responsive', answers);
   const { response } = await dialog.showMessageBox(window, {
-    type: 'warning', message: unresponsive, detail: unresponsiveText, buttons: [wait, loadAgain], defaultId: 0, cancelId: 0, signal: abort.signal,
+    type: 'warning',
+    message: unresponsive,
+    detail: unresponsiveText,
+    buttons: [wait, loadAgain],
+    defaultId: 0,
+    cancelId: 0,
+    signal: abort.signal,
   });
   window.off('responsive', answers);
   // Its end is told as that of any page that crashed.

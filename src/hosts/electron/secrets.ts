@@ -29,7 +29,10 @@ export function safeStorageKeychain(options: SafeStorageOptions): Keychain {
   const { safeStorage } = options;
   return {
     by: 'desktop',
-    problem: () => Promise.resolve(isObfuscation(options) || !safeStorage.isEncryptionAvailable() ? 'Electron found no keychain' : null),
+    problem: () =>
+      Promise.resolve(
+        isObfuscation(options) || !safeStorage.isEncryptionAvailable() ? 'Electron found no keychain' : null,
+      ),
     hold: (key) => Promise.resolve(safeStorage.encryptString(key).toString('base64')),
     recall: (held) => Promise.resolve(decrypted(safeStorage, held)),
     forget: () => Promise.resolve(),
@@ -61,7 +64,8 @@ export function formerDesktopSecrets(options: FormerOptions): FormerSecrets {
         all.flatMap(([name, encrypted]) => {
           const secret = decrypted(safeStorage, encrypted);
           // The keychain's key is another one by now: a new machine, a new user.
-          if (secret === null) logger.log('warn', 'a password of an earlier release can no longer be decrypted; it stays in secrets.json');
+          if (secret === null)
+            logger.log('warn', 'a password of an earlier release can no longer be decrypted; it stays in secrets.json');
           return secret === null ? [] : [[name, secret]];
         }),
       );

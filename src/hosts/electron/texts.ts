@@ -65,19 +65,24 @@ const en: Texts = {
   fullScreen: 'Full Screen',
   minimize: 'Minimize',
   crashed: 'The window of Zooscope stopped working again and again',
-  crashedText: 'Connections and jobs go on. Load the window again, or quit: then they end, and jobs can be gone on with at the next start.',
+  crashedText:
+    'Connections and jobs go on. Load the window again, or quit: then they end, and jobs can be gone on with at the next start.',
   unresponsive: 'The window of Zooscope does not answer',
-  unresponsiveText: 'Wait for it, or load it again: edits that are not saved are lost then. Connections and jobs go on.',
+  unresponsiveText:
+    'Wait for it, or load it again: edits that are not saved are lost then. Connections and jobs go on.',
   loadAgain: 'Load Again',
   wait: 'Wait',
   quit: 'Quit',
   close: 'Close',
   cancel: 'Cancel',
   loses: 'Close Zooscope?',
-  losesText: (edits, jobs) => [
-    ...(edits === 0 ? [] : [edits === 1 ? '1 edit that is not saved is lost.' : `${edits} edits that are not saved are lost.`]),
-    ...(jobs === 0 ? [] : [jobs === 1 ? '1 job stops.' : `${jobs} jobs stop.`]),
-  ].join(' '),
+  losesText: (edits, jobs) =>
+    [
+      ...(edits === 0
+        ? []
+        : [edits === 1 ? '1 edit that is not saved is lost.' : `${edits} edits that are not saved are lost.`]),
+      ...(jobs === 0 ? [] : [jobs === 1 ? '1 job stops.' : `${jobs} jobs stop.`]),
+    ].join(' '),
   jobDone: 'Job done',
   jobStopped: 'Job stopped before its end',
   file: 'File',
@@ -118,10 +123,11 @@ const zhCn: Texts = {
   close: '关闭',
   cancel: '取消',
   loses: '关闭 Zooscope？',
-  losesText: (edits, jobs) => [
-    ...(edits === 0 ? [] : [`${edits} 处未保存的修改将会丢失。`]),
-    ...(jobs === 0 ? [] : [`${jobs} 个任务将会停止。`]),
-  ].join(''),
+  losesText: (edits, jobs) =>
+    [
+      ...(edits === 0 ? [] : [`${edits} 处未保存的修改将会丢失。`]),
+      ...(jobs === 0 ? [] : [`${jobs} 个任务将会停止。`]),
+    ].join(''),
   jobDone: '任务已完成',
   jobStopped: '任务提前停止',
   file: '文件',

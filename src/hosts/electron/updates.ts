@@ -17,7 +17,10 @@ export interface Updater {
   allowPrerelease: boolean;
   logger: unknown;
   /** @returns null where this app cannot be updated */
-  checkForUpdates(): Promise<{ readonly isUpdateAvailable: boolean; readonly updateInfo: { readonly version: string } } | null>;
+  checkForUpdates(): Promise<{
+    readonly isUpdateAvailable: boolean;
+    readonly updateInfo: { readonly version: string };
+  } | null>;
   /** It is installed when the app has ended. */
   downloadUpdate(): Promise<unknown>;
 }

@@ -16,7 +16,10 @@ export interface WindowOptions {
 
 /** Makes the window; it is shown once there is something in it, which `showPage` brings. */
 export async function makeWindow({ preload, icon, store, logger }: WindowOptions): Promise<BrowserWindow> {
-  const place = await loadWindowPlace(store, screen.getAllDisplays().map((display) => display.workArea));
+  const place = await loadWindowPlace(
+    store,
+    screen.getAllDisplays().map((display) => display.workArea),
+  );
   const window = new BrowserWindow({
     ...(place.bounds ?? { width: 1280, height: 820 }),
     minWidth: 720,

@@ -23,7 +23,20 @@ import { register, type Instance, type Registration } from '../../recipes/client
 import type { Parts } from '../../recipes/client/steady.ts';
 
 export type {
-  AuthInfo, CallOptions, ClientState, CreateOptions, MultiOp, MultiReadOp, MultiResult, ReadOptions, ReplyInfo, StateChange, WatchedEvent, Watcher, WithStat, ZooKeeper,
+  AuthInfo,
+  CallOptions,
+  ClientState,
+  CreateOptions,
+  MultiOp,
+  MultiReadOp,
+  MultiResult,
+  ReadOptions,
+  ReplyInfo,
+  StateChange,
+  WatchedEvent,
+  Watcher,
+  WithStat,
+  ZooKeeper,
 } from '../../client/api.ts';
 export type { Acl, Candidate, Held, Instance, PlaceOptions, Queue, Registration };
 export type { Hold } from '../../recipes/client/place.ts';
@@ -32,7 +45,16 @@ export { Op } from '../../client/op.ts';
 export { Perms } from '../../model/acl.ts';
 export { CreateMode } from '../../model/create-mode.ts';
 export { AddWatchMode, EventType, KeeperState, WatcherType } from '../../model/watch.ts';
-export { AuthFailedError, CancelledError, ConnectionLostError, KeeperError, SessionExpiredError, UsageError, WireError, ZooError } from '../../model/errors.ts';
+export {
+  AuthFailedError,
+  CancelledError,
+  ConnectionLostError,
+  KeeperError,
+  SessionExpiredError,
+  UsageError,
+  WireError,
+  ZooError,
+} from '../../model/errors.ts';
 
 /** Files of TLS: PEM, PKCS#12 or JKS; each may have a password. */
 export interface TlsOptions {
@@ -60,7 +82,10 @@ export interface ConnectOptions {
 const logger: Logger = {
   log(level, message, { error } = {}) {
     if (level !== 'warn' && level !== 'error') return;
-    process.emitWarning(message, { type: 'ZooscopeWarning', detail: typeof error === 'string' ? error : inspect(error) });
+    process.emitWarning(message, {
+      type: 'ZooscopeWarning',
+      detail: typeof error === 'string' ? error : inspect(error),
+    });
   },
 };
 
@@ -70,12 +95,22 @@ const logger: Logger = {
  * @param connectString as everywhere in ZooKeeper: `zk1:2181,zk2:2181/chroot`
  * @throws UsageError; AuthFailedError; CancelledError when the signal came first: it says why attempts failed
  */
-export async function connect(connectString: string, { tls, signal, ...options }: ConnectOptions = {}): Promise<ZooKeeper> {
+export async function connect(
+  connectString: string,
+  { tls, signal, ...options }: ConnectOptions = {},
+): Promise<ZooKeeper> {
   installNodeText();
   const { trustFile = null, certificateFile = null, keyFile = null, passwords = {} } = tls ?? {};
   const access = { ...direct(), tls: tls === undefined ? null : { trustFile, certificateFile, keyFile, accepted: [] } };
   const { transport } = nodeWays({ random: nodeRandom })({ name: connectString, access, secrets: passwords });
-  const client = connectZooKeeper({ connectString, transport, clock: nodeClock, random: nodeRandom, logger, ...options });
+  const client = connectZooKeeper({
+    connectString,
+    transport,
+    clock: nodeClock,
+    random: nodeRandom,
+    logger,
+    ...options,
+  });
   const reasons: string[] = [];
   const stopHearing = client.stateChanges.on(({ reason }) => void (reason !== null && reasons.push(reason)));
   try {
@@ -83,7 +118,9 @@ export async function connect(connectString: string, { tls, signal, ...options }
   } catch (error) {
     const why = reasons.join('; ') || 'no server has answered';
     await client.close();
-    throw error instanceof CancelledError ? new CancelledError(`cancelled before there was a session with ${connectString}: ${why}`) : error;
+    throw error instanceof CancelledError
+      ? new CancelledError(`cancelled before there was a session with ${connectString}: ${why}`)
+      : error;
   } finally {
     stopHearing();
   }
@@ -98,12 +135,24 @@ export interface NodeOptions {
 
 const partsOf = (client: ZooKeeper, { acl }: NodeOptions): Parts => ({ client, random: nodeRandom, acl, logger });
 
-const lock = (client: ZooKeeper, path: string, options: PlaceOptions & NodeOptions = {}): Promise<Held> => takeLock(partsOf(client, options), path, options);
-const stand = (client: ZooKeeper, path: string, options: PlaceOptions & NodeOptions = {}): Promise<Candidate> => standForElection(partsOf(client, options), path, options);
-const queue = (client: ZooKeeper, path: string, options: NodeOptions = {}): Queue => openQueue(partsOf(client, options), path);
-const add = (client: ZooKeeper, path: string, by: bigint, options: NodeOptions & { readonly signal?: CancelSignal } = {}): Promise<bigint> =>
-  count(partsOf(client, options), path, by, options);
-const enlist = (client: ZooKeeper, base: string, service: string, instance: Instance, options: NodeOptions = {}): Promise<Registration> =>
-  register(partsOf(client, options), base, service, instance, Date.now());
+const lock = (client: ZooKeeper, path: string, options: PlaceOptions & NodeOptions = {}): Promise<Held> =>
+  takeLock(partsOf(client, options), path, options);
+const stand = (client: ZooKeeper, path: string, options: PlaceOptions & NodeOptions = {}): Promise<Candidate> =>
+  standForElection(partsOf(client, options), path, options);
+const queue = (client: ZooKeeper, path: string, options: NodeOptions = {}): Queue =>
+  openQueue(partsOf(client, options), path);
+const add = (
+  client: ZooKeeper,
+  path: string,
+  by: bigint,
+  options: NodeOptions & { readonly signal?: CancelSignal } = {},
+): Promise<bigint> => count(partsOf(client, options), path, by, options);
+const enlist = (
+  client: ZooKeeper,
+  base: string,
+  service: string,
+  instance: Instance,
+  options: NodeOptions = {},
+): Promise<Registration> => register(partsOf(client, options), base, service, instance, Date.now());
 
 export { add as count, enlist as register, lock as takeLock, queue as openQueue, stand as standForElection };

@@ -29,7 +29,12 @@ export function createDirectoryLocks(): DirectoryLocks {
         over = true;
         if (--entry.users > 0) return;
         held.delete(dir);
-        const done = entry.lock.then((lock) => lock?.release(), () => undefined).finally(() => releasing.delete(dir));
+        const done = entry.lock
+          .then(
+            (lock) => lock?.release(),
+            () => undefined,
+          )
+          .finally(() => releasing.delete(dir));
         releasing.set(dir, done);
       };
       const lock = await entry.lock.catch((error: unknown) => {

@@ -25,14 +25,21 @@ const HEAP_MB = '1000';
 /** Our own server; it ends with its parent. @param entry the built program @param command runs JavaScript */
 export function embeddedEngine(command: string, entry: string): Engine {
   return {
-    name: 'embedded', command, argsFor: (configFile) => [entry, '--exit-with-parent', configFile],
+    name: 'embedded',
+    command,
+    argsFor: (configFile) => [entry, '--exit-with-parent', configFile],
     // It sees by itself when its parent is gone.
     waitsForLine: false,
   };
 }
 
 /** Our own server, which ends only when it is told to. @param entry the built program @param command runs JavaScript */
-export function lastingEngine(platform: string, command: string, entry: string, options: readonly string[] = []): Engine {
+export function lastingEngine(
+  platform: string,
+  command: string,
+  entry: string,
+  options: readonly string[] = [],
+): Engine {
   return { name: 'embedded', ...afterLine(platform, command, (configFile) => [entry, ...options, configFile]) };
 }
 
@@ -42,7 +49,11 @@ export function lastingEngine(platform: string, command: string, entry: string, 
  * @param chosen the folder with the jars, as a person chose it; null: they are looked for
  * @throws UsageError NoJava or NoZooKeeper, saying where was looked
  */
-export async function apacheEngine(surroundings: Surroundings, chosen: string | null, moreFlags: readonly string[] = []): Promise<Engine> {
+export async function apacheEngine(
+  surroundings: Surroundings,
+  chosen: string | null,
+  moreFlags: readonly string[] = [],
+): Promise<Engine> {
   const zookeeper = findZooKeeper(surroundings, chosen);
   if (zookeeper.found === null) {
     throw new UsageError(
@@ -52,16 +63,29 @@ export async function apacheEngine(surroundings: Surroundings, chosen: string | 
   }
   const java = await findJava(surroundings);
   if (java.found === null) {
-    throw new UsageError('NoJava', `Java was not found: ${java.looked.join('; ')}. Put java on PATH or set JAVA_HOME (on Debian: apt install default-jre-headless)`);
+    throw new UsageError(
+      'NoJava',
+      `Java was not found: ${java.looked.join('; ')}. Put java on PATH or set JAVA_HOME (on Debian: apt install default-jre-headless)`,
+    );
   }
   const { classpath } = zookeeper.found;
   const flags = [...jvmFlags(surroundings.env), ...moreFlags];
-  const argsOfJava = (configFile: string): string[] => [...flags, '-cp', classpath, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', configFile];
+  const argsOfJava = (configFile: string): string[] => [
+    ...flags,
+    '-cp',
+    classpath,
+    'org.apache.zookeeper.server.quorum.QuorumPeerMain',
+    configFile,
+  ];
   const passedOver = [
     ...(chosen === null ? passedOverFor(surroundings, 'ZOOKEEPER_HOME', zookeeper.looked, zookeeper.found.folder) : []),
     ...passedOverFor(surroundings, 'JAVA_HOME', java.looked, java.found.file),
   ];
-  return { name: 'apache', ...afterLine(surroundings.platform, java.found.file, argsOfJava, (args) => localeFor(surroundings, args)), passedOver };
+  return {
+    name: 'apache',
+    ...afterLine(surroundings.platform, java.found.file, argsOfJava, (args) => localeFor(surroundings, args)),
+    passedOver,
+  };
 }
 
 /** Who has set a variable expects it to be followed, and must hear when it leads nowhere. */
@@ -72,7 +96,12 @@ function passedOverFor(surroundings: Surroundings, name: string, looked: readonl
 }
 
 /** A launcher that is killed before it has told the guard of a server must not have started it. No line, no server. */
-function afterLine(platform: string, command: string, argsFor: Engine['argsFor'], shellFor: (args: readonly string[]) => string = () => ''): Omit<Engine, 'name'> {
+function afterLine(
+  platform: string,
+  command: string,
+  argsFor: Engine['argsFor'],
+  shellFor: (args: readonly string[]) => string = () => '',
+): Omit<Engine, 'name'> {
   if (platform === 'win32') return { command, argsFor, waitsForLine: false };
   const argsOfShell = (configFile: string): string[] => {
     const args = argsFor(configFile);
@@ -83,7 +112,8 @@ function afterLine(platform: string, command: string, argsFor: Engine['argsFor']
 
 /** On Linux, Java reads file names by the locale, and in the plain one, as in containers and services, finds no file whose name is not ASCII. */
 function localeFor(surroundings: Surroundings, args: readonly string[]): string {
-  const locale = variable(surroundings, 'LC_ALL') ?? variable(surroundings, 'LC_CTYPE') ?? variable(surroundings, 'LANG') ?? 'C';
+  const locale =
+    variable(surroundings, 'LC_ALL') ?? variable(surroundings, 'LC_CTYPE') ?? variable(surroundings, 'LANG') ?? 'C';
   const plain = surroundings.platform === 'linux' && !/utf-?8/i.test(locale);
   return plain && args.some((arg) => /[^ -~]/.test(arg)) ? 'export LC_ALL=C.UTF-8 && ' : '';
 }

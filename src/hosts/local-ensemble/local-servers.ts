@@ -18,13 +18,27 @@ import { openEnsembleDirectory } from '../../platform/local-ensemble/directory.t
 import { takeUpServer } from '../../platform/local-ensemble/found-server.ts';
 import type { GuardCommand } from '../../platform/local-ensemble/guard.ts';
 import { findRunning, forgetRunning, writeRunning } from '../../platform/local-ensemble/running-record.ts';
-import { ProcessFailedError, spawnServerProcess, type ServerProcess, type StartedProcess } from '../../platform/processes/node-processes.ts';
+import {
+  ProcessFailedError,
+  spawnServerProcess,
+  type ServerProcess,
+  type StartedProcess,
+} from '../../platform/processes/node-processes.ts';
 import { endReason } from '../../services/local-ensemble/end-reason.ts';
 import type { LocalServerExit, LocalServerProcess, LocalServers, LocalServerStart } from '../../services/ports.ts';
 import { createAppGuard, type AppGuard } from './app-guard.ts';
 import { createDirectoryLocks } from './directory-locks.ts';
 import { apacheEngine, lastingEngine, type Engine } from './engines.ts';
-import { checkChosenPorts, checkPeerPorts, failed, filesOf, placeOf, placesOf, settledPort, type Place } from './places.ts';
+import {
+  checkChosenPorts,
+  checkPeerPorts,
+  failed,
+  filesOf,
+  placeOf,
+  placesOf,
+  settledPort,
+  type Place,
+} from './places.ts';
 import { readConfigFacts } from './read-config.ts';
 
 export interface LocalServersOptions {
@@ -69,20 +83,33 @@ class OwnServers implements LocalServers {
     this.#guard = createAppGuard(options.guard, options.guardDirectory, options.onGuardLost ?? (() => undefined));
   }
 
-  async create(labId: string, { servers, observers, clientPort }: Parameters<LocalServers['create']>[1]): Promise<{ dir: string }> {
+  async create(
+    labId: string,
+    { servers, observers, clientPort }: Parameters<LocalServers['create']>[1],
+  ): Promise<{ dir: string }> {
     if (!LAB_ID.test(labId)) throw new UsageError('BadLabId', `not an id of a local server: ${labId}`);
     if (clientPort !== null) await checkChosenPorts(clientPort, servers + observers);
     const dir = join(this.#options.directory, labId);
     const isNew = !existsSync(dir);
     try {
-      const ensemble = await openEnsembleDirectory({ directory: dir, servers, observers, clientPort: clientPort ?? 0, readConfig: readConfigFacts });
+      const ensemble = await openEnsembleDirectory({
+        directory: dir,
+        servers,
+        observers,
+        clientPort: clientPort ?? 0,
+        readConfig: readConfigFacts,
+      });
       await ensemble.write();
     } catch (error) {
       // Nobody would list what was made of it.
       if (isNew) await rm(dir, { recursive: true, force: true }).catch(() => undefined);
       if (error instanceof ZooError) throw error;
       const why = errorMessage(error);
-      throw new UsageError('FileFailed', `the files of the local servers could not be made in ${dir}: ${why}`, reason('notMade', { dir, why }));
+      throw new UsageError(
+        'FileFailed',
+        `the files of the local servers could not be made in ${dir}: ${why}`,
+        reason('notMade', { dir, why }),
+      );
     }
     return { dir };
   }
@@ -91,11 +118,17 @@ class OwnServers implements LocalServers {
     return (await placesOf(dir)).map(({ id, clientPort, observer }) => ({ id, clientPort, observer }));
   }
 
-  async start(dir: string, id: number, how: LocalServerStart, onExit: (exit: LocalServerExit) => void): Promise<LocalServerProcess> {
+  async start(
+    dir: string,
+    id: number,
+    how: LocalServerStart,
+    onExit: (exit: LocalServerExit) => void,
+  ): Promise<LocalServerProcess> {
     const place = await placeOf(dir, id);
     const release = await this.#locks.take(dir);
     try {
-      if ((await findRunning(place.configFile)) !== null) throw failed(`server ${id} runs already, started by another program`, reason('runsAlready', { id }));
+      if ((await findRunning(place.configFile)) !== null)
+        throw failed(`server ${id} runs already, started by another program`, reason('runsAlready', { id }));
       const engine = await this.#engine(how, id);
       const clientPort = await settledPort(place, how.movesPort);
       await checkPeerPorts(place);
@@ -112,7 +145,12 @@ class OwnServers implements LocalServers {
     }
   }
 
-  async find(dir: string, id: number, stays: boolean, onExit: (exit: LocalServerExit) => void): ReturnType<LocalServers['find']> {
+  async find(
+    dir: string,
+    id: number,
+    stays: boolean,
+    onExit: (exit: LocalServerExit) => void,
+  ): ReturnType<LocalServers['find']> {
     const { configFile, logFile } = await placeOf(dir, id);
     if ((await findRunning(configFile)) === null) return null;
     // An app that was killed has a guard that may be about to end it.
@@ -147,7 +185,8 @@ class OwnServers implements LocalServers {
   async remove(dir: string): Promise<void> {
     const own = resolve(dir);
     // What is removed for good is named by a stored document, which anything may have changed.
-    if (dirname(own) !== resolve(this.#options.directory) || !LAB_ID.test(basename(own))) throw failed(`${dir} is not a directory that was made here`);
+    if (dirname(own) !== resolve(this.#options.directory) || !LAB_ID.test(basename(own)))
+      throw failed(`${dir} is not a directory that was made here`);
     if (!existsSync(own)) return;
     (await this.#locks.take(own))();
     await this.#locks.idle(own);
@@ -167,23 +206,39 @@ class OwnServers implements LocalServers {
     const { command, entry } = this.#options;
     const ports = await staged?.(id);
     if (engine === 'embedded') {
-      const options = ports === undefined ? [] : ['--events', `tcp:${ports.events}`, '--lab-proxy', String(ports.proxy)];
+      const options =
+        ports === undefined ? [] : ['--events', `tcp:${ports.events}`, '--lab-proxy', String(ports.proxy)];
       return lastingEngine(this.#surroundings.platform, command, entry, options);
     }
     // Without the empty list Java goes to 127.0.0.1 past any proxy.
-    const flags = ports === undefined ? [] : ['-DsocksProxyHost=127.0.0.1', `-DsocksProxyPort=${ports.proxy}`, '-DsocksNonProxyHosts='];
+    const flags =
+      ports === undefined
+        ? []
+        : ['-DsocksProxyHost=127.0.0.1', `-DsocksProxyPort=${ports.proxy}`, '-DsocksNonProxyHosts='];
     return apacheEngine(this.#surroundings, zookeeper, flags);
   }
 
   /** The process, which does nothing before it is known to those who have to end it or to find it. */
-  async #launch(place: Place, engine: Engine, { stays }: LocalServerStart, onExit: (exit: LocalServerExit) => void): Promise<StartedProcess> {
+  async #launch(
+    place: Place,
+    engine: Engine,
+    { stays }: LocalServerStart,
+    onExit: (exit: LocalServerExit) => void,
+  ): Promise<StartedProcess> {
     const { configFile, directory, logFile, clientPort } = place;
     const { env = {} } = this.#options;
     // Elections and the like are few lines, and what a person who breaks servers wants to read.
     const logging = { ZOOSCOPE_LOG: this.#surroundings.env['ZOOSCOPE_LOG'] ?? 'info' };
     const command = {
-      command: engine.command, args: engine.argsFor(configFile), cwd: directory, logFile, port: clientPort,
-      listenWithinMs: LISTEN_WITHIN_MS[engine.name], ownGroup: true, outlives: true, env: { ...logging, ...env },
+      command: engine.command,
+      args: engine.argsFor(configFile),
+      cwd: directory,
+      logFile,
+      port: clientPort,
+      listenWithinMs: LISTEN_WITHIN_MS[engine.name],
+      ownGroup: true,
+      outlives: true,
+      env: { ...logging, ...env },
     };
     const started = spawnServerProcess(command, (exit) => {
       this.#gone(configFile, started.pid);
@@ -205,7 +260,9 @@ class OwnServers implements LocalServers {
   #gone(configFile: string, pid: number): void {
     this.#guard.remove(pid);
     // What is left behind means a process that is not there: it is not taken for one.
-    const done = forgetRunning(configFile, pid).catch(() => undefined).finally(() => this.#forgetting.delete(configFile));
+    const done = forgetRunning(configFile, pid)
+      .catch(() => undefined)
+      .finally(() => this.#forgetting.delete(configFile));
     this.#forgetting.set(configFile, done);
   }
 

@@ -47,11 +47,27 @@ export async function placesOf(dir: string): Promise<readonly Place[]> {
     const old = join(dir, 'zoo.cfg');
     if (existsSync(old)) {
       const clientPort = portIn(await readTextFile(old), old);
-      return [{ id: 1, observer: false, directory: dir, configFile: old, logFile: join(dir, 'server.log'), clientPort, peers: null }];
+      return [
+        {
+          id: 1,
+          observer: false,
+          directory: dir,
+          configFile: old,
+          logFile: join(dir, 'server.log'),
+          clientPort,
+          peers: null,
+        },
+      ];
     }
     // Opening makes what is not there; here, that is a loss to be told.
     if (!existsSync(dir)) throw failed('the directory is gone');
-    const { places, fresh } = await openEnsembleDirectory({ directory: dir, servers: null, observers: null, clientPort: null, readConfig: readConfigFacts });
+    const { places, fresh } = await openEnsembleDirectory({
+      directory: dir,
+      servers: null,
+      observers: null,
+      clientPort: null,
+      readConfig: readConfigFacts,
+    });
     if (fresh) throw failed('there are no servers in it');
     return places;
   } catch (error) {
@@ -82,7 +98,10 @@ export async function settledPort({ id, configFile, clientPort }: Place, moves: 
   if (await isPortFree(clientPort)) return clientPort;
   if (!moves) {
     const why = reason('portClient', { port: clientPort, id, file: configFile });
-    throw taken(`the client port ${clientPort} of server ${id} is taken by another program: end that, or change the line clientPort in ${configFile}`, why);
+    throw taken(
+      `the client port ${clientPort} of server ${id} is taken by another program: end that, or change the line clientPort in ${configFile}`,
+      why,
+    );
   }
   const port = await freeLoopbackPort(0);
   await changeTextFile(configFile, (text) => text.replace(PORT_LINE, `clientPort=${port}`));
@@ -92,10 +111,16 @@ export async function settledPort({ id, configFile, clientPort }: Place, moves: 
 /** The other servers know these ports, so they cannot be moved for one server alone. @throws UsageError PortTaken */
 export async function checkPeerPorts({ id, configFile, peers }: Place): Promise<void> {
   if (peers === null) return;
-  for (const [what, port] of [['quorum', peers.quorumPort], ['election', peers.electionPort]] as const) {
+  for (const [what, port] of [
+    ['quorum', peers.quorumPort],
+    ['election', peers.electionPort],
+  ] as const) {
     if (await isPortFree(port)) continue;
     const why = reason(what === 'quorum' ? 'portQuorum' : 'portElection', { port, id, file: configFile });
-    throw taken(`the ${what} port ${port} of server ${id} is taken by another program: end that, or choose another port in the line server.${id} of every zoo.cfg, as in ${configFile}`, why);
+    throw taken(
+      `the ${what} port ${port} of server ${id} is taken by another program: end that, or choose another port in the line server.${id} of every zoo.cfg, as in ${configFile}`,
+      why,
+    );
   }
 }
 
@@ -103,7 +128,11 @@ export async function checkPeerPorts({ id, configFile, peers }: Place): Promise<
 export async function checkChosenPorts(first: number, count: number): Promise<void> {
   for (let port = first; port < first + count; port++) {
     const last = first + count - 1;
-    if (port > 65_535) throw taken(`the client ports would run from ${first} to ${last}, and 65535 is the highest`, reason('portsTooHigh', { first, last }));
+    if (port > 65_535)
+      throw taken(
+        `the client ports would run from ${first} to ${last}, and 65535 is the highest`,
+        reason('portsTooHigh', { first, last }),
+      );
     const trouble = await portTrouble(port);
     if (trouble === null) continue;
     throw trouble === 'taken'
@@ -118,8 +147,17 @@ export async function filesOf({ configFile, logFile }: Place): Promise<LabFiles>
     const config = await readTextFile(configFile);
     const dynamic = /^\s*dynamicConfigFile\s*[=:]\s*(\S.*)$/m.exec(config)?.[1]?.trim();
     const members = dynamic === undefined ? '' : `\n# ${dynamic}\n${await readTextFile(dynamic)}`;
-    const bytes = await stat(logFile).then(({ size }) => size, () => 0);
-    return { configFile, config: `${config}${members}`, logFile, log: tailOf(logFile, LOG_BYTES_MAX), cut: bytes > LOG_BYTES_MAX };
+    const bytes = await stat(logFile).then(
+      ({ size }) => size,
+      () => 0,
+    );
+    return {
+      configFile,
+      config: `${config}${members}`,
+      logFile,
+      log: tailOf(logFile, LOG_BYTES_MAX),
+      cut: bytes > LOG_BYTES_MAX,
+    };
   } catch (error) {
     throw failed(`the files of the server cannot be read: ${errorMessage(error)}`);
   }

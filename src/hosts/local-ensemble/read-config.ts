@@ -26,7 +26,11 @@ export async function readConfigFacts(file: string): Promise<ConfigFacts> {
     const dataDir = entries.get('dataDir')?.trim();
     if (dataDir === undefined || dataDir === '') throw new ConfigError('dataDir is not set');
     const port = entries.get('clientPort')?.trim();
-    return { dataDir, clientPort: port === undefined ? null : parseWhole('clientPort', port, PORT), members: membersOf(entries, dynamic) };
+    return {
+      dataDir,
+      clientPort: port === undefined ? null : parseWhole('clientPort', port, PORT),
+      members: membersOf(entries, dynamic),
+    };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     throw new UsageError('EnsembleDirectory', `${file}: ${withWordOnComments(error.message)}`);
@@ -37,9 +41,15 @@ function membersOf(config: ReadonlyMap<string, string>, dynamic: string | null):
   const entries = dynamic === null ? config : parseProperties(dynamic);
   if (![...entries.keys()].some(isMembershipKey)) return new Map();
   // Whether one voter with observers may be is for the server to say.
-  const { members } = (dynamic === null ? null : readAgreedFile(dynamic, 1n)) ?? parseMembership(entries, { standaloneEnabled: false });
-  return new Map([...members.values()].map(({ sid, role, addresses: [address], client }) => {
-    const { quorumPort, electionPort } = address ?? { quorumPort: 0, electionPort: 0 };
-    return [Number(sid), { observer: role === 'observer', quorumPort, electionPort, clientPort: client?.port ?? null }];
-  }));
+  const { members } =
+    (dynamic === null ? null : readAgreedFile(dynamic, 1n)) ?? parseMembership(entries, { standaloneEnabled: false });
+  return new Map(
+    [...members.values()].map(({ sid, role, addresses: [address], client }) => {
+      const { quorumPort, electionPort } = address ?? { quorumPort: 0, electionPort: 0 };
+      return [
+        Number(sid),
+        { observer: role === 'observer', quorumPort, electionPort, clientPort: client?.port ?? null },
+      ];
+    }),
+  );
 }

@@ -15,7 +15,11 @@ const START_AFTER_MS = 600;
  * @param cliEntry the built `zooscope` command
  * @param env what makes this program a plain Node, where it is Electron
  */
-export function startSampleClients(cliEntry: string, env: Readonly<Record<string, string>>, connectString: string): SampleClients {
+export function startSampleClients(
+  cliEntry: string,
+  env: Readonly<Record<string, string>>,
+  connectString: string,
+): SampleClients {
   let started: SampleClients | undefined;
   const timer = setTimeout(() => (started = spawnClients(cliEntry, env, connectString)), START_AFTER_MS).unref();
   return {
@@ -28,7 +32,9 @@ export function startSampleClients(cliEntry: string, env: Readonly<Record<string
 
 function spawnClients(cliEntry: string, env: Readonly<Record<string, string>>, connectString: string): SampleClients {
   const child = spawn(process.execPath, [cliEntry, 'demo', '--exit-with-parent', connectString], {
-    env: { ...process.env, ...env }, stdio: ['pipe', 'ignore', 'ignore'], windowsHide: true,
+    env: { ...process.env, ...env },
+    stdio: ['pipe', 'ignore', 'ignore'],
+    windowsHide: true,
   });
   const gone = new Promise<void>((resolve) => child.once('exit', () => resolve()).once('error', () => resolve()));
   child.stdin.on('error', () => undefined);

@@ -19,7 +19,8 @@ const peerPortsOf = ({ peers }: Place): number[] => (peers === null ? [] : [peer
 export const stageMachine: StageMachine = {
   fineClock,
   openNetwork: () => new NodeStageNetwork(),
-  peerPorts: async (dir) => new Map((await placesOf(dir)).flatMap((place) => peerPortsOf(place).map((port) => [port, place.id] as const))),
+  peerPorts: async (dir) =>
+    new Map((await placesOf(dir)).flatMap((place) => peerPortsOf(place).map((port) => [port, place.id] as const))),
 
   async addServer(dir, observer) {
     const places = await placesOf(dir);
@@ -44,15 +45,27 @@ export const stageMachine: StageMachine = {
 
   async removeServer(dir, id) {
     const line = new RegExp(`^[ \\t]*server\\.${id}[ \\t=:].*\\r?\\n?`, 'gm');
-    await changeAll(await placesOf(dir), (text) => text.replace(line, ''), () => rm(pathsOf(dir, id).directory, { recursive: true, maxRetries: 5 }));
+    await changeAll(
+      await placesOf(dir),
+      (text) => text.replace(line, ''),
+      () => rm(pathsOf(dir, id).directory, { recursive: true, maxRetries: 5 }),
+    );
   },
 };
 
 /** Changes every zoo.cfg and does the rest, or puts them back. @param rest is given the first as it was */
-async function changeAll(places: readonly Place[], change: (text: string) => string, rest: (model: string) => Promise<void>): Promise<void> {
-  const before = await Promise.all(places.map(async ({ configFile }) => ({ configFile, text: await readTextFile(configFile) })));
+async function changeAll(
+  places: readonly Place[],
+  change: (text: string) => string,
+  rest: (model: string) => Promise<void>,
+): Promise<void> {
+  const before = await Promise.all(
+    places.map(async ({ configFile }) => ({ configFile, text: await readTextFile(configFile) })),
+  );
   if (before.some(({ text }) => /^\s*(dynamicConfigFile|group\.)/m.test(text))) {
-    throw failed('this ensemble has a dynamic configuration or groups: change its members with reconfig in the console');
+    throw failed(
+      'this ensemble has a dynamic configuration or groups: change its members with reconfig in the console',
+    );
   }
   try {
     for (const { configFile } of before) await changeTextFile(configFile, change);

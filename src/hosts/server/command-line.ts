@@ -51,7 +51,8 @@ export function readServerCommandLine(argv: readonly string[]): ServerCommandLin
       if (lab.events === '') throw new UsageError('BadOption', `--events needs a file or tcp:PORT; ${USAGE}`);
     } else if (argument === '--lab-proxy') {
       lab.proxyPort = Number.parseInt(argv[++i] ?? '', 10);
-      if (!(lab.proxyPort > 0 && lab.proxyPort <= 65_535)) throw new UsageError('BadOption', '--lab-proxy needs a port');
+      if (!(lab.proxyPort > 0 && lab.proxyPort <= 65_535))
+        throw new UsageError('BadOption', '--lab-proxy needs a port');
     } else if (argument === '-D') {
       i++;
       define(defines, argv[i] ?? '');
@@ -65,7 +66,8 @@ export function readServerCommandLine(argv: readonly string[]): ServerCommandLin
   }
   const [configFile, ...more] = files;
   if (configFile === undefined) throw new UsageError('BadOption', `no configuration file given; ${USAGE}`);
-  if (more.length > 0) throw new UsageError('BadOption', `one configuration file is needed, not ${files.length}; ${USAGE}`);
+  if (more.length > 0)
+    throw new UsageError('BadOption', `one configuration file is needed, not ${files.length}; ${USAGE}`);
   return { configFile, defines, exitWithParent, ...lab };
 }
 

@@ -4,7 +4,17 @@
  * force, which zoo.cfg names from then on; the zoo.cfg before is kept as `.bak`.
  */
 
-import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  openSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { resolve } from 'node:path';
 import type { Logger } from '../../base/logger.ts';
 import { decodeTextFile, encodeTextFile } from '../../base/text-file.ts';
@@ -49,9 +59,13 @@ export function configFilesOf(file: string, sid: bigint, logger: Logger): Config
     },
     next() {
       let text: string | null = null;
-      attempt(next, () => {
-        if (existsSync(next)) text = readFileSync(next, 'utf8');
-      }, 'read');
+      attempt(
+        next,
+        () => {
+          if (existsSync(next)) text = readFileSync(next, 'utf8');
+        },
+        'read',
+      );
       return text;
     },
     forgetNext() {
@@ -74,7 +88,11 @@ function nameDynamicFile(configFile: string, dynamic: string, own: ServerSpec | 
   const before = decodeTextFile(bytes);
   // It may hold passwords: who could not read it before cannot afterwards.
   const mode = statSync(configFile).mode & PERMISSIONS;
-  const inside = [MEMBERSHIP_LINE, ...(own?.client == null ? [] : [CLIENT_LINE]), ...(own?.secureClient == null ? [] : [SECURE_CLIENT_LINE])];
+  const inside = [
+    MEMBERSHIP_LINE,
+    ...(own?.client == null ? [] : [CLIENT_LINE]),
+    ...(own?.secureClient == null ? [] : [SECURE_CLIENT_LINE]),
+  ];
   const kept = before.text.split('\n').filter((line) => !inside.some((kind) => kind.test(line)));
   while (kept.at(-1) === '') kept.pop();
   const text = `${[...kept, `dynamicConfigFile=${propertyValue(dynamic)}`].join('\n')}\n`;

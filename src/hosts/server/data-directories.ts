@@ -26,7 +26,11 @@ const VERSION = 'version-2';
  * @param onStop called when `zooscope ensemble --stop` asks whoever has a directory to end
  * @throws UsageError one line, when one cannot be used or another server has it
  */
-export async function openDataDirectories(dataDir: string, dataLogDir: string, onStop: () => void): Promise<DataDirectories> {
+export async function openDataDirectories(
+  dataDir: string,
+  dataLogDir: string,
+  onStop: () => void,
+): Promise<DataDirectories> {
   const locks: InstanceLock[] = [];
   const release = async (): Promise<void> => {
     for (const lock of locks.splice(0)) await lock.release();
@@ -36,7 +40,13 @@ export async function openDataDirectories(dataDir: string, dataLogDir: string, o
     const sameDirectory = resolve(dataDir) === resolve(dataLogDir);
     const log = sameDirectory ? data : await takeDirectory('dataLogDir', dataLogDir, locks, onStop);
     const snapshots = await nodeStorage(data);
-    return { snapshots, logs: log === data ? snapshots : await nodeStorage(log), snapshotDirectory: data, logDirectory: log, release };
+    return {
+      snapshots,
+      logs: log === data ? snapshots : await nodeStorage(log),
+      snapshotDirectory: data,
+      logDirectory: log,
+      release,
+    };
   } catch (error) {
     await release();
     if (error instanceof UsageError || !(error instanceof Error)) throw error;
@@ -44,12 +54,18 @@ export async function openDataDirectories(dataDir: string, dataLogDir: string, o
   }
 }
 
-async function takeDirectory(key: string, directory: string, locks: InstanceLock[], onStop: () => void): Promise<string> {
+async function takeDirectory(
+  key: string,
+  directory: string,
+  locks: InstanceLock[],
+  onStop: () => void,
+): Promise<string> {
   try {
     await makeDirectory(directory);
     const real = await realpath(directory);
     const lock = await takeInstanceLock(real, onStop);
-    if (lock === null) throw new UsageError('DataDirLocked', `${key}=${directory}: another server is using this directory`);
+    if (lock === null)
+      throw new UsageError('DataDirLocked', `${key}=${directory}: another server is using this directory`);
     locks.push(lock);
     return join(real, VERSION);
   } catch (error) {

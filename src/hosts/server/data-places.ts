@@ -22,15 +22,23 @@ const DATA = /^(snapshot|log)\./;
  */
 export async function withDataPlaces(config: ZooCfg, bytes: Uint8Array, logger: Logger): Promise<ZooCfg> {
   const inJava = parseProperties(decodeLatin1(bytes));
-  const placeOf = (key: 'dataDir' | 'dataLogDir'): Promise<string> => settle(key, config[key], inJava.get(key)?.trim() ?? config[key], logger);
+  const placeOf = (key: 'dataDir' | 'dataLogDir'): Promise<string> =>
+    settle(key, config[key], inJava.get(key)?.trim() ?? config[key], logger);
   const dataDir = await placeOf('dataDir');
-  return { ...config, dataDir, dataLogDir: config.dataLogDir === config.dataDir ? dataDir : await placeOf('dataLogDir') };
+  return {
+    ...config,
+    dataDir,
+    dataLogDir: config.dataLogDir === config.dataDir ? dataDir : await placeOf('dataLogDir'),
+  };
 }
 
 async function settle(key: string, own: string, theirs: string, logger: Logger): Promise<string> {
   if (own === theirs) return own;
   const warn = (what: string, used: string): void => {
-    logger.log('warn', `${key}: Apache's server reads its letters beyond ASCII otherwise. ${what}. Both servers mean ${resolve(used)} with this line: ${key}=${propertyValue(used)}`);
+    logger.log(
+      'warn',
+      `${key}: Apache's server reads its letters beyond ASCII otherwise. ${what}. Both servers mean ${resolve(used)} with this line: ${key}=${propertyValue(used)}`,
+    );
   };
   if (!(await holdsData(theirs))) {
     warn(`It would begin an empty tree in ${resolve(theirs)}`, own);

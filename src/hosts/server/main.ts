@@ -5,4 +5,6 @@ import { serverMain } from './server-main.ts';
 
 const finish = watchStandardOutput();
 // What is still open (a snapshot being written, a lingering socket) must not keep a stopped server alive.
-void serverMain(process.argv.slice(2)).then(finish).then((exitCode) => process.exit(exitCode));
+void serverMain(process.argv.slice(2))
+  .then(finish)
+  .then((exitCode) => process.exit(exitCode));

@@ -11,7 +11,15 @@ import { checkJaas } from '../../ensemble/config/jaas-file.ts';
 import { parseProperties } from '../../ensemble/config/properties.ts';
 import { keysWithComments, withWordOnComments } from '../../ensemble/config/trailing-comments.ts';
 import { parseZooCfg, type ZooCfg } from '../../ensemble/config/zoo-cfg.ts';
-import { isEnsembleKey, readEnsembleConfig, readMembership, readMyId, withClientOfLine, type DynamicConfig, type EnsembleConfig } from '../../ensemble/peer/ensemble-config.ts';
+import {
+  isEnsembleKey,
+  readEnsembleConfig,
+  readMembership,
+  readMyId,
+  withClientOfLine,
+  type DynamicConfig,
+  type EnsembleConfig,
+} from '../../ensemble/peer/ensemble-config.ts';
 import type { Membership } from '../../ensemble/replication/quorum/membership.ts';
 import { UsageError } from '../../model/errors.ts';
 import { readTextFile } from '../../platform/files/text-files.ts';
@@ -28,7 +36,10 @@ export interface Configuration {
 }
 
 /** @throws UsageError one line, naming the file and what is wrong */
-export async function readConfiguration({ configFile, defines }: ServerCommandLine, logger: Logger): Promise<Configuration> {
+export async function readConfiguration(
+  { configFile, defines }: ServerCommandLine,
+  logger: Logger,
+): Promise<Configuration> {
   const bytes = await readFile(configFile).catch((error: unknown) => {
     throw unreadable('the configuration', error);
   });
@@ -36,15 +47,24 @@ export async function readConfiguration({ configFile, defines }: ServerCommandLi
   try {
     const dynamic = await readDynamic(text);
     const ensemble = readEnsembleConfig(text, dynamic);
-    const read = await withDataPlaces(parseZooCfg(text, defines, { elsewhere: isEnsembleKey, portElsewhere: true }), bytes, logger);
+    const read = await withDataPlaces(
+      parseZooCfg(text, defines, { elsewhere: isEnsembleKey, portElsewhere: true }),
+      bytes,
+      logger,
+    );
     const config = ensemble === null ? await withOnlyLine(read, readMembership(text, dynamic)) : read;
     if (ensemble === null) checkClientPorts(config);
     for (const key of keysWithComments(text)) {
-      logger.log('warn', `${configFile}: what stands behind the # belongs to the value of ${key}: comments have lines of their own`);
+      logger.log(
+        'warn',
+        `${configFile}: what stands behind the # belongs to the value of ${key}: comments have lines of their own`,
+      );
     }
     return { file: configFile, config, text, ensemble };
   } catch (error) {
-    throw error instanceof ConfigError ? new UsageError('Config', `${configFile}: ${withWordOnComments(error.message)}`) : error;
+    throw error instanceof ConfigError
+      ? new UsageError('Config', `${configFile}: ${withWordOnComments(error.message)}`)
+      : error;
   }
 }
 
@@ -53,11 +73,17 @@ export async function readConfiguration({ configFile, defines }: ServerCommandLi
  *
  * @throws UsageError naming what myid has to hold; ConfigError
  */
-export async function readMember(config: ZooCfg, { membership }: EnsembleConfig): Promise<{ readonly sid: bigint; readonly config: ZooCfg }> {
+export async function readMember(
+  config: ZooCfg,
+  { membership }: EnsembleConfig,
+): Promise<{ readonly sid: bigint; readonly config: ZooCfg }> {
   const file = join(config.dataDir, 'myid');
   const myid = await readTextFile(file).catch((error: unknown) => {
     if (!isMissing(error)) throw unreadable(file, error);
-    throw new UsageError('Config', `${file} is not there: it has to hold the number of this server and nothing else, ${numbersOf(membership)}`);
+    throw new UsageError(
+      'Config',
+      `${file} is not there: it has to hold the number of this server and nothing else, ${numbersOf(membership)}`,
+    );
   });
   const sid = readMyId(myid, membership);
   const own = await withClientOfLine(config, membership, sid, addressOf);
@@ -86,7 +112,10 @@ const NUMBERS_SHOWN = 9;
 
 /** `1 for zk1:2888, 2 for zk2:2888` */
 function numbersOf({ members }: Membership): string {
-  const all = [...members.values()].map(({ sid, addresses: [address] }) => `${sid} for ${address === undefined ? `server.${sid}` : `${address.host}:${address.quorumPort}`}`);
+  const all = [...members.values()].map(
+    ({ sid, addresses: [address] }) =>
+      `${sid} for ${address === undefined ? `server.${sid}` : `${address.host}:${address.quorumPort}`}`,
+  );
   return all.length > NUMBERS_SHOWN ? `${all.slice(0, NUMBERS_SHOWN).join(', ')} and so on` : all.join(', ');
 }
 
@@ -95,14 +124,20 @@ async function withOnlyLine(config: ZooCfg, membership: Membership | null): Prom
   const [sid] = membership?.members.keys() ?? [];
   if (membership === null || sid === undefined) return config;
   const myid = await readTextFile(join(config.dataDir, 'myid')).catch(() => null);
-  return myid?.trim() === sid.toString() || (myid === null && config.clientPort < 0) ? withClientOfLine(config, membership, sid, addressOf) : config;
+  return myid?.trim() === sid.toString() || (myid === null && config.clientPort < 0)
+    ? withClientOfLine(config, membership, sid, addressOf)
+    : config;
 }
 
 function checkClientPorts({ clientPort, secureClientPort }: ZooCfg): void {
   if (clientPort < 0 && secureClientPort < 0) throw new ConfigError('clientPort is not set');
 }
 
-const addressOf = (host: string): Promise<string> => lookup(host).then(({ address }) => address, () => host);
+const addressOf = (host: string): Promise<string> =>
+  lookup(host).then(
+    ({ address }) => address,
+    () => host,
+  );
 
 /** The file that dynamicConfigFile names; null when none is named. */
 async function readDynamic(text: string): Promise<DynamicConfig | null> {

@@ -83,7 +83,12 @@ async function runServer(line: ServerCommandLine, configuration: Configuration, 
   try {
     const served = later<void>();
     const jaas = await readJaas(config);
-    const server = await startServer(configuration, jaas, { directories, logger, audit, line }, { onFailure: failed.settle, onServing: served.settle });
+    const server = await startServer(
+      configuration,
+      jaas,
+      { directories, logger, audit, line },
+      { onFailure: failed.settle, onServing: served.settle },
+    );
     // Who reads the first line may want it to end at once.
     hearStop(line.exitWithParent, stop);
     process.stdout.write(waitingLine(server, ensemble?.membership ?? null) ?? '');
@@ -119,7 +124,11 @@ function later<T>(): Later<T> {
 function warnOfRelative({ dataDir, dataLogDir }: ZooCfg, logger: Logger): void {
   for (const [key, path] of Object.entries({ dataDir, ...(dataLogDir === dataDir ? {} : { dataLogDir }) })) {
     if (isAbsolute(path) || /^\.([\\/]|$)/.test(path)) continue;
-    logger.log('warn', `${key} is relative, and leads elsewhere when the server is started elsewhere; write ./ before it if that is meant`, { [key]: path, leadsTo: resolve(path) });
+    logger.log(
+      'warn',
+      `${key} is relative, and leads elsewhere when the server is started elsewhere; write ./ before it if that is meant`,
+      { [key]: path, leadsTo: resolve(path) },
+    );
   }
 }
 
@@ -143,7 +152,10 @@ interface Told {
 }
 
 async function startServer(
-  { file, config, text: configText, ensemble }: Configuration, jaas: string | null, { directories, logger, audit, line }: Places, told: Told,
+  { file, config, text: configText, ensemble }: Configuration,
+  jaas: string | null,
+  { directories, logger, audit, line }: Places,
+  told: Told,
 ): Promise<StandaloneServer | QuorumPeer> {
   const ownId = async (): Promise<number> => (ensemble === null ? 1 : Number((await readMember(config, ensemble)).sid));
   const environment = {
@@ -163,17 +175,21 @@ async function startServer(
     logDirectory: directories.logDirectory,
     defer: (fn: () => void) => void setImmediate(fn),
   };
-  if (ensemble === null) return StandaloneServer.start(environment, { config, configText, onFailure: told.onFailure, jaas });
+  if (ensemble === null)
+    return StandaloneServer.start(environment, { config, configText, onFailure: told.onFailure, jaas });
   return startMember(environment, { config, configText, ...told, jaas }, ensemble, { ...line, configFile: file });
 }
 
 async function startMember(
-  environment: Omit<QuorumPeerEnvironment, 'quorum'>, options: Omit<QuorumPeerOptions, 'sid' | keyof EnsembleConfig>, ensemble: EnsembleConfig,
+  environment: Omit<QuorumPeerEnvironment, 'quorum'>,
+  options: Omit<QuorumPeerOptions, 'sid' | keyof EnsembleConfig>,
+  ensemble: EnsembleConfig,
   { configFile, proxyPort }: ServerCommandLine,
 ): Promise<QuorumPeer> {
   const { sid, config } = await readMember(options.config, ensemble);
   const tls = readQuorumTls(config.properties);
-  if (proxyPort !== undefined && tls?.callsOverTls === true) throw new ConfigError('the lab’s proxy does not carry TLS between servers: switch sslQuorum off');
+  if (proxyPort !== undefined && tls?.callsOverTls === true)
+    throw new ConfigError('the lab’s proxy does not carry TLS between servers: switch sslQuorum off');
   const quorum = nodeQuorumNetwork(tls === null ? null : await QuorumTls.open(tls, environment.logger), proxyPort);
   const configFiles = config.reconfigEnabled ? { configFiles: configFilesOf(configFile, sid, environment.logger) } : {};
   return QuorumPeer.start({ ...environment, quorum }, { ...options, ...ensemble, ...configFiles, config, sid });

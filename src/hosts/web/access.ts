@@ -30,8 +30,10 @@ export interface AccessOptions {
 
 const ALLOWED: Verdict = { kind: 'allowed' };
 const UNKNOWN = 'This browser has not been let in yet.';
-const OTHER_NAME = 'The host name of this address is not one that Zooscope answers to. It does not work behind a reverse proxy: forward its port instead, as ssh -L does.';
-const OTHER_PORT = 'The port of this address is not the one that Zooscope listens on. Give a tunnel or a container the same port at both ends; --port chooses it.';
+const OTHER_NAME =
+  'The host name of this address is not one that Zooscope answers to. It does not work behind a reverse proxy: forward its port instead, as ssh -L does.';
+const OTHER_PORT =
+  'The port of this address is not the one that Zooscope listens on. Give a tunnel or a container the same port at both ends; --port chooses it.';
 
 const refused = (status: 401 | 403, reason: string): Verdict => ({ kind: 'refused', status, reason });
 

@@ -93,7 +93,13 @@ export class FileDesk {
       } catch (error) {
         if (systemCode(error) === 'EEXIST') continue;
         // A disk without links: nobody else is expected to take the name in this moment.
-        if (await stat(file).then(() => true, () => false)) continue;
+        if (
+          await stat(file).then(
+            () => true,
+            () => false,
+          )
+        )
+          continue;
         await rename(part, file);
         return file;
       }

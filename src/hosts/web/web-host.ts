@@ -65,7 +65,8 @@ const GOODBYE_MS = 500;
 export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   const files = await filesOf(options);
   const server = createServer({
-    maxHeaderSize: 16 * 1024, requireHostHeader: false,
+    maxHeaderSize: 16 * 1024,
+    requireHostHeader: false,
     // A large file may take long to arrive.
     requestTimeout: 0,
   });
@@ -184,7 +185,9 @@ async function route(message: IncomingMessage, response: ServerResponse, { acces
     return undefined;
   }
   if (verdict.kind === 'key') {
-    response.writeHead(200, { 'Content-Type': 'text/plain; charset=utf-8' }).end(message.method === 'HEAD' ? undefined : verdict.key);
+    response
+      .writeHead(200, { 'Content-Type': 'text/plain; charset=utf-8' })
+      .end(message.method === 'HEAD' ? undefined : verdict.key);
     return undefined;
   }
   if (url.pathname === SESSION_PATH) {
@@ -197,10 +200,21 @@ async function route(message: IncomingMessage, response: ServerResponse, { acces
 }
 
 /** A file for the folder of exports, or one of it: as `FILES_PATH` says. */
-async function exchange(message: IncomingMessage, response: ServerResponse, desk: FileDesk, asked: URLSearchParams): Promise<void> {
+async function exchange(
+  message: IncomingMessage,
+  response: ServerResponse,
+  desk: FileDesk,
+  asked: URLSearchParams,
+): Promise<void> {
   if (message.method !== 'POST') {
     if (await desk.give(asked.get('code') ?? '', response)) return undefined;
-    return sendPage(message, response, 404, 'Nothing here', 'This download was taken already, or its file is gone. Start it again in Zooscope.');
+    return sendPage(
+      message,
+      response,
+      404,
+      'Nothing here',
+      'This download was taken already, or its file is gone. Start it again in Zooscope.',
+    );
   }
   const taken = asked.get('take');
   response.setHeader('Content-Type', 'text/plain; charset=utf-8');
@@ -234,7 +248,13 @@ async function sendFile(message: IncomingMessage, response: ServerResponse, file
   }
 }
 
-function sendPage(message: IncomingMessage, response: ServerResponse, status: number, title: string, text: string): void {
+function sendPage(
+  message: IncomingMessage,
+  response: ServerResponse,
+  status: number,
+  title: string,
+  text: string,
+): void {
   response.writeHead(status, { 'Content-Type': 'text/html; charset=utf-8' });
   response.end(message.method === 'HEAD' ? undefined : refusalPage({ status, title, text }));
 }
@@ -249,13 +269,20 @@ function upgradeRefusal(message: IncomingMessage, access: Access, views: number)
   if (verdict.kind === 'refused') {
     return { status: verdict.status === 401 ? '401 Unauthorized' : '403 Forbidden', reason: verdict.reason };
   }
-  if (parsedUrl(message.url ?? '')?.pathname !== SOCKET_PATH) return { status: '404 Not Found', reason: 'Nothing here.' };
-  if (views >= VIEWS_MAX) return { status: '503 Service Unavailable', reason: `${VIEWS_MAX} windows are open already.` };
+  if (parsedUrl(message.url ?? '')?.pathname !== SOCKET_PATH)
+    return { status: '404 Not Found', reason: 'Nothing here.' };
+  if (views >= VIEWS_MAX)
+    return { status: '503 Service Unavailable', reason: `${VIEWS_MAX} windows are open already.` };
   return null;
 }
 
 function refuseUpgrade(stream: Duplex, { status, reason }: UpgradeRefusal): void {
-  const headers = { ...SECURITY_HEADERS, 'Content-Type': 'text/plain; charset=utf-8', 'Cache-Control': 'no-store', Connection: 'close' };
+  const headers = {
+    ...SECURITY_HEADERS,
+    'Content-Type': 'text/plain; charset=utf-8',
+    'Cache-Control': 'no-store',
+    Connection: 'close',
+  };
   const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
   stream.end(`HTTP/1.1 ${status}\r\n${lines.join('')}Content-Length: ${Buffer.byteLength(reason)}\r\n\r\n${reason}`);
 }

@@ -29,7 +29,14 @@ const number = v.number();
 const id = v.pipe(text, v.regex(/^0x[\da-f]{1,16}$/i));
 const ROLES = ['leader', 'follower', 'observer'] as const;
 const change = v.partial(v.object({ zxid: id, op: text, path: text, session: id, cxid: number })).entries;
-const packet = { ...change, peer: number, packet: text, leader: v.optional(number), round: v.optional(number), settled: v.optional(v.boolean()) };
+const packet = {
+  ...change,
+  peer: number,
+  packet: text,
+  leader: v.optional(number),
+  round: v.optional(number),
+  settled: v.optional(v.boolean()),
+};
 const votedFor = { leader: number, zxid: id, epoch: number };
 const request = { ...change, session: id, write: v.boolean() };
 
@@ -37,13 +44,25 @@ const FIELDS: Readonly<Record<LabEvent['kind'] | 'saved', v.ObjectEntries>> = {
   saved: { version: number, sessions: v.record(id, text) },
   started: { version: number },
   dropped: { count: number },
-  vote: { ...votedFor, round: number, why: v.picklist(['own', 'epoch', 'zxid', 'id']), over: v.optional(v.object(votedFor)) },
+  vote: {
+    ...votedFor,
+    round: number,
+    why: v.picklist(['own', 'epoch', 'zxid', 'id']),
+    over: v.optional(v.object(votedFor)),
+  },
   elected: { leader: number, supporters: v.array(number) },
   serving: { role: v.picklist(ROLES), epoch: number },
   ended: { reason: text },
   sent: { ...packet, cut: v.optional(v.literal(true)) },
   received: packet,
-  catchUp: { peer: number, how: v.picklist(['DIFF', 'TRUNC', 'SNAP']), from: id, zxid: id, count: number, changes: v.array(v.object(change)) },
+  catchUp: {
+    peer: number,
+    how: v.picklist(['DIFF', 'TRUNC', 'SNAP']),
+    from: id,
+    zxid: id,
+    count: number,
+    changes: v.array(v.object(change)),
+  },
   proposed: { ...change, zxid: id },
   logged: { zxid: id },
   quorum: { ...change, zxid: id, acks: v.array(number), voters: number },
@@ -59,7 +78,9 @@ const FIELDS: Readonly<Record<LabEvent['kind'] | 'saved', v.ObjectEntries>> = {
 };
 
 const at = v.pipe(number, v.minValue(0), v.maxValue(AT_MAX));
-const SCHEMAS = new Map<unknown, v.GenericSchema>(Object.entries(FIELDS).map(([kind, fields]) => [kind, v.object({ at, server: number, kind: text, ...fields })]));
+const SCHEMAS = new Map<unknown, v.GenericSchema>(
+  Object.entries(FIELDS).map(([kind, fields]) => [kind, v.object({ at, server: number, kind: text, ...fields })]),
+);
 
 type Line = LabEvent | { readonly kind: 'saved'; readonly version: number; readonly sessions: Recording['sessions'] };
 
@@ -71,7 +92,7 @@ function readLine(line: string): Line | null {
     return null;
   }
   const read = v.safeParse(SCHEMAS.get(json?.kind) ?? v.never(), json);
-  return read.success ? read.output as Line : null;
+  return read.success ? (read.output as Line) : null;
 }
 
 /** The text of the file: a line that names version and clients, then the events in the order of time. */
@@ -87,18 +108,32 @@ export function writeRecording({ events, sessions }: Recording): string {
  * @throws UsageError FileFailed when it is too large, has no event, or is of a later version
  */
 export function readRecording(bytes: Uint8Array): ReadRecording {
-  if (bytes.length > EVENTS_FILE_BYTES_MAX) throw new UsageError('FileFailed', `a file of events has ${EVENTS_FILE_BYTES_MAX / 2 ** 20} MiB at most: open a part of its lines`);
+  if (bytes.length > EVENTS_FILE_BYTES_MAX)
+    throw new UsageError(
+      'FileFailed',
+      `a file of events has ${EVENTS_FILE_BYTES_MAX / 2 ** 20} MiB at most: open a part of its lines`,
+    );
   const events: LabEvent[] = [];
   const passedOver: number[] = [];
   const sessions: Record<string, string> = {};
-  for (const [index, written] of decodeTextFile(bytes).text.split(/\r\n|\r|\n/).entries()) {
+  for (const [index, written] of decodeTextFile(bytes)
+    .text.split(/\r\n|\r|\n/)
+    .entries()) {
     if (written.trim() === '') continue;
     const line = readLine(written.trim());
     if (line === null) passedOver.push(index + 1);
-    else if ('version' in line && line.version > EVENTS_VERSION) throw new UsageError('FileFailed', `these events are of version ${line.version}: open them with a newer Zooscope`);
+    else if ('version' in line && line.version > EVENTS_VERSION)
+      throw new UsageError(
+        'FileFailed',
+        `these events are of version ${line.version}: open them with a newer Zooscope`,
+      );
     else if (line.kind === 'saved') Object.assign(sessions, line.sessions);
     else events.push({ ...line, seq: events.length + 1 });
   }
-  if (events.length === 0) throw new UsageError('FileFailed', 'no line of it is an event: open what was saved “As events”, or written by --events');
+  if (events.length === 0)
+    throw new UsageError(
+      'FileFailed',
+      'no line of it is an event: open what was saved “As events”, or written by --events',
+    );
   return { events, sessions, passedOver };
 }

@@ -7,7 +7,19 @@ import type { Mark } from './marks.ts';
 /** Beside the last switch. */
 const GIST_MAX = 3;
 /** Where there are too many, the first of these are told. */
-const TOPICS = ['unanswered', 'missed', 'crashed', 'leads', 'written', 'why', 'expired', 'ended', 'late', 'watch', 'action'] as const;
+const TOPICS = [
+  'unanswered',
+  'missed',
+  'crashed',
+  'leads',
+  'written',
+  'why',
+  'expired',
+  'ended',
+  'late',
+  'watch',
+  'action',
+] as const;
 type Topic = (typeof TOPICS)[number];
 const EXPECTED = /^expect (\S+) (?:says|once said) (?:"([^"]*)"|(\S+))/;
 
@@ -19,13 +31,17 @@ function topicOf(event: LabEvent): Topic | undefined {
   if (event.kind === 'elected') return event.supporters.includes(event.server) ? undefined : 'late';
   if (event.kind === 'catchUp') return event.how === 'DIFF' && event.count === 0 ? undefined : 'missed';
   if (event.kind === 'serving' || event.kind === 'role') return event.role === 'leader' ? 'leads' : undefined;
-  if (event.kind === 'quorum' || event.kind === 'proposed') return event.path && !isStartCheck(event) ? 'written' : undefined;
-  if (event.kind === 'said') return /: (ConnectionLoss|SessionExpired|NoNode)$/.test(event.text) ? 'unanswered' : undefined;
+  if (event.kind === 'quorum' || event.kind === 'proposed')
+    return event.path && !isStartCheck(event) ? 'written' : undefined;
+  if (event.kind === 'said')
+    return /: (ConnectionLoss|SessionExpired|NoNode)$/.test(event.text) ? 'unanswered' : undefined;
   return TOPICS.find((topic) => topic === event.kind);
 }
 
 const isFall = (event: LabEvent): boolean =>
-  event.kind === 'crashed' || event.kind === 'ended' || (event.kind === 'action' && ['kill', 'stop', 'pause'].includes(event.verb));
+  event.kind === 'crashed' ||
+  event.kind === 'ended' ||
+  (event.kind === 'action' && ['kill', 'stop', 'pause'].includes(event.verb));
 
 /** The newest mark of each topic, the newest first. Who has fallen since is not said to lead. */
 function newestOf(marks: readonly Mark[]): Map<Topic, Mark> {
@@ -48,7 +64,9 @@ export function gistOf(marks: readonly Mark[]): Mark[] {
   const action = newest.get('action');
   const since = action === undefined ? newest : newestOf(marks.slice(marks.lastIndexOf(action) + 1));
   const [last] = since.values();
-  const told = [...new Set([last, ...TOPICS.map((topic) => (topic === 'leads' ? newest : since).get(topic))])].filter((mark) => mark !== undefined).slice(0, GIST_MAX);
+  const told = [...new Set([last, ...TOPICS.map((topic) => (topic === 'leads' ? newest : since).get(topic))])]
+    .filter((mark) => mark !== undefined)
+    .slice(0, GIST_MAX);
   return marks.filter((mark) => mark === action || told.includes(mark));
 }
 
@@ -58,17 +76,29 @@ function evidenceOf(marks: readonly Mark[], script: readonly string[]): Mark[] {
   return script.flatMap((line) => {
     const [, client, quoted, text = quoted] = EXPECTED.exec(line) ?? [];
     if (client === undefined || text === undefined) return [];
-    const at = marks.findIndex(({ event }, index) => index > (heard.get(client) ?? -1) && event.kind === 'said' && event.client === client && event.text.includes(text));
+    const at = marks.findIndex(
+      ({ event }, index) =>
+        index > (heard.get(client) ?? -1) &&
+        event.kind === 'said' &&
+        event.client === client &&
+        event.text.includes(text),
+    );
     if (at >= 0) heard.set(client, at);
     return marks[at] ?? [];
   });
 }
 
 /** Of a walkthrough's step: all that decides its question, as a rule what it expects clients to say; then what else there is room for. */
-export function gistOfStep(marks: readonly Mark[], { script, decidedBy }: Pick<WalkthroughStep, 'script' | 'decidedBy'>): Mark[] {
-  const evidence = decidedBy === undefined ? evidenceOf(marks, script) : marks.filter(({ event }) => event.kind === decidedBy);
+export function gistOfStep(
+  marks: readonly Mark[],
+  { script, decidedBy }: Pick<WalkthroughStep, 'script' | 'decidedBy'>,
+): Mark[] {
+  const evidence =
+    decidedBy === undefined ? evidenceOf(marks, script) : marks.filter(({ event }) => event.kind === decidedBy);
   // A watch that fires would say again what its client has heard.
-  const rest = ranked(newestOf(marks)).filter((mark) => !evidence.includes(mark) && (evidence.length === 0 || mark.event.kind !== 'watch'));
+  const rest = ranked(newestOf(marks)).filter(
+    (mark) => !evidence.includes(mark) && (evidence.length === 0 || mark.event.kind !== 'watch'),
+  );
   // Where several lines of clients decide, the room is left to their lanes.
   const told = evidence.length > 1 ? evidence : [...evidence, ...rest.slice(0, GIST_MAX - evidence.length)];
   return marks.filter((mark) => told.includes(mark));

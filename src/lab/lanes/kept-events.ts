@@ -4,7 +4,18 @@ import type { LabEvent } from '../../model/server-events.ts';
 
 export const EVENTS_KEPT = 20_000;
 export const TURNS_KEPT = 2_000;
-const TURNS: ReadonlySet<LabEvent['kind']> = new Set(['action', 'role', 'crashed', 'vote', 'elected', 'serving', 'ended', 'catchUp', 'expired', 'dropped'] as const);
+const TURNS: ReadonlySet<LabEvent['kind']> = new Set([
+  'action',
+  'role',
+  'crashed',
+  'vote',
+  'elected',
+  'serving',
+  'ended',
+  'catchUp',
+  'expired',
+  'dropped',
+] as const);
 
 /** Whether it tells what became of the ensemble, and not of one request. */
 export const isTurn = ({ kind }: LabEvent): boolean => TURNS.has(kind);
@@ -16,4 +27,5 @@ export function keptEvents(events: LabEvent[]): LabEvent[] {
 }
 
 /** In the order in which they happened: streams of several servers arrive in any. */
-export const inOrder = (events: readonly LabEvent[]): LabEvent[] => [...events].sort((a, b) => a.at - b.at || a.seq - b.seq);
+export const inOrder = (events: readonly LabEvent[]): LabEvent[] =>
+  [...events].sort((a, b) => a.at - b.at || a.seq - b.seq);

@@ -32,11 +32,14 @@ export interface Layout {
 export const isServerLane = (lane: string): boolean => /^\d+$/.test(lane);
 
 /** At 11 px, on the wide side. */
-export const labelWidth = (text: string): number => [...text].reduce((sum, char) => sum + (char > '\u2e7f' ? 11.5 : /[A-Z]/.test(char) ? 7.6 : 6), 0);
+export const labelWidth = (text: string): number =>
+  [...text].reduce((sum, char) => sum + (char > '\u2e7f' ? 11.5 : /[A-Z]/.test(char) ? 7.6 : 6), 0);
 
 /** Servers by their numbers, as their cards stand; then the clients. */
 export function laneOrder(marks: readonly Mark[], servers: readonly number[]): string[] {
-  const all = [...new Set([...servers.map(String), ...marks.flatMap(({ lane, to = '' }) => [lane, to])])].filter((lane) => lane !== '');
+  const all = [...new Set([...servers.map(String), ...marks.flatMap(({ lane, to = '' }) => [lane, to])])].filter(
+    (lane) => lane !== '',
+  );
   const numbered = all.filter(isServerLane).sort((a, b) => Number(a) - Number(b));
   const named = all.filter((lane) => !isServerLane(lane) && lane !== OTHER_CLIENTS).sort();
   return [...numbered, ...named, ...all.filter((lane) => lane === OTHER_CLIENTS)];
@@ -44,7 +47,11 @@ export function laneOrder(marks: readonly Mark[], servers: readonly number[]): s
 
 /** Places marks that are in the order of time. */
 export function layOut(marks: readonly Mark[], labelOf: (mark: Mark) => string): Layout {
-  const labelled = marks.map((mark) => ({ mark, label: labelOf(mark), labelLane: mark.event.kind === 'reply' ? mark.to ?? '' : mark.lane }));
+  const labelled = marks.map((mark) => ({
+    mark,
+    label: labelOf(mark),
+    labelLane: mark.event.kind === 'reply' ? (mark.to ?? '') : mark.lane,
+  }));
   const byEvent = new Map(labelled.map((each) => [each.mark.event, each]));
   const xOf = new Map<number, number>();
   const freeFrom = new Map<string, number>();
@@ -52,7 +59,9 @@ export function layOut(marks: readonly Mark[], labelOf: (mark: Mark) => string):
   const ticks: Layout['ticks'][number][] = [];
   let x = MARGIN;
   let lastAt = Infinity;
-  for (const event of inOrder(marks.flatMap(({ event, arrival }) => (arrival === undefined ? [event] : [event, arrival])))) {
+  for (const event of inOrder(
+    marks.flatMap(({ event, arrival }) => (arrival === undefined ? [event] : [event, arrival])),
+  )) {
     x += STEP;
     if (event.at - lastAt >= GAP_MS) {
       x = Math.max(x, ...freeFrom.values()) + GAP_WIDTH;
@@ -69,6 +78,10 @@ export function layOut(marks: readonly Mark[], labelOf: (mark: Mark) => string):
     if (event.kind === 'proposed' || event.kind === 'quorum') x += Math.max(0, labelWidth(label) - STEP);
     lastAt = event.at;
   }
-  const placed = labelled.map((each) => ({ ...each, x: xOf.get(each.mark.event.seq) ?? 0, endX: xOf.get(each.mark.arrival?.seq ?? -1) ?? null }));
+  const placed = labelled.map((each) => ({
+    ...each,
+    x: xOf.get(each.mark.event.seq) ?? 0,
+    endX: xOf.get(each.mark.arrival?.seq ?? -1) ?? null,
+  }));
   return { placed, gaps, ticks, width: Math.max(x + GAP_WIDTH, ...freeFrom.values()) + MARGIN };
 }

@@ -16,8 +16,28 @@ export interface Mark {
   arrival?: LabEvent;
 }
 
-function keyOf({ kind, server, peer, packet, zxid, session, cxid, leader, round, settled }: LabEventOf<'sent' | 'received'>): string {
-  return [...(kind === 'sent' ? [server, peer] : [peer, server]), packet, zxid, session, cxid, leader, round, settled].join();
+function keyOf({
+  kind,
+  server,
+  peer,
+  packet,
+  zxid,
+  session,
+  cxid,
+  leader,
+  round,
+  settled,
+}: LabEventOf<'sent' | 'received'>): string {
+  return [
+    ...(kind === 'sent' ? [server, peer] : [peer, server]),
+    packet,
+    zxid,
+    session,
+    cxid,
+    leader,
+    round,
+    settled,
+  ].join();
 }
 
 function markOf(event: LabEvent, sessions: Readonly<Record<string, string>>): Mark {
@@ -26,7 +46,8 @@ function markOf(event: LabEvent, sessions: Readonly<Record<string, string>>): Ma
   if (event.kind === 'said') return { event, lane: event.client };
   if (event.kind === 'action') return { event, lane: '' };
   if (event.kind === 'request') return { event, lane: sessions[event.session] ?? OTHER_CLIENTS, to: lane };
-  if (event.kind === 'reply' || event.kind === 'watch' || event.kind === 'attached') return { event, lane, to: sessions[event.session] ?? OTHER_CLIENTS };
+  if (event.kind === 'reply' || event.kind === 'watch' || event.kind === 'attached')
+    return { event, lane, to: sessions[event.session] ?? OTHER_CLIENTS };
   return { event, lane };
 }
 
@@ -53,7 +74,11 @@ export function marksOf(events: readonly LabEvent[], sessions: Readonly<Record<s
 
 /** A read, a watch or the coming of a client that is not the lab's: the window itself makes many. */
 export function isOthersRead(event: LabEvent, own: Readonly<Record<string, string>>): boolean {
-  if (event.kind === 'sent' || event.kind === 'received') return event.packet === 'REVALIDATE' && own[event.session ?? ''] === undefined;
-  const reads = event.kind === 'watch' || event.kind === 'attached' || ((event.kind === 'request' || event.kind === 'reply') && !event.write);
+  if (event.kind === 'sent' || event.kind === 'received')
+    return event.packet === 'REVALIDATE' && own[event.session ?? ''] === undefined;
+  const reads =
+    event.kind === 'watch' ||
+    event.kind === 'attached' ||
+    ((event.kind === 'request' || event.kind === 'reply') && !event.write);
   return reads && own[event.session] === undefined;
 }

@@ -19,7 +19,18 @@ const EXPLAINED = {
 
 const ownWords = (parts: readonly string[]): string[] => parts.flatMap((part) => part.match(/[a-z]{2,}/g) ?? []);
 const KEYWORDS = [...new Set(PATTERNS.flatMap(({ parts }) => ownWords(parts)))];
-const EXPECT_WORDS = ['leader', 'is', 'node', 'children', 'says', 'never said', 'once said', 'does not say', 'runs', 'exits'];
+const EXPECT_WORDS = [
+  'leader',
+  'is',
+  'node',
+  'children',
+  'says',
+  'never said',
+  'once said',
+  'does not say',
+  'runs',
+  'exits',
+];
 
 /** Whether so many slips at most make one of the other: a letter more, less or wrong, or two changed round. */
 function within(slips: number, a: string, b: string): boolean {
@@ -27,18 +38,28 @@ function within(slips: number, a: string, b: string): boolean {
   if (slips === 0 || Math.abs(a.length - b.length) > slips) return false;
   if (a[0] === b[0]) return within(slips, a.slice(1), b.slice(1));
   const turned = a[0] === b[1] && a[1] === b[0] && within(slips - 1, a.slice(2), b.slice(2));
-  return turned || within(slips - 1, a.slice(1), b) || within(slips - 1, a, b.slice(1)) || within(slips - 1, a.slice(1), b.slice(1));
+  return (
+    turned ||
+    within(slips - 1, a.slice(1), b) ||
+    within(slips - 1, a, b.slice(1)) ||
+    within(slips - 1, a.slice(1), b.slice(1))
+  );
 }
 
 /** Those that a word may be a slip for, the nearest first. */
 export function nearTo(word: string, candidates: readonly string[]): string[] {
-  const near = (slips: number): string[] => candidates.filter((each) => within(slips, word.toLowerCase(), each.toLowerCase()));
+  const near = (slips: number): string[] =>
+    candidates.filter((each) => within(slips, word.toLowerCase(), each.toLowerCase()));
   return [...new Set(near(0).concat(word.length > 1 ? near(1) : [], word.length > 5 ? near(2) : []))];
 }
 
 /** Whether a word is one of its form's, and has not merely become a name, a value or a part of a command. */
 function hasAsOwn({ choice, flags, who, others }: Step, word: string): boolean {
-  return choice === word || flags.includes(word) || (word === 'server' && [...who, ...others].some((each) => guestOf(each) !== undefined));
+  return (
+    choice === word ||
+    flags.includes(word) ||
+    (word === 'server' && [...who, ...others].some((each) => guestOf(each) !== undefined))
+  );
 }
 
 /** The step that the line is with one word put right, or with the word that an expectation lacks. Its text is the mended one. */
@@ -46,12 +67,33 @@ export function meantStep(words: readonly CommandWord[], { line, text }: Place):
   const begin = words[0]?.start ?? 0;
   const verb = words[0]?.text.toLowerCase() ?? '';
   const first = [...words.slice(0, WORDS_LOOKED_AT).entries()];
-  const changes = first.slice(VERBS.has(verb) ? 1 : 0).flatMap(([at, word]) => nearTo(word.text, KEYWORDS).map((put) => ({ at, gone: 1, put, text: text.slice(0, word.start - begin) + put + text.slice(word.end - begin) })));
-  const lacksWord = verb === 'expect' && !first.slice(2).some(([, word]) => nearTo(word.text, ['says', 'said']).length > 0);
-  const additions = first.slice(1, lacksWord ? 3 : 1)
-    .flatMap(([at, { start }]) => EXPECT_WORDS.map((put) => ({ at, gone: 0, put, text: `${text.slice(0, start - begin)}${put} ${text.slice(start - begin)}` })));
+  const changes = first
+    .slice(VERBS.has(verb) ? 1 : 0)
+    .flatMap(([at, word]) =>
+      nearTo(word.text, KEYWORDS).map((put) => ({
+        at,
+        gone: 1,
+        put,
+        text: text.slice(0, word.start - begin) + put + text.slice(word.end - begin),
+      })),
+    );
+  const lacksWord =
+    verb === 'expect' && !first.slice(2).some(([, word]) => nearTo(word.text, ['says', 'said']).length > 0);
+  const additions = first
+    .slice(1, lacksWord ? 3 : 1)
+    .flatMap(([at, { start }]) =>
+      EXPECT_WORDS.map((put) => ({
+        at,
+        gone: 0,
+        put,
+        text: `${text.slice(0, start - begin)}${put} ${text.slice(start - begin)}`,
+      })),
+    );
   for (const { at, gone, put, text: mended } of [...changes, ...additions]) {
-    const step = matchStep([...words.slice(0, at), { text: put, plain: true }, ...words.slice(at + gone)], { line, text: mended });
+    const step = matchStep([...words.slice(0, at), { text: put, plain: true }, ...words.slice(at + gone)], {
+      line,
+      text: mended,
+    });
     if (step !== null && hasAsOwn(step, put)) return step;
   }
   return null;
@@ -61,10 +103,17 @@ export function meantStep(words: readonly CommandWord[], { line, text }: Place):
 export function advice(words: readonly CommandWord[]): string {
   const said = words.slice(0, WORDS_LOOKED_AT).map(({ text }) => text.toLowerCase());
   const has = (part: string | undefined, word = ''): boolean => part?.split('|').includes(word) === true;
-  const meant = PATTERNS.filter(({ parts }) => (VERBS.has(said[0] ?? '') ? has(parts[0], said[0]) : parts[0] === 'CLIENT' && has(parts[1], said[1])));
-  if (meant.length === 0) return `there is no such step; a line begins with ${[...VERBS].join(', ')}, or with a client and its request, as in: A get /x`;
+  const meant = PATTERNS.filter(({ parts }) =>
+    VERBS.has(said[0] ?? '') ? has(parts[0], said[0]) : parts[0] === 'CLIENT' && has(parts[1], said[1]),
+  );
+  if (meant.length === 0)
+    return `there is no such step; a line begins with ${[...VERBS].join(', ')}, or with a client and its request, as in: A get /x`;
   const scores = meant.map(({ parts }) => {
-    const needed = parts.slice(1).filter((part) => !part.startsWith('[')).map((part) => ownWords([part])).filter(({ length }) => length > 0);
+    const needed = parts
+      .slice(1)
+      .filter((part) => !part.startsWith('['))
+      .map((part) => ownWords([part]))
+      .filter(({ length }) => length > 0);
     const found = needed.filter((choices) => said.slice(1).some((word) => nearTo(word, choices).length > 0)).length;
     // Of two with as many words found, the one that lacks fewer.
     return found === 0 ? 0 : found + found / needed.length;
@@ -72,5 +121,10 @@ export function advice(words: readonly CommandWord[]): string {
   const nearest = meant.filter((_, at) => scores[at] === Math.max(...scores));
   if (nearest.length > FORMS_OFFERED) return `an expectation has one of these: ${EXPECT_WORDS.join(', ')}`;
   const usage = nearest.map((each) => each.usage).join('”, “');
-  return [`write “${usage}”`, ...Object.entries(EXPLAINED).filter(([word]) => usage.includes(word)).map(([, text]) => text)].join('; ');
+  return [
+    `write “${usage}”`,
+    ...Object.entries(EXPLAINED)
+      .filter(([word]) => usage.includes(word))
+      .map(([, text]) => text),
+  ].join('; ');
 }

@@ -52,7 +52,8 @@ export const ROLE_WORDS: readonly string[] = ['leader', 'follower', 'observer'];
 export const SERVER_OF = 'server of ';
 
 /** The client or program of `server of NAME`; undefined for any other WHO. */
-export const guestOf = (who: string): string | undefined => (who.startsWith(SERVER_OF) ? who.slice(SERVER_OF.length) : undefined);
+export const guestOf = (who: string): string | undefined =>
+  who.startsWith(SERVER_OF) ? who.slice(SERVER_OF.length) : undefined;
 
 /** One line, understood. What its form does not have, or what was left out, is empty. */
 export interface Step {

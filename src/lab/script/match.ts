@@ -14,11 +14,14 @@ export const VERBS = new Set(Object.values(FORMS).flatMap((form) => /^[a-z|]+/.e
 const RESERVED = new Set([...VERBS, ...ROLE_WORDS, 'as', 'no']);
 
 /** Whether somebody may be called so. */
-export const isName = (text: string): boolean => /^\p{L}[\p{L}\p{N}_-]{0,39}$/u.test(text) && !RESERVED.has(text.toLowerCase());
+export const isName = (text: string): boolean =>
+  /^\p{L}[\p{L}\p{N}_-]{0,39}$/u.test(text) && !RESERVED.has(text.toLowerCase());
 
 function parties(key: 'who' | 'others', texts: readonly string[]): Partial<Step> | null {
   const read = texts.map((text) => (isName(text) ? text : text.toLowerCase()));
-  return read.every((text) => isName(text) || ROLE_WORDS.includes(text) || /^[1-9]\d{0,2}$/.test(text)) ? { [key]: read } : null;
+  return read.every((text) => isName(text) || ROLE_WORDS.includes(text) || /^[1-9]\d{0,2}$/.test(text))
+    ? { [key]: read }
+    : null;
 }
 
 function time(text: string): Partial<Step> | null {
@@ -44,21 +47,30 @@ const VALUES: Readonly<Record<string, (text: string) => Partial<Step> | null>> =
 };
 
 /** The forms, each in its parts. */
-export const PATTERNS = Object.entries(FORMS).map(([form, usage]) => ({ form: form as FormName, usage, parts: usage.match(/\[[^\]]+\]|\S+/g) ?? [] }));
+export const PATTERNS = Object.entries(FORMS).map(([form, usage]) => ({
+  form: form as FormName,
+  usage,
+  parts: usage.match(/\[[^\]]+\]|\S+/g) ?? [],
+}));
 
 function serverOf(part: string, [first, second, guest]: readonly Word[]): Partial<Step> | null {
   if (part !== 'WHO' && part !== 'OTHER') return null;
-  if (guest === undefined || !isName(guest.text) || `${first?.text} ${second?.text} `.toLowerCase() !== SERVER_OF) return null;
+  if (guest === undefined || !isName(guest.text) || `${first?.text} ${second?.text} `.toLowerCase() !== SERVER_OF)
+    return null;
   return { [part === 'WHO' ? 'who' : 'others']: [SERVER_OF + guest.text] };
 }
 
 function match([part, ...rest]: readonly string[], words: readonly Word[], step: Step): Step | null {
   const [word] = words;
   if (part === undefined) return word === undefined ? step : null;
-  if (part.startsWith('[')) return match([...part.slice(1, -1).split(' '), ...rest], words, step) ?? match(rest, words, step);
+  if (part.startsWith('['))
+    return match([...part.slice(1, -1).split(' '), ...rest], words, step) ?? match(rest, words, step);
   if (word === undefined || (word.plain && word.text === '&' && part !== '&')) return null;
   // Or a miswritten `on WHO` would be taken for the program.
-  if (part === 'COMMAND...') return step.form === 'spawn' && word.text.toLowerCase() === 'on' ? null : { ...step, command: words.map(({ text }) => text) };
+  if (part === 'COMMAND...')
+    return step.form === 'spawn' && word.text.toLowerCase() === 'on'
+      ? null
+      : { ...step, command: words.map(({ text }) => text) };
   const server = serverOf(part, words);
   if (server !== null) return match(rest, words.slice(3), { ...step, ...server });
   const small = word.text.toLowerCase();
@@ -69,7 +81,20 @@ function match([part, ...rest]: readonly string[], words: readonly Word[], step:
 
 /** The step of the first form that fits; null when none does. */
 export function matchStep(words: readonly Word[], place: Place): Step | null {
-  const empty = { ...place, choice: '', flags: [], who: [], others: [], name: '', client: '', path: '', value: null, ms: null, amount: 0, command: [] };
+  const empty = {
+    ...place,
+    choice: '',
+    flags: [],
+    who: [],
+    others: [],
+    name: '',
+    client: '',
+    path: '',
+    value: null,
+    ms: null,
+    amount: 0,
+    command: [],
+  };
   for (const { form, parts } of PATTERNS) {
     const step = match(parts, words, { ...empty, form });
     if (step !== null) return step;

@@ -22,16 +22,25 @@ export class Names {
 
   /** What is wrong with the names in a step; null when nothing is. */
   amiss({ form, choice, who, others, client }: Step): string | null {
-    const actors = [client, ...(form === 'expectSilence' ? others : []), ...[...who, ...others].map((each) => guestOf(each) ?? '')].filter(isName);
-    const unknown = [...who, ...others, ...actors].find((each) => isName(each) && !this.#servers.has(each) && !this.#actors.has(each));
+    const actors = [
+      client,
+      ...(form === 'expectSilence' ? others : []),
+      ...[...who, ...others].map((each) => guestOf(each) ?? ''),
+    ].filter(isName);
+    const unknown = [...who, ...others, ...actors].find(
+      (each) => isName(each) && !this.#servers.has(each) && !this.#actors.has(each),
+    );
     if (unknown !== undefined) return this.#nobody(unknown);
     const server = actors.find((each) => !this.#actors.has(each));
     if (server !== undefined) return `${server} is no client and no program`;
     if (form === 'expectSilence' && others[0] === client) return `${client} cannot be its own successor`;
     const [first = ''] = who;
     if (!this.#isOnlyActor(first)) return null;
-    if (form === 'process' && choice.endsWith('start')) return `${first} is no server: begin it anew with ${this.#actors.get(first)}`;
-    return OF_SERVERS.includes(form) ? `${first} is no server: for the one that it is connected to, write “server of ${first}”` : null;
+    if (form === 'process' && choice.endsWith('start'))
+      return `${first} is no server: begin it anew with ${this.#actors.get(first)}`;
+    return OF_SERVERS.includes(form)
+      ? `${first} is no server: for the one that it is connected to, write “server of ${first}”`
+      : null;
   }
 
   /** Takes the name that a step gives. */
@@ -58,8 +67,11 @@ export class Names {
 
   #nobody(name: string): string {
     const actor = this.#notGiven.get(name);
-    if (actor !== undefined) return `nobody is called ${name}; only a server is named by as: write “name server of ${actor} as ${name}”`;
+    if (actor !== undefined)
+      return `nobody is called ${name}; only a server is named by as: write “name server of ${actor} as ${name}”`;
     const [near] = nearTo(name, [...this.#servers, ...this.#actors.keys(), ...ROLE_WORDS]);
-    return near === undefined ? `nobody is called ${name}; names are given by client, spawn and as` : `nobody is called ${name}; did you mean “${near}”?`;
+    return near === undefined
+      ? `nobody is called ${name}; names are given by client, spawn and as`
+      : `nobody is called ${name}; did you mean “${near}”?`;
   }
 }

@@ -21,21 +21,40 @@ export interface Mistake extends Place {
 
 /** The error of a script: a line for each mistake, in the script's order. */
 export function badScript(mistakes: readonly Mistake[]): UsageError {
-  const told = [...mistakes].sort((a, b) => a.line - b.line).slice(0, MISTAKES_TOLD).map(({ line, text, why }) => `line ${line}: “${text.slice(0, LINE_CHARS_SHOWN)}”: ${why}`);
-  return new UsageError('BadLabScript', [...told, ...(mistakes.length > told.length ? [`there are more mistakes than these ${MISTAKES_TOLD}`] : [])].join('\n'));
+  const told = [...mistakes]
+    .sort((a, b) => a.line - b.line)
+    .slice(0, MISTAKES_TOLD)
+    .map(({ line, text, why }) => `line ${line}: “${text.slice(0, LINE_CHARS_SHOWN)}”: ${why}`);
+  return new UsageError(
+    'BadLabScript',
+    [...told, ...(mistakes.length > told.length ? [`there are more mistakes than these ${MISTAKES_TOLD}`] : [])].join(
+      '\n',
+    ),
+  );
 }
 
 /** Of a wrong line, the step is the one that was probably meant. */
-function readStep(words: readonly CommandWord[], place: Place): { readonly step: Step | null; readonly why: string | null } {
+function readStep(
+  words: readonly CommandWord[],
+  place: Place,
+): { readonly step: Step | null; readonly why: string | null } {
   // Taken as letters, they would have `never said` pass whatever was said.
-  if (words.some((word) => word.plain && /^[“”„‘’]/.test(word.text))) return { step: null, why: 'curly quotes do not quote: type straight ones, as in "a b"' };
+  if (words.some((word) => word.plain && /^[“”„‘’]/.test(word.text)))
+    return { step: null, why: 'curly quotes do not quote: type straight ones, as in "a b"' };
   const step = matchStep(words, place);
   if (step !== null) return { step, why: null };
   const meant = meantStep(words, place);
-  return { step: meant, why: meant === null ? advice(words) : `there is no such step; did you mean “${meant.text.slice(0, LINE_CHARS_SHOWN)}”?` };
+  return {
+    step: meant,
+    why:
+      meant === null
+        ? advice(words)
+        : `there is no such step; did you mean “${meant.text.slice(0, LINE_CHARS_SHOWN)}”?`,
+  };
 }
 
-export const scriptTooLong = (): UsageError => new UsageError('BadLabScript', `a script has ${SCRIPT_CHARS_MAX} characters at most`);
+export const scriptTooLong = (): UsageError =>
+  new UsageError('BadLabScript', `a script has ${SCRIPT_CHARS_MAX} characters at most`);
 
 /** The text of a script's file, as editors of any system save it. @throws UsageError BadLabScript */
 export function scriptText(bytes: Uint8Array): string {
@@ -53,7 +72,10 @@ export function scriptText(bytes: Uint8Array): string {
  *
  * @throws UsageError BadLabScript when it is too long
  */
-export function readLines(script: string, known: Iterable<string> = []): { readonly steps: Step[]; readonly mistakes: Mistake[] } {
+export function readLines(
+  script: string,
+  known: Iterable<string> = [],
+): { readonly steps: Step[]; readonly mistakes: Mistake[] } {
   if (script.length > SCRIPT_CHARS_MAX) throw scriptTooLong();
   const names = new Names([...known]);
   const steps: Step[] = [];
@@ -62,14 +84,20 @@ export function readLines(script: string, known: Iterable<string> = []): { reado
     const { commands, open } = splitCommands(text);
     if (open !== null) {
       mistakes.push({ line: index + 1, text, why: `the line ends within ${open}` });
-      names.guess(text.trim().split(/\s+/).map((word) => ({ text: word, plain: true })));
+      names.guess(
+        text
+          .trim()
+          .split(/\s+/)
+          .map((word) => ({ text: word, plain: true })),
+      );
     }
     for (const words of open === null ? commands.filter(({ length }) => length > 0) : []) {
       if (mistakes.length > MISTAKES_TOLD) return { steps, mistakes };
       const place = { line: index + 1, text: text.slice(words[0]?.start, words.at(-1)?.end) };
       const { step, why: unread } = readStep(words, place);
       const late = step !== null && HEAD_FORMS.includes(step.form) && !HEAD_FORMS.includes((steps.at(-1) ?? step).form);
-      const why = unread ?? (step === null ? null : names.amiss(step)) ?? (late ? 'it has to stand before the first step' : null);
+      const why =
+        unread ?? (step === null ? null : names.amiss(step)) ?? (late ? 'it has to stand before the first step' : null);
       if (why !== null) mistakes.push({ ...place, why });
       if (step === null) names.guess(words);
       else {

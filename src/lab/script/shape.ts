@@ -11,7 +11,8 @@ export interface ScriptShape {
 }
 
 /** Whose servers it asks for. */
-export const engineOf = (steps: readonly Step[]): ScriptShape['engine'] => (steps.findLast(({ form }) => form === 'engine')?.choice === 'apache' ? 'apache' : 'embedded');
+export const engineOf = (steps: readonly Step[]): ScriptShape['engine'] =>
+  steps.findLast(({ form }) => form === 'engine')?.choice === 'apache' ? 'apache' : 'embedded';
 
 /**
  * @param found the mistakes that reading has found: they are told together with these
@@ -26,7 +27,8 @@ export function shapeOf(steps: readonly Step[], found: readonly Mistake[] = []):
   const number = (form: Step['form'], usual: number, least: number, most: number): number => {
     const step = steps.findLast((each) => each.form === form);
     const value = step?.ms ?? step?.amount ?? usual;
-    if (step !== undefined && (value < least || value > most)) refuse(step, `it has to be from ${least} to ${most}${step.ms === null ? '' : ' ms'}`);
+    if (step !== undefined && (value < least || value > most))
+      refuse(step, `it has to be from ${least} to ${most}${step.ms === null ? '' : ' ms'}`);
     return value;
   };
   const servers = number('servers', 3, 2, 9);
@@ -34,7 +36,8 @@ export function shapeOf(steps: readonly Step[], found: readonly Mistake[] = []):
   let highest = servers + observers;
   for (const step of steps) {
     if (step.form === 'add') highest++;
-    if ([...step.who, ...step.others].some((who) => /^\d+$/.test(who) && Number(who) > highest)) refuse(step, `the servers are 1 to ${highest}`);
+    if ([...step.who, ...step.others].some((who) => /^\d+$/.test(who) && Number(who) > highest))
+      refuse(step, `the servers are 1 to ${highest}`);
   }
   const tickMs = number('tick', 2_000, 50, 10_000);
   if (mistakes.length > 0) throw badScript(mistakes);

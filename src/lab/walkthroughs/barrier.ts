@@ -8,14 +8,20 @@ export const barrier: Walkthrough = {
   setup: ['client A', 'A create /walkthrough/gate', 'client B', 'client C'],
   steps: [
     {
-      script: ['B exists -w /walkthrough/gate', 'C exists -w /walkthrough/gate', 'expect B says true', 'expect C says true'],
+      script: [
+        'B exists -w /walkthrough/gate',
+        'C exists -w /walkthrough/gate',
+        'expect B says true',
+        'expect C says true',
+      ],
       right: 2,
       en: {
         action: 'A has made the node “gate”. B and C must wait while it is there.',
         question: 'What do they send while they wait?',
         answers: ['A read every second', 'One request that stays open', 'Only their sessions’ pings'],
-        why: 'Each asked once whether the node exists, and left a watch. Looking and watching are one step, so the deletion cannot slip in '
-          + 'between.',
+        why:
+          'Each asked once whether the node exists, and left a watch. Looking and watching are one step, so the deletion cannot slip in ' +
+          'between.',
       },
       'zh-CN': {
         action: 'A 创建了节点“gate”。只要它存在，B 和 C 就得等待。',

@@ -33,8 +33,9 @@ export const configuration: Walkthrough = {
         action: 'B and C, on different servers, watch a setting. A changes it.',
         question: 'Who tells them?',
         answers: ['The leader', 'Each one’s own server', 'Client A'],
-        why: 'A watch lives only on the server of its client, and fires when that applies the commit. The leader’s work is the same for two '
-          + 'watchers or ten thousand.',
+        why:
+          'A watch lives only on the server of its client, and fires when that applies the commit. The leader’s work is the same for two ' +
+          'watchers or ten thousand.',
       },
       'zh-CN': {
         action: '位于不同服务器的 B 和 C 监视同一项配置。A 修改它。',

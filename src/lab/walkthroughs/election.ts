@@ -13,9 +13,14 @@ export const election: Walkthrough = {
       en: {
         action: 'Kill the leader, Server {old}.',
         question: 'How do the other two decide who leads?',
-        answers: ['Whoever notices first', 'The newest data win, then the higher number', 'The old leader has named a successor'],
-        why: 'Each votes for itself, and changes its vote when it hears of a better one: later epoch, then higher zxid, then higher number. '
-          + 'Server {new} won, and began a new epoch.',
+        answers: [
+          'Whoever notices first',
+          'The newest data win, then the higher number',
+          'The old leader has named a successor',
+        ],
+        why:
+          'Each votes for itself, and changes its vote when it hears of a better one: later epoch, then higher zxid, then higher number. ' +
+          'Server {new} won, and began a new epoch.',
       },
       'zh-CN': {
         action: '杀掉 leader（服务器 {old}）。',
@@ -31,8 +36,9 @@ export const election: Walkthrough = {
         action: 'Start Server {old} again.',
         question: 'What becomes of it?',
         answers: ['It takes the lead back', 'All three vote anew', 'It follows Server {new}'],
-        why: 'It voted for itself, and the others answered that they have a leader. A leader with a quorum is never replaced by a newcomer, '
-          + 'whatever its number.',
+        why:
+          'It voted for itself, and the others answered that they have a leader. A leader with a quorum is never replaced by a newcomer, ' +
+          'whatever its number.',
       },
       'zh-CN': {
         action: '重新启动服务器 {old}。',

@@ -44,8 +44,9 @@ export const ephemeral: Walkthrough = {
         action: 'C, with a session timeout of four seconds, makes an ephemeral node and crashes.',
         question: 'When does its node go?',
         answers: ['At once', 'Never', 'After four to six seconds'],
-        why: 'A crash looks like a bad network. The leader waits for the timeout, rounded up to its next tick, then ends the session by a '
-          + 'transaction that deletes the node.',
+        why:
+          'A crash looks like a bad network. The leader waits for the timeout, rounded up to its next tick, then ends the session by a ' +
+          'transaction that deletes the node.',
       },
       'zh-CN': {
         action: '会话超时为四秒的 C 创建临时节点后崩溃。',

@@ -58,8 +58,9 @@ export const fairLock: Walkthrough = {
         action: 'The fair lock: A, B and C each make a sequential node, and watch the one before their own. A lets go.',
         question: 'Who is woken?',
         answers: ['Only B', 'Only C', 'Both'],
-        why: 'The lowest number holds the lock: B looks, and finds its own, 1, first. Each node has one watcher, so a release costs one event, '
-          + 'however long the line is.',
+        why:
+          'The lowest number holds the lock: B looks, and finds its own, 1, first. Each node has one watcher, so a release costs one event, ' +
+          'however long the line is.',
       },
       'zh-CN': {
         action: '公平锁：A、B、C 各建一个顺序节点，并监视排在自己前面的那个。A 释放。',

@@ -8,10 +8,16 @@ export const firstNode: Walkthrough = {
   setup: ['name follower as first', 'name follower as second', 'client A on first', 'client B on second'],
   steps: [
     {
-      script: ['A create /walkthrough/boss Ann', 'B sync /walkthrough/boss', 'B get /walkthrough/boss', 'expect B says "boss: Ann"'],
+      script: [
+        'A create /walkthrough/boss Ann',
+        'B sync /walkthrough/boss',
+        'B get /walkthrough/boss',
+        'expect B says "boss: Ann"',
+      ],
       right: 1,
       en: {
-        action: 'Program A creates the node “boss” with the value Ann, at Server {first}. B asks Server {second} for the newest state.',
+        action:
+          'Program A creates the node “boss” with the value Ann, at Server {first}. B asks Server {second} for the newest state.',
         question: 'What does B find?',
         answers: ['Nothing: each server has its own part', 'The node, with Ann'],
         why: 'ZooKeeper is a small tree of nodes that programs share, and each server has all of it. The node is in the tree at the left, too.',
@@ -24,7 +30,12 @@ export const firstNode: Walkthrough = {
       },
     },
     {
-      script: ['B create /walkthrough/boss Bob &', 'expect B says NodeExists', 'B get /walkthrough/boss', 'expect B says "boss: Ann"'],
+      script: [
+        'B create /walkthrough/boss Bob &',
+        'expect B says NodeExists',
+        'B get /walkthrough/boss',
+        'expect B says "boss: Ann"',
+      ],
       right: 2,
       en: {
         action: 'B creates “boss” too, with the value Bob.',

@@ -24,8 +24,9 @@ export const lostWrite: Walkthrough = {
         action: 'Cut off the leader, Server {old}, write 2 through it, and kill it a second later.',
         question: 'Where is the 2 then?',
         answers: ['Nowhere', 'On all three servers', 'In the log of Server {old} alone'],
-        why: 'A leader logs a proposal while it sends it. This one reached nobody, and the client was never told of success. Server {new} leads '
-          + 'now, and knows nothing of it.',
+        why:
+          'A leader logs a proposal while it sends it. This one reached nobody, and the client was never told of success. Server {new} leads ' +
+          'now, and knows nothing of it.',
       },
       'zh-CN': {
         action: '隔离 leader（服务器 {old}），通过它写入 2，一秒后杀掉它。',
@@ -35,14 +36,21 @@ export const lostWrite: Walkthrough = {
       },
     },
     {
-      script: ['start old', 'expect old is follower', 'client B on old', 'B get /walkthrough/x', 'expect B says "x: 1"'],
+      script: [
+        'start old',
+        'expect old is follower',
+        'client B on old',
+        'B get /walkthrough/x',
+        'expect B says "x: 1"',
+      ],
       right: 1,
       en: {
         action: 'Start Server {old}, and read from it.',
         question: 'What becomes of the transaction that only it has?',
         answers: ['The others take it over', 'It is thrown away', 'It stays on this server only'],
-        why: 'The value is 1. The new leader has it cut its log (TRUNC), or sends the whole tree (SNAP) if the new epoch has transactions '
-          + 'already. No promise is broken: the write was never confirmed.',
+        why:
+          'The value is 1. The new leader has it cut its log (TRUNC), or sends the whole tree (SNAP) if the new epoch has transactions ' +
+          'already. No promise is broken: the write was never confirmed.',
       },
       'zh-CN': {
         action: '启动服务器 {old}，并从它读取。',

@@ -13,7 +13,11 @@ export const observers: Walkthrough = {
       en: {
         action: 'Add an observer, and write through it.',
         question: 'What part has it in the write?',
-        answers: ['It refuses: observers only read', 'It acknowledges, as a follower does', 'It hands it on, and is told the result'],
+        answers: [
+          'It refuses: observers only read',
+          'It acknowledges, as a follower does',
+          'It hands it on, and is told the result',
+        ],
         why: 'It gets no proposal and sends no acknowledgement, only an INFORM after the commit. The quorum is still two of three.',
       },
       'zh-CN': {
@@ -40,7 +44,14 @@ export const observers: Walkthrough = {
       },
     },
     {
-      script: ['start first', 'start second', 'expect leader as head', 'expect guest is observer', 'remove guest', 'expect head is leader'],
+      script: [
+        'start first',
+        'start second',
+        'expect leader as head',
+        'expect guest is observer',
+        'remove guest',
+        'expect head is leader',
+      ],
       right: 0,
       en: {
         action: 'Start the followers. When all serve again, take the observer away.',

@@ -52,7 +52,13 @@ export const queue: Walkthrough = {
       },
     },
     {
-      script: ['C take /walkthrough/jobs', 'expect C says dry', 'C close', 'A ls /walkthrough/jobs', 'expect A says "jobs: []"'],
+      script: [
+        'C take /walkthrough/jobs',
+        'expect C says dry',
+        'C close',
+        'A ls /walkthrough/jobs',
+        'expect A says "jobs: []"',
+      ],
       right: 1,
       en: {
         action: 'C takes the next job, and ends before it has done it.',

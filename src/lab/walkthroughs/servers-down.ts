@@ -5,7 +5,13 @@ import type { Walkthrough } from './walkthrough.ts';
 export const serversDown: Walkthrough = {
   title: { en: 'A write with one server down, and with two', 'zh-CN': '一台、两台服务器宕机时的写入' },
   terms: ['quorum', 'proposal', 'catchUp'],
-  setup: ['name leader as head', 'name follower as first', 'name follower as second', 'client A on second', 'A create /walkthrough/x 1'],
+  setup: [
+    'name leader as head',
+    'name follower as first',
+    'name follower as second',
+    'client A on second',
+    'A create /walkthrough/x 1',
+  ],
   steps: [
     {
       script: ['A set /walkthrough/x 2'],
@@ -14,8 +20,9 @@ export const serversDown: Walkthrough = {
         action: 'Client A writes through a follower, Server {second}.',
         question: 'How many servers must have it on disk before A gets its answer?',
         answers: ['Two', 'All three', 'Only Server {second}'],
-        why: 'The follower hands the request to the leader, which proposes it to all. When two of the three have it on disk it is committed, and'
-          + ' the follower answers.',
+        why:
+          'The follower hands the request to the leader, which proposes it to all. When two of the three have it on disk it is committed, and' +
+          ' the follower answers.',
       },
       'zh-CN': {
         action: '客户端 A 通过 follower（服务器 {second}）写入。',
@@ -57,9 +64,14 @@ export const serversDown: Walkthrough = {
       en: {
         action: 'Cut off Server {second} and kill it too, while client B writes at the leader.',
         question: 'What does B hear?',
-        answers: ['Success: the leader has it', 'An error that says nothing was written', 'ConnectionLoss: the outcome is unknown'],
-        why: 'One of three is no quorum. The leader gives up and closes all connections. ConnectionLoss does not mean that the write failed: it '
-          + 'may lie in the leader’s log.',
+        answers: [
+          'Success: the leader has it',
+          'An error that says nothing was written',
+          'ConnectionLoss: the outcome is unknown',
+        ],
+        why:
+          'One of three is no quorum. The leader gives up and closes all connections. ConnectionLoss does not mean that the write failed: it ' +
+          'may lie in the leader’s log.',
       },
       'zh-CN': {
         action: '在客户端 B 向 leader 写入时，切断服务器 {second} 的线路，并把它也杀掉。',
@@ -84,8 +96,9 @@ export const serversDown: Walkthrough = {
         action: 'Start Server {first}, then Server {second}.',
         question: 'B was never told that its value, 4, was written. What does a reader find?',
         answers: ['4', '3, the last that was confirmed', '2, as Server {first} last saw it'],
-        why: 'Server {head} had the longest log, so it was elected, and all in its log became history. After ConnectionLoss a client has to look'
-          + ' before it tries again.',
+        why:
+          'Server {head} had the longest log, so it was elected, and all in its log became history. After ConnectionLoss a client has to look' +
+          ' before it tries again.',
       },
       'zh-CN': {
         action: '先后启动服务器 {first} 和服务器 {second}。',

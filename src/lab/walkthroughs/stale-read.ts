@@ -5,13 +5,20 @@ import type { Walkthrough } from './walkthrough.ts';
 export const staleRead: Walkthrough = {
   title: { en: 'A read that is behind, and sync', 'zh-CN': '落后的读取与 sync' },
   terms: ['quorum', 'sync'],
-  setup: ['name leader as head', 'name follower as late', 'client A on head', 'A create /walkthrough/x 1', 'client B on late'],
+  setup: [
+    'name leader as head',
+    'name follower as late',
+    'client A on head',
+    'A create /walkthrough/x 1',
+    'client B on late',
+  ],
   steps: [
     {
       script: ['slow head late 2s', 'A set /walkthrough/x 2', 'B get /walkthrough/x', 'expect B says "x: 1"'],
       right: 0,
       en: {
-        action: 'Delay the line to Server {late} by two seconds. A changes the value of x from 1 to 2; after its success B reads x from Server {late}.',
+        action:
+          'Delay the line to Server {late} by two seconds. A changes the value of x from 1 to 2; after its success B reads x from Server {late}.',
         question: 'What does B get?',
         answers: ['1, at once', '2, at once', '2, after two seconds'],
         why: 'A server answers reads from its own memory and asks nobody. The quorum was made without Server {late}, so B saw the past.',
@@ -24,7 +31,13 @@ export const staleRead: Walkthrough = {
       },
     },
     {
-      script: ['A set /walkthrough/x 3', 'B sync /walkthrough/x', 'B get /walkthrough/x', 'expect B says "x: 3"', 'heal'],
+      script: [
+        'A set /walkthrough/x 3',
+        'B sync /walkthrough/x',
+        'B get /walkthrough/x',
+        'expect B says "x: 3"',
+        'heal',
+      ],
       right: 2,
       en: {
         action: 'A sets x to 3. This time B calls sync before it reads.',

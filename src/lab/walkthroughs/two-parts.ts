@@ -8,14 +8,25 @@ export const twoParts: Walkthrough = {
   setup: ['name leader as old', 'client A on old', 'A create /walkthrough/x 1'],
   steps: [
     {
-      script: ['cut old', 'A set /walkthrough/x 2 &', 'expect old is looking', 'expect A says ConnectionLoss', 'kill A'],
+      script: [
+        'cut old',
+        'A set /walkthrough/x 2 &',
+        'expect old is looking',
+        'expect A says ConnectionLoss',
+        'kill A',
+      ],
       right: 1,
       en: {
         action: 'Cut the lines of the leader, Server {old}, and write 2 through it.',
         question: 'It runs, and it has all the data. What will it do? This takes syncLimit, about ten seconds.',
-        answers: ['It writes, and tells the others later', 'It proposes, hears nothing, and gives up', 'It refuses at once'],
-        why: 'It cannot know that the lines are cut, so it proposes as always. Without a second acknowledgement nothing is committed, and after '
-          + 'syncLimit it steps down.',
+        answers: [
+          'It writes, and tells the others later',
+          'It proposes, hears nothing, and gives up',
+          'It refuses at once',
+        ],
+        why:
+          'It cannot know that the lines are cut, so it proposes as always. Without a second acknowledgement nothing is committed, and after ' +
+          'syncLimit it steps down.',
       },
       'zh-CN': {
         action: '切断 leader（服务器 {old}）的线路，并通过它写入 2。',
@@ -31,8 +42,9 @@ export const twoParts: Walkthrough = {
         action: 'Write 3 on the other side.',
         question: 'Can those two write without Server {old}?',
         answers: ['Yes, under a new leader', 'No, it might still be writing'],
-        why: 'They elected Server {new}. They need not know what Server {old} does: any two quorums share a server, so there cannot be one on '
-          + 'each side.',
+        why:
+          'They elected Server {new}. They need not know what Server {old} does: any two quorums share a server, so there cannot be one on ' +
+          'each side.',
       },
       'zh-CN': {
         action: '在另一侧写入 3。',
@@ -48,8 +60,9 @@ export const twoParts: Walkthrough = {
         action: 'Mend the lines, and read from Server {old}.',
         question: 'Which value does it have?',
         answers: ['2, its own', 'Both, to be merged', '3'],
-        why: 'It takes over the history of the later epoch before it serves anybody. Nothing has to be merged, since only one side ever '
-          + 'committed.',
+        why:
+          'It takes over the history of the later epoch before it serves anybody. Nothing has to be merged, since only one side ever ' +
+          'committed.',
       },
       'zh-CN': {
         action: '接通线路，从服务器 {old} 读取。',

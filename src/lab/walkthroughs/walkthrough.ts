@@ -11,7 +11,21 @@ export const WALKTHROUGH_VOTERS = 3;
 export const WALKTHROUGH_GUEST = 'guest';
 
 export const TERMS = [
-  'node', 'roles', 'quorum', 'epoch', 'zxid', 'proposal', 'catchUp', 'tick', 'multi', 'sync', 'watch', 'session', 'ephemeral', 'sequential', 'observer',
+  'node',
+  'roles',
+  'quorum',
+  'epoch',
+  'zxid',
+  'proposal',
+  'catchUp',
+  'tick',
+  'multi',
+  'sync',
+  'watch',
+  'session',
+  'ephemeral',
+  'sequential',
+  'observer',
 ] as const;
 export type Term = (typeof TERMS)[number];
 

@@ -16,5 +16,17 @@ import { watches } from './watches.ts';
 import type { Walkthrough } from './walkthrough.ts';
 
 export const WALKTHROUGHS: readonly Walkthrough[] = [
-  firstNode, election, serversDown, twoParts, lostWrite, staleRead, watches, ephemeral, fairLock, queue, barrier, configuration, observers,
+  firstNode,
+  election,
+  serversDown,
+  twoParts,
+  lostWrite,
+  staleRead,
+  watches,
+  ephemeral,
+  fairLock,
+  queue,
+  barrier,
+  configuration,
+  observers,
 ];

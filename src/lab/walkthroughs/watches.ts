@@ -74,8 +74,9 @@ export const watches: Walkthrough = {
         action: 'B adds a persistent watch. A writes twice.',
         question: 'How many events now?',
         answers: ['Two', 'One'],
-        why: 'A persistent watch (addWatch, since 3.6) stays. It too carries no values, and it does not tell what changed while the client was '
-          + 'disconnected.',
+        why:
+          'A persistent watch (addWatch, since 3.6) stays. It too carries no values, and it does not tell what changed while the client was ' +
+          'disconnected.',
       },
       'zh-CN': {
         action: 'B 添加持久监视。A 写入两次。',

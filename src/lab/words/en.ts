@@ -14,9 +14,12 @@ export const en = {
   crashed: '{server} has crashed, by no switch of the lab: {how}.',
   dropped: '{server} left out {count} events here: they came faster than they were read.',
   'vote.own': '{server} votes for itself in round {round}, with epoch {epoch} and zxid {zxid}, the last in its log.',
-  'vote.epoch': '{server} changes its vote to Server {leader}, whose epoch is later: {epoch} against {overEpoch} of Server {overLeader}.',
-  'vote.zxid': '{server} changes its vote to Server {leader}, whose log is longer: {zxid} against {overZxid} of Server {overLeader}.',
-  'vote.id': '{server} changes its vote to Server {leader}: the same data as Server {overLeader} ({zxid}), and the higher number.',
+  'vote.epoch':
+    '{server} changes its vote to Server {leader}, whose epoch is later: {epoch} against {overEpoch} of Server {overLeader}.',
+  'vote.zxid':
+    '{server} changes its vote to Server {leader}, whose log is longer: {zxid} against {overZxid} of Server {overLeader}.',
+  'vote.id':
+    '{server} changes its vote to Server {leader}: the same data as Server {overLeader} ({zxid}), and the higher number.',
   elected: '{server} takes Server {leader} as leader: servers {supporters} are for it.',
   'elected.late': '{server} finds the election decided without it: servers {supporters} are for Server {leader}.',
   'elected.self': '{server} is elected by servers {supporters}.',
@@ -27,9 +30,12 @@ export const en = {
   'catchUp.none': 'Server {peer} has missed nothing: {server} sends an empty DIFF.',
   'catchUp.empty': 'Server {peer} has no data yet: {server} sends it the whole tree (SNAP).',
   'catchUp.DIFF': 'Server {peer} is behind, at {from}: {server} sends what it lacks (DIFF).',
-  'catchUp.TRUNC': 'Server {peer} has a log up to {from}, which no quorum had: {server} has it cut back to {zxid} (TRUNC).',
-  'catchUp.SNAP': 'Server {peer} is at {from}, and the log that {server} keeps does not lead on from there: it gets the whole tree as of {zxid} (SNAP).',
-  'catchUp.astray': 'Server {peer} has {from}, which {server} never had, and a log is not cut back across epochs: it gets the whole tree as of {zxid} (SNAP).',
+  'catchUp.TRUNC':
+    'Server {peer} has a log up to {from}, which no quorum had: {server} has it cut back to {zxid} (TRUNC).',
+  'catchUp.SNAP':
+    'Server {peer} is at {from}, and the log that {server} keeps does not lead on from there: it gets the whole tree as of {zxid} (SNAP).',
+  'catchUp.astray':
+    'Server {peer} has {from}, which {server} never had, and a log is not cut back across epochs: it gets the whole tree as of {zxid} (SNAP).',
   missed: ' It missed: {list}.',
   missedAmong: ' Of what the lab has seen, it missed: {list}.',
   discarded: ' It throws away: {list}.',

@@ -31,7 +31,8 @@ export const zhCn: LaneWords = {
   'catchUp.DIFF': '服务器 {peer} 落后，停在 {from}：{server} 发送它缺少的事务（DIFF）。',
   'catchUp.TRUNC': '服务器 {peer} 的日志到 {from}，未获法定多数：{server} 让它截断到 {zxid}（TRUNC）。',
   'catchUp.SNAP': '服务器 {peer} 停在 {from}，而{server} 保留的日志无法从那里接续：它收到 {zxid} 时的整棵树（SNAP）。',
-  'catchUp.astray': '服务器 {peer} 有{server} 从未有过的 {from}，而日志不能跨 epoch 截断：它收到 {zxid} 时的整棵树（SNAP）。',
+  'catchUp.astray':
+    '服务器 {peer} 有{server} 从未有过的 {from}，而日志不能跨 epoch 截断：它收到 {zxid} 时的整棵树（SNAP）。',
   missed: '它错过了：{list}。',
   missedAmong: '在实验室记录到的事务中，它错过了：{list}。',
   discarded: '它丢弃了：{list}。',

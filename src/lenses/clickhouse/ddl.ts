@@ -24,10 +24,17 @@ export interface Task {
 /** The newest of each queue, the oldest of them first. The Kubernetes operator has a queue for each installation. */
 export async function readTasks(tree: Tree): Promise<Task[]> {
   const tasks: Task[] = [];
-  const queues = (await tree.stat('task_queue')) === null ? await expand(tree, '*/task_queue/ddl', NEWEST_MAX) : [{ path: tree.path('task_queue/ddl') }];
+  const queues =
+    (await tree.stat('task_queue')) === null
+      ? await expand(tree, '*/task_queue/ddl', NEWEST_MAX)
+      : [{ path: tree.path('task_queue/ddl') }];
   for (const { path } of queues) {
     const names = (await tree.names(path))?.filter((name) => name.startsWith('query-')).slice(-NEWEST_MAX) ?? [];
-    tasks.push(...await tree.each(names, (name) => readTask(tree.at(`${path}/${name}`), names.slice(-ANSWERED_MAX).includes(name))));
+    tasks.push(
+      ...(await tree.each(names, (name) =>
+        readTask(tree.at(`${path}/${name}`), names.slice(-ANSWERED_MAX).includes(name)),
+      )),
+    );
   }
   return tasks;
 }
@@ -43,5 +50,13 @@ async function readTask(tree: Tree, withAnswers: boolean): Promise<Task | null> 
   }
   const { name, path, ageMs, text } = node;
   const hosts = hostsOf(text);
-  return { name, path, ageMs, failedOn, query: withoutStrings(lineOf(text, 'query')), hosts: hosts.length, waitsFor: hosts.filter((host) => !finished.includes(host)).map(hostName) };
+  return {
+    name,
+    path,
+    ageMs,
+    failedOn,
+    query: withoutStrings(lineOf(text, 'query')),
+    hosts: hosts.length,
+    waitsFor: hosts.filter((host) => !finished.includes(host)).map(hostName),
+  };
 }

@@ -29,16 +29,32 @@ type Copy = Replica & { readonly of: Table };
 const lagOf = ({ toCopy = 0, queued = 0 }: Replica): number => toCopy + queued;
 /** A large merge rightly stays in the queue for hours; a part that is not fetched is missing data. */
 const isBehind = (replica: Replica): boolean =>
-  lagOf(replica) >= LAG_ENTRIES || (replica.oldest?.ageMs ?? 0) > (actionOf(replica.oldest?.text ?? '').startsWith('get') ? LAG_MS : DAY_MS);
+  lagOf(replica) >= LAG_ENTRIES ||
+  (replica.oldest?.ageMs ?? 0) > (actionOf(replica.oldest?.text ?? '').startsWith('get') ? LAG_MS : DAY_MS);
 const nodesOf = ({ log = 0, blocks = 0, partitions = 0, replicas }: Table): number =>
   replicas.reduce((sum, { parts = 0, queued = 0 }) => sum + parts + queued, log + blocks + partitions);
-const called = (copy: Copy): Copy & { readonly replica: string } => ({ ...copy, replica: copy.name, name: `${copy.of.name} (${copy.name})` });
+const called = (copy: Copy): Copy & { readonly replica: string } => ({
+  ...copy,
+  replica: copy.name,
+  name: `${copy.of.name} (${copy.name})`,
+});
 
 export const clickHouse: Lens = {
-  id: 'clickhouse', name: 'ClickHouse', usual: ['*[Cc]lick[Hh]ouse*'], telltales: ['block_numbers', 'log_pointer', 'is_active', 'task_queue', 'replicas'], gathers: true, nodes: NODES,
+  id: 'clickhouse',
+  name: 'ClickHouse',
+  usual: ['*[Cc]lick[Hh]ouse*'],
+  telltales: ['block_numbers', 'log_pointer', 'is_active', 'task_queue', 'replicas'],
+  gathers: true,
+  nodes: NODES,
 
   async recognise(tree, names, expected) {
-    if (!expected && !isTable(names) && !/clickhouse/i.test(nodeName(tree.root)) && countOf(names, ['tables', 'task_queue']) === 0) return null;
+    if (
+      !expected &&
+      !isTable(names) &&
+      !/clickhouse/i.test(nodeName(tree.root)) &&
+      countOf(names, ['tables', 'task_queue']) === 0
+    )
+      return null;
     if (await hasTable(tree)) return { certain: true, brief: say(WORDS.hasTables) };
     if (!names.includes('task_queue') || (await tree.stat('task_queue/ddl')) === null) return null;
     const [first] = (await tree.names('task_queue/ddl')) ?? [];
@@ -56,13 +72,36 @@ export const clickHouse: Lens = {
     const [largest] = tables.toSorted((a, b) => nodesOf(b) - nodesOf(a));
     const { isWhole } = tree.reader;
     return {
-      headline: known.length === 0 ? null : say(away.length > 0 ? WORDS.away : WORDS.allActive, { n: away.length || known.length, total: known.length }),
-      findings: [...finding('noTables', tables.length === 0 && isWhole ? [{ name: '', path: tree.root }] : []), ...findingsOf(tables, copies, tasks)],
+      headline:
+        known.length === 0
+          ? null
+          : say(away.length > 0 ? WORDS.away : WORDS.allActive, {
+              n: away.length || known.length,
+              total: known.length,
+            }),
+      findings: [
+        ...finding('noTables', tables.length === 0 && isWhole ? [{ name: '', path: tree.root }] : []),
+        ...findingsOf(tables, copies, tasks),
+      ],
       answers: [
         answerTo(QUESTIONS.readOnly, namesOr(away.map(called), isWhole)),
-        answerTo(QUESTIONS.behind, last ? say(WORDS.behindBy, { name: called(last).name, n: lagOf(last) }) : namesOr([], isWhole), last?.path),
-        answerTo(QUESTIONS.largest, largest ? say(WORDS.nodes, { name: largest.name, n: nodesOf(largest) }) : namesOr([], isWhole), largest?.path),
-        answerTo(QUESTIONS.ddl, namesOr(tasks.flatMap(({ waitsFor }) => waitsFor.map((name) => ({ name }))), isWhole && tasks.length > 0)),
+        answerTo(
+          QUESTIONS.behind,
+          last ? say(WORDS.behindBy, { name: called(last).name, n: lagOf(last) }) : namesOr([], isWhole),
+          last?.path,
+        ),
+        answerTo(
+          QUESTIONS.largest,
+          largest ? say(WORDS.nodes, { name: largest.name, n: nodesOf(largest) }) : namesOr([], isWhole),
+          largest?.path,
+        ),
+        answerTo(
+          QUESTIONS.ddl,
+          namesOr(
+            tasks.flatMap(({ waitsFor }) => waitsFor.map((name) => ({ name }))),
+            isWhole && tasks.length > 0,
+          ),
+        ),
       ],
       tables: tablesOf(tables, copies, tasks),
     };
@@ -72,35 +111,97 @@ export const clickHouse: Lens = {
 /** Goes down a few ways to a table whose values are ClickHouse's. */
 async function hasTable(tree: Tree): Promise<boolean> {
   const waiting = [tree.root];
-  for (let probes = 0, path = waiting.pop(); path !== undefined && probes < PROBES_MAX; probes++, path = waiting.pop()) {
+  for (
+    let probes = 0, path = waiting.pop();
+    path !== undefined && probes < PROBES_MAX;
+    probes++, path = waiting.pop()
+  ) {
     const here = tree.at(path);
     const names = (await here.names('')) ?? [];
-    if (!isTable(names)) waiting.push(...(names.includes('tables') ? [here.path('tables')] : waysOn(path, names).slice(-PROBES_MAX)));
-    else if (/^(metadata|columns) format version: /.test((await here.read(names.includes('metadata') ? 'metadata' : 'columns'))?.text ?? '')) return true;
+    if (!isTable(names))
+      waiting.push(...(names.includes('tables') ? [here.path('tables')] : waysOn(path, names).slice(-PROBES_MAX)));
+    else if (
+      /^(metadata|columns) format version: /.test(
+        (await here.read(names.includes('metadata') ? 'metadata' : 'columns'))?.text ?? '',
+      )
+    )
+      return true;
   }
   return false;
 }
 
 function findingsOf(tables: readonly Table[], copies: readonly Copy[], tasks: readonly Task[]): LensFinding[] {
   const ofTable = ({ database, table, path }: Table) => ({ database, table, zkPath: path });
-  const ofCopy = (copy: ReturnType<typeof called>) => ({ ...ofTable(copy.of), replica: copy.replica, lag: lagOf(copy), parts: copy.parts ?? 0 });
+  const ofCopy = (copy: ReturnType<typeof called>) => ({
+    ...ofTable(copy.of),
+    replica: copy.replica,
+    lag: lagOf(copy),
+    parts: copy.parts ?? 0,
+  });
   const named = copies.map(called);
   const away = named.filter(({ active, isLost, of }) => active === null && !isLost && !of.isAbandoned);
   const mutations = tables.flatMap((of) => of.mutations.map((mutation) => ({ ...mutation, of })));
   return [
-    ...finding('metadataMissing', [...tables.map((of) => ({ ...of, of })), ...named].filter(({ lacks }) => lacks.length > 0), ({ of, lacks }) => ({ ...ofTable(of), lacks: some(lacks) })),
+    ...finding(
+      'metadataMissing',
+      [...tables.map((of) => ({ ...of, of })), ...named].filter(({ lacks }) => lacks.length > 0),
+      ({ of, lacks }) => ({ ...ofTable(of), lacks: some(lacks) }),
+    ),
     ...finding('inactive', away, ofCopy),
-    ...finding('lost', named.filter(({ isLost }) => isLost), ofCopy),
-    ...finding('abandoned', tables.filter(({ isAbandoned }) => isAbandoned), (table) => ({ ...ofTable(table), replica: table.replicas[0]?.name ?? 'REPLICA' })),
-    ...finding('behind', named.filter((copy) => copy.active !== null && isBehind(copy)), (copy) =>
-      ({ ...ofCopy(copy), oldest: copy.oldest ? say(WORDS.oldest, { action: actionOf(copy.oldest.text), age: span(copy.oldest.ageMs) }) : '' })),
-    ...finding('longLog', tables.filter(({ log = 0 }) => log > LOG_LONG), (table) =>
-      ({ ...ofTable(table), log: table.log ?? 0, replica: table.replicas.toSorted((a, b) => (b.toCopy ?? 0) - (a.toCopy ?? 0))[0]?.name ?? 'REPLICA' })),
-    ...finding('manyParts', named.filter(({ parts = 0 }) => parts > PARTS_MANY), ofCopy),
-    ...finding('manyPartitions', tables.filter(({ partitions = 0 }) => partitions > PARTITIONS_MANY), ({ partitions = 0 }) => ({ partitions })),
-    ...finding('oldMutation', mutations.filter(({ ageMs }) => (ageMs ?? 0) > DAY_MS), ({ of, ageMs, waitsFor }) => ({ ...ofTable(of), age: span(ageMs), waits: some(waitsFor) })),
-    ...finding('ddlWaits', tasks.filter(({ waitsFor, ageMs }) => waitsFor.length > 0 && (ageMs ?? 0) > DDL_SLOW_MS), ({ waitsFor, ageMs }) => ({ waits: some(waitsFor), age: span(ageMs) })),
-    ...finding('ddlFailed', tasks.filter(({ failedOn, hosts }) => failedOn.length > 0 && failedOn.length < hosts), ({ failedOn }) => ({ hosts: some(failedOn) })),
+    ...finding(
+      'lost',
+      named.filter(({ isLost }) => isLost),
+      ofCopy,
+    ),
+    ...finding(
+      'abandoned',
+      tables.filter(({ isAbandoned }) => isAbandoned),
+      (table) => ({ ...ofTable(table), replica: table.replicas[0]?.name ?? 'REPLICA' }),
+    ),
+    ...finding(
+      'behind',
+      named.filter((copy) => copy.active !== null && isBehind(copy)),
+      (copy) => ({
+        ...ofCopy(copy),
+        oldest: copy.oldest
+          ? say(WORDS.oldest, { action: actionOf(copy.oldest.text), age: span(copy.oldest.ageMs) })
+          : '',
+      }),
+    ),
+    ...finding(
+      'longLog',
+      tables.filter(({ log = 0 }) => log > LOG_LONG),
+      (table) => ({
+        ...ofTable(table),
+        log: table.log ?? 0,
+        replica: table.replicas.toSorted((a, b) => (b.toCopy ?? 0) - (a.toCopy ?? 0))[0]?.name ?? 'REPLICA',
+      }),
+    ),
+    ...finding(
+      'manyParts',
+      named.filter(({ parts = 0 }) => parts > PARTS_MANY),
+      ofCopy,
+    ),
+    ...finding(
+      'manyPartitions',
+      tables.filter(({ partitions = 0 }) => partitions > PARTITIONS_MANY),
+      ({ partitions = 0 }) => ({ partitions }),
+    ),
+    ...finding(
+      'oldMutation',
+      mutations.filter(({ ageMs }) => (ageMs ?? 0) > DAY_MS),
+      ({ of, ageMs, waitsFor }) => ({ ...ofTable(of), age: span(ageMs), waits: some(waitsFor) }),
+    ),
+    ...finding(
+      'ddlWaits',
+      tasks.filter(({ waitsFor, ageMs }) => waitsFor.length > 0 && (ageMs ?? 0) > DDL_SLOW_MS),
+      ({ waitsFor, ageMs }) => ({ waits: some(waitsFor), age: span(ageMs) }),
+    ),
+    ...finding(
+      'ddlFailed',
+      tasks.filter(({ failedOn, hosts }) => failedOn.length > 0 && failedOn.length < hosts),
+      ({ failedOn }) => ({ hosts: some(failedOn) }),
+    ),
   ];
 }
 
@@ -120,21 +221,49 @@ function tablesOf(tables: readonly Table[], copies: readonly Copy[], tasks: read
     tableOf(TABLES.tables, tables, (table) => ({
       path: table.path,
       cells: {
-        table: table.name, replicas: { copies: table.replicas.map((each) => ({ name: each.name, state: copyState(each) })) },
-        log: table.log, partitions: table.partitions, nodes: nodesOf(table),
+        table: table.name,
+        replicas: { copies: table.replicas.map((each) => ({ name: each.name, state: copyState(each) })) },
+        log: table.log,
+        partitions: table.partitions,
+        nodes: nodesOf(table),
       },
     })),
     tableOf(TABLES.replicas, copies, (copy) => {
       const { path, name, of, active, host, toCopy, queued, oldest, parts } = copy;
       return {
-        path, session: active?.session, is: { inactive: active === null, behind: isBehind(copy) },
-        cells: { table: of.name, replica: name, state: stateOf(copy), host: lineOf(host, 'host'), toCopy, queued, oldestMs: oldest?.ageMs, parts },
+        path,
+        session: active?.session,
+        is: { inactive: active === null, behind: isBehind(copy) },
+        cells: {
+          table: of.name,
+          replica: name,
+          state: stateOf(copy),
+          host: lineOf(host, 'host'),
+          toCopy,
+          queued,
+          oldestMs: oldest?.ageMs,
+          parts,
+        },
         fields: oldest ? [[oldest.name, actionOf(oldest.text)]] : [],
       };
     }),
-    tableOf(TABLES.mutations, tables.flatMap((of) => of.mutations.map((mutation) => ({ ...mutation, of }))), ({ path, of, text, ageMs, waitsFor }) =>
-      ({ path, cells: { table: of.name, command: withoutStrings(lineOf(text, 'commands')), waitsFor: waitsFor.join(', '), ageMs } })),
-    tableOf(TABLES.ddl, tasks.toReversed(), ({ path, query, hosts, waitsFor, failedOn, ageMs }) =>
-      ({ path, is: { waiting: waitsFor.length > 0, failed: failedOn.length > 0 }, cells: { query, hosts, waitsFor: waitsFor.join(', '), failedOn: failedOn.join(', '), ageMs } })),
+    tableOf(
+      TABLES.mutations,
+      tables.flatMap((of) => of.mutations.map((mutation) => ({ ...mutation, of }))),
+      ({ path, of, text, ageMs, waitsFor }) => ({
+        path,
+        cells: {
+          table: of.name,
+          command: withoutStrings(lineOf(text, 'commands')),
+          waitsFor: waitsFor.join(', '),
+          ageMs,
+        },
+      }),
+    ),
+    tableOf(TABLES.ddl, tasks.toReversed(), ({ path, query, hosts, waitsFor, failedOn, ageMs }) => ({
+      path,
+      is: { waiting: waitsFor.length > 0, failed: failedOn.length > 0 },
+      cells: { query, hosts, waitsFor: waitsFor.join(', '), failedOn: failedOn.join(', '), ageMs },
+    })),
   ];
 }

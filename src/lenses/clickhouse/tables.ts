@@ -79,8 +79,10 @@ async function readTable(tree: Tree, names: readonly string[]): Promise<Table> {
   const mutationNames = (await tree.names('mutations')) ?? [];
   const next = await nextEntry(tree);
   const replicas: Replica[] = [];
-  for (const name of listed ?? []) replicas.push(await readReplica(tree.at(`replicas/${name}`), next, mutationNames.length > 0));
-  const waitingFor = (mutation: string): string[] => replicas.filter(({ mutated }) => mutated !== undefined && mutated < mutation).map(({ name }) => name);
+  for (const name of listed ?? [])
+    replicas.push(await readReplica(tree.at(`replicas/${name}`), next, mutationNames.length > 0));
+  const waitingFor = (mutation: string): string[] =>
+    replicas.filter(({ mutated }) => mutated !== undefined && mutated < mutation).map(({ name }) => name);
   const mutations = [];
   for (const name of mutationNames.filter((each) => waitingFor(each).length > 0).slice(0, MUTATIONS_READ_MAX)) {
     const node = await tree.read(`mutations/${name}`);
@@ -90,9 +92,16 @@ async function readTable(tree: Tree, names: readonly string[]): Promise<Table> {
   const database = lineOf(said, 'database') || 'DATABASE';
   const table = lineOf(said, 'table') || 'TABLE';
   return {
-    name: said === undefined ? tree.root : `${database}.${table}`, database, table, path: tree.root, replicas, mutations,
+    name: said === undefined ? tree.root : `${database}.${table}`,
+    database,
+    table,
+    path: tree.root,
+    replicas,
+    mutations,
     lacks: names.includes('dropped') ? [] : OF_TABLE.filter((name) => !names.includes(name)),
-    log: await tree.count('log'), blocks: await tree.count('blocks'), partitions: await tree.count('block_numbers'),
+    log: await tree.count('log'),
+    blocks: await tree.count('blocks'),
+    partitions: await tree.count('block_numbers'),
     isAbandoned: listed !== undefined && replicas.every(({ active }) => active === null),
   };
 }
@@ -114,7 +123,9 @@ async function readReplica(tree: Tree, next: number | undefined, hasMutations: b
   const queued = await tree.count('queue');
   const first = (queued ?? 0) > LISTED_MAX ? undefined : (await tree.names('queue'))?.[0];
   return {
-    name: nodeName(tree.root), path: tree.root, queued,
+    name: nodeName(tree.root),
+    path: tree.root,
+    queued,
     host: (await tree.read('host'))?.text,
     active: await tree.live?.stat('is_active'),
     isLost: (await tree.read('is_lost'))?.text.trim() === '1',

@@ -12,15 +12,67 @@ function ofName({ name }: ZNode): Fields {
 
 export const NODES: readonly NodeKind[] = [
   ['', ['Dubbo’s registry: one node for each interface.', 'Dubbo 注册中心：每个接口对应一个节点。']],
-  ['mapping/**', ['Which applications offer an interface. Their instances stand below /services.', '接口由哪些应用提供。应用实例位于 /services 下。']],
-  ['metadata/**', ['Methods and parameters that applications report. They stay when the application stops.', '应用上报的方法和参数。应用停止后仍会保留。']],
-  ['config/**', ['The configuration centre: settings and rules. Running applications follow a changed rule at once.', '配置中心：配置和规则。规则修改后，运行中的应用立即生效。']],
-  ['{service}/providers/*', ['A provider of {service}; its name says everything. If it is deleted, the provider gets no calls and does not notice.', '{service} 的一个提供者，信息都在名称中。删除后它不再收到调用，且不会察觉。'], ofName],
-  ['{service}/consumers/*', ['A consumer of {service}. It only informs: calls do not depend on it.', '{service} 的一个消费者。仅供查看，调用不依赖它。'], ofName],
-  ['{service}/configurators/*', ['Overrides parameters of {service} until it is deleted.', '覆盖 {service} 的参数，删除前一直有效。'], ofName],
-  ['{service}/routers/*', ['A rule on which consumers of {service} call which providers.', '决定 {service} 的哪些消费者调用哪些提供者的规则。'], ofName],
-  ['{service}/providers', ['Who offers {service}. Consumers watch this list.', '{service} 的提供者。消费者监听此列表。']],
+  [
+    'mapping/**',
+    [
+      'Which applications offer an interface. Their instances stand below /services.',
+      '接口由哪些应用提供。应用实例位于 /services 下。',
+    ],
+  ],
+  [
+    'metadata/**',
+    [
+      'Methods and parameters that applications report. They stay when the application stops.',
+      '应用上报的方法和参数。应用停止后仍会保留。',
+    ],
+  ],
+  [
+    'config/**',
+    [
+      'The configuration centre: settings and rules. Running applications follow a changed rule at once.',
+      '配置中心：配置和规则。规则修改后，运行中的应用立即生效。',
+    ],
+  ],
+  [
+    '{service}/providers/*',
+    [
+      'A provider of {service}; its name says everything. If it is deleted, the provider gets no calls and does not notice.',
+      '{service} 的一个提供者，信息都在名称中。删除后它不再收到调用，且不会察觉。',
+    ],
+    ofName,
+  ],
+  [
+    '{service}/consumers/*',
+    [
+      'A consumer of {service}. It only informs: calls do not depend on it.',
+      '{service} 的一个消费者。仅供查看，调用不依赖它。',
+    ],
+    ofName,
+  ],
+  [
+    '{service}/configurators/*',
+    ['Overrides parameters of {service} until it is deleted.', '覆盖 {service} 的参数，删除前一直有效。'],
+    ofName,
+  ],
+  [
+    '{service}/routers/*',
+    [
+      'A rule on which consumers of {service} call which providers.',
+      '决定 {service} 的哪些消费者调用哪些提供者的规则。',
+    ],
+    ofName,
+  ],
+  [
+    '{service}/providers',
+    ['Who offers {service}. Consumers watch this list.', '{service} 的提供者。消费者监听此列表。'],
+  ],
   ['{service}/consumers', ['Who uses {service}.', '{service} 的消费者。']],
   ['{service}/{configurators,routers}', ['Rules for {service}; usually empty.', '{service} 的规则，通常为空。']],
-  ['*.*', ['An interface. Its node stays when the last provider has gone.', '一个接口。最后一个提供者下线后，此节点仍会保留。']],
+  [
+    '*.*',
+    [
+      'An interface. Its node stays when the last provider has gone.',
+      '一个接口。最后一个提供者下线后，此节点仍会保留。',
+    ],
+  ],
 ];

@@ -41,8 +41,10 @@ export interface Election {
 
 /** A message's fields by name; those of later releases by number. */
 export function fieldsIn({ data }: ZNode, { fields }: Role): Fields {
-  return (protobufFields(data) ?? []).map(({ number, value }) =>
-    [fields[number - 1] ?? `#${number}`, typeof value === 'bigint' ? String(value) : plainText(value) ?? `${value.length} B`]);
+  return (protobufFields(data) ?? []).map(({ number, value }) => [
+    fields[number - 1] ?? `#${number}`,
+    typeof value === 'bigint' ? String(value) : (plainText(value) ?? `${value.length} B`),
+  ]);
 }
 
 function claimOf(tree: Tree, node: Seen<ZNode>, role: Role): Seen<Claim> {
@@ -50,7 +52,8 @@ function claimOf(tree: Tree, node: Seen<ZNode>, role: Role): Seen<Claim> {
   const fields = fieldsIn(node, role);
   const said = new Map(fields);
   const [, id, host, port] = role.fields.map((name) => said.get(name));
-  if (id !== undefined && role.fields.every((name) => said.has(name))) return { ...node, fields, id, address: host === undefined ? '' : `${host}:${port}` };
+  if (id !== undefined && role.fields.every((name) => said.has(name)))
+    return { ...node, fields, id, address: host === undefined ? '' : `${host}:${port}` };
   tree.reader.malformed.add(node.path);
   return undefined;
 }
@@ -61,7 +64,13 @@ export function readElections(tree: Tree, names: readonly string[] | undefined, 
     const crumb = claimOf(tree, await tree.read(`${name}/${CRUMB}`), role);
     const lock = claimOf(tree, await tree.live?.read(`${name}/${LOCK}`), role);
     const isFencing = lock != null && crumb != null && lock.id !== crumb.id;
-    return { name, path: tree.path(name), crumb, isFencing, lock: lock === null && role.role === 'ResourceManager' ? await firstOfLatch(tree.at(name)) : lock };
+    return {
+      name,
+      path: tree.path(name),
+      crumb,
+      isFencing,
+      lock: lock === null && role.role === 'ResourceManager' ? await firstOfLatch(tree.at(name)) : lock,
+    };
   });
 }
 
@@ -87,8 +96,15 @@ export async function isConfirmed(tree: Tree, names: readonly string[], role: Ro
 const whoIs = ({ id, address }: Claim): string => (address === '' ? id : `${id} (${address})`);
 
 /** What both lenses say of their elections. */
-export function electionReport(elections: readonly Election[], { role }: Role): { headline: Phrase | null; findings: LensFinding[]; answers: LensAnswer[]; tables: LensTable[] } {
-  const facts = ({ lock, crumb }: Election) => ({ role, winner: lock ? whoIs(lock) : '', last: crumb ? whoIs(crumb) : say(WORDS.unknown) });
+export function electionReport(
+  elections: readonly Election[],
+  { role }: Role,
+): { headline: Phrase | null; findings: LensFinding[]; answers: LensAnswer[]; tables: LensTable[] } {
+  const facts = ({ lock, crumb }: Election) => ({
+    role,
+    winner: lock ? whoIs(lock) : '',
+    last: crumb ? whoIs(crumb) : say(WORDS.unknown),
+  });
   const isHdfs = role === 'NameNode';
   const vacant = elections.filter(({ lock }) => lock === null);
   const without = elections.filter(({ lock, isFencing }) => lock === null || isFencing).map(({ name }) => name);
@@ -98,17 +114,43 @@ export function electionReport(elections: readonly Election[], { role }: Role): 
     headline: without.length > 0 ? say(WORDS.vacant, { role, names: some(without) }) : active,
     findings: [
       ...finding('noSuccessor', isHdfs ? vacant.filter(({ crumb }) => crumb !== null) : [], facts),
-      ...finding(isHdfs ? 'noCandidate' : 'noManager', vacant.filter(({ crumb }) => !isHdfs || crumb === null), facts),
-      ...finding(isHdfs ? 'fencing' : 'takingOver', elections.filter(({ isFencing }) => isFencing), facts),
-      ...finding('persistentLock', held.filter(({ session }) => session === null), ({ id }) => ({ id })),
+      ...finding(
+        isHdfs ? 'noCandidate' : 'noManager',
+        vacant.filter(({ crumb }) => !isHdfs || crumb === null),
+        facts,
+      ),
+      ...finding(
+        isHdfs ? 'fencing' : 'takingOver',
+        elections.filter(({ isFencing }) => isFencing),
+        facts,
+      ),
+      ...finding(
+        'persistentLock',
+        held.filter(({ session }) => session === null),
+        ({ id }) => ({ id }),
+      ),
     ],
     answers: elections.slice(0, ANSWERED_MAX).map(({ name, lock, isFencing }) => ({
-      ...answerTo(QUESTIONS.active, lock === null || isFencing ? NONE : lock && say(WORDS.since, { who: whoIs(lock), age: span(lock.ageMs) }), lock?.path),
+      ...answerTo(
+        QUESTIONS.active,
+        lock === null || isFencing ? NONE : lock && say(WORDS.since, { who: whoIs(lock), age: span(lock.ageMs) }),
+        lock?.path,
+      ),
       question: say(QUESTIONS.active, { name }),
     })),
-    tables: [tableOf(ELECTIONS, elections, ({ name, path, lock, crumb, isFencing }) => ({
-      path: lock?.path ?? path, session: lock?.session, fields: (lock ?? crumb)?.fields ?? [],
-      cells: { name, holder: lock === null ? toned('wrong', WORDS.nobody) : lock && toned(isFencing ? 'risky' : 'leads', lock.id), address: lock?.address, lastActive: crumb?.id, ageMs: lock?.ageMs },
-    }))],
+    tables: [
+      tableOf(ELECTIONS, elections, ({ name, path, lock, crumb, isFencing }) => ({
+        path: lock?.path ?? path,
+        session: lock?.session,
+        fields: (lock ?? crumb)?.fields ?? [],
+        cells: {
+          name,
+          holder: lock === null ? toned('wrong', WORDS.nobody) : lock && toned(isFencing ? 'risky' : 'leads', lock.id),
+          address: lock?.address,
+          lastActive: crumb?.id,
+          ageMs: lock?.ageMs,
+        },
+      })),
+    ],
   };
 }

@@ -9,9 +9,13 @@ import { NODES, WORDS } from './texts.ts';
 const NAME_NODE: Role = { role: 'NameNode', fields: ['nameserviceId', 'namenodeId', 'hostname', 'port', 'zkfcPort'] };
 
 export const hdfs: Lens = {
-  id: 'hdfs', name: 'HDFS', usual: ['hadoop-ha*'], telltales: ELECTOR_NAMES,
+  id: 'hdfs',
+  name: 'HDFS',
+  usual: ['hadoop-ha*'],
+  telltales: ELECTOR_NAMES,
   nodes: [
-    ['', NODES.hdfs], ['{name}', NODES.nameservice],
+    ['', NODES.hdfs],
+    ['{name}', NODES.nameservice],
     ['{name}/ActiveStandbyElectorLock', NODES.lock, (node) => fieldsIn(node, NAME_NODE)],
     ['{name}/ActiveBreadCrumb', NODES.crumb, (node) => fieldsIn(node, NAME_NODE)],
   ],
@@ -20,7 +24,9 @@ export const hdfs: Lens = {
     const isNamed = nodeName(tree.root).startsWith('hadoop-ha');
     if (!isNamed && !expected && !/hadoop|hdfs/i.test(nodeName(tree.root))) return null;
     const certain = await isConfirmed(tree, names, NAME_NODE);
-    return certain === null || (!certain && !isNamed) ? null : { certain, brief: counted([WORDS.nameservices, names.length]) };
+    return certain === null || (!certain && !isNamed)
+      ? null
+      : { certain, brief: counted([WORDS.nameservices, names.length]) };
   },
 
   read: async (tree) => electionReport(await readElections(tree, await tree.names(''), NAME_NODE), NAME_NODE),

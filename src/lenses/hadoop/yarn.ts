@@ -19,20 +19,35 @@ const APPS_SIZED = 200;
 const APP_LARGE = 512 * 1024;
 
 export const yarn: Lens = {
-  id: 'yarn', name: 'YARN', usual: [], telltales: [ELECTION, 'ZKRMStateRoot'],
+  id: 'yarn',
+  name: 'YARN',
+  usual: [],
+  telltales: [ELECTION, 'ZKRMStateRoot'],
   nodes: [
     [`${ELECTION}/{name}/ActiveStandbyElectorLock`, NODES.lock, (node) => fieldsIn(node, MANAGER)],
     [`${ELECTION}/{name}/ActiveBreadCrumb`, NODES.lastManager, (node) => fieldsIn(node, MANAGER)],
     [`${ELECTION}/**`, NODES.managers],
     [`${STORE}/{*SecretManagerRoot,ProxyCARoot}/**`, NODES.keys, 'secret'],
-    [APPS, NODES.applications], [`${APPS}/**`, NODES.application, 'secret'], [`${STORE}/EpochNode`, NODES.epoch], ['rmstore/**', NODES.store],
+    [APPS, NODES.applications],
+    [`${APPS}/**`, NODES.application, 'secret'],
+    [`${STORE}/EpochNode`, NODES.epoch],
+    ['rmstore/**', NODES.store],
   ],
 
   async recognise(tree, names) {
-    const hasStore = names.includes('rmstore') && countOf((await tree.names(STORE)) ?? [], ['RMAppRoot', 'RMVersionNode']) === 2;
-    const clusters = names.includes(ELECTION) ? (await tree.names(ELECTION)) ?? [] : [];
-    const certain = hasStore || await isConfirmed(tree.at(ELECTION), clusters, MANAGER);
-    return certain === null ? null : { certain, brief: joined([...(clusters.length > 0 ? [counted([WORDS.clusters, clusters.length])] : []), ...(hasStore ? [say(WORDS.store)] : [])]) };
+    const hasStore =
+      names.includes('rmstore') && countOf((await tree.names(STORE)) ?? [], ['RMAppRoot', 'RMVersionNode']) === 2;
+    const clusters = names.includes(ELECTION) ? ((await tree.names(ELECTION)) ?? []) : [];
+    const certain = hasStore || (await isConfirmed(tree.at(ELECTION), clusters, MANAGER));
+    return certain === null
+      ? null
+      : {
+          certain,
+          brief: joined([
+            ...(clusters.length > 0 ? [counted([WORDS.clusters, clusters.length])] : []),
+            ...(hasStore ? [say(WORDS.store)] : []),
+          ]),
+        };
   },
 
   async read(tree) {
@@ -43,11 +58,30 @@ export const yarn: Lens = {
       headline: report.headline,
       findings: [
         ...report.findings,
-        ...finding('largeApplication', newest.filter(({ stat }) => stat.dataLength > APP_LARGE), ({ stat }) => ({ size: size(stat.dataLength) })),
-        ...finding('manyApplications', (count ?? 0) >= APPS_MANY ? [{ name: '', path: tree.path(APPS) }] : [], () => ({ count: count ?? 0 })),
+        ...finding(
+          'largeApplication',
+          newest.filter(({ stat }) => stat.dataLength > APP_LARGE),
+          ({ stat }) => ({ size: size(stat.dataLength) }),
+        ),
+        ...finding('manyApplications', (count ?? 0) >= APPS_MANY ? [{ name: '', path: tree.path(APPS) }] : [], () => ({
+          count: count ?? 0,
+        })),
       ],
-      answers: [...report.answers, answerTo(QUESTIONS.stored, count === undefined ? undefined : counted([WORDS.applications, count]), tree.path(APPS))],
-      tables: [...report.tables, tableOf(APPLICATIONS, newest, ({ name, path, stat, ageMs }) => ({ path, cells: { application: name, attempts: stat.numChildren, bytes: stat.dataLength, ageMs } }))],
+      answers: [
+        ...report.answers,
+        answerTo(
+          QUESTIONS.stored,
+          count === undefined ? undefined : counted([WORDS.applications, count]),
+          tree.path(APPS),
+        ),
+      ],
+      tables: [
+        ...report.tables,
+        tableOf(APPLICATIONS, newest, ({ name, path, stat, ageMs }) => ({
+          path,
+          cells: { application: name, attempts: stat.numChildren, bytes: stat.dataLength, ageMs },
+        })),
+      ],
     };
   },
 };
@@ -64,5 +98,8 @@ async function readApplications(tree: Tree) {
     const node = await tree.stat(path);
     return node && { ...node, name };
   });
-  return { count: flat === undefined ? await tree.count(APPS) : all.length, newest: newest.sort((a, b) => b.stat.dataLength - a.stat.dataLength) };
+  return {
+    count: flat === undefined ? await tree.count(APPS) : all.length,
+    newest: newest.sort((a, b) => b.stat.dataLength - a.stat.dataLength),
+  };
 }

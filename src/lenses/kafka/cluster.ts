@@ -56,16 +56,26 @@ export interface Cluster {
 
 /** Brokers and the controller come first, partitions last: they are what a bound cuts short. */
 export async function readCluster(tree: Tree): Promise<Cluster> {
-  const [id, controller, registered] = await Promise.all([tree.json('cluster/id', 'id'), tree.live?.json('controller', 'brokerid'), tree.live?.names('brokers/ids')]);
+  const [id, controller, registered] = await Promise.all([
+    tree.json('cluster/id', 'id'),
+    tree.live?.json('controller', 'brokerid'),
+    tree.live?.names('brokers/ids'),
+  ]);
   // Brokers that have moved to KRaft no longer register here (KIP-866).
   const isMigrated = (asNumber(controller?.json['kraftControllerEpoch']) ?? -1) >= 0;
   const alive = new Set(registered);
   const isGone = (broker: string): boolean => registered !== undefined && !isMigrated && !alive.has(broker);
-  const nodes = new Map((await tree.each(registered, (name) => tree.json(`brokers/ids/${name}`))).map((node) => [node.name, node]));
+  const nodes = new Map(
+    (await tree.each(registered, (name) => tree.json(`brokers/ids/${name}`))).map((node) => [node.name, node]),
+  );
   const owners = await tree.reader.source.owners([...nodes.values()].flatMap(({ session }) => session ?? []));
-  const deletions = await tree.each(await tree.names('admin/delete_topics'), (name) => tree.stat(`admin/delete_topics/${name}`));
+  const deletions = await tree.each(await tree.names('admin/delete_topics'), (name) =>
+    tree.stat(`admin/delete_topics/${name}`),
+  );
   const plan = asList((await tree.json('admin/reassign_partitions'))?.json['partitions']).map(asObject);
-  const topics = await tree.each(await tree.names('brokers/topics'), (name) => tree.json(`brokers/topics/${name}`, 'partitions'));
+  const topics = await tree.each(await tree.names('brokers/topics'), (name) =>
+    tree.json(`brokers/topics/${name}`, 'partitions'),
+  );
   const knowsAssignments = tree.reader.isWhole && !isMigrated;
   const overrides = await readOverrides(tree);
   const around: Around = {
@@ -75,14 +85,31 @@ export async function readCluster(tree: Tree): Promise<Cluster> {
     minIsr: new Map(overrides.map(({ entity, config }) => [entity, asNumber(config['min.insync.replicas'])])),
   };
   // Those that have lost most of their brokers are read first.
-  const assigned = topics.flatMap((topic) => Object.entries(asObject(topic.json['partitions'])).map(([index, replicas]) =>
-    ({ topic, index, lost: asTexts(replicas).filter(isGone).length / (asList(replicas).length || 1) }))).sort((a, b) => b.lost - a.lost);
-  const partitions = await tree.each(assigned, async ({ topic, index }) => partitionOf(topic, index, await tree.json(`${topic.path}/partitions/${index}/state`, 'leader'), around));
+  const assigned = topics
+    .flatMap((topic) =>
+      Object.entries(asObject(topic.json['partitions'])).map(([index, replicas]) => ({
+        topic,
+        index,
+        lost: asTexts(replicas).filter(isGone).length / (asList(replicas).length || 1),
+      })),
+    )
+    .sort((a, b) => b.lost - a.lost);
+  const partitions = await tree.each(assigned, async ({ topic, index }) =>
+    partitionOf(topic, index, await tree.json(`${topic.path}/partitions/${index}/state`, 'leader'), around),
+  );
   const held = grouped(partitions, ({ replicas }) => replicas);
   const brokers = [...new Set([...alive, ...held.keys()])].sort(byName).map((name): Broker => {
     const node = isGone(name) ? null : nodes.get(name);
     const path = node?.path ?? tree.path('brokers/ids');
-    return { name, path, node, session: node?.session, owner: owners.get(node?.session ?? 0n), addresses: addressesOf(node?.json ?? {}), holds: held.get(name) ?? [] };
+    return {
+      name,
+      path,
+      node,
+      session: node?.session,
+      owner: owners.get(node?.session ?? 0n),
+      addresses: addressesOf(node?.json ?? {}),
+      holds: held.get(name) ?? [],
+    };
   });
   return { id, controller, isMigrated, knowsAssignments, brokers, isGone, topics, partitions, deletions, overrides };
 }
@@ -95,7 +122,11 @@ function addressesOf({ endpoints, host, port }: Json): string[] {
 
 async function readOverrides(tree: Tree): Promise<Override[]> {
   const entities = await expand(tree, 'config/{brokers,clients,ips,topics,users}/*');
-  return tree.each(entities, async ({ path }) => ({ path, entity: path.slice(tree.path('config/').length), config: asObject((await tree.json(path))?.json['config']) }));
+  return tree.each(entities, async ({ path }) => ({
+    path,
+    entity: path.slice(tree.path('config/').length),
+    config: asObject((await tree.json(path))?.json['config']),
+  }));
 }
 
 interface Around {
@@ -105,7 +136,12 @@ interface Around {
   readonly minIsr: ReadonlyMap<string, number | undefined>;
 }
 
-function partitionOf(topic: JsonZNode, index: string, state: Seen<JsonZNode>, { isGone, deleted, planned, minIsr }: Around): Partition {
+function partitionOf(
+  topic: JsonZNode,
+  index: string,
+  state: Seen<JsonZNode>,
+  { isGone, deleted, planned, minIsr }: Around,
+): Partition {
   const listed = (field: string): string[] => asTexts(asObject(topic.json[field])[index]);
   const name = `${topic.name}-${index}`;
   const replicas = listed('partitions');
@@ -118,7 +154,15 @@ function partitionOf(topic: JsonZNode, index: string, state: Seen<JsonZNode>, { 
   const counts = !deleted.has(topic.name);
   const isLed = counts && leader != null;
   return {
-    name, path: state?.path ?? topic.path, topic: topic.name, index, replicas, leader, isr, lastIsr, unchangedMs: state?.unchangedMs,
+    name,
+    path: state?.path ?? topic.path,
+    topic: topic.name,
+    index,
+    replicas,
+    leader,
+    isr,
+    lastIsr,
+    unchangedMs: state?.unchangedMs,
     is: {
       offline: counts && leader === null,
       belowMinIsr: isLed && isr.length < (minIsr.get(`topics/${topic.name}`) ?? minIsr.get('brokers/<default>') ?? 0),

@@ -16,12 +16,25 @@ import { QUESTIONS, TABLES, WORDS } from './texts.ts';
 const CREDENTIALS = /^SCRAM-|sasl\.jaas\.config$/i;
 
 export const kafka: Lens = {
-  id: 'kafka', name: 'Kafka', usual: ['*[Kk]afka*', '*[Kk]afka*/*'], telltales: ['brokers', 'controller_epoch', 'isr_change_notification'], nodes: NODES,
+  id: 'kafka',
+  name: 'Kafka',
+  usual: ['*[Kk]afka*', '*[Kk]afka*/*'],
+  telltales: ['brokers', 'controller_epoch', 'isr_change_notification'],
+  nodes: NODES,
 
   async recognise(tree, names) {
-    if (!names.includes('brokers') || countOf(names, ['controller', 'controller_epoch', 'cluster', 'config', 'admin', 'isr_change_notification']) < 2) return null;
+    if (
+      !names.includes('brokers') ||
+      countOf(names, ['controller', 'controller_epoch', 'cluster', 'config', 'admin', 'isr_change_notification']) < 2
+    )
+      return null;
     if (countOf((await tree.names('brokers')) ?? ['ids', 'topics'], ['ids', 'topics']) < 2) return null;
-    const [id, epoch, brokers, topics] = await Promise.all([tree.json('cluster/id', 'id'), tree.read('controller_epoch'), tree.live?.count('brokers/ids'), tree.count('brokers/topics')]);
+    const [id, epoch, brokers, topics] = await Promise.all([
+      tree.json('cluster/id', 'id'),
+      tree.read('controller_epoch'),
+      tree.live?.count('brokers/ids'),
+      tree.count('brokers/topics'),
+    ]);
     const certain = id != null || asNumber(epoch?.text) !== undefined;
     if (!certain && (epoch?.text || !names.includes('isr_change_notification'))) return null;
     return { certain, brief: counted([WORDS.brokers, brokers], [WORDS.topics, topics]) };
@@ -29,7 +42,12 @@ export const kafka: Lens = {
 
   async read(tree) {
     const cluster = await readCluster(tree);
-    return { headline: headlineOf(cluster, tree), findings: findingsOf(cluster, tree), answers: answersOf(cluster), tables: tablesOf(cluster) };
+    return {
+      headline: headlineOf(cluster, tree),
+      findings: findingsOf(cluster, tree),
+      answers: answersOf(cluster),
+      tables: tablesOf(cluster),
+    };
   },
 };
 
@@ -42,12 +60,25 @@ function headlineOf({ partitions }: Cluster, tree: Tree): Phrase | null {
 }
 
 function answersOf({ id, controller, brokers, partitions, knowsAssignments }: Cluster): LensAnswer[] {
-  const controls = controller && say(WORDS.controls, { id: asText(controller.json['brokerid']), age: span(controller.ageMs) });
+  const controls =
+    controller && say(WORDS.controls, { id: asText(controller.json['brokerid']), age: span(controller.ageMs) });
   const isCalled = id && say(WORDS.clusterId, { id: asText(id.json['id']), age: span(id.ageMs) });
   return [
     answerTo(QUESTIONS.controller, controls === null ? NONE : controls, controller?.path),
-    answerTo(QUESTIONS.missing, namesOr(brokers.filter(({ node }) => node === null).map(({ name }) => ({ name: `broker ${name}` })), knowsAssignments)),
-    answerTo(QUESTIONS.moving, namesOr(partitions.filter(({ is }) => is.moving), knowsAssignments)),
+    answerTo(
+      QUESTIONS.missing,
+      namesOr(
+        brokers.filter(({ node }) => node === null).map(({ name }) => ({ name: `broker ${name}` })),
+        knowsAssignments,
+      ),
+    ),
+    answerTo(
+      QUESTIONS.moving,
+      namesOr(
+        partitions.filter(({ is }) => is.moving),
+        knowsAssignments,
+      ),
+    ),
     answerTo(QUESTIONS.clusterId, isCalled === null ? NONE : isCalled, id?.path),
   ];
 }
@@ -68,27 +99,58 @@ function copyState(broker: string, { leader, isr }: Partition, { isGone }: Clust
 function tablesOf(cluster: Cluster): LensTable[] {
   const ofTopic = grouped(cluster.partitions, ({ topic }) => topic);
   const deleted = new Set(cluster.deletions.map(({ name }) => name));
-  const settings = cluster.overrides.flatMap(({ entity, path, config }) => Object.entries(config).map(([name, value]) => ({ entity, path, name, value: asText(value) })));
+  const settings = cluster.overrides.flatMap(({ entity, path, config }) =>
+    Object.entries(config).map(([name, value]) => ({ entity, path, name, value: asText(value) })),
+  );
   return [
     tableOf(TABLES.brokers, cluster.brokers, (broker) => {
       const { name, node, session, addresses, holds, owner } = broker;
       return {
-        path: node?.path ?? null, session, fields: fieldsOf(node?.json),
+        path: node?.path ?? null,
+        session,
+        fields: fieldsOf(node?.json),
         cells: {
-          broker: name, state: brokerState(broker, cluster), address: addresses.join(', '), client: owner?.address, ageMs: node?.ageMs,
-          leads: holds.filter(({ leader }) => leader === name).length, holds: holds.length,
+          broker: name,
+          state: brokerState(broker, cluster),
+          address: addresses.join(', '),
+          client: owner?.address,
+          ageMs: node?.ageMs,
+          leads: holds.filter(({ leader }) => leader === name).length,
+          holds: holds.length,
         },
       };
     }),
     tableOf(TABLES.partitions, cluster.partitions, (partition) => {
       const { path, is, topic, index, replicas, leader, unchangedMs } = partition;
       const copies = replicas.map((name) => ({ name, state: copyState(name, partition, cluster) }));
-      return { path, is, cells: { topic, partition: asNumber(index), replicas: { copies }, leader: is.offline ? toned('wrong', WORDS.none) : leader, unchangedMs } };
+      return {
+        path,
+        is,
+        cells: {
+          topic,
+          partition: asNumber(index),
+          replicas: { copies },
+          leader: is.offline ? toned('wrong', WORDS.none) : leader,
+          unchangedMs,
+        },
+      };
     }),
     tableOf(TABLES.topics, cluster.topics, ({ name, path, ageMs }) => {
       const own = ofTopic.get(name) ?? [];
-      return { path, cells: { topic: name, state: deleted.has(name) ? toned('risky', WORDS.marked) : null, partitions: own.length, factor: own[0]?.replicas.length, ageMs } };
+      return {
+        path,
+        cells: {
+          topic: name,
+          state: deleted.has(name) ? toned('risky', WORDS.marked) : null,
+          partitions: own.length,
+          factor: own[0]?.replicas.length,
+          ageMs,
+        },
+      };
     }),
-    tableOf(TABLES.settings, settings, ({ entity, path, name, value }) => ({ path, cells: { entity, setting: name, value: CREDENTIALS.test(name) ? HIDDEN : shown(name, value) } })),
+    tableOf(TABLES.settings, settings, ({ entity, path, name, value }) => ({
+      path,
+      cells: { entity, setting: name, value: CREDENTIALS.test(name) ? HIDDEN : shown(name, value) },
+    })),
   ];
 }

@@ -40,4 +40,5 @@ export interface Lens {
 }
 
 /** How many of the wanted names are there. */
-export const countOf = (names: readonly string[], wanted: readonly string[]): number => wanted.filter((name) => names.includes(name)).length;
+export const countOf = (names: readonly string[], wanted: readonly string[]): number =>
+  wanted.filter((name) => names.includes(name)).length;

@@ -47,7 +47,7 @@ export async function expand(tree: Tree, pattern: string, most = Infinity): Prom
     const below = await tree.each(level, async (parent) => {
       const listed = await tree.names(parent.path);
       // A parent may be closed, or too wide, and its child open.
-      const names = listed ?? (isLiteral(part) && await tree.stat(joinPath(parent.path, part)) ? [part] : []);
+      const names = listed ?? (isLiteral(part) && (await tree.stat(joinPath(parent.path, part))) ? [part] : []);
       return names.flatMap((name) => {
         const captures = take(part, name, parent.captures);
         return captures === null ? [] : [{ path: joinPath(parent.path, name), captures }];

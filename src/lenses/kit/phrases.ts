@@ -17,21 +17,30 @@ export function inLanguage(fact: Phrase | number, language: 'en' | 'zh'): string
 
 function fill(template: string, facts: Facts, language: 'en' | 'zh'): string {
   const [one = '', several = one] = typeof facts['n'] === 'number' ? template.split(' | ') : [template];
-  return (facts['n'] === 1 ? one : several).replace(/\{(\w+)\}/g, (whole, name: string) => (Object.hasOwn(facts, name) ? inLanguage(facts[name] ?? '', language) : whole));
+  return (facts['n'] === 1 ? one : several).replace(/\{(\w+)\}/g, (whole, name: string) =>
+    Object.hasOwn(facts, name) ? inLanguage(facts[name] ?? '', language) : whole,
+  );
 }
 
 /** A sentence in both languages. */
-export const say = ([en, zh]: Words, facts: Facts = {}): Phrase => ({ en: fill(en, facts, 'en'), zh: fill(zh, facts, 'zh') });
+export const say = ([en, zh]: Words, facts: Facts = {}): Phrase => ({
+  en: fill(en, facts, 'en'),
+  zh: fill(zh, facts, 'zh'),
+});
 
 /** Several phrases as one. */
-export const joined = (parts: readonly Phrase[], [en, zh]: Words = [', ', '，']): Phrase =>
-  ({ en: parts.map((part) => inLanguage(part, 'en')).join(en), zh: parts.map((part) => inLanguage(part, 'zh')).join(zh) });
+export const joined = (parts: readonly Phrase[], [en, zh]: Words = [', ', '，']): Phrase => ({
+  en: parts.map((part) => inLanguage(part, 'en')).join(en),
+  zh: parts.map((part) => inLanguage(part, 'zh')).join(zh),
+});
 
 /** `a, b, c and 4 more`, each name once. */
 export function some(names: readonly Phrase[]): Phrase {
   const all = [...new Set(names)];
   const first = joined(all.slice(0, NAMED_MAX), [', ', '、']);
-  return all.length <= NAMED_MAX ? first : say(['{first} and {more} more', '{first} 及另外 {more} 个'], { first, more: all.length - NAMED_MAX });
+  return all.length <= NAMED_MAX
+    ? first
+    : say(['{first} and {more} more', '{first} 及另外 {more} 个'], { first, more: all.length - NAMED_MAX });
 }
 
 /** Those that are known of several counts: `3 brokers, 48 topics`. */

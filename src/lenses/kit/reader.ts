@@ -51,7 +51,11 @@ export const BOUNDS = {
 } as const satisfies Record<string, Bound>;
 
 /** `b2` before `b10`. */
-export const byName = ((collator) => (a: string, b: string): number => collator.compare(a, b))(new Intl.Collator('en', { numeric: true }));
+export const byName = (
+  (collator) =>
+  (a: string, b: string): number =>
+    collator.compare(a, b)
+)(new Intl.Collator('en', { numeric: true }));
 
 export class Reader {
   readonly source: LensSource;
@@ -80,7 +84,11 @@ export class Reader {
 
   /** Whether all that was asked for so far is known. */
   get isWhole(): boolean {
-    return this.unread + this.denied.size + this.malformed.size === 0 && !this.missedEphemerals && this.source.isPartial !== true;
+    return (
+      this.unread + this.denied.size + this.malformed.size === 0 &&
+      !this.missedEphemerals &&
+      this.source.isPartial !== true
+    );
   }
 
   stat(path: string): Promise<Seen<Stat>> {

@@ -30,12 +30,27 @@ export function findingsBy<Code extends string>(texts: Readonly<Record<Code, Fin
     const [first] = subjects;
     if (first === undefined) return [];
     const { tone, title, text, steps = [] } = texts[code];
-    const facts = { n: subjects.length, names: some(subjects.map(({ name }) => name)), name: first.name, path: first.path, ...factsOf?.(first) };
-    return [{
-      code, tone, title: say(title, facts), text: say(text, facts), session: first.session ?? null,
-      paths: [...new Set(subjects.map(({ path }) => path))].slice(0, PATHS_MAX),
-      steps: steps.map(([en, zh, command]) => ({ text: say([en, zh], facts), command: command === undefined ? null : commandOf(command, facts) })),
-    }];
+    const facts = {
+      n: subjects.length,
+      names: some(subjects.map(({ name }) => name)),
+      name: first.name,
+      path: first.path,
+      ...factsOf?.(first),
+    };
+    return [
+      {
+        code,
+        tone,
+        title: say(title, facts),
+        text: say(text, facts),
+        session: first.session ?? null,
+        paths: [...new Set(subjects.map(({ path }) => path))].slice(0, PATHS_MAX),
+        steps: steps.map(([en, zh, command]) => ({
+          text: say([en, zh], facts),
+          command: command === undefined ? null : commandOf(command, facts),
+        })),
+      },
+    ];
   };
 }
 
@@ -57,31 +72,55 @@ export interface Row<Column extends string, Subset extends string> {
 
 /** A table with a row for each item, the worst first. */
 export function tableOf<Item, Column extends string, Subset extends string = never>(
-  texts: TableTexts<Column, Subset>, items: readonly Item[], rowOf: (item: Item) => NoInfer<Row<Column, Subset>>,
+  texts: TableTexts<Column, Subset>,
+  items: readonly Item[],
+  rowOf: (item: Item) => NoInfer<Row<Column, Subset>>,
 ): LensTable {
   const keys = Object.keys(texts.columns) as Column[];
   const subsets = Object.entries<Words>(texts.subsets ?? {}) as [Subset, Words][];
-  const rows = items.map(rowOf).map(({ path, session = null, cells, is, fields = [] }) =>
-    ({ path, session, fields, cells: keys.map((key) => cells[key] ?? null), subsets: subsets.map(([key]) => key).filter((key) => is?.[key]) }));
-  const rank = ({ subsets: [worst] }: (typeof rows)[number]): number => (worst === undefined ? subsets.length : subsets.findIndex(([key]) => key === worst));
+  const rows = items
+    .map(rowOf)
+    .map(({ path, session = null, cells, is, fields = [] }) => ({
+      path,
+      session,
+      fields,
+      cells: keys.map((key) => cells[key] ?? null),
+      subsets: subsets.map(([key]) => key).filter((key) => is?.[key]),
+    }));
+  const rank = ({ subsets: [worst] }: (typeof rows)[number]): number =>
+    worst === undefined ? subsets.length : subsets.findIndex(([key]) => key === worst);
   return {
-    key: texts.key, title: say(texts.title), rows: rows.sort((a, b) => rank(a) - rank(b)),
+    key: texts.key,
+    title: say(texts.title),
+    rows: rows.sort((a, b) => rank(a) - rank(b)),
     columns: keys.map((key) => {
       const [en, zh, kind] = texts.columns[key];
       return { key, label: { en, zh }, kind };
     }),
-    subsets: subsets.map(([key, words]) => ({ key, label: say(words), count: rows.filter((row) => row.subsets.includes(key)).length })).filter(({ count }) => count > 0),
+    subsets: subsets
+      .map(([key, words]) => ({
+        key,
+        label: say(words),
+        count: rows.filter((row) => row.subsets.includes(key)).length,
+      }))
+      .filter(({ count }) => count > 0),
   };
 }
 
 /** A cell that stands out. */
-export const toned = (tone: 'wrong' | 'risky' | 'leads', words: Words | string, facts?: Facts): Cell => ({ tone, text: typeof words === 'string' ? words : say(words, facts) });
+export const toned = (tone: 'wrong' | 'risky' | 'leads', words: Words | string, facts?: Facts): Cell => ({
+  tone,
+  text: typeof words === 'string' ? words : say(words, facts),
+});
 
 export const NONE = say(['none', '无']);
 
 /** @param answer undefined: not known */
-export const answerTo = (question: Words, answer: Phrase | undefined, path: string | null = null): LensAnswer =>
-  ({ question: say(question), answer: answer ?? say(['not known', '未知']), path });
+export const answerTo = (question: Words, answer: Phrase | undefined, path: string | null = null): LensAnswer => ({
+  question: say(question),
+  answer: answer ?? say(['not known', '未知']),
+  path,
+});
 
 /** Their names; "none" only where all were seen. */
 export function namesOr(subjects: readonly { readonly name: string }[], allSeen: boolean): Phrase | undefined {
@@ -90,7 +129,10 @@ export function namesOr(subjects: readonly { readonly name: string }[], allSeen:
 }
 
 /** Items by a key, in the order in which they come. */
-export function grouped<Item>(items: readonly Item[], keysOf: (item: Item) => string | readonly string[]): Map<string, Item[]> {
+export function grouped<Item>(
+  items: readonly Item[],
+  keysOf: (item: Item) => string | readonly string[],
+): Map<string, Item[]> {
   const groups = new Map<string, Item[]>();
   for (const item of items) {
     for (const key of [keysOf(item)].flat()) {

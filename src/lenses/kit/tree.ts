@@ -86,13 +86,26 @@ export class Tree {
   }
 
   /** Does something for each item, a few at a time, and leaves out what gives nothing. Not to be nested. */
-  async each<Item, Result>(items: readonly Item[] | undefined, task: (item: Item) => Promise<Result>): Promise<NonNullable<Result>[]> {
-    return (await mapPooled(items ?? [], AT_ONCE_MAX, this.reader.source.signal, task)).filter((result) => result != null);
+  async each<Item, Result>(
+    items: readonly Item[] | undefined,
+    task: (item: Item) => Promise<Result>,
+  ): Promise<NonNullable<Result>[]> {
+    return (await mapPooled(items ?? [], AT_ONCE_MAX, this.reader.source.signal, task)).filter(
+      (result) => result != null,
+    );
   }
 
   #facts(relative: string, stat: Stat): NodeFacts {
     const path = this.path(relative);
-    const since = (time: bigint): number | null => (time <= 0n ? null : Math.max(0, this.reader.source.atMs - Number(time)));
-    return { path, name: nodeName(path), stat, session: stat.ephemeralOwner === 0n ? null : stat.ephemeralOwner, ageMs: since(stat.ctime), unchangedMs: since(stat.mtime) };
+    const since = (time: bigint): number | null =>
+      time <= 0n ? null : Math.max(0, this.reader.source.atMs - Number(time));
+    return {
+      path,
+      name: nodeName(path),
+      stat,
+      session: stat.ephemeralOwner === 0n ? null : stat.ephemeralOwner,
+      ageMs: since(stat.ctime),
+      unchangedMs: since(stat.mtime),
+    };
   }
 }

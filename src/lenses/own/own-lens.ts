@@ -17,23 +17,40 @@ import type { NodeFacts, Tree } from '../kit/tree.ts';
 import type { LensFile, Selection } from './lens-file.ts';
 
 const CONFIRMING_MAX = 5;
-const KINDS = new Map<string, LensColumn['kind']>([['children', 'bar'], ['size', 'bytes'], ['age', 'span'], ['changed', 'span']]);
+const KINDS = new Map<string, LensColumn['kind']>([
+  ['children', 'bar'],
+  ['size', 'bytes'],
+  ['age', 'span'],
+  ['changed', 'span'],
+]);
 
 type ReadNode = NodeFacts & { readonly text: string };
 type Chosen = ReadNode & { readonly captures: Captures };
 
 /** @param id by which it is asked for: its file's name */
 export function ownLens(id: string, file: LensFile): Lens {
-  const { name, at, recognise: { children, confirm } } = file;
+  const {
+    name,
+    at,
+    recognise: { children, confirm },
+  } = file;
   return {
-    id, name, usual: at, telltales: [],
+    id,
+    name,
+    usual: at,
+    telltales: [],
     nodes: file.nodes.map(({ path, is, secret }): NodeKind => (secret === true ? [path, is, 'secret'] : [path, is])),
 
     async recognise(tree, names) {
       if (countOf(names, children) < children.length) return null;
-      const certain = confirm === undefined || (await new OwnReading(file, tree).select(confirm, CONFIRMING_MAX)).length > 0;
+      const certain =
+        confirm === undefined || (await new OwnReading(file, tree).select(confirm, CONFIRMING_MAX)).length > 0;
       // Where the nodes that would confirm it are missing, the product may just be down.
-      if (!certain && (await expand(tree, confirm.path, CONFIRMING_MAX)).some(({ path }) => !tree.reader.denied.has(path))) return null;
+      if (
+        !certain &&
+        (await expand(tree, confirm.path, CONFIRMING_MAX)).some(({ path }) => !tree.reader.denied.has(path))
+      )
+        return null;
       return { certain, brief: say(['by your lens {id}', '由自定义透镜 {id} 识别'], { id }) };
     },
 
@@ -42,19 +59,31 @@ export function ownLens(id: string, file: LensFile): Lens {
       const findings: LensFinding[] = [];
       const tables: LensTable[] = [];
       const answers: LensAnswer[] = [];
-      for (const [index, rule] of file.findings.entries()) findings.push(...await reading.finding(`finding${index + 1}`, rule));
+      for (const [index, rule] of file.findings.entries())
+        findings.push(...(await reading.finding(`finding${index + 1}`, rule)));
       for (const table of file.tables) tables.push(await reading.table(table));
       for (const question of file.questions) answers.push(await reading.answer(question));
       const keys = keysFor(file.tables.map(({ title }) => title[0]));
-      const headline = findings.length === 0 ? null : say(['{n} finding | {n} findings', '发现 {n} 个问题'], { n: findings.length });
-      return { headline, findings, answers, tables: tables.map((table, index) => ({ ...table, key: keys[index] ?? '' })) };
+      const headline =
+        findings.length === 0 ? null : say(['{n} finding | {n} findings', '发现 {n} 个问题'], { n: findings.length });
+      return {
+        headline,
+        findings,
+        answers,
+        tables: tables.map((table, index) => ({ ...table, key: keys[index] ?? '' })),
+      };
     },
   };
 }
 
 /** Keys for JSON from labels: `Runs on` is `runs_on`. Each is unique, and none is a number, which objects would move to the front. */
 function keysFor(labels: readonly string[]): string[] {
-  const keys = labels.map((label) => label.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '_').replace(/^\d*$/, '_$&'));
+  const keys = labels.map((label) =>
+    label
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N}]+/gu, '_')
+      .replace(/^\d*$/, '_$&'),
+  );
   return keys.map((key, index) => (keys.indexOf(key) === index ? key : `${key}-${index + 1}`));
 }
 
@@ -76,14 +105,32 @@ class OwnReading {
     return tree.each(await expand(tree, path, most), async (match) => {
       const node = await this.#node(match.path);
       if (node == null) return null;
-      if (where !== undefined && verdictOn(where, { ...node, kind: node.session === null ? 'persistent' : 'ephemeral', acl: null }, around) !== true) return null;
-      return lacks === undefined || (await tree.stat(joinPath(node.path, lacks))) === null ? { ...node, captures: match.captures } : null;
+      if (
+        where !== undefined &&
+        verdictOn(where, { ...node, kind: node.session === null ? 'persistent' : 'ephemeral', acl: null }, around) !==
+          true
+      )
+        return null;
+      return lacks === undefined || (await tree.stat(joinPath(node.path, lacks))) === null
+        ? { ...node, captures: match.captures }
+        : null;
     });
   }
 
-  async finding(code: string, { tone, title, text, steps, ...selection }: LensFile['findings'][number]): Promise<LensFinding[]> {
-    const subjects = (await this.select(selection)).map((node) => ({ ...node, name: Object.values(node.captures).join('/') || node.name }));
-    const texts = { tone, title, text, steps: steps.map((step) => (step.command === undefined ? step.text : [...step.text, step.command] as const)) };
+  async finding(
+    code: string,
+    { tone, title, text, steps, ...selection }: LensFile['findings'][number],
+  ): Promise<LensFinding[]> {
+    const subjects = (await this.select(selection)).map((node) => ({
+      ...node,
+      name: Object.values(node.captures).join('/') || node.name,
+    }));
+    const texts = {
+      tone,
+      title,
+      text,
+      steps: steps.map((step) => (step.command === undefined ? step.text : ([...step.text, step.command] as const))),
+    };
     return findingsBy({ [code]: texts })(code, subjects, ({ captures }) => captures);
   }
 
@@ -98,37 +145,61 @@ class OwnReading {
       }
       return { path: row.path, session: row.session, cells };
     });
-    return tableOf({ key: '', title, columns: Object.fromEntries(keyed.map(({ key, label, show }) => [key, [...label, KINDS.get(show) ?? 'mono'] as const])) }, rows, (row) => row);
+    return tableOf(
+      {
+        key: '',
+        title,
+        columns: Object.fromEntries(
+          keyed.map(({ key, label, show }) => [key, [...label, KINDS.get(show) ?? 'mono'] as const]),
+        ),
+      },
+      rows,
+      (row) => row,
+    );
   }
 
   async answer({ ask, show, ...selection }: LensFile['questions'][number]): Promise<LensAnswer> {
     const nodes = await this.select(selection);
-    const said = nodes.flatMap((node) => this.#cell(show, node, node.captures) ?? []).map((cell) => {
-      if (typeof cell === 'string' || show === 'children') return inLanguage(cell, 'en');
-      return show === 'size' ? size(cell) : span(cell);
-    });
+    const said = nodes
+      .flatMap((node) => this.#cell(show, node, node.captures) ?? [])
+      .map((cell) => {
+        if (typeof cell === 'string' || show === 'children') return inLanguage(cell, 'en');
+        return show === 'size' ? size(cell) : span(cell);
+      });
     return answerTo(ask, said.length > 0 ? some(said) : namesOr([], this.#tree.reader.isWhole), nodes[0]?.path);
   }
 
   async #node(path: string): Promise<Seen<ReadNode>> {
     if (!this.#read.has(path)) {
       const node = await this.#tree.read(path);
-      this.#read.set(path, node && { ...node, text: valueText(node.data, { bytesMax: UNPACKED_AMONG_MANY_BYTES_MAX }).text ?? '' });
+      this.#read.set(
+        path,
+        node && { ...node, text: valueText(node.data, { bytesMax: UNPACKED_AMONG_MANY_BYTES_MAX }).text ?? '' },
+      );
     }
     return this.#read.get(path);
   }
 
-  #cell(show: string, { name, path, stat, text, ageMs, unchangedMs }: ReadNode, captures: Captures): string | number | null {
-    const fact = new Map(Object.entries({ name, children: stat.numChildren, size: stat.dataLength, age: ageMs, changed: unchangedMs })).get(show);
+  #cell(
+    show: string,
+    { name, path, stat, text, ageMs, unchangedMs }: ReadNode,
+    captures: Captures,
+  ): string | number | null {
+    const fact = new Map(
+      Object.entries({ name, children: stat.numChildren, size: stat.dataLength, age: ageMs, changed: unchangedMs }),
+    ).get(show);
     if (fact !== undefined) return fact;
     if (show !== 'value' && !show.startsWith('$')) return inLanguage(say([show, show], captures), 'en');
     const below = path.slice(this.#tree.root.length);
-    if (this.#file.nodes.some((kind) => kind.secret === true && matchPath(kind.path, partsOf(below)) !== null)) return HIDDEN;
+    if (this.#file.nodes.some((kind) => kind.secret === true && matchPath(kind.path, partsOf(below)) !== null))
+      return HIDDEN;
     if (show === 'value') return shown(below, text);
     const json = parseJson(text);
     const fields = json === null ? [] : fieldsAt(json, parseJsonPath(show) ?? []);
     // `$.*` does not say what the fields are called.
-    const values = fields.map((field) => shown(field.parent?.type === 'property' ? String(field.parent.children?.[0]?.value) : '', fieldText(text, field)));
+    const values = fields.map((field) =>
+      shown(field.parent?.type === 'property' ? String(field.parent.children?.[0]?.value) : '', fieldText(text, field)),
+    );
     return values.length === 0 ? null : shown(`${below}/${show}`, values.join(', '));
   }
 }

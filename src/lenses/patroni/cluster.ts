@@ -41,12 +41,18 @@ const isOn = (value: unknown): boolean => /^(true|on|yes|1|quorum)$/i.test(asTex
 /** All of it: a cluster has a dozen nodes. */
 export async function readCluster(tree: Tree): Promise<Cluster> {
   const [leader, initialize, config, failover, sync, status, history, names] = await Promise.all([
-    tree.live?.read('leader'), tree.read('initialize'), tree.json('config'), tree.json('failover'), tree.json('sync'), tree.json('status'), tree.read('history'),
+    tree.live?.read('leader'),
+    tree.read('initialize'),
+    tree.json('config'),
+    tree.json('failover'),
+    tree.json('sync'),
+    tree.json('status'),
+    tree.read('history'),
     tree.live?.names('members'),
   ]);
   const settings: Json = config?.json ?? {};
   const position = asNumber(status === null ? (await tree.read('optime/leader'))?.text : status?.json['optime']);
-  const lagMax = config === undefined ? Infinity : asNumber(settings['maximum_lag_on_failover']) ?? LAG_DEFAULT;
+  const lagMax = config === undefined ? Infinity : (asNumber(settings['maximum_lag_on_failover']) ?? LAG_DEFAULT);
   const standbys = commaList(sync?.json['sync_standby']).map((name) => name.toLowerCase());
   const syncLeader = isOn(settings['synchronous_mode']) ? asText(sync?.json['leader']).toLowerCase() : '';
   const members = (await tree.each(names, (name) => tree.json(`members/${name}`))).map((node): Member => {
@@ -63,11 +69,18 @@ export async function readCluster(tree: Tree): Promise<Cluster> {
       syncLeader !== '' && !isSync && node.name.toLowerCase() !== syncLeader && OBSTACLES.notSync,
       lags && OBSTACLES.lag,
     ].find((each) => each !== false);
-    const obstacle = words === undefined ? null : say(words, { name: node.name, state, lag: size(lag ?? 0), most: size(lagMax) });
+    const obstacle =
+      words === undefined ? null : say(words, { name: node.name, state, lag: size(lag ?? 0), most: size(lagMax) });
     return { ...node, state, runs, lag, lags, isSync, obstacle, timeline: asNumber(node.json['timeline']) };
   });
   return {
-    leader, initialize, config, failover, members, isPaused: isOn(settings['pause']), allSeen: names?.length === members.length,
+    leader,
+    initialize,
+    config,
+    failover,
+    members,
+    isPaused: isOn(settings['pause']),
+    allSeen: names?.length === members.length,
     lacksStrictStandby: syncLeader !== '' && isOn(settings['synchronous_mode_strict']) && standbys.length === 0,
     history: history === undefined ? undefined : asList(parseAny(history?.text ?? '')).map(asList),
   };

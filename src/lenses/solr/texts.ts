@@ -5,7 +5,10 @@ import type { NodeKind } from '../kit/lens.ts';
 export const WORDS = {
   nodes: ['{n} live node | {n} live nodes', '{n} 个在线节点'],
   collections: ['{n} collection | {n} collections', '{n} 个集合'],
-  leaderless: ['{n} of {total} shards has no leader | {n} of {total} shards have no leader', '{total} 个分片中有 {n} 个没有 leader'],
+  leaderless: [
+    '{n} of {total} shards has no leader | {n} of {total} shards have no leader',
+    '{total} 个分片中有 {n} 个没有 leader',
+  ],
   led: ['{n} shard has a leader | {n} shards have a leader', '{n} 个分片有 leader'],
   messages: ['{n} message | {n} messages', '{n} 条消息'],
   overseer: ['overseer', 'overseer'],
@@ -27,20 +30,42 @@ const state = ['State', '状态', 'text'] as const;
 
 export const TABLES = {
   nodes: {
-    key: 'nodes', title: ['Solr nodes', 'Solr 节点'],
-    columns: { name: ['Name', '名称', 'mono'], state, ageMs: ['Up for', '已在线', 'span'], leads: ['Leads', 'Leader 数', 'bar'], holds: ['Replicas', '副本数', 'bar'] },
+    key: 'nodes',
+    title: ['Solr nodes', 'Solr 节点'],
+    columns: {
+      name: ['Name', '名称', 'mono'],
+      state,
+      ageMs: ['Up for', '已在线', 'span'],
+      leads: ['Leads', 'Leader 数', 'bar'],
+      holds: ['Replicas', '副本数', 'bar'],
+    },
   },
   shards: {
-    key: 'shards', title: ['Shards', '分片'], subsets: { leaderless: ['No leader', '无 leader'], degraded: ['Degraded', '已降级'] },
-    columns: { collection, shard: ['Shard', '分片', 'mono'], replicas: ['Replicas', '副本', 'copies'], leader: ['Leader', 'Leader', 'mono'] },
+    key: 'shards',
+    title: ['Shards', '分片'],
+    subsets: { leaderless: ['No leader', '无 leader'], degraded: ['Degraded', '已降级'] },
+    columns: {
+      collection,
+      shard: ['Shard', '分片', 'mono'],
+      replicas: ['Replicas', '副本', 'copies'],
+      leader: ['Leader', 'Leader', 'mono'],
+    },
   },
   replicas: {
-    key: 'replicas', title: ['Replicas', '副本'], subsets: { down: ['Not active', '不活跃'] },
+    key: 'replicas',
+    title: ['Replicas', '副本'],
+    subsets: { down: ['Not active', '不活跃'] },
     columns: { core: ['Core', 'Core', 'mono'], on: ['On', '所在节点', 'mono'], type: ['Type', '类型', 'text'], state },
   },
   collections: {
-    key: 'collections', title: ['Collections', '集合'],
-    columns: { collection, config: ['Config set', '配置集', 'mono'], aliases: ['Aliases', '别名', 'mono'], shards: ['Shards', '分片数', 'number'] },
+    key: 'collections',
+    title: ['Collections', '集合'],
+    columns: {
+      collection,
+      config: ['Config set', '配置集', 'mono'],
+      aliases: ['Aliases', '别名', 'mono'],
+      shards: ['Shards', '分片数', 'number'],
+    },
   },
 } as const;
 
@@ -48,82 +73,204 @@ export const FINDINGS = {
   nodeGone: {
     tone: 'wrong',
     title: ['{nodes} is not among the live nodes | {nodes} are not among the live nodes', '{nodes} 不在 live_nodes 中'],
-    text: ['Replicas there are down, even where state.json still says active ({active} of {replicas}).', '其上有 {replicas} 个副本。state.json 仍把其中 {active} 个记为 active，但这只对在线节点有效。'],
+    text: [
+      'Replicas there are down, even where state.json still says active ({active} of {replicas}).',
+      '其上有 {replicas} 个副本。state.json 仍把其中 {active} 个记为 active，但这只对在线节点有效。',
+    ],
     steps: [
-      ['Start it under the same name and port: its replicas recover by themselves.', '以相同的名称和端口启动它，副本会自动恢复。'],
-      ['If it is gone for good, remove each of its replicas, and add others with ADDREPLICA.', '若已永久下线，逐个移除其副本，再用 ADDREPLICA 补充。', 'curl {url}'],
+      [
+        'Start it under the same name and port: its replicas recover by themselves.',
+        '以相同的名称和端口启动它，副本会自动恢复。',
+      ],
+      [
+        'If it is gone for good, remove each of its replicas, and add others with ADDREPLICA.',
+        '若已永久下线，逐个移除其副本，再用 ADDREPLICA 补充。',
+        'curl {url}',
+      ],
     ],
   },
   noLeader: {
     tone: 'wrong',
     title: ['Shard {names} has no leader | Shards {names} have no leader', '分片 {names} 没有 leader'],
-    text: ['Updates and recoveries fail with “No registered leader was found”.', '写入和恢复会报“No registered leader was found”。'],
+    text: [
+      'Updates and recoveries fail with “No registered leader was found”.',
+      '写入和恢复会报“No registered leader was found”。',
+    ],
     steps: [
       ['Start the node of the last leader: nothing is lost then.', '启动最后的 leader 所在的节点，这样不会丢失数据。'],
-      ['Or make a live replica lead. The updates that it lacks are lost.', '或强制在线的副本成为 leader。它缺少的更新将丢失。', 'curl {url}'],
+      [
+        'Or make a live replica lead. The updates that it lacks are lost.',
+        '或强制在线的副本成为 leader。它缺少的更新将丢失。',
+        'curl {url}',
+      ],
     ],
   },
   noOverseer: {
     tone: 'wrong',
     title: ['There is no overseer', '没有 overseer'],
     text: ['States are not updated, and the Collections API times out.', '集群状态不再更新，Collections API 会超时。'],
-    steps: [['Restart the node with the lowest number in overseer_elect/election; if that is empty, any node.', '重启 overseer_elect/election 中序号最小的节点；若为空，重启任一节点。']],
+    steps: [
+      [
+        'Restart the node with the lowest number in overseer_elect/election; if that is empty, any node.',
+        '重启 overseer_elect/election 中序号最小的节点；若为空，重启任一节点。',
+      ],
+    ],
   },
   noConfig: {
     tone: 'wrong',
     title: ['The config set of {names} is missing | The config sets of {names} are missing', '{names} 的配置集不存在'],
-    text: ['{configs} has no {config}: cores fail to load. It may have been uploaded without Solr’s chroot.', '{configs} 下没有 {config}，core 将无法加载。上传时可能漏掉了 Solr 的 chroot。'],
-    steps: [['Upload it, with the chroot, and reload the collection.', '带上 chroot 重新上传，然后重新加载集合。', 'bin/solr zk upconfig -n {config} -d FOLDER -z {zk}']],
+    text: [
+      '{configs} has no {config}: cores fail to load. It may have been uploaded without Solr’s chroot.',
+      '{configs} 下没有 {config}，core 将无法加载。上传时可能漏掉了 Solr 的 chroot。',
+    ],
+    steps: [
+      [
+        'Upload it, with the chroot, and reload the collection.',
+        '带上 chroot 重新上传，然后重新加载集合。',
+        'bin/solr zk upconfig -n {config} -d FOLDER -z {zk}',
+      ],
+    ],
   },
   brokenAlias: {
     tone: 'wrong',
-    title: ['Alias {names} points to a missing collection | Aliases {names} point to missing collections', '别名 {names} 指向不存在的集合'],
+    title: [
+      'Alias {names} points to a missing collection | Aliases {names} point to missing collections',
+      '别名 {names} 指向不存在的集合',
+    ],
     text: ['There is no {lacks}. CREATEALIAS points it elsewhere.', '{lacks} 不存在。可用 CREATEALIAS 重新指向。'],
   },
   notActive: {
     tone: 'risky',
-    title: ['{n} replica on a live node is not active | {n} replicas on live nodes are not active', '在线节点上有 {n} 个副本不活跃'],
-    text: ['{name} is “{state}” and answers no queries. solr.log on {node} says why.', '{name} 的状态是“{state}”，不响应查询。原因见 {node} 的 solr.log。'],
+    title: [
+      '{n} replica on a live node is not active | {n} replicas on live nodes are not active',
+      '在线节点上有 {n} 个副本不活跃',
+    ],
+    text: [
+      '{name} is “{state}” and answers no queries. solr.log on {node} says why.',
+      '{name} 的状态是“{state}”，不响应查询。原因见 {node} 的 solr.log。',
+    ],
   },
   longQueue: {
     tone: 'risky',
     title: ['{count} messages wait for the overseer', '{count} 条消息在等待 overseer 处理'],
     text: ['It does not keep up, so the states shown here are late.', '它处理不过来，因此这里显示的状态有滞后。'],
-    steps: [['Ask what it does. If the queue does not shrink, restart its node: another takes over.', '查看其状态。若队列不缩短，重启其节点，其他节点会接任。', 'curl {url}']],
+    steps: [
+      [
+        'Ask what it does. If the queue does not shrink, restart its node: another takes over.',
+        '查看其状态。若队列不缩短，重启其节点，其他节点会接任。',
+        'curl {url}',
+      ],
+    ],
   },
   sameNode: {
     tone: 'risky',
-    title: ['Shard {names} has two replicas on one node | Shards {names} have two replicas on one node', '分片 {names} 有两个副本在同一节点上'],
+    title: [
+      'Shard {names} has two replicas on one node | Shards {names} have two replicas on one node',
+      '分片 {names} 有两个副本在同一节点上',
+    ],
     text: ['They fail together. MOVEREPLICA takes one elsewhere.', '它们会同时失效。可用 MOVEREPLICA 迁走一个。'],
   },
   unusedConfig: {
     tone: 'note',
-    title: ['No collection uses the config set {names} | No collection uses the config sets {names}', '配置集 {names} 未被任何集合使用'],
+    title: [
+      'No collection uses the config set {names} | No collection uses the config sets {names}',
+      '配置集 {names} 未被任何集合使用',
+    ],
     text: ['An edit there changes nothing.', '修改它不会产生任何效果。'],
   },
 } as const;
 
 export const NODES: readonly NodeKind[] = [
   ['', ['The root of a SolrCloud cluster, as ZK_HOST names it.', 'SolrCloud 集群的根节点，即 ZK_HOST 所指的位置。']],
-  ['live_nodes/**', ['A Solr node is alive while it stands in live_nodes, whatever state.json says.', 'Solr 节点在 live_nodes 中才算在线，与 state.json 的记录无关。']],
+  [
+    'live_nodes/**',
+    [
+      'A Solr node is alive while it stands in live_nodes, whatever state.json says.',
+      'Solr 节点在 live_nodes 中才算在线，与 state.json 的记录无关。',
+    ],
+  ],
   ['collections', ['One node for each collection.', '每个集合对应一个节点。']],
-  ['collections/{name}', ['The collection {name}. Its shards and replicas stand in state.json.', '集合 {name}。其分片和副本记录在 state.json 中。']],
-  ['collections/{name}/state.json', ['Shards, replicas and leaders of {name}. Solr may overwrite an edit: use the Collections API.', '{name} 的分片、副本和 leader。手工修改可能被覆盖：请用 Collections API。']],
-  ['collections/*/state.json/*', ['Replica, version and state: Active, Down, Recovering or Failed; L is the leader. It overrides the JSON.', '副本、版本和状态：A 活跃，D 停止，R 恢复中，F 失败；L 为 leader。优先于 JSON。']],
-  ['collections/{name}/leaders/**', ['Where the leader of each shard of {name} registers.', '{name} 各分片的 leader 在此注册。']],
-  ['collections/{name}/leader_elect/**', ['Replicas of {name} in line to lead their shard; the lowest number is first.', '{name} 的副本在此排队竞选 leader，序号最小者优先。']],
-  ['collections/{name}/terms/**', ['How current each replica of {name} is. Only one with the highest term may lead.', '{name} 各副本的新旧程度。只有 term 最高的才能成为 leader。']],
+  [
+    'collections/{name}',
+    [
+      'The collection {name}. Its shards and replicas stand in state.json.',
+      '集合 {name}。其分片和副本记录在 state.json 中。',
+    ],
+  ],
+  [
+    'collections/{name}/state.json',
+    [
+      'Shards, replicas and leaders of {name}. Solr may overwrite an edit: use the Collections API.',
+      '{name} 的分片、副本和 leader。手工修改可能被覆盖：请用 Collections API。',
+    ],
+  ],
+  [
+    'collections/*/state.json/*',
+    [
+      'Replica, version and state: Active, Down, Recovering or Failed; L is the leader. It overrides the JSON.',
+      '副本、版本和状态：A 活跃，D 停止，R 恢复中，F 失败；L 为 leader。优先于 JSON。',
+    ],
+  ],
+  [
+    'collections/{name}/leaders/**',
+    ['Where the leader of each shard of {name} registers.', '{name} 各分片的 leader 在此注册。'],
+  ],
+  [
+    'collections/{name}/leader_elect/**',
+    [
+      'Replicas of {name} in line to lead their shard; the lowest number is first.',
+      '{name} 的副本在此排队竞选 leader，序号最小者优先。',
+    ],
+  ],
+  [
+    'collections/{name}/terms/**',
+    [
+      'How current each replica of {name} is. Only one with the highest term may lead.',
+      '{name} 各副本的新旧程度。只有 term 最高的才能成为 leader。',
+    ],
+  ],
   ['collections/{name}/counter', ['Numbers the replicas of {name}.', '为 {name} 的副本编号。']],
-  ['collections/{name}/collectionprops.json', ['Properties of {name}, set by COLLECTIONPROP.', '{name} 的属性，由 COLLECTIONPROP 设置。']],
-  ['configs/{name}/**', ['The config set {name}. Reload its collections after an edit.', '配置集 {name}。修改后请重新加载使用它的集合。']],
+  [
+    'collections/{name}/collectionprops.json',
+    ['Properties of {name}, set by COLLECTIONPROP.', '{name} 的属性，由 COLLECTIONPROP 设置。'],
+  ],
+  [
+    'configs/{name}/**',
+    ['The config set {name}. Reload its collections after an edit.', '配置集 {name}。修改后请重新加载使用它的集合。'],
+  ],
   ['configs', ['Config sets: schemas and solrconfig.xml.', '配置集：schema 和 solrconfig.xml。']],
-  ['overseer_elect/leader', ['Names the overseer, which writes the cluster’s state.', '记录 overseer，集群状态由它写入。']],
-  ['overseer_elect/**', ['Nodes in line to be overseer; the lowest number is first.', '排队竞选 overseer 的节点，序号最小者优先。']],
-  ['overseer/*queue*/**', ['Work that waits for the overseer; nearly empty when all is well.', '等待 overseer 处理的任务，正常时几乎为空。']],
-  ['overseer/**', ['The overseer’s work, and results of async requests, which DELETESTATUS clears.', 'Overseer 的任务及异步请求的结果，后者可用 DELETESTATUS 清除。']],
-  ['security.json', ['Users, hashes of passwords and permissions. All nodes follow an edit at once.', '用户、密码哈希和权限。修改后所有节点立即生效。'], 'secret'],
+  [
+    'overseer_elect/leader',
+    ['Names the overseer, which writes the cluster’s state.', '记录 overseer，集群状态由它写入。'],
+  ],
+  [
+    'overseer_elect/**',
+    ['Nodes in line to be overseer; the lowest number is first.', '排队竞选 overseer 的节点，序号最小者优先。'],
+  ],
+  [
+    'overseer/*queue*/**',
+    ['Work that waits for the overseer; nearly empty when all is well.', '等待 overseer 处理的任务，正常时几乎为空。'],
+  ],
+  [
+    'overseer/**',
+    [
+      'The overseer’s work, and results of async requests, which DELETESTATUS clears.',
+      'Overseer 的任务及异步请求的结果，后者可用 DELETESTATUS 清除。',
+    ],
+  ],
+  [
+    'security.json',
+    [
+      'Users, hashes of passwords and permissions. All nodes follow an edit at once.',
+      '用户、密码哈希和权限。修改后所有节点立即生效。',
+    ],
+    'secret',
+  ],
   ['aliases.json', ['Other names for collections.', '集合的别名。']],
   ['clusterprops.json', ['Properties of the cluster, such as urlScheme.', '集群属性，例如 urlScheme。']],
   ['clusterstate.json', ['The state of collections in the old, shared format.', '旧的共享格式的集合状态。']],
-  ['{roles.json,node_roles}/**', ['Which nodes hold data, and which are preferred as overseer.', '哪些节点存放数据，哪些优先作为 overseer。']],
+  [
+    '{roles.json,node_roles}/**',
+    ['Which nodes hold data, and which are preferred as overseer.', '哪些节点存放数据，哪些优先作为 overseer。'],
+  ],
 ];

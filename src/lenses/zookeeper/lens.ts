@@ -11,7 +11,10 @@ import type { Tree } from '../kit/tree.ts';
 import { FINDINGS, NODES, QUESTIONS, TABLES, WORDS } from './texts.ts';
 
 const NEARLY_FULL = 0.8;
-const MEASURES = [['count', 'countHardLimit'], ['bytes', 'byteHardLimit']] as const;
+const MEASURES = [
+  ['count', 'countHardLimit'],
+  ['bytes', 'byteHardLimit'],
+] as const;
 const finding = findingsBy(FINDINGS);
 
 /** One measure of one quota. */
@@ -27,12 +30,26 @@ interface Limit {
   readonly isOrphan: boolean;
 }
 
-const useOf = ({ measure, used = 0, most }: Limit) => ({ use: measure === 'count' ? say(WORDS.ofNodes, { used, most }) : say(WORDS.ofBytes, { used: size(used), most: size(most) }) });
+const useOf = ({ measure, used = 0, most }: Limit) => ({
+  use:
+    measure === 'count'
+      ? say(WORDS.ofNodes, { used, most })
+      : say(WORDS.ofBytes, { used: size(used), most: size(most) }),
+});
 
 export const zooKeeper: Lens = {
-  id: 'zookeeper', name: 'ZooKeeper', usual: ['zookeeper'], telltales: [], nodes: NODES,
+  id: 'zookeeper',
+  name: 'ZooKeeper',
+  usual: ['zookeeper'],
+  telltales: [],
+  nodes: NODES,
 
-  recognise: (tree, names) => Promise.resolve(tree.root === '/zookeeper' && names.includes('quota') ? { certain: true, brief: say(WORDS.brief), ordinary: true } : null),
+  recognise: (tree, names) =>
+    Promise.resolve(
+      tree.root === '/zookeeper' && names.includes('quota')
+        ? { certain: true, brief: say(WORDS.brief), ordinary: true }
+        : null,
+    ),
 
   async read(tree) {
     const config = await tree.read('config');
@@ -43,17 +60,41 @@ export const zooKeeper: Lens = {
     const limits = (await readLimits(tree)).sort((a, b) => b.share - a.share);
     const [fullest] = limits;
     return {
-      headline: tree.reader.isWhole ? counted([WORDS.members, members.length || undefined], [WORDS.quotas, new Set(limits.map(({ name }) => name)).size]) : null,
+      headline: tree.reader.isWhole
+        ? counted(
+            [WORDS.members, members.length || undefined],
+            [WORDS.quotas, new Set(limits.map(({ name }) => name)).size],
+          )
+        : null,
       findings: [...quotaFindings(limits), ...memberFindings(members, spare === undefined ? 0 : voters)],
       answers: [
         answerTo(QUESTIONS.spare, config?.text === '' ? say(WORDS.alone) : spare?.toString(), config?.path),
-        answerTo(QUESTIONS.fullest, fullest ? say(WORDS.fullest, { name: fullest.name, ...useOf(fullest) }) : namesOr([], tree.reader.isWhole), fullest?.path),
+        answerTo(
+          QUESTIONS.fullest,
+          fullest ? say(WORDS.fullest, { name: fullest.name, ...useOf(fullest) }) : namesOr([], tree.reader.isWhole),
+          fullest?.path,
+        ),
       ],
       tables: [
-        tableOf(TABLES.members, members, ({ id, votes, hosts, client }) =>
-          ({ path: CONFIG_PATH, cells: { server: String(id), role: say(votes ? WORDS.participant : WORDS.observer), host: hosts.join(', '), clientPort: client?.port.toString() } })),
+        tableOf(TABLES.members, members, ({ id, votes, hosts, client }) => ({
+          path: CONFIG_PATH,
+          cells: {
+            server: String(id),
+            role: say(votes ? WORDS.participant : WORDS.observer),
+            host: hosts.join(', '),
+            clientPort: client?.port.toString(),
+          },
+        })),
         tableOf(TABLES.quotas, limits, ({ name, path, measure, isHard, most, used, share }) => ({
-          path, cells: { of: name, measure: say(WORDS[measure]), kind: say(isHard ? WORDS.hard : WORDS.soft), used, limit: most, percent: used === undefined ? null : Math.round(100 * share) },
+          path,
+          cells: {
+            of: name,
+            measure: say(WORDS[measure]),
+            kind: say(isHard ? WORDS.hard : WORDS.soft),
+            used,
+            limit: most,
+            percent: used === undefined ? null : Math.round(100 * share),
+          },
         })),
       ],
     };
@@ -83,17 +124,34 @@ async function limitsOf(tree: Tree, name: string, path: string): Promise<Limit[]
     const isHard = (limits.get(hard) ?? -1) >= 0;
     const most = limits.get(isHard ? hard : measure) ?? -1;
     const used = stats.get(measure);
-    return most < 0 ? [] : [{ name, path, measure, isHard, most, used, isOrphan, share: (used ?? 0) / Math.max(1, most) }];
+    return most < 0
+      ? []
+      : [{ name, path, measure, isHard, most, used, isOrphan, share: (used ?? 0) / Math.max(1, most) }];
   });
 }
 
 function quotaFindings(limits: readonly Limit[]): LensFinding[] {
   const isOver = ({ isHard, share }: Limit): boolean => (isHard ? share >= 1 : share > 1);
   return [
-    ...finding('hardLimit', limits.filter((limit) => limit.isHard && isOver(limit)), useOf),
-    ...finding('softLimit', limits.filter((limit) => !limit.isHard && isOver(limit)), useOf),
-    ...finding('nearLimit', limits.filter((limit) => limit.share > NEARLY_FULL && !isOver(limit)), useOf),
-    ...finding('orphanQuota', limits.filter(({ isOrphan }) => isOrphan)),
+    ...finding(
+      'hardLimit',
+      limits.filter((limit) => limit.isHard && isOver(limit)),
+      useOf,
+    ),
+    ...finding(
+      'softLimit',
+      limits.filter((limit) => !limit.isHard && isOver(limit)),
+      useOf,
+    ),
+    ...finding(
+      'nearLimit',
+      limits.filter((limit) => limit.share > NEARLY_FULL && !isOver(limit)),
+      useOf,
+    ),
+    ...finding(
+      'orphanQuota',
+      limits.filter(({ isOrphan }) => isOrphan),
+    ),
   ];
 }
 
@@ -103,6 +161,9 @@ function memberFindings(members: readonly EnsembleMember[], voters: number): Len
   return [
     ...finding('noSpare', members.length > 1 && [1, 2].includes(voters) ? subjects : [], facts),
     ...finding('evenVoters', voters > 2 && voters % 2 === 0 ? subjects : [], facts),
-    ...finding('anyAddress', members.length > 1 ? subjects.filter(({ hosts }) => hosts.some((host) => ANY_HOST.has(host))) : []),
+    ...finding(
+      'anyAddress',
+      members.length > 1 ? subjects.filter(({ hosts }) => hosts.some((host) => ANY_HOST.has(host))) : [],
+    ),
   ];
 }

@@ -25,14 +25,25 @@ export const QUESTIONS = {
 
 export const TABLES = {
   members: {
-    key: 'members', title: ['Members', '成员'],
-    columns: { server: ['Server', '服务器', 'text'], role: ['Role', '角色', 'text'], host: ['Host', '主机', 'mono'], clientPort: ['Client port', '客户端端口', 'mono'] },
+    key: 'members',
+    title: ['Members', '成员'],
+    columns: {
+      server: ['Server', '服务器', 'text'],
+      role: ['Role', '角色', 'text'],
+      host: ['Host', '主机', 'mono'],
+      clientPort: ['Client port', '客户端端口', 'mono'],
+    },
   },
   quotas: {
-    key: 'quotas', title: ['Quotas', '配额'],
+    key: 'quotas',
+    title: ['Quotas', '配额'],
     columns: {
-      of: ['Path', '路径', 'mono'], measure: ['Counts', '计量', 'text'], kind: ['Kind', '类型', 'text'], used: ['Used', '已用', 'number'],
-      limit: ['Limit', '上限', 'number'], percent: ['Percent', '百分比', 'bar'],
+      of: ['Path', '路径', 'mono'],
+      measure: ['Counts', '计量', 'text'],
+      kind: ['Kind', '类型', 'text'],
+      used: ['Used', '已用', 'number'],
+      limit: ['Limit', '上限', 'number'],
+      percent: ['Percent', '百分比', 'bar'],
     },
   },
 } as const;
@@ -41,24 +52,40 @@ export const FINDINGS = {
   hardLimit: {
     tone: 'wrong',
     title: ['The hard quota of {names} is used up', '{names} 的硬配额已用尽'],
-    text: ['{name} has {use}. With enforceQuota=true, servers refuse more with QuotaExceeded; without it they only log.', '{name} 已用 {use}。enforceQuota=true 时服务器以 QuotaExceeded 拒绝写入，否则只记日志。'],
+    text: [
+      '{name} has {use}. With enforceQuota=true, servers refuse more with QuotaExceeded; without it they only log.',
+      '{name} 已用 {use}。enforceQuota=true 时服务器以 QuotaExceeded 拒绝写入，否则只记日志。',
+    ],
   },
   softLimit: {
     tone: 'risky',
     title: ['The soft quota of {names} is exceeded', '{names} 已超出软配额'],
-    text: ['{name} has {use}. Servers only log a warning; a hard quota (since 3.7) with enforceQuota=true stops writers.', '{name} 已用 {use}。服务器只记录警告；硬配额（3.7 起）加 enforceQuota=true 才会阻止写入。'],
+    text: [
+      '{name} has {use}. Servers only log a warning; a hard quota (since 3.7) with enforceQuota=true stops writers.',
+      '{name} 已用 {use}。服务器只记录警告；硬配额（3.7 起）加 enforceQuota=true 才会阻止写入。',
+    ],
   },
-  nearLimit: { tone: 'risky', title: ['The quota of {names} is nearly used up', '{names} 的配额即将用尽'], text: ['{name} has {use}.', '{name} 已用 {use}。'] },
+  nearLimit: {
+    tone: 'risky',
+    title: ['The quota of {names} is nearly used up', '{names} 的配额即将用尽'],
+    text: ['{name} has {use}.', '{name} 已用 {use}。'],
+  },
   orphanQuota: {
     tone: 'note',
     title: ['A quota is left on {names}, which no longer exists', '{names} 已不存在，但配额仍在'],
-    text: ['It counts again for a new node of that name, and forbids quotas above and below it.', '它会对同名的新节点再次生效，并使其上下级无法设置配额。'],
+    text: [
+      'It counts again for a new node of that name, and forbids quotas above and below it.',
+      '它会对同名的新节点再次生效，并使其上下级无法设置配额。',
+    ],
     steps: [['In zkCli:', '在 zkCli 中执行：', 'delquota {name}']],
   },
   noSpare: {
     tone: 'risky',
     title: ['No voter may fail', '任何投票成员都不能故障'],
-    text: ['Voters: {voters} of {total} members. It takes three to outlive one; observers do not count.', '{total} 个成员中有 {voters} 个投票。至少三个才能容忍一个故障；观察者不算。'],
+    text: [
+      'Voters: {voters} of {total} members. It takes three to outlive one; observers do not count.',
+      '{total} 个成员中有 {voters} 个投票。至少三个才能容忍一个故障；观察者不算。',
+    ],
   },
   evenVoters: {
     tone: 'note',
@@ -67,15 +94,45 @@ export const FINDINGS = {
   },
   anyAddress: {
     tone: 'risky',
-    title: ['Server {names} has a wildcard as its address | Servers {names} have a wildcard as their address', '服务器 {names} 的地址是通配地址'],
-    text: ['With reconfigEnabled the others take over 0.0.0.0 and cannot reach it. Give its name, and set quorumListenOnAllIPs=true.', '开启 reconfigEnabled 后其他成员会采用 0.0.0.0 而连不上它。请填写主机名并设置 quorumListenOnAllIPs=true。'],
+    title: [
+      'Server {names} has a wildcard as its address | Servers {names} have a wildcard as their address',
+      '服务器 {names} 的地址是通配地址',
+    ],
+    text: [
+      'With reconfigEnabled the others take over 0.0.0.0 and cannot reach it. Give its name, and set quorumListenOnAllIPs=true.',
+      '开启 reconfigEnabled 后其他成员会采用 0.0.0.0 而连不上它。请填写主机名并设置 quorumListenOnAllIPs=true。',
+    ],
   },
 } as const;
 
 export const NODES: readonly NodeKind[] = [
   ['', ['ZooKeeper’s own nodes. They cannot be deleted.', 'ZooKeeper 自身的节点，无法删除。']],
-  ['config', ['The members of the ensemble; empty on a server alone. Change it with reconfig.', '集群成员；单机时为空。请用 reconfig 修改。']],
-  ['quota/**/zookeeper_limits', ['The most nodes (count) and bytes for this path; -1 is no limit.', '该路径的节点数（count）和字节数上限；-1 表示不限。']],
-  ['quota/**/zookeeper_stats', ['The nodes and bytes that this path has now, counted by the server.', '该路径当前的节点数和字节数，由服务器统计。']],
-  ['quota/**', ['Quotas: each path that has one is repeated below /zookeeper/quota.', '配额：每个设有配额的路径都在 /zookeeper/quota 下有对应节点。']],
+  [
+    'config',
+    [
+      'The members of the ensemble; empty on a server alone. Change it with reconfig.',
+      '集群成员；单机时为空。请用 reconfig 修改。',
+    ],
+  ],
+  [
+    'quota/**/zookeeper_limits',
+    [
+      'The most nodes (count) and bytes for this path; -1 is no limit.',
+      '该路径的节点数（count）和字节数上限；-1 表示不限。',
+    ],
+  ],
+  [
+    'quota/**/zookeeper_stats',
+    [
+      'The nodes and bytes that this path has now, counted by the server.',
+      '该路径当前的节点数和字节数，由服务器统计。',
+    ],
+  ],
+  [
+    'quota/**',
+    [
+      'Quotas: each path that has one is repeated below /zookeeper/quota.',
+      '配额：每个设有配额的路径都在 /zookeeper/quota 下有对应节点。',
+    ],
+  ],
 ];

@@ -38,7 +38,15 @@ type Findings = HealthFinding[] | null;
 
 const NEARLY = 0.8;
 const VOTERS_MAX = 7;
-const SHARED_SETTINGS = ['tickTime', 'initLimit', 'syncLimit', 'maxClientCnxns', 'minSessionTimeout', 'maxSessionTimeout', 'membership'];
+const SHARED_SETTINGS = [
+  'tickTime',
+  'initLimit',
+  'syncLimit',
+  'maxClientCnxns',
+  'minSessionTimeout',
+  'maxSessionTimeout',
+  'membership',
+];
 /** Three snapshots with their logs take far less than this, and so many times the data. */
 const PURGED = { bytes: 2e9, factor: 20 };
 const SNAPSHOT_AGE_MS = 7 * DAY;
@@ -50,7 +58,15 @@ function ofEach({ details }: CheckupFacts, judge: (one: ServerDetails, server: s
   const all = details.map((one) => judge(one, one.status.server));
   const found = all.flatMap((findings) => findings ?? []);
   const worst = found.toSorted((a, b) => Number(b.facts['value']) - Number(a.facts['value']))[0];
-  if (worst !== undefined) return [{ ...worst, servers: [...new Set([worst, ...found].filter(({ code }) => code === worst.code).flatMap(({ servers }) => servers))] }];
+  if (worst !== undefined)
+    return [
+      {
+        ...worst,
+        servers: [
+          ...new Set([worst, ...found].filter(({ code }) => code === worst.code).flatMap(({ servers }) => servers)),
+        ],
+      },
+    ];
   return all.length === 0 || all.includes(null) ? null : [];
 }
 
@@ -65,8 +81,11 @@ function voters({ members, details }: CheckupFacts): Findings {
 function hosts({ members }: CheckupFacts): Findings {
   const all = members.filter(({ votes }) => votes).map((member) => member.hosts[0] ?? '');
   if (all.length === 0) return null;
-  return [...tally(all)].filter(([, value]) => value > 1)
-    .map(([host, value]) => findingOf('sameHost', 'risky', [], { host, value, left: all.length - value, all: all.length }));
+  return [...tally(all)]
+    .filter(([, value]) => value > 1)
+    .map(([host, value]) =>
+      findingOf('sameHost', 'risky', [], { host, value, left: all.length - value, all: all.length }),
+    );
 }
 
 function tally(names: readonly string[]): Map<string, number> {
@@ -75,10 +94,22 @@ function tally(names: readonly string[]): Map<string, number> {
   return counts;
 }
 
-function differing(setting: string, details: readonly ServerDetails[], read: (one: ServerDetails) => string | null | undefined): HealthFinding[] {
+function differing(
+  setting: string,
+  details: readonly ServerDetails[],
+  read: (one: ServerDetails) => string | null | undefined,
+): HealthFinding[] {
   const values = [...new Set(details.flatMap((one) => read(one) ?? []))];
-  const listed = values.map((value) => `${value} (${details.filter((one) => read(one) === value).map(({ status }) => status.server).join(', ')})`);
-  return values.length < 2 ? [] : [findingOf('differs', setting === 'membership' ? 'wrong' : 'risky', [], { setting, values: listed.join('; ') })];
+  const listed = values.map(
+    (value) =>
+      `${value} (${details
+        .filter((one) => read(one) === value)
+        .map(({ status }) => status.server)
+        .join(', ')})`,
+  );
+  return values.length < 2
+    ? []
+    : [findingOf('differs', setting === 'membership' ? 'wrong' : 'risky', [], { setting, values: listed.join('; ') })];
 }
 
 function settings({ details }: CheckupFacts): Findings {
@@ -91,32 +122,56 @@ function settings({ details }: CheckupFacts): Findings {
 
 function version({ details }: CheckupFacts): Findings {
   const versions = [...new Set(details.flatMap(({ status }) => status.version ?? []))];
-  return versions.length === 0 ? null : versions.flatMap((release) => {
-    const { faults, mended } = knownFaults(release);
-    return faults.length === 0 ? [] : [findingOf('knownFaults', 'risky', [], { release, faults: faults.join(', '), mended })];
-  });
+  return versions.length === 0
+    ? null
+    : versions.flatMap((release) => {
+        const { faults, mended } = knownFaults(release);
+        return faults.length === 0
+          ? []
+          : [findingOf('knownFaults', 'risky', [], { release, faults: faults.join(', '), mended })];
+      });
 }
 
 function acl({ acls }: CheckupFacts): Findings {
   if (acls === null) return null;
-  const paths = [...acls].filter(([, entries]) => entries.some(({ id, perms }) => id.scheme === 'world' && (perms & ~Perms.READ) !== 0)).map(([path]) => path);
-  return paths.length === 0 ? [] : [{ ...findingOf('openAcl', 'risky', [], { value: paths.length, all: acls.size }), paths }];
+  const paths = [...acls]
+    .filter(([, entries]) => entries.some(({ id, perms }) => id.scheme === 'world' && (perms & ~Perms.READ) !== 0))
+    .map(([path]) => path);
+  return paths.length === 0
+    ? []
+    : [{ ...findingOf('openAcl', 'risky', [], { value: paths.length, all: acls.size }), paths }];
 }
 
 function quotas(facts: CheckupFacts): Findings {
-  return facts.quotas?.flatMap(({ path, limits, used }) => {
-    const shareOf = (amount: number | null, ...bounds: (number | null)[]): number => (amount ?? 0) / Math.max(1, Math.min(...bounds.map((bound) => bound ?? Infinity)));
-    const share = Math.max(shareOf(used.count, limits.count, limits.countHardLimit), shareOf(used.bytes, limits.bytes, limits.byteHardLimit));
-    return share < NEARLY ? [] : [{ ...findingOf('quota', share >= 1 ? 'wrong' : 'risky', [], { path, value: share * 100, unit: 'percent' }), paths: [path] }];
-  }) ?? null;
+  return (
+    facts.quotas?.flatMap(({ path, limits, used }) => {
+      const shareOf = (amount: number | null, ...bounds: (number | null)[]): number =>
+        (amount ?? 0) / Math.max(1, Math.min(...bounds.map((bound) => bound ?? Infinity)));
+      const share = Math.max(
+        shareOf(used.count, limits.count, limits.countHardLimit),
+        shareOf(used.bytes, limits.bytes, limits.byteHardLimit),
+      );
+      return share < NEARLY
+        ? []
+        : [
+            {
+              ...findingOf('quota', share >= 1 ? 'wrong' : 'risky', [], { path, value: share * 100, unit: 'percent' }),
+              paths: [path],
+            },
+          ];
+    }) ?? null
+  );
 }
 
 function clients(one: ServerDetails, server: string): Findings {
   const limit = Number(one.settings?.get('maxClientCnxns'));
   if (limit === 0) return [];
   if (one.clients === null || Number.isNaN(limit)) return null;
-  return [...tally(one.clients.map(({ host }) => host))].filter(([, value]) => value >= limit * NEARLY)
-    .map(([client, value]) => findingOf('clientLimit', value >= limit ? 'wrong' : 'risky', [server], { client, value, limit }));
+  return [...tally(one.clients.map(({ host }) => host))]
+    .filter(([, value]) => value >= limit * NEARLY)
+    .map(([client, value]) =>
+      findingOf('clientLimit', value >= limit ? 'wrong' : 'risky', [server], { client, value, limit }),
+    );
 }
 
 function sessions({ status, clients: all }: ServerDetails, server: string): Findings {
@@ -129,7 +184,9 @@ function sessions({ status, clients: all }: ServerDetails, server: string): Find
   if (Number.isNaN(expired + uptimeMs)) return null;
   // Only a leader ends sessions: a follower's count is from a time as one.
   const ends = status.role === 'leader' || status.role === 'standalone';
-  return ends && expired / Math.max(1, uptimeMs / HOUR) > EXPIRIES_AN_HOUR ? [findingOf('flapping', 'risky', [server], { value: expired })] : [];
+  return ends && expired / Math.max(1, uptimeMs / HOUR) > EXPIRIES_AN_HOUR
+    ? [findingOf('flapping', 'risky', [server], { value: expired })]
+    : [];
 }
 
 function snapshots({ status, snapshotAtMs }: ServerDetails, server: string): Findings {
@@ -142,30 +199,50 @@ function snapshots({ status, snapshotAtMs }: ServerDetails, server: string): Fin
 }
 
 const SETUP: Readonly<Record<Exclude<PointName, RuleName | 'path'>, (facts: CheckupFacts) => Findings>> = {
-  voters, hosts, settings, version, acl, quotas,
+  voters,
+  hosts,
+  settings,
+  version,
+  acl,
+  quotas,
   login: ({ session }) => [findingOf(session === 'loginMissing' ? session : 'loginFailed', 'wrong')],
   clients: (facts) => ofEach(facts, clients),
   sessions: (facts) => ofEach(facts, sessions),
   snapshots: (facts) => ofEach(facts, snapshots),
   listed({ members, status }) {
     if (members.length === 0) return null;
-    return members.length > status.servers.length ? [findingOf('unlisted', 'note', [], { value: status.servers.length, all: members.length })] : [];
+    return members.length > status.servers.length
+      ? [findingOf('unlisted', 'note', [], { value: status.servers.length, all: members.length })]
+      : [];
   },
   words({ status, details }) {
-    const silent = details.filter((one) => one.settings === null || one.clients === null || Number.isNaN(figureOf(one.status, 'watch_count')));
-    const servers = [...status.servers.filter(({ refused }) => refused.includes('srvr')), ...silent.map((one) => one.status)].map(({ server }) => server);
-    return servers.length > 0 ? [findingOf('words', 'note', servers, { setting: WHITELIST })] : details.length === 0 ? null : [];
+    const silent = details.filter(
+      (one) => one.settings === null || one.clients === null || Number.isNaN(figureOf(one.status, 'watch_count')),
+    );
+    const servers = [
+      ...status.servers.filter(({ refused }) => refused.includes('srvr')),
+      ...silent.map((one) => one.status),
+    ].map(({ server }) => server);
+    return servers.length > 0
+      ? [findingOf('words', 'note', servers, { setting: WHITELIST })]
+      : details.length === 0
+        ? null
+        : [];
   },
-  purge: (facts) => ofEach(facts, (_one, server) => {
-    const value = valueOf(facts.sample, server, 'disk');
-    const data = valueOf(facts.sample, server, 'data');
-    if (Number.isNaN(value + data)) return null;
-    return value > PURGED.bytes + PURGED.factor * data ? [findingOf('noPurge', 'risky', [server], { value, unit: 'bytes' })] : [];
-  }),
-  log: (facts) => ofEach(facts, ({ settings: own }, server) => {
-    if (own?.has('dataDir') !== true) return null;
-    return own.get('dataDir') === own.get('dataLogDir') ? [findingOf('sharedLog', 'note', [server])] : [];
-  }),
+  purge: (facts) =>
+    ofEach(facts, (_one, server) => {
+      const value = valueOf(facts.sample, server, 'disk');
+      const data = valueOf(facts.sample, server, 'data');
+      if (Number.isNaN(value + data)) return null;
+      return value > PURGED.bytes + PURGED.factor * data
+        ? [findingOf('noPurge', 'risky', [server], { value, unit: 'bytes' })]
+        : [];
+    }),
+  log: (facts) =>
+    ofEach(facts, ({ settings: own }, server) => {
+      if (own?.has('dataDir') !== true) return null;
+      return own.get('dataDir') === own.get('dataLogDir') ? [findingOf('sharedLog', 'note', [server])] : [];
+    }),
 };
 
 const STATES = ['wrong', 'risky', 'note', 'unknown', 'fine'] as const;
@@ -186,22 +263,34 @@ export function judgeCheckup(rules: Rules, facts: CheckupFacts): CheckupPoint[] 
   const applies = (point: PointName): boolean => {
     // Never called fine: a server takes a wrong digest password without a word.
     if (point === 'login') return facts.session === 'loginFailed' || facts.session === 'loginMissing';
-    return !(isAlone && OF_ENSEMBLES.includes(point)) && (point === 'path' ? rules.paths.length > 0 : isSetup(point) || rules.settings[point].on);
+    return (
+      !(isAlone && OF_ENSEMBLES.includes(point)) &&
+      (point === 'path' ? rules.paths.length > 0 : isSetup(point) || rules.settings[point].on)
+    );
   };
   const findingsOn = (point: PointName): Findings => {
     if (isSetup(point)) return SETUP[point](facts);
-    const found = breaches.filter(({ rule }) => rule === point || (rule === 'unreachable' && point === 'down')).map(({ finding }) => finding);
+    const found = breaches
+      .filter(({ rule }) => rule === point || (rule === 'unreachable' && point === 'down'))
+      .map(({ finding }) => finding);
     // One moment of a figure that jumps about proves nothing yet.
-    if (found.length > 0) return point !== 'path' && RULES[point].lullMs !== undefined ? found.map((each) => ({ ...each, tone: 'risky' })) : found;
+    if (found.length > 0)
+      return point !== 'path' && RULES[point].lullMs !== undefined
+        ? found.map((each) => ({ ...each, tone: 'risky' }))
+        : found;
     if (point === 'path') return facts.paths.size < rules.paths.length ? null : [];
     const { metric } = RULES[point];
-    const told = facts.details.filter(({ status }) => metric === undefined || !Number.isNaN(valueOf(facts.sample, status.server, metric)));
+    const told = facts.details.filter(
+      ({ status }) => metric === undefined || !Number.isNaN(valueOf(facts.sample, status.server, metric)),
+    );
     // Every write passes the leader, so its word on their size is enough.
     return told.length > 0 && (told.length === facts.details.length || point === 'packet') ? [] : null;
   };
-  return POINT_NAMES.filter(applies).map((point): CheckupPoint => {
-    const findings = findingsOn(point);
-    if (findings === null) return { point, state: 'unknown', reason: whyUnknown(point, facts), findings: [] };
-    return { point, state: STATES.find((each) => findings.some(({ tone }) => tone === each)) ?? 'fine', findings };
-  }).sort((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state));
+  return POINT_NAMES.filter(applies)
+    .map((point): CheckupPoint => {
+      const findings = findingsOn(point);
+      if (findings === null) return { point, state: 'unknown', reason: whyUnknown(point, facts), findings: [] };
+      return { point, state: STATES.find((each) => findings.some(({ tone }) => tone === each)) ?? 'fine', findings };
+    })
+    .sort((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state));
 }

@@ -2,15 +2,37 @@
 
 /** For each, the releases that have it: from the first, up to and without the one that mends it. */
 const ADVISORIES: Readonly<Record<string, readonly (readonly [from: string, before: string])[]>> = {
-  'CVE-2026-24308': [['3.8.0', '3.8.6'], ['3.9.0', '3.9.5']],
-  'CVE-2026-24281': [['3.8.0', '3.8.6'], ['3.9.0', '3.9.5']],
+  'CVE-2026-24308': [
+    ['3.8.0', '3.8.6'],
+    ['3.9.0', '3.9.5'],
+  ],
+  'CVE-2026-24281': [
+    ['3.8.0', '3.8.6'],
+    ['3.9.0', '3.9.5'],
+  ],
   'CVE-2025-58457': [['3.9.0', '3.9.4']],
   'CVE-2024-51504': [['3.9.0', '3.9.3']],
-  'CVE-2024-23944': [['3.6.0', '3.8.4'], ['3.9.0', '3.9.2']],
-  'CVE-2023-44981': [['3.4.0', '3.7.2'], ['3.8.0', '3.8.3'], ['3.9.0', '3.9.1']],
-  'CVE-2019-0201': [['3.4.0', '3.4.14'], ['3.5.0', '3.5.5']],
-  'CVE-2018-8012': [['3.4.0', '3.4.10'], ['3.5.0', '3.5.4']],
-  'CVE-2017-5637': [['3.4.0', '3.4.10'], ['3.5.0', '3.5.3']],
+  'CVE-2024-23944': [
+    ['3.6.0', '3.8.4'],
+    ['3.9.0', '3.9.2'],
+  ],
+  'CVE-2023-44981': [
+    ['3.4.0', '3.7.2'],
+    ['3.8.0', '3.8.3'],
+    ['3.9.0', '3.9.1'],
+  ],
+  'CVE-2019-0201': [
+    ['3.4.0', '3.4.14'],
+    ['3.5.0', '3.5.5'],
+  ],
+  'CVE-2018-8012': [
+    ['3.4.0', '3.4.10'],
+    ['3.5.0', '3.5.4'],
+  ],
+  'CVE-2017-5637': [
+    ['3.4.0', '3.4.10'],
+    ['3.5.0', '3.5.3'],
+  ],
 };
 
 /** A number by which releases compare; NaN for what is none. */
@@ -22,6 +44,8 @@ export function releaseOrder(version: string): number {
 /** The advisories on a release, and the nearest release without any. */
 export function knownFaults(version: string): { readonly faults: readonly string[]; readonly mended: string } {
   const own = releaseOrder(version);
-  const faults = Object.entries(ADVISORIES).filter(([, ranges]) => ranges.some(([from, before]) => own >= releaseOrder(from) && own < releaseOrder(before)));
+  const faults = Object.entries(ADVISORIES).filter(([, ranges]) =>
+    ranges.some(([from, before]) => own >= releaseOrder(from) && own < releaseOrder(before)),
+  );
   return { faults: faults.map(([name]) => name), mended: own < releaseOrder('3.9') ? '3.8.6' : '3.9.5' };
 }

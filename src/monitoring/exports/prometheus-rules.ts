@@ -15,10 +15,12 @@ export interface ExportTarget {
 }
 
 const quoted = (text: string): string => JSON.stringify(text);
-const ownOf = ({ job }: ExportTarget, name: string, more = ''): string => `zooscope_${name}{job=${quoted(`${job}-zooscope`)}${more}}`;
+const ownOf = ({ job }: ExportTarget, name: string, more = ''): string =>
+  `zooscope_${name}{job=${quoted(`${job}-zooscope`)}${more}}`;
 const hasProvider = ({ release }: ExportTarget): boolean => releaseOrder(release) >= releaseOrder('3.6');
 /** Before 3.6 servers have no page of their own, and exporters keep the names of mntr. */
-const nameOf = (target: ExportTarget, name: string, more = ''): string => `${hasProvider(target) ? '' : 'zk_'}${name}{job=${quoted(target.job)}${more}}`;
+const nameOf = (target: ExportTarget, name: string, more = ''): string =>
+  `${hasProvider(target) ? '' : 'zk_'}${name}{job=${quoted(target.job)}${more}}`;
 
 /** A query for each metric that can be had of a release, in the metric's unit. */
 export function queriesOf(target: ExportTarget): Partial<Record<MetricName, string>> {
@@ -41,7 +43,8 @@ export function queriesOf(target: ExportTarget): Partial<Record<MetricName, stri
   // 3.10 has version 1 of Prometheus' Java client, which renames counters and the JVM's figures.
   const renamed = releaseOrder(target.release) >= releaseOrder('3.10');
   const counter = (name: string): string => of(renamed ? `${name}_total` : name);
-  const heap = (part: string): string => of(renamed ? `jvm_memory_${part}_bytes` : `jvm_memory_bytes_${part}`, ',area="heap"');
+  const heap = (part: string): string =>
+    of(renamed ? `jvm_memory_${part}_bytes` : `jvm_memory_bytes_${part}`, ',area="heap"');
   const window = `[${WINDOW_MS / MINUTE}m]`;
   const risen = (name: string): string => `(${of(name)} and delta(${of(name)}${window}) > 0)`;
   const mismatches = `increase(${counter('digest_mismatches_count')}${window})`;
@@ -62,7 +65,10 @@ export function queriesOf(target: ExportTarget): Partial<Record<MetricName, stri
 }
 
 const VALUES: Readonly<Record<Unit, string>> = {
-  count: '{{ $value | printf "%.0f" }}', ms: '{{ $value | printf "%.0f" }} ms', percent: '{{ $value | printf "%.0f" }}%', bytes: '{{ $value | humanize }}B',
+  count: '{{ $value | printf "%.0f" }}',
+  ms: '{{ $value | printf "%.0f" }} ms',
+  percent: '{{ $value | printf "%.0f" }}%',
+  bytes: '{{ $value | humanize }}B',
 };
 
 function textOf(code: FindingCode, unit: Unit = 'count'): FindingText {
@@ -74,17 +80,32 @@ function alertsOf(rule: RuleName, limit: number, target: ExportTarget): (readonl
   const up = hasProvider(target) ? nameOf(target, 'up') : ownOf(target, 'up');
   const leaders = nameOf(target, 'synced_followers');
   switch (rule) {
-    case 'unreachable': return [['unreachable', `max by (job) (${up}) == 0`]];
-    case 'down': return [
-      ['down', `${up} == 0 and on (job) max by (job) (${up}) == 1`],
-      ...(hasProvider(target) ? [['missing', `${leaders} + 1 < ${nameOf(target, 'quorum_size')} unless on (job) ${up} == 0`] as const] : []),
-    ];
-    case 'leader': return [
-      ['noLeader', hasProvider(target) ? `count by (job) (${up}) > 1 and max by (job) (${up}) == 1 unless on (job) ${leaders}` : `${ownOf(target, 'has_leader')} == 0`],
-      ['twoLeaders', `count by (job) (${leaders}) > 1`],
-    ];
-    case 'flood': return [['flood', `${ownOf(target, 'busiest_client_requests_per_second')} > ${limit}`]];
-    case 'delivery': return [['probeFailed', `${ownOf(target, 'probe_success')} == 0`], ['probeSlow', `${queriesOf(target).probe} > ${limit}`]];
+    case 'unreachable':
+      return [['unreachable', `max by (job) (${up}) == 0`]];
+    case 'down':
+      return [
+        ['down', `${up} == 0 and on (job) max by (job) (${up}) == 1`],
+        ...(hasProvider(target)
+          ? [['missing', `${leaders} + 1 < ${nameOf(target, 'quorum_size')} unless on (job) ${up} == 0`] as const]
+          : []),
+      ];
+    case 'leader':
+      return [
+        [
+          'noLeader',
+          hasProvider(target)
+            ? `count by (job) (${up}) > 1 and max by (job) (${up}) == 1 unless on (job) ${leaders}`
+            : `${ownOf(target, 'has_leader')} == 0`,
+        ],
+        ['twoLeaders', `count by (job) (${leaders}) > 1`],
+      ];
+    case 'flood':
+      return [['flood', `${ownOf(target, 'busiest_client_requests_per_second')} > ${limit}`]];
+    case 'delivery':
+      return [
+        ['probeFailed', `${ownOf(target, 'probe_success')} == 0`],
+        ['probeSlow', `${queriesOf(target).probe} > ${limit}`],
+      ];
     default: {
       const query = queriesOf(target)[rule];
       return query === undefined ? [] : [[rule, `${query} > ${limit}`]];
@@ -92,13 +113,21 @@ function alertsOf(rule: RuleName, limit: number, target: ExportTarget): (readonl
   }
 }
 
-function alertLines(name: string, expr: string, forMs: number, tone: string, { title, next }: Omit<FindingText, 'why'>): string[] {
+function alertLines(
+  name: string,
+  expr: string,
+  forMs: number,
+  tone: string,
+  { title, next }: Omit<FindingText, 'why'>,
+): string[] {
   return [
     `- alert: ZooKeeper${name.charAt(0).toUpperCase()}${name.slice(1)}`,
     `  expr: '${expr.replaceAll("'", "''")}'`,
     `  for: ${Math.round(forMs / SECOND)}s`,
     `  labels: { severity: ${tone === 'wrong' ? 'critical' : 'warning'} }`,
-    '  annotations:', `    summary: ${quoted(title)}`, `    description: ${quoted(next)}`,
+    '  annotations:',
+    `    summary: ${quoted(title)}`,
+    `    description: ${quoted(next)}`,
   ];
 }
 
@@ -108,16 +137,41 @@ export function prometheusRules(rules: Rules, target: ExportTarget): string {
     const { limit, forMs } = rules.settings[rule];
     const alerts = alertsOf(rule, limit, target);
     if (alerts.length === 0) return [`# ${rule}: this release has no figure for it`];
-    return alerts.flatMap(([code, expr]) => alertLines(code, expr, forMs, RULES[rule].tone, textOf(code, RULES[rule].limit?.[1])));
+    return alerts.flatMap(([code, expr]) =>
+      alertLines(code, expr, forMs, RULES[rule].tone, textOf(code, RULES[rule].limit?.[1])),
+    );
   });
-  const broken = { title: 'A path rule is broken: {{ $labels.rule }}', next: 'zooscope check with the same rules names the nodes.' };
+  const broken = {
+    title: 'A path rule is broken: {{ $labels.rule }}',
+    next: 'zooscope check with the same rules names the nodes.',
+  };
   const ofPaths = rules.paths.flatMap(({ text, forMs }, index) =>
-    alertLines(`pathRule${index + 1}`, `${ownOf(target, 'path_rule_broken', `,rule=${quoted(text)}`)} == 1`, forMs, 'wrong', broken));
-  const gone = { title: 'zooscope watch does not answer', next: 'Start it again: lag, probe and path rules are not known meanwhile.' };
-  const ofItself = alertLines('unmonitored', `up{job=${quoted(`${target.job}-zooscope`)}} == 0`, 2 * MINUTE, 'risky', gone);
+    alertLines(
+      `pathRule${index + 1}`,
+      `${ownOf(target, 'path_rule_broken', `,rule=${quoted(text)}`)} == 1`,
+      forMs,
+      'wrong',
+      broken,
+    ),
+  );
+  const gone = {
+    title: 'zooscope watch does not answer',
+    next: 'Start it again: lag, probe and path rules are not known meanwhile.',
+  };
+  const ofItself = alertLines(
+    'unmonitored',
+    `up{job=${quoted(`${target.job}-zooscope`)}} == 0`,
+    2 * MINUTE,
+    'risky',
+    gone,
+  );
   return [
     `# For ZooKeeper ${quoted(target.release)}, scraped by the job ${quoted(target.job)}.`,
     `# zooscope_* comes from "zooscope watch --listen", scraped by the job ${quoted(`${target.job}-zooscope`)}.`,
-    'groups:', `  - name: ${quoted(target.job)}`, '    rules:', ...[...builtIn, ...ofPaths, ...ofItself].map((line) => `      ${line}`), '',
+    'groups:',
+    `  - name: ${quoted(target.job)}`,
+    '    rules:',
+    ...[...builtIn, ...ofPaths, ...ofItself].map((line) => `      ${line}`),
+    '',
   ].join('\n');
 }

@@ -13,7 +13,9 @@ const WIDTH = METRIC_NAMES.length;
 const THINNING = METRIC_NAMES.map((name) => METRICS[name].thin);
 
 const stepOf = ({ atMs }: Sample): number => Math.floor(atMs / THIN_STEP_MS);
-const serversOf = (samples: readonly Sample[]): string[] => [...new Set([...new Set(samples.map(({ servers }) => servers))].reverse().flat())];
+const serversOf = (samples: readonly Sample[]): string[] => [
+  ...new Set([...new Set(samples.map(({ servers }) => servers))].reverse().flat()),
+];
 
 /** Several samples as one, at the time of the last. @param samples at least one @param servers all that they have */
 function merge(samples: readonly Sample[], servers: readonly string[]): Sample {
@@ -26,13 +28,16 @@ function merge(samples: readonly Sample[], servers: readonly string[]): Sample {
         const value = values[index * WIDTH + metric] as number;
         if (Number.isNaN(value)) continue;
         const at = start + metric;
-        merged[at] = THINNING[metric] === 'max' ? Math.max(merged[at] as number, value) : (merged[at] as number) + value;
+        merged[at] =
+          THINNING[metric] === 'max' ? Math.max(merged[at] as number, value) : (merged[at] as number) + value;
         counts[at] = (counts[at] as number) + 1;
       }
     }
   }
   const values: number[] = [];
-  counts.forEach((count, at) => values.push(count === 0 ? NaN : rounded((merged[at] as number) / (THINNING[at % WIDTH] === 'mean' ? count : 1))));
+  counts.forEach((count, at) =>
+    values.push(count === 0 ? NaN : rounded((merged[at] as number) / (THINNING[at % WIDTH] === 'mean' ? count : 1))),
+  );
   return { ...(samples.at(-1) as Sample), joined: samples.every(({ joined }) => joined), servers, values };
 }
 
@@ -80,7 +85,9 @@ export class Timeline {
   quietSinceMs(): number | null {
     const isFirst = ({ joined }: Sample): boolean => !joined;
     const first = this.#raw.findLast(isFirst) ?? this.#thin.findLast(isFirst) ?? this.#thin[0];
-    return first === undefined ? null : Math.max(first.atMs, this.#events.findLast((event) => 'finding' in event)?.atMs ?? 0);
+    return first === undefined
+      ? null
+      : Math.max(first.atMs, this.#events.findLast((event) => 'finding' in event)?.atMs ?? 0);
   }
 
   /** What lies between two moments, thinned to about `pointsMax` points where there are more. */
@@ -89,7 +96,8 @@ export class Timeline {
     const rawFromMs = this.#raw[0]?.atMs ?? Infinity;
     const samples = this.#thin.filter((each) => each.atMs < rawFromMs && within(each)).concat(this.#raw.filter(within));
     const servers = serversOf(samples);
-    const stepMs = samples.length <= pointsMax ? 1 : Math.ceil((toMs - (samples[0]?.atMs ?? fromMs)) / pointsMax / 1000) * 1000;
+    const stepMs =
+      samples.length <= pointsMax ? 1 : Math.ceil((toMs - (samples[0]?.atMs ?? fromMs)) / pointsMax / 1000) * 1000;
     const groups = new Map<number, Sample[]>();
     for (const sample of samples) {
       const step = Math.floor(sample.atMs / stepMs);
@@ -98,7 +106,9 @@ export class Timeline {
     const merged = [...groups.values()].map((group) => merge(group, servers));
     const lines: HealthSpan['lines'] = {};
     METRIC_NAMES.forEach((name, metric) => {
-      const own = servers.map((_server, index) => merged.map(({ values }) => nullIfNaN(values[index * WIDTH + metric] as number)));
+      const own = servers.map((_server, index) =>
+        merged.map(({ values }) => nullIfNaN(values[index * WIDTH + metric] as number)),
+      );
       if (own.some((line) => line.some((value) => value !== null))) lines[name] = own;
     });
     const points = merged.map(({ atMs, joined, leader, epoch }) => ({ atMs, joined, leader, epoch }));
@@ -113,7 +123,14 @@ export class Timeline {
     // Filled one by one, an array holds plain doubles and not an object for each.
     const values = new Array<number>(sample.values.length).fill(NaN);
     sample.values.forEach((value, at) => (values[at] = value));
-    const own = { atMs: sample.atMs, joined: sample.joined, leader: sample.leader, epoch: sample.epoch, servers, values };
+    const own = {
+      atMs: sample.atMs,
+      joined: sample.joined,
+      leader: sample.leader,
+      epoch: sample.epoch,
+      servers,
+      values,
+    };
     list.splice(index + 1, 0, own);
     return own;
   }

@@ -40,12 +40,18 @@ export class Alarms {
 
   /** The worst first, then the oldest; without a leader nothing else matters. */
   get firing(): Alarm[] {
-    const rank = ({ rule, tone }: Alarm): number => (rule === 'unreachable' ? 0 : rule === 'leader' ? 1 : tone === 'wrong' ? 2 : 3);
-    return [...this.#tracked.values()].filter(({ firing }) => firing).map((each) => this.#alarmOf(each)).sort((a, b) => rank(a) - rank(b));
+    const rank = ({ rule, tone }: Alarm): number =>
+      rule === 'unreachable' ? 0 : rule === 'leader' ? 1 : tone === 'wrong' ? 2 : 3;
+    return [...this.#tracked.values()]
+      .filter(({ firing }) => firing)
+      .map((each) => this.#alarmOf(each))
+      .sort((a, b) => rank(a) - rank(b));
   }
 
   get pending(): Alarm[] {
-    return [...this.#tracked.values()].filter(({ firing, breach }) => !firing && !this.#isExplained(breach)).map((each) => this.#alarmOf(each));
+    return [...this.#tracked.values()]
+      .filter(({ firing, breach }) => !firing && !this.#isExplained(breach))
+      .map((each) => this.#alarmOf(each));
   }
 
   /** Nobody is told of this alarm until then, also if it ends and comes back. Null ends the silence. */
@@ -67,7 +73,13 @@ export class Alarms {
       this.#end(tracked, atMs, out);
     }
     for (const breach of breaches) {
-      const tracked = this.#tracked.get(breach.key) ?? { breach, sinceMs: atMs, seenMs: atMs, firing: false, told: null };
+      const tracked = this.#tracked.get(breach.key) ?? {
+        breach,
+        sinceMs: atMs,
+        seenMs: atMs,
+        firing: false,
+        told: null,
+      };
       this.#tracked.set(breach.key, Object.assign(tracked, { breach, seenMs: atMs }));
       if (!tracked.firing && (atMs - tracked.sinceMs < breach.forMs || this.#isExplained(breach))) continue;
       const begin: AlarmNews = { state: 'firing', atMs, alarm: this.#alarmOf(tracked) };
@@ -98,7 +110,12 @@ export class Alarms {
   #isExplained(breach: Breach): boolean {
     return (rowOf(breach).causes ?? []).some((rule) => {
       const cause = this.#tracked.get(rule);
-      return cause?.firing === true && cause.breach.finding.servers.some((server) => server === this.#leader || breach.finding.servers.includes(server));
+      return (
+        cause?.firing === true &&
+        cause.breach.finding.servers.some(
+          (server) => server === this.#leader || breach.finding.servers.includes(server),
+        )
+      );
     });
   }
 
@@ -109,12 +126,19 @@ export class Alarms {
 
 /** Whether what was not seen in this reading is kept all the same. */
 function mayLast({ breach, seenMs, firing }: Tracked, rules: Rules, evidence: Evidence): boolean {
-  const { rule, key, finding: { facts } } = breach;
-  const ruleStands = rule === 'path'
-    ? rules.paths.some(({ text }) => text === key)
-    : rules.settings[rule].on && (facts['limit'] ?? rules.settings[rule].limit) === rules.settings[rule].limit;
+  const {
+    rule,
+    key,
+    finding: { facts },
+  } = breach;
+  const ruleStands =
+    rule === 'path'
+      ? rules.paths.some(({ text }) => text === key)
+      : rules.settings[rule].on && (facts['limit'] ?? rules.settings[rule].limit) === rules.settings[rule].limit;
   if (!ruleStands) return false;
   if (firing && isHidden(breach, evidence)) return true;
   const unmeasuredMs = !isUnmeasured(breach, evidence) ? 0 : firing ? UNMEASURED_MS : UNMEASURED_PENDING_MS;
-  return Math.abs(evidence.sample.atMs - seenMs) < Math.max(rowOf(breach).lullMs ?? 0, firing ? SETTLE_MS : 0, unmeasuredMs);
+  return (
+    Math.abs(evidence.sample.atMs - seenMs) < Math.max(rowOf(breach).lullMs ?? 0, firing ? SETTLE_MS : 0, unmeasuredMs)
+  );
 }

@@ -4,7 +4,15 @@ import type { HealthFinding } from '../../contract/monitoring.ts';
 import { METRICS, valueOf, type Sample } from '../metrics.ts';
 import { isLeaderless, type Reading } from '../sampler.ts';
 import type { FindingCode } from '../words/wording.ts';
-import { RULE_NAMES, RULES, type PathRule, type RuleName, type RuleRow, type Rules, type RuleSetting } from './rules.ts';
+import {
+  RULE_NAMES,
+  RULES,
+  type PathRule,
+  type RuleName,
+  type RuleRow,
+  type Rules,
+  type RuleSetting,
+} from './rules.ts';
 
 export interface Breach {
   readonly key: string;
@@ -14,7 +22,10 @@ export interface Breach {
 }
 
 /** `refused`: the server's answer to the probe's write, which says nothing of its health. */
-export type ProbeResult = { readonly kind: 'delivered'; readonly ms: number } | { readonly kind: 'failed' } | { readonly kind: 'refused'; readonly reason: string };
+export type ProbeResult =
+  | { readonly kind: 'delivered'; readonly ms: number }
+  | { readonly kind: 'failed' }
+  | { readonly kind: 'refused'; readonly reason: string };
 
 /** `found`: the nodes that count, or offend; `paths`: the first of them; `unchecked`: why not all could be looked at. */
 export interface PathResult {
@@ -46,7 +57,12 @@ export interface Evidence extends Pick<Reading, 'status' | 'health'> {
 }
 
 /** A finding of one of the codes that have words. */
-export function findingOf(code: FindingCode, tone: HealthFinding['tone'], servers: readonly string[] = [], facts: HealthFinding['facts'] = {}): HealthFinding {
+export function findingOf(
+  code: FindingCode,
+  tone: HealthFinding['tone'],
+  servers: readonly string[] = [],
+  facts: HealthFinding['facts'] = {},
+): HealthFinding {
   return { code, tone, servers: [...servers], facts, paths: [] };
 }
 
@@ -55,8 +71,14 @@ export function breachesOf(rules: Rules, evidence: Evidence): Breach[] {
   const builtIn = RULE_NAMES.filter((rule) => rules.settings[rule].on).flatMap((rule) => {
     const setting = rules.settings[rule];
     // Each server has its own time to be down: in a rolling restart one always is.
-    const keyOf = ({ code, servers }: HealthFinding): string => (rule === 'down' || code === 'probeFailed' ? [rule, ...servers].join(' ') : rule);
-    return findingsOf(rule, setting, evidence).map((finding): Breach => ({ key: keyOf(finding), rule, forMs: setting.forMs, finding }));
+    const keyOf = ({ code, servers }: HealthFinding): string =>
+      rule === 'down' || code === 'probeFailed' ? [rule, ...servers].join(' ') : rule;
+    return findingsOf(rule, setting, evidence).map((finding): Breach => ({
+      key: keyOf(finding),
+      rule,
+      forMs: setting.forMs,
+      finding,
+    }));
   });
   const ofPaths = rules.paths.flatMap((rule): Breach[] => {
     const finding = pathFinding(rule, evidence.paths.get(rule.text));
@@ -69,7 +91,10 @@ const isUnreached = ({ health }: Evidence): boolean => ['none', 'singleDown', 's
 
 /** Whether a breach that is not seen any more may only be hidden: that is no end of it. */
 export function isHidden({ rule, finding }: Breach, evidence: Evidence): boolean {
-  return rule !== 'unreachable' && (isUnreached(evidence) || (rule === 'down' && isLeaderless(evidence.health) && finding.code !== 'down'));
+  return (
+    rule !== 'unreachable' &&
+    (isUnreached(evidence) || (rule === 'down' && isLeaderless(evidence.health) && finding.code !== 'down'))
+  );
 }
 
 /** Whether the servers of a breach gave no figure this time, as one that had nothing to write gives none for its disk. */
@@ -82,14 +107,26 @@ export function isUnmeasured({ rule, finding: { servers } }: Breach, { sample, p
 function findingsOf(rule: RuleName, { limit }: RuleSetting, evidence: Evidence): HealthFinding[] {
   const { busiest, sample } = evidence;
   switch (rule) {
-    case 'unreachable': return isUnreached(evidence) ? [findingOf('unreachable', 'wrong', sample.servers)] : [];
-    case 'leader': return leaderFindings(evidence);
-    case 'down': return isUnreached(evidence) ? [] : downFindings(evidence);
-    case 'delivery': return probeFindings(limit, evidence);
+    case 'unreachable':
+      return isUnreached(evidence) ? [findingOf('unreachable', 'wrong', sample.servers)] : [];
+    case 'leader':
+      return leaderFindings(evidence);
+    case 'down':
+      return isUnreached(evidence) ? [] : downFindings(evidence);
+    case 'delivery':
+      return probeFindings(limit, evidence);
     case 'flood':
       if (busiest === null || busiest.perSecond <= limit) return [];
-      return [findingOf('flood', RULES.flood.tone, [busiest.server], { client: busiest.client, value: Math.round(busiest.perSecond), limit, unit: 'count' })];
-    default: return limitFindings(rule, RULES[rule], limit, evidence);
+      return [
+        findingOf('flood', RULES.flood.tone, [busiest.server], {
+          client: busiest.client,
+          value: Math.round(busiest.perSecond),
+          limit,
+          unit: 'count',
+        }),
+      ];
+    default:
+      return limitFindings(rule, RULES[rule], limit, evidence);
   }
 }
 
@@ -97,28 +134,50 @@ function leaderFindings({ health, status }: Evidence): HealthFinding[] {
   // Of a server that is asked alone, `up` tells whether it serves.
   const running = health.verdict === 'singleLeaderless' ? 1 : health.up;
   if (isLeaderless(health)) return [findingOf('noLeader', 'wrong', [], { up: running, all: health.all })];
-  const leaders = status.servers.filter(({ role }) => role === 'leader' || role === 'standalone').map(({ server }) => server);
+  const leaders = status.servers
+    .filter(({ role }) => role === 'leader' || role === 'standalone')
+    .map(({ server }) => server);
   return leaders.length > 1 ? [findingOf('twoLeaders', 'wrong', leaders)] : [];
 }
 
 function downFindings({ health, status }: Evidence): HealthFinding[] {
   // Only a refusal shows that nothing runs: a paused server takes no more connections once its backlog is full.
-  const goneCode = (server: string): FindingCode => (/refused/i.test(status.servers.find((each) => each.server === server)?.failure?.message ?? '') ? 'down' : 'noAnswer');
+  const goneCode = (server: string): FindingCode =>
+    /refused/i.test(status.servers.find((each) => each.server === server)?.failure?.message ?? '')
+      ? 'down'
+      : 'noAnswer';
   const facts = { up: health.up, all: health.all };
-  const named = health.notes.flatMap(({ kind, servers }) => servers.map((server) =>
-    findingOf(kind === 'unreachable' ? goneCode(server) : kind, kind === 'unseen' || kind === 'observers' ? 'risky' : 'wrong', [server], facts)));
-  return named.length === 0 && (health.verdict === 'stands' || health.verdict === 'last') ? [findingOf('missing', 'wrong', [], facts)] : named;
+  const named = health.notes.flatMap(({ kind, servers }) =>
+    servers.map((server) =>
+      findingOf(
+        kind === 'unreachable' ? goneCode(server) : kind,
+        kind === 'unseen' || kind === 'observers' ? 'risky' : 'wrong',
+        [server],
+        facts,
+      ),
+    ),
+  );
+  return named.length === 0 && (health.verdict === 'stands' || health.verdict === 'last')
+    ? [findingOf('missing', 'wrong', [], facts)]
+    : named;
 }
 
 function probeFindings(limit: number, evidence: Evidence): HealthFinding[] {
   const refusal = [...evidence.probes.values()].find((result) => result.kind === 'refused');
-  const failed = [...evidence.probes].filter(([, { kind }]) => kind === 'failed').map(([server]) => findingOf('probeFailed', 'wrong', [server]));
+  const failed = [...evidence.probes]
+    .filter(([, { kind }]) => kind === 'failed')
+    .map(([server]) => findingOf('probeFailed', 'wrong', [server]));
   if (refusal !== undefined) return [...failed, findingOf('probeRefused', 'risky', [], { reason: refusal.reason })];
   return [...failed, ...limitFindings('probeSlow', RULES.delivery, limit, evidence)];
 }
 
 /** One finding for all servers that are beyond the limit, the worst first. */
-function limitFindings(code: FindingCode, { metric, tone }: RuleRow, limit: number, { sample, recent }: Evidence): HealthFinding[] {
+function limitFindings(
+  code: FindingCode,
+  { metric, tone }: RuleRow,
+  limit: number,
+  { sample, recent }: Evidence,
+): HealthFinding[] {
   if (metric === undefined) return [];
   const { unit, thin } = METRICS[metric];
   if (thin === 'sum') {
@@ -127,21 +186,31 @@ function limitFindings(code: FindingCode, { metric, tone }: RuleRow, limit: numb
     return value > limit ? [findingOf(code, tone, [], { value, limit, unit })] : [];
   }
   // Errors are counted until a server ends: one that it got over long ago would hide the next.
-  const old = (server: string): number[] => (metric === 'errors' ? recent.map((each) => valueOf(each, server, metric)).filter((count) => count >= 0) : []);
+  const old = (server: string): number[] =>
+    metric === 'errors' ? recent.map((each) => valueOf(each, server, metric)).filter((count) => count >= 0) : [];
   const of = (server: string): number => valueOf(sample, server, metric) - (old(server).sort((a, b) => a - b)[0] ?? 0);
   const beyond = sample.servers.filter((server) => of(server) > limit).sort((a, b) => of(b) - of(a));
   return beyond[0] === undefined ? [] : [findingOf(code, tone, beyond, { value: of(beyond[0]), limit, unit })];
 }
 
 /** @returns null where the rule holds, or has not been looked at */
-export function pathFinding({ text, path, demand, count }: PathRule, result: PathResult | undefined): HealthFinding | null {
+export function pathFinding(
+  { text, path, demand, count }: PathRule,
+  result: PathResult | undefined,
+): HealthFinding | null {
   if (result === undefined) return null;
   const { found, paths, unchecked } = result;
   const facts = { rule: text, path, value: found, limit: count, unit: 'count' };
   if (demand === 'at least' && found >= count) return null;
-  if (result.missing === true) return { ...findingOf('noPath', demand === 'at least' ? 'wrong' : 'risky', [], { rule: text, path }), paths: [path] };
+  if (result.missing === true)
+    return {
+      ...findingOf('noPath', demand === 'at least' ? 'wrong' : 'risky', [], { rule: text, path }),
+      paths: [path],
+    };
   if (demand === 'at most' && found > count) return { ...findingOf('tooMany', 'wrong', [], facts), paths: [path] };
-  if (demand !== 'at least' && found > count) return { ...findingOf('forbidden', 'wrong', [], facts), paths: [...paths] };
-  if (unchecked !== null) return { ...findingOf('unchecked', 'risky', [], { rule: text, path, reason: unchecked }), paths: [path] };
+  if (demand !== 'at least' && found > count)
+    return { ...findingOf('forbidden', 'wrong', [], facts), paths: [...paths] };
+  if (unchecked !== null)
+    return { ...findingOf('unchecked', 'risky', [], { rule: text, path, reason: unchecked }), paths: [path] };
   return demand === 'at least' ? { ...findingOf('tooFew', 'wrong', [], facts), paths: [path] } : null;
 }

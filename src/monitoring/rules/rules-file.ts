@@ -6,7 +6,15 @@ import { EXPECTED } from '../../filter/problem.ts';
 import { pathProblem } from '../../model/zpath.ts';
 import { MINUTE, readValue, writeValue, type Unit } from '../units.ts';
 import { PROBLEMS } from '../words/problems.ts';
-import { DEFAULT_RULES, RULE_NAMES, RULES, type PathRule, type RuleName, type Rules, type RuleSetting } from './rules.ts';
+import {
+  DEFAULT_RULES,
+  RULE_NAMES,
+  RULES,
+  type PathRule,
+  type RuleName,
+  type Rules,
+  type RuleSetting,
+} from './rules.ts';
 
 export const PATH_RULES_MAX = 50;
 export const RECEIVERS_MAX = 10;
@@ -78,16 +86,28 @@ const isCommandName = (text: string): boolean => /^\w[\w.-]*$/.test(text);
 function readLine(line: string, rules: Rules): Partial<Rules> {
   const word = /^[a-z]*/i.exec(line)?.[0].toLowerCase() ?? '';
   const rest = line.slice(word.length).trim();
-  const added = (list: readonly string[]): string[] => (list.length < RECEIVERS_MAX ? [...new Set([...list, rest])] : refuse('fewer'));
+  const added = (list: readonly string[]): string[] =>
+    list.length < RECEIVERS_MAX ? [...new Set([...list, rest])] : refuse('fewer');
   switch (word) {
-    case 'version': return rest === VERSION ? {} : refuse('version');
-    case 'desktop': return /^(on|off)$/i.test(rest) ? { desktop: /^on$/i.test(rest) } : refuse('onOff');
-    case 'probe': return { probe: /^off$/i.test(rest) ? null : /^(on)?$/i.test(rest) ? '/' : readPath(rest) };
-    case 'webhook': return isWebhook(rest) ? { webhooks: added(rules.webhooks) } : refuse('webhook');
-    case 'command': return isCommandName(rest) ? { commands: added(rules.commands) } : refuse('command');
-    case 'in': case 'below':
+    case 'version':
+      return rest === VERSION ? {} : refuse('version');
+    case 'desktop':
+      return /^(on|off)$/i.test(rest) ? { desktop: /^on$/i.test(rest) } : refuse('onOff');
+    case 'probe':
+      return { probe: /^off$/i.test(rest) ? null : /^(on)?$/i.test(rest) ? '/' : readPath(rest) };
+    case 'webhook':
+      return isWebhook(rest) ? { webhooks: added(rules.webhooks) } : refuse('webhook');
+    case 'command':
+      return isCommandName(rest) ? { commands: added(rules.commands) } : refuse('command');
+    case 'in':
+    case 'below':
       if (rules.paths.length >= PATH_RULES_MAX) refuse('fewer');
-      return { paths: [...rules.paths.filter(({ text }) => text !== line), { text: line, deep: word === 'below', ...readPathRule(rest) }] };
+      return {
+        paths: [
+          ...rules.paths.filter(({ text }) => text !== line),
+          { text: line, deep: word === 'below', ...readPathRule(rest) },
+        ],
+      };
     default: {
       const name = RULE_NAMES.find((each) => each === word) ?? refuse('rule');
       return { settings: { ...rules.settings, [name]: readSetting(name, rest, rules.settings[name]) } };
@@ -121,14 +141,25 @@ function readPathRule(text: string): Omit<PathRule, 'text' | 'deep'> {
     /^("[^"]*"|'[^']*'|\S+)\s+(?:(only|never)|at\s+(least|most)\s+(\S+))(?:\s(.*))?$/i.exec(rest) ?? refuse('demand');
   if (plain !== undefined && words.trim() === '') refuse({ filter: 'condition' });
   // After a number people say what they count; the filter would take it for a name.
-  const { filter, problem } = parseFilter(plain === undefined ? words.replace(/^\s*(?:z?nodes?(?=\s|$)|child(?:ren)?$)/i, '') : words);
+  const { filter, problem } = parseFilter(
+    plain === undefined ? words.replace(/^\s*(?:z?nodes?(?=\s|$)|child(?:ren)?$)/i, '') : words,
+  );
   if (filter === null) refuse({ filter: problem.expected });
-  return { path: readPath(path), demand: (plain ?? `at ${bound}`).toLowerCase() as PathRule['demand'], count: amount(count, 'count'), filter, forMs };
+  return {
+    path: readPath(path),
+    demand: (plain ?? `at ${bound}`).toLowerCase() as PathRule['demand'],
+    count: amount(count, 'count'),
+    filter,
+    forMs,
+  };
 }
 
 function settingLines(name: RuleName, { on, limit, forMs }: RuleSetting): string[] {
   const unit = RULES[name].limit?.[1];
-  return [`${name}${unit === undefined ? '' : ` > ${writeValue(limit, unit)}`} for ${writeValue(forMs, 'ms')}`, ...(on ? [] : [`${name} off`])];
+  return [
+    `${name}${unit === undefined ? '' : ` > ${writeValue(limit, unit)}`} for ${writeValue(forMs, 'ms')}`,
+    ...(on ? [] : [`${name} off`]),
+  ];
 }
 
 /** As `parseRules` reads them. @param whole also what is as by default, which then no longer follows later releases */
@@ -138,9 +169,13 @@ export function formatRules(rules: Rules, whole: boolean): string {
     return settingLines(name, rules.settings[name]).filter((line) => whole || line !== usual);
   });
   return [
-    `version ${VERSION}`, ...settings, ...rules.paths.map(({ text }) => text),
+    `version ${VERSION}`,
+    ...settings,
+    ...rules.paths.map(({ text }) => text),
     ...(rules.probe === null ? [] : [`probe ${/\s/.test(rules.probe) ? `"${rules.probe}"` : rules.probe}`]),
     ...(rules.desktop ? [] : ['desktop off']),
-    ...rules.webhooks.map((url) => `webhook ${url}`), ...rules.commands.map((name) => `command ${name}`), '',
+    ...rules.webhooks.map((url) => `webhook ${url}`),
+    ...rules.commands.map((name) => `command ${name}`),
+    '',
   ].join('\n');
 }

@@ -34,7 +34,13 @@ const TABLE = {
   fsync: { ...NOISY, forMs: 2 * MINUTE, limit: [100, 'ms'], metric: 'fsync' },
   flood: { tone: 'risky', forMs: 2 * MINUTE, limit: [2_000, 'count'], lullMs: 40 * SECOND },
   outstanding: { ...NOISY, forMs: 3 * MINUTE, limit: [50, 'count'], metric: 'outstanding', causes: ['fsync', 'flood'] },
-  latency: { ...NOISY, forMs: 3 * MINUTE, limit: [100, 'ms'], metric: 'latency', causes: ['fsync', 'flood', 'outstanding'] },
+  latency: {
+    ...NOISY,
+    forMs: 3 * MINUTE,
+    limit: [100, 'ms'],
+    metric: 'latency',
+    causes: ['fsync', 'flood', 'outstanding'],
+  },
   lag: { ...NOISY, forMs: 2 * MINUTE, limit: [100, 'count'], metric: 'lag', causes: ['fsync'] },
   delivery: { tone: 'wrong', forMs: 30 * SECOND, limit: [SECOND, 'ms'], metric: 'probe' },
   packet: { tone: 'risky', forMs: 20 * SECOND, limit: [75, 'percent'], metric: 'packet', lullMs: WINDOW_MS },
@@ -90,5 +96,9 @@ const defaultOf = ({ limit, forMs }: RuleRow): RuleSetting => ({ on: true, limit
 
 export const DEFAULT_RULES: Rules = {
   settings: Object.fromEntries(RULE_NAMES.map((name) => [name, defaultOf(RULES[name])])) as Rules['settings'],
-  paths: [], probe: null, desktop: true, webhooks: [], commands: [],
+  paths: [],
+  probe: null,
+  desktop: true,
+  webhooks: [],
+  commands: [],
 };

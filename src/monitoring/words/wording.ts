@@ -12,15 +12,26 @@ export type FindingCode = keyof typeof FINDINGS;
 export const WHITELIST = '4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs,conf,envi,dirs';
 
 const NAMED_MAX = 3;
-const listed = (names: readonly string[]): string => names.slice(0, NAMED_MAX).join(', ') + (names.length > NAMED_MAX ? ', …' : '');
+const listed = (names: readonly string[]): string =>
+  names.slice(0, NAMED_MAX).join(', ') + (names.length > NAMED_MAX ? ', …' : '');
 
 /** What fills in the sentences of a finding. `server` is the worst, with the number of the others. */
-export function paramsOf({ facts, servers, paths }: HealthFinding, nameOf = (server: string): string => server): Record<string, string> {
+export function paramsOf(
+  { facts, servers, paths }: HealthFinding,
+  nameOf = (server: string): string => server,
+): Record<string, string> {
   const unit = (facts['unit'] ?? 'count') as Unit;
-  const params = Object.entries(facts).map(([name, fact]): [string, string] =>
-    [name, typeof fact === 'string' ? fact : formatValue(fact, name === 'value' || name === 'limit' ? unit : 'count')]);
+  const params = Object.entries(facts).map(([name, fact]): [string, string] => [
+    name,
+    typeof fact === 'string' ? fact : formatValue(fact, name === 'value' || name === 'limit' ? unit : 'count'),
+  ]);
   const server = nameOf(servers[0] ?? '') + (servers.length > 1 ? ` (+${servers.length - 1})` : '');
-  return { ...Object.fromEntries(params), server, servers: listed(servers.map(nameOf)), paths: listed(paths.map(visible)) };
+  return {
+    ...Object.fromEntries(params),
+    server,
+    servers: listed(servers.map(nameOf)),
+    paths: listed(paths.map(visible)),
+  };
 }
 
 export interface FindingText {
@@ -31,17 +42,44 @@ export interface FindingText {
 
 /** The English sentences of a code, filled in. */
 export function fillIn(code: FindingCode, params: Readonly<Record<string, string>>): FindingText {
-  const fill = (text: string): string => oneLine(text.replace(/\{(\w+)\}/g, (_whole, name: string) => params[name] ?? ''));
+  const fill = (text: string): string =>
+    oneLine(text.replace(/\{(\w+)\}/g, (_whole, name: string) => params[name] ?? ''));
   const { title, why, next } = FINDINGS[code];
   return { title: fill(title), why: fill(why), next: fill(next) };
 }
 
 /** What it is, why it matters and what to do next, in English. */
-export const findingText = (finding: HealthFinding): FindingText => fillIn(finding.code as FindingCode, paramsOf(finding));
+export const findingText = (finding: HealthFinding): FindingText =>
+  fillIn(finding.code as FindingCode, paramsOf(finding));
 
 const VIEWS = {
-  cluster: ['unreachable', 'noLeader', 'twoLeaders', 'down', 'noAnswer', 'hangs', 'outside', 'unseen', 'observers', 'missing', 'lag', 'differs', 'probeFailed'],
-  sessions: ['flood', 'outstanding', 'latency', 'expired', 'descriptors', 'connections', 'watches', 'clientLimit', 'flapping', 'reconnecting'],
+  cluster: [
+    'unreachable',
+    'noLeader',
+    'twoLeaders',
+    'down',
+    'noAnswer',
+    'hangs',
+    'outside',
+    'unseen',
+    'observers',
+    'missing',
+    'lag',
+    'differs',
+    'probeFailed',
+  ],
+  sessions: [
+    'flood',
+    'outstanding',
+    'latency',
+    'expired',
+    'descriptors',
+    'connections',
+    'watches',
+    'clientLimit',
+    'flapping',
+    'reconnecting',
+  ],
   space: ['packet', 'nodes', 'data', 'memory', 'quota'],
   node: ['forbidden', 'tooFew', 'tooMany', 'noPath', 'unchecked', 'openAcl'],
 } satisfies Record<string, FindingCode[]>;
@@ -86,7 +124,13 @@ export interface ReportWords {
   readonly finding: (finding: HealthFinding) => FindingText;
 }
 
-export const HEADINGS = { wrong: 'Wrong', risky: 'Risky', note: 'To know', unknown: 'Could not be checked', fine: 'Fine' };
+export const HEADINGS = {
+  wrong: 'Wrong',
+  risky: 'Risky',
+  note: 'To know',
+  unknown: 'Could not be checked',
+  fine: 'Fine',
+};
 const ENGLISH: ReportWords = {
   heading: (state) => HEADINGS[state],
   point: (point) => POINTS[point],
@@ -106,9 +150,17 @@ export function reportText({ points }: Checkup, words = ENGLISH): string {
     const { point, findings } = checked;
     const lead = `  ${point.padEnd(13)}`;
     if (findings.length === 0) return [lead + pointText(checked, words)];
-    return findings.map(words.finding).flatMap(({ title, why, next }) =>
-      [lead + title, ...[why, next, sourceOf(point)].flatMap((line) => (line === null ? [] : ' '.repeat(lead.length) + line))]);
+    return findings
+      .map(words.finding)
+      .flatMap(({ title, why, next }) => [
+        lead + title,
+        ...[why, next, sourceOf(point)].flatMap((line) => (line === null ? [] : ' '.repeat(lead.length) + line)),
+      ]);
   };
   const states = [...new Set(points.map(({ state }) => state))];
-  return states.map((state) => [words.heading(state), ...points.filter((each) => each.state === state).flatMap(linesOf), ''].join('\n')).join('\n');
+  return states
+    .map((state) =>
+      [words.heading(state), ...points.filter((each) => each.state === state).flatMap(linesOf), ''].join('\n'),
+    )
+    .join('\n');
 }

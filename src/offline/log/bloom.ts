@@ -27,7 +27,8 @@ export function pathKey(path: string, role: number, above?: Set<number>): number
 /** The key of a session. */
 export const sessionKey = (session: bigint, role: number): number => pathKey(session.toString(16), role);
 
-const bitOf = (key: number, probe: number, filter: Uint8Array): number => ((key + Math.imul(probe, keyOf(key, 0) | 1)) >>> 1) % (filter.length * 8);
+const bitOf = (key: number, probe: number, filter: Uint8Array): number =>
+  ((key + Math.imul(probe, keyOf(key, 0) | 1)) >>> 1) % (filter.length * 8);
 
 /** A filter that has these keys. */
 export function bloomOf(keys: ReadonlySet<number>): Uint8Array {

@@ -48,6 +48,8 @@ export class DeletionRuns {
     const largest = new Set(this.largest());
     const beginMs = this.#runs[0]?.firstMs ?? 0;
     const endMs = this.#runs.at(-1)?.firstMs ?? 0;
-    return this.#runs.filter((run) => largest.has(run) || run.firstMs - beginMs <= PAUSE_MS || endMs - run.lastMs <= PAUSE_MS);
+    return this.#runs.filter(
+      (run) => largest.has(run) || run.firstMs - beginMs <= PAUSE_MS || endMs - run.lastMs <= PAUSE_MS,
+    );
   }
 }

@@ -29,7 +29,19 @@ export class IndexBuilder {
     const { zxid, sessionId } = header;
     const atMs = Number(header.timeMs);
     if (this.#block !== null && zxid !== this.#block.lastZxid + 1n) this.#endBlock();
-    const block = (this.#block ??= { firstZxid: zxid, lastZxid: zxid, firstMs: atMs, lastMs: atMs, offset, end, count: 0, deleted: 0, closed: 0, kinds: 0, bloom: null });
+    const block = (this.#block ??= {
+      firstZxid: zxid,
+      lastZxid: zxid,
+      firstMs: atMs,
+      lastMs: atMs,
+      offset,
+      end,
+      count: 0,
+      deleted: 0,
+      closed: 0,
+      kinds: 0,
+      bloom: null,
+    });
     block.lastZxid = zxid;
     block.firstMs = Math.min(block.firstMs, atMs);
     block.lastMs = Math.max(block.lastMs, atMs);
@@ -51,7 +63,8 @@ export class IndexBuilder {
 
   #addPart({ kind, path, body }: TxnPart, { zxid, sessionId: session }: TxnHeader, atMs: number): void {
     const ephemeral = createsEphemeral(body);
-    if (ephemeral || kind === 'createSession' || kind === 'closeSession') this.#keys.add(sessionKey(session, KeyRole.introduced));
+    if (ephemeral || kind === 'createSession' || kind === 'closeSession')
+      this.#keys.add(sessionKey(session, KeyRole.introduced));
     if (path === null) return;
     this.#keys.add(pathKey(path, kind === 'setData' ? KeyRole.value : KeyRole.node, this.#keys));
     if (ephemeral && this.#ephemerals.size < EPHEMERALS_MAX) this.#ephemerals.add(path);

@@ -8,11 +8,25 @@ import { decode, encode } from '../../wire/jute/encode.ts';
 const VERSION = 1;
 
 /** Offsets and times. */
-const wide: Codec<number> = { name: 'long', bytesMin: 8, read: (reader) => Number(reader.long()), write: (writer, value) => writer.long(BigInt(value)) };
+const wide: Codec<number> = {
+  name: 'long',
+  bytesMin: 8,
+  read: (reader) => Number(reader.long()),
+  write: (writer, value) => writer.long(BigInt(value)),
+};
 const range = { firstZxid: long, lastZxid: long, firstMs: wide, lastMs: wide };
 
 /** Transactions with consecutive zxids. Clocks may step back: `firstMs` is the least time, `lastMs` the greatest. */
-const LogBlock = record('LogBlock', { ...range, offset: wide, end: wide, count: int, deleted: int, closed: int, kinds: int, bloom: buffer });
+const LogBlock = record('LogBlock', {
+  ...range,
+  offset: wide,
+  end: wide,
+  count: int,
+  deleted: int,
+  closed: int,
+  kinds: int,
+  bloom: buffer,
+});
 export type LogBlock = Infer<typeof LogBlock>;
 
 const LogIndex = record('LogIndex', {

@@ -47,7 +47,10 @@ export class IndexedLog {
 
   /** @throws UsageError FileFailed, also when the file is no longer what was indexed */
   async read(block: LogBlock): Promise<Transaction[]> {
-    const txns = Array.from(entriesIn(await readRange(this.file, block.offset, block.end), block.offset, block.end), ({ txn }) => txn);
+    const txns = Array.from(
+      entriesIn(await readRange(this.file, block.offset, block.end), block.offset, block.end),
+      ({ txn }) => txn,
+    );
     if (txns.at(-1)?.header.zxid === block.lastZxid) return txns;
     await this.file.keepIndex(NO_BYTES);
     throw new UsageError('FileFailed', `${this.file.name} has changed since it was indexed: open the files again`);
@@ -67,7 +70,10 @@ export class IndexedLog {
 
   async #scan(builder: IndexBuilder, signal: CancelSignal): Promise<Damage | null> {
     const { file } = this;
-    const storage = { size: () => Promise.resolve(file.bytes), stream: (_name: string, from?: number) => file.chunks(from) };
+    const storage = {
+      size: () => Promise.resolve(file.bytes),
+      stream: (_name: string, from?: number) => file.chunks(from),
+    };
     try {
       return await readLogFile(storage, file.name, (entry) => {
         throwIfCancelled(signal);
@@ -75,8 +81,15 @@ export class IndexedLog {
       });
     } catch (error) {
       if (!(error instanceof StorageError)) throw error;
-      if (error.code !== 'LogCorrupt') throw new UsageError('FileFailed', error.message.replace(/^.*?UsageError: /, ''));
-      return { file: file.name, offset: 0, what: 'it does not begin as a transaction log does', torn: false, entriesAfter: 0 };
+      if (error.code !== 'LogCorrupt')
+        throw new UsageError('FileFailed', error.message.replace(/^.*?UsageError: /, ''));
+      return {
+        file: file.name,
+        offset: 0,
+        what: 'it does not begin as a transaction log does',
+        torn: false,
+        entriesAfter: 0,
+      };
     }
   }
 }

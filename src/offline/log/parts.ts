@@ -11,9 +11,18 @@ export interface TxnPart {
 }
 
 const KINDS: Readonly<Record<Exclude<TxnBody['type'], 13 | 14>, ChangeKind>> = {
-  [Op.create]: 'create', [Op.create2]: 'create', [Op.createContainer]: 'create', [Op.createTtl]: 'create',
-  [Op.delete]: 'delete', [Op.deleteContainer]: 'delete', [Op.setData]: 'setData', [Op.reconfig]: 'reconfig', [Op.setAcl]: 'setACL',
-  [Op.createSession]: 'createSession', [Op.closeSession]: 'closeSession', [Op.error]: 'error',
+  [Op.create]: 'create',
+  [Op.create2]: 'create',
+  [Op.createContainer]: 'create',
+  [Op.createTtl]: 'create',
+  [Op.delete]: 'delete',
+  [Op.deleteContainer]: 'delete',
+  [Op.setData]: 'setData',
+  [Op.reconfig]: 'reconfig',
+  [Op.setAcl]: 'setACL',
+  [Op.createSession]: 'createSession',
+  [Op.closeSession]: 'closeSession',
+  [Op.error]: 'error',
 };
 
 /** A multi that failed did nothing, and is one error. The end of a session has a part for each ephemeral that it names. */

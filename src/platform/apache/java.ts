@@ -45,8 +45,13 @@ export async function findJava(surroundings: Surroundings): Promise<Found<Java>>
 /** @returns null when it does not run */
 function versionText(file: string): Promise<string | null> {
   return new Promise((resolve) => {
-    execFile(file, ['-version'], { windowsHide: true, timeout: RUNS_WITHIN_MS, killSignal: 'SIGKILL' }, (error, stdout, stderr) => {
-      resolve(error === null ? `${stdout}${stderr}` : null);
-    });
+    execFile(
+      file,
+      ['-version'],
+      { windowsHide: true, timeout: RUNS_WITHIN_MS, killSignal: 'SIGKILL' },
+      (error, stdout, stderr) => {
+        resolve(error === null ? `${stdout}${stderr}` : null);
+      },
+    );
   });
 }

@@ -11,7 +11,9 @@ export interface Surroundings {
 }
 
 /** What was found, or each place with what is wrong with it, as clauses for a person. */
-export type Found<T> = { readonly found: T; readonly looked: readonly string[] } | { readonly found: null; readonly looked: readonly string[] };
+export type Found<T> =
+  | { readonly found: T; readonly looked: readonly string[] }
+  | { readonly found: null; readonly looked: readonly string[] };
 
 /** A set variable of the environment; null for none and for an empty one. */
 export function variable({ env }: Surroundings, name: string): string | null {
@@ -21,7 +23,10 @@ export function variable({ env }: Surroundings, name: string): string | null {
 
 /** Every file of this name on PATH, links followed, in order. */
 export function onPath({ env }: Surroundings, name: string): string[] {
-  const files = (env['PATH'] ?? '').split(delimiter).filter(isAbsolute).map((folder) => join(folder, name));
+  const files = (env['PATH'] ?? '')
+    .split(delimiter)
+    .filter(isAbsolute)
+    .map((folder) => join(folder, name));
   return [...new Set(files.filter((file) => existsSync(file)).map((file) => realpathSync(file)))];
 }
 

@@ -40,7 +40,8 @@ function firstOf(folders: readonly string[], before: readonly string[]): Found<Z
   for (const folder of folders) {
     // Servers run in directories of their own.
     const classpath = classpathOf(resolve(folder));
-    if (classpath !== null) return { found: { classpath: classpath.join(delimiter), folder, version: versionIn(folder) }, looked };
+    if (classpath !== null)
+      return { found: { classpath: classpath.join(delimiter), folder, version: versionIn(folder) }, looked };
     looked.push(existsSync(folder) ? `${folder} has no zookeeper jar, nor has its lib` : `${folder} is not there`);
   }
   return { found: null, looked };
@@ -67,7 +68,10 @@ function versionIn(folder: string): string | null {
 function debian(folder: string, names: readonly string[]): string[] {
   // Its manifest names neither a log that writes anywhere, nor what the AdminServer needs.
   const more = ['slf4j-simple.jar', 'servlet-api.jar'].filter((name) => names.includes(name));
-  return [...(existsSync(DEBIAN_CONF) ? [DEBIAN_CONF] : []), ...['zookeeper.jar', ...more].map((name) => join(folder, name))];
+  return [
+    ...(existsSync(DEBIAN_CONF) ? [DEBIAN_CONF] : []),
+    ...['zookeeper.jar', ...more].map((name) => join(folder, name)),
+  ];
 }
 
 function namesIn(folder: string): string[] {

@@ -24,12 +24,20 @@ interface MachineOptions {
 }
 
 /** All that a stream gives. @throws UsageError FileFailed as soon as it is too much */
-export async function readBounded(name: string, chunks: AsyncIterable<Uint8Array>, bytesMax: number): Promise<Uint8Array> {
+export async function readBounded(
+  name: string,
+  chunks: AsyncIterable<Uint8Array>,
+  bytesMax: number,
+): Promise<Uint8Array> {
   const parts: Uint8Array[] = [];
   let bytes = 0;
   for await (const chunk of chunks) {
     bytes += chunk.length;
-    if (bytes > bytesMax) throw new UsageError('FileFailed', `${name}: it has more than ${bytesMax} bytes, which is more than the servers take (jute.maxbuffer)`);
+    if (bytes > bytesMax)
+      throw new UsageError(
+        'FileFailed',
+        `${name}: it has more than ${bytesMax} bytes, which is more than the servers take (jute.maxbuffer)`,
+      );
     parts.push(chunk);
   }
   return concatBytes(parts);
@@ -39,7 +47,8 @@ export function nodeConsoleMachine(options: MachineOptions): ConsoleMachine {
   const { dataDirectory, folder, confined = false, writesToDevices = false } = options;
   const locate = (name: string): string => {
     const file = resolve(folder, name.replace(/^~(?=[/\\])/, homedir));
-    if (confined && !file.startsWith(resolve(folder) + sep)) throw new UsageError('FileFailed', `${name}: in a browser the console reaches only the files in ${folder}`);
+    if (confined && !file.startsWith(resolve(folder) + sep))
+      throw new UsageError('FileFailed', `${name}: in a browser the console reaches only the files in ${folder}`);
     return file;
   };
   const onFile = async <T>(name: string, work: (file: string) => Promise<T>): Promise<T> => {
@@ -49,14 +58,17 @@ export function nodeConsoleMachine(options: MachineOptions): ConsoleMachine {
     });
   };
   return {
-    locate, timeText: localClockWithZone,
+    locate,
+    timeText: localClockWithZone,
     zoneMinutes,
     histories: sharedLogFolder(join(dataDirectory, 'console', 'typed')),
-    readFile: (name, bytesMax) => onFile(name, async (file) => readBounded(file, (await openRegular(file)).createReadStream(), bytesMax)),
-    writeFile: (name, data) => onFile(name, async (file) => {
-      if (writesToDevices && (await isStream(file))) return appendFile(file, data);
-      await makeDirectory(folder, 0o700);
-      await saveFile(await writtenPlace(file, name), data);
-    }),
+    readFile: (name, bytesMax) =>
+      onFile(name, async (file) => readBounded(file, (await openRegular(file)).createReadStream(), bytesMax)),
+    writeFile: (name, data) =>
+      onFile(name, async (file) => {
+        if (writesToDevices && (await isStream(file))) return appendFile(file, data);
+        await makeDirectory(folder, 0o700);
+        await saveFile(await writtenPlace(file, name), data);
+      }),
   };
 }

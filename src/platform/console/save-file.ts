@@ -88,7 +88,7 @@ async function overwriteInPlace(file: string, data: Uint8Array): Promise<void> {
 }
 
 async function writeAt(handle: FileHandle, data: Uint8Array, position: number): Promise<void> {
-  for (let done = 0; done < data.length; ) {
+  for (let done = 0; done < data.length;) {
     done += (await handle.write(data, done, data.length - done, position + done)).bytesWritten;
   }
 }

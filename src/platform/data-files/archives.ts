@@ -26,7 +26,12 @@ interface Unpacker {
  * @param within only what lies at or below this: the archive's path, or that of a folder in it
  * @throws UsageError BadDataDirectory, FileFailed; CancelledError
  */
-export async function unpackArchive(archive: string, within: string, folder: string, signal: CancelSignal): Promise<FoundFile[]> {
+export async function unpackArchive(
+  archive: string,
+  within: string,
+  folder: string,
+  signal: CancelSignal,
+): Promise<FoundFile[]> {
   const found: FoundFile[] = [];
   const { mtimeMs: modifiedMs } = await stat(archive);
   const placeOf = (name: string): string => join(archive, join('/', name));
@@ -36,9 +41,14 @@ export async function unpackArchive(archive: string, within: string, folder: str
     wants: (name) => isServerFile(basename(name)) && placeOf(name).startsWith(join(within, '/')),
     async take(name, bytes, content) {
       const file = join(folder, String(found.length));
-      if (found.push({ place: placeOf(name), file, bytes, modifiedMs }) > FILES_MAX) throw new UsageError('BadDataDirectory', `${archive} has more than ${FILES_MAX} files`);
+      if (found.push({ place: placeOf(name), file, bytes, modifiedMs }) > FILES_MAX)
+        throw new UsageError('BadDataDirectory', `${archive} has more than ${FILES_MAX} files`);
       const { bavail, bsize } = await statfs(folder);
-      if (bytes + SPARE_BYTES > bavail * bsize) throw new UsageError('FileFailed', `there is no room in ${folder} for ${name}: unpack ${archive} elsewhere, and open that folder`);
+      if (bytes + SPARE_BYTES > bavail * bsize)
+        throw new UsageError(
+          'FileFailed',
+          `there is no room in ${folder} for ${name}: unpack ${archive} elsewhere, and open that folder`,
+        );
       await pipeline(content, createWriteStream(file, { mode: 0o600 }), { signal: abort.signal });
     },
   };
@@ -46,7 +56,9 @@ export async function unpackArchive(archive: string, within: string, folder: str
     await (/\.zip$/i.test(archive) ? unzip(archive, unpacker) : untar(archive, unpacker, abort.signal));
     return found;
   } catch (error) {
-    throw signal.aborted ? new CancelledError() : fileFailure(archive, error, 'unpack it yourself, and open that folder');
+    throw signal.aborted
+      ? new CancelledError()
+      : fileFailure(archive, error, 'unpack it yourself, and open that folder');
   } finally {
     abort.abort();
     release();
@@ -59,12 +71,21 @@ function untar(archive: string, unpacker: Unpacker, signal: AbortSignal): Promis
     entries.on('entry', ({ name, type, size = 0 }, content, next) => {
       content.on('error', fail);
       if (!unpacker.wants(name) || type === 'directory' || type === 'symlink') content.on('end', () => next()).resume();
-      else if (type === 'file' && !name.includes('GNUSparseFile')) unpacker.take(name, size, (content as unknown as Readable).pipe(new PassThrough())).then(() => next(), fail);
-      else fail(new UsageError('FileFailed', `${archive} has ${name} as a sparse file or a link: unpack it yourself, and open that folder`));
+      else if (type === 'file' && !name.includes('GNUSparseFile'))
+        unpacker.take(name, size, (content as unknown as Readable).pipe(new PassThrough())).then(() => next(), fail);
+      else
+        fail(
+          new UsageError(
+            'FileFailed',
+            `${archive} has ${name} as a sparse file or a link: unpack it yourself, and open that folder`,
+          ),
+        );
     });
     entries.on('error', fail).on('finish', done);
     const file = createReadStream(archive, { signal }).on('error', fail);
-    (/gz$/i.test(archive) ? file.pipe(createGunzip()).on('error', fail) : file).pipe(entries as unknown as NodeJS.WritableStream);
+    (/gz$/i.test(archive) ? file.pipe(createGunzip()).on('error', fail) : file).pipe(
+      entries as unknown as NodeJS.WritableStream,
+    );
   });
 }
 
@@ -76,6 +97,10 @@ async function unzip(archive: string, unpacker: Unpacker): Promise<void> {
     zip.readEntry();
   };
   await new Promise((done, fail) => {
-    zip.on('entry', (entry: yauzl.Entry) => void take(entry).catch(fail)).on('error', fail).on('end', done).readEntry();
+    zip
+      .on('entry', (entry: yauzl.Entry) => void take(entry).catch(fail))
+      .on('error', fail)
+      .on('end', done)
+      .readEntry();
   }).finally(() => zip.close());
 }

@@ -21,17 +21,29 @@ export function indexKeeper(cache: string, place: string, stamp: string): Pick<D
       const kept = await readFile(file).catch(() => null);
       return kept?.subarray(0, seal.length).equals(seal) === true ? new Uint8Array(kept.subarray(seal.length)) : null;
     },
-    keepIndex: (index) => mkdir(cache, OWNER_ONLY).then(() => writeFile(file, [seal, index], { mode: 0o600 })).catch(() => undefined),
+    keepIndex: (index) =>
+      mkdir(cache, OWNER_ONLY)
+        .then(() => writeFile(file, [seal, index], { mode: 0o600 }))
+        .catch(() => undefined),
   };
 }
 
 /** A folder that goes with this process at the latest. */
-export async function unpackingFolder(cache: string): Promise<{ readonly folder: string; readonly remove: () => Promise<void> }> {
+export async function unpackingFolder(
+  cache: string,
+): Promise<{ readonly folder: string; readonly remove: () => Promise<void> }> {
   await mkdir(cache, OWNER_ONLY);
   const folder = await mkdtemp(join(cache, `unpacked-${process.pid}-`));
   const atExit = (): void => rmSync(folder, { recursive: true, force: true });
   process.once('exit', atExit);
-  return { folder, remove: () => rm(folder, { recursive: true, force: true }).then(() => void process.off('exit', atExit), () => undefined) };
+  return {
+    folder,
+    remove: () =>
+      rm(folder, { recursive: true, force: true }).then(
+        () => void process.off('exit', atExit),
+        () => undefined,
+      ),
+  };
 }
 
 /** Removes old indexes, and what a killed process had unpacked. Never rejects. */
@@ -39,7 +51,13 @@ export async function sweepCache(cache: string): Promise<void> {
   for (const name of await readdir(cache).catch(() => [])) {
     const [, pid] = /^unpacked-(\d+)-/.exec(name) ?? [];
     const path = join(cache, name);
-    const isStale = pid === undefined ? await stat(path).then(({ mtimeMs }) => Date.now() - mtimeMs > KEPT_MS, () => false) : hasEnded(Number(pid));
+    const isStale =
+      pid === undefined
+        ? await stat(path).then(
+            ({ mtimeMs }) => Date.now() - mtimeMs > KEPT_MS,
+            () => false,
+          )
+        : hasEnded(Number(pid));
     if (isStale) await rm(path, { recursive: true, force: true }).catch(() => undefined);
   }
 }

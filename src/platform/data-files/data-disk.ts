@@ -17,7 +17,8 @@ const ARCHIVE = /^(.*\.(?:zip|tar|tgz|tar\.gz))(?:[\\/].*)?$/i;
 const CHUNK_BYTES = 1024 * 1024;
 
 /** Whether a name alone says that it is a server's file, an archive, or a zoo.cfg. */
-const isDataName = (path: string): boolean => DATA_NAME.test(basename(path)) || ARCHIVE.test(path) || path.endsWith('.cfg');
+const isDataName = (path: string): boolean =>
+  DATA_NAME.test(basename(path)) || ARCHIVE.test(path) || path.endsWith('.cfg');
 
 /**
  * @param cache a folder of the app's own
@@ -26,7 +27,9 @@ const isDataName = (path: string): boolean => DATA_NAME.test(basename(path)) || 
 export function nodeDataDisk(cache: string, foldersOf: (zooCfg: string) => Promise<readonly string[]>): DataDisk {
   async function find(path: string): Promise<FoundFile[]> {
     if ((await stat(path)).isDirectory()) return filesBelow(path);
-    return path.endsWith('.cfg') ? (await Promise.all((await foldersOf(path)).map(filesBelow))).flat() : describeFile(path);
+    return path.endsWith('.cfg')
+      ? (await Promise.all((await foldersOf(path)).map(filesBelow))).flat()
+      : describeFile(path);
   }
   return {
     recognises: async (path) => isDataName(path) || (await stat(path).catch(() => null))?.isDirectory() === true,
@@ -41,19 +44,37 @@ export function nodeDataDisk(cache: string, foldersOf: (zooCfg: string) => Promi
       };
       try {
         await sweepCache(cache);
-        const { files, texts } = ofOneServer(path, await (archive !== undefined && (await stat(archive)).isFile() ? unpack(archive) : find(path)));
+        const { files, texts } = ofOneServer(
+          path,
+          await (archive !== undefined && (await stat(archive)).isFile() ? unpack(archive) : find(path)),
+        );
         const beside = await textsBeside([path, ...files.map(({ file }) => file)]);
         texts.push(...beside.filter(({ file }) => !texts.some((text) => text.file === file)));
-        return { path, files: files.map((file) => dataFile(file, cache)), texts: texts.map((file) => dataFile(file, cache)), gzip: nodeGzip, close };
+        return {
+          path,
+          files: files.map((file) => dataFile(file, cache)),
+          texts: texts.map((file) => dataFile(file, cache)),
+          gzip: nodeGzip,
+          close,
+        };
       } catch (error) {
         await close();
         throw error instanceof ZooError ? error : fileFailure(path, error);
       }
     },
     async write(folder, files, original) {
-      if (join(resolve(folder), '/').startsWith(join(original, '/'))) throw new UsageError('BadFileName', `${folder} lies within ${original}, where nothing is written: name a folder outside it`);
-      if (/[\\/]version-2(?:[\\/]|$)/.test(resolve(folder))) throw new UsageError('BadFileName', `${folder}: name a new dataDir outside any version-2; its own is made in it`);
-      if ((await readdir(folder).catch(() => [])).length > 0) throw new UsageError('FileExists', `${folder} is not empty: name a new folder`);
+      if (join(resolve(folder), '/').startsWith(join(original, '/')))
+        throw new UsageError(
+          'BadFileName',
+          `${folder} lies within ${original}, where nothing is written: name a folder outside it`,
+        );
+      if (/[\\/]version-2(?:[\\/]|$)/.test(resolve(folder)))
+        throw new UsageError(
+          'BadFileName',
+          `${folder}: name a new dataDir outside any version-2; its own is made in it`,
+        );
+      if ((await readdir(folder).catch(() => [])).length > 0)
+        throw new UsageError('FileExists', `${folder} is not empty: name a new folder`);
       await writeAll(folder, files);
     },
     seed: (directory, files) => writeAll(pathsOf(directory, 1).dataDir, files),
@@ -63,11 +84,17 @@ export function nodeDataDisk(cache: string, foldersOf: (zooCfg: string) => Promi
 function dataFile({ place, file, bytes, modifiedMs }: FoundFile, cache: string): DataFile {
   const stamp = `${place} ${bytes} ${modifiedMs}`;
   return {
-    name: basename(place), bytes, ...indexKeeper(cache, place, stamp),
+    name: basename(place),
+    bytes,
+    ...indexKeeper(cache, place, stamp),
     async *chunks(from = 0, to = bytes) {
       if (from >= to) return;
       try {
-        for await (const chunk of createReadStream(file, { start: from, end: to - 1, highWaterMark: CHUNK_BYTES }) as AsyncIterable<Uint8Array>) {
+        for await (const chunk of createReadStream(file, {
+          start: from,
+          end: to - 1,
+          highWaterMark: CHUNK_BYTES,
+        }) as AsyncIterable<Uint8Array>) {
           yield new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
         }
       } catch (error) {
@@ -80,7 +107,8 @@ function dataFile({ place, file, bytes, modifiedMs }: FoundFile, cache: string):
 
 async function writeAll(folder: string, files: NewFiles): Promise<void> {
   try {
-    for (const [name, chunks] of files) await (await nodeStorage(dirname(join(folder, name)))).writeWhole(basename(name), chunks);
+    for (const [name, chunks] of files)
+      await (await nodeStorage(dirname(join(folder, name)))).writeWhole(basename(name), chunks);
   } catch (error) {
     await Promise.allSettled([...files.keys()].map((name) => rm(join(folder, name))));
     await rmdir(join(folder, 'version-2')).catch(() => undefined);

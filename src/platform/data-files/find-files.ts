@@ -24,7 +24,8 @@ const DEPTH_MAX = 3;
 const FOLDERS_MAX = 2_000;
 
 /** Whether a file of this name is of any use. */
-export const isServerFile = (name: string): boolean => DATA_NAME.test(name) || NOTE_NAME.test(name) || TEXT_NAME.test(name);
+export const isServerFile = (name: string): boolean =>
+  DATA_NAME.test(name) || NOTE_NAME.test(name) || TEXT_NAME.test(name);
 
 /** @returns none for what is no regular file, or was purged meanwhile */
 export async function describeFile(file: string): Promise<FoundFile[]> {
@@ -48,7 +49,8 @@ export async function filesBelow(top: string): Promise<FoundFile[]> {
     for (const entry of entries) {
       const path = join(folder, entry.name);
       if (isServerFile(entry.name)) found.push(...(await describeFile(path)));
-      else if (!entry.isFile() && depth < DEPTH_MAX && folders.length < FOLDERS_MAX) folders.push({ folder: path, depth: depth + 1 });
+      else if (!entry.isFile() && depth < DEPTH_MAX && folders.length < FOLDERS_MAX)
+        folders.push({ folder: path, depth: depth + 1 });
     }
   }
   return found;
@@ -56,26 +58,50 @@ export async function filesBelow(top: string): Promise<FoundFile[]> {
 
 /** Audit logs and server logs where an installation has them: in `logs` beside the dataDir, or beside zoo.cfg or its folder. Never rejects. */
 export async function textsBeside(files: readonly string[]): Promise<FoundFile[]> {
-  const homes = files.flatMap((file) => (basename(dirname(file)) === 'version-2' ? [join(file, '../../..')] : file.endsWith('.cfg') ? [dirname(file), join(file, '../..')] : []));
+  const homes = files.flatMap((file) =>
+    basename(dirname(file)) === 'version-2'
+      ? [join(file, '../../..')]
+      : file.endsWith('.cfg')
+        ? [dirname(file), join(file, '../..')]
+        : [],
+  );
   const found: FoundFile[] = [];
   for (const folder of new Set(homes.map((home) => join(home, 'logs')))) {
     const names = await readdir(folder).catch(() => []);
-    for (const name of names.filter((each) => TEXT_NAME.test(each))) found.push(...(await describeFile(join(folder, name)).catch(() => [])));
+    for (const name of names.filter((each) => TEXT_NAME.test(each)))
+      found.push(...(await describeFile(join(folder, name)).catch(() => [])));
   }
   return found;
 }
 
 /** Sorts out what was found. @throws UsageError BadDataDirectory where it is of no server, or of several */
-export function ofOneServer(path: string, found: readonly FoundFile[]): { readonly files: FoundFile[]; readonly texts: FoundFile[] } {
+export function ofOneServer(
+  path: string,
+  found: readonly FoundFile[],
+): { readonly files: FoundFile[]; readonly texts: FoundFile[] } {
   const named = (pattern: RegExp): FoundFile[] => found.filter(({ place }) => pattern.test(basename(place)));
   const folders = ['snapshot.', 'log.'].flatMap((kind) => {
-    const all = [...new Set(named(DATA_NAME).filter(({ place }) => basename(place).startsWith(kind)).map(({ place }) => dirname(place)))];
+    const all = [
+      ...new Set(
+        named(DATA_NAME)
+          .filter(({ place }) => basename(place).startsWith(kind))
+          .map(({ place }) => dirname(place)),
+      ),
+    ];
     // A server reads its version-2, whatever copies lie beside it.
     const own = all.filter((folder) => folder === path || folder === join(path, 'version-2')).slice(-1);
     if (own.length > 0 || all.length <= 1) return own.length > 0 ? own : all;
-    throw new UsageError('BadDataDirectory', `${path} has the files of several servers; name one of them: ${all.sort().slice(0, 7).join(', ')}`);
+    throw new UsageError(
+      'BadDataDirectory',
+      `${path} has the files of several servers; name one of them: ${all.sort().slice(0, 7).join(', ')}`,
+    );
   });
-  if (folders.length === 0) throw new UsageError('BadDataDirectory', `${path} has no snapshot.* and no log.*: they lie in version-2, below dataDir and dataLogDir of zoo.cfg`);
-  const isOwn = ({ place }: FoundFile): boolean => folders.some((folder) => dirname(place) === folder || place === join(folder, '..', 'myid'));
+  if (folders.length === 0)
+    throw new UsageError(
+      'BadDataDirectory',
+      `${path} has no snapshot.* and no log.*: they lie in version-2, below dataDir and dataLogDir of zoo.cfg`,
+    );
+  const isOwn = ({ place }: FoundFile): boolean =>
+    folders.some((folder) => dirname(place) === folder || place === join(folder, '..', 'myid'));
   return { files: [...named(DATA_NAME), ...named(NOTE_NAME)].filter(isOwn), texts: named(TEXT_NAME) };
 }

@@ -27,8 +27,12 @@ export async function writeAt(handle: FileHandle, at: number, bytes: Uint8Array)
 }
 
 /** The bytes of an open file from one place to another, each chunk an array of its own. */
-export async function* chunksOf(handle: FileHandle, end = Number.POSITIVE_INFINITY, start = 0): AsyncGenerator<Uint8Array> {
-  for (let at = start; at < end; ) {
+export async function* chunksOf(
+  handle: FileHandle,
+  end = Number.POSITIVE_INFINITY,
+  start = 0,
+): AsyncGenerator<Uint8Array> {
+  for (let at = start; at < end;) {
     const chunk = await readAt(handle, at, Math.min(CHUNK_BYTES, end - at));
     if (chunk.length === 0) return;
     at += chunk.length;

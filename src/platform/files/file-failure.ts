@@ -20,8 +20,12 @@ const REASONS: Readonly<Record<string, string>> = {
 
 /** What is no fault of the disk: another file is to be chosen, or its rights are to be changed. */
 const OF_THE_NAME: Readonly<Record<string, string>> = {
-  ENOENT: 'reason.file.missing', ELOOP: 'reason.file.missing', ENOTDIR: 'reason.file.path', EISDIR: 'reason.file.folder',
-  EACCES: 'reason.file.right', EPERM: 'reason.file.right',
+  ENOENT: 'reason.file.missing',
+  ELOOP: 'reason.file.missing',
+  ENOTDIR: 'reason.file.path',
+  EISDIR: 'reason.file.folder',
+  EACCES: 'reason.file.right',
+  EPERM: 'reason.file.right',
 };
 
 /**

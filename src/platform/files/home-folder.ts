@@ -6,12 +6,17 @@ import { join, sep } from 'node:path';
 import { UsageError } from '../../model/errors.ts';
 import type { HomeFolder } from '../../services/access-ports.ts';
 
-const CAUSES: Readonly<Record<string, string>> = { ENOENT: 'there is no such file', EACCES: 'this user may not read it', EPERM: 'this user may not read it' };
+const CAUSES: Readonly<Record<string, string>> = {
+  ENOENT: 'there is no such file',
+  EACCES: 'this user may not read it',
+  EPERM: 'this user may not read it',
+};
 
 /** That of the user who runs the app. The message of a failure is a clause without the file's name. */
 export const homeFolder: HomeFolder = {
   expand: (path) => (/^~[\\/]/.test(path) ? join(homedir(), path.slice(2)) : path),
-  abbreviate: (path) => (path.startsWith(homedir() + sep) ? `~${path.slice(homedir().length).replaceAll(sep, '/')}` : path),
+  abbreviate: (path) =>
+    path.startsWith(homedir() + sep) ? `~${path.slice(homedir().length).replaceAll(sep, '/')}` : path,
   async read(path, bytesMax) {
     const file = homeFolder.expand(path);
     const facts = await stat(file).catch(refuse);

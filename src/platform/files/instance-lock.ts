@@ -49,7 +49,11 @@ async function makeOwnDirectory(directory: string): Promise<void> {
   await mkdir(directory, { mode: OWNER_ONLY_DIRECTORY }).catch(() => undefined);
   const found = await lstat(directory);
   const isOwn = found.isDirectory() && found.uid === process.getuid?.() && (found.mode & OTHERS) === 0;
-  if (!isOwn) throw new UsageError('BadDataDirectory', `${directory} belongs to somebody else, or is open to others: remove it, or set TMPDIR`);
+  if (!isOwn)
+    throw new UsageError(
+      'BadDataDirectory',
+      `${directory} belongs to somebody else, or is open to others: remove it, or set TMPDIR`,
+    );
 }
 
 /**
@@ -61,7 +65,7 @@ export async function askHolderToStop(directory: string): Promise<'stopped' | 'f
   for (const path of lockPaths(directory)) {
     if (!(await isHeld(path))) continue;
     await tellStop(path);
-    return await isHeld(path) ? 'deaf' : 'stopped';
+    return (await isHeld(path)) ? 'deaf' : 'stopped';
   }
   return 'free';
 }
@@ -74,11 +78,15 @@ export async function isLocked(directory: string): Promise<boolean> {
 
 /** Until the other side closes, which a holder that listens does as it lets go. */
 function tellStop(path: string): Promise<void> {
-  return throughShortPath(path, (short) => new Promise((resolve) => {
-    const socket = connect(short, () => socket.write(STOP_WORD));
-    socket.on('error', () => undefined).once('close', () => resolve());
-    socket.resume();
-  }));
+  return throughShortPath(
+    path,
+    (short) =>
+      new Promise((resolve) => {
+        const socket = connect(short, () => socket.write(STOP_WORD));
+        socket.on('error', () => undefined).once('close', () => resolve());
+        socket.resume();
+      }),
+  );
 }
 
 async function takeAt(path: string, onStop?: () => void): Promise<InstanceLock | null> {
@@ -97,10 +105,14 @@ async function takeAt(path: string, onStop?: () => void): Promise<InstanceLock |
 function lockPaths(directory: string): readonly [string] | readonly [string, string] {
   const name = `zooscope-${createHash('sha256').update(directory).digest('hex').slice(0, 16)}`;
   if (process.platform === 'win32') return [`\\\\.\\pipe\\${name}`];
-  return [join(directory, 'instance.sock'), join(tmpdir(), `zooscope-${process.getuid?.() ?? 'locks'}`, `${name}.sock`)];
+  return [
+    join(directory, 'instance.sock'),
+    join(tmpdir(), `zooscope-${process.getuid?.() ?? 'locks'}`, `${name}.sock`),
+  ];
 }
 
-const isShort = (path: string): boolean => process.platform === 'win32' || new TextEncoder().encode(path).length <= SOCKET_PATH_BYTES_MAX;
+const isShort = (path: string): boolean =>
+  process.platform === 'win32' || new TextEncoder().encode(path).length <= SOCKET_PATH_BYTES_MAX;
 
 /** A socket deep in the tree is reached by a link to its folder, which is there for the moment of asking alone. */
 async function throughShortPath<T>(path: string, use: (path: string) => Promise<T>): Promise<T> {
@@ -121,11 +133,14 @@ function hear(socket: Socket, waiting: Set<Socket>, onStop?: () => void): void {
   if (onStop === undefined) return void socket.destroy();
   waiting.add(socket.unref());
   let said = '';
-  socket.setEncoding('utf8').on('data', (text: string) => {
-    said += text;
-    if (said === STOP_WORD) onStop();
-    else if (!STOP_WORD.startsWith(said)) socket.destroy();
-  }).once('close', () => waiting.delete(socket));
+  socket
+    .setEncoding('utf8')
+    .on('data', (text: string) => {
+      said += text;
+      if (said === STOP_WORD) onStop();
+      else if (!STOP_WORD.startsWith(said)) socket.destroy();
+    })
+    .once('close', () => waiting.delete(socket));
 }
 
 function listen(path: string, onSocket: (socket: Socket) => void): Promise<Server | null> {
@@ -143,14 +158,20 @@ function listen(path: string, onSocket: (socket: Socket) => void): Promise<Serve
 }
 
 function isHeld(path: string): Promise<boolean> {
-  return throughShortPath(path, (short) => new Promise((resolve) => {
-    const socket = connect(short);
-    socket.once('connect', () => {
-      socket.destroy();
-      resolve(true);
-    });
-    socket.once('error', (error: NodeJS.ErrnoException) => resolve(!['ECONNREFUSED', 'ENOENT'].includes(error.code ?? '')));
-  }));
+  return throughShortPath(
+    path,
+    (short) =>
+      new Promise((resolve) => {
+        const socket = connect(short);
+        socket.once('connect', () => {
+          socket.destroy();
+          resolve(true);
+        });
+        socket.once('error', (error: NodeJS.ErrnoException) =>
+          resolve(!['ECONNREFUSED', 'ENOENT'].includes(error.code ?? '')),
+        );
+      }),
+  );
 }
 
 async function close(server: Server, path: string, waiting: ReadonlySet<Socket>): Promise<void> {

@@ -8,16 +8,19 @@ import type { LensFolder } from '../../services/lenses/shelf.ts';
 export const LENS_FILES_MAX = 100;
 export const LENS_BYTES_MAX = 256_000;
 
-const reasonOf = (error: unknown): string => `cannot be read (${(error as NodeJS.ErrnoException).code ?? String(error)})`;
+const reasonOf = (error: unknown): string =>
+  `cannot be read (${(error as NodeJS.ErrnoException).code ?? String(error)})`;
 
 /** Hidden files, editors' backups and notes are passed over. */
 export function lensFolder(dataDirectory: string): LensFolder {
   const path = join(dataDirectory, 'lenses');
   async function read(file: string, index: number) {
-    if (!/\.jsonc?$/i.test(file)) return { file, problem: 'is no lens: a lens is JSON, in a file whose name ends in .json' };
+    if (!/\.jsonc?$/i.test(file))
+      return { file, problem: 'is no lens: a lens is JSON, in a file whose name ends in .json' };
     if (index >= LENS_FILES_MAX) return { file, problem: `is left out: ${LENS_FILES_MAX} lenses are read at most` };
     const facts = await stat(join(path, file));
-    if (!facts.isFile() || facts.size > LENS_BYTES_MAX) return { file, problem: `must be a file of ${LENS_BYTES_MAX / 1_000} kB at most` };
+    if (!facts.isFile() || facts.size > LENS_BYTES_MAX)
+      return { file, problem: `must be a file of ${LENS_BYTES_MAX / 1_000} kB at most` };
     const decoded = decodeTextFile(await readFile(join(path, file)));
     const [garbled] = findGarbledLines(decoded);
     if (garbled !== undefined) return { file, problem: `is not UTF-8 in line ${garbled}: save it as UTF-8` };
@@ -28,7 +31,9 @@ export function lensFolder(dataDirectory: string): LensFolder {
     async files() {
       try {
         const names = (await readdir(path)).filter((name) => /^[^.].*\.(jsonc?|json\.txt|ya?ml)$/i.test(name)).sort();
-        return await Promise.all(names.map((file, index) => read(file, index).catch((error: unknown) => ({ file, problem: reasonOf(error) }))));
+        return await Promise.all(
+          names.map((file, index) => read(file, index).catch((error: unknown) => ({ file, problem: reasonOf(error) }))),
+        );
       } catch (error) {
         return (error as NodeJS.ErrnoException).code === 'ENOENT' ? [] : [{ file: '.', problem: reasonOf(error) }];
       }

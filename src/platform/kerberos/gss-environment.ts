@@ -33,8 +33,12 @@ export async function credentialsOf({ principal, keytab, configFile }: KerberosA
   const all = keytabPrincipals(await read(keytab, (cause) => `the keytab ${keytab} cannot be read: ${cause}`)) ?? [];
   if (all.length === 0) throw failure(`${keytab} is no keytab, or is damaged: copy it again, as a binary file`);
   const chosen = all.find((each) => principal === null || each === principal || each.startsWith(`${principal}@`));
-  if (chosen === undefined) throw failure(`the keytab has no key for ${principal ?? ''}, only for ${all.slice(0, NAMED_MAX).join(', ')}`);
-  return { env: { ...env, KRB5_CLIENT_KTNAME: `FILE:${homeFolder.expand(keytab)}`, KRB5CCNAME: 'MEMORY:zooscope' }, principals: [...new Set([chosen, ...all])] };
+  if (chosen === undefined)
+    throw failure(`the keytab has no key for ${principal ?? ''}, only for ${all.slice(0, NAMED_MAX).join(', ')}`);
+  return {
+    env: { ...env, KRB5_CLIENT_KTNAME: `FILE:${homeFolder.expand(keytab)}`, KRB5CCNAME: 'MEMORY:zooscope' },
+    principals: [...new Set([chosen, ...all])],
+  };
 }
 
 function read(file: string, explain: (cause: string) => string): Promise<Uint8Array> {
@@ -49,10 +53,20 @@ function read(file: string, explain: (cause: string) => string): Promise<Uint8Ar
  *
  * @throws the system's error
  */
-export function pinHost(env: NodeJS.ProcessEnv, host: string, realm: string | null): { readonly env: NodeJS.ProcessEnv; readonly remove: () => void } {
+export function pinHost(
+  env: NodeJS.ProcessEnv,
+  host: string,
+  realm: string | null,
+): { readonly env: NodeJS.ProcessEnv; readonly remove: () => void } {
   const folder = mkdtempSync(join(tmpdir(), 'zooscope-krb5-'));
   const file = join(folder, 'krb5.conf');
   const mapping = realm === null ? '' : `[domain_realm]\n${host} = ${realm}\n`;
-  writeFileSync(file, `[libdefaults]\ndns_canonicalize_hostname = false\nrdns = false\nqualify_shortname = ""\n${mapping}`);
-  return { env: { ...env, KRB5_CONFIG: `${file}:${env['KRB5_CONFIG'] ?? '/etc/krb5.conf'}` }, remove: () => rmSync(folder, { recursive: true, force: true }) };
+  writeFileSync(
+    file,
+    `[libdefaults]\ndns_canonicalize_hostname = false\nrdns = false\nqualify_shortname = ""\n${mapping}`,
+  );
+  return {
+    env: { ...env, KRB5_CONFIG: `${file}:${env['KRB5_CONFIG'] ?? '/etc/krb5.conf'}` },
+    remove: () => rmSync(folder, { recursive: true, force: true }),
+  };
 }

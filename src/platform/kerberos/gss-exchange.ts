@@ -27,7 +27,13 @@ export interface GssOptions extends KerberosFiles {
 /** Its process begins with the first token, and ends with `close`. */
 export class GssExchange implements SaslExchange {
   readonly #options: GssOptions;
-  readonly #server: { readonly name: string; readonly target: string; readonly host: string; readonly realm: string | null; readonly pinned: boolean };
+  readonly #server: {
+    readonly name: string;
+    readonly target: string;
+    readonly host: string;
+    readonly realm: string | null;
+    readonly pinned: boolean;
+  };
   #principal = '';
   #process: GssProcess | null = null;
   #removeConfig: (() => void) | undefined;
@@ -61,16 +67,23 @@ export class GssExchange implements SaslExchange {
   next(token: Uint8Array | null): SaslStep | Promise<SaslStep> {
     if (this.#sentLast) return { kind: 'done' };
     if (token === null) {
-      const reason = 'the server ignored the Kerberos ticket: it has no Server section in its jaas.conf, or it refused the ticket and has allowSaslFailedClients';
+      const reason =
+        'the server ignored the Kerberos ticket: it has no Server section in its jaas.conf, or it refused the ticket and has allowSaslFailedClients';
       return { kind: 'refused', reason, retry: 'elsewhere' };
     }
-    if (decodeLatin1(token).includes('algorithm=md5-sess')) return { kind: 'refused', reason: 'the server takes a user and a password (SASL DIGEST-MD5), not Kerberos' };
+    if (decodeLatin1(token).includes('algorithm=md5-sess'))
+      return { kind: 'refused', reason: 'the server takes a user and a password (SASL DIGEST-MD5), not Kerberos' };
     return this.#step(toBase64(token));
   }
 
   denied(): SaslStep {
-    const causes = 'its clock is more than 5 minutes off, it runs as another principal, or its keytab is out of date, as its log will say';
-    return { kind: 'refused', reason: `the server refused a valid ticket for ${this.#server.name}: ${causes}`, retry: 'elsewhere' };
+    const causes =
+      'its clock is more than 5 minutes off, it runs as another principal, or its keytab is out of date, as its log will say';
+    return {
+      kind: 'refused',
+      reason: `the server refused a valid ticket for ${this.#server.name}: ${causes}`,
+      retry: 'elsewhere',
+    };
   }
 
   close(): void {
@@ -81,8 +94,10 @@ export class GssExchange implements SaslExchange {
 
   async #step(token: string): Promise<SaslStep> {
     const reply = await this.#process?.ask({ target: this.#server.target, principal: this.#principal, token });
-    if (reply?.kind === 'missing') return { kind: 'refused', reason: missingLibrary(reply.message, this.#options.root) };
-    if (reply?.kind === 'failed') return { kind: 'refused', ...gssRefusal(reply.message, this.#principal, this.#server.name) };
+    if (reply?.kind === 'missing')
+      return { kind: 'refused', reason: missingLibrary(reply.message, this.#options.root) };
+    if (reply?.kind === 'failed')
+      return { kind: 'refused', ...gssRefusal(reply.message, this.#principal, this.#server.name) };
     if (reply?.kind !== 'token') return { kind: 'refused', reason: KDC_SILENT, retry: 'later' };
     if (reply.user !== null) {
       this.#sentLast = true;

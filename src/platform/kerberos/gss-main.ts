@@ -17,11 +17,16 @@ const OFFER_BYTES = 4;
 let context: Context | undefined;
 
 async function answer(library: Library, { target, principal, token }: GssRequest): Promise<GssReply> {
-  context ??= await library.initializeClient(target, { principal, mechOID: library.GSS_MECH_OID_KRB5, flags: library.GSS_C_MUTUAL_FLAG });
-  if (!context.contextComplete) return { kind: 'token', token: await context.step(token) ?? '', user: null };
+  context ??= await library.initializeClient(target, {
+    principal,
+    mechOID: library.GSS_MECH_OID_KRB5,
+    flags: library.GSS_C_MUTUAL_FLAG,
+  });
+  if (!context.contextComplete) return { kind: 'token', token: (await context.step(token)) ?? '', user: null };
   const offer = await context.unwrap(token);
   const layers = atob(offer);
-  if (layers.length !== OFFER_BYTES || (layers.charCodeAt(0) & NO_LAYER) === 0) return { kind: 'failed', message: 'the server demands a SASL security layer' };
+  if (layers.length !== OFFER_BYTES || (layers.charCodeAt(0) & NO_LAYER) === 0)
+    return { kind: 'failed', message: 'the server demands a SASL security layer' };
   const user = context.username ?? '';
   return { kind: 'token', token: await context.wrap(offer, { user }), user };
 }

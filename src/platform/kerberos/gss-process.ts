@@ -31,10 +31,16 @@ export class GssProcess {
 
   /** @param entry the built gss-main.ts */
   constructor(entry: string, env: NodeJS.ProcessEnv) {
-    this.#child = spawn(process.execPath, [entry], { env: { ...env, ELECTRON_RUN_AS_NODE: '1' }, stdio: ['ignore', 'ignore', 'ignore', 'ipc'], windowsHide: true });
+    this.#child = spawn(process.execPath, [entry], {
+      env: { ...env, ELECTRON_RUN_AS_NODE: '1' },
+      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+      windowsHide: true,
+    });
     this.#ended = new Promise((resolve) => {
       this.#child.on('error', ({ message }) => resolve({ kind: 'failed', message }));
-      this.#child.once('close', (code, signal) => resolve({ kind: 'failed', message: `its process ended (${signal ?? code})` }));
+      this.#child.once('close', (code, signal) =>
+        resolve({ kind: 'failed', message: `its process ended (${signal ?? code})` }),
+      );
     });
     this.started = this.#reply();
   }

@@ -9,7 +9,10 @@ declare module 'kerberos' {
     wrap(token: string, options: { user: string }): Promise<string>;
   }
 
-  export function initializeClient(service: string, options: { principal: string; mechOID: number; flags: number }): Promise<Context>;
+  export function initializeClient(
+    service: string,
+    options: { principal: string; mechOID: number; flags: number },
+  ): Promise<Context>;
   export const GSS_MECH_OID_KRB5: number;
   export const GSS_C_MUTUAL_FLAG: number;
 }

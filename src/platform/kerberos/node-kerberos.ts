@@ -24,13 +24,15 @@ export function nodeKerberos(root: string): Kerberos {
           return user;
         },
         extraMs: KDC_TIMEOUT_MS + PROCESS_START_MS,
-        begin: ({ host }) => new GssExchange({ ...files, access, host, foreignNames, onUser: (principal) => (user = principal) }),
+        begin: ({ host }) =>
+          new GssExchange({ ...files, access, host, foreignNames, onUser: (principal) => (user = principal) }),
       };
     },
-    identity: (access) => identityOf(access, files).catch((error: unknown) => {
-      if (error instanceof UsageError) return { ...NOBODY, problem: error.message };
-      throw error;
-    }),
+    identity: (access) =>
+      identityOf(access, files).catch((error: unknown) => {
+        if (error instanceof UsageError) return { ...NOBODY, problem: error.message };
+        throw error;
+      }),
   };
 }
 
@@ -46,5 +48,9 @@ async function identityOf(access: KerberosAccess, { entry, root }: KerberosFiles
   const { principal, untilMs } = ticket;
   // The ticket of somebody else may lie in another cache of the collection.
   if (access.principal !== null && ![principal, principal.split('@')[0]].includes(access.principal)) return NOBODY;
-  return { principals: [principal], untilMs, problem: untilMs !== null && untilMs < Date.now() ? TICKET_EXPIRED : null };
+  return {
+    principals: [principal],
+    untilMs,
+    problem: untilMs !== null && untilMs < Date.now() ? TICKET_EXPIRED : null,
+  };
 }

@@ -12,11 +12,16 @@ const KLIST_TIMEOUT_MS = 5_000;
 /** @returns `unknown` where there is no klist, or its words are not known */
 export function readTicket(env: NodeJS.ProcessEnv): Promise<Ticket | 'none' | 'unknown'> {
   return new Promise((resolve) => {
-    execFile('klist', [], { env: { ...env, LC_ALL: 'C', TZ: 'UTC' }, timeout: KLIST_TIMEOUT_MS, windowsHide: true }, (_error, out, err) => {
-      const principal = /^\s*(?:Default principal|Principal): (\S+)/m.exec(out)?.[1];
-      if (principal !== undefined) resolve({ principal, untilMs: endOf(out) });
-      else resolve(/No credentials cache|not found|No ticket file/i.test(err) ? 'none' : 'unknown');
-    });
+    execFile(
+      'klist',
+      [],
+      { env: { ...env, LC_ALL: 'C', TZ: 'UTC' }, timeout: KLIST_TIMEOUT_MS, windowsHide: true },
+      (_error, out, err) => {
+        const principal = /^\s*(?:Default principal|Principal): (\S+)/m.exec(out)?.[1];
+        if (principal !== undefined) resolve({ principal, untilMs: endOf(out) });
+        else resolve(/No credentials cache|not found|No ticket file/i.test(err) ? 'none' : 'unknown');
+      },
+    );
   });
 }
 

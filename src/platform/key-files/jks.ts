@@ -76,7 +76,9 @@ function unlock(locked: Uint8Array, password: string | null): KeyObject {
 
 /** SHA-1 of the password in UTF-16, a text and bytes. */
 function digestOf(password: string, text: string, bytes: Uint8Array): Uint8Array {
-  return new Uint8Array(createHash('sha1').update(passwordBytes(password)).update(text, 'latin1').update(bytes).digest());
+  return new Uint8Array(
+    createHash('sha1').update(passwordBytes(password)).update(text, 'latin1').update(bytes).digest(),
+  );
 }
 
 /** Numbers and texts as Java's DataOutput writes them. */

@@ -11,7 +11,8 @@ import { isPem, readPem, textOf } from './pem.ts';
 import { readPkcs12 } from './pkcs12.ts';
 
 const JCEKS_MAGIC = 0xcececece;
-const CONVERT = 'convert it with: keytool -importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12';
+const CONVERT =
+  'convert it with: keytool -importkeystore -srckeystore FILE -destkeystore FILE.p12 -deststoretype PKCS12';
 
 /**
  * @param password null: none is known
@@ -33,7 +34,8 @@ function readDer(bytes: Uint8Array, password: string | null): KeyFileContents {
   const [first, second] = derElements(derElement(bytes)?.contents ?? new Uint8Array([0])) ?? [];
   if (first === undefined) throw new Unreadable('it is cut off or damaged');
   if (first.tag === DerTag.sequence) return { certificates: [derCertificate(bytes)], keys: [] };
-  if (first.tag === DerTag.integer && first.contents[0] === 3 && second?.tag === DerTag.sequence) return pkcs12(bytes, password);
+  if (first.tag === DerTag.integer && first.contents[0] === 3 && second?.tag === DerTag.sequence)
+    return pkcs12(bytes, password);
   return { certificates: [], keys: [() => derKey(bytes)] };
 }
 
@@ -41,7 +43,8 @@ function pkcs12(bytes: Uint8Array, password: string | null): KeyFileContents {
   try {
     return readPkcs12(bytes, password ?? '');
   } catch (error) {
-    if (password === null && error instanceof Unreadable && error.password) throw new Unreadable('it needs its password', { password: true });
+    if (password === null && error instanceof Unreadable && error.password)
+      throw new Unreadable('it needs its password', { password: true });
     throw error;
   }
 }
@@ -84,7 +87,10 @@ export function identityOf(keys: KeyFileContents['keys'], certificates: readonly
     const key = unlock();
     const own = all.find((certificate) => belongs(certificate, key));
     if (own === undefined) continue;
-    return { key: key.export({ type: 'pkcs8', format: 'pem' }).toString(), certificates: chainOf(own, all).map(String) };
+    return {
+      key: key.export({ type: 'pkcs8', format: 'pem' }).toString(),
+      certificates: chainOf(own, all).map(String),
+    };
   }
   throw new Unreadable('the key does not belong to any of the certificates');
 }
@@ -96,7 +102,7 @@ function belongs(certificate: X509Certificate, key: KeyObject): boolean {
 /** The certificate, and behind it who signed it, as far as they are there. */
 function chainOf(own: X509Certificate, all: readonly X509Certificate[]): X509Certificate[] {
   const chain = [own];
-  for (let last = own; ; ) {
+  for (let last = own; ;) {
     const signer = all.find((other) => !chain.includes(other) && last.checkIssued(other));
     if (signer === undefined) return chain;
     chain.push(signer);

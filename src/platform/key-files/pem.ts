@@ -19,7 +19,8 @@ const CERTIFICATES: readonly string[] = ['CERTIFICATE', 'X509 CERTIFICATE', 'TRU
 
 /** The text of a file, in whichever encoding an editor has left it. */
 export function textOf(bytes: Uint8Array): string {
-  const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : 'utf-8';
+  const encoding =
+    bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : 'utf-8';
   return new TextDecoder(encoding).decode(bytes);
 }
 
@@ -36,8 +37,18 @@ export function readPem(text: string, password: string | null): KeyFileContents 
 }
 
 function readBlock(label: string, inner: string): Block {
-  const lines = inner.split(/\r\n?|\n/).map((line) => line.trim()).filter((line) => line !== '');
-  return { label, headers: lines.filter((line) => line.includes(':')), body: lines.filter((line) => !line.includes(':')).join('').replace(/\s/g, '') };
+  const lines = inner
+    .split(/\r\n?|\n/)
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+  return {
+    label,
+    headers: lines.filter((line) => line.includes(':')),
+    body: lines
+      .filter((line) => !line.includes(':'))
+      .join('')
+      .replace(/\s/g, ''),
+  };
 }
 
 function certificateOf({ body }: Block): string {
@@ -49,10 +60,12 @@ function certificateOf({ body }: Block): string {
 }
 
 function keyOf({ label, headers, body }: Block, password: string | null): KeyObject {
-  if (label.startsWith('OPENSSH')) throw new Unreadable('its key is one for SSH; TLS needs the key that belongs to the certificate');
+  if (label.startsWith('OPENSSH'))
+    throw new Unreadable('its key is one for SSH; TLS needs the key that belongs to the certificate');
   const key = written(label, body, headers);
   const locked = label.startsWith('ENCRYPTED') || headers.some((header) => /ENCRYPTED/.test(header));
-  if (locked && (password === null || password === '')) throw new Unreadable('its key needs a password', { password: true });
+  if (locked && (password === null || password === ''))
+    throw new Unreadable('its key needs a password', { password: true });
   try {
     return createPrivateKey({ key, ...(locked ? { passphrase: password ?? '' } : {}) });
   } catch {
@@ -63,5 +76,12 @@ function keyOf({ label, headers, body }: Block, password: string | null): KeyObj
 /** A block as OpenSSL likes it. */
 function written(label: string, body: string, headers: readonly string[] = []): string {
   const lines = body.match(/.{1,64}/g) ?? [];
-  return [`-----BEGIN ${label}-----`, ...headers, ...(headers.length > 0 ? [''] : []), ...lines, `-----END ${label}-----`, ''].join('\n');
+  return [
+    `-----BEGIN ${label}-----`,
+    ...headers,
+    ...(headers.length > 0 ? [''] : []),
+    ...lines,
+    `-----END ${label}-----`,
+    '',
+  ].join('\n');
 }

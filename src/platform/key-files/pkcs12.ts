@@ -20,7 +20,10 @@ const OID = {
 
 /** Pseudo-random functions of PBKDF2 by their identifiers; SHA-1 where none is named. */
 const PRFS: ReadonlyMap<string, string> = new Map([
-  ['1.2.840.113549.2.7', 'sha1'], ['1.2.840.113549.2.9', 'sha256'], ['1.2.840.113549.2.10', 'sha384'], ['1.2.840.113549.2.11', 'sha512'],
+  ['1.2.840.113549.2.7', 'sha1'],
+  ['1.2.840.113549.2.9', 'sha256'],
+  ['1.2.840.113549.2.10', 'sha384'],
+  ['1.2.840.113549.2.11', 'sha512'],
 ]);
 const CIPHERS: ReadonlyMap<string, { readonly name: string; readonly keyBytes: number }> = new Map([
   ['2.16.840.1.101.3.4.1.2', { name: 'aes-128-cbc', keyBytes: 16 }],
@@ -39,7 +42,8 @@ const ITERATIONS_MAX = 10_000_000;
 
 const malformed = (): Unreadable => new Unreadable('it is no PKCS#12 file');
 const wrongPassword = (): Unreadable => new Unreadable(WRONG_PASSWORD, { password: true });
-const OLD = 'it is encrypted in a way that is out of date; make it anew with keytool -importkeystore ... -deststoretype PKCS12, or use PEM';
+const OLD =
+  'it is encrypted in a way that is out of date; make it anew with keytool -importkeystore ... -deststoretype PKCS12, or use PEM';
 
 /** @throws Unreadable */
 export function readPkcs12(file: Uint8Array, password: string): KeyFileContents {
@@ -74,7 +78,9 @@ function bagsIn(content: DerElement, password: string): Bag[] {
 /** [0] IMPLICIT OCTET STRING, in one piece or in several. */
 function cipherText(element: DerElement | undefined): Uint8Array {
   if (element === undefined) throw malformed();
-  return element.tag === DerTag.context0 ? concatBytes(parts(element).map((piece) => piece.contents)) : element.contents;
+  return element.tag === DerTag.context0
+    ? concatBytes(parts(element).map((piece) => piece.contents))
+    : element.contents;
 }
 
 function readBags(bytes: Uint8Array, password: string): Bag[] {
@@ -85,12 +91,14 @@ function readBags(bytes: Uint8Array, password: string): Bag[] {
     if (kind === OID.certBag) return [{ certificate: certificateOf(parts(explicit)[0]) }];
     if (kind === OID.keyBag) return [{ key: () => privateKey(explicit?.contents, malformed) }];
     if (kind !== OID.shroudedKeyBag) return [];
-    return [{
-      key() {
-        const [algorithm, encrypted] = parts(parts(explicit)[0]);
-        return privateKey(decrypt(algorithm, contents(encrypted), password), wrongPassword);
+    return [
+      {
+        key() {
+          const [algorithm, encrypted] = parts(parts(explicit)[0]);
+          return privateKey(decrypt(algorithm, contents(encrypted), password), wrongPassword);
+        },
       },
-    }];
+    ];
   });
 }
 
@@ -115,7 +123,8 @@ function privateKey(bytes: Uint8Array | undefined, otherwise: () => Unreadable):
 
 function decrypt(algorithm: DerElement | undefined, encrypted: Uint8Array, password: string): Uint8Array {
   const [type, parameters] = parts(algorithm);
-  const { cipher, key, iv } = oidOf(type) === OID.pbes2 ? fromPbes2(parameters, password) : fromOwnCipher(oidOf(type), parameters, password);
+  const { cipher, key, iv } =
+    oidOf(type) === OID.pbes2 ? fromPbes2(parameters, password) : fromOwnCipher(oidOf(type), parameters, password);
   if (cipher === 'rc2') {
     const plain = decryptRc2(key, iv, encrypted);
     if (plain === null) throw wrongPassword();
@@ -153,7 +162,8 @@ function fromOwnCipher(type: string, parameters: DerElement | undefined, passwor
   const cipher = OWN_CIPHERS.get(type);
   if (cipher === undefined) throw new Unreadable(OLD);
   const [salt, iterations] = parts(parameters);
-  const derive = (purpose: number, bytes: number): Uint8Array => pkcs12Key(password, contents(salt), iterationsOf(iterations), purpose, bytes);
+  const derive = (purpose: number, bytes: number): Uint8Array =>
+    pkcs12Key(password, contents(salt), iterationsOf(iterations), purpose, bytes);
   return { cipher: cipher.name, key: derive(1, cipher.keyBytes), iv: derive(2, 8) };
 }
 
@@ -169,7 +179,8 @@ function pkcs12Key(password: string, salt: Uint8Array, iterations: number, purpo
     for (let i = 1; i < iterations; i++) digest = hash('sha1', digest, 'buffer');
     out.push(digest);
     const addend = filled(digest);
-    for (let block = 0; block < input.length; block += BLOCK_BYTES) addWithOne(input.subarray(block, block + BLOCK_BYTES), addend);
+    for (let block = 0; block < input.length; block += BLOCK_BYTES)
+      addWithOne(input.subarray(block, block + BLOCK_BYTES), addend);
   }
   return concatBytes(out).subarray(0, bytes);
 }
@@ -202,7 +213,7 @@ function contents(element: DerElement | undefined): Uint8Array {
 }
 
 function oidOf(element: DerElement | undefined): string {
-  return element?.tag === DerTag.oid ? derOid(element.contents) ?? '' : '';
+  return element?.tag === DerTag.oid ? (derOid(element.contents) ?? '') : '';
 }
 
 function iterationsOf(element: DerElement | undefined): number {

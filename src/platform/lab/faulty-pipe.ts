@@ -28,8 +28,8 @@ export function faultyPipe(from: Socket, to: Socket, fault: () => LineFault, ran
     const { cut, delayMs, lossPercent } = fault();
     // Whoever gave up behind a cut line sends nothing again.
     if (to.destroyed || (cut && from.destroyed)) {
-    held = [];
-    heldBytes = 0;
+      held = [];
+      heldBytes = 0;
     }
     for (let next = held[0]; next !== undefined && !cut && !to.writableNeedDrain; next = held[0]) {
       const waitMs = next.atMs + delayMs + (lossPercent > 0 ? next.lostMs : 0) - performance.now();

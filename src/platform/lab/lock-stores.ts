@@ -18,18 +18,24 @@ const START_PAUSE_MS = 30;
 const REDIS_UNTIL_EOF = 'redis-server --port 0 --unixsocket redis.sock --save "" & read -r _; kill $!';
 const DELETE_IF_OWN = 'if redis.call("GET", KEYS[1]) == ARGV[1] then redis.call("DEL", KEYS[1]) end';
 
-const run = (folder: string, program: string, ...args: readonly string[]): Promise<string> => new Promise((resolve, reject) => {
-  execFile(program, args, { cwd: folder, timeout: ANSWER_WITHIN_MS, windowsHide: true }, (error, out) =>
-    (error === null ? resolve(out.trim()) : reject(new UsageError('LocalServerFailed', `${program}: ${error.message}`))));
-});
+const run = (folder: string, program: string, ...args: readonly string[]): Promise<string> =>
+  new Promise((resolve, reject) => {
+    execFile(program, args, { cwd: folder, timeout: ANSWER_WITHIN_MS, windowsHide: true }, (error, out) =>
+      error === null
+        ? resolve(out.trim())
+        : reject(new UsageError('LocalServerFailed', `${program}: ${error.message}`)),
+    );
+  });
 
 async function openSqlite(folder: string): Promise<LockStore> {
-  const sql = (text: string): Promise<string> => run(folder, 'sqlite3', '-init', devNull, '-batch', '-cmd', `.timeout ${ANSWER_WITHIN_MS}`, 'locks.db', text);
+  const sql = (text: string): Promise<string> =>
+    run(folder, 'sqlite3', '-init', devNull, '-batch', '-cmd', `.timeout ${ANSWER_WITHIN_MS}`, 'locks.db', text);
   const version = await sql('CREATE TABLE locks (name TEXT PRIMARY KEY, owner TEXT); SELECT sqlite_version()');
-  const literal = (text: string): string => `'${text.replaceAll('\'', '\'\'')}'`;
+  const literal = (text: string): string => `'${text.replaceAll("'", "''")}'`;
   return {
     program: `SQLite ${version}`,
-    tryTake: async (owner) => (await sql(`INSERT OR IGNORE INTO locks VALUES ('job', ${literal(owner)}); SELECT changes()`)) === '1',
+    tryTake: async (owner) =>
+      (await sql(`INSERT OR IGNORE INTO locks VALUES ('job', ${literal(owner)}); SELECT changes()`)) === '1',
     release: async (owner) => void (await sql(`DELETE FROM locks WHERE owner = ${literal(owner)}`)),
     close: () => Promise.resolve(),
   };
@@ -44,12 +50,14 @@ async function openRedis(folder: string): Promise<LockStore | null> {
     server.stdin.destroy();
     return ended;
   };
-  const redis = (...words: readonly string[]): Promise<string> => run(folder, 'redis-cli', '-s', 'redis.sock', ...words);
+  const redis = (...words: readonly string[]): Promise<string> =>
+    run(folder, 'redis-cli', '-s', 'redis.sock', ...words);
   for (let tries = 0; (await redis('PING').catch(() => '')) !== 'PONG'; await delay(START_PAUSE_MS)) {
     if (++tries === START_TRIES) return close().then(() => null);
   }
   return {
-    close, program: `${name ?? 'Redis'} ${version ?? ''}`,
+    close,
+    program: `${name ?? 'Redis'} ${version ?? ''}`,
     tryTake: async (owner, leaseMs) => (await redis('SET', 'job', owner, 'NX', 'PX', String(leaseMs))) === 'OK',
     release: async (owner) => void (await redis('EVAL', DELETE_IF_OWN, '1', 'job', owner)),
   };

@@ -13,8 +13,12 @@ const LAST_LINES_MS = 500;
 
 function send(pid: number, what: keyof typeof SIGNALS): void {
   if (ON_WINDOWS) {
-    if (what === 'pause' || what === 'resume') throw new UsageError('LabStepFailed', 'Windows cannot pause a process: cut its lines instead');
-    spawn('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore', windowsHide: true }).on('error', () => undefined);
+    if (what === 'pause' || what === 'resume')
+      throw new UsageError('LabStepFailed', 'Windows cannot pause a process: cut its lines instead');
+    spawn('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore', windowsHide: true }).on(
+      'error',
+      () => undefined,
+    );
     return;
   }
   try {
@@ -25,19 +29,36 @@ function send(pid: number, what: keyof typeof SIGNALS): void {
 }
 
 /** @param cwd where they run @param guard told of each process, and of its end */
-export function programStarter(cwd: string, guard: { add(pid: number): void; remove(pid: number): void }): StartProgram {
+export function programStarter(
+  cwd: string,
+  guard: { add(pid: number): void; remove(pid: number): void },
+): StartProgram {
   return async (argv, connectString, onLine): Promise<Program> => {
-    const [command = '', ...args] = argv.map((word) => word.replace(/\$ZOOKEEPER_CONNECT\b|\$\{ZOOKEEPER_CONNECT\}/g, connectString));
+    const [command = '', ...args] = argv.map((word) =>
+      word.replace(/\$ZOOKEEPER_CONNECT\b|\$\{ZOOKEEPER_CONNECT\}/g, connectString),
+    );
     if (command === '') throw new UsageError('LabStepFailed', 'the program has no name');
-    const child = spawn(command, args, { cwd, env: { ...process.env, ZOOKEEPER_CONNECT: connectString }, detached: !ON_WINDOWS, windowsHide: true, stdio: ['ignore', 'pipe', 'pipe'] });
+    const child = spawn(command, args, {
+      cwd,
+      env: { ...process.env, ZOOKEEPER_CONNECT: connectString },
+      detached: !ON_WINDOWS,
+      windowsHide: true,
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
     await once(child, 'spawn').catch(({ code }: NodeJS.ErrnoException) => {
-      throw new UsageError('LabStepFailed', `${command} cannot be started in ${cwd}: ${code === 'ENOENT' ? 'there is no such program' : String(code)}`);
+      throw new UsageError(
+        'LabStepFailed',
+        `${command} cannot be started in ${cwd}: ${code === 'ENOENT' ? 'there is no such program' : String(code)}`,
+      );
     });
     const pid = child.pid as number;
     guard.add(pid);
     for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', onLine);
     let gone = false;
-    const program = { exit: null as Program['exit'], signal: (what: keyof typeof SIGNALS) => (gone ? undefined : send(pid, what)) };
+    const program = {
+      exit: null as Program['exit'],
+      signal: (what: keyof typeof SIGNALS) => (gone ? undefined : send(pid, what)),
+    };
     child.once('exit', (code, signal) => {
       guard.remove(pid);
       setTimeout(() => (program.exit = code ?? signal), LAST_LINES_MS).unref();

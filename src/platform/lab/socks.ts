@@ -51,4 +51,5 @@ export async function socksRequest(socket: Socket): Promise<number> {
 }
 
 /** The answer to a request. */
-export const socksReply = (connected: boolean): Uint8Array => Uint8Array.of(VERSION, connected ? SUCCEEDED : REFUSED, 0, IPV4, 0, 0, 0, 0, 0, 0);
+export const socksReply = (connected: boolean): Uint8Array =>
+  Uint8Array.of(VERSION, connected ? SUCCEEDED : REFUSED, 0, IPV4, 0, 0, 0, 0, 0, 0);

@@ -20,15 +20,25 @@ export class NodeStageNetwork implements StageNetwork {
   readonly #losses = seededRandom(1);
 
   events(onLine: (line: string) => void): Promise<StagePort> {
-    return this.#listen((input) => createInterface({ input }).on('line', onLine).on('error', () => undefined));
+    return this.#listen((input) =>
+      createInterface({ input })
+        .on('line', onLine)
+        .on('error', () => undefined),
+    );
   }
 
   socks(routeTo: (port: number) => Route | null): Promise<StagePort> {
-    return this.#listen((caller) => void socksRequest(caller).then((port) => {
-      const route = routeTo(port);
-      if (route === null) caller.end(socksReply(false));
-      else this.#carry(caller, route, (connected) => caller.write(socksReply(connected)));
-    }, () => caller.destroy()));
+    return this.#listen(
+      (caller) =>
+        void socksRequest(caller).then(
+          (port) => {
+            const route = routeTo(port);
+            if (route === null) caller.end(socksReply(false));
+            else this.#carry(caller, route, (connected) => caller.write(socksReply(connected)));
+          },
+          () => caller.destroy(),
+        ),
+    );
   }
 
   async forward(route: () => Route): Promise<ForwardedPort> {

@@ -11,7 +11,16 @@ import { UsageError } from '../../model/errors.ts';
 import { makeDirectory } from '../files/make-directory.ts';
 import { replaceFile } from '../files/node-store.ts';
 import { changeTextFile, readTextFile } from '../files/text-files.ts';
-import { idOfName, pathsOf, propertyValue, shapeText, zooCfgText, type EnsembleShape, type PeerPorts, type ServerPlace } from './layout.ts';
+import {
+  idOfName,
+  pathsOf,
+  propertyValue,
+  shapeText,
+  zooCfgText,
+  type EnsembleShape,
+  type PeerPorts,
+  type ServerPlace,
+} from './layout.ts';
 import { freePorts, freePortsInRow } from './ports.ts';
 
 /** What a zoo.cfg, with its dynamic file, says. */
@@ -68,9 +77,15 @@ export async function openEnsembleDirectory(request: DirectoryRequest): Promise<
   await makeDirectory(directory, 0o700);
   const names = (await readdir(directory)).filter((name) => !NOT_CONTENT.test(name));
   const others = names.filter((name) => idOfName(name) === null);
-  const ids = names.map(idOfName).filter((id) => id !== null).sort((a, b) => a - b);
+  const ids = names
+    .map(idOfName)
+    .filter((id) => id !== null)
+    .sort((a, b) => a - b);
   if (ids.length === 0) {
-    if (others.length > 0) throw refused(`${directory} holds other things (${others.slice(0, 3).join(', ')}) and no ensemble: choose an empty or a new directory${ofOneServer(directory, others)}`);
+    if (others.length > 0)
+      throw refused(
+        `${directory} holds other things (${others.slice(0, 3).join(', ')}) and no ensemble: choose an empty or a new directory${ofOneServer(directory, others)}`,
+      );
     return make(request);
   }
   if (await wasNeverStarted(directory, ids)) return make(request, ids);
@@ -79,9 +94,14 @@ export async function openEnsembleDirectory(request: DirectoryRequest): Promise<
 
 /** Somebody wants to run what Apache's server, or ours, has left there. */
 function ofOneServer(directory: string, names: readonly string[]): string {
-  const file = [...names, join('conf', 'zoo.cfg')].find((name) => name.endsWith('.cfg') && existsSync(join(directory, name)));
-  if (file !== undefined) return `. One server with its own configuration is started by: zooscope server ${join(directory, file)}`;
-  return names.includes('version-2') ? `. The data of one server are served by: zooscope server zoo.cfg, with dataDir=${propertyValue(directory)} in zoo.cfg` : '';
+  const file = [...names, join('conf', 'zoo.cfg')].find(
+    (name) => name.endsWith('.cfg') && existsSync(join(directory, name)),
+  );
+  if (file !== undefined)
+    return `. One server with its own configuration is started by: zooscope server ${join(directory, file)}`;
+  return names.includes('version-2')
+    ? `. The data of one server are served by: zooscope server zoo.cfg, with dataDir=${propertyValue(directory)} in zoo.cfg`
+    : '';
 }
 
 function refused(message: string): UsageError {
@@ -96,13 +116,20 @@ async function wasNeverStarted(directory: string, ids: readonly number[]): Promi
     const names = await readdir(own);
     whole &&= names.includes('zoo.cfg');
     const inData = names.includes('data') ? await readdir(dataDir) : [];
-    if (names.some((name) => !BEFORE_START.has(name) && !name.startsWith('zoo.cfg.new-')) || inData.some((name) => name !== 'myid')) return false;
+    if (
+      names.some((name) => !BEFORE_START.has(name) && !name.startsWith('zoo.cfg.new-')) ||
+      inData.some((name) => name !== 'myid')
+    )
+      return false;
   }
   return !whole || !ids.includes(1);
 }
 
 /** @param leftovers servers whose making was cut short */
-async function make({ directory, servers, observers, clientPort }: DirectoryRequest, leftovers: readonly number[] = []): Promise<EnsembleDirectory> {
+async function make(
+  { directory, servers, observers, clientPort }: DirectoryRequest,
+  leftovers: readonly number[] = [],
+): Promise<EnsembleDirectory> {
   const shape = { servers: servers ?? SHAPE_DEFAULT.servers, observers: observers ?? SHAPE_DEFAULT.observers };
   const count = shape.servers + shape.observers;
   const first = await firstPort(clientPort ?? CLIENT_PORT_DEFAULT, count);
@@ -111,7 +138,13 @@ async function make({ directory, servers, observers, clientPort }: DirectoryRequ
   const places = [...clientPorts].map((port, index): ServerPlace => {
     const [quorumPort, electionPort] = peerPorts.slice(2 * index);
     const peers = quorumPort === undefined || electionPort === undefined ? null : { quorumPort, electionPort };
-    return { id: index + 1, observer: index >= shape.servers, ...pathsOf(directory, index + 1), clientPort: port, peers };
+    return {
+      id: index + 1,
+      observer: index >= shape.servers,
+      ...pathsOf(directory, index + 1),
+      clientPort: port,
+      peers,
+    };
   });
   const write = async (): Promise<void> => {
     for (const id of leftovers) await rm(pathsOf(directory, id).directory, { recursive: true });
@@ -131,7 +164,11 @@ async function writeAll(places: readonly ServerPlace[]): Promise<void> {
 
 async function firstPort(asked: number, count: number): Promise<number> {
   if (asked === 0) return freePortsInRow(count);
-  if (asked + count - 1 > 65_535) throw new UsageError('BadOption', `the client ports would run from ${asked} to ${asked + count - 1}, and 65535 is the highest`);
+  if (asked + count - 1 > 65_535)
+    throw new UsageError(
+      'BadOption',
+      `the client ports would run from ${asked} to ${asked + count - 1}, and 65535 is the highest`,
+    );
   return asked;
 }
 
@@ -139,10 +176,15 @@ async function takeUp(request: DirectoryRequest, ids: readonly number[]): Promis
   const { directory, servers, observers, clientPort } = request;
   const places: ServerPlace[] = [];
   for (const id of ids) places.push(await readPlace(request, id, ids));
-  const shape = { servers: places.filter(({ observer }) => !observer).length, observers: places.filter(({ observer }) => observer).length };
+  const shape = {
+    servers: places.filter(({ observer }) => !observer).length,
+    observers: places.filter(({ observer }) => observer).length,
+  };
   const asked = { servers: servers ?? shape.servers, observers: observers ?? shape.observers };
   if (asked.servers !== shape.servers || asked.observers !== shape.observers) {
-    throw refused(`${directory} holds an ensemble of ${shapeText(shape)}, not of ${shapeText(asked)}: choose another directory`);
+    throw refused(
+      `${directory} holds an ensemble of ${shapeText(shape)}, not of ${shapeText(asked)}: choose another directory`,
+    );
   }
   if (clientPort === null) return { shape, places, fresh: false, write: () => Promise.resolve() };
   const first = await firstPort(clientPort, places.length);
@@ -153,7 +195,11 @@ async function takeUp(request: DirectoryRequest, ids: readonly number[]): Promis
   return { shape, places: moved, fresh: false, write };
 }
 
-async function readPlace({ directory, clientPort: asked, readConfig }: DirectoryRequest, id: number, ids: readonly number[]): Promise<ServerPlace> {
+async function readPlace(
+  { directory, clientPort: asked, readConfig }: DirectoryRequest,
+  id: number,
+  ids: readonly number[],
+): Promise<ServerPlace> {
   const paths = pathsOf(directory, id);
   const { dataDir, clientPort, members } = await readConfig(paths.configFile);
   const wrong = (what: string): UsageError => refused(`${paths.configFile}: ${what}`);
@@ -166,11 +212,17 @@ async function readPlace({ directory, clientPort: asked, readConfig }: Directory
   if (!alone && known.join() !== ids.join()) {
     // A server that a reconfiguration took out leaves its files behind.
     const spare = ids.filter((one) => !members.has(one)).map((one) => `server-${one}`);
-    const advice = known.length > 0 && known.every((one) => ids.includes(one)) ? `. What a reconfiguration took out must be moved away: ${spare.join(', ')}` : '';
-    throw wrong(`it speaks of servers ${known.join(', ') || 'none'}, and ${directory} has ${ids.join(', ')}: this is no ensemble that was made here${advice}`);
+    const advice =
+      known.length > 0 && known.every((one) => ids.includes(one))
+        ? `. What a reconfiguration took out must be moved away: ${spare.join(', ')}`
+        : '';
+    throw wrong(
+      `it speaks of servers ${known.join(', ') || 'none'}, and ${directory} has ${ids.join(', ')}: this is no ensemble that was made here${advice}`,
+    );
   }
   const own = members.get(id);
-  if (asked !== null && typeof own?.clientPort === 'number') throw wrong(`the client port cannot be changed here: it stands in the line server.${id} of every member`);
+  if (asked !== null && typeof own?.clientPort === 'number')
+    throw wrong(`the client port cannot be changed here: it stands in the line server.${id} of every member`);
   const port = clientPort ?? own?.clientPort ?? 0;
   if (port === 0) throw wrong('clientPort is not set');
   return { id, ...paths, clientPort: port, observer: own?.observer ?? false, peers: own ?? null };
@@ -186,11 +238,13 @@ export async function checkIds(places: readonly ServerPlace[]): Promise<void> {
     if (peers === null) continue;
     const file = join(dataDir, 'myid');
     const text = await readTextFile(file).catch((error: unknown) => {
-      if (error instanceof Error && 'code' in error && error.code === 'ENOENT') throw refused(`${file} is not there: it has to hold ${id}, the number of this server`);
+      if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
+        throw refused(`${file} is not there: it has to hold ${id}, the number of this server`);
       throw error;
     });
     const found = text.trim();
-    if (!/^\d+$/.test(found) || Number(found) !== id) throw refused(`${file} holds ${JSON.stringify(found)}, and this is server ${id}: correct it`);
+    if (!/^\d+$/.test(found) || Number(found) !== id)
+      throw refused(`${file} holds ${JSON.stringify(found)}, and this is server ${id}: correct it`);
   }
 }
 

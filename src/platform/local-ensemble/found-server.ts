@@ -3,7 +3,14 @@
  * Must hold: no signal goes to a process that is not, at that moment, the one that was written down.
  */
 
-import { ProcessFailedError, refusePauseOn, STOP_WITHIN_MS, tailOf, type ProcessExit, type ServerProcess } from '../processes/node-processes.ts';
+import {
+  ProcessFailedError,
+  refusePauseOn,
+  STOP_WITHIN_MS,
+  tailOf,
+  type ProcessExit,
+  type ServerProcess,
+} from '../processes/node-processes.ts';
 import { isRunning, type FoundServer } from './running-record.ts';
 
 /** How soon its end is noticed. */
@@ -20,7 +27,11 @@ export interface FoundServerFiles {
  *
  * @param onExit called once when it is gone, also after stop(); how it ended nobody can tell
  */
-export function takeUpServer({ configFile, logFile }: FoundServerFiles, found: FoundServer, onExit: (exit: ProcessExit) => void): ServerProcess {
+export function takeUpServer(
+  { configFile, logFile }: FoundServerFiles,
+  found: FoundServer,
+  onExit: (exit: ProcessExit) => void,
+): ServerProcess {
   const { pid } = found;
   let over = false;
   let tellGone: () => void = () => undefined;
@@ -44,7 +55,8 @@ export function takeUpServer({ configFile, logFile }: FoundServerFiles, found: F
   };
   const untilGone = async (withinMs: number): Promise<void> => {
     const deadline = performance.now() + withinMs;
-    while (!(await look()) && performance.now() < deadline) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    while (!(await look()) && performance.now() < deadline)
+      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   };
   const kill = async (): Promise<void> => {
     await send('SIGKILL');

@@ -66,7 +66,10 @@ class Guard implements ProcessGuard {
     // A group of its own: what ends this process by its group must not end the guard as well.
     // What runs already stands in the command, so that there is no moment in which this guard does not know of it.
     const child = spawn(command, [...args, this.#directory, ...[...this.#pids].map(String)], {
-      env: { ...process.env, ...env }, stdio: ['pipe', 'pipe', 'ignore'], windowsHide: true, detached: process.platform !== 'win32',
+      env: { ...process.env, ...env },
+      stdio: ['pipe', 'pipe', 'ignore'],
+      windowsHide: true,
+      detached: process.platform !== 'win32',
     });
     this.#child = child;
     let said = '';

@@ -31,9 +31,17 @@ export interface PeerPorts {
 export const LOOPBACK = '127.0.0.1';
 
 /** The paths of one server. */
-export function pathsOf(directory: string, id: number): Pick<ServerPlace, 'directory' | 'configFile' | 'dataDir' | 'logFile'> {
+export function pathsOf(
+  directory: string,
+  id: number,
+): Pick<ServerPlace, 'directory' | 'configFile' | 'dataDir' | 'logFile'> {
   const own = join(directory, `server-${id}`);
-  return { directory: own, configFile: join(own, 'zoo.cfg'), dataDir: join(own, 'data'), logFile: join(own, 'server.log') };
+  return {
+    directory: own,
+    configFile: join(own, 'zoo.cfg'),
+    dataDir: join(own, 'data'),
+    logFile: join(own, 'server.log'),
+  };
 }
 
 /** The id in the name of a server's directory; null for any other name. */
@@ -45,7 +53,9 @@ export function idOfName(name: string): number | null {
 /** `3 servers and 2 observers` */
 export function shapeText({ servers, observers }: EnsembleShape): string {
   const plural = (count: number, word: string): string => `${count} ${word}${count === 1 ? '' : 's'}`;
-  return observers === 0 ? plural(servers, 'server') : `${plural(servers, 'server')} and ${plural(observers, 'observer')}`;
+  return observers === 0
+    ? plural(servers, 'server')
+    : `${plural(servers, 'server')} and ${plural(observers, 'observer')}`;
 }
 
 /** `127.0.0.1:2181` */
@@ -79,7 +89,9 @@ export function zooCfgText(place: ServerPlace, all: readonly ServerPlace[]): str
 
 /** Its line in every zoo.cfg; none for a server alone. */
 export function serverLine({ id, observer, peers }: ServerPlace): string[] {
-  return peers === null ? [] : [`server.${id}=${LOOPBACK}:${peers.quorumPort}:${peers.electionPort}${observer ? ':observer' : ''}`];
+  return peers === null
+    ? []
+    : [`server.${id}=${LOOPBACK}:${peers.quorumPort}:${peers.electionPort}${observer ? ':observer' : ''}`];
 }
 
 /** A path as java.util.Properties reads it, byte by byte: file names take slashes on every system, the rest is escaped. */

@@ -19,7 +19,9 @@ export async function isPortFree(port: number): Promise<boolean> {
 export function portTrouble(port: number): Promise<string | null> {
   return new Promise((resolve) => {
     const server = createServer();
-    server.once('error', ({ code }: NodeJS.ErrnoException) => resolve(code === 'EACCES' ? 'for the administrator alone' : 'taken'));
+    server.once('error', ({ code }: NodeJS.ErrnoException) =>
+      resolve(code === 'EACCES' ? 'for the administrator alone' : 'taken'),
+    );
     server.listen({ host: LOOPBACK, port, exclusive: true }, () => server.close(() => resolve(null)));
   });
 }
@@ -68,7 +70,8 @@ export async function checkPorts(places: readonly ServerPlace[]): Promise<void> 
   const check = async (what: string, id: number, port: number, advice: string): Promise<void> => {
     const user = users.get(port);
     const trouble = user === undefined ? await portTrouble(port) : `the ${user} too`;
-    if (trouble !== null) throw new UsageError('PortTaken', `${what} port ${port} of server ${id} is ${trouble}: ${advice}`);
+    if (trouble !== null)
+      throw new UsageError('PortTaken', `${what} port ${port} of server ${id} is ${trouble}: ${advice}`);
     users.set(port, `${what} port of server ${id}`);
   };
   for (const { id, clientPort, peers, configFile } of places) {

@@ -66,7 +66,9 @@ async function readRecord(configFile: string): Promise<RunningRecord | null> {
   try {
     const value: unknown = JSON.parse(await readFile(fileOf(configFile), 'utf8'));
     const { pid, started, clientPort } = value as Partial<RunningRecord>;
-    return typeof pid === 'number' && typeof started === 'string' && typeof clientPort === 'number' ? { pid, started, clientPort } : null;
+    return typeof pid === 'number' && typeof started === 'string' && typeof clientPort === 'number'
+      ? { pid, started, clientPort }
+      : null;
   } catch {
     return null;
   }

@@ -16,21 +16,42 @@ async function post(address: string, json: string): Promise<void> {
   if (!URL.canParse(address)) throw new NotDelivered('this is no address');
   const url = new URL(address);
   const headers: Record<string, string> = { 'content-type': 'application/json' };
-  if (url.username + url.password !== '') headers['authorization'] = `Basic ${toBase64(encodeUtf8(decodeURIComponent(`${url.username}:${url.password}`)))}`;
+  if (url.username + url.password !== '')
+    headers['authorization'] = `Basic ${toBase64(encodeUtf8(decodeURIComponent(`${url.username}:${url.password}`)))}`;
   url.username = '';
   url.password = '';
-  const response = await fetch(url, { method: 'POST', headers, body: json, redirect: 'manual', signal: AbortSignal.timeout(POST_TIMEOUT_MS) }).catch((error: unknown) => {
+  const response = await fetch(url, {
+    method: 'POST',
+    headers,
+    body: json,
+    redirect: 'manual',
+    signal: AbortSignal.timeout(POST_TIMEOUT_MS),
+  }).catch((error: unknown) => {
     const { cause } = error as { cause?: NodeJS.ErrnoException };
-    throw new NotDelivered(cause === undefined ? `no answer within ${POST_TIMEOUT_MS / 1000} s` : `it cannot be reached (${cause.code ?? cause.message})`);
+    throw new NotDelivered(
+      cause === undefined
+        ? `no answer within ${POST_TIMEOUT_MS / 1000} s`
+        : `it cannot be reached (${cause.code ?? cause.message})`,
+    );
   });
   await response.body?.cancel();
   if (!response.ok) throw new NotDelivered(`it answers with status ${response.status}`);
 }
 
 /** Runs a program, or with `shell` a line of the shell, to its end. @throws Error unless that is exit code 0, in time */
-export function runWithInput(program: string, shell: boolean, input: string, env: Readonly<Record<string, string>>): Promise<void> {
+export function runWithInput(
+  program: string,
+  shell: boolean,
+  input: string,
+  env: Readonly<Record<string, string>>,
+): Promise<void> {
   return new Promise((resolve, reject) => {
-    const child = spawn(program, { shell, env: { ...process.env, ...env }, stdio: ['pipe', 'ignore', 'pipe'], windowsHide: true });
+    const child = spawn(program, {
+      shell,
+      env: { ...process.env, ...env },
+      stdio: ['pipe', 'ignore', 'pipe'],
+      windowsHide: true,
+    });
     let said = '';
     const end = (problem: string | null): void => {
       clearTimeout(timer);
@@ -43,7 +64,9 @@ export function runWithInput(program: string, shell: boolean, input: string, env
       end(`it did not end within ${RUN_TIMEOUT_MS / 1000} s`);
     }, RUN_TIMEOUT_MS);
     child.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-SAID_MAX)));
-    child.on('error', ({ code }: NodeJS.ErrnoException) => end(`${program} ${code === 'ENOENT' ? 'does not exist' : `is not executable (${code})`}`));
+    child.on('error', ({ code }: NodeJS.ErrnoException) =>
+      end(`${program} ${code === 'ENOENT' ? 'does not exist' : `is not executable (${code})`}`),
+    );
     child.on('exit', (code) => code === 0 && end(null));
     child.on('close', (code, signal) => end(`it ended with ${code ?? signal}${said === '' ? '' : `: ${said.trim()}`}`));
     // It need not read its input.

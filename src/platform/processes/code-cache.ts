@@ -25,7 +25,10 @@ export class CompiledProgram {
     this.#file = file;
     this.#checksum = crc32(source);
     const cachedData = cacheFile === null ? undefined : this.#read(cacheFile);
-    this.#script = new Script(`(function (require, __filename, __dirname) {${source.toString()}\n})`, { filename: file, cachedData });
+    this.#script = new Script(`(function (require, __filename, __dirname) {${source.toString()}\n})`, {
+      filename: file,
+      cachedData,
+    });
   }
 
   get wasCached(): boolean {

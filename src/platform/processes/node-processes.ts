@@ -85,7 +85,10 @@ const children = new Set<ChildProcess>();
  * @param onExit called once when it ends, also after stop() and after a failed start
  * @throws ProcessFailedError
  */
-export async function startServerProcess(server: ServerCommand, onExit: (exit: ProcessExit) => void): Promise<ServerProcess> {
+export async function startServerProcess(
+  server: ServerCommand,
+  onExit: (exit: ProcessExit) => void,
+): Promise<ServerProcess> {
   const started = spawnServerProcess(server, onExit);
   await started.listening();
   return started;
@@ -132,7 +135,8 @@ export function spawnServerProcess(server: ServerCommand, onExit: (exit: Process
     const deadline = performance.now() + withinMs;
     while (!(await accepts(server.port))) {
       const exit = ended as ProcessExit | null;
-      if (exit !== null) throw failed(`it ended with ${exit.signal ?? `exit code ${exit.code ?? '?'}`}`, exit.logTail, exit);
+      if (exit !== null)
+        throw failed(`it ended with ${exit.signal ?? `exit code ${exit.code ?? '?'}`}`, exit.logTail, exit);
       if (performance.now() > deadline) {
         await stop();
         throw failed(`port ${server.port} did not accept connections within ${withinMs} ms`, tailOf(server.logFile));

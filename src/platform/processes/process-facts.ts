@@ -36,29 +36,40 @@ export async function processFacts(pid: number, platform: string = process.platf
 async function fromProc(pid: number): Promise<ProcessFacts | null> {
   try {
     const [boot, stat, line] = await Promise.all([
-      readFile('/proc/sys/kernel/random/boot_id', 'utf8'), readFile(`/proc/${pid}/stat`, 'utf8'), readFile(`/proc/${pid}/cmdline`, 'utf8'),
+      readFile('/proc/sys/kernel/random/boot_id', 'utf8'),
+      readFile(`/proc/${pid}/stat`, 'utf8'),
+      readFile(`/proc/${pid}/cmdline`, 'utf8'),
     ]);
     // proc(5): the name in parentheses may hold anything; state is the field behind it, starttime the 20th from there.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const [state = ''] = fields;
     const ticks = fields[19];
     if (ticks === undefined || /^[ZXx]/.test(state)) return null;
-    return { started: `${boot.trim()} ${ticks}`, command: line.replaceAll('\0', ' ').trimEnd(), paused: /^[Tt]/.test(state) };
+    return {
+      started: `${boot.trim()} ${ticks}`,
+      command: line.replaceAll('\0', ' ').trimEnd(),
+      paused: /^[Tt]/.test(state),
+    };
   } catch {
     return null;
   }
 }
 
 async function fromPs(pid: number): Promise<ProcessFacts | null> {
-  const [, state = '', started, command] = PS_LINE.exec(await said('ps', ['-ww', '-o', 'stat=,lstart=,command=', '-p', String(pid)])) ?? [];
+  const [, state = '', started, command] =
+    PS_LINE.exec(await said('ps', ['-ww', '-o', 'stat=,lstart=,command=', '-p', String(pid)])) ?? [];
   if (started === undefined || command === undefined || state.startsWith('Z')) return null;
   return { started: started.replace(/\s+/g, ' '), command: command.trimEnd(), paused: state.startsWith('T') };
 }
 
 async function fromPowerShell(pid: number): Promise<ProcessFacts | null> {
   const script = `$p = Get-CimInstance Win32_Process -Filter "ProcessId=${pid}"; if ($p) { $p.CreationDate.ToFileTimeUtc(); $p.CommandLine }`;
-  const [started, ...command] = (await said('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script])).split(/\r?\n/);
-  return started === undefined || !/^\d+$/.test(started) ? null : { started, command: command.join(' ').trim(), paused: false };
+  const [started, ...command] = (
+    await said('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script])
+  ).split(/\r?\n/);
+  return started === undefined || !/^\d+$/.test(started)
+    ? null
+    : { started, command: command.join(' ').trim(), paused: false };
 }
 
 /** What it prints; nothing when it fails. */

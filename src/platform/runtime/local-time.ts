@@ -16,10 +16,12 @@ function written(atMs: number, write: (clock: string, zone: string) => string): 
 const toSeconds = (clock: string): string => clock.slice(0, -4).replace('T', ' ');
 
 /** `2026-01-31T16:14:08.250+08:00`, as `--at` reads it. */
-export const localTime = (atMs: number): string => written(atMs, (clock, zone) => clock + (zone === '+00:00' ? 'Z' : zone));
+export const localTime = (atMs: number): string =>
+  written(atMs, (clock, zone) => clock + (zone === '+00:00' ? 'Z' : zone));
 
 /** `2026-01-31 16:14:08` */
 export const localClock = (atMs: number): string => written(atMs, toSeconds);
 
 /** `2026-01-31 16:14:08 +08:00` */
-export const localClockWithZone = (atMs: number): string => written(atMs, (clock, zone) => `${toSeconds(clock)} ${zone}`);
+export const localClockWithZone = (atMs: number): string =>
+  written(atMs, (clock, zone) => `${toSeconds(clock)} ${zone}`);

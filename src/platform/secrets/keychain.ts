@@ -25,7 +25,9 @@ type Library = typeof import('@napi-rs/keyring');
 type Entry = InstanceType<Library['AsyncEntry']>;
 
 /** @param load stood in for by tests */
-export function systemKeychain(load: () => Promise<Pick<Library, 'AsyncEntry'>> = () => import('@napi-rs/keyring')): Keychain {
+export function systemKeychain(
+  load: () => Promise<Pick<Library, 'AsyncEntry'>> = () => import('@napi-rs/keyring'),
+): Keychain {
   // Without a secret service the library would fall back to the kernel's keyring, which ends with the machine's run.
   const entry = async (id: string): Promise<Entry> => {
     const { AsyncEntry } = await load().catch((error: unknown) => {
@@ -52,7 +54,10 @@ export function systemKeychain(load: () => Promise<Pick<Library, 'AsyncEntry'>> 
 }
 
 function reasonOf(error: unknown): string {
-  const missing = error instanceof Error && 'code' in error && ['ERR_MODULE_NOT_FOUND', 'MODULE_NOT_FOUND'].includes(String(error.code));
+  const missing =
+    error instanceof Error &&
+    'code' in error &&
+    ['ERR_MODULE_NOT_FOUND', 'MODULE_NOT_FOUND'].includes(String(error.code));
   if (missing) return 'the optional package @napi-rs/keyring is not installed';
   return errorMessage(error);
 }

@@ -57,7 +57,10 @@ export class Keys {
   async find(place: KeyPlace, insist: boolean): Promise<Buffer | null> {
     if (this.#known !== null && this.isKnown(place)) return this.#known.key;
     if (place.by === 'memory') return null;
-    const key = place.by === 'passphrase' ? await this.#underPassphrase(place.lock, insist) : await this.#inKeychain(place.by, place.held);
+    const key =
+      place.by === 'passphrase'
+        ? await this.#underPassphrase(place.lock, insist)
+        : await this.#inKeychain(place.by, place.held);
     if (key !== null) this.remember(place, key);
     return key;
   }
@@ -110,12 +113,20 @@ export class Keys {
   async forget(place: KeyPlace): Promise<void> {
     const keychain = this.#options.keychains.find(({ by }) => by === place.by);
     if (keychain === undefined || !('held' in place)) return;
-    await keychain.forget(place.held).catch((error: unknown) => this.#options.logger.log('warn', `a key that is no longer used stayed in the keychain: ${String(error)}`));
+    await keychain
+      .forget(place.held)
+      .catch((error: unknown) =>
+        this.#options.logger.log('warn', `a key that is no longer used stayed in the keychain: ${String(error)}`),
+      );
   }
 
   async #inKeychain(by: Keychain['by'], held: string): Promise<Buffer | null> {
     const keychain = this.#options.keychains.find((each) => each.by === by);
-    if (keychain === undefined) throw new UsageError('KeychainFailed', 'the saved passwords can be opened by the desktop app only: its key is not in a keychain that other programs reach');
+    if (keychain === undefined)
+      throw new UsageError(
+        'KeychainFailed',
+        'the saved passwords can be opened by the desktop app only: its key is not in a keychain that other programs reach',
+      );
     const text = await refusing(keychain, () => keychain.recall(held));
     return text === null ? null : Buffer.from(text, 'base64');
   }
@@ -142,7 +153,8 @@ export class Keys {
 }
 
 /** Names a key, not secret. */
-export const addressOf = (place: KeyPlace): string => (place.by === 'memory' ? '' : place.by === 'passphrase' ? place.lock.sealed : `${place.by} ${place.held}`);
+export const addressOf = (place: KeyPlace): string =>
+  place.by === 'memory' ? '' : place.by === 'passphrase' ? place.lock.sealed : `${place.by} ${place.held}`;
 
 async function refusing<T>({ by }: Keychain, work: () => Promise<T>): Promise<T> {
   try {

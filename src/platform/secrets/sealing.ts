@@ -70,6 +70,8 @@ function derive(passphrase: string, salt: Buffer, { n, r, p }: ScryptCost): Prom
   const options: ScryptOptions = { N: n, r, p, maxmem: SCRYPT_BYTES_MAX };
   return new Promise((resolve, reject) => {
     // The same letters typed on two keyboards may come as different code points.
-    scrypt(passphrase.normalize('NFKC'), salt, KEY_BYTES, options, (error, key) => (error === null ? resolve(key) : reject(error)));
+    scrypt(passphrase.normalize('NFKC'), salt, KEY_BYTES, options, (error, key) =>
+      error === null ? resolve(key) : reject(error),
+    );
   });
 }

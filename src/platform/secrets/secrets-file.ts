@@ -99,14 +99,24 @@ async function latest(folder: string): Promise<Version> {
     if (text === null) continue;
     const read = parse(text);
     if (read !== null) return { number, ...read };
-    throw new UsageError('StoreFailed', `${file} is damaged, or of a newer Zooscope: the passwords in it cannot be read (move it away to begin anew)`);
+    throw new UsageError(
+      'StoreFailed',
+      `${file} is damaged, or of a newer Zooscope: the passwords in it cannot be read (move it away to begin anew)`,
+    );
   }
 }
 
 function parse(text: string): Omit<Version, 'number'> | null {
   try {
-    const { schema, changes, key, secrets } = JSON.parse(text) as SecretsDocument & { schema: number; changes: string[] };
-    const whole = schema === SCHEMA && Array.isArray(changes) && isKeyPlace(key) && Object.values(secrets).every((sealed) => typeof sealed === 'string');
+    const { schema, changes, key, secrets } = JSON.parse(text) as SecretsDocument & {
+      schema: number;
+      changes: string[];
+    };
+    const whole =
+      schema === SCHEMA &&
+      Array.isArray(changes) &&
+      isKeyPlace(key) &&
+      Object.values(secrets).every((sealed) => typeof sealed === 'string');
     return whole ? { document: { key, secrets }, changes } : null;
   } catch {
     return null;
@@ -114,7 +124,12 @@ function parse(text: string): Omit<Version, 'number'> | null {
 }
 
 function isKeyPlace(key: KeyPlace): boolean {
-  if (key.by === 'passphrase') return typeof key.lock.salt === 'string' && typeof key.lock.sealed === 'string' && [key.lock.n, key.lock.r, key.lock.p].every(Number.isInteger);
+  if (key.by === 'passphrase')
+    return (
+      typeof key.lock.salt === 'string' &&
+      typeof key.lock.sealed === 'string' &&
+      [key.lock.n, key.lock.r, key.lock.p].every(Number.isInteger)
+    );
   return key.by === 'memory' || (['keychain', 'desktop'].includes(key.by) && typeof key.held === 'string');
 }
 
@@ -162,11 +177,15 @@ async function takeName(fresh: string, file: string): Promise<boolean> {
 
 /** Removes what came before, and what killed processes left of it. */
 async function tidy(folder: string, number: number): Promise<void> {
-  const old = (await readdir(folder)).filter((name) => /^\d+\.json/.test(name) && name !== `${number}.json` && Number.parseInt(name, 10) <= number);
+  const old = (await readdir(folder)).filter(
+    (name) => /^\d+\.json/.test(name) && name !== `${number}.json` && Number.parseInt(name, 10) <= number,
+  );
   await Promise.all(old.map((name) => rm(join(folder, name), { force: true }).catch(() => undefined)));
 }
 
-const absent = <T>(value: T) => (error: unknown): T => {
-  if (systemCode(error) === 'ENOENT') return value;
-  throw error;
-};
+const absent =
+  <T>(value: T) =>
+  (error: unknown): T => {
+    if (systemCode(error) === 'ENOENT') return value;
+    throw error;
+  };

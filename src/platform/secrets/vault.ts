@@ -63,7 +63,14 @@ class SealedVault implements Vault, SecretKeeping {
     this.#options = options;
     this.#file = secretsFile(folder);
     this.#former = former ?? null;
-    this.#keys = new Keys({ keychains, given, cost, logger, canAsk: () => this.changed.size > 0, onQuestion: () => void this.#tell() });
+    this.#keys = new Keys({
+      keychains,
+      given,
+      cost,
+      logger,
+      canAsk: () => this.changed.size > 0,
+      onQuestion: () => void this.#tell(),
+    });
   }
 
   async get(name: string): Promise<string | null> {
@@ -75,7 +82,8 @@ class SealedVault implements Vault, SecretKeeping {
     if (document === null || sealed === undefined) return former.get(name) ?? null;
     const key = await this.#keys.find(document.key, false).catch((error: unknown) => this.#warn(error));
     const secret = key === null ? null : unseal(key, name, sealed);
-    if (key !== null && secret === null) this.#options.logger.log('warn', 'a stored password is damaged: it is asked for again');
+    if (key !== null && secret === null)
+      this.#options.logger.log('warn', 'a stored password is damaged: it is asked for again');
     return secret?.toString('utf8') ?? null;
   }
 
@@ -101,7 +109,14 @@ class SealedVault implements Vault, SecretKeeping {
     const document = await this.#file.load();
     const { keychain, problem } = await this.#keys.usable();
     const by = document?.key.by ?? (await this.#byItself(keychain));
-    const place = by === 'passphrase' ? 'passphraseFile' : by === 'keychain' ? keychainName(this.#options.platform) : by === 'desktop' ? 'desktopKeychain' : 'memory';
+    const place =
+      by === 'passphrase'
+        ? 'passphraseFile'
+        : by === 'keychain'
+          ? keychainName(this.#options.platform)
+          : by === 'desktop'
+            ? 'desktopKeychain'
+            : 'memory';
     return {
       kind: by === 'desktop' ? 'keychain' : by,
       place,
@@ -138,7 +153,9 @@ class SealedVault implements Vault, SecretKeeping {
     await this.#file.change(async (now) => {
       before = now?.key ?? before;
       all = new Map([...former, ...(now === null || anew ? [] : await this.#open(now, current)), ...this.#memory]);
-      return made === null ? { key: { by: 'memory' }, secrets: {} } : { key: made.place, secrets: sealAll(made.key, all) };
+      return made === null
+        ? { key: { by: 'memory' }, secrets: {} }
+        : { key: made.place, secrets: sealAll(made.key, all) };
     });
     this.#memory = made === null ? all : new Map();
     if (made !== null) this.#keys.remember(made.place, made.key);
@@ -169,7 +186,11 @@ class SealedVault implements Vault, SecretKeeping {
       return this.#keys.underNew(passphrase);
     }
     const made = await this.#keys.intoKeychain();
-    if (made === null) throw new UsageError('KeychainFailed', `there is no keychain that can be used: ${(await this.#keys.usable()).problem ?? ''}`);
+    if (made === null)
+      throw new UsageError(
+        'KeychainFailed',
+        `there is no keychain that can be used: ${(await this.#keys.usable()).problem ?? ''}`,
+      );
     return made;
   }
 
@@ -184,7 +205,11 @@ class SealedVault implements Vault, SecretKeeping {
       const key = await this.#keys.find(place, insist);
       stored = key !== null;
       if (key !== null) return { key: place, secrets: { ...document?.secrets, ...sealAll(key, entries) } };
-      if (place.by === 'passphrase' && insist) throw new UsageError('SecretsLocked', 'the saved passwords are locked: without their passphrase no password can be saved');
+      if (place.by === 'passphrase' && insist)
+        throw new UsageError(
+          'SecretsLocked',
+          'the saved passwords are locked: without their passphrase no password can be saved',
+        );
       if (place.by === 'passphrase' || place.by === 'memory') return null;
       // The keychain has lost the key, so that nothing opens any more: what is there is put aside, and a new key begins.
       await this.#setAside();
@@ -198,7 +223,8 @@ class SealedVault implements Vault, SecretKeeping {
       const now = await this.#file.change(edit);
       const first = await this.#first;
       // Another process made the first one at the same moment.
-      if (first !== null && now !== null && addressOf(first.place) !== addressOf(now.key)) await this.#keys.forget(first.place);
+      if (first !== null && now !== null && addressOf(first.place) !== addressOf(now.key))
+        await this.#keys.forget(first.place);
     } finally {
       this.#first = null;
     }
@@ -235,7 +261,10 @@ class SealedVault implements Vault, SecretKeeping {
   }
 
   async #setAside(): Promise<void> {
-    this.#options.logger.log('error', `the stored passwords cannot be opened any more; they are kept as ${await this.#file.keepCopy()}`);
+    this.#options.logger.log(
+      'error',
+      `the stored passwords cannot be opened any more; they are kept as ${await this.#file.keepCopy()}`,
+    );
   }
 
   #warn(error: unknown): null {

@@ -49,7 +49,8 @@ export function openAuditFile({ directory, logger, fileBytesMax = FILE_BYTES_MAX
   };
   const roll = (): number => {
     shut();
-    for (let age = OLDER_FILES - 1; age >= 0; age--) moveIfThere(age === 0 ? path : `${path}.${age}`, `${path}.${age + 1}`);
+    for (let age = OLDER_FILES - 1; age >= 0; age--)
+      moveIfThere(age === 0 ? path : `${path}.${age}`, `${path}.${age + 1}`);
     return reopen();
   };
   const flush = (): void => {
@@ -59,17 +60,19 @@ export function openAuditFile({ directory, logger, fileBytesMax = FILE_BYTES_MAX
     try {
       let to = file ?? reopen();
       if (bytes > 0 && bytes + text.length > fileBytesMax) to = roll();
-      for (let at = 0; at < text.length; ) at += writeSync(to, text, at);
+      for (let at = 0; at < text.length;) at += writeSync(to, text, at);
       bytes += text.length;
       refused = false;
     } catch (error) {
-      if (!refused) logger.log('error', 'the audit log cannot be written: lines are lost', { path, reason: String(error) });
+      if (!refused)
+        logger.log('error', 'the audit log cannot be written: lines are lost', { path, reason: String(error) });
       refused = true;
     }
   };
   return {
     write(line, failed) {
-      if (waiting.push(`${stamp(new Date())} ${failed ? 'ERROR' : 'INFO'} audit.Slf4jAuditLogger: ${line}\n`) === 1) setImmediate(flush);
+      if (waiting.push(`${stamp(new Date())} ${failed ? 'ERROR' : 'INFO'} audit.Slf4jAuditLogger: ${line}\n`) === 1)
+        setImmediate(flush);
     },
     close() {
       flush();

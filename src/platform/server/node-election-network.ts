@@ -53,7 +53,12 @@ export class NodeElectionNetwork {
     this.#server = server;
     await new Promise<void>((resolve, reject) => {
       server.once('error', (error: NodeJS.ErrnoException) => {
-        reject(new ListenError(`the election port ${host ?? ''}:${port} cannot be listened on: ${error.message}`, error.code ?? 'unknown'));
+        reject(
+          new ListenError(
+            `the election port ${host ?? ''}:${port} cannot be listened on: ${error.message}`,
+            error.code ?? 'unknown',
+          ),
+        );
       });
       server.listen({ port, ...(host === null ? {} : { host }) }, resolve);
     });
@@ -93,13 +98,17 @@ export class NodeElectionNetwork {
       return;
     }
     const tls = this.#tls?.settings.callsOverTls === true ? this.#tls : null;
-    const attempt = callPeer({ to: address, timeoutMs, tls, proxyPort: this.#proxyPort }, (socket) => {
-      const link = this.#adopt(socket);
-      this.#tell({ kind: 'connected', sid, link });
-    }, (failed) => {
-      this.#open.delete(attempt);
-      this.#connect(effect, index + 1, `${address.host}:${address.port}: ${failed}`);
-    });
+    const attempt = callPeer(
+      { to: address, timeoutMs, tls, proxyPort: this.#proxyPort },
+      (socket) => {
+        const link = this.#adopt(socket);
+        this.#tell({ kind: 'connected', sid, link });
+      },
+      (failed) => {
+        this.#open.delete(attempt);
+        this.#connect(effect, index + 1, `${address.host}:${address.port}: ${failed}`);
+      },
+    );
     this.#open.add(attempt);
   }
 

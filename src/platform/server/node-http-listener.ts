@@ -30,17 +30,23 @@ export const nodeListenHttp: ListenHttp = async ({ host, port, idleTimeoutMs }, 
   await listening(server, host, port);
   return {
     port: (server.address() as AddressInfo).port,
-    close: () => new Promise((resolve) => {
-      server.close(() => resolve());
-      server.closeAllConnections();
-    }),
+    close: () =>
+      new Promise((resolve) => {
+        server.close(() => resolve());
+        server.closeAllConnections();
+      }),
   };
 };
 
 function listening(server: Server, host: string | null, port: number): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once('error', (error: NodeJS.ErrnoException) => {
-      reject(new ListenError(`cannot listen on ${host ?? '0.0.0.0'}, port ${port}: ${error.code === 'EADDRINUSE' ? 'it is in use' : error.message}`, error.code ?? 'unknown'));
+      reject(
+        new ListenError(
+          `cannot listen on ${host ?? '0.0.0.0'}, port ${port}: ${error.code === 'EADDRINUSE' ? 'it is in use' : error.message}`,
+          error.code ?? 'unknown',
+        ),
+      );
     });
     server.listen({ port, ...(host === null ? {} : { host }) }, () => resolve());
   });
@@ -59,10 +65,17 @@ async function answer(request: IncomingMessage, response: ServerResponse, handle
   dropRest(request);
 }
 
-async function send(request: IncomingMessage, response: ServerResponse, { status, contentType, headers, body }: HttpResponse): Promise<void> {
+async function send(
+  request: IncomingMessage,
+  response: ServerResponse,
+  { status, contentType, headers, body }: HttpResponse,
+): Promise<void> {
   const whole = body instanceof Uint8Array;
   response.writeHead(status, {
-    'content-type': contentType, 'cache-control': 'no-store', ...headers, ...(whole ? { 'content-length': body.length } : {}),
+    'content-type': contentType,
+    'cache-control': 'no-store',
+    ...headers,
+    ...(whole ? { 'content-length': body.length } : {}),
   });
   if (request.method === 'HEAD') response.end();
   else if (whole) response.end(body);

@@ -5,7 +5,15 @@
 
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { errorMessage } from '../../base/thrown.ts';
-import type { ClientSocket, Listen, Listener, ListenOptions, SocketHandler, TlsListening, TlsPeer } from '../../ensemble/clients/listener.ts';
+import type {
+  ClientSocket,
+  Listen,
+  Listener,
+  ListenOptions,
+  SocketHandler,
+  TlsListening,
+  TlsPeer,
+} from '../../ensemble/clients/listener.ts';
 import { withoutV4Prefix } from '../network/socket-address.ts';
 import { watchStores } from '../tls/store-watch.ts';
 import { loadSecureOptions } from '../tls/stores.ts';
@@ -39,17 +47,22 @@ export const nodeListen: Listen = async (options, accept) => {
  * @param onClose called when no more connections are to come
  * @throws ListenError
  */
-export async function listenWith(options: ListenOptions, take: (socket: Socket) => void, onClose: () => void): Promise<Listener> {
+export async function listenWith(
+  options: ListenOptions,
+  take: (socket: Socket) => void,
+  onClose: () => void,
+): Promise<Listener> {
   const server = createServer({ noDelay: true, pauseOnConnect: false }, take);
   await listening(server, options);
   const { address, port } = server.address() as AddressInfo;
   return {
     host: address,
     port,
-    close: () => new Promise((resolve) => {
-      server.close(() => resolve());
-      onClose();
-    }),
+    close: () =>
+      new Promise((resolve) => {
+        server.close(() => resolve());
+        onClose();
+      }),
   };
 }
 
@@ -97,7 +110,9 @@ function explain(error: NodeJS.ErrnoException, host: string | null, port: number
 
 /** Hands a socket that stands to who wants it. @param peer who came over TLS; null in the clear */
 export function carrySocket(
-  socket: Socket, accept: (socket: ClientSocket) => SocketHandler | null, peer: TlsPeer | null = null,
+  socket: Socket,
+  accept: (socket: ClientSocket) => SocketHandler | null,
+  peer: TlsPeer | null = null,
 ): void {
   const own = new NodeClientSocket(socket, peer);
   const handler = accept(own);

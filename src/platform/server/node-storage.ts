@@ -42,7 +42,11 @@ export async function nodeStorage(directory: string): Promise<Storage> {
   return new NodeStorage(directory, OWNER_ONLY | ((await stat(directory)).mode & GROUP_READS));
 }
 
-const isThere = (path: string): Promise<boolean> => access(path).then(() => true, () => false);
+const isThere = (path: string): Promise<boolean> =>
+  access(path).then(
+    () => true,
+    () => false,
+  );
 
 class NodeStorage implements Storage {
   readonly #directory: string;
@@ -84,7 +88,7 @@ class NodeStorage implements Storage {
   async *stream(name: string, from = 0): AsyncIterableIterator<Uint8Array> {
     const handle = await open(this.#path(name), constants.O_RDONLY);
     try {
-      for (let at = from; ; ) {
+      for (let at = from; ;) {
         // A fresh piece each time: the reader may keep views of it.
         const piece = new Uint8Array(STREAM_BYTES);
         const { bytesRead } = await handle.read(piece, 0, piece.length, at);
@@ -129,7 +133,7 @@ class NodeStorage implements Storage {
     try {
       await handle.truncate(bytes);
       const piece = new Uint8Array(Math.max(0, Math.min(STREAM_BYTES, bytes - doubtful)));
-      for (let at = doubtful; at < bytes; ) {
+      for (let at = doubtful; at < bytes;) {
         const { bytesRead } = await handle.read(piece, 0, piece.length, at);
         if (bytesRead === 0) break;
         await writeAt(handle, at, piece.subarray(0, bytesRead));
@@ -201,7 +205,7 @@ class NodeFile implements StorageFile {
 }
 
 function writeAtOnce(handle: FileHandle, bytes: Uint8Array, position: number): void {
-  for (let at = 0; at < bytes.length; ) at += writeSync(handle.fd, bytes, at, bytes.length - at, position + at);
+  for (let at = 0; at < bytes.length;) at += writeSync(handle.fd, bytes, at, bytes.length - at, position + at);
 }
 
 /** Some file systems do not sync directories and say so. */

@@ -17,7 +17,11 @@ export interface PeerCall {
 }
 
 /** One of both is called, once, and not within this call. @returns the socket, to be destroyed by who gives up */
-export function callPeer({ to, timeoutMs, tls, proxyPort }: PeerCall, onOpen: (socket: Socket) => void, onFail: (reason: string) => void): Socket {
+export function callPeer(
+  { to, timeoutMs, tls, proxyPort }: PeerCall,
+  onOpen: (socket: Socket) => void,
+  onFail: (reason: string) => void,
+): Socket {
   const whom = `${to.host}:${to.port}`;
   let reason: string | null = null;
   const give = (failed: string): void => {
@@ -30,7 +34,8 @@ export function callPeer({ to, timeoutMs, tls, proxyPort }: PeerCall, onOpen: (s
     tls?.callStands(whom);
     onOpen(socket);
   };
-  const socket = tls === null ? callInTheClear(to, proxyPort, take, give) : tls.call(to, { onOpen: take, onFail: give });
+  const socket =
+    tls === null ? callInTheClear(to, proxyPort, take, give) : tls.call(to, { onOpen: take, onFail: give });
   const timer = setTimeout(() => {
     reason = 'it took too long';
     socket.destroy();
@@ -38,8 +43,16 @@ export function callPeer({ to, timeoutMs, tls, proxyPort }: PeerCall, onOpen: (s
   return socket;
 }
 
-function callInTheClear({ host, port }: Endpoint, proxyPort: number | undefined, onOpen: (socket: Socket) => void, onFail: (reason: string) => void): Socket {
-  const socket = connect({ ...(proxyPort === undefined ? { host, port } : { host: '127.0.0.1', port: proxyPort }), noDelay: true });
+function callInTheClear(
+  { host, port }: Endpoint,
+  proxyPort: number | undefined,
+  onOpen: (socket: Socket) => void,
+  onFail: (reason: string) => void,
+): Socket {
+  const socket = connect({
+    ...(proxyPort === undefined ? { host, port } : { host: '127.0.0.1', port: proxyPort }),
+    noDelay: true,
+  });
   let reason = 'the connection was closed';
   const failed = (): void => onFail(reason);
   socket.on('error', (error) => {
@@ -52,7 +65,11 @@ function callInTheClear({ host, port }: Endpoint, proxyPort: number | undefined,
   };
   socket.once('connect', () => {
     if (proxyPort === undefined) opened();
-    else socksConnect(socket, host, port).then(() => socket.destroyed || opened(), (error: Error) => socket.destroy(error));
+    else
+      socksConnect(socket, host, port).then(
+        () => socket.destroyed || opened(),
+        (error: Error) => socket.destroy(error),
+      );
   });
   return socket;
 }

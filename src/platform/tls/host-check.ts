@@ -15,7 +15,10 @@ import { withoutV4Prefix } from '../network/socket-address.ts';
  * @returns null when it is; or what is wrong, as one clause for a person
  */
 export async function hostProblem(
-  certificate: X509Certificate, address: string | undefined, host: string | null, reverseLookup: boolean,
+  certificate: X509Certificate,
+  address: string | undefined,
+  host: string | null,
+  reverseLookup: boolean,
 ): Promise<string | null> {
   if (address === undefined) return 'the connection was closed';
   const ip = withoutV4Prefix(address);

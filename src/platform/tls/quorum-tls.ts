@@ -86,14 +86,19 @@ export class QuorumTls {
       reloaded: (): void => undefined,
     };
     // The first bytes are looked at in any case: what OpenSSL says of a peer in the clear helps nobody.
-    const door = tlsDoor({ settings: tls, plainToo: true, handshakes }, this.#options, (socket, peer) => {
-      if (peer !== null || plainToo) {
-        admit(socket);
-        return;
-      }
-      turnAway(socket.remoteAddress ?? '', IN_THE_CLEAR);
-      socket.destroy();
-    }, checksCallers ? { check: (socket) => this.#problemOf(socket, null, reverseLookup) } : {});
+    const door = tlsDoor(
+      { settings: tls, plainToo: true, handshakes },
+      this.#options,
+      (socket, peer) => {
+        if (peer !== null || plainToo) {
+          admit(socket);
+          return;
+        }
+        turnAway(socket.remoteAddress ?? '', IN_THE_CLEAR);
+        socket.destroy();
+      },
+      checksCallers ? { check: (socket) => this.#problemOf(socket, null, reverseLookup) } : {},
+    );
     this.#doors.add(door);
     return {
       ...door,
@@ -121,8 +126,12 @@ export class QuorumTls {
     socket.once('connect', () => {
       answered = true;
     });
-    socket.on('error', (error: Error & { readonly reason?: string }) => fail(answered ? handshakeReason(error) : socketReason(error)));
-    socket.once('close', () => fail(answered ? 'the connection was closed during the TLS handshake' : 'the connection was closed'));
+    socket.on('error', (error: Error & { readonly reason?: string }) =>
+      fail(answered ? handshakeReason(error) : socketReason(error)),
+    );
+    socket.once('close', () =>
+      fail(answered ? 'the connection was closed during the TLS handshake' : 'the connection was closed'),
+    );
     socket.once('secureConnect', () => {
       const distrust = trustProblem(socket, context);
       if (distrust !== null) {
@@ -165,7 +174,9 @@ export class QuorumTls {
       this.#logger.log('info', 'keys and certificates for the ensemble were read anew', {});
     } catch (error) {
       const reason = errorMessage(error);
-      this.#logger.log('error', 'new keys or certificates for the ensemble cannot be used; those from before stay', { reason });
+      this.#logger.log('error', 'new keys or certificates for the ensemble cannot be used; those from before stay', {
+        reason,
+      });
     }
   }
 }
@@ -173,5 +184,7 @@ export class QuorumTls {
 /** What a peer in the clear makes of a greeting in TLS, among others. */
 function handshakeReason(error: Error & { readonly reason?: string }): string {
   const reason = error.reason ?? socketReason(error);
-  return /wrong version number|packet length too long|unknown protocol/i.test(reason) ? 'it does not answer in TLS' : `the TLS handshake failed: ${reason}`;
+  return /wrong version number|packet length too long|unknown protocol/i.test(reason)
+    ? 'it does not answer in TLS'
+    : `the TLS handshake failed: ${reason}`;
 }

@@ -47,6 +47,13 @@ export function watchStores(files: readonly string[], onChange: () => Promise<vo
 
 /** What changes with a file; a missing one counts as well. */
 export async function fileSignature(files: readonly string[]): Promise<string> {
-  const parts = await Promise.all(files.map((file) => stat(file).then(({ ino, size, mtimeMs }) => `${ino} ${size} ${mtimeMs}`, () => 'none')));
+  const parts = await Promise.all(
+    files.map((file) =>
+      stat(file).then(
+        ({ ino, size, mtimeMs }) => `${ino} ${size} ${mtimeMs}`,
+        () => 'none',
+      ),
+    ),
+  );
   return parts.join('|');
 }

@@ -44,7 +44,8 @@ export async function loadSecureOptions(settings: TlsSettings): Promise<SecureCo
 async function readKeyStore(store: StoreSettings): Promise<SecureContextOptions> {
   const { keys, certificates } = await readStore(store);
   return use(store, () => {
-    if (keys.length === 0 || certificates.length === 0) throw new Unreadable('a private key and its certificates are needed in it');
+    if (keys.length === 0 || certificates.length === 0)
+      throw new Unreadable('a private key and its certificates are needed in it');
     const own = identityOf(keys, certificates);
     return { key: own.key, cert: own.certificates.join('') };
   });
@@ -72,7 +73,8 @@ function use<T>(store: StoreSettings, make: () => T): T {
   }
 }
 
-const unusable = ({ key, location }: StoreSettings, reason: string): UsageError => new UsageError('Tls', `${key}=${location}: ${reason}`);
+const unusable = ({ key, location }: StoreSettings, reason: string): UsageError =>
+  new UsageError('Tls', `${key}=${location}: ${reason}`);
 
 async function readStoreFile({ key, location }: StoreSettings): Promise<Buffer> {
   try {
@@ -88,7 +90,10 @@ async function readPassword({ key, password, passwordPath }: StoreSettings): Pro
   try {
     return (await readTextFile(passwordPath)).replace(/\r?\n$/, '');
   } catch (error) {
-    throw new UsageError('Tls', `${key.replace('location', 'passwordPath')}=${passwordPath}: the file cannot be read (${codeOf(error)})`);
+    throw new UsageError(
+      'Tls',
+      `${key.replace('location', 'passwordPath')}=${passwordPath}: the file cannot be read (${codeOf(error)})`,
+    );
   }
 }
 

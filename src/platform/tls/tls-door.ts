@@ -43,7 +43,9 @@ export interface DoorOptions {
  * @param admit called with those who may come in, and who they are; null in the clear
  */
 export function tlsDoor(
-  { settings, plainToo, handshakes }: TlsListening, options: SecureContextOptions, admit: (socket: Socket, peer: TlsPeer | null) => void,
+  { settings, plainToo, handshakes }: TlsListening,
+  options: SecureContextOptions,
+  admit: (socket: Socket, peer: TlsPeer | null) => void,
   { handshakeMs = HANDSHAKE_MS, check }: DoorOptions = {},
 ): TlsDoor {
   const visitors = new Map<string, Visitor>();
@@ -114,7 +116,12 @@ export function tlsDoor(
 }
 
 /** Says what is wrong with somebody: what is known already, or what a closer look shows. */
-function judge(socket: TLSSocket, refusal: string | null, check: DoorOptions['check'], decide: (problem: string | null) => void): void {
+function judge(
+  socket: TLSSocket,
+  refusal: string | null,
+  check: DoorOptions['check'],
+  decide: (problem: string | null) => void,
+): void {
   if (refusal === null && check === undefined) {
     decide(null);
     return;
@@ -151,7 +158,11 @@ function welcome(socket: Socket, handshakeMs: number, over: (failed: string | nu
 const keyOf = ({ remoteAddress, remotePort }: Socket): string => `${remoteAddress} ${remotePort}`;
 
 /** Like Java's trust manager: a certificate that is shown has to be a good one, also where none is needed. */
-function identify(socket: TLSSocket, clientAuth: TlsListening['settings']['clientAuth'], context: SecureContextOptions): { peer: TlsPeer; refusal: string | null } {
+function identify(
+  socket: TLSSocket,
+  clientAuth: TlsListening['settings']['clientAuth'],
+  context: SecureContextOptions,
+): { peer: TlsPeer; refusal: string | null } {
   if (clientAuth === 'none') return { peer: { certificate: null }, refusal: null };
   const shown = socket.getPeerX509Certificate();
   if (shown === undefined) {
@@ -159,7 +170,10 @@ function identify(socket: TLSSocket, clientAuth: TlsListening['settings']['clien
   }
   const certificate = new Uint8Array(shown.raw);
   const problem = trustProblem(socket, context);
-  return { peer: { certificate }, refusal: problem === null ? null : `the client's certificate is not trusted (${problem})` };
+  return {
+    peer: { certificate },
+    refusal: problem === null ? null : `the client's certificate is not trusted (${problem})`,
+  };
 }
 
 /** OpenSSL's reason, without the places in its source. */

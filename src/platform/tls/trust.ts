@@ -23,10 +23,13 @@ export function trustProblem(socket: TLSSocket, { ca }: Pick<SecureContextOption
   if (reason !== SELF_SIGNED || shown === undefined || shown.verify(shown.publicKey)) return reason;
   const authorities = [ca ?? []].flat().map((text) => new X509Certificate(text));
   const now = Date.now();
-  if (!authorities.some((authority) => hasSigned(authority, shown, now))) return 'none of the trusted authorities of its issuer’s name has signed it';
+  if (!authorities.some((authority) => hasSigned(authority, shown, now)))
+    return 'none of the trusted authorities of its issuer’s name has signed it';
   if (!isLasting(shown, now)) return 'CERT_HAS_EXPIRED';
   // What it may be used for, and all else that could speak against it, stands in extensions, which only OpenSSL judges.
-  return isPlain(shown) ? null : 'it has the same name as the authority that signed it, which OpenSSL takes for signed by itself; give it a name of its own';
+  return isPlain(shown)
+    ? null
+    : 'it has the same name as the authority that signed it, which OpenSSL takes for signed by itself; give it a name of its own';
 }
 
 function hasSigned(authority: X509Certificate, shown: X509Certificate, now: number): boolean {

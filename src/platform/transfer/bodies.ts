@@ -33,7 +33,8 @@ const plainBody: Body = {
   async *kept(handle) {
     const first = await readAt(handle, 0, 4);
     // Packed by an earlier run, which was asked to.
-    if ([gzipMembers, zstdMembers].some(({ start }) => first.length > 1 && first.every((byte, i) => byte === start[i]))) return;
+    if ([gzipMembers, zstdMembers].some(({ start }) => first.length > 1 && first.every((byte, i) => byte === start[i])))
+      return;
     yield* chunksOf(handle);
   },
   async cutAt(handle, bytes) {

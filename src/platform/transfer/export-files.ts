@@ -26,7 +26,9 @@ export function nodeExportFiles(folder: string, choose?: ExportFiles['choose']):
         if (systemCode(error) === 'ENOENT') return [];
         throw fileFailure(folder, error);
       });
-      const found = await Promise.all(names.filter((name) => EXPORT_NAME.test(name)).map((name) => facts(join(folder, name))));
+      const found = await Promise.all(
+        names.filter((name) => EXPORT_NAME.test(name)).map((name) => facts(join(folder, name))),
+      );
       return found.filter((file) => file !== null);
     },
     async bytes(file) {
@@ -36,7 +38,11 @@ export function nodeExportFiles(folder: string, choose?: ExportFiles['choose']):
         throw fileFailure(file, error);
       }
     },
-    exists: (file) => stat(file).then(() => true, () => false),
+    exists: (file) =>
+      stat(file).then(
+        () => true,
+        () => false,
+      ),
     choose: choose ?? (() => Promise.resolve({ supported: false, file: null })),
   };
 }

@@ -27,7 +27,11 @@ export function fileExportInput(file: string): ExportInput {
 }
 
 /** What an open file holds, unpacked. @param file as a person would name it @param from as in ExportInput */
-export async function* unpackedChunks(file: string, opening: () => Promise<FileHandle>, from = 0): AsyncGenerator<Uint8Array> {
+export async function* unpackedChunks(
+  file: string,
+  opening: () => Promise<FileHandle>,
+  from = 0,
+): AsyncGenerator<Uint8Array> {
   const handle = await opening().catch((error: unknown) => {
     throw fileFailure(file, error);
   });
@@ -35,9 +39,15 @@ export async function* unpackedChunks(file: string, opening: () => Promise<FileH
     const first = await readAt(handle, 0, ZSTD_MAGIC.length);
     if (beginsWith(first, GZIP_MAGIC)) {
       const member = await memberAt(gzipMembers, handle, from);
-      yield* bytesBehind(from - member.plain, unpacked(handle, createGunzip({ chunkSize: CHUNK_BYTES }), 'gzip', member.at));
+      yield* bytesBehind(
+        from - member.plain,
+        unpacked(handle, createGunzip({ chunkSize: CHUNK_BYTES }), 'gzip', member.at),
+      );
     } else if (beginsWith(first, ZSTD_MAGIC)) {
-      yield* bytesBehind(from, unpacked(handle, nodeZstd('read').createDecompress({ chunkSize: CHUNK_BYTES }), 'zstd', 0));
+      yield* bytesBehind(
+        from,
+        unpacked(handle, nodeZstd('read').createDecompress({ chunkSize: CHUNK_BYTES }), 'zstd', 0),
+      );
     } else if (beginsWith(zstdMembers.start, first)) {
       yield* bytesBehind(from, ownZstd(handle));
     } else {
@@ -64,7 +74,11 @@ async function* ownZstd(handle: FileHandle): AsyncGenerator<Uint8Array> {
 }
 
 /** The last of our members that begins at or before a place, so that what stands before it is not unpacked. */
-async function memberAt(format: MemberFormat, handle: FileHandle, position: number): Promise<{ readonly at: number; readonly plain: number }> {
+async function memberAt(
+  format: MemberFormat,
+  handle: FileHandle,
+  position: number,
+): Promise<{ readonly at: number; readonly plain: number }> {
   let found = { at: 0, plain: 0 };
   if (position === 0) return found;
   let plain = 0;
@@ -76,8 +90,16 @@ async function memberAt(format: MemberFormat, handle: FileHandle, position: numb
   return found;
 }
 
-async function* unpacked(handle: FileHandle, unpacker: Transform, name: string, at: number): AsyncGenerator<Uint8Array> {
-  const source = Readable.from(chunksOf(handle, Number.POSITIVE_INFINITY, at), { objectMode: false, highWaterMark: CHUNK_BYTES });
+async function* unpacked(
+  handle: FileHandle,
+  unpacker: Transform,
+  name: string,
+  at: number,
+): AsyncGenerator<Uint8Array> {
+  const source = Readable.from(chunksOf(handle, Number.POSITIVE_INFINITY, at), {
+    objectMode: false,
+    highWaterMark: CHUNK_BYTES,
+  });
   source.once('error', (error) => unpacker.destroy(error));
   source.pipe(unpacker);
   try {
@@ -88,7 +110,11 @@ async function* unpacked(handle: FileHandle, unpacker: Transform, name: string, 
   } catch (error) {
     const code = systemCode(error);
     if (code === 'Z_BUF_ERROR') throw new UsageError('BadExport', `truncated: its ${name} ends too early`);
-    if (/^(Z_|ZSTD_)/.test(code)) throw new UsageError('BadExport', `edited: its ${name} is broken (${error instanceof Error ? error.message : code})`);
+    if (/^(Z_|ZSTD_)/.test(code))
+      throw new UsageError(
+        'BadExport',
+        `edited: its ${name} is broken (${error instanceof Error ? error.message : code})`,
+      );
     throw error;
   } finally {
     source.destroy();

@@ -176,7 +176,10 @@ class FileExportOutput implements ExportOutput {
 
   async #refuseExisting(): Promise<void> {
     if (this.#overwrite) return;
-    const there = await stat(this.#file).then(() => true, () => false);
+    const there = await stat(this.#file).then(
+      () => true,
+      () => false,
+    );
     if (there) throw new UsageError('FileExists', `${this.name} is there already`);
   }
 
@@ -196,7 +199,8 @@ class FileExportOutput implements ExportOutput {
     try {
       await link(this.#part, this.#file);
     } catch (error) {
-      if (systemCode(error) === 'EEXIST') throw new UsageError('FileExists', `${this.name} has come to be meanwhile; the export is ${this.#part}`);
+      if (systemCode(error) === 'EEXIST')
+        throw new UsageError('FileExists', `${this.name} has come to be meanwhile; the export is ${this.#part}`);
       if (!NO_LINKS.includes(systemCode(error))) throw error;
       await this.#refuseExisting();
       await rename(this.#part, this.#file);

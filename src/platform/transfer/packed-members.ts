@@ -49,7 +49,7 @@ export async function packMember(format: MemberFormat, bytes: Uint8Array): Promi
 export async function* membersOf(format: MemberFormat, handle: FileHandle): AsyncGenerator<Member> {
   const { size } = await handle.stat();
   const length = headerBytes(format);
-  for (let at = 0; at + length <= size; ) {
+  for (let at = 0; at + length <= size;) {
     const header = await readAt(handle, at, length);
     if (!format.start.every((byte, i) => header[i] === byte)) return;
     const view = new DataView(header.buffer, header.byteOffset);
@@ -61,7 +61,11 @@ export async function* membersOf(format: MemberFormat, handle: FileHandle): Asyn
 }
 
 /** What a member holds; null when it is damaged. */
-export async function unpackMember(format: MemberFormat, handle: FileHandle, { at, packedBytes, plainBytes }: Member): Promise<Uint8Array | null> {
+export async function unpackMember(
+  format: MemberFormat,
+  handle: FileHandle,
+  { at, packedBytes, plainBytes }: Member,
+): Promise<Uint8Array | null> {
   try {
     const bytes = await format.unpack(await readAt(handle, at, packedBytes), plainBytes);
     return bytes.length === plainBytes ? new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length) : null;

@@ -71,5 +71,7 @@ export function streamExportOutput(to: Writable, compression: ExportCompression)
 
 function brokenPipe(error: Error): UsageError {
   const gone = 'code' in error && error.code === 'EPIPE';
-  return gone ? new UsageError('FileFailed', `${OUTPUT_NAME}: nobody reads it any more`) : fileFailure(OUTPUT_NAME, error);
+  return gone
+    ? new UsageError('FileFailed', `${OUTPUT_NAME}: nobody reads it any more`)
+    : fileFailure(OUTPUT_NAME, error);
 }

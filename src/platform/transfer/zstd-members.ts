@@ -24,7 +24,8 @@ const START = [0x50, 0x2a, 0x4d, 0x18, 8, 0, 0, 0];
 export const zstdMembers: MemberFormat = {
   start: START,
   pack: (bytes) => nodeZstd('write').compress(bytes, { params: WITH_CHECKSUM }),
-  unpack: (member, plainBytes) => nodeZstd('read').decompress(member.subarray(headerBytes(zstdMembers)), { maxOutputLength: plainBytes + 1 }),
+  unpack: (member, plainBytes) =>
+    nodeZstd('read').decompress(member.subarray(headerBytes(zstdMembers)), { maxOutputLength: plainBytes + 1 }),
 };
 
 /** Whether this Node can read and write it. */
@@ -36,7 +37,9 @@ export const hasZstd = 'zstdCompress' in zlib;
  * @throws UsageError BadExport (to read) or FileFailed (to write) where this Node has none
  */
 export function nodeZstd(to: 'read' | 'write'): NodeZstd {
-  const { zstdCompress, zstdDecompress, createZstdDecompress } = zlib as unknown as Partial<Record<string, (...args: never) => void>>;
+  const { zstdCompress, zstdDecompress, createZstdDecompress } = zlib as unknown as Partial<
+    Record<string, (...args: never) => void>
+  >;
   if (zstdCompress === undefined || zstdDecompress === undefined || createZstdDecompress === undefined) {
     const needs = `zstd needs Node 22.15 or newer (this is ${process.versions.node})`;
     if (to === 'read') throw new UsageError('BadExport', `${needs}: unpack the file first, or use gzip`);

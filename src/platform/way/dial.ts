@@ -22,7 +22,11 @@ export class DialError extends Error {
  * @param onStep hears each layer as it is done, before `connect`
  * @param onChunk a dial that can hands it what it reads, in place of `data` events; the chunk is valid only within the call
  */
-export type Dial = (server: ServerAddress, onStep: (step: WayStep) => void, onChunk?: (chunk: Uint8Array) => void) => Duplex;
+export type Dial = (
+  server: ServerAddress,
+  onStep: (step: WayStep) => void,
+  onChunk?: (chunk: Uint8Array) => void,
+) => Duplex;
 
 /** A dial that holds something open between streams, such as a tunnel. */
 export interface DialRoute {

@@ -44,13 +44,16 @@ export class Looks {
 
   /** Whether a port takes TLS and nothing else. One that takes both has another reason to be silent. */
   async wantsTls(dial: Dial, server: ServerAddress): Promise<boolean> {
-    if (await this.#greet(dial, server) !== 'tls') return false;
+    if ((await this.#greet(dial, server)) !== 'tls') return false;
     return ['end', 'tls'].includes(await this.ask('plain', dial, server));
   }
 
   /** Whether a port that says nothing speaks HTTP: many a web server waits for the end of a line, which a handshake does not have. */
   async speaksHttp(dial: Dial, server: ServerAddress): Promise<boolean> {
-    return ['http', 'unknown'].includes(await this.#greet(dial, server)) && (await this.ask('plain', dial, server)) === 'http';
+    return (
+      ['http', 'unknown'].includes(await this.#greet(dial, server)) &&
+      (await this.ask('plain', dial, server)) === 'http'
+    );
   }
 
   #greet(dial: Dial, server: ServerAddress): Promise<Answer> {
@@ -107,7 +110,10 @@ export interface Explained {
   readonly failure: WayFailure;
 }
 
-export const SPEAKS_HTTP: Explained = { reason: 'this port speaks HTTP, not ZooKeeper', failure: { layer: 'socket', code: 'SpeaksHttp' } };
+export const SPEAKS_HTTP: Explained = {
+  reason: 'this port speaks HTTP, not ZooKeeper',
+  failure: { layer: 'socket', code: 'SpeaksHttp' },
+};
 
 export interface Explaining {
   /** Asked when a server has ended a connection without a word. Null: there is nothing more to say. */
@@ -144,7 +150,7 @@ export function explainingTransport(dial: Dial, { explain, silentMs, judge }: Ex
         onOpen: () => events.onOpen(),
         onData(chunk) {
           if (over) return;
-          const found = heard ? null : judge?.(chunk) ?? null;
+          const found = heard ? null : (judge?.(chunk) ?? null);
           heard = true;
           clearTimeout(timer);
           if (found === null) events.onData(chunk);

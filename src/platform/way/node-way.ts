@@ -65,7 +65,8 @@ function closing(route: DialRoute): DialRoute {
 const failed = (error: DialError): Duplex => new LateStream().destroy(error);
 
 /** Never around the tunnel that somebody has asked for. */
-const noTunnel: Dial = () => failed(new DialError('this app cannot open SSH tunnels', { layer: 'tunnel', code: 'NoTunnel' }));
+const noTunnel: Dial = () =>
+  failed(new DialError('this app cannot open SSH tunnels', { layer: 'tunnel', code: 'NoTunnel' }));
 
 const judgeHttp = (chunk: Uint8Array): Explained | null => (isHttp(chunk) ? SPEAKS_HTTP : null);
 
@@ -74,7 +75,7 @@ function inTheClear(dial: Dial): Transport {
   return explainingTransport(dial, {
     async explain(server) {
       if (await looks.wantsTls(dial, server)) return SPEAKS_TLS;
-      return await looks.speaksHttp(dial, server) ? SPEAKS_HTTP : null;
+      return (await looks.speaksHttp(dial, server)) ? SPEAKS_HTTP : null;
     },
     judge: (chunk) => (isTlsRecord(chunk) ? SPEAKS_TLS : judgeHttp(chunk)),
     silentMs: SILENT_MS,

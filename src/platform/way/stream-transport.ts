@@ -19,9 +19,13 @@ function open(dial: Dial, address: ServerAddress, events: ConnectionEvents): Con
   const onChunk = (chunk: Uint8Array): void => {
     if (!closed) events.onData(chunk);
   };
-  const stream = dial(address, (step) => {
-    if (!closed) events.onStep?.(step);
-  }, onChunk);
+  const stream = dial(
+    address,
+    (step) => {
+      if (!closed) events.onStep?.(step);
+    },
+    onChunk,
+  );
   stream.once('connect', () => {
     if (!closed) events.onOpen();
   });

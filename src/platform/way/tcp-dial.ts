@@ -14,7 +14,11 @@ export interface TcpOptions {
   readonly lookup?: LookupAll;
 }
 
-export type LookupAll = (host: string, options: LookupAllOptions, callback: (error: NodeJS.ErrnoException | null, addresses: LookupAddress[]) => void) => void;
+export type LookupAll = (
+  host: string,
+  options: LookupAllOptions,
+  callback: (error: NodeJS.ErrnoException | null, addresses: LookupAddress[]) => void,
+) => void;
 
 const ADDRESS_TIMEOUT_MS = 2_000;
 const KEEP_ALIVE_MS = 30_000;
@@ -34,7 +38,9 @@ export function tcpDial({ random, addressTimeoutMs = ADDRESS_TIMEOUT_MS, lookup 
       autoSelectFamilyAttemptTimeout: addressTimeoutMs,
       ...(onChunk === undefined ? {} : { onread: readingInPlace(onChunk) }),
     });
-    socket.prependOnceListener('connect', () => onStep({ layer: 'socket', address: `${socket.remoteAddress ?? host}` }));
+    socket.prependOnceListener('connect', () =>
+      onStep({ layer: 'socket', address: `${socket.remoteAddress ?? host}` }),
+    );
     return socket;
   };
 }

@@ -34,7 +34,12 @@ function sharedOf(client: ZooKeeper): Shared {
  * @param read returns false when there is nothing to wait for
  * @throws CancelledError; what `read` throws
  */
-export async function changed(parts: Parts, paths: readonly string[], signal: CancelSignal | undefined, read: (options: ReadOptions) => Promise<boolean>): Promise<void> {
+export async function changed(
+  parts: Parts,
+  paths: readonly string[],
+  signal: CancelSignal | undefined,
+  read: (options: ReadOptions) => Promise<boolean>,
+): Promise<void> {
   const { watch, events } = sharedOf(parts.client);
   const stops: (() => void)[] = [];
   try {

@@ -13,7 +13,12 @@ import { makeFolder, reading, type Parts } from './steady.ts';
  *
  * @throws UsageError NotANumber when the node holds something else
  */
-export async function count(parts: Parts, path: string, by: bigint, { signal }: { readonly signal?: CancelSignal | undefined } = {}): Promise<bigint> {
+export async function count(
+  parts: Parts,
+  path: string,
+  by: bigint,
+  { signal }: { readonly signal?: CancelSignal | undefined } = {},
+): Promise<bigint> {
   const { client } = parts;
   for (;;) {
     try {

@@ -4,7 +4,12 @@ import { Place, type Held, type PlaceOptions } from './place.ts';
 import type { Parts } from './steady.ts';
 
 /** Joins the end of a line for a lock or an election, for those who want to see where they stand while they wait. */
-export function joinLine(parts: Parts, path: string, what: 'lock' | 'election', options: PlaceOptions = {}): Promise<Place> {
+export function joinLine(
+  parts: Parts,
+  path: string,
+  what: 'lock' | 'election',
+  options: PlaceOptions = {},
+): Promise<Place> {
   return Place.take(parts, path, what === 'lock' ? 'lock-' : 'latch-', options);
 }
 

@@ -72,7 +72,12 @@ export class Place implements Held {
   static async take(parts: Parts, folder: string, stem: string, { signal, data = null }: PlaceOptions): Promise<Place> {
     const id = newId(parts.random);
     try {
-      return new Place(parts, folder, stem, await makeOwn(parts, folder, id, stem, data, CreateMode.EPHEMERAL_SEQUENTIAL, signal));
+      return new Place(
+        parts,
+        folder,
+        stem,
+        await makeOwn(parts, folder, id, stem, data, CreateMode.EPHEMERAL_SEQUENTIAL, signal),
+      );
     } catch (error) {
       if (error instanceof CancelledError) void clearUp(parts, folder, id);
       throw error;
@@ -94,7 +99,9 @@ export class Place implements Held {
       for (let before = await this.#before(signal); before !== null; before = await this.#before(signal)) {
         // Its own node, too: it may be given back or deleted meanwhile.
         const paths = [joinPath(this.#folder, before), this.path];
-        await changed(this.#parts, paths, signal, async (options) => (await Promise.all(paths.map((path) => this.#isThere(path, options)))).every(Boolean));
+        await changed(this.#parts, paths, signal, async (options) =>
+          (await Promise.all(paths.map((path) => this.#isThere(path, options)))).every(Boolean),
+        );
       }
       await this.#guard();
       await this.#revalidation;
@@ -134,7 +141,9 @@ export class Place implements Held {
     // One at a time: a line may be longer than the client's queue.
     const dated = [];
     for (const each of line) {
-      const { stat } = await reading(this.#parts, signal, () => client.exists(joinPath(this.#folder, each.name), { signal }));
+      const { stat } = await reading(this.#parts, signal, () =>
+        client.exists(joinPath(this.#folder, each.name), { signal }),
+      );
       if (stat !== null) dated.push({ ...each, stat });
     }
     return inOrder(dated).map(({ name }) => name);
@@ -172,9 +181,13 @@ export class Place implements Held {
   }
 
   #lost(): UsageError {
-    if (this.#hold === 'released') return new UsageError('PlaceLost', `${this.path}: this place in the line was given back`);
+    if (this.#hold === 'released')
+      return new UsageError('PlaceLost', `${this.path}: this place in the line was given back`);
     this.#to('lost');
-    return new UsageError('PlaceLost', `${this.path}: somebody has deleted this node, and with it the place in the line`);
+    return new UsageError(
+      'PlaceLost',
+      `${this.path}: somebody has deleted this node, and with it the place in the line`,
+    );
   }
 
   #stateChanged({ state }: StateChange): void {

@@ -30,7 +30,10 @@ export interface QueueEntry {
 
 export interface Queue {
   /** @param priority 0 to 999; smaller ones are taken first. Default 100 */
-  put(data: Uint8Array | null, options?: { readonly priority?: number; readonly signal?: CancelSignal | undefined }): Promise<void>;
+  put(
+    data: Uint8Array | null,
+    options?: { readonly priority?: number; readonly signal?: CancelSignal | undefined },
+  ): Promise<void>;
   /** Takes the next entry, or waits for one. */
   take(options?: { readonly signal?: CancelSignal | undefined }): Promise<QueueEntry>;
 }
@@ -41,7 +44,9 @@ export function openQueue(parts: Parts, path: string): Queue {
   const taken = joinPath(path, 'taken');
   return {
     async put(data, { priority = PRIORITY_USUAL, signal } = {}) {
-      const rank = Math.min(Math.max(0, Math.trunc(priority)), PRIORITY_MAX).toString().padStart(3, '0');
+      const rank = Math.min(Math.max(0, Math.trunc(priority)), PRIORITY_MAX)
+        .toString()
+        .padStart(3, '0');
       const prefix = joinPath(entries, `_c_${newId(parts.random)}-entry-${rank}-`);
       const create = Op.create(prefix, data, { mode: CreateMode.PERSISTENT_SEQUENTIAL, ...aclOf(parts) });
       for (;;) {
@@ -76,8 +81,11 @@ function waiting(parts: Parts, entries: string, taken: string, signal?: CancelSi
   return reading(parts, signal, async () => {
     const [all, busy] = await Promise.all([childrenOf(parts, entries, signal), childrenOf(parts, taken, signal)]);
     const marked = new Set(busy);
-    return all.filter((name) => !marked.has(name)).map((name) => ({ name, ...orderOf(name) }))
-      .sort((a, b) => a.rank - b.rank || a.sequence - b.sequence).map(({ name }) => name);
+    return all
+      .filter((name) => !marked.has(name))
+      .map((name) => ({ name, ...orderOf(name) }))
+      .sort((a, b) => a.rank - b.rank || a.sequence - b.sequence)
+      .map(({ name }) => name);
   });
 }
 
@@ -150,7 +158,10 @@ async function isMarkedBy({ client }: Parts, mark: string, id: string, signal?: 
 /** Waits until an entry comes or a mark goes. */
 async function more(parts: Parts, entries: string, taken: string, signal?: CancelSignal): Promise<void> {
   await changed(parts, [entries, taken], signal, async (options) => {
-    const [all, busy] = await Promise.all([parts.client.getChildren(entries, options), parts.client.getChildren(taken, options)]);
+    const [all, busy] = await Promise.all([
+      parts.client.getChildren(entries, options),
+      parts.client.getChildren(taken, options),
+    ]);
     const marked = new Set(busy.children);
     return all.children.every((name) => marked.has(name));
   });

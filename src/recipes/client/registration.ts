@@ -36,21 +36,46 @@ const LATEST = new WeakMap<ZooKeeper, Map<string, () => Promise<void>>>();
  * @throws UsageError BadArguments
  */
 export async function register(
-  parts: Parts, base: string, service: string, instance: Instance, atMs: number, { signal }: { readonly signal?: CancelSignal | undefined } = {},
+  parts: Parts,
+  base: string,
+  service: string,
+  instance: Instance,
+  atMs: number,
+  { signal }: { readonly signal?: CancelSignal | undefined } = {},
 ): Promise<Registration> {
   const { client } = parts;
   const { address, port, id = `${address}:${port}`, payload = null } = instance;
-  if (typeof address !== 'string' || !Number.isInteger(port) || [service, id].some((name) => typeof name !== 'string' || name === '' || name.includes('/'))) {
-    throw new UsageError('BadArguments', "a service has a name without a slash, and an instance is as { address: '10.0.0.1', port: 8080 }, with an id without a slash if you like");
+  if (
+    typeof address !== 'string' ||
+    !Number.isInteger(port) ||
+    [service, id].some((name) => typeof name !== 'string' || name === '' || name.includes('/'))
+  ) {
+    throw new UsageError(
+      'BadArguments',
+      "a service has a name without a slash, and an instance is as { address: '10.0.0.1', port: 8080 }, with an id without a slash if you like",
+    );
   }
   const path = joinPath(joinPath(base, service), id);
-  const data = encodeUtf8(JSON.stringify({ name: service, id, address, port, sslPort: null, payload, registrationTimeUTC: atMs, serviceType: 'DYNAMIC', uriSpec: null }));
+  const data = encodeUtf8(
+    JSON.stringify({
+      name: service,
+      id,
+      address,
+      port,
+      sslPort: null,
+      payload,
+      registrationTimeUTC: atMs,
+      serviceType: 'DYNAMIC',
+      uriSpec: null,
+    }),
+  );
   const latest = LATEST.get(client) ?? new Map<string, () => Promise<void>>();
   LATEST.set(client, latest);
   let silent = false;
 
   const guard = async (): Promise<void> => {
-    while (!silent && (await reading(parts, undefined, () => client.exists(path, { watch }))).stat === null) await make(parts, path, data);
+    while (!silent && (await reading(parts, undefined, () => client.exists(path, { watch }))).stat === null)
+      await make(parts, path, data);
   };
   const watch = (event: WatchedEvent): void => {
     if (!silent && event.path !== null) busy = busy.then(guard).catch(() => undefined);
@@ -67,7 +92,9 @@ export async function register(
     if (latest.get(path) === silence) latest.delete(path);
   };
 
-  const first = Promise.resolve(latest.get(path)?.()).then(() => takeOver(parts, path, data, signal)).then(guard);
+  const first = Promise.resolve(latest.get(path)?.())
+    .then(() => takeOver(parts, path, data, signal))
+    .then(guard);
   let busy = first.catch(() => undefined);
   latest.set(path, silence);
   try {
@@ -83,7 +110,9 @@ export async function register(
 async function make(parts: Parts, path: string, data: Uint8Array, signal?: CancelSignal): Promise<boolean> {
   for (;;) {
     try {
-      await reading(parts, signal, () => parts.client.create(path, data, { mode: CreateMode.EPHEMERAL, signal, ...aclOf(parts) }));
+      await reading(parts, signal, () =>
+        parts.client.create(path, data, { mode: CreateMode.EPHEMERAL, signal, ...aclOf(parts) }),
+      );
       return true;
     } catch (error) {
       if (isAnswer(error, 'NodeExists')) return false;
@@ -98,7 +127,9 @@ async function takeOver(parts: Parts, path: string, data: Uint8Array, signal?: C
   const { client } = parts;
   while (!(await make(parts, path, data, signal))) {
     try {
-      await reading(parts, signal, () => client.multi([Op.delete(path, -1), makesEphemeral(parts, path, data)], { signal }));
+      await reading(parts, signal, () =>
+        client.multi([Op.delete(path, -1), makesEphemeral(parts, path, data)], { signal }),
+      );
       return;
     } catch (error) {
       if (!isAnswer(error, 'NoNode')) throw error;

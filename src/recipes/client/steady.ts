@@ -27,10 +27,15 @@ export interface Parts {
 export const aclOf = ({ acl }: Parts): { acl?: readonly Acl[] } => (acl === undefined ? {} : { acl });
 
 /** A part of a `multi` that makes an ephemeral node. */
-export const makesEphemeral = (parts: Parts, path: string, data: Uint8Array | null): MultiOp => Op.create(path, data, { mode: CreateMode.EPHEMERAL, ...aclOf(parts) });
+export const makesEphemeral = (parts: Parts, path: string, data: Uint8Array | null): MultiOp =>
+  Op.create(path, data, { mode: CreateMode.EPHEMERAL, ...aclOf(parts) });
 
 /** Repeats what reads until it is answered. @throws what is no lost connection */
-export async function reading<T>({ client }: Parts, signal: CancelSignal | undefined, read: () => Promise<T>): Promise<T> {
+export async function reading<T>(
+  { client }: Parts,
+  signal: CancelSignal | undefined,
+  read: () => Promise<T>,
+): Promise<T> {
   for (;;) {
     try {
       return await read();
@@ -48,7 +53,13 @@ export async function reading<T>({ client }: Parts, signal: CancelSignal | undef
  * @param find what it made, where it took effect although its answer was lost; null: it did not
  * @throws what is no lost connection
  */
-export async function writing<T>(parts: Parts, path: string, signal: CancelSignal | undefined, write: () => Promise<T>, find: () => Promise<T | null>): Promise<T> {
+export async function writing<T>(
+  parts: Parts,
+  path: string,
+  signal: CancelSignal | undefined,
+  write: () => Promise<T>,
+  find: () => Promise<T | null>,
+): Promise<T> {
   for (;;) {
     try {
       return await write();
@@ -84,11 +95,21 @@ export interface Made {
  * @param stem what stands behind the id
  */
 export async function makeOwn(
-  parts: Parts, folder: string, id: string, stem: string, data: Uint8Array | null, mode: CreateMode, signal?: CancelSignal,
+  parts: Parts,
+  folder: string,
+  id: string,
+  stem: string,
+  data: Uint8Array | null,
+  mode: CreateMode,
+  signal?: CancelSignal,
 ): Promise<Made> {
   const { client } = parts;
   const write = async (): Promise<Made> => {
-    const { path, stat } = await client.create(joinPath(folder, `_c_${id}-${stem}`), data, { mode, signal, ...aclOf(parts) });
+    const { path, stat } = await client.create(joinPath(folder, `_c_${id}-${stem}`), data, {
+      mode,
+      signal,
+      ...aclOf(parts),
+    });
     return { path, czxid: stat.czxid };
   };
   for (;;) {
@@ -102,7 +123,12 @@ export async function makeOwn(
 }
 
 /** The node that begins with this id. */
-export async function findOwn({ client }: Parts, folder: string, id: string, signal?: CancelSignal): Promise<Made | null> {
+export async function findOwn(
+  { client }: Parts,
+  folder: string,
+  id: string,
+  signal?: CancelSignal,
+): Promise<Made | null> {
   try {
     const name = (await client.getChildren(folder, { signal })).children.find((each) => each.startsWith(`_c_${id}-`));
     if (name === undefined) return null;
@@ -121,19 +147,35 @@ export async function findOwn({ client }: Parts, folder: string, id: string, sig
  *
  * @throws UsageError BadConnectString when the chroot has no parent, which lies beyond this session's reach
  */
-export async function makeFolder(parts: Parts, path: string, signal?: CancelSignal, mode: CreateMode = CreateMode.CONTAINER): Promise<void> {
+export async function makeFolder(
+  parts: Parts,
+  path: string,
+  signal?: CancelSignal,
+  mode: CreateMode = CreateMode.CONTAINER,
+): Promise<void> {
   const { client } = parts;
   const parent = parentPath(path);
   try {
-    await reading(parts, signal, () => client.create(path, null, { mode: parent === null ? CreateMode.PERSISTENT : mode, signal, ...aclOf(parts) }));
+    await reading(parts, signal, () =>
+      client.create(path, null, { mode: parent === null ? CreateMode.PERSISTENT : mode, signal, ...aclOf(parts) }),
+    );
   } catch (error) {
     if (isAnswer(error, 'NodeExists')) return;
     // Servers look at the parent's ACL before they look whether the node is there.
-    if (isAnswer(error, 'NoAuth') && (await reading(parts, signal, () => client.exists(path, { signal }))).stat !== null) return;
+    if (
+      isAnswer(error, 'NoAuth') &&
+      (await reading(parts, signal, () => client.exists(path, { signal }))).stat !== null
+    )
+      return;
     // Servers before 3.5.3 have no containers.
-    if (isAnswer(error, 'Unimplemented') && mode === CreateMode.CONTAINER) return makeFolder(parts, path, signal, CreateMode.PERSISTENT);
+    if (isAnswer(error, 'Unimplemented') && mode === CreateMode.CONTAINER)
+      return makeFolder(parts, path, signal, CreateMode.PERSISTENT);
     if (!isAnswer(error, 'NoNode')) throw error;
-    if (parent === null) throw new UsageError('BadConnectString', `the chroot ${client.chroot} is not there, nor is its parent: create that in a session without the chroot`);
+    if (parent === null)
+      throw new UsageError(
+        'BadConnectString',
+        `the chroot ${client.chroot} is not there, nor is its parent: create that in a session without the chroot`,
+      );
     await makeFolder(parts, parent, signal, mode);
     await makeFolder(parts, path, signal, mode);
   }

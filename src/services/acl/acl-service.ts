@@ -80,7 +80,8 @@ async function writeAcl(
     const request = { path, acl, aversion, czxid: shown?.czxid, identities };
     const change = { action: 'setAcl', aversion, shown, acl: resolveAuthEntries(acl, identities) } as const;
     const { stat, reply } = await kept.whileKept(connection, path, change, signal, () =>
-      setAclOnce(client, parts.clock, request, signal));
+      setAclOnce(client, parts.clock, request, signal),
+    );
     connection.feed.addWrite('setACL', path, reply, `aversion ${stat.aversion}`, asCommand.setAcl(path, acl));
     connection.notes.locks.delete(path);
     return { kind: 'written', value: await readBack(parts, connection, path, acl, stat, reply) };

@@ -42,7 +42,9 @@ async function findOut(parts: IdentityParts, connection: OpenConnection): Promis
     if (scheme === 'digest') own.push({ scheme, id: await digestId(parts.hash, user, secret) });
   }
   try {
-    const reported = isAtLeast(await serverVersion(parts.askServer, connection), 3, 7) ? await whoAmI(connection) : null;
+    const reported = isAtLeast(await serverVersion(parts.askServer, connection), 3, 7)
+      ? await whoAmI(connection)
+      : null;
     return { identities: { own, reported }, settled: true };
   } catch (error) {
     parts.logger.log('debug', 'the server did not tell who this session is', { reason: String(error) });

@@ -5,10 +5,20 @@ import { UsageError } from '../../model/errors.ts';
 import type { HandlersOf, Tell } from '../context.ts';
 import type { SecretKeeping, SecretStore } from '../ports.ts';
 
-const IN_MEMORY: SecretsState = { kind: 'memory', place: 'memory', chosen: true, locked: false, asked: false, keychainProblem: 'not looked for' };
+const IN_MEMORY: SecretsState = {
+  kind: 'memory',
+  place: 'memory',
+  chosen: true,
+  locked: false,
+  asked: false,
+  keychainProblem: 'not looked for',
+};
 
 /** The handlers of `secrets.*`; tells every view of changes and questions. */
-export function secretHandlers({ keeping }: SecretStore, tell: Tell): HandlersOf<'secrets.state' | 'secrets.unlock' | 'secrets.keep'> {
+export function secretHandlers(
+  { keeping }: SecretStore,
+  tell: Tell,
+): HandlersOf<'secrets.state' | 'secrets.unlock' | 'secrets.keep'> {
   keeping?.changed.on((state) => tell('secrets.changed', state));
   const decided = (): SecretKeeping => {
     if (keeping === undefined) throw new UsageError('SecretsLocked', 'passwords stay in memory here');

@@ -31,10 +31,16 @@ export interface WindowDesk {
 const ANSWER_MS = 3_000;
 const KEPT_MAX = 100;
 
-type WindowHandlers = HandlersOf<'window.arrivals' | 'window.leave' | 'window.unsaved' | 'window.menus' | 'window.showLogs' | 'window.details'>;
+type WindowHandlers = HandlersOf<
+  'window.arrivals' | 'window.leave' | 'window.unsaved' | 'window.menus' | 'window.showLogs' | 'window.details'
+>;
 
 /** @param host what the window's system can do; left out where there is no window */
-export function createWindowDesk(clock: Clock, tell: Tell, host?: HostWindow): WindowDesk & { readonly handlers: WindowHandlers } {
+export function createWindowDesk(
+  clock: Clock,
+  tell: Tell,
+  host?: HostWindow,
+): WindowDesk & { readonly handlers: WindowHandlers } {
   let arrivals: readonly Arrival[] = [];
   let unsaved = 0;
   let waiting: readonly ((leave: Leave) => void)[] = [];

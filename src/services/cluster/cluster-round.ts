@@ -31,16 +31,31 @@ export interface Kept {
 }
 
 /** What a round needs of a connection; the command line has as much. */
-export type RoundTarget = Pick<OpenConnection, 'id' | 'client' | 'servers' | 'config'> & { readonly profile: { readonly connectString: string } };
+export type RoundTarget = Pick<OpenConnection, 'id' | 'client' | 'servers' | 'config'> & {
+  readonly profile: { readonly connectString: string };
+};
 
 /** Before the first round. */
-export const nothingKept = (cancel: CancelSource): Kept => ({ refused: new Map(), cancel, observers: new Set(), members: null, connectString: null, servers: [], picture: '' });
+export const nothingKept = (cancel: CancelSource): Kept => ({
+  refused: new Map(),
+  cancel,
+  observers: new Set(),
+  members: null,
+  connectString: null,
+  servers: [],
+  picture: '',
+});
 
 /**
  * @param figures false: only what it takes to know who is up, with one more question to the leader when somebody is not
  * @throws CancelledError
  */
-export async function askAll(parts: { readonly clock: Clock; readonly askServer: AskServer }, connection: RoundTarget, kept: Kept, figures: boolean): Promise<ClusterStatus> {
+export async function askAll(
+  parts: { readonly clock: Clock; readonly askServer: AskServer },
+  connection: RoundTarget,
+  kept: Kept,
+  figures: boolean,
+): Promise<ClusterStatus> {
   const { clock, askServer } = parts;
   const { client, id } = connection;
   const takesWrites = client.state === 'connected';
@@ -54,7 +69,9 @@ export async function askAll(parts: { readonly clock: Clock; readonly askServer:
     return { clock, askServer, refused, current: name === current, figures, signal };
   });
   const [servers] = await Promise.all([
-    mapPooled(connection.servers, SERVERS_AT_ONCE_MAX, signal, (server, index) => askStatus(server, asking[index] as RoundParts)),
+    mapPooled(connection.servers, SERVERS_AT_ONCE_MAX, signal, (server, index) =>
+      askStatus(server, asking[index] as RoundParts),
+    ),
     readMembers(connection, kept, clock),
   ]);
   for (const { server, role } of servers) {
@@ -65,17 +82,26 @@ export async function askAll(parts: { readonly clock: Clock; readonly askServer:
   if (!figures && leader >= 0 && isInDoubt(servers, kept.members)) {
     const status = servers[leader];
     const address = connection.servers[leader];
-    if (status !== undefined && address !== undefined) servers[leader] = await withFollowers(status, address, asking[leader] as RoundParts);
+    if (status !== undefined && address !== undefined)
+      servers[leader] = await withFollowers(status, address, asking[leader] as RoundParts);
   }
   const compared = compareReadings(servers, kept.servers);
   for (const status of servers) if (hasRestarted(status, kept.servers)) kept.refused.get(status.server)?.delete('mntr');
   kept.servers = servers;
-  return { connectionId: id, atMs: clock.wallMs(), servers: compared.map((status) => ({ ...status, observes: kept.observers.has(status.server) })), members: kept.members, takesWrites };
+  return {
+    connectionId: id,
+    atMs: clock.wallMs(),
+    servers: compared.map((status) => ({ ...status, observes: kept.observers.has(status.server) })),
+    members: kept.members,
+    takesWrites,
+  };
 }
 
 /** Whether others than those who answered may be up: their leader knows. */
 function isInDoubt(servers: readonly ServerStatus[], members: ClusterStatus['members']): boolean {
-  return servers.some(({ reach }) => reach !== 'up') || (members?.filter(({ votes }) => votes).length ?? 0) > servers.length;
+  return (
+    servers.some(({ reach }) => reach !== 'up') || (members?.filter(({ votes }) => votes).length ?? 0) > servers.length
+  );
 }
 
 /**
@@ -84,7 +110,9 @@ function isInDoubt(servers: readonly ServerStatus[], members: ClusterStatus['mem
  * @returns true when somebody does
  */
 export function hasMoved(kept: Kept, { servers, takesWrites }: ClusterStatus): boolean {
-  const picture = [takesWrites, ...servers.map(({ reach, role, failure }) => `${reach} ${role} ${failure?.code}`)].join(', ');
+  const picture = [takesWrites, ...servers.map(({ reach, role, failure }) => `${reach} ${role} ${failure?.code}`)].join(
+    ', ',
+  );
   const moved = kept.picture !== '' && kept.picture !== picture;
   kept.picture = picture;
   return moved;
@@ -105,14 +133,34 @@ async function readMembers(connection: RoundTarget, kept: Kept, clock: Clock): P
 /** Asks as `ask` does, and notes each word in the connection's command log: no request of ours is left out of it. */
 export function noted(ask: AskServer, connection: OpenConnection, clock: Clock): AskServer {
   return async (server, word, options) => {
-    const base = { xid: 0, operation: word, path: null, bytesOut: word.length, zxid: null, server, atMs: clock.wallMs() };
+    const base = {
+      xid: 0,
+      operation: word,
+      path: null,
+      bytesOut: word.length,
+      zxid: null,
+      server,
+      atMs: clock.wallMs(),
+    };
     const startedMs = clock.monotonicMs();
     try {
       const text = await ask(server, word, { ...options, transport: connection.transport });
-      connection.logRequest({ ...base, bytesIn: text.length, latencyMs: clock.monotonicMs() - startedMs, err: 0, failure: null });
+      connection.logRequest({
+        ...base,
+        bytesIn: text.length,
+        latencyMs: clock.monotonicMs() - startedMs,
+        err: 0,
+        failure: null,
+      });
       return text;
     } catch (error) {
-      connection.logRequest({ ...base, bytesIn: 0, latencyMs: null, err: null, failure: error instanceof ZooError ? error.code : 'Lost' });
+      connection.logRequest({
+        ...base,
+        bytesIn: 0,
+        latencyMs: null,
+        err: null,
+        failure: error instanceof ZooError ? error.code : 'Lost',
+      });
       throw error;
     }
   };

@@ -170,8 +170,15 @@ class Cluster implements ClusterService {
     const found = this.#watched.get(connectionId);
     if (found !== undefined) return found;
     const made: Watched = {
-      ...nothingKept(createCancel()), callers: new Map(), reader: null, figuresMs: -Infinity,
-      round: null, timer: null, again: false, moved: false, session: null,
+      ...nothingKept(createCancel()),
+      callers: new Map(),
+      reader: null,
+      figuresMs: -Infinity,
+      round: null,
+      timer: null,
+      again: false,
+      moved: false,
+      session: null,
     };
     this.#watched.set(connectionId, made);
     return made;
@@ -183,12 +190,21 @@ class Cluster implements ClusterService {
     const running = entry.round;
     if (running !== null && (running.figures || !figures)) return running.answer;
     const ask = async (): Promise<ClusterStatus> => {
-      const { ports: { clock }, askServer } = this.#parts;
-      const status = await askAll({ clock, askServer: noted(askServer, connection, clock) }, connection, entry, figures);
+      const {
+        ports: { clock },
+        askServer,
+      } = this.#parts;
+      const status = await askAll(
+        { clock, askServer: noted(askServer, connection, clock) },
+        connection,
+        entry,
+        figures,
+      );
       entry.moved = hasMoved(entry, status);
       if (figures) entry.figuresMs = clock.monotonicMs();
       // What the reader finds may make it want the next round sooner.
-      if (figures) void entry.reader?.take(status).then(() => (entry.round === null ? this.#schedule(connection.id) : undefined));
+      if (figures)
+        void entry.reader?.take(status).then(() => (entry.round === null ? this.#schedule(connection.id) : undefined));
       return status;
     };
     const answer = (running === null ? ask() : running.answer.then(ask, ask)).finally(() => {
@@ -209,7 +225,10 @@ class Cluster implements ClusterService {
     try {
       tell('cluster.changed', await this.#round(connection, isRead || paceOf(entry) === 'often'));
     } catch (error) {
-      ports.logger.log('debug', 'a round of questions to the servers ended early', { connectionId, reason: String(error) });
+      ports.logger.log('debug', 'a round of questions to the servers ended early', {
+        connectionId,
+        reason: String(error),
+      });
     }
     await this.#schedule(connectionId);
   }
@@ -221,7 +240,9 @@ class Cluster implements ClusterService {
     if (entry === undefined || !isWanted(entry)) return;
     entry.timer?.();
     // The pause is counted from the end of a round, so that slow servers are asked less often, never twice at once.
-    const waitMs = entry.again ? HURRY_MS : Math.min(waitOf(entry, clusterPollMs), readerWaitOf(entry, ports.clock.monotonicMs()));
+    const waitMs = entry.again
+      ? HURRY_MS
+      : Math.min(waitOf(entry, clusterPollMs), readerWaitOf(entry, ports.clock.monotonicMs()));
     entry.timer = waitMs === 0 ? null : ports.clock.after(waitMs, () => void this.#poll(connectionId));
   }
 
@@ -265,7 +286,9 @@ function readerWaitOf({ reader, moved, figuresMs }: Watched, nowMs: number): num
 }
 
 /** The handlers of `cluster.*`. */
-export function clusterHandlers(cluster: ClusterService): HandlersOf<'cluster.status' | 'cluster.watch' | 'cluster.places'> {
+export function clusterHandlers(
+  cluster: ClusterService,
+): HandlersOf<'cluster.status' | 'cluster.watch' | 'cluster.places'> {
   return {
     'cluster.status': ({ connectionId }) => cluster.status(connectionId),
     'cluster.places': ({ connectionId }) => cluster.places(connectionId),

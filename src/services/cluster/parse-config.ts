@@ -22,20 +22,39 @@ export function parseConfig(text: string, servers: readonly ServerAddress[]): Cl
   const named = lines.flatMap(readMember);
   if (named.length === 0) return null;
   const weights = new Map(lines.flatMap((line) => pairsOf(WEIGHT.exec(line), (id, weight) => [[id, BigInt(weight)]])));
-  const groups = new Map(lines.flatMap((line) => pairsOf(GROUP.exec(line), (group, ids) => ids.split(':').filter((id) => id !== '').map((id) => [BigInt(id), group]))));
+  const groups = new Map(
+    lines.flatMap((line) =>
+      pairsOf(GROUP.exec(line), (group, ids) =>
+        ids
+          .split(':')
+          .filter((id) => id !== '')
+          .map((id) => [BigInt(id), group]),
+      ),
+    ),
+  );
   return named.map((member) => {
     const { id, votes } = member;
     const server = servers.find((each) => isAt(member, each, named, servers));
-    return { id, votes, server: server === undefined ? null : formatServer(server), group: groups.get(id) ?? null, weight: weights.get(id) ?? 1n };
+    return {
+      id,
+      votes,
+      server: server === undefined ? null : formatServer(server),
+      group: groups.get(id) ?? null,
+      weight: weights.get(id) ?? 1n,
+    };
   });
 }
 
-function pairsOf(match: RegExpExecArray | null, read: (id: bigint, value: string) => [bigint, bigint][]): [bigint, bigint][] {
+function pairsOf(
+  match: RegExpExecArray | null,
+  read: (id: bigint, value: string) => [bigint, bigint][],
+): [bigint, bigint][] {
   return match === null ? [] : read(BigInt(match[1] as string), match[2] as string);
 }
 
 /** In the clear, and since 3.10 for TLS; none where each server's own zoo.cfg says it. */
-const clientsOf = ({ client, secure }: EnsembleMember): readonly HostPort[] => [client, secure].filter((each) => each !== null);
+const clientsOf = ({ client, secure }: EnsembleMember): readonly HostPort[] =>
+  [client, secure].filter((each) => each !== null);
 
 /** Whether clients find a member at a host by one of its addresses. */
 function isHost({ hosts }: Pick<EnsembleMember, 'hosts'>, client: HostPort, host: string): boolean {
@@ -46,16 +65,30 @@ function isHost({ hosts }: Pick<EnsembleMember, 'hosts'>, client: HostPort, host
  * Whether a member is the server at an address. Names may differ between the members and their clients (an alias, an
  * address): then a client port that only one of them has, on both sides, tells as well.
  */
-function isAt(member: EnsembleMember, { host, port }: ServerAddress, named: readonly EnsembleMember[], servers: readonly ServerAddress[]): boolean {
+function isAt(
+  member: EnsembleMember,
+  { host, port }: ServerAddress,
+  named: readonly EnsembleMember[],
+  servers: readonly ServerAddress[],
+): boolean {
   const { hosts } = member;
   const clients = clientsOf(member);
   const own = plainHost(host);
   if (clients.length === 0) {
-    const sameHost = named.filter((one) => (clientsOf(one).length === 0 ? one.hosts.includes(own) : clientsOf(one).some((client) => isHost(one, client, own))));
-    return hosts.includes(own) && sameHost.length === 1 && servers.filter((each) => plainHost(each.host) === own).length === 1;
+    const sameHost = named.filter((one) =>
+      clientsOf(one).length === 0 ? one.hosts.includes(own) : clientsOf(one).some((client) => isHost(one, client, own)),
+    );
+    return (
+      hosts.includes(own) &&
+      sameHost.length === 1 &&
+      servers.filter((each) => plainHost(each.host) === own).length === 1
+    );
   }
   const there = clients.filter((client) => client.port === port);
   if (there.length === 0) return false;
   if (there.some((client) => isHost({ hosts }, client, own))) return true;
-  return named.filter((one) => clientsOf(one).some((client) => client.port === port)).length === 1 && servers.filter((each) => each.port === port).length === 1;
+  return (
+    named.filter((one) => clientsOf(one).some((client) => client.port === port)).length === 1 &&
+    servers.filter((each) => each.port === port).length === 1
+  );
 }

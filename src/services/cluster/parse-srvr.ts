@@ -57,7 +57,12 @@ function parseLatency(text: string): SrvrReport['latencyMs'] {
 /** The sizes of proposals with which a leader ends `srvr`, under the keys of `mntr`. */
 export function parseProposalSizes(text: string): [string, string][] {
   const [, last, max] = /^Proposal sizes last\/min\/max: (\d+)\/\d+\/(\d+)/m.exec(text) ?? [];
-  return last === undefined || max === undefined ? [] : [['last_proposal_size', last], ['max_proposal_size', max]];
+  return last === undefined || max === undefined
+    ? []
+    : [
+        ['last_proposal_size', last],
+        ['max_proposal_size', max],
+      ];
 }
 
 /** The values of `mntr` by key, `zk_` left out. Empty when it is no report. */

@@ -45,9 +45,15 @@ export async function askStatus(server: ServerAddress, parts: RoundParts): Promi
       roundTripMs = clock.monotonicMs() - againMs;
     }
     const report = text === null ? null : parseSrvr(text);
-    if (report === null) return { ...blank, roundTripMs, reach: 'silent', refused: [...refused], failure: silentFailure(text) };
+    if (report === null)
+      return { ...blank, roundTripMs, reach: 'silent', refused: [...refused], failure: silentFailure(text) };
     const more = parts.figures ? await askFigures(server, parts) : '';
-    return { ...blank, ...statusOf(report, new Map([...parseProposalSizes(text ?? ''), ...parseMntr(more)])), roundTripMs, refused: [...refused] };
+    return {
+      ...blank,
+      ...statusOf(report, new Map([...parseProposalSizes(text ?? ''), ...parseMntr(more)])),
+      roundTripMs,
+      refused: [...refused],
+    };
   } catch (error) {
     unlessCancelled(error);
     // Only what never connected is down; a server that took the connection and fell silent is something else.
@@ -73,7 +79,11 @@ async function askFigures(server: ServerAddress, parts: RoundParts): Promise<str
  *
  * @throws CancelledError
  */
-export async function withFollowers(status: ServerStatus, server: ServerAddress, parts: RoundParts): Promise<ServerStatus> {
+export async function withFollowers(
+  status: ServerStatus,
+  server: ServerAddress,
+  parts: RoundParts,
+): Promise<ServerStatus> {
   const syncedFollowers = followersOf(parseMntr(await askFigures(server, parts)));
   return { ...status, syncedFollowers, refused: [...parts.refused] };
 }
@@ -97,9 +107,11 @@ async function ask(server: ServerAddress, word: string, parts: RoundParts): Prom
 }
 
 function silentFailure(text: string | null): ServerStatus['failure'] {
-  if (text === null) return makeFailure('answer', 'ServerSilent', 'the server does not allow the four-letter word srvr');
+  if (text === null)
+    return makeFailure('answer', 'ServerSilent', 'the server does not allow the four-letter word srvr');
   // NIOServerCnxn: what every word is answered with until there is a leader.
-  if (/not currently serving requests/.test(text)) return makeFailure('answer', 'NotServing', 'the server is not serving requests: it has no leader');
+  if (/not currently serving requests/.test(text))
+    return makeFailure('answer', 'NotServing', 'the server is not serving requests: it has no leader');
   const said = text.trim().slice(0, 200);
   return makeFailure('answer', 'ServerSilent', said === '' ? 'the server gave no answer' : `the server says: ${said}`);
 }
@@ -130,9 +142,29 @@ function statusOf(report: SrvrReport, mntr: ReadonlyMap<string, string>): Partia
 
 function blankStatus(server: string, current: boolean, atMs: number): ServerStatus {
   return {
-    server, current, atMs,
-    reach: 'unknown', role: null, observes: false, version: null, zxid: null, epoch: null, counter: null, lag: null, latencyMs: null,
-    roundTripMs: null, connections: null, outstanding: null, nodeCount: null, received: null, sent: null,
-    watchCount: null, ephemerals: null, dataBytes: null, syncedFollowers: null, refused: [], failure: null,
+    server,
+    current,
+    atMs,
+    reach: 'unknown',
+    role: null,
+    observes: false,
+    version: null,
+    zxid: null,
+    epoch: null,
+    counter: null,
+    lag: null,
+    latencyMs: null,
+    roundTripMs: null,
+    connections: null,
+    outstanding: null,
+    nodeCount: null,
+    received: null,
+    sent: null,
+    watchCount: null,
+    ephemerals: null,
+    dataBytes: null,
+    syncedFollowers: null,
+    refused: [],
+    failure: null,
   };
 }

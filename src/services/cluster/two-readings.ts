@@ -17,7 +17,11 @@ const ROUNDED_TO = 0.0001;
 export function compareReadings(now: readonly ServerStatus[], before: readonly ServerStatus[]): ServerStatus[] {
   const last = new Map(before.map((status) => [status.server, status]));
   const reached = reachedBy(now, before);
-  return now.map((status) => ({ ...status, lag: lagOf(status, reached), recentLatencyMs: latencySince(last.get(status.server), status) }));
+  return now.map((status) => ({
+    ...status,
+    lag: lagOf(status, reached),
+    recentLatencyMs: latencySince(last.get(status.server), status),
+  }));
 }
 
 /** Whether a server may have started anew since the round before, and so allow what it refused. */
@@ -49,7 +53,8 @@ function latencySince(before: ServerStatus | undefined, now: ServerStatus): numb
   const sentBefore = before?.sent;
   const sent = now.sent;
   // An average that stands still: nothing was measured.
-  if (first === undefined || second === undefined || sentBefore == null || sent === null || first === second) return null;
+  if (first === undefined || second === undefined || sentBefore == null || sent === null || first === second)
+    return null;
   const requests = sent - sentBefore;
   const roundedTo = Number.isInteger(first) && Number.isInteger(second) ? 1 : ROUNDED_TO;
   if (requests < REQUESTS_MIN || (roundedTo * sent) / requests > ERROR_MS_MAX) return null;

@@ -31,18 +31,34 @@ interface ComparisonParts extends SessionParts {
 
 /** With the node of a holder whose session has not yet run out. What a lost connection leaves is a container, which goes by itself. */
 async function removeLock({ client }: OpenConnection, clock: Clock, path: string): Promise<void> {
-  await withTimeout(clock, ANSWER_WITHIN_MS, undefined, async (signal) => {
-    for (const name of (await client.getChildren(path, { signal })).children) await client.delete(joinPath(path, name), -1, { signal });
-    await client.delete(path, -1, { signal });
-  }, undefined).catch((error: unknown) => {
+  await withTimeout(
+    clock,
+    ANSWER_WITHIN_MS,
+    undefined,
+    async (signal) => {
+      for (const name of (await client.getChildren(path, { signal })).children)
+        await client.delete(joinPath(path, name), -1, { signal });
+      await client.delete(path, -1, { signal });
+    },
+    undefined,
+  ).catch((error: unknown) => {
     if (!(error instanceof ZooError)) throw error;
   });
 }
 
-async function compareLocks(parts: ComparisonParts, { connectionId, raceId, fate }: Params<'comparisons.locks'>, signal: CancelSignal): Promise<LockRace> {
-  const { ports: { clock, random, openLockStore }, connections, tell } = parts;
+async function compareLocks(
+  parts: ComparisonParts,
+  { connectionId, raceId, fate }: Params<'comparisons.locks'>,
+  signal: CancelSignal,
+): Promise<LockRace> {
+  const {
+    ports: { clock, random, openLockStore },
+    connections,
+    tell,
+  } = parts;
   const connection = connections.get(connectionId);
-  if (connection.profile.environment !== 'local') throw new UsageError('NotLocal', 'locks are compared on local ensembles alone');
+  if (connection.profile.environment !== 'local')
+    throw new UsageError('NotLocal', 'locks are compared on local ensembles alone');
   if (connection.client.state !== 'connected') throw new ConnectionLostError('the ensemble does not serve', false);
   const toClose: (() => Promise<void>)[] = [];
   const openStore = async (kind: LockStoreKind): Promise<LockStore> => {
@@ -52,7 +68,10 @@ async function compareLocks(parts: ComparisonParts, { connectionId, raceId, fate
   };
   const openSession: RaceParts['openSession'] = async (session) => {
     const own = { sessionTimeoutMs: SESSION_TIMEOUT_MS, ...(session === undefined ? {} : { session }) };
-    const source = await endpointSourceOf({ ...parts, openClient: (options) => parts.openClient({ ...options, ...own }) }, connection);
+    const source = await endpointSourceOf(
+      { ...parts, openClient: (options) => parts.openClient({ ...options, ...own }) },
+      connection,
+    );
     const client = await source.open();
     toClose.push(() => source.close(client));
     return client;
@@ -62,14 +81,28 @@ async function compareLocks(parts: ComparisonParts, { connectionId, raceId, fate
   const acl = await readInheritedAcl(connection.client, '/', identities, signal);
   try {
     const stores = { table: await openStore('table'), redis: await openStore('redis') };
-    return await runLockRace({ clock, random, openSession, stores, path, acl, onProgress: (race) => tell('comparisons.race', { raceId, race }) }, fate, signal);
+    return await runLockRace(
+      {
+        clock,
+        random,
+        openSession,
+        stores,
+        path,
+        acl,
+        onProgress: (race) => tell('comparisons.race', { raceId, race }),
+      },
+      fate,
+      signal,
+    );
   } finally {
     await Promise.all(toClose.map((close) => close()));
     await removeLock(connection, clock, path);
   }
 }
 
-export const comparisonHandlers = (parts: ComparisonParts): HandlersOf<'comparisons.protocol' | 'comparisons.locks'> => ({
+export const comparisonHandlers = (
+  parts: ComparisonParts,
+): HandlersOf<'comparisons.protocol' | 'comparisons.locks'> => ({
   'comparisons.protocol': ({ protocol, fault, moment }) => runProtocol(protocol, fault, moment),
   'comparisons.locks': (params, { signal }) => compareLocks(parts, params, signal),
 });

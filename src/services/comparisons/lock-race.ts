@@ -43,7 +43,11 @@ interface Running extends RaceParts {
   readonly elapsedMs: () => number;
 }
 
-async function raceInStore({ clock, fate, race, signal, elapsedMs }: Running, store: LockStore, trial: LockTrial): Promise<void> {
+async function raceInStore(
+  { clock, fate, race, signal, elapsedMs }: Running,
+  store: LockStore,
+  trial: LockTrial,
+): Promise<void> {
   async function hold(): Promise<void> {
     if (fate === 'dies') return;
     await pause(clock, race.holderUntilMs, signal);
@@ -51,7 +55,8 @@ async function raceInStore({ clock, fate, race, signal, elapsedMs }: Running, st
     await store.release('A');
   }
   async function wait(): Promise<void> {
-    for (trial.requests++; !(await store.tryTake('B', race.totalMs)); trial.requests++) await pause(clock, POLL_EVERY_MS, signal);
+    for (trial.requests++; !(await store.tryTake('B', race.totalMs)); trial.requests++)
+      await pause(clock, POLL_EVERY_MS, signal);
     trial.enteredMs = elapsedMs();
   }
   await Promise.all([hold(), wait()]);
@@ -63,7 +68,11 @@ interface InZooKeeper {
   readonly waiter: ZooKeeper;
 }
 
-async function raceInZooKeeper({ clock, random, openSession, path, acl, fate, race, signal, elapsedMs }: Running, { holder, held, waiter }: InZooKeeper, trial: LockTrial): Promise<void> {
+async function raceInZooKeeper(
+  { clock, random, openSession, path, acl, fate, race, signal, elapsedMs }: Running,
+  { holder, held, waiter }: InZooKeeper,
+  trial: LockTrial,
+): Promise<void> {
   async function hold(): Promise<void> {
     const session = { id: holder.sessionId, password: holder.sessionPassword };
     // To the servers a dead process and a paused one are the same: no more pings.
@@ -80,7 +89,9 @@ async function raceInZooKeeper({ clock, random, openSession, path, acl, fate, ra
     await woken.close();
   }
   async function wait(): Promise<void> {
-    await takeLock({ client: waiter, random, acl }, path, { signal, data: encodeUtf8('B') }).finally(waiter.requests.on(() => void trial.requests++));
+    await takeLock({ client: waiter, random, acl }, path, { signal, data: encodeUtf8('B') }).finally(
+      waiter.requests.on(() => void trial.requests++),
+    );
     trial.enteredMs = elapsedMs();
   }
   await Promise.all([hold(), wait()]);
@@ -90,27 +101,51 @@ async function raceInZooKeeper({ clock, random, openSession, path, acl, fate, ra
 export async function runLockRace(parts: RaceParts, fate: HolderFate, signal: CancelSignal): Promise<LockRace> {
   const { clock, random, openSession, stores, path, acl, onProgress } = parts;
   const [holder, waiter] = await Promise.all([openSession(), openSession()]);
-  const [held] = await Promise.all([takeLock({ client: holder, random, acl }, path, { signal, data: encodeUtf8('A') }), waiter.ready({ signal })]);
+  const [held] = await Promise.all([
+    takeLock({ client: holder, random, acl }, path, { signal, data: encodeUtf8('A') }),
+    waiter.ready({ signal }),
+  ]);
   const leaseMs = holder.sessionTimeoutMs;
   await stores.table.tryTake('A', leaseMs);
   // Lease and session both count from here.
   const startMs = clock.monotonicMs();
   await Promise.all([stores.redis.tryTake('A', leaseMs), holder.exists(path, { signal })]);
 
-  const begun = (kind: LockKind, program: string | null): LockTrial => ({ kind, program, requests: 0, enteredMs: null, twoHolders: false, holderTold: false });
+  const begun = (kind: LockKind, program: string | null): LockTrial => ({
+    kind,
+    program,
+    requests: 0,
+    enteredMs: null,
+    twoHolders: false,
+    holderTold: false,
+  });
   const table = begun('table', stores.table.program);
   const redis = begun('redis', stores.redis.program);
   const zookeeper = begun('zookeeper', 'ZooKeeper');
-  const race = { leaseMs, holderUntilMs: Math.round(leaseMs * HOLDER_UNTIL) + SLACK_MS, totalMs: leaseMs * TOTAL + 2 * SLACK_MS, elapsedMs: 0, trials: [table, redis, zookeeper] };
+  const race = {
+    leaseMs,
+    holderUntilMs: Math.round(leaseMs * HOLDER_UNTIL) + SLACK_MS,
+    totalMs: leaseMs * TOTAL + 2 * SLACK_MS,
+    elapsedMs: 0,
+    trials: [table, redis, zookeeper],
+  };
   const over = createCancel(signal);
   const running = { ...parts, fate, race, signal: over.signal, elapsedMs: () => clock.monotonicMs() - startMs };
-  const asItStands = (): LockRace => ({ ...race, elapsedMs: Math.min(race.totalMs, running.elapsedMs()), trials: race.trials.map((trial) => ({ ...trial })) });
+  const asItStands = (): LockRace => ({
+    ...race,
+    elapsedMs: Math.min(race.totalMs, running.elapsedMs()),
+    trials: race.trials.map((trial) => ({ ...trial })),
+  });
   async function look(): Promise<void> {
     for (; running.elapsedMs() < race.totalMs; await pause(clock, POLL_EVERY_MS, over.signal)) onProgress(asItStands());
   }
   try {
     const looking = look();
-    const all = [raceInStore(running, stores.table, table), raceInStore(running, stores.redis, redis), raceInZooKeeper(running, { holder, held, waiter }, zookeeper)];
+    const all = [
+      raceInStore(running, stores.table, table),
+      raceInStore(running, stores.redis, redis),
+      raceInZooKeeper(running, { holder, held, waiter }, zookeeper),
+    ];
     await Promise.race([looking, Promise.all([looking, ...all])]);
     return asItStands();
   } finally {

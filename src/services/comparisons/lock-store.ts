@@ -25,7 +25,8 @@ export function modelStore(kind: LockStoreKind, clock: Clock): LockStore {
     program: null,
     tryTake(owner, leaseMs) {
       const nowMs = clock.monotonicMs();
-      if (entry === null || nowMs > entry.untilMs) entry = { owner, untilMs: kind === 'redis' ? nowMs + leaseMs : Infinity };
+      if (entry === null || nowMs > entry.untilMs)
+        entry = { owner, untilMs: kind === 'redis' ? nowMs + leaseMs : Infinity };
       return Promise.resolve(entry.owner === owner);
     },
     release(owner) {

@@ -12,6 +12,8 @@ export interface ConfigurationParts {
 }
 
 export const configurationHandlers = ({ ports, sources }: ConfigurationParts): HandlersOf<'configuration.read'> => ({
-  'configuration.read': async ({ connectionId, path, nodesMax }, { signal }) =>
-    ({ ...(await readSettings(nodesOfSource(sources.get(connectionId), signal), path, nodesMax, signal)), atMs: ports.clock.wallMs() }),
+  'configuration.read': async ({ connectionId, path, nodesMax }, { signal }) => ({
+    ...(await readSettings(nodesOfSource(sources.get(connectionId), signal), path, nodesMax, signal)),
+    atMs: ports.clock.wallMs(),
+  }),
 });

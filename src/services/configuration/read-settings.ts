@@ -35,7 +35,12 @@ export async function readSettings(nodes: Nodes, root: string, nodesMax: number,
     level = below.flat();
     if (looked === 1 && reading.gone === 1) throw new KeeperError(ErrorCode.NoNode, root);
   }
-  return { settings: reading.settings, nodes: looked - reading.gone, requests: reading.requests, more: more || reading.tooWide };
+  return {
+    settings: reading.settings,
+    nodes: looked - reading.gone,
+    requests: reading.requests,
+    more: more || reading.tooWide,
+  };
 }
 
 class Reading {
@@ -66,7 +71,8 @@ class Reading {
       this.#bytes += stat.dataLength;
       const read = await this.#ask(() => this.#nodes.read(path));
       if (read === 'denied') this.settings.push({ path, stat, value: { kind: 'denied' } });
-      else if (read !== null) this.settings.push({ path, stat: read.stat, value: { kind: 'read', data: plainData(read.data) } });
+      else if (read !== null)
+        this.settings.push({ path, stat: read.stat, value: { kind: 'read', data: plainData(read.data) } });
     }
     if (stat.numChildren === 0) return [];
     if (stat.numChildren > childrenMax) {
@@ -75,7 +81,9 @@ class Reading {
     }
     const names = await this.#ask(() => this.#nodes.names(path, false));
     if (names === null || names === 'denied') return [];
-    return Array.from({ length: names.count }, (_, index) => joinPath(path, names.at(index))).filter((child) => child !== SYSTEM);
+    return Array.from({ length: names.count }, (_, index) => joinPath(path, names.at(index))).filter(
+      (child) => child !== SYSTEM,
+    );
   }
 
   async #ask<T>(request: () => Promise<T>): Promise<T | 'denied' | null> {

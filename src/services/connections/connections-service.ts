@@ -115,18 +115,22 @@ class Connections implements ConnectionsService {
       for (const connection of this.#open.values()) {
         if (connection.profile.id !== now?.id) continue;
         connection.adopt(now);
-        void this.#compare(connection).catch((error: unknown) => parts.ports.logger.log('warn', 'settings could not be compared', { reason: String(error) }));
+        void this.#compare(connection).catch((error: unknown) =>
+          parts.ports.logger.log('warn', 'settings could not be compared', { reason: String(error) }),
+        );
       }
     });
   }
 
   takeServers(profileId: string, connectString: string): void {
-    for (const connection of this.#open.values()) if (connection.profile.id === profileId) connection.takeServers(connectString);
+    for (const connection of this.#open.values())
+      if (connection.profile.id === profileId) connection.takeServers(connectString);
   }
 
   get(connectionId: string): OpenConnection {
     const connection = this.#open.get(connectionId);
-    if (connection === undefined) throw new UsageError('UnknownConnection', `there is no open connection ${connectionId}`);
+    if (connection === undefined)
+      throw new UsageError('UnknownConnection', `there is no open connection ${connectionId}`);
     return connection;
   }
 
@@ -141,7 +145,10 @@ class Connections implements ConnectionsService {
   async ending(connectionId: string, signal: CancelSignal): Promise<SessionEnding> {
     const { askServer, ports } = this.#parts;
     const connection = this.get(connectionId);
-    return { ephemerals: await ephemeralsOf(askServer, ports.clock, connection, signal), outdated: await this.#compare(connection) };
+    return {
+      ephemerals: await ephemeralsOf(askServer, ports.clock, connection, signal),
+      outdated: await this.#compare(connection),
+    };
   }
 
   onClosed(fn: (connectionId: string) => void): void {
@@ -159,10 +166,18 @@ class Connections implements ConnectionsService {
 
   async makeChroot(connectionId: string, signal: CancelSignal): Promise<ConnectionState> {
     const connection = this.get(connectionId);
-    const { servers, client: { chroot } } = connection;
-    const openSession = (connectString: string): ZooKeeper => this.#sessionBeside(connection, { connectString, canBeReadOnly: false });
+    const {
+      servers,
+      client: { chroot },
+    } = connection;
+    const openSession = (connectString: string): ZooKeeper =>
+      this.#sessionBeside(connection, { connectString, canBeReadOnly: false });
     const { credentials } = connection;
-    await makeChroot(this.#parts.ports, { target: { servers, chroot }, credentials, openSession, log: (record) => connection.logRequest(record) }, signal);
+    await makeChroot(
+      this.#parts.ports,
+      { target: { servers, chroot }, credentials, openSession, log: (record) => connection.logRequest(record) },
+      signal,
+    );
     connection.feed.addWrite('create', '/', null, chroot);
     return this.reopen(connectionId);
   }
@@ -172,7 +187,9 @@ class Connections implements ConnectionsService {
     const { scheme, user } = credentials;
     const { auth } = authInfoOf(credentials);
     if (scheme !== 'digest' && !connection.ended) {
-      const trial = this.#sessionBeside(connection, { connectString: formatConnectString({ servers: connection.servers, chroot: '' }) });
+      const trial = this.#sessionBeside(connection, {
+        connectString: formatConnectString({ servers: connection.servers, chroot: '' }),
+      });
       try {
         await trial.addAuth(scheme, auth, { signal });
       } finally {
@@ -187,7 +204,10 @@ class Connections implements ConnectionsService {
   /** Another session by the way and the logins of a connection; who opens it closes it. */
   #sessionBeside({ transport, profile, credentials, waySettings }: OpenConnection, other: Partial<Profile>): ZooKeeper {
     const { ports, openClient } = this.#parts;
-    return openClient({ ...clientOptionsOf({ ...ports, transport }, { ...profile, ...other }, credentials), sasl: saslLoginOf(ports, waySettings) });
+    return openClient({
+      ...clientOptionsOf({ ...ports, transport }, { ...profile, ...other }, credentials),
+      sasl: saslLoginOf(ports, waySettings),
+    });
   }
 
   async close(connectionId: string): Promise<void> {
@@ -227,22 +247,33 @@ class Connections implements ConnectionsService {
     if (present !== undefined) return present.ended ? this.#reopen(present) : present.state();
     const taken = new Set([...this.#opening.keys(), ...[...this.#open.values()].map(({ profile }) => profile.id)]).size;
     if (taken >= CONNECTIONS_MAX) {
-      throw new UsageError('TooManyConnections', `${CONNECTIONS_MAX} connections are open: close one of them`, { key: 'reason.limit.connections', params: { most: CONNECTIONS_MAX } });
+      throw new UsageError('TooManyConnections', `${CONNECTIONS_MAX} connections are open: close one of them`, {
+        key: 'reason.limit.connections',
+        params: { most: CONNECTIONS_MAX },
+      });
     }
     const { settings, leftOut } = await this.#prepare(profileId);
     const saved = await profiles.list();
-    const connection = new OpenConnection({
-      id: newId(ports.random), ports, tell,
-      openWay: (way, told) => this.#openWay(profileId, way, told),
-      openSession: (transport, { profile, credentials, way }) => {
-        const client = openClient({ ...clientOptionsOf({ ...ports, transport }, profile, credentials), sasl: saslLoginOf(ports, way) });
-        client.stateChanges.on(({ state }) => {
-          if (state === 'authFailed') needs.refused(profileId, ['sasl']);
-        });
-        return client;
+    const connection = new OpenConnection(
+      {
+        id: newId(ports.random),
+        ports,
+        tell,
+        openWay: (way, told) => this.#openWay(profileId, way, told),
+        openSession: (transport, { profile, credentials, way }) => {
+          const client = openClient({
+            ...clientOptionsOf({ ...ports, transport }, profile, credentials),
+            sasl: saslLoginOf(ports, way),
+          });
+          client.stateChanges.on(({ state }) => {
+            if (state === 'authFailed') needs.refused(profileId, ['sasl']);
+          });
+          return client;
+        },
+        renew: (id) => this.reopen(id),
       },
-      renew: (id) => this.reopen(id),
-    }, settings);
+      settings,
+    );
     connection.productionAlias.update(saved, settings.profile);
     this.#open.set(connection.id, connection);
     tellLeftOut(connection, leftOut);
@@ -273,7 +304,9 @@ class Connections implements ConnectionsService {
   async #compare(connection: OpenConnection): Promise<boolean> {
     const { profiles, needs } = this.#parts;
     const saved = (await profiles.list()).find(({ id }) => id === connection.profile.id);
-    const outdated = saved !== undefined && isOutdated(connection.settings, connection.added, saved, await needs.secrets(saved).catch(missingAsNull));
+    const outdated =
+      saved !== undefined &&
+      isOutdated(connection.settings, connection.added, saved, await needs.secrets(saved).catch(missingAsNull));
     connection.setOutdated(outdated);
     return outdated;
   }
@@ -309,14 +342,25 @@ function missingAsNull(error: unknown): null {
 
 function tellLeftOut(connection: OpenConnection, leftOut: readonly string[]): void {
   for (const entry of leftOut) {
-    connection.feed.add({ kind: 'session', type: 'secretMissing', detail: `no secret for ${entry}: opened without it` });
+    connection.feed.add({
+      kind: 'session',
+      type: 'secretMissing',
+      detail: `no secret for ${entry}: opened without it`,
+    });
   }
 }
 
 /** The handlers of `connections.*` that are about sessions; files are listed and closed beside them (../sources). */
 export function connectionHandlers(
   connections: ConnectionsService,
-): HandlersOf<'connections.open' | 'connections.reopen' | 'connections.makeChroot' | 'connections.ending' | 'connections.addAuth' | 'connections.allowWrites'> {
+): HandlersOf<
+  | 'connections.open'
+  | 'connections.reopen'
+  | 'connections.makeChroot'
+  | 'connections.ending'
+  | 'connections.addAuth'
+  | 'connections.allowWrites'
+> {
   return {
     'connections.allowWrites': ({ connectionId, allowed }) => {
       const connection = connections.get(connectionId);

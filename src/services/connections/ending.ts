@@ -15,13 +15,20 @@ import { isAtLeast, serverVersion } from './server-version.ts';
 const TIMEOUT_MS = 2_000;
 
 /** The ephemeral nodes of a session, as the server lists them; else those that were created here and are there still. */
-export async function ephemeralsOf(askServer: AskServer, clock: Clock, connection: OpenConnection, signal: CancelSignal): Promise<SessionEnding['ephemerals']> {
+export async function ephemeralsOf(
+  askServer: AskServer,
+  clock: Clock,
+  connection: OpenConnection,
+  signal: CancelSignal,
+): Promise<SessionEnding['ephemerals']> {
   const { client, notes, ended } = connection;
   if (ended) return { count: 0, first: [] };
   const created = notes.ephemerals.keys();
   const answering = client.state === 'connected' || client.state === 'connectedReadOnly';
   const ask = (own: CancelSignal): Promise<readonly string[]> => listed(askServer, connection, created, own);
-  const paths = answering ? await withTimeout(clock, TIMEOUT_MS, signal, ask, created).catch((error: unknown) => known(error, created)) : created;
+  const paths = answering
+    ? await withTimeout(clock, TIMEOUT_MS, signal, ask, created).catch((error: unknown) => known(error, created))
+    : created;
   return briefOf(paths);
 }
 
@@ -30,7 +37,12 @@ function known(error: unknown, created: readonly string[]): readonly string[] {
   throw error;
 }
 
-async function listed(askServer: AskServer, connection: OpenConnection, created: readonly string[], signal: CancelSignal): Promise<readonly string[]> {
+async function listed(
+  askServer: AskServer,
+  connection: OpenConnection,
+  created: readonly string[],
+  signal: CancelSignal,
+): Promise<readonly string[]> {
   const { client } = connection;
   // A server that does not know the request ends the connection over it.
   const version = await serverVersion(askServer, connection).catch((error: unknown) => {
@@ -38,7 +50,11 @@ async function listed(askServer: AskServer, connection: OpenConnection, created:
     throw error;
   });
   if (isAtLeast(version, 3, 6)) return client.getEphemerals('/', { signal });
-  const found = await Promise.all(created.map(async (path) => ({ path, stat: await statIfShown(client, path, { signal }) })));
+  const found = await Promise.all(
+    created.map(async (path) => ({ path, stat: await statIfShown(client, path, { signal }) })),
+  );
   // One that does not show its owner was made here, and is there still.
-  return found.filter(({ stat }) => stat === undefined || stat?.ephemeralOwner === client.sessionId).map(({ path }) => path);
+  return found
+    .filter(({ stat }) => stat === undefined || stat?.ephemeralOwner === client.sessionId)
+    .map(({ path }) => path);
 }

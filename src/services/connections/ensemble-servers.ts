@@ -8,7 +8,15 @@ import { formatConnectString, formatServer, parseConnectString } from '../../cli
 import type { ServerAddress } from '../../client/transport.ts';
 import type { Access } from '../../contract/access.ts';
 import type { EnsembleNews, Profile } from '../../contract/connections.ts';
-import { ANY_HOST, isAddress, isLoopback, isSameServer, placeOf, readMember, type EnsembleMember } from '../../model/server-names.ts';
+import {
+  ANY_HOST,
+  isAddress,
+  isLoopback,
+  isSameServer,
+  placeOf,
+  readMember,
+  type EnsembleMember,
+} from '../../model/server-names.ts';
 
 export interface FollowParts {
   /** The list until now. */
@@ -37,7 +45,9 @@ export function membersOf(config: string): EnsembleMember[] {
 /** The names that clients need for the members, each once; addresses are none. */
 export function namesOf(members: readonly EnsembleMember[], { tls, addresses }: FollowParts['access']): string[] {
   const places = members.flatMap((member) => clientOf(member, tls !== null && member.secure !== null) ?? []);
-  const open = places.filter((place) => !isAddress(place.host) && !isLoopback(place.host) && placeOf(place, addresses) === place);
+  const open = places.filter(
+    (place) => !isAddress(place.host) && !isLoopback(place.host) && placeOf(place, addresses) === place,
+  );
   return [...new Set(open.map(({ host }) => host))];
 }
 
@@ -46,7 +56,8 @@ export function followServers(members: readonly EnsembleMember[], parts: FollowP
   const { servers, access, unknownNames, wereMembers } = parts;
   const placed = (server: ServerAddress): ServerAddress => placeOf(server, access.addresses);
   const find = (place: ServerAddress): ServerAddress | undefined =>
-    servers.find((server) => isSameServer(server, place)) ?? servers.find((server) => isSameServer(placed(server), placed(place)));
+    servers.find((server) => isSameServer(server, place)) ??
+    servers.find((server) => isSameServer(placed(server), placed(place)));
   // With TLS the ports for it count; or those for everybody, where the list shows that they take both.
   const kinds = access.tls === null ? [false] : [true, false];
   for (const secure of kinds) {
@@ -55,8 +66,11 @@ export function followServers(members: readonly EnsembleMember[], parts: FollowP
     const written = (places as ServerAddress[]).map((place) => ({ place, present: find(place) }));
     const known = written.flatMap(({ present }) => present ?? []);
     if (known.length === 0) continue;
-    const fromHere = ({ host }: ServerAddress): boolean => (isLoopback(host) ? known.every((each) => isLoopback(placed(each).host)) : !unknownNames.has(host));
-    const added = written.flatMap(({ place, present }) => (present === undefined && fromHere(placed(place)) ? place : []));
+    const fromHere = ({ host }: ServerAddress): boolean =>
+      isLoopback(host) ? known.every((each) => isLoopback(placed(each).host)) : !unknownNames.has(host);
+    const added = written.flatMap(({ place, present }) =>
+      present === undefined && fromHere(placed(place)) ? place : [],
+    );
     const isKnown = (server: ServerAddress): boolean => known.includes(server);
     return {
       members: [...servers.filter(isKnown), ...added],
@@ -69,22 +83,33 @@ export function followServers(members: readonly EnsembleMember[], parts: FollowP
 
 /** Whether two lists name the same servers, in whatever order. */
 export function namesSame(a: readonly ServerAddress[], b: readonly ServerAddress[]): boolean {
-  const isIn = (list: readonly ServerAddress[]) => (server: ServerAddress): boolean => list.some((each) => isSameServer(each, server));
+  const isIn =
+    (list: readonly ServerAddress[]) =>
+    (server: ServerAddress): boolean =>
+      list.some((each) => isSameServer(each, server));
   return a.every(isIn(b)) && b.every(isIn(a));
 }
 
 /** What the ensemble says and a saved connection does not. */
-export function newsOf({ wanted, unknownNames }: { readonly wanted: readonly ServerAddress[] | null; readonly unknownNames: readonly string[] }, saved: Profile): EnsembleNews {
+export function newsOf(
+  {
+    wanted,
+    unknownNames,
+  }: { readonly wanted: readonly ServerAddress[] | null; readonly unknownNames: readonly string[] },
+  saved: Profile,
+): EnsembleNews {
   const { servers, chroot } = parseConnectString(saved.connectString);
   const missing = (from: readonly ServerAddress[], others: readonly ServerAddress[]): string[] =>
     from.filter((server) => !others.some((each) => isSameServer(each, server))).map(formatServer);
   const added = missing(wanted ?? [], servers);
   const removed = wanted === null ? [] : missing(servers, wanted);
   const differs = wanted !== null && added.length + removed.length > 0;
-  const hasPlace = (name: string): boolean => saved.access.addresses.some((place) => place.name.trim().toLowerCase().replace(/:\d+$/, '') === name);
+  const hasPlace = (name: string): boolean =>
+    saved.access.addresses.some((place) => place.name.trim().toLowerCase().replace(/:\d+$/, '') === name);
   return {
     connectString: differs ? formatConnectString({ servers: wanted, chroot }) : null,
-    added, removed,
+    added,
+    removed,
     unknownNames: unknownNames.filter((name) => !hasPlace(name)),
   };
 }

@@ -56,7 +56,10 @@ export class EnsembleWatch {
   /** Whether a connect string says where the session is, or may go, anyway. */
   goesBy(connectString: string): boolean {
     const { servers, chroot } = parseConnectString(connectString);
-    return chroot === this.#parts.client.chroot && [this.#servers, this.wanted ?? []].some((list) => namesSame(list, servers));
+    return (
+      chroot === this.#parts.client.chroot &&
+      [this.#servers, this.wanted ?? []].some((list) => namesSame(list, servers))
+    );
   }
 
   get unknownNames(): readonly string[] {
@@ -125,7 +128,12 @@ export class EnsembleWatch {
     // A later one follows by itself.
     if (this.#stopped || config !== this.#config) return;
     const wereMembers = new Set(this.#followed?.members.map(formatServer));
-    const followed = followServers(members, { servers: this.#servers, access, unknownNames: new Set(unknownNames), wereMembers });
+    const followed = followServers(members, {
+      servers: this.#servers,
+      access,
+      unknownNames: new Set(unknownNames),
+      wereMembers,
+    });
     this.#unknownNames = unknownNames;
     this.#followed = followed;
     if (followed !== null && !namesSame(followed.servers, this.#servers)) {
@@ -138,7 +146,9 @@ export class EnsembleWatch {
   /** Behind an SSH host, that one knows the names. */
   async #unknown(names: readonly string[]): Promise<string[]> {
     if (isTunnelled(this.#parts.access)) return [];
-    const found = await Promise.all(names.slice(0, NAMES_MAX).map(async (name) => ({ name, lookup: await this.#parts.resolver.lookup(name) })));
+    const found = await Promise.all(
+      names.slice(0, NAMES_MAX).map(async (name) => ({ name, lookup: await this.#parts.resolver.lookup(name) })),
+    );
     // Any other failure may be the network's, and pass.
     return found.flatMap(({ name, lookup }) => (!lookup.ok && lookup.code === 'ENOTFOUND' ? name : []));
   }

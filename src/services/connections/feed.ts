@@ -13,7 +13,8 @@ import { formatServer } from '../../client/connect-string.ts';
 /** How long an entry may be held back for its values. */
 const HOLD_MS = 1_000;
 
-export type NewEntry = Pick<FeedEntry, 'kind' | 'type'> & Partial<Omit<FeedEntry, 'connectionId' | 'seq' | 'kind' | 'type'>>;
+export type NewEntry = Pick<FeedEntry, 'kind' | 'type'> &
+  Partial<Omit<FeedEntry, 'connectionId' | 'seq' | 'kind' | 'type'>>;
 
 export class Feed {
   readonly #connectionId: string;
@@ -51,7 +52,10 @@ export class Feed {
   /** Adds an entry and holds it until `complete` is called for it, at most a second. */
   addHeld(entry: NewEntry): FeedEntry {
     const added = this.#push(entry);
-    this.#held.set(added.seq, this.#clock.after(HOLD_MS, () => this.#release(added.seq)));
+    this.#held.set(
+      added.seq,
+      this.#clock.after(HOLD_MS, () => this.#release(added.seq)),
+    );
     this.#onNew();
     return added;
   }

@@ -227,7 +227,9 @@ export class OpenConnection {
     const { name, colour, environment, readOnly } = profile;
     if (readOnly !== this.#profile.readOnly) this.writePermit.set(false);
     // A connect string that only caught up with the ensemble is no reason for a new session.
-    const connectString = this.#ensemble.goesBy(profile.connectString) ? profile.connectString : this.#profile.connectString;
+    const connectString = this.#ensemble.goesBy(profile.connectString)
+      ? profile.connectString
+      : this.#profile.connectString;
     this.#profile = { ...this.#profile, name, colour, environment, readOnly, connectString };
     this.#stateThrottle.request();
   }
@@ -296,7 +298,11 @@ export class OpenConnection {
   }
 
   #openSession(): ZooKeeper {
-    const client = this.#parts.openSession(this.#way.transport, { profile: this.#profile, credentials: this.credentials, way: this.#waySettings });
+    const client = this.#parts.openSession(this.#way.transport, {
+      profile: this.#profile,
+      credentials: this.credentials,
+      way: this.#waySettings,
+    });
     this.#unsubscribes = [
       client.stateChanges.on((change) => this.#onStateChange(change)),
       client.watchEvents.on((event) => this.#onWatchEvent(event)),
@@ -316,7 +322,13 @@ export class OpenConnection {
   #followEnsemble(): EnsembleWatch {
     const { access, connectString } = this.#profile;
     const { servers } = parseConnectString(connectString);
-    return new EnsembleWatch({ client: this.#client, servers, access, resolver: this.#parts.ports.resolver, changed: () => this.#stateThrottle.request() });
+    return new EnsembleWatch({
+      client: this.#client,
+      servers,
+      access,
+      resolver: this.#parts.ports.resolver,
+      changed: () => this.#stateThrottle.request(),
+    });
   }
 
   #onStateChange(change: StateChange): void {
@@ -330,7 +342,12 @@ export class OpenConnection {
     }
     if (stands && this.#lostAtMs !== null) {
       const awayMs = Math.max(0, change.atMs - this.#lostAtMs);
-      this.feed.add({ kind: 'gap', type: 'disconnected', atMs: change.atMs, detail: `${awayMs} ms without a connection` });
+      this.feed.add({
+        kind: 'gap',
+        type: 'disconnected',
+        atMs: change.atMs,
+        detail: `${awayMs} ms without a connection`,
+      });
       this.#lostAtMs = null;
     }
     if (change.state === 'connecting' && change.previous !== 'connecting') this.#lostAtMs = change.atMs;
@@ -388,7 +405,11 @@ export class OpenConnection {
         return;
       }
       this.notes.values.set(path, value);
-      this.feed.complete({ ...added, after: plainData(value.data), ...(before === undefined ? {} : { before: plainData(before.data) }) });
+      this.feed.complete({
+        ...added,
+        after: plainData(value.data),
+        ...(before === undefined ? {} : { before: plainData(before.data) }),
+      });
     });
   }
 }

@@ -9,15 +9,23 @@ import type { SessionSettings } from './open-connection.ts';
  * @param added credentials that the session was given since it was opened
  * @param secrets as they are known now; null while some have to be asked for: then only the settings count
  */
-export function isOutdated(open: SessionSettings, added: readonly Credentials[], saved: Profile, secrets: SessionSecrets | null): boolean {
+export function isOutdated(
+  open: SessionSettings,
+  added: readonly Credentials[],
+  saved: Profile,
+  secrets: SessionSecrets | null,
+): boolean {
   if (settingsOf(open.profile) !== settingsOf(saved)) return true;
   const users = [...open.profile.auth, ...added];
   const isGone = open.profile.auth.some((entry) => !saved.auth.some((other) => sameUser(entry, other)));
   if (isGone || saved.auth.some((entry) => !users.some((other) => sameUser(entry, other)))) return true;
   if (secrets === null) return false;
   const held = [...open.credentials, ...added];
-  const isHeld = (entry: Credentials): boolean => held.some((other) => sameUser(entry, other) && entry.secret === other.secret);
-  return !secrets.credentials.every(isHeld) || JSON.stringify(open.way.secrets) !== JSON.stringify(secrets.accessSecrets);
+  const isHeld = (entry: Credentials): boolean =>
+    held.some((other) => sameUser(entry, other) && entry.secret === other.secret);
+  return (
+    !secrets.credentials.every(isHeld) || JSON.stringify(open.way.secrets) !== JSON.stringify(secrets.accessSecrets)
+  );
 }
 
 function settingsOf(profile: Profile): string {

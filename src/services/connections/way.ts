@@ -16,18 +16,30 @@ export type WayPorts = Pick<Ports, 'transport' | 'openWay'>;
  *
  * @throws UsageError NoMd5 where this machine refuses the digest; KerberosFailed where the host has no Kerberos
  */
-export function saslLoginOf({ digests, random, kerberos }: Pick<Ports, 'digests' | 'random' | 'kerberos'>, { access, secrets }: WaySettings): SaslLogin | undefined {
+export function saslLoginOf(
+  { digests, random, kerberos }: Pick<Ports, 'digests' | 'random' | 'kerberos'>,
+  { access, secrets }: WaySettings,
+): SaslLogin | undefined {
   if (access.kerberos !== undefined) {
     if (kerberos === undefined) throw new UsageError('KerberosFailed', 'this app cannot log in by Kerberos');
     return kerberos.login(access.kerberos, isTunnelled(access) || access.addresses.length > 0);
   }
-  return access.sasl === null ? undefined : digestMd5Login({ digests, random, user: access.sasl.user, password: secrets.sasl ?? '' });
+  return access.sasl === null
+    ? undefined
+    : digestMd5Login({ digests, random, user: access.sasl.user, password: secrets.sasl ?? '' });
 }
 
 /** A host, or a server behind it, that may come back by itself. */
 const TUNNEL_WEATHER: readonly string[] = [
-  'BastionSilent', 'BastionRefused', 'BastionUnreachable', 'BastionClosed', 'TunnelCut', 'ServerRefused', 'ServerUnreachable',
-  'KubeUnreachable', 'PodUnreachable',
+  'BastionSilent',
+  'BastionRefused',
+  'BastionUnreachable',
+  'BastionClosed',
+  'TunnelCut',
+  'ServerRefused',
+  'ServerUnreachable',
+  'KubeUnreachable',
+  'PodUnreachable',
 ];
 
 /** Whether a way ended at something that no patience mends: a certificate, a file, a login that was refused, a port of something else. */
@@ -42,9 +54,15 @@ export interface WayHelpers {
 }
 
 /** @param profileId null: it is not saved yet, and nothing can be kept for it */
-export function helpOf({ questions, profiles }: WayHelpers, profileId: string | null, name: string): Pick<WaySettings, 'ask' | 'keepSecret'> {
+export function helpOf(
+  { questions, profiles }: WayHelpers,
+  profileId: string | null,
+  name: string,
+): Pick<WaySettings, 'ask' | 'keepSecret'> {
   const ask = questions.asker(name);
-  return profileId === null ? { ask } : { ask, keepSecret: (secret, value) => void profiles.keepSecret(profileId, secret, value) };
+  return profileId === null
+    ? { ask }
+    : { ask, keepSecret: (secret, value) => void profiles.keepSecret(profileId, secret, value) };
 }
 
 type Told<Result> = (failure: WayFailure, reason: string, server: ServerAddress) => Result;
@@ -79,7 +97,9 @@ export function heardTransport(transport: Transport, told: Told<void>, speaks?: 
  * @returns the transport to use, and what was said of each server once it is as many; null once one of them speaks
  */
 export function hearRefusals<Refusal>(
-  transport: Transport, servers: number, judge: Told<Refusal | null>,
+  transport: Transport,
+  servers: number,
+  judge: Told<Refusal | null>,
 ): { readonly transport: Transport; readonly refusals: Promise<readonly Refusal[] | null> } {
   const found = new Map<string, Refusal>();
   let tell: (refusals: readonly Refusal[] | null) => void = () => undefined;

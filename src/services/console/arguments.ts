@@ -26,7 +26,13 @@ export interface Syntax {
 const COMMON_FLAGS = '[--json] [--yes] [-y] [--dry-run]';
 /** People's own text stands here: `version=3` is a value, and no label. */
 const FREE_TEXT = new Set(['data', 'value', 'content']);
-const TRUTHS = new Map([['true', true], ['watch', true], ['1', true], ['false', false], ['0', false]]);
+const TRUTHS = new Map([
+  ['true', true],
+  ['watch', true],
+  ['1', true],
+  ['false', false],
+  ['0', false],
+]);
 
 export function syntaxOf({ usage, older = '' }: Usage): Syntax {
   const flags = new Map<string, boolean>();
@@ -50,7 +56,7 @@ export class Arguments {
     for (let at = 0; at < words.length; at++) {
       const word = words[at] as CommandWord;
       if (flagsEnded) this.#place({ ...word, plain: false });
-      else if (!word.plain || !/^-[a-zA-Z?-]/.test(word.text) && !flags.has(word.text)) this.#place(word);
+      else if (!word.plain || (!/^-[a-zA-Z?-]/.test(word.text) && !flags.has(word.text))) this.#place(word);
       else if (word.text === '--') flagsEnded = true;
       else at += this.#flag(flags, word, words[at + 1]);
     }
@@ -90,11 +96,13 @@ export class Arguments {
 
   /** Whether one of these flags is there, or one of these words says true. */
   on(...names: readonly string[]): boolean {
-    return names.filter((name) => this.has(name)).some((name) => {
-      const truth = name.startsWith('-') || TRUTHS.get(this.text(name).toLowerCase());
-      if (truth === undefined) throw misuse('notBoolean', { name, word: this.text(name) });
-      return truth;
-    });
+    return names
+      .filter((name) => this.has(name))
+      .some((name) => {
+        const truth = name.startsWith('-') || TRUTHS.get(this.text(name).toLowerCase());
+        if (truth === undefined) throw misuse('notBoolean', { name, word: this.text(name) });
+        return truth;
+      });
   }
 
   integer(least: number, ...names: readonly string[]): number | undefined {
@@ -113,7 +121,8 @@ export class Arguments {
 
   #place(word: CommandWord): void {
     const next = this.nextSlot;
-    if (word.plain && /^(?:\|\|?|>>?|<|&&)$/.test(word.text) && next?.name !== 'filter') throw misuse('noPipes', { word: word.text });
+    if (word.plain && /^(?:\|\|?|>>?|<|&&)$/.test(word.text) && next?.name !== 'filter')
+      throw misuse('noPipes', { word: word.text });
     if (next === undefined) throw misuse('extraWord', { word: word.text });
     const mayBeLabelled = word.plain && !next.required && !next.many && !FREE_TEXT.has(next.name);
     const labelled = mayBeLabelled ? this.#slots.find(({ name }) => word.text.startsWith(`${name}=`)) : undefined;

@@ -42,9 +42,16 @@ export class Completer {
     const start = word?.start ?? text.length;
     const typed = word?.text ?? '';
     try {
-      const fitting = await withTimeout(this.#state.host.clock, ANSWER_WITHIN_MS, signal, (own) => this.#candidates(before, typed, own), []);
+      const fitting = await withTimeout(
+        this.#state.host.clock,
+        ANSWER_WITHIN_MS,
+        signal,
+        (own) => this.#candidates(before, typed, own),
+        [],
+      );
       // With the last one, what the offers have in common is what all have in common.
-      const offered = fitting.length > OFFERS_MAX ? [...fitting.slice(0, OFFERS_MAX - 1), ...fitting.slice(-1)] : fitting;
+      const offered =
+        fitting.length > OFFERS_MAX ? [...fitting.slice(0, OFFERS_MAX - 1), ...fitting.slice(-1)] : fitting;
       const partial = { source: text.slice(start), text: typed, open, quoting };
       return { start, words: offered.flatMap((each) => spellCompletion(partial, each) ?? []) };
     } catch (error) {
@@ -90,7 +97,8 @@ export class Completer {
     if (this.#listing?.path === path && atMs - this.#listing.atMs < LISTING_LIFE_MS) return this.#listing.names;
     const count = await this.#count(path, signal);
     const { client } = await this.#state.session(signal);
-    const names = count === 0 || count > COMPLETED_CHILDREN_MAX ? [] : (await client.getChildren(path, { signal })).children;
+    const names =
+      count === 0 || count > COMPLETED_CHILDREN_MAX ? [] : (await client.getChildren(path, { signal })).children;
     this.#listing = { path, atMs, names };
     return names;
   }

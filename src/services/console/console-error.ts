@@ -41,7 +41,11 @@ export interface Explained {
  */
 export function explain(error: unknown, language: ConsoleLanguage, writeStarted = false): Explained {
   if (error instanceof ConsoleError) {
-    return { outcome: error.outcome, code: error.key.replace(/^./, (first) => first.toUpperCase()), message: textIn(language, error.key, error.params) };
+    return {
+      outcome: error.outcome,
+      code: error.key.replace(/^./, (first) => first.toUpperCase()),
+      message: textIn(language, error.key, error.params),
+    };
   }
   if (error instanceof ValueError) return { outcome: 'failed', code: 'BadValue', message: error.message };
   if (!(error instanceof ZooError)) throw error;
@@ -52,6 +56,9 @@ export function explain(error: unknown, language: ConsoleLanguage, writeStarted 
     const text = mayHaveWritten ? textIn(language, 'outcomeUnknown', { message }) : message;
     return { outcome: 'unreached', code, message: text };
   }
-  const said = error instanceof KeeperError && isTextKey(code) ? textIn(language, code, { path: error.path ?? CONFIG_PATH }) : message;
+  const said =
+    error instanceof KeeperError && isTextKey(code)
+      ? textIn(language, code, { path: error.path ?? CONFIG_PATH })
+      : message;
   return { outcome: kind === 'usage' ? 'usage' : 'failed', code, message: said };
 }

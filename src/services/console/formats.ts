@@ -23,10 +23,20 @@ export const statFields = (stat: Stat): Fields => ({ ...stat, ctime: Number(stat
 /** StatPrinter's lines. */
 export function statText(stat: Stat, machine: ConsoleMachine): string {
   return Object.entries({
-    cZxid: formatId(stat.czxid), ctime: machine.timeText(Number(stat.ctime)), mZxid: formatId(stat.mzxid), mtime: machine.timeText(Number(stat.mtime)),
-    pZxid: formatId(stat.pzxid), cversion: stat.cversion, dataVersion: stat.version, aclVersion: stat.aversion,
-    ephemeralOwner: formatId(stat.ephemeralOwner), dataLength: stat.dataLength, numChildren: stat.numChildren,
-  }).map(([name, value]) => `${name} = ${value}`).join('\n');
+    cZxid: formatId(stat.czxid),
+    ctime: machine.timeText(Number(stat.ctime)),
+    mZxid: formatId(stat.mzxid),
+    mtime: machine.timeText(Number(stat.mtime)),
+    pZxid: formatId(stat.pzxid),
+    cversion: stat.cversion,
+    dataVersion: stat.version,
+    aclVersion: stat.aversion,
+    ephemeralOwner: formatId(stat.ephemeralOwner),
+    dataLength: stat.dataLength,
+    numChildren: stat.numChildren,
+  })
+    .map(([name, value]) => `${name} = ${value}`)
+    .join('\n');
 }
 
 /** Offset, sixteen bytes and their letters in each line. */

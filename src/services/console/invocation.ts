@@ -23,7 +23,9 @@ export interface ConsoleCommand extends Usage {
 }
 
 /** Commands by their names, each of which has its line of help. */
-export type CommandGroup = { readonly [Key in TextKey as Key extends `help.${infer Name}` ? Name : never]?: ConsoleCommand };
+export type CommandGroup = {
+  readonly [Key in TextKey as Key extends `help.${infer Name}` ? Name : never]?: ConsoleCommand;
+};
 
 /** What a command hands on to those that it runs. */
 export interface Scope {
@@ -76,7 +78,15 @@ export class Invocation {
     this.name = name;
     this.args = args;
     const { json, yes, dryRun } = scope.flags;
-    this.scope = { ...scope, depth: scope.depth + 1, flags: { json: json || args.on('--json'), yes: yes || args.on('--yes', '-y'), dryRun: dryRun || args.on('--dry-run') } };
+    this.scope = {
+      ...scope,
+      depth: scope.depth + 1,
+      flags: {
+        json: json || args.on('--json'),
+        yes: yes || args.on('--yes', '-y'),
+        dryRun: dryRun || args.on('--dry-run'),
+      },
+    };
     this.signal = scope.signal;
     this.output = scope.output;
     this.#session = session;
@@ -128,7 +138,12 @@ export class Invocation {
   }
 
   print(kind: ConsoleLine['kind'], printed: Printed): void {
-    this.output.line({ kind, parts: (typeof printed === 'string' ? [printed] : printed).map((part) => (typeof part === 'string' ? { text: part } : part)) });
+    this.output.line({
+      kind,
+      parts: (typeof printed === 'string' ? [printed] : printed).map((part) =>
+        typeof part === 'string' ? { text: part } : part,
+      ),
+    });
   }
 
   note(key: TextKey, values?: TextValues): void {

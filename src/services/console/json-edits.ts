@@ -39,7 +39,10 @@ export function withField(text: string, parent: JsonNode, path: JsonPath, value:
 /** Finds an existing key such as `retention.ms` that the last steps of a path spell out. */
 export function findDottedKey(root: JsonNode, path: JsonPath): string | null {
   for (let from = 0; from < path.length - 1; from++) {
-    const key = path.slice(from).map((step) => step.key).join('.');
+    const key = path
+      .slice(from)
+      .map((step) => step.key)
+      .join('.');
     if (fieldAt(root, [...path.slice(0, from), { key, deep: false }]) !== undefined) return key;
   }
   return null;

@@ -9,12 +9,17 @@ import type { EndpointSource } from '../../transfer/endpoint.ts';
 
 export const ownSource = (client: ZooKeeper, source: EndpointSource): EndpointSource => ({
   ...source,
-  open: () => (client.failure === null && client.state !== 'closed'
-    ? Promise.resolve(client)
-    : Promise.reject(new UsageError('Unreachable', client.failure?.message ?? 'the session was closed'))),
+  open: () =>
+    client.failure === null && client.state !== 'closed'
+      ? Promise.resolve(client)
+      : Promise.reject(new UsageError('Unreachable', client.failure?.message ?? 'the session was closed')),
   close: () => Promise.resolve(),
 });
 
 /** Whether typed hosts are servers of an ensemble, so that its credentials may go to them. @throws UsageError BadConnectString */
 export const areServersOf = (hosts: string, servers: readonly ServerAddress[]): boolean =>
-  parseConnectString(hosts).servers.every((typed) => servers.some((own) => isSameServer(typed, own) || (typed.port === own.port && isLoopback(typed.host) && isLoopback(own.host))));
+  parseConnectString(hosts).servers.every((typed) =>
+    servers.some(
+      (own) => isSameServer(typed, own) || (typed.port === own.port && isLoopback(typed.host) && isLoopback(own.host)),
+    ),
+  );

@@ -77,7 +77,9 @@ export class ShellState {
   readonly watcher: Watcher = ({ type, path, zxid }) => {
     if (!this.printWatches || path === null) return;
     const event = eventName(type);
-    const parts = this.flags.json ? [{ text: jsonText({ event, path, zxid }) }] : [{ text: `WatchedEvent state:SyncConnected type:${event} path:` }, pathPart(path)];
+    const parts = this.flags.json
+      ? [{ text: jsonText({ event, path, zxid }) }]
+      : [{ text: `WatchedEvent state:SyncConnected type:${event} path:` }, pathPart(path)];
     this.output.line({ kind: 'event', parts });
   };
 
@@ -95,9 +97,20 @@ export class ShellState {
   async awaitConnected({ client, name, trouble }: ConsoleSession, signal: CancelSignal): Promise<void> {
     if (client.state === 'connected' || client.state === 'connectedReadOnly') return;
     const known = trouble?.() ?? null;
-    if (known !== null) throw new ConsoleError('unreached', client.state === 'authFailed' ? 'loginFailed' : 'unreachable', { name, reason: known });
-    if (client.state !== 'connecting') throw new ConsoleError('unreached', 'sessionOver', { reason: client.failure?.message ?? client.state });
-    const stands = await withTimeout(this.host.clock, CONNECTED_WITHIN_MS, signal, (own) => client.ready({ signal: own }).then(() => true), false);
+    if (known !== null)
+      throw new ConsoleError('unreached', client.state === 'authFailed' ? 'loginFailed' : 'unreachable', {
+        name,
+        reason: known,
+      });
+    if (client.state !== 'connecting')
+      throw new ConsoleError('unreached', 'sessionOver', { reason: client.failure?.message ?? client.state });
+    const stands = await withTimeout(
+      this.host.clock,
+      CONNECTED_WITHIN_MS,
+      signal,
+      (own) => client.ready({ signal: own }).then(() => true),
+      false,
+    );
     if (!stands) throw new ConsoleError('unreached', 'noServer', { name });
   }
 
@@ -111,8 +124,8 @@ export class ShellState {
     await this.close();
     this.#session = Promise.resolve(session);
     if (hosts !== undefined) {
-    this.#hosts = hosts;
-    this.directory = '/';
+      this.#hosts = hosts;
+      this.directory = '/';
     }
     return session;
   }
@@ -135,6 +148,10 @@ export class ShellState {
     this.seen.clear();
     this.standing.clear();
     this.identities.length = 0;
-    if (session !== 'closed') await session?.then((open) => open.close(), () => undefined);
+    if (session !== 'closed')
+      await session?.then(
+        (open) => open.close(),
+        () => undefined,
+      );
   }
 }

@@ -26,7 +26,15 @@ import { findIgnoredArguments } from './zkcli-syntax.ts';
 /** Of `loop`, `time`, `echo` and `redo` within each other. */
 const DEPTH_MAX = 8;
 /** Mistakes in the form of a command: its usage is printed with them. */
-const OF_FORM: readonly TextKey[] = ['missingWord', 'extraWord', 'unknownFlag', 'flagNeedsValue', 'notBoolean', 'notInteger', 'oneOf'];
+const OF_FORM: readonly TextKey[] = [
+  'missingWord',
+  'extraWord',
+  'unknownFlag',
+  'flagNeedsValue',
+  'notBoolean',
+  'notInteger',
+  'oneOf',
+];
 
 export class Shell implements Interpreter {
   readonly state: ShellState;
@@ -136,7 +144,8 @@ export class Shell implements Interpreter {
     const { output, language } = this.state;
     const help = `help.${this.#name}`;
     output.line({ kind: 'note', parts: [{ text: usageLine(commandNamed(this.#name)) }] });
-    if (mistake === 'unknownFlag' && isTextKey(help)) output.line({ kind: 'note', parts: [{ text: textIn(language, help) }] });
+    if (mistake === 'unknownFlag' && isTextKey(help))
+      output.line({ kind: 'note', parts: [{ text: textIn(language, help) }] });
   }
 
   async #reporting(work: () => Promise<void>): Promise<Outcome> {

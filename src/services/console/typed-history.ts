@@ -9,7 +9,12 @@ import type { LogFolder } from '../ports.ts';
 export const TYPED_LINES_MAX = 1_000;
 const STORED_CHARACTERS_MAX = 4_096;
 
-const isPrivate = (line: string): boolean => /^\s|add_?auth|digest:|auth:|:\/\/[^/\s]*@/i.test(line) || line.split(/[\s=:]+/).slice(1).some(isSecret);
+const isPrivate = (line: string): boolean =>
+  /^\s|add_?auth|digest:|auth:|:\/\/[^/\s]*@/i.test(line) ||
+  line
+    .split(/[\s=:]+/)
+    .slice(1)
+    .some(isSecret);
 
 /** Each line of the log is `{"version":1,"line":"ls /"}`. */
 function lineIn(stored: string): string[] {

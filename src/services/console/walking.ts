@@ -27,7 +27,12 @@ export async function withWalk(call: Invocation, work: (walking: Walking) => Pro
     return call.output.drain();
   };
   try {
-    await work({ ground: await liveGround(new Endpoint(call.session.source, clock, control.signal)), control, counts, onStep });
+    await work({
+      ground: await liveGround(new Endpoint(call.session.source, clock, control.signal)),
+      control,
+      counts,
+      onStep,
+    });
   } catch (error) {
     // The work itself has had enough.
     if (!(error instanceof CancelledError) || call.signal.aborted) throw error;
@@ -40,19 +45,38 @@ export async function withWalk(call: Invocation, work: (walking: Walking) => Pro
 }
 
 function refuseUnread({ unreadable, unreadablePaths }: WalkCounts): void {
-  if (unreadable > 0) throw refusal('unreadable', { nodes: unreadable, paths: unreadablePaths.map(visible).join(', ') });
+  if (unreadable > 0)
+    throw refusal('unreadable', { nodes: unreadable, paths: unreadablePaths.map(visible).join(', ') });
 }
 
 export const depthBelow = (root: string, path: string): number => namesOf(relativePath(root, path)).length;
 
 /** Visits the nodes at and below a root, with their values or ACLs. @param levels 0: all */
-export async function eachRecord(call: Invocation, root: string, part: 'data' | 'acl', levels: number, visit: (path: string, node: NodeRecord) => void): Promise<void> {
-  const needs = { data: part === 'data', acl: part === 'acl', within: (relative: string) => levels === 0 || namesOf(relative).length <= levels };
-  await withWalk(call, (walking) => visitAll(walking, root, needs, (path, entry) => (isLeft(entry) ? noteUnreadable(walking.counts, path) : visit(path, entry))));
+export async function eachRecord(
+  call: Invocation,
+  root: string,
+  part: 'data' | 'acl',
+  levels: number,
+  visit: (path: string, node: NodeRecord) => void,
+): Promise<void> {
+  const needs = {
+    data: part === 'data',
+    acl: part === 'acl',
+    within: (relative: string) => levels === 0 || namesOf(relative).length <= levels,
+  };
+  await withWalk(call, (walking) =>
+    visitAll(walking, root, needs, (path, entry) =>
+      isLeft(entry) ? noteUnreadable(walking.counts, path) : visit(path, entry),
+    ),
+  );
 }
 
 /** Reads many things a few at a time, and gives them in their order. */
-export async function* inOrder<T, R>(call: Invocation, items: readonly T[], read: (item: T) => Promise<R>): AsyncGenerator<R> {
+export async function* inOrder<T, R>(
+  call: Invocation,
+  items: readonly T[],
+  read: (item: T) => Promise<R>,
+): AsyncGenerator<R> {
   for (let from = 0; from < items.length; from += READS_AT_ONCE_MAX) {
     yield* await Promise.all(items.slice(from, from + READS_AT_ONCE_MAX).map(read));
     await call.output.drain();
@@ -68,7 +92,12 @@ export interface Listed {
 }
 
 /** Lists a subtree depth first, `/zookeeper` too, with a watch on each node where one is asked for. @param levels 0: all */
-export async function eachListing(call: Invocation, root: string, levels: number, visit: (node: Listed) => void): Promise<void> {
+export async function eachListing(
+  call: Invocation,
+  root: string,
+  levels: number,
+  visit: (node: Listed) => void,
+): Promise<void> {
   const counts = noCounts();
   const list = async (path: string): Promise<Omit<Listed, 'lasts'>> => {
     try {
@@ -84,7 +113,8 @@ export async function eachListing(call: Invocation, root: string, levels: number
     call.progress(++counts.nodes);
     if (node.children === null || (levels > 0 && node.lasts.length >= levels)) return;
     let left = node.children.length;
-    for await (const child of inOrder(call, node.children, (name) => list(joinPath(node.path, name)))) await descend({ ...child, lasts: [...node.lasts, --left === 0] });
+    for await (const child of inOrder(call, node.children, (name) => list(joinPath(node.path, name))))
+      await descend({ ...child, lasts: [...node.lasts, --left === 0] });
   };
   await descend({ ...(await list(root)), lasts: [] });
   refuseUnread(counts);

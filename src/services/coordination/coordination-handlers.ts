@@ -30,13 +30,23 @@ export interface CoordinationParts extends SessionParts {
 type Names = 'coordination.find' | 'coordination.read' | 'coordination.search';
 
 export function coordinationHandlers(parts: CoordinationParts): HandlersOf<Names> {
-  const { ports: { clock }, connections, sources, askServer, askAdmin } = parts;
+  const {
+    ports: { clock },
+    connections,
+    sources,
+    askServer,
+    askAdmin,
+  } = parts;
   const about = (connectionId: string, signal: CancelSignal): About => {
     const connection = connections.find(connectionId);
     return {
-      signal, nowMs: sources.files.find(connectionId)?.dataDir?.shown.atMs ?? clock.wallMs(),
+      signal,
+      nowMs: sources.files.find(connectionId)?.dataDir?.shown.atMs ?? clock.wallMs(),
       // A file has no servers that could tell.
-      findPlaces: (sessions, own) => (connection === undefined ? Promise.resolve({ at: new Map(), setting: null }) : findSessions(askingOf(connection, askServer, clock, askAdmin), sessions, own)),
+      findPlaces: (sessions, own) =>
+        connection === undefined
+          ? Promise.resolve({ at: new Map(), setting: null })
+          : findSessions(askingOf(connection, askServer, clock, askAdmin), sessions, own),
     };
   };
   /** Of local servers alone, where a developer's own locks are wanted wherever they lie, and `dump` disturbs nobody. */
@@ -44,12 +54,15 @@ export function coordinationHandlers(parts: CoordinationParts): HandlersOf<Names
     const connection = connections.find(connectionId);
     if (connection?.state().environment !== 'local') return [];
     const round = await askClients(askingOf(connection, askServer, clock), false, signal);
-    return [...ownedByDump(round, connection.state().chroot)?.ephemerals.values() ?? []].flat();
+    return [...(ownedByDump(round, connection.state().chroot)?.ephemerals.values() ?? [])].flat();
   }
   return {
     async 'coordination.find'({ connectionId, path, also = [] }, { signal }) {
       const ephemerals = path === null ? await ephemeralsOf(connectionId, signal) : [];
-      return findKnown(nodesOfSource(sources.get(connectionId), signal), path, about(connectionId, signal), { also, ephemerals });
+      return findKnown(nodesOfSource(sources.get(connectionId), signal), path, about(connectionId, signal), {
+        also,
+        ephemerals,
+      });
     },
     'coordination.read': ({ connectionId, path, watch }, { signal }) =>
       readOne(nodesOfSource(sources.get(connectionId), signal), path, watch, about(connectionId, signal)),
@@ -57,14 +70,26 @@ export function coordinationHandlers(parts: CoordinationParts): HandlersOf<Names
       const connection = connections.find(params.connectionId);
       if (connection !== undefined) return search(parts, connection, params, about(params.connectionId, signal));
       // What is in memory costs nobody anything.
-      return findAll(nodesOfSource(sources.get(params.connectionId), signal), params.path, about(params.connectionId, signal));
+      return findAll(
+        nodesOfSource(sources.get(params.connectionId), signal),
+        params.path,
+        about(params.connectionId, signal),
+      );
     },
   };
 }
 
 /** In sessions of its own, so that browsing is not slowed. */
-async function search(parts: CoordinationParts, connection: OpenConnection, { searchId, path, nodesPerSecondMax }: Params<'coordination.search'>, about: About): Promise<CoordinationReport> {
-  const { ports: { clock }, tell } = parts;
+async function search(
+  parts: CoordinationParts,
+  connection: OpenConnection,
+  { searchId, path, nodesPerSecondMax }: Params<'coordination.search'>,
+  about: About,
+): Promise<CoordinationReport> {
+  const {
+    ports: { clock },
+    tell,
+  } = parts;
   const endpoint = new Endpoint(await endpointSourceOf(parts, connection), clock, about.signal);
   const progress = { searchId, nodes: 0, found: 0 };
   const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, () => tell('coordination.progress', { ...progress }));

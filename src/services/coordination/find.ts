@@ -22,21 +22,30 @@ export interface Findable {
 }
 
 /** @param depthMax levels below each place */
-export async function findBelow(reader: NodeReader, places: readonly string[], wish: LookWish, depthMax: number, signal: CancelSignal): Promise<Findable> {
+export async function findBelow(
+  reader: NodeReader,
+  places: readonly string[],
+  wish: LookWish,
+  depthMax: number,
+  signal: CancelSignal,
+): Promise<Findable> {
   const found: Found[] = [];
   const empty: string[] = [];
   let more = false;
   const ownTurn = new Set(places);
   const queues = places.map((path) => [{ path, depth: 0 }]);
   while (!reader.isSpent && queues.some((queue) => queue.length > 0)) {
-    const turn = queues.flatMap((queue) => queue.splice(0, queues.length === 1 ? queue.length : AT_ONCE_MAX).map((next) => ({ ...next, queue })));
+    const turn = queues.flatMap((queue) =>
+      queue.splice(0, queues.length === 1 ? queue.length : AT_ONCE_MAX).map((next) => ({ ...next, queue })),
+    );
     await mapPooled(turn, AT_ONCE_MAX, signal, async ({ path, depth, queue }) => {
       if (depth > 0 && ownTurn.has(path)) return;
       const looked = await lookAt(reader, path, wish);
       if (looked?.kind === 'found') found.push(looked.found);
       if (looked?.kind !== 'folder') return;
       if (looked.names === null || (depth === depthMax && looked.names.length > 0)) more = true;
-      else if (looked.names.length > 0) for (const name of looked.names) queue.push({ path: joinPath(path, name), depth: depth + 1 });
+      else if (looked.names.length > 0)
+        for (const name of looked.names) queue.push({ path: joinPath(path, name), depth: depth + 1 });
       else if (isEmptyFolder(path, looked.stat)) empty.push(path);
     });
   }

@@ -27,7 +27,12 @@ export interface About {
   readonly signal: CancelSignal;
 }
 
-const wishAt = (nowMs: number): LookWish => ({ holdersMax: HOLDERS_LISTED, waitingMax: WAITING_LISTED, watch: false, nowMs });
+const wishAt = (nowMs: number): LookWish => ({
+  holdersMax: HOLDERS_LISTED,
+  waitingMax: WAITING_LISTED,
+  watch: false,
+  nowMs,
+});
 
 /** Where to look beside the well-known paths. */
 export interface Hints {
@@ -38,19 +43,38 @@ export interface Hints {
 }
 
 /** What is kept at well-known paths, or below a path, with a bounded number of requests. */
-export async function findKnown(nodes: Nodes, path: string | null, about: About, { also = [], ephemerals = [] }: Hints = {}): Promise<CoordinationReport> {
+export async function findKnown(
+  nodes: Nodes,
+  path: string | null,
+  about: About,
+  { also = [], ephemerals = [] }: Hints = {},
+): Promise<CoordinationReport> {
   const reader = new NodeReader(nodes, FIND_REQUESTS_MAX);
-  const places = path === null ? [...new Set([...await usualPlaces(reader), ...also])] : [path];
+  const places = path === null ? [...new Set([...(await usualPlaces(reader)), ...also])] : [path];
   const known = await findBelow(reader, places, wishAt(about.nowMs), DEPTH_MAX, about.signal);
   const { found } = await findBelow(reader, foldersOf(ephemerals, places), wishAt(about.nowMs), 0, about.signal);
   const whole = { ...known, found: [...known.found, ...found], more: known.more || reader.isSpent };
-  return reportOf(whole, { ...about, reader, places: [...places, ...found.map(({ coordination }) => coordination.path)] });
+  return reportOf(whole, {
+    ...about,
+    reader,
+    places: [...places, ...found.map(({ coordination }) => coordination.path)],
+  });
 }
 
 /** The one at a path with all who wait; null where none is. @param watch to be told when its nodes come and go */
-export async function readOne(nodes: Nodes, path: string, watch: boolean, about: About): Promise<CoordinationReport | null> {
+export async function readOne(
+  nodes: Nodes,
+  path: string,
+  watch: boolean,
+  about: About,
+): Promise<CoordinationReport | null> {
   const reader = new NodeReader(nodes, Infinity);
-  const looked = await lookAt(reader, path, { nowMs: about.nowMs, watch, holdersMax: QUEUE_MAX, waitingMax: QUEUE_MAX });
+  const looked = await lookAt(reader, path, {
+    nowMs: about.nowMs,
+    watch,
+    holdersMax: QUEUE_MAX,
+    waitingMax: QUEUE_MAX,
+  });
   if (looked?.kind !== 'found') return null;
   return reportOf({ found: [looked.found], empty: [], more: false }, { ...about, reader, places: [path] });
 }
@@ -58,7 +82,11 @@ export async function readOne(nodes: Nodes, path: string, watch: boolean, about:
 /** All below a path of what stands still in memory. */
 export async function findAll(nodes: Nodes, path: string, about: About): Promise<CoordinationReport> {
   const reader = new NodeReader(nodes, Infinity);
-  return reportOf(await findBelow(reader, [path], wishAt(about.nowMs), Infinity, about.signal), { ...about, reader, places: [path] });
+  return reportOf(await findBelow(reader, [path], wishAt(about.nowMs), Infinity, about.signal), {
+    ...about,
+    reader,
+    places: [path],
+  });
 }
 
 export interface SearchWish {
@@ -68,12 +96,20 @@ export interface SearchWish {
 }
 
 /** All below a path, node by node. @throws as an export; CancelledError */
-export async function searchAll(endpoint: Endpoint, { path, nodesPerSecondMax, onProgress }: SearchWish, about: About): Promise<CoordinationReport> {
+export async function searchAll(
+  endpoint: Endpoint,
+  { path, nodesPerSecondMax, onProgress }: SearchWish,
+  about: About,
+): Promise<CoordinationReport> {
   const control = new Control(endpoint.clock, nodesPerSecondMax, () => undefined);
   const stop = onCancel(about.signal, () => control.cancel());
   try {
     const reader = new NodeReader(nodesOfEndpoint(endpoint), Infinity);
-    const found = await searchBelow(path, { endpoint, reader, wish: wishAt(about.nowMs), control, onProgress }, about.signal);
+    const found = await searchBelow(
+      path,
+      { endpoint, reader, wish: wishAt(about.nowMs), control, onProgress },
+      about.signal,
+    );
     return { ...(await reportOf(found, { ...about, reader, places: [path] })), requests: endpoint.requests };
   } finally {
     stop();

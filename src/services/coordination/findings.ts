@@ -25,8 +25,13 @@ export interface Judged {
 
 type Facts = Finding['facts'];
 
-const finding = (code: string, tone: Finding['tone'], path: string, facts: Facts, more: Partial<Pick<Finding, 'paths' | 'repair'>> = {}): Finding =>
-  ({ code, tone, subject: { kind: 'node', path }, facts, paths: [], repair: 'open', ...more });
+const finding = (
+  code: string,
+  tone: Finding['tone'],
+  path: string,
+  facts: Facts,
+  more: Partial<Pick<Finding, 'paths' | 'repair'>> = {},
+): Finding => ({ code, tone, subject: { kind: 'node', path }, facts, paths: [], repair: 'open', ...more });
 
 /** Where one has it, and others wait or look to it. */
 const EXCLUSIVE: readonly Coordination['kind'][] = ['lock', 'readWriteLock', 'semaphore', 'election'];
@@ -35,10 +40,18 @@ const RANK = { wrong: 0, risky: 1, note: 2 } as const;
 
 export function findingsOf({ found, empty, nowMs }: Judged): Finding[] {
   const all = [
-    ...found.flatMap((one) => [...gone(one.coordination), ...lasting(one), ...rivals(one), ...twoLeaders(one), ...heldLong(one.coordination, nowMs)]),
+    ...found.flatMap((one) => [
+      ...gone(one.coordination),
+      ...lasting(one),
+      ...rivals(one),
+      ...twoLeaders(one),
+      ...heldLong(one.coordination, nowMs),
+    ]),
     ...deadlocks(found.map(({ coordination }) => coordination)),
     ...emptyFolders(empty),
-    ...found.flatMap(({ coordination: one }) => (one.kind === 'service' ? [...unserved(one), ...registeredTwice(one)] : [])),
+    ...found.flatMap(({ coordination: one }) =>
+      one.kind === 'service' ? [...unserved(one), ...registeredTwice(one)] : [],
+    ),
   ];
   return all.sort((a, b) => RANK[a.tone] - RANK[b.tone]);
 }
@@ -50,14 +63,19 @@ export const nameOf = ({ who, address, session, node }: Participant): string =>
 /** No server has a connection for it: it ends by itself when its session does. */
 function gone({ path, kind, holders, waiting, waitingTotal }: Coordination): Finding[] {
   if (!EXCLUSIVE.includes(kind)) return [];
-  return holders.filter(({ connected }) => connected === false).map((holder) => {
-    const [next] = waiting;
-    const facts: Facts = {
-      path, who: nameOf(holder), waiting: waitingTotal,
-      ...(holder.expiresAtMs === null ? {} : { expiresAtMs: holder.expiresAtMs }), ...(next === undefined ? {} : { next: nameOf(next) }),
-    };
-    return finding('holderGone', 'wrong', path, facts, { paths: [holder.node] });
-  });
+  return holders
+    .filter(({ connected }) => connected === false)
+    .map((holder) => {
+      const [next] = waiting;
+      const facts: Facts = {
+        path,
+        who: nameOf(holder),
+        waiting: waitingTotal,
+        ...(holder.expiresAtMs === null ? {} : { expiresAtMs: holder.expiresAtMs }),
+        ...(next === undefined ? {} : { next: nameOf(next) }),
+      };
+      return finding('holderGone', 'wrong', path, facts, { paths: [holder.node] });
+    });
 }
 
 /** A persistent node where one of a session belongs: it never goes by itself. */
@@ -68,7 +86,15 @@ function lasting({ recipe, coordination: { path, kind, holders, waiting, waiting
   const blocks = held.length > 0 && EXCLUSIVE.includes(kind);
   return [...held, ...left].slice(0, PATHS_MAX).map((each) => {
     const code = kind === 'service' ? 'lastingInstance' : 'lastingNode';
-    return { ...finding(code, blocks ? 'wrong' : 'risky', each.node, { path, who: each.instance?.address || nameOf(each), waiting: waitingTotal, ...(each.sinceMs === null ? {} : { sinceAtMs: each.sinceMs }) }), repair: 'delete' as const };
+    return {
+      ...finding(code, blocks ? 'wrong' : 'risky', each.node, {
+        path,
+        who: each.instance?.address || nameOf(each),
+        waiting: waitingTotal,
+        ...(each.sinceMs === null ? {} : { sinceAtMs: each.sinceMs }),
+      }),
+      repair: 'delete' as const,
+    };
   });
 }
 
@@ -76,7 +102,15 @@ function lasting({ recipe, coordination: { path, kind, holders, waiting, waiting
 function rivals({ recipe, coordination: { path, holders } }: Found): Finding[] {
   const [one, other] = holders;
   if (!recipe.rivals || one === undefined || other === undefined) return [];
-  return [finding('twoHolders', 'wrong', path, { path, who: nameOf(one), other: nameOf(other), madeBy: recipe.madeBy ?? '' }, { paths: holders.map(({ node }) => node) })];
+  return [
+    finding(
+      'twoHolders',
+      'wrong',
+      path,
+      { path, who: nameOf(one), other: nameOf(other), madeBy: recipe.madeBy ?? '' },
+      { paths: holders.map(({ node }) => node) },
+    ),
+  ];
 }
 
 /** Members that each say of themselves that they lead. Those of different shards may do so rightly. */
@@ -84,7 +118,9 @@ function twoLeaders({ recipe, coordination: { path, kind, holders } }: Found): F
   if (kind !== 'group' && kind !== 'service') return [];
   const paths = holders.filter((_, at) => recipe.holders[at]?.claimsLead).map(({ node }) => node);
   const [who, other] = paths.map(nodeName);
-  return who === undefined || other === undefined ? [] : [finding('twoLeaders', 'risky', path, { path, who, other }, { paths })];
+  return who === undefined || other === undefined
+    ? []
+    : [finding('twoLeaders', 'risky', path, { path, who, other }, { paths })];
 }
 
 function heldLong({ path, holders, waiting, waitingTotal, usualMs }: Coordination, nowMs: number): Finding[] {
@@ -98,14 +134,34 @@ function heldLong({ path, holders, waiting, waitingTotal, usualMs }: Coordinatio
 }
 
 function deadlocks(all: readonly Coordination[]): Finding[] {
-  const sessions = (participants: readonly Participant[]): bigint[] => participants.flatMap(({ session }) => session ?? []);
+  const sessions = (participants: readonly Participant[]): bigint[] =>
+    participants.flatMap(({ session }) => session ?? []);
   // Of several places, any that comes free will do.
-  const locks = all.filter(({ kind, holders }) => kind === 'lock' || kind === 'readWriteLock' || (kind === 'semaphore' && holders.length === 1));
-  const held = locks.map(({ path, holders, waiting }): Held => ({ path, holders: sessions(holders), waiting: sessions(waiting) }));
-  const names = new Map(locks.flatMap(({ holders, waiting }) => [...waiting, ...holders].flatMap((each) => (each.session === null ? [] : [[each.session, nameOf(each)] as const]))));
+  const locks = all.filter(
+    ({ kind, holders }) =>
+      kind === 'lock' || kind === 'readWriteLock' || (kind === 'semaphore' && holders.length === 1),
+  );
+  const held = locks.map(({ path, holders, waiting }): Held => ({
+    path,
+    holders: sessions(holders),
+    waiting: sessions(waiting),
+  }));
+  const names = new Map(
+    locks.flatMap(({ holders, waiting }) =>
+      [...waiting, ...holders].flatMap((each) =>
+        each.session === null ? [] : [[each.session, nameOf(each)] as const],
+      ),
+    ),
+  );
   return findDeadlocks(held).map((ring) => {
     const [first, second] = ring.map(({ session }) => names.get(session) ?? '');
-    return finding('deadlock', 'wrong', ring[0]?.holds ?? '/', { clients: ring.length, who: first ?? '', other: second ?? '' }, { paths: ring.map(({ holds }) => holds) });
+    return finding(
+      'deadlock',
+      'wrong',
+      ring[0]?.holds ?? '/',
+      { clients: ring.length, who: first ?? '', other: second ?? '' },
+      { paths: ring.map(({ holds }) => holds) },
+    );
   });
 }
 
@@ -117,16 +173,23 @@ function emptyFolders(empty: readonly string[]): Finding[] {
     if (beside === undefined) byParent.set(parent, [path]);
     else beside.push(path);
   }
-  return [...byParent].filter(([, paths]) => paths.length >= EMPTY_MIN)
-    .map(([path, paths]) => finding('emptyFolders', 'note', path, { path, count: paths.length }, { paths: paths.slice(0, PATHS_MAX) }));
+  return [...byParent]
+    .filter(([, paths]) => paths.length >= EMPTY_MIN)
+    .map(([path, paths]) =>
+      finding('emptyFolders', 'note', path, { path, count: paths.length }, { paths: paths.slice(0, PATHS_MAX) }),
+    );
 }
 
-const said = ({ instance }: Participant, wanted: string): string => instance?.says.find(({ name }) => name === wanted)?.value ?? '';
+const said = ({ instance }: Participant, wanted: string): string =>
+  instance?.says.find(({ name }) => name === wanted)?.value ?? '';
 
 /** By version and group, as Dubbo's UrlUtils.isMatch. */
 const serves = (provider: Participant, consumer: Participant): boolean =>
-  provider.instance?.enabled === true && ['*', said(provider, 'version')].includes(said(consumer, 'version'))
-  && said(consumer, 'group').split(',').some((group) => group === '*' || group === said(provider, 'group'));
+  provider.instance?.enabled === true &&
+  ['*', said(provider, 'version')].includes(said(consumer, 'version')) &&
+  said(consumer, 'group')
+    .split(',')
+    .some((group) => group === '*' || group === said(provider, 'group'));
 
 /** Consumers that find nobody; else a service that nobody offers. */
 function unserved({ path, madeBy, holders, holdersTotal, waiting, waitingTotal }: Coordination): Finding[] {
@@ -134,9 +197,18 @@ function unserved({ path, madeBy, holders, holdersTotal, waiting, waitingTotal }
   const left = waiting.filter((consumer) => !holders.some((provider) => serves(provider, consumer)));
   const [first] = left;
   // Dubbo keeps the folders of an interface for ever, and its consumers would stand here.
-  if (first === undefined) return holdersTotal === 0 ? [finding('noInstance', madeBy === 'Dubbo' ? 'note' : 'wrong', path, { path })] : [];
+  if (first === undefined)
+    return holdersTotal === 0 ? [finding('noInstance', madeBy === 'Dubbo' ? 'note' : 'wrong', path, { path })] : [];
   const who = `${first.instance?.id ?? ''} ${first.instance?.address ?? ''}`.trim();
-  return [finding('noProvider', 'wrong', path, { path, who, count: holdersTotal === 0 ? waitingTotal : left.length }, { paths: left.slice(0, PATHS_MAX).map(({ node }) => node) })];
+  return [
+    finding(
+      'noProvider',
+      'wrong',
+      path,
+      { path, who, count: holdersTotal === 0 ? waitingTotal : left.length },
+      { paths: left.slice(0, PATHS_MAX).map(({ node }) => node) },
+    ),
+  ];
 }
 
 /** One address and port in several nodes, the oldest first. One port of Dubbo's may offer several versions and groups. */
@@ -144,10 +216,20 @@ function registeredTwice({ path, madeBy, holders }: Coordination): Finding[] {
   const byAddress = new Map<string, Participant[]>();
   for (const one of holders.toSorted((a, b) => (a.sinceMs ?? 0) - (b.sinceMs ?? 0))) {
     if (one.instance?.enabled !== true || !/.:\d+$/.test(one.instance.address)) continue;
-    const offer = madeBy === 'Dubbo' ? [nodeName(one.node).split('%', 1), said(one, 'version'), said(one, 'group')] : [];
+    const offer =
+      madeBy === 'Dubbo' ? [nodeName(one.node).split('%', 1), said(one, 'version'), said(one, 'group')] : [];
     const key = JSON.stringify([one.instance.address, offer]);
     byAddress.set(key, [...(byAddress.get(key) ?? []), one]);
   }
-  return [...byAddress.values()].filter((same) => same.length > 1).map((same) =>
-    finding('registeredTwice', 'risky', path, { path, address: same[0]?.instance?.address ?? '', count: same.length }, { paths: same.slice(0, PATHS_MAX).map(({ node }) => node) }));
+  return [...byAddress.values()]
+    .filter((same) => same.length > 1)
+    .map((same) =>
+      finding(
+        'registeredTwice',
+        'risky',
+        path,
+        { path, address: same[0]?.instance?.address ?? '', count: same.length },
+        { paths: same.slice(0, PATHS_MAX).map(({ node }) => node) },
+      ),
+    );
 }

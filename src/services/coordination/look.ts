@@ -50,18 +50,41 @@ export async function lookAt(reader: NodeReader, path: string, wish: LookWish): 
   let recipe = recognise(filled(folder, read));
   // By its names it was a line, of which others are shown than of what it is.
   if (recipe !== null && recipe.kind !== first.kind) {
-    read = new Map([...read, ...(await readPlaces(reader, path, shownOf(recipe, wish).filter(({ node }) => !read.has(node))))]);
+    read = new Map([
+      ...read,
+      ...(await readPlaces(
+        reader,
+        path,
+        shownOf(recipe, wish).filter(({ node }) => !read.has(node)),
+      )),
+    ]);
     recipe = recognise(filled(folder, read));
   }
   if (recipe === null) return { kind: 'folder', stat, names };
-  return { kind: 'found', found: { recipe, covers: Object.keys(folder.beside ?? {}).map((behind) => path + behind), coordination: coordinationOf(path, stat, recipe, read, wish) } };
+  return {
+    kind: 'found',
+    found: {
+      recipe,
+      covers: Object.keys(folder.beside ?? {}).map((behind) => path + behind),
+      coordination: coordinationOf(path, stat, recipe, read, wish),
+    },
+  };
 }
 
-const holdersShown = ({ kind, holders }: Recipe, { holdersMax }: LookWish): readonly Place[] => holders.slice(0, kind === 'sequence' ? NEWEST_SHOWN : holdersMax);
-const shownOf = (recipe: Recipe, wish: LookWish): Place[] => [...holdersShown(recipe, wish), ...recipe.waiting.slice(0, wish.waitingMax)];
+const holdersShown = ({ kind, holders }: Recipe, { holdersMax }: LookWish): readonly Place[] =>
+  holders.slice(0, kind === 'sequence' ? NEWEST_SHOWN : holdersMax);
+const shownOf = (recipe: Recipe, wish: LookWish): Place[] => [
+  ...holdersShown(recipe, wish),
+  ...recipe.waiting.slice(0, wish.waitingMax),
+];
 
 /** As much of a folder as tells what it is; null for one that is none of ours at a glance. */
-async function folderOf(reader: NodeReader, path: string, { stat, names }: Listed, watch: boolean): Promise<Folder | null> {
+async function folderOf(
+  reader: NodeReader,
+  path: string,
+  { stat, names }: Listed,
+  watch: boolean,
+): Promise<Folder | null> {
   if (stat.cversion === 0 && LEADER_NODES.some((each) => each.path.test(path))) {
     const own = await reader.read(path);
     return own && { path, stat: own.stat, value: own.data, children: [] };
@@ -90,7 +113,10 @@ async function withFirst(reader: NodeReader, folder: Folder): Promise<Folder | n
   if (first == null || read == null || read.stat.numChildren > 0) return null;
   const known = { name: first.name, stat: read.stat, value: read.data };
   if (recognise({ ...folder, children: [known] }) === null) return null;
-  return { ...folder, children: folder.children.map((child) => (child === first ? known : { ...child, stat: read.stat })) };
+  return {
+    ...folder,
+    children: folder.children.map((child) => (child === first ? known : { ...child, stat: read.stat })),
+  };
 }
 
 type Values = ReadonlyMap<string, { readonly stat: Stat; readonly data: Uint8Array | null }>;
@@ -98,16 +124,25 @@ type Values = ReadonlyMap<string, { readonly stat: Stat; readonly data: Uint8Arr
 async function readPlaces(reader: NodeReader, path: string, places: readonly Place[]): Promise<Values> {
   const above = path === '/' ? '' : path;
   const wanted = places.filter(({ node }) => node !== '');
-  const read = await mapPooled(wanted, AT_ONCE_MAX, undefined, async ({ node }) => [node, await reader.read(above + node)] as const);
+  const read = await mapPooled(
+    wanted,
+    AT_ONCE_MAX,
+    undefined,
+    async ({ node }) => [node, await reader.read(above + node)] as const,
+  );
   return new Map(read.flatMap(([node, value]) => (value === null ? [] : [[node, value] as const])));
 }
 
 function filled(folder: Folder, values: Values): Folder {
-  const fill = (behind: string) => (child: RecipeNode): RecipeNode => {
-    const value = values.get(`${behind}/${child.name}`);
-    return value === undefined ? child : { name: child.name, stat: value.stat, value: value.data };
-  };
-  const beside = Object.fromEntries(Object.entries(folder.beside ?? {}).map(([behind, children]) => [behind, children.map(fill(behind))]));
+  const fill =
+    (behind: string) =>
+    (child: RecipeNode): RecipeNode => {
+      const value = values.get(`${behind}/${child.name}`);
+      return value === undefined ? child : { name: child.name, stat: value.stat, value: value.data };
+    };
+  const beside = Object.fromEntries(
+    Object.entries(folder.beside ?? {}).map(([behind, children]) => [behind, children.map(fill(behind))]),
+  );
   return { ...folder, children: folder.children.map(fill('')), ...(folder.beside === undefined ? {} : { beside }) };
 }
 
@@ -119,30 +154,47 @@ function coordinationOf(path: string, stat: Stat, recipe: Recipe, read: Values, 
   const made = (stat.cversion + stat.numChildren) >>> 1;
   const inLine = kind === 'lock' || kind === 'readWriteLock';
   return {
-    path, kind, madeBy, limit, untilMs,
-    holders: holdersShown(recipe, wish).map(participant), holdersTotal: kind === 'sequence' ? stat.numChildren : holders.length,
-    waiting: waiting.slice(0, waitingMax).map(participant), waitingTotal: waiting.length,
+    path,
+    kind,
+    madeBy,
+    limit,
+    untilMs,
+    holders: holdersShown(recipe, wish).map(participant),
+    holdersTotal: kind === 'sequence' ? stat.numChildren : holders.length,
+    waiting: waiting.slice(0, waitingMax).map(participant),
+    waitingTotal: waiting.length,
     usualMs: inLine && made >= MADE_MIN ? Math.max(0, Math.round((nowMs - Number(stat.ctime)) / made)) : null,
     ...(kind === 'sequence' ? { nextNumber: made } : {}),
   };
 }
 
-const participantAt = (above: string, read: Values, kind: Recipe['kind']) => (place: Place): Participant => {
-  const { node, mode, who } = place;
-  // Of a group, the one that was read stood for the others.
-  const stat = node === '' ? place.stat : (read.get(node)?.stat ?? null);
-  return {
-    node: above + node, mode, who: node === '' || read.has(node) ? who : null,
-    session: stat === null || stat.ephemeralOwner === 0n ? null : stat.ephemeralOwner,
-    lasting: stat === null ? null : stat.ephemeralOwner === 0n,
-    sinceMs: stat === null ? null : Number(stat.ctime),
-    address: null, server: null, connected: null, expiresAtMs: null,
-    instance: kind === 'nameTable' ? nameAt(node, read) : instanceAt(node, read),
+const participantAt =
+  (above: string, read: Values, kind: Recipe['kind']) =>
+  (place: Place): Participant => {
+    const { node, mode, who } = place;
+    // Of a group, the one that was read stood for the others.
+    const stat = node === '' ? place.stat : (read.get(node)?.stat ?? null);
+    return {
+      node: above + node,
+      mode,
+      who: node === '' || read.has(node) ? who : null,
+      session: stat === null || stat.ephemeralOwner === 0n ? null : stat.ephemeralOwner,
+      lasting: stat === null ? null : stat.ephemeralOwner === 0n,
+      sinceMs: stat === null ? null : Number(stat.ctime),
+      address: null,
+      server: null,
+      connected: null,
+      expiresAtMs: null,
+      instance: kind === 'nameTable' ? nameAt(node, read) : instanceAt(node, read),
+    };
   };
-};
 
-const nameAt = (node: string, read: Values): Participant['instance'] =>
-  ({ id: nodeName(node), address: readAddresses(read.get(node)?.data)?.join(', ') ?? '', enabled: true, says: [] });
+const nameAt = (node: string, read: Values): Participant['instance'] => ({
+  id: nodeName(node),
+  address: readAddresses(read.get(node)?.data)?.join(', ') ?? '',
+  enabled: true,
+  says: [],
+});
 
 function instanceAt(node: string, read: Values): Participant['instance'] {
   const found = readInstance({ name: nodeName(node), value: read.get(node)?.data });

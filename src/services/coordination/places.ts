@@ -9,26 +9,54 @@ import type { NodeReader } from './nodes.ts';
 
 /** Relative to the root; nothing below the last name of one is looked at unless the first is there. */
 const OF_PRODUCTS = [
-  'controller', 'brokers/ids', 'kafka/controller', 'kafka/brokers/ids',
-  'hadoop-ha', 'yarn-leader-election', 'hbase/master', 'hbase/rs', 'hbase-unsecure/master', 'hbase-secure/master',
-  'overseer_elect', 'live_nodes', 'solr/overseer_elect', 'solr/live_nodes', 'flink', 'dubbo',
-  'groups', 'members', 'party',
+  'controller',
+  'brokers/ids',
+  'kafka/controller',
+  'kafka/brokers/ids',
+  'hadoop-ha',
+  'yarn-leader-election',
+  'hbase/master',
+  'hbase/rs',
+  'hbase-unsecure/master',
+  'hbase-secure/master',
+  'overseer_elect',
+  'live_nodes',
+  'solr/overseer_elect',
+  'solr/live_nodes',
+  'flink',
+  'dubbo',
+  'groups',
+  'members',
+  'party',
 ] as const;
 
 /** At the root, or below an application's own name. */
 const OF_APPLICATIONS = [
-  ...WELL_KNOWN.locks, ...WELL_KNOWN.election, ...WELL_KNOWN.services, ...WELL_KNOWN.queue,
-  'latch', 'semaphore', 'semaphores', 'leases', 'barrier', 'barriers',
+  ...WELL_KNOWN.locks,
+  ...WELL_KNOWN.election,
+  ...WELL_KNOWN.services,
+  ...WELL_KNOWN.queue,
+  'latch',
+  'semaphore',
+  'semaphores',
+  'leases',
+  'barrier',
+  'barriers',
 ];
 const ALL: readonly string[] = [...OF_APPLICATIONS, ...OF_PRODUCTS, ...NAME_TABLE_FOLDERS, ...SEQUENCE_FOLDERS];
 
 /** Those that this tree has. */
 export async function usualPlaces(reader: NodeReader): Promise<string[]> {
   const names = (await reader.list('/'))?.names ?? [];
-  const namesOf = async (path: string): Promise<readonly string[] | null | undefined> => (await reader.list(path, false, NAMESPACE_CHILDREN_MAX))?.names;
+  const namesOf = async (path: string): Promise<readonly string[] | null | undefined> =>
+    (await reader.list(path, false, NAMESPACE_CHILDREN_MAX))?.names;
   return [
     ...ALL.filter((place) => names.includes(place.split('/', 1)[0] as string)).map((place) => `/${place}`),
-    ...await inNamespaces(names.filter((name) => !ALL.includes(name)), OF_APPLICATIONS, namesOf),
+    ...(await inNamespaces(
+      names.filter((name) => !ALL.includes(name)),
+      OF_APPLICATIONS,
+      namesOf,
+    )),
   ];
 }
 
@@ -37,7 +65,10 @@ const FOLDERS_MAX = 50;
 /** The folders of ephemeral nodes, but for the root and those that are looked at anyway. */
 export function foldersOf(ephemerals: readonly string[], places: readonly string[]): string[] {
   const folders = new Set(ephemerals.map((path) => parentPath(path) ?? '/'));
-  return [...folders].filter((folder) => folder !== '/' && !places.some((place) => isWithin(folder, place))).sort().slice(0, FOLDERS_MAX);
+  return [...folders]
+    .filter((folder) => folder !== '/' && !places.some((place) => isWithin(folder, place)))
+    .sort()
+    .slice(0, FOLDERS_MAX);
 }
 
 const SERVICE_FOLDER = new RegExp(`^/(?:${WELL_KNOWN.services.join('|')})/[^/]+$`);

@@ -23,19 +23,31 @@ export interface ReportParts {
   readonly signal: CancelSignal;
 }
 
-export async function reportOf({ found: all, empty, more }: Findable, { reader, places, findPlaces, nowMs, signal }: ReportParts): Promise<CoordinationReport> {
+export async function reportOf(
+  { found: all, empty, more }: Findable,
+  { reader, places, findPlaces, nowMs, signal }: ReportParts,
+): Promise<CoordinationReport> {
   const covered = new Set(all.flatMap(({ covers }) => covers));
   const own = all.filter(({ coordination }) => !covered.has(coordination.path));
   const services = emptyServices(own, empty);
   const idle = new Set(services.map(({ coordination }) => coordination.path));
-  const sessions = new Set(own.flatMap(({ coordination: { holders, waiting } }) => [...holders, ...waiting].flatMap(({ session }) => session ?? [])));
+  const sessions = new Set(
+    own.flatMap(({ coordination: { holders, waiting } }) =>
+      [...holders, ...waiting].flatMap(({ session }) => session ?? []),
+    ),
+  );
   const { at, setting } = await findPlaces([...sessions], signal);
   const found = [...own, ...services].map((one): Found => ({ ...one, coordination: placed(one.coordination, at) }));
   return {
     found: found.map(({ coordination }) => coordination).sort((a, b) => (a.path < b.path ? -1 : 1)),
     findings: findingsOf({ found, empty: empty.filter((path) => !idle.has(path) && !covered.has(path)), nowMs }),
-    places: [...places], unreadable: [...reader.unreadable], unreadableTotal: reader.unreadableTotal,
-    setting, requests: reader.requests, more, atMs: nowMs,
+    places: [...places],
+    unreadable: [...reader.unreadable],
+    unreadableTotal: reader.unreadableTotal,
+    setting,
+    requests: reader.requests,
+    more,
+    atMs: nowMs,
   };
 }
 
@@ -51,11 +63,27 @@ function placed(coordination: Coordination, at: ReadonlyMap<bigint, SessionPlace
 
 /** An empty folder beside Curator's services, or where services usually are, is a service that nobody offers. */
 function emptyServices(found: readonly Found[], empty: readonly string[]): Found[] {
-  const bases = new Set(found.filter(({ recipe }) => recipe.madeBy === 'Curator').map(({ coordination }) => parentPath(coordination.path)));
+  const bases = new Set(
+    found.filter(({ recipe }) => recipe.madeBy === 'Curator').map(({ coordination }) => parentPath(coordination.path)),
+  );
   return empty.flatMap((path): Found[] => {
     const madeBy = bases.has(parentPath(path)) ? 'Curator' : null;
     if (madeBy === null && !isServiceFolder(path)) return [];
-    const none = { holders: [], holdersTotal: 0, waiting: [], waitingTotal: 0, limit: null, untilMs: null, usualMs: null };
-    return [{ covers: [], recipe: { ...NOBODY, kind: 'service', madeBy }, coordination: { ...none, path, kind: 'service', madeBy } }];
+    const none = {
+      holders: [],
+      holdersTotal: 0,
+      waiting: [],
+      waitingTotal: 0,
+      limit: null,
+      untilMs: null,
+      usualMs: null,
+    };
+    return [
+      {
+        covers: [],
+        recipe: { ...NOBODY, kind: 'service', madeBy },
+        coordination: { ...none, path, kind: 'service', madeBy },
+      },
+    ];
   });
 }

@@ -32,9 +32,20 @@ export interface SearchParts {
 }
 
 /** @throws as the walk of an export; CancelledError */
-export async function searchBelow(root: string, { endpoint, reader, wish, control, onProgress }: SearchParts, signal: CancelSignal): Promise<Findable> {
+export async function searchBelow(
+  root: string,
+  { endpoint, reader, wish, control, onProgress }: SearchParts,
+  signal: CancelSignal,
+): Promise<Findable> {
   await endpoint.prepare();
-  const walk = new LiveWalk(endpoint, root, { ephemerals: true, acl: false, data: false, within: null, kinds: null, since: null });
+  const walk = new LiveWalk(endpoint, root, {
+    ephemerals: true,
+    acl: false,
+    data: false,
+    within: null,
+    kinds: null,
+    since: null,
+  });
   const found: Found[] = [];
   const empty: string[] = [];
   const seen = new Seen();
@@ -73,18 +84,30 @@ class Seen {
   see(path: string, entry: SourceEntry): string[] {
     this.#open = this.#open.filter(({ scope }) => isWithin(path, scope));
     const parent = parentPath(path);
-    if (parent === null || !(isSign(nodeName(path), entry) || (/queue/i.test(parent) && readName(nodeName(path)) !== null) || isBelowNaming(path) || isServiceFolder(parent))) return [];
+    if (
+      parent === null ||
+      !(
+        isSign(nodeName(path), entry) ||
+        (/queue/i.test(parent) && readName(nodeName(path)) !== null) ||
+        isBelowNaming(path) ||
+        isServiceFolder(parent)
+      )
+    )
+      return [];
     if (LEADER_NODES.some((each) => each.path.test(path))) return [path];
     // Some have their nodes one folder further down: Curator's semaphore, kazoo's queue, Dubbo.
     const above = /\/(?:leases|locks|entries|taken|providers|consumers)$/.test(parent) ? parentPath(parent) : null;
-    const fresh = [...(above === null ? [] : [above]), parent].filter((folder) => !this.#open.some((each) => each.folder === folder));
+    const fresh = [...(above === null ? [] : [above]), parent].filter(
+      (folder) => !this.#open.some((each) => each.folder === folder),
+    );
     this.#open.push(...fresh.map((folder) => ({ folder, scope: above ?? parent })));
     return fresh;
   }
 }
 
 function isSign(name: string, entry: SourceEntry): boolean {
-  if (name === 'lease_holder' || (!isLeft(entry) && entry.stat !== null && entry.stat.ephemeralOwner !== 0n)) return true;
+  if (name === 'lease_holder' || (!isLeft(entry) && entry.stat !== null && entry.stat.ephemeralOwner !== 0n))
+    return true;
   const row = readName(name)?.row;
   return row != null && row.role !== 'id';
 }

@@ -34,18 +34,33 @@ export interface DataDirParts {
 }
 
 /** Each throws UsageError UnknownConnection for what is no open data directory. */
-export function dataDirHandlers({ ports, sources: { files }, connections, lab, tell }: DataDirParts): HandlersOf<keyof typeof dataDirCommands> {
+export function dataDirHandlers({
+  ports,
+  sources: { files },
+  connections,
+  lab,
+  tell,
+}: DataDirParts): HandlersOf<keyof typeof dataDirCommands> {
   const of = (connectionId: string): OpenDataDir => {
     const open = files.find(connectionId)?.dataDir;
     if (open === undefined) throw new UsageError('UnknownConnection', 'no such data directory is open');
     return open;
   };
-  const told = (connectionId: string, signal: CancelSignal): ReadWatch => ({ signal, onPart: (part) => tell('dataDir.progress', { connectionId, part }) });
+  const told = (connectionId: string, signal: CancelSignal): ReadWatch => ({
+    signal,
+    onPart: (part) => tell('dataDir.progress', { connectionId, part }),
+  });
   return {
-    'dataDir.summary': ({ connectionId }, { signal }) => summariseLogs(of(connectionId).dir, told(connectionId, signal)),
-    'dataDir.bars': ({ connectionId, sinceMs, untilMs }, call) => timeBars(of(connectionId).dir, sinceMs, untilMs, call),
-    'dataDir.move': ({ connectionId, wish }, call) => of(connectionId).move(wish, call).finally(() => files.showDataDir(connectionId, of(connectionId))),
-    'dataDir.changes': ({ connectionId, query }, call) => pageOf(findChanges(of(connectionId).dir, { ...query, back: true }, call)),
+    'dataDir.summary': ({ connectionId }, { signal }) =>
+      summariseLogs(of(connectionId).dir, told(connectionId, signal)),
+    'dataDir.bars': ({ connectionId, sinceMs, untilMs }, call) =>
+      timeBars(of(connectionId).dir, sinceMs, untilMs, call),
+    'dataDir.move': ({ connectionId, wish }, call) =>
+      of(connectionId)
+        .move(wish, call)
+        .finally(() => files.showDataDir(connectionId, of(connectionId))),
+    'dataDir.changes': ({ connectionId, query }, call) =>
+      pageOf(findChanges(of(connectionId).dir, { ...query, back: true }, call)),
     async 'dataDir.life'({ connectionId, path, lastZxid = ZXID_MAX }, call) {
       const { dir } = of(connectionId);
       return lifeOf(changesOfNode(dir, path, lastZxid, call), (await summariseLogs(dir, call)).deletions, PAGE);
@@ -56,20 +71,34 @@ export function dataDirHandlers({ ports, sources: { files }, connections, lab, t
     },
     'dataDir.session': ({ connectionId, session }, call) => of(connectionId).sessions.describe(session, call),
     'dataDir.tally': ({ connectionId, session }, call) => tallySession(of(connectionId).dir, session, call),
-    'dataDir.inspect': ({ connectionId }, { signal }) => inspectFiles(unindexed(of(connectionId).dir), told(connectionId, signal)),
+    'dataDir.inspect': ({ connectionId }, { signal }) =>
+      inspectFiles(unindexed(of(connectionId).dir), told(connectionId, signal)),
     'dataDir.planPutBack': ({ connectionId, targetId, wish }, call) =>
       planPutBack(of(connectionId), wish, { connectionId: targetId, client: connections.get(targetId).client }, call),
     async 'dataDir.repair'({ connectionId, folder }, call) {
-      if (!ports.transfer.files.isAbsolute(folder)) throw new UsageError('BadFileName', `${folder} is no absolute path: it has to begin at the root of the disk`);
+      if (!ports.transfer.files.isAbsolute(folder))
+        throw new UsageError('BadFileName', `${folder} is no absolute path: it has to begin at the root of the disk`);
       const { dir } = of(connectionId);
       await files.dataDisk.write(folder, await repairedFiles(dir, await newestTree(dir, call)), dir.files.path);
       return null;
     },
     async 'dataDir.startLocal'({ connectionId }, call) {
-      const { dir, shown: { zxid } } = of(connectionId);
+      const {
+        dir,
+        shown: { zxid },
+      } = of(connectionId);
       const name = `${files.find(connectionId)?.state.name.slice(0, 60)} ${formatId(zxid)}`;
       const seed = filesOfTree(await treeAt(dir, zxid, call));
-      const options: LabOptions = { name, servers: 1, observers: 0, clientPort: null, engine: 'embedded', zookeeper: null, stays: false, sampleTree: false };
+      const options: LabOptions = {
+        name,
+        servers: 1,
+        observers: 0,
+        clientPort: null,
+        engine: 'embedded',
+        zookeeper: null,
+        stays: false,
+        sampleTree: false,
+      };
       const { profileId } = await lab.create(options, (directory) => files.dataDisk.seed(directory, seed));
       return { profileId };
     },
@@ -80,7 +109,12 @@ async function pageOf(found: AsyncIterable<FoundTxn>): Promise<Result<'dataDir.c
   const changes: LoggedChange[] = [];
   for await (const { header, parts, multi } of found) {
     if (changes.length === PAGE) return { changes, more: true };
-    changes.push({ ...headerFields(header), multi, parts: parts.slice(0, PARTS_SHOWN_MAX).map(({ kind, path }) => ({ kind, path })), partsTotal: parts.length });
+    changes.push({
+      ...headerFields(header),
+      multi,
+      parts: parts.slice(0, PARTS_SHOWN_MAX).map(({ kind, path }) => ({ kind, path })),
+      partsTotal: parts.length,
+    });
   }
   return { changes, more: false };
 }

@@ -64,7 +64,8 @@ export class OpenDataDir {
         this.#lent = true;
         return { past: shown, touched: new Set<string>() };
       }
-      const key = typeof at === 'bigint' ? String(at) : [at.session, at.firstZxid, at.lastZxid, at.onlyDeletions, at.path].join();
+      const key =
+        typeof at === 'bigint' ? String(at) : [at.session, at.firstZxid, at.lastZxid, at.onlyDeletions, at.path].join();
       if (this.#other?.key !== key) this.#other = { key, found: await treeFor(this.dir, at, watch) };
       return this.#other.found;
     });
@@ -74,7 +75,8 @@ export class OpenDataDir {
     const ahead = zxid - this.#shown.zxid;
     if (this.#lent || this.#shown.precision !== 'exact' || ahead <= 0n || ahead > IN_PLACE_TXNS_MAX) return false;
     let reached = this.#shown.zxid;
-    for await (const [block] of this.dir.blocks(reached, zxid, false, watch)) if (block.firstZxid <= reached + 1n) reached = block.lastZxid;
+    for await (const [block] of this.dir.blocks(reached, zxid, false, watch))
+      if (block.firstZxid <= reached + 1n) reached = block.lastZxid;
     return reached >= zxid;
   }
 
@@ -90,5 +92,7 @@ export class OpenDataDir {
 
 /** The tree that a job's side names. @throws as treeAt, beforeDeeds */
 export async function treeFor(dir: DataDir, at: bigint | SessionDeeds, watch: ReadWatch): Promise<BeforeDeeds> {
-  return typeof at === 'bigint' ? { past: await treeAt(dir, at, watch), touched: new Set() } : beforeDeeds(dir, at, watch);
+  return typeof at === 'bigint'
+    ? { past: await treeAt(dir, at, watch), touched: new Set() }
+    : beforeDeeds(dir, at, watch);
 }

@@ -33,10 +33,19 @@ export class PastSessions {
   /** @throws UsageError FileFailed; CancelledError */
   async describe(session: bigint, watch: ReadWatch): Promise<PastSession> {
     const timeOf = async (kind: ChangeKind): Promise<number | null> => {
-      const found = await firstChange(this.#dir, { session, introductions: true, kinds: [kind], back: kind === 'closeSession' }, watch);
+      const found = await firstChange(
+        this.#dir,
+        { session, introductions: true, kinds: [kind], back: kind === 'closeSession' },
+        watch,
+      );
       return found && Number(found.header.timeMs);
     };
-    return { session, ...(await this.identify(session, watch)), openedMs: await timeOf('createSession'), closedMs: await timeOf('closeSession') };
+    return {
+      session,
+      ...(await this.identify(session, watch)),
+      openedMs: await timeOf('createSession'),
+      closedMs: await timeOf('closeSession'),
+    };
   }
 
   /** @throws as `describe` */
@@ -45,7 +54,8 @@ export class PastSessions {
     if (logged !== undefined) return logged;
     const seen = await this.#memory.findAnywhere(session);
     if (seen !== null) return { address: seen.address, who: seen.who, toldBy: 'seen' };
-    const body = (await firstChange(this.#dir, { session, introductions: true, kinds: ['create'] }, watch))?.parts[0]?.body;
+    const body = (await firstChange(this.#dir, { session, introductions: true, kinds: ['create'] }, watch))?.parts[0]
+      ?.body;
     if (body === undefined || !('data' in body)) return { address: null, who: null, toldBy: null };
     const saying = sayingOf(body.data);
     return { address: saying.machine, who: whoOf([body.path], saying) ?? body.path, toldBy: 'node' };
@@ -60,7 +70,17 @@ async function readTexts(files: readonly DataFile[]): Promise<ReadonlyMap<bigint
     if (session === null || known.size >= SESSIONS_MAX || known.get(session)?.who) return;
     // A part of a string keeps the whole chunk in memory.
     const copy = (text: string): string => decodeUtf8(encodeUtf8(text));
-    known.set(session, { address: copy(address), who: copy(user.split(',').filter((name) => name !== address).join(',')) || null, toldBy: 'log' });
+    known.set(session, {
+      address: copy(address),
+      who:
+        copy(
+          user
+            .split(',')
+            .filter((name) => name !== address)
+            .join(','),
+        ) || null,
+      toldBy: 'log',
+    });
   };
   for (const file of files) {
     let rest = '';

@@ -16,30 +16,54 @@ import type { OpenDataDir } from './open-data-dir.ts';
 
 /** @throws UsageError NoSuchMoment, NothingToPutBack, TooManyNodes, BadPath for what lies outside the target's chroot */
 export async function planPutBack(
-  open: OpenDataDir, wish: PutBackWish, target: { readonly connectionId: string; readonly client: ZooKeeper }, watch: ReadWatch,
+  open: OpenDataDir,
+  wish: PutBackWish,
+  target: { readonly connectionId: string; readonly client: ZooKeeper },
+  watch: ReadWatch,
 ): Promise<Result<'dataDir.planPutBack'>> {
   const at = wish.what === 'node' ? wish.zxid : wish.deeds;
   const { past, touched } = await open.lend(at, watch);
   refusePartial(past);
-  if (wish.what === 'node' && !past.tree.has(wish.path)) throw new UsageError('NothingToPutBack', `${wish.path} was not there at ${formatId(wish.zxid)}`);
+  if (wish.what === 'node' && !past.tree.has(wish.path))
+    throw new UsageError('NothingToPutBack', `${wish.path} was not there at ${formatId(wish.zxid)}`);
   const paths = wish.what === 'node' ? new Set([wish.path]) : touched;
   const top = [...paths].reduce(commonAncestor);
   const chroot = target.client.chroot || '/';
-  if (!isWithin(top, chroot)) throw new UsageError('BadPath', `${top} does not lie within ${chroot}, the chroot of that connection: use one without a chroot`);
+  if (!isWithin(top, chroot))
+    throw new UsageError(
+      'BadPath',
+      `${top} does not lie within ${chroot}, the chroot of that connection: use one without a chroot`,
+    );
   // As deep as can be: a job needs the parent of its root, and any ancestor may be gone.
   let root = chroot;
   for (const path of pathLineage(top).filter((each) => each.length > chroot.length && past.tree.has(each))) {
     root = path;
-    if (path === top || !(await isThere(target.client, `/${relativePath(chroot, path)}`, { signal: watch.signal }))) break;
+    if (path === top || !(await isThere(target.client, `/${relativePath(chroot, path)}`, { signal: watch.signal })))
+      break;
   }
   const work = {
-    kind: 'write', from: { kind: 'file', file: open.dir.files.path, below: relativePath('/', root), at },
-    connectionId: target.connectionId, path: `/${relativePath(chroot, root)}`, acl: true, ephemerals: false,
+    kind: 'write',
+    from: { kind: 'file', file: open.dir.files.path, below: relativePath('/', root), at },
+    connectionId: target.connectionId,
+    path: `/${relativePath(chroot, root)}`,
+    acl: true,
+    ephemerals: false,
   } as const;
-  if (wish.what === 'node') return { ...work, policy: 'overwrite', removeExtra: false, only: choicesOf(root, paths, wish.below) };
+  if (wish.what === 'node')
+    return { ...work, policy: 'overwrite', removeExtra: false, only: choicesOf(root, paths, wish.below) };
   const only = choicesOf(root, paths, false);
   // That tree has nothing but what was deleted and its ancestors. What was made again since is newer, and stays.
-  if (wish.deeds.onlyDeletions) return { ...work, policy: 'skip', removeExtra: false, only: [{ path: '', below: true }, ...only.filter(({ ifMissing }) => ifMissing).slice(0, DEEDS_NODES_MAX - 1)] };
-  if (only.length > DEEDS_NODES_MAX) throw new UsageError('TooManyNodes', `that session changed more than ${DEEDS_NODES_MAX} nodes: zooscope copy --undo-session takes any number`);
+  if (wish.deeds.onlyDeletions)
+    return {
+      ...work,
+      policy: 'skip',
+      removeExtra: false,
+      only: [{ path: '', below: true }, ...only.filter(({ ifMissing }) => ifMissing).slice(0, DEEDS_NODES_MAX - 1)],
+    };
+  if (only.length > DEEDS_NODES_MAX)
+    throw new UsageError(
+      'TooManyNodes',
+      `that session changed more than ${DEEDS_NODES_MAX} nodes: zooscope copy --undo-session takes any number`,
+    );
   return { ...work, policy: 'overwrite', removeExtra: true, only };
 }

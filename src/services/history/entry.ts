@@ -7,11 +7,24 @@ import { UsageError } from '../../model/errors.ts';
 import type { BeforeImage } from '../../transfer/api.ts';
 import type { Base64 } from '../../transfer/ports.ts';
 
-const Id = v.pipe(v.string(), v.regex(/^-?\d{1,20}$/), v.transform((text) => BigInt(text)));
+const Id = v.pipe(
+  v.string(),
+  v.regex(/^-?\d{1,20}$/),
+  v.transform((text) => BigInt(text)),
+);
 
 const StatLine = v.object({
-  czxid: Id, mzxid: Id, ctime: Id, mtime: Id, ephemeralOwner: Id, pzxid: Id,
-  version: v.number(), cversion: v.number(), aversion: v.number(), dataLength: v.number(), numChildren: v.number(),
+  czxid: Id,
+  mzxid: Id,
+  ctime: Id,
+  mtime: Id,
+  ephemeralOwner: Id,
+  pzxid: Id,
+  version: v.number(),
+  cversion: v.number(),
+  aversion: v.number(),
+  dataLength: v.number(),
+  numChildren: v.number(),
 });
 
 const EntryLine = v.object({
@@ -42,7 +55,12 @@ export interface KeptImage extends BeforeImage {
 /** One line, without its end. */
 export function entryLine(image: KeptImage, base64: Base64): string {
   const { stat, data, ttlMs, ...rest } = image;
-  const plain = Object.fromEntries(Object.entries(stat).map(([name, value]) => [name, typeof value === 'bigint' ? value.toString() : (value as number)]));
+  const plain = Object.fromEntries(
+    Object.entries(stat).map(([name, value]) => [
+      name,
+      typeof value === 'bigint' ? value.toString() : (value as number),
+    ]),
+  );
   const fields = JSON.stringify({
     ...rest,
     data: data === null ? null : base64.encode(data),

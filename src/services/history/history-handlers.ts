@@ -27,8 +27,14 @@ export function historyHandlers(parts: HistoryParts): HandlersOf<Names> {
   return {
     'history.list': async ({ profileId, path, below, from, count }) => {
       const all = await journal.operations();
-      const found = all.filter((operation) => (profileId === null || operation.profileId === profileId) && touches(operation, path, below));
-      return { operations: found.slice(from, from + count), total: found.length, bytesOnDisk: await journal.bytesOnDisk() };
+      const found = all.filter(
+        (operation) => (profileId === null || operation.profileId === profileId) && touches(operation, path, below),
+      );
+      return {
+        operations: found.slice(from, from + count),
+        total: found.length,
+        bytesOnDisk: await journal.bytesOnDisk(),
+      };
     },
     'history.entries': async ({ operationId, from, count }) => {
       const { operation, undone } = await journal.get(operationId);
@@ -46,7 +52,14 @@ export function historyHandlers(parts: HistoryParts): HandlersOf<Names> {
     'history.value': async ({ operationId, index }) => {
       for await (const { index: at, data, acl, aclMasked, kind, ttlMs, stat } of journal.entries(operationId)) {
         if (at !== index) continue;
-        return { data: plainData(data), acl: acl === null ? null : acl.map((entry) => ({ ...entry, id: { ...entry.id } })), aclMasked, kind, ttlMs, stat };
+        return {
+          data: plainData(data),
+          acl: acl === null ? null : acl.map((entry) => ({ ...entry, id: { ...entry.id } })),
+          aclMasked,
+          kind,
+          ttlMs,
+          stat,
+        };
       }
       throw new UsageError('UnknownOperation', `the operation has no entry ${index}`);
     },
@@ -69,7 +82,12 @@ export function touches(operation: HistoryOperation, path: string | null, below:
 
 async function undo(
   parts: HistoryParts,
-  { connectionId, operationId, indexes, conflicts }: { connectionId: string; operationId: string; indexes: number[] | null; conflicts: 'leave' | 'overwrite' },
+  {
+    connectionId,
+    operationId,
+    indexes,
+    conflicts,
+  }: { connectionId: string; operationId: string; indexes: number[] | null; conflicts: 'leave' | 'overwrite' },
 ): ReturnType<TransferService['startOwn']> {
   const { ports, connections, journal, transfers } = parts;
   const { operation } = await journal.get(operationId);

@@ -13,8 +13,17 @@ const UNREADABLE = 'unreadable';
 
 /** Stands in for a stat that is not known. No znode except the root has the czxid 0. */
 export const UNKNOWN_STAT: Stat = {
-  czxid: 0n, mzxid: 0n, ctime: 0n, mtime: 0n, ephemeralOwner: 0n, pzxid: 0n,
-  version: 0, cversion: 0, aversion: 0, dataLength: 0, numChildren: 0,
+  czxid: 0n,
+  mzxid: 0n,
+  ctime: 0n,
+  mtime: 0n,
+  ephemeralOwner: 0n,
+  pzxid: 0n,
+  version: 0,
+  cversion: 0,
+  aversion: 0,
+  dataLength: 0,
+  numChildren: 0,
 };
 
 /**

@@ -31,7 +31,10 @@ const INDEX_LINES_MIN = 1_000;
 type Operation = HistoryOperation;
 
 /** What an operation is begun with. */
-export type OperationFacts = Pick<Operation, 'ensemble' | 'profileId' | 'kind' | 'path' | 'below' | 'renamedTo' | 'job'>;
+export type OperationFacts = Pick<
+  Operation,
+  'ensemble' | 'profileId' | 'kind' | 'path' | 'below' | 'renamedTo' | 'job'
+>;
 
 const IndexLine = v.union([
   v.object({ op: HistoryOperation }),
@@ -79,7 +82,14 @@ export class Journal {
    */
   async begin(facts: OperationFacts): Promise<OperationWriter> {
     await this.#load();
-    return new OperationWriter(this, { ...facts, operationId: newId(this.#parts.random), atMs: this.#parts.clock.wallMs(), nodes: 0, bytes: 0, state: 'kept' });
+    return new OperationWriter(this, {
+      ...facts,
+      operationId: newId(this.#parts.random),
+      atMs: this.#parts.clock.wallMs(),
+      nodes: 0,
+      bytes: 0,
+      state: 'kept',
+    });
   }
 
   /** Newest first. */
@@ -172,7 +182,9 @@ export class Journal {
       await (nodes === 0 ? this.forget([operationId]) : this.#makeRoom());
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      this.#parts.logger.log('warn', 'the end of an operation could not be written to History', { reason: error.message });
+      this.#parts.logger.log('warn', 'the end of an operation could not be written to History', {
+        reason: error.message,
+      });
     }
   }
 
@@ -205,7 +217,8 @@ export class Journal {
       if (line === null) this.#parts.logger.log('warn', 'a line of the history index cannot be read');
       else this.#take(line);
     }
-    for (const [operationId, known] of this.#known) if (known.operation.state === 'kept') await this.#tryRecount(operationId, known);
+    for (const [operationId, known] of this.#known)
+      if (known.operation.state === 'kept') await this.#tryRecount(operationId, known);
   }
 
   /** One operation that cannot be read is no reason to keep nothing any more. */
@@ -276,7 +289,8 @@ export class Journal {
     } finally {
       this.#linesUnderWay--;
     }
-    if (this.#linesUnderWay === 0 && this.#indexLines > Math.max(INDEX_LINES_MIN, this.#known.size * INDEX_SLACK)) await this.#compact();
+    if (this.#linesUnderWay === 0 && this.#indexLines > Math.max(INDEX_LINES_MIN, this.#known.size * INDEX_SLACK))
+      await this.#compact();
   }
 
   async #compact(): Promise<void> {

@@ -28,15 +28,25 @@ export interface Kept {
    * @throws OtherNode; KeeperError NoNode, NoAuth; UsageError NotUndoable, FileFailed: in these cases nothing was
    *   sent; what the write throws
    */
-  whileKept<T>(connection: OpenConnection, path: string, change: Change, signal: CancelSignal, write: () => Promise<T>): Promise<T>;
+  whileKept<T>(
+    connection: OpenConnection,
+    path: string,
+    change: Change,
+    signal: CancelSignal,
+    write: () => Promise<T>,
+  ): Promise<T>;
 }
 
 /** Whether a write that failed may have taken effect: a refusal changed nothing; what was lost on the way may have. */
-export const mayHaveWritten = (error: unknown): boolean => !(error instanceof KeeperError || (error instanceof ZooError && error.retrySafe));
+export const mayHaveWritten = (error: unknown): boolean =>
+  !(error instanceof KeeperError || (error instanceof ZooError && error.retrySafe));
 
 /** Runs a write once what it changes is in the journal, which forgets it again when certainly nothing was written. */
 export async function whileRecorded<T>(
-  journal: Journal, about: Parameters<Journal['begin']>[0], keep: (operation: OpenOperation) => Promise<unknown>, write: () => Promise<T>,
+  journal: Journal,
+  about: Parameters<Journal['begin']>[0],
+  keep: (operation: OpenOperation) => Promise<unknown>,
+  write: () => Promise<T>,
 ): Promise<T> {
   const operation = await journal.begin(about);
   let undoable = false;

@@ -203,7 +203,10 @@ class UndoJob implements Job {
     const contentPending = plan.entries.some(({ stage }) => stage !== 'restoreAcl');
     await this.#undoEntries({ ...context, contentPending }, plan.entries);
     await this.#undoEntries(context, this.#deferredAcls);
-    await this.#undoEntries(context, plan.entries.filter((entry) => this.#retries.has(entry)));
+    await this.#undoEntries(
+      context,
+      plan.entries.filter((entry) => this.#retries.has(entry)),
+    );
   }
 
   /** Runs the entries in order, and those of one stage and depth concurrently. */

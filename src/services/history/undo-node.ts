@@ -18,7 +18,13 @@ import { toCreateImage } from './record-creates.ts';
 import type { RestoredCheck } from './restored-znodes.ts';
 import type { UndoRecorder } from './undo-recorder.ts';
 import {
-  decideUndo, isRestored, skipped, succeeded, type CurrentZnode, type UndoOutcome, type UndoRules,
+  decideUndo,
+  isRestored,
+  skipped,
+  succeeded,
+  type CurrentZnode,
+  type UndoOutcome,
+  type UndoRules,
 } from './undo-rules.ts';
 
 export interface UndoContext extends UndoRules {

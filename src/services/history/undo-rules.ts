@@ -116,9 +116,10 @@ function decideRecreation(rules: UndoRules, entry: KeptImage, current: CurrentZn
 function decideData(rules: UndoRules, entry: KeptImage, current: CurrentZnode): UndoDecision {
   const { data, stat } = current.image;
   if (equalData(data, entry.data)) return succeeded('same');
-  const isOwnWrite = entry.after === null
-    ? current.identity === 'same' && stat.version === entry.stat.version + 1
-    : current.identity !== 'other' && entry.after === dataPrint(rules.tools, data);
+  const isOwnWrite =
+    entry.after === null
+      ? current.identity === 'same' && stat.version === entry.stat.version + 1
+      : current.identity !== 'other' && entry.after === dataPrint(rules.tools, data);
   return isOwnWrite || rules.conflicts === 'overwrite' ? 'write' : skipped('changed');
 }
 
@@ -128,9 +129,10 @@ function decideAcl(rules: UndoRules, entry: KeptImage, current: CurrentZnode): U
   // The server masks an ACL only for a session that lacks ADMIN.
   if (acl === null || aclMasked) return NO_AUTH;
   if (sameAcls(acl, original)) return succeeded('same');
-  const isOwnWrite = entry.after === null
-    ? current.identity === 'same' && stat.aversion === entry.stat.aversion + 1
-    : current.identity !== 'other' && matchesAclPrint(rules.tools, entry.after, acl, rules.identities);
+  const isOwnWrite =
+    entry.after === null
+      ? current.identity === 'same' && stat.aversion === entry.stat.aversion + 1
+      : current.identity !== 'other' && matchesAclPrint(rules.tools, entry.after, acl, rules.identities);
   if (!isOwnWrite && rules.conflicts === 'leave') return skipped('changed');
   // A stricter ACL returns before the data and a wider one after it, so that neither value is exposed in between.
   const mustWait = widensAccess(acl, original) || blocksRestore(original, rules.identities);

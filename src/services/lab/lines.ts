@@ -37,7 +37,8 @@ export class Lines {
 
   /** Those of one party, or all. */
   heal(party?: string): void {
-    for (const [key, { a, b }] of this.#faults) if (party === undefined || a === party || b === party) this.#faults.delete(key);
+    for (const [key, { a, b }] of this.#faults)
+      if (party === undefined || a === party || b === party) this.#faults.delete(key);
     this.#changed();
   }
 }

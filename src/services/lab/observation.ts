@@ -26,7 +26,9 @@ export interface ObservationParts {
 function readEvent(line: string): LabEvent | null {
   try {
     const event = JSON.parse(line) as Partial<LabEvent> | null;
-    return typeof event?.at === 'number' && typeof event.server === 'number' && typeof event.kind === 'string' ? event as LabEvent : null;
+    return typeof event?.at === 'number' && typeof event.server === 'number' && typeof event.kind === 'string'
+      ? (event as LabEvent)
+      : null;
   } catch {
     // The last line of a server that was killed.
     return null;
@@ -35,7 +37,10 @@ function readEvent(line: string): LabEvent | null {
 
 function howItEnded({ failure }: LabServer): string {
   const { signal, code, cause } = failure?.reason?.params ?? {};
-  return [signal, code === undefined ? '' : `exit code ${code}`, cause].filter(Boolean).join(', ') || (failure?.message.split('\n')[0] ?? '');
+  return (
+    [signal, code === undefined ? '' : `exit code ${code}`, cause].filter(Boolean).join(', ') ||
+    (failure?.message.split('\n')[0] ?? '')
+  );
 }
 
 export class Observation {
@@ -87,13 +92,21 @@ export class Observation {
   /** Asks every server that runs; one that does not answer stays as it was seen. */
   async ask(): Promise<void> {
     this.#noticeCrashes();
-    await Promise.all(this.#parts.servers().filter(({ state }) => state === 'running').map((server) => this.#askOne(server).catch((error: unknown) => {
-      if (!(error instanceof ZooError)) throw error;
-    })));
+    await Promise.all(
+      this.#parts
+        .servers()
+        .filter(({ state }) => state === 'running')
+        .map((server) =>
+          this.#askOne(server).catch((error: unknown) => {
+            if (!(error instanceof ZooError)) throw error;
+          }),
+        ),
+    );
   }
 
   async #askOne({ id, clientPort: port }: LabServer): Promise<void> {
-    const ask = (word: string): Promise<string> => this.#parts.askServer({ host: '127.0.0.1', port }, word, { timeoutMs: ASK_WITHIN_MS });
+    const ask = (word: string): Promise<string> =>
+      this.#parts.askServer({ host: '127.0.0.1', port }, word, { timeoutMs: ASK_WITHIN_MS });
     const [srvr, cons] = await Promise.all([ask('srvr'), ask('cons')]);
     const { zxid = null, role: mode = null } = parseSrvr(srvr) ?? {};
     const before = this.#seen.get(id) ?? UNSEEN;
@@ -107,7 +120,9 @@ export class Observation {
 
   /** A server that crashes sends no event of it. */
   #noticeCrashes(): void {
-    for (const server of this.#parts.servers().filter(({ id, state }) => state === 'failed' && !this.#crashed.has(id))) {
+    for (const server of this.#parts
+      .servers()
+      .filter(({ id, state }) => state === 'failed' && !this.#crashed.has(id))) {
       this.#crashed.add(server.id);
       this.note({ kind: 'crashed', how: howItEnded(server) }, server.id);
     }

@@ -22,7 +22,10 @@ async function clearRoot(session: ZooKeeper, anew: boolean, signal: CancelSignal
   try {
     const root = await session.getData(WALKTHROUGH_ROOT, { signal }).catch(unlessMissing);
     if (root !== null && valueText(root.data) === MARK) await deleteAll(session, WALKTHROUGH_ROOT, signal);
-    else if (root !== null && anew) throw stepFailed(`walkthroughs write below ${WALKTHROUGH_ROOT}, and somebody else has made that node: rename it, or use another ensemble`);
+    else if (root !== null && anew)
+      throw stepFailed(
+        `walkthroughs write below ${WALKTHROUGH_ROOT}, and somebody else has made that node: rename it, or use another ensemble`,
+      );
     if (anew) await session.create(WALKTHROUGH_ROOT, encodeUtf8(MARK), { signal });
     return true;
   } catch (error) {
@@ -33,17 +36,31 @@ async function clearRoot(session: ZooKeeper, anew: boolean, signal: CancelSignal
 
 /** Heals, starts every server, and ends the lab's clients. @param walkthrough one begins @throws ZooError */
 export async function resetStage(stage: Stage, walkthrough: boolean, signal: CancelSignal): Promise<void> {
-  const { lines, seen, parts: { run } } = stage;
+  const {
+    lines,
+    seen,
+    parts: { run },
+  } = stage;
   if (lines.faulty.length > 0) seen.note({ kind: 'action', verb: 'heal', parties: [] });
   lines.heal();
   await stage.dismissGuest();
-  await Promise.all(seen.servers.filter(({ state }) => state !== 'running').map(({ id }) => {
-    seen.note({ kind: 'action', verb: 'start', parties: [String(id)] }, id);
-    return run.startServer(id);
-  }));
+  await Promise.all(
+    seen.servers
+      .filter(({ state }) => state !== 'running')
+      .map(({ id }) => {
+        seen.note({ kind: 'action', verb: 'start', parties: [String(id)] }, id);
+        return run.startServer(id);
+      }),
+  );
   await stage.settled(signal);
   await stage.dismiss();
   stage.names.clear();
   stage.beforeWalkthrough = walkthrough ? seen.servers.map(({ id }) => id) : null;
-  await stage.withSession((session) => stage.until(() => clearRoot(session, walkthrough, signal), () => `not all serve: ${stage.standing}`, signal));
+  await stage.withSession((session) =>
+    stage.until(
+      () => clearRoot(session, walkthrough, signal),
+      () => `not all serve: ${stage.standing}`,
+      signal,
+    ),
+  );
 }

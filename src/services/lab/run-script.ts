@@ -23,7 +23,9 @@ export interface StepResult {
 type RunForm = Exclude<FormName, 'servers' | 'observers' | 'engine' | 'tick'>;
 
 const STEPS: Readonly<Record<RunForm, RunStep>> = {
-  ...FAULT_STEPS, ...ACTOR_STEPS, ...EXPECT_STEPS,
+  ...FAULT_STEPS,
+  ...ACTOR_STEPS,
+  ...EXPECT_STEPS,
   wait: ({ ms }, { stage, signal }) => pause(stage.parts.ports.clock, ms ?? 0, signal).then(() => undefined),
 };
 
@@ -32,14 +34,28 @@ const STEPS: Readonly<Record<RunForm, RunStep>> = {
  *
  * @throws UsageError BadLabScript before anything runs; CancelledError
  */
-export async function* runScript(stage: Stage, steps: readonly Step[], signal: CancelSignal): AsyncGenerator<StepResult> {
-  const { ports: { clock }, startProgram } = stage.parts;
+export async function* runScript(
+  stage: Stage,
+  steps: readonly Step[],
+  signal: CancelSignal,
+): AsyncGenerator<StepResult> {
+  const {
+    ports: { clock },
+    startProgram,
+  } = stage.parts;
   const program = steps.find(({ command }) => command.length > 0);
-  if (program !== undefined && startProgram === undefined) throw badScript([{ ...program, why: 'programs are started by “zooscope lab run”, not from the window' }]);
+  if (program !== undefined && startProgram === undefined)
+    throw badScript([{ ...program, why: 'programs are started by “zooscope lab run”, not from the window' }]);
   for (const step of steps.filter(({ form }) => !HEAD_FORMS.includes(form))) {
     throwIfCancelled(signal);
     const beganMs = clock.monotonicMs();
-    const result = (ok: boolean, note = ''): StepResult => ({ line: step.line, text: step.text, ok, ms: Math.round(clock.monotonicMs() - beganMs), note });
+    const result = (ok: boolean, note = ''): StepResult => ({
+      line: step.line,
+      text: step.text,
+      ok,
+      ms: Math.round(clock.monotonicMs() - beganMs),
+      note,
+    });
     stage.doing = step.text;
     try {
       yield result(true, await STEPS[step.form as RunForm](step, { stage, signal, steps }));

@@ -42,7 +42,8 @@ export class StageClient {
     this.#say = say;
     session.watchEvents.on(({ type, path }) => path === null || say(`${eventName(type)} ${path}`));
     session.stateChanges.on(({ state, previous }) => {
-      if (state !== previous && state !== 'closed') say(state === 'connecting' ? 'Disconnected' : state === 'expired' ? 'Expired' : 'SyncConnected');
+      if (state !== previous && state !== 'closed')
+        say(state === 'connecting' ? 'Disconnected' : state === 'expired' ? 'Expired' : 'SyncConnected');
     });
   }
 
@@ -76,12 +77,14 @@ export class StageClient {
     if (verb === 'ls') return `[${[...(await session.getChildren(path, options)).children].sort().join(', ')}]`;
     if (verb === 'exists') return String((await session.exists(path, options)).stat !== null);
     if (verb === 'take') return this.#take(path, signal);
-    if (verb === 'create') return `OK ${(await session.create(path, data, { signal, mode: modeOf(flags) })).path.slice(path.length)}`.trimEnd();
+    if (verb === 'create')
+      return `OK ${(await session.create(path, data, { signal, mode: modeOf(flags) })).path.slice(path.length)}`.trimEnd();
     if (verb === 'set') await session.setData(path, data, -1, options);
     else if (verb === 'delete') await session.delete(path, -1, options);
     else if (verb === 'sync') await session.sync(path, options);
     else if (verb === 'watch') await session.addWatch(path, AddWatchMode.PERSISTENT, WATCHER, options);
-    else if (verb === 'lock') this.#locks.set(path, await takeLock({ client: session, random: this.#random }, path, { signal }));
+    else if (verb === 'lock')
+      this.#locks.set(path, await takeLock({ client: session, random: this.#random }, path, { signal }));
     else await this.#unlock(path);
     return 'OK';
   }

@@ -57,4 +57,8 @@ export interface Program {
 }
 
 /** @param onLine for each line that it prints @throws UsageError when it cannot be started */
-export type StartProgram = (argv: readonly string[], connectString: string, onLine: (line: string) => void) => Promise<Program>;
+export type StartProgram = (
+  argv: readonly string[],
+  connectString: string,
+  onLine: (line: string) => void,
+) => Promise<Program>;

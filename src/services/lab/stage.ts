@@ -27,8 +27,15 @@ const LOOK_MS = 40;
 const ASK_MS = 400;
 const GOODBYE_MS = 2_000;
 const STANDING = {
-  leader: 'leads', follower: 'follows', observer: 'observes', looking: 'looks for a leader',
-  stopped: 'is stopped', starting: 'is starting', paused: 'is paused', killed: 'is killed', failed: 'has crashed',
+  leader: 'leads',
+  follower: 'follows',
+  observer: 'observes',
+  looking: 'looks for a leader',
+  stopped: 'is stopped',
+  starting: 'is starting',
+  paused: 'is paused',
+  killed: 'is killed',
+  failed: 'has crashed',
 };
 
 export interface StageParts extends ClientParts {
@@ -78,7 +85,13 @@ export class Stage {
     this.#openedAt = now();
     this.#network = machine.openNetwork();
     this.lines = new Lines(() => this.#network.changed());
-    this.seen = new Observation({ servers: () => run.shown().servers, streams: () => engine() === 'embedded', askServer, lines: this.lines, now });
+    this.seen = new Observation({
+      servers: () => run.shown().servers,
+      streams: () => engine() === 'embedded',
+      askServer,
+      lines: this.lines,
+      now,
+    });
     void this.#keepAsking();
   }
 
@@ -86,11 +99,22 @@ export class Stage {
     const clients = [...this.actors].flatMap(([name, { client, ports }]) => {
       if (client === undefined || !client.session.state.startsWith('connect')) return [];
       const { state, server } = client.session;
-      return [{ name, waits: client.waits, server: [...ports].find(([, { port }]) => state === 'connected' && port === server?.port)?.[0] ?? null }];
+      return [
+        {
+          name,
+          waits: client.waits,
+          server: [...ports].find(([, { port }]) => state === 'connected' && port === server?.port)?.[0] ?? null,
+        },
+      ];
     });
     return {
-      openedAt: this.#openedAt, servers: this.seen.servers, lines: this.lines.faulty, clients, doing: this.doing,
-      sessions: Object.fromEntries(this.sessions), names: Object.fromEntries(this.names),
+      openedAt: this.#openedAt,
+      servers: this.seen.servers,
+      lines: this.lines.faulty,
+      clients,
+      doing: this.doing,
+      sessions: Object.fromEntries(this.sessions),
+      names: Object.fromEntries(this.names),
     };
   }
 
@@ -100,17 +124,21 @@ export class Stage {
 
   /** `server 1 is killed, server 2 follows, server 3 leads` */
   get standing(): string {
-    return this.seen.servers.map(({ id, state, role }) => `server ${id} ${STANDING[state === 'running' ? role : state]}`).join(', ');
+    return this.seen.servers
+      .map(({ id, state, role }) => `server ${id} ${STANDING[state === 'running' ? role : state]}`)
+      .join(', ');
   }
 
   /** What a server that is about to start is to be told. */
   async portsFor(id: number): Promise<{ readonly proxy: number; readonly events: number }> {
     this.seen.forget(id);
     this.#peerPorts = await this.parts.machine.peerPorts(this.parts.dir);
-    const proxy = this.#proxies.get(id) ?? await this.#network.socks((port) => {
-      const to = this.#peerPorts.get(port);
-      return to === undefined ? null : { port, fault: () => this.lines.between(String(id), String(to)) };
-    });
+    const proxy =
+      this.#proxies.get(id) ??
+      (await this.#network.socks((port) => {
+        const to = this.#peerPorts.get(port);
+        return to === undefined ? null : { port, fault: () => this.lines.between(String(id), String(to)) };
+      }));
     this.#proxies.set(id, proxy);
     this.#eventPort ??= this.#network.events((line) => this.seen.hear(line));
     return { proxy: proxy.port, events: (await this.#eventPort).port };
@@ -119,11 +147,19 @@ export class Stage {
   /** A port through which an actor reaches a server. */
   lineTo(name: string, { id, clientPort }: StageServer): Promise<ForwardedPort> {
     const fault = () => this.lines.between(name, String(id));
-    return this.#network.forward(() => ({ port: this.seen.servers.find((each) => each.id === id)?.clientPort ?? clientPort, fault }));
+    return this.#network.forward(() => ({
+      port: this.seen.servers.find((each) => each.id === id)?.clientPort ?? clientPort,
+      fault,
+    }));
   }
 
   /** Looks until there is something. @param why says what is so instead @throws UsageError LabStepFailed; CancelledError */
-  async until<T>(look: () => T | undefined | false | Promise<T | false>, why: () => string, signal: CancelSignal, withinMs: number | null = null): Promise<T> {
+  async until<T>(
+    look: () => T | undefined | false | Promise<T | false>,
+    why: () => string,
+    signal: CancelSignal,
+    withinMs: number | null = null,
+  ): Promise<T> {
     const { clock } = this.parts.ports;
     const ms = withinMs ?? WITHIN_MS;
     for (const endMs = clock.monotonicMs() + ms; ; await pause(clock, LOOK_MS, signal)) {
@@ -141,7 +177,9 @@ export class Stage {
     if (ROLE_WORDS.includes(who)) {
       const pick = (): StageServer | undefined => {
         const all = this.seen.servers.filter(({ id, role }) => role === who && !except.includes(String(id)));
-        return who === 'leader' ? this.leader : all.find(({ id }) => ![...this.names.values()].includes(id)) ?? all[0];
+        return who === 'leader'
+          ? this.leader
+          : (all.find(({ id }) => ![...this.names.values()].includes(id)) ?? all[0]);
       };
       return this.until(pick, () => `no server is ${who}: ${this.standing}`, signal);
     }
@@ -153,14 +191,26 @@ export class Stage {
   /** Waits until one leads and every server that runs serves. */
   async settled(signal: CancelSignal): Promise<void> {
     const roles = (): string[] => this.seen.servers.filter(({ state }) => state === 'running').map(({ role }) => role);
-    await this.until(() => !roles().includes('looking') && roles().filter((role) => role === 'leader').length === 1, () => `not all serve: ${this.standing}`, signal, 2 * WITHIN_MS);
+    await this.until(
+      () => !roles().includes('looking') && roles().filter((role) => role === 'leader').length === 1,
+      () => `not all serve: ${this.standing}`,
+      signal,
+      2 * WITHIN_MS,
+    );
   }
 
   /** Work with a session that goes past the proxy. */
   async withSession<T>(work: (session: ZooKeeper) => Promise<T>): Promise<T> {
-    const { leader, seen: { servers } } = this;
-    const cutOff = ({ id }: StageServer): boolean => this.lines.faulty.some(({ a, b }) => a === String(id) || b === String(id));
-    const session = localClient(this.parts, (leader === undefined || cutOff(leader) ? servers : [leader]).map(({ clientPort }) => clientPort));
+    const {
+      leader,
+      seen: { servers },
+    } = this;
+    const cutOff = ({ id }: StageServer): boolean =>
+      this.lines.faulty.some(({ a, b }) => a === String(id) || b === String(id));
+    const session = localClient(
+      this.parts,
+      (leader === undefined || cutOff(leader) ? servers : [leader]).map(({ clientPort }) => clientPort),
+    );
     try {
       return await work(session);
     } finally {
@@ -176,14 +226,16 @@ export class Stage {
 
   /** Ends actors; all, unless they are named. */
   async dismiss(names: readonly string[] = [...this.actors.keys()]): Promise<void> {
-    await Promise.all(names.map(async (name) => {
-      const actor = this.actors.get(name);
-      this.actors.delete(name);
-      this.lines.heal(name);
-      actor?.program?.signal('kill');
-      if (actor?.client !== undefined) await this.goodbye(actor.client.session);
-      for (const port of actor?.ports.values() ?? []) port.close();
-    }));
+    await Promise.all(
+      names.map(async (name) => {
+        const actor = this.actors.get(name);
+        this.actors.delete(name);
+        this.lines.heal(name);
+        actor?.program?.signal('kill');
+        if (actor?.client !== undefined) await this.goodbye(actor.client.session);
+        for (const port of actor?.ports.values() ?? []) port.close();
+      }),
+    );
   }
 
   /** Stops a server and deletes its files. */
@@ -217,13 +269,27 @@ export class Stage {
   async #serverOf(name: string, signal: CancelSignal): Promise<StageServer> {
     const actor = this.actors.get(name);
     if (actor === undefined) throw stepFailed(`${name} is no client and no program`);
-    const used = (): StageServer[] => this.seen.servers.filter(({ id, state }) => (state === 'running' || state === 'paused') && actor.ports.get(id)?.inUse() === true);
-    const why = (): string => (used().length > 1 ? `${name} is connected to several servers: ${used().map(({ id }) => id).join(', ')}` : `${name} is connected to no server: ${this.standing}`);
+    const used = (): StageServer[] =>
+      this.seen.servers.filter(
+        ({ id, state }) => (state === 'running' || state === 'paused') && actor.ports.get(id)?.inUse() === true,
+      );
+    const why = (): string =>
+      used().length > 1
+        ? `${name} is connected to several servers: ${used()
+            .map(({ id }) => id)
+            .join(', ')}`
+        : `${name} is connected to no server: ${this.standing}`;
     return this.until(() => used().length === 1 && used()[0], why, signal);
   }
 
   async #keepAsking(): Promise<void> {
     const { signal } = this.#over;
-    while (await pause(this.parts.ports.clock, ASK_MS, signal).then(() => true, () => false)) await this.seen.ask();
+    while (
+      await pause(this.parts.ports.clock, ASK_MS, signal).then(
+        () => true,
+        () => false,
+      )
+    )
+      await this.seen.ask();
   }
 }

@@ -51,10 +51,14 @@ export class Stages {
     'stage.read': ({ labId, after }) => {
       const stage = this.#open.get(labId);
       const step = this.#steps.get(labId);
-      return stage === undefined ? null : { state: { ...stage.state, ...(step && { step }) }, events: stage.seen.after(after) };
+      return stage === undefined
+        ? null
+        : { state: { ...stage.state, ...(step && { step }) }, events: stage.seen.after(after) };
     },
-    'stage.run': ({ labId, script }, { signal }) => this.#inTurn(labId, signal, (within) => this.#run(labId, script, within)),
-    'stage.reset': ({ labId, walkthrough }, { signal }) => this.#inTurn(labId, signal, (within) => this.#reset(labId, walkthrough, within)),
+    'stage.run': ({ labId, script }, { signal }) =>
+      this.#inTurn(labId, signal, (within) => this.#run(labId, script, within)),
+    'stage.reset': ({ labId, walkthrough }, { signal }) =>
+      this.#inTurn(labId, signal, (within) => this.#reset(labId, walkthrough, within)),
   };
 
   constructor(keeper: StageKeeper) {
@@ -73,7 +77,7 @@ export class Stages {
 
   /** Ends its scripts and stops its servers. @returns whether there was a stage */
   async close(labId: string): Promise<boolean> {
-    const work = [...this.#work.get(labId) ?? []];
+    const work = [...(this.#work.get(labId) ?? [])];
     for (const [, cancel] of work) cancel();
     await Promise.allSettled(work.map(([done]) => done));
     const stage = this.#open.get(labId);
@@ -86,7 +90,8 @@ export class Stages {
   async #begin(labId: string): Promise<void> {
     if (this.has(labId)) return;
     const parts = await this.#keeper.partsOf(labId);
-    if (parts.run.shown().servers.length < 2) throw stepFailed('a server alone has nobody to talk to: make a local ensemble of three');
+    if (parts.run.shown().servers.length < 2)
+      throw stepFailed('a server alone has nobody to talk to: make a local ensemble of three');
     await this.#keeper.stop(labId);
     this.#open.set(labId, new Stage(parts));
     await this.#keeper.start(labId);
@@ -101,7 +106,8 @@ export class Stages {
       forgetNames(stage, steps);
       this.#steps.set(labId, { n, all });
       for await (const { ok, line, text, note } of runScript(stage, steps, signal)) {
-        if (!ok) throw stepFailed(steps.length > 1 ? `line ${line}: “${text}”: ${note}` : `the step “${text}”: ${note}`);
+        if (!ok)
+          throw stepFailed(steps.length > 1 ? `line ${line}: “${text}”: ${note}` : `the step “${text}”: ${note}`);
         this.#steps.set(labId, { n: Math.min(all, ++n), all });
       }
     } finally {
@@ -125,7 +131,10 @@ export class Stages {
     const waiting = this.#work.get(labId) ?? new Map<Promise<unknown>, () => void>();
     const source = createCancel(signal);
     const done = Promise.allSettled(waiting.keys()).then(() => work(source.signal));
-    this.#work.set(labId, waiting.set(done, () => source.cancel()));
+    this.#work.set(
+      labId,
+      waiting.set(done, () => source.cancel()),
+    );
     try {
       await done;
       return null;

@@ -41,7 +41,7 @@ export class Transcript {
     for (const [text, count] of this.#earlier) {
       const has = (said: Said): boolean => said.text.includes(text);
       this.#earlier.set(text, count + gone.filter(has).length);
-      const found = [...this.#gone.get(text) ?? [], ...gone.slice(this.#switched).filter(has)];
+      const found = [...(this.#gone.get(text) ?? []), ...gone.slice(this.#switched).filter(has)];
       this.#gone.set(text, [...found.slice(0, 1), ...found.slice(-1)]);
     }
     this.#heard = Math.max(0, this.#heard - LINES_KEPT);

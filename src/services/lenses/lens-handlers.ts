@@ -29,17 +29,34 @@ export interface LensParts {
 }
 
 /** Every request goes through the connection's own session, and stands in its log. */
-export function lensHandlers({ ports, askServer, askAdmin, connections, sources, tell }: LensParts): HandlersOf<'lenses.find' | 'lenses.read' | 'lenses.explain'> {
+export function lensHandlers({
+  ports,
+  askServer,
+  askAdmin,
+  connections,
+  sources,
+  tell,
+}: LensParts): HandlersOf<'lenses.find' | 'lenses.read' | 'lenses.explain'> {
   /** As it was loaded last: opening a node does not read the folder. */
   let shelf: Promise<Shelf> | undefined;
   const reload = (): Promise<Shelf> => (shelf = loadLenses(ports.lensFolder));
 
-  async function readerOf(connectionId: string, bound: Bound, signal: CancelSignal, onRequest?: () => void): Promise<Reader> {
+  async function readerOf(
+    connectionId: string,
+    bound: Bound,
+    signal: CancelSignal,
+    onRequest?: () => void,
+  ): Promise<Reader> {
     const source = sources.get(connectionId);
     const connection = connections.find(connectionId);
     const isPartial = sources.files.find(connectionId)?.dataDir?.shown.precision === 'partial';
-    if (connection === undefined) return new Reader({ ...await fileForLenses(source, signal), isPartial }, bound, onRequest);
-    return new Reader(ensembleForLenses(nodesOfSource(source, signal), askingOf(connection, askServer, ports.clock, askAdmin), signal), bound, onRequest);
+    if (connection === undefined)
+      return new Reader({ ...(await fileForLenses(source, signal)), isPartial }, bound, onRequest);
+    return new Reader(
+      ensembleForLenses(nodesOfSource(source, signal), askingOf(connection, askServer, ports.clock, askAdmin), signal),
+      bound,
+      onRequest,
+    );
   }
 
   return {
@@ -52,8 +69,12 @@ export function lensHandlers({ ports, askServer, askAdmin, connections, sources,
 
     async 'lenses.read'({ connectionId, lens: id, root, all }, { signal }) {
       const lens = (await reload()).lenses.find((each) => each.id === id);
-      const progress = createThrottle(ports.clock, PROGRESS_INTERVAL_MS, () => tell('lenses.progress', { connectionId, lens: id, root, requests: reader.requests }));
-      const reader: Reader = await readerOf(connectionId, all ? BOUNDS.all : BOUNDS.first, signal, () => progress.request());
+      const progress = createThrottle(ports.clock, PROGRESS_INTERVAL_MS, () =>
+        tell('lenses.progress', { connectionId, lens: id, root, requests: reader.requests }),
+      );
+      const reader: Reader = await readerOf(connectionId, all ? BOUNDS.all : BOUNDS.first, signal, () =>
+        progress.request(),
+      );
       return lens === undefined ? null : readProduct(reader, lens, root).finally(() => progress.stop());
     },
 

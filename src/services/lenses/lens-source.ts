@@ -20,22 +20,36 @@ const reads = (nodes: Nodes): Pick<LensSource, 'stat' | 'names' | 'read'> => ({
 });
 
 /** Its servers are asked where sessions are. */
-export const ensembleForLenses = (nodes: Nodes, asking: Asking, signal: CancelSignal): LensSource =>
-  ({ ...reads(nodes), signal, hasEphemerals: true, atMs: asking.clock.wallMs(), owners: async (sessions) => (await findSessions(asking, sessions, signal)).at });
+export const ensembleForLenses = (nodes: Nodes, asking: Asking, signal: CancelSignal): LensSource => ({
+  ...reads(nodes),
+  signal,
+  hasEphemerals: true,
+  atMs: asking.clock.wallMs(),
+  owners: async (sessions) => (await findSessions(asking, sessions, signal)).at,
+});
 
 /** A data directory at one moment. */
 export const pastForLenses = ({ tree, atMs, precision }: PastTree, signal: CancelSignal): LensSource => ({
-  signal, atMs, hasEphemerals: true, isPartial: precision === 'partial', owners: () => Promise.resolve(new Map()),
+  signal,
+  atMs,
+  hasEphemerals: true,
+  isPartial: precision === 'partial',
+  owners: () => Promise.resolve(new Map()),
   stat: (path) => Promise.resolve(tree.stat(path) ?? null),
   names: (path) => Promise.resolve(tree.children(path) ?? []),
   read(path) {
     const stat = tree.stat(path);
-    return stat === undefined ? Promise.reject(new KeeperError(ErrorCode.NoNode, path)) : Promise.resolve({ stat, data: tree.node(path)?.data ?? null });
+    return stat === undefined
+      ? Promise.reject(new KeeperError(ErrorCode.NoNode, path))
+      : Promise.resolve({ stat, data: tree.node(path)?.data ?? null });
   },
 });
 
 /** Ages count from the moment that the file shows. */
 export const fileForLenses = async (source: Source, signal: CancelSignal): Promise<LensSource> => ({
-  ...reads(nodesOfSource(source, signal)), signal, hasEphemerals: source.lacksEphemerals !== true,
-  atMs: (await source.stat('/', signal))?.read.atMs ?? 0, owners: () => Promise.resolve(new Map()),
+  ...reads(nodesOfSource(source, signal)),
+  signal,
+  hasEphemerals: source.lacksEphemerals !== true,
+  atMs: (await source.stat('/', signal))?.read.atMs ?? 0,
+  owners: () => Promise.resolve(new Map()),
 });

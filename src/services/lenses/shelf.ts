@@ -26,8 +26,12 @@ export async function loadLenses(folder: LensFolder | undefined): Promise<Shelf>
     const id = entry.file.replace(/\.jsonc?$/i, '').toLowerCase();
     const parsed = 'text' in entry ? parseLensFile(entry.text) : entry.problem;
     if (typeof parsed === 'string') problems.push({ file: entry.file, problem: parsed });
-    else if (lenses.some((lens) => lens.id === id)) problems.push({ file: entry.file, problem: `there is a lens called ${id} already: rename the file` });
+    else if (lenses.some((lens) => lens.id === id))
+      problems.push({ file: entry.file, problem: `there is a lens called ${id} already: rename the file` });
     else lenses.push(ownLens(id, parsed));
   }
-  return { lenses, own: { folder: folder?.path ?? '', names: lenses.slice(BUILT_IN.length).map(({ name }) => name), problems } };
+  return {
+    lenses,
+    own: { folder: folder?.path ?? '', names: lenses.slice(BUILT_IN.length).map(({ name }) => name), problems },
+  };
 }

@@ -6,7 +6,11 @@ import type { LocalServerExit } from '../ports.ts';
 import { logCause } from './log-cause.ts';
 
 /** @param started whether it served before */
-export function endReason(id: number, { code, signal, logTail }: LocalServerExit, started: boolean): { readonly text: string; readonly reason: Reason } {
+export function endReason(
+  id: number,
+  { code, signal, logTail }: LocalServerExit,
+  started: boolean,
+): { readonly text: string; readonly reason: Reason } {
   const known = signal === null ? `exit code ${code ?? ''}` : `signal ${signal}`;
   const how = signal === null && code === null ? 'how is not known' : known;
   const text = `${started ? 'the server ended' : `server ${id} did not start: it ended`} (${how}). The end of its log:\n${logTail}`;

@@ -214,11 +214,17 @@ export class EnsembleRun {
   }
 
   async #read(): Promise<void> {
-    const { ports: { localServers }, askServer, dir, how } = this.#parts;
+    const {
+      ports: { localServers },
+      askServer,
+      dir,
+      how,
+    } = this.#parts;
     const changed = (member: LocalMember, was: LabServer['role']): void => this.#memberChanged(member, was);
     for (const place of await localServers.read(dir)) {
       const known = this.#members.get(place.id);
-      if (known === undefined) this.#members.set(place.id, new LocalMember({ localServers, askServer, dir, how, changed }, place));
+      if (known === undefined)
+        this.#members.set(place.id, new LocalMember({ localServers, askServer, dir, how, changed }, place));
       else known.placeAt(place.clientPort);
     }
   }
@@ -284,7 +290,11 @@ export class EnsembleRun {
     const { written, serving } = await firstWrite(this.#parts, () => this.look(), { withinMs, signal });
     if (written) return;
     const seconds = withinMs / 1_000;
-    throw new UsageError('LocalServerFailed', `no write succeeded within ${seconds} s; ${serving} of the servers serve`, reason('noWrite', { seconds, serving }));
+    throw new UsageError(
+      'LocalServerFailed',
+      `no write succeeded within ${seconds} s; ${serving} of the servers serve`,
+      reason('noWrite', { seconds, serving }),
+    );
   }
 
   /** Ends what was started. @returns the error to throw */
@@ -293,10 +303,14 @@ export class EnsembleRun {
     const wasStopped = this.#stopping;
     // A server that ended while it was waited for has told why; that says more than that the waiting ended.
     const said = error instanceof CancelledError ? started.find(({ failure }) => failure !== null)?.failure : undefined;
-    await Promise.all(started.filter(({ state }) => wasStopped || state === 'running').map((member) => member.end('stopped')));
+    await Promise.all(
+      started.filter(({ state }) => wasStopped || state === 'running').map((member) => member.end('stopped')),
+    );
     if (wasStopped) return stoppedMeanwhile();
     this.#failure = said ?? toFailure(error);
-    return error instanceof CancelledError ? new UsageError('LocalServerFailed', this.#failure.message, this.#failure.reason ?? null) : error;
+    return error instanceof CancelledError
+      ? new UsageError('LocalServerFailed', this.#failure.message, this.#failure.reason ?? null)
+      : error;
   }
 }
 

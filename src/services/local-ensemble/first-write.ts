@@ -34,11 +34,14 @@ export interface FirstWrite {
 }
 
 /** `127.0.0.1:20001,127.0.0.1:20002` */
-export const localConnectString = (clientPorts: readonly number[]): string => clientPorts.map((port) => `127.0.0.1:${port}`).join(',');
+export const localConnectString = (clientPorts: readonly number[]): string =>
+  clientPorts.map((port) => `127.0.0.1:${port}`).join(',');
 
 /** A session on servers of this machine. */
 export function localClient({ ports, openClient }: ClientParts, clientPorts: readonly number[]): ZooKeeper {
-  return openClient(clientOptionsOf(ports, { ...PROFILE_DEFAULTS, connectString: localConnectString(clientPorts) }, []));
+  return openClient(
+    clientOptionsOf(ports, { ...PROFILE_DEFAULTS, connectString: localConnectString(clientPorts) }, []),
+  );
 }
 
 /**
@@ -48,11 +51,13 @@ export function localClient({ ports, openClient }: ClientParts, clientPorts: rea
  * @throws CancelledError
  */
 export async function firstWrite(
-  parts: ClientParts, serving: () => Promise<readonly number[]>, { withinMs, signal, servers = 0 }: FirstWriteOptions,
+  parts: ClientParts,
+  serving: () => Promise<readonly number[]>,
+  { withinMs, signal, servers = 0 }: FirstWriteOptions,
 ): Promise<FirstWrite> {
   const { clock } = parts.ports;
   let deadlineMs = clock.monotonicMs() + withinMs;
-  for (let written = false; ; ) {
+  for (let written = false; ;) {
     throwIfCancelled(signal);
     const clientPorts = await serving();
     if (!written && clientPorts.length > 0 && (await commits(parts, clientPorts, signal))) {
@@ -69,11 +74,17 @@ export async function firstWrite(
 async function commits(parts: ClientParts, clientPorts: readonly number[], signal: CancelSignal): Promise<boolean> {
   const client = localClient(parts, clientPorts);
   try {
-    return await withTimeout(parts.ports.clock, ATTEMPT_WITHIN_MS, signal, async (within) => {
-      await client.ready({ signal: within });
-      await client.multi([{ type: CHECK, request: { path: '/', version: -1 } }], { signal: within });
-      return true;
-    }, false);
+    return await withTimeout(
+      parts.ports.clock,
+      ATTEMPT_WITHIN_MS,
+      signal,
+      async (within) => {
+        await client.ready({ signal: within });
+        await client.multi([{ type: CHECK, request: { path: '/', version: -1 } }], { signal: within });
+        return true;
+      },
+      false,
+    );
   } catch (error) {
     throwIfCancelled(signal);
     // A refusal is committed as well: the root may belong to somebody.

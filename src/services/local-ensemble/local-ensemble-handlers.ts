@@ -9,7 +9,10 @@ type ServerRef = { readonly labId: string; readonly serverId: number };
 
 /** They answer with the state afterwards. */
 export function localEnsembleHandlers(lab: LocalEnsembles): HandlersOf<LabCommand> {
-  const server = (action: ServerAction) => ({ labId, serverId }: ServerRef) => lab.serverDo(action, labId, serverId);
+  const server =
+    (action: ServerAction) =>
+    ({ labId, serverId }: ServerRef) =>
+      lab.serverDo(action, labId, serverId);
   return {
     ...lab.stageHandlers,
     'lab.list': () => lab.list(),

@@ -7,7 +7,14 @@
 import * as v from 'valibot';
 import { Emitter, type Event } from '../../base/emitter.ts';
 import { onCancel, type CancelSignal } from '../../base/signal.ts';
-import { LAB_ENGINES, type ApacheFound, type EngineName, type Lab, type LabFiles, type LabOptions } from '../../contract/local-ensemble.ts';
+import {
+  LAB_ENGINES,
+  type ApacheFound,
+  type EngineName,
+  type Lab,
+  type LabFiles,
+  type LabOptions,
+} from '../../contract/local-ensemble.ts';
 import { UsageError } from '../../model/errors.ts';
 import { openDocument, type StoredDocument } from '../app/documents.ts';
 import type { Notices } from '../app/notices.ts';
@@ -44,7 +51,8 @@ const StoredLabs = v.object({ servers: v.array(StoredEnsemble) });
 type StoredEnsemble = v.InferOutput<typeof StoredEnsemble>;
 
 /** As the methods of EnsembleRun are called. */
-export type ServerAction = 'startServer' | 'stopServer' | 'killServer' | 'restartServer' | 'pauseServer' | 'resumeServer';
+export type ServerAction =
+  'startServer' | 'stopServer' | 'killServer' | 'restartServer' | 'pauseServer' | 'resumeServer';
 
 export interface LocalEnsembles {
   list(): Promise<Lab[]>;
@@ -111,7 +119,8 @@ class Labs implements LocalEnsembles {
   });
   readonly stageHandlers = this.#stages.handlers;
   readonly isOnStage = (labId: string): boolean => this.#stages.has(labId);
-  readonly isStopped = (labId: string): boolean => [...this.#known].some(({ stored, run }) => stored.labId === labId && run.state === 'stopped');
+  readonly isStopped = (labId: string): boolean =>
+    [...this.#known].some(({ stored, run }) => stored.labId === labId && run.state === 'stopped');
 
   constructor(parts: LabParts) {
     this.#parts = parts;
@@ -125,13 +134,16 @@ class Labs implements LocalEnsembles {
   }
 
   async list(): Promise<Lab[]> {
-    return Promise.all((await this.#document.get()).servers.map(async (stored) => this.#shown(await this.#hold(stored))));
+    return Promise.all(
+      (await this.#document.get()).servers.map(async (stored) => this.#shown(await this.#hold(stored))),
+    );
   }
 
   async create(options: LabOptions, seed?: (dir: string) => Promise<void>): Promise<Lab> {
     const { ports } = this.#parts;
     const { name, servers: voters, observers, clientPort, engine, stays, sampleTree } = options;
-    if (voters === 1 && observers > 0) throw new UsageError('BadOptions', 'observers need at least two servers to observe');
+    if (voters === 1 && observers > 0)
+      throw new UsageError('BadOptions', 'observers need at least two servers to observe');
     const { servers } = await this.#document.get();
     checkRoom(servers);
     const zookeeper = await this.#checkedEngine(engine, options.zookeeper);
@@ -142,7 +154,15 @@ class Labs implements LocalEnsembles {
       throw error;
     });
     const stored = await this.#keep({
-      labId, name: name ?? freeName(servers, voters), dir, profileId: '', engine, zookeeper, stays, ownPorts: clientPort !== null, clients: sampleTree,
+      labId,
+      name: name ?? freeName(servers, voters),
+      dir,
+      profileId: '',
+      engine,
+      zookeeper,
+      stays,
+      ownPorts: clientPort !== null,
+      clients: sampleTree,
     });
     const held = await this.#hold(stored);
     return this.#start(held, sampleTree ? (signal) => this.#fillIn(held.run, signal) : null);
@@ -150,11 +170,17 @@ class Labs implements LocalEnsembles {
 
   /** Writes down what was made; when that cannot be, nothing of it is left. @returns with its profile @throws UsageError StoreFailed, TooManyLabs */
   async #keep(made: StoredEnsemble): Promise<StoredEnsemble> {
-    const { ports: { localServers }, profiles } = this.#parts;
+    const {
+      ports: { localServers },
+      profiles,
+    } = this.#parts;
     let stored = made;
     try {
       const places = await localServers.read(made.dir);
-      stored = { ...made, profileId: await keepProfile(profiles, made, localConnectString(places.map(({ clientPort }) => clientPort))) };
+      stored = {
+        ...made,
+        profileId: await keepProfile(profiles, made, localConnectString(places.map(({ clientPort }) => clientPort))),
+      };
       await this.#document.update(({ servers }) => {
         // Others may have been made meanwhile.
         checkRoom(servers);
@@ -162,7 +188,10 @@ class Labs implements LocalEnsembles {
       });
       return stored;
     } catch (error) {
-      await Promise.allSettled([localServers.remove(made.dir), ...(stored.profileId === '' ? [] : [profiles.remove(stored.profileId)])]);
+      await Promise.allSettled([
+        localServers.remove(made.dir),
+        ...(stored.profileId === '' ? [] : [profiles.remove(stored.profileId)]),
+      ]);
       throw error;
     }
   }
@@ -211,7 +240,11 @@ class Labs implements LocalEnsembles {
   async remove(labId: string, typedName: string): Promise<void> {
     const { ports, profiles, tell, closeConnections } = this.#parts;
     const held = await this.#find(labId);
-    const { stored: { name, profileId, dir }, run, clients } = held;
+    const {
+      stored: { name, profileId, dir },
+      run,
+      clients,
+    } = held;
     if (typedName !== name) throw new UsageError('NameMismatch', `the name is “${name}”, and another was typed`);
     await closeConnections(profileId);
     await clients.stop();
@@ -237,13 +270,17 @@ class Labs implements LocalEnsembles {
   async stopAll(): Promise<void> {
     this.#poll.stop();
     // Servers that are to stay cannot stay behind the lab's proxy.
-    await Promise.allSettled([...this.#known].map(async ({ stored, run }) => {
-      const ran = run.isActive;
-      if (await this.#stages.close(stored.labId) && ran && stored.stays) await run.start();
-    }));
+    await Promise.allSettled(
+      [...this.#known].map(async ({ stored, run }) => {
+        const ran = run.isActive;
+        if ((await this.#stages.close(stored.labId)) && ran && stored.stays) await run.start();
+      }),
+    );
     const active = [...this.#known].filter(({ run }) => run.isActive);
     const { app, localServers } = this.#parts.ports;
-    await Promise.all(active.map((held) => (held.stored.stays && app.serversMayStay ? this.#leave(held) : this.#stop(held))));
+    await Promise.all(
+      active.map((held) => (held.stored.stays && app.serversMayStay ? this.#leave(held) : this.#stop(held))),
+    );
     await localServers.close();
   }
 
@@ -284,7 +321,11 @@ class Labs implements LocalEnsembles {
     if (present !== undefined) return present;
     const { ports, openClient, askServer } = this.#parts;
     const run = new EnsembleRun({
-      ports, openClient, askServer, dir: stored.dir, changed: (moved) => this.#changed(held, moved),
+      ports,
+      openClient,
+      askServer,
+      dir: stored.dir,
+      changed: (moved) => this.#changed(held, moved),
       how: () => ({ ...howOf(held.stored), ...this.#stages.how(stored.labId) }),
     });
     const held: Held = { stored, run, clients: new SampleLife(ports.startSampleClients) };
@@ -315,7 +356,10 @@ class Labs implements LocalEnsembles {
   }
 
   async #followMembers(held: Held): Promise<void> {
-    const { stored: { profileId }, run: { connectString } } = held;
+    const {
+      stored: { profileId },
+      run: { connectString },
+    } = held;
     if (connectString !== null) this.#parts.membersChanged(profileId, connectString);
     await this.#followPorts(held);
     this.moved.emit(profileId);
@@ -323,7 +367,10 @@ class Labs implements LocalEnsembles {
 
   /** A port that somebody else had is another one now. */
   async #followPorts(held: Held): Promise<void> {
-    const { stored, run: { connectString } } = held;
+    const {
+      stored,
+      run: { connectString },
+    } = held;
     if (connectString === null) return;
     const profileId = await keepProfile(this.#parts.profiles, stored, connectString);
     if (stored.profileId !== profileId) await this.#store(held, { profileId });
@@ -331,7 +378,9 @@ class Labs implements LocalEnsembles {
 
   async #store(held: Held, change: Partial<StoredEnsemble>): Promise<void> {
     const { labId } = held.stored;
-    await this.#document.update(({ servers }) => ({ servers: servers.map((server) => (server.labId === labId ? { ...server, ...change } : server)) }));
+    await this.#document.update(({ servers }) => ({
+      servers: servers.map((server) => (server.labId === labId ? { ...server, ...change } : server)),
+    }));
     held.stored = { ...held.stored, ...change };
   }
 
@@ -348,7 +397,8 @@ class Labs implements LocalEnsembles {
   async #checkedEngine(engine: EngineName, folder: string | null): Promise<string | null> {
     if (engine === 'embedded') return null;
     const { java, javaLooked, zookeeper, zookeeperLooked } = await this.findApache(folder);
-    if (zookeeper === null) throw new UsageError('NoZooKeeper', `Apache ZooKeeper was not found: ${zookeeperLooked.join('; ')}`);
+    if (zookeeper === null)
+      throw new UsageError('NoZooKeeper', `Apache ZooKeeper was not found: ${zookeeperLooked.join('; ')}`);
     if (java === null) throw new UsageError('NoJava', `Java was not found: ${javaLooked.join('; ')}`);
     return folder;
   }
@@ -387,5 +437,8 @@ function freeName(labs: readonly StoredEnsemble[], voters: number): string {
 
 function checkRoom(servers: readonly StoredEnsemble[]): void {
   if (servers.length < LABS_MAX) return;
-  throw new UsageError('TooManyLabs', `there are ${servers.length} local ensembles already: delete one of them`, { key: 'reason.limit.ensembles', params: { most: LABS_MAX } });
+  throw new UsageError('TooManyLabs', `there are ${servers.length} local ensembles already: delete one of them`, {
+    key: 'reason.limit.ensembles',
+    params: { most: LABS_MAX },
+  });
 }

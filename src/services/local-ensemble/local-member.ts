@@ -7,7 +7,14 @@ import type { Lab, LabServer } from '../../contract/local-ensemble.ts';
 import { UsageError, ZooError } from '../../model/errors.ts';
 import { parseSrvr } from '../cluster/parse-srvr.ts';
 import { makeFailure, toFailure } from '../failure.ts';
-import type { AskServer, LocalServerExit, LocalServerPlace, LocalServerProcess, LocalServers, LocalServerStart } from '../ports.ts';
+import type {
+  AskServer,
+  LocalServerExit,
+  LocalServerPlace,
+  LocalServerProcess,
+  LocalServers,
+  LocalServerStart,
+} from '../ports.ts';
 import { endReason } from './end-reason.ts';
 
 const ASK_WITHIN_MS = 1_000;
@@ -63,8 +70,13 @@ export class LocalMember {
 
   shown(): LabServer {
     return {
-      id: this.id, observer: this.observer, state: this.#state, pid: this.#process?.pid ?? null, clientPort: this.#clientPort,
-      ...this.#said, failure: this.#failure,
+      id: this.id,
+      observer: this.observer,
+      state: this.#state,
+      pid: this.#process?.pid ?? null,
+      clientPort: this.#clientPort,
+      ...this.#said,
+      failure: this.#failure,
     };
   }
 
@@ -146,7 +158,9 @@ export class LocalMember {
 
   async #answer(port: number): Promise<Said> {
     try {
-      const report = parseSrvr(await this.#parts.askServer({ host: '127.0.0.1', port }, 'srvr', { timeoutMs: ASK_WITHIN_MS }));
+      const report = parseSrvr(
+        await this.#parts.askServer({ host: '127.0.0.1', port }, 'srvr', { timeoutMs: ASK_WITHIN_MS }),
+      );
       return report === null ? NOTHING : { role: report.role, zxid: report.zxid };
     } catch (error) {
       if (error instanceof ZooError) return NOTHING;

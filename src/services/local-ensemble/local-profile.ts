@@ -16,10 +16,22 @@ export interface LabOwner {
  * @param servers the connect string, without a chroot
  * @returns its id
  */
-export async function keepProfile(profiles: ProfilesService, { labId, name, profileId }: LabOwner, servers: string): Promise<string> {
+export async function keepProfile(
+  profiles: ProfilesService,
+  { labId, name, profileId }: LabOwner,
+  servers: string,
+): Promise<string> {
   const present: Profile | undefined = (await profiles.list()).find(({ id }) => id === profileId);
   if (present === undefined) {
-    const draft = { ...PROFILE_DEFAULTS, id: null, name, colour: 'grey', environment: 'local', auth: [], connectString: servers } as const;
+    const draft = {
+      ...PROFILE_DEFAULTS,
+      id: null,
+      name,
+      colour: 'grey',
+      environment: 'local',
+      auth: [],
+      connectString: servers,
+    } as const;
     return (await profiles.save({ ...draft, auth: [] }, labId)).id;
   }
   const connectString = `${servers}${parseConnectString(present.connectString).chroot}`;

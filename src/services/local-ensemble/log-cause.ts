@@ -11,7 +11,10 @@ const OWN = /^zooscope: (?!(?:info|debug): )/;
  * @returns one line without its full stop, cut when it is long; null when none looks like a reason
  */
 export function logCause(logTail: string): string | null {
-  const lines = logTail.split('\n').map((line) => line.trim()).filter((line) => line !== '' && !JVM_REFRAIN.test(line));
+  const lines = logTail
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && !JVM_REFRAIN.test(line));
   const last = (pattern: RegExp): string | undefined => lines.filter((line) => pattern.test(line)).at(-1);
   const own = last(OWN)?.replace(OWN, '');
   const java = last(/^Caused by: /) ?? last(/^([\w$]+\.)+[\w$]*(Exception|Error)\b/) ?? last(/ ERROR |\bError\b/);

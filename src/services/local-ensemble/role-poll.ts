@@ -76,15 +76,21 @@ class Poll implements RolePoll {
     if (this.#stopped || this.#round) return;
     const active = this.#all().filter(({ isActive }) => isActive);
     if (active.length === 0) return;
-    const isQuick = this.#clock.monotonicMs() - this.#movedMs < UNSETTLED_MS && active.some(({ isUnsettled }) => isUnsettled);
-    if (isQuick || this.#callers.size > 0) this.#timer = this.#clock.after(isQuick ? QUICK_MS : WATCHED_MS, () => void this.#ask());
+    const isQuick =
+      this.#clock.monotonicMs() - this.#movedMs < UNSETTLED_MS && active.some(({ isUnsettled }) => isUnsettled);
+    if (isQuick || this.#callers.size > 0)
+      this.#timer = this.#clock.after(isQuick ? QUICK_MS : WATCHED_MS, () => void this.#ask());
   }
 
   async #ask(): Promise<void> {
     this.#timer = null;
     this.#round = true;
     try {
-      await Promise.all(this.#all().filter(({ isActive }) => isActive).map((each) => each.look()));
+      await Promise.all(
+        this.#all()
+          .filter(({ isActive }) => isActive)
+          .map((each) => each.look()),
+      );
     } finally {
       this.#round = false;
       this.#plan();

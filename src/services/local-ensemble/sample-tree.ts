@@ -116,7 +116,8 @@ export async function writeSampleTree(client: ZooKeeper, nodes: readonly SampleN
 
 /** @throws UsageError BadSampleTree when it should be of several kinds at once */
 function modeOf({ path, sequential, container, ttlSeconds }: Node): CreateMode {
-  if ([sequential, container, ttlSeconds !== undefined].filter(Boolean).length > 1) throw bad(`${path}: a node is of one kind`);
+  if ([sequential, container, ttlSeconds !== undefined].filter(Boolean).length > 1)
+    throw bad(`${path}: a node is of one kind`);
   if (container) return CreateMode.CONTAINER;
   if (ttlSeconds !== undefined) return CreateMode.PERSISTENT_WITH_TTL;
   return sequential ? CreateMode.PERSISTENT_SEQUENTIAL : CreateMode.PERSISTENT;

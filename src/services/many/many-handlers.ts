@@ -22,7 +22,13 @@ export interface ManyParts {
   readonly identityParts: IdentityParts;
 }
 
-export const manyHandlers = ({ ports, connections, sources, journal, identityParts }: ManyParts): HandlersOf<'many.read' | 'many.writeValues' | 'many.writeAcl'> => ({
+export const manyHandlers = ({
+  ports,
+  connections,
+  sources,
+  journal,
+  identityParts,
+}: ManyParts): HandlersOf<'many.read' | 'many.writeValues' | 'many.writeAcl'> => ({
   async 'many.read'({ connectionId, paths, part }, { signal }) {
     const source = sources.get(connectionId);
     let bytes = 0;
@@ -35,18 +41,28 @@ export const manyHandlers = ({ ports, connections, sources, journal, identityPar
       }
       const value = bytes > MANY_BYTES_MAX ? null : await source.read(path, false, signal);
       bytes += value?.data?.length ?? 0;
-      return value === null || bytes > MANY_BYTES_MAX ? { kind: 'beyond', path } : { kind: part, path, stat: value.stat, data: value.data };
+      return value === null || bytes > MANY_BYTES_MAX
+        ? { kind: 'beyond', path }
+        : { kind: part, path, stat: value.stat, data: value.data };
     };
-    const nodes = await mapPooled(paths, AT_ONCE_MAX, signal, (path) => read(path).catch((error: unknown): OneOfMany => {
-      if (!isAnswer(error, 'NoNode', 'NoAuth')) throw error;
-      return { kind: error.code === 'NoNode' ? 'gone' : 'denied', path };
-    }));
+    const nodes = await mapPooled(paths, AT_ONCE_MAX, signal, (path) =>
+      read(path).catch((error: unknown): OneOfMany => {
+        if (!isAnswer(error, 'NoNode', 'NoAuth')) throw error;
+        return { kind: error.code === 'NoNode' ? 'gone' : 'denied', path };
+      }),
+    );
     return { nodes, identities };
   },
   'many.writeValues': ({ connectionId, changes }, { signal }) =>
-    writeValues({ connection: connections.get(connectionId), journal, tools: ports.transfer.tools, clock: ports.clock }, changes, signal),
+    writeValues(
+      { connection: connections.get(connectionId), journal, tools: ports.transfer.tools, clock: ports.clock },
+      changes,
+      signal,
+    ),
   'many.writeAcl': (params, { signal }) =>
     writeAcls(connections.get(params.connectionId), journal, params, signal, {
-      identityParts, tools: ports.transfer.tools, clock: ports.clock,
+      identityParts,
+      tools: ports.transfer.tools,
+      clock: ports.clock,
     }),
 });

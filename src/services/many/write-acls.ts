@@ -108,7 +108,10 @@ async function writeBatch(context: WriteContext, targets: readonly Target[]): Pr
   const images = await mapPooled(targets, MAX_CONCURRENCY, signal, ({ path }) => {
     return imageOf(client, path, 'setAcl', signal);
   });
-  await operation.keep(images.filter((image) => image !== null), context.aclHash);
+  await operation.keep(
+    images.filter((image) => image !== null),
+    context.aclHash,
+  );
 
   // The tasks do not throw, so that every request has settled before the operation ends.
   const fatalErrors: unknown[] = [];

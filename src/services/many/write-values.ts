@@ -47,25 +47,51 @@ const NODES_MAX = 500;
  *
  * @throws only if nothing was written: UsageError FileFailed (the journal), KeeperError, or a transient error
  */
-export async function writeValues(parts: WriteParts, changes: readonly ValueChange[], signal: CancelSignal): Promise<ValuesOutcome> {
+export async function writeValues(
+  parts: WriteParts,
+  changes: readonly ValueChange[],
+  signal: CancelSignal,
+): Promise<ValuesOutcome> {
   const { connection, journal, tools } = parts;
   const top = topOf(changes.map(({ path }) => path));
-  const images = await mapPooled(changes, READS_AT_ONCE_MAX, signal, async ({ path, data }): Promise<BeforeImage | null> => {
-    const node = await readWhole(connection.client, path, signal);
-    return node && { path, action: 'setData', ...node, after: dataPrint(tools, data) };
-  });
+  const images = await mapPooled(
+    changes,
+    READS_AT_ONCE_MAX,
+    signal,
+    async ({ path, data }): Promise<BeforeImage | null> => {
+      const node = await readWhole(connection.client, path, signal);
+      return node && { path, action: 'setData', ...node, after: dataPrint(tools, data) };
+    },
+  );
   const changed = changes.filter((change, index) => !isAsShown(change, images[index] ?? null));
   if (changed.length > 0) return { written: 0, path: top, changed: await asTheyAre(connection, changed, signal) };
 
   const { profile } = connection;
   const below = changes.every(({ path }) => path !== top) ? { below: true as const } : {};
-  const operation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'setData', path: top, ...below });
+  const operation = await journal.begin({
+    ensemble: profile.name,
+    profileId: profile.id,
+    kind: 'setData',
+    path: top,
+    ...below,
+  });
   const run = new WriteRun(connection, operation, parts.clock);
   try {
-    for (const some of inTransactions(changes.map((change, index) => ({ change, image: images[index] as BeforeImage })), Math.min(BYTES_MAX, profile.juteMaxBuffer / 2))) {
+    for (const some of inTransactions(
+      changes.map((change, index) => ({ change, image: images[index] as BeforeImage })),
+      Math.min(BYTES_MAX, profile.juteMaxBuffer / 2),
+    )) {
       if (!(await run.write(some, signal))) {
-        const late = await asTheyAre(connection, some.map(({ change }) => change), signal);
-        return { written: run.written, path: top, changed: late.filter(({ current }, index) => !isAsShown(some[index]?.change as ValueChange, current)) };
+        const late = await asTheyAre(
+          connection,
+          some.map(({ change }) => change),
+          signal,
+        );
+        return {
+          written: run.written,
+          path: top,
+          changed: late.filter(({ current }, index) => !isAsShown(some[index]?.change as ValueChange, current)),
+        };
       }
     }
     return { written: run.written, path: top, changed: [] };
@@ -139,7 +165,8 @@ class WriteRun {
           throw error;
         });
         return judgeWrite({ czxid, version, data }, current);
-      }));
+      }),
+    );
     if (verdicts === null) return null;
     if (verdicts.includes('unchanged') || verdicts.includes('superseded')) return false;
     return verdicts.includes('applied') ? true : null;
@@ -147,10 +174,16 @@ class WriteRun {
 }
 
 function isAsShown({ version, shown }: ValueChange, node: Pick<BeforeImage, 'stat'> | null): boolean {
-  return node !== null && node.stat.version === version && node.stat.czxid === shown.czxid && node.stat.ctime === shown.ctime;
+  return (
+    node !== null && node.stat.version === version && node.stat.czxid === shown.czxid && node.stat.ctime === shown.ctime
+  );
 }
 
-function asTheyAre(connection: OpenConnection, changes: readonly ValueChange[], signal: CancelSignal): Promise<ValuesOutcome['changed']> {
+function asTheyAre(
+  connection: OpenConnection,
+  changes: readonly ValueChange[],
+  signal: CancelSignal,
+): Promise<ValuesOutcome['changed']> {
   return mapPooled(changes, READS_AT_ONCE_MAX, signal, async ({ path }) => {
     try {
       return { path, current: await readNode(connection, path, false, signal) };

@@ -40,26 +40,33 @@ export class DeliveryProbe {
     const session = this.#sessions.get(server) ?? this.#target().openSession(address);
     this.#sessions.set(server, session);
     const work = async (own: CancelSignal): Promise<ProbeResult> => this.#writeAndWait(await session, parent, own);
-    const result = await withTimeout(this.#target().asking.clock, TIMEOUT_MS, signal, work, FAILED).catch((error: unknown): ProbeResult => {
-      if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
-      if (isAnswer(error, 'NoNode')) return { kind: 'refused', reason: `${parent} does not exist` };
-      const isRefusal = error.kind === 'answer' || error instanceof AuthFailedError;
-      return isRefusal ? { kind: 'refused', reason: `${error.code}, ${parent}` } : FAILED;
-    });
+    const result = await withTimeout(this.#target().asking.clock, TIMEOUT_MS, signal, work, FAILED).catch(
+      (error: unknown): ProbeResult => {
+        if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
+        if (isAnswer(error, 'NoNode')) return { kind: 'refused', reason: `${parent} does not exist` };
+        const isRefusal = error.kind === 'answer' || error instanceof AuthFailedError;
+        return isRefusal ? { kind: 'refused', reason: `${error.code}, ${parent}` } : FAILED;
+      },
+    );
     if (result.kind === 'failed') await this.#end(server);
     return result;
   }
 
   /** Ends the sessions on all servers but these, and with them their nodes. */
   async keepOnly(servers: readonly string[]): Promise<void> {
-    await Promise.all([...this.#sessions.keys()].filter((server) => !servers.includes(server)).map((server) => this.#end(server)));
+    await Promise.all(
+      [...this.#sessions.keys()].filter((server) => !servers.includes(server)).map((server) => this.#end(server)),
+    );
   }
 
   async #end(server: string): Promise<void> {
     const session = this.#sessions.get(server);
     this.#sessions.delete(server);
     // One that could not be opened has failed its run.
-    await session?.then((client) => client.close(), () => undefined);
+    await session?.then(
+      (client) => client.close(),
+      () => undefined,
+    );
   }
 
   async #writeAndWait(client: ZooKeeper, parent: string, signal: CancelSignal): Promise<ProbeResult> {
@@ -68,7 +75,8 @@ export class DeliveryProbe {
     const path = joinPath(parent, PROBE_PREFIX + formatId(client.sessionId));
     let notify = (): void => undefined;
     const notified = new Promise<void>((resolve) => (notify = resolve));
-    const watch = (): Promise<unknown> => client.getData(path, { signal, watch: ({ type }) => type === EventType.NodeDataChanged && notify() });
+    const watch = (): Promise<unknown> =>
+      client.getData(path, { signal, watch: ({ type }) => type === EventType.NodeDataChanged && notify() });
     await watch().catch(async (error: unknown) => {
       if (!isAnswer(error, 'NoNode')) throw error;
       await client.create(path, EMPTY, { mode: CreateMode.EPHEMERAL, acl: ACL, signal });

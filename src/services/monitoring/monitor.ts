@@ -51,7 +51,9 @@ export class Monitor {
   /** Servers that allow neither `mntr` nor have an AdminServer to be reached. */
   get withoutFigures(): string[] {
     const servers = this.#last?.status.servers ?? [];
-    return servers.filter((status) => status.refused.length > 0 && Number.isNaN(figureOf(status, 'watch_count'))).map(({ server }) => server);
+    return servers
+      .filter((status) => status.refused.length > 0 && Number.isNaN(figureOf(status, 'watch_count')))
+      .map(({ server }) => server);
   }
 
   /** They count from the next round; the probe's nodes are gone when this ends. */
@@ -64,18 +66,32 @@ export class Monitor {
   async take(round: ClusterStatus): Promise<Outcome> {
     const { asking, packetBytesMax, inLab = false, stopped = false } = this.#target();
     const side = this.#side;
-    for (const each of round.servers) if (hasRestarted(each, this.#last?.status.servers ?? [])) asking.refused.delete(each.server);
+    for (const each of round.servers)
+      if (hasRestarted(each, this.#last?.status.servers ?? [])) asking.refused.delete(each.server);
     const status = await withAdminFigures(asking, round, this.#cancel.signal);
     throwIfCancelled(this.#cancel.signal);
     const health = judgeHealth(factsOfRound(status, undefined));
     const serving = status.servers.filter(({ reach }) => reach === 'up').map(({ server }) => server);
-    const { sample, events } = this.#sampler.take({ status, health, packetBytesMax, beside: new Map(serving.map((server) => [server, side.valuesOf(server)])) });
-    const recent = [...(this.#last?.recent ?? []).filter(({ atMs }) => !inLab && Math.abs(sample.atMs - atMs) < WINDOW_MS), sample];
+    const { sample, events } = this.#sampler.take({
+      status,
+      health,
+      packetBytesMax,
+      beside: new Map(serving.map((server) => [server, side.valuesOf(server)])),
+    });
+    const recent = [
+      ...(this.#last?.recent ?? []).filter(({ atMs }) => !inLab && Math.abs(sample.atMs - atMs) < WINDOW_MS),
+      sample,
+    ];
     const probes = new Map([...side.probes].filter(([server]) => serving.includes(server)));
     const evidence = { status, health, sample, recent, probes, paths: side.paths, busiest: side.busiest };
     this.#last = evidence;
     const { changes, news } = stopped ? this.alarms.endAll(sample.atMs) : this.alarms.judge(this.#rules, evidence);
-    for (const { state, atMs, alarm: { code, tone, servers, facts, paths } } of changes) events.push({ kind: state, atMs, finding: { code, tone, servers, facts, paths } });
+    for (const {
+      state,
+      atMs,
+      alarm: { code, tone, servers, facts, paths },
+    } of changes)
+      events.push({ kind: state, atMs, finding: { code, tone, servers, facts, paths } });
     side.begin(this.#rules, status, sample);
     return { evidence, events, news };
   }

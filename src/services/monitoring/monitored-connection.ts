@@ -54,15 +54,27 @@ export class MonitoredConnection implements RoundReader {
       else this.#troubles.set(`to ${id}`, { part: 'delivery', reason });
       this.changed();
     });
-    this.loaded = after.then(() => Promise.all([this.#loadRules().catch(this.#noting('rules')), this.stored.load().catch(this.#noting('history'))]));
+    this.loaded = after.then(() =>
+      Promise.all([this.#loadRules().catch(this.#noting('rules')), this.stored.load().catch(this.#noting('history'))]),
+    );
   }
 
   state(): MonitorState {
-    const { alarms: { firing, pending }, last, rules, withoutFigures } = this.monitor;
+    const {
+      alarms: { firing, pending },
+      last,
+      rules,
+      withoutFigures,
+    } = this.monitor;
     return {
-      connectionId: this.#parts.connectionId, atMs: last?.sample.atMs ?? null, alarms: firing, pending, withoutFigures,
+      connectionId: this.#parts.connectionId,
+      atMs: last?.sample.atMs ?? null,
+      alarms: firing,
+      pending,
+      withoutFigures,
       quietSinceMs: last === null || firing.length > 0 ? null : this.stored.timeline.quietSinceMs(),
-      rules: formatRules(rules, false), troubles: [...this.#troubles.values()],
+      rules: formatRules(rules, false),
+      troubles: [...this.#troubles.values()],
     };
   }
 
@@ -82,7 +94,9 @@ export class MonitoredConnection implements RoundReader {
     try {
       await this.loaded;
       const { evidence, events, news } = await this.monitor.take(status);
-      void this.stored.add(evidence.sample, events).then((written) => written && this.#troubles.delete('history'), this.#noting('history'));
+      void this.stored
+        .add(evidence.sample, events)
+        .then((written) => written && this.#troubles.delete('history'), this.#noting('history'));
       this.changed();
       for (const each of news) {
         tell('monitoring.news', { connectionId, desktop: this.monitor.rules.desktop, news: each });
@@ -99,7 +113,8 @@ export class MonitoredConnection implements RoundReader {
   async saveRules(rules: Rules): Promise<void> {
     const { folder, key, clock } = this.#parts;
     // Lines that were not understood may be those of a newer release.
-    if (this.#troubles.has('rules')) await folder.log(`${key}.rules-${clock.wallMs()}.bad`).replace(await this.#ruleLines());
+    if (this.#troubles.has('rules'))
+      await folder.log(`${key}.rules-${clock.wallMs()}.bad`).replace(await this.#ruleLines());
     await folder.log(`${key}.rules`).replace(formatRules(rules, false).trimEnd().split('\n'));
     for (const name of this.#troubles.keys()) if (name !== 'history') this.#troubles.delete(name);
     await this.monitor.setRules(rules);
@@ -118,7 +133,10 @@ export class MonitoredConnection implements RoundReader {
   }
 
   async #loadRules(): Promise<void> {
-    const { rules, problems: [problem] } = parseRules((await this.#ruleLines()).join('\n'));
+    const {
+      rules,
+      problems: [problem],
+    } = parseRules((await this.#ruleLines()).join('\n'));
     await this.monitor.setRules(rules);
     if (problem !== undefined) this.#noting('rules')(problemText(problem));
   }

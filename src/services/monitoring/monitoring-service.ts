@@ -38,7 +38,10 @@ export interface MonitoringParts {
 const keyOf = (profileId: string): string => `c${profileId.replace(/[^A-Za-z0-9]/g, '-')}`;
 
 function readRules(text: string): Rules {
-  const { rules, problems: [problem] } = parseRules(text);
+  const {
+    rules,
+    problems: [problem],
+  } = parseRules(text);
   if (problem !== undefined) throw new UsageError('InvalidParams', `the rules, ${problemText(problem)}`);
   return rules;
 }
@@ -66,19 +69,36 @@ export class MonitoringService {
 
   readonly handlers: HandlersOf<keyof typeof monitoringCommands> = {
     'monitoring.state': async ({ connectionId }) => (await this.#get(connectionId)).state(),
-    'monitoring.span': async ({ connectionId, fromMs, toMs, pointsMax }) => (await this.#get(connectionId)).stored.timeline.span(fromMs, toMs, pointsMax),
-    'monitoring.saveRules': async ({ connectionId, rules }) => (await this.#get(connectionId)).saveRules(readRules(rules)).then(() => null),
+    'monitoring.span': async ({ connectionId, fromMs, toMs, pointsMax }) =>
+      (await this.#get(connectionId)).stored.timeline.span(fromMs, toMs, pointsMax),
+    'monitoring.saveRules': async ({ connectionId, rules }) =>
+      (await this.#get(connectionId)).saveRules(readRules(rules)).then(() => null),
     'monitoring.check': async ({ connectionId }, { signal }) => {
       const { connections, cluster } = this.#parts;
       const { rules } = (await this.#get(connectionId)).monitor;
       const connection = connections.get(connectionId);
       const target = this.#targetOf(connection, new Map());
-      return runCheckup({ target, rules, round: () => cluster.status(connectionId), requests: () => connection.requests.totals.requests }, signal);
+      return runCheckup(
+        {
+          target,
+          rules,
+          round: () => cluster.status(connectionId),
+          requests: () => connection.requests.totals.requests,
+        },
+        signal,
+      );
     },
     'monitoring.testDelivery': ({ connectionId, rules }) => {
-      const { ports: { monitoring, clock }, connections } = this.#parts;
+      const {
+        ports: { monitoring, clock },
+        connections,
+      } = this.#parts;
       if (monitoring === undefined) throw notMonitored(connectionId);
-      return testReceivers(receiversOf(readRules(rules), monitoring.messenger), connections.get(connectionId).profile.name, clock.wallMs());
+      return testReceivers(
+        receiversOf(readRules(rules), monitoring.messenger),
+        connections.get(connectionId).profile.name,
+        clock.wallMs(),
+      );
     },
     'monitoring.silence': async ({ connectionId, key, forMs }) => {
       const monitored = await this.#get(connectionId);
@@ -103,15 +123,27 @@ export class MonitoringService {
   }
 
   #begin(connectionId: string): void {
-    const { ports: { monitoring, clock, logger }, connections, cluster, tell } = this.#parts;
+    const {
+      ports: { monitoring, clock, logger },
+      connections,
+      cluster,
+      tell,
+    } = this.#parts;
     const connection = connections.find(connectionId);
     if (monitoring === undefined || connection === undefined || this.#monitored.has(connectionId)) return;
     const refused: Asking['refused'] = new Map();
     const target = (): MonitorTarget => {
       const labId = connection.profile.labId ?? '';
-      return { ...this.#targetOf(connection, refused), inLab: this.#parts.isOnStage(labId), stopped: this.#parts.isStopped(labId) };
+      return {
+        ...this.#targetOf(connection, refused),
+        inLab: this.#parts.isOnStage(labId),
+        stopped: this.#parts.isStopped(labId),
+      };
     };
-    const monitored = new MonitoredConnection({ ...monitoring, connectionId, key: keyOf(connection.profile.id), target, clock, logger, tell }, this.#closing);
+    const monitored = new MonitoredConnection(
+      { ...monitoring, connectionId, key: keyOf(connection.profile.id), target, clock, logger, tell },
+      this.#closing,
+    );
     this.#monitored.set(connectionId, monitored);
     cluster.monitor(connectionId, monitored);
   }
@@ -133,18 +165,27 @@ export class MonitoringService {
     if (state !== 'running') this.#runningJobs.delete(jobId);
     if (state !== 'running' || dryRun || work.kind === 'compare' || this.#runningJobs.has(jobId)) return;
     this.#runningJobs.add(jobId);
-    this.#monitored.get(work.connectionId)?.stored.addEvent({ kind: 'job', atMs: this.#parts.ports.clock.wallMs(), job: kindOfWork(work) });
+    this.#monitored
+      .get(work.connectionId)
+      ?.stored.addEvent({ kind: 'job', atMs: this.#parts.ports.clock.wallMs(), job: kindOfWork(work) });
   }
 
   #targetOf(connection: OpenConnection, refused: Asking['refused']): MonitorTarget {
     const { ports, askServer, askAdmin, openClient } = this.#parts;
     const { client, profile, transport, credentials, waySettings } = connection;
     return {
-      name: profile.name, client, readOnly: profile.readOnly, packetBytesMax: profile.juteMaxBuffer,
+      name: profile.name,
+      client,
+      readOnly: profile.readOnly,
+      packetBytesMax: profile.juteMaxBuffer,
       asking: { ...askingOf(connection, askServer, ports.clock, askAdmin), refused },
       openSession(server) {
         const connectString = formatConnectString({ servers: [server], chroot: client.chroot });
-        const options = clientOptionsOf({ ...ports, transport }, { ...profile, connectString, canBeReadOnly: false }, credentials);
+        const options = clientOptionsOf(
+          { ...ports, transport },
+          { ...profile, connectString, canBeReadOnly: false },
+          credentials,
+        );
         const session = openClient({ ...options, sasl: saslLoginOf(ports, waySettings) });
         session.requests.on((record) => connection.logRequest(record));
         return Promise.resolve(session);
@@ -153,4 +194,5 @@ export class MonitoringService {
   }
 }
 
-const notMonitored = (connectionId: string): UsageError => new UsageError('UnknownConnection', `no connection ${connectionId} is monitored`);
+const notMonitored = (connectionId: string): UsageError =>
+  new UsageError('UnknownConnection', `no connection ${connectionId} is monitored`);

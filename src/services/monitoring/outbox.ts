@@ -20,10 +20,32 @@ export function messageOf(ensemble: string, { state, atMs, alarm }: AlarmNews) {
   const { key, rule, code, tone, servers, paths, facts, sinceMs } = alarm;
   const { title, why, next } = findingText(alarm);
   const lasted = formatValue(Math.max(0, atMs - sinceMs), 'ms');
-  const says = state === 'resolved' ? `over after ${lasted}: ${title}` : `${title}${atMs > sinceMs ? ` (for ${lasted})` : ''}. ${why} ${next}`;
+  const says =
+    state === 'resolved'
+      ? `over after ${lasted}: ${title}`
+      : `${title}${atMs > sinceMs ? ` (for ${lasted})` : ''}. ${why} ${next}`;
   // Chats take <...> for mentions and links, and others choose the names of nodes.
   const text = oneLine(`${ensemble}: ${says}`).replace(/<(?=[^\s=])/g, '‹');
-  return { version: 1, ensemble, state, atMs, sinceMs, key, rule, code, tone, servers, paths, facts, title, why, next, view: viewOf(alarm), source: sourceOf(rule), text };
+  return {
+    version: 1,
+    ensemble,
+    state,
+    atMs,
+    sinceMs,
+    key,
+    rule,
+    code,
+    tone,
+    servers,
+    paths,
+    facts,
+    title,
+    why,
+    next,
+    view: viewOf(alarm),
+    source: sourceOf(rule),
+    text,
+  };
 }
 
 export type AlarmMessage = ReturnType<typeof messageOf>;
@@ -37,27 +59,45 @@ export interface Receiver {
 
 /** What a program finds in its environment. */
 export function environmentOf({ ensemble, state, rule, tone, title, text }: AlarmMessage): Record<string, string> {
-  return Object.fromEntries(Object.entries({ ensemble, state, rule, tone, title, text }).map(([name, value]) => [`ZOOSCOPE_ALARM_${name.toUpperCase()}`, oneLine(value)]));
+  return Object.fromEntries(
+    Object.entries({ ensemble, state, rule, tone, title, text }).map(([name, value]) => [
+      `ZOOSCOPE_ALARM_${name.toUpperCase()}`,
+      oneLine(value),
+    ]),
+  );
 }
 
 /** The webhooks and commands of the rules. */
 export function receiversOf({ webhooks, commands }: Rules, messenger: Messenger): Receiver[] {
   const hostOf = (url: string): string => url.split(/[/?#]/)[2]?.split('@').at(-1) ?? '';
   return [
-    ...webhooks.map((url): Receiver => ({ id: url, name: `webhook ${hostOf(url)}`, send: (message) => messenger.post(url, JSON.stringify(message)) })),
-    ...commands.map((id): Receiver => ({ id, name: `command ${id}`, send: (message) => messenger.run(id, JSON.stringify(message), environmentOf(message)) })),
+    ...webhooks.map((url): Receiver => ({
+      id: url,
+      name: `webhook ${hostOf(url)}`,
+      send: (message) => messenger.post(url, JSON.stringify(message)),
+    })),
+    ...commands.map((id): Receiver => ({
+      id,
+      name: `command ${id}`,
+      send: (message) => messenger.run(id, JSON.stringify(message), environmentOf(message)),
+    })),
   ];
 }
 
 /** @returns why it failed, or null */
 const sendOnce = (receiver: Receiver, message: AlarmMessage): Promise<string | null> =>
-  receiver.send(message).then(() => null, (error: unknown) => oneLine(`${receiver.name}: ${errorMessage(error)}`));
+  receiver.send(message).then(
+    () => null,
+    (error: unknown) => oneLine(`${receiver.name}: ${errorMessage(error)}`),
+  );
 
 /** Sends one test to each. @returns what failed */
 export async function testReceivers(receivers: readonly Receiver[], ensemble: string, atMs: number): Promise<string[]> {
   const alarm = { ...findingOf('test', 'note'), key: 'test', rule: 'test', sinceMs: atMs, silentUntilMs: null };
   const message = messageOf(ensemble, { state: 'firing', atMs, alarm });
-  return (await Promise.all(receivers.map((receiver) => sendOnce(receiver, message)))).filter((failure) => failure !== null);
+  return (await Promise.all(receivers.map((receiver) => sendOnce(receiver, message)))).filter(
+    (failure) => failure !== null,
+  );
 }
 
 /** A queue for each receiver; a message is tried four times. */
@@ -77,7 +117,8 @@ export class Outbox {
   send(receivers: readonly Receiver[], message: AlarmMessage): void {
     for (const receiver of receivers) {
       const queue = this.#queues.get(receiver.id);
-      if (queue === undefined) this.#drained = Promise.all([this.#drained, this.#drain(receiver, [message])]).then(() => undefined);
+      if (queue === undefined)
+        this.#drained = Promise.all([this.#drained, this.#drain(receiver, [message])]).then(() => undefined);
       else if (queue.push(message) > WAITING_MAX) queue.shift();
     }
   }

@@ -26,7 +26,12 @@ const PATIENCE_MS = 5_000;
 export type PathCheck = PathResult & { readonly nodes: number };
 
 /** @param probe where the probe has its nodes @returns null while the ensemble cannot be asked @throws CancelledError */
-export async function checkPathRule(target: MonitorTarget, rule: PathRule, probe: string | null, signal: CancelSignal): Promise<PathCheck | null> {
+export async function checkPathRule(
+  target: MonitorTarget,
+  rule: PathRule,
+  probe: string | null,
+  signal: CancelSignal,
+): Promise<PathCheck | null> {
   if (!isConnected(target.client)) return null;
   const result = { found: 0, paths: [] as string[], unchecked: null as string | null, nodes: 1 };
   try {
@@ -45,22 +50,42 @@ export async function checkPathRule(target: MonitorTarget, rule: PathRule, probe
   return result;
 }
 
-async function walk(target: MonitorTarget, rule: PathRule, result: { found: number; paths: string[]; unchecked: string | null; nodes: number }, signal: CancelSignal): Promise<void> {
+async function walk(
+  target: MonitorTarget,
+  rule: PathRule,
+  result: { found: number; paths: string[]; unchecked: string | null; nodes: number },
+  signal: CancelSignal,
+): Promise<void> {
   const { client, asking, name, packetBytesMax } = target;
   const control = new Control(asking.clock, NODES_PER_SECOND, () => undefined);
   const release = onCancel(signal, () => control.cancel());
   // Single reads: many values in one reply would look like a node near jute.maxbuffer.
-  const source = { name, requestBytesMax: packetBytesMax, identities: [], open: () => Promise.resolve(client), close: () => Promise.resolve(), multiRead: () => Promise.resolve(false) };
-  const filter: Filter = { on: 'all', of: [{ on: 'below', path: rule.path }, rule.demand === 'only' ? { on: 'not', of: [rule.filter] } : rule.filter] };
+  const source = {
+    name,
+    requestBytesMax: packetBytesMax,
+    identities: [],
+    open: () => Promise.resolve(client),
+    close: () => Promise.resolve(),
+    multiRead: () => Promise.resolve(false),
+  };
+  const filter: Filter = {
+    on: 'all',
+    of: [{ on: 'below', path: rule.path }, rule.demand === 'only' ? { on: 'not', of: [rule.filter] } : rule.filter],
+  };
   const counts = noCounts();
   const onStep = (): void => {
     result.nodes = counts.nodes;
-    if (counts.nodes > RULE_NODES_MAX + 1) throw new UsageError('InvalidParams', `there are more than ${formatValue(RULE_NODES_MAX, 'count')} nodes`);
+    if (counts.nodes > RULE_NODES_MAX + 1)
+      throw new UsageError('InvalidParams', `there are more than ${formatValue(RULE_NODES_MAX, 'count')} nodes`);
   };
   const endpoint = new Endpoint(source, asking.clock, control.signal, { patienceMs: PATIENCE_MS });
   try {
     const ground = narrowed(await liveGround(endpoint), rule);
-    const around = { nowMs: asking.clock.wallMs(), zoneMinutes: 0, sessionsOf: await sessionsOfMachines(filter, asking, signal) };
+    const around = {
+      nowMs: asking.clock.wallMs(),
+      zoneMinutes: 0,
+      sessionsOf: await sessionsOfMachines(filter, asking, signal),
+    };
     await findNodes({ ground, control, counts, onStep }, filter, around, ({ path }) => {
       if (path !== rule.path && result.found++ < NAMED_MAX) result.paths.push(path);
     }).catch((error: unknown) => {
@@ -77,6 +102,14 @@ async function walk(target: MonitorTarget, rule: PathRule, result: { found: numb
 
 /** No deeper than the rule goes, and past the nodes of probes. */
 function narrowed(ground: Ground, { path, deep }: PathRule): Ground {
-  const counts = (node: string): boolean => (deep || !node.includes('/', path.length + 1)) && !nodeName(node).startsWith(PROBE_PREFIX);
-  return { ...ground, entries: (root, needs) => ground.entries(root, { ...needs, within: (relative) => counts(absolutePath(root, relative)) && needs.within?.(relative) !== false }) };
+  const counts = (node: string): boolean =>
+    (deep || !node.includes('/', path.length + 1)) && !nodeName(node).startsWith(PROBE_PREFIX);
+  return {
+    ...ground,
+    entries: (root, needs) =>
+      ground.entries(root, {
+        ...needs,
+        within: (relative) => counts(absolutePath(root, relative)) && needs.within?.(relative) !== false,
+      }),
+  };
 }

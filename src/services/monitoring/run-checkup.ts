@@ -40,7 +40,10 @@ export interface CheckupParts {
 }
 
 /** @throws CancelledError */
-export async function runCheckup({ target, rules, round, requests }: CheckupParts, signal: CancelSignal): Promise<Checkup> {
+export async function runCheckup(
+  { target, rules, round, requests }: CheckupParts,
+  signal: CancelSignal,
+): Promise<Checkup> {
   const { asking, client, packetBytesMax } = target;
   const requestsBefore = requests();
   const read = async (): Promise<Reading> => {
@@ -62,14 +65,20 @@ export async function runCheckup({ target, rules, round, requests }: CheckupPart
   const beside = await askServing(asking, status, signal, (questions) => questions.resources());
   const { sample: recent } = sampler.take({ status, health, packetBytesMax, beside });
   // In one second a server may have had nothing to do.
-  const values = status.servers.flatMap((each) => METRIC_NAMES.map((metric) => {
-    const value = metric === 'packet' ? NaN : valueOf(recent, each.server, metric);
-    return Number.isNaN(value) ? (lifetimeValues(each, packetBytesMax)[metric] ?? NaN) : value;
-  }));
+  const values = status.servers.flatMap((each) =>
+    METRIC_NAMES.map((metric) => {
+      const value = metric === 'packet' ? NaN : valueOf(recent, each.server, metric);
+      return Number.isNaN(value) ? (lifetimeValues(each, packetBytesMax)[metric] ?? NaN) : value;
+    }),
+  );
   const details = await askServing(asking, status, signal, async (questions, own): Promise<ServerDetails> => ({
     status: own,
     settings: await questions.settings(),
-    clients: (await questions.clients())?.map(({ address, sinceMs }) => ({ host: splitAddress(address)?.host ?? address, sinceMs })) ?? null,
+    clients:
+      (await questions.clients())?.map(({ address, sinceMs }) => ({
+        host: splitAddress(address)?.host ?? address,
+        sinceMs,
+      })) ?? null,
     snapshotAtMs: await questions.snapshotAtMs(),
   }));
   const paths = new Map<string, PathResult>();
@@ -78,11 +87,25 @@ export async function runCheckup({ target, rules, round, requests }: CheckupPart
     if (result !== null) paths.set(rule.text, result);
   }
   const points = judgeCheckup(rules, {
-    status, health, paths, sample: { ...recent, values }, recent: [], probes: new Map(), busiest: null, details: [...details.values()],
+    status,
+    health,
+    paths,
+    sample: { ...recent, values },
+    recent: [],
+    probes: new Map(),
+    busiest: null,
+    details: [...details.values()],
     members: membersOf((await fromTree(() => asking.config())) ?? ''),
     acls: await fromTree((own) => topAcls(client, own)),
-    quotas: client.chroot.length > 1 ? null : await fromTree(async (own) => (await listQuotas(client, '/', own)).quotas),
-    session: lacksLogin ? 'loginMissing' : client.state === 'authFailed' ? 'loginFailed' : isConnected(client) ? 'stands' : 'none',
+    quotas:
+      client.chroot.length > 1 ? null : await fromTree(async (own) => (await listQuotas(client, '/', own)).quotas),
+    session: lacksLogin
+      ? 'loginMissing'
+      : client.state === 'authFailed'
+        ? 'loginFailed'
+        : isConnected(client)
+          ? 'stands'
+          : 'none',
   });
   return { atMs: status.atMs, requests: requests() - requestsBefore, points };
 }
@@ -91,10 +114,19 @@ export async function runCheckup({ target, rules, round, requests }: CheckupPart
 async function topAcls(client: ZooKeeper, signal: CancelSignal): Promise<Map<string, readonly Acl[]>> {
   const root = await client.getACL('/', { signal });
   const names = root.stat.numChildren > LISTED_MAX ? [] : (await client.getChildren('/', { signal })).children;
-  const paths = names.filter((name) => name !== 'zookeeper' && !name.startsWith(PROBE_PREFIX)).sort().slice(0, CHECKED_ACLS_MAX).map((name) => `/${name}`);
-  const acls = await mapPooled(paths, AT_ONCE_MAX, signal, (path) => client.getACL(path, { signal }).then(({ acl }) => acl, (error: unknown) => {
-    if (isAnswer(error, 'NoAuth', 'NoNode')) return [];
-    throw error;
-  }));
+  const paths = names
+    .filter((name) => name !== 'zookeeper' && !name.startsWith(PROBE_PREFIX))
+    .sort()
+    .slice(0, CHECKED_ACLS_MAX)
+    .map((name) => `/${name}`);
+  const acls = await mapPooled(paths, AT_ONCE_MAX, signal, (path) =>
+    client.getACL(path, { signal }).then(
+      ({ acl }) => acl,
+      (error: unknown) => {
+        if (isAnswer(error, 'NoAuth', 'NoNode')) return [];
+        throw error;
+      },
+    ),
+  );
   return new Map([['/', root.acl], ...paths.map((path, index) => [path, acls[index] ?? []] as const)]);
 }

@@ -44,8 +44,15 @@ export class ServerQuestions {
   async settings(): Promise<Map<string, string> | null> {
     const pairs = await this.#pairs('conf', 'configuration');
     if (pairs === null) return null;
-    const settings = new Map([...pairs].map(([name, value]) => [name.replace(/_(\w)/g, (_both, letter: string) => letter.toUpperCase()), value]));
-    const members = [...pairs].filter(([name]) => name.startsWith('server.')).map(([name, value]) => name + (value.includes(':observer') ? ':observer' : ''));
+    const settings = new Map(
+      [...pairs].map(([name, value]) => [
+        name.replace(/_(\w)/g, (_both, letter: string) => letter.toUpperCase()),
+        value,
+      ]),
+    );
+    const members = [...pairs]
+      .filter(([name]) => name.startsWith('server.'))
+      .map(([name, value]) => name + (value.includes(':observer') ? ':observer' : ''));
     settings.delete('membership');
     return members.length === 0 ? settings : settings.set('membership', members.sort().join(' '));
   }
@@ -70,7 +77,8 @@ export class ServerQuestions {
 
   async #pairs(word: string, command: string): Promise<Map<string, string> | null> {
     const text = await askWord(this.#asking, this.address, word, this.#signal);
-    if (text !== null) return new Map([...text.matchAll(/^([\w.]+)[=:] ?(.*)$/gm)].map(([, name = '', value = '']) => [name, value]));
+    if (text !== null)
+      return new Map([...text.matchAll(/^([\w.]+)[=:] ?(.*)$/gm)].map(([, name = '', value = '']) => [name, value]));
     const fields = refusedBy(this.#asking, this.address).has(word) ? await this.#admin(command) : null;
     return fields === null ? null : new Map(Object.entries(fields).map(([name, value]) => [name, String(value)]));
   }
@@ -92,16 +100,38 @@ export class ServerQuestions {
 
 /** Asks each server of a round that serves. @returns the answers by server @throws CancelledError */
 export async function askServing<T>(
-  asking: Asking, { servers }: ClusterStatus, signal: CancelSignal, ask: (questions: ServerQuestions, status: ServerStatus) => Promise<T>,
+  asking: Asking,
+  { servers }: ClusterStatus,
+  signal: CancelSignal,
+  ask: (questions: ServerQuestions, status: ServerStatus) => Promise<T>,
 ): Promise<Map<string, T>> {
   const serving = asking.servers.flatMap((address) =>
-    servers.filter(({ server, reach }) => reach === 'up' && server === formatServer(address)).map((status) => ({ address, status })));
-  return new Map(await mapPooled(serving, SERVERS_AT_ONCE_MAX, signal, async ({ address, status }) =>
-    [status.server, await ask(new ServerQuestions(asking, address, signal), status)] as const));
+    servers
+      .filter(({ server, reach }) => reach === 'up' && server === formatServer(address))
+      .map((status) => ({ address, status })),
+  );
+  return new Map(
+    await mapPooled(
+      serving,
+      SERVERS_AT_ONCE_MAX,
+      signal,
+      async ({ address, status }) =>
+        [status.server, await ask(new ServerQuestions(asking, address, signal), status)] as const,
+    ),
+  );
 }
 
 /** The round with the figures of AdminServers where `mntr` is refused, as it is by default. @throws CancelledError */
-export async function withAdminFigures(asking: Asking, status: ClusterStatus, signal: CancelSignal): Promise<ClusterStatus> {
-  const told = await askServing(asking, status, signal, async (questions, { refused }) => (refused.includes('mntr') ? questions.figures() : null));
-  return { ...status, servers: status.servers.map((each) => ({ ...each, figures: told.get(each.server) ?? each.figures ?? {} })) };
+export async function withAdminFigures(
+  asking: Asking,
+  status: ClusterStatus,
+  signal: CancelSignal,
+): Promise<ClusterStatus> {
+  const told = await askServing(asking, status, signal, async (questions, { refused }) =>
+    refused.includes('mntr') ? questions.figures() : null,
+  );
+  return {
+    ...status,
+    servers: status.servers.map((each) => ({ ...each, figures: told.get(each.server) ?? each.figures ?? {} })),
+  };
 }

@@ -76,9 +76,11 @@ export class SideChecks {
     const { signal } = this.#cancel;
     if (nowMs < (this.#dueMs.get(name) ?? -Infinity)) return;
     this.#dueMs.set(name, Infinity);
-    void work(signal).catch((error: unknown) => {
-      if (!(error instanceof CancelledError)) this.#logger.log('error', `monitoring failed at: ${name}`, { error });
-    }).then(() => signal.aborted || this.#dueMs.set(name, nowMs + EVERY_MS[name]));
+    void work(signal)
+      .catch((error: unknown) => {
+        if (!(error instanceof CancelledError)) this.#logger.log('error', `monitoring failed at: ${name}`, { error });
+      })
+      .then(() => signal.aborted || this.#dueMs.set(name, nowMs + EVERY_MS[name]));
   }
 
   async #runProbe({ probe }: Rules, status: ClusterStatus, signal: CancelSignal): Promise<void> {
@@ -86,7 +88,9 @@ export class SideChecks {
     const members = probe === null || readOnly ? [] : status.servers;
     await this.#probe.keepOnly(members.map(({ server }) => server));
     const servers = members.filter(({ role }) => role !== 'read-only');
-    this.probes = await askServing(asking, { ...status, servers }, signal, ({ address }) => this.#probe.run(address, probe ?? '/', signal));
+    this.probes = await askServing(asking, { ...status, servers }, signal, ({ address }) =>
+      this.#probe.run(address, probe ?? '/', signal),
+    );
   }
 
   async #checkPaths({ paths, probe }: Rules, signal: CancelSignal): Promise<void> {
@@ -95,7 +99,11 @@ export class SideChecks {
     for (const rule of paths) {
       if (clock.monotonicMs() < (this.paths.get(rule.text)?.dueMs ?? -Infinity)) continue;
       const result = await checkPathRule(this.#target(), rule, probe, signal);
-      if (result !== null) this.paths.set(rule.text, { ...result, dueMs: clock.monotonicMs() + Math.max(PATH_PACE.leastMs, result.nodes * PATH_PACE.perNodeMs) });
+      if (result !== null)
+        this.paths.set(rule.text, {
+          ...result,
+          dueMs: clock.monotonicMs() + Math.max(PATH_PACE.leastMs, result.nodes * PATH_PACE.perNodeMs),
+        });
     }
   }
 
@@ -108,7 +116,11 @@ export class SideChecks {
       await pause(asking.clock, CLIENTS_COMPARED_MS, signal);
       const clients = (await questions.clients()) ?? [];
       const seconds = (asking.clock.monotonicMs() - startedMs) / SECOND;
-      return clients.map(({ address, received }) => ({ server, client: address, perSecond: ((received ?? 0) - (before.get(address) ?? 0)) / seconds }));
+      return clients.map(({ address, received }) => ({
+        server,
+        client: address,
+        perSecond: ((received ?? 0) - (before.get(address) ?? 0)) / seconds,
+      }));
     };
     const rates = await askServing(asking, status, signal, (questions, { server }) => ratesAt(questions, server));
     this.busiest = [...rates.values()].flat().sort((a, b) => b.perSecond - a.perSecond)[0] ?? null;

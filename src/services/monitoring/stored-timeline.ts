@@ -17,16 +17,26 @@ const KEPT_MS = { thin: THIN_KEPT_MS, raw: RAW_KEPT_MS, events: THIN_KEPT_MS };
 type Kind = keyof typeof KEPT_MS;
 const FILE = /^(.+)\.(thin|raw|events)\.(\d+)\.v1\.jsonl$/;
 
-const StoredSample = v.tuple([v.number(), v.boolean(), v.nullable(v.string()), v.nullable(v.number()), v.record(v.string(), v.custom<unknown[]>(Array.isArray))]);
+const StoredSample = v.tuple([
+  v.number(),
+  v.boolean(),
+  v.nullable(v.string()),
+  v.nullable(v.number()),
+  v.record(v.string(), v.custom<unknown[]>(Array.isArray)),
+]);
 
 function lineOf({ atMs, joined, leader, epoch, servers, values }: Sample): string {
-  const rows = servers.map((server, index) => [server, values.slice(index * METRIC_NAMES.length, (index + 1) * METRIC_NAMES.length)]);
+  const rows = servers.map((server, index) => [
+    server,
+    values.slice(index * METRIC_NAMES.length, (index + 1) * METRIC_NAMES.length),
+  ]);
   return JSON.stringify([atMs, joined, leader, epoch, Object.fromEntries(rows)]);
 }
 
 function sampleOf([atMs, joined, leader, epoch, rows]: v.InferOutput<typeof StoredSample>): Sample {
   const values: number[] = [];
-  for (const row of Object.values(rows)) METRIC_NAMES.forEach((_name, index) => values.push(typeof row[index] === 'number' ? row[index] : NaN));
+  for (const row of Object.values(rows))
+    METRIC_NAMES.forEach((_name, index) => values.push(typeof row[index] === 'number' ? row[index] : NaN));
   return { atMs, joined, leader, epoch, servers: Object.keys(rows), values };
 }
 
@@ -121,7 +131,8 @@ export class StoredTimeline {
     this.#eventsToday = 0;
     for (const name of await this.#folder.names()) {
       const [, , kind, day] = FILE.exec(name) ?? [];
-      if (kind !== undefined && (Number(day) + 1) * DAY <= nowMs - KEPT_MS[kind as Kind]) await this.#folder.remove(name);
+      if (kind !== undefined && (Number(day) + 1) * DAY <= nowMs - KEPT_MS[kind as Kind])
+        await this.#folder.remove(name);
     }
   }
 }

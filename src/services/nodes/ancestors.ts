@@ -34,7 +34,7 @@ export async function readNearestAncestor(
   signal: CancelSignal | undefined,
 ): Promise<NearestAncestor> {
   const missing: string[] = [];
-  for (let path = parent; ; ) {
+  for (let path = parent; ;) {
     try {
       return { path, ...(await readAclAndStat(client, path, signal)), missing: missing.reverse() };
     } catch (error) {

@@ -26,7 +26,7 @@ export async function readBriefs(source: Source, paths: readonly string[], signa
     if (row.locked === true) return { ...row, value: { kind: 'denied' } };
     if (row.stat === null || length === 0) return { ...row, value: { kind: 'none' } };
     if (length > VALUE_BYTES_MAX) return { ...row, value: { kind: 'long' } };
-    return { ...row, ...await valueOf(source, path, signal) };
+    return { ...row, ...(await valueOf(source, path, signal)) };
   });
 }
 
@@ -43,8 +43,13 @@ async function valueOf(source: Source, path: string, signal: CancelSignal): Prom
   try {
     const { data } = await source.read(path, false, signal);
     if (data === null || data.length === 0) return { value: { kind: 'none' } };
-    const { text, labels, opened: { stopped } } = valueText(data, { bytesMax: UNPACKED_BYTES_MAX });
-    const value: Brief['value'] = text === null ? { kind: stopped?.fault === 'tooLarge' ? 'long' : 'binary' } : lineOf(text);
+    const {
+      text,
+      labels,
+      opened: { stopped },
+    } = valueText(data, { bytesMax: UNPACKED_BYTES_MAX });
+    const value: Brief['value'] =
+      text === null ? { kind: stopped?.fault === 'tooLarge' ? 'long' : 'binary' } : lineOf(text);
     const layers = chainOf(stopped === null ? labels : [...labels, stopped.form]);
     return layers === '' ? { value } : { value, layers };
   } catch (error) {

@@ -112,7 +112,7 @@ class Walker {
     this.#found = tops.length;
     this.#truncated = tops.length > this.#limit;
     // Level by level keeps parents before children without sorting.
-    for (let level = [...tops]; level.length > 0 && !this.#truncated; ) level = await this.#walkLevel(level, only);
+    for (let level = [...tops]; level.length > 0 && !this.#truncated;) level = await this.#walkLevel(level, only);
     return {
       planned: this.#planned,
       found: this.#found,

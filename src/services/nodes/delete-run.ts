@@ -171,7 +171,9 @@ class DeleteRun {
   async #deleteAsOne(): Promise<boolean> {
     if (this.#skipped.size > 0 || this.#signal.aborted) return false;
     try {
-      await this.#connection.client.multi(this.#planned.toReversed().map(({ path, version }) => Op.delete(path, version)));
+      await this.#connection.client.multi(
+        this.#planned.toReversed().map(({ path, version }) => Op.delete(path, version)),
+      );
       for (const { path } of this.#planned) this.#countDeleted(path);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;

@@ -80,7 +80,8 @@ export function createDeletions(
       const plan = planDeletion(walk, { paths, expected }, descendants);
       const token = walk.truncated ? '' : newId(random);
       const expiresMs = clock.monotonicMs() + PREVIEW_LIFE_MS;
-      if (!walk.truncated) previews = [...previews, { token, connectionId, path, only, plan, expiresMs }].slice(-PREVIEWS_MAX);
+      if (!walk.truncated)
+        previews = [...previews, { token, connectionId, path, only, plan, expiresMs }].slice(-PREVIEWS_MAX);
       return { path, token, ...summarizePlan(plan, walk), ...(only !== null && { only, selection: plan.summary }) };
     },
     async run(params, signal) {
@@ -89,11 +90,27 @@ export function createDeletions(
       const total = plan.nodes.length;
       const progress = reportProgress(clock, tell, params.jobId, () => total);
       const { profile } = connection;
-      const operation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'delete', path, ...(only === null ? {} : { below: true as const }) });
-      const outcome = await deletePlanned(connection, clock, plan.nodes, plan.undeletable, signal, progress.update, operation, only !== null).finally(progress.end);
+      const operation = await journal.begin({
+        ensemble: profile.name,
+        profileId: profile.id,
+        kind: 'delete',
+        path,
+        ...(only === null ? {} : { below: true as const }),
+      });
+      const outcome = await deletePlanned(
+        connection,
+        clock,
+        plan.nodes,
+        plan.undeletable,
+        signal,
+        progress.update,
+        operation,
+        only !== null,
+      ).finally(progress.end);
       await operation.end();
       const { deleted, leftCount = 0 } = outcome;
-      const detail = deleted === 1 && leftCount === 0 && only === null ? null : `${deleted} nodes deleted, ${leftCount} left alone`;
+      const detail =
+        deleted === 1 && leftCount === 0 && only === null ? null : `${deleted} nodes deleted, ${leftCount} left alone`;
       // After a partial run, the command would also delete the znodes that were left.
       const command = deleted === total ? equivalentCommand(plan) : undefined;
       if (deleted > 0) connection.feed.addWrite(only === null ? 'delete' : 'deleteBelow', path, null, detail, command);
@@ -133,7 +150,12 @@ function selectedPaths(path: string, only: readonly string[] | null): Set<string
 
 /** The paths that have no ancestor in the set. */
 function topmost(paths: ReadonlySet<string>): string[] {
-  return [...paths].filter((path) => !pathLineage(path).slice(0, -1).some((ancestor) => paths.has(ancestor)));
+  return [...paths].filter(
+    (path) =>
+      !pathLineage(path)
+        .slice(0, -1)
+        .some((ancestor) => paths.has(ancestor)),
+  );
 }
 
 /** The console command for the feed. It names planned znodes only, so that it cannot delete a skipped one. */

@@ -12,7 +12,12 @@ import { readInfoOf } from '../connections/read-info.ts';
 import { plainData } from '../util/plain-bytes.ts';
 
 /** Data and stat. @param watch whether the view wants to be told when it changes */
-export async function readNode(connection: OpenConnection, path: string, watch: boolean, signal: CancelSignal): Promise<NodeValue> {
+export async function readNode(
+  connection: OpenConnection,
+  path: string,
+  watch: boolean,
+  signal: CancelSignal,
+): Promise<NodeValue> {
   const { data, stat, reply } = await connection.client.getData(path, {
     signal,
     watch: connection.stale.watcherFor(path, watch),
@@ -26,9 +31,14 @@ export async function readNode(connection: OpenConnection, path: string, watch: 
  *
  * @throws KeeperError NotReadOnly from a server that has lost its quorum
  */
-export async function readNewest(connection: OpenConnection, path: string, watch: boolean, signal: CancelSignal): Promise<NodeValue> {
+export async function readNewest(
+  connection: OpenConnection,
+  path: string,
+  watch: boolean,
+  signal: CancelSignal,
+): Promise<NodeValue> {
   await connection.client.sync(path, { signal });
-  return { ...await readNode(connection, path, watch, signal), newest: true };
+  return { ...(await readNode(connection, path, watch, signal)), newest: true };
 }
 
 /** The stat alone; null when there is no such node. */
@@ -55,9 +65,20 @@ export async function writeNode(
   signal: CancelSignal,
 ): Promise<WriteOutcome> {
   try {
-    const { stat, reply } = await kept.whileKept(connection, path, { action: 'setData', version, data, shown }, signal, () =>
-      connection.client.setData(path, data, version, { signal }));
-    connection.feed.addWrite('setData', path, reply, `version ${stat.version}, ${stat.dataLength} bytes`, asCommand.set(path, data));
+    const { stat, reply } = await kept.whileKept(
+      connection,
+      path,
+      { action: 'setData', version, data, shown },
+      signal,
+      () => connection.client.setData(path, data, version, { signal }),
+    );
+    connection.feed.addWrite(
+      'setData',
+      path,
+      reply,
+      `version ${stat.version}, ${stat.dataLength} bytes`,
+      asCommand.set(path, data),
+    );
     return { kind: 'written', stat, read: readInfoOf(reply) };
   } catch (error) {
     if (isAnswer(error, 'NoNode')) return { kind: 'gone' };

@@ -25,7 +25,11 @@ const BYTES_MAX = 400_000;
 const READS_AT_ONCE_MAX = 16;
 
 /** @throws UsageError BadPath; KeeperError NoNode */
-export async function previewRename(connection: OpenConnection, { path }: Params<'node.renamePreview'>, signal: CancelSignal): Promise<Result<'node.renamePreview'>> {
+export async function previewRename(
+  connection: OpenConnection,
+  { path }: Params<'node.renamePreview'>,
+  signal: CancelSignal,
+): Promise<Result<'node.renamePreview'>> {
   const walk = await look(connection, path, signal);
   const ephemeral = walk.planned.filter((node) => node.ephemeral);
   return {
@@ -51,12 +55,17 @@ export async function renameNode(
   tools: MultiDeps['tools'],
 ): Promise<Result<'node.rename'>> {
   const problem = pathProblem(to);
-  if (problem !== null || parentPath(to) !== parentPath(path) || isWithin(to, path)) throw new UsageError('BadPath', `${to}: ${problem ?? 'it is no other name below the same node'}`);
+  if (problem !== null || parentPath(to) !== parentPath(path) || isWithin(to, path))
+    throw new UsageError('BadPath', `${to}: ${problem ?? 'it is no other name below the same node'}`);
   const walk = await look(connection, path, signal);
-  if (!fits(walk)) throw new UsageError('TooLargeAtOnce', `${path} is too large to be renamed in one transaction: move it`);
-  const images = await mapPooled(walk.planned, READS_AT_ONCE_MAX, signal, (node) => imageOf(connection.client, node.path, 'delete', signal));
+  if (!fits(walk))
+    throw new UsageError('TooLargeAtOnce', `${path} is too large to be renamed in one transaction: move it`);
+  const images = await mapPooled(walk.planned, READS_AT_ONCE_MAX, signal, (node) =>
+    imageOf(connection.client, node.path, 'delete', signal),
+  );
   const whole = images.filter((image) => image !== null && image.acl !== null && !image.aclMasked) as BeforeImage[];
-  if (whole.length < walk.found || whole[0]?.kind === 'ephemeral') throw new UsageError('NotCopied', `${path}: this session cannot copy all of it`);
+  if (whole.length < walk.found || whole[0]?.kind === 'ephemeral')
+    throw new UsageError('NotCopied', `${path}: this session cannot copy all of it`);
   const { profile, client, feed, notes } = connection;
   const about = { ensemble: profile.name, profileId: profile.id, kind: 'transfer', path, renamedTo: to } as const;
   const transaction = { ops: opsOf(whole, path, to), images: whole };
@@ -67,7 +76,8 @@ export async function renameNode(
 }
 
 function look(connection: OpenConnection, path: string, signal: CancelSignal): Promise<Walk> {
-  if (SYSTEM_PATHS.includes(path)) throw new UsageError('BadPath', `${path} belongs to ZooKeeper and has its name for good`);
+  if (SYSTEM_PATHS.includes(path))
+    throw new UsageError('BadPath', `${path} belongs to ZooKeeper and has its name for good`);
   return walkSubtree(connection, [path], RENAMED_NODES_MAX, signal, () => undefined);
 }
 

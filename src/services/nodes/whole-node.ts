@@ -20,12 +20,22 @@ export async function readWhole(client: ZooKeeper, path: string, signal: CancelS
   try {
     const [{ data, stat }, acl] = await Promise.all([
       client.getData(path, { signal }),
-      client.getACL(path, { signal }).then((got) => got.acl, (error: unknown) => {
-        if (error instanceof KeeperError && error.code === 'NoAuth') return null;
-        throw error;
-      }),
+      client.getACL(path, { signal }).then(
+        (got) => got.acl,
+        (error: unknown) => {
+          if (error instanceof KeeperError && error.code === 'NoAuth') return null;
+          throw error;
+        },
+      ),
     ]);
-    return { data, acl, aclMasked: acl !== null && isMasked(acl), kind: stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral', ttlMs: null, stat };
+    return {
+      data,
+      acl,
+      aclMasked: acl !== null && isMasked(acl),
+      kind: stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral',
+      ttlMs: null,
+      stat,
+    };
   } catch (error) {
     if (error instanceof KeeperError && error.code === 'NoNode') return null;
     throw error;

@@ -44,14 +44,17 @@ class Reader {
 
   /** Null where it cannot be read, or enough was. */
   async list(path: string): Promise<Listed | null> {
-    const children = await this.#try(path, () => this.#source.children(path, { wideAbove: LISTED_MAX, watch: false }, this.#signal));
+    const children = await this.#try(path, () =>
+      this.#source.children(path, { wideAbove: LISTED_MAX, watch: false }, this.#signal),
+    );
     if (children === null) return null;
     if (children.kind === 'wide') return { count: children.count, names: null };
     const list = new NameList(children.names, children.count);
     return { count: list.count, names: Array.from({ length: list.count }, (_, index) => list.at(index)) };
   }
 
-  read = (path: string): Promise<NodeValue | null> => this.#try(path, () => this.#source.read(path, false, this.#signal));
+  read = (path: string): Promise<NodeValue | null> =>
+    this.#try(path, () => this.#source.read(path, false, this.#signal));
 
   async #try<T>(path: string, work: () => Promise<T>): Promise<T | null> {
     if (this.#left-- <= 0) return null;
@@ -66,19 +69,32 @@ class Reader {
 }
 
 /** @throws what the source throws, beside the answers of a server */
-export async function findInhabitants(source: Source, signal: CancelSignal): Promise<{ inhabitants: Inhabitant[]; children: number; unreadable: string[] }> {
+export async function findInhabitants(
+  source: Source,
+  signal: CancelSignal,
+): Promise<{ inhabitants: Inhabitant[]; children: number; unreadable: string[] }> {
   const reader = new Reader(source, signal);
   const root = await reader.list('/');
   const names = new Set(root?.names);
   const found: (Inhabitant | null)[] = [];
-  for (const { product, path } of PRODUCTS) if (names.has(path.slice(1))) found.push({ kind: 'product', path, product });
-  const nested = await inNamespaces([...names], Object.values(WELL_KNOWN).flat(), async (path) => (await reader.list(path))?.names);
+  for (const { product, path } of PRODUCTS)
+    if (names.has(path.slice(1))) found.push({ kind: 'product', path, product });
+  const nested = await inNamespaces(
+    [...names],
+    Object.values(WELL_KNOWN).flat(),
+    async (path) => (await reader.list(path))?.names,
+  );
   for (const paths of [[...names].map((name) => `/${name}`), nested]) {
     for (const [kind, look] of Object.entries(LOOKS) as [keyof typeof WELL_KNOWN, Look][]) {
-      for (const path of WELL_KNOWN[kind].flatMap((name) => paths.filter((each) => nodeName(each) === name))) found.push(await look(reader, path));
+      for (const path of WELL_KNOWN[kind].flatMap((name) => paths.filter((each) => nodeName(each) === name)))
+        found.push(await look(reader, path));
     }
   }
-  return { inhabitants: found.filter((one) => one !== null), children: root?.count ?? 0, unreadable: reader.unreadable };
+  return {
+    inhabitants: found.filter((one) => one !== null),
+    children: root?.count ?? 0,
+    unreadable: reader.unreadable,
+  };
 }
 
 type Look = (reader: Reader, path: string) => Promise<Inhabitant | null>;
@@ -100,7 +116,8 @@ const LOOKS: Readonly<Record<keyof typeof WELL_KNOWN, Look>> = {
 /** Who takes part in a lock or an election, the one who has it first; empty where it is none. */
 function lineAt(path: string, names: readonly string[]): readonly string[] {
   const recipe = recognise({ path, children: names.map((name) => ({ name })) });
-  if (recipe === null || recipe.wants.length > 0 || !['lock', 'readWriteLock', 'election'].includes(recipe.kind)) return [];
+  if (recipe === null || recipe.wants.length > 0 || !['lock', 'readWriteLock', 'election'].includes(recipe.kind))
+    return [];
   return [...recipe.holders, ...recipe.waiting].map(({ node }) => node.slice(1));
 }
 
@@ -126,20 +143,29 @@ async function locksAt(reader: Reader, path: string): Promise<Inhabitant | null>
   }
   const shown = queues.toSorted((a, b) => b.line.length - a.line.length).slice(0, LOCKS_SHOWN);
   const locks = [];
-  for (const { name, at, line } of shown) locks.push({ name, holder: await firstOf(reader, at, line[0] as string), waiting: line.length - 1 });
-  return { kind: 'locks', path, locks, held: listed.names === null || (own.length === 0 && looked.length < names.length) ? null : queues.length };
+  for (const { name, at, line } of shown)
+    locks.push({ name, holder: await firstOf(reader, at, line[0] as string), waiting: line.length - 1 });
+  return {
+    kind: 'locks',
+    path,
+    locks,
+    held: listed.names === null || (own.length === 0 && looked.length < names.length) ? null : queues.length,
+  };
 }
 
 async function electionAt(reader: Reader, path: string): Promise<Inhabitant | null> {
   const line = lineAt(path, (await reader.list(path))?.names ?? []);
   const [first] = line;
-  return first === undefined ? null : { kind: 'election', path, leader: await firstOf(reader, path, first), standby: line.length - 1 };
+  return first === undefined
+    ? null
+    : { kind: 'election', path, leader: await firstOf(reader, path, first), standby: line.length - 1 };
 }
 
 async function servicesAt(reader: Reader, path: string): Promise<Inhabitant | null> {
   const listed = await reader.list(path);
   if (listed === null || listed.count === 0) return null;
   const services = [];
-  for (const name of (listed.names ?? []).slice(0, SERVICES_SHOWN)) services.push({ name, instances: (await reader.list(joinPath(path, name)))?.count ?? 0 });
+  for (const name of (listed.names ?? []).slice(0, SERVICES_SHOWN))
+    services.push({ name, instances: (await reader.list(joinPath(path, name)))?.count ?? 0 });
   return { kind: 'services', path, services, more: listed.count - services.length };
 }

@@ -9,7 +9,17 @@ export const NAMESPACE_CHILDREN_MAX = 2_000;
 const USUAL: readonly string[] = Object.values(WELL_KNOWN).flat();
 /** What products keep below theirs under such names is their lens's to explain. */
 const NO_NAMESPACE = new Set([
-  'zookeeper', 'brokers', 'solr', 'collections', 'overseer', 'overseer_elect', 'dubbo', 'clickhouse', ...KAFKA_ROOTS, ...USUAL, ...PRODUCTS.map(({ path }) => path.slice(1)),
+  'zookeeper',
+  'brokers',
+  'solr',
+  'collections',
+  'overseer',
+  'overseer_elect',
+  'dubbo',
+  'clickhouse',
+  ...KAFKA_ROOTS,
+  ...USUAL,
+  ...PRODUCTS.map(({ path }) => path.slice(1)),
 ]);
 
 /**
@@ -19,12 +29,19 @@ const NO_NAMESPACE = new Set([
  * @param namesOf the children of a node; nothing where they cannot be read, or are too many
  */
 export async function inNamespaces(
-  rootNames: readonly string[], wanted: readonly string[], namesOf: (path: string) => Promise<readonly string[] | null | undefined>,
+  rootNames: readonly string[],
+  wanted: readonly string[],
+  namesOf: (path: string) => Promise<readonly string[] | null | undefined>,
 ): Promise<string[]> {
-  const namespaces = rootNames.filter((name) => !NO_NAMESPACE.has(name)).sort().slice(0, NAMESPACES_MAX);
-  const found = await Promise.all(namespaces.map(async (namespace) => {
-    const names = (await namesOf(`/${namespace}`)) ?? [];
-    return wanted.filter((name) => names.includes(name)).map((name) => `/${namespace}/${name}`);
-  }));
+  const namespaces = rootNames
+    .filter((name) => !NO_NAMESPACE.has(name))
+    .sort()
+    .slice(0, NAMESPACES_MAX);
+  const found = await Promise.all(
+    namespaces.map(async (namespace) => {
+      const names = (await namesOf(`/${namespace}`)) ?? [];
+      return wanted.filter((name) => names.includes(name)).map((name) => `/${namespace}/${name}`);
+    }),
+  );
   return found.flat();
 }

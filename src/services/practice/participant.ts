@@ -57,7 +57,17 @@ export class Participant {
   constructor(parts: ParticipantParts, { recipe, who, path }: Pick<PracticeClient, 'recipe' | 'who' | 'path'>) {
     this.#parts = parts;
     this.#shown = {
-      recipe, who, path, ...NOTHING, state: 'idle', sinceMs: parts.clock.wallMs(), session: null, sessionTimeoutMs: 0, fence: null, number: null, failure: null,
+      recipe,
+      who,
+      path,
+      ...NOTHING,
+      state: 'idle',
+      sinceMs: parts.clock.wallMs(),
+      session: null,
+      sessionTimeoutMs: 0,
+      fence: null,
+      number: null,
+      failure: null,
     };
   }
 
@@ -123,7 +133,10 @@ export class Participant {
   }
 
   /** Does something that is done at once, in the session that it has or in one for this alone. Failures are told. */
-  async errand(path: string, run: (parts: Parts, signal: CancelSignal) => Promise<Partial<PracticeClient>>): Promise<void> {
+  async errand(
+    path: string,
+    run: (parts: Parts, signal: CancelSignal) => Promise<Partial<PracticeClient>>,
+  ): Promise<void> {
     const { openSession } = this.#parts;
     const { signal } = this.#closing;
     const present = this.#stay?.session ?? null;
@@ -162,10 +175,19 @@ export class Participant {
     this.#to({ session: client.sessionId, sessionTimeoutMs: client.sessionTimeoutMs });
     const parts = await this.#prepareRecipe(session, path, signal);
     const taken = await TAKE[recipe]({
-      parts, path, name, signal, who: this.#shown.who, nowMs: clock.wallMs(),
+      parts,
+      path,
+      name,
+      signal,
+      who: this.#shown.who,
+      nowMs: clock.wallMs(),
       waits: (node, ahead) => {
         if (this.#stay !== stay || stay.taken !== null) return;
-        this.#to({ node, ahead, ...(this.#shown.state === 'waits' ? {} : { state: 'waits', sinceMs: clock.wallMs() }) });
+        this.#to({
+          node,
+          ahead,
+          ...(this.#shown.state === 'waits' ? {} : { state: 'waits', sinceMs: clock.wallMs() }),
+        });
       },
       deleted: () => this.#lost(stay, client.state === 'connected' ? 'deleted' : 'over'),
     });

@@ -32,28 +32,44 @@ export interface PracticeService {
 }
 
 export function createPractice(parts: PracticeParts): PracticeService {
-  const { connections, tell, ports: { clock, random } } = parts;
+  const {
+    connections,
+    tell,
+    ports: { clock, random },
+  } = parts;
   const groups = new Map<string, Map<string, Participant>>();
 
-  const clientsOf = (connectionId: string): PracticeClient[] => [...(groups.get(connectionId)?.values() ?? [])].map(({ shown }) => shown);
-  const find = (connectionId: string, { recipe, who }: Who): Participant | undefined => groups.get(connectionId)?.get(`${recipe} ${who}`);
+  const clientsOf = (connectionId: string): PracticeClient[] =>
+    [...(groups.get(connectionId)?.values() ?? [])].map(({ shown }) => shown);
+  const find = (connectionId: string, { recipe, who }: Who): Participant | undefined =>
+    groups.get(connectionId)?.get(`${recipe} ${who}`);
 
   /** One that may begin something. @throws UsageError NotLocal, TooManyParticipants, UnknownConnection */
   function enter(connectionId: string, { recipe, who }: Who, path: string): Participant {
     const connection = connections.get(connectionId);
-    if (connection.profile.environment !== 'local') throw new UsageError('NotLocal', 'locks and their like are tried on local ensembles alone');
-    const sessions = [...groups.values()].flatMap((group) => [...group.values()]).reduce((sum, each) => sum + each.sessions, 0);
-    if (sessions >= PRACTICE_SESSIONS_MAX) throw new UsageError('TooManyParticipants', `${sessions} clients take part: let one of them end`);
+    if (connection.profile.environment !== 'local')
+      throw new UsageError('NotLocal', 'locks and their like are tried on local ensembles alone');
+    const sessions = [...groups.values()]
+      .flatMap((group) => [...group.values()])
+      .reduce((sum, each) => sum + each.sessions, 0);
+    if (sessions >= PRACTICE_SESSIONS_MAX)
+      throw new UsageError('TooManyParticipants', `${sessions} clients take part: let one of them end`);
     const present = find(connectionId, { recipe, who });
     if (present !== undefined) return present;
     const group = groups.get(connectionId) ?? new Map<string, Participant>();
     groups.set(connectionId, group);
-    const made = new Participant({
-      clock, random,
-      openSession: () => openSession(parts, connection),
-      observer: () => connection.client,
-      told: () => groups.get(connectionId) === group && tell('practice.changed', { connectionId, clients: clientsOf(connectionId) }),
-    }, { recipe, who, path });
+    const made = new Participant(
+      {
+        clock,
+        random,
+        openSession: () => openSession(parts, connection),
+        observer: () => connection.client,
+        told: () =>
+          groups.get(connectionId) === group &&
+          tell('practice.changed', { connectionId, clients: clientsOf(connectionId) }),
+      },
+      { recipe, who, path },
+    );
     group.set(`${recipe} ${who}`, made);
     return made;
   }
@@ -88,7 +104,9 @@ export function createPractice(parts: PracticeParts): PracticeService {
         return null;
       },
       async 'practice.count'({ connectionId, who, path }) {
-        await enter(connectionId, { recipe: 'counter', who }, path).errand(path, async (own, signal) => ({ number: await count(own, path, 1n, { signal }) }));
+        await enter(connectionId, { recipe: 'counter', who }, path).errand(path, async (own, signal) => ({
+          number: await count(own, path, 1n, { signal }),
+        }));
         return null;
       },
     },
@@ -98,7 +116,10 @@ export function createPractice(parts: PracticeParts): PracticeService {
 
 /** As the connection's own, but for the time after which a silent client is given up. */
 async function openSession(parts: SessionParts, connection: OpenConnection): Promise<Session> {
-  const source = await endpointSourceOf({ ...parts, openClient: (options) => parts.openClient({ ...options, sessionTimeoutMs: SESSION_TIMEOUT_MS }) }, connection);
+  const source = await endpointSourceOf(
+    { ...parts, openClient: (options) => parts.openClient({ ...options, sessionTimeoutMs: SESSION_TIMEOUT_MS }) },
+    connection,
+  );
   const client = await source.open();
   return { client, identities: source.identities, close: () => source.close(client) };
 }

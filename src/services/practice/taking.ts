@@ -48,7 +48,13 @@ export const TAKE: Readonly<Record<LastingRecipe, (wish: Wish) => Promise<Taken>
   async queue({ parts, path, signal, waits }) {
     waits(null, null);
     const taken = await openQueue(parts, path).take({ signal });
-    return { node: taken.path, passing: taken.mark, fence: null, entry: decodeUtf8(taken.data ?? new Uint8Array(0)), giveBack: () => taken.done() };
+    return {
+      node: taken.path,
+      passing: taken.mark,
+      fence: null,
+      entry: decodeUtf8(taken.data ?? new Uint8Array(0)),
+      giveBack: () => taken.done(),
+    };
   },
 
   async service({ parts, path, who, name, signal, nowMs }) {
@@ -56,7 +62,13 @@ export const TAKE: Readonly<Record<LastingRecipe, (wish: Wish) => Promise<Taken>
     if (base === null) throw new UsageError('BadPath', 'a service has a name below a path');
     const instance = { id: who, address: '127.0.0.1', port: PORTS[who], payload: { name } };
     const registration = await register(parts, base, nodeName(path), instance, nowMs, { signal });
-    return { node: registration.path, passing: registration.path, fence: null, entry: null, giveBack: () => registration.close() };
+    return {
+      node: registration.path,
+      passing: registration.path,
+      fence: null,
+      entry: null,
+      giveBack: () => registration.close(),
+    };
   },
 };
 

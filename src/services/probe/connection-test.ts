@@ -45,7 +45,12 @@ async function testConnection(
   tell: (index: number, step: TestStep) => void,
 ): Promise<TestStep[]> {
   const { name, access } = draft;
-  const settings = { name, access, secrets: await accessSecretsOfDraft(ports.secrets, draft, needs.given), ...helpOf(helpers, draft.id, name) };
+  const settings = {
+    name,
+    access,
+    secrets: await accessSecretsOfDraft(ports.secrets, draft, needs.given),
+    ...helpOf(helpers, draft.id, name),
+  };
   const way = openWay(ports, settings);
   const sasl = saslLoginOf(ports, settings);
   try {
@@ -69,20 +74,29 @@ async function walk(
   const target = parseConnectString(draft.connectString);
   const credentials = await credentialsOfDraft(ports.secrets, draft, needs.given);
   const report = new ProbeReport(ports.clock, tell);
-  const reached = await reachServers({ ports, report, access: draft.access, timeoutMs: draft.connectTimeoutMs }, target.servers, signal);
+  const reached = await reachServers(
+    { ports, report, access: draft.access, timeoutMs: draft.connectTimeoutMs },
+    target.servers,
+    signal,
+  );
   if (reached.length === 0) {
     for (const step of ['session', 'auth', 'root'] as const) report.skip(step, null, 'noServer');
     return report.steps;
   }
   // Without credentials at first, so that a refused password is told from a session that never came.
   const connectString = formatConnectString({ ...target, servers: reached });
-  const { transport, refusals } = hearRefusals(ports.transport, reached.length, (failure, reason) => (needsPerson(failure) ? { code: failure.code, reason } : null));
+  const { transport, refusals } = hearRefusals(ports.transport, reached.length, (failure, reason) =>
+    needsPerson(failure) ? { code: failure.code, reason } : null,
+  );
   const misfit = new Promise<Misfit>((resolve) => {
     void refusals.then((all) => all?.slice(-1).forEach(resolve));
   });
   const client = openClient({ ...clientOptionsOf({ ...ports, transport }, { ...draft, connectString }, []), sasl });
   try {
-    const sessionMs = Math.min(SESSION_TIMEOUT_MAX_MS, draft.connectTimeoutMs * (reached.length + 1) + (sasl?.extraMs ?? 0));
+    const sessionMs = Math.min(
+      SESSION_TIMEOUT_MAX_MS,
+      draft.connectTimeoutMs * (reached.length + 1) + (sasl?.extraMs ?? 0),
+    );
     await walkSession({ ports, report, client, misfit }, { ...credentials, sasl }, sessionMs, signal);
   } finally {
     await client.close();
@@ -107,12 +121,16 @@ async function walkSession(
 ): Promise<void> {
   const { found, unknown, sasl } = credentials;
   const isKerberos = sasl?.mechanism === 'GSSAPI';
-  const session = await report.run('session', null, () => checkSession(client, ports, { timeoutMs: sessionMs, misfit }, signal));
+  const session = await report.run('session', null, () =>
+    checkSession(client, ports, { timeoutMs: sessionMs, misfit }, signal),
+  );
   if (session.outcome === 'failed' && session.failure?.code === 'AuthFailed') {
     // The login by SASL comes before the session.
     const why = isKerberos ? 'noSession' : 'refused';
     report.correct('session', { outcome: 'skipped', said: { key: why, values: {} } });
-    await report.run('auth', null, () => (isKerberos ? kerberosRefusal(ports, client, signal) : Promise.resolve(session)));
+    await report.run('auth', null, () =>
+      isKerberos ? kerberosRefusal(ports, client, signal) : Promise.resolve(session),
+    );
     report.skip('root', null, why);
     return;
   }
@@ -124,7 +142,13 @@ async function walkSession(
   if (found.length + unknown.length === 0) {
     // There would be no session without it.
     if (sasl === undefined) report.skip('auth', null, 'noCredentials');
-    else await report.run('auth', null, () => Promise.resolve({ outcome: 'ok', said: { key: isKerberos ? 'kerberos' : 'sasl', values: { mechanism: sasl.mechanism, user: sasl.user } } }));
+    else
+      await report.run('auth', null, () =>
+        Promise.resolve({
+          outcome: 'ok',
+          said: { key: isKerberos ? 'kerberos' : 'sasl', values: { mechanism: sasl.mechanism, user: sasl.user } },
+        }),
+      );
   } else {
     const auth = await report.run('auth', null, () => checkAuth(client, ports, credentials, ANSWER_TIMEOUT_MS, signal));
     if (auth.outcome === 'failed') {

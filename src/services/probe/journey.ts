@@ -65,7 +65,8 @@ export class Journey {
   #endOf(layer: Layer): LayerEnd | null {
     const ended = this.#ended;
     // What a refused handshake showed is told as a step, too: the refusal counts.
-    if (ended !== null && ended !== 'open' && (ended.failure?.layer === layer || !this.#passed(layer))) return { ok: false, ...ended };
+    if (ended !== null && ended !== 'open' && (ended.failure?.layer === layer || !this.#passed(layer)))
+      return { ok: false, ...ended };
     if (ended === 'open' || this.#passed(layer)) return { ok: true, step: this.#seen.get(layer) ?? null };
     return null;
   }

@@ -48,7 +48,10 @@ export class ProbeReport {
 
   /** A line that is not run, with the reason. */
   skip(step: Step, server: string | null, why: TestSaid['key']): void {
-    this.#put(this.#steps.length, { ...lineOf(step, server, { outcome: 'skipped', said: { key: why, values: {} } }), tookMs: null });
+    this.#put(this.#steps.length, {
+      ...lineOf(step, server, { outcome: 'skipped', said: { key: why, values: {} } }),
+      tookMs: null,
+    });
   }
 
   #put(index: number, step: TestStep): void {
@@ -57,7 +60,19 @@ export class ProbeReport {
   }
 }
 
-function lineOf(step: Step, server: string | null, { outcome, said, detail, failure, certificate }: Ending): Omit<TestStep, 'tookMs'> {
-  const shown = certificate === undefined ? {} : { certificate: { ...certificate, chain: certificate.chain.map((each) => ({ ...each, names: [...each.names] })) } };
+function lineOf(
+  step: Step,
+  server: string | null,
+  { outcome, said, detail, failure, certificate }: Ending,
+): Omit<TestStep, 'tookMs'> {
+  const shown =
+    certificate === undefined
+      ? {}
+      : {
+          certificate: {
+            ...certificate,
+            chain: certificate.chain.map((each) => ({ ...each, names: [...each.names] })),
+          },
+        };
   return { step, server, outcome, said: said ?? null, detail: detail ?? '', failure: failure ?? null, ...shown };
 }

@@ -47,14 +47,18 @@ export interface Misfit {
  * @param misfit resolves when no server will give one, whatever the time
  */
 export async function checkSession(
-  client: ZooKeeper, { clock }: Ports, { timeoutMs, misfit }: { readonly timeoutMs: number; readonly misfit: Promise<Misfit> }, signal: CancelSignal,
+  client: ZooKeeper,
+  { clock }: Ports,
+  { timeoutMs, misfit }: { readonly timeoutMs: number; readonly misfit: Promise<Misfit> },
+  signal: CancelSignal,
 ): Promise<Ending> {
   const reasons: string[] = [];
   const stopListening = client.stateChanges.on(({ reason }) => {
     if (reason !== null) reasons.push(reason);
   });
   try {
-    const ready = (own: CancelSignal): Promise<Misfit | null> => Promise.race([client.ready({ signal: own }).then(() => null), misfit]);
+    const ready = (own: CancelSignal): Promise<Misfit | null> =>
+      Promise.race([client.ready({ signal: own }).then(() => null), misfit]);
     const end = await withTimeout(clock, timeoutMs, signal, ready, LATE);
     if (end !== null && end !== LATE) return failed(end.code, end.reason);
     if (end === LATE) return failed('NoSession', [`no session in ${timeoutMs} ms`, ...reasons.slice(-1)].join(': '));
@@ -64,7 +68,11 @@ export async function checkSession(
     stopListening();
   }
   const { server, sessionId, sessionTimeoutMs, state } = client;
-  const values = { id: formatId(sessionId), server: server === null ? '' : formatServer(server), seconds: sessionTimeoutMs / 1_000 };
+  const values = {
+    id: formatId(sessionId),
+    server: server === null ? '' : formatServer(server),
+    seconds: sessionTimeoutMs / 1_000,
+  };
   if (state !== 'connectedReadOnly') return { outcome: 'ok', said: { key: 'session', values } };
   const problem = 'the server has lost its quorum: it answers reads only';
   return { outcome: 'warning', detail: problem, failure: makeFailure('weather', 'NotReadOnly', problem) };
@@ -82,8 +90,15 @@ export async function checkAuth(
     const { scheme, auth } = authInfoOf(entry);
     try {
       // A server that refuses ends the connection: that session is over when its time is up, without a goodbye.
-      const late = await withTimeout(clock, timeoutMs, signal, (own) => client.addAuth(scheme, auth, { signal: own }), LATE);
-      if (late === LATE) return failed('RequestTimeout', `no answer to the credentials of ${scheme} in ${timeoutMs} ms`);
+      const late = await withTimeout(
+        clock,
+        timeoutMs,
+        signal,
+        (own) => client.addAuth(scheme, auth, { signal: own }),
+        LATE,
+      );
+      if (late === LATE)
+        return failed('RequestTimeout', `no answer to the credentials of ${scheme} in ${timeoutMs} ms`);
     } catch (error) {
       return failureEnding(error);
     }
@@ -98,7 +113,12 @@ export async function checkAuth(
 }
 
 /** Can the root be read? If not, any path can still be opened: a warning. */
-export async function checkRoot(client: ZooKeeper, { clock }: Ports, timeoutMs: number, signal: CancelSignal): Promise<Ending> {
+export async function checkRoot(
+  client: ZooKeeper,
+  { clock }: Ports,
+  timeoutMs: number,
+  signal: CancelSignal,
+): Promise<Ending> {
   try {
     const found = await withTimeout(clock, timeoutMs, signal, (own) => client.getData('/', { signal: own }), LATE);
     if (found === LATE) return failed('OperationTimeout', `no answer from the root in ${timeoutMs} ms`);

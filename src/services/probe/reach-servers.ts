@@ -30,7 +30,11 @@ export interface ReachParts {
 }
 
 /** Tests the way to every server. @returns those that can be reached @throws CancelledError */
-export async function reachServers(parts: ReachParts, servers: readonly ServerAddress[], parent: CancelSignal): Promise<ServerAddress[]> {
+export async function reachServers(
+  parts: ReachParts,
+  servers: readonly ServerAddress[],
+  parent: CancelSignal,
+): Promise<ServerAddress[]> {
   const source = createCancel(parent);
   const { signal } = source;
   try {
@@ -44,9 +48,17 @@ export async function reachServers(parts: ReachParts, servers: readonly ServerAd
   }
 }
 
-async function reach({ ports, report, access, timeoutMs }: ReachParts, server: ServerAddress, signal: CancelSignal): Promise<boolean> {
+async function reach(
+  { ports, report, access, timeoutMs }: ReachParts,
+  server: ServerAddress,
+  signal: CancelSignal,
+): Promise<boolean> {
   const title = formatServer(server);
-  const layers: Layer[] = [...(isTunnelled(access) ? ['tunnel' as const] : []), 'socket', ...(access.tls === null ? [] : ['tls' as const])];
+  const layers: Layer[] = [
+    ...(isTunnelled(access) ? ['tunnel' as const] : []),
+    'socket',
+    ...(access.tls === null ? [] : ['tls' as const]),
+  ];
   // Behind a tunnel, names are the bastion's business; a map stands in for them.
   const isMapped = access.addresses.some(({ name }) => name === server.host || name === title);
   if (!isTunnelled(access) && !isMapped) {
@@ -66,10 +78,11 @@ async function reach({ ports, report, access, timeoutMs }: ReachParts, server: S
         if (end === LATE) return late(layer, title, limitMs);
         if (end.ok && layer === 'socket' && access.kubernetes !== undefined && access.tls === null) {
           journey.close();
-          return endingOf(layer, await podRefusal(ports, server, timeoutMs, signal) ?? end);
+          return endingOf(layer, (await podRefusal(ports, server, timeoutMs, signal)) ?? end);
         }
         // A file for TLS is read before anything is sent: it is not the tunnel's fault.
-        const isOfLater = !end.ok && end.failure !== undefined && layers.slice(at + 1).includes(end.failure.layer as Layer);
+        const isOfLater =
+          !end.ok && end.failure !== undefined && layers.slice(at + 1).includes(end.failure.layer as Layer);
         return isOfLater ? { outcome: 'skipped', said: { key: 'notTried', values: {} } } : endingOf(layer, end);
       });
       if (ending.outcome !== 'failed') continue;
@@ -83,7 +96,12 @@ async function reach({ ports, report, access, timeoutMs }: ReachParts, server: S
 }
 
 /** kubectl takes every connection: whether the pod does shows only when something is said. @throws CancelledError */
-async function podRefusal({ transport, clock }: Ports, server: ServerAddress, timeoutMs: number, signal: CancelSignal): Promise<LayerEnd | undefined> {
+async function podRefusal(
+  { transport, clock }: Ports,
+  server: ServerAddress,
+  timeoutMs: number,
+  signal: CancelSignal,
+): Promise<LayerEnd | undefined> {
   let refusal: LayerEnd | undefined;
   const heard = heardTransport(transport, (failure, reason) => {
     if (failure.layer === 'tunnel') refusal = { ok: false, reason, failure };
@@ -93,7 +111,8 @@ async function podRefusal({ transport, clock }: Ports, server: ServerAddress, ti
 }
 
 function late(layer: Layer, title: string, limitMs: number): Ending {
-  const detail = layer === 'tls' ? `no TLS handshake with ${title} in ${limitMs} ms` : `no connection to ${title} in ${limitMs} ms`;
+  const detail =
+    layer === 'tls' ? `no TLS handshake with ${title} in ${limitMs} ms` : `no connection to ${title} in ${limitMs} ms`;
   return { outcome: 'failed', detail, failure: makeFailure('weather', 'SocketTimeout', detail) };
 }
 
@@ -111,9 +130,15 @@ function endingOf(layer: Layer, end: LayerEnd): Ending {
   const { step } = end;
   if (step?.layer === 'tls') {
     const { protocol, accepted } = step.report;
-    if (accepted) return { outcome: 'warning', said: { key: 'exception', values: { protocol } }, certificate: step.report };
+    if (accepted)
+      return { outcome: 'warning', said: { key: 'exception', values: { protocol } }, certificate: step.report };
     return { outcome: 'ok', detail: protocol, certificate: step.report };
   }
   if (step?.layer === 'tunnel') return { outcome: 'ok', detail: step.detail };
-  return { outcome: 'ok', ...(layer === 'socket' && step?.layer === 'socket' ? { detail: step.address } : { said: { key: 'connected', values: {} } }) };
+  return {
+    outcome: 'ok',
+    ...(layer === 'socket' && step?.layer === 'socket'
+      ? { detail: step.address }
+      : { said: { key: 'connected', values: {} } }),
+  };
 }

@@ -18,7 +18,10 @@ export class RecentLogins {
 
   /** Takes a way over from whoever opened it. */
   keep(way: Way): void {
-    this.#ways.set(way, this.#clock.after(STAYS_MS, () => this.#close(way)));
+    this.#ways.set(
+      way,
+      this.#clock.after(STAYS_MS, () => this.#close(way)),
+    );
   }
 
   closeAll(): void {

@@ -19,7 +19,10 @@ export function profileByName(profiles: readonly Profile[], name: string): Profi
   const [first, second] = found ?? [];
   if (first !== undefined && second === undefined) return first;
   if (first !== undefined) {
-    throw new UsageError('AmbiguousProfile', `several connections are called '${wanted}': ${listed(found ?? [])}; say GROUP/NAME, or rename one`);
+    throw new UsageError(
+      'AmbiguousProfile',
+      `several connections are called '${wanted}': ${listed(found ?? [])}; say GROUP/NAME, or rename one`,
+    );
   }
   throw new UsageError('UnknownProfile', `no saved connection is called '${wanted}': ${instead(profiles, wanted)}`);
 }
@@ -28,16 +31,25 @@ export function profileByName(profiles: readonly Profile[], name: string): Profi
  * The connection to these servers by this way, if there is one. Nothing was said of the way: any will do. What people
  * add in the app (a certificate that they accept, addresses) makes it no other one.
  */
-export function profileReaching(profiles: readonly Profile[], connectString: string, access: Access): Profile | undefined {
+export function profileReaching(
+  profiles: readonly Profile[],
+  connectString: string,
+  access: Access,
+): Profile | undefined {
   const wanted = typedPart(access);
   const wantedServers = plainConnectString(connectString);
   const any = wanted === typedPart(direct());
-  return profiles.find((profile) => plainConnectString(profile.connectString) === wantedServers && (any || typedPart(profile.access) === wanted));
+  return profiles.find(
+    (profile) =>
+      plainConnectString(profile.connectString) === wantedServers && (any || typedPart(profile.access) === wanted),
+  );
 }
 
 const typedPart = ({ tls, sasl, ssh, kerberos, kubernetes }: Access): string =>
   JSON.stringify([
-    tls && [tls.trustFile, tls.certificateFile, tls.keyFile], sasl?.user ?? null, ssh?.destination ?? null,
+    tls && [tls.trustFile, tls.certificateFile, tls.keyFile],
+    sasl?.user ?? null,
+    ssh?.destination ?? null,
     kerberos && [kerberos.principal, kerberos.keytab, kerberos.serverPrincipal, kerberos.configFile],
     kubernetes && [kubernetes.context, kubernetes.namespace, kubernetes.kubeconfig],
   ]);
@@ -48,7 +60,9 @@ const namesOf = (profile: Profile): readonly string[] => [profile.name, wholeNam
 /** What may have been meant, else what there is. */
 function instead(profiles: readonly Profile[], wanted: string): string {
   if (profiles.length === 0) return 'none is saved here';
-  const near = profiles.filter((profile) => namesOf(profile).some((name) => isNear(name.toLowerCase(), wanted.toLowerCase())));
+  const near = profiles.filter((profile) =>
+    namesOf(profile).some((name) => isNear(name.toLowerCase(), wanted.toLowerCase())),
+  );
   return near.length > 0 ? `did you mean ${listed(near, ' or ')}?` : `there are ${listed(profiles)}`;
 }
 
@@ -73,7 +87,9 @@ function slips(from: string, to: string): number {
       const same = from[row - 1] === to[column - 1];
       const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
       now[column] = Math.min(
-        (last[column] ?? 0) + 1, (now[column - 1] ?? 0) + 1, (last[column - 1] ?? 0) + (same ? 0 : 1),
+        (last[column] ?? 0) + 1,
+        (now[column - 1] ?? 0) + 1,
+        (last[column - 1] ?? 0) + (same ? 0 : 1),
         swapped ? (beforeLast[column - 2] ?? 0) + 1 : Infinity,
       );
     }

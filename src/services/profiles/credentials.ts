@@ -36,7 +36,11 @@ export type GivenSecret = (profileId: string, needId: string) => string | null |
 export const accessNeedId = (name: AccessSecretName): string => `access/${name}`;
 
 /** The access passwords of a draft: what the dialog holds, and what is stored, or was given, where it holds nothing. */
-export async function accessSecretsOfDraft(secrets: SecretStore, draft: ProfileDraft, given: GivenSecret): Promise<AccessSecrets> {
+export async function accessSecretsOfDraft(
+  secrets: SecretStore,
+  draft: ProfileDraft,
+  given: GivenSecret,
+): Promise<AccessSecrets> {
   const found: Partial<Record<AccessSecretName, string>> = {};
   for (const name of ACCESS_SECRETS) {
     const typed = draft.accessSecrets?.[name];
@@ -71,7 +75,9 @@ export async function credentialsOfDraft(
   const unknown: string[] = [];
   for (const { id, scheme, user, secret: typed } of draft.auth) {
     const known = async (): Promise<string | null> =>
-      draft.id === null || id === null ? null : ((await secrets.get(secretKey(draft.id, id))) ?? given(draft.id, id) ?? null);
+      draft.id === null || id === null
+        ? null
+        : ((await secrets.get(secretKey(draft.id, id))) ?? given(draft.id, id) ?? null);
     const secret = typeof typed === 'string' ? typed : typed === undefined ? await known() : null;
     if (secret === null && scheme === 'digest') unknown.push(`${scheme}:${user}`);
     else found.push({ scheme, user, secret: secret ?? '' });

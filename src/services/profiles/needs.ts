@@ -24,7 +24,11 @@ export interface Needs {
   /** All that is not stored and has to be, also what was answered meanwhile. A new kind of secret is asked for here. */
   missing(profile: Profile): Promise<Need[]>;
   /** Answers needs by their ids; those that are not there are ignored. */
-  give(profile: Profile, secrets: readonly { readonly id: string; readonly secret: string | null }[], keep: boolean): Promise<void>;
+  give(
+    profile: Profile,
+    secrets: readonly { readonly id: string; readonly secret: string | null }[],
+    keep: boolean,
+  ): Promise<void>;
   /** Passwords of the access settings that were handed in when the app was started; they last until it ends. */
   handIn(profileId: string, secrets: AccessSecrets): void;
   /**
@@ -148,5 +152,9 @@ function nameOf({ kind, scheme, user }: Omit<Need, 'answered'>): string {
 
 function secretsMissing({ id, name }: Profile, needs: readonly Need[]): UsageError {
   const what = needs.map(nameOf).join(', ');
-  return new UsageError('SecretsMissing', `${name} cannot be opened before its secrets are known: ${what}`, reason('secretsMissing', { profileId: id, name, what }));
+  return new UsageError(
+    'SecretsMissing',
+    `${name} cannot be opened before its secrets are known: ${what}`,
+    reason('secretsMissing', { profileId: id, name, what }),
+  );
 }

@@ -62,11 +62,16 @@ export interface ProfilesService {
 }
 
 export type ProfileChange =
-  | { readonly before: Profile | null; readonly now: Profile }
-  | { readonly before: Profile; readonly now: null };
+  { readonly before: Profile | null; readonly now: Profile } | { readonly before: Profile; readonly now: null };
 
 /** The saved connections on their document. */
-export function createProfiles(store: Store, secrets: SecretStore, random: Random, notices: Notices, tell: Tell): ProfilesService {
+export function createProfiles(
+  store: Store,
+  secrets: SecretStore,
+  random: Random,
+  notices: Notices,
+  tell: Tell,
+): ProfilesService {
   const document = openDocument(store, notices, PROFILES_DOCUMENT);
   const changed = new Emitter<ProfileChange>();
   const change = async (edit: (profiles: readonly Profile[]) => Profile[]): Promise<void> => {
@@ -113,7 +118,10 @@ export function createProfiles(store: Store, secrets: SecretStore, random: Rando
       try {
         if ((await find(id)) === undefined) return;
         await secrets.set(accessSecretKey(id, name), secret);
-        const kept = (entry: Profile): Profile => ({ ...entry, keptSecrets: [...new Set([...entry.keptSecrets, name])] });
+        const kept = (entry: Profile): Profile => ({
+          ...entry,
+          keptSecrets: [...new Set([...entry.keptSecrets, name])],
+        });
         await change((profiles) => profiles.map((entry) => (entry.id === id ? kept(entry) : entry)));
       } catch (error) {
         notices.add('warning', 'SecretNotKept', `The password could not be kept: ${errorMessage(error)}`);
@@ -163,7 +171,11 @@ async function storeSecrets(secrets: SecretStore, profile: Profile, draft: Profi
 }
 
 /** Stores the passwords of the access settings that the draft brings. @returns those that are kept now */
-async function storeAccessSecrets(secrets: SecretStore, { id, keptSecrets }: Profile, draft: ProfileDraft): Promise<AccessSecretName[]> {
+async function storeAccessSecrets(
+  secrets: SecretStore,
+  { id, keptSecrets }: Profile,
+  draft: ProfileDraft,
+): Promise<AccessSecretName[]> {
   const kept = new Set(keptSecrets);
   for (const name of ACCESS_SECRETS) {
     const secret = draft.accessSecrets?.[name];
@@ -176,7 +188,12 @@ async function storeAccessSecrets(secrets: SecretStore, { id, keptSecrets }: Pro
 }
 
 /** Forgets the secrets that were there before and are no longer referred to. */
-async function forgetSecrets(secrets: SecretStore, profileId: string, before: Profile | null, now: Profile | null): Promise<void> {
+async function forgetSecrets(
+  secrets: SecretStore,
+  profileId: string,
+  before: Profile | null,
+  now: Profile | null,
+): Promise<void> {
   const kept = new Set((now?.auth ?? []).filter((entry) => entry.hasSecret).map((entry) => entry.id));
   for (const entry of before?.auth ?? []) {
     if (!kept.has(entry.id)) await secrets.remove(secretKey(profileId, entry.id));

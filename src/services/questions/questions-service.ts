@@ -64,7 +64,9 @@ export function createQuestions(random: Random, tell: Tell): QuestionsService {
 }
 
 /** The handlers of `questions.*`. */
-export function questionHandlers(questions: QuestionsService): HandlersOf<'questions.list' | 'questions.take' | 'questions.answer'> {
+export function questionHandlers(
+  questions: QuestionsService,
+): HandlersOf<'questions.list' | 'questions.take' | 'questions.answer'> {
   return {
     'questions.list': () => questions.list(),
     'questions.take': ({ id }, { caller }) => questions.take(id, caller),

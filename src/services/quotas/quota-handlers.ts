@@ -9,7 +9,16 @@ import type { Quota } from '../../contract/quotas.ts';
 import { asCommand } from '../../model/as-command.ts';
 import { ErrorCode } from '../../model/error-code.ts';
 import { isAnswer, KeeperError, UsageError } from '../../model/errors.ts';
-import { formatQuota, limitedPath, limitsPath, mayHaveQuota, parseQuota, QUOTA_ROOT, quotaStats, statsPath } from '../../model/quota-nodes.ts';
+import {
+  formatQuota,
+  limitedPath,
+  limitsPath,
+  mayHaveQuota,
+  parseQuota,
+  QUOTA_ROOT,
+  quotaStats,
+  statsPath,
+} from '../../model/quota-nodes.ts';
 import { joinPath, pathLineage, topOf } from '../../model/zpath.ts';
 import { mapPooled } from '../../tasks/pool.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
@@ -23,15 +32,21 @@ import { prepareTransaction, sendRecordedMulti } from '../history/record-multi.t
 export const QUOTA_FOLDERS_MAX = 500;
 const AT_ONCE_MAX = 16;
 
-export function quotaHandlers(connections: ConnectionsService, kept: Kept, journal: Journal): HandlersOf<'quota.list' | 'quota.write'> {
+export function quotaHandlers(
+  connections: ConnectionsService,
+  kept: Kept,
+  journal: Journal,
+): HandlersOf<'quota.list' | 'quota.write'> {
   const unrooted = (connectionId: string): OpenConnection => {
     const connection = connections.get(connectionId);
-    if (connection.client.chroot.length > 1) throw new UsageError('BadPath', `quotas stand in ${QUOTA_ROOT}, outside the chroot: connect without it`);
+    if (connection.client.chroot.length > 1)
+      throw new UsageError('BadPath', `quotas stand in ${QUOTA_ROOT}, outside the chroot: connect without it`);
     return connection;
   };
   return {
     'quota.list': ({ connectionId, path }, { signal }) => listQuotas(unrooted(connectionId).client, path, signal),
-    'quota.write': (params, { signal }) => writeQuota(unrooted(params.connectionId), kept, journal, params, signal).then(() => null),
+    'quota.write': (params, { signal }) =>
+      writeQuota(unrooted(params.connectionId), kept, journal, params, signal).then(() => null),
   };
 }
 
@@ -45,10 +60,17 @@ async function readQuota(client: ZooKeeper, path: string, signal: CancelSignal):
   if (node === null) return null;
   const limits = parseQuota(node.data);
   const used = parseQuota((await client.getData(statsPath(path), { signal }).catch(unlessMissing))?.data ?? null);
-  const of = (fields: ReadonlyMap<string, number>, key: string): number | null => ((fields.get(key) ?? -1) < 0 ? null : fields.get(key) ?? null);
+  const of = (fields: ReadonlyMap<string, number>, key: string): number | null =>
+    (fields.get(key) ?? -1) < 0 ? null : (fields.get(key) ?? null);
   return {
-    path, mzxid: node.stat.mzxid,
-    limits: { count: of(limits, 'count'), bytes: of(limits, 'bytes'), countHardLimit: of(limits, 'countHardLimit'), byteHardLimit: of(limits, 'byteHardLimit') },
+    path,
+    mzxid: node.stat.mzxid,
+    limits: {
+      count: of(limits, 'count'),
+      bytes: of(limits, 'bytes'),
+      countHardLimit: of(limits, 'countHardLimit'),
+      byteHardLimit: of(limits, 'byteHardLimit'),
+    },
     used: { count: of(used, 'count'), bytes: of(used, 'bytes') },
   };
 }
@@ -59,8 +81,15 @@ export async function listQuotas(client: ZooKeeper, path: string, signal: Cancel
   let level = [path === '/' ? QUOTA_ROOT : QUOTA_ROOT + path];
   let room = QUOTA_FOLDERS_MAX;
   while (level.length > 0 && room >= 0) {
-    const lists = await mapPooled(level.slice(0, room), AT_ONCE_MAX, signal, async (folder) =>
-      (await client.getChildren(folder, { signal }).catch(unlessMissing))?.children.map((name) => joinPath(folder, name)) ?? []);
+    const lists = await mapPooled(
+      level.slice(0, room),
+      AT_ONCE_MAX,
+      signal,
+      async (folder) =>
+        (await client.getChildren(folder, { signal }).catch(unlessMissing))?.children.map((name) =>
+          joinPath(folder, name),
+        ) ?? [],
+    );
     room -= level.length;
     limited.push(...lists.flat().flatMap((node) => limitedPath(node) ?? []));
     level = lists.flat().filter((node) => !/\/zookeeper_(?:limits|stats)$/.test(node));
@@ -69,13 +98,21 @@ export async function listQuotas(client: ZooKeeper, path: string, signal: Cancel
   return { quotas: quotas.filter((quota) => quota !== null), more: room < 0 };
 }
 
-async function writeQuota(connection: OpenConnection, kept: Kept, journal: Journal, { path, limits, shown }: Params<'quota.write'>, signal: CancelSignal): Promise<void> {
+async function writeQuota(
+  connection: OpenConnection,
+  kept: Kept,
+  journal: Journal,
+  { path, limits, shown }: Params<'quota.write'>,
+  signal: CancelSignal,
+): Promise<void> {
   if (!mayHaveQuota(path)) throw new UsageError('SystemPath', `${path} cannot have a quota`);
   const { client, feed, profile } = connection;
   const node = limitsPath(path);
   const present = await client.getData(node, { signal }).catch(unlessMissing);
   if ((present?.stat.mzxid ?? null) !== shown) throw new KeeperError(ErrorCode.BadVersion, node);
-  const fields = new Map(Object.entries(limits).flatMap(([key, limit]) => (limit === null ? [] : [[key, limit] as const])));
+  const fields = new Map(
+    Object.entries(limits).flatMap(([key, limit]) => (limit === null ? [] : [[key, limit] as const])),
+  );
   const data = formatQuota(fields);
   const command = asCommand.quota(path, fields, present !== null);
   const deps = { journal, tools: kept.tools, client, signal };
@@ -90,7 +127,9 @@ async function writeQuota(connection: OpenConnection, kept: Kept, journal: Journ
   }
   const { version } = present.stat;
   if (fields.size > 0) {
-    const { reply } = await kept.whileKept(connection, node, { action: 'setData', version, data }, signal, () => client.setData(node, data, version, { signal }));
+    const { reply } = await kept.whileKept(connection, node, { action: 'setData', version, data }, signal, () =>
+      client.setData(node, data, version, { signal }),
+    );
     feed.addWrite('setData', node, reply, null, command);
     return;
   }
@@ -113,14 +152,23 @@ export async function quotaNodes(client: ZooKeeper, path: string, signal: Cancel
 }
 
 /** The stats node comes last: servers count the subtree when it is made (DataTree.createNode). */
-export async function quotaCreation(client: ZooKeeper, path: string, limits: Uint8Array, signal: CancelSignal): Promise<MultiOp[]> {
+export async function quotaCreation(
+  client: ZooKeeper,
+  path: string,
+  limits: Uint8Array,
+  signal: CancelSignal,
+): Promise<MultiOp[]> {
   if (!(await isThere(client, path, { signal }))) throw new KeeperError(ErrorCode.NoNode, path);
   const [other] = (await listQuotas(client, path, signal)).quotas;
-  if (other !== undefined) throw new UsageError('Exists', `${other.path} has a quota, and one cannot lie within another`);
+  if (other !== undefined)
+    throw new UsageError('Exists', `${other.path} has a quota, and one cannot lie within another`);
   const ops: MultiOp[] = [];
-  for (const folder of pathLineage(path).slice(1).map((each) => QUOTA_ROOT + each)) {
+  for (const folder of pathLineage(path)
+    .slice(1)
+    .map((each) => QUOTA_ROOT + each)) {
     if (ops.length > 0 || !(await isThere(client, folder, { signal }))) ops.push(Op.create(folder, null));
   }
-  if (ops.length === 0 && (await isThere(client, statsPath(path), { signal }))) ops.push(Op.delete(statsPath(path), -1));
+  if (ops.length === 0 && (await isThere(client, statsPath(path), { signal })))
+    ops.push(Op.delete(statsPath(path), -1));
   return [...ops, Op.create(limitsPath(path), limits), Op.create(statsPath(path), quotaStats(0, 0))];
 }

@@ -15,35 +15,58 @@ import { noteUnreadable, visitAll, type Walking } from './ground.ts';
 const EXCERPT_MAX = 160;
 
 /** @throws UsageError KindsUnknown, NotInFile where the source cannot answer the filter; as visitAll */
-export async function findNodes(walking: Walking, filter: Filter, around: Circumstances, onHit: (hit: Hit) => void): Promise<void> {
+export async function findNodes(
+  walking: Walking,
+  filter: Filter,
+  around: Circumstances,
+  onHit: (hit: Hit) => void,
+): Promise<void> {
   const { ground, counts } = walking;
   const conditions = conditionsOf(filter);
-  if (!ground.kinds && conditions.some((each) => each.on === 'kind' && (each.kind === 'container' || each.kind === 'ttl'))) {
-    throw new UsageError('KindsUnknown', 'servers show containers and TTL nodes as persistent ones: search an export that was made with --data-dir');
+  if (
+    !ground.kinds &&
+    conditions.some((each) => each.on === 'kind' && (each.kind === 'container' || each.kind === 'ttl'))
+  ) {
+    throw new UsageError(
+      'KindsUnknown',
+      'servers show containers and TTL nodes as persistent ones: search an export that was made with --data-dir',
+    );
   }
   const acl = conditions.some(({ on }) => on === 'acl');
   if (acl && !ground.acls) throw new UsageError('NotInFile', 'the file has no ACLs');
   const root = rootOf(filter);
   const values = readsValues(filter);
-  await visitAll(walking, root, {
-    acl,
-    data: values && ((path, head) => verdictOn(filter, byHead(path, head), around) === null),
-    within: (relative) => mayLeadTo(filter, absolutePath(root, relative)),
-  }, (path, entry) => {
-    let node: Candidate = isLeft(entry) ? byHead(path, entry.head) : { path, kind: entry.kind, stat: entry.stat, acl: entry.acl, text: null, bytes: entry.data?.length ?? 0 };
-    let verdict = verdictOn(filter, node, around);
-    if (verdict === null && values && !isLeft(entry)) {
-      counts.values++;
-      const { unopened, ...texts } = textsOf(entry.data);
-      if (unopened) counts.unopened = { count: (counts.unopened?.count ?? 0) + 1, path: counts.unopened?.path ?? path };
-      node = { ...node, ...texts };
-      verdict = verdictOn(filter, node, around);
-    }
-    if (verdict === null || isLeft(entry)) noteUnreadable(counts, path);
-    if (verdict !== true) return;
-    counts.found++;
-    onHit({ path, stat: node.stat, excerpt: excerptOf(filter, node.text) ?? excerptOf(filter, node.storedText ?? null) });
-  });
+  await visitAll(
+    walking,
+    root,
+    {
+      acl,
+      data: values && ((path, head) => verdictOn(filter, byHead(path, head), around) === null),
+      within: (relative) => mayLeadTo(filter, absolutePath(root, relative)),
+    },
+    (path, entry) => {
+      let node: Candidate = isLeft(entry)
+        ? byHead(path, entry.head)
+        : { path, kind: entry.kind, stat: entry.stat, acl: entry.acl, text: null, bytes: entry.data?.length ?? 0 };
+      let verdict = verdictOn(filter, node, around);
+      if (verdict === null && values && !isLeft(entry)) {
+        counts.values++;
+        const { unopened, ...texts } = textsOf(entry.data);
+        if (unopened)
+          counts.unopened = { count: (counts.unopened?.count ?? 0) + 1, path: counts.unopened?.path ?? path };
+        node = { ...node, ...texts };
+        verdict = verdictOn(filter, node, around);
+      }
+      if (verdict === null || isLeft(entry)) noteUnreadable(counts, path);
+      if (verdict !== true) return;
+      counts.found++;
+      onHit({
+        path,
+        stat: node.stat,
+        excerpt: excerptOf(filter, node.text) ?? excerptOf(filter, node.storedText ?? null),
+      });
+    },
+  );
 }
 
 /** What is inside the layers. Of bytes that nothing can read, whatever in them is UTF-8. */
@@ -51,12 +74,22 @@ function textsOf(data: Uint8Array | null): Pick<Candidate, 'text' | 'storedText'
   if (data === null) return { text: '', unopened: false };
   const { opened, text, reader } = valueText(data, { bytesMax: UNPACKED_AMONG_MANY_BYTES_MAX });
   const stored = opened.layers[0]?.name === 'base64' ? data : reader === null ? undefined : opened.bytes;
-  return { text: (text ?? decodeUtf8(opened.bytes)).replace(/^\ufeff/, ''), storedText: stored && decodeUtf8(stored), unopened: opened.stopped !== null };
+  return {
+    text: (text ?? decodeUtf8(opened.bytes)).replace(/^\ufeff/, ''),
+    storedText: stored && decodeUtf8(stored),
+    unopened: opened.stopped !== null,
+  };
 }
 
 function byHead(path: string, head: Pick<LeftHead, 'stat' | 'acl'> | undefined): Candidate {
   if (head === undefined) return { path, kind: null, stat: null, acl: null, text: null };
-  return { path, kind: head.stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral', stat: head.stat, acl: head.acl, text: null };
+  return {
+    path,
+    kind: head.stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral',
+    stat: head.stat,
+    acl: head.acl,
+    text: null,
+  };
 }
 
 function excerptOf(filter: Filter, text: string | null): Hit['excerpt'] {
@@ -67,5 +100,9 @@ function excerptOf(filter: Filter, text: string | null): Hit['excerpt'] {
   const end = Math.min(place.end, start + EXCERPT_MAX);
   // A copy: a slice would keep the whole value in memory, and may end in half a character.
   const part = (from: number, to: number): string => decodeUtf8(encodeUtf8(text.slice(Math.max(0, from), to)));
-  return { before: part(start - EXCERPT_MAX, start).replace(/^[^]*[\r\n]/, ''), match: part(start, end), after: part(end, end + EXCERPT_MAX).replace(/[\r\n][^]*/, '') };
+  return {
+    before: part(start - EXCERPT_MAX, start).replace(/^[^]*[\r\n]/, ''),
+    match: part(start, end),
+    after: part(end, end + EXCERPT_MAX).replace(/[\r\n][^]*/, ''),
+  };
 }

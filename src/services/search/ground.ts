@@ -39,14 +39,22 @@ export interface Walking {
 /** @throws as Endpoint.prepare */
 export async function liveGround(endpoint: Endpoint): Promise<Ground> {
   await endpoint.prepare();
-  return { endpoint, kinds: false, acls: true, entries: (root, needs) => new LiveWalk(endpoint, root, { ...needs, ephemerals: true, kinds: null, since: null }).read(null) };
+  return {
+    endpoint,
+    kinds: false,
+    acls: true,
+    entries: (root, needs) =>
+      new LiveWalk(endpoint, root, { ...needs, ephemerals: true, kinds: null, since: null }).read(null),
+  };
 }
 
 /** @throws UsageError BadExport, FileFailed; CancelledError */
 export async function fileGround(input: ExportInput, tools: TransferTools, { signal }: Control): Promise<Ground> {
   const checked = await checkFile(input, tools, () => throwIfCancelled(signal));
   return {
-    endpoint: null, kinds: checked.facts.kinds, acls: checked.facts.acls,
+    endpoint: null,
+    kinds: checked.facts.kinds,
+    acls: checked.facts.acls,
     async *entries(root) {
       try {
         for await (const batch of partOf(checked.records(), relativePath('/', root), null)) {
@@ -54,8 +62,12 @@ export async function fileGround(input: ExportInput, tools: TransferTools, { sig
           await tools.breathe();
         }
       } catch (error) {
-        if (!(error instanceof UsageError) || error.code !== 'NotInFile' || (checked.facts.root ?? '/') === '/') throw error;
-        throw new UsageError('NotInFile', `${root}: the file has no such node; what was ${checked.facts.root} is its /`);
+        if (!(error instanceof UsageError) || error.code !== 'NotInFile' || (checked.facts.root ?? '/') === '/')
+          throw error;
+        throw new UsageError(
+          'NotInFile',
+          `${root}: the file has no such node; what was ${checked.facts.root} is its /`,
+        );
       }
     },
   };
@@ -66,7 +78,12 @@ export async function fileGround(input: ExportInput, tools: TransferTools, { sig
  *
  * @throws KeeperError NoNode for the root; as RecordSource.read
  */
-export async function visitAll({ ground, control, counts, onStep }: Walking, root: string, needs: Needs, visit: (path: string, entry: SourceEntry) => void): Promise<void> {
+export async function visitAll(
+  { ground, control, counts, onStep }: Walking,
+  root: string,
+  needs: Needs,
+  visit: (path: string, entry: SourceEntry) => void,
+): Promise<void> {
   for await (const batch of ground.entries(root, needs)) {
     for (let at = 0; at < batch.length;) {
       for (const end = at + (await control.grant(batch.length - at)); at < end; at++) {

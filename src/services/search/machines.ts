@@ -16,16 +16,30 @@ import { connectionsBySession } from '../sessions/find-sessions.ts';
  * @param asking null for a file
  * @throws UsageError ClientsUnknown unless every server that serves tells its clients; CancelledError
  */
-export async function sessionsOfMachines(filter: Filter, asking: Asking | null, signal: CancelSignal): Promise<Circumstances['sessionsOf']> {
+export async function sessionsOfMachines(
+  filter: Filter,
+  asking: Asking | null,
+  signal: CancelSignal,
+): Promise<Circumstances['sessionsOf']> {
   const machines = conditionsOf(filter).flatMap((each) => (each.on === 'machine' ? [each.address] : []));
   if (machines.length === 0) return new Map();
-  if (asking === null) throw new UsageError('ClientsUnknown', 'a file does not know the machines of sessions: name the owner by its session');
+  if (asking === null)
+    throw new UsageError(
+      'ClientsUnknown',
+      'a file does not know the machines of sessions: name the owner by its session',
+    );
   const round = await askClients(asking, false, signal);
   const silent = round.servers.filter(({ toldBy }) => toldBy === null);
   if (silent.length === round.servers.length || silent.some(({ connections }) => connections !== null)) {
-    throw new UsageError('ClientsUnknown', `${silent.map(({ server }) => server).join(', ')}: add cons to 4lw.commands.whitelist, or name the owner by its session`);
+    throw new UsageError(
+      'ClientsUnknown',
+      `${silent.map(({ server }) => server).join(', ')}: add cons to 4lw.commands.whitelist, or name the owner by its session`,
+    );
   }
   const connected = [...connectionsBySession(round)];
-  const sessionsOf = (machine: string): bigint[] => connected.filter(([, { address }]) => ipMatches(splitAddress(address)?.host ?? '', machine) === true).map(([session]) => session);
+  const sessionsOf = (machine: string): bigint[] =>
+    connected
+      .filter(([, { address }]) => ipMatches(splitAddress(address)?.host ?? '', machine) === true)
+      .map(([session]) => session);
   return new Map(machines.map((machine) => [machine, new Set(sessionsOf(machine))]));
 }

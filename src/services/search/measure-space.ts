@@ -47,13 +47,21 @@ export interface Measured extends Subtree {
   namesBytes: number;
 }
 
-const subtreeOf = ({ path, bytes, nodes, ephemerals }: Subtree): Subtree => ({ path, bytes: Math.round(bytes), nodes: Math.round(nodes), ephemerals: Math.round(ephemerals) });
+const subtreeOf = ({ path, bytes, nodes, ephemerals }: Subtree): Subtree => ({
+  path,
+  bytes: Math.round(bytes),
+  nodes: Math.round(nodes),
+  ephemerals: Math.round(ephemerals),
+});
 
 /** Keeps of measured nodes what a report shows. */
 export class SpaceTally {
   readonly #depthMax: number;
   /** The children of the root have lists of their own: one large subtree does not push its small neighbours out. */
-  readonly #subtrees = [0, 1].map(() => [new Largest<Subtree>(SUBTREES_MAX, ({ bytes }) => bytes), new Largest<Subtree>(SUBTREES_MAX, ({ nodes }) => nodes)]);
+  readonly #subtrees = [0, 1].map(() => [
+    new Largest<Subtree>(SUBTREES_MAX, ({ bytes }) => bytes),
+    new Largest<Subtree>(SUBTREES_MAX, ({ nodes }) => nodes),
+  ]);
   readonly #values = new Largest<Bulk>(BULKS_MAX, ({ bytes }) => bytes);
   readonly #lists = new Largest<Bulk>(BULKS_MAX, ({ bytes }) => bytes);
 
@@ -63,19 +71,35 @@ export class SpaceTally {
 
   add(node: Measured): void {
     const { path, depth, ownBytes, children, namesBytes } = node;
-    if (depth > 0 && depth <= this.#depthMax) for (const largest of this.#subtrees.slice(0, depth === 1 ? 2 : 1).flat()) largest.add(node);
+    if (depth > 0 && depth <= this.#depthMax)
+      for (const largest of this.#subtrees.slice(0, depth === 1 ? 2 : 1).flat()) largest.add(node);
     if (ownBytes > 0) this.#values.add({ path, bytes: ownBytes, children });
     if (children > 0) this.#lists.add({ path, bytes: EMPTY_LIST_BYTES + Math.round(namesBytes), children });
   }
 
   report(total: Subtree, counts: WalkCounts, estimated: boolean): SpaceReport {
     const subtrees = [...new Set(this.#subtrees.flat().flatMap((largest) => largest.list()))].map(subtreeOf);
-    return { total: subtreeOf(total), subtrees, values: this.#values.list(), lists: this.#lists.list(), estimated, counts };
+    return {
+      total: subtreeOf(total),
+      subtrees,
+      values: this.#values.list(),
+      lists: this.#lists.list(),
+      estimated,
+      counts,
+    };
   }
 }
 
-export const measured = (path: string, depth: number, bytes: number, ephemeral: boolean): Measured =>
-  ({ path, depth, bytes, ownBytes: bytes, nodes: 1, ephemerals: Number(ephemeral), children: 0, namesBytes: 0 });
+export const measured = (path: string, depth: number, bytes: number, ephemeral: boolean): Measured => ({
+  path,
+  depth,
+  bytes,
+  ownBytes: bytes,
+  nodes: 1,
+  ephemerals: Number(ephemeral),
+  children: 0,
+  namesBytes: 0,
+});
 
 /** @param weight for how many children it stands */
 export function addChild(parent: Measured, child: Measured, weight: number): void {
@@ -101,7 +125,7 @@ export async function measureSpace(walking: Walking, root: string, depthMax = In
   await visitAll(walking, root, { acl: false, data: false, within: null }, (path, entry) => {
     closeUpTo(parentPath(path));
     if (isLeft(entry)) noteUnreadable(walking.counts, path);
-    const bytes = isLeft(entry) ? entry.head?.stat.dataLength : entry.data?.length ?? entry.stat?.dataLength;
+    const bytes = isLeft(entry) ? entry.head?.stat.dataLength : (entry.data?.length ?? entry.stat?.dataLength);
     open.push(measured(path, open.length, bytes ?? 0, entry.kind === 'ephemeral'));
   });
   closeUpTo(root);

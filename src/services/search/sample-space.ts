@@ -27,11 +27,21 @@ const AT_ONCE_MAX = 16;
 const widthOf = ({ children }: Measured): number => Math.floor(Math.log2(children) / 2);
 
 /** A file costs nobody anything, and is counted. @throws KeeperError NoNode for the root; as Endpoint.read */
-export async function sampleSpace(walking: Walking, root: string, random: Random, depthMax = Infinity): Promise<SpaceReport> {
+export async function sampleSpace(
+  walking: Walking,
+  root: string,
+  random: Random,
+  depthMax = Infinity,
+): Promise<SpaceReport> {
   const { endpoint } = walking.ground;
   if (endpoint === null) return measureSpace(walking, root, depthMax);
   const client = await endpoint.client();
-  return new Sample(walking, endpoint, random, (path) => isSystemPath(client, path) && !isSystemPath(client, root)).take(root, depthMax);
+  return new Sample(
+    walking,
+    endpoint,
+    random,
+    (path) => isSystemPath(client, path) && !isSystemPath(client, root),
+  ).take(root, depthMax);
 }
 
 class Sample {
@@ -62,16 +72,26 @@ class Sample {
         tally.add(node);
       }
     }
-    return tally.report(total, this.#walking.counts, levels.flat().some((node) => node.children > 0 && this.#drawn.get(node)?.weight !== 1));
+    return tally.report(
+      total,
+      this.#walking.counts,
+      levels.flat().some((node) => node.children > 0 && this.#drawn.get(node)?.weight !== 1),
+    );
   }
 
   /** One that was not listed is taken to be like those beside it; without any, its children are counted as empty. */
   #estimate(folder: Measured, level: readonly Measured[]): void {
     const own = this.#drawn.get(folder);
-    const children = own?.children ?? level.flatMap((other) => (widthOf(other) === widthOf(folder) ? this.#drawn.get(other)?.children ?? [] : []));
+    const children =
+      own?.children ??
+      level.flatMap((other) => (widthOf(other) === widthOf(folder) ? (this.#drawn.get(other)?.children ?? []) : []));
     for (const child of children) addChild(folder, child, own?.weight ?? folder.children / children.length);
     if (own !== undefined || children.length > 0) return;
-    addChild(folder, measured(joinPath(folder.path, String(folder.children)), folder.depth + 1, 0, false), folder.children);
+    addChild(
+      folder,
+      measured(joinPath(folder.path, String(folder.children)), folder.depth + 1, 0, false),
+      folder.children,
+    );
   }
 
   async #read(path: string, depth: number): Promise<Measured | null> {
@@ -80,14 +100,21 @@ class Sample {
     const head = await this.#reader.head(path);
     counts.nodes++;
     await onStep();
-    if (head.absent === null) return { ...measured(path, depth, head.stat.dataLength, head.stat.ephemeralOwner !== 0n), children: head.stat.numChildren };
+    if (head.absent === null)
+      return {
+        ...measured(path, depth, head.stat.dataLength, head.stat.ephemeralOwner !== 0n),
+        children: head.stat.numChildren,
+      };
     if (head.absent === 'vanished') return null;
     noteUnreadable(counts, path);
     return measured(path, depth, 0, false);
   }
 
   async #levelBelow(level: readonly Measured[]): Promise<Measured[]> {
-    const { control: { signal }, counts } = this.#walking;
+    const {
+      control: { signal },
+      counts,
+    } = this.#walking;
     let room = Math.min(LEVEL_NODES_MAX, Math.ceil((SAMPLE_NODES_MAX - counts.nodes) / 4));
     // The narrow ones first: what they leave of their share goes to the wide ones.
     const folders = this.#toList(level, room).sort((a, b) => a.children - b.children);
@@ -96,7 +123,9 @@ class Sample {
       room -= share;
       return share;
     });
-    const drawn = await mapPooled(folders, AT_ONCE_MAX, signal, async (folder, at) => (await this.#draw(folder, shares[at] as number)).map((path) => ({ folder, path })));
+    const drawn = await mapPooled(folders, AT_ONCE_MAX, signal, async (folder, at) =>
+      (await this.#draw(folder, shares[at] as number)).map((path) => ({ folder, path })),
+    );
     await mapPooled(drawn.flat(), AT_ONCE_MAX, signal, async ({ folder, path }) => {
       const child = await this.#read(path, folder.depth + 1);
       if (child !== null) this.#drawn.get(folder)?.children.push(child);
@@ -109,7 +138,13 @@ class Sample {
     const folders: Measured[] = [];
     for (const node of shuffled(this.#random, level)) {
       const names = namesByWidth.get(widthOf(node)) ?? 0;
-      if (node.children === 0 || folders.length >= most || names >= NAMES_OF_ALIKE || this.#names + node.children > NAMES_MAX) continue;
+      if (
+        node.children === 0 ||
+        folders.length >= most ||
+        names >= NAMES_OF_ALIKE ||
+        this.#names + node.children > NAMES_MAX
+      )
+        continue;
       namesByWidth.set(widthOf(node), names + node.children);
       this.#names += node.children;
       folders.push(node);
@@ -127,7 +162,8 @@ class Sample {
     this.#drawn.set(folder, { children: [], weight: taken === 0 ? 1 : count / taken });
     if (listing.absent !== null) return [];
     const startOf = (stretch: number): number => Math.floor((stretch * count) / taken);
-    return Array.from({ length: taken }, (_, at) => joinPath(folder.path, listing.names.at(startOf(at) + below(this.#random, startOf(at + 1) - startOf(at)))))
-      .filter((path) => !this.#isLeftOut(path));
+    return Array.from({ length: taken }, (_, at) =>
+      joinPath(folder.path, listing.names.at(startOf(at) + below(this.#random, startOf(at + 1) - startOf(at)))),
+    ).filter((path) => !this.#isLeftOut(path));
   }
 }

@@ -15,7 +15,9 @@ const BATCH_NODES = 512;
 /** The tree must not move meanwhile. */
 export function treeGround({ tree }: PastTree, { breathe }: TransferTools): Ground {
   return {
-    endpoint: null, kinds: true, acls: true,
+    endpoint: null,
+    kinds: true,
+    acls: true,
     async *entries(root, { within }) {
       const waiting = [root];
       const batch: NodeRecord[] = [];
@@ -25,8 +27,18 @@ export function treeGround({ tree }: PastTree, { breathe }: TransferTools): Grou
         const node = tree.node(path);
         if (node === undefined) throw new KeeperError(ErrorCode.NoNode, path);
         const { kind, ttlMs } = kindOfOwner(node.ephemeralOwner);
-        batch.push({ path: relative, kind, ttlMs, data: node.data, acl: node.acl, aclMasked: false, stat: tree.stat(path) ?? null, changed: false });
-        if (node.childCount > 0) for (const name of (tree.children(path) ?? []).toSorted().reverse()) waiting.push(joinPath(path, name));
+        batch.push({
+          path: relative,
+          kind,
+          ttlMs,
+          data: node.data,
+          acl: node.acl,
+          aclMasked: false,
+          stat: tree.stat(path) ?? null,
+          changed: false,
+        });
+        if (node.childCount > 0)
+          for (const name of (tree.children(path) ?? []).toSorted().reverse()) waiting.push(joinPath(path, name));
         if (batch.length < BATCH_NODES) continue;
         yield batch.splice(0);
         await breathe();

@@ -50,7 +50,9 @@ export class Walks {
   }
 
   readonly handlers: HandlersOf<'walk.cost' | 'walk.steer' | 'search.run' | 'space.measure'> = {
-    'walk.cost': async ({ connectionId, path }, { signal }) => ({ nodes: await this.#count(connectionId, path, signal) }),
+    'walk.cost': async ({ connectionId, path }, { signal }) => ({
+      nodes: await this.#count(connectionId, path, signal),
+    }),
     'walk.steer': ({ walkId, paused, nodesPerSecondMax }) => {
       const [control] = [...this.#running].find(([, asked]) => asked.walkId === walkId) ?? [];
       control?.setNodesPerSecondMax(nodesPerSecondMax);
@@ -59,25 +61,39 @@ export class Walks {
       return null;
     },
     'search.run': (params, { signal }) => {
-      const { ports: { clock }, connections, askServer, askAdmin } = this.#parts;
+      const {
+        ports: { clock },
+        connections,
+        askServer,
+        askAdmin,
+      } = this.#parts;
       const { filter, problem } = parseFilter(params.filter);
-      if (filter === null) throw new UsageError('InvalidParams', `the filter, at character ${problem.start + 1}: ${problem.message}`);
+      if (filter === null)
+        throw new UsageError('InvalidParams', `the filter, at character ${problem.start + 1}: ${problem.message}`);
       const connection = connections.find(params.connectionId);
       return this.#walk(params, signal, async (walking, onHit) => {
-        const sessionsOf = await sessionsOfMachines(filter, connection === undefined ? null : askingOf(connection, askServer, clock, askAdmin), signal);
+        const sessionsOf = await sessionsOfMachines(
+          filter,
+          connection === undefined ? null : askingOf(connection, askServer, clock, askAdmin),
+          signal,
+        );
         await findNodes(walking, filter, { nowMs: clock.wallMs(), zoneMinutes: params.zoneMinutes, sessionsOf }, onHit);
         return walking.counts;
       });
     },
     'space.measure': (params, { signal }) =>
-      this.#walk(params, signal, (walking) => (params.sample ? sampleSpace(walking, params.path, this.#parts.ports.random) : measureSpace(walking, params.path))),
+      this.#walk(params, signal, (walking) =>
+        params.sample
+          ? sampleSpace(walking, params.path, this.#parts.ports.random)
+          : measureSpace(walking, params.path),
+      ),
   };
 
   async #count(connectionId: string, path: string, signal: CancelSignal): Promise<number | null> {
     const { connections, sources, askServer } = this.#parts;
     const file = sources.files.find(connectionId);
     if (file?.dataDir !== undefined) return file.dataDir.inTurn(({ tree }) => tree.allChildrenNumber(path) + 1);
-    if (file !== undefined) return path === '/' ? file.state.source?.nodes ?? null : null;
+    if (file !== undefined) return path === '/' ? (file.state.source?.nodes ?? null) : null;
     const connection = connections.get(connectionId);
     if (!isAtLeast(await serverVersion(askServer, connection), 3, 6)) return null;
     try {
@@ -88,13 +104,32 @@ export class Walks {
     }
   }
 
-  async #stillGround({ file, edited = false, at }: Extract<TransferSide, { kind: 'file' }>, control: Control): Promise<Ground> {
-    const { ports: { transfer: { files, tools } }, sources } = this.#parts;
-    return at === undefined ? fileGround({ ...files.input(file), edited }, tools, control) : treeGround(await sources.files.pastTree(file, at, control.signal), tools);
+  async #stillGround(
+    { file, edited = false, at }: Extract<TransferSide, { kind: 'file' }>,
+    control: Control,
+  ): Promise<Ground> {
+    const {
+      ports: {
+        transfer: { files, tools },
+      },
+      sources,
+    } = this.#parts;
+    return at === undefined
+      ? fileGround({ ...files.input(file), edited }, tools, control)
+      : treeGround(await sources.files.pastTree(file, at, control.signal), tools);
   }
 
-  async #walk<T>(asked: Asked, signal: CancelSignal, work: (walking: Walking, onHit: (hit: Hit) => void) => Promise<T>): Promise<T> {
-    const { ports: { clock }, connections, sources, tell } = this.#parts;
+  async #walk<T>(
+    asked: Asked,
+    signal: CancelSignal,
+    work: (walking: Walking, onHit: (hit: Hit) => void) => Promise<T>,
+  ): Promise<T> {
+    const {
+      ports: { clock },
+      connections,
+      sources,
+      tell,
+    } = this.#parts;
     const side = sources.get(asked.connectionId).side('/');
     if ([...this.#running.keys()].filter(({ cancelled }) => !cancelled).length >= WALKS_MAX) {
       throw new UsageError('TooManyJobs', `${WALKS_MAX} searches and measurings run already: stop one`);
@@ -103,7 +138,8 @@ export class Walks {
     const counts = noCounts();
     const hits: Hit[] = [];
     let waiting = false;
-    const send = (): void => tell('walk.progress', { walkId: asked.walkId, counts: { ...counts }, hits: hits.splice(0), waiting });
+    const send = (): void =>
+      tell('walk.progress', { walkId: asked.walkId, counts: { ...counts }, hits: hits.splice(0), waiting });
     const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, send);
     const onWaiting = (now: boolean): void => {
       waiting = now;
@@ -113,9 +149,17 @@ export class Walks {
     this.#running.set(control, asked);
     let endpoint: Endpoint | undefined;
     try {
-      const ground = side.kind === 'file'
-        ? await this.#stillGround(side, control)
-        : await liveGround(endpoint = new Endpoint(await endpointSourceOf(this.#parts, connections.get(asked.connectionId)), clock, control.signal, { onWaiting }));
+      const ground =
+        side.kind === 'file'
+          ? await this.#stillGround(side, control)
+          : await liveGround(
+              (endpoint = new Endpoint(
+                await endpointSourceOf(this.#parts, connections.get(asked.connectionId)),
+                clock,
+                control.signal,
+                { onWaiting },
+              )),
+            );
       return await work({ ground, control, counts, onStep: () => throttle.request() }, (hit) => {
         if (counts.found <= HITS_MAX && (hits.push(hit) >= HITS_AT_ONCE_MAX || counts.found === 1)) send();
       });

@@ -45,7 +45,9 @@ export interface ClientsRound {
  */
 export async function askClients(asking: Asking, everything: boolean, signal?: CancelSignal): Promise<ClientsRound> {
   const { servers, clock } = asking;
-  const told = await mapPooled(servers, SERVERS_AT_ONCE_MAX, signal, (server) => askServerClients(asking, server, signal));
+  const told = await mapPooled(servers, SERVERS_AT_ONCE_MAX, signal, (server) =>
+    askServerClients(asking, server, signal),
+  );
   const decider = told.findIndex(({ report }) => report?.role === 'leader' || report?.role === 'standalone');
   const { dump, dumpLeft } = await askDump(asking, servers[decider], told[decider]?.report ?? null, everything, signal);
   // One that is not in the connect string may have clients, too.
@@ -57,12 +59,24 @@ export async function askClients(asking: Asking, everything: boolean, signal?: C
   return { atMs: clock.wallMs(), servers: told, dump, dumpLeft, whole, members: byId };
 }
 
-async function askServerClients(asking: Asking, server: ServerAddress, signal: CancelSignal | undefined): Promise<ServerClients & { readonly report: SrvrReport | null }> {
+async function askServerClients(
+  asking: Asking,
+  server: ServerAddress,
+  signal: CancelSignal | undefined,
+): Promise<ServerClients & { readonly report: SrvrReport | null }> {
   const beganMs = asking.clock.monotonicMs();
   const srvr = await askWord(asking, server, 'srvr', signal);
   // A frozen server would let each further word wait as long, while a lock shows its old holder.
   if (srvr === null && asking.clock.monotonicMs() - beganMs > SERVER_TIMEOUT_MS / 2) {
-    return { server: formatServer(server), connections: null, watches: null, toldBy: null, refused: [], clients: [], report: null };
+    return {
+      server: formatServer(server),
+      connections: null,
+      watches: null,
+      toldBy: null,
+      refused: [],
+      clients: [],
+      report: null,
+    };
   }
   const report = srvr === null ? null : parseSrvr(srvr);
   const cons = await askWord(asking, server, 'cons', signal);
@@ -75,23 +89,36 @@ async function askServerClients(asking: Asking, server: ServerAddress, signal: C
     watches: wchs === null ? null : (parseWatchSummary(wchs)?.watches ?? null),
     toldBy: cons !== null ? 'cons' : fields !== null ? 'adminServer' : null,
     refused: [...refusedBy(asking, server)].filter((word) => word !== 'admin'),
-    clients, report,
+    clients,
+    report,
   };
 }
 
 async function askDump(
-  asking: Asking, server: ServerAddress | undefined, report: SrvrReport | null, everything: boolean, signal: CancelSignal | undefined,
+  asking: Asking,
+  server: ServerAddress | undefined,
+  report: SrvrReport | null,
+  everything: boolean,
+  signal: CancelSignal | undefined,
 ): Promise<Pick<ClientsRound, 'dump' | 'dumpLeft'>> {
   if (server === undefined || report === null) return { dump: null, dumpLeft: false };
   if (!everything && (await isLong(asking, server, report, signal))) return { dump: null, dumpLeft: true };
   const text = await askWord(asking, server, 'dump', signal);
   if (text !== null) return { dump: parseDump(text, asking.clock.wallMs()), dumpLeft: false };
   const fields = await askAdmin(asking, server, 'dump', signal);
-  return { dump: fields === null ? null : { expiresAtMs: new Map(), timeoutMs: new Map(), ephemerals: ephemeralsOf(fields) }, dumpLeft: false };
+  return {
+    dump: fields === null ? null : { expiresAtMs: new Map(), timeoutMs: new Map(), ephemerals: ephemeralsOf(fields) },
+    dumpLeft: false,
+  };
 }
 
 /** No more ephemeral nodes than nodes; only where those are many it takes another question. */
-async function isLong(asking: Asking, server: ServerAddress, { nodeCount }: SrvrReport, signal: CancelSignal | undefined): Promise<boolean> {
+async function isLong(
+  asking: Asking,
+  server: ServerAddress,
+  { nodeCount }: SrvrReport,
+  signal: CancelSignal | undefined,
+): Promise<boolean> {
   if (nodeCount !== null && nodeCount <= DUMP_LINES_MAX) return false;
   const mntr = parseMntr((await askWord(asking, server, 'mntr', signal)) ?? '');
   const [ephemerals, sessions] = ['ephemerals_count', 'global_sessions'].map((key) => numberOf(mntr.get(key)));

@@ -35,7 +35,8 @@ export interface Asking {
 
 const refusals = new WeakMap<OpenConnection, Asking['refused']>();
 
-const nobody: AskServer = ({ host }) => Promise.reject(new ConnectionLostError(`${host}: its AdminServer is not asked`, false));
+const nobody: AskServer = ({ host }) =>
+  Promise.reject(new ConnectionLostError(`${host}: its AdminServer is not asked`, false));
 
 /**
  * Of an open connection; each question stands in its command log.
@@ -46,7 +47,8 @@ export function askingOf(connection: OpenConnection, askServer: AskServer, clock
   const refused = refusals.get(connection) ?? new Map<string, Set<string>>();
   refusals.set(connection, refused);
   return {
-    clock, refused,
+    clock,
+    refused,
     servers: connection.servers,
     ask: noted(askServer, connection, clock),
     askAdmin: askAdmin === nobody ? nobody : noted(askAdmin, connection, clock),
@@ -62,7 +64,12 @@ export function refusedBy({ refused }: Asking, server: ServerAddress): Set<strin
 }
 
 /** @returns null when the server refuses the word, cannot be reached, or serves nobody @throws CancelledError */
-export async function askWord(asking: Asking, server: ServerAddress, word: string, signal: CancelSignal | undefined): Promise<string | null> {
+export async function askWord(
+  asking: Asking,
+  server: ServerAddress,
+  word: string,
+  signal: CancelSignal | undefined,
+): Promise<string | null> {
   const refused = refusedBy(asking, server);
   if (refused.has(word)) return null;
   const text = await answerTo(() => asking.ask(server, word, { timeoutMs: SERVER_TIMEOUT_MS, signal }));
@@ -71,11 +78,18 @@ export async function askWord(asking: Asking, server: ServerAddress, word: strin
 }
 
 /** The fields of an AdminServer's answer. @returns null where there is none @throws CancelledError */
-export async function askAdmin(asking: Asking, server: ServerAddress, command: string, signal: CancelSignal | undefined): Promise<ReturnType<typeof parseAdmin>> {
+export async function askAdmin(
+  asking: Asking,
+  server: ServerAddress,
+  command: string,
+  signal: CancelSignal | undefined,
+): Promise<ReturnType<typeof parseAdmin>> {
   const refused = refusedBy(asking, server);
   const alone = asking.servers.filter(({ host }) => host === server.host).length === 1;
   if (asking.askAdmin === nobody || refused.has('admin') || isLoopback(server.host) || !alone) return null;
-  const text = await answerTo(() => asking.askAdmin({ host: server.host, port: ADMIN_PORT }, command, { timeoutMs: SERVER_TIMEOUT_MS, signal }));
+  const text = await answerTo(() =>
+    asking.askAdmin({ host: server.host, port: ADMIN_PORT }, command, { timeoutMs: SERVER_TIMEOUT_MS, signal }),
+  );
   const fields = text === null ? null : parseAdmin(text);
   if (fields === null) refused.add('admin');
   return fields;

@@ -55,18 +55,27 @@ export class ClientBook {
   }
 
   /** Asks them all once. @throws CancelledError */
-  async list({ anew, everything, further }: Wish, signal?: CancelSignal): Promise<Omit<SessionsReport, 'connectionId'>> {
+  async list(
+    { anew, everything, further }: Wish,
+    signal?: CancelSignal,
+  ): Promise<Omit<SessionsReport, 'connectionId'>> {
     const asking = this.#parts.asking();
     if (anew === true) asking.refused.clear();
     // With other credentials, their nodes may say who they are.
-    if (anew === true) for (const [session, { name }] of this.#sayings) if (name === null) this.#sayings.delete(session);
+    if (anew === true)
+      for (const [session, { name }] of this.#sayings) if (name === null) this.#sayings.delete(session);
     const round = await askClients(asking, everything === true, signal);
     const owned = await this.#ownedOf(round, anew === true || further === true, further === true, signal);
     await this.#learnNames(owned, signal);
     const seen = this.#seen(round, owned);
     this.#round = round;
     const report = reportOf(seen);
-    void this.#parts.memory.see(report.sessions.flatMap(({ session, address, server, who }) => (address === null || server === null ? [] : [{ session, address, server, who }])), namesOf(asking));
+    void this.#parts.memory.see(
+      report.sessions.flatMap(({ session, address, server, who }) =>
+        address === null || server === null ? [] : [{ session, address, server, who }],
+      ),
+      namesOf(asking),
+    );
     return { ...report, sessions: await this.#withLast(report.sessions) };
   }
 
@@ -90,8 +99,14 @@ export class ClientBook {
     const { chroot } = this.#parts.client();
     const own = this.#round?.dump?.ephemerals.get(session);
     return {
-      nodes: (own === undefined ? [...(this.#read?.ephemerals.get(session) ?? [])] : within(own, chroot)).slice(0, BELONGINGS_MAX),
-      watched: this.#watches === null ? null : within(this.#watches.bySession.get(session) ?? [], chroot).slice(0, BELONGINGS_MAX),
+      nodes: (own === undefined ? [...(this.#read?.ephemerals.get(session) ?? [])] : within(own, chroot)).slice(
+        0,
+        BELONGINGS_MAX,
+      ),
+      watched:
+        this.#watches === null
+          ? null
+          : within(this.#watches.bySession.get(session) ?? [], chroot).slice(0, BELONGINGS_MAX),
     };
   }
 
@@ -112,7 +127,8 @@ export class ClientBook {
     const person = (session: bigint): ClientSession => sessionOf(session, seen);
     const [ownerSession = null] = owner === 0n ? [] : await this.#withLast([person(owner)]);
     return {
-      path, stat,
+      path,
+      stat,
       // Without the servers' own list there may be more of them.
       owner: ownerSession === null ? null : { ...ownerSession, ...(known === null ? { ephemerals: null } : {}) },
       watchers: ids === null ? null : ids.map(person),
@@ -121,16 +137,33 @@ export class ClientBook {
   }
 
   #withLast(sessions: readonly ClientSession[]): Promise<ClientSession[]> {
-    return Promise.all(sessions.map(async (one) => (one.connected === true ? one : { ...one, last: await this.remembered(one.session) })));
+    return Promise.all(
+      sessions.map(async (one) =>
+        one.connected === true ? one : { ...one, last: await this.remembered(one.session) },
+      ),
+    );
   }
 
   #seen(round: ClientsRound, owned: Owned | null): Seen {
     const { chroot, sessionId } = this.#parts.client();
-    return { round, before: this.#round, owned, watches: this.#watches, sayings: this.#sayings, own: sessionId, chroot };
+    return {
+      round,
+      before: this.#round,
+      owned,
+      watches: this.#watches,
+      sayings: this.#sayings,
+      own: sessionId,
+      chroot,
+    };
   }
 
   /** By the servers, or else by reading nodes. */
-  async #ownedOf(round: ClientsRound, again: boolean, further: boolean, signal: CancelSignal | undefined): Promise<Owned | null> {
+  async #ownedOf(
+    round: ClientsRound,
+    again: boolean,
+    further: boolean,
+    signal: CancelSignal | undefined,
+  ): Promise<Owned | null> {
     const client = this.#parts.client();
     const told = ownedByDump(round, client.chroot);
     if (told !== null || round.dumpLeft) {
@@ -149,7 +182,9 @@ export class ClientBook {
   async #learnNames(owned: Owned | null, signal: CancelSignal | undefined): Promise<void> {
     const client = this.#parts.client();
     if (!stands(client)) return;
-    const unknown = [...(owned?.ephemerals ?? [])].flatMap(([session, [path]]) => (path === undefined || this.#sayings.has(session) ? [] : [{ session, path }]));
+    const unknown = [...(owned?.ephemerals ?? [])].flatMap(([session, [path]]) =>
+      path === undefined || this.#sayings.has(session) ? [] : [{ session, path }],
+    );
     await mapPooled(unknown.slice(0, NAMES_READ_MAX), READS_AT_ONCE_MAX, signal, async ({ session, path }) => {
       try {
         this.#sayings.set(session, sayingOf((await client.getData(path, { signal })).data));
@@ -166,16 +201,22 @@ const namesOf = ({ servers }: Asking): string[] => servers.map(formatServer);
 const stands = ({ state }: BookClient): boolean => state === 'connected' || state === 'connectedReadOnly';
 
 /** Servers know nothing of a chroot. */
-export const withChroot = (path: string, chroot: string): string => (path === '/' && chroot !== '' ? chroot : `${chroot}${path}`);
+export const withChroot = (path: string, chroot: string): string =>
+  path === '/' && chroot !== '' ? chroot : `${chroot}${path}`;
 
 /** The paths that a session with this chroot sees, as it sees them. */
 function within(paths: readonly string[], chroot: string): string[] {
   if (chroot === '') return [...paths];
-  return paths.flatMap((path) => (path === chroot ? ['/'] : path.startsWith(`${chroot}/`) ? [path.slice(chroot.length)] : []));
+  return paths.flatMap((path) =>
+    path === chroot ? ['/'] : path.startsWith(`${chroot}/`) ? [path.slice(chroot.length)] : [],
+  );
 }
 
 /** Who owns which ephemeral nodes, as seen from within a chroot; null where no server tells. */
 export function ownedByDump({ dump }: ClientsRound, chroot: string): Owned | null {
   if (dump === null) return null;
-  return { ephemerals: new Map([...dump.ephemerals].map(([session, paths]) => [session, within(paths, chroot)])), looked: null };
+  return {
+    ephemerals: new Map([...dump.ephemerals].map(([session, paths]) => [session, within(paths, chroot)])),
+    looked: null,
+  };
 }

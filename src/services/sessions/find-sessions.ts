@@ -35,18 +35,29 @@ export interface SessionPlaces {
  * @returns an entry for each id that was asked for
  * @throws CancelledError
  */
-export async function findSessions(asking: Asking, sessions: readonly bigint[], signal?: CancelSignal): Promise<SessionPlaces> {
+export async function findSessions(
+  asking: Asking,
+  sessions: readonly bigint[],
+  signal?: CancelSignal,
+): Promise<SessionPlaces> {
   if (sessions.length === 0) return { at: new Map(), setting: null };
   const round = await askClients(asking, false, signal);
   const connected = connectionsBySession(round);
-  return { at: new Map(sessions.map((session) => [session, placeOf(session, connected.get(session), round)])), setting: settingFor(round, false) };
+  return {
+    at: new Map(sessions.map((session) => [session, placeOf(session, connected.get(session), round)])),
+    setting: settingFor(round, false),
+  };
 }
 
 export type Connected = ClientConnection & { readonly server: string };
 
 /** The connection of each session that has one. */
 export const connectionsBySession = ({ servers }: ClientsRound): ReadonlyMap<bigint, Connected> =>
-  new Map(servers.flatMap(({ server, clients }) => clients.flatMap((client) => (client.session === null ? [] : [[client.session, { ...client, server }] as const]))));
+  new Map(
+    servers.flatMap(({ server, clients }) =>
+      clients.flatMap((client) => (client.session === null ? [] : [[client.session, { ...client, server }] as const])),
+    ),
+  );
 
 export const placeOf = (session: bigint, at: Connected | undefined, { dump, whole }: ClientsRound): SessionPlace => ({
   session,

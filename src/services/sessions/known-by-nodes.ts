@@ -41,7 +41,14 @@ export async function readOwners(client: NodeReader, further: boolean, signal?: 
   const sayings = new Map<bigint, Saying>();
   const names = (await childrenOf(client, '/', signal)).filter((name) => !OWNERLESS.includes(name));
   const looked = (further ? names : names.filter((name) => USUAL.has(name))).map((name) => `/${name}`);
-  if (!further) looked.push(...await inNamespaces(names.filter((name) => !USUAL.has(name)), OF_APPLICATIONS, (path) => fewChildrenOf(client, path, signal)));
+  if (!further)
+    looked.push(
+      ...(await inNamespaces(
+        names.filter((name) => !USUAL.has(name)),
+        OF_APPLICATIONS,
+        (path) => fewChildrenOf(client, path, signal),
+      )),
+    );
   let left = further ? FURTHER_READS_MAX : READS_MAX;
   let level: readonly string[] = looked;
   while (level.length > 0 && left > 0) {
@@ -65,17 +72,28 @@ export async function readOwners(client: NodeReader, further: boolean, signal?: 
 
 const OF_APPLICATIONS = [...WELL_KNOWN.locks, ...WELL_KNOWN.election, ...WELL_KNOWN.services];
 const USUAL: ReadonlySet<string> = new Set([
-  ...OF_APPLICATIONS, ...KAFKA_ROOTS, 'brokers', 'controller', 'live_nodes',
+  ...OF_APPLICATIONS,
+  ...KAFKA_ROOTS,
+  'brokers',
+  'controller',
+  'live_nodes',
   ...PRODUCTS.map(({ path }) => path.split('/')[1] ?? ''),
 ]);
 
 const withoutNulls = (saying: Saying | undefined): Partial<Saying> =>
   Object.fromEntries(Object.entries(saying ?? {}).filter(([, value]) => value !== null));
 
-const childrenOf = async (client: NodeReader, path: string, signal: CancelSignal | undefined): Promise<readonly string[]> =>
-  (await orNull(() => client.getChildren(path, { signal })))?.children ?? [];
+const childrenOf = async (
+  client: NodeReader,
+  path: string,
+  signal: CancelSignal | undefined,
+): Promise<readonly string[]> => (await orNull(() => client.getChildren(path, { signal })))?.children ?? [];
 
-async function fewChildrenOf(client: NodeReader, path: string, signal: CancelSignal | undefined): Promise<readonly string[]> {
+async function fewChildrenOf(
+  client: NodeReader,
+  path: string,
+  signal: CancelSignal | undefined,
+): Promise<readonly string[]> {
   const count = (await orNull(() => client.getData(path, { signal })))?.stat.numChildren ?? 0;
   return count === 0 || count > NAMESPACE_CHILDREN_MAX ? [] : childrenOf(client, path, signal);
 }

@@ -17,7 +17,11 @@ export function parseAdmin(text: string): Fields | null {
   let value: unknown;
   try {
     // Strings are matched first, so that digits in a path stay as they are.
-    value = JSON.parse(text.replace(/"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g, (word) => (ANY_ID.test(word) && word.length > 15 ? `"${word}"` : word)));
+    value = JSON.parse(
+      text.replace(/"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g, (word) =>
+        ANY_ID.test(word) && word.length > 15 ? `"${word}"` : word,
+      ),
+    );
   } catch {
     return null;
   }
@@ -25,7 +29,8 @@ export function parseAdmin(text: string): Fields | null {
   return value;
 }
 
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
+const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 const count = (value: unknown): number | null => (typeof value === 'number' && value >= 0 ? value : null);
 
 /** Those of `connections`, on both ports. */
@@ -41,36 +46,49 @@ function connectionOf(entry: Fields): ClientConnection[] {
   if (port === '') return [];
   const session = parseDecimalId(entry['session_id']);
   const operation = entry['last_operation'];
-  return [{
-    address: clientAddress(host, Number(port)),
-    session: session === 0n ? null : session,
-    lastOperation: typeof operation === 'string' && operation !== 'NA' ? operation : null,
-    sinceMs: count(entry['established']),
-    timeoutMs: count(entry['session_timeout']),
-    received: count(entry['packets_received']),
-    sent: count(entry['packets_sent']),
-    queued: count(entry['outstanding_requests']),
-    avgLatencyMs: count(entry['avg_latency']),
-  }];
+  return [
+    {
+      address: clientAddress(host, Number(port)),
+      session: session === 0n ? null : session,
+      lastOperation: typeof operation === 'string' && operation !== 'NA' ? operation : null,
+      sinceMs: count(entry['established']),
+      timeoutMs: count(entry['session_timeout']),
+      received: count(entry['packets_received']),
+      sent: count(entry['packets_sent']),
+      queued: count(entry['outstanding_requests']),
+      avgLatencyMs: count(entry['avg_latency']),
+    },
+  ];
 }
 
 /** Who owns which ephemeral nodes, of `dump`. Its deadlines are by a clock of the server's own, and are left. */
-export const ephemeralsOf = (fields: Fields): Map<bigint, string[]> => pathsBySession(fields['session_id_to_ephemeral_paths']);
+export const ephemeralsOf = (fields: Fields): Map<bigint, string[]> =>
+  pathsBySession(fields['session_id_to_ephemeral_paths']);
 
 /** Of `watches`. */
-export const watchesBySessionOf = (fields: Fields): Map<bigint, string[]> => pathsBySession(fields['session_id_to_watched_paths']);
+export const watchesBySessionOf = (fields: Fields): Map<bigint, string[]> =>
+  pathsBySession(fields['session_id_to_watched_paths']);
 
 /** Of `watches_by_path`. */
 export function watchesByPathOf(fields: Fields): Map<string, bigint[]> {
   const all = fields['path_to_session_ids'];
-  return new Map(Object.entries(isFields(all) ? all : {}).map(([path, ids]) => [path, (Array.isArray(ids) ? ids : []).flatMap((id) => parseDecimalId(id) ?? [])]));
+  return new Map(
+    Object.entries(isFields(all) ? all : {}).map(([path, ids]) => [
+      path,
+      (Array.isArray(ids) ? ids : []).flatMap((id) => parseDecimalId(id) ?? []),
+    ]),
+  );
 }
 
 function pathsBySession(value: unknown): Map<bigint, string[]> {
-  return new Map(Object.entries(isFields(value) ? value : {}).flatMap(([id, paths]) => {
-    const session = parseDecimalId(id);
-    return session === null || !Array.isArray(paths) ? [] : [[session, paths.filter((path) => typeof path === 'string')] as const];
-  }));
+  return new Map(
+    Object.entries(isFields(value) ? value : {}).flatMap(([id, paths]) => {
+      const session = parseDecimalId(id);
+      return session === null || !Array.isArray(paths)
+        ? []
+        : [[session, paths.filter((path) => typeof path === 'string')] as const];
+    }),
+  );
 }
 
 /** Which server it is, of `configuration`: several may stand on one machine. */

@@ -37,13 +37,16 @@ export function parseCons(text: string): ClientConnection[] {
 }
 
 /** Java writes an IPv6 address with brackets since its release 14, and without before. */
-export const clientAddress = (host: string, port: number): string => formatServer({ host: host.replace(/^\[(.*)\]$/, '$1').replace(/^0(:0){6}:1$/, '::1'), port });
+export const clientAddress = (host: string, port: number): string =>
+  formatServer({ host: host.replace(/^\[(.*)\]$/, '$1').replace(/^0(:0){6}:1$/, '::1'), port });
 
 function figuresOf(inner: string): Omit<ClientConnection, 'address'> {
-  const values = new Map(inner.split(',').map((pair) => {
-    const at = pair.indexOf('=');
-    return [pair.slice(0, at), pair.slice(at + 1)];
-  }));
+  const values = new Map(
+    inner.split(',').map((pair) => {
+      const at = pair.indexOf('=');
+      return [pair.slice(0, at), pair.slice(at + 1)];
+    }),
+  );
   const count = (key: string): number | null => {
     const text = values.get(key);
     return text !== undefined && /^\d{1,15}$/.test(text) ? Number(text) : null;

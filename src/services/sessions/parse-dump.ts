@@ -63,5 +63,5 @@ export function parseDump(text: string, nowMs: number): SessionDump | null {
 function momentOf(minutes: number, seconds: number, nowMs: number): number {
   const within = ((minutes % 15) * 60 + seconds) * 1_000;
   const from = nowMs - PAST_MS;
-  return from + (((within - from) % QUARTER_MS) + QUARTER_MS) % QUARTER_MS;
+  return from + ((((within - from) % QUARTER_MS) + QUARTER_MS) % QUARTER_MS);
 }

@@ -24,7 +24,13 @@ const DAY_MS = 86_400_000;
 /** In memory; the oldest are forgotten beyond it. */
 const KNOWN_MAX = 200_000;
 
-const Line = v.object({ session: v.string(), address: v.string(), server: v.string(), who: v.nullable(v.string()), atMs: v.number() });
+const Line = v.object({
+  session: v.string(),
+  address: v.string(),
+  server: v.string(),
+  who: v.nullable(v.string()),
+  atMs: v.number(),
+});
 
 export interface SeenSession {
   readonly session: bigint;
@@ -82,7 +88,12 @@ export class RememberedSessions {
   /** Where a session of one of these servers was seen last. Never rejects. */
   async find(session: bigint, servers: readonly string[]): Promise<LastSeen | null> {
     await (this.#loading ??= this.#load());
-    return servers.map((server) => this.#known.get(keyOf({ session, server }))).filter((seen) => seen !== undefined).sort((one, other) => other.atMs - one.atMs)[0] ?? null;
+    return (
+      servers
+        .map((server) => this.#known.get(keyOf({ session, server })))
+        .filter((seen) => seen !== undefined)
+        .sort((one, other) => other.atMs - one.atMs)[0] ?? null
+    );
   }
 
   /** The same where the servers are not known: an id has the time at which its server started, so two ensembles hardly share one. */
@@ -99,7 +110,9 @@ export class RememberedSessions {
         this.#log = { day, log: this.#parts.folder.log(`${day}.${newId(this.#parts.random)}`), lines: 0 };
         await this.#forget(atMs);
       }
-      const lines = due.slice(0, LINES_MAX - this.#log.lines).map(([key, seen]) => JSON.stringify({ session: key.split(' ')[0], ...seen }));
+      const lines = due
+        .slice(0, LINES_MAX - this.#log.lines)
+        .map(([key, seen]) => JSON.stringify({ session: key.split(' ')[0], ...seen }));
       this.#log.lines += lines.length;
       if (lines.length > 0) await this.#log.log.append(lines);
     } catch (error) {
@@ -147,6 +160,7 @@ export class RememberedSessions {
   }
 }
 
-const keyOf = ({ session, server }: Pick<SeenSession, 'session' | 'server'>): string => `${formatId(session)} ${server}`;
+const keyOf = ({ session, server }: Pick<SeenSession, 'session' | 'server'>): string =>
+  `${formatId(session)} ${server}`;
 /** Days since 1970, in five digits until 2243, so that names sort by age. */
 const dayOf = (atMs: number): string => String(Math.floor(atMs / DAY_MS)).padStart(5, '0');

@@ -29,12 +29,23 @@ export interface Seen {
 export function reportOf(seen: Seen): Omit<SessionsReport, 'connectionId'> {
   const { round, owned, watches } = seen;
   const connected = connectionsBySession(round);
-  const ids = new Set([...connected.keys(), ...(round.dump?.expiresAtMs.keys() ?? []), ...(round.dump?.timeoutMs.keys() ?? []), ...(owned?.ephemerals.keys() ?? [])]);
+  const ids = new Set([
+    ...connected.keys(),
+    ...(round.dump?.expiresAtMs.keys() ?? []),
+    ...(round.dump?.timeoutMs.keys() ?? []),
+    ...(owned?.ephemerals.keys() ?? []),
+  ]);
   const before = seen.before === null ? null : connectionsBySession(seen.before);
   const sessions = [...ids].map((session) => sessionOf(session, seen, connected, before)).sort(inOrder);
   return {
     atMs: round.atMs,
-    servers: round.servers.map(({ server, connections, watches: kept, toldBy, refused }) => ({ server, connections, watches: kept, toldBy, refused: [...refused] })),
+    servers: round.servers.map(({ server, connections, watches: kept, toldBy, refused }) => ({
+      server,
+      connections,
+      watches: kept,
+      toldBy,
+      refused: [...refused],
+    })),
     sessions: sessions.slice(0, SESSIONS_MAX),
     more: Math.max(0, sessions.length - SESSIONS_MAX),
     nodesBy: owned === null ? null : owned.looked === null ? 'servers' : 'reading',
@@ -54,8 +65,10 @@ function inOrder(one: ClientSession, other: ClientSession): number {
 
 /** All that is known of one session, which may be none any more. */
 export function sessionOf(
-  session: bigint, { round, before: earlier, owned, watches, sayings, own }: Seen,
-  connected = connectionsBySession(round), before = earlier === null ? null : connectionsBySession(earlier),
+  session: bigint,
+  { round, before: earlier, owned, watches, sayings, own }: Seen,
+  connected = connectionsBySession(round),
+  before = earlier === null ? null : connectionsBySession(earlier),
 ): ClientSession {
   const at = connected.get(session);
   const nodes = owned?.ephemerals.get(session) ?? [];
@@ -79,7 +92,19 @@ export function sessionOf(
 }
 
 /** Of the same connection: another one counts from zero. */
-function rateOf(before: Connected | undefined, now: Connected | undefined, beforeMs: number, nowMs: number): number | null {
-  if (before?.received == null || now?.received == null || before.address !== now.address || nowMs <= beforeMs || now.received < before.received) return null;
+function rateOf(
+  before: Connected | undefined,
+  now: Connected | undefined,
+  beforeMs: number,
+  nowMs: number,
+): number | null {
+  if (
+    before?.received == null ||
+    now?.received == null ||
+    before.address !== now.address ||
+    nowMs <= beforeMs ||
+    now.received < before.received
+  )
+    return null;
   return ((now.received - before.received) * 1_000) / (nowMs - beforeMs);
 }

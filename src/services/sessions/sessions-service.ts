@@ -15,22 +15,39 @@ export interface SessionsParts {
 }
 
 /** The handlers of `sessions.*`. */
-export function sessionHandlers(parts: SessionsParts): HandlersOf<'sessions.list' | 'sessions.watches' | 'sessions.belongings' | 'sessions.remembered' | 'sessions.who'> {
-  const { ports: { clock, random, logger, transfer }, askServer, askAdmin, connections } = parts;
+export function sessionHandlers(
+  parts: SessionsParts,
+): HandlersOf<'sessions.list' | 'sessions.watches' | 'sessions.belongings' | 'sessions.remembered' | 'sessions.who'> {
+  const {
+    ports: { clock, random, logger, transfer },
+    askServer,
+    askAdmin,
+    connections,
+  } = parts;
   const memory = new RememberedSessions({ folder: transfer.sessions, clock, random, logger });
   const books = new Map<string, ClientBook>();
   connections.onClosed((connectionId) => void books.delete(connectionId));
   const bookOf = (connectionId: string): ClientBook => {
     const connection = connections.get(connectionId);
-    const book = books.get(connectionId) ?? new ClientBook({ asking: () => askingOf(connection, askServer, clock, askAdmin), client: () => connection.client, memory });
+    const book =
+      books.get(connectionId) ??
+      new ClientBook({
+        asking: () => askingOf(connection, askServer, clock, askAdmin),
+        client: () => connection.client,
+        memory,
+      });
     books.set(connectionId, book);
     return book;
   };
   return {
-    'sessions.list': async ({ connectionId, ...wish }, { signal }) => ({ connectionId, ...(await bookOf(connectionId).list(wish, signal)) }),
+    'sessions.list': async ({ connectionId, ...wish }, { signal }) => ({
+      connectionId,
+      ...(await bookOf(connectionId).list(wish, signal)),
+    }),
     'sessions.watches': ({ connectionId }, { signal }) => bookOf(connectionId).listWatches(signal),
     'sessions.belongings': ({ connectionId, session }) => bookOf(connectionId).belongings(session),
     'sessions.remembered': ({ connectionId, session }) => bookOf(connectionId).remembered(session),
-    'sessions.who': ({ connectionId, path, watchers }, { signal }) => bookOf(connectionId).people(path, watchers, signal),
+    'sessions.who': ({ connectionId, path, watchers }, { signal }) =>
+      bookOf(connectionId).people(path, watchers, signal),
   };
 }

@@ -11,7 +11,10 @@ const FOR_WATCHES = ['wchc', 'wchp'];
  * @param watches whether lists of watches are missed
  */
 export function settingFor({ servers }: ClientsRound, watches: boolean): string | null {
-  const missed = servers.some(({ toldBy, refused }) => (toldBy === null && refused.includes('cons')) || (toldBy === 'cons' && refused.includes('dump')));
+  const missed = servers.some(
+    ({ toldBy, refused }) =>
+      (toldBy === null && refused.includes('cons')) || (toldBy === 'cons' && refused.includes('dump')),
+  );
   if (!missed && !watches) return null;
   return [WHITELIST, ...(watches ? FOR_WATCHES : [])].join(',');
 }

@@ -24,7 +24,11 @@ export function sayingOf(data: Uint8Array | null): Saying {
   const text = data === null || data.length > READ_BYTES_MAX ? '' : decodeUtf8(data).trim();
   const address = ADDRESS.exec(text)?.[1];
   if (address !== undefined) return { name: null, machine: address };
-  const isName = text.length > 0 && text.length <= NAME_LENGTH_MAX && /^[\p{L}\p{N}][\p{L}\p{N} ._:@/()-]*$/u.test(text) && /\p{L}/u.test(text);
+  const isName =
+    text.length > 0 &&
+    text.length <= NAME_LENGTH_MAX &&
+    /^[\p{L}\p{N}][\p{L}\p{N} ._:@/()-]*$/u.test(text) &&
+    /\p{L}/u.test(text);
   return { name: isName ? text : null, machine: HOST_FIELD.exec(text)?.[1] ?? null };
 }
 

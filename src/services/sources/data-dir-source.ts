@@ -15,26 +15,48 @@ import type { Source } from './source.ts';
 /** @param name what its nodes are said to be read from */
 export function dataDirSource(name: string, open: OpenDataDir): Source {
   const readOf = ({ zxid, atMs }: PastTree): ReadInfo => ({ server: name, zxid, atMs });
-  const withNode = <T>(path: string, answer: (found: { stat: Stat; read: ReadInfo }, tree: PastTree['tree']) => T): Promise<T> => open.inTurn((past) => {
-    const stat = past.tree.stat(path);
-    if (stat === undefined) throw new KeeperError(ErrorCode.NoNode, path);
-    return answer({ stat, read: readOf(past) }, past.tree);
-  });
-  return {
-    children: (path, { wideAbove }) => withNode(path, (found, tree) => {
-      const count = found.stat.numChildren;
-      return wideAbove !== null && count > wideAbove ? { kind: 'wide', count, ...found } : { kind: 'listed', count, names: namesVector(tree.children(path) ?? []), ...found };
-    }),
-    rows: (paths) => open.inTurn(({ tree }) => paths.map((path) => {
-      const stat = tree.stat(path);
-      return stat === undefined ? { stat: null, locked: null, error: 'NoNode' } : { stat, locked: false, error: null };
-    })),
-    read: (path) => withNode(path, (found, tree) => ({ path, data: plainData(tree.node(path)?.data ?? null), ...found })),
-    stat: (path) => open.inTurn((past) => {
+  const withNode = <T>(
+    path: string,
+    answer: (found: { stat: Stat; read: ReadInfo }, tree: PastTree['tree']) => T,
+  ): Promise<T> =>
+    open.inTurn((past) => {
       const stat = past.tree.stat(path);
-      return stat === undefined ? null : { stat, read: readOf(past) };
-    }),
-    acl: (path) => withNode(path, (found, tree) => ({ path, acl: [...(tree.summary(path)?.acl ?? [])], rights: NO_RIGHTS, identities: null, masked: false, ...found })),
+      if (stat === undefined) throw new KeeperError(ErrorCode.NoNode, path);
+      return answer({ stat, read: readOf(past) }, past.tree);
+    });
+  return {
+    children: (path, { wideAbove }) =>
+      withNode(path, (found, tree) => {
+        const count = found.stat.numChildren;
+        return wideAbove !== null && count > wideAbove
+          ? { kind: 'wide', count, ...found }
+          : { kind: 'listed', count, names: namesVector(tree.children(path) ?? []), ...found };
+      }),
+    rows: (paths) =>
+      open.inTurn(({ tree }) =>
+        paths.map((path) => {
+          const stat = tree.stat(path);
+          return stat === undefined
+            ? { stat: null, locked: null, error: 'NoNode' }
+            : { stat, locked: false, error: null };
+        }),
+      ),
+    read: (path) =>
+      withNode(path, (found, tree) => ({ path, data: plainData(tree.node(path)?.data ?? null), ...found })),
+    stat: (path) =>
+      open.inTurn((past) => {
+        const stat = past.tree.stat(path);
+        return stat === undefined ? null : { stat, read: readOf(past) };
+      }),
+    acl: (path) =>
+      withNode(path, (found, tree) => ({
+        path,
+        acl: [...(tree.summary(path)?.acl ?? [])],
+        rights: NO_RIGHTS,
+        identities: null,
+        masked: false,
+        ...found,
+      })),
     side: (path) => ({ kind: 'file', file: open.dir.files.path, below: relativePath('/', path), at: open.shown.zxid }),
   };
 }
@@ -43,8 +65,16 @@ export function dataDirSource(name: string, open: OpenDataDir): Source {
 export function dataDirFacts({ dir, shown, openedMs }: OpenDataDir): StillSource {
   const { nodes, atMs, zxid, precision } = shown;
   return {
-    kind: 'file', format: 'dataDir', can: { write: false, watch: false, acls: true, servers: false },
-    file: dir.files.path, bytes: dir.files.files.reduce((sum, { bytes }) => sum + bytes, 0), from: null, root: null, nodes, atMs, zxid,
+    kind: 'file',
+    format: 'dataDir',
+    can: { write: false, watch: false, acls: true, servers: false },
+    file: dir.files.path,
+    bytes: dir.files.files.reduce((sum, { bytes }) => sum + bytes, 0),
+    from: null,
+    root: null,
+    nodes,
+    atMs,
+    zxid,
     dataDir: { snapshots: dir.snapshots.length, logs: dir.logs.length, precision, openedMs },
   };
 }

@@ -42,12 +42,15 @@ export function fileSource(name: FileName, indexed: IndexedFile, read: ReadInfo)
       if (wideAbove !== null && count > wideAbove) return Promise.resolve({ kind: 'wide', count, stat, read });
       return Promise.resolve({ kind: 'listed', count, names: namesVector(indexed.childNames(node)), stat, read });
     },
-    rows: (paths) => Promise.resolve(paths.map((path) => {
-      const node = indexed.find(relativePath('/', path));
-      if (node === null) return { stat: null, locked: null, error: 'NoNode' };
-      // What the file leaves out cannot be opened in the tree.
-      return { stat: { ...node.stat, numChildren: node.childCount }, locked: false, error: null };
-    })),
+    rows: (paths) =>
+      Promise.resolve(
+        paths.map((path) => {
+          const node = indexed.find(relativePath('/', path));
+          if (node === null) return { stat: null, locked: null, error: 'NoNode' };
+          // What the file leaves out cannot be opened in the tree.
+          return { stat: { ...node.stat, numChildren: node.childCount }, locked: false, error: null };
+        }),
+      ),
     async read(path, _watch, signal): Promise<NodeValue> {
       const { node, record } = await recordOf(path, signal);
       return { path, data: plainData(record.data), stat: node.stat, read, ...(node.hasStat ? {} : { noStat: true }) };

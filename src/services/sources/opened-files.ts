@@ -57,16 +57,22 @@ export class OpenedFiles {
   /** @param edited as in ExportInput @throws UsageError BadFileName, FileFailed, BadExport with the line, TooManyNodes, TooManyConnections; CancelledError */
   async open(file: string, edited: boolean, signal: CancelSignal): Promise<ConnectionState> {
     const { files, tools } = this.#ports.transfer;
-    if (!files.isAbsolute(file)) throw new UsageError('BadFileName', `${file} is no absolute path: it has to begin at the root of the disk`);
+    if (!files.isAbsolute(file))
+      throw new UsageError('BadFileName', `${file} is no absolute path: it has to begin at the root of the disk`);
     const isDataDir = (await this.#ports.dataDisk?.recognises(file)) === true;
     const bytes = isDataDir ? 0 : await files.bytes(file);
     const present = isDataDir ? undefined : this.#present(file, bytes);
     if (present !== undefined) return present.state;
     if (this.#open.size + this.#beingRead >= FILES_MAX && this.#dataDirAt(file) === undefined) {
-      throw new UsageError('TooManyConnections', `${FILES_MAX} files are open: close one of them`, { key: 'reason.limit.files', params: { most: FILES_MAX } });
+      throw new UsageError('TooManyConnections', `${FILES_MAX} files are open: close one of them`, {
+        key: 'reason.limit.files',
+        params: { most: FILES_MAX },
+      });
     }
     let nodes = 0;
-    const progress = createThrottle(this.#ports.clock, PROGRESS_INTERVAL_MS, () => this.#tell('connections.openingFile', { file, nodes }));
+    const progress = createThrottle(this.#ports.clock, PROGRESS_INTERVAL_MS, () =>
+      this.#tell('connections.openingFile', { file, nodes }),
+    );
     const onNodes = (count: number): void => {
       nodes = count;
       progress.request();
@@ -92,7 +98,8 @@ export class OpenedFiles {
 
   /** @throws UsageError BadDataDirectory on a host that reads none */
   get dataDisk(): DataDisk {
-    if (this.#ports.dataDisk === undefined) throw new UsageError('BadDataDirectory', 'data directories cannot be read here');
+    if (this.#ports.dataDisk === undefined)
+      throw new UsageError('BadDataDirectory', 'data directories cannot be read here');
     return this.#ports.dataDisk;
   }
 
@@ -126,8 +133,14 @@ export class OpenedFiles {
     });
     const former = this.#dataDirAt(dir.files.path);
     void former?.dataDir?.dir.files.close();
-    const sessions = new PastSessions(dir, new RememberedSessions({ folder: transfer.sessions, clock, random, logger }));
-    return this.showDataDir(former?.state.connectionId ?? newId(random), new OpenDataDir(dir, shown, sessions, clock.wallMs()));
+    const sessions = new PastSessions(
+      dir,
+      new RememberedSessions({ folder: transfer.sessions, clock, random, logger }),
+    );
+    return this.showDataDir(
+      former?.state.connectionId ?? newId(random),
+      new OpenDataDir(dir, shown, sessions, clock.wallMs()),
+    );
   }
 
   /** One of another size is another file by now, and is read anew. */
@@ -139,7 +152,18 @@ export class OpenedFiles {
     const nowMs = this.#ports.clock.wallMs();
     const { format, source: from, root, atMs, zxid, acls } = indexed.facts;
     const can = { write: false, watch: false, acls, servers: false };
-    const facts: StillSource = { kind: 'file', can, file, bytes, format, nodes: indexed.nodes, from, root: from === null ? null : root, atMs, zxid };
+    const facts: StillSource = {
+      kind: 'file',
+      can,
+      file,
+      bytes,
+      format,
+      nodes: indexed.nodes,
+      from,
+      root: from === null ? null : root,
+      atMs,
+      zxid,
+    };
     const state = stateOf(newId(this.#ports.random), facts, root === null || root === '/' ? '' : root, nowMs);
     const source = fileSource({ file, edited }, indexed, { server: state.name, zxid: zxid ?? 0n, atMs: atMs ?? nowMs });
     this.#open.set(state.connectionId, { state, source });
@@ -152,14 +176,28 @@ export class OpenedFiles {
 function stateOf(connectionId: string, source: StillSource, chroot: string, nowMs: number): ConnectionState {
   const { file, zxid } = source;
   return {
-    connectionId, source, chroot,
+    connectionId,
+    source,
+    chroot,
     // What is kept of its tabs and its tree goes by this.
     profileId: `file:${file}`,
     name: file.split(/[\\/]/).findLast((name) => name !== 'version-2' && name !== 'data') || file,
-    colour: 'grey', environment: 'local', readOnly: true,
-    servers: [], ensemble: { connectString: null, added: [], removed: [], unknownNames: [] },
-    state: 'connected', server: null, sessionId: 0n, sessionTimeoutMs: 0, lastZxid: zxid ?? 0n, reason: null, sinceMs: nowMs,
-    juteMaxBuffer: PROFILE_DEFAULTS.juteMaxBuffer, outdated: false, needsPerson: false,
-    load: { inFlight: 0, queued: 0, watches: 0 }, totals: { requests: 0, bytesOut: 0, bytesIn: 0 },
+    colour: 'grey',
+    environment: 'local',
+    readOnly: true,
+    servers: [],
+    ensemble: { connectString: null, added: [], removed: [], unknownNames: [] },
+    state: 'connected',
+    server: null,
+    sessionId: 0n,
+    sessionTimeoutMs: 0,
+    lastZxid: zxid ?? 0n,
+    reason: null,
+    sinceMs: nowMs,
+    juteMaxBuffer: PROFILE_DEFAULTS.juteMaxBuffer,
+    outdated: false,
+    needsPerson: false,
+    load: { inFlight: 0, queued: 0, watches: 0 },
+    totals: { requests: 0, bytesOut: 0, bytesIn: 0 },
   };
 }

@@ -42,22 +42,35 @@ export class Sources {
    * @throws UsageError UnknownConnection
    */
   workOn<W extends TransferWork>(work: W): W {
-    const side = (each: TransferSide): TransferSide => (each.kind === 'live' ? this.get(each.connectionId).side(each.path) : each);
+    const side = (each: TransferSide): TransferSide =>
+      each.kind === 'live' ? this.get(each.connectionId).side(each.path) : each;
     if (work.kind === 'compare') return { ...work, a: side(work.a), b: side(work.b) };
-    if (work.kind === 'export' && this.files.find(work.connectionId)?.dataDir !== undefined) return { ...work, from: this.get(work.connectionId).side(work.path) };
+    if (work.kind === 'export' && this.files.find(work.connectionId)?.dataDir !== undefined)
+      return { ...work, from: this.get(work.connectionId).side(work.path) };
     return work.kind === 'write' ? { ...work, from: side(work.from) } : work;
   }
 }
 
-type Names = 'tree.children' | 'tree.stats' | 'node.briefs' | 'node.read' | 'node.stat' | 'acl.read' | 'connections.list' | 'connections.close' | 'connections.openFile';
+type Names =
+  | 'tree.children'
+  | 'tree.stats'
+  | 'node.briefs'
+  | 'node.read'
+  | 'node.stat'
+  | 'acl.read'
+  | 'connections.list'
+  | 'connections.close'
+  | 'connections.openFile';
 
 export function sourceHandlers(sources: Sources, connections: ConnectionsService): HandlersOf<Names> {
   const { files } = sources;
   return {
-    'tree.children': ({ connectionId, path, wideAbove, watch }, { signal }) => sources.get(connectionId).children(path, { wideAbove, watch }, signal),
+    'tree.children': ({ connectionId, path, wideAbove, watch }, { signal }) =>
+      sources.get(connectionId).children(path, { wideAbove, watch }, signal),
     'tree.stats': ({ connectionId, paths }, { signal }) => sources.get(connectionId).rows(paths, signal),
     'node.briefs': ({ connectionId, paths }, { signal }) => readBriefs(sources.get(connectionId), paths, signal),
-    'node.read': ({ connectionId, path, watch, newest }, { signal }) => sources.get(connectionId).read(path, watch, signal, newest),
+    'node.read': ({ connectionId, path, watch, newest }, { signal }) =>
+      sources.get(connectionId).read(path, watch, signal, newest),
     'node.stat': ({ connectionId, path }, { signal }) => sources.get(connectionId).stat(path, signal),
     'acl.read': ({ connectionId, path }, { signal }) => sources.get(connectionId).acl(path, signal),
     'connections.list': () => [...connections.list(), ...files.list()],

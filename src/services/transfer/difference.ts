@@ -48,24 +48,50 @@ export async function readDifference(
   return { a: nodeA, b: nodeB };
 }
 
-function readSide(parts: DifferenceParts, side: TransferSide | null, path: string, signal: CancelSignal): Promise<TransferNode | null> {
+function readSide(
+  parts: DifferenceParts,
+  side: TransferSide | null,
+  path: string,
+  signal: CancelSignal,
+): Promise<TransferNode | null> {
   if (side === null) return Promise.resolve(null);
   if (side.kind === 'live') return readLive(parts, side.connectionId, absolutePath(side.path, path), signal);
-  if (side.at !== undefined) return parts.opened.pastTree(side.file, side.at, signal).then((past) => readPast(past, absolutePath(`/${side.below}`, path)));
+  if (side.at !== undefined)
+    return parts.opened
+      .pastTree(side.file, side.at, signal)
+      .then((past) => readPast(past, absolutePath(`/${side.below}`, path)));
   return readFromFile(parts, side.file, side.below === '' ? path : path === '' ? side.below : `${side.below}/${path}`);
 }
 
 function readPast({ tree }: PastTree, path: string): TransferNode | null {
   const node = tree.node(path);
-  return node === undefined ? null : nodeOf({ ...node, ...kindOfOwner(node.ephemeralOwner), path, aclMasked: false, changed: false, stat: tree.stat(path) ?? null });
+  return node === undefined
+    ? null
+    : nodeOf({
+        ...node,
+        ...kindOfOwner(node.ephemeralOwner),
+        path,
+        aclMasked: false,
+        changed: false,
+        stat: tree.stat(path) ?? null,
+      });
 }
 
-async function readLive({ connections }: DifferenceParts, connectionId: string, path: string, signal: CancelSignal): Promise<TransferNode | null> {
+async function readLive(
+  { connections }: DifferenceParts,
+  connectionId: string,
+  path: string,
+  signal: CancelSignal,
+): Promise<TransferNode | null> {
   const node = await readWhole(connections.get(connectionId).client, path, signal);
   return node === null ? null : nodeOf(node);
 }
 
-async function readFromFile({ files, tools }: DifferenceParts, file: string, path: string): Promise<TransferNode | null> {
+async function readFromFile(
+  { files, tools }: DifferenceParts,
+  file: string,
+  path: string,
+): Promise<TransferNode | null> {
   if (!files.isAbsolute(file)) throw new UsageError('BadFileName', `${file} is no absolute path`);
   // The job that is looked at has taken the file, whatever was changed in it.
   const checked = await checkFile({ ...files.input(file), edited: true }, tools, () => undefined);
@@ -80,6 +106,9 @@ function nodeOf({ data, acl, aclMasked, kind, ttlMs, stat }: WholeNode | NodeRec
   return {
     data: plainData(data),
     acl: acl === null ? null : acl.map(({ perms, id }) => ({ perms, id: { ...id } })),
-    aclMasked, kind, ttlMs, stat,
+    aclMasked,
+    kind,
+    ttlMs,
+    stat,
   };
 }

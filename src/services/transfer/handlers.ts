@@ -12,20 +12,37 @@ import type { TransferService } from './transfer-service.ts';
 const FILES_SHOWN_MAX = 200;
 
 type Names =
-  | 'transfer.read' | 'transfer.write' | 'transfer.list' | 'transfer.items' | 'transfer.difference' | 'transfer.control'
-  | 'transfer.setRate' | 'transfer.suggestFile' | 'transfer.files' | 'transfer.fileInfo' | 'transfer.chooseFile';
+  | 'transfer.read'
+  | 'transfer.write'
+  | 'transfer.list'
+  | 'transfer.items'
+  | 'transfer.difference'
+  | 'transfer.control'
+  | 'transfer.setRate'
+  | 'transfer.suggestFile'
+  | 'transfer.files'
+  | 'transfer.fileInfo'
+  | 'transfer.chooseFile';
 
-export function transferHandlers(service: TransferService, connections: ConnectionsService, sources: Sources, ports: Ports): HandlersOf<Names> {
+export function transferHandlers(
+  service: TransferService,
+  connections: ConnectionsService,
+  sources: Sources,
+  ports: Ports,
+): HandlersOf<Names> {
   const { files, tools } = ports.transfer;
   return {
     'transfer.read': ({ work, dryRun, nodesPerSecondMax = null }) => {
       const reads = work.kind === 'export' || work.kind === 'compare';
-      if (!reads && !dryRun) throw new UsageError('InvalidParams', `dryRun: a ${work.kind} writes, and is started by transfer.write`);
+      if (!reads && !dryRun)
+        throw new UsageError('InvalidParams', `dryRun: a ${work.kind} writes, and is started by transfer.write`);
       return service.start(sources.workOn(work), dryRun, nodesPerSecondMax);
     },
     'transfer.write': ({ connectionId, work, nodesPerSecondMax }) => {
-      if (work.kind === 'export' || work.kind === 'compare') throw new UsageError('InvalidParams', `work: a ${work.kind} is started by transfer.read`);
-      if (work.connectionId !== connectionId) throw new UsageError('InvalidParams', 'connectionId: not the connection that the work writes to');
+      if (work.kind === 'export' || work.kind === 'compare')
+        throw new UsageError('InvalidParams', `work: a ${work.kind} is started by transfer.read`);
+      if (work.connectionId !== connectionId)
+        throw new UsageError('InvalidParams', 'connectionId: not the connection that the work writes to');
       return service.start(sources.workOn(work), false, nodesPerSecondMax);
     },
     'transfer.list': () => service.list(),
@@ -41,7 +58,12 @@ export function transferHandlers(service: TransferService, connections: Connecti
       return {};
     },
     'transfer.suggestFile': async ({ connectionId, path }) => ({
-      file: await suggestFile(files, sources.files.find(connectionId)?.state.name ?? connections.get(connectionId).profile.name, path, ports.clock.wallMs()),
+      file: await suggestFile(
+        files,
+        sources.files.find(connectionId)?.state.name ?? connections.get(connectionId).profile.name,
+        path,
+        ports.clock.wallMs(),
+      ),
     }),
     'transfer.files': async () => {
       const found = [...(await files.list())].sort((a, b) => b.atMs - a.atMs);

@@ -26,7 +26,11 @@ export class JobItems {
     this.#byActions = null;
   }
 
-  page(actions: readonly TransferAction[] | null, from: number, count: number): { items: TransferItem[]; total: number; cutAt?: number } {
+  page(
+    actions: readonly TransferAction[] | null,
+    from: number,
+    count: number,
+  ): { items: TransferItem[]; total: number; cutAt?: number } {
     const items = this.#of(actions);
     return { items: items.slice(from, from + count), total: items.length, ...(this.#cut ? { cutAt: ITEMS_MAX } : {}) };
   }
@@ -40,7 +44,8 @@ export class JobItems {
     this.#sorted ??= [...this.#items].sort((a, b) => compareRelative(a.path, b.path));
     if (actions === null) return this.#sorted;
     const key = [...actions].sort().join();
-    if (this.#byActions?.key !== key) this.#byActions = { key, items: this.#sorted.filter(({ action }) => actions.includes(action)) };
+    if (this.#byActions?.key !== key)
+      this.#byActions = { key, items: this.#sorted.filter(({ action }) => actions.includes(action)) };
     return this.#byActions.items;
   }
 }

@@ -49,8 +49,21 @@ export function withProgress(record: TransferJob, progress: JobProgress): Transf
   const { state, phase, nodes, nodesTotal, bytes, counts, leftOut, nodesPerSecond } = progress;
   const { remainingMs, elapsedMs, requests, latencyMs, sessionsLost, at } = progress;
   return {
-    ...record, state, phase, nodes, nodesTotal, bytes, nodesPerSecond, remainingMs, elapsedMs, requests, latencyMs, sessionsLost, at,
-    counts: { ...counts }, leftOut: { ...leftOut },
+    ...record,
+    state,
+    phase,
+    nodes,
+    nodesTotal,
+    bytes,
+    nodesPerSecond,
+    remainingMs,
+    elapsedMs,
+    requests,
+    latencyMs,
+    sessionsLost,
+    at,
+    counts: { ...counts },
+    leftOut: { ...leftOut },
   };
 }
 

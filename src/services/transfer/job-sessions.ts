@@ -57,5 +57,7 @@ export async function endpointSourceOf(parts: SessionParts, connection: OpenConn
 /** Those that follow from the credentials; what a server adds (an address, a certificate) is not known here. */
 function certainIdentities({ hash }: SessionParts['ports'], credentials: readonly Credentials[]): Promise<Id[]> {
   const digests = credentials.filter(({ scheme }) => scheme === 'digest');
-  return Promise.all(digests.map(async ({ scheme, user, secret }) => ({ scheme, id: await digestId(hash, user, secret) })));
+  return Promise.all(
+    digests.map(async ({ scheme, user, secret }) => ({ scheme, id: await digestId(hash, user, secret) })),
+  );
 }

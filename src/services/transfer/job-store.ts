@@ -90,5 +90,11 @@ export class JobStore {
 /** What was under way when the app ended. */
 function interrupted(record: TransferJob): TransferJob {
   if (record.endedAtMs !== null) return record;
-  return { ...record, state: 'interrupted', resumable: record.work.kind !== 'undo', nodesPerSecond: 0, remainingMs: null };
+  return {
+    ...record,
+    state: 'interrupted',
+    resumable: record.work.kind !== 'undo',
+    nodesPerSecond: 0,
+    remainingMs: null,
+  };
 }

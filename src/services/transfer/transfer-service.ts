@@ -4,7 +4,14 @@
  * each is in a state from which it can go on.
  */
 
-import { kindOfWork, type AnyTransferWork, type TransferAction, type TransferItem, type TransferJob, type TransferWork } from '../../contract/transfer.ts';
+import {
+  kindOfWork,
+  type AnyTransferWork,
+  type TransferAction,
+  type TransferItem,
+  type TransferJob,
+  type TransferWork,
+} from '../../contract/transfer.ts';
 import { UsageError, ZooError } from '../../model/errors.ts';
 import { topOf } from '../../model/zpath.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
@@ -21,7 +28,15 @@ import { newRecord, withEnd, withProgress, type JobFacts } from './job-record.ts
 import { JobStore, TROUBLES_MAX } from './job-store.ts';
 import type { SessionParts } from './job-sessions.ts';
 import { splitOperation } from './split-operation.ts';
-import { connectionsOf, engineWork, filesOf, jobOptionsOf, withConnections, writtenBy, type WorkParts } from './works.ts';
+import {
+  connectionsOf,
+  engineWork,
+  filesOf,
+  jobOptionsOf,
+  withConnections,
+  writtenBy,
+  type WorkParts,
+} from './works.ts';
 
 /** Each has up to two sessions and its own share of the servers. */
 export const RUNNING_MAX = 4;
@@ -111,7 +126,12 @@ export class TransferService {
     return entry.record;
   }
 
-  async items(jobId: string, actions: readonly TransferAction[] | null, from: number, count: number): Promise<{ items: TransferItem[]; total: number; cutAt?: number }> {
+  async items(
+    jobId: string,
+    actions: readonly TransferAction[] | null,
+    from: number,
+    count: number,
+  ): Promise<{ items: TransferItem[]; total: number; cutAt?: number }> {
     const entry = await this.#entry(jobId);
     if (entry.itemsOnDisk) {
       entry.itemsOnDisk = false;
@@ -145,7 +165,12 @@ export class TransferService {
 
   get #workParts(): WorkParts {
     const { ports, connections } = this.#parts;
-    return { ...this.#parts, files: ports.transfer.files, tools: ports.transfer.tools, connection: (id) => connections.get(id) };
+    return {
+      ...this.#parts,
+      files: ports.transfer.files,
+      tools: ports.transfer.tools,
+      connection: (id) => connections.get(id),
+    };
   }
 
   /** Counts what is about to run. @throws UsageError TooManyJobs, Closed */
@@ -153,7 +178,10 @@ export class TransferService {
     if (this.#closed) throw closing();
     const running = [...this.#entries.values()].filter(({ job }) => job !== null).length + this.#beginnings;
     if (running >= RUNNING_MAX) {
-      throw new UsageError('TooManyJobs', `${running} jobs are running: wait for one of them, or cancel it`, { key: 'reason.limit.jobs', params: { most: RUNNING_MAX } });
+      throw new UsageError('TooManyJobs', `${running} jobs are running: wait for one of them, or cancel it`, {
+        key: 'reason.limit.jobs',
+        params: { most: RUNNING_MAX },
+      });
     }
     this.#beginnings++;
     try {
@@ -197,18 +225,28 @@ export class TransferService {
     const { ports, tell, notices } = this.#parts;
     const end = await job.run().catch((error: unknown): JobEnd => {
       ports.logger.log('error', 'a transfer failed by a bug', { error });
-      return { state: 'stopped', failure: null, resumable: false, progress: job.progress, zxidBefore: null, zxidAfter: null, changed: 0 };
+      return {
+        state: 'stopped',
+        failure: null,
+        resumable: false,
+        progress: job.progress,
+        zxidBefore: null,
+        zxidAfter: null,
+        changed: 0,
+      };
     });
     entry.job = null;
     entry.record = withEnd(entry.record, end, ports.clock.wallMs());
-    if (end.state === 'stopped' && end.failure === null) entry.record = { ...entry.record, failure: toFailure(new TypeError('see the log')) };
+    if (end.state === 'stopped' && end.failure === null)
+      entry.record = { ...entry.record, failure: toFailure(new TypeError('see the log')) };
     try {
       await this.#settle(entry);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       notices.add('error', error.code, `What became of a transfer could not be written down: ${error.message}`);
     }
-    for (const [connectionId, told] of feedEntriesOf(entry.record)) this.#parts.connections.find(connectionId)?.feed.add(told);
+    for (const [connectionId, told] of feedEntriesOf(entry.record))
+      this.#parts.connections.find(connectionId)?.feed.add(told);
     if (!this.#closed) tell('transfer.job', entry.record);
   }
 
@@ -216,7 +254,8 @@ export class TransferService {
   async #settle(entry: Entry): Promise<void> {
     const { operation } = entry;
     await operation?.end();
-    if (operation !== null && operation.nodes > 0) entry.record = { ...entry.record, operationId: operation.operationId };
+    if (operation !== null && operation.nodes > 0)
+      entry.record = { ...entry.record, operationId: operation.operationId };
     if (isKept(entry.record)) await this.#writeDown(entry);
     await this.#dropOld();
   }
@@ -231,7 +270,8 @@ export class TransferService {
 
   async #goOn(entry: Entry): Promise<void> {
     const { record, profiles } = entry;
-    if (!record.resumable || record.work.kind === 'undo') throw new UsageError('NotResumable', 'this job cannot be gone on with');
+    if (!record.resumable || record.work.kind === 'undo')
+      throw new UsageError('NotResumable', 'this job cannot be gone on with');
     const { work } = record;
     // At once: what is asked for twice begins once.
     entry.record = { ...record, state: 'running', phase: 'running', endedAtMs: null, failure: null, resumable: false };
@@ -284,9 +324,16 @@ export class TransferService {
 
   async #operationOf(work: TransferWork): Promise<OpenOperation | null> {
     if (work.kind === 'export' || work.kind === 'compare') return null;
-    const begin = ({ connectionId, path }: { readonly connectionId: string; readonly path: string }): Promise<OpenOperation> => {
+    const begin = ({
+      connectionId,
+      path,
+    }: {
+      readonly connectionId: string;
+      readonly path: string;
+    }): Promise<OpenOperation> => {
       const { profile } = this.#parts.connections.get(connectionId);
-      const what = work.kind === 'delete' ? { kind: 'delete' as const } : { kind: 'transfer' as const, job: kindOfWork(work) };
+      const what =
+        work.kind === 'delete' ? { kind: 'delete' as const } : { kind: 'transfer' as const, job: kindOfWork(work) };
       return this.#parts.journal.begin({ ensemble: profile.name, profileId: profile.id, ...what, path });
     };
     if (work.kind !== 'move') return begin(work);
@@ -311,10 +358,13 @@ export class TransferService {
     const { ports, connections } = this.#parts;
     const ids = connectionsOf(work);
     const files = filesOf(work);
-    const nameOf = (id: string | null, file: string | null): string | null => (id === null ? file : connections.get(id).profile.name);
+    const nameOf = (id: string | null, file: string | null): string | null =>
+      id === null ? file : connections.get(id).profile.name;
     return {
       jobId: newId(ports.random),
-      work, dryRun, nodesPerSecondMax,
+      work,
+      dryRun,
+      nodesPerSecondMax,
       fromName: nameOf(ids.from, files.from),
       toName: nameOf(ids.to, files.to),
       startedAtMs: ports.clock.wallMs(),
@@ -331,7 +381,8 @@ export class TransferService {
   #refuseReadOnly(work: AnyTransferWork): void {
     for (const connectionId of writtenBy(work)) {
       const { readOnly, profile } = this.#parts.connections.get(connectionId);
-      if (readOnly) throw new UsageError('ReadOnlyConnection', `${profile.name} is read-only: nothing is written there`);
+      if (readOnly)
+        throw new UsageError('ReadOnlyConnection', `${profile.name} is read-only: nothing is written there`);
     }
   }
 
@@ -352,7 +403,15 @@ export class TransferService {
 
   async #read(): Promise<void> {
     for (const { record, profiles } of await this.#store.load()) {
-      const entry: Entry = { record, profiles, items: new JobItems(), itemsOnDisk: true, job: null, over: Promise.resolve(), operation: null };
+      const entry: Entry = {
+        record,
+        profiles,
+        items: new JobItems(),
+        itemsOnDisk: true,
+        job: null,
+        over: Promise.resolve(),
+        operation: null,
+      };
       this.#entries.set(record.jobId, entry);
     }
   }
@@ -367,13 +426,21 @@ export class TransferService {
   }
 
   async #dropOld(): Promise<void> {
-    const ended = [...this.#entries.values()].filter(({ job, record }) => job === null && record.state !== 'interrupted');
+    const ended = [...this.#entries.values()].filter(
+      ({ job, record }) => job === null && record.state !== 'interrupted',
+    );
     ended.sort((a, b) => a.record.startedAtMs - b.record.startedAtMs);
     const drop = async (entries: readonly Entry[], max: number): Promise<void> => {
       for (const entry of entries.slice(0, Math.max(0, entries.length - max))) await this.#forget(entry);
     };
-    await drop(ended.filter(({ record }) => isKept(record)), ENDED_MAX);
-    await drop(ended.filter(({ record }) => !isKept(record)), PREVIEWS_MAX);
+    await drop(
+      ended.filter(({ record }) => isKept(record)),
+      ENDED_MAX,
+    );
+    await drop(
+      ended.filter(({ record }) => !isKept(record)),
+      PREVIEWS_MAX,
+    );
   }
 }
 

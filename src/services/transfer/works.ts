@@ -56,7 +56,8 @@ export function writtenBy(work: AnyTransferWork): readonly string[] {
 /** The same work on other connections: they do not outlive the app. */
 export function withConnections<W extends AnyTransferWork>(work: W, renamed: Readonly<Record<string, string>>): W {
   const rename = (id: string): string => renamed[id] ?? id;
-  const side = <S extends TransferSide>(each: S): S => (each.kind === 'live' ? { ...each, connectionId: rename(each.connectionId) } : each);
+  const side = <S extends TransferSide>(each: S): S =>
+    each.kind === 'live' ? { ...each, connectionId: rename(each.connectionId) } : each;
   if (work.kind === 'compare') return { ...work, a: side(work.a), b: side(work.b) };
   const moved = { ...work, connectionId: rename(work.connectionId) };
   return moved.kind === 'write' || moved.kind === 'move' ? { ...moved, from: side(moved.from) } : moved;
@@ -75,7 +76,9 @@ export function jobOptionsOf(work: TransferWork, dryRun: boolean, nodesPerSecond
  */
 export async function engineWork(parts: WorkParts, work: TransferWork, goesOn: boolean): Promise<Work> {
   const live = async (connectionId: string, path: string): Promise<LiveSide> => ({
-    kind: 'live', path, source: await endpointSourceOf(parts, parts.connection(connectionId)),
+    kind: 'live',
+    path,
+    source: await endpointSourceOf(parts, parts.connection(connectionId)),
   });
   const past = async (each: TransferSide | undefined): Promise<LiveSide | null> => {
     if (each?.kind !== 'file' || each.at === undefined) return null;
@@ -86,18 +89,35 @@ export async function engineWork(parts: WorkParts, work: TransferWork, goesOn: b
   const side = async (each: TransferSide): Promise<Side> =>
     each.kind === 'live'
       ? live(each.connectionId, each.path)
-      : (await past(each)) ?? { kind: 'file', input: { ...parts.files.input(absolute(parts.files, each.file)), edited: each.edited === true }, below: each.below };
+      : ((await past(each)) ?? {
+          kind: 'file',
+          input: { ...parts.files.input(absolute(parts.files, each.file)), edited: each.edited === true },
+          below: each.below,
+        });
   switch (work.kind) {
     case 'export': {
       const file = absolute(parts.files, work.file);
       const output = parts.files.output({ file, compression: work.compression, overwrite: work.overwriteFile });
-      return { kind: 'export', from: (await past(work.from)) ?? (await live(work.connectionId, work.path)), to: goesOn ? output : anew(output), format: work.format, only: work.only };
+      return {
+        kind: 'export',
+        from: (await past(work.from)) ?? (await live(work.connectionId, work.path)),
+        to: goesOn ? output : anew(output),
+        format: work.format,
+        only: work.only,
+      };
     }
     case 'compare':
       return { kind: 'compare', a: await side(work.a), b: await side(work.b) };
     case 'write': {
       const { policy, removeExtra, only } = work;
-      return { kind: 'write', from: await side(work.from), to: await live(work.connectionId, work.path), policy, removeExtra, only };
+      return {
+        kind: 'write',
+        from: await side(work.from),
+        to: await live(work.connectionId, work.path),
+        policy,
+        removeExtra,
+        only,
+      };
     }
     case 'move': {
       const from = await live(work.from.connectionId, work.from.path);

@@ -29,7 +29,8 @@ export async function listChildren(
 ): Promise<Children> {
   const { client, notes } = connection;
   const known = notes.counts.get(path);
-  const surelyNarrow = wideAbove !== null && known !== undefined && known.count <= wideAbove && nowMs - known.atMs < COUNT_FRESH_MS;
+  const surelyNarrow =
+    wideAbove !== null && known !== undefined && known.count <= wideAbove && nowMs - known.atMs < COUNT_FRESH_MS;
   if (wideAbove !== null && !surelyNarrow) {
     const { stat, reply } = await client.exists(path, { signal });
     if (stat === null) throw new KeeperError(ErrorCode.NoNode, path);

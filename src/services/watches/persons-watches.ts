@@ -92,12 +92,17 @@ export class PersonsWatches {
 
   /** The kinds of the watches that stand at exactly this path. */
   kindsAt(path: string): Set<WatchInfo['kind']> {
-    return new Set([...this.#watches.values()].filter((watch) => watch.path === path && watch.ended === null).map(({ kind }) => kind));
+    return new Set(
+      [...this.#watches.values()]
+        .filter((watch) => watch.path === path && watch.ended === null)
+        .map(({ kind }) => kind),
+    );
   }
 
   /** Lists a watch that is set, in the place of one like it that had fired. */
   admit(watch: PersonsWatch): void {
-    for (const { watchId, path, kind } of this.#fired()) if (path === watch.path && kind === watch.kind) this.#watches.delete(watchId);
+    for (const { watchId, path, kind } of this.#fired())
+      if (path === watch.path && kind === watch.kind) this.#watches.delete(watchId);
     this.#watches.set(watch.watchId, watch);
     for (const { watchId } of this.#fired().slice(0, -FIRED_MAX)) this.#watches.delete(watchId);
     this.#throttle.request();
@@ -162,9 +167,7 @@ export class PersonsWatches {
     this.#reads++;
     return client
       .getData(path)
-      .then(({ data, stat }) =>
-        (data?.length ?? 0) > FEED_VALUE_BYTES_MAX ? null : { data, mzxid: stat.mzxid },
-      )
+      .then(({ data, stat }) => ((data?.length ?? 0) > FEED_VALUE_BYTES_MAX ? null : { data, mzxid: stat.mzxid }))
       .catch((error: unknown) => (isRefused(error) ? 'refused' : null))
       .finally(() => this.#reads--);
   }

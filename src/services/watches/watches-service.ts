@@ -28,7 +28,10 @@ async function addWatch(
   const { watches, client } = connection;
   await refuseConflict(askServer, connection, path, kind);
   if (watches.size + watches.asked >= WATCHES_MAX) {
-    throw new UsageError('TooManyWatches', `${WATCHES_MAX} watches are set already: stop one of them`, { key: 'reason.limit.watches', params: { most: WATCHES_MAX } });
+    throw new UsageError('TooManyWatches', `${WATCHES_MAX} watches are set already: stop one of them`, {
+      key: 'reason.limit.watches',
+      params: { most: WATCHES_MAX },
+    });
   }
   const watch = watches.prepare(watchId, path, kind);
   watches.begin(watch);
@@ -79,7 +82,10 @@ async function refuseConflict(
 ): Promise<void> {
   const clash = clashing(connection.watches.kindsAt(path), kind);
   if (clash === undefined || isAtLeast(await versionOrNull(askServer, connection), 3, 9)) return;
-  throw new UsageError('WatchConflict', `a ${clash} watch stands at ${path}, and servers before 3.9 keep only one of it and a ${kind} one`);
+  throw new UsageError(
+    'WatchConflict',
+    `a ${clash} watch stands at ${path}, and servers before 3.9 keep only one of it and a ${kind} one`,
+  );
 }
 
 function clashing(present: ReadonlySet<WatchInfo['kind']>, kind: WatchInfo['kind']): WatchInfo['kind'] | undefined {
@@ -152,7 +158,11 @@ async function removeWatch(connection: OpenConnection, watchId: string, signal: 
   if (!watch.oneShot) connection.stale.uncovered(watch.path);
 }
 
-async function removeFromServer(client: ZooKeeper, { path, kind, watcher }: PersonsWatch, signal: CancelSignal): Promise<void> {
+async function removeFromServer(
+  client: ZooKeeper,
+  { path, kind, watcher }: PersonsWatch,
+  signal: CancelSignal,
+): Promise<void> {
   try {
     // Local: the watch is over here even if the server cannot be told now; it is not renewed on a reconnect.
     await client.removeWatches(path, watcher, TYPES[kind], { local: true, signal });

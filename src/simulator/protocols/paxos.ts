@@ -4,7 +4,14 @@
  */
 
 import type { ProtocolDecision } from '../../contract/comparisons.ts';
-import { LEADER, MACHINES, onSilence, type MachineWorld, type SimulatedMachine, type SimulatedProtocol } from '../three-machines.ts';
+import {
+  LEADER,
+  MACHINES,
+  onSilence,
+  type MachineWorld,
+  type SimulatedMachine,
+  type SimulatedProtocol,
+} from '../three-machines.ts';
 
 interface Proposal {
   readonly ballot: number;
@@ -48,7 +55,8 @@ class PaxosMachine implements SimulatedMachine<Message> {
     if (kind === 'REFUSED' && own !== null && ballot > own.ballot) return this.#propose(own.value, ballot);
     if (own?.awaits !== kind || own.ballot !== ballot || ballot < this.#promised) return;
     if (message.kind === 'PROMISE') {
-      const highest = (message.accepted?.ballot ?? 0) > (this.#accepted?.ballot ?? 0) ? message.accepted : this.#accepted;
+      const highest =
+        (message.accepted?.ballot ?? 0) > (this.#accepted?.ballot ?? 0) ? message.accepted : this.#accepted;
       const proposal = { ballot, value: highest?.value ?? own.value };
       this.#own = { ...proposal, awaits: 'ACCEPTED' };
       this.#accept(proposal);
@@ -92,7 +100,11 @@ class PaxosMachine implements SimulatedMachine<Message> {
 
   #send(to: number, message: Message): void {
     const value = 'value' in message ? message.value : message.kind === 'PROMISE' ? message.accepted?.value : undefined;
-    const words = [message.kind, message.kind !== 'CHOSEN' && message.ballot, value && (value === 'commit' ? 'x=1' : 'no-op')];
+    const words = [
+      message.kind,
+      message.kind !== 'CHOSEN' && message.ballot,
+      value && (value === 'commit' ? 'x=1' : 'no-op'),
+    ];
     this.#world.send(to, words.filter(Boolean).join(' '), message);
   }
 }

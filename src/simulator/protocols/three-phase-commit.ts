@@ -4,7 +4,13 @@
  */
 
 import type { ProtocolDecision } from '../../contract/comparisons.ts';
-import { LEADER, onSilence, type MachineWorld, type SimulatedMachine, type SimulatedProtocol } from '../three-machines.ts';
+import {
+  LEADER,
+  onSilence,
+  type MachineWorld,
+  type SimulatedMachine,
+  type SimulatedProtocol,
+} from '../three-machines.ts';
 
 type Message = 'CAN-COMMIT' | 'YES' | 'PRE-COMMIT' | 'ACK' | 'COMMIT' | 'ABORT' | 'STATE?' | 'VOTED' | 'PRE-COMMITTED';
 

@@ -13,14 +13,16 @@ export const twoPhaseCommit: SimulatedProtocol<Message> = (world) => {
   let prepared = false;
   const votes = new Set<number>();
   const send = (to: number, message: Message): void => world.send(to, message, message);
-  const tell = (to: number): void => send(to, world.decision === null ? 'UNSURE' : world.decision === 'commit' ? 'COMMIT' : 'ABORT');
+  const tell = (to: number): void =>
+    send(to, world.decision === null ? 'UNSURE' : world.decision === 'commit' ? 'COMMIT' : 'ABORT');
 
   function announce(decision: ProtocolDecision): void {
     world.decide(decision);
     world.others.forEach(tell);
   }
 
-  const retry = (): void => (world.id === LEADER ? announce('abort') : world.others.forEach((to) => send(to, 'DECISION?')));
+  const retry = (): void =>
+    world.id === LEADER ? announce('abort') : world.others.forEach((to) => send(to, 'DECISION?'));
 
   function prepare(): void {
     prepared = true;
@@ -30,7 +32,9 @@ export const twoPhaseCommit: SimulatedProtocol<Message> = (world) => {
 
   return {
     retry,
-    get waits() { return prepared && world.decision === null; },
+    get waits() {
+      return prepared && world.decision === null;
+    },
     request() {
       prepare();
       for (const to of world.others) send(to, 'PREPARE');

@@ -16,7 +16,14 @@ import { parseMembershipText } from '../../ensemble/replication/quorum/membershi
 import type { Transaction } from '../../ensemble/txn/transaction.ts';
 import { counterOf, epochOf, makeZxid } from '../../model/zxid.ts';
 import { decodeNotification, STATE } from '../../wire/quorum/notification.ts';
-import { LEADER, MACHINES, TIMEOUT_MS, type MachineWorld, type SimulatedMachine, type SimulatedProtocol } from '../three-machines.ts';
+import {
+  LEADER,
+  MACHINES,
+  TIMEOUT_MS,
+  type MachineWorld,
+  type SimulatedMachine,
+  type SimulatedProtocol,
+} from '../three-machines.ts';
 
 type Message =
   | { readonly to: 'election'; readonly payload: Uint8Array }
@@ -29,12 +36,19 @@ const LIMITS = { tickMs: TIMEOUT_MS / 5, initLimit: 10, syncLimit: 5, configVers
 const EARLIER = makeZxid(1, 1);
 const WRITE = makeZxid(1, 2);
 
-const setData = (zxid: bigint): Transaction =>
-  ({ header: { sessionId: 1n, cxid: 1, zxid, timeMs: 0n, type: 5 }, body: { type: 5, path: '/x', data: null, version: counterOf(zxid) }, digest: null });
+const setData = (zxid: bigint): Transaction => ({
+  header: { sessionId: 1n, cxid: 1, zxid, timeMs: 0n, type: 5 },
+  body: { type: 5, path: '/x', data: null, version: counterOf(zxid) },
+  digest: null,
+});
 
 /** As Leader.getPacketType names them. */
 const labelOf = (packet: LeaderMessage | LearnerMessage): string | null =>
-  (packet.kind === 'ping' ? null : packet.kind === 'info' ? 'FOLLOWERINFO' : `${packet.kind.toUpperCase()}${'epoch' in packet ? ` ${packet.epoch}` : ''}`);
+  packet.kind === 'ping'
+    ? null
+    : packet.kind === 'info'
+      ? 'FOLLOWERINFO'
+      : `${packet.kind.toUpperCase()}${'epoch' in packet ? ` ${packet.epoch}` : ''}`;
 
 class ZabMachine implements SimulatedMachine<Message> {
   readonly #world: MachineWorld<Message>;
@@ -93,7 +107,14 @@ class ZabMachine implements SimulatedMachine<Message> {
 
   #newElection(): FastLeaderElection {
     const memberships = { current: this.#membership, lastSeen: this.#membership };
-    return new FastLeaderElection({ ...ELECTION_DEFAULTS, maxIntervalMs: TIMEOUT_MS, sid: this.#sid, memberships, reconfigEnabled: false, logger: silentLogger });
+    return new FastLeaderElection({
+      ...ELECTION_DEFAULTS,
+      maxIntervalMs: TIMEOUT_MS,
+      sid: this.#sid,
+      memberships,
+      reconfigEnabled: false,
+      logger: silentLogger,
+    });
   }
 
   #tick(): void {
@@ -108,7 +129,12 @@ class ZabMachine implements SimulatedMachine<Message> {
     this.#role = null;
     this.#early = [];
     this.#votes.clear();
-    this.#elect(this.#election.look({ lastZxid: this.#standing.lastZxid, currentEpoch: BigInt(this.#disk.currentEpoch) }, this.#world.nowMs));
+    this.#elect(
+      this.#election.look(
+        { lastZxid: this.#standing.lastZxid, currentEpoch: BigInt(this.#disk.currentEpoch) },
+        this.#world.nowMs,
+      ),
+    );
   }
 
   #elect({ send, outcome }: ElectionEffects): void {
@@ -126,7 +152,12 @@ class ZabMachine implements SimulatedMachine<Message> {
       return this.#learn({ kind: 'start', nowMs });
     }
     this.#role = new Leader({
-      ...this.#standing, configText: () => '', committedLog: new CommittedLog(undefined, this.#disk.log), diskSyncAllowed: false, forceSnapshot: false, syncsMax: { snap: 1, diff: 1 },
+      ...this.#standing,
+      configText: () => '',
+      committedLog: new CommittedLog(undefined, this.#disk.log),
+      diskSyncAllowed: false,
+      forceSnapshot: false,
+      syncsMax: { snap: 1, diff: 1 },
       rule: { isVoter: () => true, hasQuorum: ({ size }) => size > MACHINES.length / 2 },
     });
     this.#world.note('leads');
@@ -137,7 +168,8 @@ class ZabMachine implements SimulatedMachine<Message> {
     if (!(this.#role instanceof Leader)) return;
     const effects = this.#role.step(input);
     this.#persist(effects.persist);
-    for (const { link, message: packet } of effects.send) this.#world.send(link, labelOf(packet), { to: 'learner', packet, log: this.#disk.log });
+    for (const { link, message: packet } of effects.send)
+      this.#world.send(link, labelOf(packet), { to: 'learner', packet, log: this.#disk.log });
     this.#carryOut(effects, (answer) => this.#lead(answer));
   }
 
@@ -154,12 +186,18 @@ class ZabMachine implements SimulatedMachine<Message> {
     if (txns.length > 0) this.#world.note('logged');
   }
 
-  #carryOut({ persist, tasks, steps, ended }: ReturnType<(Leader | Learner)['step']>, answer: (input: Extract<LearnerInput, { kind: 'durable' | 'done' }>) => void): void {
+  #carryOut(
+    { persist, tasks, steps, ended }: ReturnType<(Leader | Learner)['step']>,
+    answer: (input: Extract<LearnerInput, { kind: 'durable' | 'done' }>) => void,
+  ): void {
     for (const step of steps) {
       if (step.kind === 'apply' && step.txn.header.zxid === WRITE && !this.waits) this.#world.decide('commit');
       if (step.kind === 'event' && step.event.kind === 'serve') this.#serve(step.event.epoch);
     }
-    for (const { header: { zxid } } of persist) answer({ kind: 'durable', zxid });
+    for (const {
+      header: { zxid },
+    } of persist)
+      answer({ kind: 'durable', zxid });
     for (const task of tasks) {
       this.#doTask(task);
       answer({ kind: 'done', task });
@@ -172,7 +210,8 @@ class ZabMachine implements SimulatedMachine<Message> {
   /** A new epoch settles all of the last one: what its leader's log has, counts. */
   #serve(epoch: number): void {
     this.#election.setEpoch(BigInt(epoch));
-    if (epoch > epochOf(WRITE)) this.#world.decide(this.#disk.log.some(({ header }) => header.zxid === WRITE) ? 'commit' : 'abort');
+    if (epoch > epochOf(WRITE))
+      this.#world.decide(this.#disk.log.some(({ header }) => header.zxid === WRITE) ? 'commit' : 'abort');
     else if (this.#world.id === LEADER) this.#lead({ kind: 'propose', txn: setData(EARLIER) });
   }
 

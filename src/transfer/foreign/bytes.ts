@@ -7,11 +7,18 @@ import { badExport } from '../format/layout.ts';
 export const FOREIGN_BYTES_MAX = 128 * 1024 * 1024;
 
 /** The same chunks. @throws UsageError BadExport when they are too many; what `chunks` throws */
-export async function* bounded(chunks: AsyncIterable<Uint8Array>, bytesMax = FOREIGN_BYTES_MAX): AsyncGenerator<Uint8Array> {
+export async function* bounded(
+  chunks: AsyncIterable<Uint8Array>,
+  bytesMax = FOREIGN_BYTES_MAX,
+): AsyncGenerator<Uint8Array> {
   let length = 0;
   for await (const chunk of chunks) {
     length += chunk.length;
-    if (length > bytesMax) throw badExport(0, `longer than ${bytesMax} bytes, the most that is read of another program's export, or of one that has to be sorted`);
+    if (length > bytesMax)
+      throw badExport(
+        0,
+        `longer than ${bytesMax} bytes, the most that is read of another program's export, or of one that has to be sorted`,
+      );
     yield chunk;
   }
 }

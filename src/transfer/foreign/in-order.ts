@@ -25,11 +25,7 @@ export type ReadPieces = (tools: TransferTools) => {
 export const SLICE = 10_000;
 
 /** A record as foreign exports have them: persistent, of no known transaction. */
-export function foreignRecord(
-  path: string,
-  data: Uint8Array | null,
-  acl: NodeRecord['acl'] = null,
-): NodeRecord {
+export function foreignRecord(path: string, data: Uint8Array | null, acl: NodeRecord['acl'] = null): NodeRecord {
   return { path, kind: 'persistent', ttlMs: null, data, acl, aclMasked: false, stat: null, changed: false };
 }
 
@@ -83,7 +79,8 @@ async function merged(sorted: readonly ForeignNode[][], breathe: Breathe): Promi
   let runs = sorted;
   while (runs.length > 1) {
     const next: ForeignNode[][] = [];
-    for (let i = 0; i < runs.length; i += 2) next.push(await mergedPair(runs[i] as ForeignNode[], runs[i + 1] ?? [], breathe));
+    for (let i = 0; i < runs.length; i += 2)
+      next.push(await mergedPair(runs[i] as ForeignNode[], runs[i + 1] ?? [], breathe));
     runs = next;
   }
   return runs[0] ?? [];
@@ -95,7 +92,7 @@ async function mergedPair(a: ForeignNode[], b: ForeignNode[], breathe: Breathe):
   // As nearly all are written.
   if (firstOfB === undefined || compare(a.at(-1) as ForeignNode, firstOfB) < 0) return a.concat(b);
   const out: ForeignNode[] = [];
-  for (let taken = 0; out.length < a.length + b.length; ) {
+  for (let taken = 0; out.length < a.length + b.length;) {
     taken = mergeSome(a, b, out, taken);
     await breathe();
   }
@@ -135,7 +132,8 @@ function addWithParents(out: NodeRecord[], nodes: readonly ForeignNode[], from: 
 /** Of the nodes above a path those that did not come with the path before it, topmost first. */
 function missingParents(path: string, last: string | null): string[] {
   const missing: string[] = [];
-  for (let parent = parentOf(path); parent !== null && !isAbove(parent, last); parent = parentOf(parent)) missing.unshift(parent);
+  for (let parent = parentOf(path); parent !== null && !isAbove(parent, last); parent = parentOf(parent))
+    missing.unshift(parent);
   return missing;
 }
 

@@ -51,7 +51,7 @@ export class JsonPieces {
   /** @throws UsageError BadExport */
   push(chunk: Uint8Array): JsonPiece[] {
     const out: JsonPiece[] = [];
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       if (this.#taken.isOpen) {
         const end = this.#taken.take(chunk, at);
         if (end === null) break;
@@ -68,7 +68,8 @@ export class JsonPieces {
 
   /** No more chunks. @throws UsageError BadExport when it is not whole */
   end(): void {
-    if (this.#awaited !== 'nothing') throw badExport(this.#line + this.#taken.lines, 'truncated: its JSON ends too early');
+    if (this.#awaited !== 'nothing')
+      throw badExport(this.#line + this.#taken.lines, 'truncated: its JSON ends too early');
   }
 
   #endPiece(out: JsonPiece[]): void {

@@ -41,7 +41,8 @@ function nodeOf({ key, value, line }: JsonPiece, base64: Base64): ForeignNode {
 type Refuse = (reason: string) => never;
 type Fields = Readonly<Record<string, unknown>>;
 
-const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
+const isObject = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function contentOf(content: unknown, base64: Base64, refuse: Refuse): Uint8Array | null {
   if (content === null) return null;

@@ -20,10 +20,11 @@ export const WITHHELD = 'SOPA/PIPA BLACKLISTED VALUE';
 export const zkuiPieces: ReadPieces = () => {
   const lines = new LineSplitter();
   let line = 0;
-  const nodesOf = (texts: readonly Uint8Array[]): ForeignNode[] => texts.flatMap((bytes) => {
-    const text = exactText(bytes, ++line).replace(/\r?\n?$/, '');
-    return text.trim() === '' || text.trimStart().startsWith('#') ? [] : [{ record: recordOf(text, line), line }];
-  });
+  const nodesOf = (texts: readonly Uint8Array[]): ForeignNode[] =>
+    texts.flatMap((bytes) => {
+      const text = exactText(bytes, ++line).replace(/\r?\n?$/, '');
+      return text.trim() === '' || text.trimStart().startsWith('#') ? [] : [{ record: recordOf(text, line), line }];
+    });
   return {
     push: (chunk) => nodesOf(lines.push(chunk)),
     end: () => nodesOf([lines.rest()]),
@@ -32,7 +33,8 @@ export const zkuiPieces: ReadPieces = () => {
 
 /** The first two signs of equality are what zkui itself goes by when it imports. */
 function recordOf(line: string, number: number): NodeRecord {
-  if (line.startsWith('-')) throw badExport(number, 'a deletion, which is no part of an export: delete the node by itself');
+  if (line.startsWith('-'))
+    throw badExport(number, 'a deletion, which is no part of an export: delete the node by itself');
   const first = line.indexOf('=');
   const second = line.indexOf('=', first + 1);
   if (!line.startsWith('/') || first < 0 || second < 0) throw badExport(number, 'not path=name=value');

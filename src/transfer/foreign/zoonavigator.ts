@@ -14,7 +14,11 @@ import { foreignRecord, type ForeignNode, type ReadPieces } from './in-order.ts'
 import { JsonPieces, type JsonPiece } from './json-pieces.ts';
 
 const PERMISSIONS: Readonly<Record<string, number>> = {
-  create: Perms.CREATE, read: Perms.READ, write: Perms.WRITE, delete: Perms.DELETE, admin: Perms.ADMIN,
+  create: Perms.CREATE,
+  read: Perms.READ,
+  write: Perms.WRITE,
+  delete: Perms.DELETE,
+  admin: Perms.ADMIN,
 };
 
 /** Its nodes, as they come. */
@@ -44,12 +48,24 @@ function nodeOf({ value, line }: JsonPiece, base64: Base64): ForeignNode {
   const bytes = typeof data === 'string' ? base64.decode(data) : null;
   if (bytes === null) return refuse('data: not base64');
   if (!Array.isArray(acl)) return refuse('acl: no list');
-  return { record: foreignRecord(relativePath('/', path), bytes, acl.map((entry) => entryOf(entry, refuse))), line };
+  return {
+    record: foreignRecord(
+      relativePath('/', path),
+      bytes,
+      acl.map((entry) => entryOf(entry, refuse)),
+    ),
+    line,
+  };
 }
 
 function entryOf(entry: unknown, refuse: (reason: string) => never): Acl {
   const { scheme, id, permissions } = fieldsOf(entry);
-  if (typeof scheme !== 'string' || typeof id !== 'string' || !Array.isArray(permissions)) return refuse('acl: no entry');
-  const perms = permissions.reduce((all: number, name: unknown) => all | (PERMISSIONS[String(name)] ?? refuse(`acl: ${String(name)} is no permission`)), 0);
+  if (typeof scheme !== 'string' || typeof id !== 'string' || !Array.isArray(permissions))
+    return refuse('acl: no entry');
+  const perms = permissions.reduce(
+    (all: number, name: unknown) =>
+      all | (PERMISSIONS[String(name)] ?? refuse(`acl: ${String(name)} is no permission`)),
+    0,
+  );
   return { perms, id: { scheme, id } };
 }

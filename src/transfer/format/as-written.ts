@@ -75,7 +75,8 @@ class Utf16 {
 
 const isHigh = (unit: number): boolean => unit >= 0xd800 && unit < 0xdc00;
 
-const withoutMark = (bytes: Uint8Array): Uint8Array => (UTF8_MARK.every((byte, i) => bytes[i] === byte) ? bytes.subarray(UTF8_MARK.length) : bytes);
+const withoutMark = (bytes: Uint8Array): Uint8Array =>
+  UTF8_MARK.every((byte, i) => bytes[i] === byte) ? bytes.subarray(UTF8_MARK.length) : bytes;
 
 function withoutReturns(bytes: Uint8Array): Uint8Array {
   let from = bytes.indexOf(CARRIAGE_RETURN);

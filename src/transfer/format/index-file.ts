@@ -73,20 +73,27 @@ async function indexOwn(
     for (const part of parts) {
       if (part.kind !== 'nodes') continue;
       if (index.size + part.nodes.length > INDEXED_NODES_MAX) {
-        throw new UsageError('TooManyNodes', `${input.name}: more than ${INDEXED_NODES_MAX} nodes, the most that can be browsed; it can be imported`);
+        throw new UsageError(
+          'TooManyNodes',
+          `${input.name}: more than ${INDEXED_NODES_MAX} nodes, the most that can be browsed; it can be imported`,
+        );
       }
       part.nodes.forEach((node, i) => index.add(node, part.positions[i] as number));
       onNodes(index.size);
     }
   };
-  for await (const chunk of asWritten(counted(input.chunks(), (bytes) => (fileBytes += bytes)))) take(reader.push(chunk));
+  for await (const chunk of asWritten(counted(input.chunks(), (bytes) => (fileBytes += bytes))))
+    take(reader.push(chunk));
   take(reader.end());
   index.end();
   // What an editor saved has its nodes elsewhere than they were written: then they are looked for from the beginning.
   const isAsWritten = reader.position === fileBytes;
-  const chunksFrom: ChunksFrom = (position) => (isAsWritten ? input.chunks(position) : bytesBehind(position, asWritten(input.chunks())));
+  const chunksFrom: ChunksFrom = (position) =>
+    isAsWritten ? input.chunks(position) : bytesBehind(position, asWritten(input.chunks()));
   // A file that was gone through to its end has a header.
-  return fileOf(factsOfHeader(reader.header as ExportHeader), index, (path, position, until) => readLineAt(input.name, chunksFrom(position), tools, path, until));
+  return fileOf(factsOfHeader(reader.header as ExportHeader), index, (path, position, until) =>
+    readLineAt(input.name, chunksFrom(position), tools, path, until),
+  );
 }
 
 type ChunksFrom = (position: number) => AsyncIterable<Uint8Array>;

@@ -51,7 +51,8 @@ export class NodeIndex {
     const place = this.#names.length;
     if (place === this.#ends.length) this.#grow();
     const { path } = record;
-    while (this.#above.length > 0 && !isAtOrBelow(path, (this.#above.at(-1) as { path: string }).path)) this.#close(place);
+    while (this.#above.length > 0 && !isAtOrBelow(path, (this.#above.at(-1) as { path: string }).path))
+      this.#close(place);
     const parent = this.#above.at(-1);
     if (parent !== undefined) this.#childCounts[parent.place] = (this.#childCounts[parent.place] as number) + 1;
     this.#above.push({ place, path });
@@ -92,8 +93,17 @@ export class NodeIndex {
     return {
       place,
       stat: {
-        czxid: long(0), mzxid: long(1), ctime: long(2), mtime: long(3), ephemeralOwner: long(4), pzxid: long(5),
-        version: short(0), cversion: short(1), aversion: short(2), dataLength: short(3), numChildren: short(4),
+        czxid: long(0),
+        mzxid: long(1),
+        ctime: long(2),
+        mtime: long(3),
+        ephemeralOwner: long(4),
+        pzxid: long(5),
+        version: short(0),
+        cversion: short(1),
+        aversion: short(2),
+        dataLength: short(3),
+        numChildren: short(4),
       },
       hasStat: (marks & 1) === 1,
       kind: KINDS[marks >> 1] as Kind,
@@ -117,7 +127,8 @@ export class NodeIndex {
     this.#ends[place] = end;
     const at = place * SHORT_WIDTH;
     // Where the file does not tell how many there were, those that it has are what is known.
-    if (((this.#shorts[at + SHORT.length] as number) & 1) === 0) this.#shorts[at + SHORT.indexOf('numChildren')] = this.#childCounts[place] as number;
+    if (((this.#shorts[at + SHORT.length] as number) & 1) === 0)
+      this.#shorts[at + SHORT.indexOf('numChildren')] = this.#childCounts[place] as number;
   }
 
   #children(parent: number): Uint32Array {

@@ -49,7 +49,16 @@ export async function readIntoMemory(
 
 /** What an export of ours says of itself. */
 export function factsOfHeader({ source, root, atMs, zxid, options }: ExportHeader): FileFacts {
-  return { format: 'zooscope', source, root, atMs, zxid, kinds: options.kinds === 'data-directory', acls: options.acl, ephemerals: options.ephemerals };
+  return {
+    format: 'zooscope',
+    source,
+    root,
+    atMs,
+    zxid,
+    kinds: options.kinds === 'data-directory',
+    acls: options.acl,
+    ephemerals: options.ephemerals,
+  };
 }
 
 /** Whose format it is, by its first bytes. @throws UsageError BadExport, FileFailed */
@@ -67,13 +76,21 @@ export async function sniff(input: ExportInput): Promise<FileFacts['format']> {
   if (/^\{\s*("\/|\}?$|\})/.test(text)) return 'zk_shell';
   // A list of trees, or of none.
   if (/^\[\s*(\{|\]|$)/.test(text)) return 'zoonavigator';
-  if (/^\{\n[^]*"zooscope-export"/.test(text)) throw badExport(1, 'an export that was laid out: each object needs one line (jq -c writes it so)');
+  if (/^\{\n[^]*"zooscope-export"/.test(text))
+    throw badExport(1, 'an export that was laid out: each object needs one line (jq -c writes it so)');
   if (text.startsWith('{')) return 'zooscope';
   if (/^(#|\/[^\n]*=|-\/)/.test(text)) return 'zkui';
-  throw badExport(1, 'neither an export of Zooscope nor one of zk_shell or ZooNavigator (JSON), or zkui (path=name=value)');
+  throw badExport(
+    1,
+    'neither an export of Zooscope nor one of zk_shell or ZooNavigator (JSON), or zkui (path=name=value)',
+  );
 }
 
-async function checkOwn(input: ExportInput, tools: TransferTools, onNodes: (nodes: number) => void): Promise<CheckedFile> {
+async function checkOwn(
+  input: ExportInput,
+  tools: TransferTools,
+  onNodes: (nodes: number) => void,
+): Promise<CheckedFile> {
   let facts: FileFacts | null = null;
   let nodes = 0;
   let bytes = 0;

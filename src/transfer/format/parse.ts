@@ -41,9 +41,11 @@ export function fieldsOf(text: string): Fields {
 
 /** The first line. A newer version is refused by its number, whatever else the line says. */
 export function parseHeader(fields: Fields): ExportHeader {
-  if (fields['format'] !== FORMAT_NAME) refuse('not the header of an export. A file becomes the value of one node by `create PATH @FILE` in zooscope sh');
+  if (fields['format'] !== FORMAT_NAME)
+    refuse('not the header of an export. A file becomes the value of one node by `create PATH @FILE` in zooscope sh');
   const version = wholeNumber(fields['version'], 'version');
-  if (version > FORMAT_VERSION) refuse(`format version ${version}; this program reads up to ${FORMAT_VERSION}: use a newer one`);
+  if (version > FORMAT_VERSION)
+    refuse(`format version ${version}; this program reads up to ${FORMAT_VERSION}: use a newer one`);
   if (version < 1) refuse(`format version ${version}`);
   const root = text(fields['root'], 'root');
   const problem = pathProblem(root);
@@ -95,17 +97,26 @@ export function parseTrailer(fields: Fields): ExportTrailer & { readonly sha256:
     nodes: wholeNumber(fields['nodes'], 'nodes'),
     bytes: wholeNumber(fields['bytes'], 'bytes'),
     changed: wholeNumber(fields['changed'], 'changed'),
-    left: { ephemeral: count('ephemeral'), system: count('system'), unreadable: count('unreadable'), vanished: count('vanished') },
+    left: {
+      ephemeral: count('ephemeral'),
+      system: count('system'),
+      unreadable: count('unreadable'),
+      vanished: count('vanished'),
+    },
     zxid: nullableId(fields['zxid'], 'zxid'),
     sha256: text(fields['sha256'], 'sha256'),
   };
 }
 
 function parseData(fields: Fields, base64: Base64): Uint8Array | null {
-  const present = Number(fields['data'] !== undefined) + Number(fields['text'] !== undefined) + Number(fields['base64'] !== undefined);
+  const present =
+    Number(fields['data'] !== undefined) +
+    Number(fields['text'] !== undefined) +
+    Number(fields['base64'] !== undefined);
   if (present !== 1) refuse('one of data, text and base64 must be there');
   if (fields['text'] !== undefined) return encodeUtf8(text(fields['text'], 'text'));
-  if (fields['base64'] !== undefined) return base64.decode(text(fields['base64'], 'base64')) ?? refuse('base64: not base64');
+  if (fields['base64'] !== undefined)
+    return base64.decode(text(fields['base64'], 'base64')) ?? refuse('base64: not base64');
   return fields['data'] === null ? null : refuse('data: only null can stand there');
 }
 
@@ -129,7 +140,9 @@ function parseAclField(value: unknown): readonly Acl[] | null {
 
 /** The server takes any 32 bits for permissions (PrepRequestProcessor.fixupACL does not look at them). */
 function permsOf(value: unknown): number {
-  return Number.isInteger(value) && ((value as number) | 0) === value ? (value as number) : refuse('acl: perms: no 32-bit number');
+  return Number.isInteger(value) && ((value as number) | 0) === value
+    ? (value as number)
+    : refuse('acl: perms: no 32-bit number');
 }
 
 /** A mark is there as `true`, or not at all. */

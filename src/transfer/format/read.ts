@@ -10,7 +10,14 @@ import { compareRelative, isAtOrBelow, parentOf } from '../order.ts';
 import type { ExportInput, Sha256, TransferTools } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import { asWritten } from './as-written.ts';
-import { badExport, CHECKSUM_KEY, editedExport, TRAILER_START, type ExportHeader, type ExportTrailer } from './layout.ts';
+import {
+  badExport,
+  CHECKSUM_KEY,
+  editedExport,
+  TRAILER_START,
+  type ExportHeader,
+  type ExportTrailer,
+} from './layout.ts';
 import { LineSplitter } from './lines.ts';
 import { fieldsOf, LineProblem, parseHeader, parseNode, parseTrailer } from './parse.ts';
 
@@ -127,12 +134,16 @@ export class ExportReader {
 
   /** No more chunks. @returns what came last, where an editor took its line end away @throws UsageError BadExport when it is not whole */
   end(): ExportPart[] {
-    if (this.#lines.held > 0 && (this.#ended || isWholeTrailer(decodeUtf8(this.#lines.rest())))) return this.push(LINE_END);
+    if (this.#lines.held > 0 && (this.#ended || isWholeTrailer(decodeUtf8(this.#lines.rest()))))
+      return this.push(LINE_END);
     if (this.#ended) return [];
     const at = this.#line + 1;
     if (this.#header === null && this.#lines.held === 0) throw badExport(0, 'empty');
     // Also of an edited one: a pipe that broke between two lines leaves the same, with nodes missing.
-    throw badExport(at, `truncated: the export ends here without its trailer${this.#edited ? `; where that was taken away on purpose, a last line ${TRAILER_START}} stands for it` : ''}`);
+    throw badExport(
+      at,
+      `truncated: the export ends here without its trailer${this.#edited ? `; where that was taken away on purpose, a last line ${TRAILER_START}} stands for it` : ''}`,
+    );
   }
 
   #take(line: Uint8Array): ExportPart | { readonly kind: 'node'; readonly node: NodeRecord } {
@@ -186,22 +197,29 @@ export class ExportReader {
   #endWith(text: string): ExportTrailer {
     this.#ended = true;
     const { nodes, bytes, changed } = this;
-    if (this.#edited) return { nodes, bytes, changed, left: { ephemeral: 0, system: 0, unreadable: 0, vanished: 0 }, zxid: null };
+    if (this.#edited)
+      return { nodes, bytes, changed, left: { ephemeral: 0, system: 0, unreadable: 0, vanished: 0 }, zxid: null };
     const { sha256, ...trailer } = parseTrailer(fieldsOf(text));
     const covered = text.slice(0, text.lastIndexOf(CHECKSUM_KEY) + CHECKSUM_KEY.length);
-    if (text !== `${covered}${sha256}"}`) throw editedExport(this.#line, 'edited: the trailer does not end with its checksum');
+    if (text !== `${covered}${sha256}"}`)
+      throw editedExport(this.#line, 'edited: the trailer does not end with its checksum');
     for (const name of ['nodes', 'bytes', 'changed'] as const) {
       if (trailer[name] === this[name]) continue;
-      throw editedExport(this.#line, `edited: the trailer says ${name}: ${trailer[name]}, what stands above amounts to ${this[name]}`);
+      throw editedExport(
+        this.#line,
+        `edited: the trailer says ${name}: ${trailer[name]}, what stands above amounts to ${this[name]}`,
+      );
     }
     this.#sum.update(encodeUtf8(covered));
-    if (this.#sum.hex() !== sha256) throw editedExport(this.#line, 'edited: the checksum does not match what stands above');
+    if (this.#sum.hex() !== sha256)
+      throw editedExport(this.#line, 'edited: the checksum does not match what stands above');
     return trailer;
   }
 }
 
 /** A script that edits an export writes its lines anew: with blanks (Python's json), or with sorted keys (jq -S). */
-const isTrailer = (fields: ReturnType<typeof fieldsOf>): boolean => fields['path'] === undefined && fields['end'] === true;
+const isTrailer = (fields: ReturnType<typeof fieldsOf>): boolean =>
+  fields['path'] === undefined && fields['end'] === true;
 
 /** Whether a last line without its line end is the trailer, and not cut off. */
 function isWholeTrailer(text: string): boolean {

@@ -12,12 +12,16 @@ import { mergePairs, type Pair } from '../walk/pairs.ts';
 export async function runCompare(run: JobRun, { a, b }: Extract<Work, { kind: 'compare' }>): Promise<void> {
   const { acl, ephemerals } = run.options;
   const options = { data: true, acl, ephemerals, needsRoot: true };
-  const open = (side: Side): Promise<OpenSide> => openSide(run, side, options).catch((error: unknown) => {
-    throw a.kind === 'file' && b.kind === 'file' ? naming(side, error) : error;
-  });
+  const open = (side: Side): Promise<OpenSide> =>
+    openSide(run, side, options).catch((error: unknown) => {
+      throw a.kind === 'file' && b.kind === 'file' ? naming(side, error) : error;
+    });
   const left = await open(a);
   const right = await open(b);
-  const total = left.nodesTotal === null && right.nodesTotal === null ? null : Math.max(left.nodesTotal ?? 0, right.nodesTotal ?? 0);
+  const total =
+    left.nodesTotal === null && right.nodesTotal === null
+      ? null
+      : Math.max(left.nodesTotal ?? 0, right.nodesTotal ?? 0);
   run.begin('running', total);
   const kinds = left.source.kinds && right.source.kinds;
   const comparer = new Comparer(kinds, acl && left.source.acls && right.source.acls);
@@ -63,7 +67,15 @@ export class Comparer {
     const left = outOf(a) ?? outOf(b);
     if (left !== null) {
       this.#skipBelow = path;
-      return { path, action: 'leave', differences: [], reason: left.left, message: left.message, kind: left.kind, dataLength: 0 };
+      return {
+        path,
+        action: 'leave',
+        differences: [],
+        reason: left.left,
+        message: left.message,
+        kind: left.kind,
+        dataLength: 0,
+      };
     }
     return this.#compare(path, thereOf(a), thereOf(b));
   }
@@ -71,13 +83,20 @@ export class Comparer {
   #compare(path: string, a: NodeRecord | null, b: NodeRecord | null): JobItem {
     const shown = b ?? a;
     const item = {
-      path, differences: [], reason: null, message: null, kind: shown?.kind ?? 'persistent', dataLength: shown?.data?.length ?? 0,
+      path,
+      differences: [],
+      reason: null,
+      message: null,
+      kind: shown?.kind ?? 'persistent',
+      dataLength: shown?.data?.length ?? 0,
     } as const;
     if (a === null) return { ...item, action: b === null ? 'same' : 'create' };
     if (b === null) return { ...item, action: a.implied === true ? 'same' : 'remove' };
     if (a.implied === true || b.implied === true) return { ...item, action: 'same' };
     const bare = !this.#strict && areBareFolders(a, b);
-    const differences = differencesOf(a, b, this.#kinds).filter((each) => (each !== 'acl' || this.#acls) && (each !== 'data' || !bare));
+    const differences = differencesOf(a, b, this.#kinds).filter(
+      (each) => (each !== 'acl' || this.#acls) && (each !== 'data' || !bare),
+    );
     const masked = this.#acls && (a.aclMasked || b.aclMasked);
     const changed = a.changed || b.changed;
     const reason = changed ? 'changed' : masked ? 'aclMasked' : null;

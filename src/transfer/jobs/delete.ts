@@ -13,7 +13,11 @@ import { aclStrategy, deleteStrategy, type Strategy } from '../write/strategy.ts
 
 type SetAclWork = Extract<Work, { kind: 'setAcl' }>;
 
-export async function runDelete(run: JobRun, { at }: Extract<Work, { kind: 'delete' }>, from: Checkpoint | null): Promise<void> {
+export async function runDelete(
+  run: JobRun,
+  { at }: Extract<Work, { kind: 'delete' }>,
+  from: Checkpoint | null,
+): Promise<void> {
   refuseRoot(at.path, 'deleted');
   await below(run, at, deleteStrategy(run.options.ephemerals, run.deps.before !== null), from, 'unread');
 }
@@ -27,11 +31,22 @@ export async function runSetAcl(run: JobRun, work: SetAclWork, from: Checkpoint 
   await below(run, work.at, { ...strategy, choose }, from, true);
 }
 
-async function below(run: JobRun, at: LiveSide, strategy: Strategy, from: Checkpoint | null, root: ReadOptions['needsRoot']): Promise<void> {
+async function below(
+  run: JobRun,
+  at: LiveSide,
+  strategy: Strategy,
+  from: Checkpoint | null,
+  root: ReadOptions['needsRoot'],
+): Promise<void> {
   refuseSystem(await run.prepare(at), at.path);
   const { data, acl } = strategy;
   // An interrupted deletion may have come to its end.
-  const { source, nodesTotal } = await openSide(run, at, { data, acl, ephemerals: true, needsRoot: run.resumed ? false : root });
+  const { source, nodesTotal } = await openSide(run, at, {
+    data,
+    acl,
+    ephemerals: true,
+    needsRoot: run.resumed ? false : root,
+  });
   run.begin('running', nodesTotal, from?.nodes ?? 0);
   await drive(run, alone(source.read(from?.at ?? null), 'b'), { target: at, strategy, acls: acl, from });
 }

@@ -14,12 +14,22 @@ import type { JobRun } from '../run.ts';
 import { isLeft } from '../source.ts';
 import { noteLeft } from './export-notes.ts';
 
-export async function runZkuiExport(run: JobRun, { from, to, only = null }: Extract<Work, { kind: 'export' }>): Promise<void> {
+export async function runZkuiExport(
+  run: JobRun,
+  { from, to, only = null }: Extract<Work, { kind: 'export' }>,
+): Promise<void> {
   const { ephemerals, dryRun } = run.options;
-  const write = (text: string): Promise<void> => (dryRun || text === '' ? Promise.resolve() : to.write(encodeUtf8(text)));
+  const write = (text: string): Promise<void> =>
+    dryRun || text === '' ? Promise.resolve() : to.write(encodeUtf8(text));
   try {
     if (!dryRun) await to.begin(0);
-    const { source, nodesTotal } = await openSide(run, from, { data: true, acl: false, ephemerals, needsRoot: true, within: leadsTo(only) });
+    const { source, nodesTotal } = await openSide(run, from, {
+      data: true,
+      acl: false,
+      ephemerals,
+      needsRoot: true,
+      within: leadsTo(only),
+    });
     run.begin('running', only === null ? nodesTotal : null);
     // No time in it: who keeps such files in git sees what has changed in the nodes alone.
     await write(`# ${from.path} of ${from.source.name.replaceAll('\n', ' ')}, as path=name=value\n`);

@@ -19,7 +19,11 @@ const MARK_NODES = 1_000;
 const MARK_MS = 500;
 const MARK_MS_MAX = 5_000;
 
-export async function runExport(run: JobRun, { from, to, only = null }: Extract<Work, { kind: 'export' }>, checkpoint: Checkpoint | null): Promise<void> {
+export async function runExport(
+  run: JobRun,
+  { from, to, only = null }: Extract<Work, { kind: 'export' }>,
+  checkpoint: Checkpoint | null,
+): Promise<void> {
   const { acl, ephemerals, dryRun } = run.options;
   const within = leadsTo(only);
   if (dryRun) {
@@ -32,7 +36,14 @@ export async function runExport(run: JobRun, { from, to, only = null }: Extract<
   try {
     const begun = await goOn(run, to, checkpoint);
     const since = begun === null ? null : run.zxidBefore;
-    const { source, nodesTotal } = await openSide(run, from, { data: true, acl, ephemerals, needsRoot: true, since, within });
+    const { source, nodesTotal } = await openSide(run, from, {
+      data: true,
+      acl,
+      ephemerals,
+      needsRoot: true,
+      since,
+      within,
+    });
     run.begin('running', only === null ? nodesTotal : null, begun?.nodes ?? 0);
     const writer = new ExportWriter(run, to, begun?.sum ?? run.deps.tools.sha256(), begun?.bytes ?? 0);
     if (begun === null) await writer.begin(from, source);
@@ -111,7 +122,11 @@ class ExportWriter {
       root: from.path,
       atMs: from.source.asOfMs ?? deps.clock.wallMs(),
       zxid: zxidBefore,
-      options: { ephemerals: options.ephemerals, acl: options.acl, kinds: source.kinds ? 'data-directory' : 'protocol' },
+      options: {
+        ephemerals: options.ephemerals,
+        acl: options.acl,
+        kinds: source.kinds ? 'data-directory' : 'protocol',
+      },
     });
     await this.#write(header);
   }

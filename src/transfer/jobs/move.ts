@@ -20,7 +20,11 @@ import { deleteStrategy, type Strategy } from '../write/strategy.ts';
 import { Comparer } from './compare.ts';
 import { openSource, refuseTarget, writeAll } from './write.ts';
 
-export async function runMove(run: JobRun, work: Extract<Work, { kind: 'move' }>, from: Checkpoint | null): Promise<void> {
+export async function runMove(
+  run: JobRun,
+  work: Extract<Work, { kind: 'move' }>,
+  from: Checkpoint | null,
+): Promise<void> {
   refuseRoot(work.from.path, 'moved');
   await refuseTarget(run, work.from, work.to, true);
   refuseSystem(await run.prepare(work.from), work.from.path);
@@ -28,7 +32,13 @@ export async function runMove(run: JobRun, work: Extract<Work, { kind: 'move' }>
   if (phase === 'running' || phase === 'checking') {
     const source = await openSource(run, work.from);
     run.begin('running', source.nodesTotal, from?.nodes ?? 0);
-    const missing = await writeAll(run, source, { to: work.to, policy: work.policy, removeExtra: false, only: null, from });
+    const missing = await writeAll(run, source, {
+      to: work.to,
+      policy: work.policy,
+      removeExtra: false,
+      only: null,
+      from,
+    });
     if (run.options.dryRun && missing.nodes > 0) throw incomplete(missing, work.from.path, 'would be');
   }
   if (run.options.dryRun) return;
@@ -41,14 +51,29 @@ export async function runMove(run: JobRun, work: Extract<Work, { kind: 'move' }>
   run.begin('removing', run.meter.nodes, at?.nodes ?? 0);
   if (at === null) run.checkpoint(null, [], null);
   const pairs = pairsOf(run, work.from, work.to, at?.at ?? null);
-  await drive(run, swapped(await pairs), { target: work.from, strategy: removal(run), acls: run.options.acl, from: at });
+  await drive(run, swapped(await pairs), {
+    target: work.from,
+    strategy: removal(run),
+    acls: run.options.acl,
+    from: at,
+  });
   run.zxidAfter = await run.endpoint(work.from).syncedZxid(work.from.path);
 }
 
-async function pairsOf(run: JobRun, from: LiveSide, to: LiveSide, after: string | null): Promise<AsyncIterable<readonly Pair[]>> {
+async function pairsOf(
+  run: JobRun,
+  from: LiveSide,
+  to: LiveSide,
+  after: string | null,
+): Promise<AsyncIterable<readonly Pair[]>> {
   const { acl } = run.options;
   // What is removed is kept with its ACL, whether that was to be copied or not: nothing comes back without.
-  const { source } = await openSide(run, from, { data: true, acl: acl || run.deps.before !== null, ephemerals: true, needsRoot: after === null && run.phase === 'verifying' });
+  const { source } = await openSide(run, from, {
+    data: true,
+    acl: acl || run.deps.before !== null,
+    ephemerals: true,
+    needsRoot: after === null && run.phase === 'verifying',
+  });
   return new Lookup(run.endpoint(to), to.path, { acl, data: true }).pairs(source.read(after));
 }
 

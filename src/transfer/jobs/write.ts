@@ -19,7 +19,11 @@ import { drive } from '../write/drive.ts';
 import type { Missing } from '../write/planner.ts';
 import { writeStrategy } from '../write/strategy.ts';
 
-export async function runWrite(run: JobRun, work: Extract<Work, { kind: 'write' }>, from: Checkpoint | null): Promise<void> {
+export async function runWrite(
+  run: JobRun,
+  work: Extract<Work, { kind: 'write' }>,
+  from: Checkpoint | null,
+): Promise<void> {
   const removeExtra = work.removeExtra && removes(work.policy);
   await refuseTarget(run, work.from, work.to, removeExtra, work.only);
   const source = await openSource(run, work.from, work.only);
@@ -32,7 +36,13 @@ export async function runWrite(run: JobRun, work: Extract<Work, { kind: 'write' 
 const removes = (policy: Policy): boolean => policy === 'overwrite' || policy === 'unchanged';
 
 /** @throws UsageError SystemPath, IntoItself, NoNode (the target's parent); as Endpoint.prepare */
-export async function refuseTarget(run: JobRun, from: Side, to: LiveSide, removesNodes: boolean, only: readonly Choice[] | null = null): Promise<void> {
+export async function refuseTarget(
+  run: JobRun,
+  from: Side,
+  to: LiveSide,
+  removesNodes: boolean,
+  only: readonly Choice[] | null = null,
+): Promise<void> {
   const client = await run.prepare(to);
   refuseSystem(client, to.path);
   await refuseOrphan(run, to);
@@ -40,8 +50,17 @@ export async function refuseTarget(run: JobRun, from: Side, to: LiveSide, remove
 }
 
 /** @throws UsageError IntoItself */
-async function refuseOverlap(run: JobRun, from: LiveSide, to: LiveSide, removesNodes: boolean, only: readonly Choice[] | null): Promise<void> {
-  const ends = [{ endpoint: run.endpoint(from), side: from }, { endpoint: run.endpoint(to), side: to }] as const;
+async function refuseOverlap(
+  run: JobRun,
+  from: LiveSide,
+  to: LiveSide,
+  removesNodes: boolean,
+  only: readonly Choice[] | null,
+): Promise<void> {
+  const ends = [
+    { endpoint: run.endpoint(from), side: from },
+    { endpoint: run.endpoint(to), side: to },
+  ] as const;
   const target = { client: await run.prepare(to), path: to.path };
   // Before anything else is done with the source: how its session begins tells whether it is the target's ensemble.
   const same = await isSameEnsemble(...ends);
@@ -49,7 +68,11 @@ async function refuseOverlap(run: JobRun, from: LiveSide, to: LiveSide, removesN
   const inOneNetwork = ends[0].endpoint.source.network === ends[1].endpoint.source.network;
   if (!same && !(inOneNetwork && shareServer(source, target))) return;
   for (const relative of topsOf(only)) {
-    const overlap = overlapOf({ ...source, path: absolutePath(source.path, relative) }, { ...target, path: absolutePath(target.path, relative) }, removesNodes);
+    const overlap = overlapOf(
+      { ...source, path: absolutePath(source.path, relative) },
+      { ...target, path: absolutePath(target.path, relative) },
+      removesNodes,
+    );
     if (overlap !== null) throw new UsageError('IntoItself', overlap);
   }
 }
@@ -63,7 +86,10 @@ async function refuseOrphan(run: JobRun, to: LiveSide): Promise<void> {
   const parent = parentPath(to.path);
   if (parent === null) return;
   if (await run.endpoint(to).read('read', (client) => isThere(client, parent))) return;
-  throw new UsageError('NoNode', `${parent} does not exist, so that nothing can be put below it: create it first`, { key: 'reason.noParent', params: { path: parent } });
+  throw new UsageError('NoNode', `${parent} does not exist, so that nothing can be put below it: create it first`, {
+    key: 'reason.noParent',
+    params: { path: parent },
+  });
 }
 
 export function openSource(run: JobRun, side: Side, only: readonly Choice[] | null = null): Promise<OpenSide> {
@@ -85,16 +111,28 @@ export async function writeAll(run: JobRun, { source }: OpenSide, options: Write
   const acl = run.options.acl && source.acls;
   const rules = { policy, acl, removeExtra, kinds: false, ours: run.log.isOurs.bind(run.log) };
   const entries = onlyChosen(countChanged(run, source.read(from?.at ?? null)), only);
-  const pairs = removeExtra ? wholePairs(run, entries, options, acl) : new Lookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
+  const pairs = removeExtra
+    ? wholePairs(run, entries, options, acl)
+    : new Lookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
   return drive(run, pairs, { target: to, strategy: writeStrategy(rules), acls: acl, from });
 }
 
 /** The whole target is read, too: what only it has is to go. */
 function wholePairs(
-  run: JobRun, entries: AsyncIterable<readonly SourceEntry[]>, { to, only, from }: WriteOptions, acl: boolean,
+  run: JobRun,
+  entries: AsyncIterable<readonly SourceEntry[]>,
+  { to, only, from }: WriteOptions,
+  acl: boolean,
 ): AsyncIterable<readonly Pair[]> {
   // What is removed is kept with its ACL: nothing comes back without.
-  const options = { acl: acl || run.deps.before !== null, data: true, ephemerals: false, within: leadsTo(only), kinds: null, since: null };
+  const options = {
+    acl: acl || run.deps.before !== null,
+    data: true,
+    ephemerals: false,
+    within: leadsTo(only),
+    kinds: null,
+    since: null,
+  };
   const walk = new LiveWalk(run.endpoint(to), to.path, options);
   return mergePairs(entries, onlyChosen(present(walk.read(from?.at ?? null)), only));
 }
@@ -107,7 +145,10 @@ async function* present(batches: AsyncIterable<readonly SourceEntry[]>): AsyncGe
   }
 }
 
-async function* countChanged(run: JobRun, batches: AsyncIterable<readonly SourceEntry[]>): AsyncGenerator<readonly SourceEntry[]> {
+async function* countChanged(
+  run: JobRun,
+  batches: AsyncIterable<readonly SourceEntry[]>,
+): AsyncGenerator<readonly SourceEntry[]> {
   for await (const batch of batches) {
     for (const entry of batch) if ('changed' in entry && entry.changed) run.report.changed++;
     yield batch.map(markMasked);

@@ -75,7 +75,11 @@ export class LiveWalk implements RecordSource {
     this.kinds = options.kinds !== null;
     this.acls = options.acl;
     this.#reader = new NodeReader(endpoint, options.acl);
-    this.#batch = new ReadBatch(endpoint, ({ slot }) => slot.path, (asked) => this.#askMany(asked));
+    this.#batch = new ReadBatch(
+      endpoint,
+      ({ slot }) => slot.path,
+      (asked) => this.#askMany(asked),
+    );
   }
 
   async *read(after: string | null): AsyncGenerator<readonly SourceEntry[]> {
@@ -100,7 +104,11 @@ export class LiveWalk implements RecordSource {
   #take(): SourceEntry[] {
     const out: SourceEntry[] = [];
     let bytes = 0;
-    for (let entry = this.#list.first; entry !== null && out.length < BATCH_NODES && bytes < BATCH_BYTES; entry = this.#list.first) {
+    for (
+      let entry = this.#list.first;
+      entry !== null && out.length < BATCH_NODES && bytes < BATCH_BYTES;
+      entry = this.#list.first
+    ) {
       if (!entry.isSlot) {
         if (entry.nextIndex < entry.names.count) break;
         this.#list.remove(entry);
@@ -126,7 +134,16 @@ export class LiveWalk implements RecordSource {
   #record(slot: Slot): NodeRecord {
     const { stat, acl, masked } = slot.head as Head;
     const { kind, ttlMs } = this.#kindOf(slot.path, stat);
-    return { path: slot.relative, kind, ttlMs, data: slot.data, acl, aclMasked: masked, stat, changed: slot.changed || slot.listed !== stat.numChildren || this.#isLate(stat) };
+    return {
+      path: slot.relative,
+      kind,
+      ttlMs,
+      data: slot.data,
+      acl,
+      aclMasked: masked,
+      stat,
+      changed: slot.changed || slot.listed !== stat.numChildren || this.#isLate(stat),
+    };
   }
 
   /** Stat tells ephemerals only: the owner of containers and TTL nodes is hidden from clients (DataNode.copyStat). */
@@ -171,10 +188,12 @@ export class LiveWalk implements RecordSource {
       if (entry.headPart === 'none' && this.#endpoint.pace.hasRoom) this.#askHead(entry);
       if (entry.head === null) continue;
       const { dataLength, numChildren } = entry.head.stat;
-      if (entry.dataPart === 'none' && (nodes === 1 || dataBytes + dataLength <= AHEAD_DATA_BYTES)) this.#wantData(entry, dataLength);
+      if (entry.dataPart === 'none' && (nodes === 1 || dataBytes + dataLength <= AHEAD_DATA_BYTES))
+        this.#wantData(entry, dataLength);
       dataBytes += dataLength;
       const guess = numChildren * NAME_BYTES_GUESS;
-      if (entry.namesPart === 'none' && (nodes === 1 || nameBytes + guess <= AHEAD_NAMES_BYTES)) this.#askNames(entry, numChildren);
+      if (entry.namesPart === 'none' && (nodes === 1 || nameBytes + guess <= AHEAD_NAMES_BYTES))
+        this.#askNames(entry, numChildren);
       nameBytes += guess;
     }
     // A fuller batch is worth waiting for as long as other answers are on their way.
@@ -205,7 +224,11 @@ export class LiveWalk implements RecordSource {
     const after = this.#after;
     const silent = after !== null && compareRelative(relative, after) <= 0;
     const slot = new Slot(relative, path, from, index, silent);
-    if (from !== null && isSystemPath({ chroot: this.#chroot }, path) && !isSystemPath({ chroot: this.#chroot }, this.#root)) {
+    if (
+      from !== null &&
+      isSystemPath({ chroot: this.#chroot }, path) &&
+      !isSystemPath({ chroot: this.#chroot }, this.#root)
+    ) {
       this.#leave(slot, 'system', null);
     }
     return slot;
@@ -342,7 +365,7 @@ export class LiveWalk implements RecordSource {
     const { marker } = slot;
     if (marker === null) return;
     slot.marker = null;
-    for (let entry = slot.next; entry !== null; ) {
+    for (let entry = slot.next; entry !== null;) {
       const { next } = entry;
       if (entry.isSlot) this.#drop(entry);
       else this.#list.remove(entry);

@@ -109,7 +109,10 @@ export class NodeReader {
   /** Data or children's names of several nodes, in their order. @throws as Endpoint.read, but for answers */
   async readMany(wants: readonly Want[]): Promise<readonly (Data | Listing | Absent)[]> {
     if (!this.batches || wants.length === 1) return this.#readEach(wants);
-    const ops = wants.map(({ path, part }): MultiReadOp => ({ type: part === 'data' ? GETDATA : GETCHILDREN, request: { path, watch: false } }));
+    const ops = wants.map(({ path, part }): MultiReadOp => ({
+      type: part === 'data' ? GETDATA : GETCHILDREN,
+      request: { path, watch: false },
+    }));
     const ask = (client: ZooKeeper): ReturnType<ZooKeeper['multiRead']> => client.multiRead(ops);
     try {
       const { results } = await this.#endpoint.read('bulk', ask);

@@ -73,13 +73,19 @@ function takeNext(a: Cursor, b: Cursor): Pair {
   const order = left === null ? 1 : right === null ? -1 : compareRelative(left.path, right.path);
   if (order <= 0) a.skip();
   if (order >= 0) b.skip();
-  return { path: (order <= 0 ? left?.path : right?.path) ?? '', a: order <= 0 ? left : null, b: order >= 0 ? right : null };
+  return {
+    path: (order <= 0 ? left?.path : right?.path) ?? '',
+    a: order <= 0 ? left : null,
+    b: order >= 0 ? right : null,
+  };
 }
 
 /** A side that stays empty: every node of the other is alone. */
 export async function* alone(entries: Entries, side: 'a' | 'b'): AsyncGenerator<readonly Pair[]> {
   for await (const batch of entries) {
-    yield batch.map((entry) => (side === 'a' ? { path: entry.path, a: entry, b: null } : { path: entry.path, a: null, b: entry }));
+    yield batch.map((entry) =>
+      side === 'a' ? { path: entry.path, a: entry, b: null } : { path: entry.path, a: null, b: entry },
+    );
   }
 }
 

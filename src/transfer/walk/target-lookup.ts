@@ -64,7 +64,11 @@ export class Lookup {
     this.#root = root;
     this.#options = options;
     this.#reader = new NodeReader(endpoint, options.acl);
-    this.#batch = new ReadBatch(endpoint, (query) => query.path, (queries) => this.#askData(queries));
+    this.#batch = new ReadBatch(
+      endpoint,
+      (query) => query.path,
+      (queries) => this.#askData(queries),
+    );
   }
 
   /** The source's nodes, each with the target's. @throws as RecordSource.read */
@@ -108,7 +112,15 @@ export class Lookup {
     while (lineage.length > 0 && !isAtOrBelow(a.path, (lineage[lineage.length - 1] as Place).relative)) lineage.pop();
     const place: Place = { relative: a.path, there: 'unknown' };
     const path = absolutePath(this.#root, a.path);
-    const query: Query = { a, path, place, parent: lineage[lineage.length - 1] ?? null, state: 'new', head: null, b: null };
+    const query: Query = {
+      a,
+      path,
+      place,
+      parent: lineage[lineage.length - 1] ?? null,
+      state: 'new',
+      head: null,
+      b: null,
+    };
     lineage.push(place);
     this.#queue.push(query);
     this.#bytes += heldBytes(a);
@@ -197,7 +209,10 @@ export class Lookup {
   }
 
   #absent(query: Query, { absent, message }: Absent): void {
-    this.#finish(query, absent === 'vanished' ? null : { ...leftNode(query, absent, message), ...leftHead(query.head) });
+    this.#finish(
+      query,
+      absent === 'vanished' ? null : { ...leftNode(query, absent, message), ...leftHead(query.head) },
+    );
   }
 
   #finish(query: Query, b: SourceEntry | null): void {

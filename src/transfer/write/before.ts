@@ -13,8 +13,18 @@ import { buildCreatedStat, type Act } from './step.ts';
 export function imagesFor(tools: TransferTools, path: string, act: Act, now: NodeRecord, again = false): BeforeImage[] {
   const { data, acl, aclMasked, kind, ttlMs, stat } = now;
   if (stat === null || act.kind === 'create') return [];
-  const image = (action: BeforeImage['action'], after: string | null): BeforeImage =>
-    ({ path, action, data, acl, aclMasked, kind, ttlMs, stat, after, ...(again ? { again } : {}) });
+  const image = (action: BeforeImage['action'], after: string | null): BeforeImage => ({
+    path,
+    action,
+    data,
+    acl,
+    aclMasked,
+    kind,
+    ttlMs,
+    stat,
+    after,
+    ...(again ? { again } : {}),
+  });
   if (act.kind === 'remove') return [image('delete', null)];
   const out: BeforeImage[] = [];
   if (act.data !== null) out.push(image('setData', dataPrint(tools, act.data.value)));

@@ -38,7 +38,8 @@ export class CreateGroups {
 
   /** As `perform`; a step that is `free` may go at the end of this turn, with others. Never rejects. */
   perform({ path, act, czxid, free }: WriteStep): Promise<Outcome> {
-    if (!free || act.kind !== 'create' || act.want.kind !== 'persistent') return perform(this.#endpoint, path, act, czxid);
+    if (!free || act.kind !== 'create' || act.want.kind !== 'persistent')
+      return perform(this.#endpoint, path, act, czxid);
     if (this.#madeAlone < this.#aloneFirst) return this.#alone(path, act);
     const bytes = requestBytes(path, act);
     if (bytes > this.#bytesMax / NODES_PER_PLACE) return this.#alone(path, act);

@@ -39,7 +39,8 @@ export function decide(path: string, want: SourceEntry | null, now: SourceEntry 
   if (want === null) return now === null || !rules.removeExtra ? null : decideExtra(now);
   if (isLeft(want)) return want.left === 'vanished' && now === null ? null : leave(want.left, want.message, true);
   if (isEphemeralKind(want)) return leave('ephemeral', 'an ephemeral node belongs to the session that made it', true);
-  if (now === null) return { action: 'create', differences: [], reason: null, message: null, blocks: false, stops: false };
+  if (now === null)
+    return { action: 'create', differences: [], reason: null, message: null, blocks: false, stops: false };
   if (isLeft(now)) {
     if (now.left === 'ephemeral') return leave('kindDiffers', 'the target has an ephemeral node there', true);
     // Who may not read a node may still create below it.
@@ -56,7 +57,8 @@ function decideExtra(now: SourceEntry): Decision {
 
 function decideBoth(path: string, want: NodeRecord, now: NodeRecord, rules: Rules): Decision {
   // The file speaks only of what is below it.
-  if (want.implied === true) return { action: 'same', differences: [], reason: null, message: null, blocks: false, stops: false };
+  if (want.implied === true)
+    return { action: 'same', differences: [], reason: null, message: null, blocks: false, stops: false };
   if (isEphemeralKind(now)) return leave('kindDiffers', 'the target has an ephemeral node there', true);
   const carriesAcl = rules.acl && want.defaultAcl !== true;
   const masked = carriesAcl && (want.acl === null || want.aclMasked || now.aclMasked);
@@ -74,15 +76,25 @@ function decideBoth(path: string, want: NodeRecord, now: NodeRecord, rules: Rule
     const exposes = masked && want.acl !== null && now.acl !== null && exposesData(maskAcl(now.acl), maskAcl(want.acl));
     return exposes ? { ...decision, action: 'fail', ...WOULD_EXPOSE } : { ...decision, action: 'change' };
   }
-  return decideKept(decision, areBareFolders(want, now) ? differences.filter((each) => each !== 'data') : differences, rules.policy);
+  return decideKept(
+    decision,
+    areBareFolders(want, now) ? differences.filter((each) => each !== 'data') : differences,
+    rules.policy,
+  );
 }
 
 /** For a node that is not to be overwritten. @param differences those that matter to somebody */
 function decideKept(decision: Omit<Decision, 'action'>, differences: readonly Difference[], policy: Policy): Decision {
   if (differences.length === 0) return { ...decision, differences, action: 'same' };
   if (differences.every((each) => each === 'kind')) return { ...decision, differences, action: 'leave' };
-  if (policy === 'unchanged') return { ...decision, differences, action: 'leave', reason: 'changed', message: 'it was changed since the export' };
-  const there = { ...decision, differences, reason: 'exists', message: `it is there already, and ${differingText(differences)}` };
+  if (policy === 'unchanged')
+    return { ...decision, differences, action: 'leave', reason: 'changed', message: 'it was changed since the export' };
+  const there = {
+    ...decision,
+    differences,
+    reason: 'exists',
+    message: `it is there already, and ${differingText(differences)}`,
+  };
   return policy === 'stop' ? { ...there, action: 'fail', stops: true } : { ...there, action: 'leave' };
 }
 
@@ -91,7 +103,10 @@ export function existsError(path: string, differences: readonly Difference[]): U
   const data = differences.includes('data');
   const acl = differences.includes('acl');
   const key = data && acl ? 'reason.existsBoth' : acl ? 'reason.existsAcl' : 'reason.existsData';
-  return new UsageError('Exists', `${path} is there already, and ${differingText(differences)}`, { key, params: { path } });
+  return new UsageError('Exists', `${path} is there already, and ${differingText(differences)}`, {
+    key,
+    params: { path },
+  });
 }
 
 function differingText(differences: readonly Difference[]): string {

@@ -33,18 +33,30 @@ export interface DriveOptions {
  * @returns what a dry run finds that would not arrive
  * @throws what ends a job: UsageError Exists (policy stop), Unreachable, FileFailed; AuthFailedError; CancelledError
  */
-export async function drive(run: JobRun, pairs: AsyncIterable<readonly Pair[]>, options: DriveOptions): Promise<Missing> {
+export async function drive(
+  run: JobRun,
+  pairs: AsyncIterable<readonly Pair[]>,
+  options: DriveOptions,
+): Promise<Missing> {
   const { target, strategy, acls, from } = options;
   const endpoint = run.endpoint(target);
   // Only jobs that create znodes or carry ACLs need to know who the session is.
   const session = strategy.childrenFirst ? { own: [], reported: null } : await endpoint.readIdentities();
   const planner = new Planner(
     {
-      root: target.path, client: await endpoint.client(), strategy, acls, session,
+      root: target.path,
+      client: await endpoint.client(),
+      strategy,
+      acls,
+      session,
       openAcl: !run.options.acl && run.options.openAcl === true,
       ancestors: new AncestorAcls(new NodeReader(endpoint, true), listLogins(session)),
-      requestBytesMax: endpoint.requestBytesMax, dryRun: run.options.dryRun,
-      before: run.deps.before, tools: run.deps.tools, log: run.log, look: lookAt(run, target, strategy),
+      requestBytesMax: endpoint.requestBytesMax,
+      dryRun: run.options.dryRun,
+      before: run.deps.before,
+      tools: run.deps.tools,
+      log: run.log,
+      look: lookAt(run, target, strategy),
     },
     from?.postponed ?? [],
     from?.at ?? null,
@@ -89,7 +101,13 @@ function lookAt(run: JobRun, target: LiveSide, strategy: Strategy): LookAt {
   const reader = new NodeReader(run.endpoint(target), strategy.acl);
   return async (path, relative, withData) => {
     const head = await reader.head(path);
-    const left = (message: string | null, known: Head | null): SourceEntry => ({ path: relative, left: 'unreadable', kind: 'persistent', message, ...leftHead(known) });
+    const left = (message: string | null, known: Head | null): SourceEntry => ({
+      path: relative,
+      left: 'unreadable',
+      kind: 'persistent',
+      message,
+      ...leftHead(known),
+    });
     if (head.absent === 'vanished') return null;
     if (head.absent !== null) {
       // The stat can still show whether a write that locked this session out was applied.
@@ -99,7 +117,16 @@ function lookAt(run: JobRun, target: LiveSide, strategy: Strategy): LookAt {
     }
     const { stat, acl, masked } = head;
     const kind = stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral';
-    const record = { path: relative, kind, ttlMs: null, data: null, acl, aclMasked: masked, stat, changed: false } as const;
+    const record = {
+      path: relative,
+      kind,
+      ttlMs: null,
+      data: null,
+      acl,
+      aclMasked: masked,
+      stat,
+      changed: false,
+    } as const;
     if (!strategy.data || !withData) return record;
     const data = await reader.data(path);
     if (data.absent !== null) return data.absent === 'vanished' ? null : left(data.message, head);

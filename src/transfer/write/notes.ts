@@ -5,7 +5,15 @@ import type { NodeRecord } from '../record.ts';
 import type { Decision } from './decide.ts';
 import type { Note, NoteStep } from './plan.ts';
 
-export const SILENT: Note = { action: 'leave', differences: [], reason: null, message: null, kind: 'persistent', dataLength: 0, exists: true };
+export const SILENT: Note = {
+  action: 'leave',
+  differences: [],
+  reason: null,
+  message: null,
+  kind: 'persistent',
+  dataLength: 0,
+  exists: true,
+};
 
 /** Left out by a rule, and not for what it is. */
 export function isRule({ reason }: Note): boolean {
@@ -14,7 +22,15 @@ export function isRule({ reason }: Note): boolean {
 
 export function noteOf({ action, differences, reason, message }: Decision, record: NodeRecord | null): Note {
   const dataLength = record?.data?.length ?? record?.stat?.dataLength ?? 0;
-  return { action, differences, reason, message, kind: record?.kind ?? 'persistent', dataLength, exists: action !== 'create' };
+  return {
+    action,
+    differences,
+    reason,
+    message,
+    kind: record?.kind ?? 'persistent',
+    dataLength,
+    exists: action !== 'create',
+  };
 }
 
 export function noteStep(relative: string, note: Note, leftOut: boolean, silent: boolean): NoteStep {

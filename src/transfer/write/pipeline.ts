@@ -96,7 +96,17 @@ export class Pipeline {
   offer(step: Step): boolean {
     if (step.kind === 'write' && !this.#hasRoom(step)) return false;
     if (this.#ends !== null) throw this.#ends.error;
-    const running: Running = { step, sent: false, outcome: null, looks: 0, lost: false, losses: 0, blamed: 0, lossesAlone: 0, alone: false };
+    const running: Running = {
+      step,
+      sent: false,
+      outcome: null,
+      looks: 0,
+      lost: false,
+      losses: 0,
+      blamed: 0,
+      lossesAlone: 0,
+      alone: false,
+    };
     this.#running.push(running);
     if (step.kind === 'write') this.#begin(running, step);
     else this.#advance();
@@ -185,7 +195,10 @@ export class Pipeline {
   #send(running: Running, step: WriteStep): void {
     this.#sent++;
     // What is sent again goes alone and in order, so that a request that ends the connection is found.
-    const performed = running.sent || this.#groups === null ? perform(this.#endpoint, step.path, step.act, step.czxid) : this.#groups.perform(step);
+    const performed =
+      running.sent || this.#groups === null
+        ? perform(this.#endpoint, step.path, step.act, step.czxid)
+        : this.#groups.perform(step);
     running.sent = true;
     void performed.then((outcome) => {
       this.#sent--;
@@ -247,7 +260,9 @@ export class Pipeline {
       return;
     }
     // Where the parent is missing its other children fail alike: that is said once.
-    if (outcome.blocks) this.#blocked = step.act.kind === 'create' && outcome.reason === 'NoNode' ? (parentOf(step.relative) ?? '') : step.relative;
+    if (outcome.blocks)
+      this.#blocked =
+        step.act.kind === 'create' && outcome.reason === 'NoNode' ? (parentOf(step.relative) ?? '') : step.relative;
     this.#hooks.settled(step, { ...note, action: outcome.action, reason: outcome.reason, message: outcome.message });
   }
 
@@ -260,22 +275,30 @@ export class Pipeline {
     const open = first !== undefined && first.blamed >= BLAMED_MAX ? [first] : lost;
     this.#troubled = open.length < lost.length;
     if (open.length === 0) return;
-    const last = open.map(({ outcome }) => (outcome?.kind === 'again' ? outcome.error : null)).find((error) => error !== null) as ZooError;
+    const last = open
+      .map(({ outcome }) => (outcome?.kind === 'again' ? outcome.error : null))
+      .find((error) => error !== null) as ZooError;
     if (++this.#rounds > ROUNDS_MAX) throw last;
     if (this.#endpoint.signal.aborted && this.#endpoint.ready === null) throw new CancelledError();
-    if (isPassing(last) && !isWeather(last)) await pause(this.#endpoint.clock, BUSY_PAUSE_MS * this.#rounds, this.#endpoint.signal);
+    if (isPassing(last) && !isWeather(last))
+      await pause(this.#endpoint.clock, BUSY_PAUSE_MS * this.#rounds, this.#endpoint.signal);
     // Another server may lag behind the one that took the write.
     await this.#endpoint.read('write', (client) => client.sync('/'));
     const looks = await mapPooled(open, LOOKS_AT_ONCE, undefined, async (running) => {
       const step = running.step as WriteStep;
-      if (running.outcome === HELD) return { running, step, look: { outcome: null, act: step.act, note: step.note, now: null, stops: null } };
+      if (running.outcome === HELD)
+        return { running, step, look: { outcome: null, act: step.act, note: step.note, now: null, stops: null } };
       // Bad weather has its own bounds.
       if (running.outcome?.kind === 'again' && !isWeather(running.outcome.error)) running.looks++;
-      running.lost ||= running.outcome?.kind === 'again' && isPassing(running.outcome.error) && !running.outcome.error.retrySafe;
+      running.lost ||=
+        running.outcome?.kind === 'again' && isPassing(running.outcome.error) && !running.outcome.error.retrySafe;
       return { running, step, look: await step.look(running.lost) };
     });
     await this.#hooks.touching(looks);
-    blame(looks.find(({ running, look }) => running.outcome !== HELD && look.outcome === null)?.running, lost.length === 1 || open.length < lost.length);
+    blame(
+      looks.find(({ running, look }) => running.outcome !== HELD && look.outcome === null)?.running,
+      lost.length === 1 || open.length < lost.length,
+    );
     for (const { running, step, look } of looks) this.#goOn(running, step, look);
     this.#advance();
   }
@@ -287,7 +310,13 @@ export class Pipeline {
       running.outcome = endsConnection(step);
     } else if (running.looks > LOOKS_MAX) {
       const message = 'it changed again and again while it was written';
-      running.outcome = { kind: 'refused', action: 'fail', reason: 'changed', message, blocks: step.act.kind === 'create' };
+      running.outcome = {
+        kind: 'refused',
+        action: 'fail',
+        reason: 'changed',
+        message,
+        blocks: step.act.kind === 'create',
+      };
     } else {
       invariant(look.act !== null, `nothing to do for ${step.path}, and not done`);
       running.outcome = null;

@@ -194,7 +194,9 @@ export class Planner {
 
   #foresee({ path, a }: Pair, steps: readonly Step[]): void {
     if (a === null || isLeft(a) || isEphemeralKind(a)) return;
-    const stays = steps.some((step) => step.kind === 'note' && (step.note.action === 'leave' || step.note.action === 'fail'));
+    const stays = steps.some(
+      (step) => step.kind === 'note' && (step.note.action === 'leave' || step.note.action === 'fail'),
+    );
     if (!stays && !(this.#options.acls && a.aclMasked)) return;
     this.missing.nodes++;
     this.missing.first ??= path;
@@ -207,13 +209,21 @@ export class Planner {
     return assumed !== null && this.#options.log.isOurs(path, assumed, a) ? assumed : b;
   }
 
-  #act(out: Batch, relative: string, decision: Decision, want: NodeRecord | null, b: SourceEntry | null, hasChildren: boolean): void {
+  #act(
+    out: Batch,
+    relative: string,
+    decision: Decision,
+    want: NodeRecord | null,
+    b: SourceEntry | null,
+    hasChildren: boolean,
+  ): void {
     const now = b === null || isLeft(b) ? null : b;
     const note = noteOf(decision, want ?? now);
     const { action } = decision;
     if (action === 'remove' && b !== null) this.#remove(out, relative, note, b);
     else if (action === 'create' && want !== null) this.#create(out, relative, note, want, hasChildren);
-    else if (action === 'change' && want !== null && now !== null) this.#change(out, relative, note, want, now, hasChildren);
+    else if (action === 'change' && want !== null && now !== null)
+      this.#change(out, relative, note, want, now, hasChildren);
     else {
       if (action !== 'same') this.#stack.block();
       out.steps.push(noteStep(relative, note, decision.action === 'leave' && isRule(note), false));
@@ -226,14 +236,22 @@ export class Planner {
     const act: Act = { kind: 'remove', version };
     const path = absolutePath(this.#options.root, relative);
     if (path === '/') {
-      out.steps.push(noteStep(relative, { ...note, action: 'leave', reason: 'system', message: 'the root stays' }, true, false));
+      out.steps.push(
+        noteStep(relative, { ...note, action: 'leave', reason: 'system', message: 'the root stays' }, true, false),
+      );
       return;
     }
     if (!this.#options.dryRun && this.#options.before !== null) {
       out.images.push(...(isLeft(b) ? [unreadableImage(path, now)] : this.#imagesFor(path, act, now)));
     }
     this.#stack.push({
-      relative, act: 'remove', version, acl: null, former: { ...now, data: null }, second: false, blocked: false,
+      relative,
+      act: 'remove',
+      version,
+      acl: null,
+      former: { ...now, data: null },
+      second: false,
+      blocked: false,
       note: withWarnings(note, isLeft(b) || now.aclMasked ? ['notUndoable'] : []),
     });
   }
@@ -292,8 +310,14 @@ export class Planner {
     out.touches.push({ ...touchOf(relative, now), ...(finalAcl !== undefined && { interim: true }) });
     if (postponed !== null) {
       this.#stack.push({
-        relative, act: 'setAcl', version: postponed.aversion, acl: postponed.value, former: predictRecord(now, first),
-        note, second: first !== null, blocked: false,
+        relative,
+        act: 'setAcl',
+        version: postponed.aversion,
+        acl: postponed.value,
+        former: predictRecord(now, first),
+        note,
+        second: first !== null,
+        blocked: false,
       });
     }
     if (first === null) return;
@@ -345,9 +369,20 @@ export class Planner {
     const path = absolutePath(this.#options.root, relative);
     // What a second look is compared with needs no data.
     const seen = former === null ? null : { ...former, data: null };
-    const bytes = act.kind === 'create' ? (act.want.data?.length ?? 0) : act.kind === 'change' ? (act.data?.value?.length ?? 0) : 0;
+    const bytes =
+      act.kind === 'create' ? (act.want.data?.length ?? 0) : act.kind === 'change' ? (act.data?.value?.length ?? 0) : 0;
     const step: WriteStep = {
-      kind: 'write', relative, path, act, note, bytes, czxid: former?.stat?.czxid ?? null, leads: false, free: false, second: false, imaged: former === null ? null : stateKey(former),
+      kind: 'write',
+      relative,
+      path,
+      act,
+      note,
+      bytes,
+      czxid: former?.stat?.czxid ?? null,
+      leads: false,
+      free: false,
+      second: false,
+      imaged: former === null ? null : stateKey(former),
       ...role,
       look: async (lost) => {
         const { act: tried } = step;

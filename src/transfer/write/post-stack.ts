@@ -32,8 +32,13 @@ export class PostStack {
     for (const { depth, act, version, czxid, aversion, acl, blocked, second } of postponed) {
       const relative = names.slice(0, depth).join('/');
       const note: Note = {
-        action: act === 'remove' ? 'remove' : 'change', differences: act === 'remove' ? [] : ['acl'],
-        reason: null, message: null, kind: 'persistent', dataLength: 0, exists: true,
+        action: act === 'remove' ? 'remove' : 'change',
+        differences: act === 'remove' ? [] : ['acl'],
+        reason: null,
+        message: null,
+        kind: 'persistent',
+        dataLength: 0,
+        exists: true,
       };
       const id = parseId(czxid);
       const former = id === null ? null : formerOf(relative, id, act === 'remove' ? version : 0, aversion);
@@ -89,7 +94,17 @@ export class PostStack {
 
 function formerOf(path: string, czxid: bigint, version: number, aversion: number): NodeRecord {
   const stat = {
-    czxid, mzxid: czxid, ctime: 0n, mtime: 0n, version, cversion: 0, aversion, ephemeralOwner: 0n, dataLength: 0, numChildren: 0, pzxid: czxid,
+    czxid,
+    mzxid: czxid,
+    ctime: 0n,
+    mtime: 0n,
+    version,
+    cversion: 0,
+    aversion,
+    ephemeralOwner: 0n,
+    dataLength: 0,
+    numChildren: 0,
+    pzxid: czxid,
   };
   return { path, kind: 'persistent', ttlMs: null, data: null, acl: null, aclMasked: false, stat, changed: false };
 }

@@ -18,7 +18,10 @@ export interface Planned {
   /** What was there when it was planned. */
   readonly former: NodeRecord | null;
   /** @param ours whether the job's own request may have made the difference */
-  readonly decideAnew: (now: SourceEntry | null, ours: boolean) => { readonly decision: Decision | null; readonly act: Act | null };
+  readonly decideAnew: (
+    now: SourceEntry | null,
+    ours: boolean,
+  ) => { readonly decision: Decision | null; readonly act: Act | null };
 }
 
 /** @param lost a reply was lost, so that the request may have been carried out. @param seen what is there */
@@ -30,20 +33,40 @@ export function lookAgain({ act, note, former, decideAnew }: Planned, lost: bool
     if (isLeft(now) ? isStill(act.version, former, now.head?.stat ?? null) : isStill(act.version, former, now.stat)) {
       return { ...look, act, now: isLeft(now) ? null : now };
     }
-    return { ...look, outcome: { kind: 'refused', action: 'leave', reason: 'changed', message: 'it was changed meanwhile', blocks: false } };
+    return {
+      ...look,
+      outcome: {
+        kind: 'refused',
+        action: 'leave',
+        reason: 'changed',
+        message: 'it was changed meanwhile',
+        blocks: false,
+      },
+    };
   }
-  const ours = lost && now !== null && !isLeft(now) && (former === null ? isFresh(act, now) : isOneStepOn(act, former, now));
+  const ours =
+    lost && now !== null && !isLeft(now) && (former === null ? isFresh(act, now) : isOneStepOn(act, former, now));
   const anew = decideAnew(now, ours);
-  if (anew.decision === null || anew.decision.action === 'same') return { ...look, outcome: DONE, note: noteOf(note, anew.decision, lost) };
+  if (anew.decision === null || anew.decision.action === 'same')
+    return { ...look, outcome: DONE, note: noteOf(note, anew.decision, lost) };
   const { action, reason, message, differences, stops, blocks } = anew.decision;
   if (anew.act === null) {
-    return { ...look, outcome: { kind: 'refused', action, reason: reason ?? 'changed', message, blocks }, stops: stops ? differences : null };
+    return {
+      ...look,
+      outcome: { kind: 'refused', action, reason: reason ?? 'changed', message, blocks },
+      stops: stops ? differences : null,
+    };
   }
   if (lost && mayBeOverwritten(act, former, now)) {
     const outcome = { action: 'leave', reason: 'changed', message: OVERWRITTEN, blocks: false } as const;
     return { ...look, outcome: { kind: 'refused', ...outcome } };
   }
-  return { ...look, act: anew.act, note: { ...note, action, reason, message, differences }, now: now === null || isLeft(now) ? null : now };
+  return {
+    ...look,
+    act: anew.act,
+    note: { ...note, action, reason, message, differences },
+    now: now === null || isLeft(now) ? null : now,
+  };
 }
 
 const OVERWRITTEN = 'the reply was lost and another client has changed it since, so the write was not repeated';
@@ -69,7 +92,8 @@ function assumeOwnWrite(act: Act, former: NodeRecord | null, seen: LeftNode): No
   return isUnwritten ? { ...unreadRecord(seen), data: act.data.value === null ? new Uint8Array(0) : null } : null;
 }
 
-const doneAs = (act: Act, now: SourceEntry | null): Look['outcome'] => (act.kind === 'create' && now !== null && !isLeft(now) && now.stat !== null ? createdAs(now.stat) : DONE);
+const doneAs = (act: Act, now: SourceEntry | null): Look['outcome'] =>
+  act.kind === 'create' && now !== null && !isLeft(now) && now.stat !== null ? createdAs(now.stat) : DONE;
 
 /** Whether a node may be the one that was to be removed. @param stat null: it does not show it, and the version decides */
 function isStill(version: number, former: NodeRecord | null, stat: Stat | null): boolean {
@@ -79,7 +103,16 @@ function isStill(version: number, former: NodeRecord | null, stat: Stat | null):
 
 /** What is known of a node that cannot be read. */
 export function unreadRecord({ path, kind, head }: LeftNode): NodeRecord {
-  return { path, kind, ttlMs: null, data: null, acl: head?.acl ?? null, aclMasked: head?.aclMasked ?? false, stat: head?.stat ?? null, changed: false };
+  return {
+    path,
+    kind,
+    ttlMs: null,
+    data: null,
+    acl: head?.acl ?? null,
+    aclMasked: head?.aclMasked ?? false,
+    stat: head?.stat ?? null,
+    changed: false,
+  };
 }
 
 /** A node whose data cannot be read, as what it would be if it were that data; null where its length says otherwise. */
@@ -113,7 +146,8 @@ function isFresh(act: Act, { stat }: NodeRecord): boolean {
 
 /** Whether no more can have happened than the job's own request: a step to what it did not ask for is somebody else's. */
 function isOneStepOn(act: Act, former: NodeRecord, now: NodeRecord): boolean {
-  if (act.kind !== 'change' || former.stat === null || now.stat === null || former.stat.czxid !== now.stat.czxid) return false;
+  if (act.kind !== 'change' || former.stat === null || now.stat === null || former.stat.czxid !== now.stat.czxid)
+    return false;
   const data = now.stat.version - former.stat.version;
   const acl = now.stat.aversion - former.stat.aversion;
   if (data > 1 || acl > 1 || (data === 1 && (act.data === null || !equalData(now.data, act.data.value)))) return false;

@@ -35,7 +35,12 @@ export type Act =
 
 /** What became of it. `again`: not known, or overtaken; `ends`: the job cannot go on. */
 export type Outcome =
-  | { readonly kind: 'done'; readonly reason: ItemReason | null; readonly message: string | null; readonly created?: Stat }
+  | {
+      readonly kind: 'done';
+      readonly reason: ItemReason | null;
+      readonly message: string | null;
+      readonly created?: Stat;
+    }
   | {
       readonly kind: 'refused';
       readonly action: ItemAction;
@@ -75,18 +80,27 @@ export function perform(endpoint: Endpoint, path: string, act: Act, czxid: bigin
   return ifItIs(endpoint, path, act, czxid);
 }
 
-async function ifItIs(endpoint: Endpoint, path: string, act: Exclude<Act, { kind: 'create' }>, czxid: bigint): Promise<Outcome> {
+async function ifItIs(
+  endpoint: Endpoint,
+  path: string,
+  act: Exclude<Act, { kind: 'create' }>,
+  czxid: bigint,
+): Promise<Outcome> {
   const removes = act.kind === 'remove';
   try {
     const stat = await endpoint.now('read', (client) => statIfShown(client, path));
     if (stat === null) return removes ? DONE : { kind: 'again', error: new KeeperError(ErrorCode.NoNode, path) };
     if (stat !== undefined && stat.czxid !== czxid) {
-      return removes ? left('changed', 'it was deleted and made anew meanwhile') : { kind: 'again', error: new KeeperError(ErrorCode.BadVersion, path) };
+      return removes
+        ? left('changed', 'it was deleted and made anew meanwhile')
+        : { kind: 'again', error: new KeeperError(ErrorCode.BadVersion, path) };
     }
   } catch (error) {
     const outcome = outcomeOf(error);
     // The write was not sent.
-    return outcome.kind === 'again' && isWeather(error) ? { kind: 'again', error: new ConnectionLostError(error.message, false) } : outcome;
+    return outcome.kind === 'again' && isWeather(error)
+      ? { kind: 'again', error: new ConnectionLostError(error.message, false) }
+      : outcome;
   }
   return removes ? remove(endpoint, path, act.version) : change(endpoint, path, act);
 }
@@ -111,7 +125,8 @@ async function remove(endpoint: Endpoint, path: string, version: number): Promis
   } catch (error) {
     // Gone is what was wanted.
     if (isAnswer(error, ErrorCode.NoNode)) return DONE;
-    if (isAnswer(error, ErrorCode.NotEmpty)) return left('hasChildren', 'it has children that were left, or that came meanwhile');
+    if (isAnswer(error, ErrorCode.NotEmpty))
+      return left('hasChildren', 'it has children that were left, or that came meanwhile');
     if (isAnswer(error, ErrorCode.BadVersion)) return left('changed', 'it was changed meanwhile');
     return outcomeOf(error);
   }
@@ -136,7 +151,8 @@ async function change(endpoint: Endpoint, path: string, act: Extract<Act, { kind
     return aclOutcome.kind === 'done' ? markPartial(await setData().catch(changeOutcome)) : aclOutcome;
   }
   const [dataEnd, aclEnd] = await Promise.all([setData().catch(changeOutcome), setAcl().catch(changeOutcome)]);
-  const worst = [dataEnd, aclEnd].find(({ kind }) => kind === 'ends') ?? [dataEnd, aclEnd].find(({ kind }) => kind === 'again');
+  const worst =
+    [dataEnd, aclEnd].find(({ kind }) => kind === 'ends') ?? [dataEnd, aclEnd].find(({ kind }) => kind === 'again');
   const isPartial = data !== null && acl !== null && (dataEnd.kind === 'done' || aclEnd.kind === 'done');
   // A version conflict on one request must not hide that the other request's reply was lost.
   const lost = [dataEnd, aclEnd].find((outcome) => outcome.kind === 'again' && isWeather(outcome.error));
@@ -160,17 +176,29 @@ function changeOutcome(error: unknown): Outcome {
   return outcomeOf(error);
 }
 
-const left = (reason: ItemReason, message: string): Outcome => ({ kind: 'refused', action: 'leave', reason, message, blocks: false });
+const left = (reason: ItemReason, message: string): Outcome => ({
+  kind: 'refused',
+  action: 'leave',
+  reason,
+  message,
+  blocks: false,
+});
 
-const refused = (reason: ItemReason, message: string): Extract<Outcome, { kind: 'refused' }> =>
-  ({ kind: 'refused', action: 'fail', reason, message, blocks: false });
+const refused = (reason: ItemReason, message: string): Extract<Outcome, { kind: 'refused' }> => ({
+  kind: 'refused',
+  action: 'fail',
+  reason,
+  message,
+  blocks: false,
+});
 
 /** Answers that would be given to everything that follows, too. */
 const ENDS = new Set<string>(['AuthFailed', 'SessionClosedRequireSaslAuth']);
 
 /** What a failure means for any write. */
 export function outcomeOf(error: unknown): Outcome {
-  if (!(error instanceof ZooError) || error instanceof CancelledError || ENDS.has(error.code)) return { kind: 'ends', error };
+  if (!(error instanceof ZooError) || error instanceof CancelledError || ENDS.has(error.code))
+    return { kind: 'ends', error };
   if (isPassing(error)) return { kind: 'again', error };
   if (error instanceof KeeperError) return refused(error.code, error.message);
   if (error.code === 'RequestTooLarge') return refused('tooBig', error.message);

@@ -61,7 +61,8 @@ export function deleteStrategy(ephemerals: boolean, kept: boolean): Strategy {
 /** @param unseen whether it goes without showing what it is */
 function removeUnread({ left, message, head }: LeftNode, unseen: boolean): Decision {
   if (left !== 'unreadable' || (head !== undefined && head.stat.numChildren > 0)) return leave(left, message, true);
-  if (head === undefined && !unseen) return leave(left, 'it does not show whether it is ephemeral: it goes when ephemerals are deleted, too', true);
+  if (head === undefined && !unseen)
+    return leave(left, 'it does not show whether it is ephemeral: it goes when ephemerals are deleted, too', true);
   const how = head === undefined ? 'it shows no version: it is removed as it is now' : 'it is removed unread';
   return { ...plain('remove'), reason: left, message: how };
 }
@@ -82,11 +83,17 @@ export function aclStrategy(
       if (b === null || (isLeft(b) && b.left === 'vanished')) return null;
       if (isLeft(b)) return { decision: leave(b.left, b.message, false), want: null };
       if (b.acl === null || b.aclMasked) {
-        return { decision: leave('aclMasked', 'its ACL cannot be read whole: this session has no ADMIN', false), want: null };
+        return {
+          decision: leave('aclMasked', 'its ACL cannot be read whole: this session has no ADMIN', false),
+          want: null,
+        };
       }
       const wanted = applyAclChange(b.acl, acl, mode);
       if (wanted === null) {
-        return { decision: { ...plain('fail'), reason: 'InvalidAcl', message: 'nothing would be left of its ACL' }, want: null };
+        return {
+          decision: { ...plain('fail'), reason: 'InvalidAcl', message: 'nothing would be left of its ACL' },
+          want: null,
+        };
       }
       const same = aclKey(knowsAllLogins(session) ? resolveAuthEntries(wanted, session) : wanted) === aclKey(b.acl);
       if (!same && isMasked(wanted)) {
@@ -96,7 +103,10 @@ export function aclStrategy(
       if (!same && approved?.has(aclKey(b.acl)) === false) {
         return { decision: leave('aclChanged', 'its current ACL was not in the preview', false), want: null };
       }
-      return { decision: same ? plain('same') : { ...plain('change'), differences: ['acl'] }, want: { ...b, acl: wanted } };
+      return {
+        decision: same ? plain('same') : { ...plain('change'), differences: ['acl'] },
+        want: { ...b, acl: wanted },
+      };
     },
   };
 }

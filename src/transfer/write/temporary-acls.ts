@@ -22,7 +22,9 @@ export class TemporaryAcls {
   restore(root: string, at: string | null, postponed: readonly Postponed[]): void {
     for (const { act, acl, second, version, depth } of postponed) {
       if (act !== 'setAcl' || acl === null || !second) continue;
-      const relative = namesOf(at ?? '').slice(0, depth).join('/');
+      const relative = namesOf(at ?? '')
+        .slice(0, depth)
+        .join('/');
       this.add(absolutePath(root, relative), { value: acl, aversion: version }, null);
     }
   }

@@ -50,7 +50,12 @@ function charactersOf(codes: readonly number[], { decoder }: Charset): string[] 
 
 function tableOf(codes: readonly number[], charset: Charset): Map<string, number> {
   const characters = charactersOf(codes, charset);
-  return new Map(codes.map((code, at) => [characters[at] ?? '', code] as const).reverse().filter(([char]) => !char.includes('\ufffd')));
+  return new Map(
+    codes
+      .map((code, at) => [characters[at] ?? '', code] as const)
+      .reverse()
+      .filter(([char]) => !char.includes('\ufffd')),
+  );
 }
 
 /** The codes that the original value used for each character, in order of occurrence. */
@@ -91,7 +96,9 @@ function matchOwnCodes(own: ReadonlyMap<string, readonly number[]>, original: st
 function doubleByte(charset: Charset): Codec {
   let table: Map<string, number> | undefined;
   const allCodes = (): number[] =>
-    charset.written.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, at) => first + at)).filter((code) => (code & 0xff) >= 0x40);
+    charset.written
+      .flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, at) => first + at))
+      .filter((code) => (code & 0xff) >= 0x40);
 
   const standardCode = (char: string): number | undefined => (table ??= tableOf(allCodes(), charset)).get(char);
 
@@ -101,7 +108,7 @@ function doubleByte(charset: Charset): Codec {
     const ownCode = matchOwnCodes(own, original, text);
     let offset = 0;
     for (const char of text) {
-      const code = char < '\x80' ? char.charCodeAt(0) : ownCode(char, offset) ?? standardCode(char);
+      const code = char < '\x80' ? char.charCodeAt(0) : (ownCode(char, offset) ?? standardCode(char));
       offset += char.length;
       if (code === undefined) throw new ValueError('character', char);
       out.big(code, widthOf(code));
@@ -114,9 +121,16 @@ function doubleByte(charset: Charset): Codec {
     kind: 'encoding',
     likeness(bytes) {
       const codes = beginsBinary(bytes) ? [] : codesIn(bytes, charset, SAMPLE_CHARACTERS);
-      const usual = codes.filter((code) => (code & 0xff) >= charset.usualTrailMin && charset.usual.some(([first, last]) => code >= first && code <= last));
+      const usual = codes.filter(
+        (code) =>
+          (code & 0xff) >= charset.usualTrailMin &&
+          charset.usual.some(([first, last]) => code >= first && code <= last),
+      );
       if (usual.length === 0) return 0;
-      return (usual.length + charactersOf(usual, charset).filter((char) => charset.frequent.test(char)).length / 2) / codes.length;
+      return (
+        (usual.length + charactersOf(usual, charset).filter((char) => charset.frequent.test(char)).length / 2) /
+        codes.length
+      );
     },
     unwrap(outer) {
       const text = strictText(charset.decoder, outer);
@@ -128,7 +142,8 @@ function doubleByte(charset: Charset): Codec {
   };
 }
 
-const IN_BOTH_SCRIPTS = '，。：的一是不了在人有我他中大上下到和地出也年生自用要以可方成主名文本日月分行定配置器接北京海台市你好世界新高正常信息理系支付商品';
+const IN_BOTH_SCRIPTS =
+  '，。：的一是不了在人有我他中大上下到和地出也年生自用要以可方成主名文本日月分行定配置器接北京海台市你好世界新高正常信息理系支付商品';
 
 /** Also reads GB18030's characters of four bytes, and keeps those that a value has. */
 export const gbk = doubleByte({
@@ -136,7 +151,11 @@ export const gbk = doubleByte({
   decoder: 'gb18030',
   width: (lead, next) => (lead === 0x80 ? 1 : next < 0x40 ? 4 : 2),
   written: [[0x8140, 0xfe4f]],
-  usual: [[0xa1a1, 0xa1fe], [0xa3a1, 0xa3fe], [0xb0a1, 0xd7f9]],
+  usual: [
+    [0xa1a1, 0xa1fe],
+    [0xa3a1, 0xa3fe],
+    [0xb0a1, 0xd7f9],
+  ],
   usualTrailMin: 0xa1,
   frequent: new RegExp(`[${IN_BOTH_SCRIPTS}这个为国时会发开关数据库服务测试连户称订单统设产环境]`),
 });
@@ -146,8 +165,15 @@ export const big5 = doubleByte({
   label: 'Big5',
   decoder: 'big5',
   width: () => 2,
-  written: [[0xa440, 0xc67e], [0xc940, 0xf9d5], [0xa140, 0xa3bf]],
-  usual: [[0xa140, 0xa1fe], [0xa440, 0xc67e]],
+  written: [
+    [0xa440, 0xc67e],
+    [0xc940, 0xf9d5],
+    [0xa140, 0xa3bf],
+  ],
+  usual: [
+    [0xa140, 0xa1fe],
+    [0xa440, 0xc67e],
+  ],
   usualTrailMin: 0x40,
   frequent: new RegExp(`[${IN_BOTH_SCRIPTS}這個為國時會發開關數資料庫服務測試連戶稱訂單統設產環境]`),
 });
@@ -157,8 +183,17 @@ export const shiftJis = doubleByte({
   label: 'Shift_JIS',
   decoder: 'shift_jis',
   width: (lead) => (lead === 0x80 || (lead >= 0xa0 && lead <= 0xdf) ? 1 : 2),
-  written: [[0xa1, 0xdf], [0x8140, 0x9ffc], [0xe040, 0xeaa4], [0xfa40, 0xfc4b]],
-  usual: [[0x8140, 0x81ac], [0x824f, 0x8396], [0x889f, 0x9872]],
+  written: [
+    [0xa1, 0xdf],
+    [0x8140, 0x9ffc],
+    [0xe040, 0xeaa4],
+    [0xfa40, 0xfc4b],
+  ],
+  usual: [
+    [0x8140, 0x81ac],
+    [0x824f, 0x8396],
+    [0x889f, 0x9872],
+  ],
   usualTrailMin: 0x40,
   frequent: /[ぁ-ヶー、。日本東京大設定名前接続番号]/,
 });

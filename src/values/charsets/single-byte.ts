@@ -9,7 +9,8 @@ const WINDOWS_80_TO_9F = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘�
 
 /** @param upper the characters of the bytes 80 to 9F */
 function singleByte(label: string, upper: string): Codec {
-  const decode = (bytes: Uint8Array): string => decodeLatin1(bytes).replace(/[\x80-\x9f]/g, (char) => upper.charAt(char.charCodeAt(0) - 0x80));
+  const decode = (bytes: Uint8Array): string =>
+    decodeLatin1(bytes).replace(/[\x80-\x9f]/g, (char) => upper.charAt(char.charCodeAt(0) - 0x80));
   function wrap(inner: Uint8Array): Uint8Array {
     const text = textToEncode(inner).replace(/[^\0-\x7f\xa0-\xff]/gu, (char) => {
       if (!upper.includes(char)) throw new ValueError('character', char);

@@ -6,7 +6,10 @@ import { ValueError, wellFormed } from '../value-error.ts';
 
 // The one place where a pure layer names these two. They are functions of their input alone, Node and the window both
 // have them, and they bring the tables of the East Asian encodings, which would else be in each bundle.
-declare const TextDecoder: new (label: string, options: { fatal: boolean; ignoreBOM: boolean }) => { decode(bytes: Uint8Array): string };
+declare const TextDecoder: new (
+  label: string,
+  options: { fatal: boolean; ignoreBOM: boolean },
+) => { decode(bytes: Uint8Array): string };
 declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 
 const MARK = '\ufeff';
@@ -14,7 +17,8 @@ const encoder = new TextEncoder();
 const lenientUtf8 = new TextDecoder('utf-8', { fatal: false, ignoreBOM: true });
 
 /** The text in an encoding of the WHATWG's list, with U+FFFD for what is malformed. */
-export const lenientText = (label: string, bytes: Uint8Array): string => new TextDecoder(label, { fatal: false, ignoreBOM: true }).decode(bytes);
+export const lenientText = (label: string, bytes: Uint8Array): string =>
+  new TextDecoder(label, { fatal: false, ignoreBOM: true }).decode(bytes);
 
 /** The same, or null when anything is malformed. A byte order mark stays in the text. */
 export function strictText(label: string, bytes: Uint8Array): string | null {
@@ -35,14 +39,16 @@ export function strictUtf8(bytes: Uint8Array): string | null {
 export const utf8Bytes = (text: string): Uint8Array => encoder.encode(text);
 
 /** Control characters that text does not hold: all of C0 but tab, line feed, form feed, carriage return and escape; and DEL. */
-export const hasControls = (text: string): boolean => /[\u0000-\u0008\u000b\u000e-\u001a\u001c-\u001f\u007f]/.test(text);
+export const hasControls = (text: string): boolean =>
+  /[\u0000-\u0008\u000b\u000e-\u001a\u001c-\u001f\u007f]/.test(text);
 
 const IS_CONTROL = Array.from({ length: 256 }, (_, byte) => hasControls(String.fromCharCode(byte)));
 const HEAD_BYTES = 256;
 
 /** Whether the first bytes hold such a character, which spares most binary values being decoded. */
 export function beginsBinary(bytes: Uint8Array): boolean {
-  for (let at = 0; at < bytes.length && at < HEAD_BYTES; at++) if (IS_CONTROL[bytes[at] as number] === true) return true;
+  for (let at = 0; at < bytes.length && at < HEAD_BYTES; at++)
+    if (IS_CONTROL[bytes[at] as number] === true) return true;
   return false;
 }
 
@@ -60,12 +66,14 @@ export function textToEncode(inner: Uint8Array): string {
 }
 
 function utf16(label: string, lowestFirst: boolean): Codec {
-  const writing = (mark: string) => (inner: Uint8Array): Uint8Array => {
-    const text = mark + textToEncode(inner);
-    const view = new DataView(new ArrayBuffer(2 * text.length));
-    for (let at = 0; at < text.length; at++) view.setUint16(2 * at, text.charCodeAt(at), lowestFirst);
-    return new Uint8Array(view.buffer);
-  };
+  const writing =
+    (mark: string) =>
+    (inner: Uint8Array): Uint8Array => {
+      const text = mark + textToEncode(inner);
+      const view = new DataView(new ArrayBuffer(2 * text.length));
+      for (let at = 0; at < text.length; at++) view.setUint16(2 * at, text.charCodeAt(at), lowestFirst);
+      return new Uint8Array(view.buffer);
+    };
   return {
     label,
     kind: 'encoding',

@@ -54,14 +54,22 @@ export const base64: Codec = {
     const digits = letters.replace(/==?$/, '');
     const forUrls = /[-_]/.test(digits);
     const padded = letters.length % 4 === 0;
-    wellFormed(!(forUrls ? /[^\w-]/ : /[^\w+/]/).test(digits) && digits.length % 4 !== 1 && (padded || digits === letters));
+    wellFormed(
+      !(forUrls ? /[^\w-]/ : /[^\w+/]/).test(digits) && digits.length % 4 !== 1 && (padded || digits === letters),
+    );
     const out = new ByteOutput(bytesMax);
     for (let at = 0, bits = 0; at < digits.length; at++) {
       bits = (bits << 6) | (DIGITS[digits.charCodeAt(at)] as number);
       if (at % 4 !== 0) out.byte(bits >> (6 - 2 * (at % 4)));
     }
     const line = /\r?\n/.exec(text);
-    const manner = { alphabet: forUrls ? FOR_URLS : STANDARD, padded, lineLength: line?.index ?? Infinity, lineBreak: line?.[0] ?? '', tail: whole.slice(text.length) };
+    const manner = {
+      alphabet: forUrls ? FOR_URLS : STANDARD,
+      padded,
+      lineLength: line?.index ?? Infinity,
+      lineBreak: line?.[0] ?? '',
+      tail: whole.slice(text.length),
+    };
     return { inner: out.written(), wrap: (inner) => write(inner, manner) };
   },
   wrap: (inner) => write(inner, { alphabet: STANDARD, padded: true, lineLength: Infinity, lineBreak: '', tail: '' }),

@@ -1,6 +1,14 @@
 /** Deflate (RFC 1951): bare, within zlib's header (1950) and within gzip's (1952). A header goes back as it was found. */
 
-import { ZStream, Z_NO_FLUSH, Z_OK, Z_STREAM_END, deflateRaw as zlibDeflate, zlibInflate, zlibInflateInit2 } from 'pako';
+import {
+  ZStream,
+  Z_NO_FLUSH,
+  Z_OK,
+  Z_STREAM_END,
+  deflateRaw as zlibDeflate,
+  zlibInflate,
+  zlibInflateInit2,
+} from 'pako';
 import { equalBytes } from '../../base/bytes.ts';
 import { adler32, crc32 } from '../../base/checksum.ts';
 import { ByteInput, ByteOutput, hasMagic, magicBytes } from '../byte-streams.ts';
@@ -23,7 +31,12 @@ const chunk = new Uint8Array(32 * 1024);
 
 /** Unpacks one stream, and returns the bytes that it was. */
 function inflate(input: ByteInput, out: ByteOutput): Uint8Array {
-  const stream = Object.assign(new ZStream(), { input: input.bytes, next_in: input.at, avail_in: input.left, output: chunk });
+  const stream = Object.assign(new ZStream(), {
+    input: input.bytes,
+    next_in: input.at,
+    avail_in: input.left,
+    output: chunk,
+  });
   zlibInflateInit2(stream, -WINDOW_BITS);
   for (;;) {
     stream.next_out = 0;
@@ -42,7 +55,8 @@ function packingLike(packed: Uint8Array, content: Uint8Array, windowBits = WINDO
   let setting: typeof DEFAULT_SETTING | undefined;
   const candidates = content.length > SETTING_SOUGHT_BYTES_MAX ? [] : SETTINGS;
   return (inner) => {
-    setting ??= candidates.find((other) => equalBytes(zlibDeflate(content, { ...other, windowBits }), packed)) ?? DEFAULT_SETTING;
+    setting ??=
+      candidates.find((other) => equalBytes(zlibDeflate(content, { ...other, windowBits }), packed)) ?? DEFAULT_SETTING;
     return zlibDeflate(inner, { ...setting, windowBits });
   };
 }
@@ -53,7 +67,8 @@ function readGzipMember(input: ByteInput, out: ByteOutput): { header: Uint8Array
   wellFormed(input.skips(GZIP_MAGIC));
   const [flags = 0] = input.take(7);
   if (flags & GZIP_FLAG.extra) input.take(input.little(2));
-  for (const text of [GZIP_FLAG.name, GZIP_FLAG.comment]) if (flags & text) input.take(input.bytes.indexOf(0, input.at) + 1 - input.at);
+  for (const text of [GZIP_FLAG.name, GZIP_FLAG.comment])
+    if (flags & text) input.take(input.bytes.indexOf(0, input.at) + 1 - input.at);
   if (flags & GZIP_FLAG.headerCrc) input.take(2);
   const member = { header: input.bytes.subarray(start, input.at), packed: inflate(input, out) };
   wellFormed(input.little(4) === crc32(out.written(from)) >>> 0 && input.little(4) === out.length - from);
@@ -61,7 +76,11 @@ function readGzipMember(input: ByteInput, out: ByteOutput): { header: Uint8Array
 }
 
 const writeGzip = (header: Uint8Array, pack: Wrap, inner: Uint8Array): ByteOutput =>
-  new ByteOutput().put(header).put(pack(inner)).little(crc32(inner) >>> 0, 4).little(inner.length, 4);
+  new ByteOutput()
+    .put(header)
+    .put(pack(inner))
+    .little(crc32(inner) >>> 0, 4)
+    .little(inner.length, 4);
 
 /** Several members go back as one. What stands behind the last, which Java ignores, stays there. */
 export const gzip: Codec = {
@@ -80,8 +99,13 @@ export const gzip: Codec = {
   wrap: (inner) => writeGzip(GZIP_HEADER, packDefault, inner).written(),
 };
 
-const hasZlibHeader = ([method = 0, flags = 0]: Uint8Array): boolean => (method & 0x8f) === 8 && method > 8 && (method * 256 + flags) % 31 === 0;
-const writeZlib = (header: Uint8Array, pack: Wrap, inner: Uint8Array): ByteOutput => new ByteOutput().put(header).put(pack(inner)).big(adler32(inner) >>> 0, 4);
+const hasZlibHeader = ([method = 0, flags = 0]: Uint8Array): boolean =>
+  (method & 0x8f) === 8 && method > 8 && (method * 256 + flags) % 31 === 0;
+const writeZlib = (header: Uint8Array, pack: Wrap, inner: Uint8Array): ByteOutput =>
+  new ByteOutput()
+    .put(header)
+    .put(pack(inner))
+    .big(adler32(inner) >>> 0, 4);
 
 /** What Java's Deflater, Solr and HTTP call deflate: with zlib's header. */
 export const deflate: Codec = {

@@ -19,8 +19,11 @@ export function xxh32(bytes: Uint8Array, seed = 0): number {
     const lane = (at >> 2) & 3;
     lanes[lane] = Math.imul(rotate((lanes[lane] as number) + Math.imul(view.getInt32(at, true), P2), 13), P1);
   }
-  let hash = bytes.length + (at === 0 ? seed + P5 : LANE_ROTATIONS.reduce((sum, by, lane) => sum + rotate(lanes[lane] as number, by), 0));
-  for (; at + 4 <= bytes.length; at += 4) hash = Math.imul(rotate(hash + Math.imul(view.getInt32(at, true), P3), 17), P4);
+  let hash =
+    bytes.length +
+    (at === 0 ? seed + P5 : LANE_ROTATIONS.reduce((sum, by, lane) => sum + rotate(lanes[lane] as number, by), 0));
+  for (; at + 4 <= bytes.length; at += 4)
+    hash = Math.imul(rotate(hash + Math.imul(view.getInt32(at, true), P3), 17), P4);
   for (; at < bytes.length; at++) hash = Math.imul(rotate(hash + Math.imul(view.getUint8(at), P5), 11), P1);
   hash = Math.imul(hash ^ (hash >>> 15), P2);
   hash = Math.imul(hash ^ (hash >>> 13), P3);
@@ -46,9 +49,13 @@ export function xxh64Low(bytes: Uint8Array): number {
     lanes[lane] = round(lanes[lane] as bigint, view.getBigUint64(at, true));
   }
   const joined = LANE_ROTATIONS.reduce((sum, by, lane) => sum + rotate64(lanes[lane] as bigint, BigInt(by)), 0n);
-  let hash = u64(BigInt(bytes.length) + (at === 0 ? Q5 : lanes.reduce((sum, lane) => (sum ^ round(0n, lane)) * Q1 + Q4, joined)));
-  for (; at + 8 <= bytes.length; at += 8) hash = u64(rotate64(hash ^ round(0n, view.getBigUint64(at, true)), 27n) * Q1 + Q4);
-  for (; at + 4 <= bytes.length; at += 4) hash = u64(rotate64(hash ^ (BigInt(view.getUint32(at, true)) * Q1), 23n) * Q2 + Q3);
+  let hash = u64(
+    BigInt(bytes.length) + (at === 0 ? Q5 : lanes.reduce((sum, lane) => (sum ^ round(0n, lane)) * Q1 + Q4, joined)),
+  );
+  for (; at + 8 <= bytes.length; at += 8)
+    hash = u64(rotate64(hash ^ round(0n, view.getBigUint64(at, true)), 27n) * Q1 + Q4);
+  for (; at + 4 <= bytes.length; at += 4)
+    hash = u64(rotate64(hash ^ (BigInt(view.getUint32(at, true)) * Q1), 23n) * Q2 + Q3);
   for (; at < bytes.length; at++) hash = u64(rotate64(hash ^ (BigInt(view.getUint8(at)) * Q5), 11n) * Q1);
   hash = u64((hash ^ (hash >> 33n)) * Q2);
   hash = u64((hash ^ (hash >> 29n)) * Q3);

@@ -54,23 +54,35 @@ function packedIfSmaller(block: Uint8Array): Uint8Array {
 }
 
 const FRAME_MAGIC = magicBytes('\x04\x22\x4d\x18');
-const FLAG = { dictionary: 1, contentChecksum: 4, contentSize: 8, blockChecksum: 16, independent: 32, version1: 64 } as const;
+const FLAG = {
+  dictionary: 1,
+  contentChecksum: 4,
+  contentSize: 8,
+  blockChecksum: 16,
+  independent: 32,
+  version1: 64,
+} as const;
 const UNPACKED_BLOCK = 2 ** 31;
 const BLOCKS_OF_64_KB = 4;
 const headerChecksum = (descriptor: Uint8Array): number => (xxh32(descriptor) >> 8) & 0xff;
 
-const writingFrame = (flags: number, sizeCode: number): Wrap => (inner) => {
-  const out = new ByteOutput().put(FRAME_MAGIC).byte(flags).byte(sizeCode << 4);
-  if (flags & FLAG.contentSize) out.little(inner.length, 8);
-  out.byte(headerChecksum(out.written(FRAME_MAGIC.length)));
-  for (const block of piecesOf(inner, 1 << (8 + 2 * sizeCode))) {
-    const stored = packedIfSmaller(block);
-    out.little(stored.length + (stored === block ? UNPACKED_BLOCK : 0), 4).put(stored);
-    if (flags & FLAG.blockChecksum) out.little(xxh32(stored), 4);
-  }
-  out.little(0, 4);
-  return (flags & FLAG.contentChecksum ? out.little(xxh32(inner), 4) : out).written();
-};
+const writingFrame =
+  (flags: number, sizeCode: number): Wrap =>
+  (inner) => {
+    const out = new ByteOutput()
+      .put(FRAME_MAGIC)
+      .byte(flags)
+      .byte(sizeCode << 4);
+    if (flags & FLAG.contentSize) out.little(inner.length, 8);
+    out.byte(headerChecksum(out.written(FRAME_MAGIC.length)));
+    for (const block of piecesOf(inner, 1 << (8 + 2 * sizeCode))) {
+      const stored = packedIfSmaller(block);
+      out.little(stored.length + (stored === block ? UNPACKED_BLOCK : 0), 4).put(stored);
+      if (flags & FLAG.blockChecksum) out.little(xxh32(stored), 4);
+    }
+    out.little(0, 4);
+    return (flags & FLAG.contentChecksum ? out.little(xxh32(inner), 4) : out).written();
+  };
 
 function readFrame(input: ByteInput, out: ByteOutput): Wrap {
   wellFormed(input.skips(FRAME_MAGIC));
@@ -109,15 +121,17 @@ const METHOD = { raw: 0x10, lz4: 0x20 } as const;
 const javaChecksum = (block: Uint8Array): number => (block.length === 0 ? 0 : xxh32(block, 0x9747b28c) & 0xfffffff);
 
 /** @param level blocks have 2 to this power kilobytes */
-const writingJava = (level: number): Wrap => (inner) => {
-  const out = new ByteOutput();
-  for (const block of [...piecesOf(inner, 1024 << level), new Uint8Array(0)]) {
-    const stored = packedIfSmaller(block);
-    out.put(JAVA_MAGIC).byte((stored === block ? METHOD.raw : METHOD.lz4) | level);
-    out.little(stored.length, 4).little(block.length, 4).little(javaChecksum(block), 4).put(stored);
-  }
-  return out.written();
-};
+const writingJava =
+  (level: number): Wrap =>
+  (inner) => {
+    const out = new ByteOutput();
+    for (const block of [...piecesOf(inner, 1024 << level), new Uint8Array(0)]) {
+      const stored = packedIfSmaller(block);
+      out.put(JAVA_MAGIC).byte((stored === block ? METHOD.raw : METHOD.lz4) | level);
+      out.little(stored.length, 4).little(block.length, 4).little(javaChecksum(block), 4).put(stored);
+    }
+    return out.written();
+  };
 
 /** LZ4BlockOutputStream, which ends in an empty block. */
 export const lz4Java: Codec = {

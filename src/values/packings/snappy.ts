@@ -59,7 +59,8 @@ export const snappyJava: Codec = {
   },
   wrap(inner) {
     const out = new ByteOutput().put(JAVA_HEADER);
-    for (const packed of Array.from(piecesOf(inner, STREAM_BLOCK_BYTES), snappyPack)) out.big(packed.length, 4).put(packed);
+    for (const packed of Array.from(piecesOf(inner, STREAM_BLOCK_BYTES), snappyPack))
+      out.big(packed.length, 4).put(packed);
     return out.written();
   },
 };
@@ -99,7 +100,11 @@ export const snappyFramed: Codec = {
     for (const block of piecesOf(inner, SNAPPY_BLOCK_BYTES_MAX)) {
       const packed = snappyPack(block);
       const [type, stored] = packed.length < block.length ? [CHUNK.packed, packed] : [CHUNK.plain, block];
-      out.byte(type).little(stored.length + 4, 3).little(maskedCrc32c(block), 4).put(stored);
+      out
+        .byte(type)
+        .little(stored.length + 4, 3)
+        .little(maskedCrc32c(block), 4)
+        .put(stored);
     }
     return out.written();
   },

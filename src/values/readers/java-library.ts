@@ -6,11 +6,22 @@ import { mapOf, type Datum } from './reader.ts';
 
 const BOXED = /^java\.lang\.(Boolean|Byte|Character|Double|Float|Integer|Long|Short)$/;
 const MAP = /^java\.util\.(HashMap|LinkedHashMap|TreeMap|EnumMap|Hashtable|Properties|concurrent\.ConcurrentHashMap)$/;
-const COLLECTION = /^java\.util\.(ArrayList|LinkedList|ArrayDeque|HashSet|LinkedHashSet|TreeSet|concurrent\.CopyOnWriteArrayList)$/;
+const COLLECTION =
+  /^java\.util\.(ArrayList|LinkedList|ArrayDeque|HashSet|LinkedHashSet|TreeSet|concurrent\.CopyOnWriteArrayList)$/;
 /** `List.of`, `Set.of` and `Map.of` are written as this class, with a tag for which. */
 const IMMUTABLE = 'java.util.CollSer';
 const IMMUTABLE_MAP_TAG = 3;
-const INTERNALS = ['@data', 'loadFactor', 'threshold', 'accessOrder', 'size', 'segments', 'segmentMask', 'segmentShift', 'tag'];
+const INTERNALS = [
+  '@data',
+  'loadFactor',
+  'threshold',
+  'accessOrder',
+  'size',
+  'segments',
+  'segmentMask',
+  'segmentShift',
+  'tag',
+];
 
 /** A block of primitives has no types; one that is a string, as Flink writes its leader's address, is shown so. */
 export function blockOf(block: Uint8Array): Datum {
@@ -38,5 +49,7 @@ export function simplified(className: string, members: Map<string, Datum>, objec
   if (MAP.test(className) || (className === IMMUTABLE && members.get('tag') === IMMUTABLE_MAP_TAG)) {
     return showing('entries', mapOf(className.endsWith('ConcurrentHashMap') ? objects.slice(0, -2) : objects));
   }
-  return COLLECTION.test(className) || className === IMMUTABLE ? showing('items', objects.slice(className.endsWith('TreeSet') ? 1 : 0)) : members;
+  return COLLECTION.test(className) || className === IMMUTABLE
+    ? showing('items', objects.slice(className.endsWith('TreeSet') ? 1 : 0))
+    : members;
 }

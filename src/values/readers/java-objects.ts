@@ -13,8 +13,18 @@ const STREAM_MAGIC = magicBytes('\xac\xed\x00\x05');
 const END_BLOCK_DATA = Uint8Array.of(0x78);
 const RESET = Uint8Array.of(0x79);
 const TC = {
-  null: 0x70, reference: 0x71, classDesc: 0x72, object: 0x73, string: 0x74, array: 0x75, class: 0x76,
-  blockData: 0x77, blockDataLong: 0x7a, longString: 0x7c, proxyClassDesc: 0x7d, enum: 0x7e,
+  null: 0x70,
+  reference: 0x71,
+  classDesc: 0x72,
+  object: 0x73,
+  string: 0x74,
+  array: 0x75,
+  class: 0x76,
+  blockData: 0x77,
+  blockDataLong: 0x7a,
+  longString: 0x7c,
+  proxyClassDesc: 0x7d,
+  enum: 0x7e,
 } as const;
 const SC = { writeMethod: 1, externalizable: 4, blockData: 8 } as const;
 const BASE_WIRE_HANDLE = 0x7e0000;
@@ -53,7 +63,7 @@ class ObjectStream {
       if (this.#input.skips(RESET)) this.#handles = [];
       else all.push(shown(this.#content(0)));
     }
-    return all.length === 1 ? all[0] ?? null : all;
+    return all.length === 1 ? (all[0] ?? null) : all;
   }
 
   #content(depth: number): Content {
@@ -76,13 +86,24 @@ class ObjectStream {
 
   #object(depth: number, tag = this.#input.byte()): Datum {
     switch (tag) {
-      case TC.null: return null;
-      case TC.reference: return this.#reference();
-      case TC.string: return this.#newHandle(readJavaUtf(this.#input)).datum;
-      case TC.longString: return this.#newHandle(readJavaUtf(this.#input, 8)).datum;
-      case TC.classDesc: case TC.proxyClassDesc: return this.#class(depth, tag)?.name ?? null;
-      case TC.object: case TC.array: case TC.enum: case TC.class: return this.#instance(depth, tag);
-      default: throw new ValueError('malformed');
+      case TC.null:
+        return null;
+      case TC.reference:
+        return this.#reference();
+      case TC.string:
+        return this.#newHandle(readJavaUtf(this.#input)).datum;
+      case TC.longString:
+        return this.#newHandle(readJavaUtf(this.#input, 8)).datum;
+      case TC.classDesc:
+      case TC.proxyClassDesc:
+        return this.#class(depth, tag)?.name ?? null;
+      case TC.object:
+      case TC.array:
+      case TC.enum:
+      case TC.class:
+        return this.#instance(depth, tag);
+      default:
+        throw new ValueError('malformed');
     }
   }
 
@@ -93,7 +114,10 @@ class ObjectStream {
     wellFormed(datum !== undefined);
     if (!(datum instanceof Map)) return datum;
     datum.set('@id', id);
-    return new Map([['@class', datum.get('@class') ?? null], ['@ref', id]]);
+    return new Map([
+      ['@class', datum.get('@class') ?? null],
+      ['@ref', id],
+    ]);
   }
 
   #class(depth: number, tag = this.#input.byte()): JavaClass | null {
@@ -146,7 +170,8 @@ class ObjectStream {
     else handle.datum = this.#members(described, members, depth);
     const { datum } = handle;
     // Lists within lists that are repeated would have no bound in depth.
-    if (Array.isArray(datum) && datum.some((item) => item instanceof Map || Array.isArray(item))) handle.datum = members;
+    if (Array.isArray(datum) && datum.some((item) => item instanceof Map || Array.isArray(item)))
+      handle.datum = members;
     return datum;
   }
 
@@ -162,25 +187,39 @@ class ObjectStream {
     const external = (described.flags & SC.externalizable) !== 0;
     wellFormed(!external || (described.flags & SC.blockData) !== 0);
     const written = (external ? [described] : [...described.ancestors, described]).flatMap((owner) => {
-      for (const { type, name } of owner.fields) members.set(members.has(name) ? `${owner.name}.${name}` : name, this.#field(type, depth));
+      for (const { type, name } of owner.fields)
+        members.set(members.has(name) ? `${owner.name}.${name}` : name, this.#field(type, depth));
       return external || (owner.flags & SC.writeMethod) !== 0 ? this.#annotation(depth) : [];
     });
     if (written.length > 0) members.set('@data', written.map(shown));
-    return simplified(described.name, members, written.flatMap((content) => ('datum' in content ? [content.datum] : [])));
+    return simplified(
+      described.name,
+      members,
+      written.flatMap((content) => ('datum' in content ? [content.datum] : [])),
+    );
   }
 
   #field(type: string, depth: number): Datum {
     const input = this.#input;
     switch (type) {
-      case 'B': return input.view(1).getInt8(0);
-      case 'C': return String.fromCharCode(input.big(2));
-      case 'D': return input.view(8).getFloat64(0);
-      case 'F': return shortFloat(input.view(4).getFloat32(0));
-      case 'I': return input.big(4) | 0;
-      case 'J': return input.view(8).getBigInt64(0);
-      case 'S': return input.view(2).getInt16(0);
-      case 'Z': return input.byte() !== 0;
-      default: return this.#object(depth + 1);
+      case 'B':
+        return input.view(1).getInt8(0);
+      case 'C':
+        return String.fromCharCode(input.big(2));
+      case 'D':
+        return input.view(8).getFloat64(0);
+      case 'F':
+        return shortFloat(input.view(4).getFloat32(0));
+      case 'I':
+        return input.big(4) | 0;
+      case 'J':
+        return input.view(8).getBigInt64(0);
+      case 'S':
+        return input.view(2).getInt16(0);
+      case 'Z':
+        return input.byte() !== 0;
+      default:
+        return this.#object(depth + 1);
     }
   }
 }

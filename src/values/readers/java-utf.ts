@@ -18,7 +18,10 @@ export function readJavaUtf(from: ByteInput, lengthBytes = 2): string {
     const lead = input.byte();
     wellFormed(lead < 0x80 || (lead >= 0xc0 && lead < 0xf0));
     if (lead < 0x80) text += String.fromCharCode(lead);
-    else text += String.fromCharCode(lead < 0xe0 ? ((lead & 0x1f) << 6) | sixBits() : ((lead & 0x0f) << 12) | (sixBits() << 6) | sixBits());
+    else
+      text += String.fromCharCode(
+        lead < 0xe0 ? ((lead & 0x1f) << 6) | sixBits() : ((lead & 0x0f) << 12) | (sixBits() << 6) | sixBits(),
+      );
   }
   return text;
 }

@@ -22,10 +22,18 @@ function readItems(input: ByteInput, count: number, depth: number): Datum[] {
 function readExtension(input: ByteInput, length: number): Datum {
   const type = input.view(1).getInt8(0);
   const data = input.take(length);
-  if (type !== TIMESTAMP || ![4, 8, 12].includes(length)) return new Map<string, Datum>([['@extension', type], ['data', data]]);
+  if (type !== TIMESTAMP || ![4, 8, 12].includes(length))
+    return new Map<string, Datum>([
+      ['@extension', type],
+      ['data', data],
+    ]);
   const all = unsigned(data);
-  const [seconds, nanoseconds] = length === 12 ? [BigInt.asIntN(64, all), all >> 64n] : [BigInt.asUintN(34, all), all >> 34n];
-  return new Map([['@timestamp', seconds], ['nanoseconds', nanoseconds]]);
+  const [seconds, nanoseconds] =
+    length === 12 ? [BigInt.asIntN(64, all), all >> 64n] : [BigInt.asUintN(34, all), all >> 34n];
+  return new Map([
+    ['@timestamp', seconds],
+    ['nanoseconds', nanoseconds],
+  ]);
 }
 
 /** By the ranges of the first byte, in the order of the specification's table. */

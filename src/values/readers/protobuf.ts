@@ -21,11 +21,16 @@ function readField(input: ByteInput): ProtobufField | null {
   const number = Math.floor(tag / 8);
   if (number < 1 || number > FIELD_NUMBER_MAX) return null;
   switch (tag % 8) {
-    case 0: return { number, type: 'varint', value: input.varint() };
-    case 1: return { number, type: 'fixed64', value: input.view(8).getBigUint64(0, true) };
-    case 2: return { number, type: 'bytes', value: input.take(Number(input.varint())) };
-    case 5: return { number, type: 'fixed32', value: BigInt(input.little(4)) };
-    default: return null;
+    case 0:
+      return { number, type: 'varint', value: input.varint() };
+    case 1:
+      return { number, type: 'fixed64', value: input.view(8).getBigUint64(0, true) };
+    case 2:
+      return { number, type: 'bytes', value: input.take(Number(input.varint())) };
+    case 5:
+      return { number, type: 'fixed32', value: BigInt(input.little(4)) };
+    default:
+      return null;
   }
 }
 
@@ -51,7 +56,9 @@ function behindPbuf(bytes: Uint8Array): Uint8Array | null {
 /** The fields where they are as libraries write them: low numbers, in order. */
 function usualFields(bytes: Uint8Array): ProtobufField[] | null {
   const fields = protobufFields(bytes) ?? [];
-  const usual = fields.every(({ number }, at) => number <= USUAL_FIELD_NUMBER_MAX && number >= (fields[at - 1]?.number ?? 0));
+  const usual = fields.every(
+    ({ number }, at) => number <= USUAL_FIELD_NUMBER_MAX && number >= (fields[at - 1]?.number ?? 0),
+  );
   return usual && fields.length > 0 ? fields : null;
 }
 
@@ -59,7 +66,10 @@ function usualFields(bytes: Uint8Array): ProtobufField[] | null {
 function fixedOf(type: 'fixed32' | 'fixed64', value: bigint): Datum {
   const view = new DataView(new ArrayBuffer(8));
   view.setBigUint64(0, value);
-  return new Map<string, Datum>([[type, value], type === 'fixed64' ? ['double', view.getFloat64(0)] : ['float', shortFloat(view.getFloat32(4))]]);
+  return new Map<string, Datum>([
+    [type, value],
+    type === 'fixed64' ? ['double', view.getFloat64(0)] : ['float', shortFloat(view.getFloat32(4))],
+  ]);
 }
 
 function datumOf(field: ProtobufField, depth: number): Datum {
@@ -69,7 +79,7 @@ function datumOf(field: ProtobufField, depth: number): Datum {
   // A line feed is also the tag of a first field that is a string.
   if (text !== null && !text.startsWith('\n')) return text;
   const fields = depth < NESTING_MAX ? usualFields(field.value) : null;
-  return fields === null ? text ?? field.value : messageOf(fields, depth + 1);
+  return fields === null ? (text ?? field.value) : messageOf(fields, depth + 1);
 }
 
 function messageOf(fields: readonly ProtobufField[], depth: number): Datum {

@@ -24,7 +24,8 @@ const TEXT_UNITS_MAX = 16 * 1024 * 1024;
 
 /** A 32-bit float with no more digits than it has: 0.1, not 0.10000000149011612. */
 export const shortFloat = (value: number): number =>
-  [6, 7, 8, 9].map((digits) => Number(value.toPrecision(digits))).find((short) => Math.fround(short) === value) ?? value;
+  [6, 7, 8, 9].map((digits) => Number(value.toPrecision(digits))).find((short) => Math.fround(short) === value) ??
+  value;
 
 function scalarJson(datum: Exclude<Datum, Datum[] | Map<string, Datum>>): string {
   if (datum instanceof Uint8Array) return `"0x${toHex(datum)}"`;
@@ -58,6 +59,8 @@ export function jsonOf(root: Datum): string {
 /** Keys and values in turn: as an object where the keys are different names or numbers, else as a list of pairs. */
 export function mapOf(items: readonly Datum[]): Datum {
   const pairs = Array.from({ length: items.length >> 1 }, (_, at) => items.slice(2 * at, 2 * at + 2) as [Datum, Datum]);
-  const members = new Map(pairs.flatMap(([key, value]) => (typeof key === 'object' ? [] : [[String(key), value] as const])));
+  const members = new Map(
+    pairs.flatMap(([key, value]) => (typeof key === 'object' ? [] : [[String(key), value] as const])),
+  );
   return members.size === pairs.length ? members : pairs;
 }

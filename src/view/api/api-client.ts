@@ -62,14 +62,17 @@ export function createApi(link: Link): Api {
       });
     }
   };
-  const rpc = createBirpc<HostFunctions, ViewFunctions>({ event }, {
-    post: (frame) => link.send(frame),
-    on: (receive) => void link.onFrame(receive),
-    // Only what this side offers: never something inherited from Object.
-    resolver: (name) => (name === 'event' ? event : undefined),
-    // Long work is cancelled by the person, never by a clock.
-    timeout: -1,
-  });
+  const rpc = createBirpc<HostFunctions, ViewFunctions>(
+    { event },
+    {
+      post: (frame) => link.send(frame),
+      on: (receive) => void link.onFrame(receive),
+      // Only what this side offers: never something inherited from Object.
+      resolver: (name) => (name === 'event' ? event : undefined),
+      // Long work is cancelled by the person, never by a clock.
+      timeout: -1,
+    },
+  );
 
   link.onState((state) => {
     if (state.kind === 'open' || state.kind === 'connecting') return;
@@ -142,7 +145,9 @@ function asApiError(error: unknown, state: LinkState): ApiError {
   if (error instanceof LinkSendError) {
     return error.code === 'NotOpen'
       ? new ApiError(lostFailure(state, true))
-      : new ApiError(failure({ kind: 'usage', code: 'TooLarge', message: error.message, layer: 'request', retrySafe: true }));
+      : new ApiError(
+          failure({ kind: 'usage', code: 'TooLarge', message: error.message, layer: 'request', retrySafe: true }),
+        );
   }
   const message = error instanceof Error ? error.message : String(error);
   return new ApiError(failure({ kind: 'bug', code: 'Bug', message, retrySafe: false }));

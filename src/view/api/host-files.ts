@@ -4,18 +4,32 @@ import { FILES_PATH, bearer } from '../../contract/wire-api.ts';
 import { ApiError } from './api-client.ts';
 import { PageKey } from './page-key.ts';
 
-const addressOf = (asked: Readonly<Record<string, string>>): string => `${FILES_PATH}?${new URLSearchParams(asked).toString()}`;
+const addressOf = (asked: Readonly<Record<string, string>>): string =>
+  `${FILES_PATH}?${new URLSearchParams(asked).toString()}`;
 
 /** @param status 0: no answer */
 function failed(status: number, text: string): ApiError {
   const lost = status === 0;
   return new ApiError({
-    kind: lost ? 'weather' : 'usage', code: lost ? 'ConnectionLost' : 'FileFailed', layer: 'app', hint: null, path: null, retrySafe: true,
+    kind: lost ? 'weather' : 'usage',
+    code: lost ? 'ConnectionLost' : 'FileFailed',
+    layer: 'app',
+    hint: null,
+    path: null,
+    retrySafe: true,
     message: lost ? 'Zooscope did not answer' : text,
   });
 }
 
-const STOPPED = { kind: 'cancelled', code: 'Cancelled', message: 'the upload was stopped', layer: 'app', hint: null, path: null, retrySafe: true } as const;
+const STOPPED = {
+  kind: 'cancelled',
+  code: 'Cancelled',
+  message: 'the upload was stopped',
+  layer: 'app',
+  hint: null,
+  path: null,
+  retrySafe: true,
+} as const;
 
 /**
  * Brings a file to the folder for exports.
@@ -30,7 +44,9 @@ export function uploadFile(file: File, told: (part: number) => void, signal: Abo
     request.open('POST', addressOf({ name: file.name }));
     request.setRequestHeader('authorization', bearer(new PageKey(window).current ?? ''));
     request.upload.addEventListener('progress', ({ loaded, total }) => told(total === 0 ? 1 : loaded / total));
-    request.addEventListener('load', () => (request.status === 200 ? resolve(request.responseText) : reject(failed(request.status, request.responseText))));
+    request.addEventListener('load', () =>
+      request.status === 200 ? resolve(request.responseText) : reject(failed(request.status, request.responseText)),
+    );
     request.addEventListener('error', () => reject(failed(0, '')));
     request.addEventListener('abort', () => reject(new ApiError(STOPPED)));
     signal.addEventListener('abort', () => request.abort(), { once: true });

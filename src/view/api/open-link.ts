@@ -24,7 +24,11 @@ export async function openLink(page: Window & typeof globalThis = window): Promi
     key: () => key.current,
     accepted: async () => {
       const headers = { authorization: bearer(key.current ?? '') };
-      const answer = await fetch(`${origin}${SESSION_PATH}`, { headers, cache: 'no-store', signal: AbortSignal.timeout(PROBE_MS) });
+      const answer = await fetch(`${origin}${SESSION_PATH}`, {
+        headers,
+        cache: 'no-store',
+        signal: AbortSignal.timeout(PROBE_MS),
+      });
       return answer.status !== 401 && answer.status !== 403;
     },
   });

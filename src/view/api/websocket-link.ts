@@ -42,7 +42,8 @@ export interface WebSocketLinkOptions {
   readonly accepted?: () => Promise<boolean>;
 }
 
-const browserSocket = (url: string, protocols: string[]): SocketLike => new WebSocket(url, protocols) as unknown as SocketLike;
+const browserSocket = (url: string, protocols: string[]): SocketLike =>
+  new WebSocket(url, protocols) as unknown as SocketLike;
 
 /** Opens a WebSocket to the host and keeps it open. */
 export function webSocketLink(options: WebSocketLinkOptions): Link {
@@ -79,7 +80,10 @@ class WebSocketLink implements Link {
     if (this.#socket?.readyState !== OPEN) throw new LinkSendError('NotOpen', 'the link is not open');
     const bytes = encodeFrame(frame);
     if (bytes.length > VIEW_FRAME_BYTES_MAX) {
-      throw new LinkSendError('TooLarge', `${bytes.length} bytes are too many for one request (at most ${VIEW_FRAME_BYTES_MAX})`);
+      throw new LinkSendError(
+        'TooLarge',
+        `${bytes.length} bytes are too many for one request (at most ${VIEW_FRAME_BYTES_MAX})`,
+      );
     }
     this.#socket.send(bytes);
   }

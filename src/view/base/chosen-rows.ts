@@ -24,7 +24,12 @@ export function toggled({ names }: ChosenRows, name: string): ChosenRows {
  * @param order of the rows as they are shown
  * @param from where a range begins as long as none has
  */
-export function ranged({ anchor }: ChosenRows, order: readonly string[], from: string | undefined, to: string): ChosenRows {
+export function ranged(
+  { anchor }: ChosenRows,
+  order: readonly string[],
+  from: string | undefined,
+  to: string,
+): ChosenRows {
   const begin = [anchor, from].find((name) => name != null && order.includes(name)) ?? to;
   const [first = 0, last = 0] = [order.indexOf(begin), order.indexOf(to)].sort((a, b) => a - b);
   return { names: new Set(order.slice(first, last + 1)), anchor: begin };

@@ -6,8 +6,27 @@
  */
 
 import {
-  ChartPie, ChevronsDownUp, CloudDownload, Copy, Download, Eye, FilePlus2, FolderInput, GitCompare, History, KeyRound, ListChecks, MoveRight, PencilLine, RefreshCw,
-  Ruler, Search, SlidersHorizontal, Star, Trash2, Upload,
+  ChartPie,
+  ChevronsDownUp,
+  CloudDownload,
+  Copy,
+  Download,
+  Eye,
+  FilePlus2,
+  FolderInput,
+  GitCompare,
+  History,
+  KeyRound,
+  ListChecks,
+  MoveRight,
+  PencilLine,
+  RefreshCw,
+  Ruler,
+  Search,
+  SlidersHorizontal,
+  Star,
+  Trash2,
+  Upload,
 } from '@lucide/vue';
 import type { Component } from 'vue';
 import { mayHaveQuota, quotaSubject } from '../../model/quota-nodes.ts';
@@ -51,7 +70,9 @@ const writable = ({ path, readOnly }: Subject): boolean => path !== null && !rea
 const movable = (subject: Subject): boolean => writable(subject) && subject.path !== '/';
 
 /** Checks each row, and keeps of their types the ids and menus. */
-const table = <const Rows extends Readonly<Record<string, CommandRow>>>(rows: Rows): { readonly [Id in keyof Rows]: Pick<Rows[Id], 'menu' & keyof Rows[Id]> } => rows;
+const table = <const Rows extends Readonly<Record<string, CommandRow>>>(
+  rows: Rows,
+): { readonly [Id in keyof Rows]: Pick<Rows[Id], 'menu' & keyof Rows[Id]> } => rows;
 
 export const COMMANDS = table({
   newConnection: { keys: ['Mod+Alt+N'], menu: 'file:new' },
@@ -74,14 +95,27 @@ export const COMMANDS = table({
   createChild: { live: true, icon: FilePlus2, treeKeys: ['Insert'], when: writable, menu: 'node:change' },
   renameNode: { live: true, icon: PencilLine, treeKeys: ['F2'], when: movable, menu: 'node:change' },
   watchNode: { live: true, icon: Eye, when: onNode, menu: 'node:change' },
-  deleteNode: { live: true, icon: Trash2, treeKeys: ['Delete', 'Mod+Backspace'], when: movable, destroys: true, danger: true, menu: 'node:change' },
+  deleteNode: {
+    live: true,
+    icon: Trash2,
+    treeKeys: ['Delete', 'Mod+Backspace'],
+    when: movable,
+    destroys: true,
+    danger: true,
+    menu: 'node:change',
+  },
   exportNode: { live: true, icon: Download, when: onNode, menu: 'node:subtree' },
   importNode: { live: true, icon: Upload, when: writable, destroys: true, menu: 'node:subtree' },
   copyNode: { icon: FolderInput, when: onNode, menu: 'node:subtree' },
   moveNode: { live: true, icon: MoveRight, when: movable, destroys: true, menu: 'node:subtree' },
   compareNode: { icon: GitCompare, when: onNode, menu: 'node:subtree' },
   setAclBelow: { live: true, icon: KeyRound, when: writable, destroys: true, menu: 'node:subtree' },
-  editQuota: { live: true, icon: Ruler, when: ({ path }) => path !== null && mayHaveQuota(quotaSubject(path)), menu: 'node:subtree' },
+  editQuota: {
+    live: true,
+    icon: Ruler,
+    when: ({ path }) => path !== null && mayHaveQuota(quotaSubject(path)),
+    menu: 'node:subtree',
+  },
   asConfiguration: { icon: SlidersHorizontal, when: onNode, menu: 'node:subtree' },
   subtreeHistory: { live: true, icon: History, when: onNode, menu: 'node:subtree' },
   copyPath: { icon: Copy, keys: ['Mod+Shift+C'], when: onNode, menu: 'node:copy' },
@@ -131,13 +165,15 @@ export type NodeCommandId = {
 export const COMMAND_IDS = Object.keys(COMMANDS) as readonly OwnCommandId[];
 
 /** What is known of a command, or undefined where it is no command of this table. */
-export const commandRow = (id: string): CommandRow | undefined => (Object.hasOwn(COMMANDS, id) ? COMMANDS[id as OwnCommandId] : undefined);
+export const commandRow = (id: string): CommandRow | undefined =>
+  Object.hasOwn(COMMANDS, id) ? COMMANDS[id as OwnCommandId] : undefined;
 
 /** Whether a command of this table can be done to a subject. */
 export const canDo = (id: OwnCommandId, subject: Subject): boolean => commandRow(id)?.when?.(subject) ?? true;
 
 /** Whether a command is offered where nothing can change, as in a file. */
-export const isForStill = (id: OwnCommandId, format?: string): boolean => commandRow(id)?.live !== true || (id === 'exportNode' && format === 'dataDir');
+export const isForStill = (id: OwnCommandId, format?: string): boolean =>
+  commandRow(id)?.live !== true || (id === 'exportNode' && format === 'dataDir');
 
 /** The commands of a menu in order, by group. */
 export function menuGroups(menu: MenuName): readonly (readonly OwnCommandId[])[] {

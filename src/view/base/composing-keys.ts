@@ -11,10 +11,15 @@ const isTaken = (event: KeyboardEvent): boolean => event.isComposing || event.ke
 
 /** Keeps such keys from every handler in a page. */
 export function holdComposingKeys(page: Window): void {
-  page.addEventListener('keydown', (event) => {
-    // The editor follows compositions by itself, and needs their keys for that.
-    if (isTaken(event) && !(event.target instanceof Element && event.target.closest('.monaco-editor'))) event.stopPropagation();
-  }, { capture: true });
+  page.addEventListener(
+    'keydown',
+    (event) => {
+      // The editor follows compositions by itself, and needs their keys for that.
+      if (isTaken(event) && !(event.target instanceof Element && event.target.closest('.monaco-editor')))
+        event.stopPropagation();
+    },
+    { capture: true },
+  );
   // What it lets pass would go on to dialogs and commands, which listen at the window.
   page.document.addEventListener('keydown', (event) => {
     if (isTaken(event)) event.stopPropagation();

@@ -10,8 +10,15 @@ export type ConnectString =
 /** `127.0.0.1:27444 +2 /app`: enough to tell it by, where the whole of it has no room. As it stands where it cannot be read. */
 export function briefConnectString(connectString: string): string {
   const [servers = '', ...chroot] = connectString.trim().split('/');
-  const [first = '', ...others] = servers.split(',').map((server) => server.trim()).filter((server) => server !== '');
-  return [first, ...(others.length === 0 ? [] : [`+${others.length}`]), ...(chroot.length === 0 ? [] : [`/${chroot.join('/')}`])].join(' ');
+  const [first = '', ...others] = servers
+    .split(',')
+    .map((server) => server.trim())
+    .filter((server) => server !== '');
+  return [
+    first,
+    ...(others.length === 0 ? [] : [`+${others.length}`]),
+    ...(chroot.length === 0 ? [] : [`/${chroot.join('/')}`]),
+  ].join(' ');
 }
 
 /** Reads a connect string. */

@@ -41,7 +41,12 @@ function parentsOf(path: string): string[] {
  * @param missing what a node is that the side does not have
  * @param all whether every difference is shown; else a branch stands for everything below it, shown or not
  */
-export function chosenNodes(items: readonly ChoosableDifference[], ticked: ReadonlySet<string>, missing: 'create' | 'remove', all: boolean): ChosenNode[] {
+export function chosenNodes(
+  items: readonly ChoosableDifference[],
+  ticked: ReadonlySet<string>,
+  missing: 'create' | 'remove',
+  all: boolean,
+): ChosenNode[] {
   const absent = new Set(items.filter(({ action }) => action === missing).map(({ path }) => path));
   const chosen = new Map<string, ChosenNode>();
   const take = (path: string, below: boolean): void => {

@@ -25,7 +25,13 @@ interface Branch<T> {
   readonly children: Map<string, Branch<T>>;
 }
 
-const branch = <T>(path: string, name: string): Branch<T> => ({ path, name, item: null, below: 0, children: new Map() });
+const branch = <T>(path: string, name: string): Branch<T> => ({
+  path,
+  name,
+  item: null,
+  below: 0,
+  children: new Map(),
+});
 
 /**
  * The rows on screen, a branch before what is in it, in the order in which the items came.
@@ -33,7 +39,11 @@ const branch = <T>(path: string, name: string): Branch<T> => ({ path, name, item
  * @param closed paths of branches that are closed
  * @param rootName what the root is called
  */
-export function differenceRows<T extends Difference>(items: readonly T[], closed: ReadonlySet<string>, rootName: string): DifferenceRow<T>[] {
+export function differenceRows<T extends Difference>(
+  items: readonly T[],
+  closed: ReadonlySet<string>,
+  rootName: string,
+): DifferenceRow<T>[] {
   const root = branch<T>('', rootName);
   for (const item of items) place(root, item);
   const rows: DifferenceRow<T>[] = [];

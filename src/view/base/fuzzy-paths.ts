@@ -15,7 +15,14 @@ function hasInOrder(text: string, letters: string): boolean {
 function rankOf(path: string, word: string): number {
   if (!hasInOrder(path, word)) return -1;
   const name = path.slice(path.lastIndexOf('/') + 1);
-  return [path.endsWith(`/${word}`), name.startsWith(word), name.includes(word), path.includes(word), hasInOrder(name, word), true].indexOf(true);
+  return [
+    path.endsWith(`/${word}`),
+    name.startsWith(word),
+    name.includes(word),
+    path.includes(word),
+    hasInOrder(name, word),
+    true,
+  ].indexOf(true);
 }
 
 /**
@@ -24,7 +31,10 @@ function rankOf(path: string, word: string): number {
  * @param paths of equally good ones the earlier wins; one may come twice
  */
 export function fuzzyPaths(paths: Iterable<string>, typed: string, most: number): string[] {
-  const words = typed.toLowerCase().split(/\s+/).filter((word) => word !== '');
+  const words = typed
+    .toLowerCase()
+    .split(/\s+/)
+    .filter((word) => word !== '');
   const byRank: Set<string>[] = [];
   for (const path of paths) {
     const text = (decodedName(path) ?? path).toLowerCase();

@@ -17,7 +17,10 @@ export interface KeyBinding {
 
 export const KEY_BINDINGS: readonly KeyBinding[] = COMMAND_IDS.flatMap((command) => {
   const { keys = [], treeKeys = [] } = commandRow(command) ?? {};
-  const bindings: readonly KeyBinding[] = [{ command, keys, scope: 'global' }, { command, keys: treeKeys, scope: 'tree' }];
+  const bindings: readonly KeyBinding[] = [
+    { command, keys, scope: 'global' },
+    { command, keys: treeKeys, scope: 'tree' },
+  ];
   return bindings.filter((binding) => binding.keys.length > 0);
 });
 
@@ -57,7 +60,14 @@ export function commandFor(press: KeyPress, mac: boolean, scopes: readonly KeySc
 
 const MAC_SIGNS: Readonly<Record<string, string>> = { Mod: '⌘', Shift: '⇧', Alt: '⌥', Backspace: '⌫', Delete: '⌦' };
 const SIGNS: Readonly<Record<string, string>> = {
-  ArrowLeft: '←', ArrowRight: '→', ArrowUp: '↑', ArrowDown: '↓', PageUp: 'PgUp', PageDown: 'PgDn', Delete: 'Del', Insert: 'Ins',
+  ArrowLeft: '←',
+  ArrowRight: '→',
+  ArrowUp: '↑',
+  ArrowDown: '↓',
+  PageUp: 'PgUp',
+  PageDown: 'PgDn',
+  Delete: 'Del',
+  Insert: 'Ins',
 };
 
 /** Keys as people know them: `Ctrl+Shift+P`, or `⇧⌘P` on a Mac. */

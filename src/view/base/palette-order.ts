@@ -7,8 +7,23 @@ import { commandRow } from './commands.ts';
 
 /** What people look for most, in this order; the rest follows by name. */
 const WANTED: readonly string[] = [
-  'goToPath', 'refresh', 'filterTree', 'createChild', 'newConnection', 'startPage', 'nextConnection', 'showHistory', 'showJobs',
-  'showCluster', 'showFeed', 'showRequests', 'editConnection', 'copyPath', 'watchNode', 'exportNode', 'compareNode',
+  'goToPath',
+  'refresh',
+  'filterTree',
+  'createChild',
+  'newConnection',
+  'startPage',
+  'nextConnection',
+  'showHistory',
+  'showJobs',
+  'showCluster',
+  'showFeed',
+  'showRequests',
+  'editConnection',
+  'copyPath',
+  'watchNode',
+  'exportNode',
+  'compareNode',
 ];
 /** It changes the ensemble without a question: for those who look for it. */
 const LAST_HARMLESS = 'save';
@@ -21,8 +36,13 @@ export interface PaletteEntry {
 export const destroys = (command: string): boolean => commandRow(command)?.destroys ?? false;
 
 /** @param recent newest first */
-export function paletteOrder<T extends PaletteEntry>(entries: readonly T[], recent: readonly string[], language: string): T[] {
-  const placeIn = (list: readonly string[], command: string): number => (list.includes(command) ? list.indexOf(command) : list.length);
+export function paletteOrder<T extends PaletteEntry>(
+  entries: readonly T[],
+  recent: readonly string[],
+  language: string,
+): T[] {
+  const placeIn = (list: readonly string[], command: string): number =>
+    list.includes(command) ? list.indexOf(command) : list.length;
   const rank = ({ command }: T): number => (destroys(command) ? 2 : command === LAST_HARMLESS ? 1 : 0);
   return entries.toSorted(
     (a, b) =>
@@ -34,7 +54,8 @@ export function paletteOrder<T extends PaletteEntry>(entries: readonly T[], rece
 }
 
 /** The place that is chosen before a person chooses: the first, or none where everything destroys. */
-export const firstChosen = (ordered: readonly PaletteEntry[]): number => (ordered[0] === undefined || destroys(ordered[0].command) ? -1 : 0);
+export const firstChosen = (ordered: readonly PaletteEntry[]): number =>
+  ordered[0] === undefined || destroys(ordered[0].command) ? -1 : 0;
 
 const RECENT_MAX = 5;
 const KEY = 'zooscope.palette';

@@ -4,7 +4,17 @@
  * Positions beyond what an element can be high are scaled (tree/scroll-map.ts).
  */
 
-import { computed, nextTick, onActivated, onBeforeUnmount, ref, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
+import {
+  computed,
+  nextTick,
+  onActivated,
+  onBeforeUnmount,
+  ref,
+  shallowRef,
+  watch,
+  type ComputedRef,
+  type Ref,
+} from 'vue';
 import { ScrollMap } from './tree/scroll-map.ts';
 
 /** Rows around those on screen that are in the document as well. */
@@ -58,14 +68,20 @@ function startsOf(count: number, heightOf: (at: number) => number): Float64Array
 }
 
 /** Where rows begin: counted where all are as high, else looked up. */
-function usePlaces({ count, heights }: Rows): { readonly startOf: (at: number) => number; readonly at: (y: number) => number } {
+function usePlaces({ count, heights }: Rows): {
+  readonly startOf: (at: number) => number;
+  readonly at: (y: number) => number;
+} {
   const starts = computed(() => {
     const height = heights();
     return typeof height === 'number' ? null : startsOf(count(), height);
   });
   return {
     startOf: (at) => (starts.value === null ? at * (heights() as number) : (starts.value[at] ?? 0)),
-    at: (y) => (starts.value === null ? Math.min(Math.max(0, count() - 1), Math.floor(y / (heights() as number))) : rowAt(starts.value, y)),
+    at: (y) =>
+      starts.value === null
+        ? Math.min(Math.max(0, count() - 1), Math.floor(y / (heights() as number)))
+        : rowAt(starts.value, y),
   };
 }
 
@@ -75,10 +91,14 @@ function useHeight(element: Readonly<Ref<HTMLElement | null>>): Readonly<Ref<num
   const observer = new ResizeObserver(() => {
     height.value = element.value?.clientHeight ?? height.value;
   });
-  watch(element, (now, before) => {
-    if (before) observer.unobserve(before);
-    if (now) observer.observe(now);
-  }, { immediate: true, flush: 'post' });
+  watch(
+    element,
+    (now, before) => {
+      if (before) observer.unobserve(before);
+      if (now) observer.observe(now);
+    },
+    { immediate: true, flush: 'post' },
+  );
   onBeforeUnmount(() => observer.disconnect());
   return height;
 }
@@ -91,7 +111,10 @@ export function useRowWindow(scroller: Readonly<Ref<HTMLElement | null>>, rows: 
   let settling: ReturnType<typeof setTimeout> | undefined;
   const places = usePlaces(rows);
   const map = computed(() => new ScrollMap(places.startOf(rows.count()), viewport.value));
-  const onScreen = computed(() => ({ first: places.at(offset.value), last: places.at(Math.max(0, offset.value + viewport.value - 1)) }));
+  const onScreen = computed(() => ({
+    first: places.at(offset.value),
+    last: places.at(Math.max(0, offset.value + viewport.value - 1)),
+  }));
 
   function scrollTo(next: number): void {
     offset.value = map.value.clamp(next);
@@ -116,7 +139,8 @@ export function useRowWindow(scroller: Readonly<Ref<HTMLElement | null>>, rows: 
     offset.value = map.value.offsetAt(now, { bar: bar.value, offset: offset.value });
     bar.value = now;
     clearTimeout(settling);
-    if (Math.abs(map.value.barAt(offset.value) - now) >= 1) settling = setTimeout(() => scrollTo(offset.value), SETTLE_MS);
+    if (Math.abs(map.value.barAt(offset.value) - now) >= 1)
+      settling = setTimeout(() => scrollTo(offset.value), SETTLE_MS);
   }
 
   function reveal(at: number): void {
@@ -136,7 +160,10 @@ export function useRowWindow(scroller: Readonly<Ref<HTMLElement | null>>, rows: 
   onBeforeUnmount(() => clearTimeout(settling));
 
   return {
-    range: computed(() => ({ first: Math.max(0, onScreen.value.first - SPARE_ROWS), end: Math.min(rows.count(), onScreen.value.last + 1 + SPARE_ROWS) })),
+    range: computed(() => ({
+      first: Math.max(0, onScreen.value.first - SPARE_ROWS),
+      end: Math.min(rows.count(), onScreen.value.last + 1 + SPARE_ROWS),
+    })),
     onScreen,
     height: computed(() => map.value.height),
     yOf: (at) => bar.value + places.startOf(at) - offset.value,

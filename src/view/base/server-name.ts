@@ -6,7 +6,20 @@ const NAME_MAX = 200;
 /** What says only that it is a ZooKeeper, and which. */
 const PLAIN = /^(zk|zoo|zookeeper|server|node|host)?[-_]?\d*$/i;
 /** What every name of a company ends with. */
-const COMMON = new Set(['com', 'net', 'org', 'io', 'local', 'internal', 'lan', 'corp', 'svc', 'cluster', 'headless', 'localdomain']);
+const COMMON = new Set([
+  'com',
+  'net',
+  'org',
+  'io',
+  'local',
+  'internal',
+  'lan',
+  'corp',
+  'svc',
+  'cluster',
+  'headless',
+  'localdomain',
+]);
 
 /** `zk-1.orders.internal:2181/kafka` is `orders kafka`. */
 export function nameOfServers(connectString: string): string {

@@ -61,7 +61,10 @@ function typeDigit(digit: number): void {
   if (count > 1) apply(splice(state.value, from, count, Uint8Array.of()), from);
   const at = cursor.at.value;
   if (!cursor.low.value) {
-    const begun = inserting.value || at === length.value ? splice(state.value, at, 0, Uint8Array.of(digit << 4)) : setDigit(state.value, at, true, digit);
+    const begun =
+      inserting.value || at === length.value
+        ? splice(state.value, at, 0, Uint8Array.of(digit << 4))
+        : setDigit(state.value, at, true, digit);
     apply(begun, at);
     cursor.low.value = true;
   } else {
@@ -180,7 +183,12 @@ defineExpose({ focus: () => scroller.value?.focus() });
     @blur="hasFocus = false"
   >
     <div class="table" :style="{ height: `${rowCount * ROW_PX + 12}px` }" aria-hidden="true">
-      <div v-for="start in rows" :key="start" class="row" :style="{ transform: `translateY(${(start / ROW_BYTES) * ROW_PX + 6}px)` }">
+      <div
+        v-for="start in rows"
+        :key="start"
+        class="row"
+        :style="{ transform: `translateY(${(start / ROW_BYTES) * ROW_PX + 6}px)` }"
+      >
         <span class="offset">{{ formatOffset(start) }}</span>
         <span class="bytes">
           <span
@@ -190,23 +198,31 @@ defineExpose({ focus: () => scroller.value?.focus() });
             :class="{
               zero: byteAt(at) === 0,
               half: at % ROW_BYTES === 8,
-              chosen: at >= cursor.selection.value.from && at < cursor.selection.value.from + cursor.selection.value.count && cursor.selection.value.count > 1,
+              chosen:
+                at >= cursor.selection.value.from &&
+                at < cursor.selection.value.from + cursor.selection.value.count &&
+                cursor.selection.value.count > 1,
               here: at === cursor.at.value,
               low: at === cursor.at.value && cursor.low.value,
               inserting,
               blurred: !hasFocus,
             }"
             :data-at="at"
-          >{{ byteAt(at) === undefined ? '  ' : hexPair(byteAt(at) as number) }}</span>
+            >{{ byteAt(at) === undefined ? '  ' : hexPair(byteAt(at) as number) }}</span
+          >
         </span>
         <span class="characters">
           <span
             v-for="at in placesOf(start)"
             :key="at"
             class="character"
-            :class="{ here: at === cursor.at.value, dot: byteAt(at) === undefined || asciiOf(byteAt(at) as number) === '·' }"
+            :class="{
+              here: at === cursor.at.value,
+              dot: byteAt(at) === undefined || asciiOf(byteAt(at) as number) === '·',
+            }"
             :data-at="at"
-          >{{ byteAt(at) === undefined ? ' ' : asciiOf(byteAt(at) as number) }}</span>
+            >{{ byteAt(at) === undefined ? ' ' : asciiOf(byteAt(at) as number) }}</span
+          >
         </span>
       </div>
     </div>
@@ -285,7 +301,9 @@ defineExpose({ focus: () => scroller.value?.focus() });
 }
 
 .byte.here.low {
-  box-shadow: inset 0 -2px var(--accent), inset -1.5ch 0 var(--accent-soft);
+  box-shadow:
+    inset 0 -2px var(--accent),
+    inset -1.5ch 0 var(--accent-soft);
 }
 
 .byte.here.inserting {

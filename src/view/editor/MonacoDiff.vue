@@ -12,7 +12,12 @@ import { sharedOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
 import { protectLeadingMark, restoreLineEndings } from './monaco-text.ts';
 
-const { original, language = 'plaintext', readOnly = false, inline = false } = defineProps<{
+const {
+  original,
+  language = 'plaintext',
+  readOnly = false,
+  inline = false,
+} = defineProps<{
   original: string;
   language?: string | undefined;
   readOnly?: boolean | undefined;
@@ -92,7 +97,8 @@ function create(): void {
   });
   // Monaco turns the left side's wrapping off for one column, and leaves it off when there are two again.
   made.getOriginalEditor().onDidLayoutChange(() => {
-    if (!inline && (host.value?.clientWidth ?? 0) > ONE_COLUMN_PX_MAX) made.getOriginalEditor().updateOptions({ wordWrapOverride2: 'inherit' });
+    if (!inline && (host.value?.clientWidth ?? 0) > ONE_COLUMN_PX_MAX)
+      made.getOriginalEditor().updateOptions({ wordWrapOverride2: 'inherit' });
   });
   told = modified.value;
   comparison = made.createViewModel(models);
@@ -107,12 +113,18 @@ function create(): void {
 }
 
 watch([monaco, host], create, { flush: 'post' });
-watch(() => original, (next) => replace(models?.original, next));
+watch(
+  () => original,
+  (next) => replace(models?.original, next),
+);
 watch(modified, (next) => {
   if (next !== told) replace(models?.modified, next);
   told = next;
 });
-watch(() => readOnly, (next) => instance.value?.updateOptions({ readOnly: next }));
+watch(
+  () => readOnly,
+  (next) => instance.value?.updateOptions({ readOnly: next }),
+);
 
 onBeforeUnmount(() => {
   instance.value?.setModel(null);

@@ -14,7 +14,15 @@ import { useMonaco } from './load-monaco.ts';
 import { protectLeadingMark, restoreLineEndings } from './monaco-text.ts';
 import { letTabLeave, type KeyboardState } from './tab-leaves.ts';
 
-const { language = 'plaintext', readOnly = false, wrap = false, label, placeholder = '', readOnlyReason = '', problem = null } = defineProps<{
+const {
+  language = 'plaintext',
+  readOnly = false,
+  wrap = false,
+  label,
+  placeholder = '',
+  readOnlyReason = '',
+  problem = null,
+} = defineProps<{
   language?: string | undefined;
   readOnly?: boolean | undefined;
   wrap?: boolean | undefined;
@@ -27,7 +35,11 @@ const { language = 'plaintext', readOnly = false, wrap = false, label, placehold
   readOnlyReason?: string | undefined;
 }>();
 const text = defineModel<string>({ required: true });
-const emit = defineEmits<{ ready: []; cursor: [position: { line: number; column: number }]; keyboard: [state: KeyboardState] }>();
+const emit = defineEmits<{
+  ready: [];
+  cursor: [position: { line: number; column: number }];
+  keyboard: [state: KeyboardState];
+}>();
 
 const TOLD_AT_ONCE_UNITS = 200_000;
 const TOLD_EVERY_MS = 200;
@@ -75,7 +87,9 @@ function put(next: string): void {
   guards.value = editorGuards(next);
   // What is put in must not come back as typed: an empty text stands for null as well.
   putting = true;
-  const eol = next.includes('\r\n') ? monaco.value.editor.EndOfLineSequence.CRLF : monaco.value.editor.EndOfLineSequence.LF;
+  const eol = next.includes('\r\n')
+    ? monaco.value.editor.EndOfLineSequence.CRLF
+    : monaco.value.editor.EndOfLineSequence.LF;
   if (next.length > TOLD_AT_ONCE_UNITS) {
     model.setValue(protectLeadingMark(next));
     model.setEOL(eol);
@@ -114,7 +128,9 @@ function create(): void {
   model.onDidChangeContent(() => {
     if (!readOnly && !putting) changed();
   });
-  made.onDidChangeCursorPosition(({ position }) => emit('cursor', { line: position.lineNumber, column: position.column }));
+  made.onDidChangeCursorPosition(({ position }) =>
+    emit('cursor', { line: position.lineNumber, column: position.column }),
+  );
   letTabLeave(made, host.value, (state) => {
     leaving.value = state === 'leaving';
     emit('keyboard', state);

@@ -50,7 +50,7 @@ const PARTS: Readonly<Record<string, string>> = {
   'diffEditor.removedTextBackground': '--danger/26',
   'diffEditor.removedLineBackground': '--danger/14',
   'diffEditor.border': '--line',
-  'focusBorder': '--focus',
+  focusBorder: '--focus',
   'scrollbarSlider.background': '--bg-press',
   'scrollbarSlider.hoverBackground': '--bg-press',
   'scrollbarSlider.activeBackground': '--bg-press',

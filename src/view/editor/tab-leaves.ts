@@ -11,7 +11,11 @@ export type KeyboardState = 'away' | 'typing' | 'leaving';
 const KEEPS_LEAVING: ReadonlySet<string> = new Set(['Escape', 'Tab', 'Shift']);
 
 /** @param host the element around the editor */
-export function letTabLeave(made: editor.IStandaloneCodeEditor, host: HTMLElement, tell: (state: KeyboardState) => void): void {
+export function letTabLeave(
+  made: editor.IStandaloneCodeEditor,
+  host: HTMLElement,
+  tell: (state: KeyboardState) => void,
+): void {
   let pointer = false;
   let leaving = false;
   const setLeaving = (next: boolean): void => {
@@ -20,15 +24,23 @@ export function letTabLeave(made: editor.IStandaloneCodeEditor, host: HTMLElemen
     made.updateOptions({ tabFocusMode: next });
     tell(next ? 'leaving' : 'typing');
   };
-  host.addEventListener('pointerdown', () => {
-    pointer = true;
-    setLeaving(false);
-  }, { capture: true });
-  host.addEventListener('keydown', ({ key }) => {
-    pointer = false;
-    if (key === 'Escape') setLeaving(true);
-    else if (!KEEPS_LEAVING.has(key)) setLeaving(false);
-  }, { capture: true });
+  host.addEventListener(
+    'pointerdown',
+    () => {
+      pointer = true;
+      setLeaving(false);
+    },
+    { capture: true },
+  );
+  host.addEventListener(
+    'keydown',
+    ({ key }) => {
+      pointer = false;
+      if (key === 'Escape') setLeaving(true);
+      else if (!KEEPS_LEAVING.has(key)) setLeaving(false);
+    },
+    { capture: true },
+  );
   made.onDidFocusEditorText(() => {
     if (!pointer) tell('typing');
   });

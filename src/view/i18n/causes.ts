@@ -50,7 +50,11 @@ function translate(clause: string, table: Causes, depth = 0): string | null {
     if (match === null) continue;
     return text.replace(/\{(\w+)\}/g, (_, name: string) => {
       const value = match[names.indexOf(name) + 1] ?? '';
-      if (name === LIST) return value.split(', ').map((each) => within(each) ?? each).join('，');
+      if (name === LIST)
+        return value
+          .split(', ')
+          .map((each) => within(each) ?? each)
+          .join('，');
       return (CLAUSES.has(name) ? within(value) : null) ?? value;
     });
   }

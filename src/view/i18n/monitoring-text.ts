@@ -19,11 +19,15 @@ export function shortName(server: string, all: readonly string[]): string {
 /** @param servers all of the ensemble */
 export function wordFinding(finding: Parameters<typeof paramsOf>[0], servers: readonly string[]): FindingText {
   const params = paramsOf(finding, (server) => shortName(server, servers));
-  const part = (name: keyof FindingText): string => any(`monitoring.findings.${finding.code}.${name}`, params) ?? finding.code;
+  const part = (name: keyof FindingText): string =>
+    any(`monitoring.findings.${finding.code}.${name}`, params) ?? finding.code;
   return { title: part('title'), why: part('why'), next: part('next') };
 }
 
 /** What is wrong with a line of rules. */
 export function wordProblem({ line, expected }: RulesProblem): string {
-  return t('monitoring.rules.line', { line, what: typeof expected === 'string' ? t(`monitoring.problems.${expected}`) : t(`search.expected.${expected.filter}`) });
+  return t('monitoring.rules.line', {
+    line,
+    what: typeof expected === 'string' ? t(`monitoring.problems.${expected}`) : t(`search.expected.${expected.filter}`),
+  });
 }

@@ -43,10 +43,21 @@ const numbers = computed(() => ({
 }));
 /** Apart, since the first of them loads the time zones, for which the start need not wait. */
 const times = computed(() => ({
-  time: new Intl.DateTimeFormat(language.value, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' }),
+  time: new Intl.DateTimeFormat(language.value, {
+    hour: '2-digit',
+    minute: '2-digit',
+    second: '2-digit',
+    hourCycle: 'h23',
+  }),
   dateTime: new Intl.DateTimeFormat(language.value, { dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' }),
   minute: new Intl.DateTimeFormat(language.value, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }),
-  dayMinute: new Intl.DateTimeFormat(language.value, { month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }),
+  dayMinute: new Intl.DateTimeFormat(language.value, {
+    month: 'short',
+    day: 'numeric',
+    hour: '2-digit',
+    minute: '2-digit',
+    hourCycle: 'h23',
+  }),
   day: new Intl.DateTimeFormat(language.value, { dateStyle: 'medium' }),
   relative: new Intl.RelativeTimeFormat(language.value, { numeric: 'auto' }),
 }));
@@ -116,4 +127,6 @@ export function useFormat(): Format {
 }
 
 /** The language's own collation is too slow for many rows: sort those by code unit, and short lists with this. */
-export const collator: ComputedRef<Intl.Collator> = computed(() => new Intl.Collator(language.value, { numeric: true }));
+export const collator: ComputedRef<Intl.Collator> = computed(
+  () => new Intl.Collator(language.value, { numeric: true }),
+);

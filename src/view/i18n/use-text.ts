@@ -24,11 +24,17 @@ const language = computed<Language>(() => global.locale.value);
 
 /** What a message calls a path is shown as paths are; other text of others is kept from turning the words around it. */
 const safe = (params: TextParams): TextParams =>
-  Object.fromEntries(Object.entries(params).map(([name, value]) => [name, typeof value === 'number' ? value : name === 'path' ? visible(value) : harmless(value)]));
+  Object.fromEntries(
+    Object.entries(params).map(([name, value]) => [
+      name,
+      typeof value === 'number' ? value : name === 'path' ? visible(value) : harmless(value),
+    ]),
+  );
 
 const text: Text = {
   t: (key, params) => (params === undefined ? global.t(key) : global.t(key, safe(params))),
-  count: (key, n, params = {}) => global.t(key, { ...safe(params), n: new Intl.NumberFormat(language.value).format(n) }, n),
+  count: (key, n, params = {}) =>
+    global.t(key, { ...safe(params), n: new Intl.NumberFormat(language.value).format(n) }, n),
   any: (key, params = {}) => (global.te(key, 'en') ? global.t(key, safe(params)) : undefined),
   cause: (clause) => causeIn(language.value, harmless(clause)),
   language,

@@ -16,7 +16,12 @@ const activity = useActivityStore();
 const transfers = useTransfersStore();
 
 const tabs = computed(() => [
-  { value: 'jobs' as const, label: t('transfer.tabs.jobs'), icon: ListChecks, note: transfers.running > 0 ? String(transfers.running) : undefined },
+  {
+    value: 'jobs' as const,
+    label: t('transfer.tabs.jobs'),
+    icon: ListChecks,
+    note: transfers.running > 0 ? String(transfers.running) : undefined,
+  },
   { value: 'history' as const, label: t('transfer.tabs.history'), icon: History },
 ]);
 const chosen = computed(() => transfers.list.find(({ jobId }) => jobId === activity.jobId));

@@ -44,11 +44,28 @@ const labSection = useTemplateRef<InstanceType<typeof LocalEnsembleSection>>('la
 /** From the page with nothing on it, whose place the list of servers takes. */
 const asksOptions = ref<boolean>(false);
 /** The very first time: one question, asked once. */
-const nothing = computed(() => store.loaded && store.failure === null && saved.value.length === 0 && lab.labs.length === 0 && lab.creating === null && !asksOptions.value);
+const nothing = computed(
+  () =>
+    store.loaded &&
+    store.failure === null &&
+    saved.value.length === 0 &&
+    lab.labs.length === 0 &&
+    lab.creating === null &&
+    !asksOptions.value,
+);
 /** Those that the window begins with count until they are open. */
-const starting = computed(() => lab.labs.find(({ state, profileId }) => state === 'starting' || (app.beginning && profileId === app.info?.startProfileId)));
+const starting = computed(() =>
+  lab.labs.find(
+    ({ state, profileId }) => state === 'starting' || (app.beginning && profileId === app.info?.startProfileId),
+  ),
+);
 const groups = computed(() =>
-  groupProfiles(saved.value, search.value, { recent: t('start.recent'), ungrouped: t('start.ungrouped') }, collator.value),
+  groupProfiles(
+    saved.value,
+    search.value,
+    { recent: t('start.recent'), ungrouped: t('start.ungrouped') },
+    collator.value,
+  ),
 );
 
 async function open(profile: Profile): Promise<void> {
@@ -67,7 +84,11 @@ async function open(profile: Profile): Promise<void> {
 function duplicate(profile: Profile): void {
   const draft = draftOf(profile);
   const auth = draft.auth.map((entry) => ({ ...entry, id: null }));
-  dialogs.open({ kind: 'connection', draft: { ...draft, id: null, name: t('start.copyOf', { name: draft.name }), auth }, savedAuth: [] });
+  dialogs.open({
+    kind: 'connection',
+    draft: { ...draft, id: null, name: t('start.copyOf', { name: draft.name }), auth },
+    savedAuth: [],
+  });
 }
 
 function create(): void {
@@ -94,8 +115,16 @@ async function copy(profile: Profile): Promise<void> {
   await copyText(profile.connectString);
 }
 
-useCommand('startLocalEnsemble', () => void startLocal(3), () => lab.creating === null);
-useCommand('startLocalServer', () => void startLocal(1), () => lab.creating === null);
+useCommand(
+  'startLocalEnsemble',
+  () => void startLocal(3),
+  () => lab.creating === null,
+);
+useCommand(
+  'startLocalServer',
+  () => void startLocal(1),
+  () => lab.creating === null,
+);
 </script>
 
 <template>
@@ -104,7 +133,9 @@ useCommand('startLocalServer', () => void startLocal(1), () => lab.creating === 
       <header>
         <div class="title">
           <h1>{{ t('common.appName') }}</h1>
-          <p>{{ t('start.tagline') }}<span v-if="app.info" class="version">{{ app.info.version }}</span></p>
+          <p>
+            {{ t('start.tagline') }}<span v-if="app.info" class="version">{{ app.info.version }}</span>
+          </p>
         </div>
         <Button v-if="!nothing" :icon="FolderOpen" @click="openFile">{{ t('file.open') }}</Button>
         <Button v-if="!nothing" variant="primary" :icon="Plus" @click="create">{{ t('start.newConnection') }}</Button>
@@ -116,7 +147,13 @@ useCommand('startLocalServer', () => void startLocal(1), () => lab.creating === 
           </ErrorNote>
           <Waiting v-else-if="!store.loaded || (app.beginning && saved.length === 0 && !starting)" />
           <StartingSteps v-else-if="saved.length === 0 && starting" class="first" :lab="starting" />
-          <EmptyState v-else-if="saved.length === 0" class="first" drawing="empty" :title="t('start.emptyTitle')" :text="t(lab.labs.length === 0 ? 'start.emptyText' : 'start.emptyTextLocal')">
+          <EmptyState
+            v-else-if="saved.length === 0"
+            class="first"
+            drawing="empty"
+            :title="t('start.emptyTitle')"
+            :text="t(lab.labs.length === 0 ? 'start.emptyText' : 'start.emptyTextLocal')"
+          >
             <template v-if="nothing">
               <Button variant="primary" :icon="Waypoints" @click="startLocal(3)">{{ t('lab.startEnsemble') }}</Button>
               <Button :icon="Play" @click="startLocal(1)">{{ t('lab.startServer') }}</Button>
@@ -141,8 +178,17 @@ useCommand('startLocalServer', () => void startLocal(1), () => lab.creating === 
             />
           </template>
           <p v-if="store.loaded && !starting" class="sharing" :class="{ alone: saved.length === 0 }">
-            <button type="button" class="link" @click="dialogs.open({ kind: 'importConnections' })">{{ t('command.importConnections') }}</button>
-            <button v-if="saved.length > 0" type="button" class="link" @click="dialogs.open({ kind: 'exportConnections' })">{{ t('command.exportConnections') }}</button>
+            <button type="button" class="link" @click="dialogs.open({ kind: 'importConnections' })">
+              {{ t('command.importConnections') }}
+            </button>
+            <button
+              v-if="saved.length > 0"
+              type="button"
+              class="link"
+              @click="dialogs.open({ kind: 'exportConnections' })"
+            >
+              {{ t('command.exportConnections') }}
+            </button>
           </p>
         </section>
         <aside v-if="!app.beginning">

@@ -71,15 +71,26 @@ useCommand('editConnection', edit, isLive);
 useCommand('togglePanel', togglePanel, isLive);
 for (const { name, command, place, when, keys } of viewsOf(undefined)) {
   const show = place === 'panel' ? workbench.showPanel : workbench.openView;
-  useCommand(command, () => show(connectionId, name), () => connection.value !== undefined && (when?.(connection.value) ?? true), keys);
+  useCommand(
+    command,
+    () => show(connectionId, name),
+    () => connection.value !== undefined && (when?.(connection.value) ?? true),
+    keys,
+  );
 }
 useCommand('refresh', () => void tree.of(connectionId).refreshAll());
 </script>
 
 <template>
   <div v-if="connection && desk" class="workbench" :class="connection.environment">
-    <div v-if="connection.environment === 'production'" class="band" role="note"><span class="sr-only">{{ t('workbench.productionBand', { name: connection.name }) }}</span></div>
-    <FileBanner v-if="connection.source && !connection.source.dataDir" :connection-id="connectionId" :source="connection.source" />
+    <div v-if="connection.environment === 'production'" class="band" role="note">
+      <span class="sr-only">{{ t('workbench.productionBand', { name: connection.name }) }}</span>
+    </div>
+    <FileBanner
+      v-if="connection.source && !connection.source.dataDir"
+      :connection-id="connectionId"
+      :source="connection.source"
+    />
     <SessionBanner v-else-if="!connection.source && !unreached" :connection="connection" @edit="edit" />
     <ProductionBanner
       v-if="connection.productionAlias && !connection.readOnly"
@@ -88,7 +99,14 @@ useCommand('refresh', () => void tree.of(connectionId).refreshAll());
     <PathBar :connection-id="connectionId" />
     <TimeLine v-if="connection.source?.dataDir" :connection-id="connectionId" :source="connection.source" />
     <div class="panes">
-      <Splitter v-model="desk.treePx" direction="horizontal" unit="px" :label="t('common.resize')" :min="TREE_PX.min" :max="TREE_PX.max">
+      <Splitter
+        v-model="desk.treePx"
+        direction="horizontal"
+        unit="px"
+        :label="t('common.resize')"
+        :min="TREE_PX.min"
+        :max="TREE_PX.max"
+      >
         <template #first>
           <div class="side">
             <ViewList :connection="connection" />
@@ -98,7 +116,16 @@ useCommand('refresh', () => void tree.of(connectionId).refreshAll());
         </template>
         <template #second>
           <NodeArea v-if="connection.source" :connection-id="connectionId" />
-          <Splitter v-else v-model="desk.panelShare" direction="vertical" of="second" :label="t('common.resize')" :min="12" :max="80" :single="!desk.panelOpen">
+          <Splitter
+            v-else
+            v-model="desk.panelShare"
+            direction="vertical"
+            of="second"
+            :label="t('common.resize')"
+            :min="12"
+            :max="80"
+            :single="!desk.panelOpen"
+          >
             <template #first>
               <UnreachedView v-if="unreached" :connection="connection" @edit="edit" />
               <NodeArea v-else :connection-id="connectionId" />

@@ -5,7 +5,10 @@ import { backend } from './backend.ts';
 
 /** They keep no state. */
 export const accessLookups = {
-  kerberosIdentity: (access: KerberosAccess, signal: AbortSignal) => backend().call('access.kerberosIdentity', access, { signal }),
-  kubeContexts: (access: KubernetesAccess, signal: AbortSignal) => backend().call('access.kubeContexts', access, { signal }),
-  kubeServers: (access: KubernetesAccess, signal: AbortSignal) => backend().call('access.kubeServers', access, { signal }),
+  kerberosIdentity: (access: KerberosAccess, signal: AbortSignal) =>
+    backend().call('access.kerberosIdentity', access, { signal }),
+  kubeContexts: (access: KubernetesAccess, signal: AbortSignal) =>
+    backend().call('access.kubeContexts', access, { signal }),
+  kubeServers: (access: KubernetesAccess, signal: AbortSignal) =>
+    backend().call('access.kubeServers', access, { signal }),
 };

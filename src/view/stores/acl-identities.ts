@@ -19,7 +19,9 @@ export function useSessionIdentities(
     async (value) => {
       if (value === null) return;
       // The call fails only if the connection is closed or the app is unreachable, which the window already shows.
-      identities.value = await backend().call('acl.identities', { connectionId }).catch(() => identities.value);
+      identities.value = await backend()
+        .call('acl.identities', { connectionId })
+        .catch(() => identities.value);
     },
     { immediate: true },
   );

@@ -5,22 +5,48 @@ import { equalIds, type Acl, type Id } from '../../model/acl.ts';
 export const SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as const;
 
 /** Why a server would refuse an entry (PrepRequestProcessor.fixupACL), or who will be locked out by it. */
-export type EntryProblem = 'scheme' | 'worldId' | 'digestId' | 'digestMasked' | 'digestPassword' | 'ipId' | 'emptyId' | 'noPerms' | 'double' | 'authUnknown';
+export type EntryProblem =
+  | 'scheme'
+  | 'worldId'
+  | 'digestId'
+  | 'digestMasked'
+  | 'digestPassword'
+  | 'ipId'
+  | 'emptyId'
+  | 'noPerms'
+  | 'double'
+  | 'authUnknown';
 
 /** Problems with which saving makes no sense; the others are warnings. */
-const BLOCKING: ReadonlySet<EntryProblem> = new Set(['scheme', 'worldId', 'digestId', 'digestMasked', 'digestPassword', 'ipId', 'emptyId', 'authUnknown']);
+const BLOCKING: ReadonlySet<EntryProblem> = new Set([
+  'scheme',
+  'worldId',
+  'digestId',
+  'digestMasked',
+  'digestPassword',
+  'ipId',
+  'emptyId',
+  'authUnknown',
+]);
 
 /**
  * Whether a list cannot be saved.
  *
  * @param stood what the node has now: a password that somebody wrote into it is no reason to keep the rest from being changed
  */
-export function isBlocked(acl: readonly Acl[], identities: readonly string[] | null, stood: readonly Acl[] = []): boolean {
-  return acl.length === 0 || acl.some(({ id }, index) => {
-    const problem = entryProblem(acl, index, identities);
-    if (problem === 'digestPassword' && stood.some((other) => equalIds(other.id, id))) return false;
-    return problem !== null && BLOCKING.has(problem);
-  });
+export function isBlocked(
+  acl: readonly Acl[],
+  identities: readonly string[] | null,
+  stood: readonly Acl[] = [],
+): boolean {
+  return (
+    acl.length === 0 ||
+    acl.some(({ id }, index) => {
+      const problem = entryProblem(acl, index, identities);
+      if (problem === 'digestPassword' && stood.some((other) => equalIds(other.id, id))) return false;
+      return problem !== null && BLOCKING.has(problem);
+    })
+  );
 }
 
 /** Base64 of what the digests of DigestAuthenticationProvider.digestAlg give: 16 (MD5) to 64 bytes (SHA-512). */
@@ -39,7 +65,11 @@ export function passwordIn({ scheme, id }: Id): { readonly user: string; readonl
  *
  * @param identities the session's, as `scheme:id`; null when they are not known
  */
-export function entryProblem(acl: readonly Acl[], index: number, identities: readonly string[] | null): EntryProblem | null {
+export function entryProblem(
+  acl: readonly Acl[],
+  index: number,
+  identities: readonly string[] | null,
+): EntryProblem | null {
   const { perms, id } = acl[index] as Acl;
   const problem = idProblem(id, identities);
   if (problem !== null) return problem;

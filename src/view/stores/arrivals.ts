@@ -28,7 +28,8 @@ export const useArrivalsStore = defineStore('arrivals', () => {
   }
 
   /** Files that a person dropped on the page. */
-  const addFiles = (files: Iterable<File>): void => add(...pathsOfDropped(files).map((file) => ({ kind: 'file' as const, file })));
+  const addFiles = (files: Iterable<File>): void =>
+    add(...pathsOfDropped(files).map((file) => ({ kind: 'file' as const, file })));
 
   return { waiting, start, addFiles, pathsOf: pathsOfDropped, drop };
 });

@@ -80,19 +80,28 @@ function useFiltered(listed: Readonly<Ref<Names | null>>, filter: Readonly<Ref<s
 }
 
 /** Has children listed again that came or went: once for many changes, and not while nobody looks. */
-function useChanges(connectionId: string, path: string, onScreen: Readonly<Ref<boolean>>, relist: () => void, reread: (name: string) => void): void {
+function useChanges(
+  connectionId: string,
+  path: string,
+  onScreen: Readonly<Ref<boolean>>,
+  relist: () => void,
+  reread: (name: string) => void,
+): void {
   let stale = false;
   let relistedAtMs = -Infinity;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const soon = (): void => {
     if (!stale || !onScreen.value || timer !== undefined) return;
-    timer = setTimeout(() => {
-      timer = undefined;
-      if (!onScreen.value) return;
-      stale = false;
-      relistedAtMs = performance.now();
-      relist();
-    }, Math.max(GATHER_MS, relistedAtMs + RELIST_AFTER_MS - performance.now()));
+    timer = setTimeout(
+      () => {
+        timer = undefined;
+        if (!onScreen.value) return;
+        stale = false;
+        relistedAtMs = performance.now();
+        relist();
+      },
+      Math.max(GATHER_MS, relistedAtMs + RELIST_AFTER_MS - performance.now()),
+    );
   };
   const stop = backend().on('tree.stale', (change) => {
     if (change.connectionId !== connectionId) return;
@@ -131,7 +140,10 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
     for (let at = 0; at < fresh.length; at += AT_ONCE) {
       const some = fresh.slice(at, at + AT_ONCE);
       try {
-        const found = await backend().call('node.briefs', { connectionId, paths: some.map((name) => joinPath(path, name)) });
+        const found = await backend().call('node.briefs', {
+          connectionId,
+          paths: some.map((name) => joinPath(path, name)),
+        });
         briefs.value = new Map([...briefs.value, ...some.map((name, index) => [name, found[index] as Brief] as const)]);
       } catch (thrown) {
         for (const name of some) asked.delete(name);
@@ -145,7 +157,12 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
   async function read(all: boolean, anew: boolean): Promise<void> {
     try {
       const wideAbove = all ? null : app.settings.wideNodeChildren;
-      const found = await backend().call('tree.children', { connectionId, path, wideAbove, watch: app.settings.liveRefresh });
+      const found = await backend().call('tree.children', {
+        connectionId,
+        path,
+        wideAbove,
+        watch: app.settings.liveRefresh,
+      });
       count.value = found.count;
       isWide.value = found.kind === 'wide';
       if (found.count > SORTED_MAX && order.value.by !== 'name') order.value = { by: 'name', descending: false };

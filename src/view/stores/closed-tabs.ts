@@ -9,7 +9,11 @@ export function onTabClosed(listener: (connectionId: string, path: string) => vo
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
   watch(
-    () => connections.list.map(({ connectionId }) => ({ connectionId, paths: workbench.tabsOf(connectionId).map(({ path }) => path) })),
+    () =>
+      connections.list.map(({ connectionId }) => ({
+        connectionId,
+        paths: workbench.tabsOf(connectionId).map(({ path }) => path),
+      })),
     (now, before) => {
       for (const { connectionId, paths } of before) {
         const left = now.find((desk) => desk.connectionId === connectionId)?.paths;

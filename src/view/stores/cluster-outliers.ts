@@ -25,11 +25,26 @@ export function outliersOf(server: ServerStatus, all: readonly ServerStatus[]): 
   if ((server.lag ?? 0) >= LAG_MIN) found.add('lag');
   // A follower that serves has all of its leader's history; until the first transaction of a new epoch its own zxid is of the one before.
   const epochBegins = leader?.counter === 0;
-  if (leader?.epoch != null && server.epoch !== null && server.epoch !== leader.epoch && !epochBegins) found.add('epoch');
+  if (leader?.epoch != null && server.epoch !== null && server.epoch !== leader.epoch && !epochBegins)
+    found.add('epoch');
   if ((server.outstanding ?? 0) >= OUTSTANDING_MIN) found.add('outstanding');
   // Whoever did little lately is known by its whole life, and is itself not called slow for that.
-  if (standsOut(server.recentLatencyMs, up.map(({ recentLatencyMs, latencyMs }) => recentLatencyMs ?? latencyMs?.avg), LATENCY_MS_MIN)) found.add('latency');
-  if (standsOut(server.roundTripMs, up.map(({ roundTripMs }) => roundTripMs), ROUND_TRIP_MS_MIN)) found.add('roundTrip');
+  if (
+    standsOut(
+      server.recentLatencyMs,
+      up.map(({ recentLatencyMs, latencyMs }) => recentLatencyMs ?? latencyMs?.avg),
+      LATENCY_MS_MIN,
+    )
+  )
+    found.add('latency');
+  if (
+    standsOut(
+      server.roundTripMs,
+      up.map(({ roundTripMs }) => roundTripMs),
+      ROUND_TRIP_MS_MIN,
+    )
+  )
+    found.add('roundTrip');
   if (differsInVersion(server, up)) found.add('version');
   if (leader?.nodeCount != null && server.nodeCount !== null) {
     const allowed = Math.max(NODES_MIN, leader.nodeCount * NODES_SHARE);

@@ -31,7 +31,10 @@ const NOTHING: ClusterView = { status: null, cameMs: 0, busy: false, failure: nu
  *
  * @returns to be called when somebody begins or ends to look
  */
-function createAsking(isLookedAt: (connectionId: string) => boolean, failed: (connectionId: string, thrown: unknown) => void): () => void {
+function createAsking(
+  isLookedAt: (connectionId: string) => boolean,
+  failed: (connectionId: string, thrown: unknown) => void,
+): () => void {
   const connections = useConnectionsStore();
   /** What the host was told last, by connection. */
   const asked = new Map<string, 'often' | 'seldom'>();
@@ -59,7 +62,9 @@ function createAsking(isLookedAt: (connectionId: string) => boolean, failed: (co
     keepAsking();
   });
   connections.onClosed((connectionId) => asked.delete(connectionId));
-  watch([() => connections.list.map(({ connectionId }) => connectionId).join(), windowShown], keepAsking, { immediate: true });
+  watch([() => connections.list.map(({ connectionId }) => connectionId).join(), windowShown], keepAsking, {
+    immediate: true,
+  });
   return keepAsking;
 }
 
@@ -81,7 +86,10 @@ export const useClusterStore = defineStore('cluster', () => {
     byConnection.value = next;
   });
 
-  const keepAsking = createAsking((connectionId) => viewers.has(connectionId), (connectionId, thrown) => put(connectionId, { failure: failureOf(thrown) }));
+  const keepAsking = createAsking(
+    (connectionId) => viewers.has(connectionId),
+    (connectionId, thrown) => put(connectionId, { failure: failureOf(thrown) }),
+  );
 
   /** Asks every server once, and then often until `leave`. */
   function look(connectionId: string): void {
@@ -106,14 +114,20 @@ export const useClusterStore = defineStore('cluster', () => {
     if (of(connectionId).busy) return;
     put(connectionId, { busy: true });
     try {
-      put(connectionId, { status: await backend().call('cluster.status', { connectionId }), cameMs: Date.now(), busy: false, failure: null });
+      put(connectionId, {
+        status: await backend().call('cluster.status', { connectionId }),
+        cameMs: Date.now(),
+        busy: false,
+        failure: null,
+      });
     } catch (thrown) {
       put(connectionId, { busy: false, failure: isCancelled(thrown) ? null : failureOf(thrown) });
     }
   }
 
   /** Where the members are whose names are not known here, as far as the servers tell. @throws ApiError */
-  const places = (connectionId: string): Promise<readonly KnownAddress[]> => backend().call('cluster.places', { connectionId });
+  const places = (connectionId: string): Promise<readonly KnownAddress[]> =>
+    backend().call('cluster.places', { connectionId });
 
   return { byConnection, of, look, leave, refresh, places };
 });

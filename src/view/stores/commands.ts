@@ -46,7 +46,8 @@ export const useCommandsStore = defineStore('commands', () => {
   const available = computed(() => [...handlers.value.keys()].filter((id) => handlerOf(id) !== undefined));
 
   const keysBeside = (id: CommandId): readonly string[] => handlers.value.get(id)?.at(-1)?.keys ?? [];
-  const handlerWith = (keys: string): CommandId | null => [...handlers.value.keys()].find((id) => keysBeside(id).includes(keys)) ?? null;
+  const handlerWith = (keys: string): CommandId | null =>
+    [...handlers.value.keys()].find((id) => keysBeside(id).includes(keys)) ?? null;
 
   /** Runs what a key press asks for. @returns whether there was something to run */
   function press(event: KeyPress, scopes: readonly KeyScope[]): boolean {

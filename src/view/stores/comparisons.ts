@@ -1,13 +1,23 @@
 /** The runs that the view of comparisons shows. They end with the component that asked. */
 
 import { onScopeDispose, shallowReactive, watch } from 'vue';
-import { PROTOCOL_NAMES, type HolderFate, type LockRace, type ProtocolFault, type ProtocolName, type ProtocolRun } from '../../contract/comparisons.ts';
+import {
+  PROTOCOL_NAMES,
+  type HolderFate,
+  type LockRace,
+  type ProtocolFault,
+  type ProtocolName,
+  type ProtocolRun,
+} from '../../contract/comparisons.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { randomId } from '../base/random-id.ts';
 import { backend, failureOf } from './backend.ts';
 
 export function useProtocolRuns(fault: () => ProtocolFault) {
-  const state = shallowReactive<{ runs: Partial<Record<ProtocolName, ProtocolRun>>; failure: Failure | null }>({ runs: {}, failure: null });
+  const state = shallowReactive<{ runs: Partial<Record<ProtocolName, ProtocolRun>>; failure: Failure | null }>({
+    runs: {},
+    failure: null,
+  });
 
   /** Answers come in the order of the calls. @param moment null: the worst */
   async function run(protocol: ProtocolName, moment: number | null): Promise<void> {
@@ -24,7 +34,11 @@ export function useProtocolRuns(fault: () => ProtocolFault) {
 }
 
 export function useLockRace(connectionId: string) {
-  const state = shallowReactive<{ race: LockRace | null; running: AbortController | null; failure: Failure | null }>({ race: null, running: null, failure: null });
+  const state = shallowReactive<{ race: LockRace | null; running: AbortController | null; failure: Failure | null }>({
+    race: null,
+    running: null,
+    failure: null,
+  });
 
   function reset(): void {
     state.running?.abort();
@@ -33,13 +47,17 @@ export function useLockRace(connectionId: string) {
 
   async function run(fate: HolderFate): Promise<void> {
     reset();
-    const running = state.running = new AbortController();
+    const running = (state.running = new AbortController());
     const raceId = randomId();
     const stop = backend().on('comparisons.race', (told) => {
       if (told.raceId === raceId && state.running === running) state.race = told.race;
     });
-    const end = await backend().call('comparisons.locks', { connectionId, raceId, fate }, { signal: running.signal })
-      .then((race) => ({ race }), (thrown: unknown) => ({ race: null, failure: failureOf(thrown) }));
+    const end = await backend()
+      .call('comparisons.locks', { connectionId, raceId, fate }, { signal: running.signal })
+      .then(
+        (race) => ({ race }),
+        (thrown: unknown) => ({ race: null, failure: failureOf(thrown) }),
+      );
     stop();
     if (state.running === running) Object.assign(state, { running: null }, end);
   }

@@ -23,7 +23,9 @@ export const useConfigurationStore = defineStore('configuration', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
   const overview = useOverviewStore();
-  const state = createConfigurations((connectionId, edits) => workbench.setDirty(connectionId, 'configuration', edits.size > 0));
+  const state = createConfigurations((connectionId, edits) =>
+    workbench.setDirty(connectionId, 'configuration', edits.size > 0),
+  );
   const { of, put } = state;
   const { read, stop } = createSettingReading(state);
   const { isWriting, ...writing } = createSettingWriting(state);
@@ -71,7 +73,8 @@ export const useConfigurationStore = defineStore('configuration', () => {
   }
 
   /** Asks all servers who watches a node, which may slow them down. @throws ApiError */
-  const watchersOf = (connectionId: string, path: string): Promise<NodePeople> => backend().call('sessions.who', { connectionId, path, watchers: true });
+  const watchersOf = (connectionId: string, path: string): Promise<NodePeople> =>
+    backend().call('sessions.who', { connectionId, path, watchers: true });
 
   return { of, places, firstPlace, watchersOf, show, read, compare, ...writing };
 });

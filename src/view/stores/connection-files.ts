@@ -7,7 +7,9 @@ import { backend } from './backend.ts';
 
 /** A content, or the name of an installed file. One byte too many is enough to be refused. */
 export async function sourceOf(input: Blob | string): Promise<ImportSource> {
-  return typeof input === 'string' ? { installed: input } : { bytes: new Uint8Array(await input.slice(0, CONNECTION_FILE_BYTES_MAX + 1).arrayBuffer()) };
+  return typeof input === 'string'
+    ? { installed: input }
+    : { bytes: new Uint8Array(await input.slice(0, CONNECTION_FILE_BYTES_MAX + 1).arrayBuffer()) };
 }
 
 /** Where a connection leads, and by which way. */
@@ -16,7 +18,9 @@ export const summaryOf = (draft: ProfileDraft): string => [draft.connectString, 
 /** They keep no state. */
 export const connectionFiles = {
   installed: () => backend().call('connectionFiles.installed', {}),
-  preview: (source: ImportSource, signal: AbortSignal) => backend().call('connectionFiles.preview', { source }, { signal }),
-  import: (source: ImportSource, chosen: number[], passwords: boolean) => backend().call('connectionFiles.import', { source, chosen, passwords }),
+  preview: (source: ImportSource, signal: AbortSignal) =>
+    backend().call('connectionFiles.preview', { source }, { signal }),
+  import: (source: ImportSource, chosen: number[], passwords: boolean) =>
+    backend().call('connectionFiles.import', { source, chosen, passwords }),
   export: (ids: string[]) => backend().call('connectionFiles.export', { ids }),
 };

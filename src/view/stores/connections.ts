@@ -18,14 +18,22 @@ export function healthOf({ state, sessionId }: ConnectionState): Health {
 }
 
 /** What can be done with it besides reading; all of it where nothing is known. */
-export const abilitiesOf = (state: ConnectionState | undefined): SourceAbilities => state?.source?.can ?? ENSEMBLE_ABILITIES;
+export const abilitiesOf = (state: ConnectionState | undefined): SourceAbilities =>
+  state?.source?.can ?? ENSEMBLE_ABILITIES;
 
 /**
  * The sessions that stand, by connection. Another map only when one comes, goes or is another: states are told with
  * every few requests, for their counters, and whoever reads again at each of them reads without end.
  */
-function standingOf(states: readonly ConnectionState[], before: ReadonlyMap<string, bigint> | undefined): ReadonlyMap<string, bigint> {
-  const now = new Map(states.filter((state) => healthOf(state) === 'fine').map(({ connectionId, sessionId }) => [connectionId, sessionId]));
+function standingOf(
+  states: readonly ConnectionState[],
+  before: ReadonlyMap<string, bigint> | undefined,
+): ReadonlyMap<string, bigint> {
+  const now = new Map(
+    states
+      .filter((state) => healthOf(state) === 'fine')
+      .map(({ connectionId, sessionId }) => [connectionId, sessionId]),
+  );
   const isSame = before?.size === now.size && [...now].every(([id, session]) => before.get(id) === session);
   return isSame ? before : now;
 }
@@ -33,14 +41,23 @@ function standingOf(states: readonly ConnectionState[], before: ReadonlyMap<stri
 /** Those that stood once since this page knows them: what was read of them is still there to be looked at. */
 function seenOnce(standing: Readonly<Ref<ReadonlyMap<string, bigint>>>): Readonly<Ref<ReadonlySet<string>>> {
   const seen = shallowRef<ReadonlySet<string>>(new Set());
-  watch(standing, (now) => {
-    if ([...now.keys()].some((id) => !seen.value.has(id))) seen.value = new Set([...seen.value, ...now.keys()]);
-  }, { immediate: true, flush: 'sync' });
+  watch(
+    standing,
+    (now) => {
+      if ([...now.keys()].some((id) => !seen.value.has(id))) seen.value = new Set([...seen.value, ...now.keys()]);
+    },
+    { immediate: true, flush: 'sync' },
+  );
   return seen;
 }
 
 /** Opens an export; `onNodes` hears how many nodes were gone through. @throws ApiError */
-async function readFile(file: string, edited: boolean, onNodes: (nodes: number) => void, signal: AbortSignal): Promise<ConnectionState> {
+async function readFile(
+  file: string,
+  edited: boolean,
+  onNodes: (nodes: number) => void,
+  signal: AbortSignal,
+): Promise<ConnectionState> {
   const stop = backend().on('connections.openingFile', (told) => {
     if (told.file === file) onNodes(told.nodes);
   });
@@ -101,7 +118,8 @@ export const useConnectionsStore = defineStore('connections', () => {
     return byId.value.get(state.connectionId) ?? state;
   }
 
-  const openFile = async (...asked: Parameters<typeof readFile>): Promise<ConnectionState> => take(await readFile(...asked));
+  const openFile = async (...asked: Parameters<typeof readFile>): Promise<ConnectionState> =>
+    take(await readFile(...asked));
   /** @throws ApiError */
   async function close(connectionId: string): Promise<void> {
     await backend().call('connections.close', { connectionId });
@@ -109,12 +127,15 @@ export const useConnectionsStore = defineStore('connections', () => {
   }
 
   /** @throws ApiError */
-  const reopen = async (connectionId: string): Promise<void> => void take(await backend().call('connections.reopen', { connectionId }));
+  const reopen = async (connectionId: string): Promise<void> =>
+    void take(await backend().call('connections.reopen', { connectionId }));
   /** Makes the chroot that is missing, and goes on there. @throws ApiError */
-  const makeChroot = async (connectionId: string): Promise<void> => void take(await backend().call('connections.makeChroot', { connectionId }));
+  const makeChroot = async (connectionId: string): Promise<void> =>
+    void take(await backend().call('connections.makeChroot', { connectionId }));
 
   /** For some minutes, on a read-only connection. @throws ApiError */
-  const allowWrites = async (connectionId: string, allowed: boolean): Promise<void> => void take(await backend().call('connections.allowWrites', { connectionId, allowed }));
+  const allowWrites = async (connectionId: string, allowed: boolean): Promise<void> =>
+    void take(await backend().call('connections.allowWrites', { connectionId, allowed }));
 
   /** Calls `listener` with the id of each connection that is gone; @returns stops */
   function onClosed(listener: (connectionId: string) => void): () => void {
@@ -122,5 +143,19 @@ export const useConnectionsStore = defineStore('connections', () => {
     return () => closedListeners.delete(listener);
   }
 
-  return { byId, list, standing, seen: seenOnce(standing), start, open, openFile, close, reopen, makeChroot, allowWrites, ending, onClosed };
+  return {
+    byId,
+    list,
+    standing,
+    seen: seenOnce(standing),
+    start,
+    open,
+    openFile,
+    close,
+    reopen,
+    makeChroot,
+    allowWrites,
+    ending,
+    onClosed,
+  };
 });

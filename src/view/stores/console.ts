@@ -36,13 +36,20 @@ let lastKey = 0;
 function print(state: ConsoleState, added: readonly ConsoleLine[]): void {
   const lines = [...state.lines, ...added.map((line) => ({ ...line, key: ++lastKey }))];
   let weight = 0;
-  const first = Math.min(lines.length - 1, lines.findLastIndex((line) => (weight += lineWeight(line)) > CONSOLE_LINES_MAX) + 1);
+  const first = Math.min(
+    lines.length - 1,
+    lines.findLastIndex((line) => (weight += lineWeight(line)) > CONSOLE_LINES_MAX) + 1,
+  );
   Object.assign(state, { lines: lines.slice(first), dropped: state.dropped + Math.max(0, first) });
 }
 
-function hear(state: ConsoleState, { cleared, dropped, lines, progress, question }: EventPayload<'console.output'>): void {
+function hear(
+  state: ConsoleState,
+  { cleared, dropped, lines, progress, question }: EventPayload<'console.output'>,
+): void {
   // What stays on screen has no hole in it.
-  if (cleared || dropped > 0) Object.assign(state, { lines: [], dropped: dropped + (cleared ? 0 : state.dropped + state.lines.length) });
+  if (cleared || dropped > 0)
+    Object.assign(state, { lines: [], dropped: dropped + (cleared ? 0 : state.dropped + state.lines.length) });
   if (lines.length > 0) print(state, lines);
   Object.assign(state, { progress, question });
 }
@@ -69,12 +76,24 @@ export const useConsoleStore = defineStore('console', () => {
     const present = consoles.get(connectionId);
     if (present !== undefined) return present;
     const state = shallowReactive<ConsoleState>({
-      consoleId: randomId(), lines: [], dropped: 0, directory: '/', draft: '', typed: [], running: null, progress: null, question: null, failure: null,
+      consoleId: randomId(),
+      lines: [],
+      dropped: 0,
+      directory: '/',
+      draft: '',
+      typed: [],
+      running: null,
+      progress: null,
+      question: null,
+      failure: null,
     });
     consoles.set(connectionId, state);
-    backend().call('console.history', idsOf(connectionId)).then(
-      (typed) => Object.assign(state, { typed: [...typed, ...state.typed] }), (thrown: unknown) => Object.assign(state, { failure: failureOf(thrown) }),
-    );
+    backend()
+      .call('console.history', idsOf(connectionId))
+      .then(
+        (typed) => Object.assign(state, { typed: [...typed, ...state.typed] }),
+        (thrown: unknown) => Object.assign(state, { failure: failureOf(thrown) }),
+      );
     return state;
   }
 
@@ -84,9 +103,18 @@ export const useConsoleStore = defineStore('console', () => {
     const state = of(connectionId);
     const running = new AbortController();
     Object.assign(state, { running, failure: null, typed: [...state.typed.filter((each) => each !== text), text] });
-    print(state, [{ kind: 'typed', parts: [{ text: `${visible(state.directory)}> ` }, { text: harmless(withoutPassword(text)) }] }]);
+    print(state, [
+      { kind: 'typed', parts: [{ text: `${visible(state.directory)}> ` }, { text: harmless(withoutPassword(text)) }] },
+    ]);
     try {
-      Object.assign(state, await backend().call('console.run', { ...idsOf(connectionId), text, language: useText().language.value }, { signal: running.signal }));
+      Object.assign(
+        state,
+        await backend().call(
+          'console.run',
+          { ...idsOf(connectionId), text, language: useText().language.value },
+          { signal: running.signal },
+        ),
+      );
     } catch (thrown) {
       if (!isCancelled(thrown)) state.failure = failureOf(thrown);
     } finally {
@@ -101,11 +129,17 @@ export const useConsoleStore = defineStore('console', () => {
     if (question === null && (running !== null || draft.trim() === '')) return;
     state.draft = '';
     // When the answer cannot be sent, the command fails too, and says why.
-    void (question === null ? run(connectionId, draft) : backend().call('console.answer', { ...idsOf(connectionId), answer: draft }).catch(() => undefined));
+    void (question === null
+      ? run(connectionId, draft)
+      : backend()
+          .call('console.answer', { ...idsOf(connectionId), answer: draft })
+          .catch(() => undefined));
   }
 
   const complete = (connectionId: string, text: string): Promise<ConsoleOffers> =>
-    backend().call('console.complete', { ...idsOf(connectionId), text }).catch(() => ({ start: text.length, words: [] }));
+    backend()
+      .call('console.complete', { ...idsOf(connectionId), text })
+      .catch(() => ({ start: text.length, words: [] }));
 
   return { of, run, enter, complete };
 });

@@ -62,7 +62,11 @@ export const useCoordinationStore = defineStore('coordination', () => {
   async function refresh(connectionId: string): Promise<void> {
     if (connections.byId.get(connectionId)?.state !== 'connected' || of(connectionId).searched !== null) return;
     try {
-      const report = await backend().call('coordination.find', { connectionId, path: null, also: of(connectionId).also });
+      const report = await backend().call('coordination.find', {
+        connectionId,
+        path: null,
+        also: of(connectionId).also,
+      });
       if (of(connectionId).searched === null) put(connectionId, { report, failure: null });
     } catch (thrown) {
       if (!isCancelled(thrown)) put(connectionId, { failure: failureOf(thrown) });
@@ -86,7 +90,11 @@ export const useCoordinationStore = defineStore('coordination', () => {
     searches.set(connectionId, own);
     put(connectionId, { search: { path, nodes: 0, found: 0 }, failure: null });
     try {
-      const report = await backend().call('coordination.search', { connectionId, path, searchId: own.searchId, nodesPerSecondMax }, { signal: own.abort.signal });
+      const report = await backend().call(
+        'coordination.search',
+        { connectionId, path, searchId: own.searchId, nodesPerSecondMax },
+        { signal: own.abort.signal },
+      );
       put(connectionId, afterSearch(of(connectionId), path, report));
       await refresh(connectionId);
     } catch (thrown) {
@@ -110,19 +118,25 @@ export const useCoordinationStore = defineStore('coordination', () => {
 
 /** What may be said where nothing was found: only a search can tell that there is none. */
 export const whyNone = ({ search, searched }: CoordinationFacts): 'reading' | 'none' | 'noneUsual' =>
-  (search !== null ? 'reading' : searched !== null ? 'none' : 'noneUsual');
+  search !== null ? 'reading' : searched !== null ? 'none' : 'noneUsual';
 
 function afterSearch(before: CoordinationFacts, path: string, report: CoordinationReport): Partial<CoordinationFacts> {
   const also = [...new Set([...before.also, ...report.found.map((one) => one.path)])];
-  return report.found.length === 0 || also.length > ALSO_MAX ? { report, searched: path } : { report, searched: null, also };
+  return report.found.length === 0 || also.length > ALSO_MAX
+    ? { report, searched: path }
+    : { report, searched: null, also };
 }
 
 /** A lock has changed hands: its row says so as soon as its queue does, or somebody breaks it a second time. */
 function showInTable(connectionId: string, now: Coordination): void {
   const store = useCoordinationStore();
   const { report } = store.of(connectionId);
-  if (report !== null) store.put(connectionId, { report: { ...report, found: report.found.map((one) => (one.path === now.path ? now : one)) } });
-  if (report?.findings.some(({ paths }) => paths.some((path) => isWithin(path, now.path))) === true) void store.refresh(connectionId);
+  if (report !== null)
+    store.put(connectionId, {
+      report: { ...report, found: report.found.map((one) => (one.path === now.path ? now : one)) },
+    });
+  if (report?.findings.some(({ paths }) => paths.some((path) => isWithin(path, now.path))) === true)
+    void store.refresh(connectionId);
 }
 
 interface Rounds {
@@ -133,13 +147,17 @@ interface Rounds {
 }
 
 /** Reads again while somebody looks and the window can be seen. @param restMsOf how long it rests after a reading */
-function createRounds(refresh: (connectionId: string) => Promise<void>, restMsOf: (connectionId: string) => number): Rounds {
+function createRounds(
+  refresh: (connectionId: string) => Promise<void>,
+  restMsOf: (connectionId: string) => number,
+): Rounds {
   const looking = new Map<string, { views: number; timer: ReturnType<typeof setTimeout> | undefined }>();
   async function round(connectionId: string): Promise<void> {
     const own = looking.get(connectionId);
     if (own === undefined) return;
     if (windowShown.value) await refresh(connectionId);
-    if (looking.get(connectionId) === own) own.timer = setTimeout(() => void round(connectionId), restMsOf(connectionId));
+    if (looking.get(connectionId) === own)
+      own.timer = setTimeout(() => void round(connectionId), restMsOf(connectionId));
   }
   const end = (connectionId: string): void => {
     clearTimeout(looking.get(connectionId)?.timer);
@@ -201,9 +219,16 @@ export function useOneLock(connectionId: string, listedOf: () => Coordination): 
   }
   const stop = backend().on('tree.stale', (change) => {
     // Semaphores and queues have their nodes in folders below or beside their own.
-    if (change.connectionId === connectionId && (isWithin(change.path, path) || change.path === `${path}-__lock__`)) readSoon();
+    if (change.connectionId === connectionId && (isWithin(change.path, path) || change.path === `${path}-__lock__`))
+      readSoon();
   });
-  watch(() => [...listedOf().holders, ...listedOf().waiting].map(({ node, session, address }) => `${node} ${session} ${address}`).join(), readSoon);
+  watch(
+    () =>
+      [...listedOf().holders, ...listedOf().waiting]
+        .map(({ node, session, address }) => `${node} ${session} ${address}`)
+        .join(),
+    readSoon,
+  );
   onScopeDispose(() => {
     stop();
     stale = false;

@@ -40,7 +40,9 @@ export const useCredentialsStore = defineStore('credentials', () => {
 
   /** Those that are saved with the connection. Servers never refuse their passwords, so any of these may be wrong. */
   const digestUsersOf = (connectionId: string): string[] =>
-    (profiles.byId(connections.byId.get(connectionId)?.profileId ?? '')?.auth ?? []).filter(({ scheme }) => scheme === 'digest').map(({ user }) => user);
+    (profiles.byId(connections.byId.get(connectionId)?.profileId ?? '')?.auth ?? [])
+      .filter(({ scheme }) => scheme === 'digest')
+      .map(({ user }) => user);
 
   return { add, keep, digestUsersOf };
 });

@@ -36,15 +36,24 @@ export function useAsked<N extends Question>(name: N, paramsOf: () => Params<N> 
   const asked = shallowReactive({ value: null as Result<N> | null, failure: null as Failure | null, busy: false });
   const question = computed(paramsOf);
   const openedMs = computed(() => connections.byId.get(question.value?.connectionId ?? '')?.source?.dataDir?.openedMs);
-  watch([question, openedMs], async (_now, _before, onCleanup) => {
-    const params = openedMs.value === undefined ? null : question.value;
-    Object.assign(asked, { failure: null, busy: params !== null, ...(params === null && { value: null }) });
-    if (params === null) return;
-    const abort = new AbortController();
-    onCleanup(() => abort.abort());
-    const end = await backend().call(name, params, { signal: abort.signal }).then((value) => ({ value }), (thrown: unknown) => ({ value: null, failure: failureOf(thrown) }));
-    if (!abort.signal.aborted) Object.assign(asked, end, { busy: false });
-  }, { immediate: true });
+  watch(
+    [question, openedMs],
+    async (_now, _before, onCleanup) => {
+      const params = openedMs.value === undefined ? null : question.value;
+      Object.assign(asked, { failure: null, busy: params !== null, ...(params === null && { value: null }) });
+      if (params === null) return;
+      const abort = new AbortController();
+      onCleanup(() => abort.abort());
+      const end = await backend()
+        .call(name, params, { signal: abort.signal })
+        .then(
+          (value) => ({ value }),
+          (thrown: unknown) => ({ value: null, failure: failureOf(thrown) }),
+        );
+      if (!abort.signal.aborted) Object.assign(asked, end, { busy: false });
+    },
+    { immediate: true },
+  );
   return asked;
 }
 
@@ -67,13 +76,19 @@ function sessionBook(connectionId: string): DataDirDesk['session'] {
   const known = shallowReactive(new Map<bigint, PastSession>());
   const asked = new Set<bigint>();
   let turn: Promise<unknown> = Promise.resolve();
-  watch(() => useConnectionsStore().byId.get(connectionId)?.sinceMs, () => {
-    asked.clear();
-    known.clear();
-  });
+  watch(
+    () => useConnectionsStore().byId.get(connectionId)?.sinceMs,
+    () => {
+      asked.clear();
+      known.clear();
+    },
+  );
   return (session) => {
     // Where it fails the id stands alone.
-    if (!asked.has(session)) turn = turn.then(async () => known.set(session, await backend().call('dataDir.session', { connectionId, session }))).catch(() => undefined);
+    if (!asked.has(session))
+      turn = turn
+        .then(async () => known.set(session, await backend().call('dataDir.session', { connectionId, session })))
+        .catch(() => undefined);
     asked.add(session);
     return known.get(session);
   };
@@ -87,7 +102,8 @@ function followMoment(connectionId: string): void {
   void useTreeStore().of(connectionId).refreshAll();
   if (coordination.of(connectionId).report !== null) coordination.leaveSearch(connectionId);
   if (configuration.of(connectionId).here !== null) void configuration.read(connectionId, 'here');
-  for (const product of lenses.of(connectionId).products) if (lenses.readingOf(connectionId, product).report) void lenses.read(connectionId, product);
+  for (const product of lenses.of(connectionId).products)
+    if (lenses.readingOf(connectionId, product).report) void lenses.read(connectionId, product);
   void lenses.find(connectionId);
   const { search, space } = useSearchStore().of(connectionId);
   for (const { walk } of [search, space]) walk.reset();
@@ -98,22 +114,34 @@ function followMoment(connectionId: string): void {
 function createDesk(connectionId: string): DataDirDesk {
   const connections = useConnectionsStore();
   const desk = shallowReactive<DataDirDesk>({
-    summary: useAsked('dataDir.summary', () => ({ connectionId })), session: sessionBook(connectionId), part: 0, moving: null, targetProfileId: null, sought: {},
+    summary: useAsked('dataDir.summary', () => ({ connectionId })),
+    session: sessionBook(connectionId),
+    part: 0,
+    moving: null,
+    targetProfileId: null,
+    sought: {},
   });
-  onScopeDispose(backend().on('dataDir.progress', (told) => {
-    if (told.connectionId === connectionId) desk.part = told.part;
-  }));
-  watch(() => connections.byId.get(connectionId)?.lastZxid, (zxid) => {
-    if (zxid !== undefined) followMoment(connectionId);
-  });
+  onScopeDispose(
+    backend().on('dataDir.progress', (told) => {
+      if (told.connectionId === connectionId) desk.part = told.part;
+    }),
+  );
+  watch(
+    () => connections.byId.get(connectionId)?.lastZxid,
+    (zxid) => {
+      if (zxid !== undefined) followMoment(connectionId);
+    },
+  );
   return desk;
 }
 
 /** Starts a local server on the moment that is shown, and goes there. @throws ApiError */
-const startLocal = async (connectionId: string): Promise<void> => useWorkbenchStore().openProfile((await backend().call('dataDir.startLocal', { connectionId })).profileId);
+const startLocal = async (connectionId: string): Promise<void> =>
+  useWorkbenchStore().openProfile((await backend().call('dataDir.startLocal', { connectionId })).profileId);
 
 /** @throws ApiError */
-const repair = (connectionId: string, folder: string): Promise<null> => backend().call('dataDir.repair', { connectionId, folder });
+const repair = (connectionId: string, folder: string): Promise<null> =>
+  backend().call('dataDir.repair', { connectionId, folder });
 
 export const useDataDirStore = defineStore('dataDir', () => {
   const connections = useConnectionsStore();
@@ -143,7 +171,8 @@ export const useDataDirStore = defineStore('dataDir', () => {
     desk.moving?.abort();
     desk.moving = abort;
     try {
-      if (!(await backend().call('dataDir.move', { connectionId, wish }, { signal: abort.signal }))) toasts.say(t('dataDir.time.noStep'), 'info', undefined, connectionId);
+      if (!(await backend().call('dataDir.move', { connectionId, wish }, { signal: abort.signal })))
+        toasts.say(t('dataDir.time.noStep'), 'info', undefined, connectionId);
     } catch (thrown) {
       if (!isCancelled(thrown)) toasts.fail(t('dataDir.time.failed'), thrown, connectionId);
     }
@@ -154,14 +183,16 @@ export const useDataDirStore = defineStore('dataDir', () => {
   function targetProfileId(connectionId: string): string | null {
     const open = connections.list.filter(({ source }) => source === undefined).map(({ profileId }) => profileId);
     const ids = open.length > 0 ? open : useProfilesStore().profiles.map(({ id }) => id);
-    return of(connectionId).targetProfileId ?? (ids.length === 1 ? ids[0] ?? null : null);
+    return of(connectionId).targetProfileId ?? (ids.length === 1 ? (ids[0] ?? null) : null);
   }
 
-  const target = (connectionId: string): ConnectionState | undefined => connections.list.find(({ profileId }) => profileId === targetProfileId(connectionId));
+  const target = (connectionId: string): ConnectionState | undefined =>
+    connections.list.find(({ profileId }) => profileId === targetProfileId(connectionId));
 
   /** Opens the preview; nothing is written yet. @throws ApiError */
   async function putBack(connectionId: string, wish: PutBackWish, signal: AbortSignal): Promise<void> {
-    const targetId = target(connectionId)?.connectionId ?? (await connections.open(targetProfileId(connectionId) ?? '')).connectionId;
+    const targetId =
+      target(connectionId)?.connectionId ?? (await connections.open(targetProfileId(connectionId) ?? '')).connectionId;
     const ready = await backend().call('dataDir.planPutBack', { connectionId, targetId, wish }, { signal });
     useDialogsStore().open({ kind: 'transfer', what: 'copy', connectionId: targetId, path: ready.path, ready });
   }

@@ -46,7 +46,12 @@ export type DialogRequest =
   | { readonly kind: 'palette' }
   | { readonly kind: 'closeTab'; readonly connectionId: string; readonly path: string }
   /** The session ends, for good or for one with other settings. */
-  | { readonly kind: 'endSession'; readonly connectionId: string; readonly renew: boolean; readonly ephemerals: SessionEnding['ephemerals'] }
+  | {
+      readonly kind: 'endSession';
+      readonly connectionId: string;
+      readonly renew: boolean;
+      readonly ephemerals: SessionEnding['ephemerals'];
+    }
   | { readonly kind: 'removeProfile'; readonly profileId: string }
   /** Shown by components/local-ensemble: */
   | { readonly kind: 'serverFiles'; readonly labId: string; readonly serverId: number }
@@ -63,12 +68,34 @@ export type DialogRequest =
       /** A work that is whole: only its preview is shown. */
       readonly ready?: Exclude<TransferWork, { kind: 'export' | 'compare' }> | undefined;
     }
-  | { readonly kind: 'undo'; readonly connectionId: string; readonly operation: HistoryOperation; readonly indexes: readonly number[] | null }
+  | {
+      readonly kind: 'undo';
+      readonly connectionId: string;
+      readonly operation: HistoryOperation;
+      readonly indexes: readonly number[] | null;
+    }
   /** Shown by components/node: */
-  | { readonly kind: 'createNode'; readonly connectionId: string; readonly parent: string; readonly name?: string | undefined }
+  | {
+      readonly kind: 'createNode';
+      readonly connectionId: string;
+      readonly parent: string;
+      readonly name?: string | undefined;
+    }
   /** `only`: these below the path, relative, in place of the node itself. */
-  | { readonly kind: 'deleteNode'; readonly connectionId: string; readonly path: string; readonly only?: readonly string[] | undefined; readonly found?: Found | undefined; readonly breaks?: BrokenLock }
-  | { readonly kind: 'changeValues' | 'changeAcls'; readonly connectionId: string; readonly paths: readonly string[]; readonly found?: Found | undefined }
+  | {
+      readonly kind: 'deleteNode';
+      readonly connectionId: string;
+      readonly path: string;
+      readonly only?: readonly string[] | undefined;
+      readonly found?: Found | undefined;
+      readonly breaks?: BrokenLock;
+    }
+  | {
+      readonly kind: 'changeValues' | 'changeAcls';
+      readonly connectionId: string;
+      readonly paths: readonly string[];
+      readonly found?: Found | undefined;
+    }
   | { readonly kind: 'quota'; readonly connectionId: string; readonly path: string }
   | { readonly kind: 'renameNode'; readonly connectionId: string; readonly path: string }
   | { readonly kind: 'watchNode'; readonly connectionId: string; readonly path: string };

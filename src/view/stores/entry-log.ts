@@ -36,14 +36,20 @@ export function gapBefore<T extends Numbered>(log: EntryLog<T>, batch: readonly 
  * @param marksFirst whether numbers missing before the very first entry are a hole; they are not when the list
  *   had already dropped its oldest entries before it was first looked at
  */
-export function append<T extends Numbered>(log: EntryLog<T>, batch: readonly T[], entriesMax: number, marksFirst = true): EntryLog<T> {
+export function append<T extends Numbered>(
+  log: EntryLog<T>,
+  batch: readonly T[],
+  entriesMax: number,
+  marksFirst = true,
+): EntryLog<T> {
   const fresh = batch.filter(({ seq }) => seq > log.lastSeq).sort((a, b) => a.seq - b.seq);
   if (fresh.length === 0) return log;
   const rows: (T | Missing)[] = [...log.rows];
   let last = log.lastSeq;
   for (const entry of fresh) {
     if (entry.seq === last) continue;
-    if (entry.seq > last + 1 && (last > 0 || marksFirst)) rows.push({ missing: true, fromSeq: last + 1, toSeq: entry.seq - 1 });
+    if (entry.seq > last + 1 && (last > 0 || marksFirst))
+      rows.push({ missing: true, fromSeq: last + 1, toSeq: entry.seq - 1 });
     rows.push(entry);
     last = entry.seq;
   }

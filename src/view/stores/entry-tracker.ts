@@ -74,7 +74,10 @@ export function createEntryTracker<T extends TrackedEntry>(
     },
     take(batch) {
       for (const connectionId of new Set(batch.map((entry) => entry.connectionId))) {
-        takeFor(connectionId, batch.filter((entry) => entry.connectionId === connectionId));
+        takeFor(
+          connectionId,
+          batch.filter((entry) => entry.connectionId === connectionId),
+        );
       }
     },
     catchUp() {

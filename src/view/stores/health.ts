@@ -36,9 +36,16 @@ export const useHealthStore = defineStore('health', () => {
     for (const { connectionId, profileId } of connections.list) {
       const { status, cameMs } = cluster.of(connectionId);
       if (status === null) continue;
-      const facts = factsOfRound(status, labs.labs.find((lab) => lab.profileId === profileId));
+      const facts = factsOfRound(
+        status,
+        labs.labs.find((lab) => lab.profileId === profileId),
+      );
       const observers = facts.servers.filter(({ role }) => role === 'observer').length;
-      out.set(connectionId, { health: judgeHealth(facts), observers, oldSinceMs: app.nowMs - cameMs > OLD_AFTER_MS ? status.atMs : null });
+      out.set(connectionId, {
+        health: judgeHealth(facts),
+        observers,
+        oldSinceMs: app.nowMs - cameMs > OLD_AFTER_MS ? status.atMs : null,
+      });
     }
     return out;
   });

@@ -37,7 +37,12 @@ export const useHistoryStore = defineStore('history', () => {
    * @param only of one node of one profile: nothing below it, and no other ensemble
    * @throws ApiError
    */
-  const list = (path: string | null, from: number, count: number, only: { readonly profileId: string } | null = null): Promise<HistoryPage> =>
+  const list = (
+    path: string | null,
+    from: number,
+    count: number,
+    only: { readonly profileId: string } | null = null,
+  ): Promise<HistoryPage> =>
     backend().call('history.list', { profileId: only?.profileId ?? null, path, below: only === null, from, count });
 
   /** @throws ApiError */
@@ -45,11 +50,22 @@ export const useHistoryStore = defineStore('history', () => {
     backend().call('history.entries', { operationId, from, count });
 
   /** @throws ApiError */
-  const value = (operationId: string, index: number): Promise<TransferNode> => backend().call('history.value', { operationId, index });
+  const value = (operationId: string, index: number): Promise<TransferNode> =>
+    backend().call('history.value', { operationId, index });
 
   /** @throws ApiError */
-  const undo = (connectionId: string, operationId: string, indexes: readonly number[] | null, conflicts: 'leave' | 'overwrite'): Promise<TransferJob> =>
-    backend().call('history.undo', { connectionId, operationId, indexes: indexes === null ? null : [...indexes], conflicts });
+  const undo = (
+    connectionId: string,
+    operationId: string,
+    indexes: readonly number[] | null,
+    conflicts: 'leave' | 'overwrite',
+  ): Promise<TransferJob> =>
+    backend().call('history.undo', {
+      connectionId,
+      operationId,
+      indexes: indexes === null ? null : [...indexes],
+      conflicts,
+    });
 
   /** @throws ApiError */
   const forget = async (operationIds: readonly string[] | null): Promise<void> =>

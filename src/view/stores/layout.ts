@@ -73,9 +73,12 @@ function usable(kept: Record<string, unknown>): Layout {
   const strings = (value: unknown, or: readonly string[]): readonly string[] =>
     Array.isArray(value) ? value.filter((entry) => typeof entry === 'string') : or;
   const paths = (value: unknown, max: number, or: readonly string[]): readonly string[] =>
-    strings(value, or).filter((path) => path.startsWith('/')).slice(0, max);
+    strings(value, or)
+      .filter((path) => path.startsWith('/'))
+      .slice(0, max);
   const known = (tab: string): boolean => !isView(tab) || VIEW_NAMES.includes(viewOfTab(tab).name);
-  const share = (value: unknown, or: number): number => (typeof value === 'number' && value >= 5 && value <= 95 ? value : or);
+  const share = (value: unknown, or: number): number =>
+    typeof value === 'number' && value >= 5 && value <= 95 ? value : or;
   const tabs = strings(kept['tabs'], []).filter(known).slice(0, TABS_MAX);
   const expanded = paths(kept['expanded'], PATHS_MAX, []);
   const panel = VIEW_NAMES.find((name) => name === kept['panel']);
@@ -102,7 +105,8 @@ function usable(kept: Record<string, unknown>): Layout {
 function treePxOf({ treePx, treeShare }: Record<string, unknown>): number {
   const within = (px: number): number => Math.min(TREE_PX.max, Math.max(TREE_PX.min, Math.round(px)));
   if (typeof treePx === 'number' && Number.isFinite(treePx)) return within(treePx);
-  if (typeof treeShare !== 'number' || treeShare < 5 || treeShare > 95 || treeShare === OLD_SHARE_DEFAULT) return DEFAULT_LAYOUT.treePx;
+  if (typeof treeShare !== 'number' || treeShare < 5 || treeShare > 95 || treeShare === OLD_SHARE_DEFAULT)
+    return DEFAULT_LAYOUT.treePx;
   return within((treeShare / 100) * (globalThis.innerWidth ?? 1_280));
 }
 

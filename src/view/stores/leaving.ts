@@ -32,13 +32,21 @@ export const useLeavingStore = defineStore('leaving', () => {
   let looking = false;
 
   /** A host that is gone does not wait for it. */
-  const answer = (said: LeaveAnswer): Promise<unknown> => backend().call('window.leave', { answer: said }).catch(() => undefined);
+  const answer = (said: LeaveAnswer): Promise<unknown> =>
+    backend()
+      .call('window.leave', { answer: said })
+      .catch(() => undefined);
 
   async function ephemerals(): Promise<Losses['ephemerals']> {
-    const all = await Promise.all(connections.list.map(async ({ connectionId, name }) => {
-      const ending = await connections.ending(connectionId).catch(() => null);
-      return { count: ending?.ephemerals.count ?? 0, first: (ending?.ephemerals.first ?? []).map((path) => `${visible(name)} ${visible(path)}`) };
-    }));
+    const all = await Promise.all(
+      connections.list.map(async ({ connectionId, name }) => {
+        const ending = await connections.ending(connectionId).catch(() => null);
+        return {
+          count: ending?.ephemerals.count ?? 0,
+          first: (ending?.ephemerals.first ?? []).map((path) => `${visible(name)} ${visible(path)}`),
+        };
+      }),
+    );
     return { count: all.reduce((sum, { count }) => sum + count, 0), first: all.flatMap(({ first }) => first) };
   }
 
@@ -48,10 +56,13 @@ export const useLeavingStore = defineStore('leaving', () => {
     looking = true;
     const gone = await ephemerals();
     looking = false;
-    const edits = connections.list.flatMap(({ connectionId, name }) => unsaved.of(connectionId).map((path) => `${visible(name)} ${visible(path)}`));
+    const edits = connections.list.flatMap(({ connectionId, name }) =>
+      unsaved.of(connectionId).map((path) => `${visible(name)} ${visible(path)}`),
+    );
     const dialog = dialogs.current?.kind === 'connection' || dialogs.current?.kind === 'createNode';
     const jobs = transfers.list.filter(isRunning);
-    if (edits.length > 0 || dialog || jobs.length > 0 || gone.count > 0) losses.value = { edits, dialog, jobs, ephemerals: gone };
+    if (edits.length > 0 || dialog || jobs.length > 0 || gone.count > 0)
+      losses.value = { edits, dialog, jobs, ephemerals: gone };
     else await answer('leave');
   }
 
@@ -62,9 +73,15 @@ export const useLeavingStore = defineStore('leaving', () => {
 
   function start(): void {
     backend().on('window.closing', () => void ask());
-    watch(() => unsaved.count, (edits) => {
-      if (app.info?.host === 'electron') void backend().call('window.unsaved', { edits }).catch(() => undefined);
-    });
+    watch(
+      () => unsaved.count,
+      (edits) => {
+        if (app.info?.host === 'electron')
+          void backend()
+            .call('window.unsaved', { edits })
+            .catch(() => undefined);
+      },
+    );
   }
 
   return { losses, start, decide };

@@ -38,16 +38,25 @@ const UNREAD: ProductReading = { report: undefined, failure: null, all: false, r
 
 /** A product as the subject of a tab: `kafka/prod/kafka` is the lens `kafka` at `/prod/kafka`. */
 export const subjectOf = ({ lens, root }: Place): string => lens + root;
-export const placeOf = (subject: string): Place => ({ lens: subject.slice(0, subject.indexOf('/')), root: subject.slice(subject.indexOf('/')) });
+export const placeOf = (subject: string): Place => ({
+  lens: subject.slice(0, subject.indexOf('/')),
+  root: subject.slice(subject.indexOf('/')),
+});
 
 /** Without those that one of the same lens further up has in it. */
-const merged = (products: readonly Product[]): Product[] => [...new Map(products.map((product) => [subjectOf(product), product])).values()]
-  .filter(({ lens, root }) => !products.some((other) => other.lens === lens && other.root !== '/' && other.root !== root && isWithin(root, other.root)));
+const merged = (products: readonly Product[]): Product[] =>
+  [...new Map(products.map((product) => [subjectOf(product), product])).values()].filter(
+    ({ lens, root }) =>
+      !products.some(
+        (other) => other.lens === lens && other.root !== '/' && other.root !== root && isWithin(root, other.root),
+      ),
+  );
 
 function createProducts() {
   const all = shallowReactive(new Map<string, Products>());
   const of = (connectionId: string): Products => all.get(connectionId) ?? NONE;
-  const put = (connectionId: string, part: Partial<Products>): void => void all.set(connectionId, { ...of(connectionId), ...part });
+  const put = (connectionId: string, part: Partial<Products>): void =>
+    void all.set(connectionId, { ...of(connectionId), ...part });
   /** Of lenses: a tab keeps its name when its product is gone. */
   const names = new Map<string, string>();
   function add(connectionId: string, more: readonly Product[]): void {
@@ -55,7 +64,9 @@ function createProducts() {
     put(connectionId, { products: merged([...of(connectionId).products, ...more]) });
   }
   const drop = (connectionId: string, gone: readonly Place[]): void =>
-    put(connectionId, { products: of(connectionId).products.filter((each) => !gone.map(subjectOf).includes(subjectOf(each))) });
+    put(connectionId, {
+      products: of(connectionId).products.filter((each) => !gone.map(subjectOf).includes(subjectOf(each))),
+    });
 
   /** Looks where products usually are, or below a path. What was found in other ways stays. */
   async function find(connectionId: string, below: string | null = null): Promise<void> {
@@ -64,7 +75,11 @@ function createProducts() {
     put(connectionId, { busy: true });
     try {
       const search = await backend().call('lenses.find', { connectionId, below });
-      if (before?.below === below) drop(connectionId, before.products.filter((old) => !search.products.map(subjectOf).includes(subjectOf(old))));
+      if (before?.below === below)
+        drop(
+          connectionId,
+          before.products.filter((old) => !search.products.map(subjectOf).includes(subjectOf(old))),
+        );
       add(connectionId, search.products);
       put(connectionId, { search: { ...search, below, atMs: Date.now() }, failure: null, busy: false });
     } catch (thrown) {
@@ -83,8 +98,10 @@ export const useLensesStore = defineStore('lenses', () => {
   const { all: byConnection, names, of, add, drop, find, glance } = createProducts();
   const readings = shallowReactive(new Map<string, ProductReading>());
   const keyOf = (connectionId: string, place: Place): string => `${connectionId} ${subjectOf(place)}`;
-  const readingOf = (connectionId: string, place: Place): ProductReading => readings.get(keyOf(connectionId, place)) ?? UNREAD;
-  const put = (connectionId: string, place: Place, part: Partial<ProductReading>): void => void readings.set(keyOf(connectionId, place), { ...readingOf(connectionId, place), ...part });
+  const readingOf = (connectionId: string, place: Place): ProductReading =>
+    readings.get(keyOf(connectionId, place)) ?? UNREAD;
+  const put = (connectionId: string, place: Place, part: Partial<ProductReading>): void =>
+    void readings.set(keyOf(connectionId, place), { ...readingOf(connectionId, place), ...part });
 
   function forgetReadings(connectionId: string): void {
     for (const [key, { running }] of [...readings].filter(([each]) => each.startsWith(`${connectionId} `))) {
@@ -103,8 +120,12 @@ export const useLensesStore = defineStore('lenses', () => {
     readingOf(connectionId, place).running?.abort();
     const running = new AbortController();
     put(connectionId, place, { running, requests: 0 });
-    const outcome: Partial<ProductReading> = await backend().call('lenses.read', { connectionId, lens: place.lens, root: place.root, all }, { signal: running.signal })
-      .then((report) => ({ report, all, failure: null }), (thrown: unknown) => ({ failure: isCancelled(thrown) ? null : failureOf(thrown) }));
+    const outcome: Partial<ProductReading> = await backend()
+      .call('lenses.read', { connectionId, lens: place.lens, root: place.root, all }, { signal: running.signal })
+      .then(
+        (report) => ({ report, all, failure: null }),
+        (thrown: unknown) => ({ failure: isCancelled(thrown) ? null : failureOf(thrown) }),
+      );
     if (readingOf(connectionId, place).running !== running) return;
     put(connectionId, place, { ...outcome, running: null });
     if (outcome.report === null) drop(connectionId, [place]);
@@ -118,15 +139,22 @@ export const useLensesStore = defineStore('lenses', () => {
   /** Null also where it fails: the node's own view tells of that. */
   async function explain(connectionId: string, path: string): Promise<NodeMeaning | null> {
     const known = of(connectionId).products.filter(({ root }) => isWithin(path, root));
-    const meaning = await backend().call('lenses.explain', { connectionId, path, known }).catch(() => null);
-    if (meaning !== null && !known.map(subjectOf).includes(subjectOf(meaning.product))) add(connectionId, [meaning.product]);
+    const meaning = await backend()
+      .call('lenses.explain', { connectionId, path, known })
+      .catch(() => null);
+    if (meaning !== null && !known.map(subjectOf).includes(subjectOf(meaning.product)))
+      add(connectionId, [meaning.product]);
     if (meaning?.secret === true) secrets.add(connectionId + path);
     return meaning;
   }
 
   /** What is wrong or risky in the products that were read. */
-  const troubles = (connectionId: string) => of(connectionId).products.flatMap((product) =>
-    (readingOf(connectionId, product).report?.findings ?? []).filter(({ tone }) => tone !== 'note').map((finding) => ({ ...finding, product })));
+  const troubles = (connectionId: string) =>
+    of(connectionId).products.flatMap((product) =>
+      (readingOf(connectionId, product).report?.findings ?? [])
+        .filter(({ tone }) => tone !== 'note')
+        .map((finding) => ({ ...finding, product })),
+    );
 
   /** Its name, with its path where there are several of its kind. */
   function titleOf(connectionId: string, { lens, root }: Place): string {
@@ -134,7 +162,8 @@ export const useLensesStore = defineStore('lenses', () => {
     return `${names.get(lens) ?? lens}${same.length > 1 ? ` ${root}` : ''}`;
   }
 
-  const show = (connectionId: string, place: Place): void => useWorkbenchStore().openView(connectionId, `products:${subjectOf(place)}`);
+  const show = (connectionId: string, place: Place): void =>
+    useWorkbenchStore().openView(connectionId, `products:${subjectOf(place)}`);
 
   function showNode(connectionId: string, path: string): void {
     useWorkbenchStore().openNode(connectionId, path);

@@ -10,7 +10,14 @@ import { DEFAULT_LAYOUT, loadLayout, saveLayout } from './layout.ts';
 
 /** What one click makes. */
 export const DEFAULT_OPTIONS: LabOptions = {
-  name: null, servers: 3, observers: 0, clientPort: null, engine: 'embedded', zookeeper: null, stays: false, sampleTree: true,
+  name: null,
+  servers: 3,
+  observers: 0,
+  clientPort: null,
+  engine: 'embedded',
+  zookeeper: null,
+  stays: false,
+  sampleTree: true,
 };
 
 /** Why a server did not start: the list of servers shows it. */
@@ -21,7 +28,8 @@ export function isSaidInList(thrown: unknown): boolean {
   return IN_LIST.has(failureOf(thrown).code);
 }
 
-export type ServerAction = 'startServer' | 'stopServer' | 'killServer' | 'restartServer' | 'pauseServer' | 'resumeServer';
+export type ServerAction =
+  'startServer' | 'stopServer' | 'killServer' | 'restartServer' | 'pauseServer' | 'resumeServer';
 
 /** What is asked of the host for one ensemble, each with its state afterwards. */
 function labCalls(take: (lab: Lab) => Lab, drop: (labId: string) => void) {
@@ -31,11 +39,14 @@ function labCalls(take: (lab: Lab) => Lab, drop: (labId: string) => void) {
     /** @throws ApiError */
     stop: async (labId: string): Promise<Lab> => take(await backend().call('lab.stop', { labId })),
     /** Does one thing to one server. @throws ApiError */
-    serverDo: async (action: ServerAction, labId: string, serverId: number): Promise<Lab> => take(await backend().call(`lab.${action}`, { labId, serverId })),
+    serverDo: async (action: ServerAction, labId: string, serverId: number): Promise<Lab> =>
+      take(await backend().call(`lab.${action}`, { labId, serverId })),
     /** @throws ApiError */
-    setStays: async (labId: string, stays: boolean): Promise<Lab> => take(await backend().call('lab.setStays', { labId, stays })),
+    setStays: async (labId: string, stays: boolean): Promise<Lab> =>
+      take(await backend().call('lab.setStays', { labId, stays })),
     /** @param zookeeper a folder of a person's choice @throws ApiError */
-    setEngine: async (labId: string, engine: EngineName, zookeeper: string | null): Promise<Lab> => take(await backend().call('lab.setEngine', { labId, engine, zookeeper })),
+    setEngine: async (labId: string, engine: EngineName, zookeeper: string | null): Promise<Lab> =>
+      take(await backend().call('lab.setEngine', { labId, engine, zookeeper })),
     /** @param zookeeper a folder of a person's choice @throws ApiError */
     findApache: (zookeeper: string | null): Promise<ApacheFound> => backend().call('lab.findApache', { zookeeper }),
     /** @throws ApiError */
@@ -96,7 +107,9 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
 
   function askRoles(on: boolean): void {
     // Without it their roles are only older.
-    void backend().call('lab.watch', { on }).catch(() => undefined);
+    void backend()
+      .call('lab.watch', { on })
+      .catch(() => undefined);
   }
 
   /** Has the servers asked for their roles until `leave`. */

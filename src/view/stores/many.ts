@@ -27,10 +27,19 @@ export interface ManyState {
 }
 
 /** `path`: where History has it; `whole`: nothing is left to do. */
-export interface ManyWritten { readonly written: number; readonly path: string; readonly whole: boolean }
-interface Shown { readonly path: string; readonly stat: Stat }
+export interface ManyWritten {
+  readonly written: number;
+  readonly path: string;
+  readonly whole: boolean;
+}
+interface Shown {
+  readonly path: string;
+  readonly stat: Stat;
+}
 
-interface NewValue extends Shown { readonly data: Uint8Array<ArrayBuffer> }
+interface NewValue extends Shown {
+  readonly data: Uint8Array<ArrayBuffer>;
+}
 
 interface WriteContext {
   readonly connectionId: string;
@@ -42,8 +51,12 @@ interface WriteContext {
 /** Writes the values, and removes each znode that has its change from the preview so that it cannot get it twice. */
 async function writeValues(context: WriteContext, nodes: readonly NewValue[]): Promise<ManyWritten> {
   const { state, unconfirmed } = context;
-  const changes = nodes.map(({ path, data, stat: { version, czxid, ctime } }) =>
-    ({ path, data, version, shown: { czxid, ctime } }));
+  const changes = nodes.map(({ path, data, stat: { version, czxid, ctime } }) => ({
+    path,
+    data,
+    version,
+    shown: { czxid, ctime },
+  }));
   const outcome = await sendValues(context, changes);
   const done = new Set(changes.slice(0, outcome.written).map(({ path }) => path));
   if (done.size === changes.length) return { written: done.size, path: outcome.path, whole: true };
@@ -93,7 +106,14 @@ async function readAgain({ connectionId, state, unconfirmed, signal }: WriteCont
 
 export function useMany(connectionId: string, paths: readonly string[], part: 'value' | 'acl') {
   const state = shallowReactive<ManyState>({
-    nodes: [], identities: null, late: [], refused: [], unconfirmed: 0, uncertain: [], failure: null, busy: null,
+    nodes: [],
+    identities: null,
+    late: [],
+    refused: [],
+    unconfirmed: 0,
+    uncertain: [],
+    failure: null,
+    busy: null,
   });
   const unconfirmed = new UnconfirmedWrites();
   const abort = new AbortController();
@@ -111,24 +131,34 @@ export function useMany(connectionId: string, paths: readonly string[], part: 'v
       state.busy = null;
     }
   }
-  const read = async (some: readonly string[]): Promise<void> => void Object.assign(state, await backend().call('many.read', { connectionId, paths: [...some], part }, options));
+  const read = async (some: readonly string[]): Promise<void> =>
+    void Object.assign(state, await backend().call('many.read', { connectionId, paths: [...some], part }, options));
   if (paths.length <= MANY_NODES_MAX) void trying('reading', () => read(paths));
 
   return {
     state,
     writeValues: (nodes: readonly NewValue[]) =>
       trying('writing', () => writeValues({ connectionId, state, unconfirmed, signal: abort.signal }, nodes)),
-    writeAcl: (nodes: readonly Shown[], acl: readonly Acl[]) => trying('writing', async (): Promise<ManyWritten> => {
-      const { written, path, changed, refused } = await backend().call('many.writeAcl', {
-        connectionId, acl: acl.map(({ perms, id }) => ({ perms, id: { ...id } })), nodes: nodes.map(({ path: at, stat: { aversion, czxid } }) => ({ path: at, aversion, czxid })),
-      }, options).catch((thrown: unknown) => {
-        // Some ACLs may be written. Without a new read, a retry would report them as changed by another client.
-        void read(paths).catch(() => undefined);
-        throw thrown;
-      });
-      Object.assign(state, { late: changed, refused });
-      if (written < nodes.length) await read(paths);
-      return { written, path, whole: written === nodes.length };
-    }),
+    writeAcl: (nodes: readonly Shown[], acl: readonly Acl[]) =>
+      trying('writing', async (): Promise<ManyWritten> => {
+        const { written, path, changed, refused } = await backend()
+          .call(
+            'many.writeAcl',
+            {
+              connectionId,
+              acl: acl.map(({ perms, id }) => ({ perms, id: { ...id } })),
+              nodes: nodes.map(({ path: at, stat: { aversion, czxid } }) => ({ path: at, aversion, czxid })),
+            },
+            options,
+          )
+          .catch((thrown: unknown) => {
+            // Some ACLs may be written. Without a new read, a retry would report them as changed by another client.
+            void read(paths).catch(() => undefined);
+            throw thrown;
+          });
+        Object.assign(state, { late: changed, refused });
+        if (written < nodes.length) await read(paths);
+        return { written, path, whole: written === nodes.length };
+      }),
   };
 }

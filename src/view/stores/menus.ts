@@ -29,8 +29,12 @@ export const useMenusStore = defineStore('menus', () => {
   function chosen(id: CommandId): boolean | null {
     const { theme, language } = app.settings;
     const choices: Partial<Record<OwnCommandId, boolean>> = {
-      themeSystem: theme === 'system', themeLight: theme === 'light', themeDark: theme === 'dark',
-      languageSystem: language === 'system', languageEnglish: language === 'en', languageChinese: language === 'zh-CN',
+      themeSystem: theme === 'system',
+      themeLight: theme === 'light',
+      themeDark: theme === 'dark',
+      languageSystem: language === 'system',
+      languageEnglish: language === 'en',
+      languageChinese: language === 'zh-CN',
     };
     return choices[id as OwnCommandId] ?? null;
   }
@@ -46,10 +50,15 @@ export const useMenusStore = defineStore('menus', () => {
   /** What helps with a report is the desktop's: a browser has nothing under Help. */
   const names = computed(() => MENUS.filter((name) => name !== 'help' || app.info?.host === 'electron'));
 
-  const menus = computed((): readonly PageMenu[] => names.value.map((name) => {
-    const groups: readonly (readonly CommandId[])[] = [...(name === 'view' ? [VIEW_NAMES.map(showing)] : []), ...menuGroups(name)];
-    return { name, label: t(`workbench.menus.${name}`), groups: groups.map((group) => group.map(entry)) };
-  }));
+  const menus = computed((): readonly PageMenu[] =>
+    names.value.map((name) => {
+      const groups: readonly (readonly CommandId[])[] = [
+        ...(name === 'view' ? [VIEW_NAMES.map(showing)] : []),
+        ...menuGroups(name),
+      ];
+      return { name, label: t(`workbench.menus.${name}`), groups: groups.map((group) => group.map(entry)) };
+    }),
+  );
 
   function run(command: string): void {
     if (free.value) commands.run(command as CommandId);
@@ -59,9 +68,16 @@ export const useMenusStore = defineStore('menus', () => {
   function start(): void {
     backend().on('window.chosen', ({ command }) => run(command));
     const asText = computed(() => (app.info?.host === 'electron' ? JSON.stringify(menus.value) : null));
-    watch(asText, (now) => {
-      if (now !== null) void backend().call('window.menus', { menus: [...menus.value] as PageMenu[] }).catch(() => undefined);
-    }, { immediate: true });
+    watch(
+      asText,
+      (now) => {
+        if (now !== null)
+          void backend()
+            .call('window.menus', { menus: [...menus.value] as PageMenu[] })
+            .catch(() => undefined);
+      },
+      { immediate: true },
+    );
   }
 
   return { menus, entry, run, start };

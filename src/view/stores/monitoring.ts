@@ -13,7 +13,8 @@ import { useToastsStore } from './toasts.ts';
 import { useWorkbenchStore } from './workbench.ts';
 
 /** A page that is served without TLS to another machine has none. */
-export const notificationPermission = (): NotificationPermission => ('Notification' in globalThis ? Notification.permission : 'denied');
+export const notificationPermission = (): NotificationPermission =>
+  'Notification' in globalThis ? Notification.permission : 'denied';
 
 function announce({ connectionId, desktop, news: { state, alarm } }: EventPayload<'monitoring.news'>): void {
   const { t } = useText();
@@ -28,9 +29,15 @@ function announce({ connectionId, desktop, news: { state, alarm } }: EventPayloa
     workbench.openView(connectionId, 'health');
   };
   if (desktop && !document.hasFocus() && notificationPermission() === 'granted') {
-    new Notification(harmless(connection.name), { body: state === 'firing' ? `${text}\n${why}` : text, tag: `${connectionId} ${alarm.key} ${alarm.sinceMs}` }).onclick = show;
+    new Notification(harmless(connection.name), {
+      body: state === 'firing' ? `${text}\n${why}` : text,
+      tag: `${connectionId} ${alarm.key} ${alarm.sinceMs}`,
+    }).onclick = show;
   } else if (state === 'firing') {
-    useToastsStore().say(t('health.news', { name: connection.name, text: title }), 'info', { label: t('monitoring.alarms.show'), run: show });
+    useToastsStore().say(t('health.news', { name: connection.name, text: title }), 'info', {
+      label: t('monitoring.alarms.show'),
+      run: show,
+    });
   }
 }
 
@@ -57,8 +64,11 @@ export const useMonitoringStore = defineStore('monitoring', () => {
     },
     span: (connectionId: string, fromMs: number, toMs: number, pointsMax: number): Promise<HealthSpan> =>
       backend().call('monitoring.span', { connectionId, fromMs, toMs, pointsMax }),
-    saveRules: (connectionId: string, rules: string): Promise<null> => backend().call('monitoring.saveRules', { connectionId, rules }),
-    testDelivery: (connectionId: string, rules: string): Promise<string[]> => backend().call('monitoring.testDelivery', { connectionId, rules }),
-    silence: (connectionId: string, key: string, forMs: number): Promise<null> => backend().call('monitoring.silence', { connectionId, key, forMs }),
+    saveRules: (connectionId: string, rules: string): Promise<null> =>
+      backend().call('monitoring.saveRules', { connectionId, rules }),
+    testDelivery: (connectionId: string, rules: string): Promise<string[]> =>
+      backend().call('monitoring.testDelivery', { connectionId, rules }),
+    silence: (connectionId: string, key: string, forMs: number): Promise<null> =>
+      backend().call('monitoring.silence', { connectionId, key, forMs }),
   };
 });

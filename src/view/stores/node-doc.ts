@@ -36,8 +36,18 @@ export interface NodeDoc {
 
 export function newDoc(connectionId: string, path: string): NodeDoc {
   return {
-    connectionId, path, base: null, draft: null, theirs: null, theirsSeen: false, conflict: null, gone: false, stale: false,
-    failure: null, busy: 'idle', refreshes: 0,
+    connectionId,
+    path,
+    base: null,
+    draft: null,
+    theirs: null,
+    theirsSeen: false,
+    conflict: null,
+    gone: false,
+    stale: false,
+    failure: null,
+    busy: 'idle',
+    refreshes: 0,
   };
 }
 
@@ -64,9 +74,16 @@ const sameWrite = (a: Stat, b: Stat): boolean => a.mzxid === b.mzxid && a.czxid 
 
 /** A read came back. */
 export function afterRead(doc: NodeDoc, value: NodeValue): NodeDoc {
-  const next: NodeDoc = { ...doc, failure: null, gone: false, stale: false, busy: doc.busy === 'reading' ? 'idle' : doc.busy };
+  const next: NodeDoc = {
+    ...doc,
+    failure: null,
+    gone: false,
+    stale: false,
+    busy: doc.busy === 'reading' ? 'idle' : doc.busy,
+  };
   if (doc.base === null) return rebased(next, value);
-  if (sameWrite(doc.base.stat, value.stat) && !doc.gone) return { ...next, base: { ...value, data: doc.base.data }, theirs: null, conflict: null };
+  if (sameWrite(doc.base.stat, value.stat) && !doc.gone)
+    return { ...next, base: { ...value, data: doc.base.data }, theirs: null, conflict: null };
   if (doc.draft === null) {
     const changed = !sameData(doc.base.data, value.data);
     return { ...rebased(next, value), refreshes: doc.refreshes + (changed ? 1 : 0) };
@@ -115,7 +132,16 @@ export function afterWrite(doc: NodeDoc, sent: NodeData, outcome: WriteOutcome):
     case 'written': {
       const base: NodeValue = { path: doc.path, data: sent, stat: outcome.stat, read: outcome.read };
       const typed = doc.draft !== null && !sameData(doc.draft.data, sent) ? doc.draft : null;
-      return { ...next, base, draft: typed, theirs: null, theirsSeen: false, conflict: null, gone: false, stale: false };
+      return {
+        ...next,
+        base,
+        draft: typed,
+        theirs: null,
+        theirsSeen: false,
+        conflict: null,
+        gone: false,
+        stale: false,
+      };
     }
   }
 }

@@ -48,7 +48,14 @@ export function createNodeDocs(): NodeDocs {
     upkeep: (connectionId, path) => upkeeps.get(keyOf(connectionId, path)),
     keep(connectionId, path) {
       const key = keyOf(connectionId, path);
-      const own = upkeeps.get(key) ?? { users: 0, active: 0, readAtMs: 0, readTicket: 0, rereadTimer: null, behind: false };
+      const own = upkeeps.get(key) ?? {
+        users: 0,
+        active: 0,
+        readAtMs: 0,
+        readTicket: 0,
+        rereadTimer: null,
+        behind: false,
+      };
       upkeeps.set(key, own);
       return own;
     },

@@ -68,15 +68,23 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
   }
 
   /** Deletes what a preview showed. When cancelled it resolves with what was done until then, where the app can tell. @throws ApiError */
-  function remove(connectionId: string, path: string, token: string, jobId: string, signal: AbortSignal): Promise<DeletionReport> {
+  function remove(
+    connectionId: string,
+    path: string,
+    token: string,
+    jobId: string,
+    signal: AbortSignal,
+  ): Promise<DeletionReport> {
     return run(jobId, () => backend().call('node.delete', { connectionId, path, token, jobId }, { signal }));
   }
 
   /** What goes along with a node that is renamed. @throws ApiError */
-  const renamePreview = (connectionId: string, path: string, signal: AbortSignal): Promise<RenamePreview> => backend().call('node.renamePreview', { connectionId, path }, { signal });
+  const renamePreview = (connectionId: string, path: string, signal: AbortSignal): Promise<RenamePreview> =>
+    backend().call('node.renamePreview', { connectionId, path }, { signal });
 
   /** @param to the whole new path @throws ApiError */
-  const rename = async (connectionId: string, path: string, to: string): Promise<void> => void (await backend().call('node.rename', { connectionId, path, to }));
+  const rename = async (connectionId: string, path: string, to: string): Promise<void> =>
+    void (await backend().call('node.rename', { connectionId, path, to }));
 
   return { progress, newJobId, create, statOf, preview, remove, renamePreview, rename };
 });

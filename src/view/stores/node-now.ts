@@ -10,7 +10,9 @@ export const useNodeNowStore = defineStore('nodeNow', () => {
   async function read(connectionId: string, path: string): Promise<TransferNode | null> {
     try {
       const { data, stat } = await backend().call('node.read', { connectionId, path, watch: false });
-      const rights = await backend().call('acl.read', { connectionId, path }).catch(() => null);
+      const rights = await backend()
+        .call('acl.read', { connectionId, path })
+        .catch(() => null);
       const kind = stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral';
       return { data, acl: rights?.acl ?? null, aclMasked: rights?.masked ?? false, kind, ttlMs: null, stat };
     } catch (thrown) {

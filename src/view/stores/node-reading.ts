@@ -27,7 +27,8 @@ export interface NodeReading {
 }
 
 export function createNodeReading(nodes: NodeDocs): NodeReading {
-  const read = async (connectionId: string, path: string): Promise<void> => void await readNode(nodes, connectionId, path);
+  const read = async (connectionId: string, path: string): Promise<void> =>
+    void (await readNode(nodes, connectionId, path));
   const rereadSoon = (doc: NodeDoc): void => scheduleReread(nodes, doc, read);
 
   return {
@@ -63,7 +64,8 @@ export function createNodeReading(nodes: NodeDocs): NodeReading {
       const doc = nodes.doc(connectionId, path);
       if (what === 'children') {
         // A child may have come back: its own deletion took its watch away.
-        for (const entry of nodes.of(connectionId)) if (entry.gone && parentPath(entry.path) === path) rereadSoon(entry);
+        for (const entry of nodes.of(connectionId))
+          if (entry.gone && parentPath(entry.path) === path) rereadSoon(entry);
       }
       if (doc === null) return;
       if (what === 'deleted') nodes.put(afterGone(doc));
@@ -74,7 +76,12 @@ export function createNodeReading(nodes: NodeDocs): NodeReading {
   };
 }
 
-async function readNode(nodes: NodeDocs, connectionId: string, path: string, newest = false): Promise<NodeValue | null> {
+async function readNode(
+  nodes: NodeDocs,
+  connectionId: string,
+  path: string,
+  newest = false,
+): Promise<NodeValue | null> {
   const own = nodes.upkeep(connectionId, path);
   if (own === undefined) return null;
   const ticket = ++own.readTicket;
@@ -89,7 +96,8 @@ async function readNode(nodes: NodeDocs, connectionId: string, path: string, new
     nodes.change(connectionId, path, (before) => afterRead(before, value));
     return value;
   } catch (thrown) {
-    if (ticket === own.readTicket) nodes.change(connectionId, path, (before) => afterReadFailure(before, failureOf(thrown)));
+    if (ticket === own.readTicket)
+      nodes.change(connectionId, path, (before) => afterReadFailure(before, failureOf(thrown)));
     return null;
   }
 }
@@ -109,10 +117,13 @@ function scheduleReread(nodes: NodeDocs, { connectionId, path }: NodeDoc, read: 
 async function readStat(nodes: NodeDocs, connectionId: string, path: string): Promise<void> {
   try {
     const found = await backend().call('node.stat', { connectionId, path });
-    nodes.change(connectionId, path, (before) => (found === null ? afterGone(before) : afterStat(before, found.stat, found.read)));
+    nodes.change(connectionId, path, (before) =>
+      found === null ? afterGone(before) : afterStat(before, found.stat, found.read),
+    );
   } catch (thrown) {
     // The Stat stays as it was read, with its time beside it; the connection's state says the rest.
     const failure = failureOf(thrown);
-    if (!isCancelled(thrown) && failure.kind === 'bug') nodes.change(connectionId, path, (before) => ({ ...before, failure }));
+    if (!isCancelled(thrown) && failure.kind === 'bug')
+      nodes.change(connectionId, path, (before) => ({ ...before, failure }));
   }
 }

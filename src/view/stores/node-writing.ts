@@ -5,7 +5,16 @@ import { settleEdits } from '../base/pending-edits.ts';
 import type { LayeredEdit } from '../editor/value/layered-value.ts';
 import { backend, failureOf } from './backend.ts';
 import type { NewNodeAcls } from './create-plan.ts';
-import { afterWrite, dataOf, edited, isDirty, reverted, unwritableOf, type NodeData, type NodeDoc } from './node-doc.ts';
+import {
+  afterWrite,
+  dataOf,
+  edited,
+  isDirty,
+  reverted,
+  unwritableOf,
+  type NodeData,
+  type NodeDoc,
+} from './node-doc.ts';
 import type { NodeDocs } from './node-docs.ts';
 import type { CreatedNode } from './node-jobs.ts';
 import type { NodeReading } from './node-reading.ts';
@@ -38,7 +47,8 @@ export function createNodeWriting(nodes: NodeDocs, reading: Pick<NodeReading, 'r
     return nodes.doc(connectionId, path);
   };
   return {
-    edit: (connectionId, path, data, within) => nodes.change(connectionId, path, (before) => edited(before, data, within)),
+    edit: (connectionId, path, data, within) =>
+      nodes.change(connectionId, path, (before) => edited(before, data, within)),
     save(connectionId, path) {
       const doc = settled(connectionId, path);
       return doc?.base && isDirty(doc) ? write(nodes, doc, doc.base.stat) : Promise.resolve(false);
@@ -56,7 +66,8 @@ export function createNodeWriting(nodes: NodeDocs, reading: Pick<NodeReading, 'r
     },
     keepEditing: (connectionId, path) =>
       nodes.change(connectionId, path, (before) => ({ ...before, theirsSeen: true, conflict: null })),
-    compare: (connectionId, path) => nodes.change(connectionId, path, (before) => ({ ...before, conflict: before.theirs })),
+    compare: (connectionId, path) =>
+      nodes.change(connectionId, path, (before) => ({ ...before, conflict: before.theirs })),
     async createAgain(connectionId, path, acls) {
       const doc = settled(connectionId, path);
       if (doc === null || doc.busy === 'saving') return null;
@@ -69,14 +80,17 @@ export function createNodeWriting(nodes: NodeDocs, reading: Pick<NodeReading, 'r
       if (outcome.created !== undefined) void reading.read(connectionId, path);
       return outcome.created ?? null;
     },
-    dismissFailure: (connectionId, path) => nodes.change(connectionId, path, (before) => ({ ...before, failure: null })),
+    dismissFailure: (connectionId, path) =>
+      nodes.change(connectionId, path, (before) => ({ ...before, failure: null })),
   };
 }
 
 async function write(nodes: NodeDocs, doc: NodeDoc, { version, czxid, ctime }: Stat): Promise<boolean> {
   if (doc.busy === 'saving') return false;
   const { connectionId, path } = doc;
-  return saving(nodes, doc, (data) => backend().call('node.write', { connectionId, path, data, version, shown: { czxid, ctime } }));
+  return saving(nodes, doc, (data) =>
+    backend().call('node.write', { connectionId, path, data, version, shown: { czxid, ctime } }),
+  );
 }
 
 type Outcome = Parameters<typeof afterWrite>[2];

@@ -34,13 +34,23 @@ const AGAIN_MS = 60_000;
 const NEWS_MAX = 10;
 
 /** Among its connections a server counts the one by which it is asked. */
-export const sessionsAt = ({ connections }: { readonly connections: number | null }): number => Math.max(0, (connections ?? 0) - 1);
+export const sessionsAt = ({ connections }: { readonly connections: number | null }): number =>
+  Math.max(0, (connections ?? 0) - 1);
 
 /** The news, with what a reading tells otherwise than the one before. Each path once: a busy queue pushes nothing else out. */
-export function newsAfter({ inhabitants: before, news }: OverviewFacts, after: readonly Inhabitant[], atMs: number): News[] {
+export function newsAfter(
+  { inhabitants: before, news }: OverviewFacts,
+  after: readonly Inhabitant[],
+  atMs: number,
+): News[] {
   const known = new Map(before?.map((one) => [one.path, JSON.stringify(one)]));
-  const fresh = after.filter((one) => known.has(one.path) && known.get(one.path) !== JSON.stringify(one)).map((inhabitant) => ({ atMs, inhabitant }));
-  return [...fresh, ...news.filter((old) => fresh.every(({ inhabitant }) => inhabitant.path !== old.inhabitant.path))].slice(0, NEWS_MAX);
+  const fresh = after
+    .filter((one) => known.has(one.path) && known.get(one.path) !== JSON.stringify(one))
+    .map((inhabitant) => ({ atMs, inhabitant }));
+  return [
+    ...fresh,
+    ...news.filter((old) => fresh.every(({ inhabitant }) => inhabitant.path !== old.inhabitant.path)),
+  ].slice(0, NEWS_MAX);
 }
 
 export const useOverviewStore = defineStore('overview', () => {
@@ -67,7 +77,13 @@ export const useOverviewStore = defineStore('overview', () => {
     try {
       const { inhabitants, unreadable } = await backend().call('overview.inhabitants', { connectionId });
       const atMs = Date.now();
-      put(connectionId, { inhabitants, unreadable, atMs, failure: null, news: newsAfter(of(connectionId), inhabitants, atMs) });
+      put(connectionId, {
+        inhabitants,
+        unreadable,
+        atMs,
+        failure: null,
+        news: newsAfter(of(connectionId), inhabitants, atMs),
+      });
     } catch (thrown) {
       if (!isCancelled(thrown)) put(connectionId, { failure: failureOf(thrown) });
     }

@@ -33,7 +33,11 @@ export const usePathsStore = defineStore('paths', () => {
 
   async function fetchNames(connectionId: string, path: string, signal: AbortSignal): Promise<PathNames> {
     try {
-      const answer = await backend().call('tree.children', { connectionId, path, wideAbove: WIDE_ABOVE, watch: false }, { signal });
+      const answer = await backend().call(
+        'tree.children',
+        { connectionId, path, wideAbove: WIDE_ABOVE, watch: false },
+        { signal },
+      );
       if (answer.kind === 'wide') return { kind: 'wide', count: answer.count };
       return { kind: 'names', names: await betweenFrames(sortVector(answer.names, NATURAL)) };
     } catch (thrown) {
@@ -61,9 +65,17 @@ export const usePathsStore = defineStore('paths', () => {
   /** Favourites, nodes opened or found lately, and what the tree has listed, the narrow branches first. It asks nobody. */
   function* known(connectionId: string): Generator<string> {
     const desk = useWorkbenchStore().desk(connectionId);
-    yield* [...desk?.favourites ?? [], ...desk?.recent ?? [], ...useSearchStore().of(connectionId).search.hits.map(({ path }) => path)];
+    yield* [
+      ...(desk?.favourites ?? []),
+      ...(desk?.recent ?? []),
+      ...useSearchStore()
+        .of(connectionId)
+        .search.hits.map(({ path }) => path),
+    ];
     let room = KNOWN_MAX;
-    for (const { path, names } of [...tree.of(connectionId).model.listings()].filter(({ parent }) => parent !== null).sort((a, b) => a.names.length - b.names.length)) {
+    for (const { path, names } of [...tree.of(connectionId).model.listings()]
+      .filter(({ parent }) => parent !== null)
+      .sort((a, b) => a.names.length - b.names.length)) {
       for (const name of names) {
         if (room-- === 0) return;
         yield joinPath(path, name);

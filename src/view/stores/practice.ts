@@ -2,7 +2,12 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
-import { PRACTICE_RECIPES, type PracticeClient, type PracticeRecipe, type PracticeWho } from '../../contract/practice.ts';
+import {
+  PRACTICE_RECIPES,
+  type PracticeClient,
+  type PracticeRecipe,
+  type PracticeWho,
+} from '../../contract/practice.ts';
 import { backend } from './backend.ts';
 import { useConnectionsStore } from './connections.ts';
 
@@ -14,7 +19,11 @@ export type LastingRecipe = Exclude<PracticeRecipe, 'counter'>;
 
 /** Where the views of locks and services look by themselves. */
 const PATHS: Readonly<Record<PracticeRecipe, string>> = {
-  lock: '/locks/try', election: '/election/try', queue: '/queue/try', counter: '/counters/try', service: '/services/try',
+  lock: '/locks/try',
+  election: '/election/try',
+  queue: '/queue/try',
+  counter: '/counters/try',
+  service: '/services/try',
 };
 
 export interface Practice {
@@ -38,7 +47,8 @@ export const usePracticeStore = defineStore('practice', () => {
   });
 
   /** What runs already, in another window perhaps. @throws ApiError */
-  const load = async (connectionId: string): Promise<void> => put(connectionId, { clients: await backend().call('practice.list', { connectionId }) });
+  const load = async (connectionId: string): Promise<void> =>
+    put(connectionId, { clients: await backend().call('practice.list', { connectionId }) });
 
   const choose = (connectionId: string, recipe: PracticeRecipe): void => put(connectionId, { recipe });
   function setPath(connectionId: string, path: string): void {
@@ -52,7 +62,8 @@ export const usePracticeStore = defineStore('practice', () => {
 
   /** What one of the two does; each throws ApiError. */
   const actions = (connectionId: string, who: PracticeWho) => ({
-    begin: (recipe: LastingRecipe, path: string, name: string) => backend().call('practice.begin', { connectionId, who, recipe, path, name }),
+    begin: (recipe: LastingRecipe, path: string, name: string) =>
+      backend().call('practice.begin', { connectionId, who, recipe, path, name }),
     end: (recipe: LastingRecipe) => backend().call('practice.end', { connectionId, who, recipe }),
     crash: (recipe: LastingRecipe) => backend().call('practice.crash', { connectionId, who, recipe }),
     put: (path: string, text: string) => backend().call('practice.put', { connectionId, who, path, text }),

@@ -12,8 +12,18 @@ export function draftOf(profile: Profile): ProfileDraft {
   const { id, name, group, colour, environment, readOnly, connectString } = profile;
   const { sessionTimeoutMs, connectTimeoutMs, canBeReadOnly, juteMaxBuffer, access } = profile;
   return {
-    id, name, group, colour, environment, readOnly, connectString,
-    sessionTimeoutMs, connectTimeoutMs, canBeReadOnly, juteMaxBuffer, access,
+    id,
+    name,
+    group,
+    colour,
+    environment,
+    readOnly,
+    connectString,
+    sessionTimeoutMs,
+    connectTimeoutMs,
+    canBeReadOnly,
+    juteMaxBuffer,
+    access,
     auth: profile.auth.map((entry) => ({ id: entry.id, scheme: entry.scheme, user: entry.user })),
   };
 }
@@ -29,7 +39,9 @@ export const useProfilesStore = defineStore('profiles', () => {
   const failure = shallowRef<Failure | null>(null);
 
   const groups = computed(() =>
-    [...new Set(profiles.value.flatMap(({ group }) => (group === null ? [] : [group])))].sort((a, b) => a.localeCompare(b)),
+    [...new Set(profiles.value.flatMap(({ group }) => (group === null ? [] : [group])))].sort((a, b) =>
+      a.localeCompare(b),
+    ),
   );
 
   function take(next: readonly Profile[]): void {
@@ -66,7 +78,11 @@ export const useProfilesStore = defineStore('profiles', () => {
   }
 
   /** Walks the layers of a draft; `onStep` hears each step as it goes. @throws ApiError */
-  async function test(draft: ProfileDraft, onStep: (index: number, step: TestStep) => void, signal: AbortSignal): Promise<TestStep[]> {
+  async function test(
+    draft: ProfileDraft,
+    onStep: (index: number, step: TestStep) => void,
+    signal: AbortSignal,
+  ): Promise<TestStep[]> {
     const testId = randomId();
     const stop = backend().on('profiles.testStep', (told) => {
       if (told.testId === testId) onStep(told.index, told.step);

@@ -31,19 +31,31 @@ export interface SpaceState {
 export const useSearchStore = defineStore('search', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
-  const states = new Map<string, { readonly search: SearchState; readonly space: SpaceState; readonly end: () => void }>();
+  const states = new Map<
+    string,
+    { readonly search: SearchState; readonly space: SpaceState; readonly end: () => void }
+  >();
 
   function of(connectionId: string): { readonly search: SearchState; readonly space: SpaceState } {
     const present = states.get(connectionId);
     if (present !== undefined) return present;
-    const walk = (): Walk => markRaw(new Walk(connectionId, connections.byId.get(connectionId)?.environment === 'production' ? 'gentle' : 'quick'));
+    const walk = (): Walk =>
+      markRaw(
+        new Walk(connectionId, connections.byId.get(connectionId)?.environment === 'production' ? 'gentle' : 'quick'),
+      );
     const own = {
       search: shallowReactive<SearchState>({ walk: walk(), typed: '', ran: '', hits: [], wish: null }),
       space: shallowReactive<SpaceState>({ walk: walk(), path: '/', report: null }),
     };
     const scope = effectScope(true);
     for (const view of ['search', 'space'] as const) {
-      scope.run(() => watch(() => workbench.tabsOf(connectionId).some(({ path }) => path === view), (open) => open || own[view].walk.stop(), { flush: 'sync' }));
+      scope.run(() =>
+        watch(
+          () => workbench.tabsOf(connectionId).some(({ path }) => path === view),
+          (open) => open || own[view].walk.stop(),
+          { flush: 'sync' },
+        ),
+      );
     }
     states.set(connectionId, { ...own, end: () => scope.stop() });
     return own;
@@ -60,21 +72,31 @@ export const useSearchStore = defineStore('search', () => {
     const filter = search.typed.trim();
     Object.assign(search, { ran: filter, hits: [] });
     const desk = workbench.desk(connectionId);
-    if (desk !== undefined) desk.searches = [filter, ...desk.searches.filter((other) => other !== filter)].slice(0, LATELY_MAX);
-    await search.walk.run(root, (asked, signal) => backend().call('search.run', { ...asked, filter, zoneMinutes: -new Date().getTimezoneOffset() }, { signal }), (hits) => {
-      search.hits = search.hits.concat(hits);
-    });
+    if (desk !== undefined)
+      desk.searches = [filter, ...desk.searches.filter((other) => other !== filter)].slice(0, LATELY_MAX);
+    await search.walk.run(
+      root,
+      (asked, signal) =>
+        backend().call('search.run', { ...asked, filter, zoneMinutes: -new Date().getTimezoneOffset() }, { signal }),
+      (hits) => {
+        search.hits = search.hits.concat(hits);
+      },
+    );
   }
 
   async function measure(connectionId: string, sample: boolean): Promise<void> {
     const { space } = of(connectionId);
     const { path } = space;
-    const report = await space.walk.run(sample ? null : path, (asked, signal) => backend().call('space.measure', { ...asked, path, sample }, { signal }));
+    const report = await space.walk.run(sample ? null : path, (asked, signal) =>
+      backend().call('space.measure', { ...asked, path, sample }, { signal }),
+    );
     if (report !== null) Object.assign(space, { report, path });
   }
 
   return {
-    of, run, measure,
+    of,
+    run,
+    measure,
     showSearch(connectionId: string, typed: string, wish: SearchState['wish']): void {
       const { search } = of(connectionId);
       search.walk.stop('idle');

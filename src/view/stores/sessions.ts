@@ -26,13 +26,25 @@ export interface SessionsFacts {
 
 type Wish = Omit<Params<'sessions.list'>, 'connectionId'>;
 
-const NOTHING: SessionsFacts = { report: null, failure: null, busy: null, selected: null, belongings: null, last: null };
+const NOTHING: SessionsFacts = {
+  report: null,
+  failure: null,
+  busy: null,
+  selected: null,
+  belongings: null,
+  last: null,
+};
 const AGAIN_MS = 10_000;
 
 /** What one session has, or where it was if nobody knows it any more. */
-async function readOne(connectionId: string, session: bigint, report: SessionsReport | null): Promise<Pick<SessionsFacts, 'belongings' | 'last'>> {
+async function readOne(
+  connectionId: string,
+  session: bigint,
+  report: SessionsReport | null,
+): Promise<Pick<SessionsFacts, 'belongings' | 'last'>> {
   const params = { connectionId, session };
-  if (report?.sessions.some((each) => each.session === session) === true) return { belongings: await backend().call('sessions.belongings', params), last: null };
+  if (report?.sessions.some((each) => each.session === session) === true)
+    return { belongings: await backend().call('sessions.belongings', params), last: null };
   return { belongings: null, last: await backend().call('sessions.remembered', params) };
 }
 
@@ -45,7 +57,8 @@ export const useSessionsStore = defineStore('sessions', () => {
 
   const of = (connectionId: string): SessionsFacts => byConnection.value.get(connectionId) ?? NOTHING;
   const put = (connectionId: string, part: Partial<SessionsFacts>): void => {
-    if (connections.byId.has(connectionId)) byConnection.value = new Map(byConnection.value).set(connectionId, { ...of(connectionId), ...part });
+    if (connections.byId.has(connectionId))
+      byConnection.value = new Map(byConnection.value).set(connectionId, { ...of(connectionId), ...part });
   };
 
   const leave = (connectionId: string): void => clearInterval(timers.get(connectionId));
@@ -81,7 +94,10 @@ export const useSessionsStore = defineStore('sessions', () => {
   /** Keeps it current until `leave`, while the window can be seen. */
   function look(connectionId: string): void {
     leave(connectionId);
-    timers.set(connectionId, setInterval(() => windowShown.value && void refresh(connectionId), AGAIN_MS));
+    timers.set(
+      connectionId,
+      setInterval(() => windowShown.value && void refresh(connectionId), AGAIN_MS),
+    );
     void refresh(connectionId);
   }
 
@@ -99,7 +115,9 @@ export const useSessionsStore = defineStore('sessions', () => {
   /** Lists all watches, which servers may feel. */
   async function listWatches(connectionId: string): Promise<void> {
     put(connectionId, { busy: 'watches' });
-    await backend().call('sessions.watches', { connectionId }).catch((thrown: unknown) => put(connectionId, { failure: failureOf(thrown) }));
+    await backend()
+      .call('sessions.watches', { connectionId })
+      .catch((thrown: unknown) => put(connectionId, { failure: failureOf(thrown) }));
     await refresh(connectionId, {});
     put(connectionId, { busy: null });
   }

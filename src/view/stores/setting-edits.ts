@@ -32,10 +32,12 @@ export function isSameData(one: SettingData, other: SettingData): boolean {
   return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }
 
-const isSameNode = (one: Stat, other: Stat): boolean => one.version === other.version && one.czxid === other.czxid && one.ctime === other.ctime;
+const isSameNode = (one: Stat, other: Stat): boolean =>
+  one.version === other.version && one.czxid === other.czxid && one.ctime === other.ctime;
 
 /** The value as it was read; null where it was not. */
-export const nowOf = ({ stat, value }: Setting): SettingNow | null => (stat === null || value.kind !== 'read' ? null : { data: value.data, stat });
+export const nowOf = ({ stat, value }: Setting): SettingNow | null =>
+  stat === null || value.kind !== 'read' ? null : { data: value.data, stat };
 
 export function withEdit(edits: SettingEdits, path: string, now: SettingNow, data: SettingData): SettingEdits {
   const next = new Map(edits);

@@ -17,7 +17,14 @@ export interface SettingReading {
   readonly stop: (connectionId: string, side: Side) => void;
 }
 
-export const unread = (connectionId: string, path: string): Reading => ({ connectionId, path, report: null, failure: null, busy: false, nodesMax: NODES_FIRST });
+export const unread = (connectionId: string, path: string): Reading => ({
+  connectionId,
+  path,
+  report: null,
+  failure: null,
+  busy: false,
+  nodesMax: NODES_FIRST,
+});
 
 export function createSettingReading({ of, put }: Configurations): SettingReading {
   const readers = new Map<string, AbortController>();
@@ -43,9 +50,14 @@ export function createSettingReading({ of, put }: Configurations): SettingReadin
       };
       tell({ busy: true });
       try {
-        const report = await backend().call('configuration.read', { connectionId: asked.connectionId, path: asked.path, nodesMax: most }, { signal: reader.signal });
+        const report = await backend().call(
+          'configuration.read',
+          { connectionId: asked.connectionId, path: asked.path, nodesMax: most },
+          { signal: reader.signal },
+        );
         const isLast = tell({ report, failure: null, busy: false });
-        if (isLast && side === 'here') put(connectionId, { edits: reconciled(of(connectionId).edits, valuesOf(report)) });
+        if (isLast && side === 'here')
+          put(connectionId, { edits: reconciled(of(connectionId).edits, valuesOf(report)) });
       } catch (thrown) {
         tell({ busy: false, failure: isCancelled(thrown) ? null : failureOf(thrown) });
       }

@@ -5,7 +5,16 @@ import type { ValuesOutcome } from '../../contract/many.ts';
 import { settleEdits } from '../base/pending-edits.ts';
 import { backend, failureOf } from './backend.ts';
 import type { Configurations } from './configuration-state.ts';
-import { nowOf, reconciled, withEdit, withMine, withoutEdits, type SettingData, type SettingEdit, type SettingNow } from './setting-edits.ts';
+import {
+  nowOf,
+  reconciled,
+  withEdit,
+  withMine,
+  withoutEdits,
+  type SettingData,
+  type SettingEdit,
+  type SettingNow,
+} from './setting-edits.ts';
 
 const READS_AT_ONCE = 8;
 
@@ -30,7 +39,9 @@ export function createSettingWriting(state: Configurations): SettingWriting {
     const paths = [...of(connectionId).edits.keys()];
     const found = new Map<string, SettingNow | null>();
     for (let at = 0; at < paths.length; at += READS_AT_ONCE) {
-      await Promise.all(paths.slice(at, at + READS_AT_ONCE).map(async (path) => found.set(path, await valueNow(connectionId, path))));
+      await Promise.all(
+        paths.slice(at, at + READS_AT_ONCE).map(async (path) => found.set(path, await valueNow(connectionId, path))),
+      );
     }
     take(state, connectionId, found);
   }
@@ -64,8 +75,15 @@ export function createSettingWriting(state: Configurations): SettingWriting {
 }
 
 function send(connectionId: string, edits: readonly SettingEdit[]): Promise<ValuesOutcome> {
-  const changes = edits.map(({ path, data, before: { stat: { version, czxid, ctime } } }) =>
-    ({ path, data, version, shown: { czxid, ctime } }));
+  const changes = edits.map(
+    ({
+      path,
+      data,
+      before: {
+        stat: { version, czxid, ctime },
+      },
+    }) => ({ path, data, version, shown: { czxid, ctime } }),
+  );
   return backend().call('many.writeValues', { connectionId, changes });
 }
 
@@ -79,7 +97,10 @@ function settle(
   sent: readonly SettingEdit[],
   outcome: ValuesOutcome,
 ): ValuesOutcome {
-  const edits = withoutEdits(of(connectionId).edits, sent.slice(0, outcome.written).map(({ path }) => path));
+  const edits = withoutEdits(
+    of(connectionId).edits,
+    sent.slice(0, outcome.written).map(({ path }) => path),
+  );
   put(connectionId, { edits });
   const written = sent.filter(({ path }) => !edits.has(path)).length;
   if (written === sent.length) return { written, path: outcome.path, changed: [] };
@@ -91,9 +112,14 @@ function take({ of, put }: Configurations, connectionId: string, found: Readonly
   const { here, edits } = of(connectionId);
   const settings = here?.report?.settings.flatMap((setting): Setting[] => {
     const now = found.get(setting.path);
-    return now === undefined ? [setting] : now === null ? [] : [{ path: setting.path, stat: now.stat, value: { kind: 'read', data: now.data } }];
+    return now === undefined
+      ? [setting]
+      : now === null
+        ? []
+        : [{ path: setting.path, stat: now.stat, value: { kind: 'read', data: now.data } }];
   });
-  const table = here?.report == null || settings === undefined ? {} : { here: { ...here, report: { ...here.report, settings } } };
+  const table =
+    here?.report == null || settings === undefined ? {} : { here: { ...here, report: { ...here.report, settings } } };
   put(connectionId, { ...table, edits: reconciled(edits, found) });
 }
 

@@ -24,7 +24,10 @@ export function useSinceThen(connectionId: string): (path: string) => SinceThen 
     const target = dataDirs.target(connectionId);
     return target?.state === 'connected' && target.chroot === '' ? target.connectionId : null;
   });
-  watch([targetId, () => connections.byId.get(connectionId)?.lastZxid, () => transfers.running], () => (known.value = new Map()));
+  watch(
+    [targetId, () => connections.byId.get(connectionId)?.lastZxid, () => transfers.running],
+    () => (known.value = new Map()),
+  );
   onScopeDispose(() => clearTimeout(timer));
 
   async function ask(liveId: string): Promise<void> {
@@ -32,11 +35,24 @@ export function useSinceThen(connectionId: string): (path: string) => SinceThen 
     const before = known.value;
     wanted.clear();
     // A mark that is missing misleads nobody, and the connection's own tab says what fails.
-    const [then, now] = await Promise.all([connectionId, liveId].map((id) => backend().call('tree.stats', { connectionId: id, paths }).catch(() => [])));
+    const [then, now] = await Promise.all(
+      [connectionId, liveId].map((id) =>
+        backend()
+          .call('tree.stats', { connectionId: id, paths })
+          .catch(() => []),
+      ),
+    );
     const marks = paths.map((path, at): [string, SinceThen] => {
       const was = then?.[at]?.stat;
       const is = now?.[at]?.stat;
-      return [path, was && now?.[at]?.error === 'NoNode' ? 'gone' : was && is && was.ctime === is.ctime && was.version !== is.version ? 'changed' : null];
+      return [
+        path,
+        was && now?.[at]?.error === 'NoNode'
+          ? 'gone'
+          : was && is && was.ctime === is.ctime && was.version !== is.version
+            ? 'changed'
+            : null,
+      ];
     });
     timer = undefined;
     known.value = new Map([...known.value, ...(known.value === before ? marks : [])]);
@@ -49,6 +65,6 @@ export function useSinceThen(connectionId: string): (path: string) => SinceThen 
       timer ??= setTimeout(() => void ask(liveId), GATHER_MS);
     }
     // Of a subtree that is gone, its top says so.
-    return known.value.get(parentPath(path) ?? '') === 'gone' ? null : known.value.get(path) ?? null;
+    return known.value.get(parentPath(path) ?? '') === 'gone' ? null : (known.value.get(path) ?? null);
   };
 }

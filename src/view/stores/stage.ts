@@ -33,32 +33,63 @@ export interface StageShown {
   /** The step of a walkthrough that was tried last, and the last event before it. */
   tried: { readonly after: number; readonly step: WalkthroughStep } | null;
   /** `guesses`: one for each step that is done. */
-  walk: { readonly index: number; readonly guesses: readonly number[]; readonly phase: 'preparing' | 'ready' | 'broken' } | null;
+  walk: {
+    readonly index: number;
+    readonly guesses: readonly number[];
+    readonly phase: 'preparing' | 'ready' | 'broken';
+  } | null;
 }
 
-const AT_FIRST: StageShown = { state: null, events: [], sceneAfter: 0, saved: null, unopened: null, script: '', played: null, busy: 0, failure: null, tried: null, walk: null };
+const AT_FIRST: StageShown = {
+  state: null,
+  events: [],
+  sceneAfter: 0,
+  saved: null,
+  unopened: null,
+  script: '',
+  played: null,
+  busy: 0,
+  failure: null,
+  tried: null,
+  walk: null,
+};
 
 async function read(labId: string, shown: StageShown): Promise<void> {
   const last = (): number => shown.events.at(-1)?.seq ?? 0;
   // The window says by itself when its host is lost.
-  const answer = await backend().call('stage.read', { labId, after: last() }).catch(() => undefined);
+  const answer = await backend()
+    .call('stage.read', { labId, after: last() })
+    .catch(() => undefined);
   if (answer === undefined) return;
   const fresh = answer?.events.filter(({ seq }) => seq > last()) ?? [];
-  if (shown.state !== null && shown.state.openedAt !== answer?.state.openedAt) Object.assign(shown, { events: [], sceneAfter: 0, walk: null, tried: null });
+  if (shown.state !== null && shown.state.openedAt !== answer?.state.openedAt)
+    Object.assign(shown, { events: [], sceneAfter: 0, walk: null, tried: null });
   else if (fresh.length > 0) shown.events = keptEvents([...shown.events, ...fresh]);
   shown.state = answer?.state ?? null;
 }
 
 /** Reads a file, but only one byte more than may be taken. @param where a failure is kept */
-async function takeFile(shown: StageShown, file: File | null, bytesMax: number, where: 'failure' | 'unopened', take: (bytes: Uint8Array, name: string) => Partial<StageShown>): Promise<void> {
+async function takeFile(
+  shown: StageShown,
+  file: File | null,
+  bytesMax: number,
+  where: 'failure' | 'unopened',
+  take: (bytes: Uint8Array, name: string) => Partial<StageShown>,
+): Promise<void> {
   if (file === null) return;
   try {
-    Object.assign(shown, take(new Uint8Array(await file.slice(0, bytesMax + 1).arrayBuffer()), file.name), { [where]: null });
+    Object.assign(shown, take(new Uint8Array(await file.slice(0, bytesMax + 1).arrayBuffer()), file.name), {
+      [where]: null,
+    });
   } catch (thrown) {
     const failure = { ...failureOf(thrown), path: file.name };
     if (thrown instanceof DOMException) shown[where] = { ...failure, kind: 'usage', code: 'FileFailed', hint: null };
     // The disk has done its part: it is the content.
-    else shown[where] = thrown instanceof UsageError && thrown.code === 'FileFailed' ? { ...failure, code: 'BadLabEvents', hint: null } : failure;
+    else
+      shown[where] =
+        thrown instanceof UsageError && thrown.code === 'FileFailed'
+          ? { ...failure, code: 'BadLabEvents', hint: null }
+          : failure;
   }
 }
 
@@ -66,7 +97,13 @@ async function takeFile(shown: StageShown, file: File | null, bytesMax: number, 
 async function play(shown: StageShown, run: (script: string) => Promise<boolean>): Promise<void> {
   const running = run(shown.script);
   Object.assign(shown, { played: 'running', tried: null });
-  shown.played = await running ? 'done' : shown.failure === null ? 'cancelled' : shown.failure.code === 'BadLabScript' ? null : 'failed';
+  shown.played = (await running)
+    ? 'done'
+    : shown.failure === null
+      ? 'cancelled'
+      : shown.failure.code === 'BadLabScript'
+        ? null
+        : 'failed';
 }
 
 function createStage(labId: string) {
@@ -91,12 +128,14 @@ function createStage(labId: string) {
       shown.busy--;
     }
   }
-  const run = (script: string): Promise<boolean> => attempt(backend().call('stage.run', { labId, script }, { signal: abort.signal }));
+  const run = (script: string): Promise<boolean> =>
+    attempt(backend().call('stage.run', { labId, script }, { signal: abort.signal }));
   async function reset(walkthrough: boolean): Promise<boolean> {
     await lastSwitch;
     // Or the script would kill a server again that it has never started.
     const mending = shown.state === null || !brokenByHand ? '' : mendingScript(shown.state);
-    if (shown.state !== null && mending !== '') shown.script = recorder.add(shown.script, mending, [shown.state, shown.state]);
+    if (shown.state !== null && mending !== '')
+      shown.script = recorder.add(shown.script, mending, [shown.state, shown.state]);
     brokenByHand = false;
     const ok = await attempt(backend().call('stage.reset', { labId, walkthrough }, { signal: abort.signal }));
     Object.assign(shown, { sceneAfter: shown.events.at(-1)?.seq ?? 0, tried: null });
@@ -111,7 +150,7 @@ function createStage(labId: string) {
       const before = shown.state;
       const lines = linesFor(shown.state);
       shown.tried = null;
-      if (!await run(lines)) return;
+      if (!(await run(lines))) return;
       switchedMs = Date.now();
       brokenByHand = true;
       shown.script = recorder.add(shown.script, lines, [before, shown.state ?? before], seconds);
@@ -123,7 +162,10 @@ function createStage(labId: string) {
     abort = new AbortController();
   }
   return {
-    shown, run, reset, cancel,
+    shown,
+    run,
+    reset,
+    cancel,
     read: () => read(labId, shown),
     open: () => attempt(backend().call('stage.open', { labId })),
     close(): Promise<boolean> {
@@ -131,8 +173,12 @@ function createStage(labId: string) {
       return attempt(backend().call('stage.close', { labId }));
     },
     play: () => play(shown, run),
-    openSaved: (file: File | null) => takeFile(shown, file, EVENTS_FILE_BYTES_MAX, 'unopened', (bytes, name) => ({ saved: { ...readRecording(bytes), name } })),
-    openScript: (file: File | null) => takeFile(shown, file, SCRIPT_BYTES_MAX, 'failure', (bytes) => ({ script: scriptText(bytes) })),
+    openSaved: (file: File | null) =>
+      takeFile(shown, file, EVENTS_FILE_BYTES_MAX, 'unopened', (bytes, name) => ({
+        saved: { ...readRecording(bytes), name },
+      })),
+    openScript: (file: File | null) =>
+      takeFile(shown, file, SCRIPT_BYTES_MAX, 'failure', (bytes) => ({ script: scriptText(bytes) })),
     byHand: (line: string) => inTurn((state) => switchScript(state, line)),
     write: (id: number) => inTurn((state) => writeScript(state, id, shown.events)),
     leaveWalkthrough(): Promise<boolean> {

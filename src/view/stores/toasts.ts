@@ -49,7 +49,12 @@ export const useToastsStore = defineStore('toasts', () => {
   }
 
   /** Says something that goes away by itself. */
-  function say(text: string, tone: 'info' | 'success' = 'success', action?: Toast['action'], connectionId?: string): void {
+  function say(
+    text: string,
+    tone: 'info' | 'success' = 'success',
+    action?: Toast['action'],
+    connectionId?: string,
+  ): void {
     const id = add({ tone, text, action, connectionId });
     dismissAfter(id, action === undefined ? STAYS_MS : STAYS_WITH_ACTION_MS);
   }

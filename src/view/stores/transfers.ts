@@ -3,11 +3,25 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { Params, Result } from '../../contract/contract.ts';
-import type { ExportFileInfo, TransferAction, TransferItem, TransferJob, TransferNode, TransferWork } from '../../contract/transfer.ts';
+import type {
+  ExportFileInfo,
+  TransferAction,
+  TransferItem,
+  TransferJob,
+  TransferNode,
+  TransferWork,
+} from '../../contract/transfer.ts';
 import { downloadFile, uploadFile } from '../api/host-files.ts';
 import { backend } from './backend.ts';
 
-export type { TransferAction, TransferItem, TransferJob, TransferNode, TransferSide, TransferWork } from '../../contract/transfer.ts';
+export type {
+  TransferAction,
+  TransferItem,
+  TransferJob,
+  TransferNode,
+  TransferSide,
+  TransferWork,
+} from '../../contract/transfer.ts';
 export { kindOfWork, nodesWritten, type JobKind } from '../../contract/transfer.ts';
 export type ExportFiles = Result<'transfer.files'>;
 export type JobControl = Params<'transfer.control'>['action'];
@@ -23,7 +37,12 @@ export function canResume({ state, resumable }: TransferJob): boolean {
 }
 
 /** @throws ApiError */
-const items = (jobId: string, actions: readonly TransferAction[] | null, from: number, count: number): Promise<{ items: TransferItem[]; total: number; cutAt?: number | undefined }> =>
+const items = (
+  jobId: string,
+  actions: readonly TransferAction[] | null,
+  from: number,
+  count: number,
+): Promise<{ items: TransferItem[]; total: number; cutAt?: number | undefined }> =>
   backend().call('transfer.items', { jobId, actions: actions === null ? null : [...actions], from, count });
 
 /** Both sides of a node, read now. @throws ApiError */
@@ -31,14 +50,16 @@ const difference = (jobId: string, path: string): Promise<{ a: TransferNode | nu
   backend().call('transfer.difference', { jobId, path });
 
 /** @throws ApiError */
-const control = async (jobId: string, action: JobControl): Promise<void> => void (await backend().call('transfer.control', { jobId, action }));
+const control = async (jobId: string, action: JobControl): Promise<void> =>
+  void (await backend().call('transfer.control', { jobId, action }));
 
 /** @throws ApiError */
 const setRate = async (jobId: string, nodesPerSecondMax: number | null): Promise<void> =>
   void (await backend().call('transfer.setRate', { jobId, nodesPerSecondMax }));
 
 /** @throws ApiError */
-const suggestFile = async (connectionId: string, path: string): Promise<string> => (await backend().call('transfer.suggestFile', { connectionId, path })).file;
+const suggestFile = async (connectionId: string, path: string): Promise<string> =>
+  (await backend().call('transfer.suggestFile', { connectionId, path })).file;
 
 /** @throws ApiError */
 const files = (): Promise<ExportFiles> => backend().call('transfer.files', {});
@@ -89,11 +110,18 @@ export const useTransfersStore = defineStore('transfers', () => {
   }
 
   /** Starts an export, a comparison, or a preview of anything. @throws ApiError */
-  const read = async (work: TransferWork, dryRun: boolean, nodesPerSecondMax: number | null = null): Promise<TransferJob> =>
-    known(await backend().call('transfer.read', { work, dryRun, nodesPerSecondMax }));
+  const read = async (
+    work: TransferWork,
+    dryRun: boolean,
+    nodesPerSecondMax: number | null = null,
+  ): Promise<TransferJob> => known(await backend().call('transfer.read', { work, dryRun, nodesPerSecondMax }));
 
   /** Starts a job that writes. @throws ApiError */
-  async function write(work: Exclude<TransferWork, { kind: 'export' | 'compare' }>, previewId: string | null, nodesPerSecondMax: number | null): Promise<TransferJob> {
+  async function write(
+    work: Exclude<TransferWork, { kind: 'export' | 'compare' }>,
+    previewId: string | null,
+    nodesPerSecondMax: number | null,
+  ): Promise<TransferJob> {
     const { connectionId } = work;
     return known(await backend().call('transfer.write', { connectionId, work, previewId, nodesPerSecondMax }));
   }
@@ -107,12 +135,33 @@ export const useTransfersStore = defineStore('transfers', () => {
         return true;
       };
       if (found(byId.value.get(jobId))) return;
-      const stop = watch(() => byId.value.get(jobId), (job) => found(job) && stop());
+      const stop = watch(
+        () => byId.value.get(jobId),
+        (job) => found(job) && stop(),
+      );
     });
   }
 
   /** An event may have told a newer state meanwhile. */
   const known = (job: TransferJob): TransferJob => byId.value.get(job.jobId) ?? take(job);
 
-  return { byId, list, running, start, read, write, ended, items, difference, control, setRate, suggestFile, files, fileInfo, chooseFile, upload: uploadFile, download: downloadFile };
+  return {
+    byId,
+    list,
+    running,
+    start,
+    read,
+    write,
+    ended,
+    items,
+    difference,
+    control,
+    setRate,
+    suggestFile,
+    files,
+    fileInfo,
+    chooseFile,
+    upload: uploadFile,
+    download: downloadFile,
+  };
 });

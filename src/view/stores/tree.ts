@@ -91,12 +91,14 @@ export const useTreeStore = defineStore('tree', () => {
   function leaving(connectionId: string, paths: readonly string[]): () => void {
     const tree = of(connectionId);
     const goes = (path: string): boolean => path.startsWith('/') && paths.some((top) => isWithin(path, top));
-    const nextOf = (path: string | null): string | null => (path !== null && goes(path) ? nextAfter(tree.model, path, paths) : null);
+    const nextOf = (path: string | null): string | null =>
+      path !== null && goes(path) ? nextAfter(tree.model, path, paths) : null;
     const open = workbench.activePath(connectionId);
     const next = { open: nextOf(open), cursor: nextOf(tree.cursor.value) };
     return () => {
       const left = workbench.tabsOf(connectionId).filter(({ path, dirty }) => goes(path) && !dirty);
-      if (next.open !== null && workbench.activePath(connectionId) === open && left.some(({ path }) => path === open)) workbench.openNode(connectionId, next.open);
+      if (next.open !== null && workbench.activePath(connectionId) === open && left.some(({ path }) => path === open))
+        workbench.openNode(connectionId, next.open);
       for (const { path } of left) workbench.closeTab(connectionId, path);
       if (next.cursor !== null) tree.follow(next.cursor);
     };

@@ -26,13 +26,19 @@ export const useUnsavedStore = defineStore('unsaved', () => {
   }
 
   const of = (connectionId: string): readonly string[] =>
-    workbench.tabsOf(connectionId).filter(({ path }) => isUnsaved(connectionId, path))
+    workbench
+      .tabsOf(connectionId)
+      .filter(({ path }) => isUnsaved(connectionId, path))
       .flatMap(({ path }) => (path === 'configuration' ? [...configurations.of(connectionId).edits.keys()] : [path]));
 
   const any = (): boolean => connections.list.some(({ connectionId }) => of(connectionId).length > 0);
 
   /** How many, as the tabs know it. */
-  const count = computed(() => connections.list.flatMap(({ connectionId }) => workbench.tabsOf(connectionId)).filter(({ dirty }) => dirty).length);
+  const count = computed(
+    () =>
+      connections.list.flatMap(({ connectionId }) => workbench.tabsOf(connectionId)).filter(({ dirty }) => dirty)
+        .length,
+  );
 
   return { isUnsaved, of, any, count };
 });

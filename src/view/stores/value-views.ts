@@ -25,21 +25,30 @@ const IDS = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{16,}|\d+/gi;
 
 /** Paths are of one kind when they have the same first name and depth, and the same last name but for numbers and ids. */
 export const kindOfPath = (path: string): string =>
-  path.split('/').map((name, at, all) => (at === all.length - 1 ? name.replace(IDS, '*') : at <= 1 ? name : '*')).join('/');
+  path
+    .split('/')
+    .map((name, at, all) => (at === all.length - 1 ? name.replace(IDS, '*') : at <= 1 ? name : '*'))
+    .join('/');
 
 function choiceOf(stored: unknown): ViewChoice {
   const { mode, look, layers, reader } = (stored ?? {}) as Record<string, unknown>;
   return {
     mode: VIEW_MODES.find((each) => each === mode),
     look: LOOKS.find((each) => each === look),
-    layers: Array.isArray(layers) && layers.every((name): name is LayerName => LAYER_NAMES.some((each) => each === name)) ? layers : undefined,
+    layers:
+      Array.isArray(layers) && layers.every((name): name is LayerName => LAYER_NAMES.some((each) => each === name))
+        ? layers
+        : undefined,
     reader: READER_NAMES.find((each) => each === reader),
   };
 }
 
 function load(profileId: string, storage: Kept): Map<string, unknown> {
   try {
-    const { version, kinds } = JSON.parse(storage.getItem(KEY + profileId) ?? '{}') as { version?: unknown; kinds?: object };
+    const { version, kinds } = JSON.parse(storage.getItem(KEY + profileId) ?? '{}') as {
+      version?: unknown;
+      kinds?: object;
+    };
     return new Map(version === VERSION ? Object.entries(kinds ?? {}) : []);
   } catch {
     return new Map();
@@ -47,7 +56,8 @@ function load(profileId: string, storage: Kept): Map<string, unknown> {
 }
 
 /** What was chosen last for a path of this kind. */
-export const rememberedView = (profileId: string, path: string, storage: Kept = localStorage): ViewChoice => choiceOf(load(profileId, storage).get(kindOfPath(path)));
+export const rememberedView = (profileId: string, path: string, storage: Kept = localStorage): ViewChoice =>
+  choiceOf(load(profileId, storage).get(kindOfPath(path)));
 
 /** The oldest choices make room. */
 export function rememberView(profileId: string, path: string, choice: ViewChoice, storage: Kept = localStorage): void {
@@ -55,7 +65,10 @@ export function rememberView(profileId: string, path: string, choice: ViewChoice
   kinds.delete(kindOfPath(path));
   kinds.set(kindOfPath(path), choice);
   try {
-    storage.setItem(KEY + profileId, JSON.stringify({ version: VERSION, kinds: Object.fromEntries([...kinds].slice(-KINDS_MAX)) }));
+    storage.setItem(
+      KEY + profileId,
+      JSON.stringify({ version: VERSION, kinds: Object.fromEntries([...kinds].slice(-KINDS_MAX)) }),
+    );
   } catch {
     // Then it holds while the node is open.
   }

@@ -43,7 +43,16 @@ export class Walk {
 
   constructor(connectionId: string, pace: WalkPace) {
     this.#connectionId = connectionId;
-    this.state = shallowReactive({ phase: 'idle', pace, counts: noCounts(), total: null, perSecond: 0, waiting: false, failure: null, endedAtMs: 0 });
+    this.state = shallowReactive({
+      phase: 'idle',
+      pace,
+      counts: noCounts(),
+      total: null,
+      perSecond: 0,
+      waiting: false,
+      failure: null,
+      endedAtMs: 0,
+    });
   }
 
   get isUnderWay(): boolean {
@@ -63,11 +72,16 @@ export class Walk {
   }
 
   /** @param root where it begins; null where it does not go through all nodes @returns null unless it came to its end */
-  async run<T>(root: string | null, call: (asked: Asked, signal: AbortSignal) => Promise<T>, onHits?: (hits: readonly Hit[]) => void): Promise<T | null> {
+  async run<T>(
+    root: string | null,
+    call: (asked: Asked, signal: AbortSignal) => Promise<T>,
+    onHits?: (hits: readonly Hit[]) => void,
+  ): Promise<T | null> {
     this.stop();
     const mine = { walkId: randomId(), abort: new AbortController() };
     this.#current = mine;
-    const set = (change: Partial<WalkState>): void => void (this.#current === mine && Object.assign(this.state, change));
+    const set = (change: Partial<WalkState>): void =>
+      void (this.#current === mine && Object.assign(this.state, change));
     set({ phase: 'running', counts: noCounts(), total: null, perSecond: 0, waiting: false, failure: null });
     this.#mark = { atMs: Date.now(), nodes: 0 };
     const stop = backend().on('walk.progress', (progress) => {
@@ -76,9 +90,16 @@ export class Walk {
       if (progress.hits.length > 0) onHits?.(progress.hits);
     });
     // What fails here fails the walk, too, and is said there.
-    if (root !== null) this.costOf(root).then((total) => set({ total }), () => undefined);
+    if (root !== null)
+      this.costOf(root).then(
+        (total) => set({ total }),
+        () => undefined,
+      );
     try {
-      const result = await call({ connectionId: this.#connectionId, walkId: mine.walkId, nodesPerSecondMax: this.#rate }, mine.abort.signal);
+      const result = await call(
+        { connectionId: this.#connectionId, walkId: mine.walkId, nodesPerSecondMax: this.#rate },
+        mine.abort.signal,
+      );
       set({ phase: 'done', endedAtMs: Date.now() });
       return this.#current === mine ? result : null;
     } catch (thrown) {
@@ -108,7 +129,9 @@ export class Walk {
     if (this.#current === null || !this.isUnderWay) return;
     this.state.phase = paused ? 'paused' : 'running';
     this.#mark = { atMs: Date.now(), nodes: this.state.counts.nodes };
-    backend().call('walk.steer', { walkId: this.#current.walkId, paused, nodesPerSecondMax: this.#rate }).catch(() => this.stop());
+    backend()
+      .call('walk.steer', { walkId: this.#current.walkId, paused, nodesPerSecondMax: this.#rate })
+      .catch(() => this.stop());
   }
 
   stop(phase: 'stopped' | 'idle' = 'stopped'): void {

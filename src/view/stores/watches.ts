@@ -25,25 +25,33 @@ export const useWatchesStore = defineStore('watches', () => {
 
   /** Reads the list once; events keep it current. @throws ApiError */
   async function track(connectionId: string): Promise<void> {
-    if (!byConnection.value.has(connectionId)) put(connectionId, await backend().call('watches.list', { connectionId }));
+    if (!byConnection.value.has(connectionId))
+      put(connectionId, await backend().call('watches.list', { connectionId }));
   }
 
   const of = (connectionId: string): readonly WatchInfo[] => byConnection.value.get(connectionId) ?? [];
 
   /** Without those that had their one event. */
-  const standing = (connectionId: string): readonly WatchInfo[] => of(connectionId).filter(({ ended }) => ended !== 'fired');
+  const standing = (connectionId: string): readonly WatchInfo[] =>
+    of(connectionId).filter(({ ended }) => ended !== 'fired');
 
   /** @throws ApiError */
   async function add(connectionId: string, path: string, kind: WatchKind): Promise<void> {
     const added = await backend().call('watches.add', { connectionId, path, kind });
     if (of(connectionId).some(({ watchId }) => watchId === added.watchId)) return;
-    put(connectionId, [...of(connectionId).filter((watch) => watch.path !== path || watch.kind !== kind || watch.ended !== 'fired'), added]);
+    put(connectionId, [
+      ...of(connectionId).filter((watch) => watch.path !== path || watch.kind !== kind || watch.ended !== 'fired'),
+      added,
+    ]);
   }
 
   /** @throws ApiError */
   async function remove(connectionId: string, watchId: string): Promise<void> {
     await backend().call('watches.remove', { connectionId, watchId });
-    put(connectionId, of(connectionId).filter((watch) => watch.watchId !== watchId));
+    put(
+      connectionId,
+      of(connectionId).filter((watch) => watch.watchId !== watchId),
+    );
   }
 
   return { byConnection, track, of, standing, add, remove };

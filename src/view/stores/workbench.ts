@@ -7,7 +7,18 @@ import { defineStore } from 'pinia';
 import { computed, effectScope, reactive, ref, watch, type EffectScope } from 'vue';
 import type { ConnectionState } from '../../contract/connections.ts';
 import {
-  canGo, closeOthers, closeTab, goInHistory, isView, keepTab, markDirty, neighbour, NO_TABS, openTab, type Tab, type TabSet,
+  canGo,
+  closeOthers,
+  closeTab,
+  goInHistory,
+  isView,
+  keepTab,
+  markDirty,
+  neighbour,
+  NO_TABS,
+  openTab,
+  type Tab,
+  type TabSet,
 } from '../base/tab-set.ts';
 import { useActivityStore } from './activity.ts';
 import { useConnectionsStore } from './connections.ts';
@@ -30,11 +41,18 @@ function deskOf({ connectionId, profileId }: ConnectionState): Desk {
   const { tabs, active, ...kept } = loadLayout(profileId);
   const opened = tabs.reduce((set, path) => openTab(set, path, true), NO_TABS);
   const set = active === null ? opened : openTab(opened, active, true);
-  return { ...kept, connectionId, profileId, set: { ...set, history: active === null ? [] : [active], at: active === null ? -1 : 0 } };
+  return {
+    ...kept,
+    connectionId,
+    profileId,
+    set: { ...set, history: active === null ? [] : [active], at: active === null ? -1 : 0 },
+  };
 }
 
 function keep({ connectionId: _connectionId, profileId, set, ...kept }: Desk): void {
-  const tabs = set.tabs.filter(({ path, preview }) => !preview || (isView(path) && path === set.active)).map(({ path }) => path);
+  const tabs = set.tabs
+    .filter(({ path, preview }) => !preview || (isView(path) && path === set.active))
+    .map(({ path }) => path);
   saveLayout(profileId, { tabs, active: set.active, ...kept });
 }
 
@@ -52,7 +70,8 @@ function tabActions(desk: (connectionId: string) => Desk | undefined) {
       if (own !== undefined) own.recent = [path, ...own.recent.filter((other) => other !== path)].slice(0, RECENT_MAX);
     },
     /** Opens a view as a tab: to stay, or as a preview. */
-    openView: (connectionId: string, view: ViewTab, stay = true) => change(connectionId, (set) => openTab(set, view, stay)),
+    openView: (connectionId: string, view: ViewTab, stay = true) =>
+      change(connectionId, (set) => openTab(set, view, stay)),
     /** Shows a view in the panel below. */
     showPanel(connectionId: string, view: ViewName): void {
       const own = desk(connectionId);
@@ -63,7 +82,8 @@ function tabActions(desk: (connectionId: string) => Desk | undefined) {
     closeTab: (connectionId: string, path: string) => change(connectionId, (set) => closeTab(set, path)),
     closeOthers: (connectionId: string, path: string | null) => change(connectionId, (set) => closeOthers(set, path)),
     /** Said by the editor: whether a node has edits that are not saved. */
-    setDirty: (connectionId: string, path: string, dirty: boolean) => change(connectionId, (set) => markDirty(set, path, dirty)),
+    setDirty: (connectionId: string, path: string, dirty: boolean) =>
+      change(connectionId, (set) => markDirty(set, path, dirty)),
     go: (connectionId: string, step: -1 | 1) => change(connectionId, (set) => goInHistory(set, step)),
     canGo: (connectionId: string, step: -1 | 1): boolean => canGo(desk(connectionId)?.set ?? NO_TABS, step),
     /** To the tab at the right (1) or left (-1). */
@@ -108,16 +128,19 @@ export const useWorkbenchStore = defineStore('workbench', () => {
     const scope = effectScope(true);
     scopes.set(state.connectionId, scope);
     scope.run(() =>
-      watch(() => ({ ...own }), () => {
-        clearTimeout(timer);
-        const keepNow = (): void => {
+      watch(
+        () => ({ ...own }),
+        () => {
           clearTimeout(timer);
-          unkept.delete(state.connectionId);
-          keep(own);
-        };
-        unkept.set(state.connectionId, keepNow);
-        timer = setTimeout(keepNow, SAVE_AFTER_MS);
-      }),
+          const keepNow = (): void => {
+            clearTimeout(timer);
+            unkept.delete(state.connectionId);
+            keep(own);
+          };
+          unkept.set(state.connectionId, keepNow);
+          timer = setTimeout(keepNow, SAVE_AFTER_MS);
+        },
+      ),
     );
   }
 

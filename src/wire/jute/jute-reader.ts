@@ -23,7 +23,10 @@ const ASCII_MAX = 0x7f;
 
 /** Making a DataView for each reader would cost more than most records take to read. */
 const intAt = (bytes: Uint8Array, at: number): number =>
-  ((bytes[at] as number) << 24) | ((bytes[at + 1] as number) << 16) | ((bytes[at + 2] as number) << 8) | (bytes[at + 3] as number);
+  ((bytes[at] as number) << 24) |
+  ((bytes[at + 1] as number) << 16) |
+  ((bytes[at + 2] as number) << 8) |
+  (bytes[at + 3] as number);
 
 export class JuteReader {
   readonly #bytes: Uint8Array;
@@ -122,7 +125,8 @@ export class JuteReader {
     if (count === -1) return null;
     const missing = count * elementBytesMin - this.remaining;
     if (count < 0) throw new WireError(`a vector of ${count} elements`);
-    if (missing > 0) throw new TruncatedError(`a vector of ${count} elements with ${this.remaining} bytes left`, missing);
+    if (missing > 0)
+      throw new TruncatedError(`a vector of ${count} elements with ${this.remaining} bytes left`, missing);
     return count;
   }
 
@@ -150,7 +154,11 @@ export class JuteReader {
   #take(length: number, what: string): number {
     const start = this.#at;
     const missing = start + length - this.#bytes.length;
-    if (missing > 0) throw new TruncatedError(`truncated: ${what} of ${length} bytes at offset ${start} of ${this.#bytes.length}`, missing);
+    if (missing > 0)
+      throw new TruncatedError(
+        `truncated: ${what} of ${length} bytes at offset ${start} of ${this.#bytes.length}`,
+        missing,
+      );
     this.#at = start + length;
     return start;
   }

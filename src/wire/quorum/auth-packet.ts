@@ -56,11 +56,13 @@ export class AuthPacketReader {
   next(): AuthPacket | null {
     if (this.#bytes.length < HEAD_BYTES) return null;
     const reader = new JuteReader(this.#bytes);
-    if (reader.long() !== MAGIC) throw new QuorumWireError('AuthPacket', 'it answers with something else than a proof of who it is');
+    if (reader.long() !== MAGIC)
+      throw new QuorumWireError('AuthPacket', 'it answers with something else than a proof of who it is');
     const status = reader.int();
     const length = reader.int();
     if (!isStatus(status)) throw new QuorumWireError('AuthPacket', `a SASL packet with the status ${status}`);
-    if (length < -1 || length > TOKEN_BYTES_MAX) throw new QuorumWireError('AuthPacket', `a SASL token of ${length} bytes`);
+    if (length < -1 || length > TOKEN_BYTES_MAX)
+      throw new QuorumWireError('AuthPacket', `a SASL token of ${length} bytes`);
     if (reader.remaining < length) return null;
     const token = length <= 0 ? NO_BYTES : reader.raw(length);
     this.#bytes = this.#bytes.subarray(HEAD_BYTES + Math.max(0, length));

@@ -77,7 +77,10 @@ export class GreetingReader {
 
   /** The connection ended. @throws QuorumWireError GreetingTruncated */
   end(): void {
-    throw new QuorumWireError('GreetingTruncated', `the connection ended ${this.#bytes.length} bytes into its greeting`);
+    throw new QuorumWireError(
+      'GreetingTruncated',
+      `the connection ended ${this.#bytes.length} bytes into its greeting`,
+    );
   }
 }
 

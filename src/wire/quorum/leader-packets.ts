@@ -17,14 +17,25 @@ export type LeaderPacket =
   | { readonly kind: 'diff' | 'trunc' | 'snap' | 'commit' | 'ping'; readonly zxid: bigint }
   | { readonly kind: 'proposal' | 'inform'; readonly zxid: bigint; readonly txn: Uint8Array }
   | { readonly kind: 'commitAndActivate'; readonly zxid: bigint; readonly designatedLeader: bigint }
-  | { readonly kind: 'informAndActivate'; readonly zxid: bigint; readonly designatedLeader: bigint; readonly txn: Uint8Array }
+  | {
+      readonly kind: 'informAndActivate';
+      readonly zxid: bigint;
+      readonly designatedLeader: bigint;
+      readonly txn: Uint8Array;
+    }
   /** config: null to and from servers before 3.5. */
   | { readonly kind: 'newLeader'; readonly epoch: number; readonly config: string | null }
   | { readonly kind: 'upToDate' | 'sync' }
   | { readonly kind: 'revalidated'; readonly sessionId: bigint; readonly valid: boolean };
 
 /** Which packets carry nothing but a zxid. */
-const BARE = { diff: PACKET.diff, trunc: PACKET.trunc, snap: PACKET.snap, commit: PACKET.commit, ping: PACKET.ping } as const;
+const BARE = {
+  diff: PACKET.diff,
+  trunc: PACKET.trunc,
+  snap: PACKET.snap,
+  commit: PACKET.commit,
+  ping: PACKET.ping,
+} as const;
 const UP_TO_DATE_ZXID = -1n;
 const REVALIDATE_ZXID = -1n;
 const SYNC_ZXID = 0n;
@@ -35,7 +46,11 @@ const REVALIDATED_BYTES = 9;
 export function leaderPacket(message: LeaderPacket): QuorumPacket {
   switch (message.kind) {
     case 'leaderInfo':
-      return packet(PACKET.leaderInfo, makeZxid(message.epoch, 0), data((writer) => writer.int(message.protocolVersion)));
+      return packet(
+        PACKET.leaderInfo,
+        makeZxid(message.epoch, 0),
+        data((writer) => writer.int(message.protocolVersion)),
+      );
     case 'diff':
     case 'trunc':
     case 'snap':
@@ -47,23 +62,39 @@ export function leaderPacket(message: LeaderPacket): QuorumPacket {
     case 'inform':
       return packet(PACKET.inform, message.zxid, message.txn);
     case 'commitAndActivate':
-      return packet(PACKET.commitAndActivate, message.zxid, data((writer) => writer.long(message.designatedLeader)));
+      return packet(
+        PACKET.commitAndActivate,
+        message.zxid,
+        data((writer) => writer.long(message.designatedLeader)),
+      );
     case 'informAndActivate':
-      return packet(PACKET.informAndActivate, message.zxid, data((writer) => {
-        writer.long(message.designatedLeader);
-        writer.raw(message.txn);
-      }));
+      return packet(
+        PACKET.informAndActivate,
+        message.zxid,
+        data((writer) => {
+          writer.long(message.designatedLeader);
+          writer.raw(message.txn);
+        }),
+      );
     case 'newLeader':
-      return packet(PACKET.newLeader, makeZxid(message.epoch, 0), message.config === null ? null : encodeUtf8(message.config));
+      return packet(
+        PACKET.newLeader,
+        makeZxid(message.epoch, 0),
+        message.config === null ? null : encodeUtf8(message.config),
+      );
     case 'upToDate':
       return packet(PACKET.upToDate, UP_TO_DATE_ZXID, null);
     case 'sync':
       return packet(PACKET.sync, SYNC_ZXID, null);
     case 'revalidated':
-      return packet(PACKET.revalidate, REVALIDATE_ZXID, data((writer) => {
-        writer.long(message.sessionId);
-        writer.bool(message.valid);
-      }));
+      return packet(
+        PACKET.revalidate,
+        REVALIDATE_ZXID,
+        data((writer) => {
+          writer.long(message.sessionId);
+          writer.bool(message.valid);
+        }),
+      );
   }
 }
 
@@ -76,7 +107,11 @@ export function readLeaderPacket(packet: QuorumPacket): LeaderPacket | null {
   const { type, zxid } = packet;
   switch (type) {
     case PACKET.leaderInfo:
-      return { kind: 'leaderInfo', epoch: epochOf(zxid), protocolVersion: payloadReader(packet, 'LEADERINFO', 4).int() };
+      return {
+        kind: 'leaderInfo',
+        epoch: epochOf(zxid),
+        protocolVersion: payloadReader(packet, 'LEADERINFO', 4).int(),
+      };
     case PACKET.diff:
       return { kind: 'diff', zxid };
     case PACKET.trunc:
@@ -92,7 +127,11 @@ export function readLeaderPacket(packet: QuorumPacket): LeaderPacket | null {
     case PACKET.inform:
       return { kind: 'inform', zxid, txn: payloadBytes(packet, 'INFORM') };
     case PACKET.commitAndActivate:
-      return { kind: 'commitAndActivate', zxid, designatedLeader: payloadReader(packet, 'COMMITANDACTIVATE', DESIGNATED_BYTES).long() };
+      return {
+        kind: 'commitAndActivate',
+        zxid,
+        designatedLeader: payloadReader(packet, 'COMMITANDACTIVATE', DESIGNATED_BYTES).long(),
+      };
     case PACKET.informAndActivate: {
       const reader = payloadReader(packet, 'INFORMANDACTIVATE', DESIGNATED_BYTES);
       return { kind: 'informAndActivate', zxid, designatedLeader: reader.long(), txn: reader.rest() };

@@ -54,21 +54,33 @@ export function learnerPacket(message: LearnerPacket): QuorumPacket {
     case 'info':
       return infoPacket(message);
     case 'ackEpoch':
-      return packet(PACKET.ackEpoch, message.lastZxid, data((writer) => writer.int(message.currentEpoch)));
+      return packet(
+        PACKET.ackEpoch,
+        message.lastZxid,
+        data((writer) => writer.int(message.currentEpoch)),
+      );
     case 'ack':
       return packet(PACKET.ack, message.zxid, null);
     case 'ping':
-      return packet(PACKET.ping, message.zxid, data((writer) => {
-        for (const { id, timeoutMs } of message.sessions) {
-          writer.long(id);
-          writer.int(timeoutMs);
-        }
-      }));
+      return packet(
+        PACKET.ping,
+        message.zxid,
+        data((writer) => {
+          for (const { id, timeoutMs } of message.sessions) {
+            writer.long(id);
+            writer.int(timeoutMs);
+          }
+        }),
+      );
     case 'revalidate':
-      return packet(PACKET.revalidate, -1n, data((writer) => {
-        writer.long(message.sessionId);
-        writer.int(message.timeoutMs);
-      }));
+      return packet(
+        PACKET.revalidate,
+        -1n,
+        data((writer) => {
+          writer.long(message.sessionId);
+          writer.int(message.timeoutMs);
+        }),
+      );
     case 'request':
       return { type: PACKET.request, zxid: -1n, data: requestData(message), authinfo: message.identities };
   }
@@ -109,11 +121,14 @@ export function readLearnerPacket(packet: QuorumPacket): LearnerPacket | null {
 function infoPacket(message: Extract<LearnerPacket, { kind: 'info' }>): QuorumPacket {
   const type = message.observer ? PACKET.observerInfo : PACKET.followerInfo;
   const { sid } = message;
-  const info = sid === null ? null : data((writer) => {
-    writer.long(sid);
-    writer.int(message.protocolVersion);
-    writer.long(message.configVersion);
-  });
+  const info =
+    sid === null
+      ? null
+      : data((writer) => {
+          writer.long(sid);
+          writer.int(message.protocolVersion);
+          writer.long(message.configVersion);
+        });
   return packet(type, makeZxid(message.acceptedEpoch, 0), info);
 }
 
@@ -164,4 +179,3 @@ function data(write: (writer: JuteWriter) => void): Uint8Array {
   write(writer);
   return writer.finish();
 }
-

@@ -39,7 +39,9 @@ const VERSION_WITH_CONFIG = 2;
  * A notification of version 2, as every server since 3.5 sends it. The config must not be empty: one that it cannot
  * parse ends the thread that receives them in Apache's servers (FastLeaderElection's WorkerReceiver).
  */
-export function encodeNotification(notification: Omit<Notification, 'version'> & { readonly config: string }): Uint8Array {
+export function encodeNotification(
+  notification: Omit<Notification, 'version'> & { readonly config: string },
+): Uint8Array {
   const config = encodeUtf8(notification.config);
   const writer = new JuteWriter(WITH_CONFIG_BYTES + config.length);
   writeVote(writer, notification);
@@ -57,7 +59,9 @@ export function encodeShortNotification(notification: Omit<Notification, 'versio
 }
 
 /** A notification of 28 bytes, as the oldest servers send it. */
-export function encodeOldestNotification(notification: Omit<Notification, 'version' | 'config' | 'peerEpoch'>): Uint8Array {
+export function encodeOldestNotification(
+  notification: Omit<Notification, 'version' | 'config' | 'peerEpoch'>,
+): Uint8Array {
   const writer = new JuteWriter(OLDEST_BYTES);
   writer.int(notification.state);
   writer.long(notification.leader);
@@ -66,7 +70,10 @@ export function encodeOldestNotification(notification: Omit<Notification, 'versi
   return writer.finish();
 }
 
-function writeVote(writer: JuteWriter, { state, leader, zxid, round, peerEpoch }: Omit<Notification, 'version' | 'config'>): void {
+function writeVote(
+  writer: JuteWriter,
+  { state, leader, zxid, round, peerEpoch }: Omit<Notification, 'version' | 'config'>,
+): void {
   writer.int(state);
   writer.long(leader);
   writer.long(zxid);
@@ -93,7 +100,10 @@ export function decodeNotification(bytes: Uint8Array): Notification {
   need(length, WITH_CONFIG_BYTES);
   const configBytes = reader.int();
   if (configBytes < 0 || configBytes > length) {
-    throw new QuorumWireError('NotificationConfigLength', `${configBytes} bytes of configuration in a notification of ${length}`);
+    throw new QuorumWireError(
+      'NotificationConfigLength',
+      `${configBytes} bytes of configuration in a notification of ${length}`,
+    );
   }
   need(length, WITH_CONFIG_BYTES + configBytes);
   return { ...vote, peerEpoch, version, config: decodeUtf8(reader.raw(configBytes)) };

@@ -158,7 +158,8 @@ class Cursor {
     const count = this.#view.getInt32(this.at);
     this.at += 4;
     if (count === -1) return null;
-    if (count < 0 || count > IDENTITIES_MAX) throw new QuorumWireError('PacketLength', `a packet with ${count} identities`);
+    if (count < 0 || count > IDENTITIES_MAX)
+      throw new QuorumWireError('PacketLength', `a packet with ${count} identities`);
     const ids: Id[] = [];
     for (let i = 0; i < count; i++) {
       const scheme = this.#buffer('identity');
@@ -174,7 +175,10 @@ class Cursor {
     if (!this.#has(4)) return undefined;
     const length = this.#view.getInt32(this.at);
     if (length < -1 || length > this.#bufferMax) {
-      throw new QuorumWireError('PacketLength', `${what} of ${length} bytes in a packet; the limit is ${this.#bufferMax}`);
+      throw new QuorumWireError(
+        'PacketLength',
+        `${what} of ${length} bytes in a packet; the limit is ${this.#bufferMax}`,
+      );
     }
     if (!this.#has(4 + Math.max(0, length))) return undefined;
     this.at += 4;

@@ -37,7 +37,10 @@ export const TLS_RECORD_START = 0x1603;
 
 /** A peer that begins a TLS handshake where this server speaks in the clear. */
 export function tlsNotSpoken(problem: 'GreetingVersion' | 'PacketType'): QuorumWireError {
-  return new QuorumWireError(problem, 'it begins a TLS handshake, and this server speaks in the clear (neither sslQuorum nor portUnification)');
+  return new QuorumWireError(
+    problem,
+    'it begins a TLS handshake, and this server speaks in the clear (neither sslQuorum nor portUnification)',
+  );
 }
 
 export class QuorumWireError extends WireError {

@@ -57,7 +57,8 @@ export const WantedAcl: Codec<Acl> = {
     const perms = r.int();
     const scheme = r.ustring();
     const id = r.ustring();
-    if (id === null && scheme !== null && scheme !== 'auth') throw new WireError(`an ACL entry of the scheme ${scheme} without an id`);
+    if (id === null && scheme !== null && scheme !== 'auth')
+      throw new WireError(`an ACL entry of the scheme ${scheme} without an id`);
     return { perms, id: { scheme: scheme ?? '', id: id ?? '' } };
   },
 };

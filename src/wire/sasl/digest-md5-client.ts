@@ -6,7 +6,15 @@
 import type { Random } from '../../base/random.ts';
 import { encodeUtf8 } from '../../base/text.ts';
 import type { MessageDigests } from '../../base/message-digests.ts';
-import { digestProof, digestSecret, latin1Text, newNonce, NONCE_COUNT, type DigestLogin, type DigestService } from './digest-proof.ts';
+import {
+  digestProof,
+  digestSecret,
+  latin1Text,
+  newNonce,
+  NONCE_COUNT,
+  type DigestLogin,
+  type DigestService,
+} from './digest-proof.ts';
 import { parseDirectives } from './directives.ts';
 
 export type ClientAnswer =
@@ -45,20 +53,37 @@ export class DigestMd5ClientExchange {
     if (nonce === '') return refused('there is no nonce in the challenge');
     if ((given.get('algorithm') ?? '').toLowerCase() !== 'md5-sess') return refused('the algorithm is not md5-sess');
     const qop = given.get('qop') ?? 'auth';
-    if (!qop.split(',').some((word) => word.trim().toLowerCase() === 'auth')) return refused('the server does not offer qop=auth');
+    if (!qop.split(',').some((word) => word.trim().toLowerCase() === 'auth'))
+      return refused('the server does not offer qop=auth');
     return { kind: 'response', token: this.#respond(nonce, given.get('realm') ?? this.#tools.service.realm) };
   }
 
   #respond(nonce: string, realm: string): Uint8Array {
-    const { random, digests, service: { uri }, user, password } = this.#tools;
+    const {
+      random,
+      digests,
+      service: { uri },
+      user,
+      password,
+    } = this.#tools;
     const cnonce = newNonce(random);
     const secret = digestSecret(digests, { user, realm, password, nonce, cnonce, authzid: null });
     const login = { secret, nonce, cnonce, uri };
     this.#login = login;
-    return encodeUtf8([
-      'charset=utf-8', `username=${quoted(user)}`, `realm=${quoted(realm)}`, `nonce=${quoted(nonce)}`, `nc=${NONCE_COUNT}`,
-      `cnonce=${quoted(cnonce)}`, `digest-uri=${quoted(uri)}`, 'maxbuf=65536', `response=${digestProof(digests, login, 'AUTHENTICATE')}`, 'qop=auth',
-    ].join(','));
+    return encodeUtf8(
+      [
+        'charset=utf-8',
+        `username=${quoted(user)}`,
+        `realm=${quoted(realm)}`,
+        `nonce=${quoted(nonce)}`,
+        `nc=${NONCE_COUNT}`,
+        `cnonce=${quoted(cnonce)}`,
+        `digest-uri=${quoted(uri)}`,
+        'maxbuf=65536',
+        `response=${digestProof(digests, login, 'AUTHENTICATE')}`,
+        'qop=auth',
+      ].join(','),
+    );
   }
 
   #judge(login: DigestLogin, given: ReadonlyMap<string, string>): ClientAnswer {

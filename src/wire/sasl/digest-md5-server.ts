@@ -76,7 +76,8 @@ export class DigestMd5Exchange {
       cnonce: given.get('cnonce') ?? '',
       uri: given.get('digest-uri') ?? '',
     };
-    if (given.get('response') !== digestProof(digests, login, 'AUTHENTICATE')) return refused('the password does not fit');
+    if (given.get('response') !== digestProof(digests, login, 'AUTHENTICATE'))
+      return refused('the password does not fit');
     return { kind: 'done', token: encodeUtf8(`rspauth=${digestProof(digests, login, '')}`), user };
   }
 
@@ -89,9 +90,11 @@ export class DigestMd5Exchange {
     if ((given.get('cnonce') ?? '') === '') return 'there is no cnonce';
     const realm = given.get('realm');
     if (realm !== undefined && realm !== this.#service.realm) return 'the realm is not the one that was offered';
-    if ((given.get('digest-uri') ?? '').toLowerCase() !== this.#service.uri) return 'the digest-uri is not that of this service';
+    if ((given.get('digest-uri') ?? '').toLowerCase() !== this.#service.uri)
+      return 'the digest-uri is not that of this service';
     const { forOneself } = this.#service;
-    if (forOneself && given.has('authzid') && textOf(given.get('authzid') ?? '', given.has('charset')) !== user) return 'it would act for somebody else';
+    if (forOneself && given.has('authzid') && textOf(given.get('authzid') ?? '', given.has('charset')) !== user)
+      return 'it would act for somebody else';
     return this.#tools.users.has(user) ? null : 'there is no such user';
   }
 }

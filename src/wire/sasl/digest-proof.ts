@@ -18,7 +18,11 @@ export interface DigestService {
 /** The port for clients (SaslServerPrincipal, ZooKeeperSaslServer). */
 export const CLIENT_SERVICE: DigestService = { realm: 'zk-sasl-md5', uri: 'zookeeper/zk-sasl-md5', forOneself: false };
 /** The ports between members (QuorumAuth). */
-export const QUORUM_SERVICE: DigestService = { realm: 'zk-quorum-sasl-md5', uri: 'zookeeper-quorum/zk-quorum-sasl-md5', forOneself: true };
+export const QUORUM_SERVICE: DigestService = {
+  realm: 'zk-quorum-sasl-md5',
+  uri: 'zookeeper-quorum/zk-quorum-sasl-md5',
+  forOneself: true,
+};
 
 /** A nonce serves once. Java's server counts by itself, whatever the client says. */
 export const NONCE_COUNT = '00000001';
@@ -42,14 +46,21 @@ export interface DigestLogin {
 }
 
 /** H(A1) in hex. */
-export function digestSecret(digests: MessageDigests, { user, realm, password, nonce, cnonce, authzid }: Credentials): string {
+export function digestSecret(
+  digests: MessageDigests,
+  { user, realm, password, nonce, cnonce, authzid }: Credentials,
+): string {
   const first = md5(digests, latin1OrUtf8(`${user}:${realm}:${password}`));
   const rest = `:${nonce}:${cnonce}${authzid === null ? '' : `:${authzid}`}`;
   return toHex(md5(digests, concatBytes([first, encodeUtf8(rest)])));
 }
 
 /** The response-value, with the method AUTHENTICATE; with an empty one, what the server proves itself with. */
-export function digestProof(digests: MessageDigests, { secret, nonce, cnonce, uri }: DigestLogin, method: 'AUTHENTICATE' | ''): string {
+export function digestProof(
+  digests: MessageDigests,
+  { secret, nonce, cnonce, uri }: DigestLogin,
+  method: 'AUTHENTICATE' | '',
+): string {
   const what = toHex(md5(digests, encodeUtf8(`${method}:${uri}`)));
   return toHex(md5(digests, encodeUtf8(`${secret}:${nonce}:${NONCE_COUNT}:${cnonce}:auth:${what}`)));
 }

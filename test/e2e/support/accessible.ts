@@ -7,12 +7,17 @@ import type { Page } from 'playwright-core';
 export async function axeFindings(page: Page): Promise<string[]> {
   await page.evaluate(axe.source);
   return page.evaluate(async () => {
-    const { violations } = await (globalThis as unknown as { axe: { run: typeof axe.run } }).axe.run({ exclude: ['.monaco-editor'] }, {
-      resultTypes: ['violations'],
-      // A menu stands over the page and belongs to no part of it.
-      rules: { region: { enabled: false } },
-    });
-    return violations.flatMap(({ id, help, nodes }) => nodes.map(({ html }) => `${id}: ${help}: ${html.slice(0, 160)}`));
+    const { violations } = await (globalThis as unknown as { axe: { run: typeof axe.run } }).axe.run(
+      { exclude: ['.monaco-editor'] },
+      {
+        resultTypes: ['violations'],
+        // A menu stands over the page and belongs to no part of it.
+        rules: { region: { enabled: false } },
+      },
+    );
+    return violations.flatMap(({ id, help, nodes }) =>
+      nodes.map(({ html }) => `${id}: ${help}: ${html.slice(0, 160)}`),
+    );
   });
 }
 
@@ -31,7 +36,9 @@ export function faintTexts(page: Page): Promise<string[]> {
       return [...canvas.getImageData(0, 0, 1, 1).data].slice(0, 3).map((part) => part / 255);
     };
     const luminance = (parts: readonly number[]): number => {
-      const [r = 0, g = 0, b = 0] = parts.map((part) => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4));
+      const [r = 0, g = 0, b = 0] = parts.map((part) =>
+        part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4,
+      );
       return 0.2126 * r + 0.7152 * g + 0.0722 * b;
     };
     const found: string[] = [];
@@ -39,8 +46,14 @@ export function faintTexts(page: Page): Promise<string[]> {
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const element = node.parentElement;
       const text = (node.textContent ?? '').trim();
-      if (element === null || text === '' || !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
-      if (element.closest('.monaco-editor, .sr-only, script, style, [data-disabled], :disabled, .idle') !== null) continue;
+      if (
+        element === null ||
+        text === '' ||
+        !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
+      )
+        continue;
+      if (element.closest('.monaco-editor, .sr-only, script, style, [data-disabled], :disabled, .idle') !== null)
+        continue;
       const box = element.getBoundingClientRect();
       if (box.width < 2 || box.height < 2) continue;
       const behind: string[] = [];
@@ -54,7 +67,8 @@ export function faintTexts(page: Page): Promise<string[]> {
       const ink = paint(['white', ...behind, getComputedStyle(element).color]);
       const [light, dark] = [luminance(ground), luminance(ink)].sort((a, b) => b - a) as [number, number];
       const contrast = (light + 0.05) / (dark + 0.05);
-      if (contrast < 4.5 && opacity === 1) found.push(`${contrast.toFixed(2)} ${element.className} ${text.slice(0, 50)}`);
+      if (contrast < 4.5 && opacity === 1)
+        found.push(`${contrast.toFixed(2)} ${element.className} ${text.slice(0, 50)}`);
     }
     return [...new Set(found)];
   });
@@ -71,7 +85,9 @@ export async function unseenFocus(page: Page, stops: number): Promise<{ seen: nu
   const visited = new Set<string>();
   for (let stop = 0; stop < stops; stop++) {
     await page.keyboard.press('Tab');
-    const what = await page.evaluate(() => (document.activeElement === document.body ? '' : document.activeElement?.outerHTML.slice(0, 200)) ?? '');
+    const what = await page.evaluate(
+      () => (document.activeElement === document.body ? '' : document.activeElement?.outerHTML.slice(0, 200)) ?? '',
+    );
     // Round the end of the page the focus is with the browser.
     if (what === '' || visited.has(what)) continue;
     visited.add(what);
@@ -83,7 +99,9 @@ export async function unseenFocus(page: Page, stops: number): Promise<{ seen: nu
       active.blur();
     });
     const without = await page.screenshot({ animations: 'disabled' });
-    await page.evaluate(() => (Reflect.get(globalThis, 'wasActive') as HTMLElement | undefined)?.focus({ preventScroll: true }));
+    await page.evaluate(() =>
+      (Reflect.get(globalThis, 'wasActive') as HTMLElement | undefined)?.focus({ preventScroll: true }),
+    );
     if (withFocus.equals(without)) unseen.push(what);
   }
   return { seen: visited.size - unseen.length, unseen };

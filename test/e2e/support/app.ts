@@ -35,7 +35,11 @@ export interface WebApp {
  * @param profile over the defaults of what is opened
  * @param earlierHome of an app that has ended; `stop` does not remove it
  */
-export async function startApp(connect: string | null, profile: Partial<ProfileDraft> = {}, earlierHome?: string): Promise<WebApp> {
+export async function startApp(
+  connect: string | null,
+  profile: Partial<ProfileDraft> = {},
+  earlierHome?: string,
+): Promise<WebApp> {
   const home = earlierHome ?? temporaryDirectory();
   const run = zooscope(home, ['serve', '--port', '0', ...(connect === null ? [] : ['--connect', connect])]);
   const apis: Api[] = [];
@@ -61,7 +65,15 @@ export async function startApp(connect: string | null, profile: Partial<ProfileD
   if (Object.keys(profile).length > 0) {
     const api = await enter(url);
     const [made] = await api.call('profiles.list', {});
-    if (made !== undefined) await api.call('profiles.save', { ...PROFILE_DEFAULTS, auth: [], name: made.name, connectString: made.connectString, id: made.id, ...profile });
+    if (made !== undefined)
+      await api.call('profiles.save', {
+        ...PROFILE_DEFAULTS,
+        auth: [],
+        name: made.name,
+        connectString: made.connectString,
+        id: made.id,
+        ...profile,
+      });
     api.close();
   }
   return {

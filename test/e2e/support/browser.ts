@@ -10,15 +10,34 @@ import { requireParts } from '../../support/requirements.ts';
 
 const FEATURES_OFF = [
   // For each window Chromium prepares the popup of its address bar, which takes a second of processor time.
-  'WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup',
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  'WebUIOmniboxFullPopup',
   // Playwright's own, since only the last such list counts.
-  'AvoidUnnecessaryBeforeUnloadCheckSync', 'DestroyProfileOnBrowserClose', 'HttpsUpgrades', 'HttpsFirstBalancedModeAutoEnable', 'LensOverlay',
-  'MediaRouter', 'PaintHolding', 'ThirdPartyStoragePartitioning', 'AvoidCorsURLLoaderRestartOnRedirect', 'TcpPortRandomizationWin',
-  'OptimizationHints', 'NetworkTimeServiceQuerying', 'AimEnabled', 'PreconnectToSearch',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsUpgrades',
+  'HttpsFirstBalancedModeAutoEnable',
+  'LensOverlay',
+  'MediaRouter',
+  'PaintHolding',
+  'ThirdPartyStoragePartitioning',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'TcpPortRandomizationWin',
+  'OptimizationHints',
+  'NetworkTimeServiceQuerying',
+  'AimEnabled',
+  'PreconnectToSearch',
 ];
 const ARGS = [
-  '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
-  '--disable-component-update', '--disable-sync', `--disable-features=${FEATURES_OFF.join()}`,
+  '--no-sandbox',
+  '--disable-gpu',
+  '--disable-quic',
+  '--no-first-run',
+  '--disable-background-networking',
+  '--disable-component-update',
+  '--disable-sync',
+  `--disable-features=${FEATURES_OFF.join()}`,
 ];
 const SHOTS = fileURLToPath(new URL('../../../out/screenshots', import.meta.url));
 
@@ -74,7 +93,11 @@ export async function gallery(app: { api(): Promise<Api> }, page: Page, name: st
   for (const language of ['zh-CN', 'en'] as const) {
     for (const theme of ['dark', 'light'] as const) {
       await api.call('settings.set', { theme, language });
-      await page.waitForFunction(([wanted, lang]) => document.documentElement.dataset['theme'] === wanted && document.documentElement.lang === lang, [theme, language] as const);
+      await page.waitForFunction(
+        ([wanted, lang]) =>
+          document.documentElement.dataset['theme'] === wanted && document.documentElement.lang === lang,
+        [theme, language] as const,
+      );
       await shot(page, `${name}.${theme}.${language}`);
     }
   }
@@ -84,6 +107,8 @@ export async function gallery(app: { api(): Promise<Api> }, page: Page, name: st
 export function shotWhenFailed(page: () => Page | undefined): void {
   afterEach(async ({ task }) => {
     if (task.result?.state !== 'fail') return;
-    await shot(page() as Page, `failed ${task.name}`.replaceAll(/[^a-z0-9]+/gi, '-').slice(0, 80)).catch(() => undefined);
+    await shot(page() as Page, `failed ${task.name}`.replaceAll(/[^a-z0-9]+/gi, '-').slice(0, 80)).catch(
+      () => undefined,
+    );
   });
 }

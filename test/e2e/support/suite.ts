@@ -16,7 +16,11 @@ export interface Suite {
   readonly other: KazooClient;
   readonly browser: Browser;
   /** Opens the app on the server, or on what stands before it; ends with the test. */
-  open(connect?: string, profile?: Partial<ProfileDraft>, options?: PageOptions): Promise<{ readonly page: Page; readonly app: WebApp }>;
+  open(
+    connect?: string,
+    profile?: Partial<ProfileDraft>,
+    options?: PageOptions,
+  ): Promise<{ readonly page: Page; readonly app: WebApp }>;
 }
 
 /** Call in a describe. Fails a test on whose page the browser complained. */
@@ -38,7 +42,9 @@ export function useSuite(): Suite {
   });
   afterEach(async () => {
     // A page whose app was ended on purpose goes on trying to reach it.
-    const complaints = pages.flatMap((one) => one.complaints).filter((text) => !text.includes('ERR_CONNECTION_REFUSED'));
+    const complaints = pages
+      .flatMap((one) => one.complaints)
+      .filter((text) => !text.includes('ERR_CONNECTION_REFUSED'));
     for (const page of pages.splice(0)) await page.close();
     for (const app of apps.splice(0)) await app.stop();
     expect(complaints).toEqual([]);

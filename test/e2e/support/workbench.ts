@@ -101,21 +101,25 @@ export async function goTo(page: Page, path: string): Promise<void> {
 }
 
 /** The view of an open node. */
-export const node = (page: Page, path: string): Locator => page.getByRole('region', { name: `Node ${path}`, exact: true });
+export const node = (page: Page, path: string): Locator =>
+  page.getByRole('region', { name: `Node ${path}`, exact: true });
 
 /** Data, Stat, ACL or Watch of the node that is open. */
 export async function part(page: Page, name: string): Promise<void> {
   await page.getByRole('tablist', { name: 'Parts of the node' }).getByRole('tab', { name }).click();
 }
 
-export const editor = (page: Page, path: string): Locator => page.getByRole('textbox', { name: `Data of ${path}`, exact: true });
+export const editor = (page: Page, path: string): Locator =>
+  page.getByRole('textbox', { name: `Data of ${path}`, exact: true });
 
 /** The text on screen in the editor of a node: small values only, since the editor draws what is in view. */
 export async function editorText(page: Page, path: string): Promise<string> {
   const lines = node(page, path).locator('.view-lines .view-line');
   const placed = await lines.evaluateAll((all) =>
     // An editor that shows the same value in another layout is there, and not on screen.
-    all.filter((line) => (line as HTMLElement).offsetParent !== null).map((line) => ({ top: parseFloat((line as HTMLElement).style.top), text: line.textContent ?? '' })),
+    all
+      .filter((line) => (line as HTMLElement).offsetParent !== null)
+      .map((line) => ({ top: parseFloat((line as HTMLElement).style.top), text: line.textContent ?? '' })),
   );
   return placed
     .sort((a, b) => a.top - b.top)
@@ -127,7 +131,12 @@ export async function waitForText(page: Page, path: string, text: string | RegEx
   const field = node(page, path).getByRole('textbox', { name: `Data of ${path}` });
   await eventually(async () => {
     // A node with children and no value opens on its children.
-    if (await node(page, path).getByRole('tab', { name: /^Children/, selected: true }).isVisible()) await part(page, 'Data');
+    if (
+      await node(page, path)
+        .getByRole('tab', { name: /^Children/, selected: true })
+        .isVisible()
+    )
+      await part(page, 'Data');
     await field.waitFor({ state: 'attached', timeout: 1_000 });
   });
   await eventually(async () => {
@@ -145,7 +154,8 @@ export async function paste(page: Page, path: string, text: string): Promise<voi
   await page.keyboard.press('ControlOrMeta+v');
 }
 
-export const saveButton = (page: Page, path: string): Locator => node(page, path).getByRole('button', { name: 'Save', exact: true });
+export const saveButton = (page: Page, path: string): Locator =>
+  node(page, path).getByRole('button', { name: 'Save', exact: true });
 
 /** Saves and waits until there is nothing left to save. */
 export async function save(page: Page, path: string): Promise<void> {
@@ -157,7 +167,8 @@ export async function save(page: Page, path: string): Promise<void> {
 /** The word that a node has an edit which is not saved. */
 export const edited = (page: Page, path: string): Locator => node(page, path).getByText('Edited', { exact: true });
 
-export const toast = (page: Page, text: string): Locator => page.getByRole('list', { name: 'Notifications' }).getByText(text);
+export const toast = (page: Page, text: string): Locator =>
+  page.getByRole('list', { name: 'Notifications' }).getByText(text);
 
 // ---- panels
 
@@ -171,7 +182,10 @@ export async function panel(page: Page, name: 'Feed' | 'Cluster' | 'Requests'): 
 
 /** The row of a server in the cluster panel. */
 export const serverRow = (page: Page, server: string): Locator =>
-  page.getByRole('table', { name: /^Servers of/ }).getByRole('row').filter({ has: page.getByRole('rowheader', { name: server }) });
+  page
+    .getByRole('table', { name: /^Servers of/ })
+    .getByRole('row')
+    .filter({ has: page.getByRole('rowheader', { name: server }) });
 
 /** Picks one of a Select's values. */
 export async function choose(within: Page | Locator, label: string, value: string): Promise<void> {
@@ -188,9 +202,15 @@ export async function choose(within: Page | Locator, label: string, value: strin
  */
 export async function jobDone(page: Page, kind: string): Promise<Locator> {
   const detail = page.getByRole('region', { name: kind, exact: true });
-  const told = page.getByRole('list', { name: 'Notifications' }).getByRole('listitem').filter({ hasText: /^\s*(Exported|Imported|Copied|Moved|Deleted|Put back|Undid|Set the ACL of) / });
-  await told.or(detail.getByText('done', { exact: true })).first().waitFor();
-  if (await told.count() > 0) await told.last().getByRole('button', { name: 'Dismiss' }).click();
+  const told = page
+    .getByRole('list', { name: 'Notifications' })
+    .getByRole('listitem')
+    .filter({ hasText: /^\s*(Exported|Imported|Copied|Moved|Deleted|Put back|Undid|Set the ACL of) / });
+  await told
+    .or(detail.getByText('done', { exact: true }))
+    .first()
+    .waitFor();
+  if ((await told.count()) > 0) await told.last().getByRole('button', { name: 'Dismiss' }).click();
   await page.getByRole('button', { name: /^Jobs and history/ }).click();
   await detail.getByText('done', { exact: true }).waitFor();
   return detail;

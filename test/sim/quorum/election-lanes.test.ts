@@ -22,13 +22,30 @@ function witnessed(seed: number) {
         // A greeting begins with a negative version, a notification with its length.
         if (bytes[0] !== 0) return;
         const { leader, zxid, peerEpoch, round, state } = decodeNotification(bytes.subarray(4));
-        written.push({ server: Number(sid), leader: Number(leader), zxid: formatId(zxid), epoch: Number(peerEpoch), round: Number(round), settled: state !== STATE.looking });
+        written.push({
+          server: Number(sid),
+          leader: Number(leader),
+          zxid: formatId(zxid),
+          epoch: Number(peerEpoch),
+          round: Number(round),
+          settled: state !== STATE.looking,
+        });
       },
     }),
   });
   world.run();
-  const voters = new Set([...world.membership.members.values()].filter(({ role }) => role === 'participant').map(({ sid }) => Number(sid)));
-  return { seed: `seed ${seed}`, events, stood, written, voters, trace: world.trace.join('\n'), votes: events.filter((event) => event.kind === 'vote') };
+  const voters = new Set(
+    [...world.membership.members.values()].filter(({ role }) => role === 'participant').map(({ sid }) => Number(sid)),
+  );
+  return {
+    seed: `seed ${seed}`,
+    events,
+    stood,
+    written,
+    voters,
+    trace: world.trace.join('\n'),
+    votes: events.filter((event) => event.kind === 'vote'),
+  };
 }
 
 const runs = Array.from({ length: SEEDS }, (_, at) => witnessed(at + 1));
@@ -37,18 +54,34 @@ const candidate = ({ leader, epoch, zxid }: VotedFor): string => [leader, epoch,
 test('who is told as elected is who the trace has, by a quorum', () => {
   for (const { seed, events, trace, voters } of runs) {
     const elected = events.filter((event) => event.kind === 'elected');
-    expect(elected.map(({ server, leader }) => [server, leader].join()), seed).toEqual([...trace.matchAll(/(\d) is \w+ing (\d), round/g)].map((found) => found.slice(1).join()));
-    expect(elected.filter(({ supporters }) => supporters.filter((id) => voters.has(id)).length * 2 <= voters.size), seed).toEqual([]);
+    expect(
+      elected.map(({ server, leader }) => [server, leader].join()),
+      seed,
+    ).toEqual([...trace.matchAll(/(\d) is \w+ing (\d), round/g)].map((found) => found.slice(1).join()));
+    expect(
+      elected.filter(({ supporters }) => supporters.filter((id) => voters.has(id)).length * 2 <= voters.size),
+      seed,
+    ).toEqual([]);
   }
 });
 
 test('every vote on the wire is told, and none is told for what was on nobody’s disk', () => {
-  const ballot = (vote: VotedFor & { server: number; round: number }): string => [vote.server, vote.round, candidate(vote)].join();
+  const ballot = (vote: VotedFor & { server: number; round: number }): string =>
+    [vote.server, vote.round, candidate(vote)].join();
   for (const { seed, events, votes, written, stood, voters } of runs) {
     const told = new Set(votes.map(ballot));
     // An observer is answered with the last decision, in a message that looks like a vote.
-    if (events.every(({ server }) => voters.has(server))) expect(written.filter((each) => !each.settled && !told.has(ballot(each))), seed).toEqual([]);
-    expect(votes.filter((vote) => !voters.has(vote.server) || !stood.has(candidate(vote)) || !stood.has(candidate(vote.over ?? vote))), seed).toEqual([]);
+    if (events.every(({ server }) => voters.has(server)))
+      expect(
+        written.filter((each) => !each.settled && !told.has(ballot(each))),
+        seed,
+      ).toEqual([]);
+    expect(
+      votes.filter(
+        (vote) => !voters.has(vote.server) || !stood.has(candidate(vote)) || !stood.has(candidate(vote.over ?? vote)),
+      ),
+      seed,
+    ).toEqual([]);
   }
 });
 
@@ -57,19 +90,33 @@ test('the reason that is given for a vote is true', () => {
     const untrue = votes.filter(({ why, over, server, leader, epoch, zxid }) => {
       if (over === undefined) return why !== 'own' || leader !== server;
       if (why === 'epoch') return epoch <= over.epoch;
-      return epoch !== over.epoch || (why === 'zxid' ? BigInt(zxid) <= BigInt(over.zxid) : zxid !== over.zxid || leader <= over.leader);
+      return (
+        epoch !== over.epoch ||
+        (why === 'zxid' ? BigInt(zxid) <= BigInt(over.zxid) : zxid !== over.zxid || leader <= over.leader)
+      );
     });
     expect(untrue, seed).toEqual([]);
   }
-  expect(new Set(runs.flatMap(({ votes }) => votes.map(({ why }) => why)))).toEqual(new Set(['own', 'epoch', 'zxid', 'id']));
+  expect(new Set(runs.flatMap(({ votes }) => votes.map(({ why }) => why)))).toEqual(
+    new Set(['own', 'epoch', 'zxid', 'id']),
+  );
 });
 
 test('an arrow of a vote arrives only if its sender wrote that vote', () => {
   for (const { seed, events, written } of runs) {
-    const onWire = new Set(written.flatMap(({ server, leader, round, settled }) => [leader, ''].map((named) => [server, named, round, settled].join())));
-    const arrows = marksOf(events, {}).flatMap(({ event, arrival }) => (event.kind === 'sent' && arrival !== undefined ? [event] : []));
+    const onWire = new Set(
+      written.flatMap(({ server, leader, round, settled }) =>
+        [leader, ''].map((named) => [server, named, round, settled].join()),
+      ),
+    );
+    const arrows = marksOf(events, {}).flatMap(({ event, arrival }) =>
+      event.kind === 'sent' && arrival !== undefined ? [event] : [],
+    );
     expect(arrows.length, seed).toBeGreaterThan(5);
-    expect(arrows.filter(({ server, leader, round, settled }) => !onWire.has([server, leader, round, settled].join())), seed).toEqual([]);
+    expect(
+      arrows.filter(({ server, leader, round, settled }) => !onWire.has([server, leader, round, settled].join())),
+      seed,
+    ).toEqual([]);
   }
 });
 
@@ -78,7 +125,12 @@ test('no server is made to say “I vote for” another than it votes for', () =
     const votesFor = new Map<number, number>();
     const untrue = events.filter((event) => {
       if (event.kind === 'vote') votesFor.set(event.server, event.leader);
-      return event.kind === 'sent' && event.settled === false && event.leader !== undefined && event.leader !== votesFor.get(event.server);
+      return (
+        event.kind === 'sent' &&
+        event.settled === false &&
+        event.leader !== undefined &&
+        event.leader !== votesFor.get(event.server)
+      );
     });
     expect(untrue, seed).toEqual([]);
   }

@@ -58,7 +58,10 @@ export class ElectionNode {
     this.#events = events;
     const { sid, memberships, reconfigEnabled, maxIntervalMs } = options;
     this.peer = new ElectionPeer({
-      sid, memberships, reconfigEnabled, maxIntervalMs,
+      sid,
+      memberships,
+      reconfigEnabled,
+      maxIntervalMs,
       finalizeWaitMs: 200,
       minIntervalMs: 200,
       logger: silentLogger,
@@ -132,12 +135,18 @@ export class ElectionNode {
   #connect({ sid, addresses, timeoutMs }: Extract<NetworkEffect, { kind: 'connect' }>): void {
     const [address] = addresses;
     if (address === undefined) return;
-    this.#network.connect(hostOf(this.#options.sid), address, timeoutMs, (socket) => {
-      const link = this.#nextLink++;
-      this.#sockets.set(link, socket);
-      this.#scheduler.after(0, () => this.#step({ kind: 'connected', sid, link }));
-      return this.#handler(link);
-    }, () => this.#step({ kind: 'connectFailed', sid }));
+    this.#network.connect(
+      hostOf(this.#options.sid),
+      address,
+      timeoutMs,
+      (socket) => {
+        const link = this.#nextLink++;
+        this.#sockets.set(link, socket);
+        this.#scheduler.after(0, () => this.#step({ kind: 'connected', sid, link }));
+        return this.#handler(link);
+      },
+      () => this.#step({ kind: 'connectFailed', sid }),
+    );
   }
 
   #handler(link: number): SimHandler {

@@ -61,12 +61,16 @@ export class ElectionWorld {
       node: null,
       part: null,
     }));
-    this.membership = makeMembership(this.members.map(({ sid }, i) => ({
-      sid,
-      addresses: [{ host: hostOf(sid), quorumPort: 2888, electionPort: ELECTION_PORT }],
-      role: i < voters ? 'participant' : 'observer',
-      client: null, secureClient: null, unreadClients: null,
-    })));
+    this.membership = makeMembership(
+      this.members.map(({ sid }, i) => ({
+        sid,
+        addresses: [{ host: hostOf(sid), quorumPort: 2888, electionPort: ELECTION_PORT }],
+        role: i < voters ? 'participant' : 'observer',
+        client: null,
+        secureClient: null,
+        unreadClients: null,
+      })),
+    );
   }
 
   /** Faults for a while, then none: everybody must agree on a leader that serves. */
@@ -132,12 +136,22 @@ export class ElectionWorld {
     const { sid, clockRate } = member;
     this.#note(`${sid} starts`);
     const memberships = { current: this.membership, lastSeen: this.membership };
-    const node = new ElectionNode(this.scheduler, this.#network, {
-      sid, memberships, clockRate, reconfigEnabled: false, maxIntervalMs: 5_000, witness: this.#options.witness?.(sid),
-    }, {
-      onOutcome: (outcome) => this.#elected(member, outcome),
-      onAdopted: () => undefined,
-    });
+    const node = new ElectionNode(
+      this.scheduler,
+      this.#network,
+      {
+        sid,
+        memberships,
+        clockRate,
+        reconfigEnabled: false,
+        maxIntervalMs: 5_000,
+        witness: this.#options.witness?.(sid),
+      },
+      {
+        onOutcome: (outcome) => this.#elected(member, outcome),
+        onAdopted: () => undefined,
+      },
+    );
     member.node = node;
     this.#look(member);
   }
@@ -162,7 +176,9 @@ export class ElectionWorld {
     const { sid, disk } = member;
     const { leader, round, peerEpoch } = outcome.vote;
     this.elections++;
-    this.#note(`${sid} is ${['looking', 'following', 'leading', 'observing'][outcome.state]} ${leader}, round ${round}, epoch ${peerEpoch}`);
+    this.#note(
+      `${sid} is ${['looking', 'following', 'leading', 'observing'][outcome.state]} ${leader}, round ${round}, epoch ${peerEpoch}`,
+    );
     const node = member.node;
     const events = {
       onEnded: () => {
@@ -187,8 +203,14 @@ export class ElectionWorld {
   /** Of those who voted for it in this round nobody has more than the leader. */
   #checkMaximal({ sid, disk }: Member, { vote, supporters }: Outcome): void {
     if (!this.membership.verifier.hasQuorum(supporters)) this.violations.push(`${sid} leads without a quorum of votes`);
-    const candidate = (one: bigint, { lastZxid, currentEpoch }: Disk): { leader: bigint; zxid: bigint; peerEpoch: bigint } =>
-      ({ leader: one, zxid: BigInt(lastZxid), peerEpoch: BigInt(currentEpoch) });
+    const candidate = (
+      one: bigint,
+      { lastZxid, currentEpoch }: Disk,
+    ): { leader: bigint; zxid: bigint; peerEpoch: bigint } => ({
+      leader: one,
+      zxid: BigInt(lastZxid),
+      peerEpoch: BigInt(currentEpoch),
+    });
     for (const other of this.members) {
       if (!supporters.has(other.sid) || other.node?.peer.round !== vote.round) continue;
       // Who has been in a term since speaks of an election that is over: its vote brings its former leader back.
@@ -202,7 +224,8 @@ export class ElectionWorld {
   #established({ sid, disk }: Member, epoch: number): void {
     this.#note(`${sid} serves epoch ${epoch} from ${disk.lastZxid.toString(16)}`);
     const before = this.#leaders.get(epoch);
-    if (before !== undefined && before !== sid) this.violations.push(`epoch ${epoch} has the leaders ${before} and ${sid}`);
+    if (before !== undefined && before !== sid)
+      this.violations.push(`epoch ${epoch} has the leaders ${before} and ${sid}`);
     this.#leaders.set(epoch, sid);
     if (disk.lastZxid < this.#committed) this.violations.push(`${sid} leads epoch ${epoch} without what was committed`);
   }
@@ -217,8 +240,9 @@ export class ElectionWorld {
     const serving = this.members.filter(({ part }) => part instanceof MiniLeader && part.serving);
     const [leader] = serving;
     if (serving.length !== 1 || leader === undefined) return false;
-    return this.members.every(({ part }) =>
-      part === leader.part || (part instanceof MiniLearner && part.serving && part.leader === leader.sid));
+    return this.members.every(
+      ({ part }) => part === leader.part || (part instanceof MiniLearner && part.serving && part.leader === leader.sid),
+    );
   }
 
   #note(text: string): void {

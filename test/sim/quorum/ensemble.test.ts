@@ -26,13 +26,19 @@ test(`every promise is kept, and all come to one state when the faults end, from
 });
 
 test('a member that cannot read what the others have agreed on stands in nobody’s way, and all come to one state', async () => {
-  const { code, output } = await runSimulator(['--seeds', '60'], OLD_MEMBER, { SIM_OLD: '1', SIM_SEED: undefined, SIM_FAULTS: undefined });
+  const { code, output } = await runSimulator(['--seeds', '60'], OLD_MEMBER, {
+    SIM_OLD: '1',
+    SIM_SEED: undefined,
+    SIM_FAULTS: undefined,
+  });
   expect(code, output).toBe(0);
   expect(Number(/(\d+) reconfigurations/.exec(output.trim().split('\n').at(-1) ?? '')?.[1])).toBeGreaterThan(60);
 });
 
 test('the same seed gives the same run', async () => {
-  const runs = await Promise.all([1, 2].map(() => runSimulator([], [], { SIM_SEED: '7', SIM_LOGS: '1', SIM_FAULTS: undefined })));
+  const runs = await Promise.all(
+    [1, 2].map(() => runSimulator([], [], { SIM_SEED: '7', SIM_LOGS: '1', SIM_FAULTS: undefined })),
+  );
   const lines = (output: string): string[] => output.split('\n').filter((line) => !line.includes(' seeds in '));
   expect(lines(runs[0]?.output ?? '').length).toBeGreaterThan(500);
   expect(lines(runs[1]?.output ?? '')).toEqual(lines(runs[0]?.output ?? ''));

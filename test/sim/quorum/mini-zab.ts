@@ -76,7 +76,14 @@ export class MiniLeader {
   #serving = false;
   #over = false;
 
-  constructor(scheduler: Scheduler, network: SimNetwork, sid: bigint, disk: Disk, quorum: QuorumVerifier, events: MiniEvents) {
+  constructor(
+    scheduler: Scheduler,
+    network: SimNetwork,
+    sid: bigint,
+    disk: Disk,
+    quorum: QuorumVerifier,
+    events: MiniEvents,
+  ) {
     this.#scheduler = scheduler;
     this.#sid = sid;
     this.#disk = disk;
@@ -137,7 +144,8 @@ export class MiniLeader {
       case 'ackEpoch':
         // A learner that has more than its leader has elected the wrong one.
         if (word.currentEpoch > this.#disk.currentEpoch && !this.#serving) return this.#end();
-        if (word.currentEpoch === this.#disk.currentEpoch && word.lastZxid > this.#disk.lastZxid && !this.#serving) return this.#end();
+        if (word.currentEpoch === this.#disk.currentEpoch && word.lastZxid > this.#disk.lastZxid && !this.#serving)
+          return this.#end();
         learner.step = 'agreed';
         if (this.#serving) this.#sync(learner);
         else if (this.#has('agreed')) for (const one of this.#learners) if (one.step === 'agreed') this.#sync(one);
@@ -177,7 +185,10 @@ export class MiniLeader {
   }
 
   #commit(zxid: number): void {
-    const have = new Set([this.#sid, ...[...this.#learners].filter(({ acked }) => acked >= zxid).map(({ sid }) => sid)]);
+    const have = new Set([
+      this.#sid,
+      ...[...this.#learners].filter(({ acked }) => acked >= zxid).map(({ sid }) => sid),
+    ]);
     if (this.serving && this.#quorum.hasQuorum(have)) this.#events.onCommitted(zxid);
   }
 
@@ -249,21 +260,27 @@ export class MiniLearner {
 
   #connect(): void {
     if (this.#over) return;
-    this.#network.connect(hostOf(this.#sid), { host: hostOf(this.#leader), port: PORT }, RETRY_MS, (socket) => {
-      if (this.#over) socket.close();
-      this.#socket = socket;
-      socket.write(bytesOf({ say: 'join', sid: String(this.#sid), acceptedEpoch: this.#disk.acceptedEpoch }));
-      return {
-        onData: hearing((word) => {
-          this.#heardMs = this.#scheduler.nowMs;
-          if (!this.#over) this.#hear(word, socket);
-        }),
-        onClose: () => this.#end(),
-      };
-    }, () => {
-      if (++this.#tries > TRIES) this.#end();
-      else this.#scheduler.after(RETRY_MS, () => this.#connect());
-    });
+    this.#network.connect(
+      hostOf(this.#sid),
+      { host: hostOf(this.#leader), port: PORT },
+      RETRY_MS,
+      (socket) => {
+        if (this.#over) socket.close();
+        this.#socket = socket;
+        socket.write(bytesOf({ say: 'join', sid: String(this.#sid), acceptedEpoch: this.#disk.acceptedEpoch }));
+        return {
+          onData: hearing((word) => {
+            this.#heardMs = this.#scheduler.nowMs;
+            if (!this.#over) this.#hear(word, socket);
+          }),
+          onClose: () => this.#end(),
+        };
+      },
+      () => {
+        if (++this.#tries > TRIES) this.#end();
+        else this.#scheduler.after(RETRY_MS, () => this.#connect());
+      },
+    );
   }
 
   #hear(word: Word, socket: SimSocket): void {
@@ -271,9 +288,13 @@ export class MiniLearner {
     switch (word.say) {
       case 'epoch':
         if (word.epoch < disk.acceptedEpoch) return this.#end();
-        socket.write(bytesOf({
-          say: 'ackEpoch', lastZxid: disk.lastZxid, currentEpoch: word.epoch === disk.acceptedEpoch ? -1 : disk.currentEpoch,
-        }));
+        socket.write(
+          bytesOf({
+            say: 'ackEpoch',
+            lastZxid: disk.lastZxid,
+            currentEpoch: word.epoch === disk.acceptedEpoch ? -1 : disk.currentEpoch,
+          }),
+        );
         disk.acceptedEpoch = word.epoch;
         return;
       case 'sync':

@@ -75,7 +75,13 @@ export class SimNetwork {
   }
 
   /** Opens a connection; `onOpen` gives the handler, `onFail` tells that nobody answers or refuses. */
-  connect(from: string, to: { readonly host: string; readonly port: number }, timeoutMs: number, onOpen: (socket: SimSocket) => SimHandler, onFail: () => void): void {
+  connect(
+    from: string,
+    to: { readonly host: string; readonly port: number },
+    timeoutMs: number,
+    onOpen: (socket: SimSocket) => SimHandler,
+    onFail: () => void,
+  ): void {
     this.#scheduler.after(this.#delay(), () => {
       if (this.#apart(from, to.host)) {
         this.#scheduler.after(timeoutMs, onFail);
@@ -154,7 +160,8 @@ export class SimNetwork {
 
   /** What is written at one go need not arrive so. */
   #pieces(bytes: Uint8Array): Uint8Array[] {
-    const first = bytes.length > 1 && below(this.#cuts, CUT_ONE_IN) === 0 ? 1 + below(this.#cuts, bytes.length - 1) : bytes.length;
+    const first =
+      bytes.length > 1 && below(this.#cuts, CUT_ONE_IN) === 0 ? 1 + below(this.#cuts, bytes.length - 1) : bytes.length;
     const pieces: Uint8Array[] = [];
     for (const part of [bytes.subarray(0, first), bytes.subarray(first)]) {
       for (let at = 0; at < part.length; at += PIECE_BYTES) pieces.push(part.subarray(at, at + PIECE_BYTES));
@@ -190,7 +197,8 @@ export class SimNetwork {
     const next = end.coming.shift();
     const behind = end.coming[0];
     end.pumping = behind !== undefined;
-    if (behind !== undefined) this.#scheduler.after(Math.max(0, behind.atMs - this.#scheduler.nowMs), () => this.#pump(wire, to));
+    if (behind !== undefined)
+      this.#scheduler.after(Math.max(0, behind.atMs - this.#scheduler.nowMs), () => this.#pump(wire, to));
     // A host that is back does not know the connection, and resets it.
     if (end.dead) this.#end(wire, to === 0 ? 1 : 0);
     else next?.what(end.handler);

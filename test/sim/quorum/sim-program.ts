@@ -12,13 +12,20 @@ export interface SimRun {
 }
 
 /** @param env SIM_SEED and the like; what the tests were started with is passed on; undefined takes it away */
-export async function runSimulator(args: readonly string[], changes: readonly Change[] = [], env: Readonly<Record<string, string | undefined>> = {}): Promise<SimRun> {
+export async function runSimulator(
+  args: readonly string[],
+  changes: readonly Change[] = [],
+  env: Readonly<Record<string, string | undefined>> = {},
+): Promise<SimRun> {
   const folder = mkdtempSync(join(tmpdir(), 'zooscope-sim-'));
   try {
     const file = join(folder, 'changes.json');
     writeFileSync(file, JSON.stringify(changes));
     const script = join(import.meta.dirname, '..', '..', '..', 'scripts', 'sim.mjs');
-    const child = spawn(process.execPath, [script, '--out', folder, '--changes', file, ...args], { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
+    const child = spawn(process.execPath, [script, '--out', folder, '--changes', file, ...args], {
+      env: { ...process.env, ...env },
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
     let output = '';
     child.stdout.on('data', (bytes: Buffer) => {
       output += bytes.toString();

@@ -16,7 +16,10 @@ export const OPEN = 'world:anyone:cdrwa';
 const PERMISSIVE_ACLS = [OPEN, OPEN, `${ALICE}:cdrwa,${BOB}:cdrwa`, `${ALICE}:cdrwa,world:anyone:cdrw`];
 /** For the app these are masked, unreadable, readable only with ADMIN, and read-only. */
 const RESTRICTIVE_ACLS = [
-  `world:anyone:cdrw,${BOB}:a`, `${BOB}:cdrwa`, `${BOB}:cdrwa,${ALICE}:wa`, `world:anyone:ra,${BOB}:cdrwa`,
+  `world:anyone:cdrw,${BOB}:a`,
+  `${BOB}:cdrwa`,
+  `${BOB}:cdrwa,${ALICE}:wa`,
+  `world:anyone:ra,${BOB}:cdrwa`,
 ];
 
 export const toAcl = (text: string): Acl[] => text.split(',').map((entry) => parseAcl(entry) as Acl);

@@ -57,9 +57,10 @@ export class Model {
     if (promised === null || contested.length > 0) return;
     for (const [path, expected] of promised) {
       const actual = tree.get(path);
-      const matches = expected === null
-        ? actual === undefined
-        : actual !== undefined && FIELDS.every((field) => !(field in expected) || expected[field] === actual[field]);
+      const matches =
+        expected === null
+          ? actual === undefined
+          : actual !== undefined && FIELDS.every((field) => !(field in expected) || expected[field] === actual[field]);
       check(matches, `success was reported, but ${path} is ${describe(actual)}`);
     }
   }

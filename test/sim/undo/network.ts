@@ -8,8 +8,14 @@ import type { Accept } from '../sim-client.ts';
 export type Author = 'app' | 'other';
 
 const WRITE_OPCODES = new Map([
-  [1, 'create'], [15, 'create'], [19, 'create'], [21, 'create'],
-  [2, 'delete'], [5, 'setData'], [7, 'setAcl'], [14, 'multi'],
+  [1, 'create'],
+  [15, 'create'],
+  [19, 'create'],
+  [21, 'create'],
+  [2, 'delete'],
+  [5, 'setData'],
+  [7, 'setAcl'],
+  [14, 'multi'],
 ]);
 const MULTI_HEADER_BYTES = 9;
 /** A length field above this value is the text of a four-letter command. */

@@ -147,8 +147,14 @@ const JOB_OPERATIONS: Record<string, OperationFactory> = {
     const policy = choices.pick(['skip', 'overwrite'] as const);
     const removeExtra = policy === 'overwrite' && choices.chance(50);
     return asJob(world, `import ${path} ${policy} removeExtra=${removeExtra}`, [], {
-      kind: 'write', from: { kind: 'file', file: EXPORT_FILE, below: '' }, connectionId: world.connectionId, path,
-      policy, removeExtra, only: null, ...JOB_OPTIONS,
+      kind: 'write',
+      from: { kind: 'file', file: EXPORT_FILE, below: '' },
+      connectionId: world.connectionId,
+      path,
+      policy,
+      removeExtra,
+      only: null,
+      ...JOB_OPTIONS,
     });
   },
   copyJob(world, choices) {
@@ -156,8 +162,14 @@ const JOB_OPERATIONS: Record<string, OperationFactory> = {
     const from = choices.path(tree);
     const path = choices.childPath(tree);
     return asJob(world, `copy ${from} ${path}`, copied(tree, from, path), {
-      kind: 'write', from: { kind: 'live', connectionId, path: from }, connectionId, path,
-      policy: 'overwrite', removeExtra: false, only: null, ...JOB_OPTIONS,
+      kind: 'write',
+      from: { kind: 'live', connectionId, path: from },
+      connectionId,
+      path,
+      policy: 'overwrite',
+      removeExtra: false,
+      only: null,
+      ...JOB_OPTIONS,
     });
   },
   moveJob(world, choices) {
@@ -165,8 +177,12 @@ const JOB_OPERATIONS: Record<string, OperationFactory> = {
     const from = choices.path(tree);
     const path = choices.childPath(tree);
     return asJob(world, `move ${from} ${path}`, [...copied(tree, from, path), ...deleted(tree, from)], {
-      kind: 'move', from: { kind: 'live', connectionId, path: from }, connectionId, path,
-      policy: 'overwrite', ...JOB_OPTIONS,
+      kind: 'move',
+      from: { kind: 'live', connectionId, path: from },
+      connectionId,
+      path,
+      policy: 'overwrite',
+      ...JOB_OPTIONS,
     });
   },
   deleteJob(world, choices) {
@@ -178,7 +194,12 @@ const JOB_OPERATIONS: Record<string, OperationFactory> = {
     const path = choices.path(world.tree);
     const acl = choices.requestedAcl();
     return asJob(world, `set ACL ${path} ${acl}`, withAcl(persistentPaths(world.tree, path), acl), {
-      kind: 'setAcl', connectionId: world.connectionId, path, acl: toAcl(acl), mode: 'replace', ephemerals: false,
+      kind: 'setAcl',
+      connectionId: world.connectionId,
+      path,
+      acl: toAcl(acl),
+      mode: 'replace',
+      ephemerals: false,
     });
   },
 };

@@ -88,8 +88,12 @@ export class UndoWorld {
       if (name === 'console.output') this.#onConsoleOutput(payload as EventPayload<'console.output'>);
     });
     this.other = connectZooKeeper({
-      connectString: 'zk:2181', clock, random: seededRandom(2), transport: this.#network.transportFor('other'),
-      auth: [{ scheme: 'digest', auth: encodeUtf8('bob:secret') }], connectTimeoutMs: 1_000,
+      connectString: 'zk:2181',
+      clock,
+      random: seededRandom(2),
+      transport: this.#network.transportFor('other'),
+      auth: [{ scheme: 'digest', auth: encodeUtf8('bob:secret') }],
+      connectTimeoutMs: 1_000,
     });
   }
 
@@ -202,21 +206,33 @@ export class UndoWorld {
 
   async #startServer(): Promise<void> {
     const storage = this.#disk.open();
-    this.#server = await this.run(StandaloneServer.start({
-      clock: this.clock, random: seededRandom(3), logger: silentLogger, digests: nodeDigests, gzip: nodeGzip,
-      snapshots: storage, logs: storage, snapshotDirectory: '/data/version-2', logDirectory: '/data/version-2',
-      defer: queueMicrotask,
-      host: { environment: () => [], openFiles: () => null, formatDate: String },
-      listenHttp: () => Promise.reject(new Error('the simulation has no HTTP')),
-      listen: (_options, accept) => {
-        this.#network.accept = accept;
-        return Promise.resolve({ host: '127.0.0.1', port: 2181, close: settle });
-      },
-    }, {
-      config: parseZooCfg(ZOO_CFG),
-      onFailure: (error) => {
-        throw error;
-      },
-    }));
+    this.#server = await this.run(
+      StandaloneServer.start(
+        {
+          clock: this.clock,
+          random: seededRandom(3),
+          logger: silentLogger,
+          digests: nodeDigests,
+          gzip: nodeGzip,
+          snapshots: storage,
+          logs: storage,
+          snapshotDirectory: '/data/version-2',
+          logDirectory: '/data/version-2',
+          defer: queueMicrotask,
+          host: { environment: () => [], openFiles: () => null, formatDate: String },
+          listenHttp: () => Promise.reject(new Error('the simulation has no HTTP')),
+          listen: (_options, accept) => {
+            this.#network.accept = accept;
+            return Promise.resolve({ host: '127.0.0.1', port: 2181, close: settle });
+          },
+        },
+        {
+          config: parseZooCfg(ZOO_CFG),
+          onFailure: (error) => {
+            throw error;
+          },
+        },
+      ),
+    );
   }
 }

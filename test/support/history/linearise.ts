@@ -19,7 +19,10 @@ export type Action =
   /** Answered only: a read without an answer says nothing. */
   | { readonly kind: 'read'; readonly saw: Register };
 
-export type Outcome = { readonly kind: 'written'; readonly version: number } | { readonly kind: 'badVersion' } | { readonly kind: 'unknown' };
+export type Outcome =
+  | { readonly kind: 'written'; readonly version: number }
+  | { readonly kind: 'badVersion' }
+  | { readonly kind: 'unknown' };
 
 export interface Operation {
   readonly client: string;
@@ -131,7 +134,8 @@ class Order {
 
 /** @returns the node's data afterwards; null when it could not have ended like this here */
 function apply(state: Register, action: Action): Register | null {
-  if (action.kind === 'read') return action.saw.version === state.version && action.saw.value === state.value ? state : null;
+  if (action.kind === 'read')
+    return action.saw.version === state.version && action.saw.value === state.value ? state : null;
   const { expects, outcome, value } = action;
   const fits = expects === null || expects === state.version;
   if (outcome.kind === 'badVersion') return fits ? null : state;

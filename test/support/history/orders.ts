@@ -30,7 +30,11 @@ function complainOfTime(answers: readonly Answered[]): string[] {
   let next = 0;
   let newest: Answered | null = null;
   for (const one of [...answers].sort((a, b) => a.calledMs - b.calledMs)) {
-    for (let write = acknowledged[next]; write !== undefined && write.answeredMs < one.calledMs; write = acknowledged[++next]) {
+    for (
+      let write = acknowledged[next];
+      write !== undefined && write.answeredMs < one.calledMs;
+      write = acknowledged[++next]
+    ) {
       if (newest === null || write.zxid > newest.zxid) newest = write;
     }
     if (newest === null || one.kind === 'read') continue;
@@ -62,14 +66,17 @@ function complainOfClients(answers: readonly Answered[]): string[] {
   const versions = new Map<string, Answered>();
   for (const one of answers) {
     const before = last.get(one.client);
-    if (before !== undefined && one.zxid < before.zxid) complaints.push(`${describe(one)} after ${describe(before)}: an older state`);
+    if (before !== undefined && one.zxid < before.zxid)
+      complaints.push(`${describe(one)} after ${describe(before)}: an older state`);
     last.set(one.client, one);
     const key = `${one.client} ${one.path}`;
     const seen = versions.get(key);
-    if (seen !== undefined && one.version < seen.version) complaints.push(`${describe(one)} after ${describe(seen)}: an older version`);
+    if (seen !== undefined && one.version < seen.version)
+      complaints.push(`${describe(one)} after ${describe(seen)}: an older version`);
     versions.set(key, one);
   }
   return complaints;
 }
 
-const describe = ({ client, kind, path, version, zxid }: Answered): string => `${client} ${kind} ${path} version ${version} zxid 0x${zxid.toString(16)}`;
+const describe = ({ client, kind, path, version, zxid }: Answered): string =>
+  `${client} ${kind} ${path} version ${version} zxid 0x${zxid.toString(16)}`;

@@ -25,7 +25,8 @@ export function complainOfPresence(ephemerals: readonly Ephemeral[], listings: r
     for (const { calledMs, answeredMs, names } of listings) {
       const there = names.has(name);
       if (there && was === 'gone') complaints.push(`${name} was gone and is there again at ${calledMs.toFixed(1)} ms`);
-      if (!there && createdMs < calledMs && answeredMs < aliveMs) complaints.push(`${name} is not there at ${calledMs.toFixed(1)} ms, and its session lives`);
+      if (!there && createdMs < calledMs && answeredMs < aliveMs)
+        complaints.push(`${name} is not there at ${calledMs.toFixed(1)} ms, and its session lives`);
       if (there) was = 'there';
       else if (was === 'there') was = 'gone';
     }

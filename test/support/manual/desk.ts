@@ -26,13 +26,25 @@ export function openDesk(standIns: StandIns): Desk {
   const folder = temporaryDirectory();
   onTestFinished(() => removeTemporaryDirectory(folder));
   const env = {
-    ...process.env, ...standIns.env, HOME: folder, ZOOSCOPE_HOME: join(folder, 'home'), npm_config_offline: 'true', npm_config_update_notifier: 'false', no_proxy: '*',
-    DISPLAY: undefined, WAYLAND_DISPLAY: undefined,
+    ...process.env,
+    ...standIns.env,
+    HOME: folder,
+    ZOOSCOPE_HOME: join(folder, 'home'),
+    npm_config_offline: 'true',
+    npm_config_update_notifier: 'false',
+    no_proxy: '*',
+    DISPLAY: undefined,
+    WAYLAND_DISPLAY: undefined,
     PATH: [join(folder, 'node_modules/.bin'), process.env['PATH']].join(delimiter),
   };
 
   async function bash(line: string, { stays, says, exitCode = 0 }: Expected = {}): Promise<string> {
-    const child = spawn('bash', ['-eo', 'pipefail', '-c', `${stays ? 'exec ' : ''}${standIns.within(line)}`], { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'], timeout: COMMAND_MS });
+    const child = spawn('bash', ['-eo', 'pipefail', '-c', `${stays ? 'exec ' : ''}${standIns.within(line)}`], {
+      cwd: folder,
+      env,
+      stdio: ['ignore', 'pipe', 'pipe'],
+      timeout: COMMAND_MS,
+    });
     guardProcess(child);
     let printed = '';
     for (const stream of [child.stdout, child.stderr]) {
@@ -47,7 +59,8 @@ export function openDesk(standIns: StandIns): Desk {
   }
 
   const desk: Desk = {
-    folder, standIns,
+    folder,
+    standIns,
     write(name, text) {
       mkdirSync(dirname(join(folder, name)), { recursive: true });
       writeFileSync(join(folder, name), standIns.within(text), { mode: 0o700 });
@@ -55,7 +68,7 @@ export function openDesk(standIns: StandIns): Desk {
     async run(line, expected = {}) {
       const { given, plus = '', check, says } = expected;
       if (given !== undefined) await bash(given);
-      const printed = await bash(`${line} ${plus}`, expected) + (check === undefined ? '' : await bash(check));
+      const printed = (await bash(`${line} ${plus}`, expected)) + (check === undefined ? '' : await bash(check));
       if (says !== undefined) expect.soft(printed, line).toMatch(says);
       return printed;
     },
@@ -68,13 +81,19 @@ export function openDesk(standIns: StandIns): Desk {
 function furnish(desk: Desk): void {
   const { folder, standIns } = desk;
   cpSync(standIns.keys, folder, { recursive: true });
-  desk.write('node_modules/.bin/zooscope', `#!/bin/sh\nexec '${process.execPath}' '${join(REPOSITORY, 'out/main/cli.js')}' "$@"\n`);
+  desk.write(
+    'node_modules/.bin/zooscope',
+    `#!/bin/sh\nexec '${process.execPath}' '${join(REPOSITORY, 'out/main/cli.js')}' "$@"\n`,
+  );
   symlinkSync(REPOSITORY, join(folder, 'node_modules/zooscope'));
   symlinkSync(join(REPOSITORY, 'examples/lock-service/service.mjs'), join(folder, 'service.mjs'));
   symlinkSync(standIns.server.dataDir, join(folder, 'data'));
   desk.write('package.json', JSON.stringify({ scripts: { test: `zooscope sh "\${ZOOKEEPER_CONNECT:?}" ls /` } }));
   desk.write('zoo.cfg', 'dataDir=own-data\nclientPort=0\nclientPortAddress=127.0.0.1\n');
   desk.write('orders.rules', blockIn('rules'));
-  const connections = [{ name: 'orders', connectString: 'zk1' }, { name: 'orders-prod', connectString: 'zk9', environment: 'production', readOnly: false }];
+  const connections = [
+    { name: 'orders', connectString: 'zk1' },
+    { name: 'orders-prod', connectString: 'zk9', environment: 'production', readOnly: false },
+  ];
   desk.write('saved.json', JSON.stringify({ format: 'zooscope-connections', version: 1, connections }));
 }

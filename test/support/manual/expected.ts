@@ -31,11 +31,17 @@ const SERVERS = (count: number): RegExp => new RegExp(`^(127\\.0\\.0\\.1:\\d+,?)
 const KERBEROS: NotRun = { why: 'the embedded server has no Kerberos', by: 'test/interop/kerberos.test.ts' };
 
 export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
-  'npm ci && npm start': { why: 'it replaces the packages under the tests, and fetches Electron', by: 'test/e2e/hosts-cli.test.ts' },
+  'npm ci && npm start': {
+    why: 'it replaces the packages under the tests, and fetches Electron',
+    by: 'test/e2e/hosts-cli.test.ts',
+  },
   'npm ci && npm test': { why: 'it is this run', by: '.ci/run' },
   'npm pack': { why: 'it needs a checkout of its own', by: 'test/interop/install.test.ts' },
   'podman ': { why: 'the tests have no container engine, as the page says' },
-  'docker exec zoonavigator': { why: 'the tests have no container engine', by: 'test/unit/services/connection-files.test.ts' },
+  'docker exec zoonavigator': {
+    why: 'the tests have no container engine',
+    by: 'test/unit/services/connection-files.test.ts',
+  },
   'kinit anna': KERBEROS,
   'zooscope du zk1.example.com': KERBEROS,
   'zooscope export zk1.example.com': KERBEROS,
@@ -54,7 +60,10 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
   'zooscope server --events tcp:9000': { stays: true, says: /serving on/ },
   "curl -H 'Authorization: digest super:secret' http://localhost:8080": { check: 'head -c 4 snapshot', says: /ZKSN/ },
   "curl -H 'Authorization: digest super:secret' -X POST": { says: /last_zxid/ },
-  'cat server.key': { check: 'openssl pkey -in server.pem -noout && openssl x509 -in server.pem -noout -subject', says: /CN ?= ?server/ },
+  'cat server.key': {
+    check: 'openssl pkey -in server.pem -noout && openssl x509 -in server.pem -noout -subject',
+    says: /CN ?= ?server/,
+  },
 
   'openssl x509': { says: /Fingerprint=/ },
   'ssh -W zk1.internal:2181': { plus: '< <(echo ruok; sleep 1)', says: /imok/ },
@@ -62,8 +71,15 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
   'zooscope export /app': { ...EXPORTS, given: SAVED, check: 'cat orders.jsonl' },
   'zooscope du zk-cs:2181': { says: /\/kafka/ },
   'zooscope sessions zk-0:2181': { says: /worker .* zk-0:2181/ },
-  'zooscope connections import --dry-run': { given: 'mkdir .zooinspector; echo hosts=zk1 > .zooinspector/defaultConnectionSettings.cfg', says: /127\.0\.0\.1/ },
-  'zooscope connections export': { given: SAVED, check: 'cat team.json; rm -r "$ZOOSCOPE_HOME"', says: /"orders-prod"/ },
+  'zooscope connections import --dry-run': {
+    given: 'mkdir .zooinspector; echo hosts=zk1 > .zooinspector/defaultConnectionSettings.cfg',
+    says: /127\.0\.0\.1/,
+  },
+  'zooscope connections export': {
+    given: SAVED,
+    check: 'cat team.json; rm -r "$ZOOSCOPE_HOME"',
+    says: /"orders-prod"/,
+  },
   'zooscope connections import team.json': { says: /orders-prod/ },
   'zooscope connections list': { says: /orders-prod/ },
 
@@ -84,7 +100,10 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
   'zooscope check zk1,zk2,zk3 --skip': { says: /risky/i },
   'zooscope watch zk1,zk2,zk3': { plus: '--count 1', says: /\/metrics/ },
   'zooscope rules >': { check: 'zooscope rules --rules orders.rules', says: /^down for 1 min/m },
-  'zooscope rules --rules orders.rules --for prometheus': { check: 'cat alerts.yml', says: /ZooKeeper.*for: "?(3m|180s)/s },
+  'zooscope rules --rules orders.rules --for prometheus': {
+    check: 'cat alerts.yml',
+    says: /ZooKeeper.*for: "?(3m|180s)/s,
+  },
   'zooscope rules --rules orders.rules --for grafana': { check: 'jq .panels dashboard.json', says: /znode_count/ },
 
   'zooscope lens zk1:2181': { says: /Kafka.*Solr/s },
@@ -111,10 +130,14 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
   'zooscope import app.jsonl zk1:2181 /app --resume': {
     // A run that stopped at a node which differed, and which is gone since.
     given: `${EXPORTED}; zooscope sh zk1 set /app/config other; zooscope import app.jsonl zk1 /app || zooscope sh zk1 delete /app/config`,
-    check: 'zooscope sh zk1 get /app/config', says: /"port": 8080/,
+    check: 'zooscope sh zk1 get /app/config',
+    says: /"port": 8080/,
   },
   'head -c -67 app.jsonl': { given: EXPORTED, check: 'tail -n 1 app.jsonl', says: /^(\w{64}) .*"sha256":"\1"/s },
 };
 
 /** The key of a command's row. */
-export const beginningOf = (line: string): string | undefined => Object.keys(EXPECTED).filter((key) => line.startsWith(key)).sort((a, b) => b.length - a.length)[0];
+export const beginningOf = (line: string): string | undefined =>
+  Object.keys(EXPECTED)
+    .filter((key) => line.startsWith(key))
+    .sort((a, b) => b.length - a.length)[0];

@@ -33,13 +33,24 @@ export interface StandIns {
 export async function startStandIns(): Promise<StandIns> {
   const authority = new Authority();
   const [secure, admin, metrics] = await freePorts(3);
-  const jaas = authority.file('users.conf', `Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="${PASSWORD}"; };`);
+  const jaas = authority.file(
+    'users.conf',
+    `Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="${PASSWORD}"; };`,
+  );
   const [first, second, bastion] = await Promise.all([
     startEmbeddedStandalone({
-      config: { ...writeKeys(authority), secureClientPort: `${secure}`, maxSessionTimeout: `${SESSION_MS}`, preAllocSize: '0', 'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider' },
+      config: {
+        ...writeKeys(authority),
+        secureClientPort: `${secure}`,
+        maxSessionTimeout: `${SESSION_MS}`,
+        preAllocSize: '0',
+        'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
+      },
       jvm: [`-Djava.security.auth.login.config=${jaas}`],
     }),
-    startEmbeddedStandalone({ config: { 'admin.enableServer': 'true', 'admin.serverAddress': '127.0.0.1', 'admin.serverPort': `${admin}` } }),
+    startEmbeddedStandalone({
+      config: { 'admin.enableServer': 'true', 'admin.serverAddress': '127.0.0.1', 'admin.serverPort': `${admin}` },
+    }),
     startBastion(),
   ]);
   const server = first.server(1);
@@ -67,8 +78,15 @@ export async function startStandIns(): Promise<StandIns> {
     [/--at-to \S+/g, `--at-to ${after}`],
   ];
   return {
-    server, posted, keys: authority.directory,
-    env: { ...kube.env, ZOOSCOPE_SSH_CONFIG: bastion.configFile, ZOOSCOPE_SASL_PASSWORD: PASSWORD, ZOOSCOPE_CERT_PASSWORD: PASSWORD },
+    server,
+    posted,
+    keys: authority.directory,
+    env: {
+      ...kube.env,
+      ZOOSCOPE_SSH_CONFIG: bastion.configFile,
+      ZOOSCOPE_SASL_PASSWORD: PASSWORD,
+      ZOOSCOPE_CERT_PASSWORD: PASSWORD,
+    },
     within: (text) => swaps.reduce((swapped, [name, standIn]) => swapped.replace(name, standIn), text),
     async stop() {
       await Promise.all(clients.map((client) => client.close()));
@@ -82,7 +100,8 @@ export async function startStandIns(): Promise<StandIns> {
 /** @returns the keys of zoo.cfg for them */
 function writeKeys(authority: Authority): Record<string, string> {
   const server = authority.issue({ subject: '/CN=server', names: 'DNS:localhost,IP:127.0.0.1' });
-  for (const name of ['authority.pem', 'chain.crt', 'members-trust.pem']) authority.file(name, authority.own.certificate);
+  for (const name of ['authority.pem', 'chain.crt', 'members-trust.pem'])
+    authority.file(name, authority.own.certificate);
   for (const name of ['server.pem', 'member.pem']) authority.file(name, server.key + server.certificate);
   authority.file('server.key', server.key);
   authority.file('server.crt', server.certificate);

@@ -16,13 +16,26 @@ const DELETED: Scene = { ...many('/catalogue/item-1', 20), '/catalogue': node(),
 /** What each of some clients makes. */
 const SCENES: readonly Scene[] = [
   {
-    ...WELL.kafka, ...WELL.solr, ...CANAL, ...DELETED, '/clickhouse/tables/01': node('events'),
-    '/app/config': node('{"port": 8080}'), '/app-new/config': node('{"port": 9090}'), '/app-new/log': node('debug'),
-    '/config/db.properties': node('host=db-7'), '/large': node('x'.repeat(600_000)),
-    '/brokers/ids/1': node(), '/queue': node(), '/monitoring': node(), '/services/payment': node(),
+    ...WELL.kafka,
+    ...WELL.solr,
+    ...CANAL,
+    ...DELETED,
+    '/clickhouse/tables/01': node('events'),
+    '/app/config': node('{"port": 8080}'),
+    '/app-new/config': node('{"port": 9090}'),
+    '/app-new/log': node('debug'),
+    '/config/db.properties': node('host=db-7'),
+    '/large': node('x'.repeat(600_000)),
+    '/brokers/ids/1': node(),
+    '/queue': node(),
+    '/monitoring': node(),
+    '/services/payment': node(),
   },
   { '/locks/invoices/lock-0000000412': ephemeral('worker-3'), '/services/worker/worker-3': ephemeral('worker-3') },
-  { '/election/scheduler/n_0000000001': ephemeral('scheduler-a'), '/locks/nightly-report/lock-0000000002': ephemeral('worker-4') },
+  {
+    '/election/scheduler/n_0000000001': ephemeral('scheduler-a'),
+    '/locks/nightly-report/lock-0000000002': ephemeral('worker-4'),
+  },
   { '/election/scheduler/n_0000000002': ephemeral('scheduler-b') },
 ];
 
@@ -40,7 +53,10 @@ export async function plantTree(server: ServerHandle): Promise<Planted> {
     const zk = await connect(server.connectString);
     clients.push(zk);
     for (const path of Object.keys(scene).flatMap(pathLineage)) {
-      if (!made.has(path)) await zk.create(path, scene[path]?.data ?? new Uint8Array(), { mode: scene[path]?.session ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT });
+      if (!made.has(path))
+        await zk.create(path, scene[path]?.data ?? new Uint8Array(), {
+          mode: scene[path]?.session ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT,
+        });
       made.add(path);
     }
   }
@@ -55,6 +71,14 @@ async function leaveDeadHolder({ host, clientPort }: ServerHandle): Promise<void
   const raw = await connectRaw(host, clientPort);
   await raw.connectSession({ timeoutMs: SESSION_MS });
   const acl = jute.vector([jute.acl(31, 'world', 'anyone')]);
-  await raw.request(CREATE, Buffer.concat([jute.string('/locks/nightly-report/lock-0000000001'), jute.string('worker-7'), acl, jute.int(EPHEMERAL)]));
+  await raw.request(
+    CREATE,
+    Buffer.concat([
+      jute.string('/locks/nightly-report/lock-0000000001'),
+      jute.string('worker-7'),
+      acl,
+      jute.int(EPHEMERAL),
+    ]),
+  );
   raw.destroy();
 }

@@ -21,19 +21,29 @@ for (let day = 1; day <= DAYS; day++) {
   while (clock.monotonicMs() < day * DAY) {
     const leftMs = DAYS * DAY - clock.monotonicMs();
     for (const server of servers.all) {
-      Object.assign(server, { perSecond: 700 + 400 * Math.sin((2 * Math.PI * leftMs) / DAY) + 200 * Math.random(), latencyMs: 2 + Math.random(), nodes: server.nodes + 1 });
+      Object.assign(server, {
+        perSecond: 700 + 400 * Math.sin((2 * Math.PI * leftMs) / DAY) + 200 * Math.random(),
+        latencyMs: 2 + Math.random(),
+        nodes: server.nodes + 1,
+      });
     }
     // It ends with a leader whose disk gets slow, and an election.
-    if (leftMs < 2 * HOUR) Object.assign(servers.at(5), { fsyncMs: (2 * HOUR - leftMs) / 25_000, latencyMs: (2 * HOUR - leftMs) / 40_000 });
+    if (leftMs < 2 * HOUR)
+      Object.assign(servers.at(5), { fsyncMs: (2 * HOUR - leftMs) / 25_000, latencyMs: (2 * HOUR - leftMs) / 40_000 });
     if (leftMs < HOUR / 2 && servers.leader === 5) servers.elect(2);
     // Only the last day's pace decides what is in memory: on that day somebody looks all the time.
     const { evidence, events } = await read(leftMs > DAY ? 2 * MINUTE : 4_000);
     await stored.add(evidence.sample, events);
   }
-  if ([1, 10, DAYS - 1, DAYS].includes(day)) console.log(`day ${day}: ${(heapMegabytes() - before).toFixed(1)} MB more on the heap`);
+  if ([1, 10, DAYS - 1, DAYS].includes(day))
+    console.log(`day ${day}: ${(heapMegabytes() - before).toFixed(1)} MB more on the heap`);
 }
 await stored.flush();
-const points = Object.values(stored.timeline.span(0, Infinity, Infinity).lines).flat(2).filter((value) => value !== null).length;
+const points = Object.values(stored.timeline.span(0, Infinity, Infinity).lines)
+  .flat(2)
+  .filter((value) => value !== null).length;
 const cpu = process.cpuUsage();
 await new StoredTimeline(nodeLogFolder(folder), key).load();
-console.log(`${points} points are kept; read back in ${Math.round(process.cpuUsage(cpu).user / 1000)} ms of processor time`);
+console.log(
+  `${points} points are kept; read back in ${Math.round(process.cpuUsage(cpu).user / 1000)} ms of processor time`,
+);

@@ -60,7 +60,8 @@ export class SimulatedServers {
   elect(id: number): void {
     this.leader = id;
     this.epoch = this.epoch + 1;
-    this.at(id).figures['sum_leader_unavailable_time'] = (this.at(id).figures['sum_leader_unavailable_time'] ?? 0) + 2_400;
+    this.at(id).figures['sum_leader_unavailable_time'] =
+      (this.at(id).figures['sum_leader_unavailable_time'] ?? 0) + 2_400;
   }
 
   answer(id: number, word: string, nowMs: number): string {
@@ -68,24 +69,55 @@ export class SimulatedServers {
     this.#atMs = nowMs;
     const { state, counted, outstanding, nodes, figures, answers } = this.at(id);
     if (state === 'down') throw new ConnectionLostError(`zk-${id}: connection refused`, false);
-    if (state === 'timesOut' || state === 'hangs') throw new ConnectionLostError(`zk-${id}: no answer`, state === 'hangs');
+    if (state === 'timesOut' || state === 'hangs')
+      throw new ConnectionLostError(`zk-${id}: no answer`, state === 'hangs');
     if (this.allowed?.includes(word) === false) return `${word} is not executed because it is not in the whitelist.\n`;
     if (state === 'looking') return 'This ZooKeeper instance is not currently serving requests\n';
     if (answers[word] !== undefined) return answers[word];
     switch (word) {
-      case 'srvr': return [
-        'Zookeeper version: 3.9.5-x', `Latency min/avg/max: 0/${(counted.latency / (counted.requests || 1)).toFixed(4)}/900`, `Received: ${counted.requests}`, `Sent: ${counted.requests}`,
-        'Connections: 12', `Outstanding: ${outstanding}`, `Zxid: 0x${this.epoch.toString(16)}00000001`, `Mode: ${id === this.leader ? 'leader' : 'follower'}`, `Node count: ${nodes}`,
-      ].join('\n');
-      case 'mntr': return Object.entries({
-        sum_readlatency: counted.latency, cnt_readlatency: counted.requests, sum_updatelatency: 0, cnt_updatelatency: 0, sum_fsynctime: counted.fsync, cnt_fsynctime: counted.fsyncs,
-        uptime: counted.uptime, watch_count: 900 + id * 50, approximate_data_size: nodes * 400, open_file_descriptor_count: 90, max_file_descriptor_count: 4096,
-        sum_leader_unavailable_time: 0, stale_sessions_expired: 0, digest_mismatches_count: 0, cnt_snapshottime: 1, max_client_response_size: 900, last_client_response_size: 16, ...figures,
-      }).map(([name, value]) => `zk_${name}\t${value}\n`).join('');
-      case 'cons': return ` /10.0.5.17:40112[1](queued=0,recved=${counted.requests},sent=0,sid=0x1)\n`;
-      case 'envi': return 'os.memory.free=600MB\nos.memory.max=1000MB\nos.memory.total=900MB\n';
-      case 'dirs': return 'datadir_size: 30000000\nlogdir_size: 200000000\n';
-      default: return 'dataDir=/data\ndataLogDir=/log\ntickTime=2000\nmaxClientCnxns=60\n';
+      case 'srvr':
+        return [
+          'Zookeeper version: 3.9.5-x',
+          `Latency min/avg/max: 0/${(counted.latency / (counted.requests || 1)).toFixed(4)}/900`,
+          `Received: ${counted.requests}`,
+          `Sent: ${counted.requests}`,
+          'Connections: 12',
+          `Outstanding: ${outstanding}`,
+          `Zxid: 0x${this.epoch.toString(16)}00000001`,
+          `Mode: ${id === this.leader ? 'leader' : 'follower'}`,
+          `Node count: ${nodes}`,
+        ].join('\n');
+      case 'mntr':
+        return Object.entries({
+          sum_readlatency: counted.latency,
+          cnt_readlatency: counted.requests,
+          sum_updatelatency: 0,
+          cnt_updatelatency: 0,
+          sum_fsynctime: counted.fsync,
+          cnt_fsynctime: counted.fsyncs,
+          uptime: counted.uptime,
+          watch_count: 900 + id * 50,
+          approximate_data_size: nodes * 400,
+          open_file_descriptor_count: 90,
+          max_file_descriptor_count: 4096,
+          sum_leader_unavailable_time: 0,
+          stale_sessions_expired: 0,
+          digest_mismatches_count: 0,
+          cnt_snapshottime: 1,
+          max_client_response_size: 900,
+          last_client_response_size: 16,
+          ...figures,
+        })
+          .map(([name, value]) => `zk_${name}\t${value}\n`)
+          .join('');
+      case 'cons':
+        return ` /10.0.5.17:40112[1](queued=0,recved=${counted.requests},sent=0,sid=0x1)\n`;
+      case 'envi':
+        return 'os.memory.free=600MB\nos.memory.max=1000MB\nos.memory.total=900MB\n';
+      case 'dirs':
+        return 'datadir_size: 30000000\nlogdir_size: 200000000\n';
+      default:
+        return 'dataDir=/data\ndataLogDir=/log\ntickTime=2000\nmaxClientCnxns=60\n';
     }
   }
 }
@@ -105,9 +137,16 @@ export function simulatedMonitor(servers: SimulatedServers, rules = DEFAULT_RULE
   };
   const refuse = (): Promise<never> => Promise.reject(new ConnectionLostError('connection refused', false));
   const target: MonitorTarget = {
-    name: 'orders', client: { state: 'connecting', server: null, chroot: '' } as ZooKeeper, readOnly: true, packetBytesMax: 1_000_000, openSession: refuse,
+    name: 'orders',
+    client: { state: 'connecting', server: null, chroot: '' } as ZooKeeper,
+    readOnly: true,
+    packetBytesMax: 1_000_000,
+    openSession: refuse,
     asking: {
-      clock, refused: new Map(), config: async () => '', askAdmin: refuse,
+      clock,
+      refused: new Map(),
+      config: async () => '',
+      askAdmin: refuse,
       servers: servers.all.map((_each, index) => ({ host: `zk-${index + 1}`, port: 2181 })),
       ask: async ({ host }, word) => servers.answer(Number(host.slice(3)), word, nowMs),
     },
@@ -119,7 +158,14 @@ export function simulatedMonitor(servers: SimulatedServers, rules = DEFAULT_RULE
     await new Promise(setImmediate);
     nowMs += afterMs;
     for (const timer of timers) if (timer.atMs <= nowMs && timers.delete(timer)) timer.fn();
-    return monitor.take(await askAll({ clock, askServer: target.asking.ask }, { ...target.asking, id: '', client: target.client, profile: { connectString: '' } }, kept, true));
+    return monitor.take(
+      await askAll(
+        { clock, askServer: target.asking.ask },
+        { ...target.asking, id: '', client: target.client, profile: { connectString: '' } },
+        kept,
+        true,
+      ),
+    );
   }
   return { monitor, target, clock, read };
 }

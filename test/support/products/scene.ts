@@ -21,20 +21,39 @@ export type Scene = Readonly<Record<string, SceneNode>>;
 export const NOW_MS = 1_800_000_000_000;
 
 /** A persistent node; what is neither text nor bytes becomes JSON. */
-export const node = (value: unknown = '', more: Partial<SceneNode> = {}): SceneNode =>
-  ({ data: value instanceof Uint8Array ? value : new TextEncoder().encode(typeof value === 'string' ? value : JSON.stringify(value)), ...more });
+export const node = (value: unknown = '', more: Partial<SceneNode> = {}): SceneNode => ({
+  data:
+    value instanceof Uint8Array
+      ? value
+      : new TextEncoder().encode(typeof value === 'string' ? value : JSON.stringify(value)),
+  ...more,
+});
 export const ephemeral = (value: unknown = '', session = 1n): SceneNode => node(value, { session });
-export const under = (root: string, scene: Scene): Scene => Object.fromEntries(Object.entries(scene).map(([path, each]) => [root + path, each]));
-export const without = (scene: Scene, ...paths: string[]): Scene => Object.fromEntries(Object.entries(scene).filter(([path]) => !paths.some((gone) => isWithin(path, gone))));
+export const under = (root: string, scene: Scene): Scene =>
+  Object.fromEntries(Object.entries(scene).map(([path, each]) => [root + path, each]));
+export const without = (scene: Scene, ...paths: string[]): Scene =>
+  Object.fromEntries(Object.entries(scene).filter(([path]) => !paths.some((gone) => isWithin(path, gone))));
 /** Sequential nodes. */
-export const many = (prefix: string, count: number): Scene => Object.fromEntries(Array.from({ length: count }, (_, at) => [prefix + String(at).padStart(10, '0'), node()]));
+export const many = (prefix: string, count: number): Scene =>
+  Object.fromEntries(Array.from({ length: count }, (_, at) => [prefix + String(at).padStart(10, '0'), node()]));
 
 /** What a real product wrote (scripts/record-products.py), and what its own tool said then. */
-export function recorded(name: string): { readonly scene: Scene; readonly says: readonly Record<string, string | number>[] } {
+export function recorded(name: string): {
+  readonly scene: Scene;
+  readonly says: readonly Record<string, string | number>[];
+} {
   const [head = '', ...lines] = readFileSync(`test/vectors/products/${name}.jsonl`, 'utf8').trimEnd().split('\n');
   const { atMs, says } = JSON.parse(head) as { atMs: number; says: Record<string, string | number>[] };
   const nodes = lines.map((line) => JSON.parse(line) as [string, string, boolean, number, number, number]);
-  return { says, scene: Object.fromEntries(nodes.map(([path, value, lives, ctime, , cversion]) => [path, node(Buffer.from(value, 'latin1'), { session: lives ? 1n : 0n, ageMs: atMs - ctime, cversion })])) };
+  return {
+    says,
+    scene: Object.fromEntries(
+      nodes.map(([path, value, lives, ctime, , cversion]) => [
+        path,
+        node(Buffer.from(value, 'latin1'), { session: lives ? 1n : 0n, ageMs: atMs - ctime, cversion }),
+      ]),
+    ),
+  };
 }
 
 export interface SceneOptions extends Partial<Pick<LensSource, 'hasEphemerals' | 'isPartial' | 'atMs' | 'signal'>> {
@@ -53,15 +72,37 @@ export function sourceOf(scene: Scene, { denied, owners = new Map(), ...rest }: 
     const numChildren = children.get(path)?.length ?? 0;
     const { data, session = 0n, ageMs = 60_000, cversion = numChildren } = scene[path] ?? node();
     const time = BigInt(NOW_MS - ageMs);
-    return { czxid: 1n, mzxid: 1n, pzxid: 1n, ctime: time, mtime: time, version: 0, cversion, aversion: 0, ephemeralOwner: session, dataLength: data.length, numChildren };
+    return {
+      czxid: 1n,
+      mzxid: 1n,
+      pzxid: 1n,
+      ctime: time,
+      mtime: time,
+      version: 0,
+      cversion,
+      aversion: 0,
+      ephemeralOwner: session,
+      dataLength: data.length,
+      numChildren,
+    };
   };
-  const answer = <T>(give: (path: string) => T) => (path: string): Promise<T> => {
-    if (!children.has(path)) return Promise.reject(new KeeperError(ErrorCode.NoNode, path));
-    return denied?.(path) === true ? Promise.reject(new KeeperError(ErrorCode.NoAuth, path)) : Promise.resolve(give(path));
-  };
+  const answer =
+    <T>(give: (path: string) => T) =>
+    (path: string): Promise<T> => {
+      if (!children.has(path)) return Promise.reject(new KeeperError(ErrorCode.NoNode, path));
+      return denied?.(path) === true
+        ? Promise.reject(new KeeperError(ErrorCode.NoAuth, path))
+        : Promise.resolve(give(path));
+    };
   return {
-    stat: answer(statOf), names: answer((path) => children.get(path) ?? []), read: answer((path) => ({ stat: statOf(path), data: scene[path]?.data ?? null })),
-    owners: () => Promise.resolve(owners), hasEphemerals: true, atMs: NOW_MS, signal: new AbortController().signal, ...rest,
+    stat: answer(statOf),
+    names: answer((path) => children.get(path) ?? []),
+    read: answer((path) => ({ stat: statOf(path), data: scene[path]?.data ?? null })),
+    owners: () => Promise.resolve(owners),
+    hasEphemerals: true,
+    atMs: NOW_MS,
+    signal: new AbortController().signal,
+    ...rest,
   };
 }
 
@@ -76,6 +117,14 @@ for at in range(0, len(args['nodes']), 200):
 
 /** Ephemeral nodes become that client's. Ages are not kept. */
 export async function plant(kazoo: KazooClient, scene: Scene): Promise<void> {
-  const paths = [...new Set(Object.keys(scene).flatMap(pathLineage))].filter((path) => !['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'].includes(path));
-  await kazoo.run(PLANT, { nodes: paths.map((path) => [path, Buffer.from(scene[path]?.data ?? []).toString('latin1'), Boolean(scene[path]?.session)]) });
+  const paths = [...new Set(Object.keys(scene).flatMap(pathLineage))].filter(
+    (path) => !['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'].includes(path),
+  );
+  await kazoo.run(PLANT, {
+    nodes: paths.map((path) => [
+      path,
+      Buffer.from(scene[path]?.data ?? []).toString('latin1'),
+      Boolean(scene[path]?.session),
+    ]),
+  });
 }

@@ -17,5 +17,10 @@ export default defineConfig({
   },
   optimizeDeps: { include: ['vue', 'pinia', 'vue-i18n', 'reka-ui', '@lucide/vue', 'birpc', 'valibot'] },
   worker: { format: 'es' },
-  build: { outDir: join(import.meta.dirname, '../../../out/view-harness'), emptyOutDir: true, target: 'es2023', minify: false },
+  build: {
+    outDir: join(import.meta.dirname, '../../../out/view-harness'),
+    emptyOutDir: true,
+    target: 'es2023',
+    minify: false,
+  },
 });

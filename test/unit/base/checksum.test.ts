@@ -9,7 +9,9 @@ const nodeAdler32 = (bytes: Uint8Array): number => deflateSync(bytes).readUInt32
 
 test('both agree with zlib, whole and continued, also for long runs of 0xff', () => {
   const random = seededRandom(3);
-  const samples = Array.from({ length: 200 }, () => Uint8Array.from({ length: below(random, 9_000) }, () => below(random, 256)));
+  const samples = Array.from({ length: 200 }, () =>
+    Uint8Array.from({ length: below(random, 9_000) }, () => below(random, 256)),
+  );
   samples.push(new Uint8Array(0), new Uint8Array(100_000).fill(255), new Uint8Array(3_801).fill(255));
   for (const bytes of samples) {
     const cut = below(random, bytes.length + 1);
@@ -22,7 +24,9 @@ test('both agree with zlib, whole and continued, also for long runs of 0xff', ()
   }
 });
 
-test('the runtime’s routine gives the same for a part of long bytes, continued from a signed sum', ({ onTestFinished }) => {
+test('the runtime’s routine gives the same for a part of long bytes, continued from a signed sum', ({
+  onTestFinished,
+}) => {
   const bytes = Uint8Array.from({ length: 5000 }, (_, n) => n * 7);
   const own = crc32(bytes, -5, 10, 4000);
   onTestFinished(() => useCrc32(null));
@@ -36,6 +40,9 @@ test('known values', () => {
   expect(crc32(new TextEncoder().encode('123456789'))).toBe(0xcbf43926);
 });
 
-test.each(['', '/', '/a/path-12', '/größe', '/\u{1f512}x', '/\ud800'])('the sum of a text is that of its UTF-8: %j', (text) => {
-  expect(crc32Text(text)).toBe(nodeCrc32(new TextEncoder().encode(text)));
-});
+test.each(['', '/', '/a/path-12', '/größe', '/\u{1f512}x', '/\ud800'])(
+  'the sum of a text is that of its UTF-8: %j',
+  (text) => {
+    expect(crc32Text(text)).toBe(nodeCrc32(new TextEncoder().encode(text)));
+  },
+);

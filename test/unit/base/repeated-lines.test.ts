@@ -6,7 +6,10 @@ import { RepeatedLines } from '../../../src/base/repeated-lines.ts';
 test('the same of the same subject is written once a minute, and something else at once', () => {
   const written: string[] = [];
   let nowMs = 0;
-  const lines = new RepeatedLines({ log: (level, message, fields) => void written.push(`${level} ${message} ${String(fields?.['reason'])}`) }, () => nowMs);
+  const lines = new RepeatedLines(
+    { log: (level, message, fields) => void written.push(`${level} ${message} ${String(fields?.['reason'])}`) },
+    () => nowMs,
+  );
   const warn = (subject: string, reason: string): void => lines.warn(subject, 'not let in', { reason });
   warn('a', 'x');
   warn('a', 'x');

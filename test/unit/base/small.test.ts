@@ -14,7 +14,9 @@ describe('bytes', () => {
   });
 
   test('joined and compared', () => {
-    expect(concatBytes([new Uint8Array([1]), new Uint8Array(0), new Uint8Array([2, 3])])).toEqual(new Uint8Array([1, 2, 3]));
+    expect(concatBytes([new Uint8Array([1]), new Uint8Array(0), new Uint8Array([2, 3])])).toEqual(
+      new Uint8Array([1, 2, 3]),
+    );
     expect(equalBytes(new Uint8Array([1, 2]), new Uint8Array([1, 2]))).toBe(true);
     expect(equalBytes(new Uint8Array([1, 2]), new Uint8Array([1, 3]))).toBe(false);
     expect(equalBytes(new Uint8Array([1]), new Uint8Array([1, 2]))).toBe(false);

@@ -8,12 +8,15 @@ const random = seededRandom(5);
 const noise = (length: number, kinds: number): Uint8Array => Uint8Array.from({ length }, () => below(random, kinds));
 
 describe('what is packed and unpacked again is the same', () => {
-  test.each([0, 1, 3, 4, 5, 59, 60, 61, 64, 68, 255, 256, 257, 4096, 32768, SNAPPY_BLOCK_BYTES_MAX])('%i bytes', (length) => {
-    for (const kinds of [1, 2, 3, 20, 256]) {
-      const bytes = noise(length, kinds);
-      expect(Buffer.from(snappyUnpack(snappyPack(bytes), length)).equals(Buffer.from(bytes))).toBe(true);
-    }
-  });
+  test.each([0, 1, 3, 4, 5, 59, 60, 61, 64, 68, 255, 256, 257, 4096, 32768, SNAPPY_BLOCK_BYTES_MAX])(
+    '%i bytes',
+    (length) => {
+      for (const kinds of [1, 2, 3, 20, 256]) {
+        const bytes = noise(length, kinds);
+        expect(Buffer.from(snappyUnpack(snappyPack(bytes), length)).equals(Buffer.from(bytes))).toBe(true);
+      }
+    },
+  );
 
   test('repetition is packed', () => {
     expect(snappyPack(new Uint8Array(32768)).length).toBeLessThan(2000);
@@ -37,7 +40,8 @@ test('damage gives an error or other bytes, never anything else', () => {
   let errors = 0;
   for (let i = 0; i < 3000; i++) {
     const bytes = whole.slice(0, below(random, 4) === 0 ? below(random, whole.length) : undefined);
-    for (let n = below(random, 3); n >= 0 && bytes.length > 0; n--) bytes[below(random, bytes.length)] = below(random, 256);
+    for (let n = below(random, 3); n >= 0 && bytes.length > 0; n--)
+      bytes[below(random, bytes.length)] = below(random, 256);
     try {
       expect(snappyUnpack(bytes, 10_000).length).toBeLessThanOrEqual(10_000);
     } catch (error) {
@@ -46,5 +50,7 @@ test('damage gives an error or other bytes, never anything else', () => {
     }
   }
   expect(errors).toBeGreaterThan(500);
-  expect(() => snappyUnpack(Uint8Array.of(0xff, 0xff, 0xff, 0xff, 0x0f), 1000)).toThrow('a snappy block of 4294967295 bytes');
+  expect(() => snappyUnpack(Uint8Array.of(0xff, 0xff, 0xff, 0xff, 0x0f), 1000)).toThrow(
+    'a snappy block of 4294967295 bytes',
+  );
 });

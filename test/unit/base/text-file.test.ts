@@ -11,17 +11,24 @@ describe('a text file', () => {
     ['Latin-1', bytes('latin1', LINE), 'latin-1'],
     ['UTF-16 as PowerShell writes it', bytes('utf16le', `\ufeff${LINE}`), 'utf-16le'],
     ['UTF-16 without a mark', bytes('utf16le', LINE), 'utf-16le'],
-    ['UTF-16, the higher byte first', bytes('utf16le', `\ufeff${LINE}`).map((_byte, at, all) => all[at ^ 1] ?? 0), 'utf-16be'],
+    [
+      'UTF-16, the higher byte first',
+      bytes('utf16le', `\ufeff${LINE}`).map((_byte, at, all) => all[at ^ 1] ?? 0),
+      'utf-16be',
+    ],
   ])('is read in %s', (_what, written, encoding) => {
     expect(decodeTextFile(written)).toEqual({ text: LINE, encoding });
   });
 
   test('may hold one character, or none', () => {
-    expect([new Uint8Array(0), bytes('utf8', '1'), bytes('utf16le', '1')].map((written) => decodeTextFile(written).text)).toEqual(['', '1', '1']);
+    expect(
+      [new Uint8Array(0), bytes('utf8', '1'), bytes('utf16le', '1')].map((written) => decodeTextFile(written).text),
+    ).toEqual(['', '1', '1']);
   });
 
   test('is put back as it was written, but for UTF-16', () => {
-    for (const encoding of ['utf8', 'latin1'] as const) expect(encodeTextFile(decodeTextFile(bytes(encoding, LINE)))).toEqual(bytes(encoding, LINE));
+    for (const encoding of ['utf8', 'latin1'] as const)
+      expect(encodeTextFile(decodeTextFile(bytes(encoding, LINE)))).toEqual(bytes(encoding, LINE));
     expect(encodeTextFile(decodeTextFile(bytes('utf16le', LINE)))).toEqual(bytes('utf8', LINE));
   });
 });

@@ -10,7 +10,10 @@ afterEach(() => useTextRoutines(null));
 
 /** Bytes that are often nearly UTF-8: leads, continuations, ASCII, and the edges of the ranges. */
 function nearlyUtf8(random: Random): Uint8Array {
-  const pool = [0x00, 0x41, 0x7f, 0x80, 0x8f, 0x90, 0x9f, 0xa0, 0xbf, 0xc0, 0xc1, 0xc2, 0xdf, 0xe0, 0xe4, 0xed, 0xef, 0xf0, 0xf1, 0xf4, 0xf5, 0xff];
+  const pool = [
+    0x00, 0x41, 0x7f, 0x80, 0x8f, 0x90, 0x9f, 0xa0, 0xbf, 0xc0, 0xc1, 0xc2, 0xdf, 0xe0, 0xe4, 0xed, 0xef, 0xf0, 0xf1,
+    0xf4, 0xf5, 0xff,
+  ];
   return Uint8Array.from({ length: below(random, 90) }, () =>
     below(random, 3) === 0 ? below(random, 256) : (pool[below(random, pool.length)] as number),
   );
@@ -18,7 +21,21 @@ function nearlyUtf8(random: Random): Uint8Array {
 
 /** Text with lone surrogates, pairs, and characters of every length. */
 function wildText(random: Random): string {
-  const pool = ['a', 'é', '节', '☃', '😀', '\ud800', '\udc00', '\u0000', '\ufeff', '\u07ff', '\u0800', '\uffff', '\u{10ffff}'];
+  const pool = [
+    'a',
+    'é',
+    '节',
+    '☃',
+    '😀',
+    '\ud800',
+    '\udc00',
+    '\u0000',
+    '\ufeff',
+    '\u07ff',
+    '\u0800',
+    '\uffff',
+    '\u{10ffff}',
+  ];
   return Array.from({ length: below(random, 70) }, () => pool[below(random, pool.length)]).join('');
 }
 
@@ -32,7 +49,8 @@ describe.each([
     for (let i = 0; i < 20_000; i++) {
       const bytes = nearlyUtf8(random);
       const decoded = decodeUtf8(bytes);
-      if (decoded !== decoder.decode(bytes)) expect(decoded, Buffer.from(bytes).toString('hex')).toBe(decoder.decode(bytes));
+      if (decoded !== decoder.decode(bytes))
+        expect(decoded, Buffer.from(bytes).toString('hex')).toBe(decoder.decode(bytes));
     }
   });
 

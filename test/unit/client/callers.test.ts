@@ -22,19 +22,32 @@ test.each<[string, (zk: ZooKeeper) => Promise<unknown>]>([
   ['a mode as the options in a multi', async (zk) => zk.multi([Op.create('/a', null, untyped(CreateMode.EPHEMERAL))])],
   ['an ACL as the options', (zk) => zk.create('/a', null, untyped(OPEN_ACL))],
   ['letters as permissions', (zk) => zk.setACL('/a', [{ perms: untyped('cdrwa'), id: ANYONE }], -1)],
-  ['a watcher as the options', (zk) => zk.getChildren('/a', untyped(() => undefined))],
+  [
+    'a watcher as the options',
+    (zk) =>
+      zk.getChildren(
+        '/a',
+        untyped(() => undefined),
+      ),
+  ],
   ['true as the watch', (zk) => zk.getData('/a', { watch: untyped(true) })],
   ['addWatch without a watcher', (zk) => zk.addWatch('/a', 0, untyped(undefined))],
 ])('%s is refused, and nothing is sent', async (_name, call) => {
   const { zk, accept } = openWorld();
   const link = await accept();
-  await expect(call(zk)).rejects.toMatchObject({ name: 'UsageError', code: 'BadArguments', message: expect.not.stringContaining('hello') as string });
+  await expect(call(zk)).rejects.toMatchObject({
+    name: 'UsageError',
+    code: 'BadArguments',
+    message: expect.not.stringContaining('hello') as string,
+  });
   await settle();
   expect(link.requests()).toEqual([]);
 });
 
 test('so are text as the first credentials, and a path that is none', async () => {
-  expect(() => openWorld({ auth: [{ scheme: 'digest', auth: untyped('user:password') }] })).toThrow(/credentials are a Uint8Array/);
+  expect(() => openWorld({ auth: [{ scheme: 'digest', auth: untyped('user:password') }] })).toThrow(
+    /credentials are a Uint8Array/,
+  );
   await expect(openWorld().zk.getData(untyped(undefined))).rejects.toMatchObject({ code: 'BadPath' });
 });
 
@@ -51,7 +64,9 @@ test('a listener that throws keeps nothing from the others', async () => {
   const { zk, accept, logs } = openWorld();
   const told: string[] = [];
   for (const name of ['stateChanges', 'watchEvents', 'requests'] as const) {
-    zk[name].on(() => { throw new TypeError('mine'); });
+    zk[name].on(() => {
+      throw new TypeError('mine');
+    });
     zk[name].on(() => told.push(name));
   }
   const link = await accept();

@@ -39,7 +39,9 @@ export class FakeClock implements Clock {
     const untilMs = this.nowMs + byMs;
     await settle();
     for (;;) {
-      const due = this.#timers.filter((each) => each.atMs <= untilMs).sort((a, b) => a.atMs - b.atMs || a.order - b.order)[0];
+      const due = this.#timers
+        .filter((each) => each.atMs <= untilMs)
+        .sort((a, b) => a.atMs - b.atMs || a.order - b.order)[0];
       if (due === undefined) break;
       this.#timers = this.#timers.filter((each) => each !== due);
       this.nowMs = Math.max(this.nowMs, due.atMs);

@@ -79,7 +79,14 @@ export class FakeLink implements Connection {
   }
 
   welcome(response: Partial<ConnectResponse> = {}): void {
-    const whole = { protocolVersion: 0, timeoutMs: 9_000, sessionId: 0x1_0001n, password: new Uint8Array(16).fill(7), readOnly: false, ...response };
+    const whole = {
+      protocolVersion: 0,
+      timeoutMs: 9_000,
+      sessionId: 0x1_0001n,
+      password: new Uint8Array(16).fill(7),
+      readOnly: false,
+      ...response,
+    };
     this.frame(part(ConnectResponse, whole));
   }
 
@@ -88,7 +95,10 @@ export class FakeLink implements Connection {
   }
 
   event(type: number, path: string, zxid = -1n): void {
-    this.frame(part(ReplyHeader, { xid: Xid.NOTIFICATION, zxid, err: 0 }), part(WatcherEvent, { type, state: 3, path }));
+    this.frame(
+      part(ReplyHeader, { xid: Xid.NOTIFICATION, zxid, err: 0 }),
+      part(WatcherEvent, { type, state: 3, path }),
+    );
   }
 
   /** What came behind the handshake. */

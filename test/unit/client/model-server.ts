@@ -92,7 +92,9 @@ export class ModelServer {
 
   /** Whether nothing is on its way, in either direction. */
   get idle(): boolean {
-    return this.#live.every(({ inbox, outbox, link }) => inbox.length === 0 && outbox.length === 0 && link.state === 'open');
+    return this.#live.every(
+      ({ inbox, outbox, link }) => inbox.length === 0 && outbox.length === 0 && link.state === 'open',
+    );
   }
 
   /** Connections break; what was on its way is gone. */
@@ -125,7 +127,8 @@ export class ModelServer {
     }
     const reader = new JuteReader(payload);
     const { xid, type } = RequestHeader.read(reader);
-    const reply = (err: number, ...body: readonly FramePart[]): void => server.write(part(ReplyHeader, { xid, zxid: this.zxid, err }), ...body);
+    const reply = (err: number, ...body: readonly FramePart[]): void =>
+      server.write(part(ReplyHeader, { xid, zxid: this.zxid, err }), ...body);
     if (type === 4) {
       const { path, watch } = PathWatchRequest.read(reader);
       const node = this.nodes.get(path)!;
@@ -157,17 +160,37 @@ export class ModelServer {
     }
     const password = new Uint8Array(16);
     if (!known) {
-      server.write(part(ConnectResponse, { protocolVersion: 0, timeoutMs: 0, sessionId: 0n, password, readOnly: false }));
+      server.write(
+        part(ConnectResponse, { protocolVersion: 0, timeoutMs: 0, sessionId: 0n, password, readOnly: false }),
+      );
       return;
     }
     Object.assign(server, { greeted: true, sessionId: sessionId === 0n ? this.#nextSession++ : sessionId });
     this.sessions.add(server.sessionId);
-    server.write(part(ConnectResponse, { protocolVersion: 0, timeoutMs: this.timeoutMs, sessionId: server.sessionId, password, readOnly: false }));
+    server.write(
+      part(ConnectResponse, {
+        protocolVersion: 0,
+        timeoutMs: this.timeoutMs,
+        sessionId: server.sessionId,
+        password,
+        readOnly: false,
+      }),
+    );
   }
 }
 
 function statOf({ version, mzxid, data }: Node) {
   return {
-    czxid: 1n, mzxid, ctime: 0n, mtime: 0n, version, cversion: 0, aversion: 0, ephemeralOwner: 0n, dataLength: data.length, numChildren: 0, pzxid: 1n,
+    czxid: 1n,
+    mzxid,
+    ctime: 0n,
+    mtime: 0n,
+    version,
+    cversion: 0,
+    aversion: 0,
+    ephemeralOwner: 0n,
+    dataLength: data.length,
+    numChildren: 0,
+    pzxid: 1n,
   };
 }

@@ -41,7 +41,9 @@ describe('the host list', () => {
   });
 
   test('the order is chance unless it is kept; a chosen one is taken out of turn', () => {
-    const firsts = new Set(Array.from({ length: 50 }, (_, seed) => new HostList(servers, seededRandom(seed), false).next().address.host));
+    const firsts = new Set(
+      Array.from({ length: 50 }, (_, seed) => new HostList(servers, seededRandom(seed), false).next().address.host),
+    );
     expect([...firsts].sort()).toEqual(['a', 'b', 'c']);
     const hosts = new HostList(servers, seededRandom(1), true);
     hosts.choose(servers[1]!);
@@ -51,20 +53,34 @@ describe('the host list', () => {
   const named = (hosts: string) => [...hosts].map((host) => ({ host, port: 1 }));
   test('a server is left only when it is none of the new ones, however these are written', () => {
     const hosts = new HostList(named('abc'), seededRandom(1), false);
-    expect([hosts.update(named('ACDEF'), named('a')[0]!), hosts.update(named('cd'), named('a')[0]!)]).toEqual([false, true]);
+    expect([hosts.update(named('ACDEF'), named('a')[0]!), hosts.update(named('cd'), named('a')[0]!)]).toEqual([
+      false,
+      true,
+    ]);
   });
 
   test('one that leaves tries every server before it waits', () => {
     const hosts = new HostList(named('abc'), seededRandom(1), false);
     expect(hosts.update(named('bcde'), named('a')[0]!)).toBe(true);
     const attempts = Array.from({ length: 5 }, () => hosts.next());
-    expect(attempts.slice(0, 4).map(({ address }) => address.host).sort().join('')).toBe('bcde');
+    expect(
+      attempts
+        .slice(0, 4)
+        .map(({ address }) => address.host)
+        .sort()
+        .join(''),
+    ).toBe('bcde');
     expect(attempts.map(({ delayMs }) => delayMs > 0)).toEqual([false, false, false, false, true]);
   });
 });
 
 describe('the chroot', () => {
-  test.each([['', '/a', '/a'], ['', '/', '/'], ['/r', '/', '/r'], ['/r', '/a', '/r/a']])('%j + %s', (chroot, path, server) => {
+  test.each([
+    ['', '/a', '/a'],
+    ['', '/', '/'],
+    ['/r', '/', '/r'],
+    ['/r', '/a', '/r/a'],
+  ])('%j + %s', (chroot, path, server) => {
     expect(withChroot(chroot, path)).toBe(server);
     expect(withoutChroot(chroot, server)).toBe(path);
   });
@@ -78,12 +94,25 @@ describe('the chroot', () => {
     const ops = [{ type: 2, request: { path: '/a', version: 0 } }] as const;
     expect(opsWithChroot('/r', ops)).toEqual([{ type: 2, request: { path: '/r/a', version: 0 } }]);
     expect(opsWithChroot('', ops)).toBe(ops);
-    expect(resultsWithoutChroot('/r', [{ type: 1, path: '/r/a' }, { type: 2 }])).toEqual([{ type: 1, path: '/a' }, { type: 2 }]);
+    expect(resultsWithoutChroot('/r', [{ type: 1, path: '/r/a' }, { type: 2 }])).toEqual([
+      { type: 1, path: '/a' },
+      { type: 2 },
+    ]);
   });
 });
 
 test('the phases: nothing leads out of the end, and no move is made up', () => {
-  const phases: Phase[] = ['resting', 'opening', 'greeting', 'connected', 'connectedReadOnly', 'closing', 'expired', 'authFailed', 'closed'];
+  const phases: Phase[] = [
+    'resting',
+    'opening',
+    'greeting',
+    'connected',
+    'connectedReadOnly',
+    'closing',
+    'expired',
+    'authFailed',
+    'closed',
+  ];
   expect(phases.filter(isEnded)).toEqual(['expired', 'authFailed', 'closed']);
   expect(() => checkMove('connected', 'expired')).toThrow(InvariantError);
   expect(() => checkMove('closed', 'resting')).toThrow('cannot go from closed to resting');
@@ -108,7 +137,14 @@ test('a long queue is first in, first out, and forgets what went', () => {
 describe('pending calls', () => {
   const call = (log: string[] = [], name = ''): Call =>
     new Call(
-      { kind: DELETE, path: '/a', serverPath: '/a', chroot: '', frame: requestFrame(2, null, null, 1_000), watch: null },
+      {
+        kind: DELETE,
+        path: '/a',
+        serverPath: '/a',
+        chroot: '',
+        frame: requestFrame(2, null, null, 1_000),
+        watch: null,
+      },
       { resolve: () => log.push(`${name} done`), reject: (error) => log.push(`${name} ${error.code}`) },
     );
 
@@ -169,7 +205,9 @@ describe('pending calls', () => {
 test('a request is refused when the frame would be longer than the server takes, and the next one is none the worse', () => {
   const room = 100 - 8 - 4;
   expect(requestFrame(2, nullableUstring, 'x'.repeat(room), 100)).toHaveLength(104);
-  expect(() => requestFrame(2, nullableUstring, 'x'.repeat(room + 1), 100)).toThrow('101 bytes; the server takes at most 100');
+  expect(() => requestFrame(2, nullableUstring, 'x'.repeat(room + 1), 100)).toThrow(
+    '101 bytes; the server takes at most 100',
+  );
   expect(Buffer.from(requestFrame(11, null, null, 100)).toString('hex')).toBe('00000008000000000000000b');
 });
 
@@ -180,13 +218,30 @@ describe('the watch registry', () => {
     const watches = new ZkWatchManager();
     const names = new Map(KINDS.map((kind) => [() => undefined, kind] as const));
     for (const [watcher, kind] of names) watches.add(kind, path, watcher);
-    return { watches, fire: (type: number, at: string) => watches.fire(type, at).map((watcher) => names.get(watcher as () => undefined)).sort() };
+    return {
+      watches,
+      fire: (type: number, at: string) =>
+        watches
+          .fire(type, at)
+          .map((watcher) => names.get(watcher as () => undefined))
+          .sort(),
+    };
   };
 
   test.each([
     [EventType.NodeCreated, ['data', 'exist', 'persistent', 'recursive'], ['persistent', 'recursive'], ['recursive']],
-    [EventType.NodeDataChanged, ['data', 'exist', 'persistent', 'recursive'], ['persistent', 'recursive'], ['recursive']],
-    [EventType.NodeDeleted, ['child', 'data', 'exist', 'persistent', 'recursive'], ['persistent', 'recursive'], ['recursive']],
+    [
+      EventType.NodeDataChanged,
+      ['data', 'exist', 'persistent', 'recursive'],
+      ['persistent', 'recursive'],
+      ['recursive'],
+    ],
+    [
+      EventType.NodeDeleted,
+      ['child', 'data', 'exist', 'persistent', 'recursive'],
+      ['persistent', 'recursive'],
+      ['recursive'],
+    ],
     [EventType.NodeChildrenChanged, ['child', 'persistent'], ['persistent'], []],
     [99, [], [], []],
   ])('event %i: whom it concerns, whom the second time, and whom below', (type, first, second, below) => {
@@ -238,7 +293,9 @@ describe('the watch registry', () => {
     watches.add('exist', '/e', watcher);
     watches.add('recursive', '/r', watcher);
     const batches = renewalBatches(watches, 7n, 4_000);
-    const bytes = batches.map(({ request: { relativeZxid: _, ...lists } }) => Object.values(lists).flat().join('').length);
+    const bytes = batches.map(
+      ({ request: { relativeZxid: _, ...lists } }) => Object.values(lists).flat().join('').length,
+    );
     expect(Math.max(...bytes)).toBeLessThan(4_000);
     const all = batches.flatMap(({ request: { relativeZxid: _, ...lists } }) => Object.values(lists).flat());
     expect(all).toHaveLength(1_002);

@@ -27,7 +27,8 @@ async function answer(link: FakeLink, exchange: DigestMd5Exchange): Promise<void
   await settle();
 }
 
-const server = (password: string): DigestMd5Exchange => new DigestMd5Exchange({ ...tools, users: new Map([['bob', password]]) });
+const server = (password: string): DigestMd5Exchange =>
+  new DigestMd5Exchange({ ...tools, users: new Map([['bob', password]]) });
 
 describe('a mechanism that takes its time', () => {
   const NO_KDC: SaslStep = { kind: 'refused', reason: 'no KDC', retry: 'later' };
@@ -35,8 +36,13 @@ describe('a mechanism that takes its time', () => {
   function slowWorld() {
     const begun: ((step: SaslStep) => void)[] = [];
     const slow: SaslLogin = {
-      mechanism: 'GSSAPI', user: 'ann',
-      begin: () => ({ first: () => new Promise((resolve) => begun.push(resolve)), next: () => NO_KDC, denied: () => NO_KDC }),
+      mechanism: 'GSSAPI',
+      user: 'ann',
+      begin: () => ({
+        first: () => new Promise((resolve) => begun.push(resolve)),
+        next: () => NO_KDC,
+        denied: () => NO_KDC,
+      }),
     };
     const finds = (attempt: number, step: SaslStep): Promise<void> => {
       begun[attempt]?.(step);
@@ -61,7 +67,10 @@ describe('a mechanism that takes its time', () => {
     const link = await accept();
     await finds(0, { kind: 'done' });
     link.drop('reset');
-    for (const [attempt, step, state] of [[1, NO_KDC, 'connecting'], [2, { kind: 'done' }, 'connected']] as const) {
+    for (const [attempt, step, state] of [
+      [1, NO_KDC, 'connecting'],
+      [2, { kind: 'done' }, 'connected'],
+    ] as const) {
       await clock.advance(2_500);
       await accept();
       await finds(attempt, step);
@@ -72,7 +81,10 @@ describe('a mechanism that takes its time', () => {
 
 describe('a login by SASL', () => {
   test('comes before credentials and requests, on each connection', async () => {
-    const { clock, net, zk, accept, changes } = openWorld({ sasl, auth: [{ scheme: 'digest', auth: new Uint8Array([1]) }] });
+    const { clock, net, zk, accept, changes } = openWorld({
+      sasl,
+      auth: [{ scheme: 'digest', auth: new Uint8Array([1]) }],
+    });
     const read = zk.getData('/a').catch(() => null);
     for (const round of [1, 2]) {
       const link = await accept();
@@ -82,7 +94,12 @@ describe('a login by SASL', () => {
       expect(zk.state).toBe('connecting');
       await answer(link, exchange);
       expect(zk.state).toBe('connected');
-      expect(link.requests().map(({ type }) => type).slice(0, 3)).toEqual([SASL, SASL, AUTH]);
+      expect(
+        link
+          .requests()
+          .map(({ type }) => type)
+          .slice(0, 3),
+      ).toEqual([SASL, SASL, AUTH]);
       if (round === 1) {
         link.drop('reset');
         await clock.advance(1_500);

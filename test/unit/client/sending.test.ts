@@ -52,7 +52,12 @@ describe('a request behind many is held', () => {
     void zk.addAuth('digest', Uint8Array.of(1));
     await ask(1);
     void zk.close();
-    expect(link.requests().slice(30).map(({ type }) => type)).toEqual([Op.delete, Op.auth, Op.delete, Op.closeSession]);
+    expect(
+      link
+        .requests()
+        .slice(30)
+        .map(({ type }) => type),
+    ).toEqual([Op.delete, Op.auth, Op.delete, Op.closeSession]);
   });
 
   test('and leaves no timer when the client ends', async () => {
@@ -69,5 +74,6 @@ test('frames of any length stay as they are while later ones are made or refused
     return requestFrame(1, buffer, value, 50_000);
   });
   const wanted = values.map((value) => encodeFrame(part(int, 0), part(int, 1), part(buffer, value)));
-  for (let n = 0; n < values.length; n++) expect(Buffer.concat(wanted.slice(n, n + 3)).equals(joinBytes(frames.slice(n, n + 3))), `from ${n}`).toBe(true);
+  for (let n = 0; n < values.length; n++)
+    expect(Buffer.concat(wanted.slice(n, n + 3)).equals(joinBytes(frames.slice(n, n + 3))), `from ${n}`).toBe(true);
 });

@@ -1,7 +1,13 @@
 /** The session in a held world: every time limit, every way to lose and to end, and what the server is sent. */
 
 import { describe, expect, test } from 'vitest';
-import { AuthFailedError, ConnectionLostError, SessionExpiredError, UsageError, WireError } from '../../../src/model/errors.ts';
+import {
+  AuthFailedError,
+  ConnectionLostError,
+  SessionExpiredError,
+  UsageError,
+  WireError,
+} from '../../../src/model/errors.ts';
 import { AddWatchMode, EventType } from '../../../src/model/watch.ts';
 import { part, rawPart } from '../../../src/wire/framing.ts';
 import { GetDataResponse } from '../../../src/wire/operations/get-data.ts';
@@ -15,10 +21,24 @@ import { FakeNet } from './fake-net.ts';
 import { connectZooKeeper } from '../../../src/client/connect-zookeeper.ts';
 
 const stat = {
-  czxid: 1n, mzxid: 1n, ctime: 1n, mtime: 1n, version: 0, cversion: 0, aversion: 0, ephemeralOwner: 0n, dataLength: 0, numChildren: 0, pzxid: 1n,
+  czxid: 1n,
+  mzxid: 1n,
+  ctime: 1n,
+  mtime: 1n,
+  version: 0,
+  cversion: 0,
+  aversion: 0,
+  ephemeralOwner: 0n,
+  dataLength: 0,
+  numChildren: 0,
+  pzxid: 1n,
 };
 const dataReply = part(GetDataResponse, { data: null, stat });
-const caught = (promise: Promise<unknown>): Promise<unknown> => promise.then(() => 'fulfilled', (error: unknown) => error);
+const caught = (promise: Promise<unknown>): Promise<unknown> =>
+  promise.then(
+    () => 'fulfilled',
+    (error: unknown) => error,
+  );
 
 describe('connecting', () => {
   test('the handshake asks for a new session; the answer is the session', async () => {
@@ -28,11 +48,23 @@ describe('connecting', () => {
     const link = await accept({ timeoutMs: 6_000, sessionId: 0x7fn });
     await ready;
     expect(link.greeting()).toEqual({
-      protocolVersion: 0, lastZxidSeen: 0n, timeoutMs: 9_000, sessionId: 0n, password: new Uint8Array(16), readOnly: true,
+      protocolVersion: 0,
+      lastZxidSeen: 0n,
+      timeoutMs: 9_000,
+      sessionId: 0n,
+      password: new Uint8Array(16),
+      readOnly: true,
     });
-    expect(zk).toMatchObject({ state: 'connected', sessionId: 0x7fn, sessionTimeoutMs: 6_000, server: { host: 'a', port: 1 } });
+    expect(zk).toMatchObject({
+      state: 'connected',
+      sessionId: 0x7fn,
+      sessionTimeoutMs: 6_000,
+      server: { host: 'a', port: 1 },
+    });
     expect(zk.sessionPassword).toEqual(new Uint8Array(16).fill(7));
-    expect(changes).toMatchObject([{ state: 'connected', previous: 'connecting', reason: null, atMs: 1_700_000_001_000 }]);
+    expect(changes).toMatchObject([
+      { state: 'connected', previous: 'connecting', reason: null, atMs: 1_700_000_001_000 },
+    ]);
     expect(net.links).toHaveLength(1);
   });
 
@@ -55,7 +87,10 @@ describe('connecting', () => {
     await clock.advance(499);
     expect(net.links).toHaveLength(1);
     await clock.advance(1);
-    expect(net.links.map((link) => [link.address.host, link.state])).toEqual([['a', 'closedByClient'], ['b', 'opening']]);
+    expect(net.links.map((link) => [link.address.host, link.state])).toEqual([
+      ['a', 'closedByClient'],
+      ['b', 'opening'],
+    ]);
     net.last.open();
     await clock.advance(500);
     expect(net.last.state).toBe('closedByClient');
@@ -64,7 +99,10 @@ describe('connecting', () => {
     expect(net.links).toHaveLength(2);
     await clock.advance(402);
     expect(net.last.address.host).toBe('a');
-    expect(changes.map((change) => change.reason)).toEqual(['no connection within 500 ms', 'no answer to the handshake within 500 ms']);
+    expect(changes.map((change) => change.reason)).toEqual([
+      'no connection within 500 ms',
+      'no answer to the handshake within 500 ms',
+    ]);
   });
 
   test('attempts get the session timeout divided by the servers when nothing is said', async () => {
@@ -85,7 +123,12 @@ describe('connecting', () => {
     await world.accept();
     world.net.last.drop('reset');
     await settle();
-    expect(world.changes.map((change) => change.state)).toEqual(['connecting', 'connecting', 'connected', 'connecting']);
+    expect(world.changes.map((change) => change.state)).toEqual([
+      'connecting',
+      'connecting',
+      'connected',
+      'connecting',
+    ]);
   });
 
   test('a connection that goes down at once is not made again at once', async () => {
@@ -145,7 +188,33 @@ describe('a connection', () => {
     const link = await accept();
     const read = zk.getData('/a');
     await settle();
-    const frame = new Uint8Array([0, 0, 0, 88, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 5, 0, 0, 0, 0, 255, 255, 255, 255, ...new Uint8Array(68)]);
+    const frame = new Uint8Array([
+      0,
+      0,
+      0,
+      88,
+      0,
+      0,
+      0,
+      1,
+      0,
+      0,
+      0,
+      0,
+      0,
+      0,
+      0,
+      5,
+      0,
+      0,
+      0,
+      0,
+      255,
+      255,
+      255,
+      255,
+      ...new Uint8Array(68),
+    ]);
     for (const byte of frame) {
       await clock.advance(1_000);
       link.send(new Uint8Array([byte]));
@@ -186,9 +255,17 @@ describe('a connection', () => {
     expect(net.last.address).toEqual({ host: 'b', port: 2 });
     net.last.open();
     // Neither pings nor events move the last zxid.
-    expect(net.last.greeting()).toMatchObject({ lastZxidSeen: 77n, sessionId: 0x1_0001n, password: new Uint8Array(16).fill(7) });
+    expect(net.last.greeting()).toMatchObject({
+      lastZxidSeen: 77n,
+      sessionId: 0x1_0001n,
+      password: new Uint8Array(16).fill(7),
+    });
     await accept();
-    expect(changes.map(({ state, reason }) => [state, reason])).toEqual([['connected', null], ['connecting', 'a:1: reset'], ['connected', null]]);
+    expect(changes.map(({ state, reason }) => [state, reason])).toEqual([
+      ['connected', null],
+      ['connecting', 'a:1: reset'],
+      ['connected', null],
+    ]);
     expect(zk.lastZxid).toBe(77n);
   });
 
@@ -213,11 +290,36 @@ describe('a connection', () => {
   });
 
   test.each([
-    ['a reply out of turn', (link: ReturnType<FakeNet['links']['at']>) => link!.reply(2, 1n, 0, dataReply), ConnectionLostError, /xid 2 where 1 is due/],
-    ['a body cut short', (link: ReturnType<FakeNet['links']['at']>) => link!.reply(1, 1n, 0, rawPart(new Uint8Array(9))), WireError, /truncated/],
-    ['a negative length', (link: ReturnType<FakeNet['links']['at']>) => link!.send(new Uint8Array([255, 0, 0, 0])), ConnectionLostError, /not ZooKeeper's protocol/],
-    ['a reply above the limit', (link: ReturnType<FakeNet['links']['at']>) => link!.send(new Uint8Array([16, 0, 0, 1])), ConnectionLostError, /268435457 bytes; the limit is 268435456/],
-    ['an unasked reply to credentials', (link: ReturnType<FakeNet['links']['at']>) => link!.reply(-4, 0n, 0), ConnectionLostError, /credentials/],
+    [
+      'a reply out of turn',
+      (link: ReturnType<FakeNet['links']['at']>) => link!.reply(2, 1n, 0, dataReply),
+      ConnectionLostError,
+      /xid 2 where 1 is due/,
+    ],
+    [
+      'a body cut short',
+      (link: ReturnType<FakeNet['links']['at']>) => link!.reply(1, 1n, 0, rawPart(new Uint8Array(9))),
+      WireError,
+      /truncated/,
+    ],
+    [
+      'a negative length',
+      (link: ReturnType<FakeNet['links']['at']>) => link!.send(new Uint8Array([255, 0, 0, 0])),
+      ConnectionLostError,
+      /not ZooKeeper's protocol/,
+    ],
+    [
+      'a reply above the limit',
+      (link: ReturnType<FakeNet['links']['at']>) => link!.send(new Uint8Array([16, 0, 0, 1])),
+      ConnectionLostError,
+      /268435457 bytes; the limit is 268435456/,
+    ],
+    [
+      'an unasked reply to credentials',
+      (link: ReturnType<FakeNet['links']['at']>) => link!.reply(-4, 0n, 0),
+      ConnectionLostError,
+      /credentials/,
+    ],
   ])('%s drops the connection', async (_name, misbehave, type, message) => {
     const { zk, net, accept } = openWorld();
     const link = await accept();
@@ -262,11 +364,18 @@ describe('a connection', () => {
 
 describe('watches and credentials on a new connection', () => {
   test('credentials first, then watches with the chroot and the last zxid, then what waits', async () => {
-    const { clock, zk, accept } = openWorld({ connectString: 'a:1/r', auth: [{ scheme: 'digest', auth: new Uint8Array([9]) }] });
+    const { clock, zk, accept } = openWorld({
+      connectString: 'a:1/r',
+      auth: [{ scheme: 'digest', auth: new Uint8Array([9]) }],
+    });
     let link = await accept();
     const reads = [zk.getData('/d', { watch: () => undefined }), zk.exists('/e', { watch: () => undefined })];
     await settle();
-    expect(link.requests().map(({ type, xid }) => [type, xid])).toEqual([[100, -4], [4, 1], [3, 2]]);
+    expect(link.requests().map(({ type, xid }) => [type, xid])).toEqual([
+      [100, -4],
+      [4, 1],
+      [3, 2],
+    ]);
     link.reply(-4, 0n, 0);
     link.reply(1, 40n, 0, dataReply);
     link.reply(2, 41n, -101);
@@ -277,10 +386,17 @@ describe('watches and credentials on a new connection', () => {
     await clock.advance(0);
     link = await accept();
     const requests = link.requests();
-    expect(requests.map(({ type, xid }) => [type, xid])).toEqual([[100, -4], [101, 3], [4, 4]]);
+    expect(requests.map(({ type, xid }) => [type, xid])).toEqual([
+      [100, -4],
+      [101, 3],
+      [4, 4],
+    ]);
     expect(AuthPacket.read(requests[0]!.reader)).toEqual({ type: 0, scheme: 'digest', auth: new Uint8Array([9]) });
     expect(SetWatchesRequest.read(requests[1]!.reader)).toEqual({
-      relativeZxid: 41n, dataWatches: ['/r/d'], existWatches: ['/r/e'], childWatches: [],
+      relativeZxid: 41n,
+      dataWatches: ['/r/d'],
+      existWatches: ['/r/e'],
+      childWatches: [],
     });
     zk.abandon();
     await waiting;
@@ -368,7 +484,11 @@ describe('order', () => {
     const told: string[] = [];
     zk.watchEvents.on((event) => told.push(event.path ?? ''));
     const reads = [
-      zk.getData('/a', { watch: () => { throw new TypeError('mine'); } }),
+      zk.getData('/a', {
+        watch: () => {
+          throw new TypeError('mine');
+        },
+      }),
       zk.getData('/a', { watch: () => told.push('other') }),
     ];
     await settle();
@@ -422,7 +542,11 @@ describe('the end', () => {
     await clock.advance(11_900);
     expect(lost).toBeUndefined();
     await clock.advance(200);
-    expect(lost).toMatchObject({ code: 'ConnectionLoss', retrySafe: true, message: expect.stringMatching(/no server could be reached for 12\d{3} ms/) as string });
+    expect(lost).toMatchObject({
+      code: 'ConnectionLoss',
+      retrySafe: true,
+      message: expect.stringMatching(/no server could be reached for 12\d{3} ms/) as string,
+    });
     await clock.advance(3_600_000);
     expect(zk.state).toBe('connecting');
     const tried = net.links.length;
@@ -529,7 +653,9 @@ describe('read-only servers', () => {
 test('two clients of one process keep apart', async () => {
   const clock = new FakeClock();
   const nets = [new FakeNet(), new FakeNet()];
-  const clients = nets.map((transport) => connectZooKeeper({ connectString: 'a', transport, clock, random: seededRandom(1) }));
+  const clients = nets.map((transport) =>
+    connectZooKeeper({ connectString: 'a', transport, clock, random: seededRandom(1) }),
+  );
   for (const net of nets) {
     net.last.open();
     net.last.welcome();

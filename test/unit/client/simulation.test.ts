@@ -54,7 +54,11 @@ class Life {
     this.random = seededRandom(seed);
     for (const path of PATHS) this.server.nodes.set(path, { version: 0, mzxid: 1n, data: new Uint8Array(0) });
     this.zk = connectZooKeeper({
-      connectString: 'a,b', transport: this.net, clock: this.clock, random: this.random, inFlightMax: IN_FLIGHT_MAX,
+      connectString: 'a,b',
+      transport: this.net,
+      clock: this.clock,
+      random: this.random,
+      inFlightMax: IN_FLIGHT_MAX,
       sessionTimeoutMs: TIMEOUT_MS,
     });
   }
@@ -68,7 +72,14 @@ class Life {
   }
 
   ask(kind: Asked['kind'], watched: boolean): void {
-    const asked: Asked = { index: this.asked.length, kind, path: this.path(), control: new AbortController(), settled: 0, error: null };
+    const asked: Asked = {
+      index: this.asked.length,
+      kind,
+      path: this.path(),
+      control: new AbortController(),
+      settled: 0,
+      error: null,
+    };
     this.asked.push(asked);
     const { signal } = asked.control;
     const promise = kind === 'set' ? this.#set(asked, signal) : this.#get(asked, signal, watched);
@@ -105,8 +116,10 @@ class Life {
     }
     watch.fired++;
     if (watch.fired > 1) this.fail(`a one-shot watch on ${watch.path} fired ${watch.fired} times`);
-    if (watch.version < 0) this.fail(`a watch on ${watch.path} fired before its read was told, or although it was cancelled`);
-    if (this.server.nodes.get(watch.path)!.version === watch.version) this.fail(`a watch on ${watch.path} fired without a change`);
+    if (watch.version < 0)
+      this.fail(`a watch on ${watch.path} fired before its read was told, or although it was cancelled`);
+    if (this.server.nodes.get(watch.path)!.version === watch.version)
+      this.fail(`a watch on ${watch.path} fired without a change`);
   }
 
   #settled(asked: Asked, error: unknown): void {
@@ -146,7 +159,11 @@ class Life {
       this.server.deliver(1_000_000);
       await this.clock.advance(100);
       const ended = this.zk.state === 'expired';
-      if (this.asked.every((asked) => asked.settled > 0) && (ended || (this.server.idle && this.zk.state === 'connected'))) return;
+      if (
+        this.asked.every((asked) => asked.settled > 0) &&
+        (ended || (this.server.idle && this.zk.state === 'connected'))
+      )
+        return;
     }
   }
 
@@ -157,15 +174,18 @@ class Life {
       const times = this.server.applied.get(`w${asked.index}`) ?? 0;
       if (times > 1) this.fail(`write ${asked.index} was carried out ${times} times`);
       if (asked.error === null && times !== 1) this.fail(`write ${asked.index} was answered and not carried out`);
-      if (asked.error?.retrySafe === true && times !== 0) this.fail(`write ${asked.index} was carried out, and said: ${asked.error.message}`);
-      if (asked.error instanceof CancelledError && !asked.control.signal.aborted) this.fail(`nobody cancelled ${asked.index}`);
+      if (asked.error?.retrySafe === true && times !== 0)
+        this.fail(`write ${asked.index} was carried out, and said: ${asked.error.message}`);
+      if (asked.error instanceof CancelledError && !asked.control.signal.aborted)
+        this.fail(`nobody cancelled ${asked.index}`);
     }
     const expired = this.zk.state === 'expired';
     if (!expired && this.zk.state !== 'connected') this.fail(`in the end the session is ${this.zk.state}`);
     let waiting = 0;
     for (const watch of this.watches) {
       const changed = this.server.nodes.get(watch.path)!.version > watch.version;
-      if (!expired && changed && watch.fired === 0) this.fail(`the watch on ${watch.path} at ${watch.version} never fired`);
+      if (!expired && changed && watch.fired === 0)
+        this.fail(`the watch on ${watch.path} at ${watch.version} never fired`);
       if (expired && watch.fired === 0 && !watch.ended) this.fail(`the watch on ${watch.path} was not told of the end`);
       if (!expired && watch.fired === 0) waiting++;
     }

@@ -9,28 +9,99 @@ import { parseFilter } from '../../../src/filter/parse-filter.ts';
 import { quoted } from '../../../src/filter/tokens.ts';
 import { isWithin, pathLineage } from '../../../src/model/zpath.ts';
 
-const AROUND = { nowMs: Date.parse('2026-03-10T12:00Z'), zoneMinutes: 480, sessionsOf: new Map([['10.0.5.17', new Set([0x1000a1f3c5e0003n])]]) };
+const AROUND = {
+  nowMs: Date.parse('2026-03-10T12:00Z'),
+  zoneMinutes: 480,
+  sessionsOf: new Map([['10.0.5.17', new Set([0x1000a1f3c5e0003n])]]),
+};
 const NODE: Candidate = {
-  path: '/config/Shop/pool.json', kind: 'ephemeral',
+  path: '/config/Shop/pool.json',
+  kind: 'ephemeral',
   text: '{"db": {"hosts": ["DB-7", "db-8"], "port": 5432}, "id": 9007199254740993, "a.b": "version=2"}',
-  acl: [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }, { perms: 31, id: { scheme: 'digest', id: 'carl:hash=' } }],
+  acl: [
+    { perms: 1, id: { scheme: 'world', id: 'anyone' } },
+    { perms: 31, id: { scheme: 'digest', id: 'carl:hash=' } },
+  ],
   stat: {
-    czxid: 1n, mzxid: 2n, pzxid: 1n, ctime: BigInt(Date.parse('2026-01-30T20:00Z')), mtime: BigInt(AROUND.nowMs - 600_000),
-    version: 3, cversion: 0, aversion: 0, ephemeralOwner: 0x1000a1f3c5e0003n, dataLength: 1_010, numChildren: 0,
+    czxid: 1n,
+    mzxid: 2n,
+    pzxid: 1n,
+    ctime: BigInt(Date.parse('2026-01-30T20:00Z')),
+    mtime: BigInt(AROUND.nowMs - 600_000),
+    version: 3,
+    cversion: 0,
+    aversion: 0,
+    ephemeralOwner: 0x1000a1f3c5e0003n,
+    dataLength: 1_010,
+    numChildren: 0,
   },
 };
 const FITS = [
-  'pool', 'name *.json', 'NAME=pool.json', 'name like "p[a-o]ol.*"', 'name ~ "^po+l"', 'path shop', '/config/*/*.json', 'path /**/pool.json', 'path Shop/*',
-  'below /config/', 'value db-7', 'value “DB-7”', 'value version=2', 'value ~ "db-\\d"', 'value $.db.port>5000', 'value $..port = 5432', 'value $.db.hosts[*] = db-8',
-  'value $.id = 9007199254740993', 'value $["a.b"]', 'kind ephemeral', 'size>1kB', 'size < 1 KiB', 'size 1,010', 'children 0', 'version >= 3', 'changed within 1 h',
-  'changed before 5 min ago', 'created after 2026-01-31', 'created before 2026-01-31T00:00Z', 'created before 2026-01-31 04:01', 'age > 30 d', 'owner 0x1000a1f3c5e0003',
-  '*.{yaml,js*}', 'value db-*port', 'acl world:anyone:r',
-  'owner 10.0.5.17', 'acl world can read', 'acl carl can admin', 'nope or pool', 'pool or nope nope', 'not (nope and pool)',
+  'pool',
+  'name *.json',
+  'NAME=pool.json',
+  'name like "p[a-o]ol.*"',
+  'name ~ "^po+l"',
+  'path shop',
+  '/config/*/*.json',
+  'path /**/pool.json',
+  'path Shop/*',
+  'below /config/',
+  'value db-7',
+  'value “DB-7”',
+  'value version=2',
+  'value ~ "db-\\d"',
+  'value $.db.port>5000',
+  'value $..port = 5432',
+  'value $.db.hosts[*] = db-8',
+  'value $.id = 9007199254740993',
+  'value $["a.b"]',
+  'kind ephemeral',
+  'size>1kB',
+  'size < 1 KiB',
+  'size 1,010',
+  'children 0',
+  'version >= 3',
+  'changed within 1 h',
+  'changed before 5 min ago',
+  'created after 2026-01-31',
+  'created before 2026-01-31T00:00Z',
+  'created before 2026-01-31 04:01',
+  'age > 30 d',
+  'owner 0x1000a1f3c5e0003',
+  '*.{yaml,js*}',
+  'value db-*port',
+  'acl world:anyone:r',
+  'owner 10.0.5.17',
+  'acl world can read',
+  'acl carl can admin',
+  'nope or pool',
+  'pool or nope nope',
+  'not (nope and pool)',
 ];
 const MISSES = [
-  'Pool', 'name = pool', 'name != pool.json', 'name "*.json"', 'path /*/pool.json', 'below /conf', 'below /config/Shop/pool.json/x', 'value "db-7"', 'value $.id = 9007199254740992',
-  'value $.db.hosts[0] = db-8', 'value $.port', 'value $.db > 0', 'kind sequential', 'version != 3', 'changed within 9m', 'age < 1 w', 'owner 0x1000a1f3c5e0004', 'owner 10.0.5.1',
-  'acl world can write', 'acl world:anyone:rw', '(pool or nope) nope', 'not pool',
+  'Pool',
+  'name = pool',
+  'name != pool.json',
+  'name "*.json"',
+  'path /*/pool.json',
+  'below /conf',
+  'below /config/Shop/pool.json/x',
+  'value "db-7"',
+  'value $.id = 9007199254740992',
+  'value $.db.hosts[0] = db-8',
+  'value $.port',
+  'value $.db > 0',
+  'kind sequential',
+  'version != 3',
+  'changed within 9m',
+  'age < 1 w',
+  'owner 0x1000a1f3c5e0004',
+  'owner 10.0.5.1',
+  'acl world can write',
+  'acl world:anyone:rw',
+  '(pool or nope) nope',
+  'not pool',
 ];
 
 function filterOf(text: string): Filter {
@@ -45,7 +116,9 @@ describe('what the words mean', () => {
   test.each(MISSES)('%s does not', (text) => expect(verdictOn(filterOf(text), NODE, AROUND)).toBe(false));
 
   test('an encoded name is found by what it says', () => {
-    expect(verdictOn(filterOf('name 10.0.0.7:20880'), { ...NODE, path: '/dubbo%3A%2F%2F10.0.0.7%3A20880' }, AROUND)).toBe(true);
+    expect(
+      verdictOn(filterOf('name 10.0.0.7:20880'), { ...NODE, path: '/dubbo%3A%2F%2F10.0.0.7%3A20880' }, AROUND),
+    ).toBe(true);
   });
 
   test('expressions that backtrack for ever elsewhere, and JSON deeper than the stack, get an answer', () => {
@@ -54,7 +127,9 @@ describe('what the words mean', () => {
   });
 
   test('the manual has every word, and its examples are filters', () => {
-    const rows = [...readFileSync(new URL('../../../docs/filter.md', import.meta.url), 'utf8').matchAll(/^\| (`.*?`) \|/gm)];
+    const rows = [
+      ...readFileSync(new URL('../../../docs/filter.md', import.meta.url), 'utf8').matchAll(/^\| (`.*?`) \|/gm),
+    ];
     const examples = rows.flatMap(([, cell = '']) => cell.split('`').filter((_, at) => at % 2 === 1));
     expect([...examples, ...Object.values(WORDS)].filter((text) => parseFilter(text).problem !== null)).toEqual([]);
     expect(Object.keys(WORDS).filter((word) => !examples.some((text) => text.startsWith(word)))).toEqual([]);
@@ -62,19 +137,39 @@ describe('what the words mean', () => {
 });
 
 test.each([
-  ['szie > 5', 'word', 'szie'], ['size > lots', 'size', 'lots'], ['kind odd', 'kind', 'odd'], ['value "db', 'quote', '"db'], ['(a or b', 'bracket', ''], ['a )', 'condition', ')'],
-  ['data db-7', 'word', 'data'], ['*.a | *.b', 'joining', '|'], ['!*.a', 'joining', '!*.a'], ['value /db-\\d/', 'expression', '/db-\\d/'],
-  ['name:x', 'condition', 'name:x'], ['value ~ "(a"', 'expression', '"(a"'], ['value ~ db-(7|8)', 'expression', 'db-'], ['below config', 'path', 'config'],
-  ['changed within 5', 'moment', '5'], ['created after 2026-02-29', 'moment', '2026-02-29'], ['owner web.example', 'owner', 'web.example'], ['value $.a[', 'jsonPath', '$.a['],
+  ['szie > 5', 'word', 'szie'],
+  ['size > lots', 'size', 'lots'],
+  ['kind odd', 'kind', 'odd'],
+  ['value "db', 'quote', '"db'],
+  ['(a or b', 'bracket', ''],
+  ['a )', 'condition', ')'],
+  ['data db-7', 'word', 'data'],
+  ['*.a | *.b', 'joining', '|'],
+  ['!*.a', 'joining', '!*.a'],
+  ['value /db-\\d/', 'expression', '/db-\\d/'],
+  ['name:x', 'condition', 'name:x'],
+  ['value ~ "(a"', 'expression', '"(a"'],
+  ['value ~ db-(7|8)', 'expression', 'db-'],
+  ['below config', 'path', 'config'],
+  ['changed within 5', 'moment', '5'],
+  ['created after 2026-02-29', 'moment', '2026-02-29'],
+  ['owner web.example', 'owner', 'web.example'],
+  ['value $.a[', 'jsonPath', '$.a['],
 ])('%s is refused: %s expected at "%s"', (text, expected, at) => {
   const { problem } = parseFilter(text);
   expect([problem?.expected, text.slice(problem?.start, problem?.end)]).toEqual([expected, at]);
 });
 
 test('what may come next is offered', () => {
-  expect(['name x ch', 'kind e', '(acl x can w', 'value ch', 'szie > 1 n'].map((text) => offersFor(text).words)).toEqual([['children', 'changed'], ['ephemeral'], ['write'], [], []]);
+  expect(
+    ['name x ch', 'kind e', '(acl x can w', 'value ch', 'szie > 1 n'].map((text) => offersFor(text).words),
+  ).toEqual([['children', 'changed'], ['ephemeral'], ['write'], [], []]);
   expect(offersFor('not below /co')).toMatchObject({ start: 10, isPath: true });
-  expect(['below /a db-7.prod', 'value=db-7', 'value db-7'].map((text) => widerFilter(filterOf(text)))).toEqual(['below /a value db-7.prod', 'value db-7', null]);
+  expect(['below /a db-7.prod', 'value=db-7', 'value db-7'].map((text) => widerFilter(filterOf(text)))).toEqual([
+    'below /a value db-7.prod',
+    'value db-7',
+    null,
+  ]);
 });
 
 describe('by chance', () => {
@@ -83,7 +178,11 @@ describe('by chance', () => {
     if (depth === 0) return [leaf, FITS.includes(leaf)];
     const [a, x] = composed(random, depth - 1);
     const [b, y] = composed(random, depth - 1);
-    return pick(random, [[`(${a}) (${b})`, x && y], [`(${a}) or (${b})`, x || y], [`not (${a})`, !x]] as const);
+    return pick(random, [
+      [`(${a}) (${b})`, x && y],
+      [`(${a}) or (${b})`, x || y],
+      [`not (${a})`, !x],
+    ] as const);
   }
 
   test('a verdict on a part of a node stands, and no way to a node that fits is cut off', () => {
@@ -92,8 +191,13 @@ describe('by chance', () => {
       const [text, fits] = composed(random, below(random, 4));
       const filter = filterOf(text);
       expect(verdictOn(filter, NODE, AROUND), text).toBe(fits);
-      for (const unknown of [{ text: null }, { text: null, acl: null, stat: null, kind: null }]) expect(verdictOn(filter, { ...NODE, ...unknown }, AROUND) ?? fits, text).toBe(fits);
-      if (fits) expect(isWithin(NODE.path, rootOf(filter)) && pathLineage(NODE.path).every((path) => mayLeadTo(filter, path)), text).toBe(true);
+      for (const unknown of [{ text: null }, { text: null, acl: null, stat: null, kind: null }])
+        expect(verdictOn(filter, { ...NODE, ...unknown }, AROUND) ?? fits, text).toBe(fits);
+      if (fits)
+        expect(
+          isWithin(NODE.path, rootOf(filter)) && pathLineage(NODE.path).every((path) => mayLeadTo(filter, path)),
+          text,
+        ).toBe(true);
     }
   });
 
@@ -103,7 +207,10 @@ describe('by chance', () => {
     for (let round = 0; round < 3_000; round++) {
       const text = Array.from({ length: below(random, 9) }, () => pick(random, pieces)).join('');
       expect(parseFilter(text).problem?.end ?? 0).toBeLessThanOrEqual(text.length);
-      expect(verdictOn(filterOf(`value ${quoted(text)} value = ${quoted(text)}`), { ...NODE, text }, AROUND), text).toBe(true);
+      expect(
+        verdictOn(filterOf(`value ${quoted(text)} value = ${quoted(text)}`), { ...NODE, text }, AROUND),
+        text,
+      ).toBe(true);
     }
   });
 

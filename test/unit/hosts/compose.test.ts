@@ -24,7 +24,13 @@ describe('the app', () => {
   const apps: App[] = [];
   const compose = async (): Promise<App> => {
     const files = { ...appFiles(import.meta.dirname), serverEntry: join(folder, 'missing.js') };
-    const app = await composeApp({ host: 'web', files, dataDirectory: join(folder, 'data'), secrets: memorySecrets(), logger: silentLogger });
+    const app = await composeApp({
+      host: 'web',
+      files,
+      dataDirectory: join(folder, 'data'),
+      secrets: memorySecrets(),
+      logger: silentLogger,
+    });
     apps.push(app);
     return app;
   };
@@ -38,9 +44,16 @@ describe('the app', () => {
   });
 
   test('says what it is', async () => {
-    const { version } = JSON.parse(readFileSync(join(appFiles(import.meta.dirname).root, 'package.json'), 'utf8')) as { version: string };
+    const { version } = JSON.parse(readFileSync(join(appFiles(import.meta.dirname).root, 'package.json'), 'utf8')) as {
+      version: string;
+    };
     expect(await apiOf(await compose()).call('app.info', {})).toStrictEqual({
-      version, host: 'web', platform: process.platform, serversMayStay: true, zstd: 'zstdCompress' in zlib, startProfileId: null,
+      version,
+      host: 'web',
+      platform: process.platform,
+      serversMayStay: true,
+      zstd: 'zstdCompress' in zlib,
+      startProfileId: null,
     });
   });
 
@@ -97,7 +110,10 @@ describe('the app', () => {
 
   test('has its data directory to itself until it is closed', async () => {
     const first = await compose();
-    await expect(compose()).rejects.toMatchObject({ code: 'AlreadyRunning', message: expect.stringContaining('ZOOSCOPE_HOME') });
+    await expect(compose()).rejects.toMatchObject({
+      code: 'AlreadyRunning',
+      message: expect.stringContaining('ZOOSCOPE_HOME'),
+    });
     await first.close();
     await first.close();
     await compose();

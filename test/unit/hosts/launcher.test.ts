@@ -43,13 +43,22 @@ function write(file: string, text = ''): void {
 }
 
 const run = (env: Record<string, string> = {}, cwd = root) =>
-  spawnSync(process.execPath, [join(root, 'bin', 'zooscope.js'), 'a', '-b'], { cwd, env: { ...process.env, ...env }, encoding: 'utf8' });
-const builds = (): number => (existsSync(join(root, 'builds.txt')) ? readFileSync(join(root, 'builds.txt'), 'utf8').split('\n').length - 1 : 0);
+  spawnSync(process.execPath, [join(root, 'bin', 'zooscope.js'), 'a', '-b'], {
+    cwd,
+    env: { ...process.env, ...env },
+    encoding: 'utf8',
+  });
+const builds = (): number =>
+  existsSync(join(root, 'builds.txt')) ? readFileSync(join(root, 'builds.txt'), 'utf8').split('\n').length - 1 : 0;
 const touchLater = (file: string): void => utimesSync(join(root, file), new Date(), new Date(Date.now() + 10_000));
 
 test('builds what is missing, with one line, then runs the command from wherever it is called', () => {
   const first = run({}, dirname(root));
-  expect(first).toMatchObject({ status: 5, stdout: 'ran a -b\n', stderr: 'zooscope: building the app, which takes a few seconds\n' });
+  expect(first).toMatchObject({
+    status: 5,
+    stdout: 'ran a -b\n',
+    stderr: 'zooscope: building the app, which takes a few seconds\n',
+  });
   expect(builds()).toBe(1);
   expect(run()).toMatchObject({ status: 5, stdout: 'ran a -b\n', stderr: '' });
   expect(builds()).toBe(1);
@@ -87,7 +96,10 @@ test('says what to do when the packages are not installed', () => {
 
 test('builds once when it is started several times at once', async () => {
   const children = Array.from({ length: 3 }, () => {
-    const child = spawn(process.execPath, [join(root, 'bin', 'zooscope.js')], { env: { ...process.env, BUILD_MS: '300' }, stdio: 'ignore' });
+    const child = spawn(process.execPath, [join(root, 'bin', 'zooscope.js')], {
+      env: { ...process.env, BUILD_MS: '300' },
+      stdio: 'ignore',
+    });
     guardProcess(child);
     return once(child, 'exit');
   });

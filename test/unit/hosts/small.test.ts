@@ -47,7 +47,9 @@ describe('reports', () => {
     const logger = streamLogger(write, 'warn');
     logger.log('info', 'not this');
     logger.log('warn', 'first\nsecond', { zxid: 5n, path: '/a b', list: [1n], none: null });
-    expect(write.mock.calls).toStrictEqual([['zooscope: warn: first | second zxid=5 path="/a b" list=["1"] none=null\n']]);
+    expect(write.mock.calls).toStrictEqual([
+      ['zooscope: warn: first | second zxid=5 path="/a b" list=["1"] none=null\n'],
+    ]);
   });
 
   test('say what an error was', () => {
@@ -57,7 +59,12 @@ describe('reports', () => {
   });
 
   test('take their level from a word', () => {
-    expect([logLevelOf('debug'), logLevelOf('bogus'), logLevelOf(undefined), logLevelOf('toString')]).toStrictEqual(['debug', 'warn', 'warn', 'warn']);
+    expect([logLevelOf('debug'), logLevelOf('bogus'), logLevelOf(undefined), logLevelOf('toString')]).toStrictEqual([
+      'debug',
+      'warn',
+      'warn',
+      'warn',
+    ]);
   });
 });
 

@@ -3,7 +3,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { below, seededRandom, shuffled } from '../../../src/base/random.ts';
-import { EVENTS_FILE_BYTES_MAX, readRecording, writeRecording, type Recording } from '../../../src/lab/lanes/events-file.ts';
+import {
+  EVENTS_FILE_BYTES_MAX,
+  readRecording,
+  writeRecording,
+  type Recording,
+} from '../../../src/lab/lanes/events-file.ts';
 import { gistOf, gistOfStep } from '../../../src/lab/lanes/gist.ts';
 import { labelWidth, layOut } from '../../../src/lab/lanes/layout.ts';
 import { marksOf } from '../../../src/lab/lanes/marks.ts';
@@ -19,8 +24,10 @@ const SEEDS = Array.from({ length: 50 }, (_, at) => at + 1);
 const read = (text: string, encoding: BufferEncoding = 'utf8') => readRecording(Buffer.from(text, encoding));
 const whole = read(STORED);
 
-const madeUp = (...events: object[]): LabEvent[] => events.map((event, seq) => ({ at: seq, server: 0, seq, ...event }) as LabEvent);
-const upTo = (verb: string): LabEvent[] => whole.events.slice(0, whole.events.findIndex((event) => event.kind === 'action' && event.verb === verb) + 1);
+const madeUp = (...events: object[]): LabEvent[] =>
+  events.map((event, seq) => ({ at: seq, server: 0, seq, ...event }) as LabEvent);
+const upTo = (verb: string): LabEvent[] =>
+  whole.events.slice(0, whole.events.findIndex((event) => event.kind === 'action' && event.verb === verb) + 1);
 
 function told({ events, sessions }: Recording, words = en): string[] {
   const narrator = new Narrator(words, events, sessions);
@@ -28,42 +35,82 @@ function told({ events, sessions }: Recording, words = en): string[] {
 }
 
 test('a stored file opens whole, with every field, and is told in both languages', () => {
-  expect(whole.events).toEqual(LINES.slice(1).map((line, at) => ({ ...JSON.parse(line) as object, seq: at + 1 })));
-  expect(told(whole).join('\n')).toMatch(/fires a watch of B[^]*is killed[^]*leads epoch 2[^]*It throws away: setData \/x/);
+  expect(whole.events).toEqual(LINES.slice(1).map((line, at) => ({ ...(JSON.parse(line) as object), seq: at + 1 })));
+  expect(told(whole).join('\n')).toMatch(
+    /fires a watch of B[^]*is killed[^]*leads epoch 2[^]*It throws away: setData \/x/,
+  );
   expect(told(whole, zhCn).filter((sentence) => !/\p{Script=Han}|：/u.test(sentence))).toEqual([]);
   expect(read(writeRecording(whole))).toEqual(whole);
 });
 
 test('in short: who leads, the last switch, whose session ended, and what the old leader gave up', () => {
-  expect(gistOf(marksOf(whole.events, {})).map(({ event }) => event)).toMatchObject([{ role: 'leader', epoch: 2 }, { verb: 'start' }, { kind: 'expired' }, { how: 'SNAP', peer: 3 }]);
+  expect(gistOf(marksOf(whole.events, {})).map(({ event }) => event)).toMatchObject([
+    { role: 'leader', epoch: 2 },
+    { verb: 'start' },
+    { kind: 'expired' },
+    { how: 'SNAP', peer: 3 },
+  ]);
   expect(told(whole)).toContain('Server 3 finds the election decided without it: servers 1, 2 are for Server 2.');
 });
 
 test('in short, a leader that was killed leads no more', () => {
   const leads = whole.events.filter((event) => event.kind === 'serving' && event.epoch === 1);
   const kills = whole.events.filter((event) => event.kind === 'action' && event.verb === 'kill');
-  expect([leads, [...leads, ...kills]].map((events) => gistOf(marksOf(events, {})).map(({ event }) => event.kind))).toEqual([['serving'], ['action']]);
+  expect(
+    [leads, [...leads, ...kills]].map((events) => gistOf(marksOf(events, {})).map(({ event }) => event.kind)),
+  ).toEqual([['serving'], ['action']]);
 });
 
 test('in short, a write without an answer is not pushed out by the election after it', () => {
   const events = madeUp(
-    { kind: 'catchUp', how: 'SNAP' }, { kind: 'action', verb: 'cut' }, { kind: 'ended', server: 3 }, { kind: 'said', text: 'create /lab/via3-: ConnectionLoss' },
-    { kind: 'vote', why: 'id' }, { kind: 'serving', role: 'leader', server: 2 }, { kind: 'quorum', path: '/lab/via1-0' }, { kind: 'expired' },
+    { kind: 'catchUp', how: 'SNAP' },
+    { kind: 'action', verb: 'cut' },
+    { kind: 'ended', server: 3 },
+    { kind: 'said', text: 'create /lab/via3-: ConnectionLoss' },
+    { kind: 'vote', why: 'id' },
+    { kind: 'serving', role: 'leader', server: 2 },
+    { kind: 'quorum', path: '/lab/via1-0' },
+    { kind: 'expired' },
   );
-  expect(gistOf(marksOf(events.slice(0, -1), {})).map(({ event }) => event.kind)).toEqual(['action', 'said', 'serving', 'quorum']);
+  expect(gistOf(marksOf(events.slice(0, -1), {})).map(({ event }) => event.kind)).toEqual([
+    'action',
+    'said',
+    'serving',
+    'quorum',
+  ]);
   expect(gistOf(marksOf(events, {})).map(({ event }) => event.kind)).toEqual(['action', 'said', 'serving', 'expired']);
 });
 
 test('of a walkthrough’s step, all is told that it expects clients to say', () => {
   const said = (client: string, text: string) => ({ kind: 'said', client, text });
-  const events = madeUp({ kind: 'quorum', path: '/x' }, { kind: 'watch' }, said('B', 'NodeDeleted /x'), said('C', 'NodeDeleted /x'), said('C', 'sync /: OK'));
+  const events = madeUp(
+    { kind: 'quorum', path: '/x' },
+    { kind: 'watch' },
+    said('B', 'NodeDeleted /x'),
+    said('C', 'NodeDeleted /x'),
+    said('C', 'sync /: OK'),
+  );
   const script = ['A delete /x', 'expect B says NodeDeleted', 'expect C says "NodeDeleted /x"'];
-  expect([{ script }, { script, decidedBy: 'watch' as const }].map((step) => gistOfStep(marksOf(events, {}), step).map(({ event }) => event.seq))).toEqual([[2, 3], [0, 1]]);
+  expect(
+    [{ script }, { script, decidedBy: 'watch' as const }].map((step) =>
+      gistOfStep(marksOf(events, {}), step).map(({ event }) => event.seq),
+    ),
+  ).toEqual([
+    [2, 3],
+    [0, 1],
+  ]);
 });
 
 test('what the servers were at a moment, and where a log ended', () => {
-  const standing = (events: readonly LabEvent[]): string[] => serversAfter(events).sort((a, b) => a.id - b.id).map(({ state, role }) => (state === 'running' ? role : state));
-  expect([upTo('cut'), upTo('kill'), whole.events].map(standing)).toEqual([['follower', 'follower', 'leader'], ['follower', 'follower', 'killed'], ['follower', 'leader', 'follower']]);
+  const standing = (events: readonly LabEvent[]): string[] =>
+    serversAfter(events)
+      .sort((a, b) => a.id - b.id)
+      .map(({ state, role }) => (state === 'running' ? role : state));
+  expect([upTo('cut'), upTo('kill'), whole.events].map(standing)).toEqual([
+    ['follower', 'follower', 'leader'],
+    ['follower', 'follower', 'killed'],
+    ['follower', 'leader', 'follower'],
+  ]);
   expect(loggedBy(upTo('kill'), 3)).toBe(loggedBy(upTo('kill'), 1)! + 1n);
 });
 
@@ -71,27 +118,55 @@ test('sentences say why the whole tree is sent, and have no UUIDs and no names f
   expect(told(whole).join('\n')).toMatch(/which Server 2 never had, and a log is not cut back across epochs/);
   expect(told(whole).join('\n')).not.toContain('create2');
   const commit = { kind: 'quorum', server: 2, zxid: '0x1', acks: [1, 2], voters: 3, session: '0xb' };
-  const events = madeUp({ ...commit, op: 'error' }, { ...commit, op: 'delete', path: '/l/_c_7e08167d-86fa-d9ab-d5d8-e320ec22c8ca-lock-0000000000' });
-  expect(told({ events, sessions: { '0xb': 'B' } }).map((sentence) => sentence.split(' as ')[0])).toEqual(['Server 2 commits the refusal of a write by B', 'Server 2 commits delete /l/…lock-0000000000']);
+  const events = madeUp(
+    { ...commit, op: 'error' },
+    { ...commit, op: 'delete', path: '/l/_c_7e08167d-86fa-d9ab-d5d8-e320ec22c8ca-lock-0000000000' },
+  );
+  expect(told({ events, sessions: { '0xb': 'B' } }).map((sentence) => sentence.split(' as ')[0])).toEqual([
+    'Server 2 commits the refusal of a write by B',
+    'Server 2 commits delete /l/…lock-0000000000',
+  ]);
 });
 
 test('at first sight there are no bare names of packets, and not the write by which servers are tried', () => {
   const narrator = new Narrator(en, whole.events, {});
-  const labels = marksOf(whole.events, {}).filter(({ event }) => event.kind === 'sent').map((mark) => narrator.label(mark));
+  const labels = marksOf(whole.events, {})
+    .filter(({ event }) => event.kind === 'sent')
+    .map((mark) => narrator.label(mark));
   expect(labels).toContain('agrees');
   expect(labels.filter((label) => /^[A-Z]/.test(label))).toEqual([]);
   const commits = whole.events.filter((event) => event.kind === 'quorum');
-  expect(['/', '/x'].map((path) => gistOf(marksOf(commits.map((event) => ({ ...event, op: 'multi', path })), {})).length)).toEqual([0, 1]);
+  expect(
+    ['/', '/x'].map(
+      (path) =>
+        gistOf(
+          marksOf(
+            commits.map((event) => ({ ...event, op: 'multi', path })),
+            {},
+          ),
+        ).length,
+    ),
+  ).toEqual([0, 1]);
 });
 
 test('it opens as Windows saves it, and cut off within a line', () => {
   expect(read(`\ufeff${STORED.replaceAll('\n', ' \r\n\r\n')}`, 'utf16le')).toEqual(whole);
-  expect(read(STORED.slice(0, -9))).toEqual({ ...whole, events: whole.events.slice(0, -1), passedOver: [LINES.length] });
+  expect(read(STORED.slice(0, -9))).toEqual({
+    ...whole,
+    events: whole.events.slice(0, -1),
+    passedOver: [LINES.length],
+  });
 });
 
 test('the servers’ own files, one behind the other, give the same arrows', () => {
-  const joined = [1, 2, 3].flatMap((id) => LINES.filter((line) => line.includes(`"server":${id},`))).join('\n').replace(/,"seq":\d+/g, '');
-  const arrows = (recording: Recording): string[] => told(recording).filter((sentence) => sentence.includes('It arrives')).sort();
+  const joined = [1, 2, 3]
+    .flatMap((id) => LINES.filter((line) => line.includes(`"server":${id},`)))
+    .join('\n')
+    .replace(/,"seq":\d+/g, '');
+  const arrows = (recording: Recording): string[] =>
+    told(recording)
+      .filter((sentence) => sentence.includes('It arrives'))
+      .sort();
   expect(arrows(whole).length).toBeGreaterThan(50);
   expect(arrows(read(joined))).toEqual(arrows(whole));
 });
@@ -106,11 +181,19 @@ test('whatever field is spoilt, each line is an event that can be told, or is co
   const odd = [null, undefined, -1, 1e300, '', 'constructor', '0xzz', [], [null], {}, true];
   for (const seed of SEEDS) {
     const random = seededRandom(seed);
-    const spoilt = read(LINES.slice(1).map((line) => {
-      const event = JSON.parse(line) as object;
-      const [field = ''] = shuffled(random, [...Object.keys(event).filter((key) => key !== 'version'), 'zxid', 'acks']);
-      return JSON.stringify({ ...event, [field]: odd[below(random, odd.length)] });
-    }).join('\n'));
+    const spoilt = read(
+      LINES.slice(1)
+        .map((line) => {
+          const event = JSON.parse(line) as object;
+          const [field = ''] = shuffled(random, [
+            ...Object.keys(event).filter((key) => key !== 'version'),
+            'zxid',
+            'acks',
+          ]);
+          return JSON.stringify({ ...event, [field]: odd[below(random, odd.length)] });
+        })
+        .join('\n'),
+    );
     expect(spoilt.events.length + spoilt.passedOver.length, `seed ${seed}`).toBe(LINES.length - 1);
     expect(told(spoilt).join(), `seed ${seed}`).not.toMatch(/undefined|NaN|\[object/);
   }
@@ -122,10 +205,20 @@ test('of any part of the events, in any order: each is drawn once, later is furt
     const events = shuffled(random, whole.events).slice(below(random, whole.events.length));
     const narrator = new Narrator(seed % 2 === 0 ? en : zhCn, events, whole.sessions);
     const { placed, width } = layOut(marksOf(events, whole.sessions), (mark) => narrator.label(mark));
-    const points = placed.flatMap(({ mark: { event, arrival }, x, endX }) => [{ seq: event.seq, x }, ...(arrival === undefined ? [] : [{ seq: arrival.seq, x: endX ?? 0 }])]);
-    expect(points.sort((a, b) => a.x - b.x).map(({ seq }) => seq), `seed ${seed}`).toEqual(events.map(({ seq }) => seq).sort((a, b) => a - b));
+    const points = placed.flatMap(({ mark: { event, arrival }, x, endX }) => [
+      { seq: event.seq, x },
+      ...(arrival === undefined ? [] : [{ seq: arrival.seq, x: endX ?? 0 }]),
+    ]);
+    expect(
+      points.sort((a, b) => a.x - b.x).map(({ seq }) => seq),
+      `seed ${seed}`,
+    ).toEqual(events.map(({ seq }) => seq).sort((a, b) => a - b));
     const labelled = placed.filter(({ label }) => label !== '');
-    const room = (at: number, lane: string): number => labelled.slice(at + 1).find(({ labelLane }) => labelLane === lane)?.x ?? width;
-    expect(labelled.filter(({ x, label, labelLane }, at) => x + labelWidth(label) > room(at, labelLane)), `seed ${seed}`).toEqual([]);
+    const room = (at: number, lane: string): number =>
+      labelled.slice(at + 1).find(({ labelLane }) => labelLane === lane)?.x ?? width;
+    expect(
+      labelled.filter(({ x, label, labelLane }, at) => x + labelWidth(label) > room(at, labelLane)),
+      `seed ${seed}`,
+    ).toEqual([]);
   }
 });

@@ -7,15 +7,22 @@ import { parseScript } from '../../../src/lab/script/parse.ts';
 import type { Standing } from '../../../src/lab/standing.ts';
 import type { LabEvent } from '../../../src/model/server-events.ts';
 
-const stage = (...roles: string[]): Standing => ({ lines: [], servers: roles.map((role, at) => ({ id: at + 1, observer: false, state: 'running', role, epoch: 1, zxid: null })) });
+const stage = (...roles: string[]): Standing => ({
+  lines: [],
+  servers: roles.map((role, at) => ({ id: at + 1, observer: false, state: 'running', role, epoch: 1, zxid: null })),
+});
 const SECOND = stage('follower', 'leader', 'follower');
 const THIRD = stage('follower', 'follower', 'leader');
-const said = (...texts: string[]): LabEvent[] => texts.map((text, seq) => ({ kind: 'said', client: 'writer1', text, at: 0, server: 0, seq }));
+const said = (...texts: string[]): LabEvent[] =>
+  texts.map((text, seq) => ({ kind: 'said', client: 'writer1', text, at: 0, server: 0, seq }));
 
 /** The lines after the head. Each script has to be understood. */
 function recorded(...switches: [lines: string, before: Standing, after?: Standing][]): string[] {
   const recorder = new Recorder();
-  const script = switches.reduce((sofar, [lines, before, after = before]) => recorder.add(sofar, lines, [before, after]), '');
+  const script = switches.reduce(
+    (sofar, [lines, before, after = before]) => recorder.add(sofar, lines, [before, after]),
+    '',
+  );
   parseScript(script);
   return script.trimEnd().split('\n').slice(2);
 }
@@ -23,22 +30,41 @@ function recorded(...switches: [lines: string, before: Standing, after?: Standin
 test('the same experiment is the same script, whichever server leads', () => {
   const script = recorded(['cut 2 3\npartition 3 1,2\nslow 1 200ms\nlose 1 20%', THIRD]);
   expect(script).toEqual([
-    'name leader as leaderA', 'name follower as followerA', 'name follower as followerB',
-    'cut followerB leaderA', 'partition leaderA followerA,followerB', 'slow followerA 200ms', 'lose followerA 20%',
+    'name leader as leaderA',
+    'name follower as followerA',
+    'name follower as followerB',
+    'cut followerB leaderA',
+    'partition leaderA followerA,followerB',
+    'slow followerA 200ms',
+    'lose followerA 20%',
   ]);
   expect(recorded(['cut 3 2\npartition 2 1,3\nslow 1 200ms\nlose 1 20%', SECOND])).toEqual(script);
 });
 
 test('after an election the new leader is asked for, and a follower has to be one', () => {
-  expect(recorded(['kill 3', THIRD], ['start 3', stage('follower', 'leader', 'looking')], ['cut 1 2\nheal 1 2', SECOND]).slice(3)).toEqual([
-    'kill leaderA', 'start leaderA', 'expect followerA is follower', 'expect leader as leaderB', 'cut followerA leaderB', 'heal followerA leaderB',
+  expect(
+    recorded(
+      ['kill 3', THIRD],
+      ['start 3', stage('follower', 'leader', 'looking')],
+      ['cut 1 2\nheal 1 2', SECOND],
+    ).slice(3),
+  ).toEqual([
+    'kill leaderA',
+    'start leaderA',
+    'expect followerA is follower',
+    'expect leader as leaderB',
+    'cut followerA leaderB',
+    'heal followerA leaderB',
   ]);
 });
 
 test('a server that is added gets a name, and a write brings its client and its folder along', () => {
   const four = stage('follower', 'follower', 'leader', 'follower');
   expect(recorded(['add server', THIRD, four], ['writer4 create -s /lab/via4- &', four]).slice(3)).toEqual([
-    'add server as addedA', 'client writerA on addedA &', 'writerA create /lab &', 'writerA create -s /lab/via-addedA- &',
+    'add server as addedA',
+    'client writerA on addedA &',
+    'writerA create /lab &',
+    'writerA create -s /lab/via-addedA- &',
   ]);
 });
 
@@ -49,6 +75,14 @@ test('a script that was emptied names its servers anew', () => {
 });
 
 test('writes go below one folder, which is asked for until it is known to be there', () => {
-  const answers = [[], ['create /lab: ConnectionLoss'], ['create /lab: OK'], ['create /lab: NodeExists'], ['create /lab: OK', 'create /lab/via1-: NoNode']];
-  expect(answers.map((texts) => writeScript({ ...THIRD, clients: [] }, 1, said(...texts)).includes('create /lab &'))).toEqual([true, true, false, false, true]);
+  const answers = [
+    [],
+    ['create /lab: ConnectionLoss'],
+    ['create /lab: OK'],
+    ['create /lab: NodeExists'],
+    ['create /lab: OK', 'create /lab/via1-: NoNode'],
+  ];
+  expect(
+    answers.map((texts) => writeScript({ ...THIRD, clients: [] }, 1, said(...texts)).includes('create /lab &')),
+  ).toEqual([true, true, false, false, true]);
 });

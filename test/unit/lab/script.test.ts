@@ -12,7 +12,9 @@ import type { UsageError } from '../../../src/model/errors.ts';
 import { causeIn } from '../../../src/view/i18n/causes.ts';
 
 test('cases, blanks, comments and line ends do not matter', () => {
-  expect(parseScript('\ufeff# why\r\n  KILL Leader as old \r\n\r\nslow\told 2 1.5s # late\rclient A; A create -e /x &')).toMatchObject([
+  expect(
+    parseScript('\ufeff# why\r\n  KILL Leader as old \r\n\r\nslow\told 2 1.5s # late\rclient A; A create -e /x &'),
+  ).toMatchObject([
     { line: 2, choice: 'kill', who: ['leader'], name: 'old' },
     { line: 4, who: ['old'], others: ['2'], ms: 1_500 },
     { form: 'client' },
@@ -65,23 +67,30 @@ test.each([
 });
 
 test('all wrong lines are told at once, in both languages, and none for the fault of an earlier one', () => {
-  const told = mistakesOf('servers 12\nspwan a node\nkil leader as old\nstart old\nkill 13\npause aa\nspawn b "node\nname 1 2 as s\ncut b s\nname a as t\nheal t');
+  const told = mistakesOf(
+    'servers 12\nspwan a node\nkil leader as old\nstart old\nkill 13\npause aa\nspawn b "node\nname 1 2 as s\ncut b s\nname a as t\nheal t',
+  );
   expect(told.map((line) => /\d+/.exec(line)?.[0]).join()).toBe('1,2,3,5,6,7,8,10');
-  expect(causeIn('zh-CN', told.slice(4).join('\n')).split('\n')).toEqual(Array.from({ length: 4 }, (): unknown => expect.stringMatching(/^第 \d+ 行：“.*”：.*\p{Script=Han}/u)));
+  expect(causeIn('zh-CN', told.slice(4).join('\n')).split('\n')).toEqual(
+    Array.from({ length: 4 }, (): unknown => expect.stringMatching(/^第 \d+ 行：“.*”：.*\p{Script=Han}/u)),
+  );
   const many = mistakesOf('kil 1\n'.repeat(100_000));
   expect([many.length, many.at(-1)]).toEqual([MISTAKES_TOLD + 1, 'there are more mistakes than these 20']);
   expect(causeIn('zh-CN', many.join('\n'))).not.toMatch(/there/);
 });
 
 test('“server” and “of” are still names', () => {
-  expect(parseScript('client server; name 1 as of; cut server of as x; spawn p on server of server ./on 1').slice(2)).toMatchObject([
+  expect(
+    parseScript('client server; name 1 as of; cut server of as x; spawn p on server of server ./on 1').slice(2),
+  ).toMatchObject([
     { who: ['server'], others: ['of'] },
     { who: ['server of server'], command: ['./on', '1'] },
   ]);
 });
 
 test('in walkthroughs every name stands where its bearer can', () => {
-  for (const { setup, steps } of WALKTHROUGHS) expect(readLines([...setup, ...steps.flatMap(({ script }) => script)].join('\n')).mistakes).toEqual([]);
+  for (const { setup, steps } of WALKTHROUGHS)
+    expect(readLines([...setup, ...steps.flatMap(({ script }) => script)].join('\n')).mistakes).toEqual([]);
 });
 
 test('walkthroughs have the same answers and servers in both languages', () => {
@@ -94,20 +103,34 @@ test('walkthroughs have the same answers and servers in both languages', () => {
 test('a stored script reads as it did, also as Windows saves it', () => {
   const text = readFileSync(new URL('../../vectors/stored/f23f796/lost-write.lab', import.meta.url), 'utf8');
   const steps = parseScript(text);
-  expect(steps.map(({ form }) => form).join(' ')).toBe('tick client client create read set cut set wait process expectLeader heal process expectRole expectNode');
+  expect(steps.map(({ form }) => form).join(' ')).toBe(
+    'tick client client create read set cut set wait process expectLeader heal process expectRole expectNode',
+  );
   expect(parseScript(scriptText(Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')))).toEqual(steps);
 });
 
 const pick = (random: Random, items: readonly string[]): string => items[below(random, items.length)] ?? '';
 const SAMPLES: Readonly<Record<string, string>> = {
-  WHO: '1|leader|A|server of A', OTHER: '2|follower|Server OF A', SUCCESSOR: 'Z', GROUP: '1|1,A', OTHERS: '2,3', NAME: 'B|旧', CLIENT: 'A', PATH: '/|/a/b',
-  TIME: '0s|1.5min', COUNT: '0|3', PERCENT: '20%', 'COMMAND...': 'node -v',
+  WHO: '1|leader|A|server of A',
+  OTHER: '2|follower|Server OF A',
+  SUCCESSOR: 'Z',
+  GROUP: '1|1,A',
+  OTHERS: '2,3',
+  NAME: 'B|旧',
+  CLIENT: 'A',
+  PATH: '/|/a/b',
+  TIME: '0s|1.5min',
+  COUNT: '0|3',
+  PERCENT: '20%',
+  'COMMAND...': 'node -v',
 };
 
 /** A line of a form, by chance. */
 function lineOf(random: Random, usage: string, value: string): string[] {
   const words = usage.replace(/ \[([^\]]+)\]/g, (_whole, part: string) => pick(random, ['', ` ${part}`])).split(' ');
-  return words.map((word) => (word === 'VALUE' || word === 'TEXT' ? quoteWord(value) : pick(random, (SAMPLES[word] ?? word).split('|'))));
+  return words.map((word) =>
+    word === 'VALUE' || word === 'TEXT' ? quoteWord(value) : pick(random, (SAMPLES[word] ?? word).split('|')),
+  );
 }
 
 test('every line that a form allows is read as that form, and any quoted text comes out as it went in', () => {
@@ -117,7 +140,9 @@ test('every line that a form allows is read as that form, and any quoted text co
       const value = Array.from({ length: 1 + below(random, 4) }, () => pick(random, [...'x &#;"\'\\\n“锁{$'])).join('');
       const words = lineOf(random, usage, value);
       const line = words.join(pick(random, [' ', '\t', '\u00a0 ']));
-      expect(parseScript(line, ['A', 'Z']), line).toMatchObject([{ form, value: words.includes(quoteWord(value)) ? value : null }]);
+      expect(parseScript(line, ['A', 'Z']), line).toMatchObject([
+        { form, value: words.includes(quoteWord(value)) ? value : null },
+      ]);
     }
   }
 });
@@ -126,7 +151,11 @@ test('a line with a word spoilt is one step, or is refused by its number, with t
   const random = seededRandom(2);
   for (let run = 0; run < 1_000; run++) {
     const words = lineOf(random, pick(random, Object.values(FORMS)), 'get /x: 1');
-    words.splice(below(random, words.length), below(random, 2), pick(random, ['constructor', '"', '-1', '“a”', '5', 'as', '&']));
+    words.splice(
+      below(random, words.length),
+      below(random, 2),
+      pick(random, ['constructor', '"', '-1', '“a”', '5', 'as', '&']),
+    );
     let outcome: string;
     try {
       outcome = `${parseScript(`\n${words.join(' ')}`, ['A', 'Z']).length} step`;
@@ -138,6 +167,12 @@ test('a line with a word spoilt is one step, or is refused by its number, with t
 });
 
 test('a failed step is told in Chinese, down to how each server stands', () => {
-  expect(causeIn('zh-CN', 'line 3: “expect leader within 1s”: after 1 s, nobody leads a quorum: server 1 is killed, server 2 has crashed, server 3 looks for a leader'))
-    .toBe('第 3 行：“expect leader within 1s”：1 秒后，没有拥有法定多数的 leader：服务器 1 已被杀掉，服务器 2 已崩溃，服务器 3 正在寻找 leader');
+  expect(
+    causeIn(
+      'zh-CN',
+      'line 3: “expect leader within 1s”: after 1 s, nobody leads a quorum: server 1 is killed, server 2 has crashed, server 3 looks for a leader',
+    ),
+  ).toBe(
+    '第 3 行：“expect leader within 1s”：1 秒后，没有拥有法定多数的 leader：服务器 1 已被杀掉，服务器 2 已崩溃，服务器 3 正在寻找 leader',
+  );
 });

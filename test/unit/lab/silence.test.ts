@@ -10,7 +10,10 @@ import { causeIn } from '../../../src/view/i18n/causes.ts';
 import { fakeClock, settle } from '../services/fake-clock.ts';
 
 /** The last step of a script that begins with the programs a and b. @param lines who says what, after how many ms */
-async function lastStep(script: string, lines: readonly (readonly [number, string, string])[]): Promise<StepResult | undefined> {
+async function lastStep(
+  script: string,
+  lines: readonly (readonly [number, string, string])[],
+): Promise<StepResult | undefined> {
   const clock = fakeClock();
   const says = new Map<string, (line: string) => void>();
   const startProgram: StageParts['startProgram'] = ([name = ''], _connect, say) => {
@@ -18,11 +21,17 @@ async function lastStep(script: string, lines: readonly (readonly [number, strin
     return Promise.resolve({ exit: null, signal: () => undefined });
   };
   const machine = { fineClock: () => () => clock.monotonicMs(), openNetwork: () => ({ changed: () => undefined }) };
-  const stage = new Stage({ ports: { clock }, machine, run: { shown: () => ({ servers: [] }) }, startProgram } as unknown as StageParts);
+  const stage = new Stage({
+    ports: { clock },
+    machine,
+    run: { shown: () => ({ servers: [] }) },
+    startProgram,
+  } as unknown as StageParts);
   const results: StepResult[] = [];
   let ended = false;
   const run = (async () => {
-    for await (const result of runScript(stage, parseScript(`spawn a a; spawn b b; ${script}`), createCancel().signal)) results.push(result);
+    for await (const result of runScript(stage, parseScript(`spawn a a; spawn b b; ${script}`), createCancel().signal))
+      results.push(result);
   })().finally(() => (ended = true));
   await settle();
   for (let ms = 0; !ended; ms += 200) {
@@ -34,8 +43,13 @@ async function lastStep(script: string, lines: readonly (readonly [number, strin
 }
 
 test('it passes after its whole time, whatever was said before the switch or by others', async () => {
-  expect(await lastStep('wait 1s; resume a; expect a does not say working for 2s', [[200, 'a', 'working'], [1_400, 'b', 'working'], [1_400, 'a', 'idle']]))
-    .toMatchObject({ ok: true, ms: 2_000 });
+  expect(
+    await lastStep('wait 1s; resume a; expect a does not say working for 2s', [
+      [200, 'a', 'working'],
+      [1_400, 'b', 'working'],
+      [1_400, 'a', 'idle'],
+    ]),
+  ).toMatchObject({ ok: true, ms: 2_000 });
 });
 
 test('it fails at once, with the line and its time', async () => {
@@ -46,18 +60,28 @@ test('it fails at once, with the line and its time', async () => {
 });
 
 test('a line that an earlier expectation has gone past counts', async () => {
-  expect(await lastStep('expect a says done; expect a does not say working for 0s', [[200, 'a', 'working'], [400, 'a', 'done']]))
-    .toMatchObject({ ok: false, note: 'a said “working” 0.20 s after its start' });
+  expect(
+    await lastStep('expect a says done; expect a does not say working for 0s', [
+      [200, 'a', 'working'],
+      [400, 'a', 'done'],
+    ]),
+  ).toMatchObject({ ok: false, note: 'a said “working” 0.20 s after its start' });
 });
 
 test('with a successor it counts from that one’s first line, which has to come', async () => {
   const script = 'resume b; expect b does not say working after a for 1s';
-  const handover = [[200, 'b', 'working 8'], [2_000, 'a', 'working 1']] as const;
+  const handover = [
+    [200, 'b', 'working 8'],
+    [2_000, 'a', 'working 1'],
+  ] as const;
   expect(await lastStep(script, handover)).toMatchObject({ ok: true });
   const both = await lastStep(script, [...handover, [2_200, 'a', 'working 2'], [2_400, 'b', 'working 9']]);
   expect(both).toMatchObject({ ok: false, note: 'b said “working 9” 0.40 s after a said “working 1”' });
   expect(causeIn('zh-CN', both?.note ?? '')).toBe('a 说出“working 1” 0.40 秒后，b 说了“working 9”');
-  expect(await lastStep(script, [])).toMatchObject({ ok: false, note: 'after 30 s, a has not said it; it has said nothing' });
+  expect(await lastStep(script, [])).toMatchObject({
+    ok: false,
+    note: 'after 30 s, a has not said it; it has said nothing',
+  });
 });
 
 test('a flood of other lines hides none', () => {

@@ -1,7 +1,15 @@
 /** What the stage concludes from roles, zxids and cut lines. */
 
 import { expect, test } from 'vitest';
-import { awaitsFirstWrite, behindBy, isCutOff, mendingScript, obstacleOf, reachesQuorum, type Standing } from '../../../src/lab/standing.ts';
+import {
+  awaitsFirstWrite,
+  behindBy,
+  isCutOff,
+  mendingScript,
+  obstacleOf,
+  reachesQuorum,
+  type Standing,
+} from '../../../src/lab/standing.ts';
 
 const servers = [
   { id: 1, observer: false, role: 'follower', epoch: 2, zxid: 0x2_0000_0002n },
@@ -9,7 +17,10 @@ const servers = [
   { id: 3, observer: false, role: 'leader', epoch: 2, zxid: 0x2_0000_0005n },
   { id: 4, observer: true, role: 'observer', epoch: 2, zxid: 0x2_0000_0006n },
 ].map((server) => ({ ...server, state: 'running' }));
-const cut = (...ends: [string, string][]): Standing => ({ servers, lines: ends.map(([a, b]) => ({ a, b, cut: true })) });
+const cut = (...ends: [string, string][]): Standing => ({
+  servers,
+  lines: ends.map(([a, b]) => ({ a, b, cut: true })),
+});
 
 test('neither an observer nor a client counts for a leader', () => {
   const half = cut(['1', '3'], ['A', '3']);
@@ -23,12 +34,18 @@ test('a server is behind by a number only within the leader’s epoch', () => {
 });
 
 test('one that serves an epoch without writes is not behind', () => {
-  const fresh = { lines: [], servers: servers.map((server) => (server.id === 3 ? { ...server, zxid: 0x2_0000_0000n } : server)) };
+  const fresh = {
+    lines: [],
+    servers: servers.map((server) => (server.id === 3 ? { ...server, zxid: 0x2_0000_0000n } : server)),
+  };
   expect([fresh, cut()].map((standing) => awaitsFirstWrite(standing, servers[1]!))).toEqual([true, false]);
 });
 
 test('why nobody can lead, and what mends it', () => {
-  const without = (...ids: number[]): Standing => ({ ...cut(['1', '2']), servers: servers.map((server) => (ids.includes(server.id) ? { ...server, state: 'killed' } : server)) });
+  const without = (...ids: number[]): Standing => ({
+    ...cut(['1', '2']),
+    servers: servers.map((server) => (ids.includes(server.id) ? { ...server, state: 'killed' } : server)),
+  });
   expect([without(), without(3), without(2, 3)].map(obstacleOf)).toEqual([null, 'unreached', 'tooFew']);
   expect([cut(), without(3)].map(mendingScript)).toEqual(['', 'heal\nstart 3']);
 });

@@ -20,11 +20,17 @@ import { reportOf, seen } from './support.ts';
 
 const IDS = BUILT_IN.map(({ id }) => id as LensId);
 const readerOf = (scene: Scene): Reader => new Reader(sourceOf(scene), BOUNDS.search);
-const troubles = (report: LensReport | null): string[] => report?.findings.filter(({ tone }) => tone !== 'note').map(({ code }) => code) ?? [];
+const troubles = (report: LensReport | null): string[] =>
+  report?.findings.filter(({ tone }) => tone !== 'note').map(({ code }) => code) ?? [];
 const pathsOf = (scene: Scene): string[] => [...new Set(Object.keys(scene).flatMap(pathLineage))];
-const moved = (scene: Scene, from: string, to: string): Scene => Object.fromEntries(Object.entries(scene).map(([path, each]) => [path.replace(from, to) || '/', each]));
+const moved = (scene: Scene, from: string, to: string): Scene =>
+  Object.fromEntries(Object.entries(scene).map(([path, each]) => [path.replace(from, to) || '/', each]));
 
-test.each(['dubbo://h:1/a.B?token=SECRET&version=1', 'dubbo://ann:SECRET@h:1/a.B?x=&default.token=SECRET', 'dubbo://h:1/a.TokenService?methods=getToken&owner=a@b'])('of the name %s only secrets are masked', (url) => {
+test.each([
+  'dubbo://h:1/a.B?token=SECRET&version=1',
+  'dubbo://ann:SECRET@h:1/a.B?x=&default.token=SECRET',
+  'dubbo://h:1/a.TokenService?methods=getToken&owner=a@b',
+])('of the name %s only secrets are masked', (url) => {
   const path = `/dubbo/a.B/providers/${encodeURIComponent(url)}`;
   expect(pathWithoutSecrets(path)).toBe(path.replaceAll('SECRET', HIDDEN));
 });
@@ -37,7 +43,8 @@ describe.each(IDS)('%s', (id) => {
   });
 
   test('never takes what it cannot see for trouble: any closed node, any bound, a file without ephemerals', async () => {
-    for (const closed of pathsOf(WELL[id])) expect(troubles(await reportOf(id, WELL[id], { denied: (path) => path === closed })), closed).toEqual([]);
+    for (const closed of pathsOf(WELL[id]))
+      expect(troubles(await reportOf(id, WELL[id], { denied: (path) => path === closed })), closed).toEqual([]);
     const needed = (await reportOf(id, WELL[id]))!.requests;
     for (let requests = 0; requests < needed; requests++) {
       const report = await reportOf(id, WELL[id], {}, { ...BOUNDS.first, requests });
@@ -49,12 +56,17 @@ describe.each(IDS)('%s', (id) => {
 
   test('links only to nodes that exist, and shows no secret', async () => {
     const report = (await reportOf(id, BROKEN[id]))!;
-    const links = [...report.findings.flatMap(({ paths }) => paths), ...[...report.answers, ...report.tables.flatMap(({ rows }) => rows)].flatMap(({ path }) => path ?? [])];
+    const links = [
+      ...report.findings.flatMap(({ paths }) => paths),
+      ...[...report.answers, ...report.tables.flatMap(({ rows }) => rows)].flatMap(({ path }) => path ?? []),
+    ];
     expect(pathsOf(BROKEN[id])).toEqual(expect.arrayContaining(links));
     // Dubbo has its token in the path itself.
     expect(jsonLine(report).replace(/"\/dubbo\/[^"]*"/g, '')).not.toContain('not-for-all-eyes');
     for (const each of [report, (await reportOf(id, WELL[id]))!]) {
-      expect([jsonLine(reportJson(each)), reportText(each, true), ...each.tables.map(wholeTable)].join('')).not.toContain('not-for-all-eyes');
+      expect(
+        [jsonLine(reportJson(each)), reportText(each, true), ...each.tables.map(wholeTable)].join(''),
+      ).not.toContain('not-for-all-eyes');
     }
   });
 
@@ -64,8 +76,12 @@ describe.each(IDS)('%s', (id) => {
     const junk = ['', 'null', '[]', '{}', '-1', '1e999', '"../\\u0000"', '[[{}]]', '{"__proto__":{"toString":1}}'];
     for (let run = 0; run < 80; run++) {
       const scene = { ...without(BROKEN[id], pick(pathsOf(BROKEN[id]))) };
-      for (const [path, old] of Object.entries(scene).filter(([, { data }]) => data.length < 9_999 && below(random, 5) === 0)) {
-        const fields = Buffer.from(old.data).toString().replace(/(?<=":)("[^"]*"|-?\d+|\[[^[\]]*\])/g, (value) => pick([value, pick(junk.slice(1))]));
+      for (const [path, old] of Object.entries(scene).filter(
+        ([, { data }]) => data.length < 9_999 && below(random, 5) === 0,
+      )) {
+        const fields = Buffer.from(old.data)
+          .toString()
+          .replace(/(?<=":)("[^"]*"|-?\d+|\[[^[\]]*\])/g, (value) => pick([value, pick(junk.slice(1))]));
         scene[path] = { ...old, ...node(pick([pick(junk), fields, old.data.subarray(0, old.data.length / 2)])) };
       }
       const report = await reportOf(id, scene);
@@ -78,7 +94,10 @@ describe.each(IDS)('%s', (id) => {
     const reader = readerOf(BROKEN[id]);
     const products = await findUsual(reader, BUILT_IN);
     for (const path of pathsOf(BROKEN[id]).filter((each) => each !== '/' && each.startsWith(ROOTS[id]))) {
-      expect((await explainNode(reader, BUILT_IN, products, path))?.text, path).toEqual({ en: expect.stringMatching(/^[^{]+\.$/), zh: expect.stringMatching(/^[^{]+。$/) });
+      expect((await explainNode(reader, BUILT_IN, products, path))?.text, path).toEqual({
+        en: expect.stringMatching(/^[^{]+\.$/),
+        zh: expect.stringMatching(/^[^{]+。$/),
+      });
     }
   });
 });
@@ -88,32 +107,60 @@ test('all products are found in one ensemble with few requests, and a plain tree
   expect(Object.fromEntries((await findUsual(reader, BUILT_IN)).map(({ lens, root }) => [lens, root]))).toEqual(ROOTS);
   expect(reader.requests).toBeLessThan(80);
   const plain = readerOf({ ...many('/app-', 500), '/zookeeper/quota': node() });
-  expect([await findUsual(plain, BUILT_IN), plain.requests]).toMatchObject([[{ lens: 'zookeeper', ordinary: true }], 4]);
+  expect([await findUsual(plain, BUILT_IN), plain.requests]).toMatchObject([
+    [{ lens: 'zookeeper', ordinary: true }],
+    4,
+  ]);
 });
 
 test('a tree that looks like a product and is none is not taken for one, from wherever one looks', async () => {
   expect(await findBelow(readerOf(LOOK_ALIKES), BUILT_IN, '/')).toEqual([]);
-  expect(await findBelow(new Reader(sourceOf(LOOK_ALIKES, { hasEphemerals: false }), BOUNDS.search), BUILT_IN, '/')).toEqual([]);
-  for (const path of Object.keys(LOOK_ALIKES)) expect(await findAbove(readerOf(LOOK_ALIKES), BUILT_IN, path), path).toEqual([]);
+  expect(
+    await findBelow(new Reader(sourceOf(LOOK_ALIKES, { hasEphemerals: false }), BOUNDS.search), BUILT_IN, '/'),
+  ).toEqual([]);
+  for (const path of Object.keys(LOOK_ALIKES))
+    expect(await findAbove(readerOf(LOOK_ALIKES), BUILT_IN, path), path).toEqual([]);
 });
 
 test('names that fit, with values that may not be read, only look like it', async () => {
-  expect(await seen('kafka', WELL.kafka, { denied: (path) => path.startsWith('/kafka/') })).toMatchObject({ certain: false, headline: 'Kafka', codes: ['uncertain', 'denied'] });
+  expect(await seen('kafka', WELL.kafka, { denied: (path) => path.startsWith('/kafka/') })).toMatchObject({
+    certain: false,
+    headline: 'Kafka',
+    codes: ['uncertain', 'denied'],
+  });
 });
 
-test.each(['kafka', 'clickhouse', 'dubbo', 'solr', 'hdfs', 'patroni'] as const)('%s is found as the root of a chroot or an export', async (id) => {
-  expect(await findUsual(readerOf(moved(WELL[id], ROOTS[id], '')), BUILT_IN)).toMatchObject([{ lens: id, root: '/', certain: true }]);
-});
+test.each(['kafka', 'clickhouse', 'dubbo', 'solr', 'hdfs', 'patroni'] as const)(
+  '%s is found as the root of a chroot or an export',
+  async (id) => {
+    expect(await findUsual(readerOf(moved(WELL[id], ROOTS[id], '')), BUILT_IN)).toMatchObject([
+      { lens: id, root: '/', certain: true },
+    ]);
+  },
+);
 
 test('products at unusual paths are found by a search, beside a queue that is larger than its bound', async () => {
-  const scene = { ...many('/a/queue-', 3_000), ...under('/prod/eu', moved(WELL.kafka, '/kafka', '/bus')), ...moved(without(WELL.clickhouse, '/clickhouse/task_queue'), '/clickhouse/tables', '/ch') };
+  const scene = {
+    ...many('/a/queue-', 3_000),
+    ...under('/prod/eu', moved(WELL.kafka, '/kafka', '/bus')),
+    ...moved(without(WELL.clickhouse, '/clickhouse/task_queue'), '/clickhouse/tables', '/ch'),
+  };
   const reader = readerOf(without(scene, '/clickhouse'));
-  expect(await findBelow(reader, BUILT_IN, '/')).toMatchObject([{ lens: 'kafka', root: '/prod/eu/bus' }, { lens: 'clickhouse', root: '/ch' }]);
+  expect(await findBelow(reader, BUILT_IN, '/')).toMatchObject([
+    { lens: 'kafka', root: '/prod/eu/bus' },
+    { lens: 'clickhouse', root: '/ch' },
+  ]);
   expect([reader.requests, reader.unread > 0]).toEqual([BOUNDS.search.requests, true]);
 });
 
 test('of more partitions than its bound, Kafka reads those on missing brokers first', async () => {
-  const scene = { ...BROKEN.kafka, ...topic('a', Array.from({ length: 200 }, () => [[1], 1, [1]])) };
+  const scene = {
+    ...BROKEN.kafka,
+    ...topic(
+      'a',
+      Array.from({ length: 200 }, () => [[1], 1, [1]]),
+    ),
+  };
   expect(troubles(await reportOf('kafka', scene, {}, { ...BOUNDS.first, requests: 100 }))).toContain('offline');
 });
 
@@ -124,10 +171,13 @@ test('a tree made of logs alone is not judged', async () => {
 test('a reading ends when it is cancelled', async () => {
   const abort = new AbortController();
   const denied = (path: string): boolean => (path.endsWith('/orders') && abort.abort()) ?? false;
-  await expect(reportOf('kafka', WELL.kafka, { signal: abort.signal, denied })).rejects.toMatchObject({ code: 'Cancelled' });
+  await expect(reportOf('kafka', WELL.kafka, { signal: abort.signal, denied })).rejects.toMatchObject({
+    code: 'Cancelled',
+  });
 });
 
 test('a name in a command stays one word', () => {
-  for (const name of ["it's", 'a b', '$(echo x)', '{name}', '*', '']) expect(execFileSync('sh', ['-c', commandOf('printf [%s] {name}', { name })]).toString()).toBe(`[${name}]`);
+  for (const name of ["it's", 'a b', '$(echo x)', '{name}', '*', ''])
+    expect(execFileSync('sh', ['-c', commandOf('printf [%s] {name}', { name })]).toString()).toBe(`[${name}]`);
   expect(commandOf('{a:id} {a:string}', { a: "x`'\\" })).toBe("`x\\`'\\\\` 'x`\\'\\\\'");
 });

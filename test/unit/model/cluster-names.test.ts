@@ -11,7 +11,14 @@ test.each([
   ['zk-0.zk-hs.orders', 'pod orders/zk-0'],
   ['ZK-1.orders.svc.cluster.local.', 'service orders/zk-1'],
   ['zk-0.zk-hs.orders.svc', 'pod orders/zk-0'],
-  ['10.0.3.11', ''], ['::1', ''], ['localhost', ''], ['--all', ''],
+  ['10.0.3.11', ''],
+  ['::1', ''],
+  ['localhost', ''],
+  ['--all', ''],
 ])('%s is: %s', (host, expected) => {
-  expect(clusterTargets(host).map(({ kind, namespace, name }) => `${kind} ${namespace ?? ''}/${name}`).join(', ')).toBe(expected);
+  expect(
+    clusterTargets(host)
+      .map(({ kind, namespace, name }) => `${kind} ${namespace ?? ''}/${name}`)
+      .join(', '),
+  ).toBe(expected);
 });

@@ -39,10 +39,21 @@ describe('read, in the words of every client', () => {
 
 describe('refused, with what to do', () => {
   test.each([
-    ['a b', 'space'], ['please connect to zk.example', 'space'], ['10.0.0.1 2181', 'space'], ['a: 2181', 'space'],
-    ['a:1/x,b:2/y', 'chrootInside'], ['a:1/x,b:2', 'chrootInside'], ['a:1/x;b：2/x/y', 'chrootInside'],
-    ['zk://ann:secret@a:1', 'login'], ['https://a/x', 'url'], ['[1::2::3]', 'bracket'], ['[1.2.3.4]', 'bracket'], ['[::1%]', 'bracket'],
-    ['zk://', 'noServer'], ['""', 'required'], ['a'.repeat(CONNECT_STRING_MAX + 1), 'tooLong'],
+    ['a b', 'space'],
+    ['please connect to zk.example', 'space'],
+    ['10.0.0.1 2181', 'space'],
+    ['a: 2181', 'space'],
+    ['a:1/x,b:2/y', 'chrootInside'],
+    ['a:1/x,b:2', 'chrootInside'],
+    ['a:1/x;b：2/x/y', 'chrootInside'],
+    ['zk://ann:secret@a:1', 'login'],
+    ['https://a/x', 'url'],
+    ['[1::2::3]', 'bracket'],
+    ['[1.2.3.4]', 'bracket'],
+    ['[::1%]', 'bracket'],
+    ['zk://', 'noServer'],
+    ['""', 'required'],
+    ['a'.repeat(CONNECT_STRING_MAX + 1), 'tooLong'],
   ])('%j: %s', (typed, what) => {
     expect(textOf(typed)).toBe(what);
     const reading = readConnectString(typed);
@@ -54,12 +65,17 @@ describe('refused, with what to do', () => {
 });
 
 const pick = <T>(random: Random, items: readonly T[]): T => items[below(random, items.length)] as T;
-const listOf = <T>(random: Random, most: number, make: () => T): T[] => Array.from({ length: 1 + below(random, most) }, make);
+const listOf = <T>(random: Random, most: number, make: () => T): T[] =>
+  Array.from({ length: 1 + below(random, most) }, make);
 
 test('servers and a chroot come back from every way of writing them', () => {
   const random = seededRandom(7);
   for (let round = 0; round < 3_000; round++) {
-    const hosts = [...new Set(listOf(random, 4, () => pick(random, ['zk1', 'zk-2.example.org', '10.0.0.9', '[fd00::3]', 'ÖL_1', '数据'])))];
+    const hosts = [
+      ...new Set(
+        listOf(random, 4, () => pick(random, ['zk1', 'zk-2.example.org', '10.0.0.9', '[fd00::3]', 'ÖL_1', '数据'])),
+      ),
+    ];
     const servers = hosts.map((host) => `${host}:${1 + below(random, 65_535)}`);
     const chroot = pick(random, ['', '/app', '/a/b c', '/应用/一']);
     const plain = servers.join(',') + chroot;
@@ -67,7 +83,9 @@ test('servers and a chroot come back from every way of writing them', () => {
     const between = pick(random, [' , ', ';', '\n', ' ', '，', '；', '、', ',,', ',\r\n']);
     const again = !chroot.includes(' ') && below(random, 2) === 0;
     const colon = pick(random, [':', '：']);
-    const typed = servers.map((server) => server.replace(/:(?=\d+$)/, colon) + (again ? chroot : '')).join(between) + (again ? '' : chroot);
+    const typed =
+      servers.map((server) => server.replace(/:(?=\d+$)/, colon) + (again ? chroot : '')).join(between) +
+      (again ? '' : chroot);
     const dressed = pick(random, ['', ' ', 'zk://', 'zookeeper://']) + typed + pick(random, ['', '/', ' ', '\n']);
     expect(textOf(dressed), JSON.stringify(dressed)).toBe(plain);
   }
@@ -75,7 +93,32 @@ test('servers and a chroot come back from every way of writing them', () => {
 
 test('whatever the text: it is refused for a reason, or its plain form means the same again', () => {
   const random = seededRandom(11);
-  const parts = ['a', 'b.c', ':', '2181', ',', '/', ' ', ';', '，', '：', '／', '[', ']', '::1', 'zk://', '@', '?backup=', '\n', '"', '%', '.', '-', '\u200B', '\u0000'];
+  const parts = [
+    'a',
+    'b.c',
+    ':',
+    '2181',
+    ',',
+    '/',
+    ' ',
+    ';',
+    '，',
+    '：',
+    '／',
+    '[',
+    ']',
+    '::1',
+    'zk://',
+    '@',
+    '?backup=',
+    '\n',
+    '"',
+    '%',
+    '.',
+    '-',
+    '\u200B',
+    '\u0000',
+  ];
   let read = 0;
   for (let round = 0; round < 20_000; round++) {
     const typed = listOf(random, 9, () => pick(random, parts)).join('');

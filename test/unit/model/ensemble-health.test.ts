@@ -1,8 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { judgeHealth, type Answer, type MemberFact, type RoundFacts, type ServerFact } from '../../../src/model/ensemble-health.ts';
+import {
+  judgeHealth,
+  type Answer,
+  type MemberFact,
+  type RoundFacts,
+  type ServerFact,
+} from '../../../src/model/ensemble-health.ts';
 
 const ROLES = { L: 'leader', F: 'follower', O: 'observer', S: 'standalone', R: 'read-only' } as const;
-const ANSWERS: Readonly<Record<string, Answer>> = { '-': 'leaderless', m: 'mute', h: 'hangs', x: 'unreachable', '?': 'unknown' };
+const ANSWERS: Readonly<Record<string, Answer>> = {
+  '-': 'leaderless',
+  m: 'mute',
+  h: 'hangs',
+  x: 'unreachable',
+  '?': 'unknown',
+};
 
 /** Servers by a letter each: a role, or how they do not tell one; `L3` is a leader that counts three in sync, `xo` an observer. */
 function servers(text: string): ServerFact[] {
@@ -10,17 +22,37 @@ function servers(text: string): ServerFact[] {
     const [letter = '', more] = word;
     const count = more === 'o' ? undefined : more;
     const role = ROLES[letter as keyof typeof ROLES] ?? null;
-    return { server: `zk${index + 1}`, answer: role === null ? (ANSWERS[letter] as Answer) : 'serves', role, isObserver: more === 'o', inSync: count === undefined ? null : Number(count) };
+    return {
+      server: `zk${index + 1}`,
+      answer: role === null ? (ANSWERS[letter] as Answer) : 'serves',
+      role,
+      isObserver: more === 'o',
+      inSync: count === undefined ? null : Number(count),
+    };
   });
 }
 
 /** As many voters, then observers; those from the first on are the servers asked. */
 const members = (voters: number, observers = 0): MemberFact[] =>
-  Array.from({ length: voters + observers }, (_, index) => ({ id: BigInt(index + 1), votes: index < voters, server: `zk${index + 1}` }));
+  Array.from({ length: voters + observers }, (_, index) => ({
+    id: BigInt(index + 1),
+    votes: index < voters,
+    server: `zk${index + 1}`,
+  }));
 
 function judge(text: string, more: Partial<RoundFacts> = {}): string {
-  const { verdict, tone, up, all, notes } = judgeHealth({ servers: servers(text), members: null, grouping: null, takesWrites: false, isLocal: false, ...more });
-  return [`${verdict} ${up}/${all} ${tone}`, ...notes.map(({ kind, servers: names }) => `${kind} ${names.join()}`)].join('; ');
+  const { verdict, tone, up, all, notes } = judgeHealth({
+    servers: servers(text),
+    members: null,
+    grouping: null,
+    takesWrites: false,
+    isLocal: false,
+    ...more,
+  });
+  return [
+    `${verdict} ${up}/${all} ${tone}`,
+    ...notes.map(({ kind, servers: names }) => `${kind} ${names.join()}`),
+  ].join('; ');
 }
 
 describe('the health of an ensemble', () => {
@@ -42,7 +74,8 @@ describe('the health of an ensemble', () => {
   });
 
   test('how many more may fail', () => {
-    const more = (text: string): number => judgeHealth({ servers: servers(text), members: null, grouping: null, takesWrites: false, isLocal: false }).more;
+    const more = (text: string): number =>
+      judgeHealth({ servers: servers(text), members: null, grouping: null, takesWrites: false, isLocal: false }).more;
     expect([more('L F F'), more('L F x'), more('L F F F F F x'), more('L F F F F F F')]).toEqual([1, 0, 2, 3]);
   });
 
@@ -116,7 +149,17 @@ describe('the health of an ensemble', () => {
     const unnamed = { ...one, members: members(3).map((member) => ({ ...member, server: null })) };
     expect(judge('L F x', unnamed)).toBe('uneven 2/3 warning; unreachable zk3');
     // Three groups of three: one group and one server of each other may be gone.
-    const nine = { members: members(9), grouping: { groups: new Map([[1n, [1n, 2n, 3n]], [2n, [4n, 5n, 6n]], [3n, [7n, 8n, 9n]]]), weights: weights(...Array.from({ length: 9 }, () => 1)) } };
+    const nine = {
+      members: members(9),
+      grouping: {
+        groups: new Map([
+          [1n, [1n, 2n, 3n]],
+          [2n, [4n, 5n, 6n]],
+          [3n, [7n, 8n, 9n]],
+        ]),
+        weights: weights(...Array.from({ length: 9 }, () => 1)),
+      },
+    };
     expect(judge('L F x F F x x x x', nine)).toBe('last 4/9 warning; unreachable zk3,zk6,zk7,zk8,zk9');
     expect(judge('- - - - x x - x x', nine)).toBe('stopped 5/9 bad; unreachable zk5,zk6,zk8,zk9');
   });

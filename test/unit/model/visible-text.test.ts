@@ -20,7 +20,23 @@ describe('a name as it is shown', () => {
 
   test('is read back to the letter, and no two look the same', () => {
     const random = seededRandom(7);
-    const parts = ['\\', 'u', '\\u', '202e', '005c', '0020', '0041', ' ', '/', '\u202e', 'a', '\u0000', '\ud83d', '\ude00', '\u{e0001}'];
+    const parts = [
+      '\\',
+      'u',
+      '\\u',
+      '202e',
+      '005c',
+      '0020',
+      '0041',
+      ' ',
+      '/',
+      '\u202e',
+      'a',
+      '\u0000',
+      '\ud83d',
+      '\ude00',
+      '\u{e0001}',
+    ];
     const seen = new Map<string, string>();
     const wrong: string[] = [];
     for (let i = 0; i < 20_000; i++) {
@@ -39,7 +55,9 @@ describe('a name as it is shown', () => {
 
 describe('a message', () => {
   test('steers no terminal, and turns no words; its lines and pictures stay', () => {
-    expect(harmless('a\tb\n\u001b[31mred\r\u009b \u2066x\u2069 👩‍🚀 ❤️')).toBe('a\tb\n\\u001b[31mred\\u000d\\u009b \\u2066x\\u2069 👩‍🚀 ❤️');
+    expect(harmless('a\tb\n\u001b[31mred\r\u009b \u2066x\u2069 👩‍🚀 ❤️')).toBe(
+      'a\tb\n\\u001b[31mred\\u000d\\u009b \\u2066x\\u2069 👩‍🚀 ❤️',
+    );
     expect(harmless(visible('\u202ea'))).toBe(visible('\u202ea'));
   });
 

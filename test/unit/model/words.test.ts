@@ -1,10 +1,27 @@
 import { describe, expect, test } from 'vitest';
 import { equalAcls, formatAcl, formatPerms, OPEN_ACL, parseAcl, parsePerms, Perms } from '../../../src/model/acl.ts';
 import {
-  CONTAINER_OWNER, CreateMode, isContainer, isCreateMode, isEphemeral, isSequential, isTtl, ownerKind, TTL_MS_MAX, ttlOf, ttlOwner,
+  CONTAINER_OWNER,
+  CreateMode,
+  isContainer,
+  isCreateMode,
+  isEphemeral,
+  isSequential,
+  isTtl,
+  ownerKind,
+  TTL_MS_MAX,
+  ttlOf,
+  ttlOwner,
 } from '../../../src/model/create-mode.ts';
 import { ErrorCode, errorName, errorText } from '../../../src/model/error-code.ts';
-import { CancelledError, ConnectionLostError, KeeperError, UsageError, WireError, ZooError } from '../../../src/model/errors.ts';
+import {
+  CancelledError,
+  ConnectionLostError,
+  KeeperError,
+  UsageError,
+  WireError,
+  ZooError,
+} from '../../../src/model/errors.ts';
 import { eventName } from '../../../src/model/watch.ts';
 import { counterOf, epochOf, formatId, makeZxid, parseId } from '../../../src/model/zxid.ts';
 
@@ -17,12 +34,17 @@ describe('ACLs', () => {
     expect(parsePerms('x')).toBeNull();
   });
 
-  test.each(['world:anyone:cdrwa', 'digest:bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=:r', 'ip:2001:db8::1/64:rw', 'auth::a', 'x509:CN=a,O=b:'])(
-    '%s there and back',
-    (text) => expect(formatAcl(parseAcl(text)!)).toBe(text),
-  );
+  test.each([
+    'world:anyone:cdrwa',
+    'digest:bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=:r',
+    'ip:2001:db8::1/64:rw',
+    'auth::a',
+    'x509:CN=a,O=b:',
+  ])('%s there and back', (text) => expect(formatAcl(parseAcl(text)!)).toBe(text));
 
-  test.each(['', 'world', 'world:anyone', ':x:r', 'world:anyone:q'])('%j is no ACL', (text) => expect(parseAcl(text)).toBeNull());
+  test.each(['', 'world', 'world:anyone', ':x:r', 'world:anyone:q'])('%j is no ACL', (text) =>
+    expect(parseAcl(text)).toBeNull(),
+  );
 
   test('lists are equal in order', () => {
     const a = parseAcl('world:anyone:r')!;
@@ -35,10 +57,21 @@ describe('ACLs', () => {
 
 describe('create modes and owners', () => {
   test('what each flag means', () => {
-    const rows = Object.values(CreateMode).map((mode) => [mode, isSequential(mode), isEphemeral(mode), isTtl(mode), isContainer(mode)]);
+    const rows = Object.values(CreateMode).map((mode) => [
+      mode,
+      isSequential(mode),
+      isEphemeral(mode),
+      isTtl(mode),
+      isContainer(mode),
+    ]);
     expect(rows).toEqual([
-      [0, false, false, false, false], [1, false, true, false, false], [2, true, false, false, false], [3, true, true, false, false],
-      [4, false, false, false, true], [5, false, false, true, false], [6, true, false, true, false],
+      [0, false, false, false, false],
+      [1, false, true, false, false],
+      [2, true, false, false, false],
+      [3, true, true, false, false],
+      [4, false, false, false, true],
+      [5, false, false, true, false],
+      [6, true, false, true, false],
     ]);
     expect([-1, 7, 1.5, 0, 6].map(isCreateMode)).toEqual([false, false, false, true, true]);
   });
@@ -75,10 +108,28 @@ describe('ids', () => {
 describe('errors', () => {
   test('codes of KeeperException', () => {
     expect(ErrorCode).toMatchObject({
-      SystemError: -1, RuntimeInconsistency: -2, MarshallingError: -5, Unimplemented: -6, BadArguments: -8, UnknownSession: -12,
-      NoNode: -101, NoAuth: -102, BadVersion: -103, NoChildrenForEphemerals: -108, NodeExists: -110, NotEmpty: -111,
-      SessionExpired: -112, InvalidAcl: -114, AuthFailed: -115, SessionMoved: -118, NotReadOnly: -119, NoWatcher: -121,
-      ReconfigDisabled: -123, SessionClosedRequireSaslAuth: -124, QuotaExceeded: -125, ThrottledOp: -127,
+      SystemError: -1,
+      RuntimeInconsistency: -2,
+      MarshallingError: -5,
+      Unimplemented: -6,
+      BadArguments: -8,
+      UnknownSession: -12,
+      NoNode: -101,
+      NoAuth: -102,
+      BadVersion: -103,
+      NoChildrenForEphemerals: -108,
+      NodeExists: -110,
+      NotEmpty: -111,
+      SessionExpired: -112,
+      InvalidAcl: -114,
+      AuthFailed: -115,
+      SessionMoved: -118,
+      NotReadOnly: -119,
+      NoWatcher: -121,
+      ReconfigDisabled: -123,
+      SessionClosedRequireSaslAuth: -124,
+      QuotaExceeded: -125,
+      ThrottledOp: -127,
     });
     expect(errorName(-101)).toBe('NoNode');
     expect(errorName(-999)).toBe('Error-999');
@@ -88,13 +139,22 @@ describe('errors', () => {
 
   test('each says its kind and whether a retry is safe', () => {
     const errors = [
-      new KeeperError(-101, '/a'), new UsageError('BadPath', 'x'), new WireError('x'),
-      new ConnectionLostError('x', true), new ConnectionLostError('x', false), new CancelledError('x', true), new CancelledError(),
+      new KeeperError(-101, '/a'),
+      new UsageError('BadPath', 'x'),
+      new WireError('x'),
+      new ConnectionLostError('x', true),
+      new ConnectionLostError('x', false),
+      new CancelledError('x', true),
+      new CancelledError(),
     ];
     expect(errors.map((error) => [error.kind, error.code, error.retrySafe])).toEqual([
-      ['answer', 'NoNode', true], ['usage', 'BadPath', true], ['weather', 'Malformed', false],
-      ['weather', 'ConnectionLoss', false], ['weather', 'ConnectionLoss', true],
-      ['cancelled', 'Cancelled', false], ['cancelled', 'Cancelled', true],
+      ['answer', 'NoNode', true],
+      ['usage', 'BadPath', true],
+      ['weather', 'Malformed', false],
+      ['weather', 'ConnectionLoss', false],
+      ['weather', 'ConnectionLoss', true],
+      ['cancelled', 'Cancelled', false],
+      ['cancelled', 'Cancelled', true],
     ]);
     expect(errors.every((error) => error instanceof ZooError && error instanceof Error)).toBe(true);
     expect(errors[0]?.message).toBe('no such node: /a');
@@ -103,7 +163,14 @@ describe('errors', () => {
 
 test('event names', () => {
   expect([-1, 1, 2, 3, 4, 5, 6, 7, 99].map(eventName)).toEqual([
-    'None', 'NodeCreated', 'NodeDeleted', 'NodeDataChanged', 'NodeChildrenChanged', 'DataWatchRemoved', 'ChildWatchRemoved',
-    'PersistentWatchRemoved', 'Event99',
+    'None',
+    'NodeCreated',
+    'NodeDeleted',
+    'NodeDataChanged',
+    'NodeChildrenChanged',
+    'DataWatchRemoved',
+    'ChildWatchRemoved',
+    'PersistentWatchRemoved',
+    'Event99',
   ]);
 });

@@ -1,19 +1,54 @@
 import { describe, expect, test } from 'vitest';
 import {
-  createPathProblem, formatSequence, isWithin, joinPath, nodeName, parentPath, pathLineage, pathProblem, splitSequence,
+  createPathProblem,
+  formatSequence,
+  isWithin,
+  joinPath,
+  nodeName,
+  parentPath,
+  pathLineage,
+  pathProblem,
+  splitSequence,
 } from '../../../src/model/zpath.ts';
 
 describe('path rules (PathUtils)', () => {
-  test.each(['/', '/a', '/a/b', '/a b', '/...', '/.a', '/a..', '/节点', '/\u007e', '/\u00a0', '/\ud7ff', '/\uf900', '/\uffef'])(
-    '%j is a path',
-    (path) => expect(pathProblem(path)).toBeNull(),
-  );
+  test.each([
+    '/',
+    '/a',
+    '/a/b',
+    '/a b',
+    '/...',
+    '/.a',
+    '/a..',
+    '/节点',
+    '/\u007e',
+    '/\u00a0',
+    '/\ud7ff',
+    '/\uf900',
+    '/\uffef',
+  ])('%j is a path', (path) => expect(pathProblem(path)).toBeNull());
 
   test.each([
-    ['', 'empty'], ['a', 'begin with /'], ['a/b', 'begin with /'], ['/a/', 'end with /'], ['//', 'end with /'],
-    ['/a//b', 'empty name'], ['/.', 'name .'], ['/a/./b', 'name .'], ['/..', 'name ..'], ['/a/..', 'name ..'],
-    ['/\u0000', 'U+0000'], ['/a\u0001', 'U+0001'], ['/\u001f', 'U+001F'], ['/\u007f', 'U+007F'], ['/\u009f', 'U+009F'],
-    ['/\ud800', 'U+D800'], ['/😀', 'U+D83D'], ['/\uf8ff', 'U+F8FF'], ['/\ufff0', 'U+FFF0'], ['/\uffff', 'U+FFFF'],
+    ['', 'empty'],
+    ['a', 'begin with /'],
+    ['a/b', 'begin with /'],
+    ['/a/', 'end with /'],
+    ['//', 'end with /'],
+    ['/a//b', 'empty name'],
+    ['/.', 'name .'],
+    ['/a/./b', 'name .'],
+    ['/..', 'name ..'],
+    ['/a/..', 'name ..'],
+    ['/\u0000', 'U+0000'],
+    ['/a\u0001', 'U+0001'],
+    ['/\u001f', 'U+001F'],
+    ['/\u007f', 'U+007F'],
+    ['/\u009f', 'U+009F'],
+    ['/\ud800', 'U+D800'],
+    ['/😀', 'U+D83D'],
+    ['/\uf8ff', 'U+F8FF'],
+    ['/\ufff0', 'U+FFF0'],
+    ['/\uffff', 'U+FFFF'],
   ])('%j is none: %s', (path, reason) => expect(pathProblem(path)).toContain(reason));
 
   test('a sequential path is judged with its suffix in place', () => {
@@ -52,9 +87,14 @@ describe('sequence numbers', () => {
   });
 
   test.each([
-    ['plain', null], ['12345', null], ['x123456789', null], ['x-12345678', null],
-    ['0000000007', { prefix: '', sequence: 7 }], ['a00000000012', { prefix: 'a0', sequence: 12 }],
+    ['plain', null],
+    ['12345', null],
+    ['x123456789', null],
+    ['x-12345678', null],
+    ['0000000007', { prefix: '', sequence: 7 }],
+    ['a00000000012', { prefix: 'a0', sequence: 12 }],
     // No counter has this value: the digits are a part of the name.
-    ['n9999999999', null], ['n-2147483649', null],
+    ['n9999999999', null],
+    ['n-2147483649', null],
   ])('%s', (name, parts) => expect(splitSequence(name)).toEqual(parts));
 });

@@ -15,7 +15,8 @@ async function scene(count = 3) {
   async function told(seconds: number, step = 5): Promise<string[]> {
     const lines: string[] = [];
     for (let second = step; second <= seconds; second += step) {
-      for (const { state, alarm } of (await simulated.read(step * 1000)).news) lines.push(`${second} ${state}: ${findingText(alarm).title}`);
+      for (const { state, alarm } of (await simulated.read(step * 1000)).news)
+        lines.push(`${second} ${state}: ${findingText(alarm).title}`);
     }
     return lines;
   }
@@ -27,7 +28,10 @@ test('a leader that is killed is an election at once, and an alarm after a minut
   const { servers, told, read, set } = await scene();
   set(3, { state: 'down' });
   servers.elect(2);
-  expect((await read(5_000)).events).toMatchObject([{ kind: 'down', server: 'zk-3:2181' }, { kind: 'election', server: 'zk-2:2181', leaderlessMs: 2_400 }]);
+  expect((await read(5_000)).events).toMatchObject([
+    { kind: 'down', server: 'zk-3:2181' },
+    { kind: 'election', server: 'zk-2:2181', leaderlessMs: 2_400 },
+  ]);
   expect(await told(600)).toEqual(['60 firing: zk-3:2181 is down']);
   set(3, { state: 'looking' });
   await told(5);
@@ -91,7 +95,8 @@ test('a day with a rolling restart, snapshots and a nightly batch has no alarm',
   const { servers, told, set } = await scene(5);
   const lines: string[] = [];
   const during = async (seconds: number, changes: object): Promise<void> => {
-    for (const server of servers.all) Object.assign(server, { perSecond: 200, latencyMs: 2, fsyncMs: 3, outstanding: 0 }, changes);
+    for (const server of servers.all)
+      Object.assign(server, { perSecond: 200, latencyMs: 2, fsyncMs: 3, outstanding: 0 }, changes);
     lines.push(...(await told(seconds, seconds > 60 ? 60 : 5)));
   };
   for (const id of [5, 4, 3, 2, 1]) {
@@ -125,14 +130,20 @@ test('the slow disk of a leader explains the latency of its followers', async ()
 test('a lost majority is told in seconds, without blame for the server that is left', async () => {
   const { told, set } = await scene();
   ['looking', 'down', 'down'].forEach((state, index) => set(index + 1, { state }));
-  expect(await told(300)).toEqual(['20 firing: There is no leader', '65 firing: zk-2:2181 is down', '65 firing: zk-3:2181 is down']);
+  expect(await told(300)).toEqual([
+    '20 firing: There is no leader',
+    '65 firing: zk-2:2181 is down',
+    '65 firing: zk-3:2181 is down',
+  ]);
 });
 
 test('a server without a leader that is asked alone is said to run', async () => {
   const { read, set } = await scene(1);
   set(1, { state: 'looking' });
   await read(5_000);
-  expect((await read(20_000)).news.map(({ alarm }) => findingText(alarm).why)).toEqual([expect.stringMatching(/^1 of 1 servers run/)]);
+  expect((await read(20_000)).news.map(({ alarm }) => findingText(alarm).why)).toEqual([
+    expect.stringMatching(/^1 of 1 servers run/),
+  ]);
 });
 
 test('what cannot be seen is not over', async () => {
@@ -161,7 +172,10 @@ test('a machine that slept has a gap, no rate over it, and begins its durations 
   const { told, set, read } = await scene();
   set(1, { state: 'down' });
   await told(10);
-  const { news, evidence: { sample } } = await read(8 * HOUR);
+  const {
+    news,
+    evidence: { sample },
+  } = await read(8 * HOUR);
   expect([news, sample.joined, valueOf(sample, 'zk-2:2181', 'requests')]).toEqual([[], false, NaN]);
 });
 
@@ -179,6 +193,10 @@ test('a silenced alarm that comes back is told when the silence ends; one whose 
 });
 
 test('mntr is understood under the names of the Prometheus provider', () => {
-  const told = new Map([['fsynctime_sum', 1626], ['fsynctime_count', 329], ['max_proposal_size', -1]]);
+  const told = new Map([
+    ['fsynctime_sum', 1626],
+    ['fsynctime_count', 329],
+    ['max_proposal_size', -1],
+  ]);
   expect(pickFigures((name) => told.get(name) ?? null)).toEqual({ sum_fsynctime: 1626, cnt_fsynctime: 329 });
 });

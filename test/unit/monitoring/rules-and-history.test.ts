@@ -19,19 +19,33 @@ const ROOT = join(import.meta.dirname, '../../..');
 
 describe('rules', () => {
   test('are read as people save them', () => {
-    const text = '\ufeff# ours\r\n  Latency>1.5s FOR 5min # slow\r\n\r\nIN "/a b/" at least 2 nodes\r\nbelow /c never value "# for 1 h"\r\nprobe\r\n';
+    const text =
+      '\ufeff# ours\r\n  Latency>1.5s FOR 5min # slow\r\n\r\nIN "/a b/" at least 2 nodes\r\nbelow /c never value "# for 1 h"\r\nprobe\r\n';
     const { rules, problems } = parseRulesFile(Buffer.from(text, 'utf16le'));
     expect(problems).toEqual([]);
     expect(rules).toMatchObject({
-      settings: { latency: { limit: 1_500, forMs: 5 * MINUTE } }, probe: '/',
-      paths: [{ path: '/a b', deep: false, count: 2, filter: { on: 'all', of: [] } }, { demand: 'never', forMs: MINUTE }],
+      settings: { latency: { limit: 1_500, forMs: 5 * MINUTE } },
+      probe: '/',
+      paths: [
+        { path: '/a b', deep: false, count: 2, filter: { on: 'all', of: [] } },
+        { demand: 'never', forMs: MINUTE },
+      ],
     });
   });
 
   test.each([
-    ['latncy > 1 s', 'rule'], ['latency > 200', 'ms'], ['latency < 2 s', 'limit'], ['down > 3', 'duration'], ['memory > 120%', 'percent'], ['in /a 3', 'demand'],
-    ['in a never x', { filter: 'path' }], ['in /a only', { filter: 'condition' }], ['in /a never size big', { filter: 'size' }],
-    ['webhook chat', 'webhook'], ['command ../page', 'command'], ['version 2', 'version'],
+    ['latncy > 1 s', 'rule'],
+    ['latency > 200', 'ms'],
+    ['latency < 2 s', 'limit'],
+    ['down > 3', 'duration'],
+    ['memory > 120%', 'percent'],
+    ['in /a 3', 'demand'],
+    ['in a never x', { filter: 'path' }],
+    ['in /a only', { filter: 'condition' }],
+    ['in /a never size big', { filter: 'size' }],
+    ['webhook chat', 'webhook'],
+    ['command ../page', 'command'],
+    ['version 2', 'version'],
   ])('%s is refused with its line', (line, expected) => {
     expect(parseRules(`\n${line}`)).toEqual({ rules: DEFAULT_RULES, problems: [{ line: 2, expected }] });
   });
@@ -41,10 +55,17 @@ describe('rules', () => {
     for (let turn = 0; turn < 100; turn++) {
       const settings = RULE_NAMES.map((name) => {
         const unit = RULES[name].limit?.[1];
-        const limit = unit === undefined ? 0 : (below(random, 400) / 4) * (unit === 'percent' ? 1 : 10 ** below(random, 9));
+        const limit =
+          unit === undefined ? 0 : (below(random, 400) / 4) * (unit === 'percent' ? 1 : 10 ** below(random, 9));
         return [name, { on: below(random, 3) > 0, limit, forMs: below(random, 500) * 1_500 }];
       });
-      const rules: Rules = { ...DEFAULT_RULES, settings: Object.fromEntries(settings) as Rules['settings'], probe: '/a #b', webhooks: ['https://a.example/#x'], desktop: turn % 3 > 0 };
+      const rules: Rules = {
+        ...DEFAULT_RULES,
+        settings: Object.fromEntries(settings) as Rules['settings'],
+        probe: '/a #b',
+        webhooks: ['https://a.example/#x'],
+        desktop: turn % 3 > 0,
+      };
       expect(parseRules(formatRules(rules, turn % 2 === 0)).rules).toEqual(rules);
       expect(readForm(formOf(rules)).rules).toEqual(rules);
     }
@@ -52,59 +73,94 @@ describe('rules', () => {
 
   test('stand in the manual as they are', () => {
     const manual = readFileSync(join(ROOT, 'docs/alarm-rules.md'), 'utf8');
-    for (const line of formatRules(DEFAULT_RULES, true).trim().split('\n').slice(1)) expect(manual).toContain(`\`${line}\``);
+    for (const line of formatRules(DEFAULT_RULES, true).trim().split('\n').slice(1))
+      expect(manual).toContain(`\`${line}\``);
   });
 });
 
 test('releases compare by their numbers', () => {
-  expect(['3.4.9', '3.4.14', '3.8.4', '3.8.6', '3.9.5', '3.10.0'].map((release) => knownFaults(release).faults.length)).toEqual([4, 1, 2, 0, 0, 0]);
+  expect(
+    ['3.4.9', '3.4.14', '3.8.4', '3.8.6', '3.9.5', '3.10.0'].map((release) => knownFaults(release).faults.length),
+  ).toEqual([4, 1, 2, 0, 0, 0]);
 });
 
 describe('history', () => {
   const START_MS = 20_000 * DAY;
-  const sample = (afterMs: number, value: number, joined = true, server = 'a:1'): Sample =>
-    ({ atMs: START_MS + afterMs, joined, leader: server, epoch: 1, servers: [server], values: METRIC_NAMES.map(() => value) });
+  const sample = (afterMs: number, value: number, joined = true, server = 'a:1'): Sample => ({
+    atMs: START_MS + afterMs,
+    joined,
+    leader: server,
+    epoch: 1,
+    servers: [server],
+    values: METRIC_NAMES.map(() => value),
+  });
   const whole = (timeline: Timeline, pointsMax = 100_000) => timeline.span(START_MS, START_MS + 50 * DAY, pointsMax);
 
   test('is bounded, and thinning keeps peaks and sums', () => {
     const timeline = new Timeline();
-    for (let minute = 0; minute < 40 * 1_440; minute++) timeline.add(sample(minute * MINUTE, minute === 20_001 ? 900 : 0));
+    for (let minute = 0; minute < 40 * 1_440; minute++)
+      timeline.add(sample(minute * MINUTE, minute === 20_001 ? 900 : 0));
     expect(Math.abs(whole(timeline).points.length - (34 * 288 + 1_440))).toBeLessThan(10);
     const { points, lines } = whole(timeline, 300);
     expect(points.length).toBeLessThanOrEqual(301);
-    expect([lines['latency'], lines['expired']].map((line) => line?.[0]?.filter((value) => value !== 0))).toEqual([[900], [900]]);
+    expect([lines['latency'], lines['expired']].map((line) => line?.[0]?.filter((value) => value !== 0))).toEqual([
+      [900],
+      [900],
+    ]);
   }, 120_000);
 
   test('is read back the same, past damaged lines; old files go, and others stay', async () => {
     const folder = memoryLogs(new Map([['k.raw.1.v2.jsonl', ['newer']]]));
     const first = new StoredTimeline(folder, 'k');
-    for (let step = 0; step < 2_500; step++) await first.add(sample(step * 2 * MINUTE, step % 7), step === 9 ? [{ kind: 'down', atMs: START_MS, server: 'a:1' }] : []);
+    for (let step = 0; step < 2_500; step++)
+      await first.add(
+        sample(step * 2 * MINUTE, step % 7),
+        step === 9 ? [{ kind: 'down', atMs: START_MS, server: 'a:1' }] : [],
+      );
     for (const lines of folder.files.values()) lines.splice(1, 0, '[17,tr', '{}');
     const second = new StoredTimeline(folder, 'k');
     await second.load();
     expect(whole(second.timeline)).toEqual(whole(first.timeline));
-    expect((await folder.names()).filter((name) => name.includes('raw'))).toEqual(['k.raw.1.v2.jsonl', 'k.raw.20002.v1.jsonl', 'k.raw.20003.v1.jsonl']);
+    expect((await folder.names()).filter((name) => name.includes('raw'))).toEqual([
+      'k.raw.1.v2.jsonl',
+      'k.raw.20002.v1.jsonl',
+      'k.raw.20003.v1.jsonl',
+    ]);
   }, 120_000);
 
   test('and rules that an earlier commit stored open whole', async () => {
     const folder = join(ROOT, 'test/vectors/stored/bbddf0b/health');
     const stored = new StoredTimeline(nodeLogFolder(folder), 'c1');
     await stored.load();
-    expect(stored.timeline.span(0, Infinity, 10)).toMatchObject({ lines: { latency: [[9, 2.5]], nodes: [[100, 120]], errors: [[0, 1]] }, events: [{ leaderlessMs: 2_400 }] });
+    expect(stored.timeline.span(0, Infinity, 10)).toMatchObject({
+      lines: { latency: [[9, 2.5]], nodes: [[100, 120]], errors: [[0, 1]] },
+      events: [{ leaderlessMs: 2_400 }],
+    });
     const text = readFileSync(join(folder, 'c1.rules'), 'utf8');
     expect(formatRules(parseRules(text).rules, false)).toBe(text);
   });
 
   test('is drawn with its gaps, and red beyond the limit', () => {
     const timeline = new Timeline();
-    for (const each of [sample(0, 1), sample(MINUTE, 1), sample(HOUR, 1, false), sample(HOUR + MINUTE, 500)]) timeline.add(each);
-    const [latency] = rowsOf(whole(timeline), null, DEFAULT_RULES, { fromMs: START_MS, toMs: START_MS + 100 * MINUTE, left: 0, right: 100 });
-    expect([latency?.paths.leads, latency?.paths.beyond].map((path) => path?.replace(/ [\d.]+/g, ''))).toEqual(['M0L0L1M60L60', 'M60L61']);
+    for (const each of [sample(0, 1), sample(MINUTE, 1), sample(HOUR, 1, false), sample(HOUR + MINUTE, 500)])
+      timeline.add(each);
+    const [latency] = rowsOf(whole(timeline), null, DEFAULT_RULES, {
+      fromMs: START_MS,
+      toMs: START_MS + 100 * MINUTE,
+      left: 0,
+      right: 100,
+    });
+    expect([latency?.paths.leads, latency?.paths.beyond].map((path) => path?.replace(/ [\d.]+/g, ''))).toEqual([
+      'M0L0L1M60L60',
+      'M60L61',
+    ]);
   });
 
   test('as CSV has no formula, and nothing for what is not known', () => {
     const timeline = new Timeline();
     timeline.add(sample(0, NaN, false, '-a:1'));
-    expect(spanCsv(whole(timeline), () => 'T').split('\r\n')[1]).toBe(`"T","'-a:1",false,true,${','.repeat(METRIC_NAMES.length)}`);
+    expect(spanCsv(whole(timeline), () => 'T').split('\r\n')[1]).toBe(
+      `"T","'-a:1",false,true,${','.repeat(METRIC_NAMES.length)}`,
+    );
   });
 });

@@ -18,14 +18,26 @@ async function monitored(draft: Partial<ProfileDraft> = {}) {
   };
   const h = createHarness({ monitoring: { folder, messenger: { post, run: post } } });
   for (const id of [1, 2, 3]) {
-    for (const word of ['srvr', 'mntr', 'envi', 'dirs', 'conf', 'cons']) h.words.set(`zk-${id}:2181 ${word}`, async () => servers.answer(id, word, h.clock.monotonicMs()));
+    for (const word of ['srvr', 'mntr', 'envi', 'dirs', 'conf', 'cons'])
+      h.words.set(`zk-${id}:2181 ${word}`, async () => servers.answer(id, word, h.clock.monotonicMs()));
   }
   const connectionId = await h.open({ name: 'orders', connectString: 'zk-1:2181,zk-2:2181,zk-3:2181', ...draft });
   async function check() {
     const [{ points }] = await Promise.all([h.call('monitoring.check', { connectionId }), h.clock.advance(2_000)]);
-    return { titles: points.flatMap(({ findings }) => findings.map((each) => findingText(each).title)), states: Object.fromEntries(points.map(({ point, state }) => [point, state])) };
+    return {
+      titles: points.flatMap(({ findings }) => findings.map((each) => findingText(each).title)),
+      states: Object.fromEntries(points.map(({ point, state }) => [point, state])),
+    };
   }
-  return { h, servers, folder, webhook, connectionId, check, state: () => h.call('monitoring.state', { connectionId }) };
+  return {
+    h,
+    servers,
+    folder,
+    webhook,
+    connectionId,
+    check,
+    state: () => h.call('monitoring.state', { connectionId }),
+  };
 }
 
 test('asks four words a minute of a server when nobody looks, shares the rounds of who does, and ends with the connection', async () => {
@@ -34,7 +46,9 @@ test('asks four words a minute of a server when nobody looks, shares the rounds 
     await h.clock.advance(5_000);
     h.asked.length = 0;
     await h.clock.advance(2 * MINUTE);
-    return ['srvr', 'mntr', ''].map((word) => h.asked.filter((each) => each.startsWith(`zk-1:2181 ${word}`)).length / 2);
+    return ['srvr', 'mntr', ''].map(
+      (word) => h.asked.filter((each) => each.startsWith(`zk-1:2181 ${word}`)).length / 2,
+    );
   };
   expect(await aMinute()).toEqual([1, 1, 4]);
   await h.call('cluster.watch', { connectionId, on: true });
@@ -54,11 +68,16 @@ test('an alarm goes out although the disk is full and the webhook fails at first
   webhook.fails = true;
   servers.at(1).state = 'down';
   await h.clock.advance(70_000);
-  expect((await state()).troubles).toMatchObject([{ part: 'history' }, { part: 'delivery', reason: 'webhook chat.example: it answers with status 500' }]);
+  expect((await state()).troubles).toMatchObject([
+    { part: 'history' },
+    { part: 'delivery', reason: 'webhook chat.example: it answers with status 500' },
+  ]);
   folder.failFrom = Infinity;
   webhook.fails = false;
   await h.clock.advance(5 * MINUTE);
-  expect(webhook.texts).toEqual([expect.stringContaining('orders: zk-1:2181 is down (for 1 min). 2 of 3 voters are left')]);
+  expect(webhook.texts).toEqual([
+    expect.stringContaining('orders: zk-1:2181 is down (for 1 min). 2 of 3 voters are left'),
+  ]);
   expect((await state()).troubles).toEqual([]);
 });
 
@@ -71,10 +90,16 @@ test('rules and figures are there when the connection is opened again; bad rules
   await h.call('connections.close', { connectionId: first });
   const { connectionId } = await h.call('connections.open', { profileId: open?.profileId ?? '' });
   expect((await h.call('monitoring.state', { connectionId })).rules).toBe('version 1\nwatches off\n');
-  expect((await h.call('monitoring.span', { connectionId, fromMs: 0, toMs: DAY, pointsMax: 99 })).lines['requests']?.[0]).toEqual([null, 200, 200]);
+  expect(
+    (await h.call('monitoring.span', { connectionId, fromMs: 0, toMs: DAY, pointsMax: 99 })).lines['requests']?.[0],
+  ).toEqual([null, 200, 200]);
 });
 
-test.each([[false, 'probe', 4], [true, 'probe', 1], [false, '', 1]])('read-only %s with the rules "%s" has %i sessions', async (readOnly, rules, sessions) => {
+test.each([
+  [false, 'probe', 4],
+  [true, 'probe', 1],
+  [false, '', 1],
+])('read-only %s with the rules "%s" has %i sessions', async (readOnly, rules, sessions) => {
   const { h, connectionId } = await monitored({ readOnly });
   await h.call('monitoring.saveRules', { connectionId, rules });
   await h.clock.advance(3_000);
@@ -84,7 +109,10 @@ test.each([[false, 'probe', 4], [true, 'probe', 1], [false, '', 1]])('read-only 
 test('where mntr is refused, the AdminServer of that very server stands in', async () => {
   const { h, servers, state } = await monitored();
   servers.allowed = ['srvr'];
-  for (const [id, port] of [[1, 2181], [2, 2999]]) {
+  for (const [id, port] of [
+    [1, 2181],
+    [2, 2999],
+  ]) {
     h.words.set(`zk-${id}:8080 configuration`, JSON.stringify({ command: 'configuration', client_port: port }));
     h.words.set(`zk-${id}:8080 monitor`, JSON.stringify({ command: 'monitor', watch_count: 7 }));
   }
@@ -95,13 +123,31 @@ test('where mntr is refused, the AdminServer of that very server stands in', asy
 
 test('the check-up finds what is set up badly, and calls nothing fine that was not told', async () => {
   const { servers, check } = await monitored();
-  expect((await check()).states).toMatchObject({ settings: 'fine', purge: 'fine', snapshots: 'fine', clients: 'fine', sessions: 'fine', version: 'fine' });
+  expect((await check()).states).toMatchObject({
+    settings: 'fine',
+    purge: 'fine',
+    snapshots: 'fine',
+    clients: 'fine',
+    sessions: 'fine',
+    version: 'fine',
+  });
   servers.at(1).answers = { conf: 'maxClientCnxns=1\n', dirs: 'datadir_size: 40000000000\nlogdir_size: 40000000000\n' };
   servers.at(3).figures = { uptime: 30 * DAY, stale_sessions_expired: 90_000 };
   expect((await check()).titles).toEqual([
-    '10.0.5.17 has 1 of 1 connections to zk-1:2181', 'Sessions expire often', 'Servers differ in maxClientCnxns', 'Everybody may change /',
-    'Nothing seems to delete old logs on zk-1:2181', 'zk-3:2181 goes 30 d without a snapshot',
+    '10.0.5.17 has 1 of 1 connections to zk-1:2181',
+    'Sessions expire often',
+    'Servers differ in maxClientCnxns',
+    'Everybody may change /',
+    'Nothing seems to delete old logs on zk-1:2181',
+    'zk-3:2181 goes 30 d without a snapshot',
   ]);
   servers.allowed = ['srvr'];
-  expect((await check()).states).toMatchObject({ leader: 'fine', words: 'note', settings: 'unknown', purge: 'unknown', fsync: 'unknown', sessions: 'unknown' });
+  expect((await check()).states).toMatchObject({
+    leader: 'fine',
+    words: 'note',
+    settings: 'unknown',
+    purge: 'unknown',
+    fsync: 'unknown',
+    sessions: 'unknown',
+  });
 });

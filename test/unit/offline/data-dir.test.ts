@@ -36,8 +36,11 @@ function fileOf(name: string, parts: Iterable<Uint8Array>): DataFile {
   const content = concatBytes([...parts]);
   let index: Uint8Array | null = null;
   return {
-    name, bytes: content.length, hasChanged: () => Promise.resolve(false),
-    keptIndex: () => Promise.resolve(index), keepIndex: (kept) => Promise.resolve(void (index = kept)),
+    name,
+    bytes: content.length,
+    hasChanged: () => Promise.resolve(false),
+    keptIndex: () => Promise.resolve(index),
+    keepIndex: (kept) => Promise.resolve(void (index = kept)),
     async *chunks(from, to) {
       yield await Promise.resolve(content.subarray(from, to));
     },
@@ -52,7 +55,9 @@ function someBody(tree: DataTree): TxnBody {
   if (tree.stat(parentPath(path) ?? '/')?.ephemeralOwner !== 0n) return { type: -1, err: -101 };
   if (stat === undefined) return { type: 1, path, data, acl: OPEN_ACL, ephemeral: below(4) === 0, parentCVersion: -1 };
   if (stat.numChildren === 0 && below(3) === 0) return { type: 2, path };
-  return below(4) === 0 ? { type: 7, path, acl: [{ perms: 1 + below(31), id: ANYONE }], version: stat.aversion + 1 } : { type: 5, path, data, version: stat.version + 1 };
+  return below(4) === 0
+    ? { type: 7, path, acl: [{ perms: 1 + below(31), id: ANYONE }], version: stat.aversion + 1 }
+    : { type: 5, path, data, version: stat.version + 1 };
 }
 
 const txns: Transaction[] = [];
@@ -60,12 +65,29 @@ const files: DataFile[] = [];
 const database = new ZkDatabase({ extendedTypes: false, digestEnabled: false });
 for (let zxid = 1n; zxid <= 0xc00n; zxid++) {
   const body = someBody(database.tree);
-  const txn = { header: { sessionId: BigInt(1 + below(5)), cxid: 0, zxid, timeMs: zxid * 100n, type: body.type }, body, digest: null };
+  const txn = {
+    header: { sessionId: BigInt(1 + below(5)), cxid: 0, zxid, timeMs: zxid * 100n, type: body.type },
+    body,
+    digest: null,
+  };
   database.replay(txn);
-  if (txns.push(txn) % 0x100 === 0) files.push(fileOf(logName(zxid - 0xffn), [logHeader(), ...txns.slice(-0x100).map((each) => logEntry(encodeTransaction(each)))]));
+  if (txns.push(txn) % 0x100 === 0)
+    files.push(
+      fileOf(logName(zxid - 0xffn), [
+        logHeader(),
+        ...txns.slice(-0x100).map((each) => logEntry(encodeTransaction(each))),
+      ]),
+    );
   if (zxid === 0x400n) files.push(fileOf(snapshotName(zxid), snapshotChunks(database.snapshot())));
 }
-const without = (pattern = /^$/): DataDir => new DataDir({ path: '/data', files: files.filter(({ name }) => !pattern.test(name)), texts: [], gzip: nodeGzip, close: () => Promise.resolve() });
+const without = (pattern = /^$/): DataDir =>
+  new DataDir({
+    path: '/data',
+    files: files.filter(({ name }) => !pattern.test(name)),
+    texts: [],
+    gzip: nodeGzip,
+    close: () => Promise.resolve(),
+  });
 
 async function zxidsOf(found: AsyncIterable<FoundTxn>): Promise<bigint[]> {
   const zxids: bigint[] = [];
@@ -77,8 +99,13 @@ it('misses nothing by its index, be it new, kept or spoiled', async () => {
   for (let round = 0; round < 30; round++) {
     if (round === 20) for (const file of files) (await file.keptIndex())?.fill(0, 100, 300);
     const query = { path: somePath(), exact: below(2) === 0, session: BigInt(1 + below(5)), sinceMs: below(200_000) };
-    const wanted = txns.filter(({ header, body }) => header.sessionId === query.session && header.timeMs >= query.sinceMs
-      && 'path' in body && (query.exact ? body.path === query.path : body.path.startsWith(query.path)));
+    const wanted = txns.filter(
+      ({ header, body }) =>
+        header.sessionId === query.session &&
+        header.timeMs >= query.sinceMs &&
+        'path' in body &&
+        (query.exact ? body.path === query.path : body.path.startsWith(query.path)),
+    );
     expect(await zxidsOf(findChanges(without(), query, watch))).toEqual(wanted.map(({ header }) => header.zxid));
   }
 });
@@ -86,8 +113,14 @@ it('misses nothing by its index, be it new, kept or spoiled', async () => {
 it('tells the life of a node, with ends of sessions that do not name it', async () => {
   for (const path of ['/n1/n2', '/n0/n0/n3', '/n4/n1/n1', '/n2/n3/n4']) {
     const { tree } = new PastTree();
-    const wanted = txns.filter((txn) => tree.apply(txn).changes.some((change) => change.path === path) || ('path' in txn.body && txn.body.path === path));
-    expect(await zxidsOf(changesOfNode(without(), path, ZXID_MAX, watch))).toEqual(wanted.map(({ header }) => header.zxid).reverse());
+    const wanted = txns.filter(
+      (txn) =>
+        tree.apply(txn).changes.some((change) => change.path === path) ||
+        ('path' in txn.body && txn.body.path === path),
+    );
+    expect(await zxidsOf(changesOfNode(without(), path, ZXID_MAX, watch))).toEqual(
+      wanted.map(({ header }) => header.zxid).reverse(),
+    );
   }
 });
 
@@ -109,7 +142,10 @@ it('stops at a hole, and calls what lies behind it partial', async () => {
   await expect(treeAt(dir, 0x880n, watch)).rejects.toThrow('the last before it is 0x800');
   const behind = await treeAt(dir, 0xa00n, watch);
   expect(() => filesOfTree(behind)).toThrow('no snapshot leads to 0xa00');
-  expect(await inspectFiles(without(/log\.101/), watch)).toMatchObject({ starts: true, problems: [{ code: 'gap', fatal: false }] });
+  expect(await inspectFiles(without(/log\.101/), watch)).toMatchObject({
+    starts: true,
+    problems: [{ code: 'gap', fatal: false }],
+  });
   expect((await newestTree(without(/log/), watch)).precision).toBe('about');
 });
 
@@ -120,23 +156,50 @@ it('counts each transaction in one bar, and finds it by its time', async () => {
 
 it('marks a new leader, and many sessions that end at once', async () => {
   const closing = (zxid: bigint, timeMs: bigint): Uint8Array =>
-    logEntry(encodeTransaction({ header: { sessionId: zxid, cxid: 0, zxid, timeMs, type: -11 }, body: { type: -11, paths: null }, digest: null }));
-  const entries = [closing(0x1_0000_0001n, 0n), closing(0x2_0000_0001n, 250n), ...Array.from({ length: 8 }, (_, at) => closing(0x2_0000_0002n + BigInt(at), 752n))];
+    logEntry(
+      encodeTransaction({
+        header: { sessionId: zxid, cxid: 0, zxid, timeMs, type: -11 },
+        body: { type: -11, paths: null },
+        digest: null,
+      }),
+    );
+  const entries = [
+    closing(0x1_0000_0001n, 0n),
+    closing(0x2_0000_0001n, 250n),
+    ...Array.from({ length: 8 }, (_, at) => closing(0x2_0000_0002n + BigInt(at), 752n)),
+  ];
   const dir = new DataDir({ ...without().files, files: [fileOf('log.100000001', [logHeader(), ...entries])] });
-  expect(timeMarks(await summariseLogs(dir, watch), await timeBars(dir, 0, 1_000, watch), { sinceMs: 0, untilMs: 1_000 }))
-    .toEqual([{ kind: 'election', count: 1, place: 0.25 }, { kind: 'closed', count: 8, place: 0.7525 }]);
+  expect(
+    timeMarks(await summariseLogs(dir, watch), await timeBars(dir, 0, 1_000, watch), { sinceMs: 0, untilMs: 1_000 }),
+  ).toEqual([
+    { kind: 'election', count: 1, place: 0.25 },
+    { kind: 'closed', count: 8, place: 0.7525 },
+  ]);
 });
 
 it('reads an index as it was first kept, and finds its keys', async () => {
   const sealBytes = 32;
-  const index = decodeIndex((await readFile(new URL('../../vectors/stored/28382e5/log.index', import.meta.url))).subarray(sealBytes));
+  const index = decodeIndex(
+    (await readFile(new URL('../../vectors/stored/28382e5/log.index', import.meta.url))).subarray(sealBytes),
+  );
   expect(index?.deletions).toMatchObject([{ path: '/shop/catalogue' }]);
-  expect(['/shop/catalogue', '/other'].map((path) => mayHave(index?.blocks[0]?.bloom ?? NO_BYTES, pathKey(path, KeyRole.below)))).toEqual([true, false]);
+  expect(
+    ['/shop/catalogue', '/other'].map((path) =>
+      mayHave(index?.blocks[0]?.bloom ?? NO_BYTES, pathKey(path, KeyRole.below)),
+    ),
+  ).toEqual([true, false]);
 });
 
 it('does not list the release of a lock that an earlier log has taken', async () => {
   const entries = [`/locks/${'a'.repeat(32)}__lock__0000000004`, '/config'].map((path, at) =>
-    logEntry(encodeTransaction({ header: { sessionId: BigInt(at + 1), cxid: 0, zxid: BigInt(at + 5), timeMs: 1n, type: 2 }, body: { type: 2, path }, digest: null })));
+    logEntry(
+      encodeTransaction({
+        header: { sessionId: BigInt(at + 1), cxid: 0, zxid: BigInt(at + 5), timeMs: 1n, type: 2 },
+        body: { type: 2, path },
+        digest: null,
+      }),
+    ),
+  );
   const dir = new DataDir({ ...without().files, files: [fileOf('log.5', [logHeader(), ...entries])] });
   expect((await summariseLogs(dir, watch)).deletions).toMatchObject([{ path: '/config' }]);
 });

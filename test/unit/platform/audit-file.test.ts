@@ -26,9 +26,12 @@ describe('the audit file', () => {
       file.close();
     }
     const lines = readFileSync(join(directory, 'zookeeper_audit.log'), 'utf8').trimEnd().split('\n');
-    expect(lines.map((line) => line.replace(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3} /, ''))).toEqual([1, 2].flatMap((round) => [
-      `INFO audit.Slf4jAuditLogger: operation=create\tround=${round}`, `ERROR audit.Slf4jAuditLogger: operation=delete\tround=${round}`,
-    ]));
+    expect(lines.map((line) => line.replace(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3} /, ''))).toEqual(
+      [1, 2].flatMap((round) => [
+        `INFO audit.Slf4jAuditLogger: operation=create\tround=${round}`,
+        `ERROR audit.Slf4jAuditLogger: operation=delete\tround=${round}`,
+      ]),
+    );
   });
 
   test('keeps ten older files and no more', async () => {
@@ -38,7 +41,9 @@ describe('the audit file', () => {
       await turn();
     }
     file.close();
-    const names = Array.from({ length: 11 }, (_, age) => (age === 0 ? 'zookeeper_audit.log' : `zookeeper_audit.log.${age}`));
+    const names = Array.from({ length: 11 }, (_, age) =>
+      age === 0 ? 'zookeeper_audit.log' : `zookeeper_audit.log.${age}`,
+    );
     expect(readdirSync(directory).sort()).toEqual([...names].sort());
     const kept = names.map((name) => Number(/n=(\d+)/.exec(readFileSync(join(directory, name), 'utf8'))?.[1]));
     expect(kept).toEqual([29, 28, 27, 26, 25, 24, 23, 22, 21, 20, 19]);

@@ -11,7 +11,10 @@ const PASSWORD = 'open sesame';
 const BEGIN = /-----BEGIN/g;
 
 /** What a file gives: how many certificates, and whose the one with the key is. */
-function read(bytes: Uint8Array, password: string | null = null): { certificates: number; own: string | null; chain: number } {
+function read(
+  bytes: Uint8Array,
+  password: string | null = null,
+): { certificates: number; own: string | null; chain: number } {
   const { certificates, keys } = readKeyFile(bytes, password);
   const identity = keys.length === 0 || certificates.length === 0 ? null : identityOf(keys, certificates);
   const own = identity === null ? null : new X509Certificate(identity.certificates[0] as string).subject;
@@ -19,9 +22,11 @@ function read(bytes: Uint8Array, password: string | null = null): { certificates
 }
 
 /** Made by keytool once: it takes seconds. */
-const stored = (name: string): Uint8Array => new Uint8Array(readFileSync(new URL(`../../vectors/key-files/${name}`, import.meta.url)));
+const stored = (name: string): Uint8Array =>
+  new Uint8Array(readFileSync(new URL(`../../vectors/key-files/${name}`, import.meta.url)));
 
-const utf16 = (text: string): Uint8Array => Uint8Array.from([0xff, 0xfe, ...new Uint8Array(Buffer.from(text, 'utf16le'))]);
+const utf16 = (text: string): Uint8Array =>
+  Uint8Array.from([0xff, 0xfe, ...new Uint8Array(Buffer.from(text, 'utf16le'))]);
 
 describeWith(['openssl'], 'files with keys and certificates', () => {
   let authority: Authority;
@@ -44,13 +49,17 @@ describeWith(['openssl'], 'files with keys and certificates', () => {
     ['as openssl writes it', () => text(both)],
     ['with a byte order mark and CRLF', () => text(`\uFEFF${both.replaceAll('\n', '\r\n')}`)],
     ['as Notepad saves it in UTF-16', () => utf16(both)],
-    ['indented, with blank lines and text around', () => text(`Subject: alice\n${both.replaceAll('\n', '  \n\n\t').replace(BEGIN, 'Hello!\n  -----BEGIN')}\nRegards`)],
+    [
+      'indented, with blank lines and text around',
+      () =>
+        text(`Subject: alice\n${both.replaceAll('\n', '  \n\n\t').replace(BEGIN, 'Hello!\n  -----BEGIN')}\nRegards`),
+    ],
     ['on lines that were joined', () => text(both.replaceAll(/(?<=[A-Za-z0-9+/=])\n(?=[A-Za-z0-9+/=])/g, ' '))],
   ])('PEM %s', (_name, bytes) => {
     expect(read(bytes())).toEqual(full);
   });
 
-  test('PEM keys with a password, in today\'s form and in the old one', () => {
+  test("PEM keys with a password, in today's form and in the old one", () => {
     expect(read(text(locked.key + locked.certificate), PASSWORD).own).toBe('CN=alice');
     const old = authority.openssl(['ec', '-in', alice.keyFile, '-aes128', '-passout', `pass:${PASSWORD}`]);
     expect(old).toContain('DEK-Info');
@@ -68,7 +77,10 @@ describeWith(['openssl'], 'files with keys and certificates', () => {
   });
 
   test.each([
-    ['today\'s', []], ['of triple DES', ['-keypbe', 'PBE-SHA1-3DES', '-certpbe', 'PBE-SHA1-3DES']], ['of older releases, with RC2', ['-legacy']], ['in the clear', ['-keypbe', 'NONE', '-certpbe', 'NONE']],
+    ["today's", []],
+    ['of triple DES', ['-keypbe', 'PBE-SHA1-3DES', '-certpbe', 'PBE-SHA1-3DES']],
+    ['of older releases, with RC2', ['-legacy']],
+    ['in the clear', ['-keypbe', 'NONE', '-certpbe', 'NONE']],
   ])('PKCS#12 %s', (_name, more) => {
     const file = authority.pkcs12(alice, PASSWORD, 'key', ['-certfile', authority.own.certificateFile, ...more]);
     expect(read(bytesOf(file), PASSWORD)).toEqual(full);
@@ -77,14 +89,15 @@ describeWith(['openssl'], 'files with keys and certificates', () => {
     expect(() => read(bytesOf(file))).toThrow('it needs its password');
   });
 
-  test.each(['keys.jks', 'keys-pkcs12.jks', 'keys-java8.p12'])('keytool\'s %s', (name) => {
+  test.each(['keys.jks', 'keys-pkcs12.jks', 'keys-java8.p12'])("keytool's %s", (name) => {
     expect(read(stored(name), PASSWORD)).toEqual(full);
     expect(() => read(stored(name), 'wrong')).toThrow('the password is wrong');
   });
 
-  test('trust stores of keytool\'s; a JKS one also without its password', () => {
+  test("trust stores of keytool's; a JKS one also without its password", () => {
     expect(readKeyFile(stored('trust-pkcs12.jks'), PASSWORD).certificates).toHaveLength(2);
-    for (const password of [PASSWORD, null]) expect(readKeyFile(stored('trust.jks'), password).certificates).toHaveLength(2);
+    for (const password of [PASSWORD, null])
+      expect(readKeyFile(stored('trust.jks'), password).certificates).toHaveLength(2);
   });
 
   test('a JKS key with a password of its own is told from a wrong password', () => {

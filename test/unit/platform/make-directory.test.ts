@@ -35,5 +35,7 @@ test('in the place of a file, and below one, is refused by the system', async ()
 });
 
 test.runIf(process.platform === 'linux')('where nothing can be made is said, not tried for ever', async () => {
-  await expect(makeDirectory('/proc/none/below')).rejects.toMatchObject({ code: expect.stringMatching(/^(ENOENT|EACCES|EPERM)$/) });
+  await expect(makeDirectory('/proc/none/below')).rejects.toMatchObject({
+    code: expect.stringMatching(/^(ENOENT|EACCES|EPERM)$/),
+  });
 });

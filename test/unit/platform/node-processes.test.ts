@@ -4,7 +4,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { freeLoopbackPort, startServerProcess, type ProcessExit } from '../../../src/platform/processes/node-processes.ts';
+import {
+  freeLoopbackPort,
+  startServerProcess,
+  type ProcessExit,
+} from '../../../src/platform/processes/node-processes.ts';
 import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
 
 let folder: string;
@@ -24,7 +28,13 @@ const LISTENS = `
 const commandOf = (script: string, port: number): Parameters<typeof startServerProcess>[0] => {
   const file = join(folder, 'child.cjs');
   writeFileSync(file, script);
-  return { command: process.execPath, args: [file, String(port)], cwd: folder, logFile: join(folder, 'server.log'), port };
+  return {
+    command: process.execPath,
+    args: [file, String(port)],
+    cwd: folder,
+    logFile: join(folder, 'server.log'),
+    port,
+  };
 };
 const isAlive = (pid: number): boolean => {
   try {
@@ -50,7 +60,10 @@ test('tells the end of the log of one that does not start', async () => {
   const exits: ProcessExit[] = [];
   const script = `for (let i = 0; i < 1000; i++) console.log('line ' + i); console.error('bad dataDir'); process.exitCode = 2;`;
   const started = startServerProcess(commandOf(script, await freeLoopbackPort(0)), (exit) => exits.push(exit));
-  await expect(started).rejects.toMatchObject({ name: 'ProcessFailedError', message: expect.stringMatching(/^it ended with exit code 2: line [^]*bad dataDir$/) });
+  await expect(started).rejects.toMatchObject({
+    name: 'ProcessFailedError',
+    message: expect.stringMatching(/^it ended with exit code 2: line [^]*bad dataDir$/),
+  });
   expect(exits).toHaveLength(1);
   expect(exits[0]?.logTail.length).toBeLessThanOrEqual(4_096);
 });

@@ -18,14 +18,17 @@ describe('a directory', () => {
     expect(await storage.list()).toEqual(['log.1']);
   });
 
-  test.runIf(process.platform !== 'win32')('can be read by its owner alone, or by the group that it is open to', async () => {
-    const directory = join(temporaryDirectory(), 'version-2');
-    const modeOf = (name = ''): string => (statSync(join(directory, name)).mode & 0o777).toString(8);
-    await (await nodeStorage(directory)).writeWhole('snapshot.1', [bytes('x')]);
-    chmodSync(directory, 0o755);
-    await (await nodeStorage(directory)).writeWhole('snapshot.2', [bytes('x')]);
-    expect([modeOf('snapshot.1'), modeOf('snapshot.2'), modeOf()]).toEqual(['600', '640', '755']);
-  });
+  test.runIf(process.platform !== 'win32')(
+    'can be read by its owner alone, or by the group that it is open to',
+    async () => {
+      const directory = join(temporaryDirectory(), 'version-2');
+      const modeOf = (name = ''): string => (statSync(join(directory, name)).mode & 0o777).toString(8);
+      await (await nodeStorage(directory)).writeWhole('snapshot.1', [bytes('x')]);
+      chmodSync(directory, 0o755);
+      await (await nodeStorage(directory)).writeWhole('snapshot.2', [bytes('x')]);
+      expect([modeOf('snapshot.1'), modeOf('snapshot.2'), modeOf()]).toEqual(['600', '640', '755']);
+    },
+  );
 
   test('what an earlier process left unfinished is removed when it is opened', async () => {
     const directory = temporaryDirectory();

@@ -19,7 +19,10 @@ test('has nothing before the first save', async () => {
 
 test('gives back what was saved, also to the next process', async () => {
   await nodeStore(file).save({ schema: 1, name: '节点', list: [1, null] });
-  expect(await nodeStore(file).load()).toStrictEqual({ kind: 'document', value: { schema: 1, name: '节点', list: [1, null] } });
+  expect(await nodeStore(file).load()).toStrictEqual({
+    kind: 'document',
+    value: { schema: 1, name: '节点', list: [1, null] },
+  });
 });
 
 test('lets nobody else read it', async () => {

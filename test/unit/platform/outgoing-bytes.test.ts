@@ -19,25 +19,28 @@ function connection(takesAtOnce: () => boolean) {
   return { outgoing: new OutgoingBytes(socket), sent: [] as Buffer[], arrived, waiting };
 }
 
-test.each([1, 2, 3, 4])('quick and slow clients share blocks, and each gets its own bytes in order: seed %i', (seed) => {
-  const random = seededRandom(seed);
-  const connections = [0, 1, 2, 3].map((quickness) => connection(() => below(random, 3) < quickness));
-  for (let step = 0; step < 300; step++) {
-    for (const { outgoing, sent, waiting } of connections) {
-      const bytes = Buffer.alloc(below(random, 2 ** below(random, 18)), below(random, 256));
-      sent.push(Buffer.from(bytes));
-      outgoing.add(bytes);
-      bytes.fill(0);
-      if (below(random, 3) === 0) outgoing.flush();
-      if (below(random, 3) === 0) waiting.shift()?.();
+test.each([1, 2, 3, 4])(
+  'quick and slow clients share blocks, and each gets its own bytes in order: seed %i',
+  (seed) => {
+    const random = seededRandom(seed);
+    const connections = [0, 1, 2, 3].map((quickness) => connection(() => below(random, 3) < quickness));
+    for (let step = 0; step < 300; step++) {
+      for (const { outgoing, sent, waiting } of connections) {
+        const bytes = Buffer.alloc(below(random, 2 ** below(random, 18)), below(random, 256));
+        sent.push(Buffer.from(bytes));
+        outgoing.add(bytes);
+        bytes.fill(0);
+        if (below(random, 3) === 0) outgoing.flush();
+        if (below(random, 3) === 0) waiting.shift()?.();
+      }
     }
-  }
-  for (const { outgoing, sent, arrived, waiting } of connections) {
-    outgoing.flush();
-    while (waiting.length > 0) waiting.shift()?.();
-    expect(Buffer.concat(arrived).equals(Buffer.concat(sent))).toBe(true);
-  }
-});
+    for (const { outgoing, sent, arrived, waiting } of connections) {
+      outgoing.flush();
+      while (waiting.length > 0) waiting.shift()?.();
+      expect(Buffer.concat(arrived).equals(Buffer.concat(sent))).toBe(true);
+    }
+  },
+);
 
 test('what is added between two flushes is one write', () => {
   const { outgoing, arrived } = connection(() => true);

@@ -14,7 +14,8 @@ import { memorySecrets } from '../../../src/platform/secrets/memory-secrets.ts';
 import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
 
 describe('the data directory', () => {
-  const on = (platform: string, env: Record<string, string> = {}): string => dataDirectory({ platform, env, home: '/home/u' });
+  const on = (platform: string, env: Record<string, string> = {}): string =>
+    dataDirectory({ platform, env, home: '/home/u' });
 
   test.each([
     ['linux', {}, '/home/u/.local/share/zooscope'],
@@ -75,7 +76,9 @@ describe('the lock on a data directory', () => {
 
   test('goes with a process that is killed', async () => {
     const script = `require('node:net').createServer().listen(process.argv[1], () => console.log('held'))`;
-    const holder = spawn(process.execPath, ['-e', script, join(folder, 'instance.sock')], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const holder = spawn(process.execPath, ['-e', script, join(folder, 'instance.sock')], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
     guardProcess(holder);
     await once(holder.stdout, 'data');
     expect(await takeInstanceLock(folder)).toBeNull();
@@ -95,8 +98,13 @@ describe('the resolver', () => {
   });
 
   test('says by its code why there is none', async () => {
-    const resolve = (): Promise<never> => Promise.reject(Object.assign(new TypeError('getaddrinfo'), { code: 'ENOTFOUND' }));
-    expect(await nodeResolver({ resolve }).lookup('x')).toStrictEqual({ ok: false, code: 'ENOTFOUND', reason: 'the name is not known' });
+    const resolve = (): Promise<never> =>
+      Promise.reject(Object.assign(new TypeError('getaddrinfo'), { code: 'ENOTFOUND' }));
+    expect(await nodeResolver({ resolve }).lookup('x')).toStrictEqual({
+      ok: false,
+      code: 'ENOTFOUND',
+      reason: 'the name is not known',
+    });
   });
 
   test('does not wait for ever', async () => {
@@ -105,7 +113,8 @@ describe('the resolver', () => {
   });
 
   test('names each address once', async () => {
-    const resolve = (): Promise<{ address: string }[]> => Promise.resolve([{ address: 'a' }, { address: 'b' }, { address: 'a' }]);
+    const resolve = (): Promise<{ address: string }[]> =>
+      Promise.resolve([{ address: 'a' }, { address: 'b' }, { address: 'a' }]);
     expect(await nodeResolver({ resolve }).lookup('x')).toStrictEqual({ ok: true, addresses: ['a', 'b'] });
   });
 });

@@ -15,7 +15,8 @@ afterEach(async () => {
   for (const close of closing.splice(0)) await close();
 });
 
-const at = (...addresses: string[]): LookupAddress[] => addresses.map((address) => ({ address, family: address.includes(':') ? 6 : 4 }));
+const at = (...addresses: string[]): LookupAddress[] =>
+  addresses.map((address) => ({ address, family: address.includes(':') ? 6 : 4 }));
 
 async function listen(host: string, port = 0): Promise<number> {
   const server: Server = createServer((socket) => socket.on('error', () => undefined).end()).listen(port, host);
@@ -49,24 +50,29 @@ function dialer(names: Map<string, LookupAddress[]>, port: number): () => Promis
     addressTimeoutMs: 300,
     lookup: (host, _options, callback) => {
       const found = names.get(host);
-      if (found === undefined) callback(Object.assign(new Error(`getaddrinfo ENOTFOUND ${host}`), { code: 'ENOTFOUND' }), []);
+      if (found === undefined)
+        callback(Object.assign(new Error(`getaddrinfo ENOTFOUND ${host}`), { code: 'ENOTFOUND' }), []);
       else callback(null, found);
     },
   });
-  return () => new Promise((resolve) => {
-    let address = '';
-    const connection = transport.connect({ host: 'zk.example', port }, {
-      onStep: (step: WayStep) => {
-        if (step.layer === 'socket') ({ address } = step);
-      },
-      onOpen: () => {
-        connection.close();
-        resolve(address);
-      },
-      onData: () => undefined,
-      onClose: (reason) => resolve(`closed: ${reason}`),
+  return () =>
+    new Promise((resolve) => {
+      let address = '';
+      const connection = transport.connect(
+        { host: 'zk.example', port },
+        {
+          onStep: (step: WayStep) => {
+            if (step.layer === 'socket') ({ address } = step);
+          },
+          onOpen: () => {
+            connection.close();
+            resolve(address);
+          },
+          onData: () => undefined,
+          onClose: (reason) => resolve(`closed: ${reason}`),
+        },
+      );
     });
-  });
 }
 
 test('a server that moved to another address is found there with the next attempt', async () => {
@@ -89,7 +95,10 @@ test('all servers behind one name are used, and one that is down costs nobody th
   expect([...reached].sort()).toEqual(['127.0.0.2', '127.0.0.3', '127.0.0.4']);
 });
 
-test.each([['127.0.0.2', '::1'], ['::1', '127.0.0.2']])('with %s that takes nothing, %s is reached in time', async (mute, well) => {
+test.each([
+  ['127.0.0.2', '::1'],
+  ['::1', '127.0.0.2'],
+])('with %s that takes nothing, %s is reached in time', async (mute, well) => {
   const port = await listen(well);
   await listenMute(mute, port);
   const dial = dialer(new Map([['zk.example', at(mute, well)]]), port);

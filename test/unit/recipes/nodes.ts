@@ -5,7 +5,17 @@ import type { Stat } from '../../../src/model/stat.ts';
 import type { RecipeNode } from '../../../src/recipes/node.ts';
 
 const BLANK: Stat = {
-  czxid: 0n, mzxid: 0n, ctime: 0n, mtime: 0n, version: 0, cversion: 0, aversion: 0, ephemeralOwner: 0n, dataLength: 0, numChildren: 0, pzxid: 0n,
+  czxid: 0n,
+  mzxid: 0n,
+  ctime: 0n,
+  mtime: 0n,
+  version: 0,
+  cversion: 0,
+  aversion: 0,
+  ephemeralOwner: 0n,
+  dataLength: 0,
+  numChildren: 0,
+  pzxid: 0n,
 };
 
 export const statOf = (given: Partial<Stat>): Stat => ({ ...BLANK, ...given });

@@ -41,16 +41,26 @@ test.each([
 
 describe('rights', () => {
   const own = [{ scheme: 'digest', id: bob }];
-  const reported = [{ scheme: 'ip', id: '10.0.0.5' }, { scheme: 'digest', id: 'bob' }];
-  const read = (acl: Acl[], identities: Parameters<typeof rightsOf>[1]): boolean | null => rightsOf(acl, identities).read;
+  const reported = [
+    { scheme: 'ip', id: '10.0.0.5' },
+    { scheme: 'digest', id: 'bob' },
+  ];
+  const read = (acl: Acl[], identities: Parameters<typeof rightsOf>[1]): boolean | null =>
+    rightsOf(acl, identities).read;
 
-  test('the world, an empty list, one\'s own digest, an administrator', () => {
+  test("the world, an empty list, one's own digest, an administrator", () => {
     expect(rightsOf([entry(Perms.READ | Perms.CREATE, 'world', 'anyone')], { own: [], reported: null })).toEqual({
-      read: true, write: false, create: true, delete: false, admin: false,
+      read: true,
+      write: false,
+      create: true,
+      delete: false,
+      admin: false,
     });
     expect(read([], { own: [], reported: null })).toBe(true);
     expect(read([entry(Perms.READ, 'digest', bob)], { own, reported: null })).toBe(true);
-    expect(read([entry(Perms.READ, 'digest', 'ann:hash')], { own, reported: [{ scheme: 'super', id: '' }] })).toBe(true);
+    expect(read([entry(Perms.READ, 'digest', 'ann:hash')], { own, reported: [{ scheme: 'super', id: '' }] })).toBe(
+      true,
+    );
   });
 
   test('what is not known is not claimed', () => {
@@ -63,7 +73,9 @@ describe('rights', () => {
     expect(read([entry(Perms.READ, 'sasl', 'ann')], { own, reported: [{ scheme: 'sasl', id: 'ann' }] })).toBe(true);
     expect(read([entry(Perms.READ, 'sasl', 'ann')], { own, reported: null })).toBeNull();
     expect(read([entry(Perms.WRITE, 'ip', '10.0.0.5')], { own, reported })).toBe(false);
-    expect(read([entry(Perms.READ, 'own-scheme', 'x')], { own, reported: [{ scheme: 'own-scheme', id: 'y' }] })).toBeNull();
+    expect(
+      read([entry(Perms.READ, 'own-scheme', 'x')], { own, reported: [{ scheme: 'own-scheme', id: 'y' }] }),
+    ).toBeNull();
   });
 });
 
@@ -83,19 +95,20 @@ describe('acl.read', () => {
     expect(h.client.count('whoAmI')).toBe(2);
   });
 
-  test.each([['3.6.3', srvr('3.6.3')], ['not telling', 'srvr is not executed because it is not in the whitelist.']])(
-    'a server of version %s is never asked who we are',
-    async (_version, answer) => {
-      const h = createHarness();
-      h.words.set('zk1:2181 srvr', answer);
-      const connectionId = await h.open();
-      h.ensemble.put('/a', null, [entry(Perms.READ, 'world', 'anyone'), entry(Perms.ALL, 'ip', '10.0.0.1')]);
-      expect(await h.call('acl.read', { connectionId, path: '/a' })).toMatchObject({
-        identities: null, rights: { read: true, write: null },
-      });
-      expect(h.client.count('whoAmI')).toBe(0);
-    },
-  );
+  test.each([
+    ['3.6.3', srvr('3.6.3')],
+    ['not telling', 'srvr is not executed because it is not in the whitelist.'],
+  ])('a server of version %s is never asked who we are', async (_version, answer) => {
+    const h = createHarness();
+    h.words.set('zk1:2181 srvr', answer);
+    const connectionId = await h.open();
+    h.ensemble.put('/a', null, [entry(Perms.READ, 'world', 'anyone'), entry(Perms.ALL, 'ip', '10.0.0.1')]);
+    expect(await h.call('acl.read', { connectionId, path: '/a' })).toMatchObject({
+      identities: null,
+      rights: { read: true, write: null },
+    });
+    expect(h.client.count('whoAmI')).toBe(0);
+  });
 
   test('a server that does not answer is asked again the next time', async () => {
     const h = createHarness();
@@ -114,9 +127,20 @@ describe('acl.write', () => {
     const h = createHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a');
-    const outcome = await h.call('acl.write', { connectionId, path: '/a', acl: [...open, entry(Perms.READ, 'ip', '10.0.0.1')], aversion: 0 });
-    expect(outcome).toMatchObject({ kind: 'written', value: { stat: { aversion: 1 }, acl: [open[0], { id: { scheme: 'ip' } }] } });
-    expect((await h.call('feed.history', { connectionId, afterSeq: 0 })).at(-1)).toMatchObject({ kind: 'write', type: 'setACL' });
+    const outcome = await h.call('acl.write', {
+      connectionId,
+      path: '/a',
+      acl: [...open, entry(Perms.READ, 'ip', '10.0.0.1')],
+      aversion: 0,
+    });
+    expect(outcome).toMatchObject({
+      kind: 'written',
+      value: { stat: { aversion: 1 }, acl: [open[0], { id: { scheme: 'ip' } }] },
+    });
+    expect((await h.call('feed.history', { connectionId, afterSeq: 0 })).at(-1)).toMatchObject({
+      kind: 'write',
+      type: 'setACL',
+    });
   });
 
   test('a conflict brings the present ACL; a node that is gone is gone', async () => {
@@ -126,8 +150,12 @@ describe('acl.write', () => {
     await h.call('acl.write', { connectionId, path: '/a', acl: open, aversion: 0 });
     const late = await h.call('acl.write', { connectionId, path: '/a', acl: open, aversion: 0 });
     expect(late).toMatchObject({ kind: 'conflict', current: { stat: { aversion: 1 } } });
-    expect(await h.call('acl.write', { connectionId, path: '/a', acl: open, aversion: -1 })).toMatchObject({ kind: 'conflict' });
-    expect(await h.call('acl.write', { connectionId, path: '/gone', acl: open, aversion: 0 })).toEqual({ kind: 'gone' });
+    expect(await h.call('acl.write', { connectionId, path: '/a', acl: open, aversion: -1 })).toMatchObject({
+      kind: 'conflict',
+    });
+    expect(await h.call('acl.write', { connectionId, path: '/gone', acl: open, aversion: 0 })).toEqual({
+      kind: 'gone',
+    });
   });
 
   test('masked ids are never saved; an empty list is refused', async () => {
@@ -135,8 +163,12 @@ describe('acl.write', () => {
     const connectionId = await h.open();
     h.ensemble.put('/a');
     const masked = [...open, entry(Perms.ALL, 'digest', 'bob:x')];
-    expect(await h.fail('acl.write', { connectionId, path: '/a', acl: masked, aversion: 0 })).toMatchObject({ code: 'MaskedAcl' });
-    expect(await h.fail('acl.write', { connectionId, path: '/a', acl: [], aversion: 0 })).toMatchObject({ code: 'InvalidParams' });
+    expect(await h.fail('acl.write', { connectionId, path: '/a', acl: masked, aversion: 0 })).toMatchObject({
+      code: 'MaskedAcl',
+    });
+    expect(await h.fail('acl.write', { connectionId, path: '/a', acl: [], aversion: 0 })).toMatchObject({
+      code: 'InvalidParams',
+    });
     expect(h.ensemble.node('/a').stat.aversion).toBe(0);
   });
 
@@ -144,7 +176,12 @@ describe('acl.write', () => {
     const h = createHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a');
-    const outcome = await h.call('acl.write', { connectionId, path: '/a', acl: [entry(Perms.ALL, 'digest', bob)], aversion: 0 });
+    const outcome = await h.call('acl.write', {
+      connectionId,
+      path: '/a',
+      acl: [entry(Perms.ALL, 'digest', bob)],
+      aversion: 0,
+    });
     expect(outcome).toMatchObject({ kind: 'written', value: { rights: { read: false, admin: false } } });
   });
 

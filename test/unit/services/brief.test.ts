@@ -11,25 +11,49 @@ const signal = { aborted: false, addEventListener: () => undefined, removeEventL
 
 test('a value stands in one line; what is long is not read, what may not be read is named', async () => {
   const values: Readonly<Record<string, Uint8Array | null>> = {
-    '/text': encodeUtf8('{\r\n  "a":\t1\n}\n'), '/binary': Uint8Array.of(0, 1, 2), '/empty': new Uint8Array(0), '/null': null,
-    '/long': new Uint8Array(5_000).fill(97), '/cut': encodeUtf8('x'.repeat(3_000)), '/locked': encodeUtf8('secret'), '/refused': encodeUtf8('secret'),
+    '/text': encodeUtf8('{\r\n  "a":\t1\n}\n'),
+    '/binary': Uint8Array.of(0, 1, 2),
+    '/empty': new Uint8Array(0),
+    '/null': null,
+    '/long': new Uint8Array(5_000).fill(97),
+    '/cut': encodeUtf8('x'.repeat(3_000)),
+    '/locked': encodeUtf8('secret'),
+    '/refused': encodeUtf8('secret'),
   };
   const read: string[] = [];
   const source = {
-    rows: (paths: readonly string[]) => Promise.resolve(paths.map((path) => {
-      const value = values[path];
-      return value === undefined ? { stat: null, locked: null, error: 'NoNode' } : { stat: { dataLength: value?.length ?? 0 }, locked: path === '/locked', error: null };
-    })),
+    rows: (paths: readonly string[]) =>
+      Promise.resolve(
+        paths.map((path) => {
+          const value = values[path];
+          return value === undefined
+            ? { stat: null, locked: null, error: 'NoNode' }
+            : { stat: { dataLength: value?.length ?? 0 }, locked: path === '/locked', error: null };
+        }),
+      ),
     read(path: string) {
       read.push(path);
-      return path === '/refused' ? Promise.reject(new KeeperError(ErrorCode.NoAuth, path)) : Promise.resolve({ data: values[path] });
+      return path === '/refused'
+        ? Promise.reject(new KeeperError(ErrorCode.NoAuth, path))
+        : Promise.resolve({ data: values[path] });
     },
   };
   const paths = [...Object.keys(values), '/gone'];
   const briefs = await readBriefs(source as unknown as Source, paths, signal);
-  expect(Object.fromEntries(briefs.map(({ value }, index) => [paths[index], value.kind === 'text' ? value.text : value.kind]))).toStrictEqual({
-    '/text': '{ "a": 1 }', '/binary': 'binary', '/empty': 'none', '/null': 'none', '/long': 'long', '/cut': 'x'.repeat(200),
-    '/locked': 'denied', '/refused': 'denied', '/gone': 'none',
+  expect(
+    Object.fromEntries(
+      briefs.map(({ value }, index) => [paths[index], value.kind === 'text' ? value.text : value.kind]),
+    ),
+  ).toStrictEqual({
+    '/text': '{ "a": 1 }',
+    '/binary': 'binary',
+    '/empty': 'none',
+    '/null': 'none',
+    '/long': 'long',
+    '/cut': 'x'.repeat(200),
+    '/locked': 'denied',
+    '/refused': 'denied',
+    '/gone': 'none',
   });
   expect(read.toSorted()).toStrictEqual(['/binary', '/cut', '/refused', '/text']);
 });

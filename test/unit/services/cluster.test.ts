@@ -6,7 +6,11 @@ import { ConnectionLostError } from '../../../src/model/errors.ts';
 import { settle } from './fake-clock.ts';
 import { createHarness, type Harness } from './harness.ts';
 
-const report = (mode: string, zxid: string, latency = '0/1.5/12'): string => `Zookeeper version: 3.8.0-${'ab'.repeat(20)}, built on 2022-02-25 08:49 UTC
+const report = (
+  mode: string,
+  zxid: string,
+  latency = '0/1.5/12',
+): string => `Zookeeper version: 3.8.0-${'ab'.repeat(20)}, built on 2022-02-25 08:49 UTC
 Latency min/avg/max: ${latency}
 Received: 120
 Sent: 119
@@ -21,8 +25,15 @@ const refusal = 'mntr is not executed because it is not in the whitelist.\n';
 describe('parseSrvr', () => {
   test('a server of today', () => {
     expect(parseSrvr(report('leader', '0x500000abc'))).toEqual({
-      version: '3.8.0', role: 'leader', zxid: 0x5_0000_0abcn, latencyMs: { min: 0, avg: 1.5, max: 12 },
-      received: 120, sent: 119, connections: 3, outstanding: 0, nodeCount: 42,
+      version: '3.8.0',
+      role: 'leader',
+      zxid: 0x5_0000_0abcn,
+      latencyMs: { min: 0, avg: 1.5, max: 12 },
+      received: 120,
+      sent: 119,
+      connections: 3,
+      outstanding: 0,
+      nodeCount: 42,
     });
   });
 
@@ -36,8 +47,15 @@ describe('parseSrvr', () => {
   });
 
   test('3.4 with a dash, a read-only server, a role that is not known', () => {
-    const old = 'Zookeeper version: 3.4.14-4c25d480e66aadd371de8bd2fd8da255ac140bcf, built on 03/06/2019 16:18 GMT\nMode: follower\n';
-    expect(parseSrvr(old)).toMatchObject({ version: '3.4.14', role: 'follower', zxid: null, latencyMs: null, nodeCount: null });
+    const old =
+      'Zookeeper version: 3.4.14-4c25d480e66aadd371de8bd2fd8da255ac140bcf, built on 03/06/2019 16:18 GMT\nMode: follower\n';
+    expect(parseSrvr(old)).toMatchObject({
+      version: '3.4.14',
+      role: 'follower',
+      zxid: null,
+      latencyMs: null,
+      nodeCount: null,
+    });
     const alone = `Zookeeper version: 3.9.2-x, built on now\nREAD-ONLY mode; serving only read-only clients\nMode: read-only\n`;
     expect(parseSrvr(alone)?.role).toBe('read-only');
     expect(parseSrvr(report('dictator', '0x1'))?.role).toBeNull();
@@ -51,27 +69,44 @@ describe('parseSrvr', () => {
 });
 
 describe('parseConfig', () => {
-  const at = (...names: string[]) => names.map((name) => ({ host: name.slice(0, name.lastIndexOf(':')), port: Number(name.slice(name.lastIndexOf(':') + 1)) }));
+  const at = (...names: string[]) =>
+    names.map((name) => ({
+      host: name.slice(0, name.lastIndexOf(':')),
+      port: Number(name.slice(name.lastIndexOf(':') + 1)),
+    }));
   const serversOf = (text: string, ...names: string[]) => parseConfig(text, at(...names))?.map(({ server }) => server);
 
   test('members by their client address, by an alias of it, and by their host where the line has none', () => {
-    const lines = 'server.1=10.0.0.1:2888:3888:participant;0.0.0.0:2181\nserver.2=10.0.0.2:2888:3888:participant;10.0.0.2:2182\nserver.3=10.0.0.3:2888:3888:observer;[::]:2183\nversion=0';
+    const lines =
+      'server.1=10.0.0.1:2888:3888:participant;0.0.0.0:2181\nserver.2=10.0.0.2:2888:3888:participant;10.0.0.2:2182\nserver.3=10.0.0.3:2888:3888:observer;[::]:2183\nversion=0';
     expect(serversOf(lines, '10.0.0.3:2183', '10.0.0.1:2181')).toEqual(['10.0.0.1:2181', null, '10.0.0.3:2183']);
     expect(serversOf(lines, 'localhost:2181', 'localhost:2182')).toEqual(['localhost:2181', 'localhost:2182', null]);
     expect(parseConfig(lines, [])?.map(({ votes }) => votes)).toEqual([true, true, false]);
-    const plain = 'server.1=zk1:2888:3888:participant\nserver.2=ZK2|zk2b:2888:3888:participant\nserver.3=[fe80::3]:2888:3888:participant';
-    expect(serversOf(plain.replace('ZK2|', 'ZK2:2888:3888|'), 'zk1:2181', 'zk2:2181', 'fe80::3:2181')).toEqual(['zk1:2181', 'zk2:2181', '[fe80::3]:2181']);
+    const plain =
+      'server.1=zk1:2888:3888:participant\nserver.2=ZK2|zk2b:2888:3888:participant\nserver.3=[fe80::3]:2888:3888:participant';
+    expect(serversOf(plain.replace('ZK2|', 'ZK2:2888:3888|'), 'zk1:2181', 'zk2:2181', 'fe80::3:2181')).toEqual([
+      'zk1:2181',
+      'zk2:2181',
+      '[fe80::3]:2181',
+    ]);
     // On one machine, a line without a client port could be any of them.
     const local = 'server.1=127.0.0.1:2888:3888:participant\nserver.2=127.0.0.1:2889:3889:participant';
     expect(serversOf(local, '127.0.0.1:2181', '127.0.0.1:2182')).toEqual([null, null]);
   });
 
   test('groups and weights; a server alone names nobody', () => {
-    const secure = 'server.1=10.0.0.1:2888:3888:participant;10.0.0.1:2181;10.0.0.1:2281\nserver.2=zk2:2888:3888:participant;;0.0.0.0:2282\nversion=0';
+    const secure =
+      'server.1=10.0.0.1:2888:3888:participant;10.0.0.1:2181;10.0.0.1:2281\nserver.2=zk2:2888:3888:participant;;0.0.0.0:2282\nversion=0';
     expect(serversOf(secure, '10.0.0.1:2181', 'zk2:2282')).toEqual(['10.0.0.1:2181', 'zk2:2282']);
     expect(serversOf(secure, '10.0.0.1:2281')).toEqual(['10.0.0.1:2281', null]);
-    const grouped = parseConfig('server.1=a:1:2:participant\nserver.2=b:1:2:participant\ngroup.7=1:2\nweight.1=3\nweight.2=0\nversion=0', []);
-    expect(grouped?.map(({ group, weight }) => [group, weight])).toEqual([[7n, 3n], [7n, 0n]]);
+    const grouped = parseConfig(
+      'server.1=a:1:2:participant\nserver.2=b:1:2:participant\ngroup.7=1:2\nweight.1=3\nweight.2=0\nversion=0',
+      [],
+    );
+    expect(grouped?.map(({ group, weight }) => [group, weight])).toEqual([
+      [7n, 3n],
+      [7n, 0n],
+    ]);
     expect(parseConfig('', [])).toBeNull();
     expect(parseConfig('version=0', [])).toBeNull();
   });
@@ -79,23 +114,35 @@ describe('parseConfig', () => {
 
 test('parseMntr', () => {
   const values = parseMntr('zk_version\t3.8.0-x\nzk_watch_count\t7\nzk_avg_latency\t0.5\nnonsense\n');
-  expect([...values]).toEqual([['version', '3.8.0-x'], ['watch_count', '7'], ['avg_latency', '0.5']]);
+  expect([...values]).toEqual([
+    ['version', '3.8.0-x'],
+    ['watch_count', '7'],
+    ['avg_latency', '0.5'],
+  ]);
 });
 
 function answering(h: Harness, roles: readonly (readonly [string, string, string])[]): void {
   for (const [server, role, zxid] of roles) {
     h.words.set(`${server} srvr`, report(role, zxid));
-    h.words.set(`${server} mntr`, `zk_watch_count\t7\nzk_ephemerals_count\t2\nzk_approximate_data_size\t1000\n${role === 'leader' ? 'zk_synced_followers\t2\n' : ''}`);
+    h.words.set(
+      `${server} mntr`,
+      `zk_watch_count\t7\nzk_ephemerals_count\t2\nzk_approximate_data_size\t1000\n${role === 'leader' ? 'zk_synced_followers\t2\n' : ''}`,
+    );
   }
 }
 
 const three = 'zk1:2181,zk2:2181,zk3:2181';
-const column = <K extends keyof ServerStatus>(servers: readonly ServerStatus[], key: K) => servers.map((server) => server[key]);
+const column = <K extends keyof ServerStatus>(servers: readonly ServerStatus[], key: K) =>
+  servers.map((server) => server[key]);
 
 describe('cluster.status', () => {
   test('role, zxid, lag and figures of each server', async () => {
     const h = createHarness();
-    answering(h, [['zk1:2181', 'follower', '0x30000000a'], ['zk2:2181', 'leader', '0x30000000f'], ['zk3:2181', 'follower', '0x2000000ff']]);
+    answering(h, [
+      ['zk1:2181', 'follower', '0x30000000a'],
+      ['zk2:2181', 'leader', '0x30000000f'],
+      ['zk3:2181', 'follower', '0x2000000ff'],
+    ]);
     const connectionId = await h.open({ connectString: three });
     const { servers } = await h.call('cluster.status', { connectionId });
     expect(column(servers, 'server')).toEqual(['zk1:2181', 'zk2:2181', 'zk3:2181']);
@@ -105,7 +152,15 @@ describe('cluster.status', () => {
     expect(column(servers, 'counter')).toEqual([10, 15, 255]);
     expect(column(servers, 'current')).toEqual([true, false, false]);
     expect(column(servers, 'syncedFollowers')).toEqual([null, 2, null]);
-    expect(servers[0]).toMatchObject({ reach: 'up', version: '3.8.0', watchCount: 7, ephemerals: 2, dataBytes: 1_000, nodeCount: 42, failure: null });
+    expect(servers[0]).toMatchObject({
+      reach: 'up',
+      version: '3.8.0',
+      watchCount: 7,
+      ephemerals: 2,
+      dataBytes: 1_000,
+      nodeCount: 42,
+      failure: null,
+    });
     expect(h.told('cluster.changed').length).toBe(1);
   });
 
@@ -153,7 +208,9 @@ describe('cluster.status', () => {
     await h.call('cluster.status', { connectionId });
     const log = await h.call('requests.history', { connectionId, afterSeq: before });
     expect(log.map(({ operation, server, result }) => [operation, server, result]).sort()).toEqual([
-      ['mntr', 'zk1:2181', 'Ok'], ['srvr', 'zk1:2181', 'Ok'], ['srvr', 'zk2:2181', 'ConnectionLoss'],
+      ['mntr', 'zk1:2181', 'Ok'],
+      ['srvr', 'zk1:2181', 'Ok'],
+      ['srvr', 'zk2:2181', 'ConnectionLoss'],
     ]);
     expect(log.find(({ operation }) => operation === 'srvr')).toMatchObject({ path: null, bytesOut: 4, zxid: null });
   });
@@ -170,7 +227,13 @@ describe('cluster.status', () => {
     const { servers } = await asked;
     expect(servers.map(({ failure }) => failure?.code)).toEqual([undefined, 'NotServing', 'ServerSilent']);
     expect(column(servers, 'reach')).toEqual(['up', 'silent', 'silent']);
-    expect(h.asked.filter((word) => word.endsWith('srvr')).sort()).toEqual(['zk1:2181 srvr', 'zk2:2181 srvr', 'zk2:2181 srvr', 'zk3:2181 srvr', 'zk3:2181 srvr']);
+    expect(h.asked.filter((word) => word.endsWith('srvr')).sort()).toEqual([
+      'zk1:2181 srvr',
+      'zk2:2181 srvr',
+      'zk2:2181 srvr',
+      'zk3:2181 srvr',
+      'zk3:2181 srvr',
+    ]);
   });
 
   test('a refused mntr is remembered, until somebody asks by hand', async () => {
@@ -182,7 +245,13 @@ describe('cluster.status', () => {
     await h.clock.advance(10_000);
     const rounds = h.told('cluster.changed');
     expect(rounds.length).toBe(6);
-    expect(rounds.at(-1)?.servers[0]).toMatchObject({ reach: 'up', role: 'standalone', refused: ['mntr'], watchCount: null, nodeCount: 42 });
+    expect(rounds.at(-1)?.servers[0]).toMatchObject({
+      reach: 'up',
+      role: 'standalone',
+      refused: ['mntr'],
+      watchCount: null,
+      nodeCount: 42,
+    });
     const mntrs = (): number => h.asked.filter((word) => word.endsWith('mntr')).length;
     expect(mntrs()).toBe(1);
     answering(h, [['zk1:2181', 'standalone', '0x1']]);
@@ -195,7 +264,10 @@ describe('cluster.watch', () => {
   test('one round at a time, the next after a pause, none when nobody watches', async () => {
     const h = createHarness();
     const waiting: (() => void)[] = [];
-    h.words.set('zk1:2181 srvr', () => new Promise((resolve) => waiting.push(() => resolve(report('standalone', '0x1')))));
+    h.words.set(
+      'zk1:2181 srvr',
+      () => new Promise((resolve) => waiting.push(() => resolve(report('standalone', '0x1')))),
+    );
     h.words.set('zk1:2181 mntr', refusal);
     const connectionId = await h.open({ connectString: 'zk1:2181' });
     await h.call('cluster.watch', { connectionId, on: true });
@@ -214,7 +286,7 @@ describe('cluster.watch', () => {
     expect(waiting.length).toBe(0);
   });
 
-  test('ends with its view, not with another\'s', async () => {
+  test("ends with its view, not with another's", async () => {
     const h = createHarness();
     answering(h, [['zk1:2181', 'standalone', '0x1']]);
     const connectionId = await h.open({ connectString: 'zk1:2181' });
@@ -257,7 +329,11 @@ describe('cluster.watch', () => {
 
   test('seldom, for who is up: no figures, and one question more to the leader when somebody is missing', async () => {
     const h = createHarness();
-    answering(h, [['zk1:2181', 'follower', '0x1'], ['zk2:2181', 'leader', '0x1'], ['zk3:2181', 'follower', '0x1']]);
+    answering(h, [
+      ['zk1:2181', 'follower', '0x1'],
+      ['zk2:2181', 'leader', '0x1'],
+      ['zk3:2181', 'follower', '0x1'],
+    ]);
     const connectionId = await h.open({ connectString: three });
     await h.call('cluster.watch', { connectionId, on: true, seldom: true });
     await h.clock.advance(24_000);
@@ -280,7 +356,10 @@ describe('cluster.watch', () => {
     const h = createHarness();
     answering(h, [['zk1:2181', 'standalone', '0x1']]);
     const waiting: (() => void)[] = [];
-    h.words.set('zk1:2181 srvr', () => new Promise((resolve) => waiting.push(() => resolve(report('standalone', '0x1')))));
+    h.words.set(
+      'zk1:2181 srvr',
+      () => new Promise((resolve) => waiting.push(() => resolve(report('standalone', '0x1')))),
+    );
     const connectionId = await h.open({ connectString: 'zk1:2181' });
     await h.call('cluster.watch', { connectionId, on: true, seldom: true });
     await settle();
@@ -301,7 +380,10 @@ describe('cluster.watch', () => {
 
   test('a session that is lost or goes to another server has the servers asked at once, unless that is by hand only', async () => {
     const h = createHarness();
-    answering(h, [['zk1:2181', 'follower', '0x1'], ['zk2:2181', 'leader', '0x1']]);
+    answering(h, [
+      ['zk1:2181', 'follower', '0x1'],
+      ['zk2:2181', 'leader', '0x1'],
+    ]);
     const connectionId = await h.open({ connectString: 'zk1:2181,zk2:2181' });
     await h.call('cluster.watch', { connectionId, on: true, seldom: true });
     await h.clock.advance(1_000);
@@ -333,12 +415,20 @@ describe('cluster.watch', () => {
 
   test('the members are those of the configuration as it is now, which nobody is asked for again', async () => {
     const h = createHarness();
-    answering(h, [['zk1:2181', 'follower', '0x1'], ['zk2:2181', 'leader', '0x1']]);
-    h.ensemble.put('/zookeeper/config', 'server.1=zk1:2888:3888:participant;2181\nserver.2=zk2:2888:3888:participant;0.0.0.0:2181\nversion=0');
+    answering(h, [
+      ['zk1:2181', 'follower', '0x1'],
+      ['zk2:2181', 'leader', '0x1'],
+    ]);
+    h.ensemble.put(
+      '/zookeeper/config',
+      'server.1=zk1:2888:3888:participant;2181\nserver.2=zk2:2888:3888:participant;0.0.0.0:2181\nversion=0',
+    );
     const connectionId = await h.open({ connectString: 'zk1:2181,zk2:2181' });
     await h.call('cluster.watch', { connectionId, on: true });
     await settle();
-    expect(h.told('cluster.changed').at(-1)?.members).toEqual([1n, 2n].map((id) => ({ id, votes: true, server: `zk${id}:2181`, group: null, weight: 1n })));
+    expect(h.told('cluster.changed').at(-1)?.members).toEqual(
+      [1n, 2n].map((id) => ({ id, votes: true, server: `zk${id}:2181`, group: null, weight: 1n })),
+    );
     h.ensemble.put('/zookeeper/config', 'server.1=zk1:2888:3888:participant;2181\nversion=100000001');
     const votersSeen = (): number | undefined => h.told('cluster.changed').at(-1)?.members?.length;
     await h.clock.advance(4_000);
@@ -350,18 +440,33 @@ describe('cluster.watch', () => {
 
   test('other servers in the settings are another ensemble: nothing of the former one is kept', async () => {
     const h = createHarness();
-    answering(h, [['zk1:2181', 'leader', '0x1'], ['zk9:2181', 'standalone', '0x1']]);
-    h.ensemble.put('/zookeeper/config', 'server.1=zk1:2888:3888:participant;2181\nserver.2=zk2:2888:3888:participant;2181\nversion=0');
+    answering(h, [
+      ['zk1:2181', 'leader', '0x1'],
+      ['zk9:2181', 'standalone', '0x1'],
+    ]);
+    h.ensemble.put(
+      '/zookeeper/config',
+      'server.1=zk1:2888:3888:participant;2181\nserver.2=zk2:2888:3888:participant;2181\nversion=0',
+    );
     const connectionId = await h.open({ connectString: 'zk1:2181' });
     await h.call('cluster.watch', { connectionId, on: true });
     await settle();
     expect(h.told('cluster.changed').at(-1)?.members).toHaveLength(2);
     h.ensemble.put('/zookeeper/config', '');
-    const { auth: _auth, labId: _labId, lastOpenedMs: _opened, keptSecrets: _kept, ...draft } = (await h.call('profiles.list', {}))[0]!;
+    const {
+      auth: _auth,
+      labId: _labId,
+      lastOpenedMs: _opened,
+      keptSecrets: _kept,
+      ...draft
+    } = (await h.call('profiles.list', {}))[0]!;
     await h.call('profiles.save', { ...draft, auth: [], connectString: 'zk9:2181' });
     await h.call('connections.reopen', { connectionId });
     await h.clock.advance(4_000);
-    expect(h.told('cluster.changed').at(-1)).toMatchObject({ members: null, servers: [{ server: 'zk9:2181', role: 'standalone' }] });
+    expect(h.told('cluster.changed').at(-1)).toMatchObject({
+      members: null,
+      servers: [{ server: 'zk9:2181', role: 'standalone' }],
+    });
   });
 
   test('an unknown connection is a failure', async () => {

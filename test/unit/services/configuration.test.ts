@@ -11,22 +11,42 @@ const nobody: Acl[] = [{ perms: 31, id: { scheme: 'digest', id: 'bob:x' } }];
 async function withSettings(): Promise<{ h: Harness; connectionId: string }> {
   const h = createHarness();
   const connectionId = await h.open();
-  for (const [path, value] of [['/config/db/url', 'jdbc:a'], ['/config/db/pool', '10'], ['/config/app.json', '{}']] as const) h.ensemble.put(path, value);
+  for (const [path, value] of [
+    ['/config/db/url', 'jdbc:a'],
+    ['/config/db/pool', '10'],
+    ['/config/app.json', '{}'],
+  ] as const)
+    h.ensemble.put(path, value);
   return { h, connectionId };
 }
 const text = (h: Harness, path: string): string => decodeUtf8(h.ensemble.node(path).data ?? new Uint8Array(0));
-const read = (h: Harness, connectionId: string, path = '/config', nodesMax = 100): Promise<Result<'configuration.read'>> => h.call('configuration.read', { connectionId, path, nodesMax });
+const read = (
+  h: Harness,
+  connectionId: string,
+  path = '/config',
+  nodesMax = 100,
+): Promise<Result<'configuration.read'>> => h.call('configuration.read', { connectionId, path, nodesMax });
 
-async function changesOf(h: Harness, connectionId: string, values: Readonly<Record<string, string>>): Promise<Params<'many.writeValues'>> {
+async function changesOf(
+  h: Harness,
+  connectionId: string,
+  values: Readonly<Record<string, string>>,
+): Promise<Params<'many.writeValues'>> {
   const { settings } = await read(h, connectionId);
   const changes = Object.entries(values).map(([path, value]) => {
     const stat = settings.find((each) => each.path === path)?.stat;
     if (stat == null) throw new TypeError(path);
-    return { path, data: new Uint8Array(encodeUtf8(value)), version: stat.version, shown: { czxid: stat.czxid, ctime: stat.ctime } };
+    return {
+      path,
+      data: new Uint8Array(encodeUtf8(value)),
+      version: stat.version,
+      shown: { czxid: stat.czxid, ctime: stat.ctime },
+    };
   });
   return { connectionId, changes };
 }
-const operations = async (h: Harness) => (await h.call('history.list', { profileId: null, path: null, below: true, from: 0, count: 10 })).operations;
+const operations = async (h: Harness) =>
+  (await h.call('history.list', { profileId: null, path: null, below: true, from: 0, count: 10 })).operations;
 
 test('reads every value below a path, but not folders, what is long, and what this session may not read', async () => {
   const { h, connectionId } = await withSettings();
@@ -34,9 +54,17 @@ test('reads every value below a path, but not folders, what is long, and what th
   h.ensemble.put('/config/long', 'x'.repeat(70_000));
   h.ensemble.put('/config/closed', 's', nobody);
   const { settings, nodes, more, requests } = await read(h, connectionId);
-  const values = settings.map(({ path, value }) => [path, value.kind === 'read' ? value.data && decodeUtf8(value.data) : value.kind]);
+  const values = settings.map(({ path, value }) => [
+    path,
+    value.kind === 'read' ? value.data && decodeUtf8(value.data) : value.kind,
+  ]);
   expect(Object.fromEntries(values)).toEqual({
-    '/config/db/url': 'jdbc:a', '/config/db/pool': '10', '/config/app.json': '{}', '/config/empty': null, '/config/long': 'long', '/config/closed': 'denied',
+    '/config/db/url': 'jdbc:a',
+    '/config/db/pool': '10',
+    '/config/app.json': '{}',
+    '/config/empty': null,
+    '/config/long': 'long',
+    '/config/closed': 'denied',
   });
   expect({ nodes, more, requests }).toEqual({ nodes: 8, more: false, requests: 15 });
   expect((await h.fail('configuration.read', { connectionId, path: '/none', nodesMax: 10 })).code).toBe('NoNode');
@@ -55,12 +83,18 @@ test('writes several values in one transaction, which History has as one', async
   expect(await h.call('many.writeValues', params)).toEqual({ written: 2, path: '/config/db', changed: [] });
   expect([text(h, '/config/db/url'), text(h, '/config/db/pool')]).toEqual(['jdbc:b', '20']);
   expect([h.client.count('multi'), h.client.count('setData')]).toEqual([1, 0]);
-  expect(await operations(h)).toMatchObject([{ kind: 'setData', path: '/config/db', below: true, nodes: 2, state: 'done' }]);
+  expect(await operations(h)).toMatchObject([
+    { kind: 'setData', path: '/config/db', below: true, nodes: 2, state: 'done' },
+  ]);
 });
 
 test('nothing is written where somebody changed, replaced or deleted one of them meanwhile: it is named with what it is', async () => {
   const { h, connectionId } = await withSettings();
-  const params = await changesOf(h, connectionId, { '/config/db/url': 'jdbc:b', '/config/db/pool': '20', '/config/app.json': '[]' });
+  const params = await changesOf(h, connectionId, {
+    '/config/db/url': 'jdbc:b',
+    '/config/db/pool': '20',
+    '/config/app.json': '[]',
+  });
   h.ensemble.put('/config/db/url', 'theirs');
   h.ensemble.remove('/config/db/pool');
   h.ensemble.remove('/config/app.json');
@@ -68,7 +102,9 @@ test('nothing is written where somebody changed, replaced or deleted one of them
   const { written, changed } = await h.call('many.writeValues', params);
   expect(written).toBe(0);
   expect(changed.map(({ path, current }) => [path, current && decodeUtf8(current.data ?? new Uint8Array(0))])).toEqual([
-    ['/config/db/url', 'theirs'], ['/config/db/pool', null], ['/config/app.json', 'another node'],
+    ['/config/db/url', 'theirs'],
+    ['/config/db/pool', null],
+    ['/config/app.json', 'another node'],
   ]);
   expect(await operations(h)).toEqual([]);
 });
@@ -79,7 +115,10 @@ test('a change in the last moment is refused by the server, and leaves nothing i
   h.ensemble.before = (operation) => {
     if (operation === 'multi') h.ensemble.put('/config/db/pool', 'late');
   };
-  expect(await h.call('many.writeValues', params)).toMatchObject({ written: 0, changed: [{ path: '/config/db/pool' }] });
+  expect(await h.call('many.writeValues', params)).toMatchObject({
+    written: 0,
+    changed: [{ path: '/config/db/pool' }],
+  });
   expect(text(h, '/config/db/url')).toBe('jdbc:a');
   expect(await operations(h)).toEqual([]);
 });
@@ -87,7 +126,12 @@ test('a change in the last moment is refused by the server, and leaves nothing i
 test('what is too large for one transaction goes in several', async () => {
   const { h, connectionId } = await withSettings();
   const long = 'y'.repeat(250_000);
-  expect(await h.call('many.writeValues', await changesOf(h, connectionId, { '/config/db/url': long, '/config/db/pool': long }))).toMatchObject({ written: 2 });
+  expect(
+    await h.call(
+      'many.writeValues',
+      await changesOf(h, connectionId, { '/config/db/url': long, '/config/db/pool': long }),
+    ),
+  ).toMatchObject({ written: 2 });
   expect(h.client.count('multi')).toBe(2);
   expect(await operations(h)).toMatchObject([{ nodes: 2 }]);
 });

@@ -3,9 +3,11 @@ import { readTeamFile } from '../../../src/services/profiles/files/team-file.ts'
 
 test('a connection with a misspelled environment is refused, and the note lists the valid values', () => {
   const connections = [{ name: 'orders', connectString: 'zk1:2181', environment: 'prodution' }];
-  expect(readTeamFile({ format: 'zooscope-connections', version: 1, connections }, undefined)).toEqual([{
-    name: 'orders',
-    settings: null,
-    notes: ['the setting environment must be one of: production, staging, development, local'],
-  }]);
+  expect(readTeamFile({ format: 'zooscope-connections', version: 1, connections }, undefined)).toEqual([
+    {
+      name: 'orders',
+      settings: null,
+      notes: ['the setting environment must be one of: production, staging, development, local'],
+    },
+  ]);
 });

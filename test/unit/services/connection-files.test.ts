@@ -9,123 +9,226 @@ import type { HomeFolder } from '../../../src/services/access-ports.ts';
 import { draftsToSave, planImport } from '../../../src/services/profiles/files/import-plan.ts';
 import { writeTeamFile } from '../../../src/services/profiles/files/team-file.ts';
 
-const sample = (name: string): string => readFileSync(new URL(`../../vectors/connection-files/${name}`, import.meta.url), 'utf8');
+const sample = (name: string): string =>
+  readFileSync(new URL(`../../vectors/connection-files/${name}`, import.meta.url), 'utf8');
 const SAMPLES = ['prettyZoo.cfg', 'defaultConnectionSettings.cfg', 'compose.yml'];
-const homeOf = (folder: string): HomeFolder =>
-  ({ expand: (path) => path.replace(/^~/, folder), abbreviate: (path) => path.replace(folder, '~'), read: () => Promise.reject(new Error('unused')) });
-const plan = (content: string | Buffer, saved: readonly Profile[] = []) => planImport(Buffer.from(content), saved, homeOf('/home/bob'));
-const profile = (over: Partial<Profile>): Profile => ({ ...PROFILE_DEFAULTS, name: 'orders', id: 'own-id', auth: [], keptSecrets: [], labId: null, lastOpenedMs: 1, ...over });
+const homeOf = (folder: string): HomeFolder => ({
+  expand: (path) => path.replace(/^~/, folder),
+  abbreviate: (path) => path.replace(folder, '~'),
+  read: () => Promise.reject(new Error('unused')),
+});
+const plan = (content: string | Buffer, saved: readonly Profile[] = []) =>
+  planImport(Buffer.from(content), saved, homeOf('/home/bob'));
+const profile = (over: Partial<Profile>): Profile => ({
+  ...PROFILE_DEFAULTS,
+  name: 'orders',
+  id: 'own-id',
+  auth: [],
+  keptSecrets: [],
+  labId: null,
+  lastOpenedMs: 1,
+  ...over,
+});
 
 test('PrettyZoo: the far end of a tunnel, older entries, and a bad one that spoils no other', () => {
-  expect(plan(sample('prettyZoo.cfg'))).toMatchObject({ tool: 'PrettyZoo', entries: [
-    { name: '本地开发', notes: [], draft: { connectString: 'localhost:2181', environment: 'development', readOnly: false, sessionTimeoutMs: 30_000, auth: [] } },
-    { passwords: 2, notes: [expect.stringContaining('/home/ann/.ssh/orders')], draft: {
-      connectString: 'zk-1.orders.test:2181', environment: 'production', readOnly: true, sessionTimeoutMs: 20_000, connectTimeoutMs: 8_000,
-      auth: [{ user: 'ann', secret: 'secret:1' }], access: { ssh: { destination: 'ops@bastion.orders.test', port: 2222 } }, accessSecrets: { ssh: 'secret-2' },
-    } },
-    { name: 'zk.billing.test:2181', state: 'new' },
-    { name: 'typo', state: 'unusable', notes: [expect.stringContaining('218100')] },
-  ] });
+  expect(plan(sample('prettyZoo.cfg'))).toMatchObject({
+    tool: 'PrettyZoo',
+    entries: [
+      {
+        name: '本地开发',
+        notes: [],
+        draft: {
+          connectString: 'localhost:2181',
+          environment: 'development',
+          readOnly: false,
+          sessionTimeoutMs: 30_000,
+          auth: [],
+        },
+      },
+      {
+        passwords: 2,
+        notes: [expect.stringContaining('/home/ann/.ssh/orders')],
+        draft: {
+          connectString: 'zk-1.orders.test:2181',
+          environment: 'production',
+          readOnly: true,
+          sessionTimeoutMs: 20_000,
+          connectTimeoutMs: 8_000,
+          auth: [{ user: 'ann', secret: 'secret:1' }],
+          access: { ssh: { destination: 'ops@bastion.orders.test', port: 2222 } },
+          accessSecrets: { ssh: 'secret-2' },
+        },
+      },
+      { name: 'zk.billing.test:2181', state: 'new' },
+      { name: 'typo', state: 'unusable', notes: [expect.stringContaining('218100')] },
+    ],
+  });
 });
 
 test('ZooInspector: each connect string that it remembers', () => {
   const common = { sessionTimeoutMs: 5_000, auth: [{ scheme: 'digest', user: 'ann', secret: 'secret-ä' }] };
   expect(draftsToSave(plan(sample('defaultConnectionSettings.cfg')).entries, true)).toMatchObject([
-    { ...common, connectString: 'zk-1.orders.test:2181,zk-2.orders.test:2181/app' }, { ...common, connectString: 'localhost:2181' },
+    { ...common, connectString: 'zk-1.orders.test:2181,zk-2.orders.test:2181/app' },
+    { ...common, connectString: 'localhost:2181' },
   ]);
-  expect(plan('hosts = a:2181, b:2181\nauthScheme=\nauthData=').entries).toMatchObject([{ name: 'a:2181,b:2181', notes: [] }]);
+  expect(plan('hosts = a:2181, b:2181\nauthScheme=\nauthData=').entries).toMatchObject([
+    { name: 'a:2181,b:2181', notes: [] },
+  ]);
 });
 
 test('remarks and quotes of those who edit by hand are no names', () => {
-  expect(plan('hosts="a:2181" # checked\nauthScheme=DIGEST\nauthData=ann:x').entries).toMatchObject([{ name: 'a:2181', draft: { auth: [{ scheme: 'digest', user: 'ann' }] } }]);
+  expect(plan('hosts="a:2181" # checked\nauthScheme=DIGEST\nauthData=ann:x').entries).toMatchObject([
+    { name: 'a:2181', draft: { auth: [{ scheme: 'digest', user: 'ann' }] } },
+  ]);
   expect(plan('CONNECTION_A_NAME: # later\nCONNECTION_A_CONN: a:2181').entries).toMatchObject([{ name: 'A' }]);
 });
 
 test('a file for a team may leave out what is usual', () => {
   const connections = [{ name: 'a', connectString: 'zk', access: { kerberos: {}, kubernetes: { context: 'shop' } } }];
   const [entry] = plan(JSON.stringify({ format: 'zooscope-connections', version: 1, connections })).entries;
-  expect(entry?.draft?.access).toMatchObject({ tls: null, kerberos: { keytab: null }, kubernetes: { context: 'shop', kubeconfig: null } });
+  expect(entry?.draft?.access).toMatchObject({
+    tls: null,
+    kerberos: { keytab: null },
+    kubernetes: { context: 'shop', kubeconfig: null },
+  });
 });
 
 describe('ZooNavigator', () => {
-  const pairs = Object.entries({ NAME: 'Our orders', CONN: 'zk-1.orders.test:2181', AUTH_A_SCHEME: 'digest', AUTH_A_ID: 'ann:secret#=1' })
-    .map(([name, value]) => ({ name: `CONNECTION_MY_ZK_${name}`, value }));
-  const written = (pattern: string): string => pairs.map(({ name, value }) => pattern.replace('%n', name).replace('%v', value)).join('');
-  const snap = { name: 'Our orders', 'connection-string': 'zk-1.orders.test:2181', auth: { a: { scheme: 'digest', id: 'ann:secret#=1' } } };
+  const pairs = Object.entries({
+    NAME: 'Our orders',
+    CONN: 'zk-1.orders.test:2181',
+    AUTH_A_SCHEME: 'digest',
+    AUTH_A_ID: 'ann:secret#=1',
+  }).map(([name, value]) => ({ name: `CONNECTION_MY_ZK_${name}`, value }));
+  const written = (pattern: string): string =>
+    pairs.map(({ name, value }) => pattern.replace('%n', name).replace('%v', value)).join('');
+  const snap = {
+    name: 'Our orders',
+    'connection-string': 'zk-1.orders.test:2181',
+    auth: { a: { scheme: 'digest', id: 'ann:secret#=1' } },
+  };
 
-  test.each(Object.entries({
-    'a Compose file': sample('compose.yml'),
-    'a list of Compose': written('  - "%n=%v"\n'),
-    'an env file': written('%n=%v\n'),
-    'a script': written("export %n='%v'\n"),
-    'docker run': `docker run${written(' -e %n="%v"')} elkozmon/zoonavigator`,
-    'docker run on several lines': `docker run \\\n${written("  --env '%n=%v' \\\n")}  elkozmon/zoonavigator`,
-    'a manifest': written('- name: %n\n  value: "%v"\n'),
-    'a manifest in JSON': JSON.stringify({ spec: { containers: [{ env: pairs }] } }),
-    'docker inspect': JSON.stringify([{ Config: { Env: written('%n=%v\n').split('\n') } }]),
-    'its snap': JSON.stringify({ zoonavigator: { connection: { orders: snap } } }),
-  }))('from %s', (_kind, text) => {
-    expect(plan(text)).toMatchObject({ tool: 'ZooNavigator', entries: [
-      { name: 'Our orders', notes: [], draft: { connectString: 'zk-1.orders.test:2181', auth: [{ user: 'ann', secret: 'secret#=1' }] } },
-    ] });
+  test.each(
+    Object.entries({
+      'a Compose file': sample('compose.yml'),
+      'a list of Compose': written('  - "%n=%v"\n'),
+      'an env file': written('%n=%v\n'),
+      'a script': written("export %n='%v'\n"),
+      'docker run': `docker run${written(' -e %n="%v"')} elkozmon/zoonavigator`,
+      'docker run on several lines': `docker run \\\n${written("  --env '%n=%v' \\\n")}  elkozmon/zoonavigator`,
+      'a manifest': written('- name: %n\n  value: "%v"\n'),
+      'a manifest in JSON': JSON.stringify({ spec: { containers: [{ env: pairs }] } }),
+      'docker inspect': JSON.stringify([{ Config: { Env: written('%n=%v\n').split('\n') } }]),
+      'its snap': JSON.stringify({ zoonavigator: { connection: { orders: snap } } }),
+    }),
+  )('from %s', (_kind, text) => {
+    expect(plan(text)).toMatchObject({
+      tool: 'ZooNavigator',
+      entries: [
+        {
+          name: 'Our orders',
+          notes: [],
+          draft: { connectString: 'zk-1.orders.test:2181', auth: [{ user: 'ann', secret: 'secret#=1' }] },
+        },
+      ],
+    });
   });
 
   test('credentials that would end the session are left out', () => {
     const text = 'CONNECTION_A_CONN=a:2181\nCONNECTION_A_AUTH_1_SCHEME=sasl\nCONNECTION_A_AUTH_1_ID=user@EXAMPLE.COM';
-    expect(plan(text).entries).toMatchObject([{ notes: [expect.stringContaining('scheme sasl')], draft: { auth: [] } }]);
+    expect(plan(text).entries).toMatchObject([
+      { notes: [expect.stringContaining('scheme sasl')], draft: { auth: [] } },
+    ]);
   });
 
   test('what stands elsewhere is not taken for a value; TLS holds for all', () => {
     const text = `CONNECTION_A_CONN=\${ZK}\nCONNECTION_B_CONN=b:2281\nCONNECTION_B_AUTH_1_SCHEME=digest\nCONNECTION_B_AUTH_1_ID=ann:\${PASS}\nZK_CLIENT_SECURE=true`;
     expect(plan(text).entries).toMatchObject([
-      { name: 'A', state: 'unusable' }, { passwords: 0, notes: [expect.stringContaining('left out')], draft: { access: { tls: { trustFile: null } } } },
+      { name: 'A', state: 'unusable' },
+      { passwords: 0, notes: [expect.stringContaining('left out')], draft: { access: { tls: { trustFile: null } } } },
     ]);
   });
 });
 
 test.each(SAMPLES)('%s is the same as Windows saves it', (name) => {
   const text = `\ufeff\n${sample(name)}`.replaceAll('\n', '\r\n');
-  for (const encoding of ['utf8', 'utf16le'] as const) expect(plan(Buffer.from(text, encoding))).toEqual(plan(sample(name)));
+  for (const encoding of ['utf8', 'utf16le'] as const)
+    expect(plan(Buffer.from(text, encoding))).toEqual(plan(sample(name)));
 });
 
-test.each(SAMPLES)('%s, cut off or short of a character anywhere, is read or refused, and shows no password', (name) => {
-  const text = sample(name);
-  const shown = (content: string): string => {
-    try {
-      return plan(content).entries.flatMap(({ notes }) => notes).join();
-    } catch (error) {
-      if (error instanceof UsageError) return error.message;
-      throw error;
-    }
-  };
-  for (let at = 0; at < text.length; at++) expect(shown(text.slice(0, at)) + shown(text.slice(0, at) + text.slice(at + 1))).not.toContain('secret');
-});
+test.each(SAMPLES)(
+  '%s, cut off or short of a character anywhere, is read or refused, and shows no password',
+  (name) => {
+    const text = sample(name);
+    const shown = (content: string): string => {
+      try {
+        return plan(content)
+          .entries.flatMap(({ notes }) => notes)
+          .join();
+      } catch (error) {
+        if (error instanceof UsageError) return error.message;
+        throw error;
+      }
+    };
+    for (let at = 0; at < text.length; at++)
+      expect(shown(text.slice(0, at)) + shown(text.slice(0, at) + text.slice(at + 1))).not.toContain('secret');
+  },
+);
 
 test('what is saved is skipped, and a name that is taken gets a number', () => {
   const saved = [profile({ connectString: 'localhost:2181' })];
-  expect(plan(sample('prettyZoo.cfg'), saved).entries.slice(0, 2)).toMatchObject([{ state: 'saved', notes: ['already saved as orders'] }, { draft: { name: 'orders (2)' } }]);
+  expect(plan(sample('prettyZoo.cfg'), saved).entries.slice(0, 2)).toMatchObject([
+    { state: 'saved', notes: ['already saved as orders'] },
+    { draft: { name: 'orders (2)' } },
+  ]);
 });
 
 test('a file for a team has the settings, and nothing that is one person’s', () => {
-  const kerberos = { principal: null, keytab: '/home/ann/zk.keytab', serverPrincipal: 'zk', configFile: '/etc/other.conf' };
+  const kerberos = {
+    principal: null,
+    keytab: '/home/ann/zk.keytab',
+    serverPrincipal: 'zk',
+    configFile: '/etc/other.conf',
+  };
   const kubernetes = { context: 'shop', namespace: 'orders', kubeconfig: null };
-  const tls = { trustFile: null, certificateFile: null, keyFile: null, accepted: [{ server: 'a:1', fingerprint: 'own-print' }] };
-  const mine = profile({ group: 'shop', environment: 'staging', auth: [{ id: 'own-auth', scheme: 'digest', user: 'ann', hasSecret: true }], access: { ...direct(), tls, kerberos, kubernetes } });
+  const tls = {
+    trustFile: null,
+    certificateFile: null,
+    keyFile: null,
+    accepted: [{ server: 'a:1', fingerprint: 'own-print' }],
+  };
+  const mine = profile({
+    group: 'shop',
+    environment: 'staging',
+    auth: [{ id: 'own-auth', scheme: 'digest', user: 'ann', hasSecret: true }],
+    access: { ...direct(), tls, kerberos, kubernetes },
+  });
   const text = writeTeamFile([mine], homeOf('/home/ann'));
   expect(text).not.toMatch(/own-|secret|home\/ann/i);
   const edited = text.replace('"accepted": []', `"accepted": ${JSON.stringify(tls.accepted)}`);
-  expect(plan(edited).entries).toMatchObject([{ notes: [], draft: {
-    id: null, name: 'orders', group: 'shop', environment: 'staging', auth: [{ id: null, user: 'ann' }],
-    access: { tls: { accepted: [] }, kubernetes, kerberos: { ...kerberos, keytab: '/home/bob/zk.keytab' } },
-  } }]);
+  expect(plan(edited).entries).toMatchObject([
+    {
+      notes: [],
+      draft: {
+        id: null,
+        name: 'orders',
+        group: 'shop',
+        environment: 'staging',
+        auth: [{ id: null, user: 'ann' }],
+        access: { tls: { accepted: [] }, kubernetes, kerberos: { ...kerberos, keytab: '/home/bob/zk.keytab' } },
+      },
+    },
+  ]);
 });
 
-test.each([
-  ['tickTime=2000', 'no connections were found'],
-  ['{"servers":[]}', 'this file of PrettyZoo has no connections'],
-  ['{"format":"zooscope-connections","version":2}', 'update Zooscope'],
-  [`hosts=${'a:1 '.repeat(1_001)}`, 'at most 1000 connections'],
-  [' '.repeat(2 ** 21 + 1), 'at most 2097152 bytes'],
-].map(([text = '', message]) => ({ text, message })))('refused: $message', ({ text, message }) => {
+test.each(
+  [
+    ['tickTime=2000', 'no connections were found'],
+    ['{"servers":[]}', 'this file of PrettyZoo has no connections'],
+    ['{"format":"zooscope-connections","version":2}', 'update Zooscope'],
+    [`hosts=${'a:1 '.repeat(1_001)}`, 'at most 1000 connections'],
+    [' '.repeat(2 ** 21 + 1), 'at most 2097152 bytes'],
+  ].map(([text = '', message]) => ({ text, message })),
+)('refused: $message', ({ text, message }) => {
   expect(() => plan(text)).toThrow(message);
 });

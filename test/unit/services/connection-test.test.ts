@@ -30,10 +30,19 @@ describe('the connection test', () => {
     h.ensemble.put('/a');
     const steps = await walk(h);
     expect(lines(steps)).toEqual([
-      'name zk1:2181 ok', 'name zk2:2181 ok', 'socket zk1:2181 ok', 'socket zk2:2181 ok', 'session ok', 'auth skipped', 'root ok',
+      'name zk1:2181 ok',
+      'name zk2:2181 ok',
+      'socket zk1:2181 ok',
+      'socket zk2:2181 ok',
+      'session ok',
+      'auth skipped',
+      'root ok',
     ]);
     expect(steps.at(-1)?.said).toEqual({ key: 'children', values: { n: 1 } });
-    const told = h.told('profiles.testStep').filter(({ index }) => index === 4).map(({ step }) => step.outcome);
+    const told = h
+      .told('profiles.testStep')
+      .filter(({ index }) => index === 4)
+      .map(({ step }) => step.outcome);
     expect(told).toEqual(['running', 'ok']);
     leavesNothing(h);
   });
@@ -42,7 +51,13 @@ describe('the connection test', () => {
     const h = createHarness();
     h.names.set('zk1', { ok: false, code: 'ENOTFOUND', reason: 'the name is not known' });
     const steps = await walk(h, { connectString: 'zk1:2181' });
-    expect(lines(steps)).toEqual(['name zk1:2181 failed', 'socket zk1:2181 skipped', 'session skipped', 'auth skipped', 'root skipped']);
+    expect(lines(steps)).toEqual([
+      'name zk1:2181 failed',
+      'socket zk1:2181 skipped',
+      'session skipped',
+      'auth skipped',
+      'root skipped',
+    ]);
     expect(steps[0]?.failure).toMatchObject({ code: 'NameNotFound', layer: 'name', hint: 'hint.checkName' });
     expect(h.clients).toEqual([]);
   });
@@ -103,9 +118,14 @@ describe('the connection test', () => {
     h.ensemble.nodes.set('/', { ...root, acl: [{ perms: Perms.ALL, id: { scheme: 'digest', id } }] });
     const blind = await walk(h);
     expect(blind.at(-1)).toMatchObject({
-      step: 'root', outcome: 'warning', failure: { code: 'NoAuth', layer: 'permission', hint: 'hint.openPath', path: '/' },
+      step: 'root',
+      outcome: 'warning',
+      failure: { code: 'NoAuth', layer: 'permission', hint: 'hint.openPath', path: '/' },
     });
-    const saved = await h.call('profiles.save', draftOf({ auth: [{ id: null, scheme: 'digest', user: 'bob', secret: 'bobsecret' }] }));
+    const saved = await h.call(
+      'profiles.save',
+      draftOf({ auth: [{ id: null, scheme: 'digest', user: 'bob', secret: 'bobsecret' }] }),
+    );
     const auth = [{ id: saved.auth[0]?.id ?? null, scheme: 'digest', user: 'bob' }];
     expect((await walk(h, { id: saved.id, auth })).at(-1)).toMatchObject({ step: 'root', outcome: 'ok' });
     const wrong = [{ ...(auth[0] as (typeof auth)[0]), secret: 'wrong' }];
@@ -120,7 +140,11 @@ describe('the connection test', () => {
       if (operation === 'getData') h.ensemble.node(`/app${path ?? ''}`);
     };
     const steps = await walk(h, { connectString: 'zk1:2181/app' });
-    expect(steps.at(-1)).toMatchObject({ outcome: 'failed', detail: 'the chroot /app does not exist', failure: { code: 'NoNode', hint: 'hint.chroot' } });
+    expect(steps.at(-1)).toMatchObject({
+      outcome: 'failed',
+      detail: 'the chroot /app does not exist',
+      failure: { code: 'NoNode', hint: 'hint.chroot' },
+    });
   });
 
   test('can be cancelled at any step, and leaves nothing', async () => {
@@ -143,6 +167,8 @@ describe('the connection test', () => {
 
   test('a connect string that cannot be read is refused', async () => {
     const h = createHarness();
-    expect((await h.fail('profiles.test', { testId: 't', draft: draftOf({ connectString: 'zk:x' }) })).code).toBe('BadConnectString');
+    expect((await h.fail('profiles.test', { testId: 't', draft: draftOf({ connectString: 'zk:x' }) })).code).toBe(
+      'BadConnectString',
+    );
   });
 });

@@ -5,10 +5,19 @@ import { createHarness, draftOf } from './harness.ts';
 describe('opening', () => {
   test('answers at once, while it connects; the state comes by events', async () => {
     const h = createHarness({ autoConnect: false });
-    const { id } = await h.call('profiles.save', draftOf({ connectString: 'zk1:2181,[::1]:2182/app', readOnly: true, colour: 'red' }));
+    const { id } = await h.call(
+      'profiles.save',
+      draftOf({ connectString: 'zk1:2181,[::1]:2182/app', readOnly: true, colour: 'red' }),
+    );
     const state = await h.call('connections.open', { profileId: id });
     expect(state).toMatchObject({
-      profileId: id, state: 'connecting', server: null, servers: ['zk1:2181', '[::1]:2182'], chroot: '/app', readOnly: true, colour: 'red',
+      profileId: id,
+      state: 'connecting',
+      server: null,
+      servers: ['zk1:2181', '[::1]:2182'],
+      chroot: '/app',
+      readOnly: true,
+      colour: 'red',
     });
     await h.clock.advance(300);
     h.client.connect(1);
@@ -21,20 +30,28 @@ describe('opening', () => {
   test('what the profile says reaches the client, its secrets with it', async () => {
     const h = createHarness();
     await h.open({
-      sessionTimeoutMs: 9_000, connectTimeoutMs: 800, canBeReadOnly: true, juteMaxBuffer: 4_000_000,
+      sessionTimeoutMs: 9_000,
+      connectTimeoutMs: 800,
+      canBeReadOnly: true,
+      juteMaxBuffer: 4_000_000,
       auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'pa55' }],
     });
     expect(h.client.options).toMatchObject({
-      sessionTimeoutMs: 9_000, connectTimeoutMs: 800, canBeReadOnly: true, requestBytesMax: 4_000_000,
+      sessionTimeoutMs: 9_000,
+      connectTimeoutMs: 800,
+      canBeReadOnly: true,
+      requestBytesMax: 4_000_000,
       auth: [{ scheme: 'digest', auth: new TextEncoder().encode('ann:pa55') }],
     });
   });
 
-
   test('twice is once, also at the same moment', async () => {
     const h = createHarness();
     const { id } = await h.call('profiles.save', draftOf());
-    const [one, other] = await Promise.all([h.call('connections.open', { profileId: id }), h.call('connections.open', { profileId: id })]);
+    const [one, other] = await Promise.all([
+      h.call('connections.open', { profileId: id }),
+      h.call('connections.open', { profileId: id }),
+    ]);
     expect(other.connectionId).toBe(one.connectionId);
     expect((await h.call('connections.open', { profileId: id })).connectionId).toBe(one.connectionId);
     expect(h.clients.length).toBe(1);
@@ -42,7 +59,10 @@ describe('opening', () => {
 
   test('an unknown profile is a failure', async () => {
     const h = createHarness();
-    expect(await h.fail('connections.open', { profileId: 'nobody' })).toMatchObject({ code: 'UnknownProfile', kind: 'usage' });
+    expect(await h.fail('connections.open', { profileId: 'nobody' })).toMatchObject({
+      code: 'UnknownProfile',
+      kind: 'usage',
+    });
   });
 });
 
@@ -62,7 +82,11 @@ describe('a chroot', () => {
     const state = await h.call('connections.makeChroot', { connectionId });
     expect(state.chrootMissing).toBeUndefined();
     expect([...h.ensemble.nodes.keys()]).toEqual(expect.arrayContaining(['/team', '/team/app']));
-    expect(h.clients.map(({ chroot, closed }) => [chroot, closed])).toEqual([['/team/app', true], ['', true], ['/team/app', false]]);
+    expect(h.clients.map(({ chroot, closed }) => [chroot, closed])).toEqual([
+      ['/team/app', true],
+      ['', true],
+      ['/team/app', false],
+    ]);
   });
 
   test('is not made on a connection that is read-only', async () => {
@@ -77,7 +101,10 @@ describe('writes on a read-only connection', () => {
   test.each(['by itself', 'on demand'])('are allowed for ten minutes, unsaved, and that ends %s', async (how) => {
     const h = createHarness();
     const connectionId = await h.open({ readOnly: true });
-    expect(await h.call('connections.allowWrites', { connectionId, allowed: true })).toMatchObject({ readOnly: false, writableUntilMs: h.clock.wallMs() + 600_000 });
+    expect(await h.call('connections.allowWrites', { connectionId, allowed: true })).toMatchObject({
+      readOnly: false,
+      writableUntilMs: h.clock.wallMs() + 600_000,
+    });
     await h.clock.advance(599_000);
     expect(await h.call('connections.list', {})).toMatchObject([{ readOnly: false }]);
     expect(await h.call('profiles.list', {})).toMatchObject([{ readOnly: true }]);
@@ -113,7 +140,10 @@ describe('states', () => {
     h.client.connect(1);
     const feed = await h.call('feed.history', { connectionId, afterSeq: 0 });
     expect(feed.map(({ kind, type }) => `${kind} ${type}`)).toEqual([
-      'session connected', 'session connecting', 'gap disconnected', 'session connected',
+      'session connected',
+      'session connecting',
+      'gap disconnected',
+      'session connected',
     ]);
     expect(feed[1]?.detail).toBe('the server closed the connection');
     expect(feed[2]?.detail).toBe('1500 ms without a connection');
@@ -124,7 +154,15 @@ describe('states', () => {
     const h = createHarness();
     const connectionId = await h.open();
     await h.clock.advance(300);
-    const ephemeral = { connectionId, path: '/mine', kind: 'ephemeral', data: null, acl: null, ttlMs: null, parents: false } as const;
+    const ephemeral = {
+      connectionId,
+      path: '/mine',
+      kind: 'ephemeral',
+      data: null,
+      acl: null,
+      ttlMs: null,
+      parents: false,
+    } as const;
     await h.call('node.create', ephemeral);
     const { token } = await h.call('node.deletePreview', { connectionId, path: '/mine', limit: 10, jobId: 'p' });
     await h.call('node.delete', { connectionId, path: '/mine', token, jobId: 'd' });
@@ -148,13 +186,27 @@ describe('states', () => {
     const h = createHarness();
     const connectionId = await h.open({ auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'a' }] });
     await h.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'b' });
-    await h.call('node.create', { connectionId, path: '/mine', kind: 'ephemeral', data: null, acl: null, ttlMs: null, parents: false });
+    await h.call('node.create', {
+      connectionId,
+      path: '/mine',
+      kind: 'ephemeral',
+      data: null,
+      acl: null,
+      ttlMs: null,
+      parents: false,
+    });
     h.client.expire();
     await h.clock.advance(300);
     expect((await h.call('connections.list', {}))[0]).toMatchObject({
-      state: 'expired', reason: 'the session has expired', lostEphemerals: { count: 1, first: ['/mine'] },
+      state: 'expired',
+      reason: 'the session has expired',
+      lostEphemerals: { count: 1, first: ['/mine'] },
     });
-    expect(await h.fail('node.stat', { connectionId, path: '/' })).toMatchObject({ code: 'SessionExpired', layer: 'session', hint: 'hint.reopen' });
+    expect(await h.fail('node.stat', { connectionId, path: '/' })).toMatchObject({
+      code: 'SessionExpired',
+      layer: 'session',
+      hint: 'hint.reopen',
+    });
     const state = await h.call('connections.reopen', { connectionId });
     await settle();
     expect(state.connectionId).toBe(connectionId);
@@ -163,7 +215,14 @@ describe('states', () => {
     expect(h.client.options.auth?.map(({ auth }) => new TextDecoder().decode(auth))).toEqual(['ann:a', 'bob:b']);
     expect(await h.call('node.stat', { connectionId, path: '/' })).not.toBeNull();
     const feed = await h.call('feed.history', { connectionId, afterSeq: 0 });
-    expect(feed.map(({ type }) => type)).toEqual(['connected', 'addAuth', 'create', 'expired', 'newSession', 'connected']);
+    expect(feed.map(({ type }) => type)).toEqual([
+      'connected',
+      'addAuth',
+      'create',
+      'expired',
+      'newSession',
+      'connected',
+    ]);
   });
 
   test('opening the profile of an ended connection gives it a new session', async () => {
@@ -180,7 +239,10 @@ describe('states', () => {
     h.ensemble.refusedSchemes.add('sasl');
     const connectionId = await h.open();
     expect(await h.fail('connections.addAuth', { connectionId, scheme: 'sasl', user: '', secret: 'x' })).toMatchObject({
-      kind: 'answer', code: 'AuthFailed', layer: 'auth', hint: 'hint.checkCredentials',
+      kind: 'answer',
+      code: 'AuthFailed',
+      layer: 'auth',
+      hint: 'hint.checkCredentials',
     });
     expect((await h.call('connections.list', {}))[0]?.state).toBe('connected');
   });

@@ -7,21 +7,43 @@ import { withField, withoutItems } from '../../../src/services/console/json-edit
 const set = (text: string, path: string): string | null => withField(text, parseJson(text)!, parseJsonPath(path)!, '7');
 
 test.each([
-  ['$.config["retention.ms"]', ['config', 'retention.ms']], ["config['a[0]']", ['config', 'a[0]']],
-  ['config."retention.ms"', ['config', 'retention.ms']], ['db.hosts.0', ['db', 'hosts', '0']], ['a.[1]', ['a', 1]],
-  ['db[port]', ['db', 'port']], ['my key.b', ['my key', 'b']], ['$schema', ['$schema']], ['$', []], ['[""]', ['']],
+  ['$.config["retention.ms"]', ['config', 'retention.ms']],
+  ["config['a[0]']", ['config', 'a[0]']],
+  ['config."retention.ms"', ['config', 'retention.ms']],
+  ['db.hosts.0', ['db', 'hosts', '0']],
+  ['a.[1]', ['a', 1]],
+  ['db[port]', ['db', 'port']],
+  ['my key.b', ['my key', 'b']],
+  ['$schema', ['$schema']],
+  ['$', []],
+  ['[""]', ['']],
 ])('the path %s has the keys %j', (path, keys) => {
   expect(parseJsonPath(path)?.map(({ key }) => key)).toEqual(keys);
 });
 
 test.each([
-  '', 'a[', 'a]', 'a.', 'a["b', 'a[b.c]', 'a[-1]', 'a[0:2]', 'a[?(@.b)]', 'a."b.c', 'a[0]b', String.raw`a\.b`, 'a...b',
+  '',
+  'a[',
+  'a]',
+  'a.',
+  'a["b',
+  'a[b.c]',
+  'a[-1]',
+  'a[0:2]',
+  'a[?(@.b)]',
+  'a."b.c',
+  'a[0]b',
+  String.raw`a\.b`,
+  'a...b',
 ])('%j is not a path', (path) => expect(parseJsonPath(path)).toBeNull());
 
 test('an index finds the same item in both spellings', () => {
   const root = parseJson('{"a":[5,6]}')!;
-  expect(['a.1', '$.a[1]', 'a.x'].map((path) => fieldsAt(root, parseJsonPath(path)!)[0]?.value as unknown))
-    .toEqual([6, 6, undefined]);
+  expect(['a.1', '$.a[1]', 'a.x'].map((path) => fieldsAt(root, parseJsonPath(path)!)[0]?.value as unknown)).toEqual([
+    6,
+    6,
+    undefined,
+  ]);
 });
 
 test.each([
@@ -32,11 +54,12 @@ test.each([
   ['{}', 'a[0]', null],
 ])('setting a field of %s at %s gives %s', (text, path, expected) => expect(set(text, path)).toBe(expected));
 
-test.each([[0, '[ 2,\n  3 ,4 ]'], [1, '[ 1,\n  3 ,4 ]'], [3, '[ 1, 2,\n  3 ]']])(
-  'removing item %i keeps the whitespace between the other items',
-  (index, expected) => {
-    const text = '[ 1, 2,\n  3 ,4 ]';
-    const root = parseJson(text)!;
-    expect(withoutItems(text, root, new Set([root.children![index]!]))).toBe(expected);
-  },
-);
+test.each([
+  [0, '[ 2,\n  3 ,4 ]'],
+  [1, '[ 1,\n  3 ,4 ]'],
+  [3, '[ 1, 2,\n  3 ]'],
+])('removing item %i keeps the whitespace between the other items', (index, expected) => {
+  const text = '[ 1, 2,\n  3 ,4 ]';
+  const root = parseJson(text)!;
+  expect(withoutItems(text, root, new Set([root.children![index]!]))).toBe(expected);
+});

@@ -22,9 +22,16 @@ test.each([
 });
 
 test.each([
-  'create -s -e /a "two words" world:anyone:r', "set /a '{\"a\": 1}'", 'set /a {"a":"b"}', 'set /a x 3',
+  'create -s -e /a "two words" world:anyone:r',
+  'set /a \'{"a": 1}\'',
+  'set /a {"a":"b"}',
+  'set /a x 3',
   'set /a x # why',
-  String.raw`set /a C:\dir`, String.raw`find / ^a\.b`, '# it\'s a comment', 'create -p /a {"a": 1}', 'set relative a;',
+  String.raw`set /a C:\dir`,
+  String.raw`find / ^a\.b`,
+  "# it's a comment",
+  'create -p /a {"a": 1}',
+  'set relative a;',
 ])('%j causes no warning', (text) => {
   expect([findKeys(text, true), findKeys(text, false)]).toEqual([[], []]);
 });

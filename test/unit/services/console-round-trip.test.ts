@@ -24,7 +24,14 @@ import { commandOfJob } from '../../../src/view/components/console/job-command.t
 
 const PIECES = [
   ...'au0 \'"\\$;#{}[]@-|>=*,:.\n\r\t\0\u00a0\u3000\u202e中😀\ufeff',
-  '\\u0020', '\\u005c', '\\u202e', '\\u002', ':r,', ':r ', 'ip:', '$\'',
+  '\\u0020',
+  '\\u005c',
+  '\\u202e',
+  '\\u002',
+  ':r,',
+  ':r ',
+  'ip:',
+  "$'",
 ];
 const signal = new AbortController().signal;
 
@@ -94,7 +101,10 @@ test('random paths, values and ACLs survive "Copy as command" and the parser', a
 });
 
 test('an ordinary ACL keeps the form that zkCli reads', () => {
-  const acl = [{ perms: 1, id: ANYONE }, { perms: 31, id: { scheme: 'ip', id: '10.0.0.0/8' } }];
+  const acl = [
+    { perms: 1, id: ANYONE },
+    { perms: 31, id: { scheme: 'ip', id: '10.0.0.0/8' } },
+  ];
   expect(asCommand.setAcl('/a', acl)).toBe('setAcl /a world:anyone:r,ip:10.0.0.0/8:cdrwa');
 });
 
@@ -139,6 +149,9 @@ test('a job is not offered as a command that would change other znodes', () => {
   const setAcl = { ...common, kind: 'setAcl' as const, acl: [...OPEN_ACL], mode: 'replace' as const };
   const from = { kind: 'live', connectionId: 'a', path: '/x' } as const;
   const copy = { ...common, kind: 'write', from, acl: true, policy: 'skip', removeExtra: true, only: null } as const;
-  expect([setAcl, copy, { ...setAcl, ephemerals: true }].map(commandOfJob))
-    .toEqual([null, null, 'setAcl -R /z world:anyone:cdrwa']);
+  expect([setAcl, copy, { ...setAcl, ephemerals: true }].map(commandOfJob)).toEqual([
+    null,
+    null,
+    'setAcl -R /z world:anyone:cdrwa',
+  ]);
 });

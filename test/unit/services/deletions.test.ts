@@ -22,7 +22,15 @@ describe('the preview', () => {
   test('counts nodes, bytes and ephemerals with one request a node, reading no data', async () => {
     const h = createHarness();
     const connectionId = await subtree(h);
-    await h.call('node.create', { connectionId, path: '/t/e', kind: 'ephemeral', data: null, acl: null, ttlMs: null, parents: false });
+    await h.call('node.create', {
+      connectionId,
+      path: '/t/e',
+      kind: 'ephemeral',
+      data: null,
+      acl: null,
+      ttlMs: null,
+      parents: false,
+    });
     const before = h.client.count('getChildren2');
     const shown = await preview(h, connectionId);
     expect(shown).toMatchObject({ path: '/t', nodes: 8, bytes: 22, ephemerals: 1, unreadable: [], truncated: false });
@@ -38,7 +46,9 @@ describe('the preview', () => {
     const connectionId = await subtree(h);
     const shown = await preview(h, connectionId, '/t', 5);
     expect(shown).toMatchObject({ truncated: true, token: '' });
-    expect((await h.fail('node.delete', { connectionId, path: '/t', token: '', jobId: 'x' })).code).toBe('PreviewUnknown');
+    expect((await h.fail('node.delete', { connectionId, path: '/t', token: '', jobId: 'x' })).code).toBe(
+      'PreviewUnknown',
+    );
   });
 
   test('is bounded in requests under way', async () => {
@@ -53,19 +63,39 @@ describe('the preview', () => {
     const h = createHarness();
     const connectionId = await subtree(h);
     h.ensemble.put('/t/locked', 'x', nobody);
-    expect(await preview(h, connectionId)).toMatchObject({ nodes: 8, unreadable: ['/t/locked'], staying: 0, unseen: 0 });
+    expect(await preview(h, connectionId)).toMatchObject({
+      nodes: 8,
+      unreadable: ['/t/locked'],
+      staying: 0,
+      unseen: 0,
+    });
     // What lies below nobody can say, so that it stays, and what is above it.
     h.ensemble.put('/t/locked/below');
-    expect(await preview(h, connectionId)).toMatchObject({ nodes: 6, unreadable: ['/t/locked'], staying: 2, unseen: 0 });
+    expect(await preview(h, connectionId)).toMatchObject({
+      nodes: 6,
+      unreadable: ['/t/locked'],
+      staying: 2,
+      unseen: 0,
+    });
     h.ensemble.guardsExists = true;
-    expect(await preview(h, connectionId)).toMatchObject({ nodes: 8, unreadable: ['/t/locked'], staying: 0, unseen: 1 });
+    expect(await preview(h, connectionId)).toMatchObject({
+      nodes: 8,
+      unreadable: ['/t/locked'],
+      staying: 0,
+      unseen: 1,
+    });
   });
 
   test('can be cancelled, and refuses what belongs to ZooKeeper', async () => {
     const h = createHarness();
     const connectionId = await h.open();
     for (let i = 0; i < 300; i++) h.ensemble.put(`/t/n${i}`);
-    const outcome = h.dispatcher.call('p', 'node.deletePreview', { connectionId, path: '/t', limit: 1_000, jobId: 'look' });
+    const outcome = h.dispatcher.call('p', 'node.deletePreview', {
+      connectionId,
+      path: '/t',
+      limit: 1_000,
+      jobId: 'look',
+    });
     await settle();
     h.dispatcher.cancel('p');
     expect(await outcome).toMatchObject({ ok: false, failure: { kind: 'cancelled' } });
@@ -81,7 +111,12 @@ describe('the deletion', () => {
     const connectionId = await subtree(h);
     const { token } = await preview(h, connectionId);
     expect(await run(h, connectionId, token)).toEqual({
-      deleted: 7, left: [], leftCount: 0, cancelled: false, untouched: 0, stopped: null,
+      deleted: 7,
+      left: [],
+      leftCount: 0,
+      cancelled: false,
+      untouched: 0,
+      stopped: null,
     });
     expect(left(h)).toEqual([]);
     const feed = await h.call('feed.history', { connectionId, afterSeq: 0 });
@@ -92,19 +127,43 @@ describe('the deletion', () => {
   test('takes chosen children with all below them, as one operation, and leaves their parent', async () => {
     const h = createHarness();
     const connectionId = await subtree(h);
-    const shown = await h.call('node.deletePreview', { connectionId, path: '/t', only: ['a', 'a/1', 'c'], limit: 1_000, jobId: 'look' });
+    const shown = await h.call('node.deletePreview', {
+      connectionId,
+      path: '/t',
+      only: ['a', 'a/1', 'c'],
+      limit: 1_000,
+      jobId: 'look',
+    });
     expect(shown).toMatchObject({ path: '/t', nodes: 4, staying: 0 });
     expect(await run(h, connectionId, shown.token)).toMatchObject({ deleted: 4, left: [] });
     expect(left(h)).toEqual(['/t', '/t/b', '/t/b/1']);
-    const { operations } = await h.call('history.list', { profileId: null, path: '/t/c', below: false, from: 0, count: 10 });
+    const { operations } = await h.call('history.list', {
+      profileId: null,
+      path: '/t/c',
+      below: false,
+      from: 0,
+      count: 10,
+    });
     expect(operations).toMatchObject([{ kind: 'delete', path: '/t', below: true, nodes: 4 }]);
   });
 
   test('refuses what is no path below the node, and what belongs to ZooKeeper', async () => {
     const h = createHarness();
     const connectionId = await subtree(h);
-    for (const [path, name] of [['/t', '/a'], ['/t', ''], ['/t', '..'], ['/', 'zookeeper'], ['/zookeeper', 'quota']] as const) {
-      const { code } = await h.fail('node.deletePreview', { connectionId, path, only: [name], limit: 1_000, jobId: 'look' });
+    for (const [path, name] of [
+      ['/t', '/a'],
+      ['/t', ''],
+      ['/t', '..'],
+      ['/', 'zookeeper'],
+      ['/zookeeper', 'quota'],
+    ] as const) {
+      const { code } = await h.fail('node.deletePreview', {
+        connectionId,
+        path,
+        only: [name],
+        limit: 1_000,
+        jobId: 'look',
+      });
       expect(code, `${path} ${name}`).toBe('BadPath');
     }
   });
@@ -119,7 +178,9 @@ describe('the deletion', () => {
     expect((await h.fail('node.delete', { connectionId, path: '/t', token, jobId: 'x' })).code).toBe('PreviewUnknown');
     const second = await preview(h, connectionId);
     await run(h, connectionId, second.token);
-    expect((await h.fail('node.delete', { connectionId, path: '/t', token: second.token, jobId: 'x' })).code).toBe('PreviewUnknown');
+    expect((await h.fail('node.delete', { connectionId, path: '/t', token: second.token, jobId: 'x' })).code).toBe(
+      'PreviewUnknown',
+    );
   });
 
   test('leaves what changed since, what is new, and their ancestors', async () => {
@@ -143,18 +204,25 @@ describe('the deletion', () => {
     expect(outcome.leftCount).toBe(5);
   });
 
-  test.each([false, true])('a node that may not be read goes, unless it has children; exists asks for READ: %s', async (guarded) => {
-    const h = createHarness();
-    h.ensemble.guardsExists = guarded;
-    const connectionId = await subtree(h);
-    h.ensemble.put('/t/b/locked', 'x', nobody);
-    h.ensemble.put('/t/a/full', 'x', nobody);
-    h.ensemble.put('/t/a/full/below');
-    const { token } = await preview(h, connectionId);
-    const outcome = await run(h, connectionId, token);
-    expect(left(h)).toEqual(['/t', '/t/a', '/t/a/full', '/t/a/full/below']);
-    expect(outcome.left.map(({ path, failure }) => `${path} ${failure.code}`).sort()).toEqual(['/t NotEmpty', '/t/a NotEmpty', '/t/a/full NotEmpty']);
-  });
+  test.each([false, true])(
+    'a node that may not be read goes, unless it has children; exists asks for READ: %s',
+    async (guarded) => {
+      const h = createHarness();
+      h.ensemble.guardsExists = guarded;
+      const connectionId = await subtree(h);
+      h.ensemble.put('/t/b/locked', 'x', nobody);
+      h.ensemble.put('/t/a/full', 'x', nobody);
+      h.ensemble.put('/t/a/full/below');
+      const { token } = await preview(h, connectionId);
+      const outcome = await run(h, connectionId, token);
+      expect(left(h)).toEqual(['/t', '/t/a', '/t/a/full', '/t/a/full/below']);
+      expect(outcome.left.map(({ path, failure }) => `${path} ${failure.code}`).sort()).toEqual([
+        '/t NotEmpty',
+        '/t/a NotEmpty',
+        '/t/a/full NotEmpty',
+      ]);
+    },
+  );
 
   test('a cancelled one says how far it came', async () => {
     const h = createHarness();

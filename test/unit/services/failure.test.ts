@@ -4,24 +4,39 @@ import { HINTS } from '../../../src/contract/hints.ts';
 import { FailureShape } from '../../../src/contract/shapes.ts';
 import { ErrorCode, type ErrorCodeName } from '../../../src/model/error-code.ts';
 import {
-  AuthFailedError, CancelledError, ConnectionLostError, KeeperError, SessionExpiredError, UsageError, WireError,
+  AuthFailedError,
+  CancelledError,
+  ConnectionLostError,
+  KeeperError,
+  SessionExpiredError,
+  UsageError,
+  WireError,
 } from '../../../src/model/errors.ts';
 import { makeFailure, toFailure } from '../../../src/services/failure.ts';
 import * as v from 'valibot';
 
 describe('toFailure', () => {
   test.each([
-    [new KeeperError(ErrorCode.BadVersion, '/a'), { kind: 'answer', code: 'BadVersion', layer: 'node', hint: 'hint.compare', path: '/a', retrySafe: true }],
+    [
+      new KeeperError(ErrorCode.BadVersion, '/a'),
+      { kind: 'answer', code: 'BadVersion', layer: 'node', hint: 'hint.compare', path: '/a', retrySafe: true },
+    ],
     [new KeeperError(ErrorCode.NoAuth, '/a'), { layer: 'permission', hint: 'hint.addAuth' }],
     [new KeeperError(-999), { code: 'Error-999', layer: 'request', hint: null, path: null }],
-    [new ConnectionLostError('lost', true), { kind: 'weather', layer: 'socket', retrySafe: false, hint: 'hint.lookThenRetry' }],
+    [
+      new ConnectionLostError('lost', true),
+      { kind: 'weather', layer: 'socket', retrySafe: false, hint: 'hint.lookThenRetry' },
+    ],
     [new ConnectionLostError('lost', false), { kind: 'weather', retrySafe: true }],
     [new SessionExpiredError('over'), { kind: 'weather', layer: 'session', hint: 'hint.reopen' }],
     [new AuthFailedError('no'), { kind: 'answer', layer: 'auth', hint: 'hint.checkCredentials' }],
     [new WireError('nonsense'), { kind: 'weather', code: 'Malformed', hint: 'hint.checkServer' }],
     [new CancelledError(), { kind: 'cancelled', code: 'Cancelled', hint: null }],
     [new UsageError('RequestTooLarge', 'too large'), { kind: 'usage', hint: 'hint.tooBig' }],
-    [new InvariantError('3 is not 4'), { kind: 'bug', code: 'Bug', message: 'InvariantError: 3 is not 4', hint: 'hint.report', retrySafe: false }],
+    [
+      new InvariantError('3 is not 4'),
+      { kind: 'bug', code: 'Bug', message: 'InvariantError: 3 is not 4', hint: 'hint.report', retrySafe: false },
+    ],
     [new TypeError('x is undefined'), { kind: 'bug', message: 'TypeError: x is undefined' }],
     ['thrown text', { kind: 'bug', message: 'Unknown: thrown text' }],
   ])('%s', (error, expected) => {
@@ -39,7 +54,7 @@ describe('toFailure', () => {
     expect(toFailure(new UsageError('PortTaken', 'port 2181 is taken'))).not.toHaveProperty('reason');
   });
 
-  test('the error\'s own path wins over the caller\'s', () => {
+  test("the error's own path wins over the caller's", () => {
     expect(toFailure(new KeeperError(ErrorCode.NoNode, '/own'), '/given').path).toBe('/own');
     expect(toFailure(new ConnectionLostError('lost', true), '/given').path).toBe('/given');
   });
@@ -53,7 +68,13 @@ describe('toFailure', () => {
 
   test('what the door refuses can be tried again', () => {
     expect(makeFailure('denied', 'ReadOnlyConnection', 'no', '/a')).toEqual({
-      kind: 'denied', code: 'ReadOnlyConnection', message: 'no', layer: 'permission', hint: 'hint.readOnlyConnection', path: '/a', retrySafe: true,
+      kind: 'denied',
+      code: 'ReadOnlyConnection',
+      message: 'no',
+      layer: 'permission',
+      hint: 'hint.readOnlyConnection',
+      path: '/a',
+      retrySafe: true,
     });
   });
 });

@@ -7,13 +7,27 @@ import { createHash } from 'node:crypto';
 import { Emitter } from '../../../src/base/emitter.ts';
 import { onCancel } from '../../../src/base/signal.ts';
 import type {
-  CallOptions, ClientOptions, ClientState, RequestRecord, StateChange, WatchedEvent, Watcher, ZooKeeper,
+  CallOptions,
+  ClientOptions,
+  ClientState,
+  RequestRecord,
+  StateChange,
+  WatchedEvent,
+  Watcher,
+  ZooKeeper,
 } from '../../../src/client/api.ts';
 import { parseConnectString } from '../../../src/client/connect-string.ts';
 import { OPEN_ACL, Perms, type Acl } from '../../../src/model/acl.ts';
 import { CreateMode, isEphemeral, isSequential } from '../../../src/model/create-mode.ts';
 import { ErrorCode, errorName } from '../../../src/model/error-code.ts';
-import { AuthFailedError, CancelledError, KeeperError, SessionExpiredError, UsageError, type ZooError } from '../../../src/model/errors.ts';
+import {
+  AuthFailedError,
+  CancelledError,
+  KeeperError,
+  SessionExpiredError,
+  UsageError,
+  type ZooError,
+} from '../../../src/model/errors.ts';
 import type { Stat } from '../../../src/model/stat.ts';
 import { AddWatchMode, EventType, KeeperState } from '../../../src/model/watch.ts';
 import { formatSequence, isWithin, joinPath, nodeName, parentPath } from '../../../src/model/zpath.ts';
@@ -31,7 +45,10 @@ type Kind = 'data' | 'child' | 'persistent' | 'recursive';
 export function namesVector(names: readonly string[]): Uint8Array<ArrayBuffer> {
   const vector = (length: number): number[] => [24, 16, 8, 0].map((shift) => (length >>> shift) & 255);
   const encoder = new TextEncoder();
-  return Uint8Array.from([...vector(names.length), ...names.flatMap((name) => [...vector(encoder.encode(name).length), ...encoder.encode(name)])]);
+  return Uint8Array.from([
+    ...vector(names.length),
+    ...names.flatMap((name) => [...vector(encoder.encode(name).length), ...encoder.encode(name)]),
+  ]);
 }
 
 const later = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
@@ -66,8 +83,17 @@ export class FakeEnsemble {
   add(path: string, data: Uint8Array | null, acl: readonly Acl[], owner: bigint): void {
     const zxid = ++this.zxid;
     const stat = {
-      czxid: zxid, mzxid: zxid, ctime: 0n, mtime: 0n, version: 0, cversion: 0, aversion: 0, ephemeralOwner: owner,
-      dataLength: data?.length ?? 0, numChildren: 0, pzxid: zxid,
+      czxid: zxid,
+      mzxid: zxid,
+      ctime: 0n,
+      mtime: 0n,
+      version: 0,
+      cversion: 0,
+      aversion: 0,
+      ephemeralOwner: owner,
+      dataLength: data?.length ?? 0,
+      numChildren: 0,
+      pzxid: zxid,
     };
     this.nodes.set(path, { data, acl, stat, created: 0 });
     this.#touchParent(path, 1);
@@ -104,7 +130,8 @@ export class FakeEnsemble {
 
   fire(type: EventType, path: string | null): void {
     if (path === null) return;
-    for (const client of this.clients) client.deliver({ type, state: KeeperState.SyncConnected, path, zxid: this.zxid });
+    for (const client of this.clients)
+      client.deliver({ type, state: KeeperState.SyncConnected, path, zxid: this.zxid });
   }
 
   #touchParent(path: string, change: number): void {
@@ -202,7 +229,9 @@ export class FakeZooKeeper implements ZooKeeper {
   }
 
   create: ZooKeeper['create'] = (path, data, options = {}) =>
-    this.#request('create', path, options, () => this.#add(path, data, options.mode ?? CreateMode.PERSISTENT, options.acl ?? OPEN_ACL));
+    this.#request('create', path, options, () =>
+      this.#add(path, data, options.mode ?? CreateMode.PERSISTENT, options.acl ?? OPEN_ACL),
+    );
 
   #add(path: string, data: Uint8Array | null, mode: CreateMode, acl: readonly Acl[]): { path: string; stat: Stat } {
     const parent = parentPath(path) as string;
@@ -245,7 +274,8 @@ export class FakeZooKeeper implements ZooKeeper {
     this.#request('setData', path, options, () => ({ stat: this.#set(path, data, version) }));
   #set(path: string, data: Uint8Array | null, version: number): Stat {
     this.#need(path, Perms.WRITE);
-    if (version !== -1 && version !== this.ensemble.node(path).stat.version) throw new KeeperError(ErrorCode.BadVersion, path);
+    if (version !== -1 && version !== this.ensemble.node(path).stat.version)
+      throw new KeeperError(ErrorCode.BadVersion, path);
     return this.ensemble.set(path, data);
   }
 
@@ -277,7 +307,9 @@ export class FakeZooKeeper implements ZooKeeper {
     this.#request('getChildren2', path, options, () => this.#list(path, options.watch));
 
   getChildrenRaw: ZooKeeper['getChildrenRaw'] = async (path, options = {}) => {
-    const { children, stat, reply } = await this.#request('getChildren2', path, options, () => this.#list(path, options.watch));
+    const { children, stat, reply } = await this.#request('getChildren2', path, options, () =>
+      this.#list(path, options.watch),
+    );
     return { names: namesVector(children), count: children.length, stat, reply };
   };
 
@@ -315,7 +347,8 @@ export class FakeZooKeeper implements ZooKeeper {
       return {};
     }).then(() => undefined);
 
-  sync: ZooKeeper['sync'] = async (path, options = {}) => (await this.#request('sync', path, options, () => ({}))).reply;
+  sync: ZooKeeper['sync'] = async (path, options = {}) =>
+    (await this.#request('sync', path, options, () => ({}))).reply;
   /** Of checks, none of which fails, of creates and deletes: all of them, or none. */
   multi: ZooKeeper['multi'] = (ops, options = {}) => {
     if (ops.some(({ type }) => ![1, 2, 5, 13].includes(type))) return this.#unsupported();
@@ -323,7 +356,8 @@ export class FakeZooKeeper implements ZooKeeper {
       const before = new Map([...this.ensemble.nodes].map(([path, node]) => [path, { ...node }]));
       try {
         for (const op of ops) {
-          if (op.type === 1) this.#add(op.request.path, op.request.data, op.request.flags as CreateMode, op.request.acl ?? OPEN_ACL);
+          if (op.type === 1)
+            this.#add(op.request.path, op.request.data, op.request.flags as CreateMode, op.request.acl ?? OPEN_ACL);
           else if (op.type === 2) this.#remove(op.request.path, op.request.version);
           else if (op.type === 5) this.#set(op.request.path, op.request.data, op.request.version);
         }
@@ -338,7 +372,9 @@ export class FakeZooKeeper implements ZooKeeper {
   multiRead: ZooKeeper['multiRead'] = () => this.#unsupported();
   getEphemerals: ZooKeeper['getEphemerals'] = async (prefix, options = {}) => {
     const { paths } = await this.#request('getEphemerals', prefix, options, () => ({
-      paths: [...this.ensemble.nodes].filter(([path, { stat }]) => path.startsWith(prefix) && stat.ephemeralOwner === this.sessionId).map(([path]) => path),
+      paths: [...this.ensemble.nodes]
+        .filter(([path, { stat }]) => path.startsWith(prefix) && stat.ephemeralOwner === this.sessionId)
+        .map(([path]) => path),
     }));
     return paths;
   };
@@ -382,8 +418,17 @@ export class FakeZooKeeper implements ZooKeeper {
     } finally {
       this.busy--;
       this.requests.emit({
-        xid: 1, operation, path, bytesOut: 10, bytesIn: 20, latencyMs: 1, err, failure: err === null ? 'failed' : null,
-        zxid: this.ensemble.zxid, server: this.server, atMs: this.options.clock.wallMs(),
+        xid: 1,
+        operation,
+        path,
+        bytesOut: 10,
+        bytesIn: 20,
+        latencyMs: 1,
+        err,
+        failure: err === null ? 'failed' : null,
+        zxid: this.ensemble.zxid,
+        server: this.server,
+        atMs: this.options.clock.wallMs(),
       });
     }
   }

@@ -7,14 +7,31 @@ import { seededRandom } from '../../../src/base/random.ts';
 import { silentLogger } from '../../../src/base/logger.ts';
 import type { Transport } from '../../../src/client/transport.ts';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/contract/connections.ts';
-import { COMMANDS, type CommandName, type EventName, type EventPayload, type Params, type Result } from '../../../src/contract/contract.ts';
+import {
+  COMMANDS,
+  type CommandName,
+  type EventName,
+  type EventPayload,
+  type Params,
+  type Result,
+} from '../../../src/contract/contract.ts';
 import type { ApacheFound } from '../../../src/contract/local-ensemble.ts';
 import type { Failure } from '../../../src/contract/shapes.ts';
 import { nodeConsoleMachine } from '../../../src/platform/console/console-machine.ts';
 import { nodeDigests } from '../../../src/platform/runtime/node-digests.ts';
 import { createDispatcher, type Dispatcher } from '../../../src/hosts/dispatcher.ts';
 import type {
-  AskServer, LocalServerExit, LocalServerProcess, LocalServers, Lookup, Ports, SecretsState, SecretStore, Store, Stored, StoreName,
+  AskServer,
+  LocalServerExit,
+  LocalServerProcess,
+  LocalServers,
+  Lookup,
+  Ports,
+  SecretsState,
+  SecretStore,
+  Store,
+  Stored,
+  StoreName,
 } from '../../../src/services/ports.ts';
 import { createServices, type Services } from '../../../src/services/services.ts';
 import { ConnectionLostError, UsageError } from '../../../src/model/errors.ts';
@@ -55,7 +72,14 @@ export function memoryStore(stored: Stored = { kind: 'none' }): MemoryStore {
 export function memorySecrets(): SecretStore & { readonly map: Map<string, string> } {
   const map = new Map<string, string>();
   const changed = new Emitter<SecretsState>();
-  const state: SecretsState = { kind: 'memory', place: 'memory', chosen: true, locked: false, asked: false, keychainProblem: null };
+  const state: SecretsState = {
+    kind: 'memory',
+    place: 'memory',
+    chosen: true,
+    locked: false,
+    asked: false,
+    keychainProblem: null,
+  };
   const told = async (): Promise<SecretsState> => {
     changed.emit(state);
     return state;
@@ -99,7 +123,8 @@ export interface FakeLocalServers extends LocalServers {
 
 export function fakeLocalServers(): FakeLocalServers {
   // Of an earlier app: it has one server.
-  const shapeOf = (dir: string): { count: number; observers: number } => servers.dirs.get(dir) ?? { count: 1, observers: 0 };
+  const shapeOf = (dir: string): { count: number; observers: number } =>
+    servers.dirs.get(dir) ?? { count: 1, observers: 0 };
   const handle = (server: FakeLocalServer): LocalServerProcess => {
     const ending = (how: LocalServerExit) => async (): Promise<void> => {
       await settle();
@@ -122,7 +147,12 @@ export function fakeLocalServers(): FakeLocalServers {
     failing: null,
     electing: true,
     broken: new Set(),
-    apache: { java: null, zookeeper: null, javaLooked: ['JAVA_HOME is not set'], zookeeperLooked: ['ZOOKEEPER_HOME is not set'] },
+    apache: {
+      java: null,
+      zookeeper: null,
+      javaLooked: ['JAVA_HOME is not set'],
+      zookeeperLooked: ['ZOOKEEPER_HOME is not set'],
+    },
     elect(leader) {
       for (const each of servers.running.values()) each.role = each === leader ? 'leader' : 'follower';
     },
@@ -133,7 +163,11 @@ export function fakeLocalServers(): FakeLocalServers {
     },
     async read(dir) {
       const { count, observers } = shapeOf(dir);
-      return Array.from({ length: count }, (_, index) => ({ id: index + 1, clientPort: servers.port + index, observer: index >= count - observers }));
+      return Array.from({ length: count }, (_, index) => ({
+        id: index + 1,
+        clientPort: servers.port + index,
+        observer: index >= count - observers,
+      }));
     },
     async start(dir, id, { engine, stays }, onExit) {
       await settle();
@@ -145,7 +179,15 @@ export function fakeLocalServers(): FakeLocalServers {
       const exit = (how: LocalServerExit): void => {
         if (servers.running.delete(key)) onExit(how);
       };
-      const server: FakeLocalServer = { exit, id, clientPort: servers.port + id - 1, role: servers.electing ? role : null, engine, stays, paused: false };
+      const server: FakeLocalServer = {
+        exit,
+        id,
+        clientPort: servers.port + id - 1,
+        role: servers.electing ? role : null,
+        engine,
+        stays,
+        paused: false,
+      };
       servers.running.set(key, server);
       return handle(server);
     },
@@ -160,7 +202,13 @@ export function fakeLocalServers(): FakeLocalServers {
       return { ...handle(server), paused: server.paused };
     },
     async files(_dir, id) {
-      return { configFile: `/server-${id}/zoo.cfg`, config: 'tickTime=2000\n', logFile: `/server-${id}/server.log`, log: 'serving', cut: false };
+      return {
+        configFile: `/server-${id}/zoo.cfg`,
+        config: 'tickTime=2000\n',
+        logFile: `/server-${id}/server.log`,
+        log: 'serving',
+        cut: false,
+      };
     },
     async findApache() {
       return servers.apache;
@@ -170,7 +218,8 @@ export function fakeLocalServers(): FakeLocalServers {
       servers.dirs.delete(dir);
     },
     async close() {
-      for (const { stays, exit } of [...servers.running.values()]) if (!stays) exit({ code: 0, signal: null, logTail: '' });
+      for (const { stays, exit } of [...servers.running.values()])
+        if (!stays) exit({ code: 0, signal: null, logTail: '' });
     },
   };
   return servers;
@@ -278,7 +327,13 @@ export function createHarness(options: HarnessOptions = {}): Harness {
   };
   const transfer = options.transfer ?? memoryTransfer();
   const ports: Ports = {
-    app: { version: '0.0.0', host: 'web', platform: 'test', serversMayStay: options.serversMayStay ?? true, zstd: true },
+    app: {
+      version: '0.0.0',
+      host: 'web',
+      platform: 'test',
+      serversMayStay: options.serversMayStay ?? true,
+      zstd: true,
+    },
     openStore: (name) => stores[name],
     secrets,
     localServers,
@@ -314,7 +369,23 @@ export function createHarness(options: HarnessOptions = {}): Harness {
   let calls = 0;
 
   const harness: Harness = {
-    transfer, ports, services, dispatcher, clock, ensemble, clients, stores, secrets, localServers, sampleClients, sockets, transport, names, words, asked, events,
+    transfer,
+    ports,
+    services,
+    dispatcher,
+    clock,
+    ensemble,
+    clients,
+    stores,
+    secrets,
+    localServers,
+    sampleClients,
+    sockets,
+    transport,
+    names,
+    words,
+    asked,
+    events,
     get client() {
       return clients.at(-1) as FakeZooKeeper;
     },

@@ -20,14 +20,20 @@ describe('the end of the app', () => {
     await h.services.close();
     expect(running(h)).toHaveLength(3);
     const later = createHarness({ stores: h.stores, localServers: h.localServers });
-    expect((await later.call('lab.list', {})).map(({ name, state }) => [name, state])).toEqual([['stays', 'running'], ['ends', 'stopped']]);
+    expect((await later.call('lab.list', {})).map(({ name, state }) => [name, state])).toEqual([
+      ['stays', 'running'],
+      ['ends', 'stopped'],
+    ]);
     await later.clock.advance(500);
     expect(roles(await only(later))).toEqual(['follower', 'follower', 'leader']);
     // Nobody asks for it: it is not started, and opening its connection starts nothing.
     await later.call('connections.open', { profileId: stays.profileId });
     expect(running(later)).toHaveLength(3);
     running(later)[0]?.exit({ code: null, signal: null, logTail: 'the last words' });
-    expect((await only(later))?.servers[0]).toMatchObject({ state: 'failed', failure: { message: expect.stringMatching(/how is not known[^]*the last words/) } });
+    expect((await only(later))?.servers[0]).toMatchObject({
+      state: 'failed',
+      failure: { message: expect.stringMatching(/how is not known[^]*the last words/) },
+    });
     await later.call('lab.remove', { labId: stays.labId, typedName: 'stays' });
     expect(running(later)).toHaveLength(0);
   });
@@ -71,7 +77,10 @@ describe('the small clients of the sample tree', () => {
     const h = createHarness();
     await h.call('lab.create', labOptions());
     expect(places(h)).toEqual([]);
-    const { labId, connectString, clients } = await h.call('lab.create', labOptions({ servers: 3, sampleTree: true, stays: true }));
+    const { labId, connectString, clients } = await h.call(
+      'lab.create',
+      labOptions({ servers: 3, sampleTree: true, stays: true }),
+    );
     expect([clients, places(h)]).toEqual([true, [connectString]]);
     await h.call('lab.killServer', { labId, serverId: 3 });
     expect(places(h)).toEqual([connectString]);
@@ -98,10 +107,15 @@ describe('the small clients of the sample tree', () => {
     await h.call('lab.create', labOptions({ sampleTree: true }));
     await h.services.close();
     const stored = await h.stores.lab.load();
-    const { servers: [server], ...rest } = (stored as { value: { servers: Record<string, unknown>[] } }).value;
+    const {
+      servers: [server],
+      ...rest
+    } = (stored as { value: { servers: Record<string, unknown>[] } }).value;
     const { clients, ...old } = server!;
     expect(clients).toBe(true);
-    const later = createHarness({ stores: { ...h.stores, lab: memoryStore({ kind: 'document', value: { ...rest, servers: [old] } }) } });
+    const later = createHarness({
+      stores: { ...h.stores, lab: memoryStore({ kind: 'document', value: { ...rest, servers: [old] } }) },
+    });
     const { labId } = (await only(later))!;
     await later.call('lab.start', { labId });
     expect(places(later)).toEqual([]);
@@ -109,15 +123,28 @@ describe('the small clients of the sample tree', () => {
 });
 
 describe('the engine', () => {
-  const found: ApacheFound = { java: { file: '/bin/java', version: '17' }, zookeeper: { folder: '/zk', version: '3.9.2' }, javaLooked: [], zookeeperLooked: [] };
+  const found: ApacheFound = {
+    java: { file: '/bin/java', version: '17' },
+    zookeeper: { folder: '/zk', version: '3.9.2' },
+    javaLooked: [],
+    zookeeperLooked: [],
+  };
 
   test('Apache’s is started where it was found; nothing is made where it was not', async () => {
     const h = createHarness();
     const failure = await h.fail('lab.create', labOptions({ engine: 'apache', zookeeper: '/nowhere' }));
-    expect(failure).toMatchObject({ code: 'NoZooKeeper', hint: null, message: 'Apache ZooKeeper was not found: ZOOKEEPER_HOME is not set' });
+    expect(failure).toMatchObject({
+      code: 'NoZooKeeper',
+      hint: null,
+      message: 'Apache ZooKeeper was not found: ZOOKEEPER_HOME is not set',
+    });
     expect([await h.call('lab.list', {}), h.localServers.dirs.size]).toEqual([[], 0]);
     h.localServers.apache = found;
-    expect(await h.call('lab.create', labOptions({ engine: 'apache', zookeeper: '/zk' }))).toMatchObject({ engine: 'apache', zookeeper: '/zk', state: 'running' });
+    expect(await h.call('lab.create', labOptions({ engine: 'apache', zookeeper: '/zk' }))).toMatchObject({
+      engine: 'apache',
+      zookeeper: '/zk',
+      state: 'running',
+    });
     expect(running(h)[0]?.engine).toBe('apache');
   });
 

@@ -28,7 +28,9 @@ describe('the sample tree', () => {
     const demo = `demo:${createHash('sha1').update('demo:demo').digest('base64')}`;
     expect(nodes.get('/kinds/container')?.mode).toBe(CreateMode.CONTAINER);
     expect(nodes.get('/kinds/ttl-one-day')).toMatchObject({ mode: CreateMode.PERSISTENT_WITH_TTL, ttlMs: 86_400_000n });
-    expect(gunzipSync(data('/samples/compressed.json.gz') ?? new Uint8Array()).toString()).toContain('"compressed":true');
+    expect(gunzipSync(data('/samples/compressed.json.gz') ?? new Uint8Array()).toString()).toContain(
+      '"compressed":true',
+    );
     expect(nodes.get('/samples/protected')?.acl).toEqual([{ perms: 31, id: { scheme: 'digest', id: demo } }]);
   });
 
@@ -49,10 +51,19 @@ describe('the first run', () => {
     const h = createHarness();
     const profileId = await h.services.firstRun();
     const [profile] = await h.call('profiles.list', {});
-    expect(profile).toMatchObject({ id: profileId, name: 'Local ensemble', environment: 'local', connectString: '127.0.0.1:20001,127.0.0.1:20002,127.0.0.1:20003' });
+    expect(profile).toMatchObject({
+      id: profileId,
+      name: 'Local ensemble',
+      environment: 'local',
+      connectString: '127.0.0.1:20001,127.0.0.1:20002,127.0.0.1:20003',
+    });
     const [lab] = await h.call('lab.list', {});
     expect(lab).toMatchObject({
-      state: 'running', phase: null, connectString: profile?.connectString, profileId, failure: null,
+      state: 'running',
+      phase: null,
+      connectString: profile?.connectString,
+      profileId,
+      failure: null,
       servers: [
         { id: 1, state: 'running', pid: 4711, clientPort: 20_001, role: 'follower', failure: null },
         { id: 2, state: 'running', clientPort: 20_002, role: 'follower' },
@@ -89,11 +100,24 @@ describe('local servers', () => {
     const h = createHarness();
     const { labId, profileId } = await h.call('lab.create', { ...plain, name: 'mine' });
     const stopped = await h.call('lab.stop', { labId });
-    expect(stopped).toMatchObject({ state: 'stopped', connectString: '127.0.0.1:20001', failure: null, servers: [{ state: 'stopped', pid: null, role: null }] });
+    expect(stopped).toMatchObject({
+      state: 'stopped',
+      connectString: '127.0.0.1:20001',
+      failure: null,
+      servers: [{ state: 'stopped', pid: null, role: null }],
+    });
     expect(h.localServers.running.size).toBe(0);
     h.localServers.port = 20_777;
-    expect(await h.call('lab.start', { labId })).toMatchObject({ state: 'running', connectString: '127.0.0.1:20777', profileId });
-    expect((await h.call('profiles.list', {}))[0]).toMatchObject({ id: profileId, name: 'mine', connectString: '127.0.0.1:20777' });
+    expect(await h.call('lab.start', { labId })).toMatchObject({
+      state: 'running',
+      connectString: '127.0.0.1:20777',
+      profileId,
+    });
+    expect((await h.call('profiles.list', {}))[0]).toMatchObject({
+      id: profileId,
+      name: 'mine',
+      connectString: '127.0.0.1:20777',
+    });
     expect(h.ensemble.children('/')).toEqual([]);
   });
 
@@ -102,7 +126,11 @@ describe('local servers', () => {
     const { labId } = await h.call('lab.create', plain);
     running(h)[0]?.exit({ code: null, signal: 'SIGKILL', logTail: 'the last words' });
     const lab = await only(h);
-    expect(lab).toMatchObject({ state: 'failed', servers: [{ state: 'failed', pid: null }], failure: { code: 'LocalServerFailed', hint: 'hint.localServer' } });
+    expect(lab).toMatchObject({
+      state: 'failed',
+      servers: [{ state: 'failed', pid: null }],
+      failure: { code: 'LocalServerFailed', hint: 'hint.localServer' },
+    });
     expect(lab?.failure?.message).toContain('SIGKILL');
     expect(lab?.failure?.message).toContain('the last words');
     // Nobody's log says why it was killed.
@@ -135,11 +163,18 @@ describe('local servers', () => {
     const h = createHarness({ autoConnect: false });
     const outcome = h.fail('lab.create', { ...plain, sampleTree: true });
     while (h.clients.length === 0) await settle();
-    running(h)[0]?.exit({ code: 1, signal: null, logTail: 'zooscope: info: a leader is elected\nzooscope: bad data directory.\nzooscope: info: gone' });
+    running(h)[0]?.exit({
+      code: 1,
+      signal: null,
+      logTail: 'zooscope: info: a leader is elected\nzooscope: bad data directory.\nzooscope: info: gone',
+    });
     const failure = await outcome;
     expect(failure).toMatchObject({ code: 'LocalServerFailed' });
     expect(failure.message).toContain('bad data directory');
-    expect(failure.reason).toEqual({ key: 'reason.endedCode', params: { id: 1, code: 1, cause: 'bad data directory' } });
+    expect(failure.reason).toEqual({
+      key: 'reason.endedCode',
+      params: { id: 1, code: 1, cause: 'bad data directory' },
+    });
     expect(await only(h)).toMatchObject({ state: 'failed', failure: { message: failure.message } });
     expect(h.clock.timers).toBe(0);
   });
@@ -161,7 +196,10 @@ describe('local servers', () => {
     const h = createHarness();
     const starting = h.dispatcher.call('s', 'lab.create', { ...three, sampleTree: true });
     while ((await only(h))?.phase !== 'sample') await settle();
-    expect(await h.call('lab.stop', { labId: (await only(h))?.labId ?? '' })).toMatchObject({ state: 'stopped', failure: null });
+    expect(await h.call('lab.stop', { labId: (await only(h))?.labId ?? '' })).toMatchObject({
+      state: 'stopped',
+      failure: null,
+    });
     expect(await starting).toMatchObject({ ok: false, failure: { kind: 'cancelled' } });
     expect(h.clients.every(({ closed }) => closed)).toBe(true);
   });
@@ -198,7 +236,9 @@ describe('local servers', () => {
     expect(h.localServers.running.size).toBe(0);
     await h.call('profiles.remove', { id: profileId });
     const later = createHarness({ stores: h.stores });
-    expect(await later.call('lab.list', {})).toMatchObject([{ labId, state: 'stopped', name: 'mine', connectString: '127.0.0.1:20001' }]);
+    expect(await later.call('lab.list', {})).toMatchObject([
+      { labId, state: 'stopped', name: 'mine', connectString: '127.0.0.1:20001' },
+    ]);
     expect(later.localServers.running.size).toBe(0);
     const started = await later.call('lab.start', { labId });
     expect((await later.call('profiles.list', {}))[0]).toMatchObject({ id: started.profileId, name: 'mine', labId });
@@ -209,12 +249,21 @@ describe('local servers', () => {
   test('what an earlier release stored is listed, and says so where its files are gone', async () => {
     const stored = { schema: 1, servers: [{ labId: 'old', name: 'of old', dir: '/data/old', profileId: 'p' }] };
     const h = createHarness({ stores: { lab: memoryStore({ kind: 'document', value: stored }) } });
-    expect(await h.call('lab.start', { labId: 'old' })).toMatchObject({ name: 'of old', state: 'running', servers: [{ id: 1 }] });
+    expect(await h.call('lab.start', { labId: 'old' })).toMatchObject({
+      name: 'of old',
+      state: 'running',
+      servers: [{ id: 1 }],
+    });
     const gone = createHarness({ stores: { lab: memoryStore({ kind: 'document', value: stored }) } });
     gone.localServers.read = async () => {
       throw new UsageError('LocalServerFailed', 'the directory is gone');
     };
-    expect(await only(gone)).toMatchObject({ state: 'failed', servers: [], connectString: null, failure: { message: 'the directory is gone' } });
+    expect(await only(gone)).toMatchObject({
+      state: 'failed',
+      servers: [],
+      connectString: null,
+      failure: { message: 'the directory is gone' },
+    });
     await gone.call('lab.remove', { labId: 'old', typedName: 'of old' });
     expect(await gone.call('lab.list', {})).toEqual([]);
   });
@@ -224,10 +273,17 @@ describe('local ensembles', () => {
   test('three servers, one leader, one profile with all of them', async () => {
     const h = createHarness();
     const lab = await h.call('lab.create', { ...three, sampleTree: true });
-    expect(lab).toMatchObject({ name: 'Local ensemble', state: 'running', connectString: '127.0.0.1:20001,127.0.0.1:20002,127.0.0.1:20003' });
+    expect(lab).toMatchObject({
+      name: 'Local ensemble',
+      state: 'running',
+      connectString: '127.0.0.1:20001,127.0.0.1:20002,127.0.0.1:20003',
+    });
     expect(roles(lab)).toEqual(['follower', 'follower', 'leader']);
     expect(lab.servers.map(({ zxid }) => zxid)).toEqual([0x1_0000_0002n, 0x1_0000_0002n, 0x1_0000_0002n]);
-    expect((await h.call('profiles.list', {}))[0]).toMatchObject({ connectString: lab.connectString, labId: lab.labId });
+    expect((await h.call('profiles.list', {}))[0]).toMatchObject({
+      connectString: lab.connectString,
+      labId: lab.labId,
+    });
     expect((await h.call('lab.create', three)).name).toBe('Local ensemble 2');
   });
 
@@ -287,7 +343,11 @@ describe('local ensembles', () => {
     const h = createHarness();
     h.localServers.broken.add(1);
     const lab = await h.call('lab.create', three);
-    expect(lab).toMatchObject({ state: 'running', failure: null, servers: [{ state: 'failed', failure: { message: 'server 1 is broken' } }, {}, {}] });
+    expect(lab).toMatchObject({
+      state: 'running',
+      failure: null,
+      servers: [{ state: 'failed', failure: { message: 'server 1 is broken' } }, {}, {}],
+    });
     await h.call('lab.stop', { labId: lab.labId });
     h.localServers.broken.add(2);
     expect((await h.fail('lab.start', { labId: lab.labId })).message).toBe('server 1 is broken');
@@ -318,11 +378,21 @@ describe('local ensembles', () => {
     await h.call('settings.set', { clusterPollMs: 60_000 });
     await h.call('cluster.watch', { connectionId, on: true });
     await h.clock.advance(100);
-    expect(h.told('cluster.changed').at(-1)?.servers.map(({ role }) => role)).toEqual(['follower', 'follower', 'leader']);
+    expect(
+      h
+        .told('cluster.changed')
+        .at(-1)
+        ?.servers.map(({ role }) => role),
+    ).toEqual(['follower', 'follower', 'leader']);
     await h.call('lab.killServer', { labId, serverId: 3 });
     h.localServers.elect(byId(h, 1));
     await h.clock.advance(500);
-    expect(h.told('cluster.changed').at(-1)?.servers.map(({ role, reach }) => role ?? reach)).toEqual(['leader', 'follower', 'down']);
+    expect(
+      h
+        .told('cluster.changed')
+        .at(-1)
+        ?.servers.map(({ role, reach }) => role ?? reach),
+    ).toEqual(['leader', 'follower', 'down']);
   });
 
   test('a follower that is killed takes nobody’s role; a leader that is paused takes all, and they come back', async () => {
@@ -332,12 +402,19 @@ describe('local ensembles', () => {
     await h.call('lab.startServer', { labId, serverId: 1 });
     await h.clock.advance(500);
     const paused = await h.call('lab.pauseServer', { labId, serverId: 3 });
-    expect([states(paused), roles(paused), paused.state]).toEqual([['running', 'running', 'paused'], [null, null, null], 'running']);
+    expect([states(paused), roles(paused), paused.state]).toEqual([
+      ['running', 'running', 'paused'],
+      [null, null, null],
+      'running',
+    ]);
     expect(byId(h, 3).paused).toBe(true);
     expect((await h.call('lab.pauseServer', { labId, serverId: 1 })).state).toBe('noQuorum');
     // To start all is to have those go on that are paused.
     const started = await h.call('lab.start', { labId });
-    expect([states(started), running(h).map(({ paused: is }) => is)]).toEqual([['running', 'running', 'running'], [false, false, false]]);
+    expect([states(started), running(h).map(({ paused: is }) => is)]).toEqual([
+      ['running', 'running', 'running'],
+      [false, false, false],
+    ]);
     await h.call('lab.resumeServer', { labId, serverId: 1 });
     expect(states(await only(h))).toEqual(['running', 'running', 'running']);
   });
@@ -346,11 +423,18 @@ describe('local ensembles', () => {
     const h = createHarness();
     const { labId } = await h.call('lab.create', three);
     const before = byId(h, 2);
-    expect(states(await h.call('lab.restartServer', { labId, serverId: 2 }))).toEqual(['running', 'running', 'running']);
+    expect(states(await h.call('lab.restartServer', { labId, serverId: 2 }))).toEqual([
+      'running',
+      'running',
+      'running',
+    ]);
     expect(byId(h, 2)).not.toBe(before);
     await h.call('lab.stopServer', { labId, serverId: 2 });
     expect(states(await h.call('lab.pauseServer', { labId, serverId: 2 }))).toEqual(['running', 'stopped', 'running']);
-    expect(await h.call('lab.files', { labId, serverId: 2 })).toMatchObject({ configFile: '/server-2/zoo.cfg', cut: false });
+    expect(await h.call('lab.files', { labId, serverId: 2 })).toMatchObject({
+      configFile: '/server-2/zoo.cfg',
+      cut: false,
+    });
   });
 
   test('observers do not count for a majority', async () => {
@@ -379,7 +463,11 @@ describe('local ensembles', () => {
     await h.call('lab.remove', { labId, typedName: name });
     expect(h.told('lab.removed')).toEqual([{ labId }]);
     expect([h.localServers.running.size, h.localServers.dirs.size]).toEqual([0, 0]);
-    expect([await h.call('lab.list', {}), await h.call('profiles.list', {}), await h.call('connections.list', {})]).toEqual([[], [], []]);
+    expect([
+      await h.call('lab.list', {}),
+      await h.call('profiles.list', {}),
+      await h.call('connections.list', {}),
+    ]).toEqual([[], [], []]);
     expect((await h.fail('lab.start', { labId })).code).toBe('UnknownLab');
   });
 });

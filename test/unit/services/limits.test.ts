@@ -20,7 +20,11 @@ async function expectRoomFor(room: number, call: (index: number) => Promise<unkn
 
 test('connections', async () => {
   const h = createHarness();
-  const profiles = await Promise.all(Array.from({ length: CONNECTIONS_MAX + TOO_MANY }, (_, index) => h.call('profiles.save', draftOf({ name: `p${index}` }))));
+  const profiles = await Promise.all(
+    Array.from({ length: CONNECTIONS_MAX + TOO_MANY }, (_, index) =>
+      h.call('profiles.save', draftOf({ name: `p${index}` })),
+    ),
+  );
   await expectRoomFor(CONNECTIONS_MAX, (index) => h.call('connections.open', { profileId: profiles[index]!.id }));
 });
 

@@ -103,5 +103,11 @@ export interface MemoryTransfer extends TransferPorts {
 }
 
 export function memoryTransfer(): MemoryTransfer {
-  return { tools: nodeTransferTools, files: memoryFiles(), jobs: memoryLogs(), history: memoryLogs(), sessions: memoryLogs() };
+  return {
+    tools: nodeTransferTools,
+    files: memoryFiles(),
+    jobs: memoryLogs(),
+    history: memoryLogs(),
+    sessions: memoryLogs(),
+  };
 }

@@ -17,25 +17,43 @@ async function afterRestart(): Promise<{ h: Harness; profileId: string }> {
 }
 
 const sent = (h: Harness): string[] => (h.client.options.auth ?? []).map(({ auth }) => new TextDecoder().decode(auth));
-const idsOf = async (h: Harness, profileId: string): Promise<string[]> => (await h.call('connections.needs', { profileId })).map(({ id }) => id);
+const idsOf = async (h: Harness, profileId: string): Promise<string[]> =>
+  (await h.call('connections.needs', { profileId })).map(({ id }) => id);
 
 describe('secrets that are not stored', () => {
   test('no session is opened before they are known; the refusal names the profile and each user', async () => {
     const { h, profileId } = await afterRestart();
     const failure = await h.fail('connections.open', { profileId });
-    expect(failure).toMatchObject({ code: 'SecretsMissing', layer: 'auth', reason: { params: { profileId, name: 'orders', what: 'digest:ann, digest:bob' } } });
+    expect(failure).toMatchObject({
+      code: 'SecretsMissing',
+      layer: 'auth',
+      reason: { params: { profileId, name: 'orders', what: 'digest:ann, digest:bob' } },
+    });
     expect(h.clients).toEqual([]);
-    expect(await h.call('connections.needs', { profileId })).toMatchObject([{ user: 'ann', answered: false }, { user: 'bob', answered: false }]);
+    expect(await h.call('connections.needs', { profileId })).toMatchObject([
+      { user: 'ann', answered: false },
+      { user: 'bob', answered: false },
+    ]);
   });
 
   test('what is given is used, also by the next session of the connection, and is never stored', async () => {
     const { h, profileId } = await afterRestart();
     const [ann, bob] = (await idsOf(h, profileId)) as [string, string];
-    await h.call('connections.give', { profileId, secrets: [{ id: ann, secret: 'new' }, { id: bob, secret: null }], keep: false });
+    await h.call('connections.give', {
+      profileId,
+      secrets: [
+        { id: ann, secret: 'new' },
+        { id: bob, secret: null },
+      ],
+      keep: false,
+    });
     const { connectionId } = await h.call('connections.open', { profileId });
     await settle();
     expect(sent(h)).toEqual(['ann:new']);
-    expect((await h.call('feed.history', { connectionId, afterSeq: 0 }))[0]).toMatchObject({ type: 'secretMissing', detail: 'no secret for digest:bob: opened without it' });
+    expect((await h.call('feed.history', { connectionId, afterSeq: 0 }))[0]).toMatchObject({
+      type: 'secretMissing',
+      detail: 'no secret for digest:bob: opened without it',
+    });
     h.client.expire();
     await h.call('connections.reopen', { connectionId });
     expect(sent(h)).toEqual(['ann:new']);
@@ -48,15 +66,28 @@ describe('secrets that are not stored', () => {
   test('what is to be kept lasts until the app ends, but for what was left out', async () => {
     const { h, profileId } = await afterRestart();
     const [ann, bob] = (await idsOf(h, profileId)) as [string, string];
-    await h.call('connections.give', { profileId, secrets: [{ id: ann, secret: 'new' }, { id: bob, secret: null }], keep: true });
+    await h.call('connections.give', {
+      profileId,
+      secrets: [
+        { id: ann, secret: 'new' },
+        { id: bob, secret: null },
+      ],
+      keep: true,
+    });
     const { connectionId } = await h.call('connections.open', { profileId });
     await h.call('connections.close', { connectionId });
-    expect(await h.call('connections.needs', { profileId })).toMatchObject([{ user: 'ann', answered: true }, { user: 'bob', answered: false }]);
+    expect(await h.call('connections.needs', { profileId })).toMatchObject([
+      { user: 'ann', answered: true },
+      { user: 'bob', answered: false },
+    ]);
   });
 
   test('a password that a person chose to have forgotten is asked for too, and a scheme without a secret needs none', async () => {
     const h = createHarness();
-    const auth = [{ ...ANN, secret: null }, { id: null, scheme: 'ip', user: '' }];
+    const auth = [
+      { ...ANN, secret: null },
+      { id: null, scheme: 'ip', user: '' },
+    ];
     const { id } = await h.call('profiles.save', draftOf({ auth }));
     expect(await h.call('connections.needs', { profileId: id })).toMatchObject([{ scheme: 'digest', user: 'ann' }]);
   });
@@ -73,16 +104,28 @@ describe('secrets that are not stored', () => {
     Object.assign(h.ports, { openWay: () => ({ transport, close: () => undefined }) });
     const tls = { trustFile: null, certificateFile: null, keyFile: '/key.pem', accepted: [] };
     const access = { tls, sasl: { mechanism: 'DIGEST-MD5' as const, user: 'sue' }, ssh: null, addresses: [] };
-    const { id: profileId } = await h.call('profiles.save', draftOf({ access, accessSecrets: { keyFile: 'k', sasl: 's' } }));
+    const { id: profileId } = await h.call(
+      'profiles.save',
+      draftOf({ access, accessSecrets: { keyFile: 'k', sasl: 's' } }),
+    );
     h.secrets.map.clear();
-    const open = async (): Promise<string[]> => (await h.call('connections.needs', { profileId })).filter(({ answered }) => !answered).map(({ kind }) => kind);
-    await h.call('connections.give', { profileId, secrets: (await idsOf(h, profileId)).map((id) => ({ id, secret: 'mistyped' })), keep: true });
+    const open = async (): Promise<string[]> =>
+      (await h.call('connections.needs', { profileId })).filter(({ answered }) => !answered).map(({ kind }) => kind);
+    await h.call('connections.give', {
+      profileId,
+      secrets: (await idsOf(h, profileId)).map((id) => ({ id, secret: 'mistyped' })),
+      keep: true,
+    });
     expect(await open()).toEqual([]);
     await h.call('connections.open', { profileId });
-    h.client.options.transport.connect({ host: 'zk1', port: 2181 }, { onOpen: () => undefined, onData: () => undefined, onClose: () => undefined });
+    h.client.options.transport.connect(
+      { host: 'zk1', port: 2181 },
+      { onOpen: () => undefined, onData: () => undefined, onClose: () => undefined },
+    );
     expect(await open()).toEqual(['keyFile']);
     // The settings are to blame only until somebody is let in.
-    const needsPerson = async (): Promise<boolean | undefined> => (await h.call('connections.list', {}))[0]?.needsPerson;
+    const needsPerson = async (): Promise<boolean | undefined> =>
+      (await h.call('connections.list', {}))[0]?.needsPerson;
     h.client.change('connecting', 'refused');
     expect(await needsPerson()).toBe(true);
     h.client.change('connected', null);
@@ -96,13 +139,20 @@ describe('secrets that are not stored', () => {
     const h = createHarness();
     const tls = { trustFile: '/ca.pem', certificateFile: null, keyFile: '/key.pem', accepted: [] };
     const access = { tls, sasl: { mechanism: 'DIGEST-MD5' as const, user: 'sue' }, ssh: null, addresses: [] };
-    const { id } = await h.call('profiles.save', draftOf({ access, accessSecrets: { keyFile: 'k', sasl: 's', ssh: 'left over' } }));
+    const { id } = await h.call(
+      'profiles.save',
+      draftOf({ access, accessSecrets: { keyFile: 'k', sasl: 's', ssh: 'left over' } }),
+    );
     expect(await h.call('connections.needs', { profileId: id })).toEqual([]);
     h.secrets.map.clear();
     const needs = await h.call('connections.needs', { profileId: id });
     expect(needs).toMatchObject([{ kind: 'keyFile' }, { kind: 'sasl', user: 'sue' }]);
     expect(await h.fail('connections.open', { profileId: id })).toMatchObject({ code: 'SecretsMissing' });
-    await h.call('connections.give', { profileId: id, secrets: needs.map((need) => ({ id: need.id, secret: need.kind })), keep: true });
+    await h.call('connections.give', {
+      profileId: id,
+      secrets: needs.map((need) => ({ id: need.id, secret: need.kind })),
+      keep: true,
+    });
     const { connectionId } = await h.call('connections.open', { profileId: id });
     expect(connectionId).not.toBe('');
   });
@@ -114,14 +164,26 @@ describe('secrets that are not stored', () => {
     const { connectionId } = await h.call('connections.open', { profileId });
     await settle();
     h.client.change('connecting', 'the cable is out');
-    const work = { kind: 'export', connectionId, path: '/', file: '/exports/a.jsonl', compression: 'none', overwriteFile: false, ephemerals: false, acl: true } as const;
+    const work = {
+      kind: 'export',
+      connectionId,
+      path: '/',
+      file: '/exports/a.jsonl',
+      compression: 'none',
+      overwriteFile: false,
+      ephemerals: false,
+      acl: true,
+    } as const;
     const { jobId } = await h.call('transfer.read', { work, dryRun: false });
     await h.call('transfer.control', { jobId, action: 'cancel' });
     await settle();
     await h.clock.advance(1_000);
     await h.call('connections.close', { connectionId });
     expect(await h.call('transfer.list', {})).toMatchObject([{ jobId, resumable: true }]);
-    expect(await h.fail('transfer.control', { jobId, action: 'resume' })).toMatchObject({ code: 'SecretsMissing', reason: { params: { profileId } } });
+    expect(await h.fail('transfer.control', { jobId, action: 'resume' })).toMatchObject({
+      code: 'SecretsMissing',
+      reason: { params: { profileId } },
+    });
     expect(await h.call('transfer.list', {})).toMatchObject([{ jobId, resumable: true }]);
   });
 
@@ -130,6 +192,9 @@ describe('secrets that are not stored', () => {
     const [profile] = await h.call('profiles.list', {});
     const auth = (profile?.auth ?? []).map(({ id, scheme, user }) => ({ id, scheme, user }));
     const steps = await h.call('profiles.test', { testId: 't', draft: draftOf({ id: profileId, auth }) });
-    expect(steps.find(({ step }) => step === 'auth')).toMatchObject({ outcome: 'warning', failure: { code: 'SecretsMissing' } });
+    expect(steps.find(({ step }) => step === 'auth')).toMatchObject({
+      outcome: 'warning',
+      failure: { code: 'SecretsMissing' },
+    });
   });
 });

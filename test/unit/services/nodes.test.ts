@@ -54,7 +54,10 @@ describe('node.write', () => {
     h.ensemble.remove('/a');
     h.ensemble.put('/a', 'theirs');
     const write = { connectionId, path: '/a', data: text('mine'), version: 0 };
-    expect(await h.call('node.write', { ...write, shown })).toMatchObject({ kind: 'conflict', current: { data: text('theirs') } });
+    expect(await h.call('node.write', { ...write, shown })).toMatchObject({
+      kind: 'conflict',
+      current: { data: text('theirs') },
+    });
     const acl = { connectionId, path: '/a', acl: [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }], aversion: 0 };
     expect(await h.call('acl.write', { ...acl, shown })).toMatchObject({ kind: 'conflict', current: { path: '/a' } });
     expect(h.ensemble.node('/a').stat).toMatchObject({ version: 0, aversion: 0 });
@@ -90,7 +93,11 @@ describe('node.write', () => {
       throw new ConnectionLostError('the connection was lost', true);
     };
     expect(await h.fail('node.write', { connectionId, path: '/', data: null, version: 0 })).toMatchObject({
-      kind: 'weather', code: 'ConnectionLoss', retrySafe: false, hint: 'hint.lookThenRetry', path: '/',
+      kind: 'weather',
+      code: 'ConnectionLoss',
+      retrySafe: false,
+      hint: 'hint.lookThenRetry',
+      path: '/',
     });
   });
 });
@@ -124,7 +131,14 @@ describe('node.create', () => {
   test('missing parents get the ACL of an open ancestor if the session has no login', async () => {
     const h = createHarness();
     const connectionId = await h.open();
-    await h.call('node.create', { connectionId, path: '/a/b', kind: 'persistent', ...plain, acl: [{ perms: Perms.READ, id: ANYONE }], parents: true });
+    await h.call('node.create', {
+      connectionId,
+      path: '/a/b',
+      kind: 'persistent',
+      ...plain,
+      acl: [{ perms: Perms.READ, id: ANYONE }],
+      parents: true,
+    });
     expect(['/a', '/a/b'].map((path) => h.ensemble.node(path).acl[0]?.perms)).toEqual([Perms.ALL, Perms.READ]);
   });
 
@@ -147,7 +161,10 @@ describe('node.create', () => {
     expect(await h.fail('node.create', create)).toMatchObject({ code: 'BadPath', hint: 'hint.checkPath' });
     expect(await h.fail('node.create', { ...create, path: '/t', kind: 'ttl' })).toMatchObject({ code: 'BadTtl' });
     h.ensemble.put('/x');
-    expect(await h.fail('node.create', { ...create, path: '/x' })).toMatchObject({ code: 'NodeExists', hint: 'hint.chooseOtherName' });
+    expect(await h.fail('node.create', { ...create, path: '/x' })).toMatchObject({
+      code: 'NodeExists',
+      hint: 'hint.chooseOtherName',
+    });
     h.ensemble.put('/sealed', null, readOnlyAcl);
     expect(await h.fail('node.create', { ...create, path: '/sealed/x' })).toMatchObject({ code: 'NoAuth' });
   });

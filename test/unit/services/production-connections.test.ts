@@ -8,7 +8,16 @@ import { findProductionProfile } from '../../../src/services/profiles/production
 import { createHarness, draftOf } from './harness.ts';
 
 function profileOf(fields: Partial<Profile>): Profile {
-  return { ...PROFILE_DEFAULTS, id: 'a', name: 'a', auth: [], keptSecrets: [], labId: null, lastOpenedMs: 0, ...fields };
+  return {
+    ...PROFILE_DEFAULTS,
+    id: 'a',
+    name: 'a',
+    auth: [],
+    keptSecrets: [],
+    labId: null,
+    lastOpenedMs: 0,
+    ...fields,
+  };
 }
 
 describe('importing a hand-written connection', () => {

@@ -5,13 +5,31 @@ import { direct, type Access } from '../../../src/contract/access.ts';
 import { PROFILE_DEFAULTS, type Profile } from '../../../src/contract/connections.ts';
 import { profileByName, profileReaching } from '../../../src/services/profiles/by-name.ts';
 
-const profile = (name: string, more: Partial<Profile> = {}): Profile =>
-  ({ ...PROFILE_DEFAULTS, auth: [], keptSecrets: [], labId: null, lastOpenedMs: null, id: `${more.group ?? ''}/${name}`, name, ...more });
-const saved = [profile('Orders'), profile('orders', { group: 'test' }), profile('payments', { group: 'shop' }), profile('payments', { group: 'bank' }), profile('x')];
+const profile = (name: string, more: Partial<Profile> = {}): Profile => ({
+  ...PROFILE_DEFAULTS,
+  auth: [],
+  keptSecrets: [],
+  labId: null,
+  lastOpenedMs: null,
+  id: `${more.group ?? ''}/${name}`,
+  name,
+  ...more,
+});
+const saved = [
+  profile('Orders'),
+  profile('orders', { group: 'test' }),
+  profile('payments', { group: 'shop' }),
+  profile('payments', { group: 'bank' }),
+  profile('x'),
+];
 
 describe('by name', () => {
   test.each([
-    ['Orders', '/Orders'], ['orders', 'test/orders'], ['TEST/ORDERS', 'test/orders'], [' shop/payments ', 'shop/payments'], ['X', '/x'],
+    ['Orders', '/Orders'],
+    ['orders', 'test/orders'],
+    ['TEST/ORDERS', 'test/orders'],
+    [' shop/payments ', 'shop/payments'],
+    ['X', '/x'],
   ])('%j', (name, id) => {
     expect(profileByName(saved, name).id).toBe(id);
   });
@@ -33,8 +51,16 @@ describe('by name', () => {
 
 test('by what it reaches: what was added in the app makes it no other one', () => {
   const tls = { trustFile: '/ca', certificateFile: null, keyFile: null, accepted: [] };
-  const there: Access = { ...direct(), tls: { ...tls, accepted: [{ server: 'a:1', fingerprint: 'f' }] }, addresses: [{ name: 'a', address: 'b' }] };
-  const all = [profile('plain', { connectString: 'a:1' }), profile('secure', { connectString: 'a:1', access: there }), profile('other', { connectString: 'b:1', access: there })];
+  const there: Access = {
+    ...direct(),
+    tls: { ...tls, accepted: [{ server: 'a:1', fingerprint: 'f' }] },
+    addresses: [{ name: 'a', address: 'b' }],
+  };
+  const all = [
+    profile('plain', { connectString: 'a:1' }),
+    profile('secure', { connectString: 'a:1', access: there }),
+    profile('other', { connectString: 'b:1', access: there }),
+  ];
   expect(profileReaching(all, 'a:1', { ...direct(), tls })?.name).toBe('secure');
   expect(profileReaching(all, 'b:1', direct())?.name).toBe('other');
   expect(profileReaching(all, 'a:1', { ...direct(), tls, ssh: { destination: 'h', port: null } })).toBeUndefined();

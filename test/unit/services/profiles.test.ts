@@ -4,11 +4,24 @@ import { createHarness, draftOf, memoryStore } from './harness.ts';
 describe('profiles', () => {
   test('a saved connection is listed, without its secret, and told', async () => {
     const h = createHarness();
-    const saved = await h.call('profiles.save', draftOf({
-      name: ' orders ', group: 'shop', colour: 'red', environment: 'production', readOnly: true,
-      auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'pa55' }],
-    }));
-    expect(saved).toMatchObject({ name: 'orders', group: 'shop', environment: 'production', readOnly: true, labId: null });
+    const saved = await h.call(
+      'profiles.save',
+      draftOf({
+        name: ' orders ',
+        group: 'shop',
+        colour: 'red',
+        environment: 'production',
+        readOnly: true,
+        auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'pa55' }],
+      }),
+    );
+    expect(saved).toMatchObject({
+      name: 'orders',
+      group: 'shop',
+      environment: 'production',
+      readOnly: true,
+      labId: null,
+    });
     expect(saved.auth).toEqual([{ id: expect.any(String) as string, scheme: 'digest', user: 'ann', hasSecret: true }]);
     expect(await h.call('profiles.list', {})).toEqual([saved]);
     expect(h.told('profiles.changed')).toEqual([[saved]]);
@@ -18,21 +31,32 @@ describe('profiles', () => {
 
   test('a secret is kept, replaced or forgotten as the draft says', async () => {
     const h = createHarness();
-    const { id, auth } = await h.call('profiles.save', draftOf({ auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'one' }] }));
+    const { id, auth } = await h.call(
+      'profiles.save',
+      draftOf({ auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'one' }] }),
+    );
     const entry = { id: auth[0]?.id ?? null, scheme: 'digest', user: 'ann' };
     expect((await h.call('profiles.save', draftOf({ id, auth: [entry] }))).auth[0]?.hasSecret).toBe(true);
     expect([...h.secrets.map.values()]).toEqual(['one']);
     await h.call('profiles.save', draftOf({ id, auth: [{ ...entry, secret: 'two' }] }));
     expect([...h.secrets.map.values()]).toEqual(['two']);
-    expect((await h.call('profiles.save', draftOf({ id, auth: [{ ...entry, secret: null }] }))).auth[0]?.hasSecret).toBe(false);
+    expect(
+      (await h.call('profiles.save', draftOf({ id, auth: [{ ...entry, secret: null }] }))).auth[0]?.hasSecret,
+    ).toBe(false);
     expect(h.secrets.map.size).toBe(0);
   });
 
   test('secrets go with their entry and with their profile', async () => {
     const h = createHarness();
-    const { id } = await h.call('profiles.save', draftOf({
-      auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'a' }, { id: null, scheme: 'digest', user: 'bob', secret: 'b' }],
-    }));
+    const { id } = await h.call(
+      'profiles.save',
+      draftOf({
+        auth: [
+          { id: null, scheme: 'digest', user: 'ann', secret: 'a' },
+          { id: null, scheme: 'digest', user: 'bob', secret: 'b' },
+        ],
+      }),
+    );
     const { auth } = (await h.call('profiles.list', {}))[0] as { auth: { id: string }[] };
     await h.call('profiles.save', draftOf({ id, auth: [{ id: auth[1]?.id ?? null, scheme: 'digest', user: 'bob' }] }));
     expect([...h.secrets.map.values()]).toEqual(['b']);
@@ -41,10 +65,16 @@ describe('profiles', () => {
     expect(await h.call('profiles.list', {})).toEqual([]);
   });
 
-  test('another profile\'s entry is not taken over by its id', async () => {
+  test("another profile's entry is not taken over by its id", async () => {
     const h = createHarness();
-    const first = await h.call('profiles.save', draftOf({ auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'a' }] }));
-    const second = await h.call('profiles.save', draftOf({ auth: [{ id: first.auth[0]?.id ?? null, scheme: 'digest', user: 'eve' }] }));
+    const first = await h.call(
+      'profiles.save',
+      draftOf({ auth: [{ id: null, scheme: 'digest', user: 'ann', secret: 'a' }] }),
+    );
+    const second = await h.call(
+      'profiles.save',
+      draftOf({ auth: [{ id: first.auth[0]?.id ?? null, scheme: 'digest', user: 'eve' }] }),
+    );
     expect(second.auth[0]?.id).not.toBe(first.auth[0]?.id);
     expect(second.auth[0]?.hasSecret).toBe(false);
   });
@@ -120,7 +150,11 @@ describe('settings', () => {
     expect(await h.call('settings.get', {})).toMatchObject({ theme: 'dark', language: 'zh-CN' });
     expect(h.told('settings.changed').length).toBe(2);
     const other = createHarness({ stores: { settings: h.stores.settings } });
-    expect(await other.call('settings.get', {})).toMatchObject({ theme: 'dark', language: 'zh-CN', clusterPollMs: 2_000 });
+    expect(await other.call('settings.get', {})).toMatchObject({
+      theme: 'dark',
+      language: 'zh-CN',
+      clusterPollMs: 2_000,
+    });
   });
 
   test('app.info says where secrets go and what to open', async () => {
@@ -128,12 +162,18 @@ describe('settings', () => {
     expect(await h.call('app.info', {})).toMatchObject({ host: 'web', startProfileId: null });
     const id = await h.services.profileFor('zk9:2181/app');
     expect(await h.services.profileFor(' zk9:2181/app ')).toBe(id);
-    const marked = async (...[connect, environment]: readonly ['zk9:2181/app' | 'localhost,127.0.0.1:2182' | 'zk8', 'staging'?]) => {
+    const marked = async (
+      ...[connect, environment]: readonly ['zk9:2181/app' | 'localhost,127.0.0.1:2182' | 'zk8', 'staging'?]
+    ) => {
       const made = await h.services.profileFor(connect, undefined, environment);
       return (await h.call('profiles.list', {})).find((profile) => profile.id === made)?.environment;
     };
     // Nobody said what it is: then it is handled with care.
-    expect([await marked('zk9:2181/app'), await marked('localhost,127.0.0.1:2182'), await marked('zk8', 'staging')]).toEqual(['production', 'local', 'staging']);
+    expect([
+      await marked('zk9:2181/app'),
+      await marked('localhost,127.0.0.1:2182'),
+      await marked('zk8', 'staging'),
+    ]).toEqual(['production', 'local', 'staging']);
     h.services.setStart({ profileId: id, file: null });
     expect((await h.call('app.info', {})).startProfileId).toBe(id);
   });

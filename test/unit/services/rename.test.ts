@@ -19,19 +19,43 @@ const text = (h: Harness, path: string): string => new TextDecoder().decode(h.en
 
 test('with values, ACLs and all below, and can be undone by its old name', async () => {
   const { h, connectionId, rename } = await withTree();
-  expect(await h.call('node.renamePreview', { connectionId, path: '/t/a' })).toEqual({ nodes: 5, ephemerals: 0, itself: false, unreadable: 0, atOnce: true });
+  expect(await h.call('node.renamePreview', { connectionId, path: '/t/a' })).toEqual({
+    nodes: 5,
+    ephemerals: 0,
+    itself: false,
+    unreadable: 0,
+    atOnce: true,
+  });
   expect(await rename('/t/new')).toEqual({ nodes: 5 });
   expect(below(h)).toEqual(['/t/b', '/t/new', '/t/new/1', '/t/new/2', '/t/new/2/x', '/t/new/closed']);
   expect([text(h, '/t/new/2/x'), h.ensemble.node('/t/new/closed').acl]).toEqual(['/t/a/2/x', readers]);
   expect(h.client.count('multi')).toBe(1);
-  const { operations } = await h.call('history.list', { profileId: null, path: '/t/a', below: false, from: 0, count: 10 });
+  const { operations } = await h.call('history.list', {
+    profileId: null,
+    path: '/t/a',
+    below: false,
+    from: 0,
+    count: 10,
+  });
   expect(operations).toMatchObject([{ path: '/t/a', renamedTo: '/t/new', nodes: 10 }]);
 });
 
 test('ephemeral nodes go, since they belong to their sessions; one itself keeps its name', async () => {
   const { h, connectionId, rename } = await withTree();
-  await h.call('node.create', { connectionId, path: '/t/a/e', kind: 'ephemeral', data: null, acl: null, ttlMs: null, parents: false });
-  expect(await h.call('node.renamePreview', { connectionId, path: '/t/a' })).toMatchObject({ nodes: 6, ephemerals: 1, itself: false });
+  await h.call('node.create', {
+    connectionId,
+    path: '/t/a/e',
+    kind: 'ephemeral',
+    data: null,
+    acl: null,
+    ttlMs: null,
+    parents: false,
+  });
+  expect(await h.call('node.renamePreview', { connectionId, path: '/t/a' })).toMatchObject({
+    nodes: 6,
+    ephemerals: 1,
+    itself: false,
+  });
   expect(await h.call('node.renamePreview', { connectionId, path: '/t/a/e' })).toMatchObject({ itself: true });
   expect((await h.fail('node.rename', { connectionId, path: '/t/a/e', to: '/t/a/f' })).code).toBe('NotCopied');
   await rename('/t/new');
@@ -49,12 +73,15 @@ test('nothing is done, and History has nothing, where the name is taken or somet
   };
   expect((await h.fail('node.rename', { connectionId, path: '/t/a', to: '/t/new' })).code).toBe('NotEmpty');
   expect(below(h)).toEqual([...before, '/t/a/1/late'].sort());
-  expect((await h.call('history.list', { profileId: null, path: null, below: true, from: 0, count: 10 })).operations).toEqual([]);
+  expect(
+    (await h.call('history.list', { profileId: null, path: null, below: true, from: 0, count: 10 })).operations,
+  ).toEqual([]);
 });
 
 test('what cannot be copied whole, is too large, or is no other name, is refused', async () => {
   const { h, connectionId } = await withTree();
-  const refused = async (path: string, to: string): Promise<string> => (await h.fail('node.rename', { connectionId, path, to })).code;
+  const refused = async (path: string, to: string): Promise<string> =>
+    (await h.fail('node.rename', { connectionId, path, to })).code;
   expect(await refused('/t/a', '/t/b/a')).toBe('BadPath');
   expect(await refused('/t/a', '/t/a')).toBe('BadPath');
   expect(await refused('/zookeeper', '/x')).toBe('BadPath');

@@ -18,7 +18,11 @@ async function* listZnodes(count: number, userOf: (index: number) => string): As
 
 test('a scan counts every znode of a group but lists only the first paths', async () => {
   const progress: number[] = [];
-  const scan = await groupByAcl('/a', listZnodes(300, () => 'ann'), (scanned) => progress.push(scanned));
+  const scan = await groupByAcl(
+    '/a',
+    listZnodes(300, () => 'ann'),
+    (scanned) => progress.push(scanned),
+  );
   expect(scan).toMatchObject({ scanned: 300, exceeded: null, groups: [{ count: 300 }] });
   expect(scan.groups[0]?.paths).toHaveLength(200);
   expect(scan.groups[0]?.paths.slice(0, 2)).toEqual(['/a', '/a/n1']);
@@ -27,7 +31,12 @@ test('a scan counts every znode of a group but lists only the first paths', asyn
 
 test('a scan counts an excluded znode separately, even if its group would not list it', async () => {
   const excludePaths = ['/a/n25', '/a/n299', '/a/typo'];
-  const scan = await groupByAcl('/a', listZnodes(300, () => 'ann'), () => undefined, { excludePaths });
+  const scan = await groupByAcl(
+    '/a',
+    listZnodes(300, () => 'ann'),
+    () => undefined,
+    { excludePaths },
+  );
   expect(scan).toMatchObject({ scanned: 300, groups: [{ count: 298 }], excluded: { count: 2 } });
   expect(scan.excluded.subtrees.map(({ count }) => count)).toEqual([1, 1, 0]);
 });

@@ -16,7 +16,8 @@ async function change(h: Harness, part: Partial<ProfileDraft>): Promise<void> {
   await h.call('profiles.save', { ...draft, auth, ...part });
   await h.clock.advance(300);
 }
-const outdated = async (h: Harness): Promise<boolean | undefined> => (await h.call('connections.list', {}))[0]?.outdated;
+const outdated = async (h: Harness): Promise<boolean | undefined> =>
+  (await h.call('connections.list', {}))[0]?.outdated;
 
 describe('settings that are saved while a session stands', () => {
   test('looks count at once and cost nothing', async () => {
@@ -40,9 +41,13 @@ describe('settings that are saved while a session stands', () => {
     expect(await outdated(h)).toBe(false);
     expect(h.clients.length).toBe(2);
     const { options } = h.client;
-    expect([options.connectString, options.requestBytesMax, new TextDecoder().decode(options.auth?.[0]?.auth)]).toEqual([
-      part.connectString ?? 'zk1:2181,zk2:2181', part.juteMaxBuffer ?? 1_048_575, part.auth === undefined ? 'ann:a' : 'bob:b',
-    ]);
+    expect([options.connectString, options.requestBytesMax, new TextDecoder().decode(options.auth?.[0]?.auth)]).toEqual(
+      [
+        part.connectString ?? 'zk1:2181,zk2:2181',
+        part.juteMaxBuffer ?? 1_048_575,
+        part.auth === undefined ? 'ann:a' : 'bob:b',
+      ],
+    );
   });
 
   test('another password of the same user too; the same one typed again does not', async () => {
@@ -59,7 +64,16 @@ describe('settings that are saved while a session stands', () => {
   test('watches are set again by the new session; one that cannot be stays as ended', async () => {
     const h = createHarness();
     const connectionId = await h.open();
-    for (const path of ['/a', '/b']) await h.call('node.create', { connectionId, path, kind: 'persistent', data: null, acl: null, ttlMs: null, parents: false });
+    for (const path of ['/a', '/b'])
+      await h.call('node.create', {
+        connectionId,
+        path,
+        kind: 'persistent',
+        data: null,
+        acl: null,
+        ttlMs: null,
+        parents: false,
+      });
     await h.call('watches.add', { connectionId, path: '/a', kind: 'persistent' });
     await h.call('watches.add', { connectionId, path: '/b', kind: 'data' });
     h.client.expire();
@@ -68,16 +82,29 @@ describe('settings that are saved while a session stands', () => {
     await settle();
     await settle();
     const watches = await h.call('watches.list', { connectionId });
-    expect(watches.map(({ path, ended }) => [path, ended])).toEqual([['/a', null], ['/b', 'expired']]);
+    expect(watches.map(({ path, ended }) => [path, ended])).toEqual([
+      ['/a', null],
+      ['/b', 'expired'],
+    ]);
   });
 
   test('the ephemeral nodes that would go are named, also by a server that cannot list them', async () => {
     const h = createHarness();
     const connectionId = await h.open();
     for (const kind of ['ephemeral', 'persistent'] as const) {
-      await h.call('node.create', { connectionId, path: `/${kind}`, kind, data: null, acl: null, ttlMs: null, parents: false });
+      await h.call('node.create', {
+        connectionId,
+        path: `/${kind}`,
+        kind,
+        data: null,
+        acl: null,
+        ttlMs: null,
+        parents: false,
+      });
     }
-    expect(await h.call('connections.ending', { connectionId })).toMatchObject({ ephemerals: { count: 1, first: ['/ephemeral'] } });
+    expect(await h.call('connections.ending', { connectionId })).toMatchObject({
+      ephemerals: { count: 1, first: ['/ephemeral'] },
+    });
     h.client.expire();
     expect(await h.call('connections.ending', { connectionId })).toMatchObject({ ephemerals: { count: 0 } });
   });

@@ -12,7 +12,12 @@ describe('tree.children', () => {
     const connectionId = await h.open();
     for (let i = 0; i < 3; i++) h.ensemble.put(`/a/n${i}`);
     const listed = await h.call('tree.children', { connectionId, path: '/a', wideAbove: null, watch: false });
-    expect(listed).toMatchObject({ kind: 'listed', count: 3, names: namesVector(['n0', 'n1', 'n2']), read: { server: 'zk1:2181' } });
+    expect(listed).toMatchObject({
+      kind: 'listed',
+      count: 3,
+      names: namesVector(['n0', 'n1', 'n2']),
+      read: { server: 'zk1:2181' },
+    });
     expect([...h.client.counts]).toEqual([['getChildren2', 1]]);
   });
 
@@ -24,8 +29,13 @@ describe('tree.children', () => {
     expect(wide).toMatchObject({ kind: 'wide', count: 4 });
     expect([...h.client.counts]).toEqual([['exists', 1]]);
     expect(h.client.watches).toEqual([]);
-    expect(await h.call('tree.children', { connectionId, path: '/a', wideAbove: 4, watch: false })).toMatchObject({ kind: 'listed' });
-    expect([...h.client.counts]).toEqual([['exists', 1], ['getChildren2', 1]]);
+    expect(await h.call('tree.children', { connectionId, path: '/a', wideAbove: 4, watch: false })).toMatchObject({
+      kind: 'listed',
+    });
+    expect([...h.client.counts]).toEqual([
+      ['exists', 1],
+      ['getChildren2', 1],
+    ]);
   });
 
   test('trusts the width of a fresh row, and asks again for one that is old', async () => {
@@ -46,10 +56,19 @@ describe('tree.children', () => {
     const connectionId = await h.open();
     h.ensemble.put('/locked', 'x', onlyBob);
     const at = { connectionId, watch: false };
-    expect(await h.fail('tree.children', { ...at, path: '/gone', wideAbove: 5 })).toMatchObject({ code: 'NoNode', layer: 'node', path: '/gone' });
+    expect(await h.fail('tree.children', { ...at, path: '/gone', wideAbove: 5 })).toMatchObject({
+      code: 'NoNode',
+      layer: 'node',
+      path: '/gone',
+    });
     expect(await h.fail('tree.children', { ...at, path: '/gone', wideAbove: null })).toMatchObject({ code: 'NoNode' });
     expect(await h.fail('tree.children', { ...at, path: '/locked', wideAbove: null })).toMatchObject({
-      kind: 'answer', code: 'NoAuth', layer: 'permission', hint: 'hint.addAuth', path: '/locked', retrySafe: true,
+      kind: 'answer',
+      code: 'NoAuth',
+      layer: 'permission',
+      hint: 'hint.addAuth',
+      path: '/locked',
+      retrySafe: true,
     });
   });
 
@@ -57,7 +76,8 @@ describe('tree.children', () => {
     const h = createHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a');
-    for (let i = 0; i < 3; i++) await h.call('tree.children', { connectionId, path: '/a', wideAbove: null, watch: true });
+    for (let i = 0; i < 3; i++)
+      await h.call('tree.children', { connectionId, path: '/a', wideAbove: null, watch: true });
     await h.call('node.read', { connectionId, path: '/a', watch: true });
     h.ensemble.put('/a/b');
     h.ensemble.put('/a/c');
@@ -74,9 +94,16 @@ describe('tree.stats', () => {
     h.ensemble.put('/a/open', 'data');
     h.ensemble.put('/a/locked', 'data', onlyBob);
     h.ensemble.put('/a/mine', 'data', [{ perms: Perms.READ, id: { scheme: 'ip', id: '10.0.0.0/8' } }, ...onlyBob]);
-    const rows = await h.call('tree.stats', { connectionId, paths: ['/a/open', '/a/gone', '/a/locked', '/a/mine', '/a'] });
+    const rows = await h.call('tree.stats', {
+      connectionId,
+      paths: ['/a/open', '/a/gone', '/a/locked', '/a/mine', '/a'],
+    });
     expect(rows.map(({ locked, error }) => [locked, error])).toEqual([
-      [false, null], [null, 'NoNode'], [true, null], [true, null], [false, null],
+      [false, null],
+      [null, 'NoNode'],
+      [true, null],
+      [true, null],
+      [false, null],
     ]);
     expect(rows[0]?.stat?.dataLength).toBe(4);
     expect(rows[2]?.stat?.dataLength).toBe(4);
@@ -87,7 +114,9 @@ describe('tree.stats', () => {
     h.ensemble.guardsExists = true;
     const connectionId = await h.open();
     h.ensemble.put('/locked', 'data', onlyBob);
-    expect(await h.call('tree.stats', { connectionId, paths: ['/locked'] })).toEqual([{ stat: null, locked: true, error: 'NoAuth' }]);
+    expect(await h.call('tree.stats', { connectionId, paths: ['/locked'] })).toEqual([
+      { stat: null, locked: true, error: 'NoAuth' },
+    ]);
   });
 
   test('costs two requests a row at first, then one, until an ACL changes', async () => {
@@ -96,10 +125,16 @@ describe('tree.stats', () => {
     const paths = Array.from({ length: 100 }, (_, index) => `/a/n${index}`);
     for (const path of paths) h.ensemble.put(path);
     await h.call('tree.stats', { connectionId, paths });
-    expect([...h.client.counts]).toEqual([['exists', 100], ['getACL', 100]]);
+    expect([...h.client.counts]).toEqual([
+      ['exists', 100],
+      ['getACL', 100],
+    ]);
     expect(h.client.busyMax).toBeLessThanOrEqual(96);
     await h.call('tree.stats', { connectionId, paths });
-    expect([...h.client.counts]).toEqual([['exists', 200], ['getACL', 100]]);
+    expect([...h.client.counts]).toEqual([
+      ['exists', 200],
+      ['getACL', 100],
+    ]);
     const node = h.ensemble.node('/a/n7');
     h.ensemble.nodes.set('/a/n7', { ...node, acl: onlyBob, stat: { ...node.stat, aversion: 1 } });
     const rows = await h.call('tree.stats', { connectionId, paths });

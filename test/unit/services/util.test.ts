@@ -112,10 +112,16 @@ describe('cancel', () => {
     expect(await withTimeout(clock, 50, undefined, async () => 'done', 'late')).toBe('done');
 
     let wasCancelled = false;
-    const slow = withTimeout(clock, 50, undefined, (signal) => {
-      signal.addEventListener('abort', () => (wasCancelled = true));
-      return new Promise<string>(() => undefined);
-    }, 'late');
+    const slow = withTimeout(
+      clock,
+      50,
+      undefined,
+      (signal) => {
+        signal.addEventListener('abort', () => (wasCancelled = true));
+        return new Promise<string>(() => undefined);
+      },
+      'late',
+    );
     await clock.advance(50);
     expect(await slow).toBe('late');
     expect(wasCancelled).toBe(true);

@@ -4,7 +4,8 @@ import { settle } from './fake-clock.ts';
 import { Perms } from '../../../src/model/acl.ts';
 import { createHarness, text, type Harness } from './harness.ts';
 
-const digestOf = (pair: string): string => `${pair.split(':')[0] as string}:${createHash('sha1').update(pair).digest('base64')}`;
+const digestOf = (pair: string): string =>
+  `${pair.split(':')[0] as string}:${createHash('sha1').update(pair).digest('base64')}`;
 
 const feedOf = async (h: Harness, connectionId: string) =>
   (await h.call('feed.history', { connectionId, afterSeq: 0 })).filter(({ kind }) => kind === 'watch');
@@ -23,7 +24,14 @@ describe('watches', () => {
     const fired = { ...watch, events: 1, ended: 'fired', endedAtMs: h.clock.wallMs() };
     expect(await h.call('watches.list', { connectionId })).toEqual([fired]);
     expect(await feedOf(h, connectionId)).toMatchObject([
-      { type: 'NodeDataChanged', path: '/a', watchId: watch.watchId, watchKind: 'data', before: text('one'), after: text('three') },
+      {
+        type: 'NodeDataChanged',
+        path: '/a',
+        watchId: watch.watchId,
+        watchKind: 'data',
+        before: text('one'),
+        after: text('three'),
+      },
     ]);
     // One like it takes its place; it is no part of what a new session sets again.
     const again = await h.call('watches.add', { connectionId, path: '/a', kind: 'data' });
@@ -37,7 +45,7 @@ describe('watches', () => {
     expect(await h.call('watches.list', { connectionId })).toEqual([]);
   });
 
-  test('a persistent watch goes on, each value the next one\'s old one', async () => {
+  test("a persistent watch goes on, each value the next one's old one", async () => {
     const h = createHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a', 'one');
@@ -62,14 +70,19 @@ describe('watches', () => {
     const h = createHarness();
     const connectionId = await h.open();
     h.ensemble.put('/mine', 'x', [{ perms: Perms.ALL, id: { scheme: 'digest', id: digestOf('bob:pw') } }]);
-    const add = (kind: 'persistent' | 'recursive' | 'exists', path = '/mine') => h.call('watches.add', { connectionId, path, kind });
-    expect([(await add('exists')).unread, (await add('persistent')).unread, (await add('persistent', '/')).unread]).toEqual([true, true, false]);
+    const add = (kind: 'persistent' | 'recursive' | 'exists', path = '/mine') =>
+      h.call('watches.add', { connectionId, path, kind });
+    expect([
+      (await add('exists')).unread,
+      (await add('persistent')).unread,
+      (await add('persistent', '/')).unread,
+    ]).toEqual([true, true, false]);
     await h.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'pw' });
     await settle();
     expect((await h.call('watches.list', { connectionId })).map(({ unread }) => unread)).toEqual([false, false, false]);
   });
 
-  test('a recursive watch sees what is below; another\'s event is not its own', async () => {
+  test("a recursive watch sees what is below; another's event is not its own", async () => {
     const h = createHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a');
@@ -175,7 +188,10 @@ describe('reads beside a persistent watch', () => {
     expect(stale(h).sort()).toEqual(['/a children', '/a/b data']);
   });
 
-  test.each([['3.8.0', false], ['3.9.2', true]])('on %s a second kind at the same path is allowed: %s', async (version, allowed) => {
+  test.each([
+    ['3.8.0', false],
+    ['3.9.2', true],
+  ])('on %s a second kind at the same path is allowed: %s', async (version, allowed) => {
     const h = createHarness();
     h.words.set('zk1:2181 srvr', `Zookeeper version: ${version}-x, built on y\nMode: standalone\n`);
     const connectionId = await h.open();
@@ -184,12 +200,15 @@ describe('reads beside a persistent watch', () => {
     await h.call('watches.add', { connectionId, path: '/a', kind: 'persistent' });
     await h.call('watches.add', { connectionId, path: '/', kind: 'recursive' });
     const outcome = await h.dispatcher.call('second', 'watches.add', { connectionId, path: '/a', kind: 'data' });
-    expect(outcome).toMatchObject(allowed ? { ok: true } : { ok: false, failure: { code: 'WatchConflict', hint: 'hint.olderServer' } });
+    expect(outcome).toMatchObject(
+      allowed ? { ok: true } : { ok: false, failure: { code: 'WatchConflict', hint: 'hint.olderServer' } },
+    );
   });
 
   test('a server that was upgraded under the connection is asked for its version again', async () => {
     const h = createHarness();
-    const told = (version: string) => h.words.set('zk1:2181 srvr', `Zookeeper version: ${version}-x, built on y\nMode: standalone\n`);
+    const told = (version: string) =>
+      h.words.set('zk1:2181 srvr', `Zookeeper version: ${version}-x, built on y\nMode: standalone\n`);
     told('3.8.0');
     const connectionId = await h.open();
     h.ensemble.put('/a');
@@ -211,7 +230,8 @@ describe('the feed as events', () => {
     await h.call('watches.add', { connectionId, path: '/a', kind: 'persistent' });
     await h.clock.advance(1_000);
     let release: () => void = () => undefined;
-    h.ensemble.before = (operation) => (operation === 'getData' ? new Promise<void>((resolve) => (release = resolve)) : undefined);
+    h.ensemble.before = (operation) =>
+      operation === 'getData' ? new Promise<void>((resolve) => (release = resolve)) : undefined;
     const before = h.told('feed.entries').flat().length;
     h.ensemble.put('/a', 'two');
     h.ensemble.put('/a/child');
@@ -220,7 +240,10 @@ describe('the feed as events', () => {
     release();
     await h.clock.advance(400);
     const sent = h.told('feed.entries').flat().slice(before);
-    expect(sent.map(({ type, after }) => [type, after])).toEqual([['NodeDataChanged', text('two')], ['NodeChildrenChanged', undefined]]);
+    expect(sent.map(({ type, after }) => [type, after])).toEqual([
+      ['NodeDataChanged', text('two')],
+      ['NodeChildrenChanged', undefined],
+    ]);
   });
 
   test('but not for longer than a second', async () => {

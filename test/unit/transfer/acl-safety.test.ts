@@ -112,7 +112,10 @@ describe('inherited ACLs', () => {
   test('an implicit parent of a selection exceeds neither its ancestor nor its source', async () => {
     const source = createKeeper({ '/a': 'v world:anyone:cdr', '/a/b': 'v' });
     const target = createKeeper({ '/p': `v ${LOCAL}` });
-    const only = [{ path: '', below: false, ifMissing: true }, { path: 'b', below: true }];
+    const only = [
+      { path: '', below: false, ifMissing: true },
+      { path: 'b', below: true },
+    ];
     await runJob(copyWork(source, target.source(), { only }, '/p/a'));
     expect([aclAt(target, '/p/a'), aclAt(target, '/p/a/b')]).toEqual(['ip:127.0.0.0/8:cdr', 'world:anyone:cdrwa']);
   });

@@ -19,7 +19,15 @@ function scene({ seed = 1, folderAcl = OPEN_ACL } = {}) {
     if (n % 100 === 0) from.put(folder, null, folderAcl);
     from.put(`${folder}/${n}`, n % 7 === 0 ? null : `value ${n}`, n % 5 === 0 ? READ_ONLY : OPEN_ACL);
   }
-  const copy = () => runJob({ kind: 'write', from: liveAt(from.source(), '/a'), to: liveAt(to.source(), '/a'), policy: 'skip', removeExtra: false, only: null });
+  const copy = () =>
+    runJob({
+      kind: 'write',
+      from: liveAt(from.source(), '/a'),
+      to: liveAt(to.source(), '/a'),
+      policy: 'skip',
+      removeExtra: false,
+      only: null,
+    });
   return { from, to, copy };
 }
 
@@ -46,7 +54,12 @@ test('a node that somebody else made meanwhile stays theirs, and its group is ma
   expect(most).toBeLessThanOrEqual(WINDOW_MAX);
 });
 
-test.each([['cut', 1], ['cut', 2], ['drop', 3], ['expire', 4]] as const)('groups that meet a %s are made once, and counted once (seed %i)', async (fault, seed) => {
+test.each([
+  ['cut', 1],
+  ['cut', 2],
+  ['drop', 3],
+  ['expire', 4],
+] as const)('groups that meet a %s are made once, and counted once (seed %i)', async (fault, seed) => {
   const { from, to, copy } = scene({ seed });
   let faults = 0;
   to.fault = (operation) => (operation === 'multi' && ++faults > 0 ? fault : null);

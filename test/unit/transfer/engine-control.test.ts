@@ -8,7 +8,15 @@ import { Control } from '../../../src/transfer/control.ts';
 import { Meter } from '../../../src/transfer/meter.ts';
 import { fakeClock, settle } from '../services/fake-clock.ts';
 import {
-  copyable, FakeKeeper, keeperWith, liveAt, MemoryFile, MemoryLog, runJob, seededRandom, startJob,
+  copyable,
+  FakeKeeper,
+  keeperWith,
+  liveAt,
+  MemoryFile,
+  MemoryLog,
+  runJob,
+  seededRandom,
+  startJob,
 } from './engine-support.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
@@ -90,7 +98,11 @@ describe('a running job', () => {
   test('pause takes no further node, and what is under way is finished', async () => {
     const keeper = openTree(3_000);
     const states: string[] = [];
-    const { job } = startJob({ kind: 'delete', at: liveAt(keeper.source(), '/src') }, {}, { onProgress: ({ state }) => states.push(state) });
+    const { job } = startJob(
+      { kind: 'delete', at: liveAt(keeper.source(), '/src') },
+      {},
+      { onProgress: ({ state }) => states.push(state) },
+    );
     const running = job.run();
     await untilTrue(() => keeper.nodes.size < 2_500);
     job.pause();
@@ -128,16 +140,38 @@ describe('a running job', () => {
   test('progress tells how far it is, and the last one how it ended', async () => {
     const keeper = openTree(500);
     const told: JobProgress[] = [];
-    const { end } = await runJob({ kind: 'export', from: liveAt(keeper.source(), '/src'), to: new MemoryFile() }, {}, { onProgress: (progress) => told.push(progress) });
-    expect(told[told.length - 1]).toEqual({ ...end.progress, elapsedMs: told[told.length - 1]?.elapsedMs, nodesPerSecond: told[told.length - 1]?.nodesPerSecond });
-    expect(end.progress).toMatchObject({ state: 'done', phase: 'finished', nodes: 501, nodesTotal: 501, remainingMs: 0, inFlight: 0 });
+    const { end } = await runJob(
+      { kind: 'export', from: liveAt(keeper.source(), '/src'), to: new MemoryFile() },
+      {},
+      { onProgress: (progress) => told.push(progress) },
+    );
+    expect(told[told.length - 1]).toEqual({
+      ...end.progress,
+      elapsedMs: told[told.length - 1]?.elapsedMs,
+      nodesPerSecond: told[told.length - 1]?.nodesPerSecond,
+    });
+    expect(end.progress).toMatchObject({
+      state: 'done',
+      phase: 'finished',
+      nodes: 501,
+      nodesTotal: 501,
+      remainingMs: 0,
+      inFlight: 0,
+    });
     expect(end.progress.requests).toBeGreaterThan(500);
   });
 
   test('source and target may share one session', async () => {
     const keeper = keeperWith(31, 900);
     const shared = alice(keeper);
-    const { end } = await runJob({ kind: 'write', from: liveAt(shared, '/src'), to: liveAt(shared, '/dst'), policy: 'stop', removeExtra: false, only: null });
+    const { end } = await runJob({
+      kind: 'write',
+      from: liveAt(shared, '/src'),
+      to: liveAt(shared, '/dst'),
+      policy: 'stop',
+      removeExtra: false,
+      only: null,
+    });
     expect(end.state).toBe('done');
     expect(keeper.dump('/dst')).toEqual(copyable(keeper, '/src'));
     expect(keeper.sessions.size).toBe(0);
@@ -146,7 +180,14 @@ describe('a running job', () => {
   test('servers without multiRead are read node by node', async () => {
     const keeper = keeperWith(32, 500);
     const source = keeper.source({ ids: [ALICE], multiRead: () => Promise.resolve(false) });
-    const { end } = await runJob({ kind: 'write', from: liveAt(source, '/src'), to: liveAt(source, '/dst'), policy: 'stop', removeExtra: false, only: null });
+    const { end } = await runJob({
+      kind: 'write',
+      from: liveAt(source, '/src'),
+      to: liveAt(source, '/dst'),
+      policy: 'stop',
+      removeExtra: false,
+      only: null,
+    });
     expect(end.state).toBe('done');
     expect(keeper.dump('/dst')).toEqual(copyable(keeper, '/src'));
     expect(keeper.requests.get('multiRead')).toBeUndefined();
@@ -161,7 +202,8 @@ describe('what ends a job early', () => {
     await runJob(work(whole));
     class SmallDisk extends MemoryFile {
       override write(lines: Uint8Array): Promise<void> {
-        if (this.bytes.length > 40_000) return Promise.reject(new UsageError('FileFailed', 'no space left on the device'));
+        if (this.bytes.length > 40_000)
+          return Promise.reject(new UsageError('FileFailed', 'no space left on the device'));
         return super.write(lines);
       }
     }
@@ -209,11 +251,22 @@ describe('what ends a job early', () => {
     const kept = new Set<string>();
     const late: string[] = [];
     keeper.fault = (operation, path) => {
-      if ((operation === 'setData' || operation === 'setACL' || operation === 'delete') && !kept.has(path)) late.push(`${operation} ${path}`);
+      if ((operation === 'setData' || operation === 'setACL' || operation === 'delete') && !kept.has(path))
+        late.push(`${operation} ${path}`);
       return null;
     };
-    const before = { keep: (images: readonly { readonly path: string }[]) => settle().then(() => images.forEach(({ path }) => kept.add(path))) };
-    const work = { kind: 'write', from: liveAt(alice(keeper), '/src'), to: liveAt(alice(keeper), '/dst'), policy: 'overwrite', removeExtra: true, only: null } as const;
+    const before = {
+      keep: (images: readonly { readonly path: string }[]) =>
+        settle().then(() => images.forEach(({ path }) => kept.add(path))),
+    };
+    const work = {
+      kind: 'write',
+      from: liveAt(alice(keeper), '/src'),
+      to: liveAt(alice(keeper), '/dst'),
+      policy: 'overwrite',
+      removeExtra: true,
+      only: null,
+    } as const;
     const { end } = await runJob(work, {}, { before });
     expect(end.progress.counts.change).toBeGreaterThan(100);
     expect(end.progress.counts.remove).toBeGreaterThan(0);
@@ -224,13 +277,23 @@ describe('what ends a job early', () => {
     const keeper = keeperWith(37, 1_500);
     let refuses = false;
     const source = alice(keeper);
-    const failing = { ...source, open: () => (refuses ? Promise.reject(new AuthFailedError('the credentials were refused')) : source.open()) };
+    const failing = {
+      ...source,
+      open: () => (refuses ? Promise.reject(new AuthFailedError('the credentials were refused')) : source.open()),
+    };
     keeper.after = (operation) => {
       if (operation !== 'create' || refuses || (keeper.requests.get('create') ?? 0) < 700) return;
       refuses = true;
       for (const session of keeper.sessions) session.expire();
     };
-    const work = { kind: 'write', from: liveAt(failing, '/src'), to: liveAt(failing, '/dst'), policy: 'stop', removeExtra: false, only: null } as const;
+    const work = {
+      kind: 'write',
+      from: liveAt(failing, '/src'),
+      to: liveAt(failing, '/dst'),
+      policy: 'stop',
+      removeExtra: false,
+      only: null,
+    } as const;
     const log = new MemoryLog();
     const { end } = await runJob(work, {}, { log });
     expect(end).toMatchObject({ state: 'stopped', resumable: true, failure: { code: 'AuthFailed' } });
@@ -247,9 +310,23 @@ describe('what ends a job early', () => {
     const { end } = await runJob({ kind: 'delete', at: liveAt(away, '/src') }, {}, { patienceMs: 50 });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'BadConnectString' } });
     const silent = { ...alice(keeper), open: () => source().then((client) => (client.cut(), client)) };
-    const source = async () => (await alice(keeper).open()) as unknown as { cut(): void; ready: () => Promise<void>; state: string } & Awaited<ReturnType<ReturnType<typeof alice>['open']>>;
-    const never = { ...silent, open: async () => Object.assign(await source(), { state: 'connecting' as const, ready: () => new Promise<void>(() => undefined) }) };
-    const late = await runJob({ kind: 'delete', at: liveAt(never, '/src') }, {}, { patienceMs: 50, log: new MemoryLog() });
+    const source = async () =>
+      (await alice(keeper).open()) as unknown as { cut(): void; ready: () => Promise<void>; state: string } & Awaited<
+        ReturnType<ReturnType<typeof alice>['open']>
+      >;
+    const never = {
+      ...silent,
+      open: async () =>
+        Object.assign(await source(), {
+          state: 'connecting' as const,
+          ready: () => new Promise<void>(() => undefined),
+        }),
+    };
+    const late = await runJob(
+      { kind: 'delete', at: liveAt(never, '/src') },
+      {},
+      { patienceMs: 50, log: new MemoryLog() },
+    );
     expect(late.end).toMatchObject({ state: 'stopped', resumable: true, failure: { code: 'Unreachable' } });
   });
 
@@ -278,8 +355,18 @@ describe('choices', () => {
     for (const path of ['/a', '/b', '/b/closed', '/b/closed/x', '/b/gone']) keeper.put(path, 'v');
     keeper.put('/a/closed', 'v', [{ perms: 31, id: ALICE }]);
     keeper.put('/a/closed/x', 'v');
-    const only = [{ path: 'closed/x', below: false }, { path: 'gone', below: true }];
-    const work = { kind: 'write', from: liveAt(keeper.source(), '/a'), to: liveAt(keeper.source(), '/b'), policy: 'overwrite', removeExtra: true, only } as const;
+    const only = [
+      { path: 'closed/x', below: false },
+      { path: 'gone', below: true },
+    ];
+    const work = {
+      kind: 'write',
+      from: liveAt(keeper.source(), '/a'),
+      to: liveAt(keeper.source(), '/b'),
+      policy: 'overwrite',
+      removeExtra: true,
+      only,
+    } as const;
     await runJob(work);
     expect([...keeper.dump('/b').keys()]).toEqual(['', 'closed', 'closed/x']);
   });
@@ -288,8 +375,16 @@ describe('choices', () => {
     const from = new FakeKeeper(seededRandom(1));
     const to = new FakeKeeper(seededRandom(2));
     for (const path of ['/app', '/app/zookeeper', '/app/zookeeper/new']) from.put(path, 'v');
-    for (const path of ['/zookeeper', '/zookeeper/own', '/app', '/app/zookeeper', '/app/zookeeper/old']) to.put(path, 'v');
-    await runJob({ kind: 'write', from: liveAt(from.source(), '/'), to: liveAt(to.source(), '/'), policy: 'overwrite', removeExtra: true, only: null });
+    for (const path of ['/zookeeper', '/zookeeper/own', '/app', '/app/zookeeper', '/app/zookeeper/old'])
+      to.put(path, 'v');
+    await runJob({
+      kind: 'write',
+      from: liveAt(from.source(), '/'),
+      to: liveAt(to.source(), '/'),
+      policy: 'overwrite',
+      removeExtra: true,
+      only: null,
+    });
     expect([...to.dump('/app').keys()]).toEqual(['', 'zookeeper', 'zookeeper/new']);
     expect([...to.dump('/zookeeper').keys()]).toContain('own');
   });
@@ -298,7 +393,14 @@ describe('choices', () => {
     const keeper = openTree(10);
     for (let i = 0; i < 2_000; i++) keeper.put(`/src/5/${i}`, encodeUtf8('x'));
     keeper.put('/dst');
-    const work = { kind: 'write', from: liveAt(keeper.source(), '/src'), to: liveAt(keeper.source(), '/dst'), policy: 'stop', removeExtra: false, only: [{ path: '7', below: true }] } as const;
+    const work = {
+      kind: 'write',
+      from: liveAt(keeper.source(), '/src'),
+      to: liveAt(keeper.source(), '/dst'),
+      policy: 'stop',
+      removeExtra: false,
+      only: [{ path: '7', below: true }],
+    } as const;
     const { end } = await runJob(work);
     expect(end.progress.requests).toBeLessThan(20);
     expect([...keeper.dump('/dst').keys()]).toEqual(['', '7']);

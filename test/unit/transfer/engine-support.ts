@@ -18,8 +18,14 @@ const ACLS: readonly (readonly Acl[])[] = [
   OPEN_ACL,
   OPEN_ACL,
   [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }],
-  [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }, { perms: 1, id: { scheme: 'ip', id: '10.0.0.0/8' } }],
-  [{ perms: 31, id: { scheme: 'digest', id: 'alice:hash' } }, { perms: 1, id: { scheme: 'world', id: 'anyone' } }],
+  [
+    { perms: 31, id: { scheme: 'world', id: 'anyone' } },
+    { perms: 1, id: { scheme: 'ip', id: '10.0.0.0/8' } },
+  ],
+  [
+    { perms: 31, id: { scheme: 'digest', id: 'alice:hash' } },
+    { perms: 1, id: { scheme: 'world', id: 'anyone' } },
+  ],
 ];
 const NAMES = ['a', 'b', 'a b', 'a!', 'a0', 'Ω', '配置', 'z%2F'];
 
@@ -27,9 +33,12 @@ const NAMES = ['a', 'b', 'a b', 'a!', 'a0', 'Ω', '配置', 'z%2F'];
 export function growTree(keeper: FakeKeeper, random: Random, root: string, count: number): void {
   if (!keeper.nodes.has(root)) keeper.put(root, 'root');
   const parents = [root];
-  for (let made = 1; made < count; ) {
+  for (let made = 1; made < count;) {
     const parent = parents[below(random, parents.length)] as string;
-    const path = joinPath(parent, `${NAMES[below(random, NAMES.length)] as string}${below(random, 6) === 0 ? '' : below(random, 40)}`);
+    const path = joinPath(
+      parent,
+      `${NAMES[below(random, NAMES.length)] as string}${below(random, 6) === 0 ? '' : below(random, 40)}`,
+    );
     if (keeper.nodes.has(path) || pathProblem(path) !== null) continue;
     const kind = below(random, 30);
     const mode = kind === 0 ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT;
@@ -50,7 +59,8 @@ function dataOf(random: Random): Uint8Array | null {
 export function copyable(keeper: FakeKeeper, root: string): Map<string, string> {
   const out = keeper.dump(root);
   const left = [...out].filter(([, text]) => text.endsWith(` ${CreateMode.EPHEMERAL} `)).map(([path]) => path);
-  for (const path of out.keys()) if (left.some((each) => path === each || path.startsWith(`${each}/`))) out.delete(path);
+  for (const path of out.keys())
+    if (left.some((each) => path === each || path.startsWith(`${each}/`))) out.delete(path);
   return out;
 }
 
@@ -171,15 +181,19 @@ export interface Started {
 export function startJob(work: Work, options: Partial<JobOptions> = {}, deps: Partial<JobDeps> = {}): Started {
   const items: JobItem[] = [];
   const images: BeforeImage[] = [];
-  const job = createJob(work, { ...OPTIONS, ...options }, {
-    clock: nodeClock,
-    tools: nodeTransferTools,
-    log: null,
-    before: { keep: (kept) => pause().then(() => void images.push(...kept)) },
-    onItems: (told) => items.push(...told),
-    onProgress: () => undefined,
-    ...deps,
-  });
+  const job = createJob(
+    work,
+    { ...OPTIONS, ...options },
+    {
+      clock: nodeClock,
+      tools: nodeTransferTools,
+      log: null,
+      before: { keep: (kept) => pause().then(() => void images.push(...kept)) },
+      onItems: (told) => items.push(...told),
+      onProgress: () => undefined,
+      ...deps,
+    },
+  );
   return { job, items, images };
 }
 
@@ -189,12 +203,21 @@ export async function runJob(work: Work, options: Partial<JobOptions> = {}, deps
   return { job, end, items, images };
 }
 
-export function liveAt(source: EndpointSource, path: string): { readonly kind: 'live'; readonly source: EndpointSource; readonly path: string } {
+export function liveAt(
+  source: EndpointSource,
+  path: string,
+): { readonly kind: 'live'; readonly source: EndpointSource; readonly path: string } {
   return { kind: 'live', source, path };
 }
 
-export const fileSide = (input: ExportInput, below_ = ''): { readonly kind: 'file'; readonly input: ExportInput; readonly below: string } =>
-  ({ kind: 'file', input, below: below_ });
+export const fileSide = (
+  input: ExportInput,
+  below_ = '',
+): { readonly kind: 'file'; readonly input: ExportInput; readonly below: string } => ({
+  kind: 'file',
+  input,
+  below: below_,
+});
 
 export { FakeKeeper, seededRandom };
 
@@ -207,5 +230,7 @@ export function keeperWith(seed: number, count: number): FakeKeeper {
 
 /** What became of a path. */
 export function itemsAt(items: readonly JobItem[], path: string): string[] {
-  return items.filter((item) => item.path === path).map(({ action, reason }) => (reason === null ? action : `${action} ${reason}`));
+  return items
+    .filter((item) => item.path === path)
+    .map(({ action, reason }) => (reason === null ? action : `${action} ${reason}`));
 }

@@ -7,7 +7,15 @@ import type { Acl } from '../../../src/model/acl.ts';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
 import type { JobEnd, Work } from '../../../src/transfer/api.ts';
 import {
-  copyable, fileSide, FakeKeeper, keeperWith, liveAt, MemoryFile, MemoryLog, runJob, startJob,
+  copyable,
+  fileSide,
+  FakeKeeper,
+  keeperWith,
+  liveAt,
+  MemoryFile,
+  MemoryLog,
+  runJob,
+  startJob,
 } from './engine-support.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
@@ -61,27 +69,52 @@ const SCENES: Readonly<Record<string, (seed: number) => Promise<Scene>>> = {
     const keeper = new FakeKeeper(seededRandom(seed));
     // This session is nobody: what is alice's alone is made open to it first, and closed behind it.
     const to = liveAt(keeper.source(), '/dst');
-    return { keeper, file, work: { kind: 'write', from: fileSide(file), to, policy: 'skip', removeExtra: false, only: null } };
+    return {
+      keeper,
+      file,
+      work: { kind: 'write', from: fileSide(file), to, policy: 'skip', removeExtra: false, only: null },
+    };
   },
   'copy over': async (seed) => {
     const keeper = twoTrees(seed);
     const file = new MemoryFile();
     const from = liveAt(superSource(keeper), '/src');
     const to = liveAt(superSource(keeper), '/dst');
-    return Promise.resolve({ keeper, file, work: { kind: 'write', from, to, policy: 'overwrite', removeExtra: true, only: null } });
+    return Promise.resolve({
+      keeper,
+      file,
+      work: { kind: 'write', from, to, policy: 'overwrite', removeExtra: true, only: null },
+    });
   },
   move: async (seed) => {
     const keeper = keeperWith(seed, NODES);
     const file = new MemoryFile();
-    return Promise.resolve({ keeper, file, work: { kind: 'move', from: liveAt(superSource(keeper), '/src'), to: liveAt(superSource(keeper), '/dst'), policy: 'skip' } });
+    return Promise.resolve({
+      keeper,
+      file,
+      work: {
+        kind: 'move',
+        from: liveAt(superSource(keeper), '/src'),
+        to: liveAt(superSource(keeper), '/dst'),
+        policy: 'skip',
+      },
+    });
   },
   delete: async (seed) => {
     const keeper = keeperWith(seed, NODES);
-    return Promise.resolve({ keeper, file: new MemoryFile(), work: { kind: 'delete', at: liveAt(source(keeper), '/src') } });
+    return Promise.resolve({
+      keeper,
+      file: new MemoryFile(),
+      work: { kind: 'delete', at: liveAt(source(keeper), '/src') },
+    });
   },
   setAcl: async (seed) => {
     const keeper = keeperWith(seed, NODES);
-    return Promise.resolve({ keeper, file: new MemoryFile(), work: { kind: 'setAcl', at: liveAt(source(keeper), '/src'), acl: OTHER_ACL, mode: 'replace' } });
+    return Promise.resolve({
+      keeper,
+      file: new MemoryFile(),
+      work: { kind: 'setAcl', at: liveAt(source(keeper), '/src'), acl: OTHER_ACL, mode: 'replace' },
+    });
   },
 };
 
@@ -93,7 +126,11 @@ function traces({ keeper, file, work }: Scene): unknown {
 }
 
 const outcome = ({ state, failure, progress: { counts, leftOut } }: JobEnd): unknown => ({
-  state, failure: failure?.message ?? null, fail: counts.fail, leave: counts.leave, leftOut,
+  state,
+  failure: failure?.message ?? null,
+  fail: counts.fail,
+  leave: counts.leave,
+  leftOut,
 });
 
 interface Calm {

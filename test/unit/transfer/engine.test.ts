@@ -7,7 +7,16 @@ import { CreateMode } from '../../../src/model/create-mode.ts';
 import { checkFile } from '../../../src/transfer/format/open.ts';
 import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
 import {
-  copyable, fileSide, FakeKeeper, itemsAt, keeperWith, liveAt, MemoryFile, MemoryLog, runJob, seededRandom,
+  copyable,
+  fileSide,
+  FakeKeeper,
+  itemsAt,
+  keeperWith,
+  liveAt,
+  MemoryFile,
+  MemoryLog,
+  runJob,
+  seededRandom,
 } from './engine-support.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
@@ -30,7 +39,12 @@ describe('export and import', () => {
     const target = empty();
     target.put('/dst');
     target.remove('/dst');
-    const ran = await runJob({ kind: 'write', from: fileSide(file), to: liveAt(target.source({ ids: [ALICE] }), '/dst'), ...writeOptions });
+    const ran = await runJob({
+      kind: 'write',
+      from: fileSide(file),
+      to: liveAt(target.source({ ids: [ALICE] }), '/dst'),
+      ...writeOptions,
+    });
     expect(ran.end.state).toBe('done');
     expect(target.dump('/dst')).toEqual(expected);
     expect(ran.end.progress.counts).toMatchObject({ create: expected.size, fail: 0, leave: 0 });
@@ -40,11 +54,23 @@ describe('export and import', () => {
     const keeper = keeperWith(4, 200);
     const file = new MemoryFile();
     await runJob({ kind: 'export', from: liveAt(keeper.source({ ids: [ALICE] }), '/src'), to: file });
-    const part = [...copyable(keeper, '/src').keys()].find((path) => copyable(keeper, `/src/${path}`).size > 5 && path !== '') as string;
+    const part = [...copyable(keeper, '/src').keys()].find(
+      (path) => copyable(keeper, `/src/${path}`).size > 5 && path !== '',
+    ) as string;
     const target = empty();
-    await runJob({ kind: 'write', from: fileSide(file, part), to: liveAt(target.source({ ids: [ALICE] }), '/part'), ...writeOptions });
+    await runJob({
+      kind: 'write',
+      from: fileSide(file, part),
+      to: liveAt(target.source({ ids: [ALICE] }), '/part'),
+      ...writeOptions,
+    });
     expect(target.dump('/part')).toEqual(copyable(keeper, `/src/${part}`));
-    const { end } = await runJob({ kind: 'write', from: fileSide(file, 'no/such'), to: liveAt(target.source(), '/part2'), ...writeOptions });
+    const { end } = await runJob({
+      kind: 'write',
+      from: fileSide(file, 'no/such'),
+      to: liveAt(target.source(), '/part2'),
+      ...writeOptions,
+    });
     expect(end.failure?.code).toBe('NotInFile');
   });
 
@@ -54,7 +80,12 @@ describe('export and import', () => {
     await runJob({ kind: 'export', from: liveAt(keeper.source(), '/src'), to: file });
     const target = empty();
     const cut = new MemoryFile(file.bytes.slice(0, file.bytes.length - 20));
-    const { end } = await runJob({ kind: 'write', from: fileSide(cut), to: liveAt(target.source(), '/dst'), ...writeOptions });
+    const { end } = await runJob({
+      kind: 'write',
+      from: fileSide(cut),
+      to: liveAt(target.source(), '/dst'),
+      ...writeOptions,
+    });
     expect(end).toMatchObject({ state: 'stopped', resumable: false, failure: { code: 'BadExport' } });
     expect(target.requests.get('create') ?? 0).toBe(0);
   });
@@ -77,7 +108,11 @@ describe('export and import', () => {
   test('with a chroot, /zookeeper is a node like any other', async () => {
     const keeper = empty();
     for (const path of ['/root', '/root/zookeeper', '/root/x']) keeper.put(path, path);
-    const { end } = await runJob({ kind: 'export', from: liveAt(keeper.source({ chroot: '/root' }), '/'), to: new MemoryFile() });
+    const { end } = await runJob({
+      kind: 'export',
+      from: liveAt(keeper.source({ chroot: '/root' }), '/'),
+      to: new MemoryFile(),
+    });
     expect(end.progress.counts).toMatchObject({ create: 3, leave: 0 });
   });
 
@@ -111,7 +146,10 @@ describe('export and import', () => {
     expect(file.bytes.length).toBe(0);
     expect(end.progress.counts.create).toBe(copyable(keeper, '/src').size);
     const before = keeper.dump('/');
-    const write = await runJob({ kind: 'write', from: liveAt(keeper.source(), '/src'), to: liveAt(keeper.source(), '/dst'), ...writeOptions }, { dryRun: true });
+    const write = await runJob(
+      { kind: 'write', from: liveAt(keeper.source(), '/src'), to: liveAt(keeper.source(), '/dst'), ...writeOptions },
+      { dryRun: true },
+    );
     expect(write.end.progress.counts.create).toBe(copyable(keeper, '/src').size);
     expect(write.items.filter(({ action }) => action === 'create')).toHaveLength(copyable(keeper, '/src').size);
     expect(keeper.dump('/')).toEqual(before);
@@ -124,12 +162,30 @@ describe('export and import', () => {
 describe('policies', () => {
   const both = (): FakeKeeper => {
     const keeper = empty();
-    for (const path of ['/a', '/a/same', '/a/other', '/a/new', '/b', '/b/same', '/b/other', '/b/extra', '/b/extra/below']) keeper.put(path, 'v');
+    for (const path of [
+      '/a',
+      '/a/same',
+      '/a/other',
+      '/a/new',
+      '/b',
+      '/b/same',
+      '/b/other',
+      '/b/extra',
+      '/b/extra/below',
+    ])
+      keeper.put(path, 'v');
     keeper.set('/b/other', new Uint8Array([9]));
     return keeper;
   };
   const copy = (keeper: FakeKeeper, policy: 'skip' | 'unchanged' | 'overwrite' | 'stop', removeExtra = false) =>
-    runJob({ kind: 'write', from: liveAt(keeper.source(), '/a'), to: liveAt(keeper.source(), '/b'), policy, removeExtra, only: null });
+    runJob({
+      kind: 'write',
+      from: liveAt(keeper.source(), '/a'),
+      to: liveAt(keeper.source(), '/b'),
+      policy,
+      removeExtra,
+      only: null,
+    });
 
   test('skip leaves what is there', async () => {
     const keeper = both();
@@ -144,7 +200,12 @@ describe('policies', () => {
     const keeper = both();
     const { images } = await copy(keeper, 'overwrite', true);
     expect(keeper.dump('/b')).toEqual(keeper.dump('/a'));
-    expect(images.map(({ path, action }) => `${action} ${path}`).sort()).toEqual(['create /b/new', 'delete /b/extra', 'delete /b/extra/below', 'setData /b/other']);
+    expect(images.map(({ path, action }) => `${action} ${path}`).sort()).toEqual([
+      'create /b/new',
+      'delete /b/extra',
+      'delete /b/extra/below',
+      'setData /b/other',
+    ]);
     expect(images.find(({ path }) => path === '/b/other')?.data).toEqual(new Uint8Array([9]));
   });
 
@@ -161,7 +222,13 @@ describe('policies', () => {
     const file = new MemoryFile();
     await runJob({ kind: 'export', from: liveAt(keeper.source(), '/a'), to: file });
     keeper.set('/a/touched', new Uint8Array([1]));
-    const { items } = await runJob({ kind: 'write', from: fileSide(file), to: liveAt(keeper.source(), '/a'), ...writeOptions, policy: 'unchanged' });
+    const { items } = await runJob({
+      kind: 'write',
+      from: fileSide(file),
+      to: liveAt(keeper.source(), '/a'),
+      ...writeOptions,
+      policy: 'unchanged',
+    });
     expect(itemsAt(items, 'touched')).toEqual(['leave changed']);
     expect(keeper.node('/a/touched').data).toEqual(new Uint8Array([1]));
   });
@@ -169,17 +236,31 @@ describe('policies', () => {
   test('only the chosen nodes, with or without what is below', async () => {
     const keeper = empty();
     for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/y/1', '/b']) keeper.put(path, 'v');
-    const only = [{ path: 'x', below: false }, { path: 'y', below: true }];
-    await runJob({ kind: 'write', from: liveAt(keeper.source(), '/a'), to: liveAt(keeper.source(), '/b'), ...writeOptions, only });
+    const only = [
+      { path: 'x', below: false },
+      { path: 'y', below: true },
+    ];
+    await runJob({
+      kind: 'write',
+      from: liveAt(keeper.source(), '/a'),
+      to: liveAt(keeper.source(), '/b'),
+      ...writeOptions,
+      only,
+    });
     expect([...keeper.dump('/b').keys()]).toEqual(['', 'x', 'y', 'y/1']);
   });
 
   test('chosen subtrees go to a place beside them, and not into themselves', async () => {
     const keeper = empty();
     for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/kept']) keeper.put(path, 'v');
-    const copy = (...names: string[]) => runJob({
-      kind: 'write', from: liveAt(keeper.source(), '/a'), to: liveAt(keeper.source(), '/a/kept'), ...writeOptions, only: names.map((path) => ({ path, below: true })),
-    });
+    const copy = (...names: string[]) =>
+      runJob({
+        kind: 'write',
+        from: liveAt(keeper.source(), '/a'),
+        to: liveAt(keeper.source(), '/a/kept'),
+        ...writeOptions,
+        only: names.map((path) => ({ path, below: true })),
+      });
     expect((await copy('x', 'y')).end.state).toBe('done');
     expect([...keeper.dump('/a/kept').keys()]).toEqual(['', 'x', 'x/1', 'y']);
     expect((await copy('x', 'kept')).end.failure?.code).toBe('IntoItself');
@@ -189,7 +270,12 @@ describe('policies', () => {
     const keeper = empty();
     for (const path of ['/a', '/a/x', '/a/x/1', '/a/y', '/a/y/1', '/b']) keeper.put(path, 'v');
     const file = new MemoryFile();
-    const { end } = await runJob({ kind: 'export', from: liveAt(keeper.source(), '/a'), to: file, only: [{ path: 'x', below: true }] });
+    const { end } = await runJob({
+      kind: 'export',
+      from: liveAt(keeper.source(), '/a'),
+      to: file,
+      only: [{ path: 'x', below: true }],
+    });
     expect(end).toMatchObject({ state: 'done', progress: { nodes: 3, nodesTotal: 3 } });
     await runJob({ kind: 'write', from: fileSide(file), to: liveAt(keeper.source(), '/c'), ...writeOptions });
     expect([...keeper.dump('/c').keys()]).toEqual(['', 'x', 'x/1']);
@@ -216,7 +302,12 @@ describe('ACLs', () => {
     keeper.put('/a/b', 'y', ALL_ALICE);
     keeper.put('/a/b/c', 'z', ALL_ALICE);
     const target = empty();
-    const work = { kind: 'write', from: liveAt(keeper.source({ ids: [ALICE] }), '/a'), to: liveAt(target.source(), '/a'), ...writeOptions } as const;
+    const work = {
+      kind: 'write',
+      from: liveAt(keeper.source({ ids: [ALICE] }), '/a'),
+      to: liveAt(target.source(), '/a'),
+      ...writeOptions,
+    } as const;
     const { end } = await runJob(work);
     expect(end.progress.counts).toMatchObject({ create: 3, fail: 0 });
     expect(target.dump('/a')).toEqual(keeper.dump('/a'));
@@ -227,13 +318,19 @@ describe('ACLs', () => {
     keeper.put('/a', 'x', ALL_ALICE);
     for (let i = 0; i < 500; i++) keeper.put(`/a/${i}`, 'y', ALL_ALICE);
     const target = empty();
-    const work = { kind: 'write', from: liveAt(keeper.source({ ids: [ALICE] }), '/a'), to: liveAt(target.source(), '/a'), ...writeOptions } as const;
+    const work = {
+      kind: 'write',
+      from: liveAt(keeper.source({ ids: [ALICE] }), '/a'),
+      to: liveAt(target.source(), '/a'),
+      ...writeOptions,
+    } as const;
     const readable: string[] = [];
     const { startJob } = await import('./engine-support.ts');
     const { job } = startJob(work);
     target.after = (operation, path) => {
       for (const [each, node] of target.nodes) {
-        if (each.startsWith('/a') && node.acl.some(({ id, perms }) => id.scheme === 'world' && (perms & 3) !== 0)) readable.push(each);
+        if (each.startsWith('/a') && node.acl.some(({ id, perms }) => id.scheme === 'world' && (perms & 3) !== 0))
+          readable.push(each);
       }
       if (operation === 'create' && path === '/a/20') job.cancel();
     };
@@ -249,15 +346,32 @@ describe('ACLs', () => {
     source.put('/a', 'x', seenAs);
     const bob = { scheme: 'digest', id: 'bob:hash' };
     const target = empty();
-    const work = { kind: 'write', from: liveAt(source.source({ ids: [bob] }), '/a'), to: liveAt(target.source({ ids: [bob] }), '/a'), ...writeOptions } as const;
+    const work = {
+      kind: 'write',
+      from: liveAt(source.source({ ids: [bob] }), '/a'),
+      to: liveAt(target.source({ ids: [bob] }), '/a'),
+      ...writeOptions,
+    } as const;
     const { items } = await runJob(work);
     expect(itemsAt(items, '')).toEqual(['create aclMasked']);
-    expect(target.node('/a').acl).toEqual([{ perms: 1, id: { scheme: 'world', id: 'anyone' } }, { perms: 31, id: bob }]);
+    expect(target.node('/a').acl).toEqual([
+      { perms: 1, id: { scheme: 'world', id: 'anyone' } },
+      { perms: 31, id: bob },
+    ]);
   });
 
   test('an ACL of masked ids alone, and no identity: the node is not made, and neither is what is below', async () => {
     const { grantFor } = await import('../../../src/transfer/write/acl-rules.ts');
-    const record = { path: '', kind: 'persistent', ttlMs: null, data: null, acl: [{ perms: 31, id: { scheme: 'digest', id: 'alice:x' } }], aclMasked: true, stat: null, changed: false } as const;
+    const record = {
+      path: '',
+      kind: 'persistent',
+      ttlMs: null,
+      data: null,
+      acl: [{ perms: 31, id: { scheme: 'digest', id: 'alice:x' } }],
+      aclMasked: true,
+      stat: null,
+      changed: false,
+    } as const;
     expect(grantFor(record, false, { own: [], reported: null })).toMatchObject({ reason: 'aclMasked' });
   });
 
@@ -265,14 +379,25 @@ describe('ACLs', () => {
     const source = empty();
     source.put('/a', 'x', [{ perms: 31, id: ALICE }]);
     const target = empty();
-    await runJob({ kind: 'write', from: liveAt(source.source({ ids: [ALICE] }), '/a'), to: liveAt(target.source(), '/a'), ...writeOptions }, { acl: false });
+    await runJob(
+      {
+        kind: 'write',
+        from: liveAt(source.source({ ids: [ALICE] }), '/a'),
+        to: liveAt(target.source(), '/a'),
+        ...writeOptions,
+      },
+      { acl: false },
+    );
     expect(target.node('/a').acl).toEqual([{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]);
   });
 
   test('a subtree: add, remove, replace; what is masked is left', async () => {
     const keeper = empty();
     for (const path of ['/a', '/a/b', '/a/b/c']) keeper.put(path, 'v');
-    keeper.put('/a/closed', null, [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }, { perms: 31, id: ALICE }]);
+    keeper.put('/a/closed', null, [
+      { perms: 1, id: { scheme: 'world', id: 'anyone' } },
+      { perms: 31, id: ALICE },
+    ]);
     const reader: Acl = { perms: 1, id: { scheme: 'ip', id: '10.0.0.1' } };
     const at = liveAt(keeper.source(), '/a');
     const add = await runJob({ kind: 'setAcl', at, acl: [reader], mode: 'add' });
@@ -334,20 +459,26 @@ describe('delete', () => {
     expect(keeper.nodes.has('/a')).toBe(false);
   });
 
-  test.each([false, true])('what may not be read goes all the same, unless it has children; exists asks for READ: %s', async (guarded) => {
-    const keeper = empty();
-    keeper.guardsExists = guarded;
-    keeper.put('/a', 'v');
-    keeper.put('/a/closed', 'x', ALL_ALICE);
-    keeper.put('/a/full', 'x', ALL_ALICE);
-    keeper.put('/a/full/below', 'y');
-    const { items, images } = await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, { ephemerals: true });
-    expect([...keeper.dump('/a').keys()]).toEqual(['', 'full', 'full/below']);
-    expect(itemsAt(items, 'closed')).toEqual(['remove unreadable']);
-    expect(itemsAt(items, 'full')).toEqual(['leave hasChildren']);
-    // What was not read is not kept as if it had been empty.
-    expect(images.find(({ path }) => path === '/a/closed')).toMatchObject({ after: 'unreadable', acl: null });
-  });
+  test.each([false, true])(
+    'what may not be read goes all the same, unless it has children; exists asks for READ: %s',
+    async (guarded) => {
+      const keeper = empty();
+      keeper.guardsExists = guarded;
+      keeper.put('/a', 'v');
+      keeper.put('/a/closed', 'x', ALL_ALICE);
+      keeper.put('/a/full', 'x', ALL_ALICE);
+      keeper.put('/a/full/below', 'y');
+      const { items, images } = await runJob(
+        { kind: 'delete', at: liveAt(keeper.source(), '/a') },
+        { ephemerals: true },
+      );
+      expect([...keeper.dump('/a').keys()]).toEqual(['', 'full', 'full/below']);
+      expect(itemsAt(items, 'closed')).toEqual(['remove unreadable']);
+      expect(itemsAt(items, 'full')).toEqual(['leave hasChildren']);
+      // What was not read is not kept as if it had been empty.
+      expect(images.find(({ path }) => path === '/a/closed')).toMatchObject({ after: 'unreadable', acl: null });
+    },
+  );
 
   test('one that does not show whether it is ephemeral goes when it was named, or ephemerals do', async () => {
     const keeper = empty();
@@ -403,19 +534,56 @@ describe('a node that somebody deleted and made anew while a job was on its way 
       target.remove('/a/y');
       target.put('/a/y', 'new');
     };
-    const work = { kind: 'write', from: liveAt(keeper.source(), '/a'), to: liveAt(target.source(), '/a'), ...writeOptions, policy: 'overwrite' } as const;
+    const work = {
+      kind: 'write',
+      from: liveAt(keeper.source(), '/a'),
+      to: liveAt(target.source(), '/a'),
+      ...writeOptions,
+      policy: 'overwrite',
+    } as const;
     const { images, items } = await runJob(work);
     expect(itemsAt(items, 'y')).toEqual(['change']);
-    expect(images.filter(({ path }) => path === '/a/y').map(({ data }) => decodeUtf8(data as Uint8Array))).toEqual(['other', 'new']);
+    expect(images.filter(({ path }) => path === '/a/y').map(({ data }) => decodeUtf8(data as Uint8Array))).toEqual([
+      'other',
+      'new',
+    ]);
   });
 });
 
 describe('refusals', () => {
   test.each([
-    ['the root is not deleted', (keeper: FakeKeeper) => ({ kind: 'delete', at: liveAt(keeper.source(), '/') }) as const, 'RootRefused'],
-    ['/zookeeper is not deleted', (keeper: FakeKeeper) => ({ kind: 'delete', at: liveAt(keeper.source(), '/zookeeper/quota') }) as const, 'SystemPath'],
-    ['nothing is copied into itself', (keeper: FakeKeeper) => ({ kind: 'write', from: liveAt(keeper.source(), '/src'), to: liveAt(keeper.source(), '/src/a'), ...writeOptions }) as const, 'IntoItself'],
-    ['nothing is moved onto itself', (keeper: FakeKeeper) => ({ kind: 'move', from: liveAt(keeper.source(), '/src'), to: liveAt(keeper.source(), '/src'), policy: 'skip' }) as const, 'IntoItself'],
+    [
+      'the root is not deleted',
+      (keeper: FakeKeeper) => ({ kind: 'delete', at: liveAt(keeper.source(), '/') }) as const,
+      'RootRefused',
+    ],
+    [
+      '/zookeeper is not deleted',
+      (keeper: FakeKeeper) => ({ kind: 'delete', at: liveAt(keeper.source(), '/zookeeper/quota') }) as const,
+      'SystemPath',
+    ],
+    [
+      'nothing is copied into itself',
+      (keeper: FakeKeeper) =>
+        ({
+          kind: 'write',
+          from: liveAt(keeper.source(), '/src'),
+          to: liveAt(keeper.source(), '/src/a'),
+          ...writeOptions,
+        }) as const,
+      'IntoItself',
+    ],
+    [
+      'nothing is moved onto itself',
+      (keeper: FakeKeeper) =>
+        ({
+          kind: 'move',
+          from: liveAt(keeper.source(), '/src'),
+          to: liveAt(keeper.source(), '/src'),
+          policy: 'skip',
+        }) as const,
+      'IntoItself',
+    ],
   ])('%s', async (_name, work, code) => {
     const keeper = keeperWith(12, 20);
     const before = keeper.dump('/');
@@ -427,7 +595,11 @@ describe('refusals', () => {
   // A move that takes its own source for the copy would delete it: found on an Apache server by two names of one host.
   test.each([
     ['two names of one server', (keeper: FakeKeeper) => keeper, 'IntoItself'],
-    ['two servers, and sessions that leave no transaction', (keeper: FakeKeeper) => Object.assign(keeper, { sessionsCount: false }), 'IntoItself'],
+    [
+      'two servers, and sessions that leave no transaction',
+      (keeper: FakeKeeper) => Object.assign(keeper, { sessionsCount: false }),
+      'IntoItself',
+    ],
     ['two ensembles that are alike', () => keeperWith(12, 20), undefined],
   ])('onto itself by %s', async (_name, other, code) => {
     const keeper = keeperWith(12, 20);
@@ -449,19 +621,29 @@ describe('refusals', () => {
     const keeper = keeperWith(12, 20);
     const before = keeper.dump('/');
     const to = liveAt(keeper.source({ ids: [ALICE], host: 'alias', chroot: '/src' }), '/');
-    const { end } = await runJob({ kind: 'move', from: liveAt(keeper.source({ ids: [ALICE] }), '/src'), to, policy: 'overwrite' });
+    const { end } = await runJob({
+      kind: 'move',
+      from: liveAt(keeper.source({ ids: [ALICE] }), '/src'),
+      to,
+      policy: 'overwrite',
+    });
     expect(end.failure?.code).toBe('IntoItself');
     expect(keeper.dump('/')).toEqual(before);
   });
 
-  test('a node over the target\'s limit is not sent, and nothing below it', async () => {
+  test("a node over the target's limit is not sent, and nothing below it", async () => {
     const keeper = empty();
     keeper.put('/a', 'x');
     keeper.put('/a/big', new Uint8Array(2_000));
     keeper.put('/a/big/below', 'y');
     keeper.put('/a/small', 'z');
     const target = empty();
-    const { items, end } = await runJob({ kind: 'write', from: liveAt(keeper.source(), '/a'), to: liveAt(target.source({ requestBytesMax: 1_500 }), '/a'), ...writeOptions });
+    const { items, end } = await runJob({
+      kind: 'write',
+      from: liveAt(keeper.source(), '/a'),
+      to: liveAt(target.source({ requestBytesMax: 1_500 }), '/a'),
+      ...writeOptions,
+    });
     expect(itemsAt(items, 'big')).toEqual(['fail tooBig']);
     expect([...target.dump('/a').keys()]).toEqual(['', 'small']);
     expect(end.progress.leftOut['below']).toBe(1);
@@ -473,9 +655,15 @@ describe('refusals', () => {
     keeper.put('/src/a poison/below', 'x');
     keeper.put('/src/b also', 'x');
     const target = empty();
-    target.fault = (operation, path) => (operation === 'create' && (path === '/dst/a poison' || path === '/dst/b also') ? 'drop' : null);
+    target.fault = (operation, path) =>
+      operation === 'create' && (path === '/dst/a poison' || path === '/dst/b also') ? 'drop' : null;
     const ids = [ALICE];
-    const { items, end } = await runJob({ kind: 'write', from: liveAt(keeper.source({ ids }), '/src'), to: liveAt(target.source({ ids }), '/dst'), ...writeOptions });
+    const { items, end } = await runJob({
+      kind: 'write',
+      from: liveAt(keeper.source({ ids }), '/src'),
+      to: liveAt(target.source({ ids }), '/dst'),
+      ...writeOptions,
+    });
     expect(end.state).toBe('done');
     const failed = items.filter(({ action }) => action === 'fail').map(({ path, reason }) => `${path} ${reason}`);
     expect(failed).toEqual(['a poison ConnectionLoss', 'b also ConnectionLoss']);
@@ -486,17 +674,35 @@ describe('refusals', () => {
 
   test('the parent of the target must be there', async () => {
     const keeper = keeperWith(15, 20);
-    const { end } = await runJob({ kind: 'write', from: liveAt(keeper.source(), '/src'), to: liveAt(keeper.source(), '/no/such'), ...writeOptions });
-    expect(end).toMatchObject({ state: 'stopped', failure: { code: 'NoNode', reason: { key: 'reason.noParent', params: { path: '/no' } } } });
+    const { end } = await runJob({
+      kind: 'write',
+      from: liveAt(keeper.source(), '/src'),
+      to: liveAt(keeper.source(), '/no/such'),
+      ...writeOptions,
+    });
+    expect(end).toMatchObject({
+      state: 'stopped',
+      failure: { code: 'NoNode', reason: { key: 'reason.noParent', params: { path: '/no' } } },
+    });
   });
 
   test('a parent that may not be read will do, and so will a node that is there', async () => {
     const keeper = keeperWith(15, 20);
     keeper.guardsExists = true;
     keeper.put('/drop', 'box', [{ perms: 4, id: { scheme: 'world', id: 'anyone' } }]);
-    await runJob({ kind: 'write', from: liveAt(keeper.source({ ids: [ALICE] }), '/src'), to: liveAt(keeper.source({ ids: [ALICE] }), '/drop/new'), ...writeOptions });
+    await runJob({
+      kind: 'write',
+      from: liveAt(keeper.source({ ids: [ALICE] }), '/src'),
+      to: liveAt(keeper.source({ ids: [ALICE] }), '/drop/new'),
+      ...writeOptions,
+    });
     expect(keeper.dump('/drop/new')).toEqual(copyable(keeper, '/src'));
-    const { items } = await runJob({ kind: 'write', from: liveAt(keeper.source({ ids: [ALICE] }), '/src'), to: liveAt(keeper.source({ ids: [ALICE] }), '/drop'), ...writeOptions });
+    const { items } = await runJob({
+      kind: 'write',
+      from: liveAt(keeper.source({ ids: [ALICE] }), '/src'),
+      to: liveAt(keeper.source({ ids: [ALICE] }), '/drop'),
+      ...writeOptions,
+    });
     expect(itemsAt(items, '')).toEqual(['leave unreadable']);
     const [first] = [...copyable(keeper, '/src').keys()].filter((path) => path !== '');
     expect(keeper.nodes.has(`/drop/${first as string}`)).toBe(true);
@@ -506,8 +712,15 @@ describe('refusals', () => {
     const keeper = keeperWith(13, 200);
     const target = empty();
     target.setAcl('/', [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }]);
-    const { items, end } = await runJob({ kind: 'write', from: liveAt(keeper.source(), '/src'), to: liveAt(target.source(), '/dst'), ...writeOptions });
-    expect(items.filter(({ action }) => action === 'fail').map(({ path, reason }) => `${path}:${reason}`)).toEqual([':NoAuth']);
+    const { items, end } = await runJob({
+      kind: 'write',
+      from: liveAt(keeper.source(), '/src'),
+      to: liveAt(target.source(), '/dst'),
+      ...writeOptions,
+    });
+    expect(items.filter(({ action }) => action === 'fail').map(({ path, reason }) => `${path}:${reason}`)).toEqual([
+      ':NoAuth',
+    ]);
     expect(end.progress.leftOut['below']).toBeGreaterThan(100);
   });
 });
@@ -520,7 +733,12 @@ describe('move', () => {
       else keeper.setAcl(path, [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]);
     }
     const before = keeper.dump('/src');
-    const { end } = await runJob({ kind: 'move', from: liveAt(keeper.source(), '/src'), to: liveAt(keeper.source(), '/dst'), policy: 'skip' });
+    const { end } = await runJob({
+      kind: 'move',
+      from: liveAt(keeper.source(), '/src'),
+      to: liveAt(keeper.source(), '/dst'),
+      policy: 'skip',
+    });
     expect(end.state).toBe('done');
     expect(keeper.dump('/dst')).toEqual(before);
     expect(keeper.nodes.has('/src')).toBe(false);
@@ -530,7 +748,12 @@ describe('move', () => {
     const keeper = empty();
     for (const path of ['/a', '/a/x', '/a/y', '/b', '/b/y']) keeper.put(path, 'v');
     keeper.set('/b/y', new Uint8Array([1]));
-    const { end } = await runJob({ kind: 'move', from: liveAt(keeper.source(), '/a'), to: liveAt(keeper.source(), '/b'), policy: 'skip' });
+    const { end } = await runJob({
+      kind: 'move',
+      from: liveAt(keeper.source(), '/a'),
+      to: liveAt(keeper.source(), '/b'),
+      policy: 'skip',
+    });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'MoveIncomplete' } });
     expect([...keeper.dump('/a').keys()]).toEqual(['', 'x', 'y']);
   });
@@ -538,7 +761,12 @@ describe('move', () => {
   test('what came to the source behind the copy is copied when the move goes on', async () => {
     const keeper = empty();
     for (const path of ['/a', '/a/x', '/a/y']) keeper.put(path, 'v');
-    const work = { kind: 'move', from: liveAt(keeper.source(), '/a'), to: liveAt(keeper.source(), '/b'), policy: 'stop' } as const;
+    const work = {
+      kind: 'move',
+      from: liveAt(keeper.source(), '/a'),
+      to: liveAt(keeper.source(), '/b'),
+      policy: 'stop',
+    } as const;
     let phase = '';
     keeper.after = (operation) => {
       if (operation === 'sync' && phase === 'verifying' && !keeper.nodes.has('/a/z')) keeper.put('/a/z', 'late');
@@ -556,8 +784,16 @@ describe('move', () => {
   test('nothing is removed where an ACL came masked: it would be lost with the source', async () => {
     const keeper = empty();
     keeper.put('/a', 'x');
-    keeper.put('/a/b', 'y', [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }, { perms: 31, id: ALICE }]);
-    const { end } = await runJob({ kind: 'move', from: liveAt(keeper.source(), '/a'), to: liveAt(keeper.source(), '/c'), policy: 'skip' });
+    keeper.put('/a/b', 'y', [
+      { perms: 1, id: { scheme: 'world', id: 'anyone' } },
+      { perms: 31, id: ALICE },
+    ]);
+    const { end } = await runJob({
+      kind: 'move',
+      from: liveAt(keeper.source(), '/a'),
+      to: liveAt(keeper.source(), '/c'),
+      policy: 'skip',
+    });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'MoveIncomplete' } });
     expect(keeper.nodes.has('/a/b')).toBe(true);
   });
@@ -569,7 +805,12 @@ describe('move', () => {
     keeper.after = (operation) => {
       if (operation === 'sync' && phase === 'removing') keeper.set('/a/y', new Uint8Array([1]));
     };
-    const work = { kind: 'move', from: liveAt(keeper.source(), '/a'), to: liveAt(keeper.source(), '/b'), policy: 'skip' } as const;
+    const work = {
+      kind: 'move',
+      from: liveAt(keeper.source(), '/a'),
+      to: liveAt(keeper.source(), '/b'),
+      policy: 'skip',
+    } as const;
     const { items, end } = await runJob(work, {}, { onProgress: (progress) => (phase = progress.phase) });
     expect(end.state).toBe('done');
     expect(itemsAt(items, 'y')).toContain('leave changed');
@@ -584,9 +825,17 @@ describe('compare', () => {
     for (const path of ['/a', '/a/1', '/a/2', '/a/3', '/b', '/b/2', '/b/3', '/b/4']) keeper.put(path, 'v');
     keeper.set('/b/2', null);
     keeper.setAcl('/b/3', ALL_ALICE);
-    const { items } = await runJob({ kind: 'compare', a: liveAt(keeper.source({ ids: [ALICE] }), '/a'), b: liveAt(keeper.source({ ids: [ALICE] }), '/b') });
+    const { items } = await runJob({
+      kind: 'compare',
+      a: liveAt(keeper.source({ ids: [ALICE] }), '/a'),
+      b: liveAt(keeper.source({ ids: [ALICE] }), '/b'),
+    });
     expect(items.map(({ path, action, differences }) => `${path} ${action} ${differences.join()}`)).toEqual([
-      ' same ', '1 remove ', '2 change data', '3 change acl', '4 create ',
+      ' same ',
+      '1 remove ',
+      '2 change data',
+      '3 change acl',
+      '4 create ',
     ]);
   });
 });

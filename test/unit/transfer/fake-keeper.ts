@@ -9,12 +9,28 @@ import { Emitter } from '../../../src/base/emitter.ts';
 import { below, type Random } from '../../../src/base/random.ts';
 import { encodeUtf8 } from '../../../src/base/text.ts';
 import type {
-  CallOptions, ClientState, CreateOptions, MultiOp, MultiReadOp, MultiResult, ReplyInfo, RequestRecord, StateChange, WatchedEvent, ZooKeeper,
+  CallOptions,
+  ClientState,
+  CreateOptions,
+  MultiOp,
+  MultiReadOp,
+  MultiResult,
+  ReplyInfo,
+  RequestRecord,
+  StateChange,
+  WatchedEvent,
+  ZooKeeper,
 } from '../../../src/client/api.ts';
 import { OPEN_ACL, Perms, type Acl, type Id } from '../../../src/model/acl.ts';
 import { CreateMode } from '../../../src/model/create-mode.ts';
 import { ErrorCode } from '../../../src/model/error-code.ts';
-import { ConnectionLostError, KeeperError, SessionExpiredError, UsageError, type ZooError } from '../../../src/model/errors.ts';
+import {
+  ConnectionLostError,
+  KeeperError,
+  SessionExpiredError,
+  UsageError,
+  type ZooError,
+} from '../../../src/model/errors.ts';
 import { ipMatches } from '../../../src/model/ip-address.ts';
 import type { Stat } from '../../../src/model/stat.ts';
 import { joinPath, nodeName, parentPath } from '../../../src/model/zpath.ts';
@@ -68,15 +84,39 @@ export class FakeKeeper {
   }
 
   /** Makes a node as somebody else would; its parent is there. */
-  put(path: string, data: Uint8Array | string | null = null, acl: readonly Acl[] = OPEN_ACL, mode: number = CreateMode.PERSISTENT, ttlMs: bigint | null = null): void {
+  put(
+    path: string,
+    data: Uint8Array | string | null = null,
+    acl: readonly Acl[] = OPEN_ACL,
+    mode: number = CreateMode.PERSISTENT,
+    ttlMs: bigint | null = null,
+  ): void {
     const bytes = typeof data === 'string' ? encodeUtf8(data) : data;
     this.add(path, bytes, acl, mode, ttlMs, mode === CreateMode.EPHEMERAL ? 77n : 0n);
   }
 
-  add(path: string, data: Uint8Array | null, acl: readonly Acl[], mode: number, ttlMs: bigint | null, owner: bigint): void {
+  add(
+    path: string,
+    data: Uint8Array | null,
+    acl: readonly Acl[],
+    mode: number,
+    ttlMs: bigint | null,
+    owner: bigint,
+  ): void {
     const zxid = ++this.zxid;
     this.nodes.set(path, {
-      data, acl, mode, ttlMs, owner, czxid: zxid, mzxid: zxid, pzxid: zxid, version: 0, aversion: 0, cversion: 0, children: new Set(),
+      data,
+      acl,
+      mode,
+      ttlMs,
+      owner,
+      czxid: zxid,
+      mzxid: zxid,
+      pzxid: zxid,
+      version: 0,
+      aversion: 0,
+      cversion: 0,
+      children: new Set(),
     });
     this.#parent(path, (parent) => parent.children.add(nodeName(path)));
   }
@@ -113,9 +153,11 @@ export class FakeKeeper {
     const visit = (path: string, relative: string): void => {
       const node = this.nodes.get(path);
       if (node === undefined) return;
-      const data = node.data === null ? 'null' : `${node.data.length}:${createHash('sha1').update(node.data).digest('hex')}`;
+      const data =
+        node.data === null ? 'null' : `${node.data.length}:${createHash('sha1').update(node.data).digest('hex')}`;
       out.set(relative, `${data} ${JSON.stringify(node.acl)} ${node.mode} ${node.ttlMs ?? ''}`);
-      for (const name of [...node.children].sort()) visit(joinPath(path, name), relative === '' ? name : `${relative}/${name}`);
+      for (const name of [...node.children].sort())
+        visit(joinPath(path, name), relative === '' ? name : `${relative}/${name}`);
     };
     visit(root, '');
     return out;
@@ -125,13 +167,28 @@ export class FakeKeeper {
     const node = this.node(path);
     const { czxid, mzxid, pzxid, version, cversion, aversion, owner } = node;
     return {
-      czxid, mzxid, pzxid, version, cversion, aversion, ctime: 0n, mtime: 0n, ephemeralOwner: owner,
-      dataLength: node.data?.length ?? 0, numChildren: node.children.size,
+      czxid,
+      mzxid,
+      pzxid,
+      version,
+      cversion,
+      aversion,
+      ctime: 0n,
+      mtime: 0n,
+      ephemeralOwner: owner,
+      dataLength: node.data?.length ?? 0,
+      numChildren: node.children.size,
     };
   }
 
   /** A session of its own for a job, with what a host knows of it. */
-  source(options: Partial<EndpointSource> & { readonly ids?: readonly Id[]; readonly chroot?: string; readonly host?: string } = {}): EndpointSource {
+  source(
+    options: Partial<EndpointSource> & {
+      readonly ids?: readonly Id[];
+      readonly chroot?: string;
+      readonly host?: string;
+    } = {},
+  ): EndpointSource {
     const { ids = [], chroot = '', host = this.server.host, ...rest } = options;
     return {
       name: `${host}:${this.server.port}`,
@@ -164,7 +221,6 @@ interface Queued {
   readonly resolve: (value: never) => void;
   readonly reject: (error: ZooError) => void;
 }
-
 
 export class FakeSession implements ZooKeeper {
   readonly keeper: FakeKeeper;
@@ -240,9 +296,20 @@ export class FakeSession implements ZooKeeper {
     if (this.keeper.node(parent).owner !== 0n) throw new KeeperError(ErrorCode.NoChildrenForEphemerals, path);
   }
 
-  #create(path: string, data: Uint8Array | null, { mode = CreateMode.PERSISTENT, acl = OPEN_ACL, ttlMs }: CreateOptions) {
+  #create(
+    path: string,
+    data: Uint8Array | null,
+    { mode = CreateMode.PERSISTENT, acl = OPEN_ACL, ttlMs }: CreateOptions,
+  ) {
     const real = this.#real(path);
-    this.keeper.add(real, data, this.#stored(acl), mode, ttlMs ?? null, mode === CreateMode.EPHEMERAL ? this.sessionId : 0n);
+    this.keeper.add(
+      real,
+      data,
+      this.#stored(acl),
+      mode,
+      ttlMs ?? null,
+      mode === CreateMode.EPHEMERAL ? this.sessionId : 0n,
+    );
     return { path, stat: this.keeper.statOf(real) };
   }
 
@@ -281,7 +348,8 @@ export class FakeSession implements ZooKeeper {
     return this.#ask('setData', path, () => {
       const real = this.#real(path);
       this.#need(real, Perms.WRITE);
-      if (version !== -1 && version !== this.keeper.node(real).version) throw new KeeperError(ErrorCode.BadVersion, path);
+      if (version !== -1 && version !== this.keeper.node(real).version)
+        throw new KeeperError(ErrorCode.BadVersion, path);
       this.keeper.set(real, data);
       return { stat: this.keeper.statOf(real) };
     });
@@ -304,7 +372,8 @@ export class FakeSession implements ZooKeeper {
     return this.#ask('setACL', path, () => {
       const real = this.#real(path);
       this.#need(real, Perms.ADMIN);
-      if (aversion !== -1 && aversion !== this.keeper.node(real).aversion) throw new KeeperError(ErrorCode.BadVersion, path);
+      if (aversion !== -1 && aversion !== this.keeper.node(real).aversion)
+        throw new KeeperError(ErrorCode.BadVersion, path);
       this.keeper.setAcl(real, this.#stored(acl));
       return { stat: this.keeper.statOf(real) };
     });
@@ -355,7 +424,9 @@ export class FakeSession implements ZooKeeper {
   }
 
   getAllChildrenNumber(path: string): Promise<number> {
-    return this.#ask('getAllChildrenNumber', path, () => ({ count: this.keeper.dump(this.#real(path)).size - 1 })).then(({ count }) => count);
+    return this.#ask('getAllChildrenNumber', path, () => ({ count: this.keeper.dump(this.#real(path)).size - 1 })).then(
+      ({ count }) => count,
+    );
   }
 
   addWatch: ZooKeeper['addWatch'] = () => unsupported();
@@ -424,7 +495,12 @@ export class FakeSession implements ZooKeeper {
     });
   }
 
-  #ask<T extends object>(operation: string, path: string, work: () => T, options: CallOptions = {}): Promise<T & { readonly reply: ReplyInfo }> {
+  #ask<T extends object>(
+    operation: string,
+    path: string,
+    work: () => T,
+    options: CallOptions = {},
+  ): Promise<T & { readonly reply: ReplyInfo }> {
     if (this.dead) return new Promise(() => undefined);
     if (options.signal?.aborted === true) return Promise.reject(new UsageError('Closed', 'cancelled'));
     if (this.failure !== null) return Promise.reject(this.failure);
@@ -446,7 +522,11 @@ export class FakeSession implements ZooKeeper {
 
   /** Carries a few requests out, in order. */
   #turn(): void {
-    for (let left = 1 + below(this.keeper.random, 24); left > 0 && this.state === 'connected' && this.#queue.length > 0; left--) {
+    for (
+      let left = 1 + below(this.keeper.random, 24);
+      left > 0 && this.state === 'connected' && this.#queue.length > 0;
+      left--
+    ) {
       const first = this.#queue[0] as Queued;
       const fault = this.keeper.fault(first.operation, first.path, this);
       if (fault === 'cut') this.cut();
@@ -488,7 +568,9 @@ export class FakeSession implements ZooKeeper {
   }
 
   #stored(acl: readonly Acl[]): readonly Acl[] {
-    return acl.flatMap((entry) => (entry.id.scheme === 'auth' ? this.ids.map((id) => ({ perms: entry.perms, id })) : [entry]));
+    return acl.flatMap((entry) =>
+      entry.id.scheme === 'auth' ? this.ids.map((id) => ({ perms: entry.perms, id })) : [entry],
+    );
   }
 }
 

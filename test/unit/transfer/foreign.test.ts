@@ -20,12 +20,20 @@ const implied = (path: string): NodeRecord => ({ ...record(path, { acl: OPEN_ACL
 
 describe('zk_shell', () => {
   test('nodes in any order, below /, with the parents that are missing', async () => {
-    const text = JSON.stringify({
-      '/app/b': { content: 'AAE=', acls: [{ perms: 1, id: { scheme: 'digest', id: 'bob:hash=' } }, {}] },
-      '/app/a b/配置': { content: '', acls: [] },
-      '/app': { content: null },
-    }, null, 4);
-    expect(await open(text)).toMatchObject({ nodes: 5, bytes: 2, facts: { format: 'zk_shell', source: null, root: '/', kinds: false, acls: true } });
+    const text = JSON.stringify(
+      {
+        '/app/b': { content: 'AAE=', acls: [{ perms: 1, id: { scheme: 'digest', id: 'bob:hash=' } }, {}] },
+        '/app/a b/配置': { content: '', acls: [] },
+        '/app': { content: null },
+      },
+      null,
+      4,
+    );
+    expect(await open(text)).toMatchObject({
+      nodes: 5,
+      bytes: 2,
+      facts: { format: 'zk_shell', source: null, root: '/', kinds: false, acls: true },
+    });
     expect(await recordsOf(text)).toStrictEqual([
       implied(''),
       record('app', { data: null, acl: OPEN_ACL, defaultAcl: true }),
@@ -33,7 +41,10 @@ describe('zk_shell', () => {
       record('app/a b/配置', { acl: OPEN_ACL, defaultAcl: true }),
       record('app/b', {
         data: Uint8Array.of(0, 1),
-        acl: [{ perms: 1, id: { scheme: 'digest', id: 'bob:hash=' } }, { perms: 31, id: { scheme: 'world', id: 'anyone' } }],
+        acl: [
+          { perms: 1, id: { scheme: 'digest', id: 'bob:hash=' } },
+          { perms: 31, id: { scheme: 'world', id: 'anyone' } },
+        ],
       }),
     ]);
   });
@@ -53,12 +64,21 @@ describe('zk_shell', () => {
 });
 
 describe('ZooNavigator', () => {
-  const node = (path: string, data: string, permissions = ['create', 'read', 'write', 'delete', 'admin']): object =>
-    ({ acl: [{ id: 'anyone', scheme: 'world', permissions }], path, data });
+  const node = (path: string, data: string, permissions = ['create', 'read', 'write', 'delete', 'admin']): object => ({
+    acl: [{ id: 'anyone', scheme: 'world', permissions }],
+    path,
+    data,
+  });
 
   test('trees with their nodes, each top at its name', async () => {
     const text = JSON.stringify([
-      { h: node('/app', ''), t: [{ h: node('/app/b', 'AAE=', ['read']), t: [] }, { h: node('/app/a', 'w7w='), t: [{ h: node('/app/a/"]}', ''), t: [] }] }] },
+      {
+        h: node('/app', ''),
+        t: [
+          { h: node('/app/b', 'AAE=', ['read']), t: [] },
+          { h: node('/app/a', 'w7w='), t: [{ h: node('/app/a/"]}', ''), t: [] }] },
+        ],
+      },
       { h: node('/zoo', ''), t: [] },
     ]);
     expect(await open(text)).toMatchObject({ facts: { format: 'zoonavigator', source: null, root: '/', acls: true } });
@@ -75,7 +95,10 @@ describe('ZooNavigator', () => {
   test.each([
     ['[{"h": {"path": "/a", "data": "", "acl": []}, "t": [\n', /^line 2: truncated/],
     ['[\n{"h": {"path": "/a", "data": "?", "acl": []}, "t": []}]', /^line 2: \/a: data: not base64$/],
-    ['[{"h": {"path": "/a", "data": "", "acl": [{"scheme": "ip", "id": "", "permissions": ["fly"]}]}, "t": []}]', /^line 1: \/a: acl: fly is no permission$/],
+    [
+      '[{"h": {"path": "/a", "data": "", "acl": [{"scheme": "ip", "id": "", "permissions": ["fly"]}]}, "t": []}]',
+      /^line 1: \/a: acl: fly is no permission$/,
+    ],
     ['[]', /^line 1: no node in it$/],
   ])('refuses %j', async (text, message) => {
     await expect(open(text)).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(message) });
@@ -84,21 +107,33 @@ describe('ZooNavigator', () => {
 
 describe('zkui', () => {
   test.each([
-    ['/app/db', 'jdbc:x?a=b&c=d\nüñ\t', null], ['/top', '', null], ['/a/b', null, null],
-    ['/a=b/c', '', 'equalsSign'], ['/a', Uint8Array.of(0xff), 'notText'], ['/a', 'one\r\n', 'lineEnds'], ['/a', 'C:\\new', 'lineEnds'],
+    ['/app/db', 'jdbc:x?a=b&c=d\nüñ\t', null],
+    ['/top', '', null],
+    ['/a/b', null, null],
+    ['/a=b/c', '', 'equalsSign'],
+    ['/a', Uint8Array.of(0xff), 'notText'],
+    ['/a', 'one\r\n', 'lineEnds'],
+    ['/a', 'C:\\new', 'lineEnds'],
   ])('%s with %j is written so that it comes back, or not at all', async (path, value, unfit) => {
     const data = typeof value === 'string' ? encodeUtf8(value) : value;
     const found = zkuiLine(path, data);
     if (!('line' in found)) return expect(found.unfit).toBe(unfit);
     expect(unfit).toBeNull();
-    expect((await recordsOf(found.line)).at(-1)).toStrictEqual(record(path.slice(1), { data: data ?? new Uint8Array(0) }));
+    expect((await recordsOf(found.line)).at(-1)).toStrictEqual(
+      record(path.slice(1), { data: data ?? new Uint8Array(0) }),
+    );
   });
 
   test('leaves, with their parents', async () => {
     const text = [
       '#App Config Dashboard (ACD) dump created on :Sat Jan 03 10:00:00 UTC 2026',
-      '/appconfig/db=url=jdbc:x?a=b&c=d', '/appconfig/db=empty=', '/appconfig=lines=one\\ntwo\r', '/=top=ünï', '',
-      '/appconfig/db=password=SOPA/PIPA BLACKLISTED VALUE', '',
+      '/appconfig/db=url=jdbc:x?a=b&c=d',
+      '/appconfig/db=empty=',
+      '/appconfig=lines=one\\ntwo\r',
+      '/=top=ünï',
+      '',
+      '/appconfig/db=password=SOPA/PIPA BLACKLISTED VALUE',
+      '',
     ].join('\n');
     expect(await open(text)).toMatchObject({ facts: { format: 'zkui', root: '/', kinds: false, acls: false } });
     expect(await recordsOf(text)).toStrictEqual([
@@ -127,16 +162,25 @@ describe('zkui', () => {
 test.each([
   ['', /^empty$/],
   ['hello', /^line 1: neither an export of Zooscope nor one of zk_shell or ZooNavigator/],
-  ['{"a": 1}\n', /^line 1: not the header of an export\. A file becomes the value of one node by `create PATH @FILE` in zooscope sh$/],
+  [
+    '{"a": 1}\n',
+    /^line 1: not the header of an export\. A file becomes the value of one node by `create PATH @FILE` in zooscope sh$/,
+  ],
 ])('what is no export at all is refused: %j', async (text, message) => {
   await expect(open(text)).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(message) });
 });
 
 test.each([
-  ['zk_shell', '{"/ä": {"content": "AAE=", "acls": []}}'], ['zoonavigator', '[{"h": {"path": "/ä", "data": "AAE=", "acl": []}, "t": []}]'], ['zkui', '/=ä=x\r\n'],
+  ['zk_shell', '{"/ä": {"content": "AAE=", "acls": []}}'],
+  ['zoonavigator', '[{"h": {"path": "/ä", "data": "AAE=", "acl": []}, "t": []}]'],
+  ['zkui', '/=ä=x\r\n'],
 ])('%s with a byte order mark, and as UTF-16', async (format, text) => {
   const plain = await recordsOf(text);
-  for (const bytes of [encodeUtf8(`\ufeff${text}`), new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le')), new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le').swap16())]) {
+  for (const bytes of [
+    encodeUtf8(`\ufeff${text}`),
+    new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le')),
+    new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le').swap16()),
+  ]) {
     const file = await open(bytes);
     expect(file.facts.format).toBe(format);
     const found: NodeRecord[] = [];
@@ -154,5 +198,8 @@ test('a foreign file that is longer than the limit is refused', async () => {
   const all = async (): Promise<void> => {
     for await (const _chunk of bounded(inputOf(new Uint8Array(11), 5).chunks(), 10)) continue;
   };
-  await expect(all()).rejects.toMatchObject({ code: 'BadExport', message: expect.stringContaining('longer than 10 bytes') });
+  await expect(all()).rejects.toMatchObject({
+    code: 'BadExport',
+    message: expect.stringContaining('longer than 10 bytes'),
+  });
 });

@@ -23,7 +23,12 @@ const open = (input: ExportInput): Promise<IndexedFile> => indexFile(input, tool
 
 function childrenOf(records: readonly NodeRecord[], parent: string): string[] {
   const start = parent === '' ? '' : `${parent}/`;
-  return records.map(({ path }) => path).filter((path) => path !== '' && path.startsWith(start) && !path.slice(start.length).includes('/') && path !== parent).map((path) => path.slice(start.length));
+  return records
+    .map(({ path }) => path)
+    .filter(
+      (path) => path !== '' && path.startsWith(start) && !path.slice(start.length).includes('/') && path !== parent,
+    )
+    .map((path) => path.slice(start.length));
 }
 
 async function expectSame(file: IndexedFile, records: readonly NodeRecord[]): Promise<void> {
@@ -103,8 +108,14 @@ test('one whose nodes were given other names is sorted', async () => {
 
 test('damage is told with its line, before anything is shown', async () => {
   const { text } = exportOf([record(''), record('a'), record('b')]);
-  await expect(open(inputOf(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))))).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(/^line 4: b: out of order/) });
-  await expect(open(inputOf(encodeUtf8(text.slice(0, -40))))).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(/^line 5: truncated/) });
+  await expect(open(inputOf(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))))).rejects.toMatchObject({
+    code: 'BadExport',
+    message: expect.stringMatching(/^line 4: b: out of order/),
+  });
+  await expect(open(inputOf(encodeUtf8(text.slice(0, -40))))).rejects.toMatchObject({
+    code: 'BadExport',
+    message: expect.stringMatching(/^line 5: truncated/),
+  });
 });
 
 test('a file that was changed since is not taken for what it was', async () => {
@@ -114,17 +125,22 @@ test('a file that was changed since is not taken for what it was', async () => {
   writeFileSync(name, exportOf([record(''), record('another'), record('b')]).text);
   const b = file.find('b');
   if (b === null) throw new Error('not found');
-  await expect(file.read('b', b, undefined)).rejects.toMatchObject({ code: 'BadExport', message: expect.stringContaining('changed since it was opened') });
+  await expect(file.read('b', b, undefined)).rejects.toMatchObject({
+    code: 'BadExport',
+    message: expect.stringContaining('changed since it was opened'),
+  });
 });
 
 test('can be cancelled, and tells how far it is', async () => {
   const bytes = encodeUtf8(exportOf(randomTree(seededRandom(5), 200)).text);
   const cancel = createCancel();
   const told: number[] = [];
-  await expect(indexFile(inputOf(bytes, 2_000), tools, cancel.signal, (nodes) => {
-    told.push(nodes);
-    if (nodes > 20) cancel.cancel();
-  })).rejects.toMatchObject({ kind: 'cancelled' });
+  await expect(
+    indexFile(inputOf(bytes, 2_000), tools, cancel.signal, (nodes) => {
+      told.push(nodes);
+      if (nodes > 20) cancel.cancel();
+    }),
+  ).rejects.toMatchObject({ kind: 'cancelled' });
   expect(told.at(-1)).toBeGreaterThan(20);
   expect(told.at(-1)).toBeLessThan(200);
 });

@@ -9,14 +9,41 @@ import { PostStack } from '../../../src/transfer/write/post-stack.ts';
 import { MemoryLog } from './engine-support.ts';
 
 const checkpoint = (at: string | null, more: Partial<Checkpoint> = {}): Checkpoint => ({
-  phase: 'running', at, nodes: 0, bytes: 0, zxidBefore: '0x10', postponed: [], fileBytes: null,
-  counts: { create: 1, change: 0, remove: 0, same: 0, leave: 0, fail: 0 }, leftOut: {}, changed: 0, ...more,
+  phase: 'running',
+  at,
+  nodes: 0,
+  bytes: 0,
+  zxidBefore: '0x10',
+  postponed: [],
+  fileBytes: null,
+  counts: { create: 1, change: 0, remove: 0, same: 0, leave: 0, fail: 0 },
+  leftOut: {},
+  changed: 0,
+  ...more,
 });
-const item = (path: string): JobItem => ({ path, action: 'fail', differences: [], reason: 'NoAuth', message: 'no', kind: 'persistent', dataLength: 0 });
+const item = (path: string): JobItem => ({
+  path,
+  action: 'fail',
+  differences: [],
+  reason: 'NoAuth',
+  message: 'no',
+  kind: 'persistent',
+  dataLength: 0,
+});
 
 function node(path: string, version: number, aversion: number, czxid = 5n): NodeRecord {
   const stat = {
-    czxid, mzxid: 9n, pzxid: 9n, ctime: 0n, mtime: 0n, version, cversion: 0, aversion, ephemeralOwner: 0n, dataLength: 0, numChildren: 0,
+    czxid,
+    mzxid: 9n,
+    pzxid: 9n,
+    ctime: 0n,
+    mtime: 0n,
+    version,
+    cversion: 0,
+    aversion,
+    ephemeralOwner: 0n,
+    dataLength: 0,
+    numChildren: 0,
   };
   return { path, kind: 'persistent', ttlMs: null, data: null, acl: OPEN_ACL, aclMasked: false, stat, changed: false };
 }
@@ -44,7 +71,7 @@ describe('JobLog', () => {
     expect(items.map(({ path }) => path)).toEqual(['a', 'b', 'c']);
   });
 
-  test('what was about to be touched is known for the job\'s own, as long as nobody else touched it', async () => {
+  test("what was about to be touched is known for the job's own, as long as nobody else touched it", async () => {
     const file = new MemoryLog();
     const log = new JobLog(file, 'work');
     await log.open();
@@ -55,8 +82,16 @@ describe('JobLog', () => {
     await again.open();
     const want = node('', 0, 0);
     expect(again.isOurs('before', node('before', 4, 0), want)).toBe(false);
-    expect([[3, 1], [4, 1], [3, 2], [4, 2], [5, 1], [3, 3]].map(([version, aversion]) => again.isOurs('x', node('x', version as number, aversion as number), want)))
-      .toEqual([true, true, true, true, false, false]);
+    expect(
+      [
+        [3, 1],
+        [4, 1],
+        [3, 2],
+        [4, 2],
+        [5, 1],
+        [3, 3],
+      ].map(([version, aversion]) => again.isOurs('x', node('x', version as number, aversion as number), want)),
+    ).toEqual([true, true, true, true, false, false]);
     expect(again.isOurs('x', node('x', 4, 1, 6n), want)).toBe(false);
     expect(again.isOurs('y', node('y', 0, 0), want)).toBe(true);
     expect(again.isOurs('y', node('y', 0, 1), want)).toBe(false);
@@ -96,8 +131,26 @@ describe('JobLog', () => {
 });
 
 describe('PostStack', () => {
-  const note = { action: 'remove', differences: [], reason: null, message: null, kind: 'persistent', dataLength: 0, exists: true } as const;
-  const waiting = (relative: string) => ({ relative, act: 'remove', version: 2, acl: null, former: node(relative, 2, 1), note, second: false, blocked: false }) as const;
+  const note = {
+    action: 'remove',
+    differences: [],
+    reason: null,
+    message: null,
+    kind: 'persistent',
+    dataLength: 0,
+    exists: true,
+  } as const;
+  const waiting = (relative: string) =>
+    ({
+      relative,
+      act: 'remove',
+      version: 2,
+      acl: null,
+      former: node(relative, 2, 1),
+      note,
+      second: false,
+      blocked: false,
+    }) as const;
 
   test('gives back what the walk has left, deepest first', () => {
     const stack = new PostStack();
@@ -114,15 +167,25 @@ describe('PostStack', () => {
     stack.block();
     expect(stack.leave('b').map(({ blocked }) => blocked)).toEqual([true]);
     stack.push({ ...waiting('b') });
-    expect(stack.leave(null).map(({ relative, blocked }) => `${relative} ${String(blocked)}`)).toEqual(['b false', ' true']);
+    expect(stack.leave(null).map(({ relative, blocked }) => `${relative} ${String(blocked)}`)).toEqual([
+      'b false',
+      ' true',
+    ]);
   });
 
   test('is the same after a checkpoint', () => {
     const stack = new PostStack();
     for (const path of ['', 'a', 'a/b']) stack.push({ ...waiting(path) });
     stack.block();
-    const back = PostStack.restore(JSON.parse(JSON.stringify(stack.state())) as ReturnType<PostStack['state']>, 'a/b/c');
+    const back = PostStack.restore(
+      JSON.parse(JSON.stringify(stack.state())) as ReturnType<PostStack['state']>,
+      'a/b/c',
+    );
     expect(back.state()).toEqual(stack.state());
-    expect(back.leave(null).map(({ relative, version, blocked }) => [relative, version, blocked])).toEqual([['a/b', 2, true], ['a', 2, true], ['', 2, true]]);
+    expect(back.leave(null).map(({ relative, version, blocked }) => [relative, version, blocked])).toEqual([
+      ['a/b', 2, true],
+      ['a', 2, true],
+      ['', 2, true],
+    ]);
   });
 });

@@ -14,7 +14,11 @@ const ALICE = { scheme: 'digest', id: 'alice:hash' };
 const OPTIONS: WalkOptions = { ephemerals: true, acl: true, data: true, within: null, kinds: null, since: null };
 
 async function walkOf(keeper: FakeKeeper, options: Partial<WalkOptions> = {}, multiRead = true): Promise<LiveWalk> {
-  const endpoint = new Endpoint(keeper.source({ ids: [ALICE], multiRead: () => Promise.resolve(multiRead) }), nodeClock, createCancel().signal);
+  const endpoint = new Endpoint(
+    keeper.source({ ids: [ALICE], multiRead: () => Promise.resolve(multiRead) }),
+    nodeClock,
+    createCancel().signal,
+  );
   await endpoint.prepare();
   return new LiveWalk(endpoint, '/src', { ...OPTIONS, ...options });
 }
@@ -77,7 +81,8 @@ test('a node whose children went between two replies is marked: they are neither
     let looks = 0;
     keeper.after = (operation, path) => {
       // Its data is read with the list of its children, or before it.
-      if (operation === (multiRead ? 'getACL' : 'getData') && path === '/src/a' && looks++ === 0) keeper.remove('/src/a/gone');
+      if (operation === (multiRead ? 'getACL' : 'getData') && path === '/src/a' && looks++ === 0)
+        keeper.remove('/src/a/gone');
     };
     // Without data no later Stat tells of it.
     const entries = await entriesOf(await walkOf(keeper, { since, data: !multiRead }, multiRead));
@@ -86,20 +91,23 @@ test('a node whose children went between two replies is marked: they are neither
   }
 });
 
-test.each([[true], [false]])('it reads ahead within bounds when nobody takes what it has (multiRead: %s)', async (multiRead) => {
-  const keeper = stairs(6, 3_000, 20);
-  const asked = new Set<string>();
-  keeper.fault = (operation, path) => {
-    if (operation === 'getACL') asked.add(path);
-    return null;
-  };
-  const stream = (await walkOf(keeper, {}, multiRead)).read(null);
-  await stream.next();
-  for (let i = 0; i < 400; i++) await settle();
-  expect(asked.size).toBeLessThan(6_000);
-  expect(asked.size).toBeGreaterThan(500);
-  await stream.return(undefined);
-});
+test.each([[true], [false]])(
+  'it reads ahead within bounds when nobody takes what it has (multiRead: %s)',
+  async (multiRead) => {
+    const keeper = stairs(6, 3_000, 20);
+    const asked = new Set<string>();
+    keeper.fault = (operation, path) => {
+      if (operation === 'getACL') asked.add(path);
+      return null;
+    };
+    const stream = (await walkOf(keeper, {}, multiRead)).read(null);
+    await stream.next();
+    for (let i = 0; i < 400; i++) await settle();
+    expect(asked.size).toBeLessThan(6_000);
+    expect(asked.size).toBeGreaterThan(500);
+    await stream.return(undefined);
+  },
+);
 
 test('data that is read ahead is bounded, also when it lies on many levels', async () => {
   const length = 100_000;
@@ -127,7 +135,9 @@ test('a node larger than every bound is read when its turn comes', async () => {
   keeper.put('/src');
   for (let i = 0; i < 5; i++) keeper.put(`/src/${i}`, new Uint8Array(9 * 1024 * 1024).fill(i));
   const entries = await entriesOf(await walkOf(keeper));
-  expect(entries.slice(1).map((entry) => (isLeft(entry) ? -1 : entry.data?.length))).toEqual(Array.from({ length: 5 }, () => 9 * 1024 * 1024));
+  expect(entries.slice(1).map((entry) => (isLeft(entry) ? -1 : entry.data?.length))).toEqual(
+    Array.from({ length: 5 }, () => 9 * 1024 * 1024),
+  );
 });
 
 test('nodes that vanish, are made anew or get another ACL while they are read', async () => {
@@ -147,9 +157,16 @@ test('nodes that vanish, are made anew or get another ACL while they are read', 
   };
   const entries = await entriesOf(await walkOf(keeper));
   const say = (entry: SourceEntry): string =>
-    isLeft(entry) ? `${entry.path} ${entry.left}` : `${entry.path} ${String(entry.changed)} ${entry.data?.length ?? 'null'} ${entry.acl?.[0]?.id.scheme ?? ''}`;
+    isLeft(entry)
+      ? `${entry.path} ${entry.left}`
+      : `${entry.path} ${String(entry.changed)} ${entry.data?.length ?? 'null'} ${entry.acl?.[0]?.id.scheme ?? ''}`;
   expect(entries.map(say)).toEqual([
-    ' false null world', 'anew true 6 digest', 'gone vanished', 'guarded true 1 digest', 'plain false 1 world', 'set true 1 world',
+    ' false null world',
+    'anew true 6 digest',
+    'gone vanished',
+    'guarded true 1 digest',
+    'plain false 1 world',
+    'set true 1 world',
   ]);
 });
 
@@ -159,7 +176,9 @@ test('an ensemble that goes away for good ends the walk once, however much was u
   const source = keeper.source();
   const open = async () => {
     const session = await source.open();
-    return ++opened === 1 ? session : Object.assign(session, { state: 'connecting' as const, ready: () => new Promise<void>(() => undefined) });
+    return ++opened === 1
+      ? session
+      : Object.assign(session, { state: 'connecting' as const, ready: () => new Promise<void>(() => undefined) });
   };
   const endpoint = new Endpoint({ ...source, open }, nodeClock, createCancel().signal, { patienceMs: 30 });
   await endpoint.prepare();

@@ -12,7 +12,12 @@ import type { ExportInput } from '../../../src/transfer/ports.ts';
 import type { Kind, NodeRecord } from '../../../src/transfer/record.ts';
 
 export const HEADER: ExportHeader = {
-  version: 1, source: 'zk1:2181,zk2:2181/chroot', server: 'zk1:2181', root: '/app', atMs: 1_790_000_000_000, zxid: 0x1_0000_0abcn,
+  version: 1,
+  source: 'zk1:2181,zk2:2181/chroot',
+  server: 'zk1:2181',
+  root: '/app',
+  atMs: 1_790_000_000_000,
+  zxid: 0x1_0000_0abcn,
   options: { ephemerals: false, acl: true, kinds: 'protocol' },
 };
 
@@ -27,7 +32,10 @@ export function inputOf(bytes: Uint8Array, chunkBytes = bytes.length || 1): Expo
 }
 
 /** The text of an export, and what its trailer says. */
-export function exportOf(records: readonly NodeRecord[], header = HEADER): { readonly text: string; readonly trailer: ExportTrailer } {
+export function exportOf(
+  records: readonly NodeRecord[],
+  header = HEADER,
+): { readonly text: string; readonly trailer: ExportTrailer } {
   const sum = tools.sha256();
   const lines = [headerLine(header), ...records.map((record) => nodeLine(record, tools.base64))];
   for (const line of lines) sum.update(encodeUtf8(line));
@@ -42,10 +50,36 @@ export function exportOf(records: readonly NodeRecord[], header = HEADER): { rea
 }
 
 export function record(path: string, more: Partial<NodeRecord> = {}): NodeRecord {
-  return { path, kind: 'persistent', ttlMs: null, data: new Uint8Array(0), acl: null, aclMasked: false, stat: null, changed: false, ...more };
+  return {
+    path,
+    kind: 'persistent',
+    ttlMs: null,
+    data: new Uint8Array(0),
+    acl: null,
+    aclMasked: false,
+    stat: null,
+    changed: false,
+    ...more,
+  };
 }
 
-const NAMES = ['a', 'b c', '%2F%20', 'שלום', '配置', '"quoted"', 'back\\slash', '..x', '{}', '￠', 'ﷺ', 'e\u0301', '=', ' ', '\u2028'];
+const NAMES = [
+  'a',
+  'b c',
+  '%2F%20',
+  'שלום',
+  '配置',
+  '"quoted"',
+  'back\\slash',
+  '..x',
+  '{}',
+  '￠',
+  'ﷺ',
+  'e\u0301',
+  '=',
+  ' ',
+  '\u2028',
+];
 const IDS = ['anyone', 'bob:hash=', '10.0.0.0/8', 'CN=Bob, O=x:y', '', 'ünïcode'];
 
 /** A tree of random nodes, in order, its root first: names and data of any bytes, every kind. */
@@ -63,7 +97,11 @@ export function randomTree(random: Random, count: number): NodeRecord[] {
 
 function randomName(random: Random): string {
   if (below(random, 2) === 0) return NAMES[below(random, NAMES.length)] as string;
-  return Array.from({ length: 1 + below(random, 8) }, () => String.fromCharCode(below(random, below(random, 2) === 0 ? 0x80 : 0x1_0000))).join('').replaceAll('/', '-');
+  return Array.from({ length: 1 + below(random, 8) }, () =>
+    String.fromCharCode(below(random, below(random, 2) === 0 ? 0x80 : 0x1_0000)),
+  )
+    .join('')
+    .replaceAll('/', '-');
 }
 
 function randomRecord(random: Random, path: string): NodeRecord {
@@ -72,12 +110,27 @@ function randomRecord(random: Random, path: string): NodeRecord {
   const big = (): bigint => BigInt.asIntN(64, (BigInt(random.uint32()) << 32n) | BigInt(random.uint32()));
   const int = (): number => random.uint32() | 0;
   const stat = {
-    czxid: big(), mzxid: big(), ctime: big(), mtime: BigInt(random.uint32()), version: int(), cversion: int(), aversion: int(),
-    ephemeralOwner: big(), dataLength: data?.length ?? 0, numChildren: int(), pzxid: big(),
+    czxid: big(),
+    mzxid: big(),
+    ctime: big(),
+    mtime: BigInt(random.uint32()),
+    version: int(),
+    cversion: int(),
+    aversion: int(),
+    ephemeralOwner: big(),
+    dataLength: data?.length ?? 0,
+    numChildren: int(),
+    pzxid: big(),
   };
   return {
-    path, kind, ttlMs: kind === 'ttl' ? BigInt(1 + random.uint32()) : null, data, acl: randomAcl(random),
-    aclMasked: below(random, 4) === 0, stat: below(random, 4) === 0 ? null : stat, changed: below(random, 4) === 0,
+    path,
+    kind,
+    ttlMs: kind === 'ttl' ? BigInt(1 + random.uint32()) : null,
+    data,
+    acl: randomAcl(random),
+    aclMasked: below(random, 4) === 0,
+    stat: below(random, 4) === 0 ? null : stat,
+    changed: below(random, 4) === 0,
   };
 }
 
@@ -85,13 +138,20 @@ function randomData(random: Random): Uint8Array | null {
   const bytes = (length: number, top: number): Uint8Array => Uint8Array.from({ length }, () => below(random, top));
   const length = below(random, 3) === 0 ? below(random, 400) : below(random, 12);
   switch (below(random, 7)) {
-    case 0: return null;
-    case 1: return new Uint8Array(0);
-    case 2: return bytes(length, 256);
-    case 3: return bytes(length, 0x20);
-    case 4: return encodeUtf8(`\ufeff${randomName(random)}\n\ufffd`);
-    case 5: return Uint8Array.from([0x1f, 0x8b, 8, ...bytes(length, 256)]);
-    default: return encodeUtf8(`{"a":"${randomName(random)}"}`);
+    case 0:
+      return null;
+    case 1:
+      return new Uint8Array(0);
+    case 2:
+      return bytes(length, 256);
+    case 3:
+      return bytes(length, 0x20);
+    case 4:
+      return encodeUtf8(`\ufeff${randomName(random)}\n\ufffd`);
+    case 5:
+      return Uint8Array.from([0x1f, 0x8b, 8, ...bytes(length, 256)]);
+    default:
+      return encodeUtf8(`{"a":"${randomName(random)}"}`);
   }
 }
 

@@ -13,14 +13,27 @@ const READ_ONLY: readonly Acl[] = [{ perms: 1, id: { scheme: 'world', id: 'anyon
 /** What the servers forbid is only seen by trying. */
 const ALL: readonly Id[] = [{ scheme: 'super', id: '' }];
 
-const write = (keeper: FakeKeeper, policy: Policy, removeExtra = false): Work =>
-  ({ kind: 'write', from: liveAt(keeper.source({ ids: ALL }), '/a'), to: liveAt(keeper.source({ ids: ALL }), '/b'), policy, removeExtra, only: null });
-const move = (keeper: FakeKeeper, policy: Policy): Work =>
-  ({ kind: 'move', from: liveAt(keeper.source({ ids: ALL }), '/a'), to: liveAt(keeper.source({ ids: ALL }), '/b'), policy });
+const write = (keeper: FakeKeeper, policy: Policy, removeExtra = false): Work => ({
+  kind: 'write',
+  from: liveAt(keeper.source({ ids: ALL }), '/a'),
+  to: liveAt(keeper.source({ ids: ALL }), '/b'),
+  policy,
+  removeExtra,
+  only: null,
+});
+const move = (keeper: FakeKeeper, policy: Policy): Work => ({
+  kind: 'move',
+  from: liveAt(keeper.source({ ids: ALL }), '/a'),
+  to: liveAt(keeper.source({ ids: ALL }), '/b'),
+  policy,
+});
 
 /** What was told of nodes but those that are the same, of which only a preview tells. */
 const told = (items: readonly JobItem[]): string[] =>
-  items.filter(({ action }) => action !== 'same').map(({ path, action, reason, differences }) => `${path} ${action} ${reason ?? ''} ${differences.join()}`).sort();
+  items
+    .filter(({ action }) => action !== 'same')
+    .map(({ path, action, reason, differences }) => `${path} ${action} ${reason ?? ''} ${differences.join()}`)
+    .sort();
 
 /** Two trees of which most is the same, by a seed. */
 function alike(seed: number): FakeKeeper {
@@ -28,7 +41,8 @@ function alike(seed: number): FakeKeeper {
   const keeper = new FakeKeeper(random);
   growTree(keeper, random, '/a', 60);
   keeper.put('/b', keeper.node('/a').data);
-  for (const path of [...keeper.nodes.keys()].filter((each) => each.startsWith('/a/')).sort()) copyOne(keeper, random, path);
+  for (const path of [...keeper.nodes.keys()].filter((each) => each.startsWith('/a/')).sort())
+    copyOne(keeper, random, path);
   return keeper;
 }
 
@@ -61,13 +75,20 @@ describe.each(POLICIES)('with the policy %s', (policy) => {
       const keeper = alike(seed);
       const preview = await runJob(move(keeper, policy), { dryRun: true });
       const run = await runJob(move(keeper, policy));
-      const seen = ({ end }: typeof run): unknown => [end.state, end.failure?.code, end.failure?.message.replace(/ (would not be|are not|would be|was) /g, ' - ')];
+      const seen = ({ end }: typeof run): unknown => [
+        end.state,
+        end.failure?.code,
+        end.failure?.message.replace(/ (would not be|are not|would be|was) /g, ' - '),
+      ];
       expect(seen(run), `seed ${seed}`).toEqual(seen(preview));
       expect(run.end.progress.counts.create, `seed ${seed}`).toBe(preview.end.progress.counts.create);
     }
   });
 
-  test.each([['null', null, EMPTY], ['empty data', EMPTY, null]])('a folder that has %s there does not matter', async (_what, there, here) => {
+  test.each([
+    ['null', null, EMPTY],
+    ['empty data', EMPTY, null],
+  ])('a folder that has %s there does not matter', async (_what, there, here) => {
     const keeper = new FakeKeeper(seededRandom(1));
     keeper.put('/a', here);
     keeper.put('/a/folder', here);
@@ -88,16 +109,25 @@ describe.each(POLICIES)('with the policy %s', (policy) => {
 test.each<[string, (keeper: FakeKeeper) => void, string]>([
   ['data', (keeper) => keeper.set('/b', Uint8Array.of(1)), '/b is there already, and its data differs'],
   ['an ACL', (keeper) => keeper.setAcl('/b', READ_ONLY), '/b is there already, and its ACL differs'],
-  ['both', (keeper) => {
-    keeper.set('/b', Uint8Array.of(1));
-    keeper.setAcl('/b', READ_ONLY);
-  }, '/b is there already, and its data and its ACL differ'],
+  [
+    'both',
+    (keeper) => {
+      keeper.set('/b', Uint8Array.of(1));
+      keeper.setAcl('/b', READ_ONLY);
+    },
+    '/b is there already, and its data and its ACL differ',
+  ],
 ])('stop says in the preview that %s of the root ends the job', async (_what, change, message) => {
   const keeper = new FakeKeeper(seededRandom(1));
   for (const path of ['/a', '/a/x', '/b']) keeper.put(path, 'v');
   change(keeper);
   const { end, items } = await runJob(write(keeper, 'stop'), { dryRun: true });
-  expect(end).toMatchObject({ state: 'stopped', resumable: false, failure: { code: 'Exists', message }, progress: { counts: { create: 0, fail: 1 } } });
+  expect(end).toMatchObject({
+    state: 'stopped',
+    resumable: false,
+    failure: { code: 'Exists', message },
+    progress: { counts: { create: 0, fail: 1 } },
+  });
   expect(told(items)).toHaveLength(1);
 });
 

@@ -3,8 +3,16 @@ import type { Acl } from '../../../src/model/acl.ts';
 import { differencesOf, type NodeRecord } from '../../../src/transfer/record.ts';
 
 const acl = (id: string, perms = 31): readonly Acl[] => [{ perms, id: { scheme: 'digest', id } }];
-const node = (own: readonly Acl[] | null, aclMasked: boolean): NodeRecord =>
-  ({ path: 'a', kind: 'persistent', ttlMs: null, data: null, acl: own, aclMasked, stat: null, changed: false });
+const node = (own: readonly Acl[] | null, aclMasked: boolean): NodeRecord => ({
+  path: 'a',
+  kind: 'persistent',
+  ttlMs: null,
+  data: null,
+  acl: own,
+  aclMasked,
+  stat: null,
+  changed: false,
+});
 
 test.each<[string, NodeRecord, NodeRecord, string[]]>([
   ['the same user, one side masked', node(acl('bob:x'), true), node(acl('bob:hash='), false), []],

@@ -10,18 +10,54 @@ import type { Act } from '../../../src/transfer/write/step.ts';
 const READ: readonly Acl[] = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }];
 function node(data: string, version: number, aversion: number, acl: readonly Acl[] = OPEN_ACL, czxid = 5n): NodeRecord {
   const stat = {
-    czxid, mzxid: 9n, pzxid: 9n, ctime: 0n, mtime: 0n, version, cversion: 0, aversion, ephemeralOwner: 0n, dataLength: data.length, numChildren: 0,
+    czxid,
+    mzxid: 9n,
+    pzxid: 9n,
+    ctime: 0n,
+    mtime: 0n,
+    version,
+    cversion: 0,
+    aversion,
+    ephemeralOwner: 0n,
+    dataLength: data.length,
+    numChildren: 0,
   };
-  return { path: 'a', kind: 'persistent', ttlMs: null, data: encodeUtf8(data), acl, aclMasked: false, stat, changed: false };
+  return {
+    path: 'a',
+    kind: 'persistent',
+    ttlMs: null,
+    data: encodeUtf8(data),
+    acl,
+    aclMasked: false,
+    stat,
+    changed: false,
+  };
 }
-const note = { action: 'change', differences: ['data'], reason: null, message: null, kind: 'persistent', dataLength: 0, exists: true } as const;
+const note = {
+  action: 'change',
+  differences: ['data'],
+  reason: null,
+  message: null,
+  kind: 'persistent',
+  dataLength: 0,
+  exists: true,
+} as const;
 const setData: Act = { kind: 'change', data: { value: encodeUtf8('ours'), version: 3 }, acl: null };
 const both: Act = { ...setData, acl: { value: READ, aversion: 1 } };
 
 /** Whether the difference is taken for the job's own; null: it is done, or not asked. */
 function takenForOurs(act: Act, lost: boolean, now: NodeRecord): boolean | null {
   let taken: boolean | null = null;
-  lookAgain({ act, note, former: node('old', 3, 1), decideAnew: (_now, ours) => ((taken = ours), { decision: null, act: null }) }, lost, now);
+  lookAgain(
+    {
+      act,
+      note,
+      former: node('old', 3, 1),
+      decideAnew: (_now, ours) => ((taken = ours), { decision: null, act: null }),
+    },
+    lost,
+    now,
+  );
   return taken;
 }
 
@@ -40,6 +76,6 @@ describe('after a lost reply', () => {
   });
 });
 
-test('nothing is the job\'s own when no reply was lost', () => {
+test("nothing is the job's own when no reply was lost", () => {
   expect(takenForOurs(setData, false, node('old', 3, 1))).toBe(false);
 });

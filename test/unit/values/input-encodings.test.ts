@@ -44,7 +44,9 @@ test('a lab script and alarm rules in GBK are refused by line, unless only their
   expect(() => scriptText(gbk('# 订单服务\ncreate /a 订单服务'))).toThrow('line 2 is not UTF-8');
   expect(scriptText(gbk('create /a 1 # 订单服务'))).toContain('create /a 1');
   expect(scriptText(latin1('create /a Größe'))).toBe('create /a Größe');
-  expect(parseRulesFile(gbk('# 订单服务\nin /订单服务 at least 3')).problems).toEqual([{ line: 2, expected: 'encoding' }]);
+  expect(parseRulesFile(gbk('# 订单服务\nin /订单服务 at least 3')).problems).toEqual([
+    { line: 2, expected: 'encoding' },
+  ]);
 });
 
 test('a connection file in GBK is imported with its names, and a note names the encoding', () => {

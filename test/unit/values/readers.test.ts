@@ -3,10 +3,13 @@ import { fromHex } from '../../../src/base/bytes.ts';
 import { minifyJson } from '../../../src/values/json-text.ts';
 import { readValue, type ReaderName } from '../../../src/values/readers.ts';
 
-const read = (hex: string, chosen?: ReaderName): string | null => minifyJson(readValue(fromHex(hex), chosen)?.text ?? '');
+const read = (hex: string, chosen?: ReaderName): string | null =>
+  minifyJson(readValue(fromHex(hex), chosen)?.text ?? '');
 
 test('protobuf is found behind the header of HBase; a fixed field is shown both ways', () => {
-  expect(read('ff000000026d31504255460a060a026831100515cdcccc3d')).toBe('{"1":{"1":"h1","2":5},"2":{"fixed32":1036831949,"float":0.1}}');
+  expect(read('ff000000026d31504255460a060a026831100515cdcccc3d')).toBe(
+    '{"1":{"1":"h1","2":5},"2":{"fixed32":1036831949,"float":0.1}}',
+  );
 });
 
 test('a map whose keys are no different names loses none', () => {
@@ -20,5 +23,9 @@ test('a number in the other order is read when asked', () => {
 test('lengths that are claimed and nesting without end are refused', () => {
   const intArray = 'aced0005757200025b494dba602676eab2a50200007870';
   expect(read(`${intArray}0000000100000007`)).toBe('[7]');
-  expect([read(`${intArray}7fffffff`), read('ddffffffff01'), read(`${'91'.repeat(20_000)}01`)]).toEqual([null, null, null]);
+  expect([read(`${intArray}7fffffff`), read('ddffffffff01'), read(`${'91'.repeat(20_000)}01`)]).toEqual([
+    null,
+    null,
+    null,
+  ]);
 });

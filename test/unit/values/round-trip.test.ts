@@ -30,7 +30,9 @@ test.each(Object.entries(EXTERNAL_EDITORS))('edit keeps all other bytes with an 
 
 /** Monaco drops one leading byte order mark and uses one line ending for the whole text. */
 const loadIntoMonaco = (text: string): string =>
-  protectLeadingMark(text).replace(/^\ufeff/, '').replace(/\r\n?|\n/g, text.includes('\r\n') ? '\r\n' : '\n');
+  protectLeadingMark(text)
+    .replace(/^\ufeff/, '')
+    .replace(/\r\n?|\n/g, text.includes('\r\n') ? '\r\n' : '\n');
 const loadIntoTextarea = (text: string): string => restoreLineEndings(text.replace(/\r\n?/g, '\n'), text);
 
 test.each([

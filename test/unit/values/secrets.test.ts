@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { HIDDEN, isSecret, withoutSecrets } from '../../../src/values/secrets.ts';
 
 test('names that are written as one word count, and words that only hold such letters do not', () => {
-  expect(['dbpassword', 'keystorepass', 'DB_PASS', 'accesskey', 'password2', '数据库密码'].filter((name) => !isSecret(name))).toEqual([]);
+  expect(
+    ['dbpassword', 'keystorepass', 'DB_PASS', 'accesskey', 'password2', '数据库密码'].filter((name) => !isSecret(name)),
+  ).toEqual([]);
   expect(['bypass', 'passive', 'compass', 'secretary'].filter(isSecret)).toEqual([]);
 });
 

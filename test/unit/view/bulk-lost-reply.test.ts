@@ -37,7 +37,9 @@ async function setUp() {
     if (faults.offline) throw new ConnectionLostError('not connected', false);
   };
   return {
-    h, connectionId, faults,
+    h,
+    connectionId,
+    faults,
     values: () => PATHS.map((path) => new TextDecoder().decode(h.ensemble.node(path).data ?? undefined)),
     /** Fails the next transaction with a lost connection, after the server has applied it or before. */
     loseNextMulti({ applied = true, offline = false } = {}): void {
@@ -85,19 +87,22 @@ describe('bulk replace of db by db-2', () => {
     expect(values()).toEqual(['db-2', 'db-2']);
   });
 
-  test.each(['server', 'backend'])('a retry recognises its own write after losing the reply of the %s', async (link) => {
-    const { connectionId, faults, loseNextMulti, values, history } = await setUp();
-    const { state, apply } = await openDialog(connectionId);
-    if (link === 'server') loseNextMulti({ offline: true });
-    else faults.dropBackendReply = true;
-    expect(await apply()).toMatchObject({ written: 0, whole: false });
-    expect(state.unconfirmed).toBe(2);
-    faults.offline = false;
-    expect(await apply()).toMatchObject({ written: 2, whole: true });
-    expect(state.late).toEqual([]);
-    expect(values()).toEqual(['db-2', 'db-2']);
-    expect(await history()).toEqual([2]);
-  });
+  test.each(['server', 'backend'])(
+    'a retry recognises its own write after losing the reply of the %s',
+    async (link) => {
+      const { connectionId, faults, loseNextMulti, values, history } = await setUp();
+      const { state, apply } = await openDialog(connectionId);
+      if (link === 'server') loseNextMulti({ offline: true });
+      else faults.dropBackendReply = true;
+      expect(await apply()).toMatchObject({ written: 0, whole: false });
+      expect(state.unconfirmed).toBe(2);
+      faults.offline = false;
+      expect(await apply()).toMatchObject({ written: 2, whole: true });
+      expect(state.late).toEqual([]);
+      expect(values()).toEqual(['db-2', 'db-2']);
+      expect(await history()).toEqual([2]);
+    },
+  );
 
   test('a znode that another client overwrites after the lost reply is marked as uncertain', async () => {
     const { h, connectionId, faults, loseNextMulti, values } = await setUp();

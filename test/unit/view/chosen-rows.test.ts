@@ -1,7 +1,14 @@
 /** Choosing many rows, by clicks and keys. */
 
 import { expect, test } from 'vitest';
-import { allOf, NONE_CHOSEN, ranged, stillThere, toggled, type ChosenRows } from '../../../src/view/base/chosen-rows.ts';
+import {
+  allOf,
+  NONE_CHOSEN,
+  ranged,
+  stillThere,
+  toggled,
+  type ChosenRows,
+} from '../../../src/view/base/chosen-rows.ts';
 import { together } from '../../../src/view/base/together.ts';
 
 const ROWS = ['a', 'b', 'c', 'd', 'e'];

@@ -15,27 +15,58 @@ describe('commands', () => {
   });
 
   test('nothing is changed on a read-only connection, and the root stays', () => {
-    const possible = (path: string | null, readOnly: boolean): string[] => COMMAND_IDS.filter((id) => commandRow(id)?.when !== undefined && canDo(id, { path, readOnly }));
-    expect(possible('/a', true)).toEqual(['readNewest', 'searchBelow', 'spaceBelow', 'watchNode', 'exportNode', 'copyNode', 'compareNode', 'editQuota', 'asConfiguration', 'subtreeHistory', 'copyPath', 'copyName']);
-    expect(possible('/a', false).filter((id) => !possible('/', false).includes(id))).toEqual(['renameNode', 'deleteNode', 'moveNode', 'editQuota']);
+    const possible = (path: string | null, readOnly: boolean): string[] =>
+      COMMAND_IDS.filter((id) => commandRow(id)?.when !== undefined && canDo(id, { path, readOnly }));
+    expect(possible('/a', true)).toEqual([
+      'readNewest',
+      'searchBelow',
+      'spaceBelow',
+      'watchNode',
+      'exportNode',
+      'copyNode',
+      'compareNode',
+      'editQuota',
+      'asConfiguration',
+      'subtreeHistory',
+      'copyPath',
+      'copyName',
+    ]);
+    expect(possible('/a', false).filter((id) => !possible('/', false).includes(id))).toEqual([
+      'renameNode',
+      'deleteNode',
+      'moveNode',
+      'editQuota',
+    ]);
     expect(possible(null, false)).toEqual([]);
   });
 });
 
 describe('views', () => {
   test('the command that shows one has a name, and its keys are nobody else’s', () => {
-    const taken = [...KEY_BINDINGS.flatMap(({ keys }) => keys), ...Object.values(VIEWS).flatMap(({ keys }) => keys ?? [])];
+    const taken = [
+      ...KEY_BINDINGS.flatMap(({ keys }) => keys),
+      ...Object.values(VIEWS).flatMap(({ keys }) => keys ?? []),
+    ];
     const views = viewsOf(undefined);
     for (const { command, keys = [] } of views) {
       expect(i18n.global.te(nameOfCommand(command))).toBe(true);
       for (const key of keys) expect(taken.filter((other) => other === key)).toEqual([key]);
     }
-    expect(viewsOf(undefined, 'panel').map(({ command }) => command)).toEqual(['showFeed', 'showCluster', 'showRequests', 'showConsole', 'showPractice']);
+    expect(viewsOf(undefined, 'panel').map(({ command }) => command)).toEqual([
+      'showFeed',
+      'showCluster',
+      'showRequests',
+      'showConsole',
+      'showPractice',
+    ]);
   });
 
   test('one is a tab like a node, and no node is taken for one', () => {
     const set = openTab(openTab(NO_TABS, '/feed', true), 'feed', true);
-    expect(set.tabs.map(({ path }) => [path, isView(path)])).toEqual([['/feed', false], ['feed', true]]);
+    expect(set.tabs.map(({ path }) => [path, isView(path)])).toEqual([
+      ['/feed', false],
+      ['feed', true],
+    ]);
     expect(closeTab(set, 'feed').active).toBe('/feed');
   });
 });

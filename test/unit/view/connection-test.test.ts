@@ -5,9 +5,22 @@ import { PROFILE_DEFAULTS, type TestStep } from '../../../src/contract/connectio
 import { isHarmless, isTypedWhole } from '../../../src/view/components/connection/harmless-test.ts';
 import { failedServers, serversOf, verdictOf } from '../../../src/view/components/connection/test-lines.ts';
 
-const step = (server: string | null, name: TestStep['step'], outcome: TestStep['outcome'], code?: string): TestStep => ({
-  step: name, server, outcome, said: null, detail: '', tookMs: 2,
-  failure: code === undefined ? null : { kind: 'weather', code, message: '', layer: 'socket', path: null, retrySafe: true, hint: null },
+const step = (
+  server: string | null,
+  name: TestStep['step'],
+  outcome: TestStep['outcome'],
+  code?: string,
+): TestStep => ({
+  step: name,
+  server,
+  outcome,
+  said: null,
+  detail: '',
+  tookMs: 2,
+  failure:
+    code === undefined
+      ? null
+      : { kind: 'weather', code, message: '', layer: 'socket', path: null, retrySafe: true, hint: null },
 });
 
 describe('a test that begins by itself', () => {
@@ -23,8 +36,22 @@ describe('a test that begins by itself', () => {
     ['credentials', access, [{ id: null, scheme: 'digest', user: 'ann', secret: 'x' }], false],
   ])('with %s', (_, settings, auth, harmless) => expect(isHarmless({ access: settings, auth })).toBe(harmless));
 
-  test.each(['zk', 'zk:', 'zk:21', 'zk:218', '10.0.0.1', 'zk-1:2181,zk-2', 'zk-1:2181,', 'zk-1;zk-2:2181', 'zk-1.internal zk-2.internal:2181', '/app', ''])('waits at %j', (typed) => expect(isTypedWhole(typed)).toBe(false));
-  test.each(['zk:2181', 'zk-1:2181, zk-2:2182/app', '[::1]:2181'])('goes to %j', (typed) => expect(isTypedWhole(typed)).toBe(true));
+  test.each([
+    'zk',
+    'zk:',
+    'zk:21',
+    'zk:218',
+    '10.0.0.1',
+    'zk-1:2181,zk-2',
+    'zk-1:2181,',
+    'zk-1;zk-2:2181',
+    'zk-1.internal zk-2.internal:2181',
+    '/app',
+    '',
+  ])('waits at %j', (typed) => expect(isTypedWhole(typed)).toBe(false));
+  test.each(['zk:2181', 'zk-1:2181, zk-2:2182/app', '[::1]:2181'])('goes to %j', (typed) =>
+    expect(isTypedWhole(typed)).toBe(true),
+  );
 });
 
 describe('the lines of a test', () => {
@@ -35,11 +62,21 @@ describe('the lines of a test', () => {
 
   test('of several, one that can be reached and one that fails as another did take one line', () => {
     const steps = [
-      step(null, 'session', 'skipped'), step('a', 'socket', 'failed', 'SocketFailed'), step('b', 'socket', 'failed', 'SocketFailed'),
-      step('c', 'name', 'ok'), step('c', 'socket', 'ok'), step('d', 'name', 'failed', 'UnknownHost'), step('e', 'name', 'running'),
+      step(null, 'session', 'skipped'),
+      step('a', 'socket', 'failed', 'SocketFailed'),
+      step('b', 'socket', 'failed', 'SocketFailed'),
+      step('c', 'name', 'ok'),
+      step('c', 'socket', 'ok'),
+      step('d', 'name', 'failed', 'UnknownHost'),
+      step('e', 'name', 'running'),
     ];
     expect(serversOf(steps).map(({ server, brief }) => [server, brief])).toEqual([
-      ['a', null], ['b', { outcome: 'failed', code: 'SocketFailed', tookMs: 2 }], ['c', { outcome: 'ok', code: null, tookMs: 4 }], ['d', null], ['e', null], [null, null],
+      ['a', null],
+      ['b', { outcome: 'failed', code: 'SocketFailed', tookMs: 2 }],
+      ['c', { outcome: 'ok', code: null, tookMs: 4 }],
+      ['d', null],
+      ['e', null],
+      [null, null],
     ]);
   });
 
@@ -48,9 +85,18 @@ describe('the lines of a test', () => {
     expect(verdictOf([missing, step(null, 'session', 'ok')])).toEqual({ tone: 'warning', step: null });
     expect(failedServers([step('b', 'socket', 'ok'), missing, step(null, 'session', 'ok')])).toEqual(['a']);
     expect(verdictOf([missing, step(null, 'session', 'skipped')])).toEqual({ tone: 'failed', step: 'socket' });
-    expect(verdictOf([step(null, 'session', 'ok'), step(null, 'auth', 'failed', 'AuthFailed')])).toEqual({ tone: 'failed', step: 'auth' });
-    expect(verdictOf([missing, step(null, 'session', 'ok'), step(null, 'auth', 'failed', 'AuthFailed')])).toEqual({ tone: 'failed', step: 'auth' });
+    expect(verdictOf([step(null, 'session', 'ok'), step(null, 'auth', 'failed', 'AuthFailed')])).toEqual({
+      tone: 'failed',
+      step: 'auth',
+    });
+    expect(verdictOf([missing, step(null, 'session', 'ok'), step(null, 'auth', 'failed', 'AuthFailed')])).toEqual({
+      tone: 'failed',
+      step: 'auth',
+    });
     const plain = step(null, 'session', 'failed', 'SpeaksTls');
-    expect(verdictOf([missing, { ...plain, failure: { ...plain.failure!, layer: 'tls' } }])).toEqual({ tone: 'failed', step: 'tls' });
+    expect(verdictOf([missing, { ...plain, failure: { ...plain.failure!, layer: 'tls' } }])).toEqual({
+      tone: 'failed',
+      step: 'tls',
+    });
   });
 });

@@ -74,7 +74,9 @@ describe('following a connection', () => {
 
   it('shows the hole when the history cannot be had', async () => {
     let fail = false;
-    const tracker = createEntryTracker<Entry>(100, () => (fail ? Promise.reject(new RangeError('lost')) : Promise.resolve(run(1, 2))));
+    const tracker = createEntryTracker<Entry>(100, () =>
+      fail ? Promise.reject(new RangeError('lost')) : Promise.resolve(run(1, 2)),
+    );
     await tracker.track('c');
     fail = true;
     tracker.take(run(5, 5));
@@ -86,10 +88,32 @@ describe('following a connection', () => {
 describe('totals of requests', () => {
   it('sums what is shown and leaves holes out', () => {
     const row = (seq: number, latencyMs: number | null, result = 'Ok'): RequestRow => ({
-      connectionId: 'c', seq, atMs: 0, operation: 'getData', path: '/a', bytesOut: 10, bytesIn: 100, latencyMs, result, zxid: null, server: null,
+      connectionId: 'c',
+      seq,
+      atMs: 0,
+      operation: 'getData',
+      path: '/a',
+      bytesOut: 10,
+      bytesIn: 100,
+      latencyMs,
+      result,
+      zxid: null,
+      server: null,
     });
-    expect(totalsOf([row(1, 2), { missing: true, fromSeq: 2, toSeq: 4 }, row(5, 4, 'NoNode'), row(6, null, 'ConnectionLoss')])).toEqual({
-      requests: 3, failed: 2, bytesOut: 30, bytesIn: 300, averageMs: 3, slowestMs: 4,
+    expect(
+      totalsOf([
+        row(1, 2),
+        { missing: true, fromSeq: 2, toSeq: 4 },
+        row(5, 4, 'NoNode'),
+        row(6, null, 'ConnectionLoss'),
+      ]),
+    ).toEqual({
+      requests: 3,
+      failed: 2,
+      bytesOut: 30,
+      bytesIn: 300,
+      averageMs: 3,
+      slowestMs: 4,
     });
     expect(totalsOf([])).toMatchObject({ requests: 0, averageMs: null, slowestMs: null });
   });

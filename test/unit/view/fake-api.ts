@@ -8,7 +8,10 @@ import type { NodeValue } from '../../../src/contract/nodes.ts';
 type Answer = (params: never, signal: AbortSignal | undefined) => unknown;
 
 export interface FakeApi extends Api {
-  answer<N extends CommandName>(name: N, answer: (params: Params<N>, signal: AbortSignal | undefined) => Result<N> | Promise<Result<N>>): void;
+  answer<N extends CommandName>(
+    name: N,
+    answer: (params: Params<N>, signal: AbortSignal | undefined) => Result<N> | Promise<Result<N>>,
+  ): void;
   send<N extends EventName>(name: N, payload: EventPayload<N>): void;
   readonly calls: readonly { readonly name: string; readonly params: unknown }[];
   relink(): void;
@@ -53,15 +56,28 @@ export function failed(code: string, message = code, kind: Failure['kind'] = 'an
 }
 
 /** A value read from a server. */
-export function valueOf(text: string | null, version: number, more: { readonly mzxid?: bigint; readonly path?: string } = {}): NodeValue {
+export function valueOf(
+  text: string | null,
+  version: number,
+  more: { readonly mzxid?: bigint; readonly path?: string } = {},
+): NodeValue {
   const data = text === null ? null : new TextEncoder().encode(text);
   const mzxid = more.mzxid ?? 100n + BigInt(version);
   return {
     path: more.path ?? '/a',
     data,
     stat: {
-      czxid: 100n, mzxid, ctime: 0n, mtime: 0n, version, cversion: 0, aversion: 0, ephemeralOwner: 0n,
-      dataLength: data?.length ?? 0, numChildren: 0, pzxid: 100n,
+      czxid: 100n,
+      mzxid,
+      ctime: 0n,
+      mtime: 0n,
+      version,
+      cversion: 0,
+      aversion: 0,
+      ephemeralOwner: 0n,
+      dataLength: data?.length ?? 0,
+      numChildren: 0,
+      pzxid: 100n,
     },
     read: { server: 'a:2181', zxid: mzxid, atMs: 1000 },
   };

@@ -18,7 +18,8 @@ class Twin {
     const below: string[] = [];
     if (node.expanded && node.children !== null) {
       if (node.note !== null && this.query === '') below.push(`${depth + 1} (${node.note.kind}) ${path}`);
-      for (const child of node.children) below.push(...this.#rowsOf(child, depth + 1, path === '/' ? `/${child.name}` : `${path}/${child.name}`));
+      for (const child of node.children)
+        below.push(...this.#rowsOf(child, depth + 1, path === '/' ? `/${child.name}` : `${path}/${child.name}`));
     }
     const fits = node.name.toLowerCase().includes(this.query);
     return this.query === '' || fits || below.length > 0 ? [`${depth} ${path}`, ...below] : [];
@@ -27,7 +28,9 @@ class Twin {
   all(): { node: TwinNode; path: string }[] {
     const walk = (node: TwinNode, path: string): { node: TwinNode; path: string }[] => [
       { node, path },
-      ...(node.children ?? []).flatMap((child) => walk(child, path === '/' ? `/${child.name}` : `${path}/${child.name}`)),
+      ...(node.children ?? []).flatMap((child) =>
+        walk(child, path === '/' ? `/${child.name}` : `${path}/${child.name}`),
+      ),
     ];
     return this.roots.flatMap((root) => walk(root, root.name));
   }
@@ -96,7 +99,16 @@ describe('the flat tree', () => {
     const tree = sample();
     list(tree, '/a', [], { kind: 'empty' });
     tree.setNote(placeOf(tree, '/b/n-9').listing, { kind: 'stale' });
-    expect(rowsOf(tree)).toEqual(['0 /', '1 /a', '2 (empty) /a', '1 /b', '2 (stale) /b', '2 /b/n-9', '2 /b/n-10', '1 /c']);
+    expect(rowsOf(tree)).toEqual([
+      '0 /',
+      '1 /a',
+      '2 (empty) /a',
+      '1 /b',
+      '2 (stale) /b',
+      '2 /b/n-9',
+      '2 /b/n-10',
+      '1 /c',
+    ]);
   });
 
   test('a root of its own stands beside the root, and leads to what is below it', () => {
@@ -134,7 +146,11 @@ describe('the flat tree', () => {
 
   test('a filter is prepared in steps, and reads no name of a wide node again when rows change elsewhere', () => {
     const tree = sample();
-    list(tree, '/a', Array.from({ length: 70_000 }, (_, n) => `n-${n}`));
+    list(
+      tree,
+      '/a',
+      Array.from({ length: 70_000 }, (_, n) => `n-${n}`),
+    );
     expect([...tree.prepareQuery('n-69999')].length).toBeGreaterThan(5);
     const prepared = atOnce(tree.prepareQuery('n-69999'));
     const reads = vi.spyOn(tree.listingOf(placeOf(tree, '/a'))?.names as Names, 'at');
@@ -170,7 +186,14 @@ function chance(seed: number): (below: number) => number {
   };
 }
 
-const NOTES: readonly (Note | null)[] = [null, null, null, { kind: 'stale' }, { kind: 'wide', count: 9 }, { kind: 'denied' }];
+const NOTES: readonly (Note | null)[] = [
+  null,
+  null,
+  null,
+  { kind: 'stale' },
+  { kind: 'wide', count: 9 },
+  { kind: 'denied' },
+];
 
 /** One random operation, done to both. @returns what it was */
 function step(tree: FlatTree, twin: Twin, pick: (below: number) => number): string {
@@ -218,18 +241,21 @@ function step(tree: FlatTree, twin: Twin, pick: (below: number) => number): stri
 }
 
 describe('the flat tree beside a plain twin', () => {
-  test.each([1, 2, 3, 4, 5, 6, 7, 8])('shows the same rows after every one of 400 random operations, seed %i', (seed) => {
-    const pick = chance(seed);
-    const tree = new FlatTree();
-    const twin = new Twin();
-    tree.setRoots(['/', '/x/y']);
-    twin.roots.push(twinNode('/'), twinNode('/x/y'));
-    const done: string[] = [];
-    for (let i = 0; i < 400; i++) {
-      done.push(step(tree, twin, pick));
-      expect(rowsOf(tree), done.slice(-6).join('\n')).toEqual(twin.rows());
-    }
-  });
+  test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+    'shows the same rows after every one of 400 random operations, seed %i',
+    (seed) => {
+      const pick = chance(seed);
+      const tree = new FlatTree();
+      const twin = new Twin();
+      tree.setRoots(['/', '/x/y']);
+      twin.roots.push(twinNode('/'), twinNode('/x/y'));
+      const done: string[] = [];
+      for (let i = 0; i < 400; i++) {
+        done.push(step(tree, twin, pick));
+        expect(rowsOf(tree), done.slice(-6).join('\n')).toEqual(twin.rows());
+      }
+    },
+  );
 
   test('a row is found again by its node', () => {
     const tree = sample();

@@ -58,7 +58,8 @@ describe('how often the servers of an open connection are asked', () => {
   });
 
   it('local servers are not asked for their roles either while nobody sees the window', async () => {
-    const roles = () => api.calls.filter(({ name }) => name === 'lab.watch').map(({ params }) => (params as { on: boolean }).on);
+    const roles = () =>
+      api.calls.filter(({ name }) => name === 'lab.watch').map(({ params }) => (params as { on: boolean }).on);
     useLocalEnsemblesStore().look();
     page.show(false);
     await nextTick();
@@ -73,7 +74,10 @@ describe('the health of a connection', () => {
     const [leader, follower, down] = fakeCluster('c').servers as [ServerStatus, ServerStatus, ServerStatus];
     return {
       ...fakeCluster('c'),
-      servers: reaches.map((reach, index) => ({ ...(reach === 'down' ? down : index === 0 ? { ...leader, syncedFollowers: null } : follower), server: `127.0.0.1:${index + 1}` })),
+      servers: reaches.map((reach, index) => ({
+        ...(reach === 'down' ? down : index === 0 ? { ...leader, syncedFollowers: null } : follower),
+        server: `127.0.0.1:${index + 1}`,
+      })),
     };
   };
 
@@ -93,8 +97,18 @@ describe('the health of a connection', () => {
     const health = useHealthStore();
     api.send('cluster.changed', status(['up', 'up', 'up']));
     expect(health.of('c')?.health.verdict).toBe('all');
-    const server = (id: number, state: string, role: string | null) => ({ id, observer: false, state, role, clientPort: id });
-    const lab = { labId: 'l', profileId: 'p', servers: [server(1, 'running', 'leader'), server(2, 'killed', null), server(3, 'paused', null)] } as unknown as Lab;
+    const server = (id: number, state: string, role: string | null) => ({
+      id,
+      observer: false,
+      state,
+      role,
+      clientPort: id,
+    });
+    const lab = {
+      labId: 'l',
+      profileId: 'p',
+      servers: [server(1, 'running', 'leader'), server(2, 'killed', null), server(3, 'paused', null)],
+    } as unknown as Lab;
     api.send('lab.changed', lab);
     const lost = { verdict: 'stopped', up: 1, all: 3 };
     expect(health.of('c')?.health).toMatchObject(lost);

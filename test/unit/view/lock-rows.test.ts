@@ -8,11 +8,29 @@ import { isSecret } from '../../../src/values/secrets.ts';
 import { serviceNames, shareOf } from '../../../src/view/components/services/service-rows.ts';
 
 const somebody = (who: string, sinceMs: number): Participant => ({
-  node: '/x', session: 1n, lasting: false, address: '10.0.0.1:5', server: null, connected: true, expiresAtMs: null, who, sinceMs, mode: null, instance: null,
+  node: '/x',
+  session: 1n,
+  lasting: false,
+  address: '10.0.0.1:5',
+  server: null,
+  connected: true,
+  expiresAtMs: null,
+  who,
+  sinceMs,
+  mode: null,
+  instance: null,
 });
 const lock = (path: string, kind: Coordination['kind'], waitsSinceMs: number | null): Coordination => ({
-  path, kind, madeBy: null, holders: [somebody(`holder of ${path}`, 0)], holdersTotal: 1, limit: 1, untilMs: null, usualMs: null,
-  waiting: waitsSinceMs === null ? [] : [somebody('next', waitsSinceMs)], waitingTotal: waitsSinceMs === null ? 0 : 1,
+  path,
+  kind,
+  madeBy: null,
+  holders: [somebody(`holder of ${path}`, 0)],
+  holdersTotal: 1,
+  limit: 1,
+  untilMs: null,
+  usualMs: null,
+  waiting: waitsSinceMs === null ? [] : [somebody('next', waitsSinceMs)],
+  waitingTotal: waitsSinceMs === null ? 0 : 1,
 });
 
 test('a lock is called by its path below the folder of locks', () => {
@@ -22,9 +40,28 @@ test('a lock is called by its path below the folder of locks', () => {
 });
 
 test('what is wrong stands first, then the longest wait; elections stand behind locks', () => {
-  const all = [lock('/e', 'election', 1), lock('/idle', 'lock', null), lock('/short', 'lock', 900), lock('/long', 'lock', 100), lock('/wrong', 'lock', null)];
-  const finding = { code: 'holderGone', tone: 'wrong', subject: { kind: 'node', path: '/wrong' }, facts: {}, paths: [], repair: null } as const;
-  expect(inUrgency(all, [{ ...finding, paths: [] }], 1_000).map(({ path }) => path)).toStrictEqual(['/wrong', '/long', '/short', '/idle', '/e']);
+  const all = [
+    lock('/e', 'election', 1),
+    lock('/idle', 'lock', null),
+    lock('/short', 'lock', 900),
+    lock('/long', 'lock', 100),
+    lock('/wrong', 'lock', null),
+  ];
+  const finding = {
+    code: 'holderGone',
+    tone: 'wrong',
+    subject: { kind: 'node', path: '/wrong' },
+    facts: {},
+    paths: [],
+    repair: null,
+  } as const;
+  expect(inUrgency(all, [{ ...finding, paths: [] }], 1_000).map(({ path }) => path)).toStrictEqual([
+    '/wrong',
+    '/long',
+    '/short',
+    '/idle',
+    '/e',
+  ]);
 });
 
 test('the filter looks at paths, clients and machines', () => {
@@ -34,27 +71,41 @@ test('the filter looks at paths, clients and machines', () => {
 });
 
 test('names of secrets are known, and not taken for others', () => {
-  for (const name of ['api-key', 'password', 'db.secret', 'key', 'accessToken', 'private_key']) expect(isSecret(name), name).toBe(true);
+  for (const name of ['api-key', 'password', 'db.secret', 'key', 'accessToken', 'private_key'])
+    expect(isSecret(name), name).toBe(true);
   for (const name of ['zone', 'monkey', 'keyspace', 'version']) expect(isSecret(name), name).toBe(false);
 });
 
 test('shares: in turn with Curator, by weight within a version with Dubbo, unknown where not all were read', () => {
-  const offer = (says: Record<string, string>, enabled = true): Participant =>
-    ({ ...somebody('a', 0), instance: { id: '', address: 'h:1', enabled, says: Object.entries(says).map(([name, value]) => ({ name, value })) } });
-  const holders = [offer({}), offer({ weight: '300' }), offer({}, false), offer({ version: '2' }), offer({ version: '3', loadbalance: 'leastactive' })];
-  const shares = (madeBy: string, holdersTotal = 5): unknown[] => holders.map((one) => shareOf({ ...lock('/s', 'service', null), madeBy, holders, holdersTotal }, one));
+  const offer = (says: Record<string, string>, enabled = true): Participant => ({
+    ...somebody('a', 0),
+    instance: { id: '', address: 'h:1', enabled, says: Object.entries(says).map(([name, value]) => ({ name, value })) },
+  });
+  const holders = [
+    offer({}),
+    offer({ weight: '300' }),
+    offer({}, false),
+    offer({ version: '2' }),
+    offer({ version: '3', loadbalance: 'leastactive' }),
+  ];
+  const shares = (madeBy: string, holdersTotal = 5): unknown[] =>
+    holders.map((one) => shareOf({ ...lock('/s', 'service', null), madeBy, holders, holdersTotal }, one));
   expect(shares('Curator')).toStrictEqual([0.25, 0.25, 0, 0.25, 0.25]);
   expect(shares('Dubbo')).toStrictEqual([0.25, 0.75, 0, 1, null]);
   expect(shares('Curator', 60)[0]).toBeNull();
 });
 
 test('two services of one name stay apart', () => {
-  expect([...serviceNames(['/a/pay', '/b/pay', '/brokers/ids'].map((path) => lock(path, 'service', null))).values()]).toStrictEqual(['/a/pay', '/b/pay', 'brokers']);
+  expect([
+    ...serviceNames(['/a/pay', '/b/pay', '/brokers/ids'].map((path) => lock(path, 'service', null))).values(),
+  ]).toStrictEqual(['/a/pay', '/b/pay', 'brokers']);
 });
 
 test('an instance by hand needs a host and a port; a URL makes a provider of Dubbo', () => {
   const pathOf = (address: string): unknown => newInstance({ folder: '/d/a.Tax', address, lasting: true }, 0)?.path;
   for (const bad of ['', 'h', 'h:0', 'h:65536', 'h:1/x', 'a b:1', '../h:1']) expect(pathOf(bad), bad).toBeUndefined();
   expect(pathOf('[fd00::3]:80')).toBe('/d/a.Tax/[fd00::3]:80');
-  expect(pathOf('dubbo://h:1?dynamic=true&version=2')).toBe('/d/a.Tax/providers/dubbo%3A%2F%2Fh%3A1%2Fa.Tax%3Fversion%3D2%26dynamic%3Dfalse');
+  expect(pathOf('dubbo://h:1?dynamic=true&version=2')).toBe(
+    '/d/a.Tax/providers/dubbo%3A%2F%2Fh%3A1%2Fa.Tax%3Fversion%3D2%26dynamic%3Dfalse',
+  );
 });

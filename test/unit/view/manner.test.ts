@@ -18,7 +18,8 @@ import { zhCn } from '../../../src/view/i18n/zh-cn/index.ts';
 import { textsOf } from './message-texts.ts';
 
 const VIEW = join(import.meta.dirname, '../../../src/view');
-const sources = readdirSync(VIEW, { recursive: true, encoding: 'utf8' }).filter((file) => /^(base|components|pages|stores).*\.(ts|vue)$/.test(file))
+const sources = readdirSync(VIEW, { recursive: true, encoding: 'utf8' })
+  .filter((file) => /^(base|components|pages|stores).*\.(ts|vue)$/.test(file))
   .map((file) => ({ name: basename(file), text: readFileSync(join(VIEW, file), 'utf8') }));
 const english = textsOf(en);
 const chinese = textsOf(zhCn);
@@ -40,12 +41,19 @@ describe('parts', () => {
     ['a format beside useFormat', /\.toLocale(Date|Time)?String\(/, []],
     ['type or colour beside the tokens', /font-(size|weight): \d|: #[\da-f]{3,8};|\b(rgba?|oklch)\(/, []],
   ])('%s', (_what, sign, owners) => {
-    expect(sources.filter(({ text }) => sign.test(text)).map(({ name }) => name).sort()).toEqual(owners);
+    expect(
+      sources
+        .filter(({ text }) => sign.test(text))
+        .map(({ name }) => name)
+        .sort(),
+    ).toEqual(owners);
   });
 
   test('the button that acts is the last of a dialog', () => {
     const acts = /variant="[^"]*(primary|danger)/;
-    const footers = sources.map(({ name, text }) => ({ name, footer: /#footer>(.*)<\/Dialog>/s.exec(text)?.[1] ?? '' })).filter(({ footer }) => acts.test(footer));
+    const footers = sources
+      .map(({ name, text }) => ({ name, footer: /#footer>(.*)<\/Dialog>/s.exec(text)?.[1] ?? '' }))
+      .filter(({ footer }) => acts.test(footer));
     expect(footers.length).toBeGreaterThan(20);
     expect(footers.filter(({ footer }) => !acts.test(footer.slice(footer.lastIndexOf('<Button'))))).toEqual([]);
   });
@@ -53,26 +61,47 @@ describe('parts', () => {
 
 test('tabs of nodes with one name get as many parents as tell them apart', () => {
   const paths = ['/', '/app', '/eu/app', '/topics/a/0/state', '/topics/b/0/state', '/topics/b/1/state', '/topics/b'];
-  expect(paths.map((path) => shortestEnd(path, paths))).toEqual(['/', '/app', 'eu/app', 'a/0/state', 'b/0/state', '1/state', 'b']);
+  expect(paths.map((path) => shortestEnd(path, paths))).toEqual([
+    '/',
+    '/app',
+    'eu/app',
+    'a/0/state',
+    'b/0/state',
+    '1/state',
+    'b',
+  ]);
 });
 
 test('a column with the largest first is descending', () => {
   const first = { key: 'size', reversed: false };
-  expect([directionOf(first, 'size', true), directionOf({ ...first, reversed: true }, 'size', true), directionOf(first, 'size', false), directionOf(first, 'name', false)])
-    .toEqual(['descending', 'ascending', 'ascending', undefined]);
+  expect([
+    directionOf(first, 'size', true),
+    directionOf({ ...first, reversed: true }, 'size', true),
+    directionOf(first, 'size', false),
+    directionOf(first, 'name', false),
+  ]).toEqual(['descending', 'ascending', 'ascending', undefined]);
 });
 
 test('rows in groups are chosen by keys; a range leaves out what is folded, and what goes is not chosen', async () => {
   const rows = [['a'], ['b', 'c'], ['d']];
   const names = ref(rows.flat());
   const active = ref(0);
-  const choice = useChosenRows({ names, active, groups: { namesAt: (at) => rows[at] ?? [], inSight: () => ['a', 'd'] } });
+  const choice = useChosenRows({
+    names,
+    active,
+    groups: { namesAt: (at) => rows[at] ?? [], inSight: () => ['a', 'd'] },
+  });
   const press = (at: number, event: Partial<KeyboardEvent>): string => {
     active.value = at;
     choice.key(event as KeyboardEvent);
     return choice.names.value.join('');
   };
-  expect([press(2, { key: 'End', shiftKey: true }), press(1, { key: 'Escape' }), press(1, { key: ' ' }), press(1, { key: 'a', ctrlKey: true })]).toEqual(['ad', '', 'bc', 'abcd']);
+  expect([
+    press(2, { key: 'End', shiftKey: true }),
+    press(1, { key: 'Escape' }),
+    press(1, { key: ' ' }),
+    press(1, { key: 'a', ctrlKey: true }),
+  ]).toEqual(['ad', '', 'bc', 'abcd']);
   names.value = ['a'];
   await nextTick();
   names.value = rows.flat();
@@ -80,10 +109,21 @@ test('rows in groups are chosen by keys; a range leaves out what is folded, and 
 });
 
 test('space goes down to where the bulk is, and no further', () => {
-  const [total, ...subtrees] = Object.entries({ '/': 100, '/etc': 2, '/shop': 98, '/shop/config': 8, '/shop/jobs': 90, '/shop/jobs/done': 90, '/shop/jobs/done/1': 3 })
-    .map(([path, bytes]) => ({ path, bytes, nodes: bytes, ephemerals: 0 }));
+  const [total, ...subtrees] = Object.entries({
+    '/': 100,
+    '/etc': 2,
+    '/shop': 98,
+    '/shop/config': 8,
+    '/shop/jobs': 90,
+    '/shop/jobs/done': 90,
+    '/shop/jobs/done/1': 3,
+  }).map(([path, bytes]) => ({ path, bytes, nodes: bytes, ephemerals: 0 }));
   const report = { total, subtrees } as unknown as SpaceReport;
-  expect(partsOf(report, report.total, 'bytes').map(({ path }) => path)).toEqual(['/shop/jobs/done', '/shop/config', '/etc']);
+  expect(partsOf(report, report.total, 'bytes').map(({ path }) => path)).toEqual([
+    '/shop/jobs/done',
+    '/shop/config',
+    '/etc',
+  ]);
 });
 
 test('a view that is only looked at gives its tab to the next view, not to a node', () => {

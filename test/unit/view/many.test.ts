@@ -7,11 +7,21 @@ import { isChanging, valuePreview } from '../../../src/view/components/many/prev
 import { foundBy, hitsAsCsv } from '../../../src/view/components/search/hit-rows.ts';
 import { tiled } from '../../../src/view/components/space/tiles.ts';
 import { toShow } from '../../../src/view/components/view/marked-text.ts';
-import { replacing, replacingMatches, settingField, settingProperty, type ValueEdit } from '../../../src/view/editor/value/value-edits.ts';
+import {
+  replacing,
+  replacingMatches,
+  settingField,
+  settingProperty,
+  type ValueEdit,
+} from '../../../src/view/editor/value/value-edits.ts';
 
 /** The new value, or why it stays. */
 function after(value: string | Uint8Array, edit: ValueEdit | null): string | null {
-  const preview = valuePreview({ kind: 'value', path: '/a', stat: {} as Stat, data: new Uint8Array(Buffer.from(value)) }, edit, 1_000);
+  const preview = valuePreview(
+    { kind: 'value', path: '/a', stat: {} as Stat, data: new Uint8Array(Buffer.from(value)) },
+    edit,
+    1_000,
+  );
   return isChanging(preview) ? Buffer.from(preview.data).toString() : preview.stays;
 }
 
@@ -25,47 +35,72 @@ describe('an edit changes what it means and nothing else', () => {
     ['a\r\nb\r\n', replacingMatches('\\r', ''), 'a\nb\n'],
     ['old', replacingMatches('.*', 'new'), 'new'],
     ['# host=a\r\nhost : a\r\nhosts=a\r\n', settingProperty('host', 'b', false), '# host=a\r\nhost : b\r\nhosts=a\r\n'],
-    ['x=1,\\\n  host=2\nhost=a,\\\n b\ny=1', settingProperty('host', 'C:\\d', false), 'x=1,\\\n  host=2\nhost=C:\\\\d\ny=1'],
+    [
+      'x=1,\\\n  host=2\nhost=a,\\\n b\ny=1',
+      settingProperty('host', 'C:\\d', false),
+      'x=1,\\\n  host=2\nhost=C:\\\\d\ny=1',
+    ],
     ['host: a  # main', settingProperty('host', 'b', false), 'host: b  # main'],
     ['host', settingProperty('host', 'b', false), 'host=b'],
     ['a = 1\r\n', settingProperty('b', '2', true), 'a = 1\r\nb = 2\r\n'],
-    ['{ "id": 9007199254740993,"port":1, "s":{"port":"1"}}', settingField('$..port', '2', false), '{ "id": 9007199254740993,"port":2, "s":{"port":"2"}}'],
+    [
+      '{ "id": 9007199254740993,"port":1, "s":{"port":"1"}}',
+      settingField('$..port', '2', false),
+      '{ "id": 9007199254740993,"port":2, "s":{"port":"2"}}',
+    ],
     ['{"a":{"a":1}}', settingField('$..a', 'x"y', false), '{"a":"x\\"y"}'],
     ['{\n\t"a": 1\n}', settingField('b', 'true', true), '{\n\t"a": 1,\n\t"b": true\n}'],
     ['{"db":{}}', settingField('db.host', 'x', true), '{"db":{"host":"x"}}'],
   ])('%j', (value, edit, wanted) => expect(after(value, edit)).toBe(wanted));
 
   test.each([
-    ['binary', new Uint8Array([97, 255]), replacing('a', 'b')], ['binary', '\n\u0001a', replacing('a', 'bb')], ['same', 'a', replacing('a', 'a')],
-    ['notThere', 'a=1', settingProperty('b', '2', false)], ['notProperties', '{"b": 1}', settingProperty('b', '2', true)], ['notProperties', 'some words', settingProperty('b', '2', true)],
-    ['notJson', '{"a":', settingField('a', '1', true)], ['tooLarge', 'a', replacing('a', '汉'.repeat(400))],
+    ['binary', new Uint8Array([97, 255]), replacing('a', 'b')],
+    ['binary', '\n\u0001a', replacing('a', 'bb')],
+    ['same', 'a', replacing('a', 'a')],
+    ['notThere', 'a=1', settingProperty('b', '2', false)],
+    ['notProperties', '{"b": 1}', settingProperty('b', '2', true)],
+    ['notProperties', 'some words', settingProperty('b', '2', true)],
+    ['notJson', '{"a":', settingField('a', '1', true)],
+    ['tooLarge', 'a', replacing('a', '汉'.repeat(400))],
   ])('a value stays: %s', (why, value, edit) => expect(after(value, edit)).toBe(why));
 });
 
 test('secrets are dotted out, also where they are what was found', () => {
-  const shown = (path: string, before: string, match: string, rest: string): string => Object.values(toShow(path, { before, match, after: rest }, false)).join('|');
+  const shown = (path: string, before: string, match: string, rest: string): string =>
+    Object.values(toShow(path, { before, match, after: rest }, false)).join('|');
   expect(shown('/a', 'host=', 'db-7', ' password=hunter2')).toBe('host=|db-7| password=••••••');
   expect(shown('/a', 'password=hu', 'nt', 'er2')).toBe('||password=••••••');
   expect(shown('/db/password', 'hu', 'nt', 'er2')).toBe('|••••••|');
 });
 
 test('a replacement meets what the search met in other capitals', () => {
-  const { sought } = foundBy(parseFilter('value db.a').filter, [{ path: '/a', stat: null, excerpt: { before: '', match: 'DB.A', after: '' } }]);
+  const { sought } = foundBy(parseFilter('value db.a').filter, [
+    { path: '/a', stat: null, excerpt: { before: '', match: 'DB.A', after: '' } },
+  ]);
   expect(after('DB.A db.a dbxa', replacingMatches(sought!.text, 'n'))).toBe('n n dbxa');
 });
 
 test('in a table for spreadsheets text stays text', () => {
-  expect(hitsAsCsv([{ path: '/a,"b', stat: null, excerpt: null }], () => '=1+1').split('\r\n')[1]).toBe('"/a,""b",,,,,,"\'=1+1"');
+  expect(hitsAsCsv([{ path: '/a,"b', stat: null, excerpt: null }], () => '=1+1').split('\r\n')[1]).toBe(
+    '"/a,""b",,,,,,"\'=1+1"',
+  );
 });
 
 test('a name goes before a path, and letters in a row before scattered ones', () => {
-  expect(fuzzyPaths(['/p/o/o/l', '/pool/x', '/a/spool', '/b/Pool', '/b/Pool', '/loop'], 'pool', 9)).toEqual(['/b/Pool', '/a/spool', '/pool/x', '/p/o/o/l']);
+  expect(fuzzyPaths(['/p/o/o/l', '/pool/x', '/a/spool', '/b/Pool', '/b/Pool', '/loop'], 'pool', 9)).toEqual([
+    '/b/Pool',
+    '/a/spool',
+    '/pool/x',
+    '/p/o/o/l',
+  ]);
 });
 
 test('tiles have the areas of their sizes, within the whole, and none covers another', () => {
   const random = seededRandom(3);
   for (let round = 0; round < 100; round++) {
-    const sizes = Array.from({ length: 1 + below(random, 20) }, () => 1 + below(random, 100) ** 2).sort((a, b) => b - a);
+    const sizes = Array.from({ length: 1 + below(random, 20) }, () => 1 + below(random, 100) ** 2).sort(
+      (a, b) => b - a,
+    );
     const boxes = tiled(sizes, { x: 0, y: 0, width: 800, height: 250 });
     boxes.forEach(({ x, y, width, height }, at) => {
       expect((width * height) / 200_000).toBeCloseTo(sizes[at]! / sizes.reduce((a, b) => a + b), 6);

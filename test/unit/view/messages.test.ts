@@ -27,11 +27,15 @@ describe('messages', () => {
   });
 
   test('the same parameters stand in both', () => {
-    for (const [key, text] of english) expect([key, parametersOf(chinese.get(key) ?? '')]).toEqual([key, parametersOf(text)]);
+    for (const [key, text] of english)
+      expect([key, parametersOf(chinese.get(key) ?? '')]).toEqual([key, parametersOf(text)]);
   });
 
   test('none is empty in one language only, and every one can be read by the message format', () => {
-    for (const [language, texts] of [['en', english], ['zh-CN', chinese]] as const) {
+    for (const [language, texts] of [
+      ['en', english],
+      ['zh-CN', chinese],
+    ] as const) {
       i18n.global.locale.value = language;
       for (const [key, text] of texts) {
         expect([key, text === '']).toEqual([key, english.get(key) === '']);
@@ -76,9 +80,12 @@ describe('messages', () => {
   });
 
   test('every row of the live feed has a word', () => {
-    const told = sourcesOf('services').flatMap((text) => [...text.matchAll(/feed\.add(Write\(|\(\{ kind: 'session', type: )'(\w+)'/g)]);
+    const told = sourcesOf('services').flatMap((text) => [
+      ...text.matchAll(/feed\.add(Write\(|\(\{ kind: 'session', type: )'(\w+)'/g),
+    ]);
     expect(told.length).toBeGreaterThan(5);
-    for (const [, how, type] of told) expect(english.has(`panels.feedPanel.${how === 'Write(' ? 'wrote' : 'types'}.${type}`), type).toBe(true);
+    for (const [, how, type] of told)
+      expect(english.has(`panels.feedPanel.${how === 'Write(' ? 'wrote' : 'types'}.${type}`), type).toBe(true);
   });
 
   test('the language follows the first one that is known', () => {
@@ -91,29 +98,63 @@ describe('messages', () => {
 /** The sources below a folder of src, but those of the view's texts. */
 function sourcesOf(folder: string): string[] {
   const files = readdirSync(join(VIEW, '..', folder), { recursive: true, encoding: 'utf8' });
-  return files.filter((file) => file.endsWith('.ts') && !file.includes('i18n')).map((file) => readFileSync(join(VIEW, '..', folder, file), 'utf8'));
+  return files
+    .filter((file) => file.endsWith('.ts') && !file.includes('i18n'))
+    .map((file) => readFileSync(join(VIEW, '..', folder, file), 'utf8'));
 }
 
 describe('technical causes', () => {
   const inChinese = (cause: string): string => causeIn('zh-CN', cause);
-  const codes = ['ECONNREFUSED', 'ECONNRESET', 'EPIPE', 'ETIMEDOUT', 'EHOSTUNREACH', 'ENETUNREACH', 'ENETDOWN', 'EACCES', 'ENOTFOUND', 'EAI_AGAIN'];
+  const codes = [
+    'ECONNREFUSED',
+    'ECONNRESET',
+    'EPIPE',
+    'ETIMEDOUT',
+    'EHOSTUNREACH',
+    'ENETUNREACH',
+    'ENETDOWN',
+    'EACCES',
+    'ENOTFOUND',
+    'EAI_AGAIN',
+  ];
 
   test('what sockets and servers answer is said in Chinese', () => {
-    for (const code of codes) expect(inChinese(socketReason(Object.assign(new Error(code), { code }))), code).toMatch(/\p{Script=Han}/u);
-    for (const code of Object.values(ErrorCode)) expect(inChinese(errorText(code)), errorText(code)).toMatch(/\p{Script=Han}/u);
+    for (const code of codes)
+      expect(inChinese(socketReason(Object.assign(new Error(code), { code }))), code).toMatch(/\p{Script=Han}/u);
+    for (const code of Object.values(ErrorCode))
+      expect(inChinese(errorText(code)), errorText(code)).toMatch(/\p{Script=Han}/u);
   });
 
   test('a cause within another one is found; names and what is not known stay', () => {
-    expect(inChinese('zk1:2181: connection refused (nothing listens there)')).toBe('zk1:2181: 连接被拒绝（该端口没有程序在监听）');
-    expect(inChinese('the connection was lost before the reply came: [::1]:2181: nothing was heard for 20 ms')).toBe('收到响应前连接中断：[::1]:2181: 20 毫秒内没有收到任何数据');
+    expect(inChinese('zk1:2181: connection refused (nothing listens there)')).toBe(
+      'zk1:2181: 连接被拒绝（该端口没有程序在监听）',
+    );
+    expect(inChinese('the connection was lost before the reply came: [::1]:2181: nothing was heard for 20 ms')).toBe(
+      '收到响应前连接中断：[::1]:2181: 20 毫秒内没有收到任何数据',
+    );
     expect(inChinese('zk1: the name is not known (ENOTFOUND)')).toBe('zk1: 名称未知 (ENOTFOUND)');
     expect(inChinese('ENOENT: no such file, open /a')).toBe('ENOENT: no such file, open /a');
     expect(causeIn('en', 'the connection was reset')).toBe('the connection was reset');
   });
 
   test('none is there for what nobody says any more', () => {
-    const sources = ['client', 'contract', 'hosts', 'lab', 'model', 'platform', 'recipes', 'services', 'transfer', 'view/api'].flatMap(sourcesOf).join('\n');
-    const parts = Object.keys(zhCauses).flatMap((english) => english.split(/\{\w+\}/)).map((part) => part.trim());
+    const sources = [
+      'client',
+      'contract',
+      'hosts',
+      'lab',
+      'model',
+      'platform',
+      'recipes',
+      'services',
+      'transfer',
+      'view/api',
+    ]
+      .flatMap(sourcesOf)
+      .join('\n');
+    const parts = Object.keys(zhCauses)
+      .flatMap((english) => english.split(/\{\w+\}/))
+      .map((part) => part.trim());
     expect(parts.filter((part) => part !== '' && !sources.includes(part))).toEqual([]);
   });
 });
@@ -122,17 +163,32 @@ interface TemplateNode {
   readonly type: number;
   readonly content?: unknown;
   readonly children?: readonly TemplateNode[];
-  readonly props?: readonly { readonly type: number; readonly name: string; readonly value?: { readonly content: string } }[];
+  readonly props?: readonly {
+    readonly type: number;
+    readonly name: string;
+    readonly value?: { readonly content: string };
+  }[];
 }
 
 const TEXT = 2;
 const ATTRIBUTE = 6;
 /** Attributes that people read or hear. */
-const SPOKEN = new Set(['alt', 'aria-label', 'confirm', 'description', 'hint', 'label', 'placeholder', 'text', 'title']);
+const SPOKEN = new Set([
+  'alt',
+  'aria-label',
+  'confirm',
+  'description',
+  'hint',
+  'label',
+  'placeholder',
+  'text',
+  'title',
+]);
 const hasWords = (text: string): boolean => /\p{L}/u.test(text);
 
 function literalsIn(node: TemplateNode): string[] {
-  const own = node.type === TEXT && typeof node.content === 'string' && hasWords(node.content) ? [node.content.trim()] : [];
+  const own =
+    node.type === TEXT && typeof node.content === 'string' && hasWords(node.content) ? [node.content.trim()] : [];
   const spoken = (node.props ?? [])
     .filter(({ type, name, value }) => type === ATTRIBUTE && SPOKEN.has(name) && hasWords(value?.content ?? ''))
     .map(({ name, value }) => `${name}="${value?.content ?? ''}"`);
@@ -140,7 +196,9 @@ function literalsIn(node: TemplateNode): string[] {
 }
 
 describe('templates', () => {
-  const files = readdirSync(VIEW, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.vue')).sort();
+  const files = readdirSync(VIEW, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.vue'))
+    .sort();
 
   test('there are some', () => expect(files.length).toBeGreaterThan(30));
 

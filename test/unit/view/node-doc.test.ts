@@ -1,6 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import {
-  afterGone, afterRead, afterReadFailure, afterStat, afterWrite, dataOf, edited, isDirty, newDoc, rebasedOnto, reverted, sameData,
+  afterGone,
+  afterRead,
+  afterReadFailure,
+  afterStat,
+  afterWrite,
+  dataOf,
+  edited,
+  isDirty,
+  newDoc,
+  rebasedOnto,
+  reverted,
+  sameData,
 } from '../../../src/view/stores/node-doc.ts';
 import { bytesOf, failed, valueOf } from './fake-api.ts';
 
@@ -62,14 +73,21 @@ describe('an open node', () => {
 
   it('keeps what was typed while the save ran, on top of what was saved', () => {
     const typing = edited({ ...edited(read('one', 0), bytesOf('sent')), busy: 'saving' }, bytesOf('sent and more'));
-    const doc = afterWrite(typing, bytesOf('sent'), { kind: 'written', stat: valueOf('', 1).stat, read: valueOf('', 1).read });
+    const doc = afterWrite(typing, bytesOf('sent'), {
+      kind: 'written',
+      stat: valueOf('', 1).stat,
+      read: valueOf('', 1).read,
+    });
     expect(shown(doc)).toBe('sent and more');
     expect(doc.base?.stat.version).toBe(1);
     expect(shown(reverted(doc))).toBe('sent');
   });
 
   it('loses neither value in a conflict, and saves over exactly the value that was compared', () => {
-    const doc = afterWrite(edited(read('one', 0), bytesOf('mine')), bytesOf('mine'), { kind: 'conflict', current: valueOf('theirs', 5) });
+    const doc = afterWrite(edited(read('one', 0), bytesOf('mine')), bytesOf('mine'), {
+      kind: 'conflict',
+      current: valueOf('theirs', 5),
+    });
     expect(shown(doc)).toBe('mine');
     expect(doc.conflict?.stat.version).toBe(5);
     const merged = rebasedOnto(doc, doc.conflict!);
@@ -81,7 +99,10 @@ describe('an open node', () => {
     const doc = afterGone(edited(read('one', 0), bytesOf('mine')));
     expect([doc.gone, shown(doc), isDirty(doc)]).toEqual([true, 'mine', true]);
     expect(afterReadFailure(read('one', 0), failed('NoNode').failure).gone).toBe(true);
-    expect(afterReadFailure(newDoc('c', '/a'), failed('NoNode').failure)).toMatchObject({ gone: false, failure: { code: 'NoNode' } });
+    expect(afterReadFailure(newDoc('c', '/a'), failed('NoNode').failure)).toMatchObject({
+      gone: false,
+      failure: { code: 'NoNode' },
+    });
     expect(afterWrite(doc, bytesOf('mine'), { kind: 'gone' }).gone).toBe(true);
   });
 

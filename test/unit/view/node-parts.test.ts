@@ -5,17 +5,34 @@ import type { ServerStatus } from '../../../src/contract/cluster.ts';
 import type { AclValue } from '../../../src/contract/nodes.ts';
 import { partToOpen, rememberPart } from '../../../src/view/components/node/last-part.ts';
 import {
-  isSequentialKind, newPathProblem, parentOfTyped, renamedPath, sequentialPath, ttlMsOf, typedPath,
+  isSequentialKind,
+  newPathProblem,
+  parentOfTyped,
+  renamedPath,
+  sequentialPath,
+  ttlMsOf,
+  typedPath,
 } from '../../../src/view/components/node/new-node.ts';
 import { changedLines } from '../../../src/model/line-diff.ts';
-import { aclAfterRead, aclAfterWrite, aclEdited, aclReverted, entriesOf, NEW_ACL_DOC } from '../../../src/view/stores/acl-doc.ts';
+import {
+  aclAfterRead,
+  aclAfterWrite,
+  aclEdited,
+  aclReverted,
+  entriesOf,
+  NEW_ACL_DOC,
+} from '../../../src/view/stores/acl-doc.ts';
 import { outliersOf } from '../../../src/view/stores/cluster-outliers.ts';
 import { NODE_KINDS } from '../../../src/view/stores/node-jobs.ts';
 import { valueOf } from './fake-api.ts';
 
 describe('a new node', () => {
   it('knows the sequential kinds', () => {
-    expect(NODE_KINDS.filter(isSequentialKind)).toEqual(['persistentSequential', 'ephemeralSequential', 'ttlSequential']);
+    expect(NODE_KINDS.filter(isSequentialKind)).toEqual([
+      'persistentSequential',
+      'ephemeralSequential',
+      'ttlSequential',
+    ]);
   });
 
   it('reads a time to live', () => {
@@ -53,7 +70,11 @@ describe('the part that a node opens at', () => {
   it('is the one looked at last on this connection, and the children where there is no value', () => {
     expect(partToOpen('a', false, true)).toBe('data');
     rememberPart('a', 'acl');
-    expect([partToOpen('a', false, true), partToOpen('a', true, true), partToOpen('b', false, true)]).toEqual(['acl', 'acl', 'data']);
+    expect([partToOpen('a', false, true), partToOpen('a', true, true), partToOpen('b', false, true)]).toEqual([
+      'acl',
+      'acl',
+      'data',
+    ]);
     expect(partToOpen('a', true, false)).toBe('children');
     rememberPart('a', 'children');
     expect([partToOpen('a', true, true), partToOpen('a', false, true)]).toEqual(['children', 'data']);
@@ -73,16 +94,41 @@ describe('lines that differ', () => {
     expect(marks('a b a c', 'b a x c')).toEqual([[0], [2]]);
   });
   it('gives up on details between two huge texts, quickly', () => {
-    const found = changedLines(Array.from({ length: 2000 }, (_, i) => `a${i}`), Array.from({ length: 2000 }, (_, i) => `b${i}`));
+    const found = changedLines(
+      Array.from({ length: 2000 }, (_, i) => `a${i}`),
+      Array.from({ length: 2000 }, (_, i) => `b${i}`),
+    );
     expect([found.before.size, found.after.size]).toEqual([2000, 2000]);
   });
 });
 
 describe('outliers of a cluster', () => {
   const server = (fields: Partial<ServerStatus>): ServerStatus => ({
-    server: 'a', reach: 'up', role: 'follower', observes: false, version: '3.8.4', zxid: 1n, epoch: 7, counter: 1, lag: 0, latencyMs: { min: 0, avg: 1, max: 9 },
-    roundTripMs: 1, connections: 1, outstanding: 0, nodeCount: 1000, received: 0, sent: 0, watchCount: 0, ephemerals: 0, dataBytes: 0,
-    syncedFollowers: null, refused: [], current: false, atMs: 0, failure: null, ...fields,
+    server: 'a',
+    reach: 'up',
+    role: 'follower',
+    observes: false,
+    version: '3.8.4',
+    zxid: 1n,
+    epoch: 7,
+    counter: 1,
+    lag: 0,
+    latencyMs: { min: 0, avg: 1, max: 9 },
+    roundTripMs: 1,
+    connections: 1,
+    outstanding: 0,
+    nodeCount: 1000,
+    received: 0,
+    sent: 0,
+    watchCount: 0,
+    ephemerals: 0,
+    dataBytes: 0,
+    syncedFollowers: null,
+    refused: [],
+    current: false,
+    atMs: 0,
+    failure: null,
+    ...fields,
   });
   const leader = server({ role: 'leader' });
   const among = (odd: Partial<ServerStatus>, ...others: ServerStatus[]) => {
@@ -137,7 +183,10 @@ describe('an ACL under edit', () => {
 
   it('ends the edit with the save, and keeps it on a conflict', () => {
     const edited = aclEdited(aclAfterRead(NEW_ACL_DOC, value(open, 0)), readable);
-    expect(aclAfterWrite(edited, readable, { kind: 'written', value: value(readable, 1) })).toMatchObject({ draft: null, theirs: null });
+    expect(aclAfterWrite(edited, readable, { kind: 'written', value: value(readable, 1) })).toMatchObject({
+      draft: null,
+      theirs: null,
+    });
     const conflict = aclAfterWrite(edited, readable, { kind: 'conflict', current: value(open, 4) });
     expect(entriesOf(conflict)).toEqual(readable);
     expect(conflict.theirs?.stat.aversion).toBe(4);
@@ -151,8 +200,12 @@ describe('an ACL under edit', () => {
 });
 
 it.each([
-  ['/a/b', ' c ', 'fits', '/a/c'], ['/b', 'c', 'fits', '/c'], ['/a/b', 'b', 'same', '/a/b'], ['/a/b', '', 'same', '/a/b'],
-  ['/a/b', 'c/d', 'slash', '/a/c/d'], ['/a/b', '..', 'bad', '/a/..'],
+  ['/a/b', ' c ', 'fits', '/a/c'],
+  ['/b', 'c', 'fits', '/c'],
+  ['/a/b', 'b', 'same', '/a/b'],
+  ['/a/b', '', 'same', '/a/b'],
+  ['/a/b', 'c/d', 'slash', '/a/c/d'],
+  ['/a/b', '..', 'bad', '/a/..'],
 ] as const)('%s under the name “%s”: %s', (path, name, kind, renamed) => {
   expect(renamedPath(path, name)).toEqual({ kind, path: renamed });
 });

@@ -45,7 +45,8 @@ describe('the node store', () => {
     expect(store.dirtyDocs).toHaveLength(1);
     expect(await store.save('c', '/a')).toBe(true);
     expect(api.calls.at(-1)).toEqual({
-      name: 'node.write', params: { connectionId: 'c', path: '/a', data: bytesOf('two'), version: 7, shown: { czxid: 100n, ctime: 0n } },
+      name: 'node.write',
+      params: { connectionId: 'c', path: '/a', data: bytesOf('two'), version: 7, shown: { czxid: 100n, ctime: 0n } },
     });
     expect(store.dirtyDocs).toHaveLength(0);
     expect(store.doc('c', '/a')?.base?.stat.version).toBe(8);
@@ -58,7 +59,10 @@ describe('the node store', () => {
     await Promise.all([store.save('c', '/a'), store.save('c', '/a')]);
     store.edit('c', '/a', bytesOf('three'));
     await store.save('c', '/a');
-    expect(api.calls.filter(({ name }) => name === 'node.write')).toMatchObject([{ params: { version: 7 } }, { params: { version: 8 } }]);
+    expect(api.calls.filter(({ name }) => name === 'node.write')).toMatchObject([
+      { params: { version: 7 } },
+      { params: { version: 8 } },
+    ]);
   });
 
   it('has what is on screen, however late it is told: a save sends it, and a read that comes does not replace it', async () => {

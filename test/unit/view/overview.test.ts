@@ -8,15 +8,27 @@ import { heldForGood } from '../../../src/view/components/overview/odd-holders.t
 import { viewCounts } from '../../../src/view/components/workbench/view-counts.ts';
 import { newsAfter, sessionsAt } from '../../../src/view/stores/overview.ts';
 
-const locks = (held: number | null, ephemeral = true): Inhabitant => ({ kind: 'locks', path: '/locks', held, locks: [{ name: 'a', holder: { who: 'w', ephemeral }, waiting: 2 }] });
+const locks = (held: number | null, ephemeral = true): Inhabitant => ({
+  kind: 'locks',
+  path: '/locks',
+  held,
+  locks: [{ name: 'a', holder: { who: 'w', ephemeral }, waiting: 2 }],
+});
 const read = (...inhabitants: Inhabitant[]) => ({ inhabitants, atMs: 10, failure: null, news: [] });
 
 test('only an ensemble that misses nobody is called healthy', () => {
   const { judgement } = useHealthText();
   const health = { verdict: 'all', tone: 'good', up: 3, all: 3, more: 1, weighed: false, notes: [] } as const;
   expect(judgement({ health, oldSinceMs: null })).toBe('Healthy: 3 of 3 servers are up');
-  expect(judgement({ health, observers: 2, oldSinceMs: null })).toBe('Healthy: 3 of 3 servers that vote are up, and 2 observers');
-  expect(judgement({ health: { ...health, tone: 'warning', notes: [{ kind: 'observers', servers: ['o:1'] }] }, oldSinceMs: null })).toMatch(/^3 of 3 up; o:1 is missing/);
+  expect(judgement({ health, observers: 2, oldSinceMs: null })).toBe(
+    'Healthy: 3 of 3 servers that vote are up, and 2 observers',
+  );
+  expect(
+    judgement({
+      health: { ...health, tone: 'warning', notes: [{ kind: 'observers', servers: ['o:1'] }] },
+      oldSinceMs: null,
+    }),
+  ).toMatch(/^3 of 3 up; o:1 is missing/);
 });
 
 test('the question to a server is none of its sessions', () => {
@@ -26,7 +38,10 @@ test('the question to a server is none of its sessions', () => {
 test('what changes all the time takes one line', () => {
   const queue = (waiting: number): Inhabitant => ({ kind: 'queue', path: '/queue', waiting });
   const news = newsAfter(read(locks(1), queue(1)), [locks(2), queue(2)], 20);
-  expect(newsAfter({ ...read(locks(2), queue(2)), news }, [locks(2), queue(3)], 30)).toEqual([{ atMs: 30, inhabitant: queue(3) }, { atMs: 20, inhabitant: locks(2) }]);
+  expect(newsAfter({ ...read(locks(2), queue(2)), news }, [locks(2), queue(3)], 30)).toEqual([
+    { atMs: 30, inhabitant: queue(3) },
+    { atMs: 20, inhabitant: locks(2) },
+  ]);
 });
 
 test('a part is not counted as the whole', () => {
@@ -41,11 +56,18 @@ test('the newer reading counts', () => {
 });
 
 test('a lock that the overview does not look at still counts', () => {
-  const found = ['/locks/a', '/app/scheduler'].map((path) => ({ path, kind: 'lock', holdersTotal: 1, waitingTotal: 1 }) as Coordination);
+  const found = ['/locks/a', '/app/scheduler'].map(
+    (path) => ({ path, kind: 'lock', holdersTotal: 1, waitingTotal: 1 }) as Coordination,
+  );
   expect(viewCounts(read(locks(1)), { found, more: false, atMs: 5 })).toMatchObject({ held: 2, waiting: 3 });
 });
 
 test('a holder that outlives its client is worth a look', () => {
-  const election: Inhabitant = { kind: 'election', path: '/leader', leader: { who: 'w', ephemeral: false }, standby: 0 };
+  const election: Inhabitant = {
+    kind: 'election',
+    path: '/leader',
+    leader: { who: 'w', ephemeral: false },
+    standby: 0,
+  };
   expect(heldForGood([locks(1), locks(1, false), election])).toEqual(['/locks/a', '/leader']);
 });

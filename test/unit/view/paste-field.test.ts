@@ -14,12 +14,20 @@ function fieldOf(id: string | null = null) {
   const pasted = usePasted(form);
   function paste(text: string, start = form.connectString.length, end = start): string {
     const target = {
-      value: form.connectString, selectionStart: start, selectionEnd: end,
+      value: form.connectString,
+      selectionStart: start,
+      selectionEnd: end,
       select: () => Object.assign(target, { selectionStart: 0, selectionEnd: target.value.length }),
     };
     let prevented = false;
-    pasted.onPaste({ target, clipboardData: { getData: () => text }, preventDefault: () => (prevented = true) } as unknown as ClipboardEvent);
-    if (!prevented) form.connectString = target.value.slice(0, target.selectionStart) + text + target.value.slice(target.selectionEnd);
+    pasted.onPaste({
+      target,
+      clipboardData: { getData: () => text },
+      preventDefault: () => (prevented = true),
+    } as unknown as ClipboardEvent);
+    if (!prevented)
+      form.connectString =
+        target.value.slice(0, target.selectionStart) + text + target.value.slice(target.selectionEnd);
     return form.connectString;
   }
   return { form, paste, undo: pasted.undo };

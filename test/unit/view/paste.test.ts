@@ -17,46 +17,92 @@ describe('servers', () => {
     ['an address', '10.0.3.11', '10.0.3.11'],
     ['IPv6', '[fd00::3]:2181/app', '[fd00::3]:2181/app'],
     ['a URL', 'zookeeper://zk1:2181/app', 'zk1:2181/app'],
-    ["Dubbo's URL", 'dubbo.registry.address=zookeeper://zk1:2181?backup=zk2:2181,zk3:2181', 'zk1:2181,zk2:2181,zk3:2181'],
+    [
+      "Dubbo's URL",
+      'dubbo.registry.address=zookeeper://zk1:2181?backup=zk2:2181,zk3:2181',
+      'zk1:2181,zk2:2181,zk3:2181',
+    ],
     ["Kafka's property", `# The servers.\nzookeeper.connect=${three}/kafka`, `${three}/kafka`],
     ["Kafka's image", `      KAFKA_ZOOKEEPER_CONNECT: 'zk:2181'`, 'zk:2181'],
     ["Solr's environment", 'ZK_HOST="zk1:2181,zk2:2181/solr"', 'zk1:2181,zk2:2181/solr'],
     ["zkCli's command", 'bin/zkCli.sh -server zk1:2181,zk2:2181', 'zk1:2181,zk2:2181'],
     ["Kafka's command", 'kafka-topics.sh --zookeeper zk1:2181/kafka --list', 'zk1:2181/kafka'],
-    ["HBase's XML", '<property><name>hbase.zookeeper.quorum</name><value>zk1,zk2</value></property>\n<property>\n <name>hbase.zookeeper.property.clientPort</name>\n <value>2182</value></property>', 'zk1:2182,zk2:2182'],
+    [
+      "HBase's XML",
+      '<property><name>hbase.zookeeper.quorum</name><value>zk1,zk2</value></property>\n<property>\n <name>hbase.zookeeper.property.clientPort</name>\n <value>2182</value></property>',
+      'zk1:2182,zk2:2182',
+    ],
     ['zoo.cfg', 'tickTime=2000\nclientPort=2181\nserver.1=a:2888:3888\nserver.2=b:2888:3888', 'a:2181,b:2181'],
-    ['a dynamic file', 'server.1=a:2888:3888:participant;0.0.0.0:2181\nserver.2=b:2888:3888:observer;10.0.0.2:2182\nversion=100000000', 'a:2181,10.0.0.2:2182'],
+    [
+      'a dynamic file',
+      'server.1=a:2888:3888:participant;0.0.0.0:2181\nserver.2=b:2888:3888:observer;10.0.0.2:2182\nversion=100000000',
+      'a:2181,10.0.0.2:2182',
+    ],
     ['a continued line', 'zookeeper.connect=zk1:2181,\\\n    zk2:2181', 'zk1:2181,zk2:2181'],
   ])('%s', (_name, text, connectString) => {
     expect(readPasted(text)).toMatchObject({ connectString, tls: null, sasl: null });
   });
 
-  test.each(['', 'hello', 'please connect to the server.', 'name: orders', '{"a": 1}', 'log.dirs=/var/log/kafka', 'https://example.com/zk'])('%j is none', (text) => {
+  test.each([
+    '',
+    'hello',
+    'please connect to the server.',
+    'name: orders',
+    '{"a": 1}',
+    'log.dirs=/var/log/kafka',
+    'https://example.com/zk',
+  ])('%j is none', (text) => {
     expect(readPasted(text)).toBeNull();
   });
 });
 
 test('a whole server.properties: servers, TLS with its files and passwords, and what is left', () => {
   const text = [
-    'broker.id=3', 'log.dirs=/data', `zookeeper.connect=${three}/kafka`, 'zookeeper.ssl.client.enable=true',
-    'zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty', 'zookeeper.ssl.truststore.location=/etc/kafka/trust.jks',
-    'zookeeper.ssl.truststore.password=pa#ss=word', 'zookeeper.session.timeout.ms=18000',
+    'broker.id=3',
+    'log.dirs=/data',
+    `zookeeper.connect=${three}/kafka`,
+    'zookeeper.ssl.client.enable=true',
+    'zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty',
+    'zookeeper.ssl.truststore.location=/etc/kafka/trust.jks',
+    'zookeeper.ssl.truststore.password=pa#ss=word',
+    'zookeeper.session.timeout.ms=18000',
   ].join('\r\n');
   expect(readPasted(text)).toEqual({
-    connectString: `${three}/kafka`, tls: true, trustFile: '/etc/kafka/trust.jks', certificateFile: null, keyFile: null, sasl: null,
-    kerberos: null, sessionTimeoutMs: 18_000, juteMaxBuffer: null, secrets: { trustFile: 'pa#ss=word' }, ignored: 2,
+    connectString: `${three}/kafka`,
+    tls: true,
+    trustFile: '/etc/kafka/trust.jks',
+    certificateFile: null,
+    keyFile: null,
+    sasl: null,
+    kerberos: null,
+    sessionTimeoutMs: 18_000,
+    juteMaxBuffer: null,
+    secrets: { trustFile: 'pa#ss=word' },
+    ignored: 2,
   });
 });
 
 test("Java's options of a client, in one line", () => {
-  const text = 'export CLIENT_JVMFLAGS="-Dzookeeper.client.secure=true -Dzookeeper.ssl.keyStore.location=/k.p12 -Dzookeeper.ssl.keyStore.password=x"';
+  const text =
+    'export CLIENT_JVMFLAGS="-Dzookeeper.client.secure=true -Dzookeeper.ssl.keyStore.location=/k.p12 -Dzookeeper.ssl.keyStore.password=x"';
   expect(readPasted(text)).toMatchObject({ connectString: null, tls: true, certificateFile: '/k.p12' });
 });
 
 describe('whose TLS settings they are', () => {
   const zookeepers = ['zookeeper.ssl.keystore.location=/zk.jks', 'zookeeper.ssl.keystore.password=testpass'];
-  const kafkas = ['ssl.keystore.location=/kafka.jks', 'ssl.keystore.password=other', 'ssl.truststore.location=/trust.jks', 'ssl.truststore.password=other'];
-  const taken = { tls: true, trustFile: null, certificateFile: '/zk.jks', secrets: { certificateFile: 'testpass' }, ignored: 4 };
+  const kafkas = [
+    'ssl.keystore.location=/kafka.jks',
+    'ssl.keystore.password=other',
+    'ssl.truststore.location=/trust.jks',
+    'ssl.truststore.password=other',
+  ];
+  const taken = {
+    tls: true,
+    trustFile: null,
+    certificateFile: '/zk.jks',
+    secrets: { certificateFile: 'testpass' },
+    ignored: 4,
+  };
 
   test.each([
     ['last', [...zookeepers, ...kafkas]],
@@ -68,14 +114,30 @@ describe('whose TLS settings they are', () => {
     expect(read?.secrets).toEqual(taken.secrets);
   });
 
-  test.each(['zookeeper.connect=zk:2181', 'bootstrap.servers=kafka:9093\nzookeeper.client.secure=false', 'zk.host=zk:2181\nspring.application.name=orders', 'zk.host=zk:2181\nssl.key.password=x'])('bare ones beside %j are not for ZooKeeper', (line) => {
-    expect(readPasted([...kafkas, line].join('\n'))).toMatchObject({ trustFile: null, certificateFile: null, secrets: {} });
+  test.each([
+    'zookeeper.connect=zk:2181',
+    'bootstrap.servers=kafka:9093\nzookeeper.client.secure=false',
+    'zk.host=zk:2181\nspring.application.name=orders',
+    'zk.host=zk:2181\nssl.key.password=x',
+  ])('bare ones beside %j are not for ZooKeeper', (line) => {
+    expect(readPasted([...kafkas, line].join('\n'))).toMatchObject({
+      trustFile: null,
+      certificateFile: null,
+      secrets: {},
+    });
     expect(readPasted([...kafkas, line].join('\n'))?.tls).not.toBe(true);
   });
 
   test("ZooKeeper's client.properties has bare ones", () => {
-    const text = 'zookeeper.client.secure=true\nzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty\nssl.keyStore.location=/k.p12\nssl.keyStore.password=a\nssl.trustStore.location=/t.p12\nssl.trustStore.password=b';
-    expect(readPasted(text)).toMatchObject({ tls: true, certificateFile: '/k.p12', trustFile: '/t.p12', secrets: { certificateFile: 'a', trustFile: 'b' }, ignored: 0 });
+    const text =
+      'zookeeper.client.secure=true\nzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty\nssl.keyStore.location=/k.p12\nssl.keyStore.password=a\nssl.trustStore.location=/t.p12\nssl.trustStore.password=b';
+    expect(readPasted(text)).toMatchObject({
+      tls: true,
+      certificateFile: '/k.p12',
+      trustFile: '/t.p12',
+      secrets: { certificateFile: 'a', trustFile: 'b' },
+      ignored: 0,
+    });
   });
 });
 
@@ -120,7 +182,8 @@ describe('jaas.conf', () => {
   });
 
   test('Kerberos comes with its keytab, and with what Java options say of it', () => {
-    const text = 'Client { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true keyTab="/k" principal="ann@EXAMPLE"; };';
+    const text =
+      'Client { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true keyTab="/k" principal="ann@EXAMPLE"; };';
     expect(readPasted(text)).toMatchObject({ sasl: null, kerberos: { principal: 'ann@EXAMPLE', keytab: '/k' } });
     expect(readPasted(text.replace('=true', '=false'))?.kerberos?.keytab).toBe('');
     const options = '-Dzookeeper.sasl.client.username=zk -Djava.security.krb5.conf=/c';
@@ -131,7 +194,29 @@ describe('jaas.conf', () => {
 
 test('what it takes for servers is always a connect string, whatever the text', () => {
   const random = seededRandom(11);
-  const parts = ['zk1', ':', '2181', ',', '/', 'a.b.c', '=', 'zookeeper.connect', '\n', ' ', 'server.1', ';', '"', '[::1]', '-D', '#', '{', '}', '|', 'clientPort', '\\'];
+  const parts = [
+    'zk1',
+    ':',
+    '2181',
+    ',',
+    '/',
+    'a.b.c',
+    '=',
+    'zookeeper.connect',
+    '\n',
+    ' ',
+    'server.1',
+    ';',
+    '"',
+    '[::1]',
+    '-D',
+    '#',
+    '{',
+    '}',
+    '|',
+    'clientPort',
+    '\\',
+  ];
   let taken = 0;
   for (let round = 0; round < 20_000; round++) {
     const text = Array.from({ length: 1 + below(random, 12) }, () => parts[below(random, parts.length)]).join('');

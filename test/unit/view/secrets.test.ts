@@ -11,7 +11,11 @@ import { fakeApi, settle, type FakeApi } from './fake-api.ts';
 const need = (id: string): Need => ({ id, kind: 'auth', scheme: 'digest', user: id, answered: false });
 
 /** An app in which the given profiles lack a password. */
-function lacking(...profiles: string[]): { api: FakeApi; store: ReturnType<typeof useSecretsStore>; resume: () => Promise<unknown> } {
+function lacking(...profiles: string[]): {
+  api: FakeApi;
+  store: ReturnType<typeof useSecretsStore>;
+  resume: () => Promise<unknown>;
+} {
   setActivePinia(createPinia());
   const api = fakeApi();
   const missing = new Set(profiles);
@@ -26,9 +30,22 @@ function lacking(...profiles: string[]): { api: FakeApi; store: ReturnType<typeo
     const [profileId] = missing;
     if (profileId === undefined) return {};
     const reason = { key: 'reason.secretsMissing', params: { profileId, name: profileId, what: 'ann' } };
-    throw new ApiError({ kind: 'usage', code: 'SecretsMissing', message: '', layer: 'auth', hint: null, path: null, retrySafe: true, reason });
+    throw new ApiError({
+      kind: 'usage',
+      code: 'SecretsMissing',
+      message: '',
+      layer: 'auth',
+      hint: null,
+      path: null,
+      retrySafe: true,
+      reason,
+    });
   });
-  return { api, store: useSecretsStore(), resume: () => asking.call('transfer.control', { jobId: 'j', action: 'resume' }) };
+  return {
+    api,
+    store: useSecretsStore(),
+    resume: () => asking.call('transfer.control', { jobId: 'j', action: 'resume' }),
+  };
 }
 
 test('a job between two ensembles asks for one after the other, then runs', async () => {

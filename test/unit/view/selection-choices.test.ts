@@ -11,10 +11,15 @@ test('search results are transferred without descendants, and their parents only
 });
 
 test('a parent inside a selected subtree is transferred like any other descendant', () => {
-  expect(selectionChoices(['a', 'a/b/c'], true)).toEqual([{ path: 'a', below: true }, { path: 'a/b/c', below: true }]);
+  expect(selectionChoices(['a', 'a/b/c'], true)).toEqual([
+    { path: 'a', below: true },
+    { path: 'a/b/c', below: true },
+  ]);
 });
 
 test('applying a changed root applies the root alone', () => {
   const root = { path: '', action: 'change' };
-  expect(nodesOfDifference([root, { path: 'a', action: 'remove' }], root, 'create')).toEqual([{ path: '', below: false }]);
+  expect(nodesOfDifference([root, { path: 'a', action: 'remove' }], root, 'create')).toEqual([
+    { path: '', below: false },
+  ]);
 });

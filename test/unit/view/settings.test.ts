@@ -5,12 +5,22 @@ import type { Setting } from '../../../src/contract/configuration.ts';
 import { isSecret, withoutSecrets } from '../../../src/values/secrets.ts';
 import { lineOf, matching, rowsOf } from '../../../src/view/components/configuration/setting-rows.ts';
 import { samePathIn } from '../../../src/view/components/configuration/same-path.ts';
-import { reconciled, withEdit, withMine, type SettingEdits, type SettingNow } from '../../../src/view/stores/setting-edits.ts';
+import {
+  reconciled,
+  withEdit,
+  withMine,
+  type SettingEdits,
+  type SettingNow,
+} from '../../../src/view/stores/setting-edits.ts';
 import { valueOf } from './fake-api.ts';
 
 const bytes = (text: string): Uint8Array<ArrayBuffer> => new TextEncoder().encode(text);
 const now = (text: string, version: number): SettingNow => valueOf(text, version);
-const setting = (path: string, text: string): Setting => ({ path, stat: valueOf(text, 1).stat, value: { kind: 'read', data: bytes(text) } });
+const setting = (path: string, text: string): Setting => ({
+  path,
+  stat: valueOf(text, 1).stat,
+  value: { kind: 'read', data: bytes(text) },
+});
 
 test('names tell what is a secret, by whole words', () => {
   const secrets = ['db/password', 'apiKey', 'signing.key', 'AUTH_TOKEN', 'secrets/mail', 'dbPassword'];
@@ -20,14 +30,25 @@ test('names tell what is a secret, by whole words', () => {
 
 test('secrets within a file are dotted out, and nothing else', () => {
   expect(withoutSecrets('url=a db.password=hunter2 pool=10')).toBe('url=a db.password=•••••• pool=10');
-  expect(withoutSecrets('{ "user": "bob", "apiToken": "x y", "n": 1 }')).toBe('{ "user": "bob", "apiToken": ••••••, "n": 1 }');
+  expect(withoutSecrets('{ "user": "bob", "apiToken": "x y", "n": 1 }')).toBe(
+    '{ "user": "bob", "apiToken": ••••••, "n": 1 }',
+  );
 });
 
 test('a value stands in one line; a hidden one is not found by what it says', () => {
   expect(lineOf(bytes('a\r\n\tb'), false)).toEqual({ kind: 'text', text: 'a b' });
-  expect([lineOf(null, true).kind, lineOf(Uint8Array.of(0, 1), false).kind, lineOf(bytes('x'), true).kind]).toEqual(['none', 'binary', 'hidden']);
-  const rows = rowsOf({ root: '/c', settings: [setting('/c/password', 'needle'), setting('/c/url', 'the needle')] }, null);
-  const found = matching(rows, 'needle', ({ name, here }) => [here?.value.kind === 'read' ? lineOf(here.value.data, isSecret(name)) : { kind: 'none' }]);
+  expect([lineOf(null, true).kind, lineOf(Uint8Array.of(0, 1), false).kind, lineOf(bytes('x'), true).kind]).toEqual([
+    'none',
+    'binary',
+    'hidden',
+  ]);
+  const rows = rowsOf(
+    { root: '/c', settings: [setting('/c/password', 'needle'), setting('/c/url', 'the needle')] },
+    null,
+  );
+  const found = matching(rows, 'needle', ({ name, here }) => [
+    here?.value.kind === 'read' ? lineOf(here.value.data, isSecret(name)) : { kind: 'none' },
+  ]);
   expect(found.map(({ name }) => name)).toEqual(['url']);
 });
 
@@ -37,7 +58,10 @@ test('two subtrees stand beside each other by their names below each', () => {
     { root: '/', settings: [setting('/n9', 'b'), setting('/n10', 'a'), setting('/new', 'a')] },
   );
   expect(rows.map(({ name, here, there, differs }) => [name, here !== null, there !== null, differs])).toEqual([
-    ['n1/x', true, false, true], ['n9', true, true, true], ['n10', true, true, false], ['new', false, true, true],
+    ['n1/x', true, false, true],
+    ['n9', true, true, true],
+    ['n10', true, true, false],
+    ['new', false, true, true],
   ]);
 });
 
@@ -54,7 +78,11 @@ test('an edit that changes nothing is none; what somebody else changed waits for
   expect(reconciled(one, [['/c/a', now('old', 3)]]).get('/c/a')?.theirs).toBeUndefined();
   const late: SettingEdits = reconciled(one, [['/c/a', now('theirs', 4)]]);
   expect(late.get('/c/a')?.theirs?.stat.version).toBe(4);
-  expect(withMine(late, '/c/a').get('/c/a')).toMatchObject({ before: { stat: { version: 4 } }, data: bytes('new'), theirs: undefined });
+  expect(withMine(late, '/c/a').get('/c/a')).toMatchObject({
+    before: { stat: { version: 4 } },
+    data: bytes('new'),
+    theirs: undefined,
+  });
   expect(reconciled(one, [['/c/a', null]]).get('/c/a')?.theirs).toBeNull();
   // Written meanwhile, by whoever.
   expect(reconciled(one, [['/c/a', now('new', 4)]]).size).toBe(0);

@@ -1,15 +1,27 @@
 import { describe, expect, test, vi } from 'vitest';
 import { PROFILE_DEFAULTS, type Profile } from '../../../src/contract/connections.ts';
 import {
-  canGo, closeOthers, closeTab, goInHistory, HISTORY_MAX, keepTab, markDirty, neighbour, NO_TABS, openTab, type TabSet,
+  canGo,
+  closeOthers,
+  closeTab,
+  goInHistory,
+  HISTORY_MAX,
+  keepTab,
+  markDirty,
+  neighbour,
+  NO_TABS,
+  openTab,
+  type TabSet,
 } from '../../../src/view/base/tab-set.ts';
 import { draftOfForm, formOf, newAuth, problemsOf } from '../../../src/view/components/connection/draft-form.ts';
 import { groupProfiles, matchesSearch } from '../../../src/view/components/start/profile-groups.ts';
 import { areBehind } from '../../../src/view/components/workbench/left-behind.ts';
 import { DEFAULT_LAYOUT, loadLayout, saveLayout } from '../../../src/view/stores/layout.ts';
 
-const paths = (set: TabSet): string[] => set.tabs.map(({ path, preview, dirty }) => `${path}${preview ? '~' : ''}${dirty ? '*' : ''}`);
-const opened = (...steps: readonly [string, boolean][]): TabSet => steps.reduce((set, [path, keep]) => openTab(set, path, keep), NO_TABS);
+const paths = (set: TabSet): string[] =>
+  set.tabs.map(({ path, preview, dirty }) => `${path}${preview ? '~' : ''}${dirty ? '*' : ''}`);
+const opened = (...steps: readonly [string, boolean][]): TabSet =>
+  steps.reduce((set, [path, keep]) => openTab(set, path, keep), NO_TABS);
 
 describe('open tabs', () => {
   test('a preview gives way to the next one, in its place', () => {
@@ -59,22 +71,36 @@ describe('open tabs', () => {
     for (let i = 0; i < 2_000; i++) {
       const path = `/${pick(8)}`;
       const steps = [
-        () => openTab(set, path, false), () => openTab(set, path, true), () => closeTab(set, path), () => keepTab(set, path),
-        () => markDirty(set, path, pick(2) === 0), () => goInHistory(set, pick(2) === 0 ? -1 : 1), () => closeOthers(set, pick(3) === 0 ? null : path),
+        () => openTab(set, path, false),
+        () => openTab(set, path, true),
+        () => closeTab(set, path),
+        () => keepTab(set, path),
+        () => markDirty(set, path, pick(2) === 0),
+        () => goInHistory(set, pick(2) === 0 ? -1 : 1),
+        () => closeOthers(set, pick(3) === 0 ? null : path),
         () => openTab(set, neighbour(set, 1) ?? path, false),
       ];
       set = (steps[pick(steps.length)] ?? steps[0])?.() ?? set;
       expect(set.tabs.filter(({ preview }) => preview).length).toBeLessThanOrEqual(1);
       expect(set.tabs.some(({ preview, dirty }) => preview && dirty)).toBe(false);
       expect(new Set(set.tabs.map((tab) => tab.path)).size).toBe(set.tabs.length);
-      expect(set.active === null ? set.tabs.length : set.tabs.some((tab) => tab.path === set.active)).toEqual(set.active === null ? 0 : true);
+      expect(set.active === null ? set.tabs.length : set.tabs.some((tab) => tab.path === set.active)).toEqual(
+        set.active === null ? 0 : true,
+      );
       expect(set.history.length).toBeLessThanOrEqual(HISTORY_MAX);
     }
   });
 });
 
 const profile = (id: string, fields: Partial<Profile> = {}): Profile => ({
-  ...PROFILE_DEFAULTS, id, name: id, auth: [], keptSecrets: [], labId: null, lastOpenedMs: null, ...fields,
+  ...PROFILE_DEFAULTS,
+  id,
+  name: id,
+  auth: [],
+  keptSecrets: [],
+  labId: null,
+  lastOpenedMs: null,
+  ...fields,
 });
 
 describe('the form of a connection', () => {
@@ -120,10 +146,18 @@ describe('the form of a connection', () => {
 
   describe('its access settings', () => {
     const access = {
-      tls: { trustFile: '/ca.pem', certificateFile: '/me.p12', keyFile: null, accepted: [{ server: 'zk1:2281', fingerprint: 'AA' }] },
+      tls: {
+        trustFile: '/ca.pem',
+        certificateFile: '/me.p12',
+        keyFile: null,
+        accepted: [{ server: 'zk1:2281', fingerprint: 'AA' }],
+      },
       sasl: { mechanism: 'DIGEST-MD5' as const, user: 'bob' },
       ssh: { destination: 'ann@bastion', port: 2222 },
-      addresses: [{ name: 'zk-1', address: '10.0.3.11' }, { name: 'zk-2:2181', address: '[::1]:32181' }],
+      addresses: [
+        { name: 'zk-1', address: '10.0.3.11' },
+        { name: 'zk-2:2181', address: '[::1]:32181' },
+      ],
     };
     const saved = { ...draft, access };
 
@@ -157,20 +191,30 @@ describe('the form of a connection', () => {
     expect([...found.keys()]).toEqual([`auth.${entry.key}.user`, `auth.${entry.key}.secret`]);
   });
 
-  test.each([['sasl', 'schemeSasl'], [' SASL', 'schemeSasl'], ['auth', 'schemeOfAcls'], ['world', 'schemeOfAcls'], ['ip', null], ['token', null]])(
-    'credentials of the scheme %j: %s',
-    (schemeName, problem) => {
-      const found = problemsOf({ ...formOf(draft, ['a1']), auth: [{ ...newAuth(), scheme: 'other', schemeName, secret: 'ann:secret' }] });
-      expect([...found.values()]).toEqual(problem === null ? [] : [{ key: `connection.problem.${problem}` }]);
-    },
-  );
+  test.each([
+    ['sasl', 'schemeSasl'],
+    [' SASL', 'schemeSasl'],
+    ['auth', 'schemeOfAcls'],
+    ['world', 'schemeOfAcls'],
+    ['ip', null],
+    ['token', null],
+  ])('credentials of the scheme %j: %s', (schemeName, problem) => {
+    const found = problemsOf({
+      ...formOf(draft, ['a1']),
+      auth: [{ ...newAuth(), scheme: 'other', schemeName, secret: 'ann:secret' }],
+    });
+    expect([...found.values()]).toEqual(problem === null ? [] : [{ key: `connection.problem.${problem}` }]);
+  });
 });
 
 test('servers have left a session behind when all that answered since it was lost have less than it saw', () => {
   const lost = { state: 'connecting', sinceMs: 100, lastZxid: 50n } as const;
   const at = (atMs: number, ...zxids: (bigint | null)[]) => zxids.map((zxid) => ({ zxid, atMs }));
-  expect([at(101, 3n), at(101, 3n, null), at(101, 3n, 50n), at(101, null), at(99, 3n), []].map((servers) => areBehind(lost, servers)))
-    .toEqual([true, true, false, false, false, false]);
+  expect(
+    [at(101, 3n), at(101, 3n, null), at(101, 3n, 50n), at(101, null), at(99, 3n), []].map((servers) =>
+      areBehind(lost, servers),
+    ),
+  ).toEqual([true, true, false, false, false, false]);
   expect(areBehind({ ...lost, state: 'connected' }, at(101, 3n))).toBe(false);
 });
 
@@ -178,11 +222,17 @@ describe('saved connections on the start page', () => {
   const collator = new Intl.Collator('en', { numeric: true });
   const titles = { recent: 'Recent', ungrouped: 'Rest' };
   const many = [
-    profile('b10', { group: 'B' }), profile('b9', { group: 'B', lastOpenedMs: 5 }), profile('a', { group: 'A', lastOpenedMs: 9 }),
-    profile('x'), profile('y'), profile('z', { connectString: 'zk.shop:2181' }),
+    profile('b10', { group: 'B' }),
+    profile('b9', { group: 'B', lastOpenedMs: 5 }),
+    profile('a', { group: 'A', lastOpenedMs: 9 }),
+    profile('x'),
+    profile('y'),
+    profile('z', { connectString: 'zk.shop:2181' }),
   ];
   const shown = (profiles: readonly Profile[], search: string): string[] =>
-    groupProfiles(profiles, search, titles, collator).map(({ title, profiles: list }) => `${title}: ${list.map(({ name }) => name).join(' ')}`);
+    groupProfiles(profiles, search, titles, collator).map(
+      ({ title, profiles: list }) => `${title}: ${list.map(({ name }) => name).join(' ')}`,
+    );
 
   test('stand in groups, the recent ones first and only there', () => {
     expect(shown(many, '')).toEqual(['Recent: a b9', 'B: b10', 'Rest: x y z']);
@@ -201,25 +251,55 @@ describe('the layout that is kept', () => {
   function storageOf(text: string | null): Storage {
     const kept = new Map<string, string>(text === null ? [] : [['zooscope.layout.p1', text]]);
     return {
-      length: 0, clear: () => kept.clear(), key: () => null, removeItem: (key) => void kept.delete(key),
-      getItem: (key) => kept.get(key) ?? null, setItem: (key, value) => void kept.set(key, value),
+      length: 0,
+      clear: () => kept.clear(),
+      key: () => null,
+      removeItem: (key) => void kept.delete(key),
+      getItem: (key) => kept.get(key) ?? null,
+      setItem: (key, value) => void kept.set(key, value),
     };
   }
 
   test('comes back as it was left', () => {
     const storage = storageOf(null);
-    const layout = { ...DEFAULT_LAYOUT, tabs: ['/a', '/b'], active: '/b', treePx: 333, panel: 'cluster' as const, expanded: ['/', '/a'], order: { by: 'codeUnit', ignoreCase: true, descending: true } as const };
+    const layout = {
+      ...DEFAULT_LAYOUT,
+      tabs: ['/a', '/b'],
+      active: '/b',
+      treePx: 333,
+      panel: 'cluster' as const,
+      expanded: ['/', '/a'],
+      order: { by: 'codeUnit', ignoreCase: true, descending: true } as const,
+    };
     saveLayout('p1', layout, storage);
     expect(loadLayout('p1', storage)).toEqual(layout);
   });
 
-  test.each([null, '', 'not json', '7', '{"tabs": "x", "treePx": "wide", "treeShare": 400, "panel": "none", "expanded": [1, "no"], "order": "up"}', '{"expanded": []}'])('from %j comes something usable', (text) => {
+  test.each([
+    null,
+    '',
+    'not json',
+    '7',
+    '{"tabs": "x", "treePx": "wide", "treeShare": 400, "panel": "none", "expanded": [1, "no"], "order": "up"}',
+    '{"expanded": []}',
+  ])('from %j comes something usable', (text) => {
     const layout = loadLayout('p1', storageOf(text));
-    expect(layout).toMatchObject({ tabs: [], active: null, treePx: DEFAULT_LAYOUT.treePx, panel: DEFAULT_LAYOUT.panel, expanded: ['/'], order: DEFAULT_LAYOUT.order });
+    expect(layout).toMatchObject({
+      tabs: [],
+      active: null,
+      treePx: DEFAULT_LAYOUT.treePx,
+      panel: DEFAULT_LAYOUT.panel,
+      expanded: ['/'],
+      order: DEFAULT_LAYOUT.order,
+    });
   });
 
   test.each([
-    ['{"treeShare": 26}', 280], ['{"treeShare": 40}', 512], ['{"treeShare": 90}', 720], ['{"treePx": 9000}', 720], ['{"treePx": 20}', 180],
+    ['{"treeShare": 26}', 280],
+    ['{"treeShare": 40}', 512],
+    ['{"treeShare": 90}', 720],
+    ['{"treePx": 9000}', 720],
+    ['{"treePx": 20}', 180],
   ])('the tree is as wide as %s says, in pixels', (text, px) => {
     vi.stubGlobal('innerWidth', 1_280);
     expect(loadLayout('p1', storageOf(text)).treePx).toBe(px);

@@ -13,8 +13,10 @@ const columns: readonly Column<Client>[] = [
   { key: 'requests', label: 'Requests', width: '80px', compare: (one, other) => other.requests - one.requests },
 ];
 const clients: readonly Client[] = [
-  { name: 'a', server: 'zk-2', requests: 3 }, { name: 'b', server: 'zk-1', requests: 9 },
-  { name: 'c', server: 'zk-2', requests: 9 }, { name: 'd', server: 'zk-1', requests: 1 },
+  { name: 'a', server: 'zk-2', requests: 3 },
+  { name: 'b', server: 'zk-1', requests: 9 },
+  { name: 'c', server: 'zk-2', requests: 9 },
+  { name: 'd', server: 'zk-1', requests: 1 },
 ];
 const namesOf = (rows: readonly Client[]): string => rows.map(({ name }) => name).join('');
 

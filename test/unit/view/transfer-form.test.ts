@@ -1,9 +1,22 @@
 /** What the transfer dialog suggests. */
 
 import { expect, test } from 'vitest';
-import { compressionOf, importPlaces, newForm, otherPath, otherPlaces, withEnding, withFormat, workOf } from '../../../src/view/components/transfer/transfer-form.ts';
+import {
+  compressionOf,
+  importPlaces,
+  newForm,
+  otherPath,
+  otherPlaces,
+  withEnding,
+  withFormat,
+  workOf,
+} from '../../../src/view/components/transfer/transfer-form.ts';
 
-const end = (isSameEnsemble: boolean, lastFolder: string | null = null, many = false) => ({ isSameEnsemble, lastFolder, many });
+const end = (isSameEnsemble: boolean, lastFolder: string | null = null, many = false) => ({
+  isSameEnsemble,
+  lastFolder,
+  many,
+});
 
 test.each([
   ['copy', '/a/app', end(true), '/a/app-copy'],
@@ -32,12 +45,18 @@ test('beside what is typed stands the same with the own name below it, and the l
 test('nothing is copied, moved or compared onto itself, and chosen nodes go below the target', () => {
   const to = (otherPath: string) => newForm({ otherId: 'c', otherPath });
   for (const kind of ['copy', 'move', 'compare'] as const) expect(workOf(kind, 'c', '/app', to('/app'))).toBeNull();
-  expect(workOf('copy', 'c', '/app', to('/archive'), [{ path: 'x', below: true }])).toMatchObject({ path: '/archive', only: [{ path: 'x', below: true }] });
+  expect(workOf('copy', 'c', '/app', to('/archive'), [{ path: 'x', below: true }])).toMatchObject({
+    path: '/archive',
+    only: [{ path: 'x', below: true }],
+  });
 });
 
 test('a blank at the end of a name is part of where it goes', () => {
   expect(workOf('move', 'c', '/app ', newForm({ otherId: 'c', otherPath: '/app ' }))).toBeNull();
-  expect(workOf('copy', 'c', '/app ', newForm({ otherId: 'other', otherPath: '/app ' }))).toMatchObject({ connectionId: 'other', path: '/app ' });
+  expect(workOf('copy', 'c', '/app ', newForm({ otherId: 'other', otherPath: '/app ' }))).toMatchObject({
+    connectionId: 'other',
+    path: '/app ',
+  });
 });
 
 test.each([
@@ -50,7 +69,12 @@ test.each([
 });
 
 test.each([
-  ['/x/app.jsonl.gz', 'gzip'], ['/x/app.jsonl ', 'none'], ['/x/app.json.ZST', 'zstd'], ['/x/none.gz', 'gzip'], ['/x/app', null], ['', null],
+  ['/x/app.jsonl.gz', 'gzip'],
+  ['/x/app.jsonl ', 'none'],
+  ['/x/app.json.ZST', 'zstd'],
+  ['/x/none.gz', 'gzip'],
+  ['/x/app', null],
+  ['', null],
 ] as const)('%s is packed as %s', (file, compression) => {
   expect(compressionOf(file)).toBe(compression);
 });
@@ -69,7 +93,8 @@ test.each([
 
 test('paths of zk_shell and zkui are whole; what ZooNavigator exported goes below the node that is chosen, as there', () => {
   const file = { source: null, root: '/' };
-  for (const format of ['zk_shell', 'zkui'] as const) expect(importPlaces({ ...file, format }, '/x', '')).toStrictEqual({ original: '/', below: '/x' });
+  for (const format of ['zk_shell', 'zkui'] as const)
+    expect(importPlaces({ ...file, format }, '/x', '')).toStrictEqual({ original: '/', below: '/x' });
   expect(importPlaces({ ...file, format: 'zoonavigator' }, '/x', '')).toStrictEqual({ original: '/x', below: '/x' });
 });
 

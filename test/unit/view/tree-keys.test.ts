@@ -12,7 +12,13 @@ beforeEach(() => {
   const api = fakeApi();
   api.answer('tree.stats', () => []);
   provideBackend(api);
-  tree = new TreeSession({ connectionId: 'c1', wideAbove: () => 50, live: () => true, isConnected: () => true, keep: () => undefined });
+  tree = new TreeSession({
+    connectionId: 'c1',
+    wideAbove: () => 50,
+    live: () => true,
+    isConnected: () => true,
+    keep: () => undefined,
+  });
   const root = tree.model.locate('/');
   if (root === null) expect.unreachable('no root');
   tree.model.setChildren(root, ['items', 'keyboard', 'keys', 'kite', 'other'], null);

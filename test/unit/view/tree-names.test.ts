@@ -5,7 +5,9 @@ import { NamesError, nameStarts, PackedNames } from '../../../src/view/base/tree
 import { sortVector } from '../../../src/view/base/tree/sort-names.ts';
 
 const parseNames = (raw: Uint8Array): string[] => [...new PackedNames(raw, atOnce(nameStarts(raw)))];
-const sortNames = (names: readonly string[], order: NameOrder): string[] => [...atOnce(sortVector(vectorOf(names), order))];
+const sortNames = (names: readonly string[], order: NameOrder): string[] => [
+  ...atOnce(sortVector(vectorOf(names), order)),
+];
 
 /** A jute vector of names, written plainly. */
 function vectorOf(names: readonly string[]): Uint8Array {
@@ -32,14 +34,12 @@ function chance(seed: number): (below: number) => number {
 }
 
 describe('names of a listing', () => {
-  test.each([
-    [[]],
-    [['a']],
-    [['zookeeper', 'config', 'n-0000000001']],
-    [['', 'ünï', '节点', '😀', 'a'.repeat(300)]],
-  ])('are read as they were written: %j', (names) => {
-    expect(parseNames(vectorOf(names))).toEqual(names);
-  });
+  test.each([[[]], [['a']], [['zookeeper', 'config', 'n-0000000001']], [['', 'ünï', '节点', '😀', 'a'.repeat(300)]]])(
+    'are read as they were written: %j',
+    (names) => {
+      expect(parseNames(vectorOf(names))).toEqual(names);
+    },
+  );
 
   test('are read from the middle of a larger buffer', () => {
     const vector = vectorOf(['one', 'zwölf']);
@@ -63,18 +63,34 @@ describe('names of a listing', () => {
 });
 
 const BY_UNIT: NameOrder = { ...NATURAL, by: 'codeUnit' };
-const ORDERS: readonly NameOrder[] = [NATURAL, BY_UNIT].flatMap((order) => [order, { ...order, ignoreCase: true }, { ...order, ignoreCase: true, descending: true }]);
+const ORDERS: readonly NameOrder[] = [NATURAL, BY_UNIT].flatMap((order) => [
+  order,
+  { ...order, ignoreCase: true },
+  { ...order, ignoreCase: true, descending: true },
+]);
 
 describe('the order of siblings', () => {
   test('natural: by the text, then by the number at the end', () => {
     expect(sortNames(['n-10', 'n-9', 'n', 'a10', 'n-', 'a9b', 'b', 'n-09', 'n-009'], NATURAL)).toEqual([
-      'a10', 'a9b', 'b', 'n', 'n-', 'n-009', 'n-09', 'n-9', 'n-10',
+      'a10',
+      'a9b',
+      'b',
+      'n',
+      'n-',
+      'n-009',
+      'n-09',
+      'n-9',
+      'n-10',
     ]);
   });
 
   test('natural: sequential nodes in the order in which they were made, behind the others', () => {
     const made = ['_c_9f-read-0000000001', 'write-0000000002', '_c_0a-read-0000000010', 'b-0000000010'];
-    expect(sortNames([...made].reverse().concat('z', 'time-16000000000'), NATURAL)).toEqual(['time-16000000000', 'z', ...made]);
+    expect(sortNames([...made].reverse().concat('z', 'time-16000000000'), NATURAL)).toEqual([
+      'time-16000000000',
+      'z',
+      ...made,
+    ]);
   });
 
   test('without regard to capitals, and from the end', () => {
@@ -99,36 +115,79 @@ describe('the order of siblings', () => {
     expect(sortNames(shuffled, order)).toEqual([...shuffled].sort((a, b) => compareNames(a, b, order)));
   });
 
-  test.each(ORDERS)('%j: so it does where bytes and code units stand in different orders, and small letters have other lengths', (order) => {
-    const pick = chance(ORDERS.indexOf(order));
-    const parts = ['a', 'A', 'k', '\u212a', 'İ', 'i', 'Σ', 'ς', 'Ü', 'ü', '节', '\ufeff', '\uff21', '😀', '\0', '-', '0', '7', '000000001', 'same-for-long-'];
-    const names = [...new Set(Array.from({ length: 3_000 }, () => Array.from({ length: pick(6) }, () => parts[pick(parts.length)]).join('')))];
-    expect(sortNames(names, order)).toEqual(names.toSorted((a, b) => compareNames(a, b, order)));
-  });
+  test.each(ORDERS)(
+    '%j: so it does where bytes and code units stand in different orders, and small letters have other lengths',
+    (order) => {
+      const pick = chance(ORDERS.indexOf(order));
+      const parts = [
+        'a',
+        'A',
+        'k',
+        '\u212a',
+        'İ',
+        'i',
+        'Σ',
+        'ς',
+        'Ü',
+        'ü',
+        '节',
+        '\ufeff',
+        '\uff21',
+        '😀',
+        '\0',
+        '-',
+        '0',
+        '7',
+        '000000001',
+        'same-for-long-',
+      ];
+      const names = [
+        ...new Set(
+          Array.from({ length: 3_000 }, () =>
+            Array.from({ length: pick(6) }, () => parts[pick(parts.length)]).join(''),
+          ),
+        ),
+      ];
+      expect(sortNames(names, order)).toEqual(names.toSorted((a, b) => compareNames(a, b, order)));
+    },
+  );
 
-  test.each(['n-7', 'n-007', 'n-', 'n', 'm-99', 'n-0000000001', 'n-0000000000000001'])('%s stands right among names that differ by their number alone', (odd) => {
-    const names = [...Array.from({ length: 40 }, (_, i) => `n-${String((i * 7) % 40).padStart(2, '0')}`), odd];
-    for (const given of [names, names.toReversed()]) expect(sortNames(given, NATURAL)).toEqual(names.toSorted((a, b) => compareNames(a, b, NATURAL)));
-  });
+  test.each(['n-7', 'n-007', 'n-', 'n', 'm-99', 'n-0000000001', 'n-0000000000000001'])(
+    '%s stands right among names that differ by their number alone',
+    (odd) => {
+      const names = [...Array.from({ length: 40 }, (_, i) => `n-${String((i * 7) % 40).padStart(2, '0')}`), odd];
+      for (const given of [names, names.toReversed()])
+        expect(sortNames(given, NATURAL)).toEqual(names.toSorted((a, b) => compareNames(a, b, NATURAL)));
+    },
+  );
 
   test('a wide node is sorted in many steps', async () => {
     const count = 70_000;
     const nameOf = (n: number): string => `${n < count - 9 ? 'n' : 'ü'}-${n}`;
     const vector = vectorOf(Array.from({ length: count }, (_, i) => nameOf((i * 7_919) % count)));
     expect([...sortVector(vector, NATURAL)].length).toBeGreaterThan(20);
-    const sorted = [...await betweenFrames(sortVector(vector, NATURAL))];
+    const sorted = [...(await betweenFrames(sortVector(vector, NATURAL)))];
     expect([sorted.length, sorted.findIndex((name, at) => name !== nameOf(at))]).toEqual([count, -1]);
   });
 
   test('numbers beyond what a double holds still have one order', () => {
-    const names = ['x99999999999999999999', 'x00000000000000000001', 'x99999999999999999998', 'x999999999999999', 'x999999999999998'];
+    const names = [
+      'x99999999999999999999',
+      'x00000000000000000001',
+      'x99999999999999999998',
+      'x999999999999999',
+      'x999999999999998',
+    ];
     const sorted = sortNames(names, NATURAL);
     expect(sorted).toEqual([...names].sort((a, b) => compareNames(a, b, NATURAL)));
     expect(new Set(sorted)).toEqual(new Set(names));
   });
 
   test.each(ORDERS)('%j: every name is found where it stands, and no other', (order) => {
-    const sorted = sortNames(Array.from({ length: 500 }, (_, i) => `n-${(i * 7919) % 1_000}`), order);
+    const sorted = sortNames(
+      Array.from({ length: 500 }, (_, i) => `n-${(i * 7919) % 1_000}`),
+      order,
+    );
     sorted.forEach((name, at) => expect(findName(sorted, name, order)).toBe(at));
     expect(findName(sorted, 'n-1001', order)).toBe(-1);
     expect(findName([], 'x', order)).toBe(-1);

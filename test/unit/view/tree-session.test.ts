@@ -43,7 +43,10 @@ beforeEach(() => {
   api.answer('tree.stats', ({ paths }) => paths.map((path) => nodes.rowStat(path)));
   provideBackend(api);
   const tree = new TreeSession({
-    connectionId: 'c1', wideAbove: () => WIDE_ABOVE, live: () => bench.live, isConnected: () => true,
+    connectionId: 'c1',
+    wideAbove: () => WIDE_ABOVE,
+    live: () => bench.live,
+    isConnected: () => true,
     keep: (now) => keeps.push(Object.assign(kept, now).expanded),
   });
   bench = { api, nodes, tree, kept, keeps, live: true };
@@ -60,7 +63,8 @@ const at = (path: string) => {
   if (place === null) expect.unreachable(`${path} is not in the tree`);
   return place;
 };
-const calls = (name: string): readonly unknown[] => bench.api.calls.filter((call) => call.name === name).map(({ params }) => params);
+const calls = (name: string): readonly unknown[] =>
+  bench.api.calls.filter((call) => call.name === name).map(({ params }) => params);
 
 describe('a locked row', () => {
   const isLocked = (): boolean => rowView(bench.tree, bench.tree.rowOf('/a')).locked;
@@ -124,7 +128,10 @@ describe('a tree session', () => {
     await overtaken;
     expect(bench.tree.model.query).toBe('');
 
-    const orders = [{ ...NATURAL, ignoreCase: true }, { ...NATURAL, descending: true }].map((order) => bench.tree.setOrder(order));
+    const orders = [
+      { ...NATURAL, ignoreCase: true },
+      { ...NATURAL, descending: true },
+    ].map((order) => bench.tree.setOrder(order));
     bench.tree.model.setChildren(at('/a'), ['x', 'y', 'z'], null);
     await Promise.all(orders);
     expect(bench.tree.model.order).toEqual({ ...NATURAL, descending: true });

@@ -6,7 +6,12 @@ const UNCHANGED = { lineEnding: null, bom: null };
 
 it('puts two texts side by side as they are stored', () => {
   expect(valueDifference(bytes('a=1\nb=2'), bytes('a=1\nb=3'))).toEqual({
-    kind: 'text', before: 'a=1\nb=2', after: 'a=1\nb=3', language: 'properties', laidOut: false, unseen: UNCHANGED,
+    kind: 'text',
+    before: 'a=1\nb=2',
+    after: 'a=1\nb=3',
+    language: 'properties',
+    laidOut: false,
+    unseen: UNCHANGED,
   });
   expect(valueDifference(null, bytes('a: 1\nb: 2'))).toMatchObject({ kind: 'text', before: '', language: 'yaml' });
 });
@@ -16,12 +21,21 @@ it('lays long lines out, unless only the layout changes', () => {
   const found = valueDifference(bytes(JSON.stringify(many)), bytes(JSON.stringify({ ...many, more: true })));
   expect(found).toMatchObject({ kind: 'text', laidOut: true, language: 'json' });
   expect(found.kind === 'text' && found.after.split('\n').length).toBeGreaterThan(60);
-  expect(valueDifference(bytes(JSON.stringify(many)), bytes(JSON.stringify(many, null, 2)))).toMatchObject({ kind: 'text', laidOut: false });
+  expect(valueDifference(bytes(JSON.stringify(many)), bytes(JSON.stringify(many, null, 2)))).toMatchObject({
+    kind: 'text',
+    laidOut: false,
+  });
 });
 
 it('tells what a text does not show', () => {
-  expect(valueDifference(bytes('a\nb'), bytes('a\r\nb'))).toEqual({ kind: 'form', unseen: { lineEnding: { from: 'lf', to: 'crlf' }, bom: null } });
-  expect(valueDifference(bytes('\ufeffa'), bytes('a'))).toEqual({ kind: 'form', unseen: { lineEnding: null, bom: 'removed' } });
+  expect(valueDifference(bytes('a\nb'), bytes('a\r\nb'))).toEqual({
+    kind: 'form',
+    unseen: { lineEnding: { from: 'lf', to: 'crlf' }, bom: null },
+  });
+  expect(valueDifference(bytes('\ufeffa'), bytes('a'))).toEqual({
+    kind: 'form',
+    unseen: { lineEnding: null, bom: 'removed' },
+  });
   expect(valueDifference(null, bytes(''))).toEqual({ kind: 'none' });
 });
 

@@ -34,7 +34,12 @@ describe('editing hex', () => {
     let state: HexState = hexState(original);
     const seen: Uint8Array[] = [original];
     for (let i = 0; i < 200; i++) {
-      const next = splice(state, (i * 7) % (state.bytes.length + 1), i % 3, Uint8Array.from({ length: (i * 5) % 4 }, (_, n) => (i + n) & 255));
+      const next = splice(
+        state,
+        (i * 7) % (state.bytes.length + 1),
+        i % 3,
+        Uint8Array.from({ length: (i * 5) % 4 }, (_, n) => (i + n) & 255),
+      );
       if (next !== state) seen.push(next.bytes);
       state = next;
     }

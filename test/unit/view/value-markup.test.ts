@@ -5,11 +5,48 @@ import { xmlProblem } from '../../../src/view/editor/value/xml-text.ts';
 
 describe('JSON', () => {
   const valid = [
-    '{}', '[]', ' null ', '"x"', '-0.5e+10', '[1,2,{"a":[]}]', '{"a":{"b":[true,false,null]}}', '"\\u00e9\\n\\/"', '[[[[]]]]', '"\u2028"',
+    '{}',
+    '[]',
+    ' null ',
+    '"x"',
+    '-0.5e+10',
+    '[1,2,{"a":[]}]',
+    '{"a":{"b":[true,false,null]}}',
+    '"\\u00e9\\n\\/"',
+    '[[[[]]]]',
+    '"\u2028"',
   ];
   const invalid = [
-    '', '  ', '{', '[1,]', '{"a":1,}', "{'a':1}", '{a:1}', '[1 2]', '{"a" 1}', '01', '1.', '.5', '+1', 'tru', 'nullx', '"\n"', '"\\x"',
-    '{}{}', '[}', '1 2', '"open', '{"a":}', ':', ',', 'NaN', '\ufeff{}', '{"a":1]', '-', '1e', '"\\u12g4"',
+    '',
+    '  ',
+    '{',
+    '[1,]',
+    '{"a":1,}',
+    "{'a':1}",
+    '{a:1}',
+    '[1 2]',
+    '{"a" 1}',
+    '01',
+    '1.',
+    '.5',
+    '+1',
+    'tru',
+    'nullx',
+    '"\n"',
+    '"\\x"',
+    '{}{}',
+    '[}',
+    '1 2',
+    '"open',
+    '{"a":}',
+    ':',
+    ',',
+    'NaN',
+    '\ufeff{}',
+    '{"a":1]',
+    '-',
+    '1e',
+    '"\\u12g4"',
   ];
 
   it.each(valid)('%s is right, as JSON.parse says', (text) => {
@@ -50,7 +87,9 @@ describe('JSON', () => {
 
   it('survives deep nesting and 800 kB in one line, quickly', () => {
     expect(jsonProblem('['.repeat(20_000))).toMatchObject({ fault: 'deep' });
-    const line = JSON.stringify(Array.from({ length: 20_000 }, (_, id) => ({ id, name: `node-${id}`, tags: ['a', 'b'] })));
+    const line = JSON.stringify(
+      Array.from({ length: 20_000 }, (_, id) => ({ id, name: `node-${id}`, tags: ['a', 'b'] })),
+    );
     expect(line.length).toBeGreaterThan(800_000);
     const begin = performance.now();
     expect(jsonProblem(line)).toBeNull();
@@ -60,18 +99,33 @@ describe('JSON', () => {
 
 describe('XML', () => {
   it.each([
-    '<a/>', '<?xml version="1.0" encoding="UTF-8"?>\n<a b="1" c=\'2\'>x &amp; &#10; &#xA;<b/></a>', '<a><!-- < & --><![CDATA[ <&> ]]></a>',
-    '<!DOCTYPE a [<!ELEMENT a ANY>]><a/>', '<n:a xmlns:n="u"><n:b/></n:a>', '<a\n  b="1"\n/>', '<配置/>',
+    '<a/>',
+    '<?xml version="1.0" encoding="UTF-8"?>\n<a b="1" c=\'2\'>x &amp; &#10; &#xA;<b/></a>',
+    '<a><!-- < & --><![CDATA[ <&> ]]></a>',
+    '<!DOCTYPE a [<!ELEMENT a ANY>]><a/>',
+    '<n:a xmlns:n="u"><n:b/></n:a>',
+    '<a\n  b="1"\n/>',
+    '<配置/>',
   ])('%s is well-formed', (text) => expect(xmlProblem(text)).toBeNull());
 
   it.each([
-    ['', 'empty'], ['text', 'text'], ['<a>', 'unclosed'], ['<a></b>', 'mismatch'], ['</a>', 'mismatch'], ['<a/><b/>', 'roots'],
-    ['<a b=1/>', 'attribute'], ['<a b="1" b="2"/>', 'doubled'], ['<a>&nope</a>', 'reference'], ['<a><!-- x</a>', 'comment'],
-    ['<a/>\n<?xml version="1.0"?>', 'declaration'], ['<1/>', 'tag'],
+    ['', 'empty'],
+    ['text', 'text'],
+    ['<a>', 'unclosed'],
+    ['<a></b>', 'mismatch'],
+    ['</a>', 'mismatch'],
+    ['<a/><b/>', 'roots'],
+    ['<a b=1/>', 'attribute'],
+    ['<a b="1" b="2"/>', 'doubled'],
+    ['<a>&nope</a>', 'reference'],
+    ['<a><!-- x</a>', 'comment'],
+    ['<a/>\n<?xml version="1.0"?>', 'declaration'],
+    ['<1/>', 'tag'],
   ])('%s: %s', (text, fault) => expect(xmlProblem(text)?.fault).toBe(fault));
 
   it('is laid out by elements alone: what an element says stays as it is', () => {
-    const line = '<?xml version="1.0"?><!-- one --><a x="1>0"><b>text</b><c/><d> two <i>three</i> </d><e> </e><f><g/></f><h xml:space="preserve"> <j/> </h><k></k></a>';
+    const line =
+      '<?xml version="1.0"?><!-- one --><a x="1>0"><b>text</b><c/><d> two <i>three</i> </d><e> </e><f><g/></f><h xml:space="preserve"> <j/> </h><k></k></a>';
     const laidOut = `<?xml version="1.0"?>
 <!-- one -->
 <a x="1>0">

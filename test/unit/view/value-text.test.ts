@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { fromText, lineEndingOf, lineMeasures, readText, withLineEnding } from '../../../src/view/editor/value/text-form.ts';
+import {
+  fromText,
+  lineEndingOf,
+  lineMeasures,
+  readText,
+  withLineEnding,
+} from '../../../src/view/editor/value/text-form.ts';
 import { shownMode, editorGuards } from '../../../src/view/editor/value/view-mode.ts';
 import { asNumber, detect, textKind } from '../../../src/view/editor/value/value-kind.ts';
 
@@ -134,7 +140,8 @@ describe('kinds', () => {
 });
 
 describe('the view of a value', () => {
-  const shown = (bytes: Uint8Array | null, mode: Parameters<typeof shownMode>[0]) => shownMode(mode, detect(bytes), bytes?.length ?? 0);
+  const shown = (bytes: Uint8Array | null, mode: Parameters<typeof shownMode>[0]) =>
+    shownMode(mode, detect(bytes), bytes?.length ?? 0);
 
   it('never shows as text what is not UTF-8, whatever was chosen', () => {
     for (const mode of ['auto', 'text', 'json', 'xml', 'yaml', 'properties'] as const) {

@@ -62,7 +62,14 @@ describe('path completion', () => {
     expect(completions(names, { parent: '/a', prefix: '' }, 2)).toEqual(['/a/backup', '/a/kafka']);
   });
 
-  test.each([['  /a//b/ ', '/a/b'], ['a/b', '/a/b'], ['/', '/'], ['', '/'], ['/lock\\u0020 ', '/lock '], ['/\\u202egpj.exe', '/\u202egpj.exe']])('%j is meant as %s', (typed, path) => {
+  test.each([
+    ['  /a//b/ ', '/a/b'],
+    ['a/b', '/a/b'],
+    ['/', '/'],
+    ['', '/'],
+    ['/lock\\u0020 ', '/lock '],
+    ['/\\u202egpj.exe', '/\u202egpj.exe'],
+  ])('%j is meant as %s', (typed, path) => {
     expect(tidyPath(typed)).toBe(path);
   });
 });
@@ -122,7 +129,8 @@ describe('scroll positions', () => {
 
 describe('typing ahead', () => {
   const names = ['alpha', 'beta', null, 'bravo', 'Beta2'];
-  const to = (current: number, typed: string): number => typeaheadRow(names.length, (row) => names[row] ?? null, current, typed);
+  const to = (current: number, typed: string): number =>
+    typeaheadRow(names.length, (row) => names[row] ?? null, current, typed);
 
   test('goes to the next row that begins so, around the end', () => {
     expect(to(0, 'b')).toBe(1);

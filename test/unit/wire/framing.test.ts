@@ -28,7 +28,7 @@ describe('frames', () => {
       );
       const bytes = joined(payloads.map(frame));
       const chunks: Uint8Array[] = [];
-      for (let at = 0; at < bytes.length; ) {
+      for (let at = 0; at < bytes.length;) {
         const size = 1 + below(random, 1 + below(random, 200));
         // Node's chunks are Buffers, whose slice() does not copy.
         chunks.push(round % 2 === 0 ? bytes.slice(at, at + size) : Buffer.from(bytes.slice(at, at + size)));
@@ -39,7 +39,13 @@ describe('frames', () => {
   });
 
   test('byte by byte, and all at once', () => {
-    const payloads = [new Uint8Array(0), new Uint8Array([1]), new Uint8Array(0), new Uint8Array(70).fill(9), new Uint8Array(0)];
+    const payloads = [
+      new Uint8Array(0),
+      new Uint8Array([1]),
+      new Uint8Array(0),
+      new Uint8Array(70).fill(9),
+      new Uint8Array(0),
+    ];
     const bytes = joined(payloads.map(frame));
     expect(decodeAll([...bytes].map((byte) => new Uint8Array([byte])))).toEqual(payloads);
     expect(decodeAll([bytes.slice()])).toEqual(payloads);
@@ -94,7 +100,9 @@ describe('frames', () => {
   });
 
   test('a frame is made of its parts', () => {
-    expect(encodeFrame(part(int, 7), rawPart(new Uint8Array([1])))).toEqual(new Uint8Array([0, 0, 0, 5, 0, 0, 0, 7, 1]));
+    expect(encodeFrame(part(int, 7), rawPart(new Uint8Array([1])))).toEqual(
+      new Uint8Array([0, 0, 0, 5, 0, 0, 0, 7, 1]),
+    );
     expect(encodeFrame()).toEqual(new Uint8Array(4));
   });
 });

@@ -41,9 +41,14 @@ describe.each([...new Set(readable.map((vector) => vector.file))])('%s', (file) 
       expect(left, key(vector)).toBe(0);
       expect(Buffer.from(writeAll(codecs, values)).toString('hex'), key(vector)).toBe(vector.hex);
       if (vector.direction === 'response' || vector.direction === 'notification') {
-        expect(values[0], key(vector)).toEqual({ xid: vector.xid ?? -1, zxid: BigInt(vector.zxid ?? '-1'), err: vector.err ?? 0 });
+        expect(values[0], key(vector)).toEqual({
+          xid: vector.xid ?? -1,
+          zxid: BigInt(vector.zxid ?? '-1'),
+          err: vector.err ?? 0,
+        });
       }
-      if (vector.direction === 'request') expect(values[0], key(vector)).toEqual({ xid: vector.xid, type: vector.opcode });
+      if (vector.direction === 'request')
+        expect(values[0], key(vector)).toEqual({ xid: vector.xid, type: vector.opcode });
     }
   });
 
@@ -51,7 +56,9 @@ describe.each([...new Set(readable.map((vector) => vector.file))])('%s', (file) 
     for (const vector of own) {
       const bytes = bytesOf(vector);
       const codecs = codecsOf(vector);
-      const hasOptional = vector.direction.startsWith('connect') && (readAll(codecs, bytes).values[0] as { readOnly: unknown }).readOnly !== null;
+      const hasOptional =
+        vector.direction.startsWith('connect') &&
+        (readAll(codecs, bytes).values[0] as { readOnly: unknown }).readOnly !== null;
       for (let length = 0; length < bytes.length; length++) {
         const read = (): unknown => readAll(codecs, bytes.subarray(0, length));
         // Only the byte that old peers leave out may be missing.
@@ -69,7 +76,7 @@ describe.each([...new Set(readable.map((vector) => vector.file))])('%s', (file) 
     for (const size of [() => stream.length, () => 1, () => 1 + below(random, 70)]) {
       const decoder = new FrameDecoder();
       const out: string[] = [];
-      for (let at = 0; at < stream.length; ) {
+      for (let at = 0; at < stream.length;) {
         const end = at + size();
         decoder.push(stream.subarray(at, end), (payload) => out.push(Buffer.from(payload).toString('hex')));
         at = end;

@@ -54,7 +54,9 @@ test('the operations are those of the protocol', () => {
       op.since,
     ].join(' '),
   );
-  const wanted = TABLE.trim().split('\n').map((line) => line.trim().replaceAll(/\s+/g, ' '));
+  const wanted = TABLE.trim()
+    .split('\n')
+    .map((line) => line.trim().replaceAll(/\s+/g, ' '));
   expect([...rows].sort()).toEqual([...wanted].sort());
 });
 

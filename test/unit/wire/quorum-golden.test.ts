@@ -48,11 +48,13 @@ function readPackets(bytes: Uint8Array, size: number): { packets: QuorumPacket[]
 /** The stream that packets and snapshots make. */
 function writePackets(packets: readonly QuorumPacket[], raw: readonly Uint8Array[]): Uint8Array {
   const snapshots = [...raw];
-  return concatBytes(packets.flatMap((packet) => {
-    const bytes = encodePacket(packet);
-    const snapshot = packet.type === PACKET.snap ? snapshots.shift() : undefined;
-    return snapshot === undefined ? [bytes] : [bytes, snapshot];
-  }));
+  return concatBytes(
+    packets.flatMap((packet) => {
+      const bytes = encodePacket(packet);
+      const snapshot = packet.type === PACKET.snap ? snapshots.shift() : undefined;
+      return snapshot === undefined ? [bytes] : [bytes, snapshot];
+    }),
+  );
 }
 
 interface Heard {
@@ -94,7 +96,10 @@ describe('what Apache servers say in elections', () => {
 
   test.each(sizes)('is read in pieces of %d and written to the same bytes', (size) => {
     for (const { toListener, toCaller } of election) {
-      for (const [bytes, greeted] of [[toListener, true], [toCaller, false]] as const) {
+      for (const [bytes, greeted] of [
+        [toListener, true],
+        [toCaller, false],
+      ] as const) {
         const { greeting, notifications, pending } = readElection(bytes, size, greeted);
         const whole = bytes.subarray(0, bytes.length - pending);
         expect(equalBytes(concatBytes([greeting, ...notifications.map(writeAgain)]), whole)).toBe(true);
@@ -104,7 +109,8 @@ describe('what Apache servers say in elections', () => {
 
   test('shows every state, and configurations that we print as Apache does', () => {
     const said = election.flatMap(({ toListener, toCaller }) => [
-      ...readElection(toListener, 100_000, true).notifications, ...readElection(toCaller, 100_000, false).notifications,
+      ...readElection(toListener, 100_000, true).notifications,
+      ...readElection(toCaller, 100_000, false).notifications,
     ]);
     expect(new Set(said.map(({ state }) => state))).toEqual(new Set([0, 1, 2]));
     expect(said.every(({ version }) => version === 2)).toBe(true);
@@ -140,7 +146,8 @@ describe('what leader and learners say', () => {
     }
     const types = new Set(packets.map(({ type }) => type));
     const { followerInfo, observerInfo, ackEpoch, ack, ping, revalidate, request } = PACKET;
-    for (const type of [followerInfo, observerInfo, ackEpoch, ack, ping, revalidate, request]) expect(types).toContain(type);
+    for (const type of [followerInfo, observerInfo, ackEpoch, ack, ping, revalidate, request])
+      expect(types).toContain(type);
     expect(packets.some(({ authinfo }) => (authinfo ?? []).some(({ scheme }) => scheme === 'digest'))).toBe(true);
   });
 

@@ -8,7 +8,10 @@ import { ElectionFrameDecoder, electionFrame } from '../../../src/wire/quorum/el
 import { leaderPacket, readLeaderPacket } from '../../../src/wire/quorum/leader-packets.ts';
 import { learnerPacket, readLearnerPacket } from '../../../src/wire/quorum/learner-packets.ts';
 import {
-  decodeNotification, encodeNotification, encodeOldestNotification, encodeShortNotification,
+  decodeNotification,
+  encodeNotification,
+  encodeOldestNotification,
+  encodeShortNotification,
 } from '../../../src/wire/quorum/notification.ts';
 import { PACKET } from '../../../src/wire/quorum/packet-types.ts';
 import { PACKET_BUFFER_MAX, QuorumPacketDecoder, encodePacket } from '../../../src/wire/quorum/quorum-packet.ts';
@@ -34,7 +37,11 @@ const vote = { state: 0, leader: 3n, zxid: 0x2_0000_0005n, round: 7n, peerEpoch:
 
 describe('notifications', () => {
   test('of the three generations are read by their length', () => {
-    expect(decodeNotification(encodeNotification({ ...vote, config: 'version=0' }))).toEqual({ ...vote, version: 2, config: 'version=0' });
+    expect(decodeNotification(encodeNotification({ ...vote, config: 'version=0' }))).toEqual({
+      ...vote,
+      version: 2,
+      config: 'version=0',
+    });
     expect(decodeNotification(encodeShortNotification(vote))).toEqual({ ...vote, version: 0, config: null });
     const oldest = encodeOldestNotification(vote);
     expect(oldest.length).toBe(28);
@@ -100,22 +107,29 @@ describe('greetings', () => {
   });
 
   test('that begin a TLS handshake are told from those of strange servers', () => {
-    const hello = Uint8Array.from([0x16, 0x03, 0x01, 0x00, 0xf5, 0x01, 0x00, 0x00, 0xf1, 0x03, 0x03, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
+    const hello = Uint8Array.from([
+      0x16, 0x03, 0x01, 0x00, 0xf5, 0x01, 0x00, 0x00, 0xf1, 0x03, 0x03, 1, 2, 3, 4, 5, 6, 7, 8, 9,
+    ]);
     expect(() => new GreetingReader().push(hello)).toThrow(/TLS handshake/);
     expect(() => new QuorumPacketDecoder().push(hello, () => undefined)).toThrow(/TLS handshake/);
     // A bare id of the time before 3.5 may be large as well.
-    expect(new GreetingReader().push(bytesOf((writer) => writer.long(0x1602_0000_0000_0000n)))?.greeting.sid).toBe(0x1602_0000_0000_0000n);
+    expect(new GreetingReader().push(bytesOf((writer) => writer.long(0x1602_0000_0000_0000n)))?.greeting.sid).toBe(
+      0x1602_0000_0000_0000n,
+    );
   });
 
   test('cut short are waited for', () => {
     const whole = encodeGreeting({ version: 1, sid: 5n, addresses: [address] });
-    for (let length = 0; length < whole.length; length++) expect(new GreetingReader().push(whole.slice(0, length))).toBeNull();
+    for (let length = 0; length < whole.length; length++)
+      expect(new GreetingReader().push(whole.slice(0, length))).toBeNull();
   });
 });
 
 describe('election frames', () => {
   test.each([0, -1, 524_289])('of %d bytes are refused', (length) => {
-    expect(problemOf(() => new ElectionFrameDecoder().push(bytesOf((writer) => writer.int(length))))).toBe('ElectionFrameLength');
+    expect(problemOf(() => new ElectionFrameDecoder().push(bytesOf((writer) => writer.int(length))))).toBe(
+      'ElectionFrameLength',
+    );
   });
 
   test('of the greatest length are taken', () => {
@@ -152,7 +166,12 @@ describe('packets', () => {
   });
 
   test('cut anywhere are waited for, and the end of the connection is told', () => {
-    const whole = encodePacket({ type: PACKET.request, zxid: -1n, data: new Uint8Array(30), authinfo: [{ scheme: 'ip', id: '::1' }] });
+    const whole = encodePacket({
+      type: PACKET.request,
+      zxid: -1n,
+      data: new Uint8Array(30),
+      authinfo: [{ scheme: 'ip', id: '::1' }],
+    });
     for (let length = 1; length < whole.length; length++) {
       const decoder = new QuorumPacketDecoder();
       decoder.push(whole.slice(0, length), () => expect.unreachable());
@@ -162,9 +181,17 @@ describe('packets', () => {
   });
 
   test('with too little in them are refused', () => {
-    const bare = (type: number, bytes: number | null) => ({ type, zxid: 0n, data: bytes === null ? null : new Uint8Array(bytes), authinfo: null });
+    const bare = (type: number, bytes: number | null) => ({
+      type,
+      zxid: 0n,
+      data: bytes === null ? null : new Uint8Array(bytes),
+      authinfo: null,
+    });
     const leader: readonly (readonly [number, number])[] = [
-      [PACKET.leaderInfo, 4], [PACKET.commitAndActivate, 8], [PACKET.informAndActivate, 8], [PACKET.revalidate, 9],
+      [PACKET.leaderInfo, 4],
+      [PACKET.commitAndActivate, 8],
+      [PACKET.informAndActivate, 8],
+      [PACKET.revalidate, 9],
     ];
     for (const [type, bytes] of leader) {
       expect(problemOf(() => readLeaderPacket(bare(type, null)))).toBe('PayloadMissing');
@@ -172,7 +199,11 @@ describe('packets', () => {
       expect(problemOf(() => readLeaderPacket(bare(type, bytes)))).toBe('none');
     }
     expect(problemOf(() => readLeaderPacket(bare(PACKET.proposal, null)))).toBe('PayloadMissing');
-    const learner: readonly (readonly [number, number])[] = [[PACKET.ackEpoch, 4], [PACKET.revalidate, 12], [PACKET.request, 16]];
+    const learner: readonly (readonly [number, number])[] = [
+      [PACKET.ackEpoch, 4],
+      [PACKET.revalidate, 12],
+      [PACKET.request, 16],
+    ];
     for (const [type, bytes] of learner) {
       expect(problemOf(() => readLearnerPacket(bare(type, null)))).toBe('PayloadMissing');
       expect(problemOf(() => readLearnerPacket(bare(type, bytes - 1)))).toBe('PayloadTruncated');
@@ -184,9 +215,13 @@ describe('packets', () => {
   });
 
   test('of learners of each age', () => {
-    const info = (bytes: number | null) => readLearnerPacket({
-      type: PACKET.followerInfo, zxid: 3n << 32n, data: bytes === null ? null : new Uint8Array(bytes).fill(1), authinfo: null,
-    });
+    const info = (bytes: number | null) =>
+      readLearnerPacket({
+        type: PACKET.followerInfo,
+        zxid: 3n << 32n,
+        data: bytes === null ? null : new Uint8Array(bytes).fill(1),
+        authinfo: null,
+      });
     const base = { kind: 'info', observer: false, acceptedEpoch: 3 };
     const ones = 0x0101_0101_0101_0101n;
     expect(info(null)).toEqual({ ...base, sid: null, protocolVersion: 1, configVersion: 0n });

@@ -5,7 +5,18 @@ import { below, seededRandom, type Random } from '../../../src/base/random.ts';
 import { WireError } from '../../../src/model/errors.ts';
 import type { MultiOp, MultiReadOp, MultiResult } from '../../../src/wire/operations/multi.ts';
 import { MultiReadRequest, MultiRequest, MultiResponse } from '../../../src/wire/operations/multi.ts';
-import { bool, buffer, int, long, nullableUstring, nullableVector, ustring, ustrings, vector, type Codec } from '../../../src/wire/jute/codec.ts';
+import {
+  bool,
+  buffer,
+  int,
+  long,
+  nullableUstring,
+  nullableVector,
+  ustring,
+  ustrings,
+  vector,
+  type Codec,
+} from '../../../src/wire/jute/codec.ts';
 import { decode, encode } from '../../../src/wire/jute/encode.ts';
 import { JuteWriter } from '../../../src/wire/jute/jute-writer.ts';
 import { CreateRequest } from '../../../src/wire/operations/create.ts';
@@ -28,18 +39,39 @@ class Maker {
   below = (bound: number): number => below(this.#random, bound);
   int = (): number => [0, 1, -1, 0x7fff_ffff, -0x8000_0000, this.#random.uint32() | 0][this.below(6)]!;
   long = (): bigint =>
-    [0n, -1n, 2n ** 63n - 1n, -(2n ** 63n), BigInt.asIntN(64, (BigInt(this.#random.uint32()) << 32n) | BigInt(this.#random.uint32()))][this.below(5)]!;
+    [
+      0n,
+      -1n,
+      2n ** 63n - 1n,
+      -(2n ** 63n),
+      BigInt.asIntN(64, (BigInt(this.#random.uint32()) << 32n) | BigInt(this.#random.uint32())),
+    ][this.below(5)]!;
   bool = (): boolean => this.below(2) === 0;
-  text = (): string => ['', '/', '/a/b', 'zażółć', '节点', '😀', 'x'.repeat(this.below(300)), '\u0000', '\ufeffb'][this.below(9)]!;
+  text = (): string =>
+    ['', '/', '/a/b', 'zażółć', '节点', '😀', 'x'.repeat(this.below(300)), '\u0000', '\ufeffb'][this.below(9)]!;
   bytes = (): Uint8Array => Uint8Array.from({ length: this.below(200) }, () => this.below(256));
   data = (): Uint8Array | null => (this.below(4) === 0 ? null : this.bytes());
   list = <T>(make: () => T): T[] => Array.from({ length: this.below(5) }, make);
   acl = () => ({ perms: this.int(), id: { scheme: this.text(), id: this.text() } });
   stat = () => ({
-    czxid: this.long(), mzxid: this.long(), ctime: this.long(), mtime: this.long(), version: this.int(), cversion: this.int(),
-    aversion: this.int(), ephemeralOwner: this.long(), dataLength: this.int(), numChildren: this.int(), pzxid: this.long(),
+    czxid: this.long(),
+    mzxid: this.long(),
+    ctime: this.long(),
+    mtime: this.long(),
+    version: this.int(),
+    cversion: this.int(),
+    aversion: this.int(),
+    ephemeralOwner: this.long(),
+    dataLength: this.int(),
+    numChildren: this.int(),
+    pzxid: this.long(),
   });
-  create = () => ({ path: this.text(), data: this.data(), acl: this.below(5) === 0 ? null : this.list(this.acl), flags: this.int() });
+  create = () => ({
+    path: this.text(),
+    data: this.data(),
+    acl: this.below(5) === 0 ? null : this.list(this.acl),
+    flags: this.int(),
+  });
   op = (): MultiOp =>
     [
       () => ({ type: ([1, 15, 19] as const)[this.below(3)]!, request: this.create() }),
@@ -61,7 +93,8 @@ class Maker {
 }
 
 /** Ties the values that are made to the type that the codec takes. */
-const row = <T>(name: string, codec: Codec<T>, make: (m: Maker) => T) => [name, codec as unknown as Codec<unknown>, make] as const;
+const row = <T>(name: string, codec: Codec<T>, make: (m: Maker) => T) =>
+  [name, codec as unknown as Codec<unknown>, make] as const;
 
 const cases = [
   row('int', int, (m) => m.int()),
@@ -81,25 +114,42 @@ const cases = [
   row('GetDataResponse', GetDataResponse, (m) => ({ data: m.data(), stat: m.stat() })),
   row('GetChildren2Response', GetChildren2Response, (m) => ({ children: m.list(m.text), stat: m.stat() })),
   row('GetACLResponse', GetAclResponse, (m) => ({ acl: m.list(m.acl), stat: m.stat() })),
-  row('WhoAmIResponse', WhoAmIResponse, (m) => ({ clientInfo: m.list(() => ({ authScheme: m.text(), user: m.text() })) })),
+  row('WhoAmIResponse', WhoAmIResponse, (m) => ({
+    clientInfo: m.list(() => ({ authScheme: m.text(), user: m.text() })),
+  })),
   row('ReconfigRequest', ReconfigRequest, (m) => ({
-    joiningServers: m.bool() ? null : m.text(), leavingServers: null, newMembers: m.bool() ? null : m.text(), curConfigId: m.long(),
+    joiningServers: m.bool() ? null : m.text(),
+    leavingServers: null,
+    newMembers: m.bool() ? null : m.text(),
+    curConfigId: m.long(),
   })),
   row('SetWatches2', SetWatches2Request, (m) => ({
-    relativeZxid: m.long(), dataWatches: m.list(m.text), existWatches: m.list(m.text), childWatches: m.list(m.text),
-    persistentWatches: m.list(m.text), persistentRecursiveWatches: m.list(m.text),
+    relativeZxid: m.long(),
+    dataWatches: m.list(m.text),
+    existWatches: m.list(m.text),
+    childWatches: m.list(m.text),
+    persistentWatches: m.list(m.text),
+    persistentRecursiveWatches: m.list(m.text),
   })),
   row('ConnectRequest', ConnectRequest, (m) => ({
-    protocolVersion: m.int(), lastZxidSeen: m.long(), timeoutMs: m.int(), sessionId: m.long(), password: m.data(),
+    protocolVersion: m.int(),
+    lastZxidSeen: m.long(),
+    timeoutMs: m.int(),
+    sessionId: m.long(),
+    password: m.data(),
     readOnly: m.below(3) === 0 ? null : m.bool(),
   })),
   row('ConnectResponse', ConnectResponse, (m) => ({
-    protocolVersion: m.int(), timeoutMs: m.int(), sessionId: m.long(), password: m.bytes().subarray(0, 16),
+    protocolVersion: m.int(),
+    timeoutMs: m.int(),
+    sessionId: m.long(),
+    password: m.bytes().subarray(0, 16),
     readOnly: m.below(3) === 0 ? null : m.bool(),
   })),
   row('multi', MultiRequest, (m) => m.list(m.op)),
   row('multiRead', MultiReadRequest, (m) =>
-    m.list((): MultiReadOp => ({ type: m.bool() ? 4 : 8, request: { path: m.text(), watch: m.bool() } }))),
+    m.list((): MultiReadOp => ({ type: m.bool() ? 4 : 8, request: { path: m.text(), watch: m.bool() } })),
+  ),
   row('MultiResponse', MultiResponse, (m) => m.list(m.result)),
 ];
 
@@ -133,8 +183,12 @@ describe('Jute', () => {
   });
 
   test('a count that the bytes cannot hold is refused before anything is made for it', () => {
-    expect(() => decode(nullableVector(ustring), new Uint8Array([0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0]))).toThrow(WireError);
-    expect(() => decode(nullableVector(StatRecord), new Uint8Array([0, 0, 0, 2, ...new Uint8Array(STAT_BYTES)]))).toThrow(WireError);
+    expect(() => decode(nullableVector(ustring), new Uint8Array([0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0]))).toThrow(
+      WireError,
+    );
+    expect(() =>
+      decode(nullableVector(StatRecord), new Uint8Array([0, 0, 0, 2, ...new Uint8Array(STAT_BYTES)])),
+    ).toThrow(WireError);
     expect(() => decode(buffer, new Uint8Array([0xff, 0xff, 0xff, 0xfe]))).toThrow('a buffer of -2 bytes');
   });
 
@@ -163,8 +217,12 @@ describe('Jute', () => {
   });
 
   test('operations that may not stand in a multi are refused', () => {
-    expect(() => encode(MultiRequest, [{ type: 4, request: { path: '/', watch: false } } as unknown as MultiOp])).toThrow(WireError);
-    expect(() => decode(MultiReadRequest, encode(MultiRequest, [{ type: 2, request: { path: '/', version: 0 } }]))).toThrow(WireError);
+    expect(() =>
+      encode(MultiRequest, [{ type: 4, request: { path: '/', watch: false } } as unknown as MultiOp]),
+    ).toThrow(WireError);
+    expect(() =>
+      decode(MultiReadRequest, encode(MultiRequest, [{ type: 2, request: { path: '/', version: 0 } }])),
+    ).toThrow(WireError);
   });
 });
 
@@ -179,9 +237,12 @@ test('names read in runs are those read one by one, also where they are long, no
   };
   for (let n = 0; n < 300; n++) {
     const odd = [0xc3, 0xa4, 0xe4, 0xf0, 0x9f, 0xff];
-    const letter = (): number => (below(random, 1 + n * 5) === 0 ? odd[below(random, odd.length)]! : below(random, 0x80));
-    const name = (): Uint8Array | null => (below(random, 1_000) === 0 ? null : Uint8Array.from({ length: below(random, n % 3 === 0 ? 150 : 20) }, letter));
+    const letter = (): number =>
+      below(random, 1 + n * 5) === 0 ? odd[below(random, odd.length)]! : below(random, 0x80);
+    const name = (): Uint8Array | null =>
+      below(random, 1_000) === 0 ? null : Uint8Array.from({ length: below(random, n % 3 === 0 ? 150 : 20) }, letter);
     const whole = encode(vector(buffer), Array.from({ length: below(random, 200) }, name));
-    for (const bytes of [whole, whole.subarray(0, below(random, whole.length))]) expect(outcome(ustrings, bytes)).toEqual(outcome(vector(ustring), bytes));
+    for (const bytes of [whole, whole.subarray(0, below(random, whole.length))])
+      expect(outcome(ustrings, bytes)).toEqual(outcome(vector(ustring), bytes));
   }
 });

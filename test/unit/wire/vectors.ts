@@ -55,7 +55,10 @@ export function codecsOf(vector: Vector): readonly Codec<unknown>[] {
 }
 
 /** @throws WireError */
-export function readAll(codecs: readonly Codec<unknown>[], bytes: Uint8Array): { readonly values: unknown[]; readonly left: number } {
+export function readAll(
+  codecs: readonly Codec<unknown>[],
+  bytes: Uint8Array,
+): { readonly values: unknown[]; readonly left: number } {
   const reader = new JuteReader(bytes);
   const values = codecs.map((codec) => codec.read(reader));
   return { values, left: reader.remaining };

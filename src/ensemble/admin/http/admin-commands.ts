@@ -26,7 +26,10 @@ export interface AdminCommand {
 const done = (fields: JsonObject): CommandResult => ({ fields, error: null });
 
 /** A command that only looks. */
-const shows = (names: readonly string[], look: (view: AdminView) => JsonObject | Promise<JsonObject>): AdminCommand => ({
+const shows = (
+  names: readonly string[],
+  look: (view: AdminView) => JsonObject | Promise<JsonObject>,
+): AdminCommand => ({
   names,
   run: async (view) => done(await look(view)),
 });
@@ -53,12 +56,20 @@ export const ADMIN_COMMANDS: readonly AdminCommand[] = [
       view.tree.sessionsWithEphemerals().map((id) => [String(id), [...view.tree.ephemeralsOf(id)]]),
     ),
   })),
-  shows(['environment', 'env', 'envi'], (view) => Object.fromEntries([['zookeeper.version', SERVER_VERSION], ...view.environment()])),
+  shows(['environment', 'env', 'envi'], (view) =>
+    Object.fromEntries([['zookeeper.version', SERVER_VERSION], ...view.environment()]),
+  ),
   shows(['get_trace_mask', 'gtmk'], (view) => ({ tracemask: view.traceMask })),
   shows(['hash'], (view) => ({
-    digests: view.digestHistory.map(({ zxid, digestVersion, digest }) => ({ zxid, digest, digest_version: digestVersion })),
+    digests: view.digestHistory.map(({ zxid, digestVersion, digest }) => ({
+      zxid,
+      digest,
+      digest_version: digestVersion,
+    })),
   })),
-  shows(['initial_configuration', 'icfg'], (view) => ({ initial_configuration: withoutSecrets(view.configurationText) })),
+  shows(['initial_configuration', 'icfg'], (view) => ({
+    initial_configuration: withoutSecrets(view.configurationText),
+  })),
   shows(['is_read_only', 'isro'], (view) => ({ read_only: view.mode === 'read-only' })),
   shows(['last_snapshot', 'lsnp'], async (view) => {
     const last = await view.lastSnapshot();
@@ -73,7 +84,9 @@ export const ADMIN_COMMANDS: readonly AdminCommand[] = [
       return fields === null ? { fields: {}, error: 'server is not initialized' } : done(fields);
     },
   },
-  shows(['monitor', 'mntr'], (view) => Object.fromEntries(figures(view).map(([name, value]) => [name, monitorValue(name, value)]))),
+  shows(['monitor', 'mntr'], (view) =>
+    Object.fromEntries(figures(view).map(([name, value]) => [name, monitorValue(name, value)])),
+  ),
   shows(['observer_connection_stat_reset', 'orst'], ({ ensemble }) => {
     ensemble?.leading?.resetObservers();
     return {};
@@ -95,11 +108,17 @@ export const ADMIN_COMMANDS: readonly AdminCommand[] = [
   }),
   shows(['watches', 'wchc'], (view) => {
     const idOf = sessionIds(view);
-    return { session_id_to_watched_paths: Object.fromEntries([...view.watches.byConnection()].map(([key, paths]) => [String(idOf(key)), [...paths]])) };
+    return {
+      session_id_to_watched_paths: Object.fromEntries(
+        [...view.watches.byConnection()].map(([key, paths]) => [String(idOf(key)), [...paths]]),
+      ),
+    };
   }),
   shows(['watches_by_path', 'wchp'], (view) => {
     const idOf = sessionIds(view);
-    return { path_to_session_ids: Object.fromEntries([...view.watches.byPath()].map(([path, keys]) => [path, keys.map(idOf)])) };
+    return {
+      path_to_session_ids: Object.fromEntries([...view.watches.byPath()].map(([path, keys]) => [path, keys.map(idOf)])),
+    };
   }),
   shows(['zabstate'], zabFields),
 ];
@@ -122,13 +141,21 @@ function expiryTimes(view: AdminView): JsonObject {
 
 /** maxClientCnxns becomes max_client_cnxns. */
 function snakeCase(pairs: readonly (readonly [string, string | number])[]): JsonObject {
-  const named = pairs.map(([name, value]) => [name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`), value] as const);
-  const { server_id: serverId, client_port_listen_backlog: backlog, secure_client_port: _secure, ...rest } = Object.fromEntries(named);
+  const named = pairs.map(
+    ([name, value]) => [name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`), value] as const,
+  );
+  const {
+    server_id: serverId,
+    client_port_listen_backlog: backlog,
+    secure_client_port: _secure,
+    ...rest
+  } = Object.fromEntries(named);
   return { ...rest, server_id: serverId ?? 0, client_port_listen_backlog: backlog ?? -1 };
 }
 
 function allConnections(view: AdminView, brief: boolean): JsonObject {
-  const on = (securePort: boolean): Json => connectionsOn(view, securePort).map((connection) => connectionFields(connection, brief));
+  const on = (securePort: boolean): Json =>
+    connectionsOn(view, securePort).map((connection) => connectionFields(connection, brief));
   return { connections: on(false), secure_connections: on(true) };
 }
 

@@ -17,7 +17,9 @@ export function leaderFields(view: AdminView): JsonObject | null {
 export function votingFields(view: AdminView): JsonObject {
   const ensemble = quorumOf(view);
   if (ensemble === null) return { current_config: {} };
-  return { current_config: Object.fromEntries(ensemble.voters.map((voter) => [String(voter.sid), memberFields(voter)])) };
+  return {
+    current_config: Object.fromEntries(ensemble.voters.map((voter) => [String(voter.sid), memberFields(voter)])),
+  };
 }
 
 /** How far this server takes part. */
@@ -43,7 +45,10 @@ export function zabFields(view: AdminView): JsonObject {
 /** Observers of a leader, or of a follower that takes them. */
 export function observerFields({ ensemble }: AdminView): JsonObject {
   const leading = ensemble?.leading ?? null;
-  return { synced_observers: leading?.syncedObservers ?? ensemble?.learning?.syncedObservers ?? 0, observers: leading?.observers.map(oneObserver) ?? [] };
+  return {
+    synced_observers: leading?.syncedObservers ?? ensemble?.learning?.syncedObservers ?? 0,
+    observers: leading?.observers.map(oneObserver) ?? [],
+  };
 }
 
 function oneObserver(view: ObserverView): JsonObject {
@@ -68,7 +73,12 @@ export function proposalFields({ ensemble }: AdminView): JsonObject {
 }
 
 function memberFields({ quorumAddresses, electionAddresses, clientAddress, role }: MemberView): JsonObject {
-  return { server_addresses: [...quorumAddresses], election_addresses: [...electionAddresses], client_address: clientAddress, learner_type: role };
+  return {
+    server_addresses: [...quorumAddresses],
+    election_addresses: [...electionAddresses],
+    client_address: clientAddress,
+    learner_type: role,
+  };
 }
 
 function addressFields(addresses: EnsembleView['voters'][number]['quorumAddresses']): JsonObject {

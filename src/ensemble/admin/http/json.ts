@@ -23,9 +23,12 @@ export function printJson(value: Json, indent = ''): string {
   if (typeof value === 'bigint') return value.toString();
   if (typeof value === 'string') return JSON.stringify(value);
   if (value instanceof Raw) return value.text;
-  if (isList(value)) return value.length === 0 ? '[ ]' : `[ ${value.map((item) => printJson(item, indent)).join(', ')} ]`;
+  if (isList(value))
+    return value.length === 0 ? '[ ]' : `[ ${value.map((item) => printJson(item, indent)).join(', ')} ]`;
   const inner = `${indent}  `;
-  const fields = Object.entries(value).map(([name, field]) => `${inner}${JSON.stringify(name)} : ${printJson(field, inner)}`);
+  const fields = Object.entries(value).map(
+    ([name, field]) => `${inner}${JSON.stringify(name)} : ${printJson(field, inner)}`,
+  );
   return fields.length === 0 ? '{ }' : `{\n${fields.join(',\n')}\n${indent}}`;
 }
 

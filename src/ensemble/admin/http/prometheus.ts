@@ -9,10 +9,15 @@ import { counters, gauges, quorumGauges, sumOf, summaries } from '../mntr.ts';
 /** The whole page. */
 export function prometheusText(view: AdminView): string {
   const lines: string[] = [];
-  for (const [name, value] of [...gauges(view), ...quorumGauges(view)]) lines.push(...family(name, 'gauge'), `${name} ${double(value)}`);
+  for (const [name, value] of [...gauges(view), ...quorumGauges(view)])
+    lines.push(...family(name, 'gauge'), `${name} ${double(value)}`);
   for (const [name, value] of counters(view)) lines.push(...family(name, 'counter'), `${name} ${double(value)}`);
   for (const { name, values } of summaries(view)) {
-    lines.push(...family(name, 'summary'), `${name}_count ${double(values.count)}`, `${name}_sum ${double(sumOf(values))}`);
+    lines.push(
+      ...family(name, 'summary'),
+      `${name}_count ${double(values.count)}`,
+      `${name}_sum ${double(sumOf(values))}`,
+    );
   }
   return `${lines.join('\n')}\n`;
 }

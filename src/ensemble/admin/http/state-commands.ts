@@ -100,17 +100,26 @@ async function* atMost(chunks: AsyncIterable<Uint8Array>, bytesMax: number): Asy
   let bytes = 0;
   for await (const chunk of chunks) {
     bytes += chunk.length;
-    if (bytes > bytesMax) throw new UsageError(TOO_LARGE, `the snapshot has more than ${bytesMax} bytes (zooscope.restoreBytesMax)`);
+    if (bytes > bytesMax)
+      throw new UsageError(TOO_LARGE, `the snapshot has more than ${bytesMax} bytes (zooscope.restoreBytesMax)`);
     yield chunk;
   }
 }
 
-function told({ names: [command = ''] }: StateCommand, status: number, fields: JsonObject = {}, error: string | null = null): HttpResponse {
+function told(
+  { names: [command = ''] }: StateCommand,
+  status: number,
+  fields: JsonObject = {},
+  error: string | null = null,
+): HttpResponse {
   return { status, contentType: 'application/json', body: encodeUtf8(printJson({ ...fields, command, error })) };
 }
 
 /** The header is a scheme and, for those that have one, a credential (Commands.handleAuthentication, handleAuthorization). */
-function whyNot({ access, tree }: AdminView, { authorization, remoteAddress }: HttpRequest): { status: number; error: string } | null {
+function whyNot(
+  { access, tree }: AdminView,
+  { authorization, remoteAddress }: HttpRequest,
+): { status: number; error: string } | null {
   if (authorization === null) return { status: 401, error: 'Auth info is missing for the command' };
   const identities = identitiesOf(access, authorization, remoteAddress);
   if (identities.length === 0) return { status: 401, error: 'Not authenticated' };

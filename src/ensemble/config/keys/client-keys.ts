@@ -3,9 +3,19 @@
 import { decimal, flag, hexWhole, port, text, whole, withoutEffect, type KeyRow } from './key-row.ts';
 
 export const PLACES: readonly KeyRow[] = [
-  text('dataDir', null, 'where the snapshots are, in `version-2`; also the logs, unless `dataLogDir` is set ([data-directory.md](data-directory.md))', { named: 'in file' }),
+  text(
+    'dataDir',
+    null,
+    'where the snapshots are, in `version-2`; also the logs, unless `dataLogDir` is set ([data-directory.md](data-directory.md))',
+    { named: 'in file' },
+  ),
   text('dataLogDir', null, 'where the transaction logs are; the audit log too', { named: 'in file' }),
-  port('clientPort', null, '0: any free port. The server’s own line `server.N=...;[address:]port` may say it instead, also that of the only server; it counts then, with its address, and a `clientPort` that says something else is refused', { named: 'in file' }),
+  port(
+    'clientPort',
+    null,
+    '0: any free port. The server’s own line `server.N=...;[address:]port` may say it instead, also that of the only server; it counts then, with its address, and a `clientPort` that says something else is refused',
+    { named: 'in file' },
+  ),
   text('clientPortAddress', null, 'one address; without it, all', { named: 'in file' }),
   whole('clientPortListenBacklog', '-1', '-1: what the system does by itself', { min: -1, named: 'in file' }),
   port('secureClientPort', null, 'TLS; may stand in place of `clientPort`', { named: 'in file' }),
@@ -14,16 +24,42 @@ export const PLACES: readonly KeyRow[] = [
   whole('tickTime', '3000', 'ms', { min: 1, named: 'in file' }),
   whole('minSessionTimeout', '-1', 'ms; -1: two ticks', { min: -1, named: 'in file' }),
   whole('maxSessionTimeout', '-1', 'ms; -1: twenty ticks', { min: -1, named: 'in file' }),
-  flag('localSessionsEnabled', 'false', 'on members of an ensemble: sessions begin without a transaction, and their server alone knows of them ([below](#local-sessions)). A server standing alone does not ask, nor does Apache’s', { named: 'in file' }),
-  flag('localSessionsUpgradingEnabled', 'false', 'they become the whole ensemble’s when they create an ephemeral node; otherwise that is refused', { named: 'in file' }),
+  flag(
+    'localSessionsEnabled',
+    'false',
+    'on members of an ensemble: sessions begin without a transaction, and their server alone knows of them ([below](#local-sessions)). A server standing alone does not ask, nor does Apache’s',
+    { named: 'in file' },
+  ),
+  flag(
+    'localSessionsUpgradingEnabled',
+    'false',
+    'they become the whole ensemble’s when they create an ephemeral node; otherwise that is refused',
+    { named: 'in file' },
+  ),
 ];
 
 export const LIMITS: readonly KeyRow[] = [
-  whole('maxClientCnxns', '60', 'connections from one address, for each port; 0 or less: no limit', { named: 'in file' }),
+  whole('maxClientCnxns', '60', 'connections from one address, for each port; 0 or less: no limit', {
+    named: 'in file',
+  }),
   hexWhole('maxCnxns', '0', 'connections in all; 0: no limit', { min: 0 }),
-  hexWhole('jute.maxbuffer', '1048575', 'bytes of a request, also as `0x200000`; the property has no `zookeeper.` before it. Apache’s server does not see it in zoo.cfg, ours does', { min: 1, named: 'both' }),
-  withoutEffect('jute.maxbuffer.extrasize', null, 'entries of the log may be as long as `jute.maxbuffer` and their own fields need'),
-  hexWhole('globalOutstandingLimit', '1000', 'requests in hand above which connections with requests of their own are not read. The voters of an ensemble have it together: of three each takes half, of five a quarter; an observer has all of it', { min: 1 }),
+  hexWhole(
+    'jute.maxbuffer',
+    '1048575',
+    'bytes of a request, also as `0x200000`; the property has no `zookeeper.` before it. Apache’s server does not see it in zoo.cfg, ours does',
+    { min: 1, named: 'both' },
+  ),
+  withoutEffect(
+    'jute.maxbuffer.extrasize',
+    null,
+    'entries of the log may be as long as `jute.maxbuffer` and their own fields need',
+  ),
+  hexWhole(
+    'globalOutstandingLimit',
+    '1000',
+    'requests in hand above which connections with requests of their own are not read. The voters of an ensemble have it together: of three each takes half, of five a quarter; an observer has all of it',
+    { min: 1 },
+  ),
   hexWhole('nio.sessionlessCnxnTimeout', '10000', 'ms that a connection may be without a session', { min: 1 }),
   hexWhole('largeRequestThreshold', '-1', 'bytes from which a request is large; -1: none is', { min: -1 }),
   hexWhole('largeRequestMaxBytes', '104857600', 'bytes of large requests at one time', { min: 1 }),
@@ -51,9 +87,21 @@ export const LIMITS: readonly KeyRow[] = [
   withoutEffect('nio.shutdownTimeout', null, 'likewise'),
   withoutEffect('serverCnxnFactory', null, 'TLS and plain clients come through the same code'),
   whole('netty.server.outstandingHandshake.limit', '0', 'TLS handshakes at one time; 0: no limit'),
-  withoutEffect('netty.server.earlyDropSecureConnectionHandshakes', null, 'no handshake is begun without a place for the connection'),
-  withoutEffect('netty.advancedFlowControl.enabled', null, 'it is always so: a connection that does not take its answers is not read'),
-  withoutEffect('clientTcpKeepAlive', null, 'a connection that keeps silent is closed after its session’s timeout in any case'),
+  withoutEffect(
+    'netty.server.earlyDropSecureConnectionHandshakes',
+    null,
+    'no handshake is begun without a place for the connection',
+  ),
+  withoutEffect(
+    'netty.advancedFlowControl.enabled',
+    null,
+    'it is always so: a connection that does not take its answers is not read',
+  ),
+  withoutEffect(
+    'clientTcpKeepAlive',
+    null,
+    'a connection that keeps silent is closed after its session’s timeout in any case',
+  ),
   withoutEffect('commitProcessor.numWorkerThreads', null, 'one thread'),
   withoutEffect('commitProcessor.maxReadBatchSize', null, 'likewise'),
   withoutEffect('commitProcessor.maxCommitBatchSize', null, 'likewise'),

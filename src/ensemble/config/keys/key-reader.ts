@@ -40,7 +40,9 @@ export class KeyReader {
   /** @param otherwise of a key that has no default. @throws ConfigError */
   flag(key: string, otherwise = false): boolean {
     if (keyRow(key).standard === null && this.given(key) === null) return otherwise;
-    return this.#parsed(key, (name, text, { kind }) => (kind === 'yesNo' ? parseYesNo(name, text) : parseFlag(name, text)));
+    return this.#parsed(key, (name, text, { kind }) =>
+      kind === 'yesNo' ? parseYesNo(name, text) : parseFlag(name, text),
+    );
   }
 
   #parsed<T>(key: string, parse: (name: string, text: string, row: KeyRow) => T): T {

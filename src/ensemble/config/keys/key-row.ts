@@ -33,8 +33,12 @@ export interface KeyRow {
 type Options = Pick<KeyRow, 'min' | 'named'> & { readonly of?: 'ensemble' };
 type MakeRow = (key: string, standard: string | null, does: string, options?: Options) => KeyRow;
 
-const heeded = (kind: KeyKind): MakeRow => (key, standard, does, { of, ...options } = {}) => ({ key, kind, standard, here: of ?? 'honoured', does, ...options });
-const passedOver = (here: Standing): MakeRow => (key, standard, does) => ({ key, kind: 'text', standard, here, does });
+const heeded =
+  (kind: KeyKind): MakeRow =>
+  (key, standard, does, { of, ...options } = {}) => ({ key, kind, standard, here: of ?? 'honoured', does, ...options });
+const passedOver =
+  (here: Standing): MakeRow =>
+  (key, standard, does) => ({ key, kind: 'text', standard, here, does });
 
 export const text = heeded('text');
 export const whole = heeded('whole');
@@ -48,4 +52,8 @@ export const withoutEffect = passedOver('no effect');
 /** It belongs to something that is not here and that a server can do without. */
 export const leftOut: MakeRow = (key, standard, does) => ({ ...withoutEffect(key, standard, does), told: true });
 export const refused = passedOver('refused');
-export const refusedByPart: MakeRow = (key, standard, does, { named } = {}) => ({ ...refused(key, standard, does), byPart: true, ...(named === undefined ? {} : { named }) });
+export const refusedByPart: MakeRow = (key, standard, does, { named } = {}) => ({
+  ...refused(key, standard, does),
+  byPart: true,
+  ...(named === undefined ? {} : { named }),
+});

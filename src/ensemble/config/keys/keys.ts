@@ -11,7 +11,16 @@ import { IDENTITIES, TLS } from './security-keys.ts';
 
 /** One for each table of the page. */
 export const KEY_TABLES: readonly (readonly KeyRow[])[] = [
-  PLACES, LIMITS, LOG, NODES, IDENTITIES, TLS, ADMINISTRATION, ENSEMBLES, MEMBERS, BETWEEN_MEMBERS,
+  PLACES,
+  LIMITS,
+  LOG,
+  NODES,
+  IDENTITIES,
+  TLS,
+  ADMINISTRATION,
+  ENSEMBLES,
+  MEMBERS,
+  BETWEEN_MEMBERS,
 ];
 
 const ROWS: ReadonlyMap<string, KeyRow> = new Map(KEY_TABLES.flat().map((row) => [row.key, row]));

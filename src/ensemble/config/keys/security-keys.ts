@@ -3,7 +3,11 @@
 import { flag, refused, refusedByPart, text, whole, withoutEffect, type KeyRow } from './key-row.ts';
 
 export const IDENTITIES: readonly KeyRow[] = [
-  text('authProvider.N', null, 'Apache’s own providers for ip, digest, sasl and x509. Another class is left out, which the log says: nobody has an identity of its scheme, and no ACL can name one'),
+  text(
+    'authProvider.N',
+    null,
+    'Apache’s own providers for ip, digest, sasl and x509. Another class is left out, which the log says: nobody has an identity of its scheme, and no ACL can name one',
+  ),
   flag('DigestAuthenticationProvider.enabled', 'true', ''),
   text('DigestAuthenticationProvider.digestAlg', 'SHA1', ''),
   text('DigestAuthenticationProvider.superDigest', null, ''),
@@ -13,12 +17,22 @@ export const IDENTITIES: readonly KeyRow[] = [
   text('enforce.auth.schemes', null, ''),
   flag('sessionRequireClientSASLAuth', 'false', ''),
   flag('allowSaslFailedClients', 'false', ''),
-  text('java.security.auth.login.config', null, 'a property only. The `Server` section of the JAAS file names the users for DIGEST-MD5; another login module is refused', { named: 'alone' }),
+  text(
+    'java.security.auth.login.config',
+    null,
+    'a property only. The `Server` section of the JAAS file names the users for DIGEST-MD5; another login module is refused',
+    { named: 'alone' },
+  ),
   text('sasl.serverconfig', 'Server', 'the name of that section'),
   text('SASLAuthenticationProvider.superPassword', null, ''),
   text('superUser', null, 'also `superUser.1` and so on'),
   text('letAnySaslUserDoX', null, ''),
-  flag('enableEagerACLCheck', 'false', '`true`: a member refuses writes of its clients that their ACLs forbid, as it sees them, without a transaction. Answers stay in order, which Apache’s do not', { of: 'ensemble' }),
+  flag(
+    'enableEagerACLCheck',
+    'false',
+    '`true`: a member refuses writes of its clients that their ACLs forbid, as it sees them, without a transaction. Answers stay in order, which Apache’s do not',
+    { of: 'ensemble' },
+  ),
   withoutEffect('ensembleAuthName', null, 'it belongs to a provider that is not here'),
   withoutEffect('kinit', null, 'Kerberos is refused in the JAAS file'),
   withoutEffect('requireKerberosConfig', null, 'likewise'),

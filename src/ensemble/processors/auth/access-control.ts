@@ -87,7 +87,11 @@ export class AccessControl {
 
   /** The connection's identities after an auth packet; null when it proves nothing (-115). */
   authenticate(
-    identities: readonly Id[], scheme: string, credential: Uint8Array | null, remoteAddress: string, certificateOwner: string | null = null,
+    identities: readonly Id[],
+    scheme: string,
+    credential: Uint8Array | null,
+    remoteAddress: string,
+    certificateOwner: string | null = null,
   ): readonly Id[] | null {
     const proved = this.#providers.get(scheme)?.authenticate(credential, remoteAddress, certificateOwner) ?? null;
     if (proved === null) return null;
@@ -108,5 +112,7 @@ export function withIdentities(identities: readonly Id[], more: readonly Id[]): 
 
 function withoutDuplicates(acl: readonly Acl[]): readonly Acl[] {
   if (acl.length === 1) return acl;
-  return acl.filter((entry, at) => acl.findIndex((other) => other.perms === entry.perms && equalIds(other.id, entry.id)) === at);
+  return acl.filter(
+    (entry, at) => acl.findIndex((other) => other.perms === entry.perms && equalIds(other.id, entry.id)) === at,
+  );
 }

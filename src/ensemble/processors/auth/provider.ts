@@ -15,7 +15,11 @@ export interface AuthProvider {
    *
    * @param certificateOwner whom the connection's TLS client certificate names; null without one
    */
-  authenticate(credential: Uint8Array | null, remoteAddress: string, certificateOwner: string | null): readonly Id[] | null;
+  authenticate(
+    credential: Uint8Array | null,
+    remoteAddress: string,
+    certificateOwner: string | null,
+  ): readonly Id[] | null;
   /** The name that whoAmI and logs show. */
   userName(id: string): string;
 }

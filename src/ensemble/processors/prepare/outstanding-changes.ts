@@ -51,7 +51,11 @@ export class OutstandingChanges {
   #queue: Change[] = [];
   #head = 0;
   #digest: bigint;
-  #undo: { readonly length: number; readonly digest: bigint; readonly previous: [string, Change | undefined][] } | null = null;
+  #undo: {
+    readonly length: number;
+    readonly digest: bigint;
+    readonly previous: [string, Change | undefined][];
+  } | null = null;
 
   constructor(tree: TreeReader, digestEnabled: boolean) {
     this.#tree = tree;
@@ -163,7 +167,12 @@ export class OutstandingChanges {
         more.delete(path);
       } else if (node.ephemeralOwner === sessionId && !order.has(path)) more.add(path);
     }
-    return more.size === 0 ? [...order] : inOrderOfClone(applied.filter((path) => order.has(path)), [...more]);
+    return more.size === 0
+      ? [...order]
+      : inOrderOfClone(
+          applied.filter((path) => order.has(path)),
+          [...more],
+        );
   }
 
   #push(change: Change): void {

@@ -3,7 +3,15 @@
 import { ErrorCode } from '../../../model/error-code.ts';
 import type { Acl } from '../../../model/acl.ts';
 import {
-  CONTAINER_OWNER, TTL_MS_MAX, isCreateMode, isEphemeral, isSequential, isTtl, ownerKind, ttlOwner, type CreateMode,
+  CONTAINER_OWNER,
+  TTL_MS_MAX,
+  isCreateMode,
+  isEphemeral,
+  isSequential,
+  isTtl,
+  ownerKind,
+  ttlOwner,
+  type CreateMode,
 } from '../../../model/create-mode.ts';
 import { formatSequence } from '../../../model/zpath.ts';
 import { permsOf } from '../../../wire/operation.ts';
@@ -83,7 +91,11 @@ function ownerFor(context: PrepareContext, type: number, mode: CreateMode, ttl: 
 }
 
 function newNode(
-  context: PrepareContext, path: string, data: Uint8Array | null, acl: readonly Acl[], ephemeralOwner: bigint,
+  context: PrepareContext,
+  path: string,
+  data: Uint8Array | null,
+  acl: readonly Acl[],
+  ephemeralOwner: bigint,
 ): NodeSummary {
   const { zxid, timeMs } = context;
   return {
@@ -91,9 +103,14 @@ function newNode(
     dataBytes: data?.length ?? 0,
     content: context.outstanding.contentOf(path, data),
     acl,
-    czxid: zxid, mzxid: zxid, pzxid: zxid,
-    ctime: timeMs, mtime: timeMs,
-    version: 0, cversion: 0, aversion: 0,
+    czxid: zxid,
+    mzxid: zxid,
+    pzxid: zxid,
+    ctime: timeMs,
+    mtime: timeMs,
+    version: 0,
+    cversion: 0,
+    aversion: 0,
     ephemeralOwner,
     childCount: 0,
     digest: -1,

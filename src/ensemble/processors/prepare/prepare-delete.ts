@@ -6,7 +6,14 @@ import { permsOf } from '../../../wire/operation.ts';
 import { deleteNode, type DeleteRequest } from '../../../wire/operations/delete.ts';
 import type { NodeSummary } from '../../tree/tree-reader.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import { checkAccess, checkSession, isSpecialPath, nextVersion, rawParent, type PrepareContext } from './prepare-context.ts';
+import {
+  checkAccess,
+  checkSession,
+  isSpecialPath,
+  nextVersion,
+  rawParent,
+  type PrepareContext,
+} from './prepare-context.ts';
 import { draftOf } from './outstanding-changes.ts';
 import { refuse } from '../refusal.ts';
 

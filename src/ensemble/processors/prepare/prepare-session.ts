@@ -32,11 +32,18 @@ export function prepareCloseSession(context: PrepareContext): TxnBody {
     if (node !== undefined && parent !== undefined) removeNode(context, parent, node);
   }
   context.sessions.setClosing(request.sessionId);
-  return { type: -11, paths: context.options.closeSessionPaths && fits(paths, context.options.requestBytesMax) ? paths : null };
+  return {
+    type: -11,
+    paths: context.options.closeSessionPaths && fits(paths, context.options.requestBytesMax) ? paths : null,
+  };
 }
 
 /** Whether members take in a transaction with so many paths: what is longer than jute.maxbuffer Apache's refuse, and leave (ZOOKEEPER-4306). */
 function fits(paths: readonly string[], bytesMax: number): boolean {
-  const bytes = (ofPath: (path: string) => number): number => paths.reduce((sum, path) => sum + LENGTH_BYTES + ofPath(path), 0);
-  return bytes((path) => path.length * CHARACTER_BYTES_MAX) <= bytesMax || bytes((path) => encodeUtf8(path).length) <= bytesMax;
+  const bytes = (ofPath: (path: string) => number): number =>
+    paths.reduce((sum, path) => sum + LENGTH_BYTES + ofPath(path), 0);
+  return (
+    bytes((path) => path.length * CHARACTER_BYTES_MAX) <= bytesMax ||
+    bytes((path) => encodeUtf8(path).length) <= bytesMax
+  );
 }

@@ -19,6 +19,11 @@ export function quotaNotes(logger: Logger, clock: Clock): QuotaNote {
     toldMs.set(key, nowMs);
     const [oldest] = toldMs.keys();
     if (toldMs.size > REMEMBERED_MAX && oldest !== undefined) toldMs.delete(oldest);
-    logger.log('warn', hard ? 'a quota is used up: what would go over it is refused' : 'a quota is passed', { path, what, used, limit });
+    logger.log('warn', hard ? 'a quota is used up: what would go over it is refused' : 'a quota is passed', {
+      path,
+      what,
+      used,
+      limit,
+    });
   };
 }

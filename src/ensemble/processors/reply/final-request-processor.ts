@@ -123,7 +123,10 @@ function answerOf(make: () => Answer): Answer {
 
 /** What is answered without a change of the tree. A session that closes here is this server's alone. */
 const READERS: ReadonlyMap<number, Reader> = new Map([
-  [Op.ping, () => null], [Op.closeSession, () => null], ...NODE_READERS, ...WATCH_READERS,
+  [Op.ping, () => null],
+  [Op.closeSession, () => null],
+  ...NODE_READERS,
+  ...WATCH_READERS,
 ]);
 
 function readAnswer(tools: ReplyTools, asked: Asked): Answer {

@@ -16,7 +16,16 @@ import { getAllChildrenNumber, getEphemerals, whoAmI } from '../../../wire/opera
 import { StatRecord } from '../../../wire/records/shared.ts';
 import type { ServedNode } from '../../tree/tree-reader.ts';
 import { Op } from '../request.ts';
-import { answer, bodyOf, demand, reader, type Answer, type Asked, type Reader, type ReplyTools } from './reply-tools.ts';
+import {
+  answer,
+  bodyOf,
+  demand,
+  reader,
+  type Answer,
+  type Asked,
+  type Reader,
+  type ReplyTools,
+} from './reply-tools.ts';
 
 /** @throws KeeperError NoNode or NoAuth */
 function readable(tools: ReplyTools, path: string, perms: number, identities: readonly Id[]): ServedNode {
@@ -31,7 +40,9 @@ function readable(tools: ReplyTools, path: string, perms: number, identities: re
  * @param watch the kind that a request may leave
  */
 function nodeReader<Req extends { readonly path: string; readonly watch?: boolean }, Res>(
-  operation: Operation<Req, Res>, read: (tools: ReplyTools, node: ServedNode, asked: Asked) => Res, watch: 'data' | 'child' | null = null,
+  operation: Operation<Req, Res>,
+  read: (tools: ReplyTools, node: ServedNode, asked: Asked) => Res,
+  watch: 'data' | 'child' | null = null,
 ): readonly [number, Reader] {
   const perms = permsOf(operation);
   return reader(operation, (tools, request, asked) => {
@@ -50,12 +61,15 @@ function childrenReader(operation: typeof getChildren | typeof getChildren2): re
       if (operation === getChildren2) StatRecord.write(writer, node.stat);
     },
   };
-  return [operation.code, (tools, { connection, request }) => {
-    const { path, watch } = bodyOf(PathWatchRequest, request);
-    const node = readable(tools, path, perms, request.identities);
-    if (watch) tools.watches.add(connection, path, 'child');
-    return answer(response, { names: tools.tree.encodedChildren(path), node });
-  }];
+  return [
+    operation.code,
+    (tools, { connection, request }) => {
+      const { path, watch } = bodyOf(PathWatchRequest, request);
+      const node = readable(tools, path, perms, request.identities);
+      if (watch) tools.watches.add(connection, path, 'child');
+      return answer(response, { names: tools.tree.encodedChildren(path), node });
+    },
+  ];
 }
 
 function readExists(tools: ReplyTools, { connection, request }: Asked): Answer {

@@ -13,7 +13,13 @@ let scratch = new JuteWriter(SCRATCH_BYTES);
  * A reply with its length in front; no body when `codec` is null or there is an error. Nearly all replies are short,
  * and an array for each is what answering costs most: the bytes are good until the next call.
  */
-export function replyFrame<T>(xid: number, zxid: bigint, err: number, codec: Pick<Codec<T>, 'write'> | null = null, body?: T): Uint8Array {
+export function replyFrame<T>(
+  xid: number,
+  zxid: bigint,
+  err: number,
+  codec: Pick<Codec<T>, 'write'> | null = null,
+  body?: T,
+): Uint8Array {
   const writer = scratch;
   writer.reset();
   writer.int(0);

@@ -51,12 +51,16 @@ export type Reader = (tools: ReplyTools, asked: Asked) => Answer;
 
 /** A reader by the code of its operation, whose row in the table says which records go in and out. */
 export function reader<Req, Res>(
-  { code, request, response }: Operation<Req, Res>, read: (tools: ReplyTools, body: Req, asked: Asked) => Res,
+  { code, request, response }: Operation<Req, Res>,
+  read: (tools: ReplyTools, body: Req, asked: Asked) => Res,
 ): readonly [code: number, reader: Reader] {
-  return [code, (tools, asked) => {
-    const result = read(tools, request === null ? (null as Req) : bodyOf(request, asked.request), asked);
-    return response === null ? null : answer(response, result);
-  }];
+  return [
+    code,
+    (tools, asked) => {
+      const result = read(tools, request === null ? (null as Req) : bodyOf(request, asked.request), asked);
+      return response === null ? null : answer(response, result);
+    },
+  ];
 }
 
 /** @throws KeeperError NoAuth */

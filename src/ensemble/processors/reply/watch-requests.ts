@@ -5,7 +5,13 @@ import { WireError } from '../../../model/errors.ts';
 import { refuse } from '../refusal.ts';
 import { AddWatchMode, WatcherType } from '../../../model/watch.ts';
 import {
-  addWatch, checkWatches, removeWatches, setWatches, setWatches2, type SetWatches2Request, type SetWatchesRequest,
+  addWatch,
+  checkWatches,
+  removeWatches,
+  setWatches,
+  setWatches2,
+  type SetWatches2Request,
+  type SetWatchesRequest,
 } from '../../../wire/operations/watches.ts';
 import { reader, type Asked, type Reader, type ReplyTools } from './reply-tools.ts';
 
@@ -29,14 +35,17 @@ function setAgain(tools: ReplyTools, lists: SetWatchesRequest | SetWatches2Reque
 
 export const WATCH_READERS: readonly (readonly [number, Reader])[] = [
   reader(addWatch, (tools, { path, mode }, { connection }) => {
-    if (mode !== AddWatchMode.PERSISTENT && mode !== AddWatchMode.PERSISTENT_RECURSIVE) throw new WireError(`watch mode ${mode}`);
+    if (mode !== AddWatchMode.PERSISTENT && mode !== AddWatchMode.PERSISTENT_RECURSIVE)
+      throw new WireError(`watch mode ${mode}`);
     tools.watches.add(connection, path, mode === AddWatchMode.PERSISTENT ? 'persistent' : 'recursive');
     return { err: 0 };
   }),
   reader(checkWatches, (tools, { path, type }, { connection }) =>
-    demandFound(tools.watches.check(connection, path, watcherType(type)))),
+    demandFound(tools.watches.check(connection, path, watcherType(type))),
+  ),
   reader(removeWatches, (tools, { path, type }, { connection }) =>
-    demandFound(tools.watches.remove(connection, path, watcherType(type)))),
+    demandFound(tools.watches.remove(connection, path, watcherType(type))),
+  ),
   reader(setWatches, setAgain),
   reader(setWatches2, setAgain),
 ];

@@ -63,7 +63,8 @@ export class ConnectionThrottle {
     const gone = tokens - this.#tokens;
     if (nowMs - this.#changedMs > freezeTimeMs) {
       if (gone === tokens) this.#dropChance = Math.min(this.#dropChance + dropIncrease, 1);
-      else if (gone <= Math.round(tokens * decreaseRatio)) this.#dropChance = Math.max(this.#dropChance - dropDecrease, 0);
+      else if (gone <= Math.round(tokens * decreaseRatio))
+        this.#dropChance = Math.max(this.#dropChance - dropDecrease, 0);
       this.#changedMs = nowMs;
     }
     return this.#random.uint32() / CHANCES >= this.#dropChance;

@@ -28,9 +28,7 @@ export interface ElectionPeerOptions extends ElectionOptions {
 }
 
 export type ElectionInput =
-  | NetworkInput
-  | { readonly kind: 'look'; readonly standing: Standing }
-  | { readonly kind: 'tick' };
+  NetworkInput | { readonly kind: 'look'; readonly standing: Standing } | { readonly kind: 'tick' };
 
 export interface PeerEffects {
   readonly network: readonly NetworkEffect[];

@@ -9,7 +9,11 @@ import type { FastLeaderElection } from './fast-leader-election.ts';
 import { votersOf } from './memberships.ts';
 import type { Candidate } from './vote.ts';
 
-const votedFor = ({ leader, zxid, peerEpoch }: Candidate): VotedFor => ({ leader: Number(leader), zxid: formatId(zxid), epoch: Number(peerEpoch) });
+const votedFor = ({ leader, zxid, peerEpoch }: Candidate): VotedFor => ({
+  leader: Number(leader),
+  zxid: formatId(zxid),
+  epoch: Number(peerEpoch),
+});
 
 export class ElectionTap {
   readonly #tell: EventSink;
@@ -29,7 +33,14 @@ export class ElectionTap {
       // To and from an observer, one that looks repeats what it decided or heard last, which is no vote.
       const repeats = state === STATE.looking && [peer, this.#sid].some((sid) => this.#voters?.has(sid) === false);
       const named = leader < 0n || repeats ? {} : { leader: Number(leader) };
-      this.#tell({ kind, peer: Number(peer), packet: 'NOTIFICATION', ...named, round: Number(round), settled: state !== STATE.looking });
+      this.#tell({
+        kind,
+        peer: Number(peer),
+        packet: 'NOTIFICATION',
+        ...named,
+        round: Number(round),
+        settled: state !== STATE.looking,
+      });
     } catch (error) {
       // The election logs it.
       if (!(error instanceof QuorumWireError)) throw error;
@@ -42,7 +53,11 @@ export class ElectionTap {
     if (proposal !== this.#last?.proposal) this.#voted(proposal, round);
     for (const { sid, payload } of send) this.notification('sent', sid, payload);
     if (outcome === null) return;
-    this.#tell({ kind: 'elected', leader: Number(outcome.vote.leader), supporters: [...outcome.supporters].map(Number).sort((a, b) => a - b) });
+    this.#tell({
+      kind: 'elected',
+      leader: Number(outcome.vote.leader),
+      supporters: [...outcome.supporters].map(Number).sort((a, b) => a - b),
+    });
   }
 
   #voted(proposal: Candidate, round: bigint): void {

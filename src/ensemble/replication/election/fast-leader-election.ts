@@ -185,7 +185,15 @@ export class FastLeaderElection {
   #heard(sid: bigint, message: Notification, nowMs: number): void {
     if (this.#adoptsConfigOf(sid, message, nowMs)) return;
     if (!this.#isVoter(sid)) {
-      const said = [message.state, message.round, message.leader, this.#state, this.#round, this.#vote.leader, this.#memberships.current.version];
+      const said = [
+        message.state,
+        message.round,
+        message.leader,
+        this.#state,
+        this.#round,
+        this.#vote.leader,
+        this.#memberships.current.version,
+      ];
       if (this.#answered.isDue(sid, said.join(' '), nowMs)) this.#answer(sid, this.#vote, this.#round);
       return;
     }
@@ -197,7 +205,8 @@ export class FastLeaderElection {
       this.#answer(sid, this.#vote, this.#vote.round);
       return;
     }
-    if (message.state === STATE.looking && message.round < this.#round && !this.#undecided) this.#answer(sid, this.#proposal, this.#round);
+    if (message.state === STATE.looking && message.round < this.#round && !this.#undecided)
+      this.#answer(sid, this.#proposal, this.#round);
     this.#consider(sid, message, this.#looking, nowMs);
   }
 
@@ -217,7 +226,10 @@ export class FastLeaderElection {
     this.#memberships = changed.memberships;
     this.#effects.adopted = received;
     if (changed.same) return false;
-    logger.log('info', 'a newer configuration is adopted, and the election begins anew', { sid, version: received.version });
+    logger.log('info', 'a newer configuration is adopted, and the election begins anew', {
+      sid,
+      version: received.version,
+    });
     this.#begin(looking.standing, nowMs);
     return true;
   }
@@ -258,7 +270,8 @@ export class FastLeaderElection {
 
   /** Who begins just now may have taken what this server said before for news of the old epoch: it is told once more. */
   #correct(sid: bigint, message: Notification, looking: Looking): void {
-    if (!looking.received.has(sid) && this.#isBetter(this.#proposal, message)) this.#answer(sid, this.#proposal, this.#round);
+    if (!looking.received.has(sid) && this.#isBetter(this.#proposal, message))
+      this.#answer(sid, this.#proposal, this.#round);
   }
 
   #count(sid: bigint, message: Notification, looking: Looking, nowMs: number): void {

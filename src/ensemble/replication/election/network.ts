@@ -23,7 +23,12 @@ export type NetworkInput =
 /** What is to be done on the network, in order. */
 export type NetworkEffect =
   /** Try the addresses in order, each for up to timeoutMs; answer with connected or connectFailed. */
-  | { readonly kind: 'connect'; readonly sid: bigint; readonly addresses: readonly Endpoint[]; readonly timeoutMs: number }
+  | {
+      readonly kind: 'connect';
+      readonly sid: bigint;
+      readonly addresses: readonly Endpoint[];
+      readonly timeoutMs: number;
+    }
   /** Answer with flushed. */
   | { readonly kind: 'write'; readonly link: ElectionLink; readonly bytes: Uint8Array }
   /** Send what was written, then close. Nothing is to be told of this connection any more. */

@@ -94,7 +94,8 @@ export class QuorumCnxManager {
   /** When `tick` must be called at the latest; null for never. */
   get deadlineMs(): number | null {
     let first: number | null = null;
-    for (const { deadlineMs } of [...this.#callers.values(), ...this.#proving.values()]) first = first === null ? deadlineMs : Math.min(first, deadlineMs);
+    for (const { deadlineMs } of [...this.#callers.values(), ...this.#proving.values()])
+      first = first === null ? deadlineMs : Math.min(first, deadlineMs);
     return first;
   }
 
@@ -125,7 +126,8 @@ export class QuorumCnxManager {
       case 'connectFailed':
         this.#connecting.delete(input.sid);
         this.#forgetStranger(input.sid);
-        if (input.reason !== undefined && !this.#isStranger(input.sid)) this.#unreached.failed(input.sid, input.reason, nowMs);
+        if (input.reason !== undefined && !this.#isStranger(input.sid))
+          this.#unreached.failed(input.sid, input.reason, nowMs);
         break;
       case 'data':
         this.#data(input.link, input.bytes, nowMs);
@@ -169,7 +171,7 @@ export class QuorumCnxManager {
     const { multiAddress, ownAddresses, sid: own, auth } = this.#options;
     const greeting: Greeting = { version: multiAddress ? 2 : 1, sid: own, addresses: ownAddresses };
     this.#network.push({ kind: 'write', link, bytes: encodeGreeting(greeting) });
-    const exchange = this.#isStranger(sid) ? null : auth?.caller?.() ?? null;
+    const exchange = this.#isStranger(sid) ? null : (auth?.caller?.() ?? null);
     if (exchange !== null) {
       this.#prove(link, sid, exchange, nowMs, () => this.#called(sid, link, false));
       return;

@@ -27,12 +27,23 @@ export class UnreachedMembers {
   /** A call to a member failed. @param reason with the address, for a person @param nowMs of a clock that never goes back */
   failed(sid: bigint, reason: string, nowMs: number): void {
     const before = this.#troubles.get(sid);
-    const trouble = before === undefined || nowMs - before.lastMs > FORGET_AFTER_MS ? { sinceMs: nowMs, lastMs: nowMs, warnedMs: null } : before;
+    const trouble =
+      before === undefined || nowMs - before.lastMs > FORGET_AFTER_MS
+        ? { sinceMs: nowMs, lastMs: nowMs, warnedMs: null }
+        : before;
     trouble.lastMs = nowMs;
     this.#troubles.set(sid, trouble);
-    if (nowMs - trouble.sinceMs < WARN_AFTER_MS || (trouble.warnedMs !== null && nowMs - trouble.warnedMs < AGAIN_AFTER_MS)) return;
+    if (
+      nowMs - trouble.sinceMs < WARN_AFTER_MS ||
+      (trouble.warnedMs !== null && nowMs - trouble.warnedMs < AGAIN_AFTER_MS)
+    )
+      return;
     trouble.warnedMs = nowMs;
-    this.#logger.log('warn', 'a member cannot be called for elections', { sid, reason, seconds: Math.round((nowMs - trouble.sinceMs) / 1000) });
+    this.#logger.log('warn', 'a member cannot be called for elections', {
+      sid,
+      reason,
+      seconds: Math.round((nowMs - trouble.sinceMs) / 1000),
+    });
   }
 
   /** There is a connection to it. */

@@ -55,7 +55,10 @@ export class EpochAgreement {
    * Whether the epoch is chosen and a voter has accepted a later one, so that it can never follow this leader. Apache's
    * leader leaves it outside until there is another leader; here that is made so: the next epoch is above both.
    */
-  isBehind({ sid, acceptedEpoch }: { readonly sid: bigint; readonly acceptedEpoch: number }, rules: readonly QuorumRule[]): boolean {
+  isBehind(
+    { sid, acceptedEpoch }: { readonly sid: bigint; readonly acceptedEpoch: number },
+    rules: readonly QuorumRule[],
+  ): boolean {
     return this.#epoch !== null && acceptedEpoch > this.#epoch && rules.some((rule) => rule.isVoter(sid));
   }
 

@@ -145,7 +145,11 @@ export class Leader {
   }
 
   /** What only a learner that serves clients may send. */
-  #serve(learner: LearnerProgress, message: Extract<LearnerMessage, { kind: 'ping' | 'revalidate' | 'request' }>, nowMs: number): void {
+  #serve(
+    learner: LearnerProgress,
+    message: Extract<LearnerMessage, { kind: 'ping' | 'revalidate' | 'request' }>,
+    nowMs: number,
+  ): void {
     const { link } = learner;
     switch (message.kind) {
       case 'ping':
@@ -177,7 +181,8 @@ export class Leader {
     const settled = this.#agreement.epoch !== null;
     this.#agreement.offer(info.sid, info.acceptedEpoch);
     if (!settled) this.#considerEpoch();
-    else if (this.#agreement.isBehind(info, this.#rules())) this.#out.task({ kind: 'saveAcceptedEpoch', epoch: info.acceptedEpoch });
+    else if (this.#agreement.isBehind(info, this.#rules()))
+      this.#out.task({ kind: 'saveAcceptedEpoch', epoch: info.acceptedEpoch });
     else this.#offerEpoch(link);
   }
 
@@ -212,7 +217,11 @@ export class Leader {
   }
 
   #ackEpoch(learner: LearnerProgress, currentEpoch: number, lastZxid: bigint): void {
-    if (learner.stage !== 'epoch' || this.#proposals === null || !this.#agreement.ack(learner.sid, { currentEpoch, lastZxid })) {
+    if (
+      learner.stage !== 'epoch' ||
+      this.#proposals === null ||
+      !this.#agreement.ack(learner.sid, { currentEpoch, lastZxid })
+    ) {
       this.#drop(learner.link, true);
       return;
     }
@@ -236,7 +245,9 @@ export class Leader {
       peerZxid: learner.peerZxid,
       lastProcessed: this.#lastProcessed(),
       committed: committedLog.txns,
-      onDisk, diskAllowed, forceSnapshot,
+      onDisk,
+      diskAllowed,
+      forceSnapshot,
     });
     if (plan.kind === 'readDisk') {
       learner.stage = 'reading';
@@ -245,7 +256,10 @@ export class Leader {
     }
     learner.bySnapshot = plan.kind === 'snap';
     // Those that vote are wanted; an observer may come again.
-    if (learner.observer && this.#learners.syncing(learner.bySnapshot) >= this.#options.syncsMax[plan.kind === 'snap' ? 'snap' : 'diff']) {
+    if (
+      learner.observer &&
+      this.#learners.syncing(learner.bySnapshot) >= this.#options.syncsMax[plan.kind === 'snap' ? 'snap' : 'diff']
+    ) {
       this.#drop(learner.link, true);
       return;
     }
@@ -288,14 +302,18 @@ export class Leader {
 
   #propose(txn: Transaction, rules: readonly QuorumRule[]): void {
     const proposals = this.#proposals;
-    invariant(this.#serving && proposals !== null, `${formatId(txn.header.zxid)} proposed before the epoch is established`);
+    invariant(
+      this.#serving && proposals !== null,
+      `${formatId(txn.header.zxid)} proposed before the epoch is established`,
+    );
     if (counterOf(txn.header.zxid) === COUNTER_MAX) {
       this.#out.end('the counter of zxids has reached its end: a new epoch is needed');
       return;
     }
     proposals.add(txn, rules);
     this.#out.persist(txn);
-    for (const { link, observer } of this.#learners.inStream()) if (!observer) this.#out.send(link, { kind: 'proposal', txn });
+    for (const { link, observer } of this.#learners.inStream())
+      if (!observer) this.#out.send(link, { kind: 'proposal', txn });
   }
 
   #commit(): void {
@@ -319,7 +337,11 @@ export class Leader {
     const { reconfiguration, sid } = this.#options;
     const { zxid } = txn.header;
     const designatedLeader = reconfiguration?.designate(txn, acked) ?? sid;
-    this.#tell((observer) => (observer ? { kind: 'informAndActivate', txn, designatedLeader } : { kind: 'commitAndActivate', zxid, designatedLeader }));
+    this.#tell((observer) =>
+      observer
+        ? { kind: 'informAndActivate', txn, designatedLeader }
+        : { kind: 'commitAndActivate', zxid, designatedLeader },
+    );
     this.#out.event({ kind: 'activate', txn, designatedLeader });
     this.#retired = designatedLeader !== sid;
   }
@@ -343,7 +365,12 @@ export class Leader {
   }
 
   #takeSyncs(nowMs: number): void {
-    if (this.#retired || !this.#syncs.doubtful || !this.#liveness.isSurelyLeader(this.#options.sid, this.#rules(), nowMs)) return;
+    if (
+      this.#retired ||
+      !this.#syncs.doubtful ||
+      !this.#liveness.isSurelyLeader(this.#options.sid, this.#rules(), nowMs)
+    )
+      return;
     this.#syncs.confirm();
     this.#out.synced(this.#syncs.ready(this.lastCommitted), this.#learners);
   }
@@ -370,7 +397,8 @@ export class Leader {
   #checkDisk(nowMs: number): void {
     const { tickMs, syncLimit } = this.#options;
     const { durable = 0n, waitsForSelf = 0n } = this.#proposals ?? {};
-    if (this.#disk.behindMs(durable, waitsForSelf, nowMs) > tickMs * syncLimit) this.#out.end(`this server’s disk did not take in for ${syncLimit} ticks what the others have`);
+    if (this.#disk.behindMs(durable, waitsForSelf, nowMs) > tickMs * syncLimit)
+      this.#out.end(`this server’s disk did not take in for ${syncLimit} ticks what the others have`);
   }
 
   /** @param close whether the connection still stands */

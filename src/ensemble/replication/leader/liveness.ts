@@ -40,7 +40,15 @@ export class Liveness {
   /** A learner has begun: it has initLimit ticks to be brought up to date. @param sid null: an observer */
   add(link: LinkId, sid: bigint | null, nowMs: number): void {
     const { tickMs, initLimit, syncLimit } = this.#options;
-    this.#links.set(link, { sid, deadlineMs: nowMs + tickMs * (initLimit + syncLimit), synced: false, pings: [], reached: 0n, syncLimit: new SyncLimitCheck(), answeredMs: -Infinity });
+    this.#links.set(link, {
+      sid,
+      deadlineMs: nowMs + tickMs * (initLimit + syncLimit),
+      synced: false,
+      pings: [],
+      reached: 0n,
+      syncLimit: new SyncLimitCheck(),
+      answeredMs: -Infinity,
+    });
   }
 
   /** It takes in the tree that it is being sent: however long that is, it is not silent (LearnerHandler only limits each write). */
@@ -97,16 +105,19 @@ export class Liveness {
    */
   silent(proposed: bigint, nowMs: number): LinkId[] {
     const mostMs = this.#options.tickMs * this.#options.syncLimit;
-    return [...this.#links].filter(([, { sid, synced, deadlineMs, pings, reached, syncLimit }]) => {
-      const behindMs = sid !== null && synced ? syncLimit.behindMs(reached, proposed, nowMs) : 0;
-      return nowMs > deadlineMs || behindMs > mostMs || nowMs - (pings[0] ?? nowMs) > mostMs;
-    }).map(([link]) => link);
+    return [...this.#links]
+      .filter(([, { sid, synced, deadlineMs, pings, reached, syncLimit }]) => {
+        const behindMs = sid !== null && synced ? syncLimit.behindMs(reached, proposed, nowMs) : 0;
+        return nowMs > deadlineMs || behindMs > mostMs || nowMs - (pings[0] ?? nowMs) > mostMs;
+      })
+      .map(([link]) => link);
   }
 
   /** Whether this server and the learners that are in step make a quorum by every rule. */
   hasQuorum(self: bigint, rules: readonly QuorumRule[], nowMs: number): boolean {
     const present = new Set([self]);
-    for (const { sid, synced, deadlineMs } of this.#links.values()) if (sid !== null && synced && nowMs <= deadlineMs) present.add(sid);
+    for (const { sid, synced, deadlineMs } of this.#links.values())
+      if (sid !== null && synced && nowMs <= deadlineMs) present.add(sid);
     return rules.every((rule) => rule.hasQuorum(present));
   }
 
@@ -117,7 +128,8 @@ export class Liveness {
   isSurelyLeader(self: bigint, rules: readonly QuorumRule[], nowMs: number): boolean {
     const { tickMs, syncLimit } = this.#options;
     const loyal = new Set([self]);
-    for (const { sid, synced, answeredMs } of this.#links.values()) if (sid !== null && synced && nowMs <= answeredMs + tickMs * syncLimit) loyal.add(sid);
+    for (const { sid, synced, answeredMs } of this.#links.values())
+      if (sid !== null && synced && nowMs <= answeredMs + tickMs * syncLimit) loyal.add(sid);
     return rules.every((rule) => rule.hasQuorum(loyal));
   }
 }

@@ -90,7 +90,9 @@ export class Proposals {
   /** The oldest that a quorum has on disk without this server, which has not; 0 when there is none. */
   get waitsForSelf(): bigint {
     const [next] = this.#outstanding;
-    return next !== undefined && this.durable < next.txn.header.zxid && this.#quorumHas(next) ? next.txn.header.zxid : 0n;
+    return next !== undefined && this.durable < next.txn.header.zxid && this.#quorumHas(next)
+      ? next.txn.header.zxid
+      : 0n;
   }
 
   /** The last transaction that this server has on disk. */

@@ -28,7 +28,12 @@ export type SyncPlan =
   | { readonly kind: 'readDisk' }
   | { readonly kind: 'snap'; readonly lastQueued: bigint }
   /** DIFF or TRUNC to `zxid`, then these, each proposed and committed. */
-  | { readonly kind: 'diff' | 'trunc'; readonly zxid: bigint; readonly txns: readonly Transaction[]; readonly lastQueued: bigint };
+  | {
+      readonly kind: 'diff' | 'trunc';
+      readonly zxid: bigint;
+      readonly txns: readonly Transaction[];
+      readonly lastQueued: bigint;
+    };
 
 /** Decides. */
 export function planSync(facts: SyncFacts): SyncPlan {
@@ -59,13 +64,22 @@ export function planSync(facts: SyncFacts): SyncPlan {
  *
  * @param outstanding proposed and not committed, for a learner that is to acknowledge it
  */
-export function planMessages(plan: Exclude<SyncPlan, { kind: 'readDisk' }>, outstanding: readonly Transaction[]): LeaderMessage[] {
-  const begin: LeaderMessage = plan.kind === 'snap' ? { kind: 'snap', zxid: plan.lastQueued } : { kind: plan.kind, zxid: plan.zxid };
+export function planMessages(
+  plan: Exclude<SyncPlan, { kind: 'readDisk' }>,
+  outstanding: readonly Transaction[],
+): LeaderMessage[] {
+  const begin: LeaderMessage =
+    plan.kind === 'snap' ? { kind: 'snap', zxid: plan.lastQueued } : { kind: plan.kind, zxid: plan.zxid };
   const committed = plan.kind === 'snap' ? [] : plan.txns;
   return [
     begin,
-    ...committed.flatMap((txn): LeaderMessage[] => [{ kind: 'proposal', txn }, { kind: 'commit', zxid: txn.header.zxid }]),
-    ...outstanding.filter(({ header: { zxid } }) => zxid > plan.lastQueued).map((txn): LeaderMessage => ({ kind: 'proposal', txn })),
+    ...committed.flatMap((txn): LeaderMessage[] => [
+      { kind: 'proposal', txn },
+      { kind: 'commit', zxid: txn.header.zxid },
+    ]),
+    ...outstanding
+      .filter(({ header: { zxid } }) => zxid > plan.lastQueued)
+      .map((txn): LeaderMessage => ({ kind: 'proposal', txn })),
   ];
 }
 

@@ -72,7 +72,10 @@ const WAITING: ReadonlySet<Phase> = new Set<Phase>(['promising', 'replacing']);
 /** Phases in which proposals and commits are expected. */
 const STREAMING: ReadonlySet<Phase> = new Set<Phase>(['syncing', 'accepting', 'acked', 'serving']);
 
-type Streamed = Extract<LeaderMessage, { kind: 'proposal' | 'inform' | 'commit' | 'commitAndActivate' | 'informAndActivate' | 'sync' }>;
+type Streamed = Extract<
+  LeaderMessage,
+  { kind: 'proposal' | 'inform' | 'commit' | 'commitAndActivate' | 'informAndActivate' | 'sync' }
+>;
 
 interface Draft {
   persist: Transaction[];
@@ -230,7 +233,8 @@ export class Learner {
   #offered(epoch: number): void {
     const { acceptedEpoch } = this.#options;
     if (this.#phase !== 'discovery') return this.#end('the leader offered an epoch twice');
-    if (epoch < acceptedEpoch) return this.#end(`the leader offers epoch ${epoch}, and epoch ${acceptedEpoch} was promised`);
+    if (epoch < acceptedEpoch)
+      return this.#end(`the leader offers epoch ${epoch}, and epoch ${acceptedEpoch} was promised`);
     this.#epoch = epoch;
     if (epoch === acceptedEpoch) return this.#promised(-1);
     this.#phase = 'promising';
@@ -274,11 +278,13 @@ export class Learner {
   /** Goes on, and takes up what had to wait. */
   #enter(phase: Phase): void {
     this.#phase = phase;
-    while (this.#held.length > 0 && !this.waiting && this.#draft.ended === null) this.#message(this.#held.shift() as LeaderMessage);
+    while (this.#held.length > 0 && !this.waiting && this.#draft.ended === null)
+      this.#message(this.#held.shift() as LeaderMessage);
   }
 
   #newLeader(epoch: number, config: string | null): void {
-    if (this.#phase !== 'syncing' || epoch !== this.#epoch) return this.#end(`NEWLEADER of epoch ${epoch} is not awaited`);
+    if (this.#phase !== 'syncing' || epoch !== this.#epoch)
+      return this.#end(`NEWLEADER of epoch ${epoch} is not awaited`);
     if (config !== null) this.#event({ kind: 'configSeen', config });
     this.#draft.tasks.push({ kind: 'saveCurrentEpoch', epoch });
     this.#phase = 'accepting';

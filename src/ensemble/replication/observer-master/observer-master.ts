@@ -112,7 +112,10 @@ export class ObserverMaster {
   }
 
   /** What only an observer that serves clients may send. */
-  #serve({ link }: LearnerProgress, message: Extract<LearnerMessage, { kind: 'ping' | 'revalidate' | 'request' }>): void {
+  #serve(
+    { link }: LearnerProgress,
+    message: Extract<LearnerMessage, { kind: 'ping' | 'revalidate' | 'request' }>,
+  ): void {
     if (message.kind === 'ping') this.#out.event({ kind: 'touched', sessions: message.sessions });
     else if (message.kind === 'request') this.#out.event({ kind: 'forwarded', link, request: message.request });
     else this.#out.event({ kind: 'revalidate', link, sessionId: message.sessionId, timeoutMs: message.timeoutMs });
@@ -120,7 +123,11 @@ export class ObserverMaster {
 
   #join(link: LinkId, info: Extract<LearnerMessage, { kind: 'info' }>, nowMs: number): void {
     // A voter must be counted by the leader itself.
-    if (!info.observer || this.#observers.get(link) !== undefined || info.configVersion > this.#options.configVersion()) {
+    if (
+      !info.observer ||
+      this.#observers.get(link) !== undefined ||
+      info.configVersion > this.#options.configVersion()
+    ) {
       this.#drop(link, true);
       return;
     }
@@ -147,14 +154,23 @@ export class ObserverMaster {
   #synchronise(observer: LearnerProgress, onDisk: readonly Transaction[] | null): void {
     const { link, peerZxid } = observer;
     const { epoch, lastApplied, committedLog, configText } = this.#options;
-    const plan = planSync({ peerZxid, lastProcessed: lastApplied(), committed: committedLog.txns, onDisk, diskAllowed: true, forceSnapshot: false });
+    const plan = planSync({
+      peerZxid,
+      lastProcessed: lastApplied(),
+      committed: committedLog.txns,
+      onDisk,
+      diskAllowed: true,
+      forceSnapshot: false,
+    });
     if (plan.kind === 'readDisk') {
       observer.stage = 'reading';
       this.#out.task({ kind: 'readLog', link, from: peerZxid });
       return;
     }
     observer.bySnapshot = plan.kind === 'snap';
-    if (this.#observers.syncing(observer.bySnapshot) >= this.#options.syncsMax[plan.kind === 'snap' ? 'snap' : 'diff']) {
+    if (
+      this.#observers.syncing(observer.bySnapshot) >= this.#options.syncsMax[plan.kind === 'snap' ? 'snap' : 'diff']
+    ) {
       this.#drop(link, true);
       return;
     }

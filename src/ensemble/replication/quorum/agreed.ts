@@ -19,7 +19,14 @@ const MARK = '# Agreed on by the ensemble, and not all of it can be read by this
  * The configuration that a text describes, as far as it can be read (`unread`), or one line saying why it is none.
  */
 export function readAgreed(text: string): Membership | string {
-  return reading(() => parseMembershipText(text, ALL_ALLOWED), (problem) => reading(() => readPartly(text, problem), () => problem));
+  return reading(
+    () => parseMembershipText(text, ALL_ALLOWED),
+    (problem) =>
+      reading(
+        () => readPartly(text, problem),
+        () => problem,
+      ),
+  );
 }
 
 function reading<T>(read: () => T, otherwise: (problem: string) => T | string): T | string {
@@ -47,18 +54,27 @@ function readPartly(text: string, problem: string): Membership {
 const BEGINNING = /^((?:\[[^\]]*\]|[^:;|[\]\s]+):\d+:\d+)(?![^:;|])([^;|]*)/;
 
 function readSpecPartly(sid: bigint, value: string): ServerSpec | null {
-  const whole = reading(() => parseServerSpec(sid, value, ALL_ALLOWED), () => '');
+  const whole = reading(
+    () => parseServerSpec(sid, value, ALL_ALLOWED),
+    () => '',
+  );
   if (typeof whole !== 'string') return whole;
   const [, address = '', rest = ''] = BEGINNING.exec(value) ?? [];
   const role = /:observer\b/i.test(rest) ? ':observer' : '';
-  const spec = reading(() => parseServerSpec(sid, `${address}${role}`), () => '');
+  const spec = reading(
+    () => parseServerSpec(sid, `${address}${role}`),
+    () => '',
+  );
   return typeof spec === 'string' ? null : spec;
 }
 
 /** What a dynamic file holds: a configuration without its version, which the file's name tells, and no line end behind it. */
 export function formatForFile(membership: Membership): string {
-  const lines = formatMembership(membership).split('\n').filter((line) => !line.startsWith('version='));
-  const whole = membership.unread === null && [...membership.members.values()].every(({ unreadClients }) => unreadClients === null);
+  const lines = formatMembership(membership)
+    .split('\n')
+    .filter((line) => !line.startsWith('version='));
+  const whole =
+    membership.unread === null && [...membership.members.values()].every(({ unreadClients }) => unreadClients === null);
   return [...(whole ? [] : [MARK]), ...lines].join('\n');
 }
 

@@ -78,7 +78,11 @@ export function parseMembership(entries: ReadonlyMap<string, string>, options: M
 }
 
 /** A membership of its parts; the members in any order. */
-export function makeMembership(specs: readonly ServerSpec[], version = 0n, grouping: Grouping | null = null): Membership {
+export function makeMembership(
+  specs: readonly ServerSpec[],
+  version = 0n,
+  grouping: Grouping | null = null,
+): Membership {
   const bySid = new Map(specs.map((spec) => [spec.sid, spec]));
   const members = new Map(inLongMapOrder([...bySid.keys()]).map((sid) => [sid, bySid.get(sid) as ServerSpec]));
   return membershipOf(members, grouping, version);
@@ -111,7 +115,11 @@ export function sameMembership(a: Membership, b: Membership): boolean {
   return groupsOf(a) === groupsOf(b);
 }
 
-function membershipOf(members: ReadonlyMap<bigint, ServerSpec>, grouping: Grouping | null, version: bigint): Membership {
+function membershipOf(
+  members: ReadonlyMap<bigint, ServerSpec>,
+  grouping: Grouping | null,
+  version: bigint,
+): Membership {
   const voters = new Set([...members.values()].filter(({ role }) => role === 'participant').map(({ sid }) => sid));
   const verifier = grouping === null ? majority(voters) : hierarchical(voters, grouping);
   return { members, grouping, version, verifier, unread: null };
@@ -131,7 +139,9 @@ function parseGrouping(
       weights.set(id, whole(key, valueOf(key)));
       continue;
     }
-    for (const sid of valueOf(key).split(':').map((text) => whole(key, text))) {
+    for (const sid of valueOf(key)
+      .split(':')
+      .map((text) => whole(key, text))) {
       if (groupOf.has(sid)) throw new ConfigError(`${key}=${valueOf(key)}: server ${sid} is in several groups`);
       groupOf.set(sid, id);
     }
@@ -157,8 +167,10 @@ function groupingLines({ groups, weights }: Grouping): string[] {
 function checkRoles(members: ReadonlyMap<bigint, ServerSpec>, { standaloneEnabled = true }: MembershipOptions): void {
   const specs = [...members.values()];
   const participants = specs.filter(({ role }) => role === 'participant').length;
-  if (participants === 0 && !standaloneEnabled) throw new ConfigError('standaloneEnabled=false: at least one participant is needed');
-  if (participants === 0 && specs.length > 0) throw new ConfigError('an ensemble of observers only has nobody to observe');
+  if (participants === 0 && !standaloneEnabled)
+    throw new ConfigError('standaloneEnabled=false: at least one participant is needed');
+  if (participants === 0 && specs.length > 0)
+    throw new ConfigError('an ensemble of observers only has nobody to observe');
   if (participants === 1 && standaloneEnabled && specs.length > 1) {
     throw new ConfigError('observers of a single server need standaloneEnabled=false');
   }

@@ -21,25 +21,35 @@ export interface ReconfigureOptions {
 }
 
 /** @param version the zxid of the reconfiguration @throws ConfigError */
-export function nextMembership(before: Membership, change: ReconfigChange, version: bigint, { standaloneEnabled }: ReconfigureOptions): Membership {
-  const next = change.newMembers === null
-    ? makeMembership(changed(before, change), version)
-    : { ...parseMembershipText(change.newMembers.replaceAll(',', '\n'), { standaloneEnabled }), version };
+export function nextMembership(
+  before: Membership,
+  change: ReconfigChange,
+  version: bigint,
+  { standaloneEnabled }: ReconfigureOptions,
+): Membership {
+  const next =
+    change.newMembers === null
+      ? makeMembership(changed(before, change), version)
+      : { ...parseMembershipText(change.newMembers.replaceAll(',', '\n'), { standaloneEnabled }), version };
   const least = standaloneEnabled ? 2 : 1;
-  if (next.verifier.voters.size < least) throw new ConfigError(`the new configuration must have at least ${least} participants`);
+  if (next.verifier.voters.size < least)
+    throw new ConfigError(`the new configuration must have at least ${least} participants`);
   return next;
 }
 
 function changed(before: Membership, { joiningServers, leavingServers }: ReconfigChange): readonly ServerSpec[] {
-  if (before.grouping !== null) throw new ConfigError('an ensemble with groups can only be reconfigured as a whole (newMembers)');
+  if (before.grouping !== null)
+    throw new ConfigError('an ensemble with groups can only be reconfigured as a whole (newMembers)');
   const members = new Map(before.members);
   for (const leaving of parts(leavingServers)) members.delete(idOf(leaving));
   for (const joining of parts(joiningServers)) {
     const [key, value, ...more] = joining.split('=').filter((part) => part !== '');
-    if (key === undefined || value === undefined || more.length > 0) throw new ConfigError(`${joining}: the form server.N=host:port:port;port is needed`);
+    if (key === undefined || value === undefined || more.length > 0)
+      throw new ConfigError(`${joining}: the form server.N=host:port:port;port is needed`);
     const sid = idOf(key.slice(key.lastIndexOf('.') + 1));
     const spec = parseServerSpec(sid, value);
-    if (spec.client === null && spec.secureClient === null) throw new ConfigError(`${joining}: a server that joins must have three ports`);
+    if (spec.client === null && spec.secureClient === null)
+      throw new ConfigError(`${joining}: a server that joins must have three ports`);
     for (const other of members.values()) if (other.sid !== sid) refuseSharedPorts(spec, other);
     members.delete(sid);
     members.set(sid, spec);
@@ -59,13 +69,21 @@ function refuseSharedPorts(spec: ServerSpec, other: ServerSpec): void {
 }
 
 function endpointsOf({ addresses, client, secureClient }: ServerSpec): ReadonlySet<string> {
-  const all = addresses.flatMap(({ host, quorumPort, electionPort }) => [{ host, port: quorumPort }, { host, port: electionPort }]);
+  const all = addresses.flatMap(({ host, quorumPort, electionPort }) => [
+    { host, port: quorumPort },
+    { host, port: electionPort },
+  ]);
   const endpoints = [...all, client, secureClient].filter((endpoint) => endpoint !== null);
-  return new Set(endpoints.filter(({ host }) => !OF_EACH_MACHINE.test(host)).map(({ host, port }) => `${host}:${port}`));
+  return new Set(
+    endpoints.filter(({ host }) => !OF_EACH_MACHINE.test(host)).map(({ host, port }) => `${host}:${port}`),
+  );
 }
 
 function parts(text: string | null): string[] {
-  return (text ?? '').split(',').map((part) => part.trim()).filter((part) => part !== '');
+  return (text ?? '')
+    .split(',')
+    .map((part) => part.trim())
+    .filter((part) => part !== '');
 }
 
 function idOf(text: string): bigint {

@@ -46,7 +46,8 @@ export interface SpecOptions {
 /** What a client address is when the line gives only a port. */
 const ANY_HOST = '0.0.0.0';
 const PORT_MAX = 65_535;
-const FORM = 'does not have the form host:port:port[:participant|observer][;[host:]clientPort][;[host:]secureClientPort]';
+const FORM =
+  'does not have the form host:port:port[:participant|observer][;[host:]clientPort][;[host:]secureClientPort]';
 
 /**
  * Reads the value of a server line.
@@ -86,9 +87,12 @@ function readClients(sid: bigint, text: string, parts: readonly string[], agreed
 /** The value of a server line, with its role always written, as Apache prints it (QuorumServer.toString). */
 export function formatServerSpec({ addresses, role, client, secureClient, unreadClients }: ServerSpec): string {
   const sorted = [...addresses].sort((a, b) => (a.host < b.host ? -1 : a.host > b.host ? 1 : 0));
-  const servers = sorted.map(({ host, quorumPort, electionPort }) => `${inBrackets(host)}:${quorumPort}:${electionPort}`);
+  const servers = sorted.map(
+    ({ host, quorumPort, electionPort }) => `${inBrackets(host)}:${quorumPort}:${electionPort}`,
+  );
   const shown = (at: Endpoint | null): string => (at === null ? '' : `;${inBrackets(at.host)}:${at.port}`);
-  const clients = secureClient === null ? shown(client) : `${client === null ? ';' : shown(client)}${shown(secureClient)}`;
+  const clients =
+    secureClient === null ? shown(client) : `${client === null ? ';' : shown(client)}${shown(secureClient)}`;
   return `${servers.join('|')}:${role}${unreadClients === null ? clients : `;${unreadClients}`}`;
 }
 
@@ -104,7 +108,8 @@ export function sameServer(a: ServerSpec, b: ServerSpec): boolean {
 
 function parseAddress(sid: bigint, text: string, part: string): { address: ServerAddress; role: MemberRole | null } {
   const [host, quorum, election, role, ...more] = hostAndPorts(sid, text, part);
-  if (host === undefined || quorum === undefined || election === undefined || more.length > 0) throw wrong(sid, text, FORM);
+  if (host === undefined || quorum === undefined || election === undefined || more.length > 0)
+    throw wrong(sid, text, FORM);
   const address = { host, quorumPort: port(sid, text, quorum), electionPort: port(sid, text, election) };
   if (address.quorumPort === address.electionPort) throw wrong(sid, text, 'has the same port twice');
   return { address, role: role === undefined ? null : parseRole(sid, text, role) };

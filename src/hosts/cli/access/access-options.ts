@@ -10,7 +10,7 @@ import { destinationProblem } from '../../../platform/way/ssh/ssh-command.ts';
 /** As it was typed; files are absolute. Passwords never stand here. */
 export type AccessText =
   | { readonly connection: string }
-  | {
+  | ({
       readonly connection: null;
       readonly tls: boolean;
       readonly ca: string | null;
@@ -18,7 +18,7 @@ export type AccessText =
       readonly key: string | null;
       readonly sasl: string | null;
       readonly ssh: string | null;
-    } & Pick<Access, 'kerberos' | 'kubernetes'>;
+    } & Pick<Access, 'kerberos' | 'kubernetes'>);
 
 const KERBEROS = ['kerberos', 'principal', 'keytab', 'serverPrincipal', 'krb5Conf'] as const;
 const KUBERNETES = ['kubernetes', 'kubeContext', 'kubeNamespace', 'kubeconfig'] as const;
@@ -49,19 +49,28 @@ const WORDS: readonly (readonly [flags: string, what: string])[] = [
 ];
 
 /** Why there is no option for them, and where they come from. */
-export const NO_PASSWORDS = 'Passwords are no options, since every process can read those: they are asked for at the terminal, '
-  + 'or come from the environment (ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE with the name of a file; docs/connections.md has all).';
+export const NO_PASSWORDS =
+  'Passwords are no options, since every process can read those: they are asked for at the terminal, ' +
+  'or come from the environment (ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE with the name of a file; docs/connections.md has all).';
 
 /** @param two two ensembles take part: each option is there with -from and -to as well */
 export function accessOptions(two: boolean): Option[] {
   const all = WORDS.map(([flags, what]) => new Option(flags, what).helpGroup('How the ensemble is reached:'));
   if (!two) return all;
-  const own = ['from', 'to'].flatMap((side) => WORDS.map(([flags, what]) => new Option(flags.replace(/^--[\w-]+/, (name) => `${name}-${side}`), what).hideHelp()));
+  const own = ['from', 'to'].flatMap((side) =>
+    WORDS.map(([flags, what]) =>
+      new Option(
+        flags.replace(/^--[\w-]+/, (name) => `${name}-${side}`),
+        what,
+      ).hideHelp(),
+    ),
+  );
   return [...all, ...own];
 }
 
 /** Whether a saved connection is named, which may stand for a connect string. */
-export const namesConnection = (argv: readonly string[]): boolean => argv.some((word) => /^--connection(-from|-to)?(=|$)/.test(word));
+export const namesConnection = (argv: readonly string[]): boolean =>
+  argv.some((word) => /^--connection(-from|-to)?(=|$)/.test(word));
 
 /**
  * How one side is reached; null: by plain TCP. What is said for the side itself goes before what is said for both.
@@ -75,17 +84,27 @@ export function readAccess(options: AccessOptions, suffix: Suffix): AccessText |
   const given: Given = replaces ? own : { ...shared, ...own };
   const { connection, tls, ca, cert, key, sasl, ssh } = given;
   if (typeof connection === 'string') {
-    if (Object.keys(given).length > 1) throw new InvalidArgumentError('--connection stands in place of --tls, --ca, --cert, --key, --sasl and --ssh, and of the options for Kerberos and Kubernetes.');
+    if (Object.keys(given).length > 1)
+      throw new InvalidArgumentError(
+        '--connection stands in place of --tls, --ca, --cert, --key, --sasl and --ssh, and of the options for Kerberos and Kubernetes.',
+      );
     return { connection };
   }
   if (Object.keys(given).length === 0) return null;
-  if (key !== undefined && cert === undefined) throw new InvalidArgumentError('--key goes with --cert, which names the certificate.');
+  if (key !== undefined && cert === undefined)
+    throw new InvalidArgumentError('--key goes with --cert, which names the certificate.');
   if (typeof sasl === 'string') checkUser(sasl);
   if (typeof ssh === 'string') checkDestination(ssh);
   return {
-    connection: null, tls: tls === true || [ca, cert, key].some((each) => each !== undefined),
-    ca: file(ca), cert: file(cert), key: file(key), sasl: text(sasl), ssh: text(ssh),
-    ...kerberosOf(given), ...kubernetesOf(given),
+    connection: null,
+    tls: tls === true || [ca, cert, key].some((each) => each !== undefined),
+    ca: file(ca),
+    cert: file(cert),
+    key: file(key),
+    sasl: text(sasl),
+    ssh: text(ssh),
+    ...kerberosOf(given),
+    ...kubernetesOf(given),
   };
 }
 
@@ -95,27 +114,42 @@ const file = (value: string | true | undefined): string | null => (typeof value 
 /** A variable that a script has not set must not mean the current cluster, or somebody else. @throws InvalidArgumentError */
 function isAnyGiven(given: Given, names: readonly Name[]): boolean {
   const odd = names.find((name) => /^$|\p{Cc}/u.test(String(given[name])));
-  if (odd !== undefined) throw new InvalidArgumentError(`--${odd.replace(/[A-Z]/g, '-$&').toLowerCase()} is empty, or holds a control character.`);
+  if (odd !== undefined)
+    throw new InvalidArgumentError(
+      `--${odd.replace(/[A-Z]/g, '-$&').toLowerCase()} is empty, or holds a control character.`,
+    );
   return names.some((name) => given[name] !== undefined);
 }
 
 /** @throws InvalidArgumentError */
 function kerberosOf(given: Given): Pick<Access, 'kerberos'> {
   if (!isAnyGiven(given, KERBEROS)) return {};
-  if (given.sasl !== undefined) throw new InvalidArgumentError('A session logs in by --sasl or by Kerberos, not by both.');
+  if (given.sasl !== undefined)
+    throw new InvalidArgumentError('A session logs in by --sasl or by Kerberos, not by both.');
   const serverPrincipal = text(given.serverPrincipal);
   if (serverPrincipal !== null && !SERVER_PRINCIPAL.test(serverPrincipal)) {
-    throw new InvalidArgumentError('--server-principal must be SERVICE[/HOST][@REALM], as in zookeeper/_HOST@EXAMPLE.COM.');
+    throw new InvalidArgumentError(
+      '--server-principal must be SERVICE[/HOST][@REALM], as in zookeeper/_HOST@EXAMPLE.COM.',
+    );
   }
-  return { kerberos: { principal: text(given.principal), keytab: file(given.keytab), serverPrincipal, configFile: file(given.krb5Conf) } };
+  return {
+    kerberos: {
+      principal: text(given.principal),
+      keytab: file(given.keytab),
+      serverPrincipal,
+      configFile: file(given.krb5Conf),
+    },
+  };
 }
 
 /** @throws InvalidArgumentError */
 function kubernetesOf(given: Given): Pick<Access, 'kubernetes'> {
   if (!isAnyGiven(given, KUBERNETES)) return {};
-  if (given.ssh !== undefined) throw new InvalidArgumentError('The way goes through --ssh or through Kubernetes, not through both.');
+  if (given.ssh !== undefined)
+    throw new InvalidArgumentError('The way goes through --ssh or through Kubernetes, not through both.');
   const namespace = text(given.kubeNamespace);
-  if (namespace !== null && !DNS_LABEL.test(namespace)) throw new InvalidArgumentError('--kube-namespace has small letters, digits and hyphens only.');
+  if (namespace !== null && !DNS_LABEL.test(namespace))
+    throw new InvalidArgumentError('--kube-namespace has small letters, digits and hyphens only.');
   return { kubernetes: { context: text(given.kubeContext), namespace, kubeconfig: file(given.kubeconfig) } };
 }
 
@@ -127,15 +161,22 @@ function checkUser(user: string): void {
 
 /** @throws InvalidArgumentError */
 function checkDestination(destination: string): void {
-  const user = destination.replace(/^ssh:\/\//, '').split('@').slice(0, -1).join('@');
-  if (user.includes(':')) throw new InvalidArgumentError(`--ssh takes [USER@]HOST, without a password. ${NO_PASSWORDS}`);
+  const user = destination
+    .replace(/^ssh:\/\//, '')
+    .split('@')
+    .slice(0, -1)
+    .join('@');
+  if (user.includes(':'))
+    throw new InvalidArgumentError(`--ssh takes [USER@]HOST, without a password. ${NO_PASSWORDS}`);
   const problem = destinationProblem(destination);
   if (problem !== null) throw new InvalidArgumentError(`--ssh must be [USER@]HOST: ${problem}.`);
 }
 
 function givenIn(options: AccessOptions, suffix: Suffix): Given {
-  return Object.fromEntries(NAMES.flatMap((name) => {
-    const value = options[`${name}${suffix}`];
-    return value === undefined ? [] : [[name, value]];
-  }));
+  return Object.fromEntries(
+    NAMES.flatMap((name) => {
+      const value = options[`${name}${suffix}`];
+      return value === undefined ? [] : [[name, value]];
+    }),
+  );
 }

@@ -84,7 +84,10 @@ export function listening(transport: Transport, servers: number, typed: boolean)
 function noting(transport: Transport, trouble: Trouble, server: ServerAddress, events: ConnectionEvents): Connection {
   let speaks = false;
   let opened = false;
-  const watch = (): (() => void) => nodeClock.after(SILENT_MS, () => trouble.ended(formatServer(server), opened ? 'connected, and no answer yet' : 'no connection yet', false));
+  const watch = (): (() => void) =>
+    nodeClock.after(SILENT_MS, () =>
+      trouble.ended(formatServer(server), opened ? 'connected, and no answer yet' : 'no connection yet', false),
+    );
   let unwatch = watch();
   const end = (): void => {
     unwatch();
@@ -115,7 +118,8 @@ function noting(transport: Transport, trouble: Trouble, server: ServerAddress, e
       // Whoever has spoken may end without a reason.
       const isTrouble = reason !== null || !speaks;
       end();
-      if (isTrouble) trouble.ended(formatServer(server), reason ?? 'the server closed the connection', failure?.layer === 'tunnel');
+      if (isTrouble)
+        trouble.ended(formatServer(server), reason ?? 'the server closed the connection', failure?.layer === 'tunnel');
       events.onClose(reason, failure);
     },
   });

@@ -44,8 +44,11 @@ export async function openAccess(text: AccessText, connect: string, parts: Acces
   const access = await inOneCluster(accessOf(text));
   const { passwords } = parts;
   if (!passwords.canAsk) {
-    const login = access.sasl === null || passwords.given('sasl') !== null ? [] : [{ name: 'sasl' as const, what: ofSaslUser(access.sasl.user) }];
-    refuseSeveral([...login, ...await lockedFiles(access, [], passwords)]);
+    const login =
+      access.sasl === null || passwords.given('sasl') !== null
+        ? []
+        : [{ name: 'sasl' as const, what: ofSaslUser(access.sasl.user) }];
+    refuseSeveral([...login, ...(await lockedFiles(access, [], passwords))]);
   }
   return { profile: null, auth: [], way: { name: connect, access, secrets: await secretsOf(access, {}, passwords) } };
 }
@@ -53,11 +56,23 @@ export async function openAccess(text: AccessText, connect: string, parts: Acces
 /** An interrupted job must not be gone on with in the cluster that is current by then. */
 async function inOneCluster(access: Access): Promise<Access> {
   if (access.kubernetes === undefined) return access;
-  return { ...access, kubernetes: await pinContext(access.kubernetes, new AbortController().signal).catch(throwAsUsage) };
+  return {
+    ...access,
+    kubernetes: await pinContext(access.kubernetes, new AbortController().signal).catch(throwAsUsage),
+  };
 }
 
 /** What was typed, as a connection has it. */
-export function accessOf({ tls, ca, cert, key, sasl, ssh, kerberos, kubernetes }: Extract<AccessText, { connection: null }>): Access {
+export function accessOf({
+  tls,
+  ca,
+  cert,
+  key,
+  sasl,
+  ssh,
+  kerberos,
+  kubernetes,
+}: Extract<AccessText, { connection: null }>): Access {
   return {
     ...direct(),
     tls: tls ? { trustFile: ca, certificateFile: cert, keyFile: key, accepted: [] } : null,
@@ -76,7 +91,10 @@ async function savedAccess(name: string, parts: AccessParts): Promise<SideAccess
   const missing = await needs.missing(profile);
   if (!passwords.canAsk && !(await isLocked(secrets, missing))) {
     const open = missing.filter(({ kind }) => (kind === 'auth' ? !hasAuth : passwords.given(kind) === null));
-    refuseSeveral([...open.map((need) => wantedFor(need, profile)), ...await lockedFiles(profile.access, profile.keptSecrets, passwords)]);
+    refuseSeveral([
+      ...open.map((need) => wantedFor(need, profile)),
+      ...(await lockedFiles(profile.access, profile.keptSecrets, passwords)),
+    ]);
   }
   for (const need of missing) {
     const leftOut = need.kind === 'auth' && hasAuth;
@@ -84,8 +102,18 @@ async function savedAccess(name: string, parts: AccessParts): Promise<SideAccess
   }
   await needs.give(profile, answers, false);
   const { credentials, accessSecrets } = await needs.secrets(profile);
-  const auth = credentials.map(authInfoOf).map(({ scheme, auth: bytes }) => ({ scheme, credentials: decodeUtf8(bytes) }));
-  return { profile, auth, way: { name: profile.name, access: profile.access, secrets: await secretsOf(profile.access, accessSecrets, passwords) } };
+  const auth = credentials
+    .map(authInfoOf)
+    .map(({ scheme, auth: bytes }) => ({ scheme, credentials: decodeUtf8(bytes) }));
+  return {
+    profile,
+    auth,
+    way: {
+      name: profile.name,
+      access: profile.access,
+      secrets: await secretsOf(profile.access, accessSecrets, passwords),
+    },
+  };
 }
 
 /** @throws UsageError SecretsMissing; SecretsLocked where it may be stored, and only the passphrase is missing */
@@ -93,18 +121,25 @@ async function answerTo(need: Need, profile: Profile, { secrets, passwords }: Ac
   const given = need.kind === 'auth' ? null : passwords.given(need.kind);
   if (given !== null) return given;
   if (!passwords.canAsk && (await isLocked(secrets, [need]))) {
-    throw new UsageError('SecretsLocked', `the saved passwords are locked, that of '${profile.name}' with them: set ZOOSCOPE_PASSPHRASE_FILE to a file with their passphrase`);
+    throw new UsageError(
+      'SecretsLocked',
+      `the saved passwords are locked, that of '${profile.name}' with them: set ZOOSCOPE_PASSPHRASE_FILE to a file with their passphrase`,
+    );
   }
   const { name, what } = wantedFor(need, profile);
   return passwords.ask(name, what);
 }
 
 /** Whether what is missing may be stored, behind a passphrase. */
-const isLocked = async (secrets: SecretStore, missing: readonly Need[]): Promise<boolean> => missing.length > 0 && (await secrets.keeping?.state())?.locked === true;
+const isLocked = async (secrets: SecretStore, missing: readonly Need[]): Promise<boolean> =>
+  missing.length > 0 && (await secrets.keeping?.state())?.locked === true;
 
 function wantedFor({ kind, scheme, user }: Need, { name }: Profile): Wanted {
   const what = kind === 'auth' ? scheme : kind === 'sasl' ? 'the SASL user' : `the ${FILES[kind]}`;
-  return { name: kind === 'auth' ? null : kind, what: `the password of ${what}${user === '' ? '' : ` ${user}`} for '${name}'` };
+  return {
+    name: kind === 'auth' ? null : kind,
+    what: `the password of ${what}${user === '' ? '' : ` ${user}`} for '${name}'`,
+  };
 }
 
 const ofSaslUser = (user: string): string => `the password of the SASL user ${user}`;
@@ -115,23 +150,45 @@ function refuseSeveral(wanted: readonly Wanted[]): void {
 }
 
 /** Files that want a password which is neither saved nor given; each once. What else is wrong with one is told when it is used. */
-async function lockedFiles({ tls }: Access, saved: readonly AccessSecretName[], passwords: Passwords): Promise<Wanted[]> {
-  const named = (['trustFile', 'certificateFile', 'keyFile'] as const).flatMap((name) => (tls?.[name] == null ? [] : [{ name, file: tls[name] }]));
-  const settled = new Set(named.filter(({ name }) => saved.includes(name) || passwords.given(name) !== null).map(({ file }) => file));
+async function lockedFiles(
+  { tls }: Access,
+  saved: readonly AccessSecretName[],
+  passwords: Passwords,
+): Promise<Wanted[]> {
+  const named = (['trustFile', 'certificateFile', 'keyFile'] as const).flatMap((name) =>
+    tls?.[name] == null ? [] : [{ name, file: tls[name] }],
+  );
+  const settled = new Set(
+    named.filter(({ name }) => saved.includes(name) || passwords.given(name) !== null).map(({ file }) => file),
+  );
   const wanted: Wanted[] = [];
   for (const { name, file } of named) {
     if (settled.has(file)) continue;
     settled.add(file);
-    const locked = await readRegular(file).then((bytes) => readKeyFile(bytes, null)).then(() => false, (error: unknown) => error instanceof Unreadable && error.password);
+    const locked = await readRegular(file)
+      .then((bytes) => readKeyFile(bytes, null))
+      .then(
+        () => false,
+        (error: unknown) => error instanceof Unreadable && error.password,
+      );
     if (locked) wanted.push({ name, what: `the password of ${file}` });
   }
   return wanted;
 }
 
-const FILES = { trustFile: 'file of trusted authorities', certificateFile: 'certificate', keyFile: 'key', ssh: 'SSH host' } as const;
+const FILES = {
+  trustFile: 'file of trusted authorities',
+  certificateFile: 'certificate',
+  keyFile: 'key',
+  ssh: 'SSH host',
+} as const;
 
 /** Completes the passwords: a SASL user's is always needed, that of a file only where the file says so. */
-async function secretsOf({ tls, sasl, ssh }: Access, known: AccessSecrets, passwords: Passwords): Promise<AccessSecrets> {
+async function secretsOf(
+  { tls, sasl, ssh }: Access,
+  known: AccessSecrets,
+  passwords: Passwords,
+): Promise<AccessSecrets> {
   const secrets: Partial<Record<AccessSecretName, string>> = { ...known };
   const fill = (name: AccessSecretName): void => {
     const given = secrets[name] ?? passwords.given(name);
@@ -155,7 +212,11 @@ async function secretsOf({ tls, sasl, ssh }: Access, known: AccessSecrets, passw
     const asks = await lockedFile(new TlsFiles(tls, secrets));
     if (asks === null) break;
     // One that was given and does not fit is no question, but a mistake to be named.
-    if (secrets[asks.file] !== undefined) throw new UsageError('TlsFilePassword', `${asks.message} (it came from ${known[asks.file] === undefined ? variableOf(asks.file) : 'the saved connection'})`);
+    if (secrets[asks.file] !== undefined)
+      throw new UsageError(
+        'TlsFilePassword',
+        `${asks.message} (it came from ${known[asks.file] === undefined ? variableOf(asks.file) : 'the saved connection'})`,
+      );
     secrets[asks.file] = await passwords.ask(asks.file, `the password of ${tls[asks.file] ?? ''}`);
   }
   return secrets;

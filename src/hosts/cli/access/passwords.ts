@@ -10,8 +10,11 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 export type SideName = 'FROM' | 'TO';
 
 const VARIABLES: Readonly<Record<AccessSecretName, string>> = {
-  trustFile: 'ZOOSCOPE_CA_PASSWORD', certificateFile: 'ZOOSCOPE_CERT_PASSWORD', keyFile: 'ZOOSCOPE_KEY_PASSWORD',
-  sasl: 'ZOOSCOPE_SASL_PASSWORD', ssh: 'ZOOSCOPE_SSH_PASSWORD',
+  trustFile: 'ZOOSCOPE_CA_PASSWORD',
+  certificateFile: 'ZOOSCOPE_CERT_PASSWORD',
+  keyFile: 'ZOOSCOPE_KEY_PASSWORD',
+  sasl: 'ZOOSCOPE_SASL_PASSWORD',
+  ssh: 'ZOOSCOPE_SSH_PASSWORD',
 };
 
 export interface Passwords {
@@ -38,10 +41,16 @@ const variableFor = (name: Wanted['name']): string => (name === null ? 'ZOOSCOPE
 export function passwordsMissing(wanted: readonly Wanted[]): UsageError {
   const [only, second] = wanted;
   if (only !== undefined && second === undefined) {
-    return new UsageError('SecretsMissing', `${only.what} is needed: set ${variableFor(only.name)}, or ${variableFor(only.name)}_FILE to a file with it`);
+    return new UsageError(
+      'SecretsMissing',
+      `${only.what} is needed: set ${variableFor(only.name)}, or ${variableFor(only.name)}_FILE to a file with it`,
+    );
   }
   const each = wanted.map(({ name, what }) => `${variableFor(name)} to ${what}`).join('; ');
-  return new UsageError('SecretsMissing', `${wanted.length} passwords are needed: set ${each}. With _FILE appended, a variable names a file with the password`);
+  return new UsageError(
+    'SecretsMissing',
+    `${wanted.length} passwords are needed: set ${each}. With _FILE appended, a variable names a file with the password`,
+  );
 }
 
 /**
@@ -80,10 +89,12 @@ export function passwordsOf(env: Environment, terminal: Terminal): (side: SideNa
 /** All that the environment has for a command with one ensemble. @throws UsageError FileFailed */
 export function givenPasswords(env: Environment): AccessSecrets {
   const passwords = passwordsOf(env, NOBODY)('FROM');
-  return Object.fromEntries(ACCESS_SECRETS.flatMap((name) => {
-    const secret = passwords.given(name);
-    return secret === null ? [] : [[name, secret]];
-  }));
+  return Object.fromEntries(
+    ACCESS_SECRETS.flatMap((name) => {
+      const secret = passwords.given(name);
+      return secret === null ? [] : [[name, secret]];
+    }),
+  );
 }
 
 const nothing = (): Promise<null> => Promise.resolve(null);

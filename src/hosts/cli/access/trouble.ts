@@ -32,7 +32,8 @@ export function createTrouble(): Trouble {
     },
     text() {
       const servers = new Map<string, string[]>();
-      for (const [server, { reason, named }] of reasons) servers.set(reason, [...(servers.get(reason) ?? []), ...(named ? [] : [server])]);
+      for (const [server, { reason, named }] of reasons)
+        servers.set(reason, [...(servers.get(reason) ?? []), ...(named ? [] : [server])]);
       const parts = [...servers].map(([reason, of]) => (of.length === 0 ? reason : `${of.join(', ')}: ${reason}`));
       return parts.length === 0 ? null : parts.join('; ');
     },
@@ -47,6 +48,9 @@ export function createTrouble(): Trouble {
 export function troubleOf(first: string | null, second: string | null, two: boolean): string | null {
   if (!two) return first ?? second;
   if (first !== null && first === second) return `both ensembles: ${first}`;
-  const parts = [first === null ? '' : `first ensemble: ${first}`, second === null ? '' : `second ensemble: ${second}`].filter((text) => text !== '');
+  const parts = [
+    first === null ? '' : `first ensemble: ${first}`,
+    second === null ? '' : `second ensemble: ${second}`,
+  ].filter((text) => text !== '');
   return parts.length === 0 ? null : parts.join('; ');
 }

@@ -14,7 +14,12 @@ const SILENT_LOOKS = 10;
  * @param trouble why the ensemble is not reached just now; null where no reason is known
  * @returns what ends it
  */
-export function tellWaiting(client: Pick<ZooKeeper, 'state' | 'load' | 'requests'>, trouble: () => string | null, clock: Clock, say: (line: string) => void): () => void {
+export function tellWaiting(
+  client: Pick<ZooKeeper, 'state' | 'load' | 'requests'>,
+  trouble: () => string | null,
+  clock: Clock,
+  say: (line: string) => void,
+): () => void {
   const told = new Set<string>();
   let silentLooks = 0;
   let hasStood = false;
@@ -31,7 +36,8 @@ export function tellWaiting(client: Pick<ZooKeeper, 'state' | 'load' | 'requests
     if (stands) told.clear();
     if (client.state !== 'connecting') hasStood = stands;
     silentLooks = client.load.inFlight > 0 ? silentLooks + 1 : 0;
-    if (silentLooks > 0 && silentLooks % SILENT_LOOKS === 0) say(`waiting: connected, and no answer for ${timeText(silentLooks * LOOK_EVERY_MS)}`);
+    if (silentLooks > 0 && silentLooks % SILENT_LOOKS === 0)
+      say(`waiting: connected, and no answer for ${timeText(silentLooks * LOOK_EVERY_MS)}`);
     stopLooking = clock.after(LOOK_EVERY_MS, look);
   };
   let stopLooking = clock.after(LOOK_EVERY_MS, look);

@@ -26,7 +26,10 @@ export interface ConnectionsCommand {
 /** Adds the command to a program. */
 export function addConnectionsCommand(program: Command, choose: (command: ConnectionsCommand) => void): void {
   const run = (task: ConnectionsCommand['task']): void => choose({ kind: 'connections', task });
-  const connections = program.command('connections').description('list, import and export the saved connections').helpCommand(false);
+  const connections = program
+    .command('connections')
+    .description('list, import and export the saved connections')
+    .helpCommand(false);
   connections.addHelpText('afterAll', '\nMore in docs/sharing-connections.md.');
   connections
     .command('list')
@@ -48,7 +51,9 @@ export function addConnectionsCommand(program: Command, choose: (command: Connec
     .argument('[names...]', 'connections or groups; otherwise all')
     .option('-o, --output <file>', 'otherwise standard output')
     .option('--overwrite-file', 'replace the file if it is there')
-    .action((names: string[], { output = '-', overwriteFile = false }: { output?: string; overwriteFile?: boolean }) => {
-      run({ verb: 'export', names, output: output === '-' ? null : output, overwriteFile });
-    });
+    .action(
+      (names: string[], { output = '-', overwriteFile = false }: { output?: string; overwriteFile?: boolean }) => {
+        run({ verb: 'export', names, output: output === '-' ? null : output, overwriteFile });
+      },
+    );
 }

@@ -44,7 +44,14 @@ interface InputFile {
 
 /** @returns the exit code: 1 where a connection of a file is unusable @throws UsageError */
 export async function runConnections(options: ConnectionsOptions): Promise<number> {
-  const { command: { task }, dataDirectory, logger, terminal, stdout, stderr } = options;
+  const {
+    command: { task },
+    dataDirectory,
+    logger,
+    terminal,
+    stdout,
+    stderr,
+  } = options;
   const vault = openedAt(terminal, openAppSecrets({ dataDirectory, logger }));
   const file = join(dataDirectory, 'profiles.json');
   const setAside = (): Promise<never> => Promise.reject(new UsageError('StoreFailed', `${file} is damaged`));
@@ -52,9 +59,17 @@ export async function runConnections(options: ConnectionsOptions): Promise<numbe
   const saved = await readProfiles(store);
   const profiles = createProfiles(store, vault, nodeRandom, { add: () => undefined, list: () => [] }, () => undefined);
   if (task.verb === 'import') return runImport(task, { ...options, profiles, vault });
-  if (task.verb === 'export') await runExport(task, saved.filter(({ labId }) => labId === null), options);
+  if (task.verb === 'export')
+    await runExport(
+      task,
+      saved.filter(({ labId }) => labId === null),
+      options,
+    );
   else if (saved.length === 0) stderr('zooscope: no connection is saved here\n');
-  else stdout(task.json ? saved.map(jsonOf).join('') : table(['NAME', 'SERVERS', 'ENVIRONMENT', 'ACCESS'], saved.map(cellsOf)));
+  else
+    stdout(
+      task.json ? saved.map(jsonOf).join('') : table(['NAME', 'SERVERS', 'ENVIRONMENT', 'ACCESS'], saved.map(cellsOf)),
+    );
   return 0;
 }
 
@@ -69,22 +84,37 @@ function cellsOf(draft: ProfileDraft): string[] {
   return [group === null ? name : `${group}/${name}`, connectString, environment, access.join(', ')].map(oneLine);
 }
 
-async function runExport({ names, output, overwriteFile }: ExportTask, saved: readonly Profile[], { stdout, stderr }: ConnectionsOptions): Promise<void> {
-  const named = names.flatMap((name) => (saved.some(({ group }) => group === name) ? saved.filter(({ group }) => group === name) : profileByName(saved, name)));
+async function runExport(
+  { names, output, overwriteFile }: ExportTask,
+  saved: readonly Profile[],
+  { stdout, stderr }: ConnectionsOptions,
+): Promise<void> {
+  const named = names.flatMap((name) =>
+    saved.some(({ group }) => group === name)
+      ? saved.filter(({ group }) => group === name)
+      : profileByName(saved, name),
+  );
   const chosen = names.length === 0 ? saved : [...new Set(named)];
-  if (chosen.length === 0) throw new UsageError('UnknownProfile', 'no connection is saved here, apart from local ensembles');
+  if (chosen.length === 0)
+    throw new UsageError('UnknownProfile', 'no connection is saved here, apart from local ensembles');
   const text = writeTeamFile(chosen, homeFolder);
   if (output === null) return stdout(text);
-  if (!overwriteFile && existsSync(output)) throw new UsageError('FileExists', `${output} exists: --overwrite-file replaces it`);
+  if (!overwriteFile && existsSync(output))
+    throw new UsageError('FileExists', `${output} exists: --overwrite-file replaces it`);
   await writeOutputFile(output, text, overwriteFile);
   stderr(`zooscope: ${chosen.length} exported to ${oneLine(output)}, without passwords\n`);
 }
 
 async function runImport(task: ImportTask, parts: Parts): Promise<number> {
   const files = await inputOf(task.file);
-  if (task.file === null) parts.stderr('zooscope: only the usual places of PrettyZoo and ZooInspector were looked at: name any other file\n');
+  if (task.file === null)
+    parts.stderr('zooscope: only the usual places of PrettyZoo and ZooInspector were looked at: name any other file\n');
   const lock = task.dryRun ? undefined : await takeInstanceLock(parts.dataDirectory);
-  if (lock === null) throw new UsageError('AlreadyRunning', 'Zooscope is running: choose "Import connections…" on its start page, or end it first');
+  if (lock === null)
+    throw new UsageError(
+      'AlreadyRunning',
+      'Zooscope is running: choose "Import connections…" on its start page, or end it first',
+    );
   try {
     let unusable = 0;
     for (const file of files) unusable += await importFile(file, task, parts);
@@ -95,7 +125,11 @@ async function runImport(task: ImportTask, parts: Parts): Promise<number> {
 }
 
 /** @returns how many are unusable */
-async function importFile({ file, bytes }: InputFile, { dryRun, passwords }: ImportTask, { profiles, vault, stdout, stderr }: Parts): Promise<number> {
+async function importFile(
+  { file, bytes }: InputFile,
+  { dryRun, passwords }: ImportTask,
+  { profiles, vault, stdout, stderr }: Parts,
+): Promise<number> {
   const { tool, entries } = planImport(bytes, await profiles.list(), homeFolder);
   const bringsPasswords = !dryRun && passwords && entries.some((entry) => entry.state === 'new' && entry.passwords > 0);
   const keeps = bringsPasswords && (await vault.keeping.state()).kind !== 'memory';
@@ -107,7 +141,10 @@ async function importFile({ file, bytes }: InputFile, { dryRun, passwords }: Imp
     for (const note of notes) stdout(`${' '.repeat(12)}${oneLine(note)}\n`);
   }
   if (keeps) stderr('zooscope: their passwords are kept with the other saved ones\n');
-  else if (bringsPasswords) stderr('zooscope: there is no keychain and no passphrase here, so passwords were left out and will be asked for (docs/secrets.md)\n');
+  else if (bringsPasswords)
+    stderr(
+      'zooscope: there is no keychain and no passphrase here, so passwords were left out and will be asked for (docs/secrets.md)\n',
+    );
   return entries.filter(({ state }) => state === 'unusable').length;
 }
 
@@ -120,7 +157,8 @@ async function inputOf(file: string | null): Promise<InputFile[]> {
     return [{ file, bytes }];
   }
   const found = await installedFiles(homeFolder);
-  if (found.length === 0) throw new UsageError('FileFailed', 'there are no connections in ~/.prettyZoo or ~/.zooinspector: name a file');
+  if (found.length === 0)
+    throw new UsageError('FileFailed', 'there are no connections in ~/.prettyZoo or ~/.zooinspector: name a file');
   return found;
 }
 

@@ -35,48 +35,79 @@ interface LogOptions extends Partial<Omit<LogTask, 'verb' | 'query'>> {
 }
 
 const FILES = 'a dataDir, a zoo.cfg, one snapshot or log, or a tar or zip of them';
-const more = (codes: string): string => `\nThe files are only read. Exit codes: ${codes}, 2 wrong use or not readable, 130 interrupted. More in docs/looking-back.md.\n`;
+const more = (codes: string): string =>
+  `\nThe files are only read. Exit codes: ${codes}, 2 wrong use or not readable, 130 interrupted. More in docs/looking-back.md.\n`;
 
 /** Adds them to a program. */
 export function addDataDirCommands(program: Command, choose: (command: DataDirCommand) => void): void {
-  program.command('log').description("search a server's transaction logs: who changed or deleted what, and when").argument('<files>', FILES)
+  program
+    .command('log')
+    .description("search a server's transaction logs: who changed or deleted what, and when")
+    .argument('<files>', FILES)
     .option('--deletions', 'list what was deleted, the largest first, and how to put it back')
     .option('--path <path>', 'changes at or below this node', readPath)
-    .addOption(new Option('--node <path>', 'the life of this node alone').argParser(readPath).conflicts(['path', 'deletions']))
+    .addOption(
+      new Option('--node <path>', 'the life of this node alone').argParser(readPath).conflicts(['path', 'deletions']),
+    )
     .option('--since <moment>', "a zxid or a time: '2026-01-31 14:05', 14:05, yesterday, '2h ago'", readMoment)
     .option('--until <moment>', 'the same', readMoment)
     .option('--session <id>', 'changes by this session', readSessionId)
-    .addOption(new Option('--kind <kinds>', `of ${CHANGE_KINDS.join(', ')}; commas between them`).argParser(readKinds).conflicts('deletions'))
+    .addOption(
+      new Option('--kind <kinds>', `of ${CHANGE_KINDS.join(', ')}; commas between them`)
+        .argParser(readKinds)
+        .conflicts('deletions'),
+    )
     .addOption(new Option('--values', 'print the values too, secrets and all').conflicts('deletions'))
     .addOption(new Option('--reverse', 'the newest first').conflicts('deletions'))
     .option('--limit <count>', 'stop after so many', readLimit)
     .option('--json', 'print JSON, one object a line')
-    .allowExcessArguments(false).addHelpText('after', more('0 gone through'))
+    .allowExcessArguments(false)
+    .addHelpText('after', more('0 gone through'))
     .action((path: string, options: LogOptions) => {
       const { deletions = false, values = false, reverse = false, limit = Infinity, json = false } = options;
-      choose({ kind: 'dataDir', path, json, task: { verb: 'log', query: queryOf(options), deletions, values, reverse, limit } });
+      choose({
+        kind: 'dataDir',
+        path,
+        json,
+        task: { verb: 'log', query: queryOf(options), deletions, values, reverse, limit },
+      });
     });
-  program.command('inspect').description("check a server's snapshots and logs: what they cover, and whether it would start on them").argument('<files>', FILES)
+  program
+    .command('inspect')
+    .description("check a server's snapshots and logs: what they cover, and whether it would start on them")
+    .argument('<files>', FILES)
     .option('--repair-to <folder>', 'write the last whole state into this new folder, for a server to start on')
     .option('--json', 'print JSON')
-    .allowExcessArguments(false).addHelpText('after', more('0 a server starts on them (or the copy is written), 1 it does not'))
-    .action((path: string, { repairTo, json = false }: { repairTo?: string; json?: boolean }) => choose({ kind: 'dataDir', path, json, task: { verb: 'inspect', repairTo: repairTo ?? null } }));
+    .allowExcessArguments(false)
+    .addHelpText('after', more('0 a server starts on them (or the copy is written), 1 it does not'))
+    .action((path: string, { repairTo, json = false }: { repairTo?: string; json?: boolean }) =>
+      choose({ kind: 'dataDir', path, json, task: { verb: 'inspect', repairTo: repairTo ?? null } }),
+    );
 }
 
 function queryOf({ path, node, since, until, session, kind }: LogOptions): ChangeQuery {
   return {
-    path: node ?? path, exact: node !== undefined, session, kinds: kind,
+    path: node ?? path,
+    exact: node !== undefined,
+    session,
+    kinds: kind,
     ...(since && ('zxid' in since ? { firstZxid: since.zxid } : { sinceMs: since.atMs })),
     ...(until && ('zxid' in until ? { lastZxid: until.zxid } : { untilMs: until.atMs })),
   };
 }
 
 function readKinds(text: string, earlier: readonly ChangeKind[] = []): ChangeKind[] {
-  return [...earlier, ...text.toLowerCase().split(',').map((word) => {
-    const kind = CHANGE_KINDS.find((each) => each.toLowerCase() === word.trim().replace(/^set$/, 'setdata'));
-    if (kind === undefined) throw new InvalidArgumentError(`There are ${CHANGE_KINDS.join(', ')}.`);
-    return kind;
-  })];
+  return [
+    ...earlier,
+    ...text
+      .toLowerCase()
+      .split(',')
+      .map((word) => {
+        const kind = CHANGE_KINDS.find((each) => each.toLowerCase() === word.trim().replace(/^set$/, 'setdata'));
+        if (kind === undefined) throw new InvalidArgumentError(`There are ${CHANGE_KINDS.join(', ')}.`);
+        return kind;
+      }),
+  ];
 }
 
 function readLimit(text: string): number {

@@ -27,7 +27,11 @@ export interface FilesParts {
 }
 
 /** Opens them for some work, which says now and then how far it is. @throws UsageError BadDataDirectory, FileFailed; CancelledError */
-export async function withFiles<T>(path: string, { dataDirectory, stderr, signal }: FilesParts, work: (dir: DataDir, watch: ReadWatch) => Promise<T>): Promise<T> {
+export async function withFiles<T>(
+  path: string,
+  { dataDirectory, stderr, signal }: FilesParts,
+  work: (dir: DataDir, watch: ReadWatch) => Promise<T>,
+): Promise<T> {
   let toldMs = nodeClock.monotonicMs();
   const tell = (text: string): void => {
     if (nodeClock.monotonicMs() - toldMs < PROGRESS_EVERY_MS) return;
@@ -35,22 +39,32 @@ export async function withFiles<T>(path: string, { dataDirectory, stderr, signal
     stderr(`${text}\n`);
   };
   const files = await appDataDisk(dataDirectory).open(path, signal);
-  const watch: ReadWatch = { signal, onNodes: (nodes) => tell(`reading a snapshot: ${nodesText(nodes)}`), onPart: (part) => tell(`reading logs: ${Math.floor(part * 100)}%`) };
+  const watch: ReadWatch = {
+    signal,
+    onNodes: (nodes) => tell(`reading a snapshot: ${nodesText(nodes)}`),
+    onPart: (part) => tell(`reading logs: ${Math.floor(part * 100)}%`),
+  };
   return work(new DataDir(files), watch).finally(() => files.close());
 }
 
 /** @throws UsageError NoSuchMoment */
-export const zxidOfMoment = async (dir: DataDir, at: TypedMoment, watch: ReadWatch): Promise<bigint> => ('zxid' in at ? at.zxid : await zxidAtTime(dir, at.atMs, watch));
+export const zxidOfMoment = async (dir: DataDir, at: TypedMoment, watch: ReadWatch): Promise<bigint> =>
+  'zxid' in at ? at.zxid : await zxidAtTime(dir, at.atMs, watch);
 
 /** The tree of a moment, or the newest; says which it is, and what is doubtful of it. @throws as withFiles, treeAt */
 export function readTree(path: string, at: TypedMoment | undefined, parts: FilesParts): Promise<PastTree> {
   return withFiles(path, parts, async (dir, watch) => {
-    const past = await (at === undefined ? newestTree(dir, watch) : treeAt(dir, await zxidOfMoment(dir, at, watch), watch));
+    const past = await (at === undefined
+      ? newestTree(dir, watch)
+      : treeAt(dir, await zxidOfMoment(dir, at, watch), watch));
     const notes = {
-      exact: '', about: '; about so: its snapshot may have parts of later changes', partial: '; only nodes that the logs name, since no snapshot leads there',
+      exact: '',
+      about: '; about so: its snapshot may have parts of later changes',
+      partial: '; only nodes that the logs name, since no snapshot leads there',
     };
     parts.stderr(`${visible(path)} as of ${momentText(past)}${notes[past.precision]}\n`);
-    if (at === undefined && (await countAfter(dir, past.zxid, watch)) > 0) parts.stderr('later transactions lie behind a hole or a damage: see zooscope inspect\n');
+    if (at === undefined && (await countAfter(dir, past.zxid, watch)) > 0)
+      parts.stderr('later transactions lie behind a hole or a damage: see zooscope inspect\n');
     return past;
   });
 }

@@ -1,6 +1,13 @@
 /** What `log` and `inspect` print for people. */
 
-import type { DeletionRun, FileProblem, Inspection, LogSpan, PastSession, SessionTally } from '../../../contract/data-dir.ts';
+import type {
+  DeletionRun,
+  FileProblem,
+  Inspection,
+  LogSpan,
+  PastSession,
+  SessionTally,
+} from '../../../contract/data-dir.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { formatId } from '../../../model/zxid.ts';
 import { localTime } from '../../../platform/runtime/local-time.ts';
@@ -9,28 +16,45 @@ import { quoteFileName } from '../shell-quoting.ts';
 import { bytesText, countText, nodesText, timeText } from '../transfer/text-format.ts';
 
 /** A zxid, with its time where one is known. */
-export const momentText = ({ zxid, atMs }: { readonly zxid: bigint; readonly atMs: number }): string => `${formatId(zxid)}${atMs === 0 ? '' : ` (${localTime(atMs)})`}`;
+export const momentText = ({ zxid, atMs }: { readonly zxid: bigint; readonly atMs: number }): string =>
+  `${formatId(zxid)}${atMs === 0 ? '' : ` (${localTime(atMs)})`}`;
 
 type Client = Pick<PastSession, 'who' | 'address'>;
 
 /** Empty where nothing is known. */
-export const clientText = ({ who, address }: Client): string => visible([who, address].filter((each) => each !== null).join(', '));
+export const clientText = ({ who, address }: Client): string =>
+  visible([who, address].filter((each) => each !== null).join(', '));
 
 /** One line for each stretch without a hole. */
-export const spansText = (spans: readonly LogSpan[]): string => spans.map(({ firstZxid, firstMs, lastZxid, lastMs, count }) =>
-  `${countText(count)} transactions from ${momentText({ zxid: firstZxid, atMs: firstMs })} to ${momentText({ zxid: lastZxid, atMs: lastMs })}\n`).join('');
+export const spansText = (spans: readonly LogSpan[]): string =>
+  spans
+    .map(
+      ({ firstZxid, firstMs, lastZxid, lastMs, count }) =>
+        `${countText(count)} transactions from ${momentText({ zxid: firstZxid, atMs: firstMs })} to ${momentText({ zxid: lastZxid, atMs: lastMs })}\n`,
+    )
+    .join('');
 
 /** `BEFORE` is the moment at which all of it was still there. */
-export const deletionsTable = (runs: readonly (DeletionRun & Client)[]): string => table(
-  ['NODES', 'AT OR BELOW', 'WHEN', 'TOOK', 'SESSION', 'CLIENT', 'BEFORE'],
-  runs.map((run) => [countText(run.nodes), visible(run.path), localTime(run.firstMs), timeText(run.lastMs - run.firstMs), formatId(run.session), clientText(run), formatId(run.firstZxid - 1n)]),
-);
+export const deletionsTable = (runs: readonly (DeletionRun & Client)[]): string =>
+  table(
+    ['NODES', 'AT OR BELOW', 'WHEN', 'TOOK', 'SESSION', 'CLIENT', 'BEFORE'],
+    runs.map((run) => [
+      countText(run.nodes),
+      visible(run.path),
+      localTime(run.firstMs),
+      timeText(run.lastMs - run.firstMs),
+      formatId(run.session),
+      clientText(run),
+      formatId(run.firstZxid - 1n),
+    ]),
+  );
 
 /** One line for each kind of change. */
 export const tallyText = (session: bigint, { kinds, more }: SessionTally): string =>
   `\nWhat ${formatId(session)} did${more ? ' last' : ''} (--session and --kind list it):\n${kinds.map(({ kind, count, path }) => `  ${countText(count)} ${kind} at or below ${visible(path)}\n`).join('')}`;
 
-const shellWord = (text: string): string => (/^[\w./-]+$/.test(text) ? text : `'${visible(text).replaceAll("'", String.raw`'\''`)}'`);
+const shellWord = (text: string): string =>
+  /^[\w./-]+$/.test(text) ? text : `'${visible(text).replaceAll("'", String.raw`'\''`)}'`;
 
 /** Unlike the path of a znode, a file name is not read with `\uXXXX` escapes. */
 const fileWord = (name: string): string => (visible(name) === name ? shellWord(name) : quoteFileName(name));
@@ -60,14 +84,25 @@ const PROBLEMS: Readonly<Record<FileProblem['code'], (problem: FileProblem) => s
 
 /** The verdict first. */
 export function inspectionText({ files, problems, starts, whole }: Inspection, spans: readonly LogSpan[]): string {
-  const rows = files.map(({ name, kind, bytes, sound, count, lastZxid }) =>
-    [name, bytesText(bytes), kind === 'log' ? `${countText(count)} transactions` : nodesText(count), lastZxid === null ? '' : formatId(lastZxid), sound ? 'sound' : 'DAMAGED']);
+  const rows = files.map(({ name, kind, bytes, sound, count, lastZxid }) => [
+    name,
+    bytesText(bytes),
+    kind === 'log' ? `${countText(count)} transactions` : nodesText(count),
+    lastZxid === null ? '' : formatId(lastZxid),
+    sound ? 'sound' : 'DAMAGED',
+  ]);
   return [
-    starts ? 'A server starts on these files.\n' : 'A server does not start on these files, or starts with changes missing.\n',
+    starts
+      ? 'A server starts on these files.\n'
+      : 'A server does not start on these files, or starts with changes missing.\n',
     ...problems.map((problem) => `${problem.fatal ? 'error' : 'note'}: ${PROBLEMS[problem.code](problem)}\n`),
     `\n${table(['FILE', 'SIZE', 'HAS', 'UP TO', 'CHECKSUMS'], rows)}\n${spansText(spans)}`,
-    whole === null ? 'They have no whole state.\n' : `The last whole state is ${momentText(whole)}, with ${nodesText(whole.nodes)}.\n`,
-    whole === null || whole.lost === 0 ? '' : `${countText(whole.lost)} transactions come after it, and cannot be applied.\n`,
+    whole === null
+      ? 'They have no whole state.\n'
+      : `The last whole state is ${momentText(whole)}, with ${nodesText(whole.nodes)}.\n`,
+    whole === null || whole.lost === 0
+      ? ''
+      : `${countText(whole.lost)} transactions come after it, and cannot be applied.\n`,
   ].join('');
 }
 

@@ -29,7 +29,15 @@ import { EXIT_USAGE, signalExitCode } from '../../exit-codes.ts';
 import { jsonLine } from '../look/json.ts';
 import type { DataDirCommand, LogTask } from './command.ts';
 import { withFiles, type FilesParts } from './open-files.ts';
-import { clientText, deletionsTable, inspectionText, putBackHint, repairAdvice, spansText, tallyText } from './report-text.ts';
+import {
+  clientText,
+  deletionsTable,
+  inspectionText,
+  putBackHint,
+  repairAdvice,
+  spansText,
+  tallyText,
+} from './report-text.ts';
 
 const EXIT_DOES_NOT_START = 1;
 const FLUSH_LENGTH = 32 * 1024;
@@ -53,16 +61,37 @@ interface Run extends DataDirOptions {
 
 /** @returns the exit code */
 export async function runDataDir(options: DataDirOptions): Promise<number> {
-  const { command: { path, task }, dataDirectory, logger, stdout, stderr, signal } = options;
+  const {
+    command: { path, task },
+    dataDirectory,
+    logger,
+    stdout,
+    stderr,
+    signal,
+  } = options;
   installNodeText();
-  const print = (text: string): Promise<void> => new Promise((done, fail) => stdout.write(harmless(text), (error) => (error ? fail(new CancelledError()) : done())));
-  const memory = new RememberedSessions({ folder: nodeLogFolder(join(dataDirectory, 'sessions')), clock: nodeClock, random: nodeRandom, logger });
+  const print = (text: string): Promise<void> =>
+    new Promise((done, fail) => stdout.write(harmless(text), (error) => (error ? fail(new CancelledError()) : done())));
+  const memory = new RememberedSessions({
+    folder: nodeLogFolder(join(dataDirectory, 'sessions')),
+    clock: nodeClock,
+    random: nodeRandom,
+    logger,
+  });
   try {
-    if (/:\d+(?:\/|$)/.test(path) && !existsSync(path)) throw new UsageError('BadDataDirectory', `${task.verb} reads a server's files, not its port: name its dataDir, or a copy of it`);
+    if (/:\d+(?:\/|$)/.test(path) && !existsSync(path))
+      throw new UsageError(
+        'BadDataDirectory',
+        `${task.verb} reads a server's files, not its port: name its dataDir, or a copy of it`,
+      );
     return await withFiles(path, options, async (dir, watch) => {
       const run = { ...options, dir, watch, print, sessions: new PastSessions(dir, memory) };
       if (task.verb === 'inspect') return inspect(task.repairTo, { ...run, dir: unindexed(dir) });
-      if (dir.logs.length === 0) throw new UsageError('BadDataDirectory', `${path} has no log.*: if dataLogDir lies elsewhere, name zoo.cfg, or the folder above both`);
+      if (dir.logs.length === 0)
+        throw new UsageError(
+          'BadDataDirectory',
+          `${path} has no log.*: if dataLogDir lies elsewhere, name zoo.cfg, or the folder above both`,
+        );
       const found = await (task.deletions ? listDeletions(task, run) : listChanges(task, run));
       if (found === 0) stderr(`nothing found in\n${spansText(await spansOf(dir, watch)) || '0 transactions\n'}`);
       if (found < task.limit) await sayHoles(task.query, run);
@@ -77,16 +106,24 @@ export async function runDataDir(options: DataDirOptions): Promise<number> {
 }
 
 /** What was not found may have stood there. */
-async function sayHoles({ firstZxid = 0n, lastZxid = ZXID_MAX }: ChangeQuery, { dir, watch, stderr }: Run): Promise<void> {
+async function sayHoles(
+  { firstZxid = 0n, lastZxid = ZXID_MAX }: ChangeQuery,
+  { dir, watch, stderr }: Run,
+): Promise<void> {
   let reached: bigint | null = null;
   for await (const [block] of dir.blocks(firstZxid, lastZxid, false, watch)) {
-    if (reached !== null && !dir.adjoins(reached, block.firstZxid)) stderr(`transactions are missing between ${formatId(reached)} and ${formatId(block.firstZxid)}\n`);
+    if (reached !== null && !dir.adjoins(reached, block.firstZxid))
+      stderr(`transactions are missing between ${formatId(reached)} and ${formatId(block.firstZxid)}\n`);
     reached = block.lastZxid;
   }
-  if (lastZxid === ZXID_MAX && (await countAfter(dir, reached ?? firstZxid, watch)) > 0) stderr('later transactions lie behind a damage: see zooscope inspect\n');
+  if (lastZxid === ZXID_MAX && (await countAfter(dir, reached ?? firstZxid, watch)) > 0)
+    stderr('later transactions lie behind a damage: see zooscope inspect\n');
 }
 
-async function inspect(repairTo: string | null, { command, dir, watch, print, stderr, dataDirectory }: Run): Promise<number> {
+async function inspect(
+  repairTo: string | null,
+  { command, dir, watch, print, stderr, dataDirectory }: Run,
+): Promise<number> {
   const report = await inspectFiles(dir, watch);
   const spans = await spansOf(dir, watch);
   await print(command.json ? jsonLine({ ...report, spans }) : inspectionText(report, spans));
@@ -94,32 +131,53 @@ async function inspect(repairTo: string | null, { command, dir, watch, print, st
     if (!report.starts) stderr(repairAdvice(report));
     return report.starts ? 0 : EXIT_DOES_NOT_START;
   }
-  await appDataDisk(dataDirectory).write(repairTo, await repairedFiles(dir, await newestTree(dir, watch)), dir.files.path);
-  stderr(`\nWritten to ${visible(repairTo)}. Stop the server, give that folder to its user, name it as dataDir (and dataLogDir), and start it. Keep the old files.\n`);
+  await appDataDisk(dataDirectory).write(
+    repairTo,
+    await repairedFiles(dir, await newestTree(dir, watch)),
+    dir.files.path,
+  );
+  stderr(
+    `\nWritten to ${visible(repairTo)}. Stop the server, give that folder to its user, name it as dataDir (and dataLogDir), and start it. Keep the old files.\n`,
+  );
   return 0;
 }
 
-async function listDeletions({ query, limit }: LogTask, { command, dir, watch, sessions, print, stderr }: Run): Promise<number> {
+async function listDeletions(
+  { query, limit }: LogTask,
+  { command, dir, watch, sessions, print, stderr }: Run,
+): Promise<number> {
   const isNarrowed = Object.values(query).some((value) => value !== undefined && value !== false);
   const all = isNarrowed ? await findDeletions(dir, query, watch) : (await summariseLogs(dir, watch)).deletions;
   const runs = [];
-  for (const run of all.slice(0, limit === Infinity && !command.json ? DELETIONS_SHOWN : limit)) runs.push({ ...run, ...(await sessions.identify(run.session, watch)) });
+  for (const run of all.slice(0, limit === Infinity && !command.json ? DELETIONS_SHOWN : limit))
+    runs.push({ ...run, ...(await sessions.identify(run.session, watch)) });
   if (runs[0] === undefined) return 0;
   await print(command.json ? runs.map(jsonLine).join('') : deletionsTable(runs));
-  if (runs[0].toldBy === null) stderr("transactions carry no address: for the client, name a folder that has the server's audit log too\n");
-  if (runs.length < all.length) stderr('there are smaller ones: --path and --since narrow the list, --limit makes it longer\n');
-  if (!command.json) stderr(tallyText(runs[0].session, await tallySession(dir, runs[0].session, watch)) + putBackHint(dir.files.path, runs[0]));
+  if (runs[0].toldBy === null)
+    stderr("transactions carry no address: for the client, name a folder that has the server's audit log too\n");
+  if (runs.length < all.length)
+    stderr('there are smaller ones: --path and --since narrow the list, --limit makes it longer\n');
+  if (!command.json)
+    stderr(
+      tallyText(runs[0].session, await tallySession(dir, runs[0].session, watch)) +
+        putBackHint(dir.files.path, runs[0]),
+    );
   return runs.length;
 }
 
-async function listChanges({ query, values, reverse, limit }: LogTask, { command: { json }, dir, watch, sessions, print, stderr }: Run): Promise<number> {
+async function listChanges(
+  { query, values, reverse, limit }: LogTask,
+  { command: { json }, dir, watch, sessions, print, stderr }: Run,
+): Promise<number> {
   const seen = new Set<bigint>();
   let text = '';
   let found = 0;
   for await (const { header, parts, multi } of findChanges(dir, { ...query, back: reverse }, watch)) {
     const fields = headerFields(header);
     const head = `${localTime(fields.atMs)}  ${formatId(fields.zxid)}  ${formatId(fields.session)}  ${multi ? 'multi ' : ''}`;
-    text += json ? jsonLine({ ...fields, multi, parts: parts.map((part) => partFields(part, values)) }) : parts.map((part) => `${head}${partText(part, values)}\n`).join('');
+    text += json
+      ? jsonLine({ ...fields, multi, parts: parts.map((part) => partFields(part, values)) })
+      : parts.map((part) => `${head}${partText(part, values)}\n`).join('');
     if (seen.size <= NAMED_MAX) seen.add(fields.session);
     if (++found === limit) break;
     if (text.length < FLUSH_LENGTH) continue;
@@ -135,9 +193,13 @@ async function listChanges({ query, values, reverse, limit }: LogTask, { command
 }
 
 function partFields({ kind, path, body }: TxnPart, values: boolean): Record<string, unknown> {
-  const valueOf = (data: Uint8Array | null): object => (data === null || isUtf8(data) ? { data: data && Buffer.from(data).toString() } : { base64: Buffer.from(data).toString('base64') });
+  const valueOf = (data: Uint8Array | null): object =>
+    data === null || isUtf8(data)
+      ? { data: data && Buffer.from(data).toString() }
+      : { base64: Buffer.from(data).toString('base64') };
   return {
-    kind, path,
+    kind,
+    path,
     ...('version' in body && { version: body.version }),
     ...(createsEphemeral(body) && { ephemeral: true }),
     ...('acl' in body && (values || kind === 'setACL') && { acl: body.acl.map(formatAcl) }),
@@ -149,5 +211,9 @@ function partFields({ kind, path, body }: TxnPart, values: boolean): Record<stri
 
 function partText(part: TxnPart, values: boolean): string {
   const { kind: _kind, path: _path, ...more } = partFields(part, values);
-  return [part.kind, ...(part.path === null ? [] : [visible(part.path)]), ...Object.entries(more).map(([name, value]) => `${name}=${JSON.stringify(value)}`)].join('  ');
+  return [
+    part.kind,
+    ...(part.path === null ? [] : [visible(part.path)]),
+    ...Object.entries(more).map(([name, value]) => `${name}=${JSON.stringify(value)}`),
+  ].join('  ');
 }

@@ -10,7 +10,8 @@ import { zoneMinutes } from '../../../platform/runtime/local-time.ts';
 export type TypedMoment = { readonly zxid: bigint } | { readonly atMs: number };
 
 const WRITTEN_AS_PATH = /^(?:\.{1,2}(?:[\\/]|$)|[a-z]:[\\/])/i;
-const SERVER_FILE = /(?:^|[\\/])(?:snapshot\.[\w.]+|log\.[0-9a-f]+|version-2[\\/]?)$|\.(?:zip|tar|tgz|tar\.gz|cfg)(?:[\\/]|$)/i;
+const SERVER_FILE =
+  /(?:^|[\\/])(?:snapshot\.[\w.]+|log\.[0-9a-f]+|version-2[\\/]?)$|\.(?:zip|tar|tgz|tar\.gz|cfg)(?:[\\/]|$)/i;
 
 /** Whether a word names a server's files. One that could be a host stays a host, whatever folders there are. */
 export function namesFiles(word: string): boolean {
@@ -29,7 +30,10 @@ export function readMoment(text: string): TypedMoment {
   const zxid = /^\s*0x/i.test(text) ? parseId(text.trim().toLowerCase()) : null;
   if (zxid !== null) return { zxid };
   const atMs = readTime(text, Date.now(), zoneMinutes);
-  if (atMs === null) throw new InvalidArgumentError("It must be a zxid (0x100000abc) or a time: '2026-01-31 14:05', 14:05, yesterday, '2h ago'.");
+  if (atMs === null)
+    throw new InvalidArgumentError(
+      "It must be a zxid (0x100000abc) or a time: '2026-01-31 14:05', 14:05, yesterday, '2h ago'.",
+    );
   return { atMs };
 }
 
@@ -42,9 +46,15 @@ export function readSessionId(text: string): bigint {
 
 /** `--at`, for every command that reads. */
 export const atOption = (): Option =>
-  new Option('--at <moment>', 'with a data directory (./data) in place of <connect>: the tree at this zxid or time').argParser(readMoment);
+  new Option(
+    '--at <moment>',
+    'with a data directory (./data) in place of <connect>: the tree at this zxid or time',
+  ).argParser(readMoment);
 
 /** @throws InvalidArgumentError when an option that is for files was given with something else */
 export function needsFiles(option: string, given: unknown, connect: string): void {
-  if (given !== undefined && !isFiles(connect)) throw new InvalidArgumentError(`${option} goes with a data directory in place of the connect string, written as a path: ./data.`);
+  if (given !== undefined && !isFiles(connect))
+    throw new InvalidArgumentError(
+      `${option} goes with a data directory in place of the connect string, written as a path: ./data.`,
+    );
 }

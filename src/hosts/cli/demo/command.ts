@@ -27,7 +27,9 @@ export function addDemoCommand(program: Command, choose: (command: DemoCommand) 
     .addOption(new Option('--exit-with-parent').hideHelp())
     .addHelpText('after', MORE)
     .allowExcessArguments(false)
-    .action((connect: string, { exitWithParent = false }: { readonly exitWithParent?: boolean }) => choose({ kind: 'demo', connect, exitWithParent }));
+    .action((connect: string, { exitWithParent = false }: { readonly exitWithParent?: boolean }) =>
+      choose({ kind: 'demo', connect, exitWithParent }),
+    );
 }
 
 /** What plays with nodes has no business where others work. @throws InvalidArgumentError */
@@ -35,6 +37,9 @@ function readOwnServers(text: string): string {
   const connect = readConnect(text);
   const reading = readConnectString(connect);
   const foreign = reading.ok ? reading.target.servers.find(({ host }) => !isLoopback(host)) : undefined;
-  if (foreign !== undefined) throw new InvalidArgumentError(`It is for servers on this machine (127.0.0.1), and ${foreign.host} may be somebody's.`);
+  if (foreign !== undefined)
+    throw new InvalidArgumentError(
+      `It is for servers on this machine (127.0.0.1), and ${foreign.host} may be somebody's.`,
+    );
   return connect;
 }

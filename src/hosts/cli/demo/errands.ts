@@ -34,7 +34,9 @@ export async function produceOnce(hand: Hand): Promise<void> {
   const { stat } = await client.exists(folder, { signal });
   if ((stat?.numChildren ?? 0) >= atMost) return;
   const job = encodeUtf8(jobs[below(random, jobs.length)] as string);
-  await inFolder(hand, folder, () => client.create(joinPath(folder, prefix), job, { mode: CreateMode.PERSISTENT_SEQUENTIAL, signal }));
+  await inFolder(hand, folder, () =>
+    client.create(joinPath(folder, prefix), job, { mode: CreateMode.PERSISTENT_SEQUENTIAL, signal }),
+  );
 }
 
 /** Takes out the first job of the kind that is put in here. @throws ZooError */
@@ -50,6 +52,7 @@ export async function consumeOnce(hand: Hand): Promise<void> {
   for (const name of line.slice(0, LOOKED_AT_MAX)) {
     const path = joinPath(folder, name);
     const job = await client.getData(path, { signal });
-    if (job.data !== null && jobs.includes(decodeUtf8(job.data))) return client.delete(path, job.stat.version, { signal });
+    if (job.data !== null && jobs.includes(decodeUtf8(job.data)))
+      return client.delete(path, job.stat.version, { signal });
   }
 }

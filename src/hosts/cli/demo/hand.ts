@@ -23,7 +23,8 @@ export interface Hand {
 export const within = (random: Random, [least, end]: Span): number => least + below(random, end - least);
 
 /** @throws CancelledError */
-export const rest = ({ clock, random, signal }: Hand, span: Span): Promise<void> => pause(clock, within(random, span), signal);
+export const rest = ({ clock, random, signal }: Hand, span: Span): Promise<void> =>
+  pause(clock, within(random, span), signal);
 
 /** Waits until a node is gone, for so long at most. It is read again only when something happened to it. @throws ZooError */
 export async function untilGone({ client, clock, signal }: Hand, path: string, withinMs: number): Promise<void> {

@@ -32,7 +32,10 @@ export async function live(world: World, doOnce: (hand: Hand) => Promise<void>):
   }
 }
 
-async function liveOnce({ openClient, clock, random, signal }: World, doOnce: (hand: Hand) => Promise<void>): Promise<void> {
+async function liveOnce(
+  { openClient, clock, random, signal }: World,
+  doOnce: (hand: Hand) => Promise<void>,
+): Promise<void> {
   const client = openClient();
   const session = createCancel(signal);
   const stopListening = client.stateChanges.on(({ state }) => ENDED.has(state) && session.cancel());

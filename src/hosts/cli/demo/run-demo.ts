@@ -37,10 +37,18 @@ export async function runDemo({ command: { connect, exitWithParent }, stderr, si
   if (exitWithParent) process.stdin.on('end', stop).on('close', stop).on('error', stop).resume();
   const { transport } = nodeWays({ random: nodeRandom })({ name: connect, access: direct(), secrets: {} });
   const world: World = {
-    openClient: () => connectZooKeeper({
-      connectString: connect, sessionTimeoutMs: SESSION_TIMEOUT_MS, transport, clock: nodeClock, random: nodeRandom, logger: silentLogger,
-    }),
-    clock: nodeClock, random: nodeRandom, signal: end.signal,
+    openClient: () =>
+      connectZooKeeper({
+        connectString: connect,
+        sessionTimeoutMs: SESSION_TIMEOUT_MS,
+        transport,
+        clock: nodeClock,
+        random: nodeRandom,
+        logger: silentLogger,
+      }),
+    clock: nodeClock,
+    random: nodeRandom,
+    signal: end.signal,
   };
   try {
     await prepare(world, connect, stderr);
@@ -48,23 +56,41 @@ export async function runDemo({ command: { connect, exitWithParent }, stderr, si
     if (error instanceof CancelledError) return 0;
     throw error;
   }
-  stderr(`Small clients live at ${connect} until this ends: look at ${[...new Set(STANDING.map(({ folder }) => folder)), QUEUE.folder, SETTING.path].join(', ')}.\n`);
-  const lives = [...STANDING.map((who) => live(world, (hand) => standOnce(hand, who))), ...[tuneOnce, produceOnce, consumeOnce].map((errand) => live(world, errand))];
+  stderr(
+    `Small clients live at ${connect} until this ends: look at ${[...new Set(STANDING.map(({ folder }) => folder)), QUEUE.folder, SETTING.path].join(', ')}.\n`,
+  );
+  const lives = [
+    ...STANDING.map((who) => live(world, (hand) => standOnce(hand, who))),
+    ...[tuneOnce, produceOnce, consumeOnce].map((errand) => live(world, errand)),
+  ];
   const ended = new Promise<void>((resolve) => onCancel(end.signal, () => setTimeout(resolve, CLOSE_WITHIN_MS)));
   await Promise.race([Promise.all(lives), ended]);
   return 0;
 }
 
 /** Waits for the servers, saying why they are not reached, and makes room. */
-async function prepare({ openClient, clock, signal }: World, connect: string, stderr: (text: string) => void): Promise<void> {
+async function prepare(
+  { openClient, clock, signal }: World,
+  connect: string,
+  stderr: (text: string) => void,
+): Promise<void> {
   const client = openClient();
   client.stateChanges.on(({ state, reason }) => {
     if (state === 'connecting' && reason !== null) stderr(`${reason}; trying again\n`);
   });
-  const stopTelling = tellWaiting(client, () => null, clock, (line) => stderr(`${line}\n`));
+  const stopTelling = tellWaiting(
+    client,
+    () => null,
+    clock,
+    (line) => stderr(`${line}\n`),
+  );
   try {
     await client.ready({ signal });
-    if (!(await isThere(client, '/', { signal }))) throw new UsageError('BadConnectString', `there is no node ${client.chroot} for ${connect} to begin at: create it first`);
+    if (!(await isThere(client, '/', { signal })))
+      throw new UsageError(
+        'BadConnectString',
+        `there is no node ${client.chroot} for ${connect} to begin at: create it first`,
+      );
     await takeOver(client, STANDING);
   } finally {
     stopTelling();

@@ -66,7 +66,8 @@ export async function takeOver(client: ZooKeeper, all: readonly Standing[]): Pro
         const { data, stat } = await client.getData(path);
         const said = data === null ? '' : decodeUtf8(data);
         // Behind the name there may stand what it does: `worker-1 (holds it)`.
-        const isStandIn = stat.ephemeralOwner === 0n && texts.some((text) => said === text || said.startsWith(`${text} (`));
+        const isStandIn =
+          stat.ephemeralOwner === 0n && texts.some((text) => said === text || said.startsWith(`${text} (`));
         if (isStandIn) await client.delete(path, stat.version);
       } catch (error) {
         if (!isAnswer(error, 'NoNode', 'BadVersion', 'NotEmpty', 'NoAuth')) throw error;

@@ -27,12 +27,18 @@ export async function checkServersByHand(directory: string, places: readonly Ser
   for (const { id, clientPort, dataDir } of places) {
     const server = await serverOn(clientPort);
     if (server?.dataDir === dataDir || (existsSync(dataDir) && (await isLocked(dataDir)))) {
-      throw new UsageError('AlreadyRunning', `server ${id} runs already: it was started by hand. ${stopCommand(directory)} ends it`);
+      throw new UsageError(
+        'AlreadyRunning',
+        `server ${id} runs already: it was started by hand. ${stopCommand(directory)} ends it`,
+      );
     }
     if (server === null || server.dataDir === null) continue;
     const ensemble = OF_ENSEMBLE.exec(server.dataDir)?.[1];
     const end = ensemble === undefined ? '' : `, or end that ensemble with ${stopCommand(ensemble)}`;
-    throw new UsageError('PortTaken', `client port ${clientPort} of server ${id} is taken by the ZooKeeper server with its data in ${server.dataDir}: choose others with --client-port${end}`);
+    throw new UsageError(
+      'PortTaken',
+      `client port ${clientPort} of server ${id} is taken by the ZooKeeper server with its data in ${server.dataDir}: choose others with --client-port${end}`,
+    );
   }
 }
 
@@ -52,7 +58,9 @@ export const stopCommand = (directory: string): string => `zooscope ensemble --s
 async function serverOn(port: number): Promise<{ readonly dataDir: string | null } | null> {
   if (await isPortFree(port)) return null;
   const transport = nodeTransport({ random: nodeRandom });
-  const answer = await fourLetterWord(transport, nodeClock, { host: LOOPBACK, port }, 'conf', { timeoutMs: ASK_WITHIN_MS }).catch(() => '');
+  const answer = await fourLetterWord(transport, nodeClock, { host: LOOPBACK, port }, 'conf', {
+    timeoutMs: ASK_WITHIN_MS,
+  }).catch(() => '');
   const data = /^dataDir=(.+)$/m.exec(answer)?.[1];
   if (data !== undefined) return { dataDir: dirname(data) };
   return answer.includes('not currently serving requests') ? { dataDir: null } : null;

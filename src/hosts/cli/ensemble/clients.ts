@@ -15,7 +15,10 @@ import { plantSampleTree } from '../../../services/local-ensemble/sample-tree.ts
 const ASK_WITHIN_MS = 1_000;
 
 const transport = nodeTransport({ random: nodeRandom });
-const parts: ClientParts = { ports: { transport, clock: nodeClock, random: nodeRandom, logger: silentLogger }, openClient: connectZooKeeper };
+const parts: ClientParts = {
+  ports: { transport, clock: nodeClock, random: nodeRandom, logger: silentLogger },
+  openClient: connectZooKeeper,
+};
 
 /**
  * Waits until the servers commit a transaction, which changes nothing in the tree; then a little for those that do not
@@ -24,9 +27,21 @@ const parts: ClientParts = { ports: { transport, clock: nodeClock, random: nodeR
  * @param withinMs ms
  * @throws UsageError NoQuorum when they do not in time; CancelledError when the signal came
  */
-export async function waitForWrite(places: readonly ServerPlace[], withinMs: number, signal: AbortSignal): Promise<void> {
-  const { written, serving } = await firstWrite(parts, () => servingOf(places), { withinMs, signal, servers: places.length });
-  if (!written) throw new UsageError('NoQuorum', `no write succeeded within ${Math.round(withinMs / 1000)} s (${serving} of ${places.length} servers serve)`);
+export async function waitForWrite(
+  places: readonly ServerPlace[],
+  withinMs: number,
+  signal: AbortSignal,
+): Promise<void> {
+  const { written, serving } = await firstWrite(parts, () => servingOf(places), {
+    withinMs,
+    signal,
+    servers: places.length,
+  });
+  if (!written)
+    throw new UsageError(
+      'NoQuorum',
+      `no write succeeded within ${Math.round(withinMs / 1000)} s (${serving} of ${places.length} servers serve)`,
+    );
 }
 
 /**
@@ -37,7 +52,10 @@ export async function waitForWrite(places: readonly ServerPlace[], withinMs: num
  * @throws a ZooError, when the ensemble does not take it
  */
 export async function plantSample(places: readonly ServerPlace[], text: string): Promise<boolean> {
-  const client = localClient(parts, places.map(({ clientPort }) => clientPort));
+  const client = localClient(
+    parts,
+    places.map(({ clientPort }) => clientPort),
+  );
   try {
     return await plantSampleTree(client, text, nodeHash);
   } finally {
@@ -48,8 +66,12 @@ export async function plantSample(places: readonly ServerPlace[], text: string):
 /** The client ports of those that say that they serve. */
 async function servingOf(places: readonly ServerPlace[]): Promise<readonly number[]> {
   const ports = places.map(({ clientPort }) => clientPort);
-  const answers = await Promise.all(ports.map((port) =>
-    fourLetterWord(transport, nodeClock, { host: LOOPBACK, port }, 'srvr', { timeoutMs: ASK_WITHIN_MS }).catch(() => ''),
-  ));
+  const answers = await Promise.all(
+    ports.map((port) =>
+      fourLetterWord(transport, nodeClock, { host: LOOPBACK, port }, 'srvr', { timeoutMs: ASK_WITHIN_MS }).catch(
+        () => '',
+      ),
+    ),
+  );
   return ports.filter((_port, index) => /^Mode: (leader|follower|observer|standalone)/m.test(answers[index] ?? ''));
 }

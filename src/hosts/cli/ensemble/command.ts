@@ -54,15 +54,32 @@ Started again on the same directory it goes on with what is there. docs/ensemble
 `;
 
 /** Adds the command to a program. @param readPort reads a port, 0 included */
-export function addEnsembleCommand(program: Command, readPort: (text: string) => number, choose: (command: EnsembleCommand) => void): void {
+export function addEnsembleCommand(
+  program: Command,
+  readPort: (text: string) => number,
+  choose: (command: EnsembleCommand) => void,
+): void {
   const command = program
     .command('ensemble')
     .description('run an ensemble of servers on this machine, each a process of its own')
-    .addOption(new Option('--servers <n>', `servers that vote, 1 to ${SERVERS_MAX} (3); 1 stands alone`).argParser((text) => readCount(text, 1, SERVERS_MAX)))
-    .addOption(new Option('--observers <n>', `servers that do not, up to ${OBSERVERS_MAX} (0)`).argParser((text) => readCount(text, 0, OBSERVERS_MAX)))
+    .addOption(
+      new Option('--servers <n>', `servers that vote, 1 to ${SERVERS_MAX} (3); 1 stands alone`).argParser((text) =>
+        readCount(text, 1, SERVERS_MAX),
+      ),
+    )
+    .addOption(
+      new Option('--observers <n>', `servers that do not, up to ${OBSERVERS_MAX} (0)`).argParser((text) =>
+        readCount(text, 0, OBSERVERS_MAX),
+      ),
+    )
     .addOption(new Option('--engine <engine>', 'whose servers').choices(LAB_ENGINES).default('embedded'))
     .option('--dir <folder>', 'where their files are; made if it is not there')
-    .addOption(new Option('--client-port <port>', 'of the first server; the others count up (2181); 0 for any free ones').argParser(readPort))
+    .addOption(
+      new Option(
+        '--client-port <port>',
+        'of the first server; the others count up (2181); 0 for any free ones',
+      ).argParser(readPort),
+    )
     .option('--zookeeper <folder>', 'Apache ZooKeeper, with --engine apache; else it is looked for')
     .option('--sample', 'plant the sample tree')
     .option('--json', 'print one line of JSON in place of the connect string')
@@ -79,7 +96,17 @@ export function addEnsembleCommand(program: Command, readPort: (text: string) =>
   });
 }
 
-function ensembleCommand({ servers, observers, engine, dir, clientPort, zookeeper, sample, json, ...options }: Options): EnsembleCommand {
+function ensembleCommand({
+  servers,
+  observers,
+  engine,
+  dir,
+  clientPort,
+  zookeeper,
+  sample,
+  json,
+  ...options
+}: Options): EnsembleCommand {
   const mode = modeOf(options);
   return {
     kind: 'ensemble',
@@ -102,9 +129,11 @@ function modeOf({ exec, detach, stop }: Pick<Options, 'exec' | 'detach' | 'stop'
 }
 
 function problemOf({ servers, observers, engine, dir, zookeeper, json, exec, detach, stop }: Options): string | null {
-  if ([exec, detach, stop].filter((one) => one !== undefined).length > 1) return 'only one of --exec, --detach and --stop can be meant';
+  if ([exec, detach, stop].filter((one) => one !== undefined).length > 1)
+    return 'only one of --exec, --detach and --stop can be meant';
   if (exec?.trim() === '') return '--exec needs a command';
-  if (exec !== undefined && json === true) return "--json does not go with --exec: standard output is the command's own, and ZOOKEEPER_CONNECT has the servers";
+  if (exec !== undefined && json === true)
+    return "--json does not go with --exec: standard output is the command's own, and ZOOKEEPER_CONNECT has the servers";
   if (servers === 1 && (observers ?? 0) > 0) return '--observers need at least two servers to observe';
   if (zookeeper !== undefined && engine !== 'apache') return '--zookeeper goes with --engine apache';
   if (dir === '' || zookeeper === '') return `${dir === '' ? '--dir' : '--zookeeper'} needs a folder`;
@@ -113,6 +142,7 @@ function problemOf({ servers, observers, engine, dir, zookeeper, json, exec, det
 
 function readCount(text: string, min: number, max: number): number {
   const count = Number(text);
-  if (!/^\d{1,3}$/.test(text) || count < min || count > max) throw new InvalidArgumentError(`It must be a number from ${min} to ${max}.`);
+  if (!/^\d{1,3}$/.test(text) || count < min || count > max)
+    throw new InvalidArgumentError(`It must be a number from ${min} to ${max}.`);
   return count;
 }

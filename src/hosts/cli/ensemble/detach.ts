@@ -51,7 +51,10 @@ export function detachedOutput(directory: string): Output | null {
 export function detach({ stdout, stderr }: Output, signal: AbortSignal): Promise<number> {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, process.argv.slice(1), {
-      detached: true, windowsHide: true, stdio: ['ignore', 'ignore', 'ignore', 'ipc'], env: { ...process.env, [MARK]: '1' },
+      detached: true,
+      windowsHide: true,
+      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+      env: { ...process.env, [MARK]: '1' },
     });
     const stop = (): void => void child.kill('SIGTERM');
     signal.addEventListener('abort', stop, { once: true });
@@ -70,6 +73,6 @@ export function detach({ stdout, stderr }: Output, signal: AbortSignal): Promise
       child.unref();
       resolve(0);
     });
-    child.once('exit', (code) => resolve(works ? 0 : code ?? 1));
+    child.once('exit', (code) => resolve(works ? 0 : (code ?? 1)));
   });
 }

@@ -46,9 +46,10 @@ function run(options: FromHereOptions, usualDirectory: string): Promise<number> 
   return runEnsemble({
     ...options,
     usualDirectory,
-    findEngine: () => (command.engine === 'apache'
-      ? apacheEngine({ env, platform }, command.zookeeper)
-      : Promise.resolve(embeddedEngine(execPath, files.serverEntry))),
+    findEngine: () =>
+      command.engine === 'apache'
+        ? apacheEngine({ env, platform }, command.zookeeper)
+        : Promise.resolve(embeddedEngine(execPath, files.serverEntry)),
     guard: guardOf(files.cliEntry),
     readSample: () => readFile(join(files.resources, 'sample-tree.json'), 'utf8'),
   });

@@ -2,19 +2,37 @@
 
 import type { EngineName } from '../../../contract/local-ensemble.ts';
 import type { ProcessExit } from '../../../platform/processes/node-processes.ts';
-import { clientAddress, connectStringOf, shapeText, type EnsembleShape } from '../../../platform/local-ensemble/layout.ts';
+import {
+  clientAddress,
+  connectStringOf,
+  shapeText,
+  type EnsembleShape,
+} from '../../../platform/local-ensemble/layout.ts';
 import { logCause } from '../../../services/local-ensemble/log-cause.ts';
 import type { RunningServer, ServerEnd, Servers } from './servers.ts';
 
 /** One line of JSON. */
 export function jsonLine(servers: Servers, engine: EngineName): string {
-  const shown = servers.all.map(({ place, pid }) => ({ id: place.id, pid, client: clientAddress(place), config: place.configFile, engine }));
+  const shown = servers.all.map(({ place, pid }) => ({
+    id: place.id,
+    pid,
+    client: clientAddress(place),
+    config: place.configFile,
+    engine,
+  }));
   return `${JSON.stringify({ connect: connectStringOf(servers.all.map(({ place }) => place)), servers: shown })}\n`;
 }
 
 /** The servers, a line each, for people. */
-export function peopleLines(servers: Servers, shape: EnsembleShape, engine: EngineName, directory: string, howToStop = 'Ctrl-C'): string {
-  const line = ({ place, pid }: RunningServer): string => `  ${place.id}  ${clientAddress(place)}  pid ${pid}${place.observer ? '  observer' : ''}\n`;
+export function peopleLines(
+  servers: Servers,
+  shape: EnsembleShape,
+  engine: EngineName,
+  directory: string,
+  howToStop = 'Ctrl-C',
+): string {
+  const line = ({ place, pid }: RunningServer): string =>
+    `  ${place.id}  ${clientAddress(place)}  pid ${pid}${place.observer ? '  observer' : ''}\n`;
   return `zooscope: ${shapeText(shape)} (${engine}) in ${directory}; ${howToStop} stops ${servers.all.length === 1 ? 'it' : 'them'}\n${servers.all.map(line).join('')}`;
 }
 
@@ -29,7 +47,8 @@ export function endText({ place, pid, exit }: ServerEnd, servers: Servers, shape
   const running = servers.running();
   if (running === 0) return `${what}. No server runs any more`;
   const rest = `${running} of ${shape.servers + shape.observers} run on, and it is not started again`;
-  const quorum = servers.voters() * 2 > shape.servers ? '' : '; these are no majority, and serve nothing until others are started';
+  const quorum =
+    servers.voters() * 2 > shape.servers ? '' : '; these are no majority, and serve nothing until others are started';
   return `${what}. ${rest}${quorum}`;
 }
 
@@ -52,4 +71,3 @@ export function usualName({ servers, observers }: EnsembleShape): string {
 export function systemText(directory: string, error: Error): string {
   return `${directory} cannot be used: ${error.message}`;
 }
-

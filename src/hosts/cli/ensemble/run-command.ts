@@ -15,7 +15,11 @@ const EXIT_NOT_FOUND = 127;
  */
 export function runCommand(line: string, connectString: string): Promise<number> {
   return new Promise((resolve) => {
-    const child = spawn(line, { shell: true, stdio: 'inherit', env: { ...process.env, [CONNECT_VARIABLE]: connectString } });
+    const child = spawn(line, {
+      shell: true,
+      stdio: 'inherit',
+      env: { ...process.env, [CONNECT_VARIABLE]: connectString },
+    });
     // A terminal tells SIGINT to the command as well; these two come to this process alone.
     const passed = (['SIGTERM', 'SIGHUP'] as const).map((name) => [name, (): void => void child.kill(name)] as const);
     for (const [name, pass] of passed) process.on(name, pass);
@@ -24,6 +28,6 @@ export function runCommand(line: string, connectString: string): Promise<number>
       resolve(code);
     };
     child.once('error', () => end(EXIT_NOT_FOUND));
-    child.once('exit', (code, signal) => end(signal === null ? code ?? EXIT_NOT_FOUND : signalExitCode(signal)));
+    child.once('exit', (code, signal) => end(signal === null ? (code ?? EXIT_NOT_FOUND) : signalExitCode(signal)));
   });
 }

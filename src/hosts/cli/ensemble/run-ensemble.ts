@@ -60,7 +60,11 @@ export async function runEnsemble(options: RunEnsembleOptions): Promise<number> 
     const engine = await options.findEngine();
     for (const clause of engine.passedOver ?? []) stderr(`zooscope: ${clause}\n`);
     const lock = await takeInstanceLock(directory, () => stop.abort());
-    if (lock === null) throw new UsageError('AlreadyRunning', `${directory} is in use by another launcher: choose another directory with --dir, or end that one with --stop`);
+    if (lock === null)
+      throw new UsageError(
+        'AlreadyRunning',
+        `${directory} is in use by another launcher: choose another directory with --dir, or end that one with --stop`,
+      );
     try {
       directory = await realpath(directory);
       return await inDirectory(directory, engine, { ...options, signal });
@@ -84,12 +88,17 @@ async function inDirectory(directory: string, engine: Engine, options: RunEnsemb
   const { command, stderr } = options;
   const opened = await openEnsembleDirectory({ directory, ...command, readConfig: readConfigFacts });
   const guard = startGuard(options.guard, directory, () => {
-    stderr('zooscope: the process that ends the servers when this one is killed could not be started: then they would go on\n');
+    stderr(
+      'zooscope: the process that ends the servers when this one is killed could not be started: then they would go on\n',
+    );
   });
   try {
     // What was made a moment ago nobody can have servers in.
     if (!opened.fresh && !(await guard.alone)) {
-      throw new UsageError('AlreadyRunning', `${directory}: servers of an earlier run are still ending; try again in a moment`);
+      throw new UsageError(
+        'AlreadyRunning',
+        `${directory}: servers of an earlier run are still ending; try again in a moment`,
+      );
     }
     await checkLeft(opened);
     if (!opened.fresh) await checkIds(opened.places);
@@ -106,7 +115,11 @@ async function inDirectory(directory: string, engine: Engine, options: RunEnsemb
 async function checkLeft({ places }: EnsembleDirectory): Promise<void> {
   for (const { id, configFile } of places) {
     const found = await findRunning(configFile);
-    if (found !== null) throw new UsageError('AlreadyRunning', `server ${id} runs already (pid ${found.pid}), as the app was told to leave it: stop it in the app, or end that process`);
+    if (found !== null)
+      throw new UsageError(
+        'AlreadyRunning',
+        `server ${id} runs already (pid ${found.pid}), as the app was told to leave it: stop it in the app, or end that process`,
+      );
   }
 }
 
@@ -126,7 +139,13 @@ class Launch {
     this.#tellNoneLeft = resolve;
   });
 
-  constructor(directory: string, opened: EnsembleDirectory, engine: Engine, guard: ProcessGuard, options: RunEnsembleOptions) {
+  constructor(
+    directory: string,
+    opened: EnsembleDirectory,
+    engine: Engine,
+    guard: ProcessGuard,
+    options: RunEnsembleOptions,
+  ) {
     this.#directory = directory;
     this.#opened = opened;
     this.#engine = engine;

@@ -3,7 +3,12 @@
  * their numbers, and the end of each as it comes. Must hold: every process is known to the guard before it can do anything.
  */
 
-import { ProcessFailedError, spawnServerProcess, type ProcessExit, type StartedProcess } from '../../../platform/processes/node-processes.ts';
+import {
+  ProcessFailedError,
+  spawnServerProcess,
+  type ProcessExit,
+  type StartedProcess,
+} from '../../../platform/processes/node-processes.ts';
 import type { ProcessGuard } from '../../../platform/local-ensemble/guard.ts';
 import type { ServerPlace } from '../../../platform/local-ensemble/layout.ts';
 import type { Engine } from '../../local-ensemble/engines.ts';
@@ -54,12 +59,21 @@ export function startServers(places: readonly ServerPlace[], options: ServersOpt
   };
 }
 
-function start(place: ServerPlace, live: Map<number, StartedProcess>, options: ServersOptions): { place: ServerPlace; process: StartedProcess } {
+function start(
+  place: ServerPlace,
+  live: Map<number, StartedProcess>,
+  options: ServersOptions,
+): { place: ServerPlace; process: StartedProcess } {
   const { engine, guard, listenWithinMs, onEnd } = options;
   const process = spawnServerProcess(
     {
-      command: engine.command, args: engine.argsFor(place.configFile), cwd: place.directory,
-      logFile: place.logFile, port: place.clientPort, listenWithinMs, ownGroup: true,
+      command: engine.command,
+      args: engine.argsFor(place.configFile),
+      cwd: place.directory,
+      logFile: place.logFile,
+      port: place.clientPort,
+      listenWithinMs,
+      ownGroup: true,
     },
     (exit) => {
       guard.remove(process.pid);

@@ -41,7 +41,10 @@ export async function stopEnsemble(directory: string, stderr: (line: string) => 
     if (existsSync(dataDir) && (await askHolderToStop(dataDir)) === 'stopped') ended++;
   }
   const left = await serversThatRun(places);
-  for (const { id, clientPort } of left) tell(`server ${id} on port ${clientPort} was started by another program and does not end on request: end its process`);
+  for (const { id, clientPort } of left)
+    tell(
+      `server ${id} on port ${clientPort} was started by another program and does not end on request: end its process`,
+    );
   if (left.length > 0) return EXIT_FAILED;
   if (ended === 0) tell(`nothing runs in ${directory}`);
   return EXIT_OK;
@@ -50,7 +53,13 @@ export async function stopEnsemble(directory: string, stderr: (line: string) => 
 /** None where there is no ensemble, or one that cannot be read: then nothing of it runs by these files. */
 async function placesIn(directory: string): Promise<readonly ServerPlace[]> {
   try {
-    const opened = await openEnsembleDirectory({ directory: await realpath(directory), servers: null, observers: null, clientPort: null, readConfig: readConfigFacts });
+    const opened = await openEnsembleDirectory({
+      directory: await realpath(directory),
+      servers: null,
+      observers: null,
+      clientPort: null,
+      readConfig: readConfigFacts,
+    });
     return opened.fresh ? [] : opened.places;
   } catch (error) {
     if (error instanceof UsageError) return [];

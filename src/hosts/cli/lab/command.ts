@@ -21,7 +21,9 @@ export interface LabCommand extends LabOptions {
 
 const MORE = `
 The lines of a script (docs/lab-scripts.md):
-${Object.values(FORMS).map((form) => `  ${form}`).join('\n')}
+${Object.values(FORMS)
+  .map((form) => `  ${form}`)
+  .join('\n')}
 
 WHO is a server's number, leader, follower, observer, a name, or "server of NAME": the one to which a program or
 client is connected. "cut NAME" cuts the program itself off. Programs find the servers in $ZOOKEEPER_CONNECT.
@@ -53,5 +55,7 @@ export function addLabCommand(program: Command, choose: (command: LabCommand) =>
     .option('--events <file>', 'write the events as lines of JSON')
     .addHelpText('after', MORE)
     .allowExcessArguments(false)
-    .action((action: LabCommand['action'], file: string, options: LabOptions) => choose({ kind: 'lab', action, file, ...options }));
+    .action((action: LabCommand['action'], file: string, options: LabOptions) =>
+      choose({ kind: 'lab', action, file, ...options }),
+    );
 }

@@ -37,24 +37,46 @@ const SESSION_MS_MAX = 40_000;
 
 async function setTick(dir: string, tickMs: number): Promise<void> {
   const lines = `tickTime=${tickMs}\ninitLimit=${Math.max(10, Math.ceil(INIT_MS / tickMs))}\nmaxSessionTimeout=${Math.max(SESSION_MS_MAX, 20 * tickMs)}\n`;
-  for (const { configFile } of await placesOf(dir)) await changeTextFile(configFile, (text) => text.replace(/^(tickTime|initLimit)=.*\n/gm, '') + lines);
+  for (const { configFile } of await placesOf(dir))
+    await changeTextFile(configFile, (text) => text.replace(/^(tickTime|initLimit)=.*\n/gm, '') + lines);
 }
 
 /** @param work is given servers that all serve @throws UsageError when they do not start; CancelledError */
-export async function withPassingStage<T>({ files, logger, cwd, signal, engine, zookeeper, ...shape }: PassingStage, work: (stage: Stage) => Promise<T>): Promise<T> {
+export async function withPassingStage<T>(
+  { files, logger, cwd, signal, engine, zookeeper, ...shape }: PassingStage,
+  work: (stage: Stage) => Promise<T>,
+): Promise<T> {
   const directory = await mkdtemp(join(tmpdir(), 'zooscope-lab-'));
   const guard = guardOf(files.cliEntry);
-  const servers = localServers({ directory, command: process.execPath, entry: files.serverEntry, guard, guardDirectory: directory });
-  const programs = createAppGuard(guard, join(directory, 'programs'), () => logger.log('warn', 'programs would outlive a kill of this command'));
+  const servers = localServers({
+    directory,
+    command: process.execPath,
+    entry: files.serverEntry,
+    guard,
+    guardDirectory: directory,
+  });
+  const programs = createAppGuard(guard, join(directory, 'programs'), () =>
+    logger.log('warn', 'programs would outlive a kill of this command'),
+  );
   try {
     const { dir } = await servers.create('ensemble', { ...shape, clientPort: null });
     await setTick(dir, shape.tickMs);
-    const ports = { transport: nodeTransport({ random: nodeRandom }), clock: nodeClock, random: nodeRandom, logger, localServers: servers };
-    const askServer: AskServer = (server, word, options) => fourLetterWord(ports.transport, nodeClock, server, word, options);
+    const ports = {
+      transport: nodeTransport({ random: nodeRandom }),
+      clock: nodeClock,
+      random: nodeRandom,
+      logger,
+      localServers: servers,
+    };
+    const askServer: AskServer = (server, word, options) =>
+      fourLetterWord(ports.transport, nodeClock, server, word, options);
     const parts = { ports, dir, askServer, openClient: connectZooKeeper };
     const how = { engine, zookeeper, stays: false, movesPort: true, staged: (id: number) => stage.portsFor(id) };
     const run = new EnsembleRun({ ...parts, how: () => how, changed: () => undefined });
-    const startProgram = programStarter(cwd, { add: (pid) => programs.add(pid, false), remove: (pid) => programs.remove(pid) });
+    const startProgram = programStarter(cwd, {
+      add: (pid) => programs.add(pid, false),
+      remove: (pid) => programs.remove(pid),
+    });
     const stage: Stage = new Stage({ ...parts, run, engine: () => engine, machine: stageMachine, startProgram });
     try {
       await run.reload();

@@ -23,7 +23,8 @@ export function stepLine({ ok, line, text, ms, note }: StepResult): string {
   return note === '' ? `${head}\n` : `${head}  (${note})\n`;
 }
 
-export const storyText = (story: LabReport['story']): string => story.map(({ ms, text }) => `${seconds(ms).padStart(11)} s  ${text}\n`).join('');
+export const storyText = (story: LabReport['story']): string =>
+  story.map(({ ms, text }) => `${seconds(ms).padStart(11)} s  ${text}\n`).join('');
 
 /** The last line. */
 export function verdict({ file, steps, ms }: LabReport): string {
@@ -32,10 +33,15 @@ export function verdict({ file, steps, ms }: LabReport): string {
   return `${file}: ${steps.length} ${steps.length === 1 ? 'step' : 'steps'} passed in ${seconds(ms)} s`;
 }
 
-const xml = (text: string): string => text.replace(/[^\n\t\P{C}]/gu, '\ufffd').replace(/[<>&"]/g, (char) => `&#${char.charCodeAt(0)};`);
+const xml = (text: string): string =>
+  text.replace(/[^\n\t\P{C}]/gu, '\ufffd').replace(/[<>&"]/g, (char) => `&#${char.charCodeAt(0)};`);
 
 /** Of a script that could not be begun: an error, where a step that fails is a failure. */
-export function junitErrorXml(file: string, engine: string, { code, message }: { readonly code: string; readonly message: string }): string {
+export function junitErrorXml(
+  file: string,
+  engine: string,
+  { code, message }: { readonly code: string; readonly message: string },
+): string {
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     '<testsuite name="zooscope lab" tests="1" failures="0" errors="1" time="0.00">',

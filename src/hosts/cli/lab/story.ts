@@ -24,7 +24,11 @@ export function storyOf(events: readonly LabEvent[], sessions: Readonly<Record<s
   const narrator = new Narrator(en, events, sessions);
   const marks = marksOf(events, sessions);
   const news = marks.filter((mark) => narrator.isNews(mark) && mark.event.kind !== 'quorum');
-  return news.map((mark) => ({ ms: Math.round(mark.event.at - (marks[0]?.event.at ?? 0)), text: narrator.sentence(mark), event: mark.event }));
+  return news.map((mark) => ({
+    ms: Math.round(mark.event.at - (marks[0]?.event.at ?? 0)),
+    text: narrator.sentence(mark),
+    event: mark.event,
+  }));
 }
 
 /**
@@ -50,7 +54,9 @@ function folded(story: readonly StoryLine[]): StoryLine[] {
   const long = runs.filter(({ length }) => length >= FOLDED_FROM);
   const hidden = new Set(long.flatMap((lines) => lines.slice(1, -1)));
   const ends = new Map(long.map((lines) => [lines.at(-1), `  (the last of ${lines.length} like lines)`]));
-  return story.filter((line) => !hidden.has(line)).map((line) => ({ ...line, text: line.text + (ends.get(line) ?? '') }));
+  return story
+    .filter((line) => !hidden.has(line))
+    .map((line) => ({ ...line, text: line.text + (ends.get(line) ?? '') }));
 }
 
 /** The end of a story, back to its last fault at least, and bounded. @returns the story itself where nothing is left out */
@@ -60,5 +66,9 @@ export function lastOf(story: readonly StoryLine[]): LabReport['story'] {
   const told = lines.slice(Math.max(0, Math.min(fault < 0 ? Infinity : fault, lines.length - LAST_LINES)));
   const left = told.slice(FIRST_LINES, -LAST_LINES);
   if (left.length < 2) return told.length === story.length ? story : told;
-  return [...told.slice(0, FIRST_LINES), { ms: left[0]?.ms ?? 0, text: `… ${left.length} lines are left out …` }, ...told.slice(-LAST_LINES)];
+  return [
+    ...told.slice(0, FIRST_LINES),
+    { ms: left[0]?.ms ?? 0, text: `… ${left.length} lines are left out …` },
+    ...told.slice(-LAST_LINES),
+  ];
 }

@@ -37,13 +37,28 @@ Nothing is changed. Exit codes: 0 told, 1 not reached, not recognised or not all
 `;
 
 /** Adds it to a program. @param argv a saved connection or a file in it stands for the connect string */
-export function addLensCommand(program: Command, argv: readonly string[], env: Environment, choose: (command: LensCommand) => void): void {
+export function addLensCommand(
+  program: Command,
+  argv: readonly string[],
+  env: Environment,
+  choose: (command: LensCommand) => void,
+): void {
   const named = namesConnection(argv) || argv.some((word) => /^--file(?:=|$)/.test(word));
-  const command = program.command(`lens ${named ? '' : '<connect> '}[path]`).allowExcessArguments(false).addHelpText('after', MORE)
-    .description('tell how Kafka, ClickHouse, Dubbo, Solr, HDFS, YARN or Patroni are, by their nodes; or what one node is')
-    .addOption(new Option('--explain', 'say what the node at the path is to its product').conflicts(['list', 'table', 'check']))
+  const command = program
+    .command(`lens ${named ? '' : '<connect> '}[path]`)
+    .allowExcessArguments(false)
+    .addHelpText('after', MORE)
+    .description(
+      'tell how Kafka, ClickHouse, Dubbo, Solr, HDFS, YARN or Patroni are, by their nodes; or what one node is',
+    )
+    .addOption(
+      new Option('--explain', 'say what the node at the path is to its product').conflicts(['list', 'table', 'check']),
+    )
     .addOption(new Option('--list', 'only name the products').conflicts(['table', 'check']))
-    .option('--lens <name>', 'only this one: kafka, clickhouse, dubbo, solr, hdfs, yarn, patroni, zookeeper, or one of your own')
+    .option(
+      '--lens <name>',
+      'only this one: kafka, clickhouse, dubbo, solr, hdfs, yarn, patroni, zookeeper, or one of your own',
+    )
     .option('--table <name>', 'print only this table, with all its rows')
     .option('--all', 'read up to 250,000 nodes of a product in place of 5,000')
     .option('--check', 'end with 3 where something is wrong or risky')
@@ -53,7 +68,12 @@ export function addLensCommand(program: Command, argv: readonly string[], env: E
   command.action(() => {
     const [connect = '', path = '/'] = named ? [SAVED, ...command.args] : command.args;
     try {
-      choose({ kind: 'lens', at: lookTextOf(connect, command.opts(), env), path: readPath(path), options: command.opts<LensOptions>() });
+      choose({
+        kind: 'lens',
+        at: lookTextOf(connect, command.opts(), env),
+        path: readPath(path),
+        options: command.opts<LensOptions>(),
+      });
     } catch (error) {
       if (error instanceof InvalidArgumentError) command.error(`error: ${error.message}`);
       throw error;

@@ -2,7 +2,13 @@
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { parseId } from '../../../model/zxid.ts';
-import { accessOptions, namesConnection, readAccess, type AccessOptions, type AccessText } from '../access/access-options.ts';
+import {
+  accessOptions,
+  namesConnection,
+  readAccess,
+  type AccessOptions,
+  type AccessText,
+} from '../access/access-options.ts';
 import { atOption, namesFiles, needsFiles, type TypedMoment } from '../data-dir/words.ts';
 import { readAuths, readAuthVariable, readPath, readRate, readSeconds, readSource } from '../transfer/arguments.ts';
 import type { Environment } from '../transfer/commands.ts';
@@ -24,7 +30,11 @@ export interface LookText {
 
 export type LookTask =
   | { readonly verb: 'sessions'; readonly watches: boolean; readonly everything: boolean; readonly further: boolean }
-  | { readonly verb: 'who'; readonly of: { readonly path: string } | { readonly session: bigint }; readonly watches: boolean }
+  | {
+      readonly verb: 'who';
+      readonly of: { readonly path: string } | { readonly session: bigint };
+      readonly watches: boolean;
+    }
   /** `path`: null for the well-known ones; `rate`: nodes a second at most. */
   | { readonly verb: 'locks'; readonly path: string | null; readonly rate: number | null };
 
@@ -56,19 +66,38 @@ interface Options extends AccessOptions {
  * @param argv a saved connection in it stands for the connect string
  * @param env where credentials may stand
  */
-export function addLookCommands(program: Command, argv: readonly string[], env: Environment, choose: (command: LookCommand) => void): void {
-  const add = (verb: string, words: readonly string[], what: string, own: readonly Option[], task: (word: string, options: Options) => LookTask): void => {
+export function addLookCommands(
+  program: Command,
+  argv: readonly string[],
+  env: Environment,
+  choose: (command: LookCommand) => void,
+): void {
+  const add = (
+    verb: string,
+    words: readonly string[],
+    what: string,
+    own: readonly Option[],
+    task: (word: string, options: Options) => LookTask,
+  ): void => {
     const saved = namesConnection(argv);
-    const usage = (saved ? words.slice(1) : words).map((word) => (word.endsWith('?') ? `[${word.slice(0, -1)}]` : `<${word}>`)).join(' ');
-    const command = program.command(`${verb} ${usage}`.trim()).description(what).allowExcessArguments(false).addHelpText('after', `${MORE}${verb === 'locks' ? 'locks' : 'sessions'}.md.\n`);
-    for (const option of [...own, ...sharedOptions()]) if (verb === 'locks' || option.long !== '--at') command.addOption(option);
+    const usage = (saved ? words.slice(1) : words)
+      .map((word) => (word.endsWith('?') ? `[${word.slice(0, -1)}]` : `<${word}>`))
+      .join(' ');
+    const command = program
+      .command(`${verb} ${usage}`.trim())
+      .description(what)
+      .allowExcessArguments(false)
+      .addHelpText('after', `${MORE}${verb === 'locks' ? 'locks' : 'sessions'}.md.\n`);
+    for (const option of [...own, ...sharedOptions()])
+      if (verb === 'locks' || option.long !== '--at') command.addOption(option);
     command.action((...given: unknown[]) => {
       // A word that may be left out is there all the same, and undefined.
       const typed = given.slice(0, -2).map((word) => (typeof word === 'string' ? word : ''));
       const options = command.opts<Options>();
       const [connect = '', word = ''] = saved ? [SAVED, ...typed] : typed;
       try {
-        if (verb !== 'locks' && namesFiles(connect)) throw new InvalidArgumentError(`${verb} asks running servers; of files, zooscope log tells who did what.`);
+        if (verb !== 'locks' && namesFiles(connect))
+          throw new InvalidArgumentError(`${verb} asks running servers; of files, zooscope log tells who did what.`);
         choose({ kind: 'look', task: task(word, options), at: lookTextOf(connect, options, env) });
       } catch (error) {
         if (error instanceof InvalidArgumentError) command.error(`error: ${error.message}`);
@@ -76,23 +105,52 @@ export function addLookCommands(program: Command, argv: readonly string[], env: 
       }
     });
   };
-  const everything = new Option('--everything', 'ask for all ephemeral nodes although there are very many: the leader feels it');
-  const further = new Option('--further', 'where servers do not tell who owns what: read a few thousand nodes for it, not only well-known paths');
-  add('sessions', ['connect'], 'list the clients of all servers: who, from where, since when, what is theirs', [watchesOption(), everything, further],
-    (_word, options) => ({ verb: 'sessions', watches: options.watches === true, everything: options.everything === true, further: options.further === true }));
-  add('who', ['connect', 'path-or-session'], 'tell whose a node is, or who a session is: machine, server, what else it has', [watchesOption()],
-    (word, { watches }) => ({ verb: 'who', of: subjectOf(word), watches: watches === true }));
+  const everything = new Option(
+    '--everything',
+    'ask for all ephemeral nodes although there are very many: the leader feels it',
+  );
+  const further = new Option(
+    '--further',
+    'where servers do not tell who owns what: read a few thousand nodes for it, not only well-known paths',
+  );
+  add(
+    'sessions',
+    ['connect'],
+    'list the clients of all servers: who, from where, since when, what is theirs',
+    [watchesOption(), everything, further],
+    (_word, options) => ({
+      verb: 'sessions',
+      watches: options.watches === true,
+      everything: options.everything === true,
+      further: options.further === true,
+    }),
+  );
+  add(
+    'who',
+    ['connect', 'path-or-session'],
+    'tell whose a node is, or who a session is: machine, server, what else it has',
+    [watchesOption()],
+    (word, { watches }) => ({ verb: 'who', of: subjectOf(word), watches: watches === true }),
+  );
   const rate = new Option('--rate <nodes>', 'with a path: nodes a second at most').argParser(readRate);
-  add('locks', ['connect', 'path?'], 'tell who holds each lock, election, queue and service, and who waits; with a path, everything below it', [rate],
-    (word, options) => ({ verb: 'locks', path: word === '' ? null : readPath(word), rate: options.rate ?? null }));
+  add(
+    'locks',
+    ['connect', 'path?'],
+    'tell who holds each lock, election, queue and service, and who waits; with a path, everything below it',
+    [rate],
+    (word, options) => ({ verb: 'locks', path: word === '' ? null : readPath(word), rate: options.rate ?? null }),
+  );
 }
 
-const watchesOption = (): Option => new Option('--watches', 'also ask who watches what: with many watches this slows the servers down');
+const watchesOption = (): Option =>
+  new Option('--watches', 'also ask who watches what: with many watches this slows the servers down');
 
 export const sharedOptions = (): Option[] => [
   // Read later: what commander says of a wrong word repeats it, and this may be a password.
-  new Option('--auth <scheme:credentials>', 'such as digest:user:password; may be given again; or ZOOSCOPE_AUTH, one a line')
-    .argParser((text: string, earlier: readonly string[] = []) => [...earlier, text]),
+  new Option(
+    '--auth <scheme:credentials>',
+    'such as digest:user:password; may be given again; or ZOOSCOPE_AUTH, one a line',
+  ).argParser((text: string, earlier: readonly string[] = []) => [...earlier, text]),
   ...accessOptions(false),
   atOption(),
   new Option('--timeout <seconds>', 'how long to wait for a connection (10)').argParser(readSeconds),
@@ -117,6 +175,7 @@ export function lookTextOf(connect: string, options: Options, env: Environment):
 function subjectOf(word: string): { readonly path: string } | { readonly session: bigint } {
   if (word.startsWith('/')) return { path: readPath(word) };
   const session = parseId(word);
-  if (session === null) throw new InvalidArgumentError(`'${word}' is neither a path (/app/lock) nor a session (0x1000a1f3c5e0003).`);
+  if (session === null)
+    throw new InvalidArgumentError(`'${word}' is neither a path (/app/lock) nor a session (0x1000a1f3c5e0003).`);
   return { session };
 }

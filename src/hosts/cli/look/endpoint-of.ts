@@ -10,17 +10,26 @@ import type { OneEnsemble } from './one-ensemble.ts';
 
 const VERSION_TIMEOUT_MS = 3_000;
 
-export function endpointOf({ connect, client, asking, requestBytesMax, past }: OneEnsemble, signal: CancelSignal): Endpoint {
+export function endpointOf(
+  { connect, client, asking, requestBytesMax, past }: OneEnsemble,
+  signal: CancelSignal,
+): Endpoint {
   const hasVersion = async ({ server }: ZooKeeper, minor: number): Promise<boolean> => {
     if (server === null) return false;
     const text = await asking.ask(server, 'srvr', { timeoutMs: VERSION_TIMEOUT_MS });
     return isAtLeast(parseSrvr(text)?.version ?? null, 3, minor);
   };
-  return new Endpoint({
-    name: connect, requestBytesMax, identities: [],
-    open: () => Promise.resolve(client),
-    close: () => Promise.resolve(),
-    multiRead: async (session) => past !== undefined || hasVersion(session, 6),
-    supportsWhoAmI: async (session) => past === undefined && hasVersion(session, 7),
-  }, nodeClock, signal);
+  return new Endpoint(
+    {
+      name: connect,
+      requestBytesMax,
+      identities: [],
+      open: () => Promise.resolve(client),
+      close: () => Promise.resolve(),
+      multiRead: async (session) => past !== undefined || hasVersion(session, 6),
+      supportsWhoAmI: async (session) => past === undefined && hasVersion(session, 7),
+    },
+    nodeClock,
+    signal,
+  );
 }

@@ -35,11 +35,20 @@ export interface LocksOptions {
 export async function listLocks(ensemble: OneEnsemble, options: LocksOptions): Promise<number> {
   const { path, json, stdout, stderr, signal } = options;
   const endpoint = endpointOf(ensemble, signal);
-  const about: About = ensemble.past === undefined
-    ? { signal, nowMs: nodeClock.wallMs(), findPlaces: (sessions, own) => findSessions(ensemble.asking, sessions, own) }
-    : { signal, nowMs: ensemble.past.atMs, findPlaces: () => Promise.resolve({ at: new Map(), setting: null }) };
+  const about: About =
+    ensemble.past === undefined
+      ? {
+          signal,
+          nowMs: nodeClock.wallMs(),
+          findPlaces: (sessions, own) => findSessions(ensemble.asking, sessions, own),
+        }
+      : { signal, nowMs: ensemble.past.atMs, findPlaces: () => Promise.resolve({ at: new Map(), setting: null }) };
   const one = path === null ? null : await readOne(nodesOfEndpoint(endpoint), path, false, about);
-  const report = one ?? (path === null ? await findKnown(nodesOfEndpoint(endpoint), null, about) : await search(endpoint, path, options, about));
+  const report =
+    one ??
+    (path === null
+      ? await findKnown(nodesOfEndpoint(endpoint), null, about)
+      : await search(endpoint, path, options, about));
   if (json) for (const found of report.found) stdout(jsonLine(lockFields(found, report.findings)));
   else if (one?.found[0] !== undefined) stdout(queueTable(one.found[0], report.atMs));
   else if (report.found.length > 0) stdout(locksTable(report));
@@ -47,7 +56,12 @@ export async function listLocks(ensemble: OneEnsemble, options: LocksOptions): P
   return report.more || report.unreadableTotal > 0 ? EXIT_NOT_ALL : 0;
 }
 
-async function search(endpoint: Endpoint, path: string, { rate, stderr }: LocksOptions, about: About): Promise<CoordinationReport> {
+async function search(
+  endpoint: Endpoint,
+  path: string,
+  { rate, stderr }: LocksOptions,
+  about: About,
+): Promise<CoordinationReport> {
   const client = await endpoint.prepare();
   if (!(await isThere(client, path))) throw new KeeperError(ErrorCode.NoNode, path);
   // Servers that know multiRead count, too: both came with 3.6.

@@ -82,7 +82,9 @@ export interface OpenParts {
 export function noSessionText(ensemble: OneEnsemble): string {
   const reason = ensemble.trouble() ?? 'no server answered';
   if (ensemble.lacksLogin === true) return reason;
-  return ensemble.client.state === 'authFailed' ? `the login failed: ${reason}` : `${ensemble.connect} cannot be reached: ${reason}`;
+  return ensemble.client.state === 'authFailed'
+    ? `the login failed: ${reason}`
+    : `${ensemble.connect} cannot be reached: ${reason}`;
 }
 
 /**
@@ -94,32 +96,55 @@ export function noSessionText(ensemble: OneEnsemble): string {
 export async function openEnsemble(at: LookText, parts: OpenParts): Promise<OneEnsemble> {
   const ensemble = await connectEnsemble(at, parts);
   if (!ensemble.stands || ensemble.past !== undefined) return ensemble;
-  const lacksLogin = await withTimeout(nodeClock, FIRST_ANSWER_MS, parts.signal, (signal) => ensemble.client.exists('/', { signal }).then(() => false), false)
-    .catch((error: unknown) => isAnswer(error, 'SessionClosedRequireSaslAuth'));
+  const lacksLogin = await withTimeout(
+    nodeClock,
+    FIRST_ANSWER_MS,
+    parts.signal,
+    (signal) => ensemble.client.exists('/', { signal }).then(() => false),
+    false,
+  ).catch((error: unknown) => isAnswer(error, 'SessionClosedRequireSaslAuth'));
   if (!lacksLogin) return ensemble;
   ensemble.client.abandon();
   return { ...ensemble, stands: false, lacksLogin, trouble: () => LOGIN_DEMANDED };
 }
 
 /** Sends no request, since a console may begin with `addauth`. @throws UsageError for what cannot be opened as it was said; CancelledError */
-export async function connectEnsemble(at: LookText, { dataDirectory, env, terminal, logger, stderr, signal }: OpenParts): Promise<OneEnsemble> {
+export async function connectEnsemble(
+  at: LookText,
+  { dataDirectory, env, terminal, logger, stderr, signal }: OpenParts,
+): Promise<OneEnsemble> {
   if (isFiles(at.connect)) return openFiles(at, { dataDirectory, stderr, signal });
-  const side = at.access === null ? null : await openAccess(at.access, at.connect, {
-    store: nodeStore(join(dataDirectory, 'profiles.json')),
-    secrets: openedAt(terminal, openAppSecrets({ dataDirectory, logger })),
-    passwords: passwordsOf(env, terminal)('FROM'),
-    hasAuth: at.auth.length > 0,
-  });
+  const side =
+    at.access === null
+      ? null
+      : await openAccess(at.access, at.connect, {
+          store: nodeStore(join(dataDirectory, 'profiles.json')),
+          secrets: openedAt(terminal, openAppSecrets({ dataDirectory, logger })),
+          passwords: passwordsOf(env, terminal)('FROM'),
+          hasAuth: at.auth.length > 0,
+        });
   const connect = side?.profile?.connectString ?? at.connect;
   const ask = terminalAsker(terminal);
-  const settings = { ...(side?.way ?? { name: connect, access: direct(), secrets: {} }), ...(ask === undefined ? {} : { ask }) };
+  const settings = {
+    ...(side?.way ?? { name: connect, access: direct(), secrets: {} }),
+    ...(ask === undefined ? {} : { ask }),
+  };
   const way = nodeWays({ random: nodeRandom, openTunnel: sshTunnels(sshHost(dataDirectory)) })(settings);
-  const limits = { sessionTimeoutMs: SESSION_TIMEOUT_MS, requestBytesMax: side?.profile?.juteMaxBuffer ?? JUTE_MAX_BUFFER_DEFAULT };
+  const limits = {
+    sessionTimeoutMs: SESSION_TIMEOUT_MS,
+    requestBytesMax: side?.profile?.juteMaxBuffer ?? JUTE_MAX_BUFFER_DEFAULT,
+  };
   const options = { auth: [...(side?.auth ?? []), ...at.auth], ...limits, way, settings, typed: side?.profile == null };
   const source = await ensembleSource({ ...options, connect }, logger);
-  const openSession = async (to: string): Promise<ZooKeeper> => (await ensembleSource({ ...options, connect: to }, logger)).open();
+  const openSession = async (to: string): Promise<ZooKeeper> =>
+    (await ensembleSource({ ...options, connect: to }, logger)).open();
   const client = await source.open();
-  const stopTelling = tellWaiting(client, () => source.trouble(), nodeClock, (line) => stderr(`zooscope: ${oneLine(line)}\n`));
+  const stopTelling = tellWaiting(
+    client,
+    () => source.trouble(),
+    nodeClock,
+    (line) => stderr(`zooscope: ${oneLine(line)}\n`),
+  );
   // Whatever waits for an answer ends with the session, also where the server gives none.
   const stopHearing = onCancel(signal, () => void client.close());
   const close = async (): Promise<void> => {
@@ -129,13 +154,33 @@ export async function connectEnsemble(at: LookText, { dataDirectory, env, termin
     way.close();
   };
   try {
-    const stands = await withTimeout(nodeClock, at.timeoutMs, signal, (own) => client.ready({ signal: own }).then(() => true), false).catch((error: unknown) => {
+    const stands = await withTimeout(
+      nodeClock,
+      at.timeoutMs,
+      signal,
+      (own) => client.ready({ signal: own }).then(() => true),
+      false,
+    ).catch((error: unknown) => {
       // A login that is refused says why; servers may tell something all the same.
       if (error instanceof ZooError && error.code !== 'Cancelled') return false;
       throw error;
     });
-    const refusal = client.state === 'authFailed' ? await loginRefusal({ transport: way.transport, clock: nodeClock, random: nodeRandom }, client, signal) : null;
-    return { connect, profile: side?.profile ?? undefined, access: settings.access, client, stands, requestBytesMax: limits.requestBytesMax, asking: askingBy(way.transport, connect, client, stands), trouble: () => source.misfit() ?? refusal ?? client.failure?.message ?? withLikelyCause(source.trouble()), openSession, close };
+    const refusal =
+      client.state === 'authFailed'
+        ? await loginRefusal({ transport: way.transport, clock: nodeClock, random: nodeRandom }, client, signal)
+        : null;
+    return {
+      connect,
+      profile: side?.profile ?? undefined,
+      access: settings.access,
+      client,
+      stands,
+      requestBytesMax: limits.requestBytesMax,
+      asking: askingBy(way.transport, connect, client, stands),
+      trouble: () => source.misfit() ?? refusal ?? client.failure?.message ?? withLikelyCause(source.trouble()),
+      openSession,
+      close,
+    };
   } catch (error) {
     await close();
     throw error;
@@ -143,7 +188,9 @@ export async function connectEnsemble(at: LookText, { dataDirectory, env, termin
 }
 
 const withLikelyCause = (trouble: string | null): string | null =>
-  (trouble !== null && TURNED_AWAY.test(trouble) ? `${trouble} (a server does so while it has no leader, and when this machine has used up maxClientCnxns)` : trouble);
+  trouble !== null && TURNED_AWAY.test(trouble)
+    ? `${trouble} (a server does so while it has no leader, and when this machine has used up maxClientCnxns)`
+    : trouble;
 
 async function openFiles({ connect, moment }: LookText, parts: FilesParts): Promise<OneEnsemble> {
   const { readTree, sideOfTree } = await import('../data-dir/open-files.ts');
@@ -152,11 +199,33 @@ async function openFiles({ connect, moment }: LookText, parts: FilesParts): Prom
   const client = await source.open();
   await client.ready();
   const ask = (): Promise<string> => Promise.reject(new UsageError('NoServers', 'files have no servers to ask'));
-  const asking: Asking = { clock: nodeClock, servers: [], ask, askAdmin: ask, refused: new Map(), config: () => Promise.resolve('') };
-  return { connect, client, past, asking, stands: true, requestBytesMax: source.requestBytesMax, openSession: () => source.open(), trouble: () => null, close: () => client.close() };
+  const asking: Asking = {
+    clock: nodeClock,
+    servers: [],
+    ask,
+    askAdmin: ask,
+    refused: new Map(),
+    config: () => Promise.resolve(''),
+  };
+  return {
+    connect,
+    client,
+    past,
+    asking,
+    stands: true,
+    requestBytesMax: source.requestBytesMax,
+    openSession: () => source.open(),
+    trouble: () => null,
+    close: () => client.close(),
+  };
 }
 
-function askingBy(transport: Parameters<typeof fourLetterWord>[0], connect: string, client: ZooKeeper, stands: boolean): Asking {
+function askingBy(
+  transport: Parameters<typeof fourLetterWord>[0],
+  connect: string,
+  client: ZooKeeper,
+  stands: boolean,
+): Asking {
   return {
     clock: nodeClock,
     servers: parseConnectString(connect).servers,

@@ -33,7 +33,11 @@ export interface LookOptions extends OpenParts {
 
 /** @returns the exit code */
 export async function runLook(options: LookOptions): Promise<number> {
-  const { command: { task, at }, stderr, signal } = options;
+  const {
+    command: { task, at },
+    stderr,
+    signal,
+  } = options;
   installNodeText();
   setMaxListeners(SIGNAL_LISTENERS_MAX, signal);
   const say = (message: string): void => stderr(`zooscope: ${oneLine(message)}\n`);
@@ -50,16 +54,22 @@ export async function runLook(options: LookOptions): Promise<number> {
       await ensemble.close();
     }
   } catch (error) {
-    if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError)) return signalExitCode('SIGINT');
+    if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError))
+      return signalExitCode('SIGINT');
     if (!(error instanceof ZooError)) throw error;
     const path = pathOf(task);
-    say(error instanceof KeeperError && error.code === 'NoNode' && path !== null ? `${visible(path)} does not exist` : error.message);
+    say(
+      error instanceof KeeperError && error.code === 'NoNode' && path !== null
+        ? `${visible(path)} does not exist`
+        : error.message,
+    );
     return error instanceof UsageError ? EXIT_USAGE : EXIT_NOT_KNOWN;
   }
 }
 
 type Report = Awaited<ReturnType<ClientBook['list']>>;
-const pathOf = (task: LookTask): string | null => (task.verb === 'locks' ? task.path : task.verb === 'who' && 'path' in task.of ? task.of.path : null);
+const pathOf = (task: LookTask): string | null =>
+  task.verb === 'locks' ? task.path : task.verb === 'who' && 'path' in task.of ? task.of.path : null;
 
 /** Below a chroot that does not exist nothing is found, which would look like an answer. Sessions are told without nodes. */
 async function lacksChroot(task: LookTask, { client, stands }: OneEnsemble, signal: AbortSignal): Promise<boolean> {
@@ -71,20 +81,34 @@ type Say = (message: string) => void;
 
 function look(task: LookTask, ensemble: OneEnsemble, options: LookOptions, say: Say): Promise<number> {
   if (task.verb === 'locks') return tellLocks(task, ensemble, options, say);
-  const memory = new RememberedSessions({ folder: nodeLogFolder(join(options.dataDirectory, 'sessions')), clock: nodeClock, random: nodeRandom, logger: options.logger });
+  const memory = new RememberedSessions({
+    folder: nodeLogFolder(join(options.dataDirectory, 'sessions')),
+    clock: nodeClock,
+    random: nodeRandom,
+    logger: options.logger,
+  });
   const book = new ClientBook({
-    asking: () => ensemble.asking, client: () => ensemble.client,
+    asking: () => ensemble.asking,
+    client: () => ensemble.client,
     // The app remembers; a command only reads it.
     memory: { see: () => Promise.resolve(), find: (session, servers) => memory.find(session, servers) },
   });
   if (task.verb === 'sessions') return listSessions(task, book, ensemble, options, say);
-  return 'path' in task.of ? tellNode(task.of.path, task.watches, book, ensemble, options, say) : tellSession(task.of.session, task.watches, book, ensemble, options, say);
+  return 'path' in task.of
+    ? tellNode(task.of.path, task.watches, book, ensemble, options, say)
+    : tellSession(task.of.session, task.watches, book, ensemble, options, say);
 }
 
 /** Servers may tell something although no session stands. */
-const isUnreached = ({ stands }: OneEnsemble, { servers }: Report): boolean => !stands && servers.every(({ connections }) => connections === null);
+const isUnreached = ({ stands }: OneEnsemble, { servers }: Report): boolean =>
+  !stands && servers.every(({ connections }) => connections === null);
 
-async function tellLocks({ path, rate }: LookTask & { verb: 'locks' }, ensemble: OneEnsemble, { command, stdout, stderr, signal }: LookOptions, say: Say): Promise<number> {
+async function tellLocks(
+  { path, rate }: LookTask & { verb: 'locks' },
+  ensemble: OneEnsemble,
+  { command, stdout, stderr, signal }: LookOptions,
+  say: Say,
+): Promise<number> {
   if (!ensemble.stands) {
     say(noSessionText(ensemble));
     return EXIT_NOT_KNOWN;
@@ -93,7 +117,11 @@ async function tellLocks({ path, rate }: LookTask & { verb: 'locks' }, ensemble:
 }
 
 async function listSessions(
-  { watches, everything, further }: LookTask & { verb: 'sessions' }, book: ClientBook, ensemble: OneEnsemble, { command, stdout, stderr, signal }: LookOptions, say: Say,
+  { watches, everything, further }: LookTask & { verb: 'sessions' },
+  book: ClientBook,
+  ensemble: OneEnsemble,
+  { command, stdout, stderr, signal }: LookOptions,
+  say: Say,
 ): Promise<number> {
   if (watches) await book.listWatches(signal);
   const report = await book.list({ everything, further }, signal);
@@ -101,14 +129,22 @@ async function listSessions(
     say(noSessionText(ensemble));
     return EXIT_NOT_KNOWN;
   }
-  if (!ensemble.stands) say(`no session, so no node can be read: ${ensemble.trouble() ?? 'no server took one in time'}`);
+  if (!ensemble.stands)
+    say(`no session, so no node can be read: ${ensemble.trouble() ?? 'no server took one in time'}`);
   if (command.at.json) for (const session of report.sessions) stdout(jsonLine({ ...session }));
   else if (report.sessions.length > 0) stdout(sessionsTable(report));
   stderr(sessionsNotes(report));
   return EXIT_TOLD;
 }
 
-async function tellNode(path: string, watches: boolean, book: ClientBook, ensemble: OneEnsemble, { command, stdout, signal }: LookOptions, say: Say): Promise<number> {
+async function tellNode(
+  path: string,
+  watches: boolean,
+  book: ClientBook,
+  ensemble: OneEnsemble,
+  { command, stdout, signal }: LookOptions,
+  say: Say,
+): Promise<number> {
   if (!ensemble.stands) {
     say(noSessionText(ensemble));
     return EXIT_NOT_KNOWN;
@@ -116,12 +152,28 @@ async function tellNode(path: string, watches: boolean, book: ClientBook, ensemb
   const people = await book.people(path, watches, signal);
   const all = people.owner === null ? [] : book.belongings(people.owner.session).nodes;
   const nodes = all.length === 0 ? (people.owner?.nodes ?? []) : all;
-  if (command.at.json) stdout(jsonLine({ path, kind: people.owner === null ? 'persistent' : 'ephemeral', owner: people.owner === null ? null : { ...people.owner, nodes }, watchers: people.watchers, setting: people.setting }));
+  if (command.at.json)
+    stdout(
+      jsonLine({
+        path,
+        kind: people.owner === null ? 'persistent' : 'ephemeral',
+        owner: people.owner === null ? null : { ...people.owner, nodes },
+        watchers: people.watchers,
+        setting: people.setting,
+      }),
+    );
   else stdout(peopleText(people, nodes, ensemble.asking.clock.wallMs()));
   return EXIT_TOLD;
 }
 
-async function tellSession(session: bigint, watches: boolean, book: ClientBook, ensemble: OneEnsemble, { command, stdout, stderr, signal }: LookOptions, say: Say): Promise<number> {
+async function tellSession(
+  session: bigint,
+  watches: boolean,
+  book: ClientBook,
+  ensemble: OneEnsemble,
+  { command, stdout, stderr, signal }: LookOptions,
+  say: Say,
+): Promise<number> {
   if (watches) await book.listWatches(signal);
   const report = await book.list({}, signal);
   const found = report.sessions.find((each) => each.session === session);
@@ -131,12 +183,18 @@ async function tellSession(session: bigint, watches: boolean, book: ClientBook, 
   }
   const last = found === undefined ? await book.remembered(session) : null;
   if (last !== null) {
-    stdout(command.at.json ? jsonLine({ session, connected: false, last }) : `${formatId(session)} was ${lastText(last)}\n`);
+    stdout(
+      command.at.json ? jsonLine({ session, connected: false, last }) : `${formatId(session)} was ${lastText(last)}\n`,
+    );
     return EXIT_TOLD;
   }
   if (found === undefined) {
     const all = report.servers.every(({ toldBy }) => toldBy !== null);
-    say(all ? `there is no session ${formatId(session)}: it has ended` : `nothing is known of the session ${formatId(session)}`);
+    say(
+      all
+        ? `there is no session ${formatId(session)}: it has ended`
+        : `nothing is known of the session ${formatId(session)}`,
+    );
     stderr(sessionsNotes(report));
     return EXIT_NOT_KNOWN;
   }

@@ -6,7 +6,12 @@ import { formatId } from '../../../model/zxid.ts';
 import { countText } from '../transfer/text-format.ts';
 
 const SECOND = 1_000;
-const UNITS = [[86_400 * SECOND, 'd'], [3_600 * SECOND, 'h'], [60 * SECOND, 'min'], [SECOND, 's']] as const;
+const UNITS = [
+  [86_400 * SECOND, 'd'],
+  [3_600 * SECOND, 'h'],
+  [60 * SECOND, 'min'],
+  [SECOND, 's'],
+] as const;
 
 /** `3 d`, `12 min`, `0 s`. */
 export function ageText(ms: number): string {
@@ -17,8 +22,21 @@ export function ageText(ms: number): string {
 /** Columns as wide as their longest cell; one that says nothing in any row is left out. */
 export function table(heads: readonly string[], rows: readonly (readonly string[])[]): string {
   const used = heads.map((_head, column) => column).filter((column) => rows.some((row) => row[column] !== ''));
-  const widths = new Map(used.map((column) => [column, rows.reduce((most, row) => Math.max(most, columnsOf(row[column] ?? '')), heads[column]?.length ?? 0)]));
-  return [heads, ...rows].map((row) => `${used.map((column) => padded(row[column] ?? '', widths.get(column) ?? 0)).join('  ').trimEnd()}\n`).join('');
+  const widths = new Map(
+    used.map((column) => [
+      column,
+      rows.reduce((most, row) => Math.max(most, columnsOf(row[column] ?? '')), heads[column]?.length ?? 0),
+    ]),
+  );
+  return [heads, ...rows]
+    .map(
+      (row) =>
+        `${used
+          .map((column) => padded(row[column] ?? '', widths.get(column) ?? 0))
+          .join('  ')
+          .trimEnd()}\n`,
+    )
+    .join('');
 }
 
 /** Letters of Chinese, Japanese and Korean take two columns of a terminal. */
@@ -26,7 +44,20 @@ const WIDE = /[\u2e80-\ua4cf\uac00-\ud7a3\uff01-\uff60]/g;
 const columnsOf = (text: string): number => text.length + (text.match(WIDE)?.length ?? 0);
 const padded = (text: string, columns: number): string => text + ' '.repeat(Math.max(0, columns - columnsOf(text)));
 
-const HEADS = ['SESSION', 'WHO', 'CLIENT', 'SERVER', 'BEGAN ON', 'SINCE', 'LAST', 'REQUESTS', 'NODES', 'WATCHES', 'TIMEOUT', 'ENDS'];
+const HEADS = [
+  'SESSION',
+  'WHO',
+  'CLIENT',
+  'SERVER',
+  'BEGAN ON',
+  'SINCE',
+  'LAST',
+  'REQUESTS',
+  'NODES',
+  'WATCHES',
+  'TIMEOUT',
+  'ENDS',
+];
 const orNothing = <T>(value: T | null, text: (value: T) => string): string => (value === null ? '' : text(value));
 
 /** When it ends matters for those who are silent: the others move it on. */
@@ -36,35 +67,72 @@ const endsText = ({ connected, expiresAtMs }: ClientSession, nowMs: number): str
 };
 
 export function sessionsTable({ sessions, atMs }: Pick<SessionsReport, 'sessions' | 'atMs'>): string {
-  return table(HEADS, sessions.map((one) => [
-    formatId(one.session), visible(one.who ?? ''), clientText(one), one.server ?? (one.connected === false ? 'not connected' : ''),
-    one.server === null ? (one.beganOn ?? '') : '', orNothing(one.sinceMs, (ms) => ageText(atMs - ms)), one.lastOperation ?? '',
-    orNothing(one.requests, countText), orNothing(one.ephemerals, countText), orNothing(one.watches, countText),
-    orNothing(one.timeoutMs, ageText), endsText(one, atMs),
-  ]));
+  return table(
+    HEADS,
+    sessions.map((one) => [
+      formatId(one.session),
+      visible(one.who ?? ''),
+      clientText(one),
+      one.server ?? (one.connected === false ? 'not connected' : ''),
+      one.server === null ? (one.beganOn ?? '') : '',
+      orNothing(one.sinceMs, (ms) => ageText(atMs - ms)),
+      one.lastOperation ?? '',
+      orNothing(one.requests, countText),
+      orNothing(one.ephemerals, countText),
+      orNothing(one.watches, countText),
+      orNothing(one.timeoutMs, ageText),
+      endsText(one, atMs),
+    ]),
+  );
 }
 
 /** `10.0.3.7:4711 (Kafka broker 2) on zk2:2181 until 2026-12-21T14:02:11.000Z` */
-export const lastText = ({ address, who, server, atMs }: LastSeen): string => `${address}${who === null ? '' : ` (${visible(who)})`} on ${server} until ${new Date(atMs).toISOString()}`;
+export const lastText = ({ address, who, server, atMs }: LastSeen): string =>
+  `${address}${who === null ? '' : ` (${visible(who)})`} on ${server} until ${new Date(atMs).toISOString()}`;
 
-const clientText = ({ address, says }: ClientSession): string => address ?? (says === null ? '' : `${visible(says)} (as it says)`);
+const clientText = ({ address, says }: ClientSession): string =>
+  address ?? (says === null ? '' : `${visible(says)} (as it says)`);
 
 /** What the table lacks, and what would give it; for standard error. */
-export function sessionsNotes({ servers, more, nodesBy, looked, dumpLeft, setting }: Omit<SessionsReport, 'connectionId'>): string {
+export function sessionsNotes({
+  servers,
+  more,
+  nodesBy,
+  looked,
+  dumpLeft,
+  setting,
+}: Omit<SessionsReport, 'connectionId'>): string {
   const silent = servers.filter(({ toldBy }) => toldBy === null);
-  const known = servers.flatMap(({ server, connections }) => (connections === null ? [] : [`${server} ${countText(connections)}`]));
+  const known = servers.flatMap(({ server, connections }) =>
+    connections === null ? [] : [`${server} ${countText(connections)}`],
+  );
   return [
-    ...(silent.length === 0 ? [] : [`${silent.map(({ server }) => server).join(', ')}: ${silent.length === 1 ? 'does' : 'do'} not tell who is connected`]),
+    ...(silent.length === 0
+      ? []
+      : [
+          `${silent.map(({ server }) => server).join(', ')}: ${silent.length === 1 ? 'does' : 'do'} not tell who is connected`,
+        ]),
     ...(silent.length > 0 && known.length > 0 ? [`connections: ${known.join(', ')}`] : []),
-    ...(nodesBy === 'reading' ? [`known through their nodes below ${looked.length === 0 ? 'no well-known path' : looked.map(visible).join(', ')} (--further looks at more)`] : []),
+    ...(nodesBy === 'reading'
+      ? [
+          `known through their nodes below ${looked.length === 0 ? 'no well-known path' : looked.map(visible).join(', ')} (--further looks at more)`,
+        ]
+      : []),
     ...(dumpLeft ? ['there are very many ephemeral nodes: --everything asks for them'] : []),
     ...(more > 0 ? [`${countText(more)} more sessions are left out`] : []),
     ...(setting === null ? [] : [`to see all, in zoo.cfg of each server: ${setting}`]),
-  ].map((line) => `${line}\n`).join('');
+  ]
+    .map((line) => `${line}\n`)
+    .join('');
 }
 
 /** All about one session, a line for each fact that is known. */
-export function sessionText(one: ClientSession, nodes: readonly string[], watched: readonly string[] | null, nowMs: number): string {
+export function sessionText(
+  one: ClientSession,
+  nodes: readonly string[],
+  watched: readonly string[] | null,
+  nowMs: number,
+): string {
   const facts: readonly (readonly [label: string, text: string])[] = [
     ['session', formatId(one.session)],
     ['who', visible(one.who ?? '')],
@@ -78,23 +146,46 @@ export function sessionText(one: ClientSession, nodes: readonly string[], watche
     ...nodes.map((path, at) => [at === 0 ? 'owns' : '', visible(path)] as const),
     ...(watched ?? []).map((path, at) => [at === 0 ? 'watches' : '', visible(path)] as const),
   ];
-  return facts.filter(([, text]) => text !== '').map(([label, text]) => `  ${label.padEnd(10)}${text}\n`).join('');
+  return facts
+    .filter(([, text]) => text !== '')
+    .map(([label, text]) => `  ${label.padEnd(10)}${text}\n`)
+    .join('');
 }
 
 function serverText({ server, beganOn, sinceMs, connected }: ClientSession, nowMs: number): string {
-  if (server !== null) return `${server}${sinceMs === null ? '' : `, since ${new Date(sinceMs).toISOString()} (${ageText(nowMs - sinceMs)})`}`;
+  if (server !== null)
+    return `${server}${sinceMs === null ? '' : `, since ${new Date(sinceMs).toISOString()} (${ageText(nowMs - sinceMs)})`}`;
   const began = beganOn === null ? '' : `began on ${beganOn}`;
   if (connected === false) return ['not connected to any server', began].filter((text) => text !== '').join('; ');
   return began === '' ? '' : `${began}; where it is connected is not told`;
 }
 
 /** Whose a node is. @param nodes all of the owner's */
-export function peopleText({ path, stat, owner, watchers, setting }: NodePeople, nodes: readonly string[], nowMs: number): string {
+export function peopleText(
+  { path, stat, owner, watchers, setting }: NodePeople,
+  nodes: readonly string[],
+  nowMs: number,
+): string {
   const created = new Date(Number(stat.ctime)).toISOString();
-  const lines = owner === null
-    ? [`${visible(path)} is persistent: it belongs to no session, and ZooKeeper does not keep who made it`, `  created   ${created}, changed ${new Date(Number(stat.mtime)).toISOString()}`]
-    : [`${visible(path)} is ephemeral, made ${created} by its owner:`, sessionText(owner, nodes, null, nowMs).trimEnd()];
-  const watching = (watchers ?? []).map((one, at) => `  ${(at === 0 ? 'watched by' : '').padEnd(10)} ${[clientText(one), visible(one.who ?? ''), formatId(one.session)].filter((text) => text !== '').join('  ')}`);
+  const lines =
+    owner === null
+      ? [
+          `${visible(path)} is persistent: it belongs to no session, and ZooKeeper does not keep who made it`,
+          `  created   ${created}, changed ${new Date(Number(stat.mtime)).toISOString()}`,
+        ]
+      : [
+          `${visible(path)} is ephemeral, made ${created} by its owner:`,
+          sessionText(owner, nodes, null, nowMs).trimEnd(),
+        ];
+  const watching = (watchers ?? []).map(
+    (one, at) =>
+      `  ${(at === 0 ? 'watched by' : '').padEnd(10)} ${[clientText(one), visible(one.who ?? ''), formatId(one.session)].filter((text) => text !== '').join('  ')}`,
+  );
   if (watchers?.length === 0) watching.push('  nobody watches its data');
-  return [...lines, ...watching, ...(setting === null ? [] : [`to see more, in zoo.cfg of each server: ${setting}`]), ''].join('\n');
+  return [
+    ...lines,
+    ...watching,
+    ...(setting === null ? [] : [`to see more, in zoo.cfg of each server: ${setting}`]),
+    '',
+  ].join('\n');
 }

@@ -20,20 +20,37 @@ export interface CheckParts {
   readonly signal: CancelSignal;
 }
 
-const pointJson = ({ point, state, reason, findings }: CheckupPoint): string => jsonLine({
-  point, state, checks: POINTS[point as PointName], reason: reason === undefined ? null : REASONS[reason], source: sourceOf(point),
-  findings: findings.map((finding) => ({ ...finding, ...findingText(finding) })),
-});
+const pointJson = ({ point, state, reason, findings }: CheckupPoint): string =>
+  jsonLine({
+    point,
+    state,
+    checks: POINTS[point as PointName],
+    reason: reason === undefined ? null : REASONS[reason],
+    source: sourceOf(point),
+    findings: findings.map((finding) => ({ ...finding, ...findingText(finding) })),
+  });
 
 /** @returns the exit code @throws CancelledError */
-export async function check(ensemble: MonitoredEnsemble, { rules, options: { skip = [], failOn }, json, stdout, signal }: CheckParts): Promise<number> {
-  const checkup = await runCheckup({ target: ensemble, rules, round: () => ensemble.round(), requests: () => ensemble.requests }, signal);
-  const isUnreached = checkup.points.every(({ state, findings }) => state === 'unknown' || findings[0]?.code === 'unreachable');
+export async function check(
+  ensemble: MonitoredEnsemble,
+  { rules, options: { skip = [], failOn }, json, stdout, signal }: CheckParts,
+): Promise<number> {
+  const checkup = await runCheckup(
+    { target: ensemble, rules, round: () => ensemble.round(), requests: () => ensemble.requests },
+    signal,
+  );
+  const isUnreached = checkup.points.every(
+    ({ state, findings }) => state === 'unknown' || findings[0]?.code === 'unreachable',
+  );
   const points = checkup.points.filter(({ point }) => !skip.includes(point));
   const count = (wanted: CheckupPoint['state']): number => points.filter(({ state }) => state === wanted).length;
   const summary = `${count('wrong')} wrong, ${count('risky')} risky, ${count('note')} to know, ${count('unknown')} not checked, ${count('fine')} fine`;
   const shown = points.filter(({ state }) => !isUnreached || state !== 'unknown');
-  stdout.write(json ? points.map(pointJson).join('') : `${reportText({ ...checkup, points: shown })}\n${summary}; ${checkup.requests} requests\n`);
+  stdout.write(
+    json
+      ? points.map(pointJson).join('')
+      : `${reportText({ ...checkup, points: shown })}\n${summary}; ${checkup.requests} requests\n`,
+  );
   if (isUnreached) return EXIT.unreachable;
   if (count('wrong') > 0) return EXIT.wrong;
   return count('risky') > 0 && failOn !== 'wrong' ? EXIT.risky : EXIT.fine;

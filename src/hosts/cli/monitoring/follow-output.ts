@@ -15,17 +15,29 @@ const CLEAR_LINE = '\r\u001b[K';
 /** A reader that takes nothing must stop no alarm, and fill no memory. */
 const UNREAD_BYTES_MAX = 1 << 20;
 const IN_STATUS: readonly (readonly [MetricName, string])[] = [
-  ['latency', 'latency'], ['requests', 'requests/s'], ['outstanding', 'waiting'], ['lag', 'lag'], ['probe', 'probe'], ['connections', 'connections'], ['nodes', 'nodes'],
+  ['latency', 'latency'],
+  ['requests', 'requests/s'],
+  ['outstanding', 'waiting'],
+  ['lag', 'lag'],
+  ['probe', 'probe'],
+  ['connections', 'connections'],
+  ['nodes', 'nodes'],
 ];
 
 function eventText(event: HealthEvent): string | null {
   switch (event.kind) {
-    case 'down': return `${event.server} stopped answering`;
-    case 'back': return `${event.server} answers again`;
-    case 'rejoined': return `${event.server} has restarted or joined anew`;
-    case 'majorityLost': return 'the majority is lost: nothing can be written';
-    case 'election': return `${event.server || 'another server'} leads now${event.leaderlessMs === null ? '' : `, after ${formatValue(event.leaderlessMs, 'ms')} without a leader`}`;
-    default: return null;
+    case 'down':
+      return `${event.server} stopped answering`;
+    case 'back':
+      return `${event.server} answers again`;
+    case 'rejoined':
+      return `${event.server} has restarted or joined anew`;
+    case 'majorityLost':
+      return 'the majority is lost: nothing can be written';
+    case 'election':
+      return `${event.server || 'another server'} leads now${event.leaderlessMs === null ? '' : `, after ${formatValue(event.leaderlessMs, 'ms')} without a leader`}`;
+    default:
+      return null;
   }
 }
 
@@ -35,15 +47,30 @@ function alarmText({ state, tone, title, why, next, sinceMs, atMs }: AlarmMessag
 }
 
 function standingText({ health, sample }: Evidence, { firing, pending }: Alarms): string {
-  const named = (label: string, list: typeof firing): string[] => (list.length === 0 ? [] : [`${label}: ${[...new Set(list.map(({ rule }) => rule))].join(' ')}`]);
-  const leader = sample.leader === null ? ['no leader'] : sample.leader === '' || health.all === 1 ? [] : [`leader ${sample.leader}`];
+  const named = (label: string, list: typeof firing): string[] =>
+    list.length === 0 ? [] : [`${label}: ${[...new Set(list.map(({ rule }) => rule))].join(' ')}`];
+  const leader =
+    sample.leader === null
+      ? ['no leader']
+      : sample.leader === '' || health.all === 1
+        ? []
+        : [`leader ${sample.leader}`];
   const up = `${health.verdict === 'atLeast' ? 'at least ' : ''}${health.up} of ${health.all} up`;
-  return [up, ...(firing.length === 0 ? ['no alarm'] : named('alarms', firing)), ...named('pending', pending), ...leader].join(', ');
+  return [
+    up,
+    ...(firing.length === 0 ? ['no alarm'] : named('alarms', firing)),
+    ...named('pending', pending),
+    ...leader,
+  ].join(', ');
 }
 
 function figuresText({ sample }: Evidence): string {
   return IN_STATUS.map(([metric, label]) => {
-    const value = overallOf(metric, sample.servers.map((server) => valueOf(sample, server, metric)), -1);
+    const value = overallOf(
+      metric,
+      sample.servers.map((server) => valueOf(sample, server, metric)),
+      -1,
+    );
     return Number.isNaN(value) ? '' : `, ${label} ${formatValue(value, METRICS[metric].unit)}`;
   }).join('');
 }
@@ -58,7 +85,11 @@ export class FollowOutput {
   #lineOpen = false;
   #printed = { standing: '', atMs: 0 };
 
-  constructor(stdout: NodeJS.WriteStream, json: boolean, ensemble: { readonly name: string; readonly requests: number }) {
+  constructor(
+    stdout: NodeJS.WriteStream,
+    json: boolean,
+    ensemble: { readonly name: string; readonly requests: number },
+  ) {
     this.#stdout = stdout.on('error', () => (this.gone = true));
     this.#json = json;
     this.#ensemble = ensemble;
@@ -68,7 +99,9 @@ export class FollowOutput {
   print(outcome: Outcome, alarms: Alarms, each: boolean): void {
     if (this.#stdout.writableLength > UNREAD_BYTES_MAX) return;
     const messages = outcome.news.map((news) => messageOf(this.#ensemble.name, news));
-    this.#stdout.write(this.#json ? this.#asJson(outcome, messages, alarms) : this.#asText(outcome, messages, alarms, each));
+    this.#stdout.write(
+      this.#json ? this.#asJson(outcome, messages, alarms) : this.#asText(outcome, messages, alarms, each),
+    );
   }
 
   /** Before something else is written to the terminal. */
@@ -79,7 +112,9 @@ export class FollowOutput {
 
   #asText({ evidence, events }: Outcome, messages: readonly AlarmMessage[], alarms: Alarms, each: boolean): string {
     const { atMs } = evidence.sample;
-    const lines = [...events.flatMap((event) => eventText(event) ?? []).map(oneLine), ...messages.map(alarmText)].map((line) => `${localClock(atMs)} ${line}\n`).join('');
+    const lines = [...events.flatMap((event) => eventText(event) ?? []).map(oneLine), ...messages.map(alarmText)]
+      .map((line) => `${localClock(atMs)} ${line}\n`)
+      .join('');
     const standing = standingText(evidence, alarms);
     const status = oneLine(`${localClock(atMs)} ${standing}${figuresText(evidence)}`);
     if (this.#stdout.isTTY && !each) {
@@ -91,12 +126,29 @@ export class FollowOutput {
     return `${lines}${status}\n`;
   }
 
-  #asJson({ evidence: { sample, status, health }, events }: Outcome, messages: readonly AlarmMessage[], { firing, pending }: Alarms): string {
-    const servers = status.servers.map(({ server, reach, role, zxid }) =>
-      ({ server, reach, role, zxid, ...Object.fromEntries(METRIC_NAMES.map((metric) => [metric, valueOf(sample, server, metric)])) }));
+  #asJson(
+    { evidence: { sample, status, health }, events }: Outcome,
+    messages: readonly AlarmMessage[],
+    { firing, pending }: Alarms,
+  ): string {
+    const servers = status.servers.map(({ server, reach, role, zxid }) => ({
+      server,
+      reach,
+      role,
+      zxid,
+      ...Object.fromEntries(METRIC_NAMES.map((metric) => [metric, valueOf(sample, server, metric)])),
+    }));
     const reading = {
-      type: 'reading', atMs: sample.atMs, up: health.up, voters: health.all, leader: sample.leader, epoch: sample.epoch,
-      alarms: firing.map(({ key }) => key), pending: pending.map(({ key }) => key), requestsSent: this.#ensemble.requests, servers,
+      type: 'reading',
+      atMs: sample.atMs,
+      up: health.up,
+      voters: health.all,
+      leader: sample.leader,
+      epoch: sample.epoch,
+      alarms: firing.map(({ key }) => key),
+      pending: pending.map(({ key }) => key),
+      requestsSent: this.#ensemble.requests,
+      servers,
     };
     const happened = events.filter((event) => !('finding' in event)).map((event) => ({ type: 'event', ...event }));
     return [reading, ...happened, ...messages.map((message) => ({ type: 'alarm', ...message }))].map(jsonLine).join('');

@@ -13,7 +13,14 @@ import { findingText, WHITELIST } from '../../../monitoring/words/wording.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeMessenger, runWithInput } from '../../../platform/network/node-messenger.ts';
 import { Monitor } from '../../../services/monitoring/monitor.ts';
-import { environmentOf, messageOf, Outbox, receiversOf, testReceivers, type Receiver } from '../../../services/monitoring/outbox.ts';
+import {
+  environmentOf,
+  messageOf,
+  Outbox,
+  receiversOf,
+  testReceivers,
+  type Receiver,
+} from '../../../services/monitoring/outbox.ts';
 import { pause } from '../../../tasks/cancel.ts';
 import type { CheckParts } from './check.ts';
 import { FollowOutput } from './follow-output.ts';
@@ -31,13 +38,21 @@ export interface FollowParts extends CheckParts {
 function allReceivers({ rules, options: { exec }, dataDirectory }: FollowParts): Receiver[] {
   const receivers = receiversOf(rules, nodeMessenger(dataDirectory));
   if (exec === undefined) return receivers;
-  return [...receivers, { id: '--exec', name: '--exec', send: (message) => runWithInput(exec, true, JSON.stringify(message), environmentOf(message)) }];
+  return [
+    ...receivers,
+    {
+      id: '--exec',
+      name: '--exec',
+      send: (message) => runWithInput(exec, true, JSON.stringify(message), environmentOf(message)),
+    },
+  ];
 }
 
 /** @returns the exit code @throws UsageError where there is nobody to send it to */
 export async function sendTest(ensemble: string, parts: FollowParts): Promise<number> {
   const receivers = allReceivers(parts);
-  if (receivers.length === 0) throw new UsageError('InvalidParams', '--test needs --webhook, --exec, or rules that name a webhook or command');
+  if (receivers.length === 0)
+    throw new UsageError('InvalidParams', '--test needs --webhook, --exec, or rules that name a webhook or command');
   const failures = await testReceivers(receivers, ensemble, nodeClock.wallMs());
   for (const failure of failures) parts.say(failure);
   parts.say(`the test reached ${receivers.length - failures.length} of ${receivers.length}`);
@@ -46,15 +61,23 @@ export async function sendTest(ensemble: string, parts: FollowParts): Promise<nu
 
 /** @returns the exit code @throws CancelledError; UsageError */
 export async function follow(ensemble: MonitoredEnsemble, parts: FollowParts): Promise<number> {
-  const { rules, options: { every = EVERY_MS, count = Infinity, listen }, signal } = parts;
-  if (rules.probe !== null && ensemble.readOnly) throw new UsageError('InvalidParams', `the probe writes, and ${ensemble.name} is saved as read-only`);
+  const {
+    rules,
+    options: { every = EVERY_MS, count = Infinity, listen },
+    signal,
+  } = parts;
+  if (rules.probe !== null && ensemble.readOnly)
+    throw new UsageError('InvalidParams', `the probe writes, and ${ensemble.name} is saved as read-only`);
   const monitor = new Monitor(() => ensemble, rules, parts.logger);
   const output = new FollowOutput(parts.stdout, parts.json, ensemble);
   const say = (message: string): void => {
     output.endLine();
     parts.say(message);
   };
-  const outbox = new Outbox(nodeClock, (_receiver, failure) => failure !== null && say(`an alarm was not delivered: ${failure}`));
+  const outbox = new Outbox(
+    nodeClock,
+    (_receiver, failure) => failure !== null && say(`an alarm was not delivered: ${failure}`),
+  );
   const page = listen === undefined ? null : await servePage(listen, monitor, say);
   const said = new Set<string>();
   try {
@@ -81,7 +104,9 @@ export async function follow(ensemble: MonitoredEnsemble, parts: FollowParts): P
 function blindSpots({ withoutFigures, alarms }: Monitor, { status: { members, servers } }: Evidence): HealthFinding[] {
   return [
     ...(withoutFigures.length > 0 ? [findingOf('words', 'note', withoutFigures, { setting: WHITELIST })] : []),
-    ...(members !== null && members.length > servers.length ? [findingOf('unlisted', 'note', [], { value: servers.length, all: members.length })] : []),
+    ...(members !== null && members.length > servers.length
+      ? [findingOf('unlisted', 'note', [], { value: servers.length, all: members.length })]
+      : []),
     ...alarms.pending.filter(({ code }) => ['probeRefused', 'noPath', 'unchecked'].includes(code)),
   ];
 }
@@ -96,8 +121,13 @@ async function servePage(place: HostPort, monitor: Monitor, say: FollowParts['sa
     else response.end(metricsPage(rules, last, alarms.firing));
   });
   await once(server.listen(place.port, place.host), 'listening').catch((error: unknown) => {
-    throw new UsageError('PortTaken', `cannot listen on ${formatAddress(place)} (${(error as NodeJS.ErrnoException).code}): give --listen another port or address`);
+    throw new UsageError(
+      'PortTaken',
+      `cannot listen on ${formatAddress(place)} (${(error as NodeJS.ErrnoException).code}): give --listen another port or address`,
+    );
   });
-  say(`figures for Prometheus at http://${formatAddress({ ...place, port: (server.address() as AddressInfo).port })}/metrics`);
+  say(
+    `figures for Prometheus at http://${formatAddress({ ...place, port: (server.address() as AddressInfo).port })}/metrics`,
+  );
   return server;
 }

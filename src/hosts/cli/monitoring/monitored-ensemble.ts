@@ -33,10 +33,12 @@ export class MonitoredEnsemble implements MonitorTarget {
 
   constructor(ensemble: OneEnsemble, { name, requestBytesMax }: MonitoringOptions, signal: CancelSignal) {
     const { asking, profile, connect } = ensemble;
-    const counted = (ask: AskServer): AskServer => (...question) => {
-      this.requests++;
-      return ask(...question);
-    };
+    const counted =
+      (ask: AskServer): AskServer =>
+      (...question) => {
+        this.requests++;
+        return ask(...question);
+      };
     this.#ensemble = ensemble;
     this.#kept = nothingKept(createCancel(signal));
     this.#connectedMs = asking.clock.monotonicMs();
@@ -45,11 +47,18 @@ export class MonitoredEnsemble implements MonitorTarget {
     this.lacksLogin = ensemble.lacksLogin ?? false;
     this.packetBytesMax = requestBytesMax ?? ensemble.requestBytesMax;
     this.client = this.#counted(ensemble.client);
-    this.asking = { ...asking, ask: counted(asking.ask), askAdmin: counted(asking.askAdmin), config: () => this.#readConfig() };
+    this.asking = {
+      ...asking,
+      ask: counted(asking.ask),
+      askAdmin: counted(asking.askAdmin),
+      config: () => this.#readConfig(),
+    };
   }
 
   async openSession(server: ServerAddress): Promise<ZooKeeper> {
-    return this.#counted(await this.#ensemble.openSession(formatConnectString({ servers: [server], chroot: this.client.chroot })));
+    return this.#counted(
+      await this.#ensemble.openSession(formatConnectString({ servers: [server], chroot: this.client.chroot })),
+    );
   }
 
   /** Asks every server for its figures. @throws CancelledError */
@@ -58,12 +67,20 @@ export class MonitoredEnsemble implements MonitorTarget {
     const { connect } = this.#ensemble;
     if (isConnected(this.client)) this.#connectedMs = clock.monotonicMs();
     // Servers that were set up anew turn away a session that has seen more than they have, and never say that it expired.
-    else if (this.client.state === 'expired' || (this.client.state !== 'authFailed' && !this.lacksLogin && clock.monotonicMs() - this.#connectedMs > MINUTE)) {
+    else if (
+      this.client.state === 'expired' ||
+      (this.client.state !== 'authFailed' && !this.lacksLogin && clock.monotonicMs() - this.#connectedMs > MINUTE)
+    ) {
       this.client.abandon();
       this.client = this.#counted(await this.#ensemble.openSession(connect));
       this.#connectedMs = clock.monotonicMs();
     }
-    return askAll({ clock, askServer: ask }, { id: '', client: this.client, servers, config, profile: { connectString: connect } }, this.#kept, true);
+    return askAll(
+      { clock, askServer: ask },
+      { id: '', client: this.client, servers, config, profile: { connectString: connect } },
+      this.#kept,
+      true,
+    );
   }
 
   async close(): Promise<void> {

@@ -7,7 +7,13 @@ import { CancelledError, UsageError, ZooError } from '../../../model/errors.ts';
 import { oneLine } from '../../../model/visible-text.ts';
 import { grafanaDashboard } from '../../../monitoring/exports/grafana-dashboard.ts';
 import { prometheusRules } from '../../../monitoring/exports/prometheus-rules.ts';
-import { formatRules, isWebhook, parseRulesFile, problemText, RULES_BYTES_MAX } from '../../../monitoring/rules/rules-file.ts';
+import {
+  formatRules,
+  isWebhook,
+  parseRulesFile,
+  problemText,
+  RULES_BYTES_MAX,
+} from '../../../monitoring/rules/rules-file.ts';
 import { DEFAULT_RULES, type Rules } from '../../../monitoring/rules/rules.ts';
 import { PROBLEMS } from '../../../monitoring/words/problems.ts';
 import { installNodeText } from '../../../platform/runtime/node-text.ts';
@@ -39,7 +45,13 @@ export interface MonitoringRun extends OpenParts {
 
 /** @returns the exit code */
 export async function runMonitoring(run: MonitoringRun): Promise<number> {
-  const { command, command: { options }, stdout, stderr, signal } = run;
+  const {
+    command,
+    command: { options },
+    stdout,
+    stderr,
+    signal,
+  } = run;
   installNodeText();
   setMaxListeners(SIGNAL_LISTENERS_MAX, signal);
   const say = (message: string): void => stderr(`zooscope: ${oneLine(message)}\n`);
@@ -50,13 +62,15 @@ export async function runMonitoring(run: MonitoringRun): Promise<number> {
       return 0;
     }
     const parts = { ...run, rules, options, json: command.at.json, say };
-    if (options.test === true) return await sendTest(options.name ?? command.at.access?.connection ?? command.at.connect, parts);
+    if (options.test === true)
+      return await sendTest(options.name ?? command.at.access?.connection ?? command.at.connect, parts);
     const opened = await openEnsemble(command.at, run);
     const ensemble = new MonitoredEnsemble(opened, options, signal);
     if (!opened.stands) say(`no session, so no node can be read: ${opened.trouble() ?? 'no server took one in time'}`);
     return await (command.verb === 'check' ? check : follow)(ensemble, parts).finally(() => ensemble.close());
   } catch (error) {
-    if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError)) return command.verb === 'watch' ? 0 : signalExitCode('SIGINT');
+    if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError))
+      return command.verb === 'watch' ? 0 : signalExitCode('SIGINT');
     if (!(error instanceof UsageError)) throw error;
     say(error.message);
     return EXIT_USAGE;
@@ -65,23 +79,45 @@ export async function runMonitoring(run: MonitoringRun): Promise<number> {
 
 /** @throws UsageError */
 async function rulesOf({ rules: file, probe, webhook }: MonitoringOptions): Promise<Rules> {
-  if (webhook !== undefined && !isWebhook(webhook)) throw new UsageError('InvalidParams', `--webhook: expected ${PROBLEMS.webhook}`);
+  if (webhook !== undefined && !isWebhook(webhook))
+    throw new UsageError('InvalidParams', `--webhook: expected ${PROBLEMS.webhook}`);
   const rules = file === undefined ? DEFAULT_RULES : await readRules(file);
-  return { ...rules, probe: probe ?? rules.probe, webhooks: webhook === undefined ? rules.webhooks : [...new Set([...rules.webhooks, webhook])] };
+  return {
+    ...rules,
+    probe: probe ?? rules.probe,
+    webhooks: webhook === undefined ? rules.webhooks : [...new Set([...rules.webhooks, webhook])],
+  };
 }
 
 async function readRules(file: string): Promise<Rules> {
   const bytes = await buffer(createReadStream(file, { end: RULES_BYTES_MAX })).catch((error: unknown) => {
     throw fileFailure(file, error);
   });
-  if (bytes.length > RULES_BYTES_MAX) throw new UsageError('FileFailed', `${file}: rules take at most ${RULES_BYTES_MAX / 1000} kB`);
-  const { rules, problems: [first, ...others] } = parseRulesFile(bytes);
+  if (bytes.length > RULES_BYTES_MAX)
+    throw new UsageError('FileFailed', `${file}: rules take at most ${RULES_BYTES_MAX / 1000} kB`);
+  const {
+    rules,
+    problems: [first, ...others],
+  } = parseRulesFile(bytes);
   if (first === undefined) return rules;
-  const more = others.length === 0 ? '' : `; see also line ${others.slice(0, 10).map(({ line }) => line).join(', ')}`;
+  const more =
+    others.length === 0
+      ? ''
+      : `; see also line ${others
+          .slice(0, 10)
+          .map(({ line }) => line)
+          .join(', ')}`;
   throw new UsageError('InvalidParams', `${file}, ${problemText(first)}${more}`);
 }
 
-function rulesText(rules: Rules, { for: tool, release = '3.9', job = 'zookeeper', requestBytesMax = JUTE_MAX_BUFFER_DEFAULT }: MonitoringOptions): string {
+function rulesText(
+  rules: Rules,
+  { for: tool, release = '3.9', job = 'zookeeper', requestBytesMax = JUTE_MAX_BUFFER_DEFAULT }: MonitoringOptions,
+): string {
   if (tool === undefined) return formatRules(rules, true) + EXAMPLES;
-  return (tool === 'grafana' ? grafanaDashboard : prometheusRules)(rules, { release, job, packetBytesMax: requestBytesMax });
+  return (tool === 'grafana' ? grafanaDashboard : prometheusRules)(rules, {
+    release,
+    job,
+    packetBytesMax: requestBytesMax,
+  });
 }

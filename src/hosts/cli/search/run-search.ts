@@ -43,7 +43,11 @@ export interface SearchOptions extends OpenParts {
 
 /** @returns the exit code */
 export async function runSearch(options: SearchOptions): Promise<number> {
-  const { command: { task, at, file, path, rate }, stderr, signal } = options;
+  const {
+    command: { task, at, file, path, rate },
+    stderr,
+    signal,
+  } = options;
   const filter = filterOf(path, task.verb === 'find' ? task.filters : []);
   if (typeof filter === 'string') {
     stderr(filter);
@@ -53,14 +57,29 @@ export async function runSearch(options: SearchOptions): Promise<number> {
   const control = new Control(nodeClock, rate, () => undefined);
   onCancel(signal, () => control.cancel());
   try {
-    if (file !== null) return await goThrough(await fileGround({ ...fileExportInput(file.name), edited: file.edited }, nodeTransferTools, control), null, filter, control, options);
+    if (file !== null)
+      return await goThrough(
+        await fileGround({ ...fileExportInput(file.name), edited: file.edited }, nodeTransferTools, control),
+        null,
+        filter,
+        control,
+        options,
+      );
     const ensemble = await openEnsemble(at, options);
     try {
-      if (ensemble.past !== undefined) return await goThrough(treeGround(ensemble.past, nodeTransferTools), null, filter, control, options);
+      if (ensemble.past !== undefined)
+        return await goThrough(treeGround(ensemble.past, nodeTransferTools), null, filter, control, options);
       if (!ensemble.stands) throw new UsageError('Unreachable', noSessionText(ensemble));
       const { client } = ensemble;
-      if (client.chroot !== '' && !(await isThere(client, '/'))) throw new UsageError('BadPath', `the chroot ${visible(client.chroot)} does not exist`);
-      return await goThrough(await liveGround(endpointOf(ensemble, control.signal)), ensemble.asking, filter, control, options);
+      if (client.chroot !== '' && !(await isThere(client, '/')))
+        throw new UsageError('BadPath', `the chroot ${visible(client.chroot)} does not exist`);
+      return await goThrough(
+        await liveGround(endpointOf(ensemble, control.signal)),
+        ensemble.asking,
+        filter,
+        control,
+        options,
+      );
     } finally {
       control.cancel();
       await ensemble.close();
@@ -70,39 +89,70 @@ export async function runSearch(options: SearchOptions): Promise<number> {
     if (signal.aborted) return signalExitCode('SIGINT');
     // Enough was found, or nobody reads on.
     if (error instanceof CancelledError) return 0;
-    stderr(`zooscope: ${isAnswer(error, 'NoNode') ? `${visible(rootOf(filter))} does not exist` : oneLine(error.message)}\n`);
+    stderr(
+      `zooscope: ${isAnswer(error, 'NoNode') ? `${visible(rootOf(filter))} does not exist` : oneLine(error.message)}\n`,
+    );
     return EXIT_NOT_ALL;
   }
 }
 
-async function goThrough(ground: Ground, asking: Asking | null, filter: Filter, control: Control, { command, stdout, stderr }: SearchOptions): Promise<number> {
-  const { task, at: { json }, path, quiet } = command;
+async function goThrough(
+  ground: Ground,
+  asking: Asking | null,
+  filter: Filter,
+  control: Control,
+  { command, stdout, stderr }: SearchOptions,
+): Promise<number> {
+  const {
+    task,
+    at: { json },
+    path,
+    quiet,
+  } = command;
   const counts = noCounts();
   const lines: string[] = [];
-  const flush = (): Promise<void> => new Promise((resolve) => stdout.write(harmless(lines.splice(0).join('')), (error) => {
-    if (error) control.cancel();
-    resolve();
-  }));
-  const tell = quiet || (task.verb === 'du' && task.sample) ? null : await progressOf(ground, rootOf(filter), counts, stderr);
+  const flush = (): Promise<void> =>
+    new Promise((resolve) =>
+      stdout.write(harmless(lines.splice(0).join('')), (error) => {
+        if (error) control.cancel();
+        resolve();
+      }),
+    );
+  const tell =
+    quiet || (task.verb === 'du' && task.sample) ? null : await progressOf(ground, rootOf(filter), counts, stderr);
   const walking: Walking = {
-    ground, control, counts,
+    ground,
+    control,
+    counts,
     async onStep() {
       tell?.();
       if (lines.length > 0) await flush();
     },
   };
   if (task.verb === 'find') {
-    const around = { nowMs: nodeClock.wallMs(), zoneMinutes: zoneMinutes(), sessionsOf: await sessionsOfMachines(filter, asking, control.signal) };
+    const around = {
+      nowMs: nodeClock.wallMs(),
+      zoneMinutes: zoneMinutes(),
+      sessionsOf: await sessionsOfMachines(filter, asking, control.signal),
+    };
     await findNodes(walking, filter, around, (hit) => {
       if (counts.found <= task.limit) lines.push(hitLine(hit, json));
       if (counts.found >= task.limit) control.cancel();
     });
     const { unopened } = counts;
-    if (unopened !== undefined) stderr(`not searched inside the packed values of ${nodesText(unopened.count)}, damaged or too large; the first is ${visible(unopened.path)}\n`);
+    if (unopened !== undefined)
+      stderr(
+        `not searched inside the packed values of ${nodesText(unopened.count)}, damaged or too large; the first is ${visible(unopened.path)}\n`,
+      );
     const wider = widerFilter(filter);
-    if (counts.found === 0 && !quiet) stderr(`nothing found in ${nodesText(counts.nodes)}${wider === null ? '' : `; to look within values: ${wider}`}\n`);
+    if (counts.found === 0 && !quiet)
+      stderr(
+        `nothing found in ${nodesText(counts.nodes)}${wider === null ? '' : `; to look within values: ${wider}`}\n`,
+      );
   } else {
-    const report = await (task.sample ? sampleSpace(walking, path, nodeRandom, task.depth) : measureSpace(walking, path, task.depth));
+    const report = await (task.sample
+      ? sampleSpace(walking, path, nodeRandom, task.depth)
+      : measureSpace(walking, path, task.depth));
     lines.push(spaceLines(report, task, json));
     await flush();
     stderr(spaceNotes(report, task, ground.endpoint?.requestBytesMax ?? JUTE_MAX_BUFFER_DEFAULT));
@@ -112,9 +162,15 @@ async function goThrough(ground: Ground, asking: Asking | null, filter: Filter, 
 }
 
 /** Says what it will cost. @returns what says, now and then, how far it is */
-async function progressOf({ endpoint }: Ground, root: string, counts: WalkCounts, stderr: (text: string) => void): Promise<() => void> {
+async function progressOf(
+  { endpoint }: Ground,
+  root: string,
+  counts: WalkCounts,
+  stderr: (text: string) => void,
+): Promise<() => void> {
   const total = (await endpoint?.countAt(root)) ?? 0;
-  if (total >= COST_SAID_FROM) stderr(`going through ${nodesText(total)} at ${visible(root)}, a small request each; --rate slows it down\n`);
+  if (total >= COST_SAID_FROM)
+    stderr(`going through ${nodesText(total)} at ${visible(root)}, a small request each; --rate slows it down\n`);
   let toldMs = nodeClock.monotonicMs();
   return () => {
     if (nodeClock.monotonicMs() - toldMs < PROGRESS_EVERY_MS) return;

@@ -25,8 +25,13 @@ export interface ShCommand {
 const DEFAULT_CONNECT = 'localhost:2181';
 /** What zkCli and zk_shell call these options; some need none here. */
 const OTHER_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
-  ['-server', []], ['--run-from-stdin', []], ['--sync-connect', []],
-  ['--run-once', ['-c']], ['--readonly', ['--read-only']], ['--connect-timeout', ['--timeout']], ['--tunnel', ['--ssh']],
+  ['-server', []],
+  ['--run-from-stdin', []],
+  ['--sync-connect', []],
+  ['--run-once', ['-c']],
+  ['--readonly', ['--read-only']],
+  ['--connect-timeout', ['--timeout']],
+  ['--tunnel', ['--ssh']],
 ]);
 
 const MORE = `
@@ -40,7 +45,9 @@ Exit codes: 0 done, 1 refused or not all done, 2 wrong use, 3 not reached, 130 i
 `;
 
 const options = (): Option[] => [
-  new Option('-c, --command <text>', 'run these commands and end; may be given again').argParser((text: string, earlier: readonly string[] = []) => [...earlier, text]),
+  new Option('-c, --command <text>', 'run these commands and end; may be given again').argParser(
+    (text: string, earlier: readonly string[] = []) => [...earlier, text],
+  ),
   new Option('-f, --file <script>', 'run the commands of a file'),
   new Option('--read-only', 'refuse every write'),
   new Option('-y, --yes', 'ask nothing; a script needs it for writes on subtrees'),
@@ -65,15 +72,32 @@ export function shArguments(argv: readonly string[]): string[] {
 }
 
 /** Adds it to a program. @param argv a saved connection in it stands for the connect string */
-export function addShCommand(program: Command, argv: readonly string[], env: Environment, choose: (command: ShCommand) => void): void {
-  const sh = program.command('sh [connect] [command...]').description('a console with the commands of zkCli and zk_shell, for people and for pipes').addHelpText('after', MORE);
+export function addShCommand(
+  program: Command,
+  argv: readonly string[],
+  env: Environment,
+  choose: (command: ShCommand) => void,
+): void {
+  const sh = program
+    .command('sh [connect] [command...]')
+    .description('a console with the commands of zkCli and zk_shell, for people and for pipes')
+    .addHelpText('after', MORE);
   for (const option of options()) sh.addOption(option);
   sh.action(() => {
     const [connect = DEFAULT_CONNECT, ...words] = namesConnection(argv) ? [SAVED, ...sh.args] : sh.args;
-    const { command: texts = [], file = null, readOnly = false, yes = false, dryRun = false, keepGoing = false } = sh.opts<Partial<ShCommand> & { command?: string[] }>();
+    const {
+      command: texts = [],
+      file = null,
+      readOnly = false,
+      yes = false,
+      dryRun = false,
+      keepGoing = false,
+    } = sh.opts<Partial<ShCommand> & { command?: string[] }>();
     try {
       if ([texts.length > 0, words.length > 0, file !== null].filter(Boolean).length > 1) {
-        throw new InvalidArgumentError('commands come from one of -c, -f and the arguments. Put the whole text of -c in quotes.');
+        throw new InvalidArgumentError(
+          'commands come from one of -c, -f and the arguments. Put the whole text of -c in quotes.',
+        );
       }
       const at = lookTextOf(connect, sh.opts(), env);
       const zkcli = sh.opts()['zkcli'] === true;

@@ -22,7 +22,9 @@ async function* linesOf(name: string, chunks: AsyncIterable<Uint8Array>): AsyncG
   let afterReturn = false;
   let linesRead = 0;
   const decode = (chunk?: Uint8Array): string => {
-    decoder ??= new TextDecoder(chunk?.[0] === 0xff ? 'utf-16le' : chunk?.[0] === 0xfe ? 'utf-16be' : 'utf-8', { fatal: true });
+    decoder ??= new TextDecoder(chunk?.[0] === 0xff ? 'utf-16le' : chunk?.[0] === 0xfe ? 'utf-16be' : 'utf-8', {
+      fatal: true,
+    });
     try {
       const text = decoder.decode(chunk, { stream: chunk !== undefined });
       if (!text.includes('\0')) return text;
@@ -39,7 +41,8 @@ async function* linesOf(name: string, chunks: AsyncIterable<Uint8Array>): AsyncG
     const lines = (held + (afterReturn ? text.replace(/^\n/, '') : text)).split(/\r\n?|\n/);
     held = lines.pop() ?? '';
     afterReturn = text.endsWith('\r');
-    if (held.length > CONSOLE_INPUT_MAX) throw new UsageError('FileFailed', `${name} has a line of more than ${CONSOLE_INPUT_MAX} characters`);
+    if (held.length > CONSOLE_INPUT_MAX)
+      throw new UsageError('FileFailed', `${name} has a line of more than ${CONSOLE_INPUT_MAX} characters`);
     yield* lines;
     linesRead += lines.length;
   }
@@ -75,10 +78,23 @@ interface Prompted {
 }
 
 /** One prompt. It lets go of the terminal afterwards, for questions, passwords and editors. */
-function prompt(shell: Shell, output: TerminalOutput, label: string, begun: string, signal: AbortSignal): Promise<Prompted> {
+function prompt(
+  shell: Shell,
+  output: TerminalOutput,
+  label: string,
+  begun: string,
+  signal: AbortSignal,
+): Promise<Prompted> {
   const reader = createInterface({
-    input: process.stdin, output: process.stderr, terminal: true, prompt: label, signal,
-    history: shell.state.history.lines.filter((line, at, all) => line !== all[at + 1] && !line.includes('\n')).reverse(), historySize: TYPED_LINES_MAX,
+    input: process.stdin,
+    output: process.stderr,
+    terminal: true,
+    prompt: label,
+    signal,
+    history: shell.state.history.lines
+      .filter((line, at, all) => line !== all[at + 1] && !line.includes('\n'))
+      .reverse(),
+    historySize: TYPED_LINES_MAX,
     completer: (text: string, done: (error: null, offers: [string[], string]) => void) =>
       void shell.complete(text, signal).then(({ start, words }) => done(null, [words, text.slice(start)])),
   });
@@ -106,10 +122,21 @@ interface Typed {
 }
 
 /** What a person types, until Ctrl+D. */
-export async function* typedInput(shell: Shell, output: TerminalOutput, label: () => string, signal: AbortSignal): AsyncGenerator<Typed> {
+export async function* typedInput(
+  shell: Shell,
+  output: TerminalOutput,
+  label: () => string,
+  signal: AbortSignal,
+): AsyncGenerator<Typed> {
   let held = '';
   for (let last: Prompted = { lines: [], rest: '', ended: false }; !last.ended && !signal.aborted;) {
-    last = await prompt(shell, output, held === '' ? label() : `${splitCommands(held).open ?? '\\'} is open, Ctrl+C gives up> `, last.rest, signal);
+    last = await prompt(
+      shell,
+      output,
+      held === '' ? label() : `${splitCommands(held).open ?? '\\'} is open, Ctrl+C gives up> `,
+      last.rest,
+      signal,
+    );
     if (last.lines.length === 0) held = '';
     const waiting = [...last.lines];
     const say = (text: string): void => output.line({ kind: 'note', parts: [{ text }] });

@@ -23,7 +23,12 @@ runProcess(async (argv) => {
   }
   invariant(command.kind === 'sh', 'this entry is for sh');
   return runSh({
-    command, version, stderr, env: takePasswords(env), terminal: processTerminal(),
-    dataDirectory: dataDirectory({ env, platform, home: homedir() }), logger: streamLogger(stderr, logLevelOf(env['ZOOSCOPE_LOG'])),
+    command,
+    version,
+    stderr,
+    env: takePasswords(env),
+    terminal: processTerminal(),
+    dataDirectory: dataDirectory({ env, platform, home: homedir() }),
+    logger: streamLogger(stderr, logLevelOf(env['ZOOSCOPE_LOG'])),
   });
 });

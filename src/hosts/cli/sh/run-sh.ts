@@ -29,7 +29,13 @@ import { scriptInput, typedInput } from './input.ts';
 import { sessionOpener } from './sessions.ts';
 import { TerminalOutput } from './terminal-output.ts';
 
-const EXIT_CODES: Readonly<Record<Outcome, number>> = { done: 0, failed: 1, usage: EXIT_USAGE, unreached: 3, cancelled: signalExitCode('SIGINT') };
+const EXIT_CODES: Readonly<Record<Outcome, number>> = {
+  done: 0,
+  failed: 1,
+  usage: EXIT_USAGE,
+  unreached: 3,
+  cancelled: signalExitCode('SIGINT'),
+};
 
 /** As a shell tells SIGPIPE. Not 0: the rest of a script was not run. */
 const EXIT_BROKEN_PIPE = 141;
@@ -39,22 +45,34 @@ export interface ShOptions extends Omit<OpenParts, 'signal'> {
   readonly version: string;
 }
 
-const readsCommands = ({ texts, words, file }: ShCommand): boolean => texts.length + words.length === 0 && (file ?? '-') === '-';
+const readsCommands = ({ texts, words, file }: ShCommand): boolean =>
+  texts.length + words.length === 0 && (file ?? '-') === '-';
 
 function hostOf(options: ShOptions, output: TerminalOutput, signal: AbortSignal): ConsoleHost {
   const { command, version, dataDirectory, logger, terminal, stderr } = options;
   const machine = nodeConsoleMachine({ dataDirectory, folder: process.cwd(), writesToDevices: true });
   let input: Promise<Uint8Array> | undefined;
-  const readInput = (bytesMax: number): Promise<Uint8Array> => (input ??= readsCommands(command)
-    ? Promise.reject(new UsageError('FileFailed', 'standard input has the commands: for @- give them by -c or -f'))
-    : readBounded('standard input', addAbortSignal(signal, process.stdin), bytesMax));
+  const readInput = (bytesMax: number): Promise<Uint8Array> =>
+    (input ??= readsCommands(command)
+      ? Promise.reject(new UsageError('FileFailed', 'standard input has the commands: for @- give them by -c or -f'))
+      : readBounded('standard input', addAbortSignal(signal, process.stdin), bytesMax));
   const journal = new Journal({
     // Not the app's History, which only one process may write.
     folder: sharedLogFolder(join(dataDirectory, 'console', 'history'), (name) => name === HISTORY_INDEX),
-    base64: nodeTransferTools.base64, clock: nodeClock, random: nodeRandom, logger, onChanged: () => undefined, onForgotten: () => undefined,
+    base64: nodeTransferTools.base64,
+    clock: nodeClock,
+    random: nodeRandom,
+    logger,
+    onChanged: () => undefined,
+    onForgotten: () => undefined,
   });
   return {
-    version, journal, clock: nodeClock, hash: nodeHash, tools: nodeTransferTools, exports: nodeExportFiles(process.cwd()),
+    version,
+    journal,
+    clock: nodeClock,
+    hash: nodeHash,
+    tools: nodeTransferTools,
+    exports: nodeExportFiles(process.cwd()),
     machine: {
       ...machine,
       readFile: (name, bytesMax) => (name === '-' ? readInput(bytesMax) : machine.readFile(name, bytesMax)),
@@ -83,7 +101,8 @@ class Interruptions {
     }
     setMaxListeners(Infinity, this.signal);
     process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-      if (error.code !== 'EPIPE' && !this.signal.aborted) process.stderr.write(`zooscope: standard output: ${error.message}\n`);
+      if (error.code !== 'EPIPE' && !this.signal.aborted)
+        process.stderr.write(`zooscope: standard output: ${error.message}\n`);
       this.#end(error.code === 'EPIPE' ? EXIT_BROKEN_PIPE : EXIT_CODES.failed);
     });
   }
@@ -108,14 +127,25 @@ async function converse(shell: Shell, output: TerminalOutput, interruptions: Int
   const session = await state.session(interruptions.signal);
   await state.history.open(state.host.machine.histories, session.profileId);
   const trouble = session.trouble?.() ?? null;
-  const text = trouble === null ? '"help" lists the commands, Tab completes, Ctrl+D ends.' : `No session yet: ${trouble}. "srvr --all" asks each server how it is.`;
+  const text =
+    trouble === null
+      ? '"help" lists the commands, Tab completes, Ctrl+D ends.'
+      : `No session yet: ${trouble}. "srvr --all" asks each server how it is.`;
   output.line({ kind: trouble === null ? 'note' : 'error', parts: [{ text }] });
   let name = '';
   const rename = async (): Promise<void> => {
-    name = await state.session(interruptions.signal).then((now) => `${now.name.replace(/,.*/, ',…')}${now.readOnly ? ' (read-only)' : ''}`, () => '(closed)');
+    name = await state.session(interruptions.signal).then(
+      (now) => `${now.name.replace(/,.*/, ',…')}${now.readOnly ? ' (read-only)' : ''}`,
+      () => '(closed)',
+    );
   };
   await rename();
-  for await (const typed of typedInput(shell, output, () => `${harmless(name)} ${visible(state.directory)}> `, interruptions.signal)) {
+  for await (const typed of typedInput(
+    shell,
+    output,
+    () => `${harmless(name)} ${visible(state.directory)}> `,
+    interruptions.signal,
+  )) {
     if (hasReplacementCharacter(typed.text)) output.line({ kind: 'note', parts: [{ text: REPLACEMENT_WARNING }] });
     if ((await shell.run(typed.text, interruptions.ofCommand())) !== 'done') typed.dropRest();
     if (state.ended || interruptions.signal.aborted) break;
@@ -125,11 +155,17 @@ async function converse(shell: Shell, output: TerminalOutput, interruptions: Int
 }
 
 /** @returns how the first line ended that failed */
-async function runScript(shell: Shell, { command: { texts, file, keepGoing, at }, stderr }: ShOptions, signal: AbortSignal): Promise<Outcome> {
+async function runScript(
+  shell: Shell,
+  { command: { texts, file, keepGoing, at }, stderr }: ShOptions,
+  signal: AbortSignal,
+): Promise<Outcome> {
   const name = file === null || file === '-' ? 'standard input' : file;
   async function* chunks(): AsyncGenerator<Uint8Array> {
     try {
-      yield* texts.length > 0 ? [encodeUtf8(texts.join('\n'))] : addAbortSignal(signal, name === file ? createReadStream(file) : process.stdin);
+      yield* texts.length > 0
+        ? [encodeUtf8(texts.join('\n'))]
+        : addAbortSignal(signal, name === file ? createReadStream(file) : process.stdin);
     } catch (error) {
       throw fileFailure(name, error);
     }
@@ -140,7 +176,8 @@ async function runScript(shell: Shell, { command: { texts, file, keepGoing, at }
     if (worst === 'done') worst = outcome;
     if (shell.state.ended || signal.aborted) break;
     if (outcome === 'done' || keepGoing) continue;
-    if (texts.length === 0 && !at.json) stderr(`zooscope: stopped at line ${line} of ${name}; --keep-going goes on after a failure\n`);
+    if (texts.length === 0 && !at.json)
+      stderr(`zooscope: stopped at line ${line} of ${name}; --keep-going goes on after a failure\n`);
     break;
   }
   return worst;
@@ -158,8 +195,11 @@ export async function runSh(options: ShOptions): Promise<number> {
   if (command.zkcli) shell.state.quoting = 'zkcli';
   try {
     await checkArgumentEncoding([...command.texts, ...command.words], stderr);
-    const outcome = await (command.words.length > 0 ? shell.runWords(command.words, signal)
-      : readsCommands(command) && terminal.isTty ? converse(shell, output, interruptions) : runScript(shell, options, signal));
+    const outcome = await (command.words.length > 0
+      ? shell.runWords(command.words, signal)
+      : readsCommands(command) && terminal.isTty
+        ? converse(shell, output, interruptions)
+        : runScript(shell, options, signal));
     return signal.aborted ? interruptions.exitCode : EXIT_CODES[outcome];
   } catch (error) {
     if (signal.aborted) return interruptions.exitCode;

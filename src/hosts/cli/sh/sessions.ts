@@ -17,8 +17,13 @@ import type { ShCommand } from './command.ts';
 
 /** The same for the same servers in any order. */
 function idOf({ asking, client }: OneEnsemble): string {
-  const servers = asking.servers.map(({ host, port }) => `${isLoopback(host) ? 'localhost' : host.toLowerCase()}:${port}`).sort();
-  return createHash('sha256').update(servers.join() + client.chroot).digest('hex').slice(0, 16);
+  const servers = asking.servers
+    .map(({ host, port }) => `${isLoopback(host) ? 'localhost' : host.toLowerCase()}:${port}`)
+    .sort();
+  return createHash('sha256')
+    .update(servers.join() + client.chroot)
+    .digest('hex')
+    .slice(0, 16);
 }
 
 export function sessionOpener(command: ShCommand, parts: Omit<OpenParts, 'signal'>): ConsoleHost['open'] {
@@ -38,22 +43,34 @@ export function sessionOpener(command: ShCommand, parts: Omit<OpenParts, 'signal
     if (hosts !== null && first === undefined && at.connect === SAVED) await (first = await open(at, signal)).close();
     const reading = readConnectString(first?.connect ?? at.connect);
     const isOwn = hosts === null || (reading.ok && areServersOf(hosts, reading.target.servers));
-    const ensemble = await open(isOwn ? { ...at, connect: hosts ?? at.connect } : { ...at, connect: hosts, access: null, auth: [] }, signal);
+    const ensemble = await open(
+      isOwn ? { ...at, connect: hosts ?? at.connect } : { ...at, connect: hosts, access: null, auth: [] },
+      signal,
+    );
     if (hosts === null) first ??= ensemble;
     const { client, asking, profile, connect } = ensemble;
-    const source = ownSource(client, { ...endpointOf(ensemble, signal).source, identities: isOwn ? await identitiesOf(at.auth) : [] });
+    const source = ownSource(client, {
+      ...endpointOf(ensemble, signal).source,
+      identities: isOwn ? await identitiesOf(at.auth) : [],
+    });
     const check = await checkProduction(parts.dataDirectory, ensemble, parts.stderr);
     const isRemote = !asking.servers.every(({ host }) => isLoopback(host));
     const isTunneled = isOwn && at.access?.connection === null && at.access.ssh !== null;
     const isProduction = profile === undefined ? isTunneled || isRemote : profile.environment === 'production';
     return {
-      client, asking, source, close: () => ensemble.close(),
+      client,
+      asking,
+      source,
+      close: () => ensemble.close(),
       name: profile?.name ?? connect,
       profileId: profile?.id ?? idOf(isOwn && first?.client.chroot === client.chroot ? first : ensemble),
       readOnly: readOnly || ensemble.past !== undefined || first?.profile?.readOnly === true,
       production: isProduction || (isInteractive && check.isProduction),
       beforeWrite: check.warn,
-      trouble: () => (ensemble.stands || (client.sessionId !== 0n && client.state !== 'authFailed') ? null : ensemble.trouble() ?? 'no server answered'),
+      trouble: () =>
+        ensemble.stands || (client.sessionId !== 0n && client.state !== 'authFailed')
+          ? null
+          : (ensemble.trouble() ?? 'no server answered'),
     };
   };
 }

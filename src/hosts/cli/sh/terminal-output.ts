@@ -8,7 +8,15 @@ import type { ConsoleOutput } from '../../../services/console/ports.ts';
 import type { Terminal } from '../terminal.ts';
 
 const CLEAR_LINE = '\r\u001b[K';
-const STYLES = { note: 'dim', error: 'red', removed: 'red', added: 'green', event: 'cyan', data: null, typed: null } as const;
+const STYLES = {
+  note: 'dim',
+  error: 'red',
+  removed: 'red',
+  added: 'green',
+  event: 'cyan',
+  data: null,
+  typed: null,
+} as const;
 
 export class TerminalOutput implements ConsoleOutput {
   readonly piped = !process.stdout.isTTY;
@@ -27,7 +35,8 @@ export class TerminalOutput implements ConsoleOutput {
 
   line({ kind, parts }: ConsoleLine): void {
     const stream = kind === 'data' || kind === 'event' ? process.stdout : process.stderr;
-    const styled = (style: Parameters<typeof styleText>[0] | null, text: string): string => (style !== null && stream.isTTY && stream.hasColors() ? styleText(style, text) : text);
+    const styled = (style: Parameters<typeof styleText>[0] | null, text: string): string =>
+      style !== null && stream.isTTY && stream.hasColors() ? styleText(style, text) : text;
     const text = parts.map((part) => styled(part.strong === true ? 'bold' : null, harmless(part.text))).join('');
     this.progress(null);
     if (this.redrawPrompt !== null) process.stderr.write(CLEAR_LINE);

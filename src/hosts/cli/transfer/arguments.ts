@@ -50,7 +50,8 @@ export function readAuths(texts: readonly string[]): readonly AuthText[] {
   return texts.map((text) => {
     const at = text.indexOf(':');
     const scheme = text.slice(0, at);
-    if (at < 1 || !/^[A-Za-z0-9._-]+$/.test(scheme)) throw new InvalidArgumentError('It must be SCHEME:CREDENTIALS, as in digest:user:password.');
+    if (at < 1 || !/^[A-Za-z0-9._-]+$/.test(scheme))
+      throw new InvalidArgumentError('It must be SCHEME:CREDENTIALS, as in digest:user:password.');
     return { scheme, credentials: text.slice(at + 1) };
   });
 }
@@ -81,26 +82,34 @@ export function readPolicy(text: string): Policy {
 /** Nodes a second. @throws InvalidArgumentError */
 export function readRate(text: string): number {
   const rate = Number(text);
-  if (!/^\d{1,9}(\.\d+)?$/.test(text) || rate <= 0) throw new InvalidArgumentError('It must be a number of nodes a second, above 0.');
+  if (!/^\d{1,9}(\.\d+)?$/.test(text) || rate <= 0)
+    throw new InvalidArgumentError('It must be a number of nodes a second, above 0.');
   return rate;
 }
 
 /** Seconds. @returns ms @throws InvalidArgumentError */
 export function readSeconds(text: string): number {
   const seconds = Number(text);
-  if (!/^\d{1,6}(\.\d+)?$/.test(text) || seconds < 0.1) throw new InvalidArgumentError('It must be a number of seconds.');
+  if (!/^\d{1,6}(\.\d+)?$/.test(text) || seconds < 0.1)
+    throw new InvalidArgumentError('It must be a number of seconds.');
   return Math.round(seconds * 1000);
 }
 
 /** @throws InvalidArgumentError */
 export function readBytes(text: string): number {
   const bytes = Number(text);
-  if (!/^\d{1,10}$/.test(text) || bytes < 1024 || bytes > REQUEST_BYTES_MAX) throw new InvalidArgumentError(`It must be a number of bytes from 1024 to ${REQUEST_BYTES_MAX}.`);
+  if (!/^\d{1,10}$/.test(text) || bytes < 1024 || bytes > REQUEST_BYTES_MAX)
+    throw new InvalidArgumentError(`It must be a number of bytes from 1024 to ${REQUEST_BYTES_MAX}.`);
   return bytes;
 }
 
 /** A file as a side. @param edited whether it was changed on purpose */
-export const fileText = (file: string, part: string, edited: boolean): FileText => ({ kind: 'file', file, part, ...(edited ? { edited } : {}) });
+export const fileText = (file: string, part: string, edited: boolean): FileText => ({
+  kind: 'file',
+  file,
+  part,
+  ...(edited ? { edited } : {}),
+});
 
 /**
  * The two sides of `diff`: a file is one word, a subtree two (connect string and path). A connect string never begins
@@ -115,5 +124,7 @@ export function readSides(words: readonly string[], part: string, edited = false
   if (words.length === 4) return [readLive(first, second), readLive(third, fourth)];
   if (words.length !== 3) throw new InvalidArgumentError('Two sides are needed, each a FILE or a <connect> <path>.');
   const beginsWithExport = /\.(?:jsonl?|txt)(?:\.gz|\.zst)?$/i.test(first) && namesFiles(second);
-  return second.startsWith('/') && !beginsWithExport ? [readLive(first, second), file(third)] : [file(first), readLive(second, third)];
+  return second.startsWith('/') && !beginsWithExport
+    ? [readLive(first, second), file(third)]
+    : [file(first), readLive(second, third)];
 }

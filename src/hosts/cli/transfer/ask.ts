@@ -7,6 +7,8 @@ import type { Terminal } from '../terminal.ts';
 /** Whether a person has typed the name of the node that is to go. */
 export async function confirmDelete(terminal: Terminal, connect: string, path: string): Promise<boolean> {
   const name = nodeName(path);
-  const answer = await terminal.ask(`This deletes ${visible(path)} on ${connect} with everything below it. It cannot be undone.\nType its name (${visible(name)}) to go on: `);
+  const answer = await terminal.ask(
+    `This deletes ${visible(path)} on ${connect} with everything below it. It cannot be undone.\nType its name (${visible(name)}) to go on: `,
+  );
   return answer !== null && isTyped(answer, name);
 }

@@ -6,9 +6,24 @@ import type { ExportFormat, Policy } from '../../../transfer/api.ts';
 import type { ExportCompression } from '../../../transfer/ports.ts';
 import { atOption, readMoment, readSessionId } from '../data-dir/words.ts';
 import {
-  fileText, readAuths, readAuthVariable, readBytes, readLive, readPart, readPolicy, readRate, readSeconds, readSides,
+  fileText,
+  readAuths,
+  readAuthVariable,
+  readBytes,
+  readLive,
+  readPart,
+  readPolicy,
+  readRate,
+  readSeconds,
+  readSides,
 } from './arguments.ts';
-import { accessOptions, namesConnection, readAccess, type AccessOptions, type Suffix } from '../access/access-options.ts';
+import {
+  accessOptions,
+  namesConnection,
+  readAccess,
+  type AccessOptions,
+  type Suffix,
+} from '../access/access-options.ts';
 import { withPastSides, type PastOptions } from './past-sides.ts';
 import type { AuthText, TransferCommand, TransferSettings, TransferTask } from './typed-command.ts';
 import { missingWords } from './saved-sides.ts';
@@ -18,8 +33,10 @@ type Choose = (command: TransferCommand) => void;
 
 export const TRANSFER_VERBS = ['export', 'import', 'copy', 'move', 'delete', 'diff'] as const;
 
-const MORE = '\nExit codes: 0 all done (diff: equal), 1 something differs, was left or failed, 2 wrong use,\n3 stopped and can be gone on with (--resume), 4 stopped, 130 interrupted. More in docs/transfer.md.\n';
-const SIDES = '\nWhat says how an ensemble is reached (--tls to --connection) holds for both; with -from or -to behind it, as in --ca-to, for one.\n';
+const MORE =
+  '\nExit codes: 0 all done (diff: equal), 1 something differs, was left or failed, 2 wrong use,\n3 stopped and can be gone on with (--resume), 4 stopped, 130 interrupted. More in docs/transfer.md.\n';
+const SIDES =
+  '\nWhat says how an ensemble is reached (--tls to --connection) holds for both; with -from or -to behind it, as in --ca-to, for one.\n';
 const SESSION_TIMEOUT_MS = 30_000;
 
 /** What commander gathers, by option. */
@@ -63,7 +80,11 @@ export function addTransferCommands(program: Command, argv: readonly string[], e
   const named = namesConnection(argv);
   const add = (spec: Spec, task: (words: readonly string[], options: Options) => TransferTask): void => {
     const [verb = ''] = spec.usage.split(' ', 1);
-    const command = program.command(named ? `${verb} [words...]` : spec.usage).description(spec.what).allowExcessArguments(false).addHelpText('after', spec.two ? SIDES + MORE : MORE);
+    const command = program
+      .command(named ? `${verb} [words...]` : spec.usage)
+      .description(spec.what)
+      .allowExcessArguments(false)
+      .addHelpText('after', spec.two ? SIDES + MORE : MORE);
     for (const option of [...spec.options, ...shared(spec)]) command.addOption(option);
     command.action((...given: unknown[]) => {
       // Commander hands in the words, the options and the command itself.
@@ -71,7 +92,11 @@ export function addTransferCommands(program: Command, argv: readonly string[], e
       const options = command.opts<Options>();
       const chosen = attempt(command, () => {
         const settings = settingsOf(options, env, spec.two);
-        return { kind: 'transfer' as const, task: withPastSides(task(named ? missingWords(spec.usage, typed, settings) : typed, options), options), settings };
+        return {
+          kind: 'transfer' as const,
+          task: withPastSides(task(named ? missingWords(spec.usage, typed, settings) : typed, options), options),
+          settings,
+        };
       });
       choose(chosen);
     });
@@ -94,30 +119,54 @@ type Add = (spec: Spec, task: (words: readonly string[], options: Options) => Tr
 function addReading(add: Add): void {
   add(
     {
-      usage: 'export <connect> <path>', what: 'write a subtree to a file', two: false, resumes: true,
+      usage: 'export <connect> <path>',
+      what: 'write a subtree to a file',
+      two: false,
+      resumes: true,
       options: [
         new Option('-o, --output <file>', 'the file; - for standard output').makeOptionMandatory(),
         new Option('--gzip', 'compress it (the default when its name ends with .gz)'),
-        new Option('--zstd', 'compress it with zstd (the default when its name ends with .zst); needs Node 22.15').conflicts('gzip'),
-        new Option('--format <format>', 'zkui: lines of path=name=value, to be edited; it holds text alone, no ACLs and kinds').choices(['zkui']),
+        new Option(
+          '--zstd',
+          'compress it with zstd (the default when its name ends with .zst); needs Node 22.15',
+        ).conflicts('gzip'),
+        new Option(
+          '--format <format>',
+          'zkui: lines of path=name=value, to be edited; it holds text alone, no ACLs and kinds',
+        ).choices(['zkui']),
         new Option('--overwrite-file', 'replace the file if it is there'),
         new Option('--ephemerals', 'take ephemeral nodes along'),
-        dataDir(), atOption(),
+        dataDir(),
+        atOption(),
       ],
     },
     ([connect = '', path = ''], { output = '', gzip, zstd, overwriteFile, format, json }) => {
-      if (output === '-' && json === true) throw new InvalidArgumentError('--json does not go with -o -: standard output is the export.');
+      if (output === '-' && json === true)
+        throw new InvalidArgumentError('--json does not go with -o -: standard output is the export.');
       return {
-        verb: 'export', from: readLive(connect, path), file: output,
-        compression: compressionOf(output, gzip === true, zstd === true), overwriteFile: overwriteFile === true,
+        verb: 'export',
+        from: readLive(connect, path),
+        file: output,
+        compression: compressionOf(output, gzip === true, zstd === true),
+        overwriteFile: overwriteFile === true,
         ...(format === undefined ? {} : { format }),
       };
     },
   );
   add(
     {
-      usage: 'diff <sides...>', what: 'compare two sides, each a FILE or a <connect> <path>', two: true, resumes: false,
-      options: [part('of files, only this part of them'), edited(), new Option('--ephemerals', 'compare ephemeral nodes, too'), dataDir(), atOption(), atTo()],
+      usage: 'diff <sides...>',
+      what: 'compare two sides, each a FILE or a <connect> <path>',
+      two: true,
+      resumes: false,
+      options: [
+        part('of files, only this part of them'),
+        edited(),
+        new Option('--ephemerals', 'compare ephemeral nodes, too'),
+        dataDir(),
+        atOption(),
+        atTo(),
+      ],
     },
     (words, options) => {
       const [a, b] = readSides(words, options.part ?? '', options.edited === true);
@@ -132,33 +181,66 @@ function compressionOf(file: string, gzip: boolean, zstd: boolean): ExportCompre
 }
 
 function addWriting(add: Add): void {
-  const policy = new Option('--policy <policy>', 'for nodes that are there and differ: skip, unchanged, overwrite or stop').argParser(readPolicy);
+  const policy = new Option(
+    '--policy <policy>',
+    'for nodes that are there and differ: skip, unchanged, overwrite or stop',
+  ).argParser(readPolicy);
   const inheritAcl = new Option('--inherit-acl', "ignore the source's ACLs; new znodes inherit their parent's ACL");
-  const removeExtra = new Option('--remove-extra', 'remove nodes that only the target has (with unchanged or overwrite)');
+  const removeExtra = new Option(
+    '--remove-extra',
+    'remove nodes that only the target has (with unchanged or overwrite)',
+  );
   add(
     {
-      usage: 'import <file> <connect> <path>', what: 'write a file\'s nodes to a subtree; - reads standard input', two: false, resumes: true,
+      usage: 'import <file> <connect> <path>',
+      what: "write a file's nodes to a subtree; - reads standard input",
+      two: false,
+      resumes: true,
       options: [policy, removeExtra, inheritAcl, part('only this part of the file'), edited()],
     },
     ([file = '', connect = '', path = ''], options) => ({
-      verb: 'import', from: fileText(file, options.part ?? '', options.edited === true), to: readLive(connect, path), ...conflicts(options),
-    }),
-  );
-  add(
-    { usage: 'copy <connect> <path> <to-connect> <to-path>', what: 'copy a subtree', two: true, resumes: true, options: [policy, removeExtra, inheritAcl, dataDir(), atOption(), undoSession()] },
-    ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
-      verb: 'copy', from: readLive(connect, path), to: readLive(toConnect, toPath), ...conflicts(options),
-    }),
-  );
-  add(
-    { usage: 'move <connect> <path> <to-connect> <to-path>', what: 'copy a subtree, check it, then delete its source', two: true, resumes: true, options: [policy, inheritAcl, dataDir()] },
-    ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
-      verb: 'move', from: readLive(connect, path), to: readLive(toConnect, toPath), policy: conflicts(options).policy,
+      verb: 'import',
+      from: fileText(file, options.part ?? '', options.edited === true),
+      to: readLive(connect, path),
+      ...conflicts(options),
     }),
   );
   add(
     {
-      usage: 'delete <connect> <path>', what: 'delete a subtree', two: false, resumes: true,
+      usage: 'copy <connect> <path> <to-connect> <to-path>',
+      what: 'copy a subtree',
+      two: true,
+      resumes: true,
+      options: [policy, removeExtra, inheritAcl, dataDir(), atOption(), undoSession()],
+    },
+    ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
+      verb: 'copy',
+      from: readLive(connect, path),
+      to: readLive(toConnect, toPath),
+      ...conflicts(options),
+    }),
+  );
+  add(
+    {
+      usage: 'move <connect> <path> <to-connect> <to-path>',
+      what: 'copy a subtree, check it, then delete its source',
+      two: true,
+      resumes: true,
+      options: [policy, inheritAcl, dataDir()],
+    },
+    ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
+      verb: 'move',
+      from: readLive(connect, path),
+      to: readLive(toConnect, toPath),
+      policy: conflicts(options).policy,
+    }),
+  );
+  add(
+    {
+      usage: 'delete <connect> <path>',
+      what: 'delete a subtree',
+      two: false,
+      resumes: true,
       options: [
         new Option('-r, --recursive', 'with everything below it (needed)'),
         new Option('-y, --yes', 'do not ask'),
@@ -166,17 +248,27 @@ function addWriting(add: Add): void {
       ],
     },
     ([connect = '', path = ''], { recursive, yes }) => {
-      if (recursive !== true) throw new InvalidArgumentError('It deletes a node with everything below it: say --recursive.');
+      if (recursive !== true)
+        throw new InvalidArgumentError('It deletes a node with everything below it: say --recursive.');
       return { verb: 'delete', at: readLive(connect, path), yes: yes === true };
     },
   );
 }
 
-const dataDir = (): Option => new Option('--data-dir <folder>', 'the data directory of a server of the (first) ensemble: tells containers and TTL nodes');
-const atTo = (): Option => new Option('--at-to <moment>', 'the same for the second of two data directories').argParser(readMoment);
+const dataDir = (): Option =>
+  new Option(
+    '--data-dir <folder>',
+    'the data directory of a server of the (first) ensemble: tells containers and TTL nodes',
+  );
+const atTo = (): Option =>
+  new Option('--at-to <moment>', 'the same for the second of two data directories').argParser(readMoment);
 const undoSession = (): Option =>
-  new Option('--undo-session <id>', 'from a data directory: only nodes that this session changed (after --at), each as it was before').argParser(readSessionId);
-const edited = (): Option => new Option('--edited', 'take a file that was changed on purpose: its checksum and counts need not fit');
+  new Option(
+    '--undo-session <id>',
+    'from a data directory: only nodes that this session changed (after --at), each as it was before',
+  ).argParser(readSessionId);
+const edited = (): Option =>
+  new Option('--edited', 'take a file that was changed on purpose: its checksum and counts need not fit');
 const part = (what: string): Option => new Option('--part <path>', what).argParser(readPart);
 
 function conflicts({ policy = 'stop', removeExtra }: Options): { policy: Policy; removeExtra: boolean } {
@@ -188,7 +280,8 @@ function conflicts({ policy = 'stop', removeExtra }: Options): { policy: Policy;
 
 function shared({ two, resumes }: Spec): Option[] {
   // Read later: what commander says of a wrong word repeats it, and this may be a password.
-  const auth = (flags: string, what: string): Option => new Option(flags, what).argParser((text: string, earlier: readonly string[] = []) => [...earlier, text]);
+  const auth = (flags: string, what: string): Option =>
+    new Option(flags, what).argParser((text: string, earlier: readonly string[] = []) => [...earlier, text]);
   return [
     ...(resumes
       ? [
@@ -198,8 +291,16 @@ function shared({ two, resumes }: Spec): Option[] {
         ]
       : []),
     new Option('--rate <nodes>', 'nodes a second at most').argParser(readRate),
-    auth('--auth <scheme:credentials>', 'such as digest:user:password; may be given again; or ZOOSCOPE_AUTH, one a line'),
-    ...(two ? [auth('--auth-from <scheme:credentials>', 'for the first ensemble only; or ZOOSCOPE_AUTH_FROM'), auth('--auth-to <scheme:credentials>', 'for the second ensemble only; or ZOOSCOPE_AUTH_TO')] : []),
+    auth(
+      '--auth <scheme:credentials>',
+      'such as digest:user:password; may be given again; or ZOOSCOPE_AUTH, one a line',
+    ),
+    ...(two
+      ? [
+          auth('--auth-from <scheme:credentials>', 'for the first ensemble only; or ZOOSCOPE_AUTH_FROM'),
+          auth('--auth-to <scheme:credentials>', 'for the second ensemble only; or ZOOSCOPE_AUTH_TO'),
+        ]
+      : []),
     ...accessOptions(two),
     new Option('--no-acl', 'ignore ACLs; new znodes are open to everyone'),
     new Option('--timeout <seconds>', 'session timeout to ask for (30)').argParser(readSeconds),

@@ -60,7 +60,10 @@ export async function ensembleSource(options: EnsembleOptions, logger: Logger): 
   const first = listening(way.transport, servers.size, typed);
   const { transport } = first;
   let misfit: string | null = null;
-  const sasl = saslLoginOf({ digests: nodeDigests, random: nodeRandom, kerberos: nodeKerberos(appFiles(import.meta.dirname).root) }, settings);
+  const sasl = saslLoginOf(
+    { digests: nodeDigests, random: nodeRandom, kerberos: nodeKerberos(appFiles(import.meta.dirname).root) },
+    settings,
+  );
   const packets: AuthInfo[] = auth.map(({ scheme, credentials }) => ({ scheme, auth: encodeUtf8(credentials) }));
   // An unknown operation ends the connection, so the version decides. A server that hides it is treated as an old one.
   const hasVersion = async ({ server }: ZooKeeper, minor: number): Promise<boolean> => {
@@ -103,8 +106,23 @@ export async function ensembleSource(options: EnsembleOptions, logger: Logger): 
     async missingChroot() {
       const { chroot } = parseConnectString(connect);
       if (chroot === '') return null;
-      const client = connectZooKeeper({ connectString: connect, sessionTimeoutMs, auth: packets, sasl, transport, clock: nodeClock, random: nodeRandom, logger });
-      const looked = withTimeout(nodeClock, CHROOT_TIMEOUT_MS, undefined, (signal) => isThere(client, '/', { signal }), true);
+      const client = connectZooKeeper({
+        connectString: connect,
+        sessionTimeoutMs,
+        auth: packets,
+        sasl,
+        transport,
+        clock: nodeClock,
+        random: nodeRandom,
+        logger,
+      });
+      const looked = withTimeout(
+        nodeClock,
+        CHROOT_TIMEOUT_MS,
+        undefined,
+        (signal) => isThere(client, '/', { signal }),
+        true,
+      );
       const there = await looked.catch(() => true).finally(() => client.close());
       return there ? null : chroot;
     },

@@ -17,8 +17,19 @@ const BY_RULE = ['ephemeral', 'system', 'vanished'];
 
 /** Codes of what was asked for in a wrong way, so that nothing was begun. */
 const USAGE_CODES = [
-  'BadExport', 'FileExists', 'SystemPath', 'RootRefused', 'IntoItself', 'BadConnectString', 'BadPath', 'InvalidPath', 'BadOptions', 'AlreadyRunning',
-  'LogMismatch', 'NotInFile', 'NoNode',
+  'BadExport',
+  'FileExists',
+  'SystemPath',
+  'RootRefused',
+  'IntoItself',
+  'BadConnectString',
+  'BadPath',
+  'InvalidPath',
+  'BadOptions',
+  'AlreadyRunning',
+  'LogMismatch',
+  'NotInFile',
+  'NoNode',
 ];
 
 /**
@@ -31,7 +42,8 @@ const AT_OTHERS = ['Exists', 'MoveIncomplete'];
 export const endsAtOthers = ({ failure }: JobEnd): boolean => failure !== null && AT_OTHERS.includes(failure.code);
 
 /** A pipe, a device or a folder stands where a file was named: no disk is to blame, and nothing changes with time. */
-const isNoFile = (failure: ZooError): boolean => failure instanceof UsageError && ['reason.file.device', 'reason.file.folder'].includes(failure.reason?.key ?? '');
+const isNoFile = (failure: ZooError): boolean =>
+  failure instanceof UsageError && ['reason.file.device', 'reason.file.folder'].includes(failure.reason?.key ?? '');
 
 export interface EndFacts {
   readonly end: JobEnd;
@@ -53,7 +65,9 @@ export function exitCodeOf({ end, isDiff, dryRun, readsFile, skipped, withoutAcl
   if (state === 'stopped' || state === 'cancelled') {
     // A file that is changed while it is imported is refused half way: that is no refusal of what was asked for.
     const begun = counts.create + counts.change + counts.remove > 0;
-    const refused = failure !== null && (USAGE_CODES.includes(failure.code) || (readsFile && failure.code === 'FileFailed') || isNoFile(failure));
+    const refused =
+      failure !== null &&
+      (USAGE_CODES.includes(failure.code) || (readsFile && failure.code === 'FileFailed') || isNoFile(failure));
     if (refused && !begun) return EXIT_USAGE;
     return resumable ? EXIT_STOPPED : EXIT_FAILED;
   }

@@ -58,14 +58,20 @@ async function hasLines(log: AppendLog, wanted: number): Promise<boolean> {
 async function keyOf({ task, settings, networks = [] }: TransferCommand): Promise<string> {
   const { acl, ephemerals, inheritAcl } = settings;
   const files = await Promise.all(filesOf(task).map(fingerprint));
-  const work = [{ ...task, yes: undefined }, { acl, ephemerals, inheritAcl }, files, ...(networks.some((network) => network !== undefined) ? networks : [])];
+  const work = [
+    { ...task, yes: undefined },
+    { acl, ephemerals, inheritAcl },
+    files,
+    ...(networks.some((network) => network !== undefined) ? networks : []),
+  ];
   const text = JSON.stringify(work, (_key, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
   return `${task.verb}-${createHash('sha256').update(text).digest('hex').slice(0, 16)}`;
 }
 
 function filesOf(task: TransferTask): readonly string[] {
   if (task.verb === 'export') return [task.file];
-  const sides: readonly SideText[] = task.verb === 'import' ? [task.from] : task.verb === 'diff' ? [task.a, task.b] : [];
+  const sides: readonly SideText[] =
+    task.verb === 'import' ? [task.from] : task.verb === 'diff' ? [task.a, task.b] : [];
   return sides.flatMap((side) => (side.kind === 'file' ? [side.file] : []));
 }
 

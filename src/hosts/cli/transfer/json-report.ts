@@ -32,8 +32,14 @@ export function jsonReport(write: (text: string) => void, nowMs: () => number): 
       const { state, failure, progress, zxidBefore, zxidAfter, changed } = end;
       const warnings = listWarnings(end);
       line({
-        type: 'end', state, resumable: goesOn, changed, zxidBefore: idText(zxidBefore), zxidAfter: idText(zxidAfter),
-        failure: failure === null ? null : { code: failure.code, message: failure.message }, progress,
+        type: 'end',
+        state,
+        resumable: goesOn,
+        changed,
+        zxidBefore: idText(zxidBefore),
+        zxidAfter: idText(zxidAfter),
+        failure: failure === null ? null : { code: failure.code, message: failure.message },
+        progress,
         ...(warnings.length > 0 && { warnings }),
       });
     },

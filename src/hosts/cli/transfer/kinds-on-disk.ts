@@ -35,7 +35,8 @@ export async function kindsOnDisk(folder: string): Promise<KindTeller> {
   const kinds = new KindCollector();
   const zxid = await newestSnapshot(place, snapshotsOf(names).reverse(), kinds);
   const logs = logsOf(names);
-  if (zxid === null && logs.length === 0) return refuse(folder, 'neither a snapshot nor a log is there that can be read');
+  if (zxid === null && logs.length === 0)
+    return refuse(folder, 'neither a snapshot nor a log is there that can be read');
   for (const { name } of logsCovering(logs, zxid ?? 0n)) await replay(place, name, kinds);
   return kinds;
 }
@@ -51,7 +52,11 @@ function refuse(folder: string, why: unknown): never {
 }
 
 /** @param snapshots newest first @returns its zxid; null where there is none. One that is just being written is no sound one */
-async function newestSnapshot(place: string, snapshots: readonly NamedFile[], kinds: KindCollector): Promise<bigint | null> {
+async function newestSnapshot(
+  place: string,
+  snapshots: readonly NamedFile[],
+  kinds: KindCollector,
+): Promise<bigint | null> {
   const codecs = new SnapshotCodecs(nodeGzip);
   for (const { name, zxid } of snapshots) {
     try {

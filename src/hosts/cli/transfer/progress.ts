@@ -57,7 +57,8 @@ export function progressLine({ columns, write, nowMs }: ProgressLineOptions): Pr
       }
       const why = waits ? trouble : null;
       const begins = progress.nodes === 0 && progress.elapsedMs < (why === null ? BEGINS_MS : REFUSED_MS);
-      const changed = !begins && ((progress.state !== state && (waits || state === 'waiting')) || (why !== null && why !== told));
+      const changed =
+        !begins && ((progress.state !== state && (waits || state === 'waiting')) || (why !== null && why !== told));
       if (!begins) state = progress.state;
       if (!changed && (nowMs() - shownAtMs < SPARSE_MS || (waits && text === written))) return;
       shownAtMs = nowMs();
@@ -73,15 +74,24 @@ export function progressLine({ columns, write, nowMs }: ProgressLineOptions): Pr
 }
 
 const PHASES: Readonly<Record<JobProgress['phase'], string>> = {
-  checking: 'checking', running: '', verifying: 'verifying', removing: 'removing the source', finished: '',
+  checking: 'checking',
+  running: '',
+  verifying: 'verifying',
+  removing: 'removing the source',
+  finished: '',
 };
 
 /** One line, without its end. What is wrong comes first, since a terminal may be narrow; nothing moves meanwhile. */
 function progressText(progress: JobProgress, trouble: string | null, silentMs = 0): string {
   const { state, phase, nodes, nodesTotal, bytes, nodesPerSecond, remainingMs, counts } = progress;
-  const share = nodesTotal === null || nodesTotal === 0 ? '' : ` of ${countText(nodesTotal)} (${Math.floor((nodes / nodesTotal) * 100)}%)`;
+  const share =
+    nodesTotal === null || nodesTotal === 0
+      ? ''
+      : ` of ${countText(nodesTotal)} (${Math.floor((nodes / nodesTotal) * 100)}%)`;
   if (state === 'waiting' && trouble !== null) {
-    return [`waiting: ${oneLine(trouble)}`, PHASES[phase], nodes === 0 ? '' : `${nodesText(nodes)}${share}`].filter((text) => text !== '').join(', ');
+    return [`waiting: ${oneLine(trouble)}`, PHASES[phase], nodes === 0 ? '' : `${nodesText(nodes)}${share}`]
+      .filter((text) => text !== '')
+      .join(', ');
   }
   const parts = [
     PHASES[phase],

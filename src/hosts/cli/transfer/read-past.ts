@@ -15,11 +15,18 @@ export interface PastSide {
 }
 
 /** @param whole what is read is written somewhere @throws UsageError NoNode, and as readTree, beforeDeeds */
-export async function readPastSide({ connect, path, past: { moment, undoSession: session } = {} }: LiveText, whole: boolean, parts: FilesParts): Promise<PastSide> {
-  const { past, touched } = session === undefined ? { past: await readTree(connect, moment, parts), touched: null } : await withFiles(connect, parts, async (dir, watch) => {
-    const firstZxid = moment && (await zxidOfMoment(dir, moment, watch)) + 1n;
-    return beforeDeeds(dir, { session, path, firstZxid, onlyDeletions: false }, watch);
-  });
+export async function readPastSide(
+  { connect, path, past: { moment, undoSession: session } = {} }: LiveText,
+  whole: boolean,
+  parts: FilesParts,
+): Promise<PastSide> {
+  const { past, touched } =
+    session === undefined
+      ? { past: await readTree(connect, moment, parts), touched: null }
+      : await withFiles(connect, parts, async (dir, watch) => {
+          const firstZxid = moment && (await zxidOfMoment(dir, moment, watch)) + 1n;
+          return beforeDeeds(dir, { session, path, firstZxid, onlyDeletions: false }, watch);
+        });
   if (whole) refusePartial(past);
   if (whole && !past.tree.has(path)) {
     const help = touched === null ? 'zooscope log --node tells when it was, and --at goes there' : 'name its parent';

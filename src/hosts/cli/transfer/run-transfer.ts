@@ -58,7 +58,12 @@ const nowMs = (): number => nodeClock.monotonicMs();
 
 /** Runs it. @returns the exit code */
 export async function runTransfer(given: RunTransferOptions): Promise<number> {
-  const options: RunOptions = { ...given, stdout: printer(given.stdout), stderr: printer(given.stderr), steer: given.stderr };
+  const options: RunOptions = {
+    ...given,
+    stdout: printer(given.stdout),
+    stderr: printer(given.stderr),
+    steer: given.stderr,
+  };
   const { command, stdout, stderr } = options;
   try {
     const sides = await openSides(options);
@@ -93,15 +98,22 @@ async function runOn(sides: Sides, options: RunOptions): Promise<number> {
 
 async function confirm({ command: { task, settings }, terminal }: RunTransferOptions): Promise<void> {
   if (task.verb !== 'delete' || task.yes || settings.dryRun) return;
-  if (!terminal.isTty) throw new UsageError('NotConfirmed', 'a deletion needs --yes where nobody can be asked (--dry-run shows what would go)');
+  if (!terminal.isTty)
+    throw new UsageError(
+      'NotConfirmed',
+      'a deletion needs --yes where nobody can be asked (--dry-run shows what would go)',
+    );
   const { connect, path } = task.at;
-  if (!(await confirmDelete(terminal, connect, path))) throw new UsageError('NotConfirmed', 'that is not its name: nothing was deleted');
+  if (!(await confirmDelete(terminal, connect, path)))
+    throw new UsageError('NotConfirmed', 'that is not its name: nothing was deleted');
 }
 
 /** What the format cannot hold is said before anything is written. */
 function sayLimits({ command: { task, settings }, stderr }: RunTransferOptions): void {
   if (task.verb !== 'export' || task.format !== 'zkui' || settings.quiet) return;
-  stderr(`zooscope: zkui's format has no ACLs and kinds, and null is empty in it; values that are no text are left out${settings.dryRun ? '' : ' (--dry-run lists them)'}\n`);
+  stderr(
+    `zooscope: zkui's format has no ACLs and kinds, and null is empty in it; values that are no text are left out${settings.dryRun ? '' : ' (--dry-run lists them)'}\n`,
+  );
 }
 
 /** Where the run is written down; null for one that has nothing to go on with. */
@@ -113,11 +125,18 @@ async function folderOf({ command, dataDirectory }: RunTransferOptions): Promise
   });
 }
 
-async function settleResumption({ command: { settings }, stderr }: RunTransferOptions, folder: JobFolder): Promise<void> {
-  if (settings.resume === 'go-on' && !folder.interrupted) stderr('zooscope: no interrupted run of this command is left: it begins anew\n');
+async function settleResumption(
+  { command: { settings }, stderr }: RunTransferOptions,
+  folder: JobFolder,
+): Promise<void> {
+  if (settings.resume === 'go-on' && !folder.interrupted)
+    stderr('zooscope: no interrupted run of this command is left: it begins anew\n');
   if (!folder.interrupted || settings.resume === 'go-on') return;
   if (settings.resume === 'none') {
-    throw new UsageError('Interrupted', 'an earlier run of this command did not come to its end: --resume goes on with it, --anew begins again');
+    throw new UsageError(
+      'Interrupted',
+      'an earlier run of this command did not come to its end: --resume goes on with it, --anew begins again',
+    );
   }
   await folder.log.replace([]);
 }
@@ -141,20 +160,34 @@ async function withChroot(end: JobEnd, sides: Sides): Promise<JobEnd> {
   const { failure } = end;
   if (failure?.code !== 'NoNode') return end;
   const chroot = await sides.missingChroot();
-  return chroot === null ? end : { ...end, failure: new UsageError('NoNode', `the chroot ${chroot} does not exist: ${failure.message}`) };
+  return chroot === null
+    ? end
+    : { ...end, failure: new UsageError('NoNode', `the chroot ${chroot} does not exist: ${failure.message}`) };
 }
 
 /** What helps is an option, which nobody finds in the refusal alone. */
 function withAdvice(end: JobEnd, isExport: boolean): JobEnd {
   const { failure } = end;
-  if (failure?.code === 'BadExport' && failure.message === 'empty') return { ...end, failure: new UsageError(failure.code, 'the file is empty: it is no export') };
+  if (failure?.code === 'BadExport' && failure.message === 'empty')
+    return { ...end, failure: new UsageError(failure.code, 'the file is empty: it is no export') };
   if (!(failure instanceof UsageError)) return end;
   if (failure.code === 'FileExists') {
     return { ...end, failure: new UsageError(failure.code, `${failure.message}; --overwrite-file replaces it`) };
   }
-  if (isExport && failure.reason?.key === 'reason.file.device') return { ...end, failure: new UsageError(failure.code, `${failure.message} (-o - writes to standard output)`, failure.reason) };
+  if (isExport && failure.reason?.key === 'reason.file.device')
+    return {
+      ...end,
+      failure: new UsageError(failure.code, `${failure.message} (-o - writes to standard output)`, failure.reason),
+    };
   if (failure.reason?.key !== EDITED_REASON) return end;
-  return { ...end, failure: new UsageError(failure.code, `${failure.message}. If it was changed on purpose, --edited takes it as it is`, failure.reason) };
+  return {
+    ...end,
+    failure: new UsageError(
+      failure.code,
+      `${failure.message}. If it was changed on purpose, --edited takes it as it is`,
+      failure.reason,
+    ),
+  };
 }
 
 /** On standard error, so that what scripts read stays as it is. */
@@ -164,7 +197,9 @@ function sayEnd(end: JobEnd, { command: { settings }, stderr }: RunTransferOptio
     // --quiet must not hide that a znode is more accessible than requested.
     if (!settings.quiet || warning.kind === 'temporaryAcl') stderr(`zooscope: ${formatWarning(warning)}\n`);
   }
-  if (!settings.quiet) for (const { key, paths } of cautions.map(cautionWords)) stderr(`zooscope: ${textIn('en', `caution.${key}`, { paths })}\n`);
+  if (!settings.quiet)
+    for (const { key, paths } of cautions.map(cautionWords))
+      stderr(`zooscope: ${textIn('en', `caution.${key}`, { paths })}\n`);
   if (failure !== null && state === 'stopped') stderr(`zooscope: ${oneLine(failure.message)}\n`);
 }
 
@@ -192,7 +227,8 @@ async function runJob(sides: Sides, options: RunOptions, folder: JobFolder | nul
     log: folder?.log ?? null,
     before: null,
     onItems(items: readonly JobItem[]) {
-      if ('policy' in task && task.policy === 'skip') count.skipped += items.filter(({ action, reason }) => action === 'leave' && reason === 'exists').length;
+      if ('policy' in task && task.policy === 'skip')
+        count.skipped += items.filter(({ action, reason }) => action === 'leave' && reason === 'exists').length;
       count.withoutAcl += items.filter(isWithoutAcl).length;
       line.clear();
       report.items(items);
@@ -220,7 +256,16 @@ async function runJob(sides: Sides, options: RunOptions, folder: JobFolder | nul
     // A run that wrote down no more than what it is leaves nothing to go on with, and is simply run again.
     const keep = end.state !== 'done' && end.resumable && folder !== null && (await folder.holdsProgress());
     line.clear();
-    const exitCode = end.state === 'cancelled' && interrupted !== null ? interrupted : exitCodeOf({ end, isDiff: task.verb === 'diff', dryRun: settings.dryRun, readsFile: task.verb === 'import' || task.verb === 'diff', ...count });
+    const exitCode =
+      end.state === 'cancelled' && interrupted !== null
+        ? interrupted
+        : exitCodeOf({
+            end,
+            isDiff: task.verb === 'diff',
+            dryRun: settings.dryRun,
+            readsFile: task.verb === 'import' || task.verb === 'diff',
+            ...count,
+          });
     // Of what was never begun there is nothing to report but why.
     const begun = Object.values(end.progress.counts).some((nodes) => nodes > 0);
     if (machine !== null || exitCode !== EXIT_USAGE || begun) report.end(end, keep);

@@ -12,7 +12,11 @@ type Sides = Pick<TransferSettings, 'accessFrom' | 'accessTo'>;
  * @param usage of the command, with its words
  * @throws InvalidArgumentError for too few words or too many, and for a connect string beside the connection
  */
-export function missingWords(usage: string, typed: readonly string[], { accessFrom, accessTo }: Sides): readonly string[] {
+export function missingWords(
+  usage: string,
+  typed: readonly string[],
+  { accessFrom, accessTo }: Sides,
+): readonly string[] {
   const [verb = '', ...wanted] = usage.split(' ');
   const saved = [accessFrom, accessTo].map((access) => typeof access?.connection === 'string');
   const words = [...typed];
@@ -24,9 +28,14 @@ export function missingWords(usage: string, typed: readonly string[], { accessFr
     connects.push(at);
   }
   const missing = wanted[words.length];
-  if (missing !== undefined) throw new InvalidArgumentError(`missing required argument '${missing.replace(/[<>]/g, '')}'`);
+  if (missing !== undefined)
+    throw new InvalidArgumentError(`missing required argument '${missing.replace(/[<>]/g, '')}'`);
   if (words.length > wanted.length) throw new InvalidArgumentError(`too many arguments for '${verb}'.`);
-  refuseBoth(connects.map((at) => words[at]), saved, connects.length > 1);
+  refuseBoth(
+    connects.map((at) => words[at]),
+    saved,
+    connects.length > 1,
+  );
   return words;
 }
 
@@ -38,7 +47,10 @@ function diffWords(words: string[], saved: readonly boolean[]): readonly string[
   // Behind a connect string there is always a path.
   const second = isSlashed(words[1]) && words.length > 2 ? 2 : 1;
   if (to && isPath(second) && words.length === second + 1) words.splice(second, 0, SAVED);
-  const isLive = [words.length === 4 || (words.length === 3 && second === 2), words.length === 4 || (words.length === 3 && second === 1)];
+  const isLive = [
+    words.length === 4 || (words.length === 3 && second === 2),
+    words.length === 4 || (words.length === 3 && second === 1),
+  ];
   refuseBoth([isLive[0] === true ? words[0] : undefined, isLive[1] === true ? words[second] : undefined], saved, true);
   return words;
 }
@@ -62,8 +74,12 @@ function isExport(word: string): boolean {
  * @throws InvalidArgumentError
  */
 function refuseBoth(connects: readonly (string | undefined)[], saved: readonly boolean[], two: boolean): void {
-  const typed = connects.find((connect, side) => saved[side] === true && connect !== undefined && connect !== SAVED && !isSlashed(connect));
+  const typed = connects.find(
+    (connect, side) => saved[side] === true && connect !== undefined && connect !== SAVED && !isSlashed(connect),
+  );
   if (typed === undefined) return;
   const one = two ? ' (--connection-from and --connection-to are for one ensemble of two)' : '';
-  throw new InvalidArgumentError(`--connection stands in place of the connect string '${typed}': leave one of them out${one}.`);
+  throw new InvalidArgumentError(
+    `--connection stands in place of the connect string '${typed}': leave one of them out${one}.`,
+  );
 }

@@ -25,7 +25,14 @@ import type { AccessText } from '../access/access-options.ts';
 import { isFiles } from '../data-dir/words.ts';
 import type { Terminal } from '../terminal.ts';
 import { terminalAsker } from '../way-questions.ts';
-import { SAVED, type LiveText, type SideText, type TransferCommand, type TransferSettings, type TransferTask } from './typed-command.ts';
+import {
+  SAVED,
+  type LiveText,
+  type SideText,
+  type TransferCommand,
+  type TransferSettings,
+  type TransferTask,
+} from './typed-command.ts';
 import { ensembleSource, type EnsembleSource } from './ensemble.ts';
 
 export interface Sides {
@@ -53,10 +60,18 @@ export interface SidesOptions {
 
 /** @throws UsageError for what cannot be opened as it was said */
 export async function openSides(options: SidesOptions): Promise<Sides> {
-  const { command: { task, settings }, dataDirectory, logger, terminal } = options;
+  const {
+    command: { task, settings },
+    dataDirectory,
+    logger,
+    terminal,
+  } = options;
   const [from, to] = liveSides(task);
   const open = accessOpener(options);
-  const access = { FROM: from && (await open(settings.accessFrom, from, 'FROM')), TO: to && (await open(settings.accessTo, to, 'TO')) };
+  const access = {
+    FROM: from && (await open(settings.accessFrom, from, 'FROM')),
+    TO: to && (await open(settings.accessTo, to, 'TO')),
+  };
   if (!settings.dryRun) {
     refuseReadOnly(task, access.FROM, access.TO);
     if (task.verb === 'move') await warnIfProduction(options, from, access.FROM);
@@ -72,16 +87,30 @@ export async function openSides(options: SidesOptions): Promise<Sides> {
     command: { kind: 'transfer', settings, networks, task: withConnects(task, access.FROM, access.TO) },
     async source({ connect }, which) {
       const side = access[which];
-      const settingsOfWay: WaySettings = { ...(side?.way ?? { name: connect, access: direct(), secrets: {} }), ...person };
+      const settingsOfWay: WaySettings = {
+        ...(side?.way ?? { name: connect, access: direct(), secrets: {} }),
+        ...person,
+      };
       const way = openWay(settingsOfWay);
       ways.push(way);
-      const auth = [...(side?.auth ?? []), ...settings.auth, ...(which === 'FROM' ? settings.authFrom : settings.authTo)];
-      const limits = { sessionTimeoutMs: settings.sessionTimeoutMs, requestBytesMax: requestBytesMaxOf(settings, side) };
-      const source = await ensembleSource({ connect, auth, ...limits, way, settings: settingsOfWay, typed: side?.profile == null }, logger);
+      const auth = [
+        ...(side?.auth ?? []),
+        ...settings.auth,
+        ...(which === 'FROM' ? settings.authFrom : settings.authTo),
+      ];
+      const limits = {
+        sessionTimeoutMs: settings.sessionTimeoutMs,
+        requestBytesMax: requestBytesMaxOf(settings, side),
+      };
+      const source = await ensembleSource(
+        { connect, auth, ...limits, way, settings: settingsOfWay, typed: side?.profile == null },
+        logger,
+      );
       sources[which] = source;
       return source;
     },
-    trouble: () => troubleOf(sources.FROM?.trouble() ?? null, sources.TO?.trouble() ?? null, from !== null && to !== null),
+    trouble: () =>
+      troubleOf(sources.FROM?.trouble() ?? null, sources.TO?.trouble() ?? null, from !== null && to !== null),
     async missingChroot() {
       for (const source of [sources.FROM, sources.TO]) {
         const chroot = (await source?.missingChroot()) ?? null;
@@ -128,7 +157,9 @@ function accessOpener({ command: { settings }, dataDirectory, env, terminal, log
     const own = side === 'FROM' ? settings.authFrom : settings.authTo;
     return openAccess(text, connect, {
       store: nodeStore(join(dataDirectory, 'profiles.json')),
-      secrets, passwords: passwords(side), hasAuth: settings.auth.length + own.length > 0,
+      secrets,
+      passwords: passwords(side),
+      hasAuth: settings.auth.length + own.length > 0,
     });
   };
 }
@@ -145,12 +176,18 @@ function liveSides(task: TransferTask): readonly [LiveText | null, LiveText | nu
 function refuseReadOnly({ verb }: TransferTask, from: SideAccess | null, to: SideAccess | null): void {
   const written = verb === 'export' || verb === 'diff' ? [] : verb === 'move' ? [from, to] : [to];
   const found = written.find((side) => side?.profile?.readOnly === true)?.profile;
-  if (found) throw new UsageError('ReadOnlyConnection', `the connection '${found.name}' is read-only: it can be changed in the app`);
+  if (found)
+    throw new UsageError(
+      'ReadOnlyConnection',
+      `the connection '${found.name}' is read-only: it can be changed in the app`,
+    );
 }
 
 function withConnects(task: TransferTask, from: SideAccess | null, to: SideAccess | null): TransferTask {
   const fill = <S extends SideText>(side: S, access: SideAccess | null): S =>
-    side.kind === 'live' && side.connect === SAVED && access?.profile ? { ...side, connect: access.profile.connectString } : side;
+    side.kind === 'live' && side.connect === SAVED && access?.profile
+      ? { ...side, connect: access.profile.connectString }
+      : side;
   if (task.verb === 'export') return { ...task, from: fill(task.from, from) };
   if (task.verb === 'import') return { ...task, to: fill(task.to, to) };
   if (task.verb === 'delete') return { ...task, at: fill(task.at, to) };

@@ -4,7 +4,9 @@ const UNITS = ['bytes', 'kB', 'MB', 'GB', 'TB'];
 
 /** `12,345`. */
 export function countText(count: number): string {
-  return Math.round(count).toString().replace(/\B(?=(\d{3})+$)/g, ',');
+  return Math.round(count)
+    .toString()
+    .replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
 /** `1 node`, `2 nodes`. */

@@ -39,7 +39,12 @@ export function textReport({ task, dryRun, write }: ReportOptions): Report {
         if (line !== null) write(`${line}\n`);
       }
     },
-    end: (end, goesOn) => write(endLines(end, task, dryRun, goesOn).map((line) => `${line}\n`).join('')),
+    end: (end, goesOn) =>
+      write(
+        endLines(end, task, dryRun, goesOn)
+          .map((line) => `${line}\n`)
+          .join(''),
+      ),
   };
 }
 
@@ -50,7 +55,8 @@ function lineOf(item: JobItem, task: TransferTask, dryRun: boolean): string | nu
   if (action === 'leave') return NOT_LISTED.includes(reason ?? '') ? null : `left     ${name}  ${why(reason, message)}`;
   if (action === 'same') return null;
   const detail = [differences.join(', '), kind === 'persistent' ? '' : kind, reason ?? '', ...listItemWarnings(item)]
-    .filter((text) => text !== '').join('; ');
+    .filter((text) => text !== '')
+    .join('; ');
   const behind = detail === '' ? '' : `  ${detail}`;
   if (task.verb === 'diff') {
     const word = { create: 'only in B', remove: 'only in A', change: 'differs' }[action];
@@ -86,11 +92,16 @@ function endLines(end: JobEnd, task: TransferTask, dryRun: boolean, goesOn: bool
     `  ${countsText(task, counts, state === 'done' && !dryRun) || noCounts}`,
   ];
   const reasons = Object.entries(leftOut).filter(([, count]) => count > 0);
-  if (reasons.length > 0) lines.push(`  left: ${reasons.map(([reason, count]) => `${countText(count)} ${reason}`).join(', ')}`);
-  if (zxidBefore !== null && zxidAfter !== null) lines.push(`  read from zxid ${formatId(zxidBefore)} to ${formatId(zxidAfter)}`);
+  if (reasons.length > 0)
+    lines.push(`  left: ${reasons.map(([reason, count]) => `${countText(count)} ${reason}`).join(', ')}`);
+  if (zxidBefore !== null && zxidAfter !== null)
+    lines.push(`  read from zxid ${formatId(zxidBefore)} to ${formatId(zxidAfter)}`);
   if (changed > 0) lines.push(`  ${nodesText(changed)} changed while being read: this is not the state of one moment`);
   if (sessionsLost > 0) lines.push(`  sessions lost on the way: ${countText(sessionsLost)}`);
-  if (endsAtOthers(end)) lines.push(`  ${task.verb === 'move' ? '' : '--policy skip leaves nodes that differ, '}--policy overwrite overwrites them`);
+  if (endsAtOthers(end))
+    lines.push(
+      `  ${task.verb === 'move' ? '' : '--policy skip leaves nodes that differ, '}--policy overwrite overwrites them`,
+    );
   if (goesOn) lines.push('  the same command with --resume goes on');
   return lines;
 }
@@ -100,14 +111,30 @@ function countsText(task: TransferTask, counts: JobEnd['progress']['counts'], is
   const exported = isWritten ? 'written' : 'read';
   const words: readonly (readonly [number, string])[] =
     task.verb === 'diff'
-      ? [[counts.same, 'same'], [counts.change, 'differ'], [counts.remove, 'only in A'], [counts.create, 'only in B'], [counts.leave, 'left out'], [counts.fail, 'failed']]
-      : [[counts.create, task.verb === 'export' ? exported : 'created'], [counts.change, 'changed'], [counts.remove, 'removed'], [counts.same, 'the same'], [counts.leave, 'left'], [counts.fail, 'failed']];
+      ? [
+          [counts.same, 'same'],
+          [counts.change, 'differ'],
+          [counts.remove, 'only in A'],
+          [counts.create, 'only in B'],
+          [counts.leave, 'left out'],
+          [counts.fail, 'failed'],
+        ]
+      : [
+          [counts.create, task.verb === 'export' ? exported : 'created'],
+          [counts.change, 'changed'],
+          [counts.remove, 'removed'],
+          [counts.same, 'the same'],
+          [counts.leave, 'left'],
+          [counts.fail, 'failed'],
+        ];
   const shown = words.filter(([count]) => count > 0).map(([count, word]) => `${countText(count)} ${word}`);
   return shown.join(', ');
 }
 
 const sideText = (side: SideText): string =>
-  side.kind === 'file' ? `${visible(side.file)}${side.part === '' ? '' : ` (${visible(side.part)})`}` : `${side.connect} ${visible(side.path)}`;
+  side.kind === 'file'
+    ? `${visible(side.file)}${side.part === '' ? '' : ` (${visible(side.part)})`}`
+    : `${side.connect} ${visible(side.path)}`;
 
 function titleOf(task: TransferTask): string {
   if (task.verb === 'export') return `export ${sideText(task.from)} to ${visible(task.file)}`;

@@ -31,9 +31,28 @@ export interface AuthText {
 
 /** What is done with what. The first side is read, the second is written. */
 export type TransferTask =
-  | { readonly verb: 'export'; readonly from: LiveText; readonly file: string; readonly compression: ExportCompression; readonly overwriteFile: boolean; readonly format?: ExportFormat }
-  | { readonly verb: 'import'; readonly from: FileText; readonly to: LiveText; readonly policy: Policy; readonly removeExtra: boolean }
-  | { readonly verb: 'copy'; readonly from: LiveText; readonly to: LiveText; readonly policy: Policy; readonly removeExtra: boolean }
+  | {
+      readonly verb: 'export';
+      readonly from: LiveText;
+      readonly file: string;
+      readonly compression: ExportCompression;
+      readonly overwriteFile: boolean;
+      readonly format?: ExportFormat;
+    }
+  | {
+      readonly verb: 'import';
+      readonly from: FileText;
+      readonly to: LiveText;
+      readonly policy: Policy;
+      readonly removeExtra: boolean;
+    }
+  | {
+      readonly verb: 'copy';
+      readonly from: LiveText;
+      readonly to: LiveText;
+      readonly policy: Policy;
+      readonly removeExtra: boolean;
+    }
   | { readonly verb: 'move'; readonly from: LiveText; readonly to: LiveText; readonly policy: Policy }
   | { readonly verb: 'delete'; readonly at: LiveText; readonly yes: boolean }
   | { readonly verb: 'diff'; readonly a: SideText; readonly b: SideText };

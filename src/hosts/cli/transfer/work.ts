@@ -28,23 +28,43 @@ export function jobOptionsOf({ dryRun, ephemerals, acl, inheritAcl, rate }: Tran
 export async function workOf(sides: Sides, goesOn: boolean, parts: FilesParts): Promise<Work> {
   const { task, settings } = sides.command;
   const kinds = settings.dataDir === null ? null : await kindsOnDisk(settings.dataDir);
-  const past = async (side: LiveText): Promise<PastSide | null> => (side.past === undefined ? null : (await import('./read-past.ts')).readPastSide(side, task.verb !== 'diff', parts));
-  const from = async (side: LiveText): Promise<LiveSide> => (await past(side))?.side ?? { kind: 'live', path: side.path, source: await sides.source(side, 'FROM'), kinds };
-  const to = async (side: LiveText): Promise<LiveSide> => (await past(side))?.side ?? { kind: 'live', path: side.path, source: await sides.source(side, 'TO') };
+  const past = async (side: LiveText): Promise<PastSide | null> =>
+    side.past === undefined ? null : (await import('./read-past.ts')).readPastSide(side, task.verb !== 'diff', parts);
+  const from = async (side: LiveText): Promise<LiveSide> =>
+    (await past(side))?.side ?? { kind: 'live', path: side.path, source: await sides.source(side, 'FROM'), kinds };
+  const to = async (side: LiveText): Promise<LiveSide> =>
+    (await past(side))?.side ?? { kind: 'live', path: side.path, source: await sides.source(side, 'TO') };
   const either = (side: SideText, ofLive: (side: LiveText) => Promise<LiveSide>): Promise<Side> =>
     side.kind === 'file' ? fileSide(side) : ofLive(side);
   switch (task.verb) {
     case 'export': {
       const { file, compression } = task;
       if (settings.dryRun && !task.overwriteFile && file !== STANDARD_STREAM) await refuseExistingFile(file);
-      const output = file === STANDARD_STREAM ? streamExportOutput(process.stdout, compression) : fileExportOutput({ file, compression, overwrite: task.overwriteFile });
+      const output =
+        file === STANDARD_STREAM
+          ? streamExportOutput(process.stdout, compression)
+          : fileExportOutput({ file, compression, overwrite: task.overwriteFile });
       return { kind: 'export', from: await from(task.from), to: goesOn ? output : anew(output), format: task.format };
     }
     case 'import':
-      return { kind: 'write', from: await fileSide(task.from), to: await to(task.to), policy: task.policy, removeExtra: task.removeExtra, only: null };
+      return {
+        kind: 'write',
+        from: await fileSide(task.from),
+        to: await to(task.to),
+        policy: task.policy,
+        removeExtra: task.removeExtra,
+        only: null,
+      };
     case 'copy': {
       const { side, only } = (await past(task.from)) ?? { side: await from(task.from), only: null };
-      return { kind: 'write', from: side, to: await to(task.to), policy: task.policy, removeExtra: task.removeExtra, only };
+      return {
+        kind: 'write',
+        from: side,
+        to: await to(task.to),
+        policy: task.policy,
+        removeExtra: task.removeExtra,
+        only,
+      };
     }
     case 'move':
       return { kind: 'move', from: await from(task.from), to: await to(task.to), policy: task.policy };
@@ -70,5 +90,7 @@ async function fileSide({ file, part, edited }: FileText): Promise<FileSide> {
 async function inputOf(file: string): Promise<ExportInput> {
   if (file === STANDARD_STREAM) return pipedExportInput(process.stdin);
   const found = await stat(file).catch(() => null);
-  return found?.isFIFO() === true || found?.isCharacterDevice() === true ? pipedExportInput(createReadStream(file)) : fileExportInput(file);
+  return found?.isFIFO() === true || found?.isCharacterDevice() === true
+    ? pipedExportInput(createReadStream(file))
+    : fileExportInput(file);
 }

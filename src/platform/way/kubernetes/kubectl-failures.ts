@@ -6,28 +6,48 @@ import { DialError } from '../dial.ts';
 const SAID_MAX = 400;
 
 /** A failure on the way into a cluster. */
-export const kubeError = (code: KubernetesCode, message: string): DialError => new DialError(message, { layer: 'tunnel', code });
+export const kubeError = (code: KubernetesCode, message: string): DialError =>
+  new DialError(message, { layer: 'tunnel', code });
 
 /** @returns null unless a pod has refused a connection that kubectl took */
 export function podRefusal(stderr: string): DialError | null {
   const port = /error occurred forwarding \d+ -> (\d+):.*connection refused/i.exec(stderr)?.[1];
-  return port === undefined ? null : kubeError('PodUnreachable', `nothing in the pod listens on port ${port} of localhost: check the port, and clientPortAddress`);
+  return port === undefined
+    ? null
+    : kubeError(
+        'PodUnreachable',
+        `nothing in the pod listens on port ${port} of localhost: check the port, and clientPortAddress`,
+      );
 }
 
 /** @param stderr of a kubectl that has ended */
 export function kubectlFailure(stderr: string): DialError {
-  const lines = stderr.split('\n').map((line) => line.trim()).filter((line) => line !== '');
+  const lines = stderr
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
   const line = lines.findLast((each) => /^(error|unable|the connection)/i.test(each)) ?? lines.at(-1) ?? '';
   const said = line.replace(/^error: /, '').slice(0, SAID_MAX);
-  if (/forbidden/i.test(said)) return kubeError('KubeDenied', `the cluster does not allow it: ask for the rights to get pods and services, and to create pods/portforward; ${said}`);
+  if (/forbidden/i.test(said))
+    return kubeError(
+      'KubeDenied',
+      `the cluster does not allow it: ask for the rights to get pods and services, and to create pods/portforward; ${said}`,
+    );
   if (/Unauthorized|must be logged in|provide credentials|getting credentials/.test(said)) {
-    return kubeError('KubeDenied', `the cluster does not take your login: log in again, so that kubectl works in a terminal; ${said}`);
+    return kubeError(
+      'KubeDenied',
+      `the cluster does not take your login: log in again, so that kubectl works in a terminal; ${said}`,
+    );
   }
   if (said.includes('(NotFound)')) return kubeError('KubeNotFound', said);
-  if (/loading config file|no such file|invalid configuration|x509/.test(said)) return kubeError('KubeConfig', `the kubeconfig cannot be used; ${said}`);
-  if (/Unable to connect to the server|connection to the server|dial tcp|ServiceUnavailable/.test(said)) return kubeError('KubeUnreachable', `the cluster cannot be reached; ${said}`);
+  if (/loading config file|no such file|invalid configuration|x509/.test(said))
+    return kubeError('KubeConfig', `the kubeconfig cannot be used; ${said}`);
+  if (/Unable to connect to the server|connection to the server|dial tcp|ServiceUnavailable/.test(said))
+    return kubeError('KubeUnreachable', `the cluster cannot be reached; ${said}`);
   if (/pod is not running|lost connection to pod|error upgrading connection|timed out waiting/.test(said)) {
     return podRefusal(stderr) ?? kubeError('PodUnreachable', `the pod cannot be reached; ${said}`);
   }
-  return said === '' ? kubeError('PodUnreachable', 'kubectl has ended') : kubeError('KubectlFailed', `kubectl: ${said}`);
+  return said === ''
+    ? kubeError('PodUnreachable', 'kubectl has ended')
+    : kubeError('KubectlFailed', `kubectl: ${said}`);
 }

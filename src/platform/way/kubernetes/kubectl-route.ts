@@ -29,14 +29,16 @@ export function kubectlRoute(access: KubernetesAccess): DialRoute {
   const destinations = new Map<string, Destination>();
   const closed = new AbortController();
   let pinned: Promise<PinnedAccess> | null = null;
-  const pin = (): Promise<PinnedAccess> => (pinned ??= pinContext(access, closed.signal).catch((error: unknown) => {
-    pinned = null;
-    throw error;
-  }));
+  const pin = (): Promise<PinnedAccess> =>
+    (pinned ??= pinContext(access, closed.signal).catch((error: unknown) => {
+      pinned = null;
+      throw error;
+    }));
 
   function forwardTo(destination: Destination, server: ServerAddress): PortForward {
     const running = destination.forwards.filter(({ ended }) => !ended);
-    const forward = running.find(({ isFree }) => isFree) ?? running[FORWARDS_PER_SERVER - 1] ?? new PortForward(pin(), server);
+    const forward =
+      running.find(({ isFree }) => isFree) ?? running[FORWARDS_PER_SERVER - 1] ?? new PortForward(pin(), server);
     destination.forwards = [...new Set([...running, forward])];
     return forward;
   }
@@ -47,14 +49,17 @@ export function kubectlRoute(access: KubernetesAccess): DialRoute {
       const destination = destinations.get(key) ?? { forwards: [], failure: null, wasReached: false };
       destinations.set(key, destination);
       const stream = new LateStream();
-      if (destination.failure !== null && performance.now() < destination.failure.untilMs) return stream.destroy(destination.failure.error);
+      if (destination.failure !== null && performance.now() < destination.failure.untilMs)
+        return stream.destroy(destination.failure.error);
       const forward = forwardTo(destination, server);
       const fail = (error: unknown): void => {
         forward.close();
         stream.destroy(noteFailure(destination, error as Error));
       };
       stream.once('close', forward.use()).once('connect', () => (destination.wasReached = true));
-      Promise.resolve().then(() => attach(stream, forward, onStep, fail)).catch(fail);
+      Promise.resolve()
+        .then(() => attach(stream, forward, onStep, fail))
+        .catch(fail);
       return stream;
     },
     close() {
@@ -67,12 +72,20 @@ export function kubectlRoute(access: KubernetesAccess): DialRoute {
 function noteFailure(destination: Destination, cause: Error): Error {
   if (!(cause instanceof DialError)) return kubeError('PodUnreachable', `the pod cannot be reached; ${cause.message}`);
   // A pod that is being replaced is gone for a moment.
-  const error = destination.wasReached && cause.failure.code === 'KubeNotFound' ? kubeError('PodUnreachable', cause.message) : cause;
+  const error =
+    destination.wasReached && cause.failure.code === 'KubeNotFound'
+      ? kubeError('PodUnreachable', cause.message)
+      : cause;
   destination.failure = { error, untilMs: performance.now() + PAUSE_MS };
   return error;
 }
 
-async function attach(stream: LateStream, forward: PortForward, onStep: (step: WayStep) => void, fail: (error: DialError) => void): Promise<void> {
+async function attach(
+  stream: LateStream,
+  forward: PortForward,
+  onStep: (step: WayStep) => void,
+  fail: (error: DialError) => void,
+): Promise<void> {
   if (!stream.closed) onStep({ layer: 'tunnel', detail: 'kubectl port-forward', waits: true });
   const { port, detail } = await forward.listening;
   if (stream.destroyed) return;
@@ -80,10 +93,12 @@ async function attach(stream: LateStream, forward: PortForward, onStep: (step: W
   const socket = connect({ host: '127.0.0.1', port, noDelay: true });
   stream.once('close', () => socket.destroy());
   await once(socket, 'connect');
-  stream.attach(withLateEnd(socket, () => {
-    const refusal = forward.refusal();
-    if (refusal !== null) fail(refusal);
-  }));
+  stream.attach(
+    withLateEnd(socket, () => {
+      const refusal = forward.refusal();
+      if (refusal !== null) fail(refusal);
+    }),
+  );
 }
 
 /** The socket, but where it ends without a byte there is time to find out why. */
@@ -92,12 +107,14 @@ function withLateEnd(socket: Socket, explain: () => void): Duplex {
   const writable = new PassThrough();
   writable.pipe(socket).pipe(readable, { end: false });
   // Whatever it is, it is of the local stretch, and says nothing of the server.
-  socket.on('error', () => undefined).once('close', () => {
-    if (socket.bytesRead > 0) return void readable.end();
-    setTimeout(() => {
-      explain();
-      readable.end();
-    }, COMPLAINT_MS);
-  });
+  socket
+    .on('error', () => undefined)
+    .once('close', () => {
+      if (socket.bytesRead > 0) return void readable.end();
+      setTimeout(() => {
+        explain();
+        readable.end();
+      }, COMPLAINT_MS);
+    });
   return Duplex.from({ readable, writable });
 }

@@ -32,14 +32,21 @@ export interface Kubectl {
 export function startKubectl({ context, namespace, kubeconfig }: KubernetesAccess, words: readonly string[]): Kubectl {
   const { ZOOSCOPE_KUBECTL: named = '' } = process.env;
   const program = named === '' ? 'kubectl' : named;
-  const options = Object.entries({ context, namespace, kubeconfig: kubeconfig === null ? null : homeFolder.expand(kubeconfig) });
+  const options = Object.entries({
+    context,
+    namespace,
+    kubeconfig: kubeconfig === null ? null : homeFolder.expand(kubeconfig),
+  });
   const args = [...words, ...options.flatMap(([name, value]) => (value === null ? [] : `--${name}=${value}`))];
-  const child = process.platform === 'win32'
-    ? spawn(program, args, { windowsHide: true })
-    : spawn('/bin/sh', ['-c', WITH_PARENT, 'sh', program, ...args], { detached: true });
+  const child =
+    process.platform === 'win32'
+      ? spawn(program, args, { windowsHide: true })
+      : spawn('/bin/sh', ['-c', WITH_PARENT, 'sh', program, ...args], { detached: true });
   let complaints = '';
   let stoppedFor: DialError | undefined;
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (complaints = (complaints + text).slice(-COMPLAINTS_MAX)));
+  child.stderr
+    .setEncoding('utf8')
+    .on('data', (text: string) => (complaints = (complaints + text).slice(-COMPLAINTS_MAX)));
   const missing = kubeError('NoKubectl', `${program} was not found: install kubectl, or name it in ZOOSCOPE_KUBECTL`);
   return {
     stdout: child.stdout.setEncoding('utf8'),
@@ -59,10 +66,15 @@ export function startKubectl({ context, namespace, kubeconfig }: KubernetesAcces
 }
 
 /** What a kubectl is stopped for when its time is up. */
-export const tooLate = (): DialError => kubeError('KubeUnreachable', `kubectl got no answer from the cluster in ${KUBECTL_TIMEOUT_MS / 1_000} seconds`);
+export const tooLate = (): DialError =>
+  kubeError('KubeUnreachable', `kubectl got no answer from the cluster in ${KUBECTL_TIMEOUT_MS / 1_000} seconds`);
 
 /** Runs it to its end. @throws DialError; CancelledError */
-export async function kubectlJson(access: KubernetesAccess, words: readonly string[], signal: CancelSignal): Promise<unknown> {
+export async function kubectlJson(
+  access: KubernetesAccess,
+  words: readonly string[],
+  signal: CancelSignal,
+): Promise<unknown> {
   const kubectl = startKubectl(access, [...words, '--output=json']);
   let output = '';
   kubectl.stdout.on('data', (text: string) => {

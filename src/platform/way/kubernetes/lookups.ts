@@ -15,7 +15,11 @@ interface KubeConfig {
 /** A pod or a service. */
 interface Resource {
   readonly kind: string;
-  readonly metadata: { readonly name: string; readonly namespace: string; readonly ownerReferences?: readonly { readonly name: string }[] };
+  readonly metadata: {
+    readonly name: string;
+    readonly namespace: string;
+    readonly ownerReferences?: readonly { readonly name: string }[];
+  };
   readonly spec: {
     readonly subdomain?: string;
     readonly ports?: readonly { readonly port: number }[];
@@ -31,10 +35,18 @@ const CLIENT_PORTS = [2181, 2281, 2182, 3181, 9181];
 const NAMED_MAX = 10;
 
 async function contextsOf({ kubeconfig }: KubernetesAccess, signal: CancelSignal): Promise<KubeContext[]> {
-  const config = await kubectlJson({ kubeconfig, context: null, namespace: null }, ['config', 'view'], signal) as KubeConfig;
+  const config = (await kubectlJson(
+    { kubeconfig, context: null, namespace: null },
+    ['config', 'view'],
+    signal,
+  )) as KubeConfig;
   const contexts = config.contexts ?? [];
   if (contexts.length === 0) throw kubeError('KubeConfig', 'kubectl knows no cluster: name a kubeconfig');
-  return contexts.map(({ name, context }) => ({ name, namespace: context?.namespace ?? 'default', current: name === config['current-context'] }));
+  return contexts.map(({ name, context }) => ({
+    name,
+    namespace: context?.namespace ?? 'default',
+    current: name === config['current-context'],
+  }));
 }
 
 /** A session must not follow `kubectl config use-context` into another cluster. @throws DialError; CancelledError */
@@ -42,20 +54,30 @@ export async function pinContext(access: KubernetesAccess, signal: CancelSignal)
   const contexts = await contextsOf(access, signal);
   const found = contexts.find(({ name, current }) => (access.context === null ? current : name === access.context));
   if (found !== undefined) return { ...access, context: found.name, namespace: access.namespace ?? found.namespace };
-  const all = contexts.slice(0, NAMED_MAX).map(({ name }) => name).join(', ');
+  const all = contexts
+    .slice(0, NAMED_MAX)
+    .map(({ name }) => name)
+    .join(', ');
   if (access.context === null) throw kubeError('KubeConfig', `kubectl has no current context; name one of ${all}`);
   throw kubeError('KubeConfig', `kubectl has no context ${access.context}; name one of ${all}`);
 }
 
 async function serversOf(access: KubernetesAccess, signal: CancelSignal): Promise<KubeServers[]> {
-  const { items } = await kubectlJson(await pinContext(access, signal), ['get', 'pods,services'], signal) as { readonly items: readonly Resource[] };
+  const { items } = (await kubectlJson(await pinContext(access, signal), ['get', 'pods,services'], signal)) as {
+    readonly items: readonly Resource[];
+  };
   const found = new Map<string, KubeServers>();
   for (const { kind, metadata, spec } of items) {
     const isPod = kind === 'Pod';
-    const ports = isPod ? spec.containers?.flatMap((container) => container.ports ?? []).map(({ containerPort }) => containerPort) : spec.ports?.map(({ port }) => port);
+    const ports = isPod
+      ? spec.containers?.flatMap((container) => container.ports ?? []).map(({ containerPort }) => containerPort)
+      : spec.ports?.map(({ port }) => port);
     const name = (isPod ? metadata.ownerReferences?.[0]?.name : undefined) ?? metadata.name;
     // By its whole name a pod stands in the ensemble's configuration, its certificate and its principal.
-    const host = spec.subdomain === undefined ? metadata.name : `${metadata.name}.${spec.subdomain}.${metadata.namespace}.svc.cluster.local`;
+    const host =
+      spec.subdomain === undefined
+        ? metadata.name
+        : `${metadata.name}.${spec.subdomain}.${metadata.namespace}.svc.cluster.local`;
     for (const port of CLIENT_PORTS.filter((each) => ports?.includes(each))) {
       const key = `${kind} ${name} ${port}`;
       const group = found.get(key) ?? { kind: isPod ? 'pods' : 'service', name, servers: [] };

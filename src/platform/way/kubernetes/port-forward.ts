@@ -27,7 +27,12 @@ export class PortForward {
 
   constructor(access: Promise<PinnedAccess>, server: ServerAddress) {
     this.listening = access.then((pinned) => this.#open(pinned, server));
-    this.listening.then(() => this.#kubectl?.ended).then(() => this.close(), () => this.close());
+    this.listening
+      .then(() => this.#kubectl?.ended)
+      .then(
+        () => this.close(),
+        () => this.close(),
+      );
   }
 
   get ended(): boolean {
@@ -68,14 +73,27 @@ export class PortForward {
       if (found.failure.code !== 'KubeNotFound') throw found;
       tried.push(title);
     }
-    if (tried.length === 0) throw kubeError('KubeNotFound', `${host} is no name of a service or a pod: name the servers as the cluster does, such as zookeeper:2181`);
-    throw kubeError('KubeNotFound', `not found in the context ${access.context}: ${tried.join(', ')}; check the name and the namespace`);
+    if (tried.length === 0)
+      throw kubeError(
+        'KubeNotFound',
+        `${host} is no name of a service or a pod: name the servers as the cluster does, such as zookeeper:2181`,
+      );
+    throw kubeError(
+      'KubeNotFound',
+      `not found in the context ${access.context}: ${tried.join(', ')}; check the name and the namespace`,
+    );
   }
 
   /** @returns the local port */
   async #start(access: PinnedAccess, resource: string, port: number): Promise<number | DialError> {
     if (this.#ended) return kubectlFailure('');
-    const kubectl = startKubectl(access, ['port-forward', resource, `:${port}`, '--address=127.0.0.1', '--pod-running-timeout=5s']);
+    const kubectl = startKubectl(access, [
+      'port-forward',
+      resource,
+      `:${port}`,
+      '--address=127.0.0.1',
+      '--pod-running-timeout=5s',
+    ]);
     this.#kubectl = kubectl;
     const timer = setTimeout(() => kubectl.stop(tooLate()), KUBECTL_TIMEOUT_MS);
     const listens = new Promise<number>((resolve) => {

@@ -79,7 +79,10 @@ export class Answers {
   }
 
   /** @returns null when the person gave up; `nobody` when there is none to ask */
-  async ask(question: WayQuestion, over: AbortSignal): Promise<(WayAnswer & { readonly user: TunnelUser }) | 'nobody' | null> {
+  async ask(
+    question: WayQuestion,
+    over: AbortSignal,
+  ): Promise<(WayAnswer & { readonly user: TunnelUser }) | 'nobody' | null> {
     for (;;) {
       const found = [...this.#users].find(([{ ask }]) => ask !== undefined);
       if (found === undefined) return 'nobody';
@@ -119,9 +122,17 @@ export class LoginAnswers {
       this.#last.set(prompt.text, known);
       return known;
     }
-    const question = { ...prompt, through: this.#through, refused: last !== undefined, canKeep: LASTING.includes(prompt.kind) };
+    const question = {
+      ...prompt,
+      through: this.#through,
+      refused: last !== undefined,
+      canKeep: LASTING.includes(prompt.kind),
+    };
     const answer = await this.#all.ask(question, over);
-    if (answer === 'nobody') this.#onGivenUp(tunnelError(this.#through, 'NobodyToAsk', nobodyToAsk(prompt, this.#through, last !== undefined)));
+    if (answer === 'nobody')
+      this.#onGivenUp(
+        tunnelError(this.#through, 'NobodyToAsk', nobodyToAsk(prompt, this.#through, last !== undefined)),
+      );
     // A notice, and any question, may also end because ssh goes on.
     else if (answer === null && !over.aborted) this.#onGivenUp(givenUp(prompt, this.#through));
     if (answer === null || answer === 'nobody') return null;
@@ -144,7 +155,8 @@ export class LoginAnswers {
 }
 
 function givenUp({ kind, about }: Prompt, through: string): DialError {
-  if (kind === 'hostKey') return tunnelError(through, 'HostKeyRefused', `the host key of ${about ?? 'the host'} was not accepted`);
+  if (kind === 'hostKey')
+    return tunnelError(through, 'HostKeyRefused', `the host key of ${about ?? 'the host'} was not accepted`);
   return tunnelError(through, 'LoginCancelled', 'the login was cancelled; open the connection again to be asked again');
 }
 
@@ -152,9 +164,11 @@ function givenUp({ kind, about }: Prompt, through: string): DialError {
 function nobodyToAsk({ kind, about, text }: Prompt, through: string, refused: boolean): string {
   const here = 'nobody can be asked here';
   const handIn = 'set ZOOSCOPE_SSH_PASSWORD';
-  if (kind === 'hostKey') return `the host key of ${about ?? 'the host'} is not known, and ${here}: run "ssh ${through}" once in a terminal, and compare the fingerprint`;
+  if (kind === 'hostKey')
+    return `the host key of ${about ?? 'the host'} is not known, and ${here}: run "ssh ${through}" once in a terminal, and compare the fingerprint`;
   if (kind === 'passphrase' && refused) return `the passphrase that was given is not that of the key ${about ?? ''}`;
-  if (kind === 'passphrase') return `the key ${about ?? ''} has a passphrase, and ${here}: ${handIn}, or add the key to the agent with ssh-add`;
+  if (kind === 'passphrase')
+    return `the key ${about ?? ''} has a passphrase, and ${here}: ${handIn}, or add the key to the agent with ssh-add`;
   if (kind === 'password' && refused) return `the password that was given for ${about ?? 'it'} was refused`;
   return `it asks "${text}", and ${here}: ${kind === 'password' ? `${handIn}, or ` : ''}use a key of the agent, or a terminal`;
 }

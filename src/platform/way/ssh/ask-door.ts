@@ -103,7 +103,10 @@ function serve(socket: Socket, secret: string, onAsked: OnAsked): void {
     heard = true;
     const request = readRequest(said, secret);
     if (request === null) socket.destroy();
-    else void onAsked(request.prompt, request.hint, over.signal).then((answer) => socket.end(answer === null ? '' : `${answer}\n`));
+    else
+      void onAsked(request.prompt, request.hint, over.signal).then((answer) =>
+        socket.end(answer === null ? '' : `${answer}\n`),
+      );
   });
 }
 

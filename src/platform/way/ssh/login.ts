@@ -23,7 +23,13 @@ export class Login {
   }
 
   /** @param end ends the ssh: what it needs to know will not come */
-  static async open(through: string, folder: string, node: NodeProgram, answers: Answers, end: () => void): Promise<Login> {
+  static async open(
+    through: string,
+    folder: string,
+    node: NodeProgram,
+    answers: Answers,
+    end: () => void,
+  ): Promise<Login> {
     const holder: { login: Login | null } = { login: null };
     const own = answers.forLogin((error) => {
       if (holder.login !== null) holder.login.#givenUp ??= error;
@@ -70,7 +76,8 @@ export class Login {
 }
 
 export function startFailure(through: string, error: Error): DialError {
-  if ((error as NodeJS.ErrnoException).code !== 'ENOENT') return tunnelError(through, 'SshFailed', `ssh could not be started (${error.message})`);
+  if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
+    return tunnelError(through, 'SshFailed', `ssh could not be started (${error.message})`);
   return tunnelError(through, 'NoSsh', `there is no ssh on this machine: ${howToGetSsh(process.platform)}`);
 }
 

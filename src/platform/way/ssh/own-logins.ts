@@ -56,7 +56,8 @@ export class OwnLogins implements Tunnel {
       ended: (opened, exitCode) => {
         over();
         if (opened && exitCode === 0) return Promise.resolve(null);
-        if (refusal !== null) return Promise.resolve(forwardError(to.destination, `${server.host}:${server.port}`, refusal));
+        if (refusal !== null)
+          return Promise.resolve(forwardError(to.destination, `${server.host}:${server.port}`, refusal));
         const failure = login.failure(null);
         return Promise.resolve(told ? failure : refuse(failure, login.failed(failure)));
       },

@@ -59,12 +59,19 @@ export function openPrivateFolder(files: readonly ScriptFile[], others: readonly
       failure = errorMessage(error);
     }
   }
-  throw new UsageError('NoPrivateFolder', `no folder could be made in which the sockets and the questions of ssh are safe: ${failure}`);
+  throw new UsageError(
+    'NoPrivateFolder',
+    `no folder could be made in which the sockets and the questions of ssh are safe: ${failure}`,
+  );
 }
 
 function watched(path: string): PrivateFolder {
   // A group of its own: what a terminal sends to everything in it must not end this before its work.
-  const child: ChildProcess = spawn('/bin/sh', ['-c', WATCH, 'zooscope-tunnel', path], { cwd: '/', stdio: ['pipe', 'ignore', 'ignore'], detached: true });
+  const child: ChildProcess = spawn('/bin/sh', ['-c', WATCH, 'zooscope-tunnel', path], {
+    cwd: '/',
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  });
   child.on('error', () => rmSync(path, { recursive: true, force: true }));
   child.stdin?.on('error', () => undefined);
   child.unref();

@@ -53,7 +53,9 @@ export class SharedLogin implements Tunnel {
         if (cut) return tunnelError(to.destination, 'TunnelCut', 'the connection was cut');
         if (opened) return null;
         const reason = master.refusals.take(server);
-        return reason === null ? report.error(to.destination) : forwardError(to.destination, `${server.host}:${server.port}`, reason);
+        return reason === null
+          ? report.error(to.destination)
+          : forwardError(to.destination, `${server.host}:${server.port}`, reason);
       },
     };
   }
@@ -86,7 +88,10 @@ export class SharedLogin implements Tunnel {
             this.#stands = false;
           };
           // Whoever is being asked holds on to its standard error.
-          child.once('error', end).once('exit', () => login.close()).once('close', () => end(null));
+          child
+            .once('error', end)
+            .once('exit', () => login.close())
+            .once('close', () => end(null));
         });
         child.stderr?.setEncoding('utf8').on('data', (text: string) => {
           for (const line of login.report.add(text)) refusals.read(line);

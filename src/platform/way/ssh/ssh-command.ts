@@ -27,7 +27,13 @@ const ALIVE_EVERY_S = 5;
 const ALIVE_MISSED_MAX = 3;
 
 /** What the person's configuration may ask for that has no place here. */
-const NOTHING_ELSE = ['ClearAllForwardings=yes', 'PermitLocalCommand=no', 'Tunnel=no', 'RemoteCommand=none', 'RequestTTY=no'];
+const NOTHING_ELSE = [
+  'ClearAllForwardings=yes',
+  'PermitLocalCommand=no',
+  'Tunnel=no',
+  'RemoteCommand=none',
+  'RequestTTY=no',
+];
 
 /** ZOOSCOPE_SSH names another program, ZOOSCOPE_SSH_CONFIG another configuration file. */
 export function sshProgram(env: Readonly<Record<string, string | undefined>>): SshProgram {
@@ -49,8 +55,19 @@ export function destinationProblem(destination: string): string | null {
 /** One login that serves all streams, which come in through a socket of our own. */
 export function masterArgs({ configFile }: SshProgram, to: Destination, controlPath: string): string[] {
   return [
-    '-v', '-N', '-T', '-x', '-a', ...configArgs(configFile),
-    ...optionArgs(['ControlMaster=yes', `ControlPath=${controlPath}`, 'ControlPersist=no', ...NOTHING_ELSE, ...limits()]),
+    '-v',
+    '-N',
+    '-T',
+    '-x',
+    '-a',
+    ...configArgs(configFile),
+    ...optionArgs([
+      'ControlMaster=yes',
+      `ControlPath=${controlPath}`,
+      'ControlPersist=no',
+      ...NOTHING_ELSE,
+      ...limits(),
+    ]),
     ...destinationArgs(to),
   ];
 }
@@ -58,17 +75,31 @@ export function masterArgs({ configFile }: SshProgram, to: Destination, controlP
 /** A stream through that login. Should it be gone, this must not begin another one: hence a proxy that fails. */
 export function sharedStreamArgs(controlPath: string, server: ServerAddress): string[] {
   return [
-    '-v', '-F', '/dev/null', '-T', ...optionArgs([`ControlPath=${controlPath}`, 'ControlMaster=no', 'ProxyCommand=false', 'BatchMode=yes']),
-    '-W', formatAddress(server), '--', 'shared',
+    '-v',
+    '-F',
+    '/dev/null',
+    '-T',
+    ...optionArgs([`ControlPath=${controlPath}`, 'ControlMaster=no', 'ProxyCommand=false', 'BatchMode=yes']),
+    '-W',
+    formatAddress(server),
+    '--',
+    'shared',
   ];
 }
 
 /** A stream with a login of its own, for systems whose ssh cannot share one. */
 export function ownStreamArgs({ configFile }: SshProgram, to: Destination, server: ServerAddress): string[] {
   return [
-    '-v', '-v', '-T', '-x', '-a', ...configArgs(configFile),
+    '-v',
+    '-v',
+    '-T',
+    '-x',
+    '-a',
+    ...configArgs(configFile),
     ...optionArgs(['ControlMaster=no', 'ControlPath=none', ...NOTHING_ELSE, ...limits()]),
-    '-W', formatAddress(server), ...destinationArgs(to),
+    '-W',
+    formatAddress(server),
+    ...destinationArgs(to),
   ];
 }
 
@@ -83,8 +114,14 @@ export function howToGetSsh(platform: string): string {
 }
 
 const limits = (): string[] => [
-  `ConnectTimeout=${CONNECT_WITHIN_S}`, `ServerAliveInterval=${ALIVE_EVERY_S}`, `ServerAliveCountMax=${ALIVE_MISSED_MAX}`,
+  `ConnectTimeout=${CONNECT_WITHIN_S}`,
+  `ServerAliveInterval=${ALIVE_EVERY_S}`,
+  `ServerAliveCountMax=${ALIVE_MISSED_MAX}`,
 ];
 const configArgs = (file: string | null): string[] => (file === null ? [] : ['-F', file]);
 const optionArgs = (options: readonly string[]): string[] => options.flatMap((option) => ['-o', option]);
-const destinationArgs = ({ destination, port }: Destination): string[] => [...(port === null ? [] : ['-p', `${port}`]), '--', destination];
+const destinationArgs = ({ destination, port }: Destination): string[] => [
+  ...(port === null ? [] : ['-p', `${port}`]),
+  '--',
+  destination,
+];

@@ -14,26 +14,78 @@ type Rule = readonly [pattern: RegExp, code: TunnelCode, say: (match: RegExpExec
 
 /** The first that fits any line is the reason: a jump host's failure makes others come after it. */
 const RULES: readonly Rule[] = [
-  [/^Offending (\S+) key in (.+)$/m, 'HostKeyChanged', ([, type, place], report) =>
-    `the host key has changed: it is not the ${type} key of ${place}. Either the host was set up anew, or somebody stands between. `
-    + `When you are sure that it was set up anew, remove the old key${report.removal === null ? ' there' : `: ${report.removal}`}`],
-  [/^Host key for (\S+) has changed/m, 'HostKeyChanged', ([, host]) => `the host key of ${host} has changed since it was last seen`],
-  [/^No (\S+) host key is known for (\S+) and you have requested strict/m, 'HostKeyUnknown', ([, type, host]) =>
-    `no ${type} key of ${host} is known, and your ssh configuration (StrictHostKeyChecking) lets no unknown host pass: add its key to known_hosts`],
+  [
+    /^Offending (\S+) key in (.+)$/m,
+    'HostKeyChanged',
+    ([, type, place], report) =>
+      `the host key has changed: it is not the ${type} key of ${place}. Either the host was set up anew, or somebody stands between. ` +
+      `When you are sure that it was set up anew, remove the old key${report.removal === null ? ' there' : `: ${report.removal}`}`,
+  ],
+  [
+    /^Host key for (\S+) has changed/m,
+    'HostKeyChanged',
+    ([, host]) => `the host key of ${host} has changed since it was last seen`,
+  ],
+  [
+    /^No (\S+) host key is known for (\S+) and you have requested strict/m,
+    'HostKeyUnknown',
+    ([, type, host]) =>
+      `no ${type} key of ${host} is known, and your ssh configuration (StrictHostKeyChecking) lets no unknown host pass: add its key to known_hosts`,
+  ],
   [/^Host key verification failed/m, 'HostKeyRefused', () => 'the host key was not accepted'],
-  [/Could not resolve hostname (\S+): (.+)$/m, 'BastionUnknown', ([, host, why]) => `the host ${host} has no address here (${why})`],
-  [/connect to host (\S+) port (\d+): (?:Connection|Operation) timed out/m, 'BastionSilent', ([, host, port]) => `${host} port ${port} does not answer`],
-  [/connect to host (\S+) port (\d+): Connection refused/m, 'BastionRefused', ([, host, port]) => `${host} refused the connection: no SSH server listens on port ${port}`],
-  [/connect to host (\S+) port (\d+): (.+)$/m, 'BastionUnreachable', ([, host, port, why]) => `${host} port ${port} cannot be reached (${why})`],
-  [/timed out during banner exchange|^Connection to \S+ (?:port \d+ )?timed out/m, 'BastionSilent', () => 'the host took the connection and then kept silent'],
-  [/Too many authentication failures/m, 'TooManyKeys', () =>
-    'the host gave up after too many keys: name the right one in ~/.ssh/config (IdentityFile, and IdentitiesOnly yes)'],
-  [/^(?:(\S+): )?Permission denied(?: \((.+)\))?/m, 'LoginRefused', ([, who, ways], report) =>
-    `the login${who === undefined ? '' : ` of ${who}`} was refused (tried: ${report.tried}${ways === undefined ? '' : `; the host takes: ${ways}`})`],
-  [/no matching (.+) found\. Their offer: (.+)$/m, 'NoCommonAlgorithm', ([, what, offer]) => `there is no ${what} that both sides take; the host offers ${offer}`],
-  [/^(.+: line \d+: .+|Bad owner or permissions on .+|Can't open user config file .+)$/m, 'BadConfiguration', ([, what]) => `the ssh configuration is not accepted: ${what}`],
+  [
+    /Could not resolve hostname (\S+): (.+)$/m,
+    'BastionUnknown',
+    ([, host, why]) => `the host ${host} has no address here (${why})`,
+  ],
+  [
+    /connect to host (\S+) port (\d+): (?:Connection|Operation) timed out/m,
+    'BastionSilent',
+    ([, host, port]) => `${host} port ${port} does not answer`,
+  ],
+  [
+    /connect to host (\S+) port (\d+): Connection refused/m,
+    'BastionRefused',
+    ([, host, port]) => `${host} refused the connection: no SSH server listens on port ${port}`,
+  ],
+  [
+    /connect to host (\S+) port (\d+): (.+)$/m,
+    'BastionUnreachable',
+    ([, host, port, why]) => `${host} port ${port} cannot be reached (${why})`,
+  ],
+  [
+    /timed out during banner exchange|^Connection to \S+ (?:port \d+ )?timed out/m,
+    'BastionSilent',
+    () => 'the host took the connection and then kept silent',
+  ],
+  [
+    /Too many authentication failures/m,
+    'TooManyKeys',
+    () =>
+      'the host gave up after too many keys: name the right one in ~/.ssh/config (IdentityFile, and IdentitiesOnly yes)',
+  ],
+  [
+    /^(?:(\S+): )?Permission denied(?: \((.+)\))?/m,
+    'LoginRefused',
+    ([, who, ways], report) =>
+      `the login${who === undefined ? '' : ` of ${who}`} was refused (tried: ${report.tried}${ways === undefined ? '' : `; the host takes: ${ways}`})`,
+  ],
+  [
+    /no matching (.+) found\. Their offer: (.+)$/m,
+    'NoCommonAlgorithm',
+    ([, what, offer]) => `there is no ${what} that both sides take; the host offers ${offer}`,
+  ],
+  [
+    /^(.+: line \d+: .+|Bad owner or permissions on .+|Can't open user config file .+)$/m,
+    'BadConfiguration',
+    ([, what]) => `the ssh configuration is not accepted: ${what}`,
+  ],
   [/(?:Timeout, server \S+ not responding|Broken pipe)/m, 'TunnelCut', () => 'the connection was cut'],
-  [/Connection (?:closed|reset)|closed by remote host/m, 'BastionClosed', () => 'the host closed the connection before the login was done'],
+  [
+    /Connection (?:closed|reset)|closed by remote host/m,
+    'BastionClosed',
+    () => 'the host closed the connection before the login was done',
+  ],
 ];
 
 export class SshReport {
@@ -83,8 +135,8 @@ export class SshReport {
     const said = debug ?? line;
     const to = /^Authenticating to (\S+) as '(.*)'$/.exec(said);
     if (to !== null) {
-    this.host = to[1] ?? null;
-    this.user = to[2] ?? null;
+      this.host = to[1] ?? null;
+      this.user = to[2] ?? null;
     }
     const done = /^Authenticat(?:ed to .* using "|ion succeeded \()([\w-]+)[")]/.exec(said);
     if (done !== null) this.method = done[1] ?? null;
@@ -103,10 +155,16 @@ export function tunnelError(through: string, code: TunnelCode, why: string): Dia
 /** Why the host did not open a stream to a server behind it. @param reason what follows `open failed:` */
 export function forwardError(through: string, server: string, reason: string): DialError {
   if (/administratively prohibited/.test(reason)) {
-    return tunnelError(through, 'ForwardingForbidden', `the host does not allow to go on to ${server} (AllowTcpForwarding or PermitOpen of its sshd, or of your key)`);
+    return tunnelError(
+      through,
+      'ForwardingForbidden',
+      `the host does not allow to go on to ${server} (AllowTcpForwarding or PermitOpen of its sshd, or of your key)`,
+    );
   }
   const why = /connect failed: (.+)$/.exec(reason)?.[1] ?? reason;
-  if (/refused/i.test(why)) return tunnelError(through, 'ServerRefused', `seen from there, ${server} refused the connection`);
-  if (/not known|no address|name resolution|nodename/i.test(why)) return tunnelError(through, 'ServerUnknown', `the name of ${server} is not known there (${why})`);
+  if (/refused/i.test(why))
+    return tunnelError(through, 'ServerRefused', `seen from there, ${server} refused the connection`);
+  if (/not known|no address|name resolution|nodename/i.test(why))
+    return tunnelError(through, 'ServerUnknown', `the name of ${server} is not known there (${why})`);
   return tunnelError(through, 'ServerUnreachable', `${server} cannot be reached from there (${why})`);
 }

@@ -21,7 +21,12 @@ export type OpenTunnel = (settings: WaySettings) => DialRoute;
  */
 export function sshHost(folder: string, nodeEnv: Readonly<Record<string, string>> = {}): SshHost {
   const { env, execPath, platform } = process;
-  return { ssh: sshProgram(env), node: { command: execPath, env: nodeEnv }, folders: [folder], shares: platform !== 'win32' };
+  return {
+    ssh: sshProgram(env),
+    node: { command: execPath, env: nodeEnv },
+    folders: [folder],
+    shares: platform !== 'win32',
+  };
 }
 
 /** The tunnels of one app: those through the same bastion share a login. */

@@ -26,18 +26,25 @@ export class SshStream extends Duplex {
   constructor(prepare: (end: () => void) => Promise<StreamProgram>) {
     super();
     // Nothing may be told before whoever opens this has it.
-    Promise.resolve().then(() => prepare(() => this.#child?.kill())).then(
-      (program) => {
-        if (this.destroyed) void program.ended(false, null);
-        else this.#start(program);
-      },
-      (error: unknown) => void this.destroy(error as Error),
-    );
+    Promise.resolve()
+      .then(() => prepare(() => this.#child?.kill()))
+      .then(
+        (program) => {
+          if (this.destroyed) void program.ended(false, null);
+          else this.#start(program);
+        },
+        (error: unknown) => void this.destroy(error as Error),
+      );
   }
 
   #start({ program, args, env, hear, failedStart, ended }: StreamProgram): void {
     // A group of its own: what a terminal sends to everything in it must not cut the session before it said goodbye.
-    const child = spawn(program, args, { env, stdio: 'pipe', detached: process.platform !== 'win32', windowsHide: true });
+    const child = spawn(program, args, {
+      env,
+      stdio: 'pipe',
+      detached: process.platform !== 'win32',
+      windowsHide: true,
+    });
     let started = true;
     this.#child = child;
     child.stdin.on('error', () => undefined);

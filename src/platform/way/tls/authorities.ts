@@ -7,8 +7,11 @@ import { isPem, readPem, textOf } from '../../key-files/pem.ts';
 
 /** Where systems keep all authorities in one file: Debian, Red Hat, SUSE, Alpine and macOS. */
 const SYSTEM_FILES: readonly string[] = [
-  '/etc/ssl/certs/ca-certificates.crt', '/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem', '/etc/pki/tls/certs/ca-bundle.crt',
-  '/etc/ssl/ca-bundle.pem', '/etc/ssl/cert.pem',
+  '/etc/ssl/certs/ca-certificates.crt',
+  '/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem',
+  '/etc/pki/tls/certs/ca-bundle.crt',
+  '/etc/ssl/ca-bundle.pem',
+  '/etc/ssl/cert.pem',
 ];
 
 /** Since Node 22.15; it reads the stores of Windows and macOS, too. */
@@ -23,9 +26,11 @@ export function systemAuthorities(): Promise<readonly string[]> {
 }
 
 async function readAll(): Promise<readonly string[]> {
-  const named = [process.env['SSL_CERT_FILE'], process.env['NODE_EXTRA_CA_CERTS']].filter((file) => file !== undefined && file !== '');
+  const named = [process.env['SSL_CERT_FILE'], process.env['NODE_EXTRA_CA_CERTS']].filter(
+    (file) => file !== undefined && file !== '',
+  );
   const extra = await Promise.all(named.map((file) => readAuthorities(file as string)));
-  const all = [...tls.rootCertificates, ...await ofSystem(), ...extra.flat()];
+  const all = [...tls.rootCertificates, ...(await ofSystem()), ...extra.flat()];
   return [...new Map(all.map((pem) => [pem.replace(/\s/g, ''), pem])).values()];
 }
 
@@ -54,7 +59,12 @@ export function hasTrustedSigner(chain: readonly X509Certificate[], trusted: rea
   const authorities = trusted.map((pem) => new X509Certificate(pem));
   return chain.some((certificate, index) => {
     const signedBefore = chain.slice(0, index).every((one, at) => signs(chain[at + 1] as X509Certificate, one));
-    return signedBefore && authorities.some((authority) => authority.fingerprint256 === certificate.fingerprint256 || signs(authority, certificate));
+    return (
+      signedBefore &&
+      authorities.some(
+        (authority) => authority.fingerprint256 === certificate.fingerprint256 || signs(authority, certificate),
+      )
+    );
   });
 }
 

@@ -38,7 +38,10 @@ function describeCertificate(certificate: X509Certificate): Certificate {
 /** The common name, or all of a name without one. Node writes a part a line. */
 function shortName(name: string | undefined): string {
   const lines = (name ?? '').split('\n');
-  const common = lines.filter((line) => line.startsWith('CN=')).at(-1)?.slice(3);
+  const common = lines
+    .filter((line) => line.startsWith('CN='))
+    .at(-1)
+    ?.slice(3);
   return common ?? lines.join(', ');
 }
 
@@ -62,7 +65,10 @@ export interface Seen {
 }
 
 /** @param chain as the server sent it; at least its own certificate */
-export function reportOf(chain: readonly X509Certificate[], { protocol, verdict, server, trusted, accepted }: Seen): CertificateReport {
+export function reportOf(
+  chain: readonly X509Certificate[],
+  { protocol, verdict, server, trusted, accepted }: Seen,
+): CertificateReport {
   const problem = problemOf(chain, server.host, verdict, trusted);
   const fingerprint = chain[0]?.fingerprint256;
   return {
@@ -70,7 +76,9 @@ export function reportOf(chain: readonly X509Certificate[], { protocol, verdict,
     protocol,
     chain: chain.map(describeCertificate),
     problem,
-    accepted: problem !== null && accepted.some((one) => isServer(one.server, server) && one.fingerprint.toUpperCase() === fingerprint),
+    accepted:
+      problem !== null &&
+      accepted.some((one) => isServer(one.server, server) && one.fingerprint.toUpperCase() === fingerprint),
   };
 }
 
@@ -81,14 +89,26 @@ function isServer(text: string, { host, port }: ServerAddress): boolean {
 
 const DATES: readonly string[] = ['CERT_HAS_EXPIRED', 'CERT_NOT_YET_VALID'];
 const STRANGERS: readonly string[] = [
-  'UNABLE_TO_GET_ISSUER_CERT', 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY', 'UNABLE_TO_VERIFY_LEAF_SIGNATURE', 'SELF_SIGNED_CERT_IN_CHAIN',
-  'DEPTH_ZERO_SELF_SIGNED_CERT', 'CERT_UNTRUSTED',
+  'UNABLE_TO_GET_ISSUER_CERT',
+  'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
+  'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
+  'SELF_SIGNED_CERT_IN_CHAIN',
+  'DEPTH_ZERO_SELF_SIGNED_CERT',
+  'CERT_UNTRUSTED',
 ];
 
 /** The gravest thing first: who is not known can be anybody, whatever the names and dates are. OpenSSL tells the last thing it saw. */
-function problemOf(chain: readonly X509Certificate[], host: string, verdict: string | null, trusted: readonly string[]): CertificateProblem | null {
+function problemOf(
+  chain: readonly X509Certificate[],
+  host: string,
+  verdict: string | null,
+  trusted: readonly string[],
+): CertificateProblem | null {
   const own = chain[0] as X509Certificate;
-  if (verdict !== null && (STRANGERS.includes(verdict) || DATES.includes(verdict) && !hasTrustedSigner(chain, trusted))) {
+  if (
+    verdict !== null &&
+    (STRANGERS.includes(verdict) || (DATES.includes(verdict) && !hasTrustedSigner(chain, trusted)))
+  ) {
     return own.checkIssued(own) ? 'selfSigned' : 'untrusted';
   }
   if (!isFor(own, host)) return 'name';

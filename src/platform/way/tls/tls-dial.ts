@@ -13,7 +13,15 @@ import { DialError, type Dial } from '../dial.ts';
 import { SPEAKS_HTTP, type Looks } from '../first-words.ts';
 import { LateStream } from '../late-stream.ts';
 import { reportOf, sentChain, verdictOn } from './certificate-report.ts';
-import { certificateError, closedAfterAll, ENDED, handshakeError, isTlsError, SPEAKS_PLAIN, TOO_SLOW } from './tls-failures.ts';
+import {
+  certificateError,
+  closedAfterAll,
+  ENDED,
+  handshakeError,
+  isTlsError,
+  SPEAKS_PLAIN,
+  TOO_SLOW,
+} from './tls-failures.ts';
 import type { TlsAccess, TlsFiles, TlsKeys } from './tls-files.ts';
 
 export interface TlsDialOptions {
@@ -41,7 +49,9 @@ export function tlsDial(options: TlsDialOptions): Dial {
       if (report !== null) onStep({ layer: 'tls', report });
       if (error !== null) throw error;
       // Over TLS 1.3 a server looks at the client's certificate when the client takes the handshake for done.
-      stream.attach(socket, (late) => (isTlsError(late) ? handshakeError(late, { hasOwn: keys.hasOwn, report }) : late));
+      stream.attach(socket, (late) =>
+        isTlsError(late) ? handshakeError(late, { hasOwn: keys.hasOwn, report }) : late,
+      );
     };
     void open().catch((error: unknown) => stream.destroy(error as Error));
     return stream;
@@ -98,7 +108,10 @@ class Handshake {
     socket.off('keylog', look);
     if (failed === null) look();
     // Node's type says Error; it is OpenSSL's word.
-    const verdict = failed === null ? (socket.authorizationError as unknown as string | null | undefined) ?? null : verdictOn(this.#chain, this.#keys.trusted);
+    const verdict =
+      failed === null
+        ? ((socket.authorizationError as unknown as string | null | undefined) ?? null)
+        : verdictOn(this.#chain, this.#keys.trusted);
     const report = this.#chain.length === 0 ? null : this.#report(verdict);
     const error = await this.#judge(failed, report);
     if (error !== null) {
@@ -116,7 +129,10 @@ class Handshake {
   /** @returns what went wrong until the handshake was over */
   #finish(socket: TLSSocket): Promise<Failed | null> {
     return new Promise((resolve) => {
-      const timer = setTimeout(() => resolve(new DialError(TOO_SLOW.reason, TOO_SLOW.failure)), this.#options.handshakeMs ?? HANDSHAKE_MS);
+      const timer = setTimeout(
+        () => resolve(new DialError(TOO_SLOW.reason, TOO_SLOW.failure)),
+        this.#options.handshakeMs ?? HANDSHAKE_MS,
+      );
       const settle = (result: Failed | null): void => {
         clearTimeout(timer);
         resolve(result);
@@ -129,14 +145,22 @@ class Handshake {
 
   #report(verdict: string | null): CertificateReport {
     const { settings } = this.#options;
-    return reportOf(this.#chain, { protocol: this.#protocol, verdict, server: this.#server, trusted: this.#keys.trusted, accepted: settings.accepted });
+    return reportOf(this.#chain, {
+      protocol: this.#protocol,
+      verdict,
+      server: this.#server,
+      trusted: this.#keys.trusted,
+      accepted: settings.accepted,
+    });
   }
 
   async #judge(failed: Failed | null, report: CertificateReport | null): Promise<DialError | null> {
     // Also where the server refuses the client: to a stranger no certificate has to be shown.
-    if (report !== null && report.problem !== null && !report.accepted) return certificateError(report, this.#options.settings.trustFile !== null);
+    if (report !== null && report.problem !== null && !report.accepted)
+      return certificateError(report, this.#options.settings.trustFile !== null);
     if (failed === null || failed instanceof DialError) return failed;
-    const error = failed !== 'ended' && isTlsError(failed) ? handshakeError(failed, { hasOwn: this.#keys.hasOwn, report }) : null;
+    const error =
+      failed !== 'ended' && isTlsError(failed) ? handshakeError(failed, { hasOwn: this.#keys.hasOwn, report }) : null;
     if (error !== null && error.failure.code !== 'SpeaksPlain') return error;
     if (report !== null) return closedAfterAll(report, this.#keys.hasOwn);
     const { dial, looks } = this.#options;

@@ -17,18 +17,40 @@ const CODES: Readonly<Record<CertificateProblem, TlsCode>> = {
 
 const explained = (code: TlsCode, reason: string): Explained => ({ reason, failure: { layer: 'tls', code } });
 
-export const SPEAKS_TLS = explained('SpeaksTls', 'this port takes TLS alone: turn TLS on for the connection, or use the port in the clear');
-export const SPEAKS_PLAIN = explained('SpeaksPlain', 'this port does not speak TLS: turn TLS off for the connection, or use the port for TLS');
-export const NEEDS_CERTIFICATE = explained('ClientCertificateNeeded', 'the server asks for a client certificate: choose the file with yours');
+export const SPEAKS_TLS = explained(
+  'SpeaksTls',
+  'this port takes TLS alone: turn TLS on for the connection, or use the port in the clear',
+);
+export const SPEAKS_PLAIN = explained(
+  'SpeaksPlain',
+  'this port does not speak TLS: turn TLS off for the connection, or use the port for TLS',
+);
+export const NEEDS_CERTIFICATE = explained(
+  'ClientCertificateNeeded',
+  'the server asks for a client certificate: choose the file with yours',
+);
 const REFUSES_CERTIFICATE = 'the server refuses the client certificate';
 export const REFUSED_CERTIFICATE = explained(
-  'ClientCertificateRefused', `${REFUSES_CERTIFICATE}: take one that an authority has signed which the server trusts`,
+  'ClientCertificateRefused',
+  `${REFUSES_CERTIFICATE}: take one that an authority has signed which the server trusts`,
 );
 
-const VERSION = explained('TlsVersion', 'the server speaks neither TLS 1.2 nor 1.3: allow one of them on the server (ssl.enabledProtocols)');
-const NO_CIPHER = explained('TlsCiphers', 'the server and this app have no cipher in common: allow a current one on the server (ssl.ciphersuites)');
-export const TOO_SLOW = explained('TlsTimeout', 'the server did not end the TLS handshake in time: try again, and look at the load of the server');
-export const ENDED = explained('TlsEnded', 'the server closed the connection during the TLS handshake: its log says why');
+const VERSION = explained(
+  'TlsVersion',
+  'the server speaks neither TLS 1.2 nor 1.3: allow one of them on the server (ssl.enabledProtocols)',
+);
+const NO_CIPHER = explained(
+  'TlsCiphers',
+  'the server and this app have no cipher in common: allow a current one on the server (ssl.ciphersuites)',
+);
+export const TOO_SLOW = explained(
+  'TlsTimeout',
+  'the server did not end the TLS handshake in time: try again, and look at the load of the server',
+);
+export const ENDED = explained(
+  'TlsEnded',
+  'the server closed the connection during the TLS handshake: its log says why',
+);
 
 /** What the alert of a server that does not take a certificate says of it (RFC 8446, 6.2), by the end of OpenSSL's code. */
 const REFUSALS: Readonly<Record<string, string>> = {
@@ -49,7 +71,8 @@ export interface Handshake {
   readonly report: CertificateReport | null;
 }
 
-export const isTlsError = (error: Error & { readonly code?: string }): boolean => error.code?.startsWith('ERR_SSL_') ?? false;
+export const isTlsError = (error: Error & { readonly code?: string }): boolean =>
+  error.code?.startsWith('ERR_SSL_') ?? false;
 
 /** @param error of the socket, during the handshake or after it */
 export function handshakeError(error: Error, handshake: Handshake): DialError {
@@ -66,32 +89,52 @@ export function closedAfterAll(report: CertificateReport, hasOwn: boolean): Dial
   return new DialError(reason, { ...failure, report });
 }
 
-function explain(error: Error & { readonly code?: string; readonly reason?: string }, { hasOwn, report }: Handshake): Explained {
+function explain(
+  error: Error & { readonly code?: string; readonly reason?: string },
+  { hasOwn, report }: Handshake,
+): Explained {
   const code = error.code ?? '';
-  if (/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|HTTP_REQUEST|UNKNOWN_PROTOCOL|BAD_RECORD_TYPE|UNEXPECTED_MESSAGE/.test(code) && report === null) return SPEAKS_PLAIN;
+  if (
+    /WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|HTTP_REQUEST|UNKNOWN_PROTOCOL|BAD_RECORD_TYPE|UNEXPECTED_MESSAGE/.test(
+      code,
+    ) &&
+    report === null
+  )
+    return SPEAKS_PLAIN;
   if (/ALERT_PROTOCOL_VERSION|UNSUPPORTED_PROTOCOL/.test(code)) return VERSION;
   const refusal = Object.entries(REFUSALS).find(([end]) => code.endsWith(end))?.[1];
   if (refusal !== undefined) {
     if (!hasOwn) return NEEDS_CERTIFICATE;
     return explained('ClientCertificateRefused', `${REFUSES_CERTIFICATE}: ${refusal}`);
   }
-  if (/ALERT_HANDSHAKE_FAILURE|NO_SHARED_CIPHER/.test(code)) return report !== null && !hasOwn ? NEEDS_CERTIFICATE : NO_CIPHER;
+  if (/ALERT_HANDSHAKE_FAILURE|NO_SHARED_CIPHER/.test(code))
+    return report !== null && !hasOwn ? NEEDS_CERTIFICATE : NO_CIPHER;
   return explained('TlsFailed', `the TLS handshake failed: ${error.reason ?? socketReason(error)}`);
 }
 
 /** What is wrong with a server's certificate. @param trustsFile whether a person has chosen whom to trust */
 export function certificateError(report: CertificateReport, trustsFile: boolean): DialError {
   const problem = report.problem ?? 'other';
-  return new DialError(certificateClause(report, problem, Date.now(), trustsFile), { layer: 'tls', code: CODES[problem], report });
+  return new DialError(certificateClause(report, problem, Date.now(), trustsFile), {
+    layer: 'tls',
+    code: CODES[problem],
+    report,
+  });
 }
 
 const day = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
 const AUTHORITY = 'the certificate of the authority';
 
-function certificateClause({ host, chain }: CertificateReport, problem: CertificateProblem, nowMs: number, trustsFile: boolean): string {
+function certificateClause(
+  { host, chain }: CertificateReport,
+  problem: CertificateProblem,
+  nowMs: number,
+  trustsFile: boolean,
+): string {
   const [own] = chain;
   if (own === undefined) return 'the server shows no certificate';
-  const theirs = (one: Certificate): string => (one === own ? 'the certificate of the server' : `${AUTHORITY} ${one.subject}`);
+  const theirs = (one: Certificate): string =>
+    one === own ? 'the certificate of the server' : `${AUTHORITY} ${one.subject}`;
   switch (problem) {
     case 'name':
       return `the certificate is for ${listed(own.names)} and not for ${host}: connect by such a name, or accept this certificate for this server`;
@@ -115,15 +158,22 @@ function certificateClause({ host, chain }: CertificateReport, problem: Certific
 /** A server that shows its own certificate alone has often been given no other, although an authority in between has signed it. */
 function strangerClause(chain: readonly Certificate[], trustsFile: boolean): string {
   const last = chain.at(-1) as Certificate;
-  const add = trustsFile ? 'add its certificate to the file of trusted authorities' : 'choose a file with its certificate as the trusted authorities';
-  if (last.subject === last.issuer) return `the certificate of the server comes from ${last.issuer}, which is not trusted: ${add}`;
-  return `the server does not send the certificate of ${last.issuer}, which has signed ${chain.length === 1 ? 'its own' : last.subject}, and it is not trusted here: `
-    + `if that is an intermediate authority, the server has to send it too; else ${add}`;
+  const add = trustsFile
+    ? 'add its certificate to the file of trusted authorities'
+    : 'choose a file with its certificate as the trusted authorities';
+  if (last.subject === last.issuer)
+    return `the certificate of the server comes from ${last.issuer}, which is not trusted: ${add}`;
+  return (
+    `the server does not send the certificate of ${last.issuer}, which has signed ${chain.length === 1 ? 'its own' : last.subject}, and it is not trusted here: ` +
+    `if that is an intermediate authority, the server has to send it too; else ${add}`
+  );
 }
 
 const NAMES_SHOWN = 3;
 
 function listed(names: readonly string[]): string {
   if (names.length === 0) return 'no name at all';
-  return names.length <= NAMES_SHOWN ? names.join(', ') : `${names.slice(0, NAMES_SHOWN).join(', ')} and ${names.length - NAMES_SHOWN} more`;
+  return names.length <= NAMES_SHOWN
+    ? names.join(', ')
+    : `${names.slice(0, NAMES_SHOWN).join(', ')} and ${names.length - NAMES_SHOWN} more`;
 }

@@ -36,7 +36,10 @@ const NAMES: Readonly<Record<TlsFileName, string>> = {
   keyFile: 'the file with the key of the client certificate',
 };
 
-const NOT_READ: Readonly<Record<string, string>> = { ENOENT: 'it is not there', FileFailed: 'it is a folder, a pipe or a device, not a file' };
+const NOT_READ: Readonly<Record<string, string>> = {
+  ENOENT: 'it is not there',
+  FileFailed: 'it is a folder, a pipe or a device, not a file',
+};
 
 export class TlsFiles {
   readonly #settings: TlsAccess;
@@ -76,8 +79,11 @@ export class TlsFiles {
       return { context: createSecureContext(options), trusted, hasOwn: own !== null };
     } catch (error) {
       const { code } = error as { readonly code?: string };
-      throw failure(own === null ? 'trustFile' : 'certificateFile', own === null ? trustFile : this.#settings.certificateFile,
-        new Unreadable(`TLS cannot use it (${code ?? 'unknown error'})`));
+      throw failure(
+        own === null ? 'trustFile' : 'certificateFile',
+        own === null ? trustFile : this.#settings.certificateFile,
+        new Unreadable(`TLS cannot use it (${code ?? 'unknown error'})`),
+      );
     }
   }
 
@@ -91,7 +97,12 @@ export class TlsFiles {
   async #identity(): Promise<Identity | null> {
     const { certificateFile, keyFile } = this.#settings;
     if (certificateFile === null && keyFile === null) return null;
-    if (certificateFile === null) throw failure('keyFile', keyFile, new Unreadable('the certificate that belongs to it is missing: choose its file as well'));
+    if (certificateFile === null)
+      throw failure(
+        'keyFile',
+        keyFile,
+        new Unreadable('the certificate that belongs to it is missing: choose its file as well'),
+      );
     if (keyFile === null) {
       return this.#use('certificateFile', ({ keys, certificates }) => {
         if (certificates.length === 0) throw new Unreadable('no certificate is in it');
@@ -123,5 +134,9 @@ function failure(name: TlsFileName, file: string | null, error: unknown): TlsFil
   const known = error instanceof Unreadable;
   const { code } = error as { readonly code?: string };
   const reason = known ? error.message : (NOT_READ[code ?? ''] ?? `it cannot be read (${code ?? 'unknown error'})`);
-  return new TlsFileError(name, `${NAMES[name]}, ${file ?? ''}: ${reason}`, known && error.password ? 'TlsFilePassword' : 'TlsFile');
+  return new TlsFileError(
+    name,
+    `${NAMES[name]}, ${file ?? ''}: ${reason}`,
+    known && error.password ? 'TlsFilePassword' : 'TlsFile',
+  );
 }

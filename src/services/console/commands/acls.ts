@@ -42,11 +42,16 @@ async function getAcl(call: Invocation): Promise<void> {
   if (levels >= 0) {
     return eachRecord(call, root, 'acl', levels, (path, { acl, kind }) => {
       const entries = acl?.map(formatAcl) ?? null;
-      if (kind !== 'ephemeral' || args.on('-R', 'ephemerals')) call.result([pathPart(path), `: ${entries?.map(visible).join(',') ?? '?'}`], { path, acl: entries });
+      if (kind !== 'ephemeral' || args.on('-R', 'ephemerals'))
+        call.result([pathPart(path), `: ${entries?.map(visible).join(',') ?? '?'}`], { path, acl: entries });
     });
   }
   const { acl, stat } = await call.client.getACL(root, call.reading);
-  call.result(acl.map(({ id, perms }) => `'${id.scheme},'${visible(id.id)}\n: ${formatPerms(perms)}`).join('\n'), { path: root, acl: acl.map(formatAcl), stat: statFields(stat) });
+  call.result(acl.map(({ id, perms }) => `'${id.scheme},'${visible(id.id)}\n: ${formatPerms(perms)}`).join('\n'), {
+    path: root,
+    acl: acl.map(formatAcl),
+    stat: statFields(stat),
+  });
   call.printStat(stat);
 }
 
@@ -66,9 +71,15 @@ async function setAcl(call: Invocation): Promise<void> {
   }
   const image = await readImage(call, path, 'setAcl');
   const shown = await consent(call, {
-    weight: locksOut ? 'risky' : 'one', what: call.text('willSetAcl', { path }), preview: () => printDifference(call, image.acl?.map(formatAcl) ?? [], acl.map(formatAcl)),
+    weight: locksOut ? 'risky' : 'one',
+    what: call.text('willSetAcl', { path }),
+    preview: () => printDifference(call, image.acl?.map(formatAcl) ?? [], acl.map(formatAcl)),
   });
-  const write = { image, after: aclPrint(call.host.tools, acl), version: version ?? (shown ? image.stat.aversion : -1) };
+  const write = {
+    image,
+    after: aclPrint(call.host.tools, acl),
+    version: version ?? (shown ? image.stat.aversion : -1),
+  };
   const { stat } = await sendSingleWrite(call, write, (expected) => client.setACL(path, acl, expected));
   call.result(null, { path, stat: statFields(stat) });
   call.printStat(stat);
@@ -90,7 +101,13 @@ async function whoAmI(call: Invocation): Promise<void> {
 
 export const aclCommands: CommandGroup = {
   getAcl: { usage: '[-s] [-R] path', older: 'depth ephemerals', aliases: ['get_acls'], run: getAcl },
-  setAcl: { usage: '[-s] [-v version] [-R] path acl', older: 'recursive', aliases: ['set_acls'], needs: 'write', run: setAcl },
+  setAcl: {
+    usage: '[-s] [-v version] [-R] path acl',
+    older: 'recursive',
+    aliases: ['set_acls'],
+    needs: 'write',
+    run: setAcl,
+  },
   addauth: { usage: 'scheme auth', run: addAuth },
   whoami: { usage: '', run: whoAmI },
 };

@@ -1,7 +1,13 @@
 /** zk_shell's commands for values that are JSON. They see through packed values, and put them back as they were. */
 
 import {
-  fieldsAt, fieldText, isDefinitePath, parseJson, parseJsonPath, type JsonNode, type JsonPath,
+  fieldsAt,
+  fieldText,
+  isDefinitePath,
+  parseJson,
+  parseJsonPath,
+  type JsonNode,
+  type JsonPath,
 } from '../../../filter/json-path.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { nodeName } from '../../../model/zpath.ts';
@@ -31,7 +37,8 @@ function parsed(text: string): JsonValue | null {
   return root === undefined ? null : { text: `[${text}]`, root };
 }
 
-const jsonIn = (data: Uint8Array | null): JsonValue | null => data && parsed(valueText(data).text?.replace(/^\ufeff/, '') ?? '');
+const jsonIn = (data: Uint8Array | null): JsonValue | null =>
+  data && parsed(valueText(data).text?.replace(/^\ufeff/, '') ?? '');
 
 /** @throws ConsoleError if the path is invalid */
 function readJsonPath(keys: string): JsonPath {
@@ -70,21 +77,29 @@ function compileSelector(keys: string): (value: JsonValue) => string | null {
 }
 
 /** A command that prints something of one value, or of all below a node that have it. */
-const printing = (textOf: (value: JsonValue | null, call: Invocation) => string | null) => async (call: Invocation): Promise<void> => {
-  const root = call.path();
-  if (call.args.on('-R', 'recursive')) {
-    return eachRecord(call, root, 'data', 0, (path, { data }) => {
-      const text = path === root ? null : textOf(jsonIn(data), call);
-      if (text !== null) call.result([pathPart(path), `: ${text}`], { path, text });
-    });
-  }
-  const value = jsonIn((await call.client.getData(root, call.reading)).data);
-  const text = textOf(value, call);
-  if (text !== null) call.result(text, { path: root, text });
-  if (value === null || text === null) throw refusal(value === null ? 'notJson' : 'noField', { path: root, keys: call.args.text('keys') });
-};
+const printing =
+  (textOf: (value: JsonValue | null, call: Invocation) => string | null) =>
+  async (call: Invocation): Promise<void> => {
+    const root = call.path();
+    if (call.args.on('-R', 'recursive')) {
+      return eachRecord(call, root, 'data', 0, (path, { data }) => {
+        const text = path === root ? null : textOf(jsonIn(data), call);
+        if (text !== null) call.result([pathPart(path), `: ${text}`], { path, text });
+      });
+    }
+    const value = jsonIn((await call.client.getData(root, call.reading)).data);
+    const text = textOf(value, call);
+    if (text !== null) call.result(text, { path: root, text });
+    if (value === null || text === null)
+      throw refusal(value === null ? 'notJson' : 'noField', { path: root, keys: call.args.text('keys') });
+  };
 
-const FORMS = new Map([['int', /^-?\d+$/], ['float', /^-?\d/], ['bool', /^(?:true|false)$/], ['json', /./]]);
+const FORMS = new Map([
+  ['int', /^-?\d+$/],
+  ['float', /^-?\d/],
+  ['bool', /^(?:true|false)$/],
+  ['json', /./],
+]);
 
 /** A typed value as JSON. Without a type it is JSON where it can be, else text. */
 function literalOf(word: string, type: string): string {
@@ -135,22 +150,30 @@ function printField(call: Invocation): Promise<void> {
 function setMany(call: Invocation): Promise<void> {
   const words = call.args.texts('keys,value,type');
   if (words.length % 3 !== 0) throw misuse('missingWord', { name: words.length % 3 === 1 ? 'value' : 'type' });
-  return change(call, Array.from({ length: words.length / 3 }, (_, at) => setting(call, words.slice(3 * at, 3 * at + 3))));
+  return change(
+    call,
+    Array.from({ length: words.length / 3 }, (_, at) => setting(call, words.slice(3 * at, 3 * at + 3))),
+  );
 }
 
 function changeList(call: Invocation): Promise<void> {
   const { args } = call;
   const path = readDefinitePath(args.text('keys'));
   const literal = literalOf(args.text('value'), args.text('type'));
-  const alike = ({ text, root }: JsonValue): string | null => (root.type === 'string' ? JSON.stringify(root.value) : formatJson(sourceOf(text, root)));
-  return change(call, [({ text, root }) => {
-    const list = fieldAt(root, path);
-    if (list?.type !== 'array') throw refusal('noList', { path: call.path(), keys: args.text('keys') });
-    if (call.name === 'json_append') return withMember(text, list, literal);
-    const wanted = alike(parsed(literal) as JsonValue);
-    const going = (list.children ?? []).filter((item) => alike({ text, root: item }) === wanted);
-    return going.length === 0 ? text : withoutItems(text, list, new Set(args.on('remove_all') ? going : going.slice(0, 1)));
-  }]);
+  const alike = ({ text, root }: JsonValue): string | null =>
+    root.type === 'string' ? JSON.stringify(root.value) : formatJson(sourceOf(text, root));
+  return change(call, [
+    ({ text, root }) => {
+      const list = fieldAt(root, path);
+      if (list?.type !== 'array') throw refusal('noList', { path: call.path(), keys: args.text('keys') });
+      if (call.name === 'json_append') return withMember(text, list, literal);
+      const wanted = alike(parsed(literal) as JsonValue);
+      const going = (list.children ?? []).filter((item) => alike({ text, root: item }) === wanted);
+      return going.length === 0
+        ? text
+        : withoutItems(text, list, new Set(args.on('remove_all') ? going : going.slice(0, 1)));
+    },
+  ]);
 }
 
 /** The children of a node by what they have in a field. */
@@ -163,7 +186,11 @@ async function childrenByValue(call: Invocation): Promise<Map<string, string[]>>
     if (path === root || !nodeName(path).startsWith(call.args.text('prefix'))) return;
     const value = jsonIn(data);
     const text = value && select(value);
-    if (text !== null) groups.set(text, groups.get(text) ?? []).get(text)?.push(path);
+    if (text !== null)
+      groups
+        .set(text, groups.get(text) ?? [])
+        .get(text)
+        ?.push(path);
     else if (call.args.on('report_errors')) call.note(value === null ? 'notJson' : 'noField', { path, keys });
   });
   return groups;
@@ -174,25 +201,48 @@ async function countValues(call: Invocation): Promise<void> {
   const top = args.integer(0, 'top') || Infinity;
   const least = args.integer(0, 'minfreq') ?? 1;
   const order = !args.has('reverse') || args.on('reverse') ? -1 : 1;
-  const counted = [...await childrenByValue(call)].map(([value, { length: count }]) => ({ value, count })).filter(({ count }) => count >= least);
+  const counted = [...(await childrenByValue(call))]
+    .map(([value, { length: count }]) => ({ value, count }))
+    .filter(({ count }) => count >= least);
   if (args.on('print_path') && counted.length > 0) call.result([pathPart(call.path())], null);
-  for (const each of counted.sort((a, b) => order * (a.count - b.count)).slice(0, top)) call.result(`${visible(each.value)} = ${each.count}`, each);
+  for (const each of counted.sort((a, b) => order * (a.count - b.count)).slice(0, top))
+    call.result(`${visible(each.value)} = ${each.count}`, each);
 }
 
 async function duplicates(call: Invocation): Promise<void> {
   for (const [value, paths] of await childrenByValue(call)) {
-    for (const path of paths.length > 1 ? paths.sort().slice(call.args.on('first') ? 0 : 1) : []) call.result([pathPart(path)], { path, value });
+    for (const path of paths.length > 1 ? paths.sort().slice(call.args.on('first') ? 0 : 1) : [])
+      call.result([pathPart(path)], { path, value });
   }
 }
 
 export const jsonCommands: CommandGroup = {
   json_valid: { usage: '[-R] path', older: 'recursive', run: printing((value) => (value === null ? 'no.' : 'yes.')) },
-  json_cat: { usage: '[-R] path', older: 'recursive', run: printing((value) => value && formatJson(sourceOf(value.text, value.root))) },
+  json_cat: {
+    usage: '[-R] path',
+    older: 'recursive',
+    run: printing((value) => value && formatJson(sourceOf(value.text, value.root))),
+  },
   json_get: { usage: '[-R] path keys', older: 'recursive', run: printField },
-  json_set: { usage: 'path keys value [type]', older: 'confirm', needs: 'write', run: (call) => change(call, [setting(call, ['keys', 'value', 'type'].map((name) => call.args.text(name)))]) },
+  json_set: {
+    usage: 'path keys value [type]',
+    older: 'confirm',
+    needs: 'write',
+    run: (call) =>
+      change(call, [
+        setting(
+          call,
+          ['keys', 'value', 'type'].map((name) => call.args.text(name)),
+        ),
+      ]),
+  },
   json_set_many: { usage: 'path keys,value,type...', needs: 'write', run: setMany },
   json_append: { usage: 'path keys value [type]', older: 'confirm', needs: 'write', run: changeList },
   json_remove: { usage: 'path keys value [type] [remove_all]', older: 'confirm', needs: 'write', run: changeList },
-  json_count_values: { usage: 'path keys [top] [minfreq]', older: 'reverse report_errors print_path', run: countValues },
+  json_count_values: {
+    usage: 'path keys [top] [minfreq]',
+    older: 'reverse report_errors print_path',
+    run: countValues,
+  },
   json_dupes_for_keys: { usage: 'path keys [prefix]', older: 'report_errors first', run: duplicates },
 };

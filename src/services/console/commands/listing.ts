@@ -10,14 +10,31 @@ import { eachListing, inOrder, withWalk } from '../walking.ts';
 
 /** A line for each of these children: created, changed, owner, bytes, children, name. */
 export async function printSummary(call: Invocation, parent: string, names: readonly string[]): Promise<void> {
-  const read = async (name: string) => ({ name, stat: await statIfShown(call.client, joinPath(parent, name), { signal: call.signal }) });
+  const read = async (name: string) => ({
+    name,
+    stat: await statIfShown(call.client, joinPath(parent, name), { signal: call.signal }),
+  });
   const time = (atMs: bigint): string => call.host.machine.timeText(Number(atMs));
-  const columns = (cells: readonly string[]): string => [26, 26, 18, -8, -8].map((width, at) => `${(cells[at] ?? '?').padEnd(width).padStart(-width)}  `).join('');
-  if (!call.output.piped) call.result([{ text: `${columns(['Created', 'Last modified', 'Owner', 'Bytes', 'Children'])}Name`, strong: true }], null);
+  const columns = (cells: readonly string[]): string =>
+    [26, 26, 18, -8, -8].map((width, at) => `${(cells[at] ?? '?').padEnd(width).padStart(-width)}  `).join('');
+  if (!call.output.piped)
+    call.result(
+      [{ text: `${columns(['Created', 'Last modified', 'Owner', 'Bytes', 'Children'])}Name`, strong: true }],
+      null,
+    );
   for await (const { name, stat } of inOrder(call, names, read)) {
     if (stat === null) continue;
     const path = joinPath(parent, name);
-    const cells = stat === undefined ? [] : [time(stat.ctime), time(stat.mtime), stat.ephemeralOwner === 0n ? '-' : formatId(stat.ephemeralOwner), `${stat.dataLength}`, `${stat.numChildren}`];
+    const cells =
+      stat === undefined
+        ? []
+        : [
+            time(stat.ctime),
+            time(stat.mtime),
+            stat.ephemeralOwner === 0n ? '-' : formatId(stat.ephemeralOwner),
+            `${stat.dataLength}`,
+            `${stat.numChildren}`,
+          ];
     call.result([columns(cells), pathPart(path, name)], { path, stat: stat === undefined ? null : statFields(stat) });
   }
 }
@@ -31,10 +48,20 @@ function tree(call: Invocation): Promise<void> {
   const { args } = call;
   // zk_shell's `tree 1`.
   const onlyDepth = /^\d{1,2}$/.test(args.text('path')) && !args.has('max_depth');
-  return eachListing(call, onlyDepth ? call.path('') : call.path(), args.integer(0, onlyDepth ? 'path' : 'max_depth') ?? 0, ({ path, lasts }) => {
-    const branches = lasts.map((last, at) => (at < lasts.length - 1 ? ['│   ', '    '] : ['├── ', '└── '])[Number(last)]).join('');
-    call.result([branches, pathPart(path, lasts.length === 0 ? path : nodeName(path))], { path, depth: lasts.length });
-  });
+  return eachListing(
+    call,
+    onlyDepth ? call.path('') : call.path(),
+    args.integer(0, onlyDepth ? 'path' : 'max_depth') ?? 0,
+    ({ path, lasts }) => {
+      const branches = lasts
+        .map((last, at) => (at < lasts.length - 1 ? ['│   ', '    '] : ['├── ', '└── '])[Number(last)])
+        .join('');
+      call.result([branches, pathPart(path, lasts.length === 0 ? path : nodeName(path))], {
+        path,
+        depth: lasts.length,
+      });
+    },
+  );
 }
 
 /** All nodes below each of those down to a depth, as zk_shell counts them. */
@@ -58,9 +85,12 @@ async function du(call: Invocation): Promise<void> {
   await withWalk(call, async (walking) => {
     const { total, subtrees } = await measureSpace(walking, call.path(), call.args.integer(0, '--depth') ?? 1);
     if (!call.args.has('--top', '--depth')) return call.result(String(total.bytes), { ...total });
-    if (!call.output.piped) call.result([{ text: `${'Bytes'.padStart(12)} ${'Nodes'.padStart(9)}  Path`, strong: true }], null);
+    if (!call.output.piped)
+      call.result([{ text: `${'Bytes'.padStart(12)} ${'Nodes'.padStart(9)}  Path`, strong: true }], null);
     for (const each of [total, ...subtrees.toSorted((a, b) => b.bytes - a.bytes).slice(0, top)]) {
-      call.result([`${String(each.bytes).padStart(12)} ${String(each.nodes).padStart(9)}  `, pathPart(each.path)], { ...each });
+      call.result([`${String(each.bytes).padStart(12)} ${String(each.nodes).padStart(9)}  `, pathPart(each.path)], {
+        ...each,
+      });
     }
   });
 }

@@ -13,13 +13,26 @@ import type { CommandGroup, Invocation } from '../invocation.ts';
 import { withWalk } from '../walking.ts';
 
 /** `session address server`, as zk_shell prints it; with the path in front where there are several. */
-async function printOwners(call: Invocation, owned: readonly { readonly path?: string; readonly session: bigint }[]): Promise<void> {
+async function printOwners(
+  call: Invocation,
+  owned: readonly { readonly path?: string; readonly session: bigint }[],
+): Promise<void> {
   const { asking } = call.session;
   const servers = call.args.text('hosts') === '' ? asking.servers : parseConnectString(call.args.text('hosts')).servers;
-  const { at, setting } = await findSessions({ ...asking, servers }, [...new Set(owned.map(({ session }) => session))], call.signal);
+  const { at, setting } = await findSessions(
+    { ...asking, servers },
+    [...new Set(owned.map(({ session }) => session))],
+    call.signal,
+  );
   for (const { path, session } of owned) {
     const { address = null, server = null } = at.get(session) ?? {};
-    call.result([...(path === undefined ? [] : [pathPart(path), ': ']), `${formatId(session)} ${address ?? '?'} ${server ?? '?'}`], { path, session, address, server });
+    call.result(
+      [
+        ...(path === undefined ? [] : [pathPart(path), ': ']),
+        `${formatId(session)} ${address ?? '?'} ${server ?? '?'}`,
+      ],
+      { path, session, address, server },
+    );
   }
   if (setting !== null) call.note('missingSetting', { setting });
 }
@@ -37,12 +50,18 @@ async function who(call: Invocation): Promise<void> {
   await withWalk(call, async (walking) => {
     await visitAll(walking, root, { data: false, acl: false, within: null }, (path, entry) => {
       if (isLeft(entry)) noteUnreadable(walking.counts, path);
-      else if (entry.stat !== null && entry.stat.ephemeralOwner !== 0n) owned.push({ path, session: entry.stat.ephemeralOwner });
+      else if (entry.stat !== null && entry.stat.ephemeralOwner !== 0n)
+        owned.push({ path, session: entry.stat.ephemeralOwner });
     });
     await printOwners(call, owned);
   });
 }
 
 export const ownerCommands: CommandGroup = {
-  who: { usage: '[-R] subject', older: 'hosts recursive', aliases: ['ephemeral_endpoint', 'session_endpoint'], run: who },
+  who: {
+    usage: '[-R] subject',
+    older: 'hosts recursive',
+    aliases: ['ephemeral_endpoint', 'session_endpoint'],
+    run: who,
+  },
 };

@@ -3,7 +3,14 @@
 import { decodeUtf8 } from '../../../base/text.ts';
 import { Op } from '../../../client/op.ts';
 import { isAnswer } from '../../../model/errors.ts';
-import { formatQuota, limitsPath, mayHaveQuota, parseQuota, QUOTA_FLAGS, statsPath } from '../../../model/quota-nodes.ts';
+import {
+  formatQuota,
+  limitsPath,
+  mayHaveQuota,
+  parseQuota,
+  QUOTA_FLAGS,
+  statsPath,
+} from '../../../model/quota-nodes.ts';
 import { visible } from '../../../model/visible-text.ts';
 import { topOf } from '../../../model/zpath.ts';
 import { quotaCreation, quotaNodes } from '../../quotas/quota-handlers.ts';
@@ -13,7 +20,10 @@ import { setValue } from '../writing/one-node.ts';
 import { sendTransaction } from '../writing/recorded-writes.ts';
 
 /** @returns null where the path has no quota */
-async function readLimits(call: Invocation, path: string): Promise<{ readonly limits: Map<string, number>; readonly version: number } | null> {
+async function readLimits(
+  call: Invocation,
+  path: string,
+): Promise<{ readonly limits: Map<string, number>; readonly version: number } | null> {
   if (call.client.chroot.length > 1) throw misuse('quotaInChroot');
   if (path === '/') return null;
   try {
@@ -25,14 +35,16 @@ async function readLimits(call: Invocation, path: string): Promise<{ readonly li
   }
 }
 
-const readUsed = async (call: Invocation, path: string): Promise<Map<string, number>> => parseQuota((await call.client.getData(statsPath(path), call.reading)).data);
+const readUsed = async (call: Invocation, path: string): Promise<Map<string, number>> =>
+  parseQuota((await call.client.getData(statsPath(path), call.reading)).data);
 
 async function listQuota(call: Invocation): Promise<void> {
   const path = call.path();
   const present = await readLimits(call, path);
   if (present === null) throw refusal('noQuota', { path });
   const used = await readUsed(call, path);
-  const line = (what: string, values: ReadonlyMap<string, number>): string => `Output ${what} for ${visible(path)} ${decodeUtf8(formatQuota(values))}`;
+  const line = (what: string, values: ReadonlyMap<string, number>): string =>
+    `Output ${what} for ${visible(path)} ${decodeUtf8(formatQuota(values))}`;
   const lines = [`absolute path is ${visible(limitsPath(path))}`, line('quota', present.limits), line('stat', used)];
   call.result(lines.join('\n'), { path, limits: Object.fromEntries(present.limits), used: Object.fromEntries(used) });
 }
@@ -42,7 +54,12 @@ async function setQuota(call: Invocation): Promise<void> {
   if (!QUOTA_FLAGS.some(([flag]) => call.args.has(flag))) throw misuse('oneOf', { flags: '-n, -b, -N, -B' });
   if (!mayHaveQuota(path)) throw misuse('systemPath', { path });
   const present = await readLimits(call, path);
-  const limits = new Map(QUOTA_FLAGS.map(([flag, key]) => [key, call.args.integer(key.startsWith('count') ? 1 : 0, flag) ?? present?.limits.get(key) ?? -1]));
+  const limits = new Map(
+    QUOTA_FLAGS.map(([flag, key]) => [
+      key,
+      call.args.integer(key.startsWith('count') ? 1 : 0, flag) ?? present?.limits.get(key) ?? -1,
+    ]),
+  );
   if (present === null) {
     const ops = await quotaCreation(call.client, path, formatQuota(limits), call.signal);
     const what = call.text('willCreate', { path: limitsPath(path) });
@@ -63,7 +80,8 @@ async function deleteQuota(call: Invocation): Promise<void> {
   const present = await readLimits(call, path);
   if (present === null) throw refusal('noQuota', { path });
   const lifted = QUOTA_FLAGS.filter(([flag]) => call.args.has(flag)).map(([, key]) => [key, -1] as const);
-  if (lifted.length > 0) return setValue(call, limitsPath(path), formatQuota(new Map([...present.limits, ...lifted])), present.version);
+  if (lifted.length > 0)
+    return setValue(call, limitsPath(path), formatQuota(new Map([...present.limits, ...lifted])), present.version);
   const nodes = await quotaNodes(client, path, signal);
   const what = call.text('willDelete', { path: limitsPath(path), version: String(present.version) });
   const ops = nodes.map((node, index) => Op.delete(node, index === 0 ? present.version : -1));

@@ -43,13 +43,19 @@ async function get(call: Invocation): Promise<void> {
   call.state.seen.set(path, stat);
   const data = stored !== null && args.on('--decode') ? decodedValue(stored, path) : stored;
   if (args.has('-o')) await saveValue(call, args.text('-o'), data ?? NO_BYTES);
-  else if (call.scope.flags.json) call.result(null, { path, ...(data !== null && args.on('-b') ? { base64: toBase64(data) } : valueFields(data)), stat: statFields(stat) });
+  else if (call.scope.flags.json)
+    call.result(null, {
+      path,
+      ...(data !== null && args.on('-b') ? { base64: toBase64(data) } : valueFields(data)),
+      stat: statFields(stat),
+    });
   else printValue(call, data);
   call.printStat(stat);
 }
 
 function printValue(call: Invocation, data: Uint8Array | null): void {
-  if (data !== null && call.args.on('-b', '-x')) return call.print('data', call.args.on('-b') ? toBase64(data) : hexText(data));
+  if (data !== null && call.args.on('-b', '-x'))
+    return call.print('data', call.args.on('-b') ? toBase64(data) : hexText(data));
   if (call.output.piped) return call.output.bytes(data ?? NO_BYTES);
   if (data === null) return call.print('data', 'null');
   const { text, layers } = shownValue(data);
@@ -97,7 +103,9 @@ export const readingCommands: CommandGroup = {
   getEphemerals: {
     usage: '[path]',
     async run(call) {
-      const ephemerals = (await call.client.getEphemerals(call.path(call.args.text('path') || '/'), call.reading)).toSorted();
+      const ephemerals = (
+        await call.client.getEphemerals(call.path(call.args.text('path') || '/'), call.reading)
+      ).toSorted();
       call.result(listParts(ephemerals.map((path) => pathPart(path))), { ephemerals });
     },
   },

@@ -18,7 +18,12 @@ function millisecondsOf(call: Invocation, name: string): number {
 }
 
 /** @param times 0: until it is cancelled */
-export async function repeat(call: Invocation, times: number, pauseMs: number, round: () => Promise<void> | void): Promise<void> {
+export async function repeat(
+  call: Invocation,
+  times: number,
+  pauseMs: number,
+  round: () => Promise<void> | void,
+): Promise<void> {
   for (let done = 0; (times === 0 || done < times) && !call.state.ended; done++) {
     if (done > 0) await (pauseMs > 0 ? pause(call.host.clock, pauseMs, call.signal) : call.host.tools.breathe());
     throwIfCancelled(call.signal);
@@ -45,10 +50,15 @@ async function resultOf(call: Invocation, text: string): Promise<string> {
   const lines: string[] = [];
   const { output: outer } = call;
   const output: ConsoleOutput = {
-    piped: true, canAsk: outer.canAsk,
-    line: (line) => (line.kind === 'data' ? void lines.push(line.parts.map((part) => part.text).join('')) : outer.line(line)),
+    piped: true,
+    canAsk: outer.canAsk,
+    line: (line) =>
+      line.kind === 'data' ? void lines.push(line.parts.map((part) => part.text).join('')) : outer.line(line),
     bytes: (data) => void lines.push(decodeUtf8(data)),
-    progress: (how) => outer.progress(how), ask: (question, signal) => outer.ask(question, signal), drain: () => outer.drain(), clear: () => outer.clear(),
+    progress: (how) => outer.progress(how),
+    ask: (question, signal) => outer.ask(question, signal),
+    drain: () => outer.drain(),
+    clear: () => outer.clear(),
   };
   await call.shell.execute(text, { ...call.scope, output, flags: { ...call.scope.flags, json: false } });
   return lines.join('\n');
@@ -65,7 +75,9 @@ async function echo(call: Invocation): Promise<void> {
 
 function history(call: Invocation): void {
   const { lines, first } = call.state.history;
-  const found = lines.map((line, at) => ({ number: first + at, line })).filter(({ line }) => line.includes(call.args.text('match')));
+  const found = lines
+    .map((line, at) => ({ number: first + at, line }))
+    .filter(({ line }) => line.includes(call.args.text('match')));
   for (const each of found.slice(-HISTORY_SHOWN_MAX)) call.result(`${each.number} - ${each.line}`, each);
 }
 
@@ -89,9 +101,18 @@ export const scriptingCommands: CommandGroup = {
   quoting: { usage: '[mode]', needs: 'nothing', run: selectQuoting },
   history: { usage: '[match]', needs: 'nothing', run: history },
   redo: { usage: 'number', needs: 'nothing', run: redo },
-  loop: { usage: 'repeat pause command...', needs: 'nothing', run: (call) => repeat(call, call.args.integer(0, 'repeat') ?? 1, millisecondsOf(call, 'pause'), () => runNamed(call)) },
+  loop: {
+    usage: 'repeat pause command...',
+    needs: 'nothing',
+    run: (call) =>
+      repeat(call, call.args.integer(0, 'repeat') ?? 1, millisecondsOf(call, 'pause'), () => runNamed(call)),
+  },
   time: { usage: 'command...', needs: 'nothing', run: time },
-  sleep: { usage: 'seconds', needs: 'nothing', run: (call) => pause(call.host.clock, millisecondsOf(call, 'seconds'), call.signal) },
+  sleep: {
+    usage: 'seconds',
+    needs: 'nothing',
+    run: (call) => pause(call.host.clock, millisecondsOf(call, 'seconds'), call.signal),
+  },
   echo: { usage: '[text] [command...]', needs: 'nothing', run: echo },
   clear: { usage: '', needs: 'nothing', run: ({ output }) => output.clear() },
 };

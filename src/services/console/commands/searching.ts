@@ -11,7 +11,11 @@ import { pathPart, statFields } from '../formats.ts';
 import type { CommandGroup, Invocation } from '../invocation.ts';
 import { eachListing, withWalk } from '../walking.ts';
 
-const OPTIONS = FIND_OPTIONS.map(([flags, , words]) => ({ flag: flags.replace(/ .*/, ''), usage: `[${flags.replace(/[<>]/g, '')}]`, words }));
+const OPTIONS = FIND_OPTIONS.map(([flags, , words]) => ({
+  flag: flags.replace(/ .*/, ''),
+  usage: `[${flags.replace(/[<>]/g, '')}]`,
+  words,
+}));
 
 function expressionOf(text: string, anyCase: boolean): TextPattern {
   const pattern = matching(`${anyCase ? '(?i)' : ''}${text}`);
@@ -21,7 +25,12 @@ function expressionOf(text: string, anyCase: boolean): TextPattern {
 
 function readFilter(text: string): Filter {
   const { filter, problem } = parseFilter(text);
-  if (filter === null) throw misuse('badFilter', { problem: problem.message, text, mark: `${' '.repeat(problem.start)}${'^'.repeat(Math.max(1, problem.end - problem.start))}` });
+  if (filter === null)
+    throw misuse('badFilter', {
+      problem: problem.message,
+      text,
+      mark: `${' '.repeat(problem.start)}${'^'.repeat(Math.max(1, problem.end - problem.start))}`,
+    });
   return filter;
 }
 
@@ -29,12 +38,22 @@ async function search(call: Invocation, root: string, conditions: readonly Filte
   const filter: Filter = { on: 'all', of: [{ on: 'below', path: root }, ...conditions] };
   const limit = call.args.integer(1, '--limit') ?? Infinity;
   const { clock, machine } = call.host;
-  const around = { nowMs: clock.wallMs(), zoneMinutes: machine.zoneMinutes(), sessionsOf: await sessionsOfMachines(filter, call.session.asking, call.signal) };
-  const { found, nodes, unopened } = await withWalk(call, (walking) => findNodes(walking, filter, around, ({ path, stat, excerpt }) => {
-    const where = excerpt === null || !excerpts ? [] : [`: ${excerpt.before}`, { text: excerpt.match, strong: true as const }, excerpt.after];
-    if (walking.counts.found <= limit) call.result([pathPart(path), ...where], { path, stat: stat && statFields(stat), excerpt });
-    if (walking.counts.found >= limit) walking.control.cancel();
-  }));
+  const around = {
+    nowMs: clock.wallMs(),
+    zoneMinutes: machine.zoneMinutes(),
+    sessionsOf: await sessionsOfMachines(filter, call.session.asking, call.signal),
+  };
+  const { found, nodes, unopened } = await withWalk(call, (walking) =>
+    findNodes(walking, filter, around, ({ path, stat, excerpt }) => {
+      const where =
+        excerpt === null || !excerpts
+          ? []
+          : [`: ${excerpt.before}`, { text: excerpt.match, strong: true as const }, excerpt.after];
+      if (walking.counts.found <= limit)
+        call.result([pathPart(path), ...where], { path, stat: stat && statFields(stat), excerpt });
+      if (walking.counts.found >= limit) walking.control.cancel();
+    }),
+  );
   if (unopened !== undefined) call.note('unopened', unopened);
   if (call.output.canAsk) call.note('found', { found: Math.min(found, limit), nodes });
   else if (found === 0 && call.name.endsWith('grep')) throw refusal('noMatch');
@@ -43,13 +62,18 @@ async function search(call: Invocation, root: string, conditions: readonly Filte
 function find(call: Invocation): Promise<void> {
   const words = call.args.texts('filter');
   const [opening = ''] = (words[0] ?? '').split(' ');
-  const beginsFilter = words.join(' ').includes(' ') && (Object.hasOwn(WORDS, opening) || /^(?:not$|[($])/.test(opening));
+  const beginsFilter =
+    words.join(' ').includes(' ') && (Object.hasOwn(WORDS, opening) || /^(?:not$|[($])/.test(opening));
   const root = call.path(beginsFilter ? '' : words.shift());
   const [only = ' '] = words.length === 1 ? words : [];
   // One word is zk_shell's expression for the path, unless it is none: `*.json`.
   const isExpression = !/[\s<>]/.test(only) && matching(only) !== null;
-  const rest: Filter = isExpression ? { on: 'path', pattern: expressionOf(only, call.name === 'ifind') } : readFilter(joinFilter(words));
-  const options = OPTIONS.flatMap(({ flag, words: asFilter }) => call.args.texts(flag).map((text) => readFilter(asFilter(text))));
+  const rest: Filter = isExpression
+    ? { on: 'path', pattern: expressionOf(only, call.name === 'ifind') }
+    : readFilter(joinFilter(words));
+  const options = OPTIONS.flatMap(({ flag, words: asFilter }) =>
+    call.args.texts(flag).map((text) => readFilter(asFilter(text))),
+  );
   return search(call, root, [rest, ...options], !call.output.piped);
 }
 
@@ -57,21 +81,33 @@ function grep(call: Invocation): Promise<void> {
   const { args } = call;
   if (!args.has('path')) throw misuse('missingWord', { name: 'content' });
   const pattern = expressionOf(args.text('content', 'path'), call.name === 'igrep' || args.on('-i'));
-  return search(call, args.has('content') ? call.path() : call.path(''), [{ on: 'value', pattern }], args.has('show_matches') ? args.on('show_matches') : !call.output.piped);
+  return search(
+    call,
+    args.has('content') ? call.path() : call.path(''),
+    [{ on: 'value', pattern }],
+    args.has('show_matches') ? args.on('show_matches') : !call.output.piped,
+  );
 }
 
 function childMatches(call: Invocation): Promise<void> {
   const pattern = containing(call.args.text('pattern'), false);
   const inverse = call.args.on('inverse');
   return eachListing(call, call.path(), 0, ({ path, children }) => {
-    if (children !== null && children.length > 0 && children.some((name) => pattern.find(name) !== null) !== inverse) call.result([pathPart(path)], { path });
+    if (children !== null && children.length > 0 && children.some((name) => pattern.find(name) !== null) !== inverse)
+      call.result([pathPart(path)], { path });
   });
 }
 
-const finding = { usage: `${OPTIONS.map(({ usage }) => usage).join(' ')} [--limit hits] [--rate nodes] [filter...]`, run: find };
+const finding = {
+  usage: `${OPTIONS.map(({ usage }) => usage).join(' ')} [--limit hits] [--rate nodes] [filter...]`,
+  run: find,
+};
 const grepping = { usage: '[-i] [--limit hits] [--rate nodes] [path] [content]', older: 'show_matches', run: grep };
 
 export const searchingCommands: CommandGroup = {
-  find: finding, ifind: finding, grep: grepping, igrep: grepping,
+  find: finding,
+  ifind: finding,
+  grep: grepping,
+  igrep: grepping,
   child_matches: { usage: 'path pattern [inverse]', run: childMatches },
 };

@@ -23,7 +23,23 @@ import { remember } from '../writing/record.ts';
 
 const ANSWER_WITHIN_MS = 5_000;
 /** Those of FourLetterCommands that only tell. */
-const TELLING = ['conf', 'cons', 'dirs', 'dump', 'envi', 'gtmk', 'hash', 'isro', 'mntr', 'ruok', 'srvr', 'stat', 'wchc', 'wchp', 'wchs'];
+const TELLING = [
+  'conf',
+  'cons',
+  'dirs',
+  'dump',
+  'envi',
+  'gtmk',
+  'hash',
+  'isro',
+  'mntr',
+  'ruok',
+  'srvr',
+  'stat',
+  'wchc',
+  'wchp',
+  'wchs',
+];
 /** How far servers may be apart in `chkzk`: they are not read at one moment. */
 const ZXIDS_APART_MAX = 200n;
 const NODES_APART_MAX = 100;
@@ -32,11 +48,17 @@ const CONFIG_BYTES_MAX = 1_000_000;
 /** Those that are named; else the session's server, or all where it has none. */
 function serversOf({ args, client, session }: Invocation, all = false): readonly ServerAddress[] {
   if (args.text('hosts') !== '') return parseConnectString(args.text('hosts')).servers;
-  return all || args.on('--all') || client.state !== 'connected' || client.server === null ? session.asking.servers : [client.server];
+  return all || args.on('--all') || client.state !== 'connected' || client.server === null
+    ? session.asking.servers
+    : [client.server];
 }
 
 /** Asks all at once. What one does not tell is said, and its text is null. */
-function askEach(call: Invocation, servers: readonly ServerAddress[], word: string): Promise<{ server: string; text: string | null }[]> {
+function askEach(
+  call: Invocation,
+  servers: readonly ServerAddress[],
+  word: string,
+): Promise<{ server: string; text: string | null }[]> {
   return mapPooled(servers, READS_AT_ONCE_MAX, call.signal, async (address) => {
     const server = formatAddress(address);
     try {
@@ -57,25 +79,45 @@ async function sendWord(call: Invocation, word: string): Promise<void> {
   const answers = await askEach(call, serversOf(call), word);
   for (const { server, text } of answers) {
     if (text === null) continue;
-    const lines = text.trimEnd().split('\n').filter((line) => line.includes(call.args.text('match', '--match'))).join('\n');
+    const lines = text
+      .trimEnd()
+      .split('\n')
+      .filter((line) => line.includes(call.args.text('match', '--match')))
+      .join('\n');
     if (answers.length > 1) call.result([{ text: `${server}:`, strong: true }], null);
-    call.result(lines, { server, text: lines, ...(word === 'mntr' ? { values: Object.fromEntries(parseMntr(lines)) } : {}) });
+    call.result(lines, {
+      server,
+      text: lines,
+      ...(word === 'mntr' ? { values: Object.fromEntries(parseMntr(lines)) } : {}),
+    });
   }
   const silent = answers.filter(({ text }) => text === null).length;
   if (silent > 0) throw refusal('noAnswer', { servers: silent });
 }
 
 async function compareServers(call: Invocation): Promise<void> {
-  const reports = (await askEach(call, serversOf(call, true), 'srvr')).map(({ server, text }) => ({ server, ...parseSrvr(text ?? '') }));
+  const reports = (await askEach(call, serversOf(call, true), 'srvr')).map(({ server, text }) => ({
+    server,
+    ...parseSrvr(text ?? ''),
+  }));
   const leaders = reports.filter(({ role }) => role === 'leader' || role === 'standalone');
   const { zxid: leading = null, nodeCount: nodes = null } = leaders[0] ?? {};
-  const passed = leaders.length === 1 && leading !== null && reports.every(({ zxid = null, nodeCount = null }) => {
-    if (zxid === null || Math.abs((nodeCount ?? 0) - (nodes ?? 0)) > NODES_APART_MAX) return false;
-    // A new leader is in its epoch before anything is written there.
-    return counterOf(leading) === 0 || (zxid > leading ? zxid - leading : leading - zxid) <= ZXIDS_APART_MAX;
-  });
-  for (const { server, role = null, zxid = null, nodeCount = null, connections = null } of !passed || call.args.on('verbose') ? reports : []) {
-    call.result(`${server}  ${(role ?? '-').padEnd(10)}  zxid=${zxid === null ? '-' : formatId(zxid)}  nodes=${nodeCount ?? '-'}  connections=${connections ?? '-'}`, null);
+  const passed =
+    leaders.length === 1 &&
+    leading !== null &&
+    reports.every(({ zxid = null, nodeCount = null }) => {
+      if (zxid === null || Math.abs((nodeCount ?? 0) - (nodes ?? 0)) > NODES_APART_MAX) return false;
+      // A new leader is in its epoch before anything is written there.
+      return counterOf(leading) === 0 || (zxid > leading ? zxid - leading : leading - zxid) <= ZXIDS_APART_MAX;
+    });
+  for (const { server, role = null, zxid = null, nodeCount = null, connections = null } of !passed ||
+  call.args.on('verbose')
+    ? reports
+    : []) {
+    call.result(
+      `${server}  ${(role ?? '-').padEnd(10)}  zxid=${zxid === null ? '-' : formatId(zxid)}  nodes=${nodeCount ?? '-'}  connections=${connections ?? '-'}`,
+      null,
+    );
   }
   call.result(passed ? 'passed' : 'failed', { passed, servers: reports });
   if (!passed) throw refusal('serversDiffer');
@@ -88,22 +130,35 @@ async function config(call: Invocation): Promise<void> {
   const text = decodeUtf8(data ?? NO_BYTES);
   // ConfigUtils.getClientConfigStr
   const clients = [...text.matchAll(/^server\.\d+=.*;(.+)$/gm)].map(([, address]) => address);
-  call.result(call.args.on('-c') ? `${versionIn(text)} ${clients.join(',')}` : text, { config: text, stat: statFields(stat) });
+  call.result(call.args.on('-c') ? `${versionIn(text)} ${clients.join(',')}` : text, {
+    config: text,
+    stat: statFields(stat),
+  });
   call.printStat(stat);
 }
 
 async function typedChange({ args, host }: Invocation): Promise<ReconfigChange> {
   const listed = (flag: string): string | undefined =>
-    [...args.texts(`-${flag}`), ...(args.text('add|remove') === flag ? args.texts('members') : [])].join(',') || undefined;
-  const file = args.has('-file') ? decodeTextFile(await host.machine.readFile(args.text('-file'), CONFIG_BYTES_MAX)).text : undefined;
-  const inFile = file?.split(/[\r\n]+/).map((line) => line.replace(/\s+/g, '')).filter((line) => /^(?:server|group|weight)\./.test(line)).join(',');
+    [...args.texts(`-${flag}`), ...(args.text('add|remove') === flag ? args.texts('members') : [])].join(',') ||
+    undefined;
+  const file = args.has('-file')
+    ? decodeTextFile(await host.machine.readFile(args.text('-file'), CONFIG_BYTES_MAX)).text
+    : undefined;
+  const inFile = file
+    ?.split(/[\r\n]+/)
+    .map((line) => line.replace(/\s+/g, ''))
+    .filter((line) => /^(?:server|group|weight)\./.test(line))
+    .join(',');
   const joiningServers = listed('add');
   const leavingServers = listed('remove');
   const members = listed('members');
-  if ([joiningServers ?? leavingServers, members, inFile].filter((way) => way !== undefined).length !== 1) throw misuse('oneOf', { flags: '-add/-remove, -members, -file' });
+  if ([joiningServers ?? leavingServers, members, inFile].filter((way) => way !== undefined).length !== 1)
+    throw misuse('oneOf', { flags: '-add/-remove, -members, -file' });
   const version = args.word('-v', 'from_config')?.text;
-  if (version !== undefined && !/^(?:-1|(?:0x)?[\da-f]{1,15})$/i.test(version)) throw misuse('badConfigVersion', { word: version });
-  const fromConfig = version === undefined ? undefined : BigInt(version === '-1' ? version : `0x${version.replace(/^0x/i, '')}`);
+  if (version !== undefined && !/^(?:-1|(?:0x)?[\da-f]{1,15})$/i.test(version))
+    throw misuse('badConfigVersion', { word: version });
+  const fromConfig =
+    version === undefined ? undefined : BigInt(version === '-1' ? version : `0x${version.replace(/^0x/i, '')}`);
   return { joiningServers, leavingServers, newMembers: members ?? inFile, fromConfig };
 }
 
@@ -115,15 +170,26 @@ async function reconfig(call: Invocation): Promise<void> {
   const joining = (change.newMembers ?? change.joiningServers)?.split(',') ?? [];
   const idOf = (line: string): string => line.trim().replace(/^server\.|=.*/g, '');
   const going = new Set([...joining, ...(change.leavingServers?.split(',') ?? [])].map(idOf));
-  const after = [...(change.newMembers === undefined ? before.filter((line) => !going.has(idOf(line))) : []), ...joining];
-  const shown = await consent(call, { weight: 'risky', what: call.text('willReconfig'), preview: () => printDifference(call, before, after) });
+  const after = [
+    ...(change.newMembers === undefined ? before.filter((line) => !going.has(idOf(line))) : []),
+    ...joining,
+  ];
+  const shown = await consent(call, {
+    weight: 'risky',
+    what: call.text('willReconfig'),
+    preview: () => printDifference(call, before, after),
+  });
   if (!shown) call.warn('willReconfig');
   // Even if the reply is lost, a later `undo` must not mistake an older write for the last one.
   const rememberAttempt = (error: unknown): never => {
     if (mayHaveWritten(error)) remember(call, CONFIG_PATH, {});
     throw error;
   };
-  const { data, stat } = await call.client.reconfigure({ ...change, fromConfig: change.fromConfig ?? (shown ? BigInt(`0x0${versionIn(present)}`) : undefined) })
+  const { data, stat } = await call.client
+    .reconfigure({
+      ...change,
+      fromConfig: change.fromConfig ?? (shown ? BigInt(`0x0${versionIn(present)}`) : undefined),
+    })
     .catch(rememberAttempt);
   remember(call, CONFIG_PATH, {});
   const text = decodeUtf8(data ?? NO_BYTES);
@@ -134,12 +200,25 @@ async function reconfig(call: Invocation): Promise<void> {
 const WORD_USAGE = '[--all] [--match text] [hosts] [match]';
 
 /** Each word is a command of its own, but for `stat`, which is zkCli's. */
-export const fourLetterCommands: Readonly<Record<string, ConsoleCommand>> = Object.fromEntries([...TELLING, 'crst', 'srst'].filter((word) => word !== 'stat')
-  .map((word) => [word, { usage: WORD_USAGE, needs: 'servers', run: (call) => sendWord(call, word) }]));
+export const fourLetterCommands: Readonly<Record<string, ConsoleCommand>> = Object.fromEntries(
+  [...TELLING, 'crst', 'srst']
+    .filter((word) => word !== 'stat')
+    .map((word) => [word, { usage: WORD_USAGE, needs: 'servers', run: (call) => sendWord(call, word) }]),
+);
 
 export const serverCommands: CommandGroup = {
-  flwc: { usage: `word ${WORD_USAGE}`, aliases: ['4lw'], needs: 'servers', run: (call) => sendWord(call, call.args.text('word')) },
+  flwc: {
+    usage: `word ${WORD_USAGE}`,
+    aliases: ['4lw'],
+    needs: 'servers',
+    run: (call) => sendWord(call, call.args.text('word')),
+  },
   chkzk: { usage: '[hosts] [verbose]', needs: 'servers', run: compareServers },
   config: { usage: '[-c] [-w] [-s]', run: config },
-  reconfig: { usage: '[-s] [-v version] [-add servers] [-remove ids] [-members servers] [-file file]', older: 'add|remove members from_config', needs: 'write', run: reconfig },
+  reconfig: {
+    usage: '[-s] [-v version] [-add servers] [-remove ids] [-members servers] [-file file]',
+    older: 'add|remove members from_config',
+    needs: 'write',
+    run: reconfig,
+  },
 };

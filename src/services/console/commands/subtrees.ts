@@ -39,20 +39,32 @@ async function chosenTops(call: Invocation): Promise<string[]> {
   const pattern = glob(readVisibleGlob(word), false, false);
   if (pattern === null) throw misuse('badGlob', { word });
   const lists = await mapPooled(paths, READS_AT_ONCE_MAX, call.signal, async (path) =>
-    (await call.client.getChildren(path, call.reading)).children.filter((name) => pattern.find(name) !== null).map((name) => joinPath(path, name)));
+    (await call.client.getChildren(path, call.reading)).children
+      .filter((name) => pattern.find(name) !== null)
+      .map((name) => joinPath(path, name)),
+  );
   return lists.flat().sort();
 }
 
 async function deleteAll(call: Invocation): Promise<void> {
   const named = new Set(await chosenTops(call));
   if (named.size === 0) return call.note('nothingToDo');
-  const tops = [...named].filter((top) => !pathLineage(top).slice(0, -1).some((above) => named.has(above)));
+  const tops = [...named].filter(
+    (top) =>
+      !pathLineage(top)
+        .slice(0, -1)
+        .some((above) => named.has(above)),
+  );
   for (const top of tops) if (SYSTEM_PATHS.includes(top)) throw misuse('systemPath', { path: top });
   const path = topOf(tops);
   const walk = await walkSubtree(call, tops, PLANNED_MAX, call.signal, (done) => call.progress(done), {
     checkAcls: true,
   });
-  const { planned, truncated, unreadable: [unread] } = walk;
+  const {
+    planned,
+    truncated,
+    unreadable: [unread],
+  } = walk;
   if (truncated) throw refusal('tooManyToDelete', { most: PLANNED_MAX });
   // What cannot be read could not be put back.
   if (unread !== undefined) throw new KeeperError(ErrorCode.NoAuth, unread);
@@ -62,10 +74,24 @@ async function deleteAll(call: Invocation): Promise<void> {
   if (masked[0] !== undefined) call.warn('deleteNotUndoable', { nodes: masked.length, path: masked[0].path });
   if (ephemerals > 0 && call.scope.flags.yes) call.warn('deleteEphemerals', { ephemerals });
   await consent(call, {
-    weight: 'many', name: nodeName(path) || '/', what: call.text(ephemerals > 0 ? 'willDeleteEphemerals' : 'willDeleteMany', { nodes: planned.length, bytes, ephemerals }),
-    preview: () => printSome(call, planned.map((node) => ({ path: node.path, action: 'remove' }))),
+    weight: 'many',
+    name: nodeName(path) || '/',
+    what: call.text(ephemerals > 0 ? 'willDeleteEphemerals' : 'willDeleteMany', {
+      nodes: planned.length,
+      bytes,
+      ephemerals,
+    }),
+    preview: () =>
+      printSome(
+        call,
+        planned.map((node) => ({ path: node.path, action: 'remove' })),
+      ),
   });
-  const { operationId, check } = await deleteMany(call, { ...factsOf(call.session, 'delete', path), ...(tops.length > 1 ? { below: true } : {}) }, planned);
+  const { operationId, check } = await deleteMany(
+    call,
+    { ...factsOf(call.session, 'delete', path), ...(tops.length > 1 ? { below: true } : {}) },
+    planned,
+  );
   remember(call, path, { operationId });
   sayUndo(call);
   check();
@@ -83,7 +109,8 @@ async function withEnds(call: Invocation, work: (from: End, to: End) => Promise<
     const [, scheme, first = '', rest = ''] = /^(zk|json|file):\/\/([^/]*)([^]*)$/.exec(typed) ?? [];
     if (scheme === undefined) return { kind: 'live', session: call.session, path: call.target(typed) };
     // `json://!tmp!a.json/app`: a part of a file whose slashes are written as `!`.
-    if (scheme === 'json' && first.includes('!')) return { kind: scheme, file: first.replaceAll('!', '/'), path: call.path(rest || '/') };
+    if (scheme === 'json' && first.includes('!'))
+      return { kind: scheme, file: first.replaceAll('!', '/'), path: call.path(rest || '/') };
     if (scheme === 'json' || scheme === 'file') return { kind: scheme, file: first + rest, path: '/' };
     const [, login, hosts = ''] = /^(?:(?:digest:(?=.*:.*@))?(.*)@)?(.*)$/.exec(first) ?? [];
     const session = await call.host.open(hosts, call.signal);
@@ -102,7 +129,11 @@ async function withEnds(call: Invocation, work: (from: End, to: End) => Promise<
 function sideOf(call: Invocation, end: End): Side {
   if (end.kind === 'live') return liveSide(call, end.path, end.session);
   if (end.kind === 'file') throw misuse('oneValueInFile');
-  return { kind: 'file', input: call.host.exports.input(call.host.machine.locate(end.file)), below: relativePath('/', end.path) };
+  return {
+    kind: 'file',
+    input: call.host.exports.input(call.host.machine.locate(end.file)),
+    below: relativePath('/', end.path),
+  };
 }
 
 async function copyValue(call: Invocation, from: End, to: End, overwrite: boolean): Promise<void> {
@@ -128,16 +159,35 @@ async function copy(call: Invocation, from: End, to: End): Promise<void> {
   const only = recursive ? null : [{ path: '', below: false }];
   if (to.kind === 'live') {
     return runReviewed(call, {
-      work: { kind: 'write', from: source, to: liveSide(call, to.path, to.session), policy: overwrite ? 'overwrite' : 'skip', removeExtra: mirrors, only },
-      session: to.session, weight: recursive && !args.on('skip_prompt') ? 'many' : 'one', nodesMax: args.integer(0, 'max_items'),
+      work: {
+        kind: 'write',
+        from: source,
+        to: liveSide(call, to.path, to.session),
+        policy: overwrite ? 'overwrite' : 'skip',
+        removeExtra: mirrors,
+        only,
+      },
+      session: to.session,
+      weight: recursive && !args.on('skip_prompt') ? 'many' : 'one',
+      nodesMax: args.integer(0, 'max_items'),
     });
   }
   if (to.kind === 'file') throw misuse('oneValueInFile');
   if (source.kind !== 'live' || to.path !== '/') throw misuse('wholeExport');
   const file = host.machine.locate(to.file);
   if (!overwrite && (await host.exports.exists(file))) throw refusal('fileExists', { file });
-  const output = anew(host.exports.output({ file, overwrite, compression: file.endsWith('.gz') ? 'gzip' : file.endsWith('.zst') ? 'zstd' : 'none' }));
-  const { counts, check, warn } = await runJob(call, source.path, jobFor({ kind: 'export', from: source, to: output, only }));
+  const output = anew(
+    host.exports.output({
+      file,
+      overwrite,
+      compression: file.endsWith('.gz') ? 'gzip' : file.endsWith('.zst') ? 'zstd' : 'none',
+    }),
+  );
+  const { counts, check, warn } = await runJob(
+    call,
+    source.path,
+    jobFor({ kind: 'export', from: source, to: output, only }),
+  );
   warn();
   check();
   call.note('exported', { nodes: counts.create, file });
@@ -145,10 +195,17 @@ async function copy(call: Invocation, from: End, to: End): Promise<void> {
 
 async function diff(call: Invocation, from: End, to: End): Promise<void> {
   const signs: Partial<Record<ItemAction, string>> = { remove: '--', create: '++', change: '+-' };
-  const { counts, check } = await runJob(call, from.path, jobFor({ kind: 'compare', a: sideOf(call, from), b: sideOf(call, to) }), ({ path, action, differences }) => {
-    const what = differences.some((each) => each !== 'data') && action === 'change' ? ` (${differences.join(', ')})` : '';
-    if (signs[action] !== undefined) call.result(`${signs[action]} ${visible(path || '.')}${what}`, { path, action, differences });
-  });
+  const { counts, check } = await runJob(
+    call,
+    from.path,
+    jobFor({ kind: 'compare', a: sideOf(call, from), b: sideOf(call, to) }),
+    ({ path, action, differences }) => {
+      const what =
+        differences.some((each) => each !== 'data') && action === 'change' ? ` (${differences.join(', ')})` : '';
+      if (signs[action] !== undefined)
+        call.result(`${signs[action]} ${visible(path || '.')}${what}`, { path, action, differences });
+    },
+  );
   check();
   const nodes = counts.create + counts.change + counts.remove;
   if (nodes > 0) throw refusal('different', { nodes });
@@ -157,14 +214,23 @@ async function diff(call: Invocation, from: End, to: End): Promise<void> {
 
 function move(call: Invocation): Promise<void> {
   const side = (name: string): LiveSide => liveSide(call, call.target(call.args.text(name)));
-  return runReviewed(call, { work: { kind: 'move', from: side('src'), to: side('dst'), policy: call.args.on('-f') ? 'overwrite' : 'stop' } });
+  return runReviewed(call, {
+    work: { kind: 'move', from: side('src'), to: side('dst'), policy: call.args.on('-f') ? 'overwrite' : 'stop' },
+  });
 }
 
-const onEnds = (work: typeof copy) => (call: Invocation): Promise<void> => withEnds(call, (from, to) => work(call, from, to));
+const onEnds =
+  (work: typeof copy) =>
+  (call: Invocation): Promise<void> =>
+    withEnds(call, (from, to) => work(call, from, to));
 
 export const subtreeCommands: CommandGroup = {
   deleteall: { usage: '[-b batch] [--name glob] path...', aliases: ['rmr'], needs: 'write', run: deleteAll },
-  cp: { usage: '[-r] [-R] [-f] src dst', older: 'recursive overwrite asynchronous verbose max_items', run: onEnds(copy) },
+  cp: {
+    usage: '[-r] [-R] [-f] src dst',
+    older: 'recursive overwrite asynchronous verbose max_items',
+    run: onEnds(copy),
+  },
   mirror: { usage: 'src dst', older: 'asynchronous verbose skip_prompt', run: onEnds(copy) },
   mv: { usage: '[-f] src dst', needs: 'write', run: move },
   diff: { usage: 'src dst', run: onEnds(diff) },

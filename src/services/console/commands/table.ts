@@ -20,9 +20,15 @@ import { watchingCommands } from './watching.ts';
 import { writingCommands } from './writing.ts';
 
 const GROUPS = {
-  reading: readingCommands, writing: { ...writingCommands, ...txnCommands, ...undoCommands }, subtrees: subtreeCommands,
-  searching: { ...searchingCommands, ...listingCommands }, json: jsonCommands, access: { ...aclCommands, ...quotaConsoleCommands },
-  watching: watchingCommands, servers: { ...serverCommands, ...ownerCommands }, session: sessionConsoleCommands,
+  reading: readingCommands,
+  writing: { ...writingCommands, ...txnCommands, ...undoCommands },
+  subtrees: subtreeCommands,
+  searching: { ...searchingCommands, ...listingCommands },
+  json: jsonCommands,
+  access: { ...aclCommands, ...quotaConsoleCommands },
+  watching: watchingCommands,
+  servers: { ...serverCommands, ...ownerCommands },
+  session: sessionConsoleCommands,
   scripts: { ...scriptingCommands, help: { usage: '[command]', aliases: ['man', '?'], needs: 'nothing', run: help } },
 } satisfies Record<string, CommandGroup>;
 
@@ -31,22 +37,27 @@ export interface NamedCommand {
   readonly command: ConsoleCommand;
 }
 
-export const ALL_COMMANDS: readonly NamedCommand[] = [...Object.values(GROUPS), fourLetterCommands]
-  .flatMap((group) => Object.entries<ConsoleCommand>(group).map(([name, command]) => ({ name, command })));
+export const ALL_COMMANDS: readonly NamedCommand[] = [...Object.values(GROUPS), fourLetterCommands].flatMap((group) =>
+  Object.entries<ConsoleCommand>(group).map(([name, command]) => ({ name, command })),
+);
 
 const namesOfCommand = ({ name, command }: NamedCommand): string[] => [name, ...(command.aliases ?? [])];
 export const COMMAND_NAMES = ALL_COMMANDS.flatMap(namesOfCommand);
 
 /** `getacl`, `getAcl` and `get_acl` are one name. */
 const folded = (name: string): string => name.toLowerCase().replace(/[_-]/g, '');
-const BY_NAME = new Map(ALL_COMMANDS.flatMap((each) => namesOfCommand(each).map((name) => [folded(name), each] as const)));
+const BY_NAME = new Map(
+  ALL_COMMANDS.flatMap((each) => namesOfCommand(each).map((name) => [folded(name), each] as const)),
+);
 
 /** @throws ConsoleError, with names that are like it */
 export function commandNamed(name: string): NamedCommand {
   const found = BY_NAME.get(folded(name));
   if (found !== undefined) return found;
   const letters = (text: string): string => [...new Set(folded(text))].sort().join('');
-  const alike = COMMAND_NAMES.filter((each) => letters(each) === letters(name) || folded(each).slice(0, 3) === folded(name).slice(0, 3));
+  const alike = COMMAND_NAMES.filter(
+    (each) => letters(each) === letters(name) || folded(each).slice(0, 3) === folded(name).slice(0, 3),
+  );
   throw misuse(alike.length > 0 ? 'unknownCommandLike' : 'unknownCommand', { name, alike: alike.join(', ') });
 }
 
@@ -56,7 +67,10 @@ function help(call: Invocation): void {
   if (!call.args.has('command')) {
     for (const group of Object.keys(GROUPS) as (keyof typeof GROUPS)[]) {
       const commands = Object.keys(GROUPS[group]);
-      call.result([{ text: call.text(`group.${group}`), strong: true }, `  ${commands.join(' ')}`], { group, commands });
+      call.result([{ text: call.text(`group.${group}`), strong: true }, `  ${commands.join(' ')}`], {
+        group,
+        commands,
+      });
     }
     return call.note('helpMore');
   }

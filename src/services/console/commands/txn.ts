@@ -16,11 +16,17 @@ import { typedNode, typedValue, typedVersion, warnIfOpenByDefault } from './writ
 
 async function parseOperation(part: Invocation): Promise<MultiOp> {
   const { name, args } = part;
-  if (!['create', 'set', 'zero', 'delete', 'rm', 'check'].includes(name) || args.on('-p', 'recursive', '--encode')) throw misuse('notInTxn');
+  if (!['create', 'set', 'zero', 'delete', 'rm', 'check'].includes(name) || args.on('-p', 'recursive', '--encode'))
+    throw misuse('notInTxn');
   if (name === 'create') {
     const node = await typedNode(part);
     const { path, data, mode, acl } = node;
-    if (mode === CreateMode.CONTAINER || mode === CreateMode.PERSISTENT_WITH_TTL || mode === CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL) throw misuse('notInTxn');
+    if (
+      mode === CreateMode.CONTAINER ||
+      mode === CreateMode.PERSISTENT_WITH_TTL ||
+      mode === CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL
+    )
+      throw misuse('notInTxn');
     await warnIfOpenByDefault(part, node);
     return Op.create(path, data, { mode, acl });
   }
@@ -39,12 +45,14 @@ async function txn(call: Invocation): Promise<void> {
   const texts = call.args.texts('command');
   for (const { commands, open } of texts.map((text) => splitByMode(text, call.state.quoting))) {
     if (open !== null) throw misuse('unclosed', { quote: open });
-    for (const words of commands) if (words.length > 0) ops.push(await parseOperation(await call.shell.prepare(words, call.scope)));
+    for (const words of commands)
+      if (words.length > 0) ops.push(await parseOperation(await call.shell.prepare(words, call.scope)));
   }
   if (ops.length === 0) throw misuse('notInTxn');
   // The name of a sequential znode is not known yet, so its parent stands for it.
   const paths = ops.map((op) =>
-    (isSequentialCreate(op) ? (parentPath(`${op.request.path}0`) ?? '/') : op.request.path));
+    isSequentialCreate(op) ? (parentPath(`${op.request.path}0`) ?? '/') : op.request.path,
+  );
   const what = call.text('willTxn', { count: ops.length });
   const created = await sendTransaction(call, { kind: 'transfer', path: topOf(paths), ops, what });
   for (const { request } of ops) call.state.seen.delete(request.path);
@@ -55,7 +63,8 @@ async function check(call: Invocation): Promise<void> {
   const path = call.path();
   const version = typedVersion(call);
   const { stat } = await call.client.exists(path, call.reading);
-  if (stat === null || (version !== -1 && stat.version !== version)) throw new KeeperError(stat === null ? ErrorCode.NoNode : ErrorCode.BadVersion, path);
+  if (stat === null || (version !== -1 && stat.version !== version))
+    throw new KeeperError(stat === null ? ErrorCode.NoNode : ErrorCode.BadVersion, path);
 }
 
 export const txnCommands: CommandGroup = {

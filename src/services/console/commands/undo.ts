@@ -54,7 +54,14 @@ async function chosenWrite(call: Invocation): Promise<OwnWrite> {
   if (found === undefined) throw refusal('unknownOperation', { id });
   if (found.state === 'undone') throw refusal('alreadyUndone', { id });
   const { operationId, kind, path } = found;
-  return call.state.writes.find((write) => write.operationId === operationId) ?? { profileId, operationId, command: `${kind} ${visible(path)}`, created: [] };
+  return (
+    call.state.writes.find((write) => write.operationId === operationId) ?? {
+      profileId,
+      operationId,
+      command: `${kind} ${visible(path)}`,
+      created: [],
+    }
+  );
 }
 
 /**
@@ -83,10 +90,20 @@ async function restoreOperation(call: Invocation, operation: HistoryOperation, i
   const results = new UndoResults();
   const job = createUndoJob(
     { journal, operationId, path, indexes: null, conflicts, own, source },
-    { clock, tools, onItems, onProgress: ({ nodes }) => call.progress(nodes), ...(isOwnWrite && { observer: results }) },
+    {
+      clock,
+      tools,
+      onItems,
+      onProgress: ({ nodes }) => call.progress(nodes),
+      ...(isOwnWrite && { observer: results }),
+    },
   );
   const stop = onCancel(call.signal, () => job.cancel());
-  const { failure, state, progress: { counts } } = await job.run().finally(stop);
+  const {
+    failure,
+    state,
+    progress: { counts },
+  } = await job.run().finally(stop);
   for (const fields of results.toObjects(path, counts, notRestored)) call.result(null, fields);
   const restored = counts.create + counts.change;
   if (restored > 0 || counts.remove === 0) call.note('putBack', { nodes: restored });

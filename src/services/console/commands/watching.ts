@@ -18,11 +18,17 @@ import { repeat } from './scripting.ts';
 const COUNTED_PATHS_MAX = 10_000;
 /** A node whose children change all the time is listed no more often. */
 const RELIST_AFTER_MS = 200;
-const TYPES = [['-c', WatcherType.Children], ['-d', WatcherType.Data], ['-p', WatcherType.Persistent], ['-r', WatcherType.PersistentRecursive]] as const;
+const TYPES = [
+  ['-c', WatcherType.Children],
+  ['-d', WatcherType.Data],
+  ['-p', WatcherType.Persistent],
+  ['-r', WatcherType.PersistentRecursive],
+] as const;
 
 function addWatch(call: Invocation): Promise<void> {
   const mode = call.args.text('-m').toUpperCase() || 'PERSISTENT_RECURSIVE';
-  if (mode !== 'PERSISTENT' && mode !== 'PERSISTENT_RECURSIVE') throw misuse('oneOf', { flags: 'PERSISTENT, PERSISTENT_RECURSIVE' });
+  if (mode !== 'PERSISTENT' && mode !== 'PERSISTENT_RECURSIVE')
+    throw misuse('oneOf', { flags: 'PERSISTENT, PERSISTENT_RECURSIVE' });
   return call.client.addWatch(call.path(), AddWatchMode[mode], call.state.watcher, call.reading);
 }
 
@@ -33,20 +39,27 @@ function removeWatches(call: Invocation): Promise<void> {
 
 function printWatches(call: Invocation): void {
   const { state, args } = call;
-  if (!args.has('on|off')) return call.result(`printwatches is ${state.printWatches ? 'on' : 'off'}`, { printwatches: state.printWatches });
+  if (!args.has('on|off'))
+    return call.result(`printwatches is ${state.printWatches ? 'on' : 'off'}`, { printwatches: state.printWatches });
   if (!/^(?:on|off)$/i.test(args.text('on|off'))) throw misuse('oneOf', { flags: 'on, off' });
   state.printWatches = args.text('on|off').toLowerCase() === 'on';
 }
 
 /** A watcher that hears of changes only, and not of its own end. */
-const ofChanges = (heard: (path: string, event: WatchedEvent) => void): Watcher => (event) => {
-  if (event.path !== null && eventName(event.type).startsWith('Node')) heard(event.path, event);
-};
+const ofChanges =
+  (heard: (path: string, event: WatchedEvent) => void): Watcher =>
+  (event) => {
+    if (event.path !== null && eventName(event.type).startsWith('Node')) heard(event.path, event);
+  };
 
 function printChange(call: Invocation, path: string, { type, zxid }: WatchedEvent): void {
   const atMs = call.host.clock.wallMs();
   const event = eventName(type);
-  call.result([`${call.host.machine.timeText(atMs)}  ${event.padEnd(15)}  `, pathPart(path)], { atMs, event, path, zxid }, 'event');
+  call.result(
+    [`${call.host.machine.timeText(atMs)}  ${event.padEnd(15)}  `, pathPart(path)],
+    { atMs, event, path, zxid },
+    'event',
+  );
 }
 
 /** It may have gone already: with its session, or by `removewatches`. */
@@ -96,7 +109,10 @@ async function startCounting(call: Invocation, root: string): Promise<StandingWa
 }
 
 async function watch(call: Invocation): Promise<void> {
-  const { args, state: { standing } } = call;
+  const {
+    args,
+    state: { standing },
+  } = call;
   const action = args.text('start|stop|stats');
   const root = call.path();
   if (!['start', 'stop', 'stats'].includes(action)) throw misuse('oneOf', { flags: 'start, stop, stats' });
@@ -105,7 +121,8 @@ async function watch(call: Invocation): Promise<void> {
   if (present !== undefined && action === 'stats') {
     // Behind `stats`, the two last words are how often, and the seconds between.
     return repeat(call, args.integer(0, 'debug') ?? 1, 1_000 * (args.integer(0, 'depth') ?? 1), () => {
-      for (const path of present.counts.keys().sort()) call.result([pathPart(path), `: ${present.counts.get(path)}`], { path, count: present.counts.get(path) });
+      for (const path of present.counts.keys().sort())
+        call.result([pathPart(path), `: ${present.counts.get(path)}`], { path, count: present.counts.get(path) });
     });
   }
   standing.delete(root);
@@ -123,13 +140,23 @@ async function childWatch(call: Invocation): Promise<void> {
     if (standing.get(key)?.watcher !== watcher) return;
     const children = (await call.client.getChildren(path, { watch: watcher })).children.toSorted();
     const names = verbose ? [' ', ...listParts(children.map((name) => pathPart(joinPath(path, name), name)))] : [];
-    call.result([pathPart(path), `: ${children.length}`, ...names], { path, count: children.length, ...(verbose ? { children } : {}) }, 'event');
+    call.result(
+      [pathPart(path), `: ${children.length}`, ...names],
+      { path, count: children.length, ...(verbose ? { children } : {}) },
+      'event',
+    );
   };
-  const listOrEnd = (): Promise<void> => list().catch((error: unknown) => {
-    standing.delete(key);
-    throw error;
-  });
-  const watcher = ofChanges(() => void pause(call.host.clock, RELIST_AFTER_MS).then(listOrEnd).catch(() => call.note('watchEnded', { path })));
+  const listOrEnd = (): Promise<void> =>
+    list().catch((error: unknown) => {
+      standing.delete(key);
+      throw error;
+    });
+  const watcher = ofChanges(
+    () =>
+      void pause(call.host.clock, RELIST_AFTER_MS)
+        .then(listOrEnd)
+        .catch(() => call.note('watchEnded', { path })),
+  );
   standing.set(key, { watcher, counts: new RecentMap(0) });
   await listOrEnd();
 }

@@ -62,9 +62,14 @@ export async function typedNode(call: Invocation): Promise<NewNode> {
   const sequential = args.on('-s', 'sequence');
   const container = args.on('-c');
   const ttl = args.integer(1, '-t');
-  if ((container && (ephemeral || sequential)) || (ttl !== undefined && (ephemeral || container))) throw misuse('badKind');
-  const [plain, numbered] = ttl !== undefined ? [CreateMode.PERSISTENT_WITH_TTL, CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL]
-    : ephemeral ? [CreateMode.EPHEMERAL, CreateMode.EPHEMERAL_SEQUENTIAL] : [CreateMode.PERSISTENT, CreateMode.PERSISTENT_SEQUENTIAL];
+  if ((container && (ephemeral || sequential)) || (ttl !== undefined && (ephemeral || container)))
+    throw misuse('badKind');
+  const [plain, numbered] =
+    ttl !== undefined
+      ? [CreateMode.PERSISTENT_WITH_TTL, CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL]
+      : ephemeral
+        ? [CreateMode.EPHEMERAL, CreateMode.EPHEMERAL_SEQUENTIAL]
+        : [CreateMode.PERSISTENT, CreateMode.PERSISTENT_SEQUENTIAL];
   const acl = args.word('--acl') ?? (truth === undefined ? args.word('acl') : undefined);
   return {
     // The server adds the number, so that the typed name may be empty.
@@ -257,18 +262,32 @@ async function edit(call: Invocation): Promise<void> {
 
 export const writingCommands: CommandGroup = {
   create: {
-    usage: '[-s] [-e] [-c] [-t ttl] [-p] [-b] [--acl acl] path [data] [acl]', older: 'sequence recursive async', needs: 'write',
+    usage: '[-s] [-e] [-c] [-t ttl] [-p] [-b] [--acl acl] path [data] [acl]',
+    older: 'sequence recursive async',
+    needs: 'write',
     run: async (call) => createOne(call, await typedNode(call), call.args.on('-p', 'recursive')),
   },
   set: { usage: '[-s] [-v version] [-b] [-p] [--encode] path data', older: 'version', needs: 'write', run: set },
-  zero: { usage: '[-v version] path', older: 'version', needs: 'write', run: (call) => setValue(call, call.target(), null, typedVersion(call)) },
+  zero: {
+    usage: '[-v version] path',
+    older: 'version',
+    needs: 'write',
+    run: (call) => setValue(call, call.target(), null, typedVersion(call)),
+  },
   fill: { usage: 'path char count', needs: 'write', run: fill },
   edit: { usage: 'path', needs: 'write', run: edit },
-  delete: { usage: '[-v version] path', older: 'version', needs: 'write', run: (call) => deleteOne(call, call.target(), typedVersion(call)) },
+  delete: {
+    usage: '[-v version] path',
+    older: 'version',
+    needs: 'write',
+    run: (call) => deleteOne(call, call.target(), typedVersion(call)),
+  },
   rm: {
-    usage: 'path...', needs: 'write',
+    usage: 'path...',
+    needs: 'write',
     async run(call) {
-      for (const path of call.args.texts('path').map((typed) => call.target(typed))) await deleteOne(call, path, undefined);
+      for (const path of call.args.texts('path').map((typed) => call.target(typed)))
+        await deleteOne(call, path, undefined);
     },
   },
 };

@@ -46,7 +46,8 @@ export class Consoles {
       this.#panels.get(consoleId)?.output.answer(answer);
       return null;
     },
-    'console.complete': (params, { signal, caller }) => this.#panelOf(params, caller).shell.complete(params.text, signal),
+    'console.complete': (params, { signal, caller }) =>
+      this.#panelOf(params, caller).shell.complete(params.text, signal),
     'console.history': async (params, { caller }) => {
       const { historyRead, shell } = this.#panelOf(params, caller);
       await historyRead;
@@ -59,8 +60,16 @@ export class Consoles {
     await Promise.all(this.#closing);
   }
 
-  async #run(panel: Panel, { text, language }: Params<'console.run'>, signal: CancelSignal): Promise<Result<'console.run'>> {
-    const { shell, shell: { state }, output } = panel;
+  async #run(
+    panel: Panel,
+    { text, language }: Params<'console.run'>,
+    signal: CancelSignal,
+  ): Promise<Result<'console.run'>> {
+    const {
+      shell,
+      shell: { state },
+      output,
+    } = panel;
     if (panel.running !== null) throw new UsageError('DuplicateCall', 'this console runs a command already');
     const running = createCancel(signal);
     panel.running = running;
@@ -81,7 +90,9 @@ export class Consoles {
 
   /** What was added in the window holds here too. */
   async #shareCredentials(panel: Panel, signal: CancelSignal): Promise<void> {
-    const added = this.#parts.connections.get(panel.connectionId).added.filter((each) => !panel.credentials.includes(each));
+    const added = this.#parts.connections
+      .get(panel.connectionId)
+      .added.filter((each) => !panel.credentials.includes(each));
     if (added.length === 0) return;
     // Why there is no session is for the command to say.
     const session = await panel.shell.state.session(signal).catch(() => null);
@@ -95,9 +106,27 @@ export class Consoles {
     const connection = connections.get(connectionId);
     const present = this.#panels.get(consoleId);
     if (present !== undefined) return present;
-    const { app: { version }, clock, hash, consoleMachine: machine, transfer: { tools, files } } = ports;
+    const {
+      app: { version },
+      clock,
+      hash,
+      consoleMachine: machine,
+      transfer: { tools, files },
+    } = ports;
     const output = new PanelOutput(consoleId, clock, tell);
-    const shell = new Shell({ version, clock, hash, tools, journal, machine, exports: files, open: (hosts) => openPanelSession(this.#parts, connection, hosts) }, output);
+    const shell = new Shell(
+      {
+        version,
+        clock,
+        hash,
+        tools,
+        journal,
+        machine,
+        exports: files,
+        open: (hosts) => openPanelSession(this.#parts, connection, hosts),
+      },
+      output,
+    );
     const historyRead = shell.state.history.open(machine.histories, connection.profile.id);
     const panel = { connectionId, shell, output, historyRead, running: null, credentials: connection.added };
     this.#panels.set(consoleId, panel);

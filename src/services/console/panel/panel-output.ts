@@ -29,7 +29,14 @@ export class PanelOutput implements ConsoleOutput {
 
   constructor(consoleId: string, clock: Clock, tell: Tell) {
     this.#throttle = createThrottle(clock, TELL_EVERY_MS, () => {
-      tell('console.output', { consoleId, cleared: this.#cleared, dropped: this.#dropped, lines: this.#lines, progress: this.#progress, question: this.#question?.text ?? null });
+      tell('console.output', {
+        consoleId,
+        cleared: this.#cleared,
+        dropped: this.#dropped,
+        lines: this.#lines,
+        progress: this.#progress,
+        question: this.#question?.text ?? null,
+      });
       this.#lines = [];
       this.#weight = 0;
       this.#dropped = 0;
@@ -46,8 +53,10 @@ export class PanelOutput implements ConsoleOutput {
     });
     this.#lines.push({ kind, parts: shown });
     this.#weight += lineWeight({ kind, parts: shown });
-    for (; this.#weight > CONSOLE_LINES_MAX && this.#lines.length > 1; this.#dropped++) this.#weight -= lineWeight(this.#lines.shift() as ConsoleLine);
-    if (room < 0 || parts.length > PARTS_MAX) this.line({ kind: 'note', parts: [{ text: textIn(this.language, 'lineCut') }] });
+    for (; this.#weight > CONSOLE_LINES_MAX && this.#lines.length > 1; this.#dropped++)
+      this.#weight -= lineWeight(this.#lines.shift() as ConsoleLine);
+    if (room < 0 || parts.length > PARTS_MAX)
+      this.line({ kind: 'note', parts: [{ text: textIn(this.language, 'lineCut') }] });
     this.#throttle.request();
   }
 

@@ -16,23 +16,44 @@ export interface PanelParts extends SessionParts {
 }
 
 /** @param hosts some of the connection's servers; null: all @throws ConsoleError for others */
-export async function openPanelSession(parts: PanelParts, connection: OpenConnection, hosts: string | null): Promise<ConsoleSession> {
+export async function openPanelSession(
+  parts: PanelParts,
+  connection: OpenConnection,
+  hosts: string | null,
+): Promise<ConsoleSession> {
   const { ports, openClient, askServer, askAdmin } = parts;
-  const { servers, client: { chroot } } = connection;
+  const {
+    servers,
+    client: { chroot },
+  } = connection;
   const typed = hosts === null ? { servers, chroot } : parseConnectString(hosts);
   if (hosts !== null && (!areServersOf(hosts, servers) || ![chroot, ''].includes(typed.chroot))) {
     throw refusal('otherEnsemble', { servers: servers.map(formatAddress).join(',') + chroot });
   }
   const connectString = typed.servers.map(formatAddress).join(',') + chroot;
-  const source = await endpointSourceOf({ ...parts, openClient: (options) => openClient({ ...options, connectString }) }, connection);
+  const source = await endpointSourceOf(
+    { ...parts, openClient: (options) => openClient({ ...options, connectString }) },
+    connection,
+  );
   const client = await source.open();
   client.requests.on((record) => connection.logRequest(record));
   return {
-    client, profileId: connection.profile.id, source: ownSource(client, source), close: () => source.close(client),
+    client,
+    profileId: connection.profile.id,
+    source: ownSource(client, source),
+    close: () => source.close(client),
     // As they are saved now: a connection may be made read-only while it is open.
-    get name() { return connection.profile.name; },
-    get production() { return connection.profile.environment === 'production'; },
-    get readOnly() { return connection.readOnly; },
-    get asking() { return askingOf(connection, askServer, ports.clock, askAdmin); },
+    get name() {
+      return connection.profile.name;
+    },
+    get production() {
+      return connection.profile.environment === 'production';
+    },
+    get readOnly() {
+      return connection.readOnly;
+    },
+    get asking() {
+      return askingOf(connection, askServer, ports.clock, askAdmin);
+    },
   };
 }

@@ -12,15 +12,18 @@ export const ENGLISH = {
   NotEmpty: 'Node not empty: {path} ("deleteall" takes its children too)',
   NoAuth: 'Insufficient permission: {path} ("addauth digest USER:PASSWORD" gives credentials)',
   BadVersion: 'version No is not valid: {path} (it has another version by now)',
-  InvalidAcl: 'Acl is not valid: {path} (check scheme and id; "ip" takes 10.0.0.7 or 10.0.0.0/24, and IPv6 only on newer servers; "x509" and "sasl" need their authProvider; "auth" needs an "addauth" before)',
+  InvalidAcl:
+    'Acl is not valid: {path} (check scheme and id; "ip" takes 10.0.0.7 or 10.0.0.0/24, and IPv6 only on newer servers; "x509" and "sasl" need their authProvider; "auth" needs an "addauth" before)',
   NoChildrenForEphemerals: 'Ephemerals cannot have children: {path}',
   QuotaExceeded: 'Quota has exceeded: {path}',
   BadArguments: 'Arguments are not valid: {path}',
   NoWatcher: 'No such watcher for {path}',
   ReconfigDisabled: 'Reconfig is disabled: every server needs reconfigEnabled=true in its zoo.cfg.',
   parentDecides: 'The ACL of the parent decides who creates and deletes a node, not its own.',
-  noWildcards: 'A * in a path is a part of the name. "deleteall --name PATTERN PARENT" deletes the children that match.',
-  SessionClosedRequireSaslAuth: 'The server demands a login before any request: connect with SASL or Kerberos (--sasl, --kerberos), or begin with "addauth".',
+  noWildcards:
+    'A * in a path is a part of the name. "deleteall --name PATTERN PARENT" deletes the children that match.',
+  SessionClosedRequireSaslAuth:
+    'The server demands a login before any request: connect with SASL or Kerberos (--sasl, --kerberos), or begin with "addauth".',
   noParent: 'Node does not exist: {path} (its parent is missing; "create -p" makes it)',
   noTtl: 'These servers make no TTL nodes: they need extendedTypesEnabled=true in their zoo.cfg.',
 
@@ -30,19 +33,25 @@ export const ENGLISH = {
   flagNeedsValue: '{flag} needs a value.',
   missingWord: '"{name}" is missing.',
   extraWord: '"{word}" is one word too many. A value with blanks goes in quotes.',
-  noPipes: 'The console has no "{word}". Use ";" between commands, "get -o FILE" and "set PATH @FILE" for files, and pipe "zooscope sh -c" in your own shell.',
+  noPipes:
+    'The console has no "{word}". Use ";" between commands, "get -o FILE" and "set PATH @FILE" for files, and pipe "zooscope sh -c" in your own shell.',
   notBoolean: '"{word}" stands where {name} is expected: true or false. A value with blanks goes in quotes.',
-  notInteger: '"{word}" stands where {name} is expected: a whole number from {least} on. A value with blanks goes in quotes.',
+  notInteger:
+    '"{word}" stands where {name} is expected: a whole number from {least} on. A value with blanks goes in quotes.',
   notSeconds: '"{word}" is no number of seconds from 0 to {most}.',
   oneOf: 'Give one of these: {flags}.',
   unclosed: 'The text ends within {quote}. Close it, or put a backslash before it.',
   tooDeep: 'Commands are nested more than {most} deep.',
   badPath: '"{path}" is no path: {problem}.',
   systemPath: '{path} belongs to ZooKeeper itself.',
-  badKind: 'A container (-c) is neither ephemeral nor sequential, and a node with a TTL (-t) is neither ephemeral nor a container.',
-  badAcl: '"{word}" stands where an ACL is expected: scheme:id:permissions, such as world:anyone:cdrwa or auth::cdrwa. A value with blanks goes in quotes.',
-  maskedAcl: '"USER:x" is how servers hide a digest: writing it would lock that user out. Read the ACL with the admin right first.',
-  digestIsNoHash: 'A digest entry holds a hash, and this looks like a password: nobody will match it. username_password:USER:PASSWORD:cdrwa makes the hash.',
+  badKind:
+    'A container (-c) is neither ephemeral nor sequential, and a node with a TTL (-t) is neither ephemeral nor a container.',
+  badAcl:
+    '"{word}" stands where an ACL is expected: scheme:id:permissions, such as world:anyone:cdrwa or auth::cdrwa. A value with blanks goes in quotes.',
+  maskedAcl:
+    '"USER:x" is how servers hide a digest: writing it would lock that user out. Read the ACL with the admin right first.',
+  digestIsNoHash:
+    'A digest entry holds a hash, and this looks like a password: nobody will match it. username_password:USER:PASSWORD:cdrwa makes the hash.',
   locksOut: 'With this ACL this session loses the admin right, so it cannot change the ACL back.',
   notBase64: 'With -b the value has to be base64, and this is not.',
   valueTooLarge: 'The value would be longer than jute.maxbuffer, {most:byte}.',
@@ -56,14 +65,15 @@ export const ENGLISH = {
   notConnected: 'Not connected. "connect" opens a session.',
   unreachable: '{name} cannot be reached: {reason}',
   loginFailed: 'The login failed: {reason}',
-  noServer: 'No server of {name} gives a session. "srvr --all" asks each how it is. Servers that have lost their data take only a new one: "connect".',
+  noServer:
+    'No server of {name} gives a session. "srvr --all" asks each how it is. Servers that have lost their data take only a new one: "connect".',
   sessionOver: 'The session is over ({reason}), and its ephemerals and watches with it. "connect" opens a new one.',
   connected: 'Connected to {server}, session {session}.',
   otherEnsemble: 'This console reaches only {servers}. Open another ensemble as a connection of its own.',
   outcomeUnknown: '{message}. A write may have taken effect: look before you repeat it.',
   cancelled: 'Cancelled.',
   stopped: 'Stopped before the end: {reason}',
-  ownCredentials: 'The credentials hold for this console\'s session only.',
+  ownCredentials: "The credentials hold for this console's session only.",
 
   readOnly: '{name} is open read-only: nothing was written. For a saved connection, that is a box in its settings.',
   ask: 'Go on? [y/N]',
@@ -77,7 +87,8 @@ export const ENGLISH = {
   willDelete: 'Deletes {path}, if it is still version {version}.',
   willSetAcl: 'Changes the ACL of {path}.',
   willDeleteMany: 'Deletes {nodes:node} with {bytes:byte}.',
-  willDeleteEphemerals: 'Deletes {nodes:node} with {bytes:byte}, among them {ephemerals:ephemeral} that no undo brings back.',
+  willDeleteEphemerals:
+    'Deletes {nodes:node} with {bytes:byte}, among them {ephemerals:ephemeral} that no undo brings back.',
   willChangeMany: 'At {path}: creates {create}, changes {change}, deletes {remove}, leaves {leave}.',
   willMove: 'Writes {nodes:node}, then deletes {path}.',
   willTxn: 'Sends {count:operation}, all or nothing.',
@@ -85,16 +96,20 @@ export const ENGLISH = {
   willSendWord: '"{word}" may change the server: srst and crst clear the statistics that monitoring reads.',
   willReconfig: 'Changes the members of the ensemble. There is no undo for it.',
   changedMeanwhile: 'Somebody has written {path} since you read it: version {seen} then, {now} now.',
-  changedSinceRead: 'Somebody has written {path} since it was read: version {seen} then, {now} now. Nothing was written: read it again, or add "-v -1".',
+  changedSinceRead:
+    'Somebody has written {path} since it was read: version {seen} then, {now} now. Nothing was written: read it again, or add "-v -1".',
   losesLayers: 'The stored value is {layers}, and this one is not. "set --encode" packs it the same way.',
   written: 'Version {version}. "undo" takes it back.',
   deletedMany: 'Deleted {nodes:node}.',
   changedMany: 'Created {create}, changed {change}, deleted {remove}.',
   leftNode: 'Left as it is: {path} ({reason})',
   'caution.secrets': 'The file holds what looks like secrets, in {paths}. It is not encrypted: mind who gets it.',
-  'caution.moreSecrets': 'The file holds what looks like secrets, in {paths} and in more nodes. It is not encrypted: mind who gets it.',
-  'caution.sequence': 'Sequence counters cannot be copied: new sequential nodes below {paths}, and parents like it, will sort before the copied ones or clash with them.',
-  aclNotCopied: 'Nothing was written: the ACL of {path} cannot be read whole, so its copy would shut its owners out. Use "addauth" first, or "zooscope copy --inherit-acl".',
+  'caution.moreSecrets':
+    'The file holds what looks like secrets, in {paths} and in more nodes. It is not encrypted: mind who gets it.',
+  'caution.sequence':
+    'Sequence counters cannot be copied: new sequential nodes below {paths}, and parents like it, will sort before the copied ones or clash with them.',
+  aclNotCopied:
+    'Nothing was written: the ACL of {path} cannot be read whole, so its copy would shut its owners out. Use "addauth" first, or "zooscope copy --inherit-acl".',
   notAll: 'It cannot be done for {nodes:node}.',
   nothingToDo: 'Nothing would change.',
   allThere: 'Nothing was written. "-f" overwrites nodes that are there.',
@@ -108,7 +123,8 @@ export const ENGLISH = {
   unopened: 'Not searched inside {count:packed value}, damaged or too large; the first is {path}.',
   undoing: 'Taking back "{command}".',
   putBack: 'Put back {nodes:node}.',
-  nothingToUndo: 'This console has no write to take back. "undo --list" shows earlier ones, and "undo ID" takes one back.',
+  nothingToUndo:
+    'This console has no write to take back. "undo --list" shows earlier ones, and "undo ID" takes one back.',
   notUndoable: '"{command}" cannot be taken back. Another "undo" goes to the write before it.',
   undoElsewhere: '"{command}" wrote to another ensemble: connect to that one first.',
   unknownOperation: 'There is no operation {id} for this ensemble. "undo --list" shows them.',
@@ -120,7 +136,8 @@ export const ENGLISH = {
   found: '{found} of {nodes:node}',
   unreadable: 'Insufficient permission for {nodes:node}: {paths}',
   shownThrough: '{layers}, {bytes:byte} as stored',
-  notText: 'The value of {path} is no text that could be put back. "get -x" shows its bytes, and "set -b" writes bytes.',
+  notText:
+    'The value of {path} is no text that could be put back. "get -x" shows its bytes, and "set -b" writes bytes.',
   notDecoded: 'Nothing here reads the value of {path}. Without --decode you get its bytes.',
   noEditor: '"edit" needs a terminal. In the window, click the path to edit the node.',
   notJson: 'The value of {path} is no JSON.',
@@ -132,7 +149,7 @@ export const ENGLISH = {
   oneValueInFile: 'file:// holds the value of one node of this ensemble. For a subtree use json://.',
   wholeExport: 'An export is written whole, from an ensemble: name the file alone.',
   fileExists: '{file} is there already. "-f" overwrites it.',
-  exported: 'Wrote {nodes:node} to {file}, in Zooscope\'s export format.',
+  exported: "Wrote {nodes:node} to {file}, in Zooscope's export format.",
   noQuota: 'Quota does not exist for {path}',
   quotaInChroot: 'Quotas stand in /zookeeper/quota, outside the chroot: connect without it.',
   quotaPassed: 'The limit {name}={limit} is passed already: there are {now}.',
@@ -149,7 +166,8 @@ export const ENGLISH = {
   differsStat: 'This is the node\'s stat, as in zkCli. The four-letter word is "flwc stat".',
   differsReconfig: 'The version is read in hex, as zkCli reads it; zk_shell reads decimal.',
 
-  helpMore: '"help get" tells of one command. Four-letter words (srvr, mntr, cons) are commands too. All take --json; writes take --yes and --dry-run.',
+  helpMore:
+    '"help get" tells of one command. Four-letter words (srvr, mntr, cons) are commands too. All take --json; writes take --yes and --dry-run.',
   helpAliases: 'Also called: {names}',
   helpOlder: 'These may follow, as in zk_shell or zkCli 3.4: {words}',
   'group.reading': 'Read    ',
@@ -164,15 +182,18 @@ export const ENGLISH = {
   'group.scripts': 'Scripts ',
   'help.ls': 'Lists the children. -s with the stat, -w leaves a watch, -R all below, -l a table, -1 one name a line.',
   'help.ls2': 'The same as "ls -s".',
-  'help.get': 'Prints the value; into a pipe or a file (-o) exactly its bytes. -s with the stat, -w leaves a watch, -b base64, -x hex, --decode unpacked and as text.',
+  'help.get':
+    'Prints the value; into a pipe or a file (-o) exactly its bytes. -s with the stat, -w leaves a watch, -b base64, -x hex, --decode unpacked and as text.',
   'help.stat': 'Prints the stat. -w leaves a watch, also where there is no node yet.',
   'help.cd': 'Goes to a node: other paths may then be relative. ".." is the parent, "-" the one before.',
   'help.pwd': 'Prints the current node.',
   'help.sync': 'Waits until this server has caught up with the leader.',
   'help.getAllChildrenNumber': 'Counts all nodes below, in one request.',
-  'help.getEphemerals': 'Lists this session\'s ephemeral nodes whose paths begin so.',
-  'help.create': 'Creates a node. -s sequential, -e ephemeral, -c container, -t time to live in ms, -p with missing parents (never more open than their nearest existing ancestor), -b the data is base64. @FILE reads the data from a file.',
-  'help.set': 'Sets the value. -v only at this version, -s prints the stat, -b the data is base64, -p creates what is missing, --encode packs it as the stored value is packed. @FILE reads a file, @- standard input.',
+  'help.getEphemerals': "Lists this session's ephemeral nodes whose paths begin so.",
+  'help.create':
+    'Creates a node. -s sequential, -e ephemeral, -c container, -t time to live in ms, -p with missing parents (never more open than their nearest existing ancestor), -b the data is base64. @FILE reads the data from a file.',
+  'help.set':
+    'Sets the value. -v only at this version, -s prints the stat, -b the data is base64, -p creates what is missing, --encode packs it as the stored value is packed. @FILE reads a file, @- standard input.',
   'help.zero': 'Sets the value to null.',
   'help.fill': 'Sets the value to a character, so many times.',
   'help.edit': 'Opens the value in $VISUAL or $EDITOR, unpacked, and writes it if it was changed.',
@@ -180,32 +201,39 @@ export const ENGLISH = {
   'help.rm': 'Deletes nodes without children. "deleteall" takes subtrees.',
   'help.txn': 'Sends writes as one multi: txn "check /a 3" "set /a x" "delete /b"',
   'help.check': 'Fails unless the node has this version.',
-  'help.undo': 'Takes back this console\'s last write, or the operation of that id. --list [PATH] shows the ids, --overwrite also takes what others have written since.',
-  'help.deleteall': 'Deletes subtrees, after a preview. With --name, only the children of the path whose names match: deleteall --name test-* /app. zkCli\'s -b is accepted and changes nothing.',
-  'help.cp': 'Copies a node to the path dst. -r with all below, -f overwrites. An end may be zk://HOSTS/path, json://EXPORT, or file://FILE for one value.',
+  'help.undo':
+    "Takes back this console's last write, or the operation of that id. --list [PATH] shows the ids, --overwrite also takes what others have written since.",
+  'help.deleteall':
+    "Deletes subtrees, after a preview. With --name, only the children of the path whose names match: deleteall --name test-* /app. zkCli's -b is accepted and changes nothing.",
+  'help.cp':
+    'Copies a node to the path dst. -r with all below, -f overwrites. An end may be zk://HOSTS/path, json://EXPORT, or file://FILE for one value.',
   'help.mirror': 'Makes dst equal to src: creates, overwrites and deletes, after a preview.',
   'help.mv': 'Moves a subtree to the path dst, after a preview. -f overwrites.',
   'help.diff': 'Compares subtrees: -- only in src, ++ only in dst, +- different.',
-  'help.find': 'Finds nodes below a path, by options or the words of Search: find /app name *.json value db-7. One word alone is an expression for the path: find / lock',
+  'help.find':
+    'Finds nodes below a path, by options or the words of Search: find /app name *.json value db-7. One word alone is an expression for the path: find / lock',
   'help.ifind': 'As "find", with an expression in any case.',
   'help.grep': 'Finds nodes whose value has a match of the expression. -i in any case.',
   'help.igrep': 'The same as "grep -i".',
-  'help.child_matches': 'Finds nodes with a child whose name has this text; with inverse true, those whose children have none.',
+  'help.child_matches':
+    'Finds nodes with a child whose name has this text; with inverse true, those whose children have none.',
   'help.tree': 'Draws the subtree, down to a depth.',
   'help.summary': 'A table of the children: created, changed, owner, bytes, children.',
   'help.child_count': 'Counts all nodes below each child, down to a depth.',
   'help.du': 'Adds up the bytes of a subtree. --top lists the largest parts.',
   'help.json_valid': 'Tells whether the value is JSON.',
   'help.json_cat': 'Prints JSON laid out.',
-  'help.json_get': 'Prints a field, such as db.hosts.0 or \'$.config["retention.ms"]\', or fills a template such as "#{host}:#{port}".',
+  'help.json_get':
+    'Prints a field, such as db.hosts.0 or \'$.config["retention.ms"]\', or fills a template such as "#{host}:#{port}".',
   'help.json_set': 'Sets one field and leaves the rest to the letter. Types: str, int, float, bool, json.',
   'help.json_set_many': 'Sets several fields in one write, three words for each.',
   'help.json_append': 'Adds an item to a list.',
   'help.json_remove': 'Takes an item out of a list.',
   'help.json_count_values': 'Counts how often each value of a field occurs among the children.',
-  'help.json_dupes_for_keys': 'Lists children that repeat an earlier one\'s value in a field.',
+  'help.json_dupes_for_keys': "Lists children that repeat an earlier one's value in a field.",
   'help.getAcl': 'Prints the ACL. -s with the stat, -R of all below.',
-  'help.setAcl': 'Sets the ACL, such as world:anyone:r,auth::cdrwa. -v only at this aclVersion, -R on all below, after a preview.',
+  'help.setAcl':
+    'Sets the ACL, such as world:anyone:r,auth::cdrwa. -v only at this aclVersion, -R on all below, after a preview.',
   'help.addauth': 'Adds credentials to this session: addauth digest USER:PASSWORD',
   'help.whoami': 'Lists who the server takes this session for.',
   'help.listquota': 'Prints a quota, and how much of it is used.',
@@ -213,14 +241,19 @@ export const ENGLISH = {
   'help.delquota': 'Lifts these limits, or the whole quota.',
   'help.tail': 'Prints each change at and below a node until Ctrl+C, or -n of them. Needs ZooKeeper 3.6.',
   'help.addWatch': 'Leaves a watch that stays: -m PERSISTENT or PERSISTENT_RECURSIVE (the default).',
-  'help.removewatches': 'Removes watches: -c on children, -d on data, -p persistent, -r recursive, -a all; -l also without a server.',
+  'help.removewatches':
+    'Removes watches: -c on children, -d on data, -p persistent, -r recursive, -a all; -l also without a server.',
   'help.printwatches': 'Whether events of watches are printed.',
-  'help.watch': 'Counts the changes below a node from start to stop; stats prints the counts, and debug true each change.',
+  'help.watch':
+    'Counts the changes below a node from start to stop; stats prints the counts, and debug true each change.',
   'help.child_watch': 'Prints the number of children whenever they change. Typed again, it ends.',
-  'help.flwc': 'Sends a four-letter word to the session\'s server, to --all, or to these hosts. --match keeps the lines with a text.',
+  'help.flwc':
+    "Sends a four-letter word to the session's server, to --all, or to these hosts. --match keeps the lines with a text.",
   'help.chkzk': 'Compares the servers: one leader, and all near its zxid and number of nodes.',
-  'help.config': 'Prints the members of the ensemble. -c only version and client addresses, -w leaves a watch, -s with the stat.',
-  'help.reconfig': 'Changes the members: reconfig -add server.4=HOST:2888:3888;2181 -remove 2. -v only from this version.',
+  'help.config':
+    'Prints the members of the ensemble. -c only version and client addresses, -w leaves a watch, -s with the stat.',
+  'help.reconfig':
+    'Changes the members: reconfig -add server.4=HOST:2888:3888;2181 -remove 2. -v only from this version.',
   'help.who': 'Prints session, client address and server of an ephemeral node or a session (0x…). -R of all below.',
   'help.connect': 'Opens a new session, on these hosts or the same.',
   'help.close': 'Ends the session: its ephemerals and watches go.',

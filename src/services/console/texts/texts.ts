@@ -12,10 +12,13 @@ export const isTextKey = (key: string): key is TextKey => Object.hasOwn(ENGLISH,
 
 /** `{name}` is a value; `{name:node}` a count with its noun, which takes an s unless it is one. */
 export function textIn(language: ConsoleLanguage, key: TextKey, values: TextValues = {}): string {
-  return (language === 'en' ? ENGLISH : CHINESE)[key].replace(/\{(\w+)(?::([\w ]+))?\}/g, (whole, name: string, noun?: string) => {
-    const value = values[name] ?? whole;
-    if (typeof value === 'string') return name === 'path' ? visible(value) : value;
-    const digits = String(value).replace(/\B(?=(?:\d{3})+$)/g, ',');
-    return noun === undefined ? digits : `${digits} ${noun}${value === 1 ? '' : 's'}`;
-  });
+  return (language === 'en' ? ENGLISH : CHINESE)[key].replace(
+    /\{(\w+)(?::([\w ]+))?\}/g,
+    (whole, name: string, noun?: string) => {
+      const value = values[name] ?? whole;
+      if (typeof value === 'string') return name === 'path' ? visible(value) : value;
+      const digits = String(value).replace(/\B(?=(?:\d{3})+$)/g, ',');
+      return noun === undefined ? digits : `${digits} ${noun}${value === 1 ? '' : 's'}`;
+    },
+  );
 }

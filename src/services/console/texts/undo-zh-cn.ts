@@ -5,8 +5,10 @@ import type { UNDO_ENGLISH } from './undo-en.ts';
 export const UNDO_CHINESE: Record<keyof typeof UNDO_ENGLISH, string> = {
   notRestored: '未撤销：{path}（{reason}）',
   undoInterrupted: '撤销尚未完成就已停止。请执行“undo {id}”继续。',
-  undoUnconfirmed: '响应已丢失，无法确定上述 {nodes} 个节点是否由此命令创建。请先检查，再执行“undo --overwrite {id}”将其删除。',
-  undoUnnamed: '响应已丢失，无法确定上述 {nodes} 个节点是否由此命令创建，其序号也未知。请用“ls”检查，再用“delete”删除。',
+  undoUnconfirmed:
+    '响应已丢失，无法确定上述 {nodes} 个节点是否由此命令创建。请先检查，再执行“undo --overwrite {id}”将其删除。',
+  undoUnnamed:
+    '响应已丢失，无法确定上述 {nodes} 个节点是否由此命令创建，其序号也未知。请用“ls”检查，再用“delete”删除。',
   'cannotUndo.notRecorded': '无法读取 {path}，因此本次修改无法撤销。',
   'cannotUndo.aclMasked': '此会话看不到 {path} 的完整 ACL，因此本次修改无法撤销。',
   'cannotUndo.ephemeral': '{path} 是临时节点，删除后无法撤销。',

@@ -12,7 +12,8 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   NotEmpty: '节点不为空：{path}（“deleteall”会连同子节点一起删除）',
   NoAuth: '权限不足：{path}（用“addauth digest 用户:密码”提供凭据）',
   BadVersion: '版本号不符：{path}（它现在是另一个版本）',
-  InvalidAcl: 'ACL 无效：{path}（请检查 scheme 和 id；“ip”的形式为 10.0.0.7 或 10.0.0.0/24，仅较新的服务器支持 IPv6；“x509”和“sasl”需要相应的 authProvider；使用“auth”前须先执行“addauth”）',
+  InvalidAcl:
+    'ACL 无效：{path}（请检查 scheme 和 id；“ip”的形式为 10.0.0.7 或 10.0.0.0/24，仅较新的服务器支持 IPv6；“x509”和“sasl”需要相应的 authProvider；使用“auth”前须先执行“addauth”）',
   NoChildrenForEphemerals: '临时节点不能有子节点：{path}',
   QuotaExceeded: '已超出配额：{path}',
   BadArguments: '参数无效：{path}',
@@ -20,7 +21,8 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   ReconfigDisabled: '动态配置未启用：每台服务器的 zoo.cfg 都需要 reconfigEnabled=true。',
   parentDecides: '谁能创建和删除节点，取决于父节点的 ACL，而非节点自身的 ACL。',
   noWildcards: '路径中的 * 是名称的一部分。“deleteall --name 模式 父节点”可删除名称匹配的子节点。',
-  SessionClosedRequireSaslAuth: '服务器要求先登录：请使用 SASL 或 Kerberos 连接（--sasl、--kerberos），或先执行“addauth”。',
+  SessionClosedRequireSaslAuth:
+    '服务器要求先登录：请使用 SASL 或 Kerberos 连接（--sasl、--kerberos），或先执行“addauth”。',
   noParent: '节点不存在：{path}（缺少父节点；“create -p”会一并创建）',
   noTtl: '这些服务器不支持 TTL 节点：zoo.cfg 中需要 extendedTypesEnabled=true。',
 
@@ -30,7 +32,8 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   flagNeedsValue: '{flag} 需要一个值。',
   missingWord: '缺少“{name}”。',
   extraWord: '“{word}”是多余的参数。含空格的值请加引号。',
-  noPipes: '控制台不支持“{word}”。命令之间用“;”分隔，文件用“get -o 文件”和“set 路径 @文件”，管道请在您的 shell 中配合“zooscope sh -c”使用。',
+  noPipes:
+    '控制台不支持“{word}”。命令之间用“;”分隔，文件用“get -o 文件”和“set 路径 @文件”，管道请在您的 shell 中配合“zooscope sh -c”使用。',
   notBoolean: '“{word}”所在位置应为 {name}：true 或 false。含空格的值请加引号。',
   notInteger: '“{word}”所在位置应为 {name}：不小于 {least} 的整数。含空格的值请加引号。',
   notSeconds: '“{word}”不是 0 到 {most} 之间的秒数。',
@@ -42,7 +45,8 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   badKind: '容器节点（-c）不能是临时或顺序节点；带 TTL（-t）的节点不能是临时或容器节点。',
   badAcl: '“{word}”所在位置应为 ACL：scheme:id:权限，例如 world:anyone:cdrwa 或 auth::cdrwa。含空格的值请加引号。',
   maskedAcl: '“用户:x”是服务器隐藏摘要后的形式，写入它会把该用户挡在外面。请先以 admin 权限读取 ACL。',
-  digestIsNoHash: 'digest 条目应包含哈希值，而这看起来是明文密码，没有人能与之匹配。username_password:用户:密码:cdrwa 会自动生成哈希。',
+  digestIsNoHash:
+    'digest 条目应包含哈希值，而这看起来是明文密码，没有人能与之匹配。username_password:用户:密码:cdrwa 会自动生成哈希。',
   locksOut: '设置此 ACL 后，本会话将失去 admin 权限，无法再改回。',
   notBase64: '使用 -b 时值必须是 base64，而这个值不是。',
   valueTooLarge: '值将超过 jute.maxbuffer（{most} 字节）。',
@@ -56,7 +60,8 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   notConnected: '未连接。“connect”会打开一个会话。',
   unreachable: '无法连接 {name}：{reason}',
   loginFailed: '登录失败：{reason}',
-  noServer: '{name} 没有服务器提供会话。“srvr --all”可查询每台服务器的状态。丢失了数据的服务器只接受新会话：请执行“connect”。',
+  noServer:
+    '{name} 没有服务器提供会话。“srvr --all”可查询每台服务器的状态。丢失了数据的服务器只接受新会话：请执行“connect”。',
   sessionOver: '会话已结束（{reason}），其临时节点和监视也已消失。“connect”会打开新会话。',
   connected: '已连接到 {server}，会话 {session}。',
   otherEnsemble: '此控制台只能连接 {servers}。其他集群请作为单独的连接打开。',
@@ -85,7 +90,8 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   willSendWord: '“{word}”可能改变服务器状态：srst 和 crst 会清除监控所读取的统计数据。',
   willReconfig: '将更改集群成员。此操作无法撤销。',
   changedMeanwhile: '您读取之后有人写过 {path}：当时是版本 {seen}，现在是 {now}。',
-  changedSinceRead: '读取之后有人写过 {path}：当时是版本 {seen}，现在是 {now}。未写入任何内容：请重新读取，或加上“-v -1”。',
+  changedSinceRead:
+    '读取之后有人写过 {path}：当时是版本 {seen}，现在是 {now}。未写入任何内容：请重新读取，或加上“-v -1”。',
   losesLayers: '已存储的值是 {layers}，而新值不是。“set --encode”会按相同方式打包。',
   written: '版本 {version}。“undo”可撤销。',
   deletedMany: '已删除 {nodes} 个节点。',
@@ -94,7 +100,8 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   'caution.secrets': '文件中含有疑似机密的内容，位于 {paths}。文件未加密，请留意交给谁。',
   'caution.moreSecrets': '文件中含有疑似机密的内容，位于 {paths} 及更多节点。文件未加密，请留意交给谁。',
   'caution.sequence': '顺序计数器无法复制：{paths} 及同类父节点下新建的顺序节点会排在复制来的节点之前，或与之重名。',
-  aclNotCopied: '未写入任何内容：无法完整读取 {path} 的 ACL，其所有者将无法访问副本。请先执行“addauth”，或使用“zooscope copy --inherit-acl”。',
+  aclNotCopied:
+    '未写入任何内容：无法完整读取 {path} 的 ACL，其所有者将无法访问副本。请先执行“addauth”，或使用“zooscope copy --inherit-acl”。',
   notAll: '有 {nodes} 个节点无法处理。',
   nothingToDo: '没有需要更改的内容。',
   allThere: '未写入任何内容。“-f”会覆盖已存在的节点。',
@@ -149,7 +156,8 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   differsStat: '与 zkCli 一样，这是节点的 stat。四字命令请用“flwc stat”。',
   differsReconfig: '版本号按 zkCli 的方式以十六进制读取；zk_shell 使用十进制。',
 
-  helpMore: '“help get”查看单个命令。四字命令（srvr、mntr、cons）也可直接输入。所有命令都接受 --json；写命令接受 --yes 和 --dry-run。',
+  helpMore:
+    '“help get”查看单个命令。四字命令（srvr、mntr、cons）也可直接输入。所有命令都接受 --json；写命令接受 --yes 和 --dry-run。',
   helpAliases: '别名：{names}',
   helpOlder: '与 zk_shell 或 zkCli 3.4 一样，后面还可以跟：{words}',
   'group.reading': '读取',
@@ -164,15 +172,18 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   'group.scripts': '脚本',
   'help.ls': '列出子节点。-s 附带 stat，-w 设置监视，-R 递归，-l 表格，-1 每行一个名称。',
   'help.ls2': '等同于“ls -s”。',
-  'help.get': '输出节点的值；写入管道或文件（-o）时为原始字节。-s 附带 stat，-w 设置监视，-b base64，-x 十六进制，--decode 解包为文本。',
+  'help.get':
+    '输出节点的值；写入管道或文件（-o）时为原始字节。-s 附带 stat，-w 设置监视，-b base64，-x 十六进制，--decode 解包为文本。',
   'help.stat': '输出 stat。-w 设置监视，节点尚不存在时也可以。',
   'help.cd': '进入某个节点，之后可使用相对路径。“..”是父节点，“-”是上一个位置。',
   'help.pwd': '输出当前节点。',
   'help.sync': '等待本服务器追上 leader。',
   'help.getAllChildrenNumber': '用一个请求统计其下所有节点。',
   'help.getEphemerals': '列出本会话中路径以此开头的临时节点。',
-  'help.create': '创建节点。-s 顺序，-e 临时，-c 容器，-t 存活毫秒数，-p 一并创建父节点（不会比最近的现有祖先节点更开放），-b 数据为 base64。@文件 从文件读取数据。',
-  'help.set': '设置值。-v 仅限此版本，-s 输出 stat，-b 数据为 base64，-p 不存在时创建，--encode 按已存值的方式打包。@文件 读取文件，@- 读取标准输入。',
+  'help.create':
+    '创建节点。-s 顺序，-e 临时，-c 容器，-t 存活毫秒数，-p 一并创建父节点（不会比最近的现有祖先节点更开放），-b 数据为 base64。@文件 从文件读取数据。',
+  'help.set':
+    '设置值。-v 仅限此版本，-s 输出 stat，-b 数据为 base64，-p 不存在时创建，--encode 按已存值的方式打包。@文件 读取文件，@- 读取标准输入。',
   'help.zero': '将值设为 null。',
   'help.fill': '将值设为重复若干次的字符。',
   'help.edit': '在 $VISUAL 或 $EDITOR 中打开解包后的值，有修改时写回。',
@@ -180,13 +191,17 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   'help.rm': '删除多个没有子节点的节点。“deleteall”可删除子树。',
   'help.txn': '将多个写操作作为一个 multi 发送：txn "check /a 3" "set /a x" "delete /b"',
   'help.check': '节点不是此版本时失败。',
-  'help.undo': '撤销本控制台的上一次写操作，或指定 id 的操作。--list [路径] 显示 id，--overwrite 连同他人之后写入的内容一并覆盖。',
-  'help.deleteall': '预览后删除子树。带 --name 时只删除该路径下名称匹配的子节点：deleteall --name test-* /app。接受 zkCli 的 -b，但它不起作用。',
-  'help.cp': '将节点复制到路径 dst。-r 递归，-f 覆盖。两端也可以是 zk://主机/路径、json://导出文件，或用于单个值的 file://文件。',
+  'help.undo':
+    '撤销本控制台的上一次写操作，或指定 id 的操作。--list [路径] 显示 id，--overwrite 连同他人之后写入的内容一并覆盖。',
+  'help.deleteall':
+    '预览后删除子树。带 --name 时只删除该路径下名称匹配的子节点：deleteall --name test-* /app。接受 zkCli 的 -b，但它不起作用。',
+  'help.cp':
+    '将节点复制到路径 dst。-r 递归，-f 覆盖。两端也可以是 zk://主机/路径、json://导出文件，或用于单个值的 file://文件。',
   'help.mirror': '预览后使 dst 与 src 一致：创建、覆盖并删除。',
   'help.mv': '预览后将子树移动到路径 dst。-f 覆盖。',
   'help.diff': '比较子树：-- 仅在 src，++ 仅在 dst，+- 内容不同。',
-  'help.find': '按选项或搜索语法查找某路径下的节点：find /app name *.json value db-7。单独一个词是针对路径的正则表达式：find / lock',
+  'help.find':
+    '按选项或搜索语法查找某路径下的节点：find /app name *.json value db-7。单独一个词是针对路径的正则表达式：find / lock',
   'help.ifind': '同“find”，但表达式不区分大小写。',
   'help.grep': '查找值与正则表达式匹配的节点。-i 不区分大小写。',
   'help.igrep': '等同于“grep -i”。',
@@ -197,7 +212,8 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   'help.du': '统计子树的字节数。--top 列出最大的部分。',
   'help.json_valid': '判断值是否为 JSON。',
   'help.json_cat': '格式化输出 JSON。',
-  'help.json_get': '输出某个字段（如 db.hosts.0 或 \'$.config["retention.ms"]\'），或填充模板（如 "#{host}:#{port}"）。',
+  'help.json_get':
+    '输出某个字段（如 db.hosts.0 或 \'$.config["retention.ms"]\'），或填充模板（如 "#{host}:#{port}"）。',
   'help.json_set': '设置一个字段，其余内容原样保留。类型：str、int、float、bool、json。',
   'help.json_set_many': '一次写入设置多个字段，每个字段三个参数。',
   'help.json_append': '向列表追加一项。',

@@ -37,11 +37,19 @@ export function refuseReadOnly({ readOnly, name }: ConsoleSession): void {
  * @returns whether a person has seen it
  * @throws ConsoleError: read-only, declined, nobody to ask, or a dry run; CancelledError
  */
-export async function consent(call: Invocation, { weight, what, preview, name, session = call.session }: Proposal): Promise<boolean> {
-  const { output, signal, flags: { yes, dryRun } } = call.scope;
+export async function consent(
+  call: Invocation,
+  { weight, what, preview, name, session = call.session }: Proposal,
+): Promise<boolean> {
+  const {
+    output,
+    signal,
+    flags: { yes, dryRun },
+  } = call.scope;
   refuseReadOnly(session);
   session.beforeWrite?.();
-  const asks = !yes && (weight === 'many' || (output.canAsk && (weight === 'risky' || (weight === 'one' && session.production))));
+  const asks =
+    !yes && (weight === 'many' || (output.canAsk && (weight === 'risky' || (weight === 'one' && session.production))));
   if (!asks && !dryRun) {
     call.state.writeStarted = true;
     return false;
@@ -52,7 +60,10 @@ export async function consent(call: Invocation, { weight, what, preview, name, s
   if (dryRun) throw new ConsoleError('done', 'dryRun');
   if (!output.canAsk) throw misuse('notConfirmed');
   const byName = session.production && name !== undefined;
-  const question = call.text(byName ? 'askName' : session.production ? 'askProduction' : 'ask', { ensemble: session.name, path: name ?? '' });
+  const question = call.text(byName ? 'askName' : session.production ? 'askProduction' : 'ask', {
+    ensemble: session.name,
+    path: name ?? '',
+  });
   const answer = (await output.ask(question, signal))?.trim() ?? '';
   throwIfCancelled(signal);
   if (byName ? !isTyped(answer, name) : !/^(?:y|yes|是)$/i.test(answer)) throw refusal('declined');

@@ -27,8 +27,13 @@ const SIGNS = { create: ['added', '+ '], change: ['note', '~ '], remove: ['remov
 const BY_RULE = new Set(['ephemeral', 'system', 'vanished', 'exists']);
 
 /** The first of many paths. */
-export function printSome(call: Invocation, items: readonly { readonly path: string; readonly action: keyof typeof SIGNS }[], total = items.length): void {
-  for (const { path, action } of items.slice(0, NAMED_MAX)) call.print(SIGNS[action][0], [SIGNS[action][1], pathPart(path)]);
+export function printSome(
+  call: Invocation,
+  items: readonly { readonly path: string; readonly action: keyof typeof SIGNS }[],
+  total = items.length,
+): void {
+  for (const { path, action } of items.slice(0, NAMED_MAX))
+    call.print(SIGNS[action][0], [SIGNS[action][1], pathPart(path)]);
   if (total > NAMED_MAX) call.note('andMore', { count: total - NAMED_MAX });
 }
 
@@ -44,11 +49,18 @@ interface Ran {
 }
 
 /** Runs a job, and names the first nodes that it left. @param root what its items are relative to */
-export async function runJob(call: Invocation, root: string, make: (listeners: JobListeners) => Job, onItem?: (item: JobItem, path: string) => void): Promise<Ran> {
+export async function runJob(
+  call: Invocation,
+  root: string,
+  make: (listeners: JobListeners) => Job,
+  onItem?: (item: JobItem, path: string) => void,
+): Promise<Ran> {
   let left = 0;
   let failed = 0;
   const job = make({
-    clock: call.host.clock, tools: call.host.tools, onProgress: ({ nodes }) => call.progress(nodes),
+    clock: call.host.clock,
+    tools: call.host.tools,
+    onProgress: ({ nodes }) => call.progress(nodes),
     onItems(items) {
       for (const item of items) {
         const path = absolutePath(root, item.path);
@@ -60,7 +72,12 @@ export async function runJob(call: Invocation, root: string, make: (listeners: J
     },
   });
   const stop = onCancel(call.signal, () => job.cancel());
-  const { failure, cautions = [], warnings = [], progress: { counts } } = await job.run().finally(stop);
+  const {
+    failure,
+    cautions = [],
+    warnings = [],
+    progress: { counts },
+  } = await job.run().finally(stop);
   return {
     counts,
     warnings,
@@ -80,12 +97,24 @@ function printWarnings(call: Invocation, warnings: readonly JobWarning[]): void 
 }
 
 /** For `runJob`. */
-export const jobFor = (work: Work, dryRun = false, before: BeforeSink | null = null) => (listeners: JobListeners): Job =>
-  createJob(work, { dryRun, ephemerals: work.kind === 'setAcl', acl: true, nodesPerSecondMax: null }, { ...listeners, log: null, before });
+export const jobFor =
+  (work: Work, dryRun = false, before: BeforeSink | null = null) =>
+  (listeners: JobListeners): Job =>
+    createJob(
+      work,
+      { dryRun, ephemerals: work.kind === 'setAcl', acl: true, nodesPerSecondMax: null },
+      { ...listeners, log: null, before },
+    );
 
 /** The session as an end of a job, with the credentials that were added to it. */
-export const liveSide = (call: Invocation, path: string, session = call.session): LiveSide =>
-  ({ kind: 'live', path, source: { ...session.source, identities: [...session.source.identities, ...(session === call.session ? call.state.identities : [])] } });
+export const liveSide = (call: Invocation, path: string, session = call.session): LiveSide => ({
+  kind: 'live',
+  path,
+  source: {
+    ...session.source,
+    identities: [...session.source.identities, ...(session === call.session ? call.state.identities : [])],
+  },
+});
 
 interface Reviewed {
   readonly work: Extract<Work, { kind: 'write' | 'move' | 'setAcl' }>;
@@ -101,14 +130,21 @@ function findSourceRoot(work: Reviewed['work']): string {
 }
 
 /** Shows what a job would do, asks, and runs it. */
-export async function runReviewed(call: Invocation, { work, session = call.session, weight = 'many', nodesMax = 0 }: Reviewed): Promise<void> {
+export async function runReviewed(
+  call: Invocation,
+  { work, session = call.session, weight = 'many', nodesMax = 0 }: Reviewed,
+): Promise<void> {
   refuseReadOnly(session);
   const { path: root } = work.kind === 'setAcl' ? work.at : work.to;
   const sample: { path: string; action: keyof typeof SIGNS }[] = [];
   const masked: string[] = [];
   const preview = await runJob(call, root, jobFor(work, true), ({ action, reason, path: relative }, path) => {
     if (action === 'create' && reason === 'aclMasked') masked[0] ??= absolutePath(findSourceRoot(work), relative);
-    if ((action === 'create' || action === 'change' || (action === 'remove' && work.kind !== 'move')) && sample.length < NAMED_MAX) sample.push({ path, action });
+    if (
+      (action === 'create' || action === 'change' || (action === 'remove' && work.kind !== 'move')) &&
+      sample.length < NAMED_MAX
+    )
+      sample.push({ path, action });
   });
   // Its copy would lack those who may change it, so that nobody could fill or mend it.
   if (masked[0] !== undefined) throw refusal('aclNotCopied', { path: masked[0] });
@@ -119,8 +155,17 @@ export async function runReviewed(call: Invocation, { work, session = call.sessi
   const total = create + change + (work.kind === 'move' ? 0 : remove);
   if (nodesMax > 0 && total > nodesMax) throw refusal('moreThanAllowed', { nodes: total, most: nodesMax });
   if (total === 0 && work.kind !== 'move') return call.note(preview.counts.leave > 0 ? 'allThere' : 'nothingToDo');
-  const what = work.kind === 'move' ? call.text('willMove', { path: work.from.path, nodes: total }) : call.text('willChangeMany', { path: root, ...preview.counts });
-  await consent(call, { weight, session, what, preview: () => printSome(call, sample, total), ...(weight === 'many' ? { name: nodeName(root) || '/' } : {}) });
+  const what =
+    work.kind === 'move'
+      ? call.text('willMove', { path: work.from.path, nodes: total })
+      : call.text('willChangeMany', { path: root, ...preview.counts });
+  await consent(call, {
+    weight,
+    session,
+    what,
+    preview: () => printSome(call, sample, total),
+    ...(weight === 'many' ? { name: nodeName(root) || '/' } : {}),
+  });
 
   const facts = factsOf(session, 'transfer', work.kind === 'move' ? topOf([work.from.path, root]) : root);
   const operation = await call.host.journal.begin(work.kind === 'move' ? { ...facts, job: 'move' } : facts);
@@ -131,7 +176,10 @@ export async function runReviewed(call: Invocation, { work, session = call.sessi
   const isNew = ({ kind, count }: JobWarning): boolean =>
     !preview.warnings.some((shown) => shown.kind === kind && shown.count >= count);
   printWarnings(call, warnings.filter(isNew));
-  remember(call, root, { profileId: session.profileId, operationId: operation.nodes > 0 ? operation.operationId : null });
+  remember(call, root, {
+    profileId: session.profileId,
+    operationId: operation.nodes > 0 ? operation.operationId : null,
+  });
   call.result(null, { path: root, ...counts });
   call.note('changedMany', counts);
   sayUndo(call);
@@ -144,12 +192,24 @@ interface Deleted {
 }
 
 /** Deletes these nodes, each at the version that was seen, and says what came of it. */
-export async function deleteMany(call: Invocation, facts: OperationFacts, planned: readonly PlannedNode[]): Promise<Deleted> {
+export async function deleteMany(
+  call: Invocation,
+  facts: OperationFacts,
+  planned: readonly PlannedNode[],
+): Promise<Deleted> {
   const { client, host, state, signal } = call;
   const operation = await host.journal.begin(facts);
   const deleter = { client, ended: false, notes: { deleted: (path: string) => state.seen.delete(path) } };
-  const outcome = await deletePlanned(deleter, host.clock, planned, [], signal, (done) => call.progress(done), operation, false)
-    .finally(() => operation.end());
+  const outcome = await deletePlanned(
+    deleter,
+    host.clock,
+    planned,
+    [],
+    signal,
+    (done) => call.progress(done),
+    operation,
+    false,
+  ).finally(() => operation.end());
   const { deleted, left, leftCount = 0, stopped = null, unconfirmed = [] } = outcome;
   for (const path of unconfirmed.slice(0, NAMED_MAX)) call.warn('deleteUnconfirmed', { path });
   if (unconfirmed.length > NAMED_MAX) call.note('andMore', { count: unconfirmed.length - NAMED_MAX });
@@ -160,7 +220,10 @@ export async function deleteMany(call: Invocation, facts: OperationFacts, planne
     operationId: operation.nodes > 0 ? operation.operationId : null,
     check() {
       throwIfCancelled(signal);
-      if (stopped !== null) throw new ConsoleError(stopped.kind === 'weather' ? 'unreached' : 'failed', 'stopped', { reason: stopped.message });
+      if (stopped !== null)
+        throw new ConsoleError(stopped.kind === 'weather' ? 'unreached' : 'failed', 'stopped', {
+          reason: stopped.message,
+        });
       if (leftCount > 0) throw refusal('notAll', { nodes: leftCount });
     },
   };

@@ -20,7 +20,10 @@ const DIFFERENCE_LINE_MAX = 300;
 /** Prints the lines that go, and those that come. */
 export function printDifference(call: Invocation, before: readonly string[], after: readonly string[]): void {
   const changed = changedLines(before, after);
-  for (const [kind, sign, lines, places] of [['removed', '-', before, changed.before], ['added', '+', after, changed.after]] as const) {
+  for (const [kind, sign, lines, places] of [
+    ['removed', '-', before, changed.before],
+    ['added', '+', after, changed.after],
+  ] as const) {
     for (const at of [...places].slice(0, DIFFERENCE_LINES_MAX)) {
       const line = lines[at] ?? '';
       call.print(kind, `${sign} ${line.slice(0, DIFFERENCE_LINE_MAX)}${line.length > DIFFERENCE_LINE_MAX ? '…' : ''}`);
@@ -40,9 +43,13 @@ interface Overwrite {
 }
 
 /** Asks where that is due. @returns the version to be sent */
-async function agreedVersion(call: Invocation, { path, image, data, version, weight, what }: Overwrite): Promise<number> {
+async function agreedVersion(
+  call: Invocation,
+  { path, image, data, version, weight, what }: Overwrite,
+): Promise<number> {
   const now = isPlaceholder(image) ? undefined : image.stat;
-  if (now !== undefined && version !== undefined && version !== -1 && version !== now.version) throw new KeeperError(ErrorCode.BadVersion, path);
+  if (now !== undefined && version !== undefined && version !== -1 && version !== now.version)
+    throw new KeeperError(ErrorCode.BadVersion, path);
   const seen = version === undefined ? call.state.seen.get(path) : undefined;
   const changed = seen !== undefined && now !== undefined && seen.mzxid !== now.mzxid;
   if (changed) {
@@ -59,11 +66,24 @@ async function agreedVersion(call: Invocation, { path, image, data, version, wei
 }
 
 /** Sets a value. @param version as it was typed, or as the value was read that this one is made from */
-export async function setValue(call: Invocation, path: string, data: Uint8Array | null, version: number | undefined, weight: Weight = 'one'): Promise<void> {
+export async function setValue(
+  call: Invocation,
+  path: string,
+  data: Uint8Array | null,
+  version: number | undefined,
+  weight: Weight = 'one',
+): Promise<void> {
   const image = await readImage(call, path, 'setData');
   const lost = call.output.canAsk ? lostLayers(image.data, data) : null;
   if (lost !== null) call.note('losesLayers', { layers: lost });
-  const sent = await agreedVersion(call, { path, image, data, version, weight: lost === null ? weight : 'risky', what: 'willSet' });
+  const sent = await agreedVersion(call, {
+    path,
+    image,
+    data,
+    version,
+    weight: lost === null ? weight : 'risky',
+    what: 'willSet',
+  });
   const write = { image, after: dataPrint(call.host.tools, data), version: sent };
   const { stat } = await sendSingleWrite(call, write, (expected) => call.client.setData(path, data, expected));
   if (call.state.seen.get(path) !== undefined) call.state.seen.set(path, stat);

@@ -12,18 +12,34 @@ const OWN_WRITES_MAX = 100;
 export const UNDO_ID_LENGTH = 8;
 
 /** A node that was just made, as it may be deleted again. */
-export const createdNode = (path: string, czxid: bigint | null = null): PlannedNode => ({ path, version: 0, czxid, ephemeral: false, dataLength: 0 });
+export const createdNode = (path: string, czxid: bigint | null = null): PlannedNode => ({
+  path,
+  version: 0,
+  czxid,
+  ephemeral: false,
+  dataLength: 0,
+});
 
-export const factsOf = ({ name, profileId }: ConsoleSession, kind: OperationFacts['kind'], path: string): OperationFacts => ({ ensemble: name, profileId, kind, path });
+export const factsOf = (
+  { name, profileId }: ConsoleSession,
+  kind: OperationFacts['kind'],
+  path: string,
+): OperationFacts => ({ ensemble: name, profileId, kind, path });
 
 /** Makes a write the one that `undo` takes back next; also one of which nothing can be, so that no older one is taken for it. */
-export function remember(call: Invocation, path: string, { operationId = null, created = [], profileId = call.session.profileId }: Partial<OwnWrite>): void {
+export function remember(
+  call: Invocation,
+  path: string,
+  { operationId = null, created = [], profileId = call.session.profileId }: Partial<OwnWrite>,
+): void {
   const { writes } = call.state;
-  if (writes.push({ profileId, command: `${call.name} ${visible(path)}`, operationId, created }) > OWN_WRITES_MAX) writes.shift();
+  if (writes.push({ profileId, command: `${call.name} ${visible(path)}`, operationId, created }) > OWN_WRITES_MAX)
+    writes.shift();
 }
 
 /** Says how a write on many nodes is taken back: in a script by its id, since the next call is another console. */
 export function sayUndo(call: Invocation): void {
   const id = call.state.writes.at(-1)?.operationId?.slice(0, UNDO_ID_LENGTH);
-  if (call.output.canAsk || id !== undefined) call.note('undoable', { command: call.output.canAsk ? 'undo' : `undo ${id}` });
+  if (call.output.canAsk || id !== undefined)
+    call.note('undoable', { command: call.output.canAsk ? 'undo' : `undo ${id}` });
 }

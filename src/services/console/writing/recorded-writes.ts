@@ -64,10 +64,15 @@ export async function sendSingleWrite<T>(
     try {
       return await rememberWrite(call, path, (onRecorded) => {
         if (isPlaceholder(image)) return send();
-        return whileRecorded(call.host.journal, factsOf(call.session, action, path), (operation) => {
-          onRecorded(operation.operationId);
-          return operation.keep([{ ...image, after }]);
-        }, send);
+        return whileRecorded(
+          call.host.journal,
+          factsOf(call.session, action, path),
+          (operation) => {
+            onRecorded(operation.operationId);
+            return operation.keep([{ ...image, after }]);
+          },
+          send,
+        );
       });
     } catch (error) {
       if (!pinned || !isAnswer(error, 'BadVersion')) throw error;
@@ -92,7 +97,8 @@ export async function sendTransaction(call: Invocation, request: TransactionRequ
     const transaction = conflicts < CONFLICTS_MAX ? prepared : { ...prepared, ops };
     try {
       const { results } = await rememberWrite(call, path, (onRecorded) =>
-        sendRecordedMulti(deps, factsOf(call.session, kind, path), transaction, onRecorded));
+        sendRecordedMulti(deps, factsOf(call.session, kind, path), transaction, onRecorded),
+      );
       return results.flatMap((result) => (result.type === 1 ? [result.path] : []));
     } catch (error) {
       const isPinned = (op: MultiOp, index: number): boolean =>

@@ -17,9 +17,14 @@ const EXEC_WITHIN_MS = 600_000;
 /** A new actor, in the place of one of that name. */
 async function enter(name: string, servers: readonly StageServer[], { stage, steps }: StepContext) {
   await stage.dismiss([name]);
-  if (stage.actors.size >= ACTORS_MAX) throw stepFailed(`there are ${ACTORS_MAX} clients and programs already: use a name again`);
-  const ports = new Map(await Promise.all(servers.map(async (server) => [server.id, await stage.lineTo(name, server)] as const)));
-  const asked = steps.filter(({ form }) => form === 'expectSaid' || form === 'expectSilence').map(({ value }) => value ?? '');
+  if (stage.actors.size >= ACTORS_MAX)
+    throw stepFailed(`there are ${ACTORS_MAX} clients and programs already: use a name again`);
+  const ports = new Map(
+    await Promise.all(servers.map(async (server) => [server.id, await stage.lineTo(name, server)] as const)),
+  );
+  const asked = steps
+    .filter(({ form }) => form === 'expectSaid' || form === 'expectSilence')
+    .map(({ value }) => value ?? '');
   const transcript = new Transcript(asked, () => stage.parts.ports.clock.monotonicMs());
   const actor: Actor = { transcript, ports };
   stage.actors.set(name, actor);
@@ -31,13 +36,21 @@ async function enter(name: string, servers: readonly StageServer[], { stage, ste
 }
 
 /** The servers of a connect string, and for the report which one `on WHO` meant. */
-async function serversFor(who: string | undefined, { stage, signal }: StepContext): Promise<{ readonly servers: readonly StageServer[]; readonly note?: string }> {
+async function serversFor(
+  who: string | undefined,
+  { stage, signal }: StepContext,
+): Promise<{ readonly servers: readonly StageServer[]; readonly note?: string }> {
   if (who === undefined) return { servers: stage.seen.servers };
   const server = await stage.server(who, signal);
   return { servers: [server], ...(isNumber(who) ? {} : { note: `on server ${server.id}` }) };
 }
 
-async function spawn(name: string, command: readonly string[], servers: readonly StageServer[], context: StepContext): Promise<Actor> {
+async function spawn(
+  name: string,
+  command: readonly string[],
+  servers: readonly StageServer[],
+  context: StepContext,
+): Promise<Actor> {
   const { startProgram } = context.stage.parts;
   const { actor, say, connectString } = await enter(name, servers, context);
   if (startProgram !== undefined) actor.program = await startProgram(command, connectString, say);
@@ -58,21 +71,48 @@ const request: RunStep = async (step, { stage, signal }) => {
     });
     return undefined;
   }
-  const answer = await withTimeout(stage.parts.ports.clock, WITHIN_MS, signal, (within) => client.request(step, within), null);
+  const answer = await withTimeout(
+    stage.parts.ports.clock,
+    WITHIN_MS,
+    signal,
+    (within) => client.request(step, within),
+    null,
+  );
   if (answer === null) throw stepFailed(`no answer within ${WITHIN_MS / 1_000} s: ${stage.standing}`);
   return answer.slice(0, SAID_CHARS_SHOWN);
 };
 
 export const ACTOR_STEPS = {
   async client({ name, who: [who], ms, flags }, context) {
-    const { stage, signal, stage: { parts: { openClient, ports: { transport, clock, random } } } } = context;
+    const {
+      stage,
+      signal,
+      stage: {
+        parts: {
+          openClient,
+          ports: { transport, clock, random },
+        },
+      },
+    } = context;
     const { servers, note } = await serversFor(who, context);
     const { actor, say, connectString } = await enter(name, servers, context);
-    const session = openClient({ connectString, transport, clock, random, ...(ms === null ? {} : { sessionTimeoutMs: ms }) });
+    const session = openClient({
+      connectString,
+      transport,
+      clock,
+      random,
+      ...(ms === null ? {} : { sessionTimeoutMs: ms }),
+    });
     actor.client = new StageClient(session, random, say);
-    session.stateChanges.on(({ state }) => state === 'connected' && stage.sessions.set(formatId(session.sessionId), name));
+    session.stateChanges.on(
+      ({ state }) => state === 'connected' && stage.sessions.set(formatId(session.sessionId), name),
+    );
     if (flags.includes('&')) return note;
-    await stage.until(() => session.state === 'connected', () => `no server gives it a session: ${stage.standing}`, signal);
+    await stage.until(
+      () => session.state === 'connected',
+      () => `no server gives it a session: ${stage.standing}`,
+      signal,
+    );
     return `session timeout ${session.sessionTimeoutMs} ms${note === undefined ? '' : `, ${note}`}`;
   },
   async spawn({ name, who: [who], command }, context) {
@@ -82,7 +122,12 @@ export const ACTOR_STEPS = {
   },
   async exec({ command }, context) {
     const { program } = await spawn('exec', command, context.stage.seen.servers, context);
-    await context.stage.until(() => program?.exit !== null, () => 'it still runs', context.signal, EXEC_WITHIN_MS);
+    await context.stage.until(
+      () => program?.exit !== null,
+      () => 'it still runs',
+      context.signal,
+      EXEC_WITHIN_MS,
+    );
     if (program?.exit !== 0) throw stepFailed(`it ended with ${String(program?.exit)}`);
     return undefined;
   },

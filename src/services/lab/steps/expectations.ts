@@ -14,29 +14,48 @@ const READ_AGAIN_MS = 250;
 
 const short = (text: string): string => text.slice(0, 200);
 const quoted = (text: string): string => `“${short(text)}”`;
-const lastWords = ({ transcript: { last } }: Actor): string => (last === undefined ? 'it has said nothing' : `its last line is ${quoted(last)}`);
+const lastWords = ({ transcript: { last } }: Actor): string =>
+  last === undefined ? 'it has said nothing' : `its last line is ${quoted(last)}`;
 
 /** Reads, behind a sync, until nothing is amiss. @param amiss what is so instead; null when all is as expected */
-async function expectInTree({ path, ms }: Step, { stage, signal }: StepContext, amiss: (session: ZooKeeper) => Promise<string | null>): Promise<undefined> {
+async function expectInTree(
+  { path, ms }: Step,
+  { stage, signal }: StepContext,
+  amiss: (session: ZooKeeper) => Promise<string | null>,
+): Promise<undefined> {
   const { clock } = stage.parts.ports;
   let found: string | null = 'no server answers';
-  const met = await stage.withSession((session) => withTimeout(clock, ms ?? WITHIN_MS, signal, async (within) => {
-    for (; ; await pause(clock, READ_AGAIN_MS, within)) {
-      try {
-        await session.sync(path, { signal: within });
-        found = await amiss(session);
-        if (found === null) return true;
-      } catch (error) {
-        if (!(error instanceof ConnectionLostError)) throw error;
-      }
-    }
-  }, false));
+  const met = await stage.withSession((session) =>
+    withTimeout(
+      clock,
+      ms ?? WITHIN_MS,
+      signal,
+      async (within) => {
+        for (; ; await pause(clock, READ_AGAIN_MS, within)) {
+          try {
+            await session.sync(path, { signal: within });
+            found = await amiss(session);
+            if (found === null) return true;
+          } catch (error) {
+            if (!(error instanceof ConnectionLostError)) throw error;
+          }
+        }
+      },
+      false,
+    ),
+  );
   if (!met) throw stepFailed(`after ${(ms ?? WITHIN_MS) / 1_000} s, ${found}`);
   return undefined;
 }
 
 /** Waits for a line of a client or a program, but not for that of one that has ended. */
-function waitForLine<T>(name: string, text: string, { stage, signal }: StepContext, ms: number | null, look: (actor: Actor) => T | undefined | false): Promise<T> {
+function waitForLine<T>(
+  name: string,
+  text: string,
+  { stage, signal }: StepContext,
+  ms: number | null,
+  look: (actor: Actor) => T | undefined | false,
+): Promise<T> {
   const actor = actorOf(stage, name);
   const hasSaid = (): T | false => {
     const found = look(actor) ?? false;
@@ -44,15 +63,29 @@ function waitForLine<T>(name: string, text: string, { stage, signal }: StepConte
     if (found === false && exit !== null) throw stepFailed(`${name} has ended with ${exit}; ${lastWords(actor)}`);
     return found;
   };
-  const silence = (): string => (actor.transcript.count(text) > 0 ? 'has not said it since the last fault or match, only before;' : 'has not said it;');
+  const silence = (): string =>
+    actor.transcript.count(text) > 0
+      ? 'has not said it since the last fault or match, only before;'
+      : 'has not said it;';
   return stage.until<T>(hasSaid, () => `${name} ${silence()} ${lastWords(actor)}`, signal, ms);
 }
 
 const expectSilence: RunStep = async ({ client, others: [successor], value, ms }, context) => {
-  const { stage, signal, stage: { parts: { ports: { clock } } } } = context;
+  const {
+    stage,
+    signal,
+    stage: {
+      parts: {
+        ports: { clock },
+      },
+    },
+  } = context;
   const text = value ?? '';
   const { transcript } = actorOf(stage, client);
-  const begun = successor === undefined ? undefined : await waitForLine<Said>(successor, text, context, null, (actor) => actor.transcript.find(text));
+  const begun =
+    successor === undefined
+      ? undefined
+      : await waitForLine<Said>(successor, text, context, null, (actor) => actor.transcript.find(text));
   const endMs = clock.monotonicMs() + (ms ?? 0);
   const wasSilent = (): boolean => {
     const said = transcript.find(text, begun?.atMs);
@@ -67,7 +100,15 @@ const expectSilence: RunStep = async ({ client, others: [successor], value, ms }
 
 export const EXPECT_STEPS = {
   async expectLeader({ flags, name, ms }, { stage, signal }) {
-    if (flags.includes('no')) return stage.until(() => stage.leader === undefined, () => `it is not so: ${stage.standing}`, signal, ms).then(() => undefined);
+    if (flags.includes('no'))
+      return stage
+        .until(
+          () => stage.leader === undefined,
+          () => `it is not so: ${stage.standing}`,
+          signal,
+          ms,
+        )
+        .then(() => undefined);
     const withQuorum = () => stage.leader !== undefined && reachesQuorum(stage.state, stage.leader.id) && stage.leader;
     const { id, epoch } = await stage.until(withQuorum, () => `nobody leads a quorum: ${stage.standing}`, signal, ms);
     if (name !== '') stage.names.set(name, id);
@@ -75,20 +116,27 @@ export const EXPECT_STEPS = {
   },
   async expectRole({ who: [who = ''], choice, ms }, { stage, signal }) {
     const meant = await stage.server(who, signal);
-    await stage.until(() => stage.seen.servers.some(({ id, state, role }) => id === meant.id && state === 'running' && role === choice), () => `it is not so: ${stage.standing}`, signal, ms);
+    await stage.until(
+      () => stage.seen.servers.some(({ id, state, role }) => id === meant.id && state === 'running' && role === choice),
+      () => `it is not so: ${stage.standing}`,
+      signal,
+      ms,
+    );
     return isNumber(who) ? undefined : `server ${meant.id}`;
   },
-  expectNode: (step, context) => expectInTree(step, context, async (session) => {
-    const node = await session.getData(step.path).catch(unlessMissing);
-    const isThere = node !== null && (step.value === null || step.value === valueText(node.data));
-    if (isThere !== step.flags.includes('no')) return null;
-    return node === null ? 'there is no such node' : `it is there, with the value ${quoted(valueText(node.data))}`;
-  }),
-  expectChildren: (step, context) => expectInTree(step, context, async (session) => {
-    const { stat } = await session.exists(step.path);
-    if ((stat?.numChildren ?? 0) === step.amount) return null;
-    return stat === null ? 'there is no such node' : `the number of its children is ${stat.numChildren}`;
-  }),
+  expectNode: (step, context) =>
+    expectInTree(step, context, async (session) => {
+      const node = await session.getData(step.path).catch(unlessMissing);
+      const isThere = node !== null && (step.value === null || step.value === valueText(node.data));
+      if (isThere !== step.flags.includes('no')) return null;
+      return node === null ? 'there is no such node' : `it is there, with the value ${quoted(valueText(node.data))}`;
+    }),
+  expectChildren: (step, context) =>
+    expectInTree(step, context, async (session) => {
+      const { stat } = await session.exists(step.path);
+      if ((stat?.numChildren ?? 0) === step.amount) return null;
+      return stat === null ? 'there is no such node' : `the number of its children is ${stat.numChildren}`;
+    }),
   async expectSays({ client, value, ms }, context) {
     await waitForLine(client, value ?? '', context, ms, ({ transcript }) => transcript.hear(value ?? ''));
     return undefined;
@@ -96,7 +144,8 @@ export const EXPECT_STEPS = {
   expectSilence,
   expectSaid({ client, value, choice }, { stage }) {
     const count = actorOf(stage, client).transcript.count(value ?? '');
-    if (count !== (choice === 'once' ? 1 : 0)) throw stepFailed(count === 1 ? `${client} said it once` : `${client} said it ${count} times`);
+    if (count !== (choice === 'once' ? 1 : 0))
+      throw stepFailed(count === 1 ? `${client} said it once` : `${client} said it ${count} times`);
     return undefined;
   },
   expectRuns({ client }, { stage }) {
@@ -109,8 +158,14 @@ export const EXPECT_STEPS = {
     const actor = actorOf(stage, client);
     const { program } = actor;
     if (program === undefined) throw stepFailed(`${client} is no program`);
-    await stage.until(() => program.exit !== null, () => `${client} still runs; ${lastWords(actor)}`, signal, ms);
-    if (program.exit !== amount) throw stepFailed(`${client} has ended with ${String(program.exit)}; ${lastWords(actor)}`);
+    await stage.until(
+      () => program.exit !== null,
+      () => `${client} still runs; ${lastWords(actor)}`,
+      signal,
+      ms,
+    );
+    if (program.exit !== amount)
+      throw stepFailed(`${client} has ended with ${String(program.exit)}; ${lastWords(actor)}`);
     return undefined;
   },
 } satisfies Record<string, RunStep>;

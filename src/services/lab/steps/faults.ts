@@ -9,17 +9,26 @@ import { actorOf, isNumber, type RunStep, type StepContext } from './step-contex
 type ProcessVerb = 'kill' | 'stop' | 'start' | 'restart' | 'pause' | 'resume';
 export const MEMBERS_MAX = 9;
 
-async function partiesOf(words: readonly string[], { stage, signal }: StepContext, except: readonly string[] = []): Promise<string[]> {
+async function partiesOf(
+  words: readonly string[],
+  { stage, signal }: StepContext,
+  except: readonly string[] = [],
+): Promise<string[]> {
   const parties: string[] = [];
-  for (const who of words) parties.push(stage.actors.has(who) ? who : String((await stage.server(who, signal, [...except, ...parties])).id));
+  for (const who of words)
+    parties.push(stage.actors.has(who) ? who : String((await stage.server(who, signal, [...except, ...parties])).id));
   return parties;
 }
 
 /** For the report: whom a step hits, unless it says so by numbers. @param ends those of a line, or one */
 function whom(stage: Stage, { who, others }: Step, ...ends: (readonly string[])[]): string | undefined {
   if ([...who, ...others].every(isNumber)) return undefined;
-  const called = (party: string): string => `${isNumber(party) ? 'server' : actorOf(stage, party).client === undefined ? 'program' : 'client'} ${party}`;
-  return ends.filter(({ length }) => length > 0).map((parties) => parties.map(called).join(', ')).join(' and ');
+  const called = (party: string): string =>
+    `${isNumber(party) ? 'server' : actorOf(stage, party).client === undefined ? 'program' : 'client'} ${party}`;
+  return ends
+    .filter(({ length }) => length > 0)
+    .map((parties) => parties.map(called).join(', '))
+    .join(' and ');
 }
 
 /** Writes down what is about to be done. */
@@ -32,41 +41,58 @@ function announce(stage: Stage, { name }: Step, verb: string, parties: readonly 
 
 async function signalActor(name: string, verb: ProcessVerb, { stage, signal }: StepContext): Promise<void> {
   const { client, program } = actorOf(stage, name);
-  if (verb === 'start' || verb === 'restart') throw stepFailed(`${name} is no server: begin it anew with ${client === undefined ? 'spawn' : 'client'}`);
+  if (verb === 'start' || verb === 'restart')
+    throw stepFailed(`${name} is no server: begin it anew with ${client === undefined ? 'spawn' : 'client'}`);
   if (client === undefined) {
     program?.signal(verb);
-    if (verb === 'kill' || verb === 'stop') await stage.until(() => program?.exit !== null, () => `${name} still runs`, signal);
+    if (verb === 'kill' || verb === 'stop')
+      await stage.until(
+        () => program?.exit !== null,
+        () => `${name} still runs`,
+        signal,
+      );
   } else if (verb === 'kill') client.session.abandon();
   else if (verb === 'stop') await stage.goodbye(client.session);
   else throw stepFailed(`a client of the lab has no process of its own: use cut ${name} and heal ${name}`);
 }
 
-const changeLines = (faultOf: (step: Step) => Partial<LineFault>): RunStep => async (step, context) => {
-  const { stage } = context;
-  const these = await partiesOf(step.who, context);
-  const named = await partiesOf(step.others, context, these);
-  const rest = stage.seen.servers.map(({ id }) => String(id)).filter((id) => !these.includes(id));
-  const those = named.length > 0 ? named : rest;
-  if (those.length === 0 || those.some((each) => these.includes(each))) throw stepFailed('a line has two different ends');
-  if ([...these, ...those].every((each) => stage.actors.has(each))) throw stepFailed('there is no line between two clients');
-  const fault = faultOf(step);
-  const parties = step.form === 'partition' ? [these.join(', '), those.join(', ')] : [...these, ...named];
-  announce(stage, step, step.form, parties, fault.delayMs ?? fault.lossPercent);
-  if (step.form === 'heal' && named.length === 0) stage.lines.heal(these[0]);
-  else stage.lines.change(these, those, fault);
-  const note = whom(stage, step, these, named);
-  return named.length === 0 && these.length === 1 && stage.actors.has(these[0] ?? '') ? `the lines of ${note} to all servers` : note;
-};
+const changeLines =
+  (faultOf: (step: Step) => Partial<LineFault>): RunStep =>
+  async (step, context) => {
+    const { stage } = context;
+    const these = await partiesOf(step.who, context);
+    const named = await partiesOf(step.others, context, these);
+    const rest = stage.seen.servers.map(({ id }) => String(id)).filter((id) => !these.includes(id));
+    const those = named.length > 0 ? named : rest;
+    if (those.length === 0 || those.some((each) => these.includes(each)))
+      throw stepFailed('a line has two different ends');
+    if ([...these, ...those].every((each) => stage.actors.has(each)))
+      throw stepFailed('there is no line between two clients');
+    const fault = faultOf(step);
+    const parties = step.form === 'partition' ? [these.join(', '), those.join(', ')] : [...these, ...named];
+    announce(stage, step, step.form, parties, fault.delayMs ?? fault.lossPercent);
+    if (step.form === 'heal' && named.length === 0) stage.lines.heal(these[0]);
+    else stage.lines.change(these, those, fault);
+    const note = whom(stage, step, these, named);
+    return named.length === 0 && these.length === 1 && stage.actors.has(these[0] ?? '')
+      ? `the lines of ${note} to all servers`
+      : note;
+  };
 
 /** Another quorum is safe only when every voter has caught up with the last one. */
 async function requireWhole({ stage, signal }: StepContext, except = 0): Promise<void> {
   const down = stage.seen.servers.some(({ id, state }) => id !== except && state !== 'running');
-  if (down || stage.lines.faulty.some(({ cut }) => cut)) throw stepFailed('the members can change only while the others run and no line is cut: start them and heal first');
+  if (down || stage.lines.faulty.some(({ cut }) => cut))
+    throw stepFailed('the members can change only while the others run and no line is cut: start them and heal first');
   await stage.settled(signal);
 }
 
 /** Voters read their number from zoo.cfg at the start; an observer comes and goes without them. */
-async function changeMembers({ stage, signal }: StepContext, observer: boolean, change: () => Promise<void>): Promise<void> {
+async function changeMembers(
+  { stage, signal }: StepContext,
+  observer: boolean,
+  change: () => Promise<void>,
+): Promise<void> {
   const { run } = stage.parts;
   if (!observer) await run.stop();
   try {
@@ -78,7 +104,8 @@ async function changeMembers({ stage, signal }: StepContext, observer: boolean, 
   await stage.settled(signal);
 }
 
-const countOf = (stage: Stage, observers: boolean): number => stage.seen.servers.filter(({ observer }) => observer === observers).length;
+const countOf = (stage: Stage, observers: boolean): number =>
+  stage.seen.servers.filter(({ observer }) => observer === observers).length;
 
 export const FAULT_STEPS = {
   async process(step, context) {
@@ -86,10 +113,13 @@ export const FAULT_STEPS = {
     const verb = step.choice as ProcessVerb;
     const [party = ''] = await partiesOf(step.who, context);
     const state = stage.seen.servers.find(({ id }) => String(id) === party)?.state ?? 'running';
-    if (!verb.endsWith('start') && state !== 'running' && state !== 'paused' && state !== 'starting') throw stepFailed(`server ${party} does not run`);
+    if (!verb.endsWith('start') && state !== 'running' && state !== 'paused' && state !== 'starting')
+      throw stepFailed(`server ${party} does not run`);
     const note = whom(stage, step, [party]);
     announce(stage, step, verb, [party]);
-    await (stage.actors.has(party) ? signalActor(party, verb, context) : stage.parts.run[`${verb}Server`](Number(party)));
+    await (stage.actors.has(party)
+      ? signalActor(party, verb, context)
+      : stage.parts.run[`${verb}Server`](Number(party)));
     return note;
   },
   async name({ who: [who = ''], name }, { stage, signal }) {
@@ -103,9 +133,15 @@ export const FAULT_STEPS = {
   lose: changeLines(({ amount }) => ({ lossPercent: amount })),
   heal: changeLines(() => WHOLE),
   async add(step, context) {
-    const { stage, stage: { parts: { machine, dir } } } = context;
+    const {
+      stage,
+      stage: {
+        parts: { machine, dir },
+      },
+    } = context;
     const observer = step.choice === 'observer';
-    if (countOf(stage, observer) >= MEMBERS_MAX) throw stepFailed(`a local ensemble has ${MEMBERS_MAX} ${step.choice}s at most`);
+    if (countOf(stage, observer) >= MEMBERS_MAX)
+      throw stepFailed(`a local ensemble has ${MEMBERS_MAX} ${step.choice}s at most`);
     await requireWhole(context);
     let note: string | undefined;
     await changeMembers(context, observer, async () => {

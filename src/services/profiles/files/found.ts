@@ -28,7 +28,8 @@ export function issueNote(issue: BaseIssue<unknown>): string {
 }
 
 /** A member of what may be an object. */
-export const memberOf = (value: unknown, name: string): unknown => (typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[name] : undefined);
+export const memberOf = (value: unknown, name: string): unknown =>
+  typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[name] : undefined;
 
 /** A member that is a text; else an empty one. */
 export function textOf(value: unknown, name: string): string {
@@ -40,7 +41,8 @@ export function textOf(value: unknown, name: string): string {
 export function authOf(written: string, data: string, notes: string[]): ProfileDraft['auth'] {
   const scheme = /^\W*digest\W*$/i.test(written) ? 'digest' : written;
   const colon = data.indexOf(':');
-  if (scheme === 'digest' && colon > 0) return [{ id: null, scheme, user: data.slice(0, colon), secret: data.slice(colon + 1) }];
+  if (scheme === 'digest' && colon > 0)
+    return [{ id: null, scheme, user: data.slice(0, colon), secret: data.slice(colon + 1) }];
   if (takesNoCredentials(scheme)) {
     notes.push(`credentials of the scheme ${scheme}, which no server takes, were left out`);
     return [];
@@ -52,7 +54,8 @@ export function authOf(written: string, data: string, notes: string[]): ProfileD
 
 /** Other tools take any timeout, and leave it to the servers to bound it. */
 export function timeoutsOf(session: unknown, connect: unknown): Partial<ProfileDraft> {
-  const within = (value: unknown, min: number, max: number): number => Math.min(max, Math.max(min, Math.round(Number(value))));
+  const within = (value: unknown, min: number, max: number): number =>
+    Math.min(max, Math.max(min, Math.round(Number(value))));
   return {
     ...(Number(session) > 0 ? { sessionTimeoutMs: within(session, 1_000, 3_600_000) } : {}),
     ...(Number(connect) > 0 ? { connectTimeoutMs: within(connect, 100, 600_000) } : {}),

@@ -10,9 +10,15 @@ import { installedFiles } from './installed.ts';
 import { writeTeamFile } from './team-file.ts';
 
 /** Nothing is kept between a preview and its import: the file is read again. */
-export function connectionFileHandlers(profiles: ProfilesService, home: HomeFolder | undefined): HandlersOf<keyof typeof connectionFileCommands> {
+export function connectionFileHandlers(
+  profiles: ProfilesService,
+  home: HomeFolder | undefined,
+): HandlersOf<keyof typeof connectionFileCommands> {
   async function plan(source: ImportSource): Promise<ImportPreview> {
-    const bytes = 'bytes' in source ? source.bytes : (await installedFiles(home)).find(({ file }) => file === source.installed)?.bytes;
+    const bytes =
+      'bytes' in source
+        ? source.bytes
+        : (await installedFiles(home)).find(({ file }) => file === source.installed)?.bytes;
     if (bytes === undefined) throw badFile('there is no such file');
     return planImport(bytes, await profiles.list(), home);
   }
@@ -20,13 +26,22 @@ export function connectionFileHandlers(profiles: ProfilesService, home: HomeFold
     'connectionFiles.installed': async () => (await installedFiles(home)).map(({ tool, file }) => ({ tool, file })),
     'connectionFiles.preview': async ({ source }) => {
       const { tool, entries } = await plan(source);
-      return { tool, entries: entries.map((entry) => ({ ...entry, draft: entry.draft && withoutSecrets(entry.draft) })) };
+      return {
+        tool,
+        entries: entries.map((entry) => ({ ...entry, draft: entry.draft && withoutSecrets(entry.draft) })),
+      };
     },
     'connectionFiles.import': async ({ source, chosen, passwords }) => {
       const wanted = new Set(chosen);
       const { entries } = await plan(source);
-      return profiles.addAll(draftsToSave(entries.filter((_entry, index) => wanted.has(index)), passwords));
+      return profiles.addAll(
+        draftsToSave(
+          entries.filter((_entry, index) => wanted.has(index)),
+          passwords,
+        ),
+      );
     },
-    'connectionFiles.export': async ({ ids }) => writeTeamFile(await Promise.all(ids.map((id) => profiles.get(id))), home),
+    'connectionFiles.export': async ({ ids }) =>
+      writeTeamFile(await Promise.all(ids.map((id) => profiles.get(id))), home),
   };
 }

@@ -7,7 +7,13 @@ import * as v from 'valibot';
 import { decodeTextFile, isPlausibleLatin1 } from '../../../base/text-file.ts';
 import { accessSummary } from '../../../contract/access-summary.ts';
 import { isTunnelled } from '../../../contract/access.ts';
-import { CONNECTION_FILE_BYTES_MAX, CONNECTIONS_IN_FILE_MAX, type ImportEntry, type ImportPreview, type Tool } from '../../../contract/connection-files.ts';
+import {
+  CONNECTION_FILE_BYTES_MAX,
+  CONNECTIONS_IN_FILE_MAX,
+  type ImportEntry,
+  type ImportPreview,
+  type Tool,
+} from '../../../contract/connection-files.ts';
 import { PROFILE_DEFAULTS, ProfileDraft, type Profile } from '../../../contract/connections.ts';
 import { connectProblem, maskLogins, readConnectString } from '../../../model/connect-string.ts';
 import { isLoopback } from '../../../model/server-names.ts';
@@ -26,12 +32,16 @@ const CAREFUL = { environment: 'production', colour: 'red', readOnly: true } as 
 
 /** Its drafts have the passwords of the file. @throws UsageError BadConnectionFile */
 export function planImport(bytes: Uint8Array, saved: readonly Profile[], home: HomeFolder | undefined): ImportPreview {
-  if (bytes.length > CONNECTION_FILE_BYTES_MAX) throw badFile(`a file of connections has at most ${CONNECTION_FILE_BYTES_MAX} bytes`);
+  if (bytes.length > CONNECTION_FILE_BYTES_MAX)
+    throw badFile(`a file of connections has at most ${CONNECTION_FILE_BYTES_MAX} bytes`);
   const { text, encodingNotes } = decodeConnectionFile(bytes);
   const { tool, found } = readAny(text, home);
   if (found.length === 0) throw badFile(`this file of ${tool} has no connections`);
-  if (found.length > CONNECTIONS_IN_FILE_MAX) throw badFile(`a file has at most ${CONNECTIONS_IN_FILE_MAX} connections: split it`);
-  const known = new Map(saved.filter(({ labId }) => labId === null).map((profile) => [identityOf(profile, home), profile]));
+  if (found.length > CONNECTIONS_IN_FILE_MAX)
+    throw badFile(`a file has at most ${CONNECTIONS_IN_FILE_MAX} connections: split it`);
+  const known = new Map(
+    saved.filter(({ labId }) => labId === null).map((profile) => [identityOf(profile, home), profile]),
+  );
   const names = new Set(saved.map(({ group, name }) => nameKey(group, name)));
   const entries = found.map(entryOf).map((entry): ImportEntry => {
     if (entry.draft === null) return entry;
@@ -76,14 +86,19 @@ function readAny(text: string, home: HomeFolder | undefined): { readonly tool: T
   const readers: readonly (readonly [Tool, () => Found[] | null])[] = [
     ['Zooscope', () => readTeamFile(json, home)],
     ['PrettyZoo', () => readPrettyZoo(json)],
-    ['ZooNavigator', () => readZooNavigator(json === undefined ? variablesOfText(text) : variablesOfJson(json, variablesOfSnap(json)))],
+    [
+      'ZooNavigator',
+      () => readZooNavigator(json === undefined ? variablesOfText(text) : variablesOfJson(json, variablesOfSnap(json))),
+    ],
     ['ZooInspector', () => readZooInspector(text)],
   ];
   for (const [tool, read] of readers) {
     const found = read();
     if (found !== null) return { tool, found };
   }
-  throw badFile('no connections were found: expected prettyZoo.cfg, defaultConnectionSettings.cfg of ZooInspector, the CONNECTION_ variables of ZooNavigator, or connections exported by Zooscope');
+  throw badFile(
+    'no connections were found: expected prettyZoo.cfg, defaultConnectionSettings.cfg of ZooInspector, the CONNECTION_ variables of ZooNavigator, or connections exported by Zooscope',
+  );
 }
 
 function parseJson(text: string): unknown {
@@ -93,24 +108,46 @@ function parseJson(text: string): unknown {
     // The message itself quotes the file, passwords and all.
     const position = /at position (\d+)/.exec(String(error))?.[1];
     if (position === undefined) throw badFile('the JSON of the file is damaged or cut off');
-    throw badFile(`the JSON of the file is damaged in line ${text.slice(0, text.length - text.trimStart().length + Number(position)).split('\n').length}`);
+    throw badFile(
+      `the JSON of the file is damaged in line ${text.slice(0, text.length - text.trimStart().length + Number(position)).split('\n').length}`,
+    );
   }
 }
 
 function entryOf({ name, settings, notes }: Found, index: number): ImportEntry {
-  const unusable = (...why: readonly string[]): ImportEntry => ({ name: name === '' ? `#${index + 1}` : maskLogins(name), state: 'unusable', draft: null, passwords: 0, notes: [...why] });
+  const unusable = (...why: readonly string[]): ImportEntry => ({
+    name: name === '' ? `#${index + 1}` : maskLogins(name),
+    state: 'unusable',
+    draft: null,
+    passwords: 0,
+    notes: [...why],
+  });
   if (settings === null) return unusable(...notes);
   const read = readConnectString(settings.connectString);
   if (!read.ok) return unusable(connectProblem(read.fault));
   const { access = PROFILE_DEFAULTS.access } = settings;
-  if ((access.sasl && access.kerberos) ?? (access.ssh && access.kubernetes)) return unusable('it has both SASL and Kerberos, or both SSH and Kubernetes');
+  if ((access.sasl && access.kerberos) ?? (access.ssh && access.kubernetes))
+    return unusable('it has both SASL and Kerberos, or both SSH and Kubernetes');
   const isLocal = !isTunnelled(access) && read.target.servers.every(({ host }) => isLoopback(host));
   const title = (name.trim() === '' ? read.text : name).slice(0, NAME_MAX);
-  const parsed = v.safeParse(ProfileDraft, { ...PROFILE_DEFAULTS, ...(isLocal ? {} : CAREFUL), ...settings, id: null, name: title, connectString: read.text });
+  const parsed = v.safeParse(ProfileDraft, {
+    ...PROFILE_DEFAULTS,
+    ...(isLocal ? {} : CAREFUL),
+    ...settings,
+    id: null,
+    name: title,
+    connectString: read.text,
+  });
   if (!parsed.success) return unusable(issueNote(parsed.issues[0]));
   const draft = parsed.output;
   const secrets = [...draft.auth.map(({ secret }) => secret), ...Object.values(draft.accessSecrets ?? {})];
-  return { name: draft.name, state: 'new', draft, passwords: secrets.filter((secret) => typeof secret === 'string').length, notes: [...new Set(notes)] };
+  return {
+    name: draft.name,
+    state: 'new',
+    draft,
+    passwords: secrets.filter((secret) => typeof secret === 'string').length,
+    notes: [...new Set(notes)],
+  };
 }
 
 /** The same servers, by the same way, as the same users. */

@@ -21,7 +21,9 @@ const PLACES: readonly (readonly [Tool, string])[] = [
 export async function installedFiles(home: HomeFolder | undefined): Promise<InstalledFile[]> {
   const found = new Map<Tool, InstalledFile>();
   for (const [tool, file] of PLACES) {
-    const bytes = found.has(tool) ? undefined : await home?.read(file, CONNECTION_FILE_BYTES_MAX).catch(() => undefined);
+    const bytes = found.has(tool)
+      ? undefined
+      : await home?.read(file, CONNECTION_FILE_BYTES_MAX).catch(() => undefined);
     if (bytes !== undefined) found.set(tool, { tool, file, bytes });
   }
   return [...found.values()];

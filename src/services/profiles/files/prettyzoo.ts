@@ -14,11 +14,23 @@ const Server = v.object({
   url: Text,
   aclList: v.nullish(v.array(v.string()), []),
   sshTunnelEnabled: v.nullish(v.boolean(), false),
-  sshTunnelConfig: v.nullish(v.object({
-    sshHost: Text, sshPort: Port, sshUsername: Text, password: v.nullish(v.string(), ''), sshKeyFilePath: Text, remoteHost: Text, remotePort: Port,
-  }), {}),
+  sshTunnelConfig: v.nullish(
+    v.object({
+      sshHost: Text,
+      sshPort: Port,
+      sshUsername: Text,
+      password: v.nullish(v.string(), ''),
+      sshKeyFilePath: Text,
+      remoteHost: Text,
+      remotePort: Port,
+    }),
+    {},
+  ),
   enableConnectionAdvanceConfiguration: v.nullish(v.boolean(), false),
-  connectionConfig: v.nullish(v.object({ sessionTimeout: v.optional(v.unknown()), connectionTimeout: v.optional(v.unknown()) }), {}),
+  connectionConfig: v.nullish(
+    v.object({ sessionTimeout: v.optional(v.unknown()), connectionTimeout: v.optional(v.unknown()) }),
+    {},
+  ),
 });
 
 /** @returns null for another kind of file */
@@ -31,19 +43,46 @@ function readServer(entry: unknown): Found {
   const name = textOf(entry, 'alias');
   const parsed = v.safeParse(Server, entry);
   if (!parsed.success) return { name, settings: null, notes: [issueNote(parsed.issues[0])] };
-  const { host, port, url, aclList, sshTunnelEnabled, sshTunnelConfig: tunnel, enableConnectionAdvanceConfiguration, connectionConfig } = parsed.output;
+  const {
+    host,
+    port,
+    url,
+    aclList,
+    sshTunnelEnabled,
+    sshTunnelConfig: tunnel,
+    enableConnectionAdvanceConfiguration,
+    connectionConfig,
+  } = parsed.output;
   const notes: string[] = [];
   const common = {
-    auth: aclList.filter((line) => line.trim() !== '').flatMap((line) => authOf('digest', /^digest:(.*)/.exec(line)?.[1] ?? '', notes)),
-    ...(enableConnectionAdvanceConfiguration ? timeoutsOf(connectionConfig.sessionTimeout, connectionConfig.connectionTimeout) : {}),
+    auth: aclList
+      .filter((line) => line.trim() !== '')
+      .flatMap((line) => authOf('digest', /^digest:(.*)/.exec(line)?.[1] ?? '', notes)),
+    ...(enableConnectionAdvanceConfiguration
+      ? timeoutsOf(connectionConfig.sessionTimeout, connectionConfig.connectionTimeout)
+      : {}),
   };
-  if (!sshTunnelEnabled) return { name, settings: { ...common, connectString: url === '' ? addressOf(host, port) : url }, notes };
+  if (!sshTunnelEnabled)
+    return { name, settings: { ...common, connectString: url === '' ? addressOf(host, port) : url }, notes };
   if (tunnel.sshHost === '') return { name, settings: null, notes: ['its SSH tunnel has no host'] };
-  if (tunnel.sshKeyFilePath !== '') notes.push(`name its SSH key ${tunnel.sshKeyFilePath} as IdentityFile in ~/.ssh/config, or add it to your agent`);
-  const ssh = { destination: tunnel.sshUsername === '' ? tunnel.sshHost : `${tunnel.sshUsername}@${tunnel.sshHost}`, port: tunnel.sshPort };
+  if (tunnel.sshKeyFilePath !== '')
+    notes.push(`name its SSH key ${tunnel.sshKeyFilePath} as IdentityFile in ~/.ssh/config, or add it to your agent`);
+  const ssh = {
+    destination: tunnel.sshUsername === '' ? tunnel.sshHost : `${tunnel.sshUsername}@${tunnel.sshHost}`,
+    port: tunnel.sshPort,
+  };
   const accessSecrets = tunnel.password.trim() === '' ? {} : { ssh: tunnel.password };
   // Host and port are then the near end of the tunnel.
-  return { name, settings: { ...common, connectString: addressOf(tunnel.remoteHost, tunnel.remotePort), access: { ...direct(), ssh }, accessSecrets }, notes };
+  return {
+    name,
+    settings: {
+      ...common,
+      connectString: addressOf(tunnel.remoteHost, tunnel.remotePort),
+      access: { ...direct(), ssh },
+      accessSecrets,
+    },
+    notes,
+  };
 }
 
 function addressOf(host: string, port: number | null): string {

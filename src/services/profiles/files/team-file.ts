@@ -15,21 +15,34 @@ const VERSION = 1;
 /** What is shared, by name: a field that profiles get later stays out until it is listed here. */
 const Shared = v.object({
   ...v.pick(Profile, [
-    'name', 'group', 'colour', 'environment', 'readOnly', 'connectString', 'sessionTimeoutMs', 'connectTimeoutMs', 'canBeReadOnly', 'juteMaxBuffer', 'access',
+    'name',
+    'group',
+    'colour',
+    'environment',
+    'readOnly',
+    'connectString',
+    'sessionTimeoutMs',
+    'connectTimeoutMs',
+    'canBeReadOnly',
+    'juteMaxBuffer',
+    'access',
   ]).entries,
   auth: v.array(v.object({ scheme: v.string(), user: v.string() })),
 });
 
 /** Files below the home directory are written with `~/`, so that they are found below that of a colleague. */
 export function writeTeamFile(profiles: readonly Profile[], home: HomeFolder | undefined): string {
-  const connections = profiles.map((profile) => v.parse(Shared, { ...profile, access: portable(profile.access, (path) => home?.abbreviate(path) ?? path) }));
+  const connections = profiles.map((profile) =>
+    v.parse(Shared, { ...profile, access: portable(profile.access, (path) => home?.abbreviate(path) ?? path) }),
+  );
   return `${JSON.stringify({ format: FORMAT, version: VERSION, connections }, null, 2)}\n`;
 }
 
 /** @returns null for another kind of file @throws UsageError BadConnectionFile */
 export function readTeamFile(json: unknown, home: HomeFolder | undefined): Found[] | null {
   if (memberOf(json, 'format') !== FORMAT) return null;
-  if (Number(memberOf(json, 'version')) !== VERSION) throw badFile(`this release reads files of connections in version ${VERSION} only: update Zooscope`);
+  if (Number(memberOf(json, 'version')) !== VERSION)
+    throw badFile(`this release reads files of connections in version ${VERSION} only: update Zooscope`);
   const connections = memberOf(json, 'connections');
   return (Array.isArray(connections) ? connections : []).map((written: unknown) => {
     const entry = withSafetySettings(written);
@@ -38,13 +51,28 @@ export function readTeamFile(json: unknown, home: HomeFolder | undefined): Found
     const parsed = v.safeParse(Shared, { ...PROFILE_DEFAULTS, connectString: null, ...entry, access });
     if (!parsed.success) return { name, settings: null, notes: [issueNote(parsed.issues[0])] };
     const auth = parsed.output.auth.map((each) => ({ ...each, id: null }));
-    const notes = Object.keys(entry).filter((key) => !Object.hasOwn(Shared.entries, key)).map((key) => `the setting ${key} is not known, and was left out`);
+    const notes = Object.keys(entry)
+      .filter((key) => !Object.hasOwn(Shared.entries, key))
+      .map((key) => `the setting ${key} is not known, and was left out`);
     const group = parsed.output.group?.trim() ?? '';
-    return { name, settings: { ...parsed.output, auth, group: group === '' ? null : group, access: portable(parsed.output.access, (path) => home?.expand(path) ?? path) }, notes };
+    return {
+      name,
+      settings: {
+        ...parsed.output,
+        auth,
+        group: group === '' ? null : group,
+        access: portable(parsed.output.access, (path) => home?.expand(path) ?? path),
+      },
+      notes,
+    };
   });
 }
 
-const SAFETY_KEYS = new Map([['env', 'environment'], ['environment', 'environment'], ['readonly', 'readOnly']]);
+const SAFETY_KEYS = new Map([
+  ['env', 'environment'],
+  ['environment', 'environment'],
+  ['readonly', 'readOnly'],
+]);
 
 /**
  * Accepts other spellings of `environment` and `readOnly`, because ignoring them would import a writable connection.
@@ -52,12 +80,17 @@ const SAFETY_KEYS = new Map([['env', 'environment'], ['environment', 'environmen
  */
 function withSafetySettings(written: unknown): Record<string, unknown> {
   const fields = Object.entries({ ...(written as Record<string, unknown>) });
-  const entry = Object.fromEntries(fields.map(([key, value]) => {
-    const standard = SAFETY_KEYS.get(key.toLowerCase().replace(/[\s_-]/g, ''));
-    return [standard === undefined || memberOf(written, standard) !== undefined ? key : standard, value];
-  }));
+  const entry = Object.fromEntries(
+    fields.map(([key, value]) => {
+      const standard = SAFETY_KEYS.get(key.toLowerCase().replace(/[\s_-]/g, ''));
+      return [standard === undefined || memberOf(written, standard) !== undefined ? key : standard, value];
+    }),
+  );
   if (typeof entry['environment'] !== 'string') return entry;
-  const environment = entry['environment'].trim().toLowerCase().replace(/^pro?d$/, 'production');
+  const environment = entry['environment']
+    .trim()
+    .toLowerCase()
+    .replace(/^pro?d$/, 'production');
   return { ...(environment === 'production' ? { colour: 'red', readOnly: true } : {}), ...entry, environment };
 }
 
@@ -85,8 +118,15 @@ export function portable(access: Access, change: (path: string) => string): Acce
   const file = (path: string | null): string | null => (path === null ? null : change(path));
   return {
     ...access,
-    tls: tls && { trustFile: file(tls.trustFile), certificateFile: file(tls.certificateFile), keyFile: file(tls.keyFile), accepted: [] },
-    ...(kerberos && { kerberos: { ...kerberos, keytab: file(kerberos.keytab), configFile: file(kerberos.configFile) } }),
+    tls: tls && {
+      trustFile: file(tls.trustFile),
+      certificateFile: file(tls.certificateFile),
+      keyFile: file(tls.keyFile),
+      accepted: [],
+    },
+    ...(kerberos && {
+      kerberos: { ...kerberos, keytab: file(kerberos.keytab), configFile: file(kerberos.configFile) },
+    }),
     ...(kubernetes && { kubernetes: { ...kubernetes, kubeconfig: file(kubernetes.kubeconfig) } }),
   };
 }

@@ -15,7 +15,8 @@ const ASSIGNMENT = /^["']?([\w-]+)["']?[ \t]*[=:](.*)$/;
 /** Those of a JSON document, at any place in it. */
 export function variablesOfJson(json: unknown, found: Variables = new Map(), depth = 0): Variables {
   if (typeof json !== 'object' || json === null || depth > DEPTH_MAX) return found;
-  if (textOf(json, 'name') !== '') found.set(textOf(json, 'name'), memberOf(json, 'value') === undefined ? null : textOf(json, 'value'));
+  if (textOf(json, 'name') !== '')
+    found.set(textOf(json, 'name'), memberOf(json, 'value') === undefined ? null : textOf(json, 'value'));
   for (const [key, value] of Object.entries(json)) {
     if (typeof value !== 'string') variablesOfJson(value, found, depth + 1);
     else if (!Array.isArray(json)) found.set(key, value);
@@ -27,14 +28,17 @@ export function variablesOfJson(json: unknown, found: Variables = new Map(), dep
 /** Those of a text, each on one line, or as `name:` with `value:` below it. */
 export function variablesOfText(text: string): Variables {
   const found: Variables = new Map();
-  const lines = text.split(/[\r\n]+/).map((line) => line.trim()).filter((line) => line !== '' && !line.startsWith('#'));
+  const lines = text
+    .split(/[\r\n]+/)
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && !line.startsWith('#'));
   let named: string | null = null;
   for (const assignment of lines.flatMap(assignmentsOf)) {
     const [, key, written = ''] = ASSIGNMENT.exec(assignment) ?? [];
     if (key === undefined) continue;
     const value = valueOf(written.trim());
     if (key === 'name' && value !== null) found.set(value, null);
-    else found.set(key === 'value' ? named ?? key : key, value);
+    else found.set(key === 'value' ? (named ?? key) : key, value);
     named = key === 'name' ? value : null;
   }
   return found;
@@ -50,6 +54,8 @@ function assignmentsOf(line: string): string[] {
 function valueOf(written: string): string | null {
   const single = /^'((?:[^']|'')*)'/.exec(written)?.[1];
   if (single !== undefined) return single.replaceAll("''", "'");
-  const value = /^"((?:[^"\\]|\\.)*)"/.exec(written)?.[1]?.replace(/\\(["\\])/g, '$1') ?? written.replace(/(^|\s)#(\s.*|$)|\s#.*/, '').trim();
+  const value =
+    /^"((?:[^"\\]|\\.)*)"/.exec(written)?.[1]?.replace(/\\(["\\])/g, '$1') ??
+    written.replace(/(^|\s)#(\s.*|$)|\s#.*/, '').trim();
   return /\$[{(]|(^|:)\$[A-Z_]+$|\{\{|^[>|][+-]?$/.test(value) ? null : value;
 }

@@ -10,10 +10,21 @@ export function readZooInspector(text: string): Found[] | null {
   const value = (name: string): string => properties.get(name)?.trim() ?? '';
   const notes: string[] = [];
   const auth = value('authData') === '' ? [] : authOf(value('authScheme'), properties.get('authData') ?? '', notes);
-  if (!/^$|\.BasicDataEncryptionManager$/.test(value('encryptionManager'))) notes.push('its encryption manager is Java code: values are shown as they are stored');
+  if (!/^$|\.BasicDataEncryptionManager$/.test(value('encryptionManager')))
+    notes.push('its encryption manager is Java code: values are shown as they are stored');
   // The fork keeps its last ten connect strings, with blanks between them.
-  const ensembles = value('hosts').replace(/\s#.*|["']/g, '').split(',').map((part) => part.trim()).join(',').split(/\s+/).filter((each) => each !== '');
-  return ensembles.map((connectString) => ({ name: '', settings: { connectString, auth, ...timeoutsOf(value('timeout'), null) }, notes }));
+  const ensembles = value('hosts')
+    .replace(/\s#.*|["']/g, '')
+    .split(',')
+    .map((part) => part.trim())
+    .join(',')
+    .split(/\s+/)
+    .filter((each) => each !== '');
+  return ensembles.map((connectString) => ({
+    name: '',
+    settings: { connectString, auth, ...timeoutsOf(value('timeout'), null) },
+    notes,
+  }));
 }
 
 function propertiesOf(text: string): Map<string, string> {

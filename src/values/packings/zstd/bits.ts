@@ -10,7 +10,11 @@ export const highBit = (value: number): number => 31 - Math.clz32(value);
 export function bitsAt(bytes: Uint8Array, at: number, count: number): number {
   if (at < 0) return at + count <= 0 ? 0 : bitsAt(bytes, 0, at + count) << -at;
   const first = at >> 3;
-  const word = (bytes[first] ?? 0) | ((bytes[first + 1] ?? 0) << 8) | ((bytes[first + 2] ?? 0) << 16) | ((bytes[first + 3] ?? 0) << 24);
+  const word =
+    (bytes[first] ?? 0) |
+    ((bytes[first + 1] ?? 0) << 8) |
+    ((bytes[first + 2] ?? 0) << 16) |
+    ((bytes[first + 3] ?? 0) << 24);
   return (word >>> (at & 7)) & ((1 << count) - 1);
 }
 

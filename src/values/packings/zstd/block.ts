@@ -5,7 +5,16 @@ import { ByteInput, ByteOutput } from '../../byte-streams.ts';
 import { wellFormed } from '../../value-error.ts';
 import { findSequences } from '../matches.ts';
 import { BitInput, BitOutput, highBit } from './bits.ts';
-import { firstState, fseTable, nextState, readFseTable, statesFor, writeFseTable, type FseState, type FseTable } from './fse.ts';
+import {
+  firstState,
+  fseTable,
+  nextState,
+  readFseTable,
+  statesFor,
+  writeFseTable,
+  type FseState,
+  type FseTable,
+} from './fse.ts';
 import { readLiterals, writeLiterals, type HuffmanTable } from './literals.ts';
 
 /** One of the three numbers: a symbol stands for a base, to which so many extra bits are added. */
@@ -28,16 +37,25 @@ const times = (count: number, value: number): number[] => new Array<number>(coun
 
 function codeOf(first: number, extraBits: readonly number[], shares: readonly number[], logMax: number): Code {
   let next = first;
-  return { bases: extraBits.map((bits) => (next += 2 ** bits) - 2 ** bits), extraBits, predefined: fseTable(shares), logMax };
+  return {
+    bases: extraBits.map((bits) => (next += 2 ** bits) - 2 ** bits),
+    extraBits,
+    predefined: fseTable(shares),
+    logMax,
+  };
 }
 
 const LITERAL_LENGTH = codeOf(
-  0, [...times(16, 0), 1, 1, 1, 1, 2, 2, 3, 3, 4, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16],
-  [4, 3, ...times(11, 2), 1, 1, 1, ...times(9, 2), 3, 2, ...times(5, 1), ...times(4, -1)], 9,
+  0,
+  [...times(16, 0), 1, 1, 1, 1, 2, 2, 3, 3, 4, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16],
+  [4, 3, ...times(11, 2), 1, 1, 1, ...times(9, 2), 3, 2, ...times(5, 1), ...times(4, -1)],
+  9,
 );
 const MATCH_LENGTH = codeOf(
-  3, [...times(32, 0), 1, 1, 1, 1, 2, 2, 3, 3, 4, 4, 5, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16],
-  [1, 4, 3, ...times(6, 2), ...times(37, 1), ...times(7, -1)], 9,
+  3,
+  [...times(32, 0), 1, 1, 1, 1, 2, 2, 3, 3, 4, 4, 5, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16],
+  [1, 4, 3, ...times(6, 2), ...times(37, 1), ...times(7, -1)],
+  9,
 );
 const OFFSET = codeOf(1, [...times(32, 0).keys()], [...times(6, 1), 2, 2, 2, ...times(15, 1), ...times(5, -1)], 8);
 
@@ -67,7 +85,7 @@ function readTable(input: ByteInput, code: Code, mode: number, { tables }: Frame
 function distanceOf(offset: number, literalLength: number, frame: FrameState): number {
   const [latest, second, third] = frame.distances;
   const repeat = offset > REPEATS ? null : offset - (literalLength === 0 ? 0 : 1);
-  const distance = repeat === null ? offset - REPEATS : frame.distances[repeat] ?? latest - 1;
+  const distance = repeat === null ? offset - REPEATS : (frame.distances[repeat] ?? latest - 1);
   if (repeat !== 0) frame.distances = [distance, latest, repeat === 1 ? third : second];
   return distance;
 }
@@ -84,7 +102,8 @@ export function unpackBlock(block: Uint8Array, out: ByteOutput, frame: FrameStat
     const offsetTable = readTable(input, OFFSET, (modes >> 4) & 3, frame);
     const matchTable = readTable(input, MATCH_LENGTH, (modes >> 2) & 3, frame);
     const bits = new BitInput(input.take(input.left));
-    const valueOf = (code: Code, { symbol }: FseState): number => (code.bases[symbol] as number) + bits.read(code.extraBits[symbol] as number);
+    const valueOf = (code: Code, { symbol }: FseState): number =>
+      (code.bases[symbol] as number) + bits.read(code.extraBits[symbol] as number);
     let literalState = firstState(literalTable, bits);
     let offsetState = firstState(offsetTable, bits);
     let matchState = firstState(matchTable, bits);
@@ -141,10 +160,20 @@ export function packBlock(block: Uint8Array): Uint8Array {
 
   const [mode, descriptions] = count < DESCRIBED_SEQUENCES_MIN ? [MODE.predefined, null] : [MODE.described, out];
   out.byte((mode << 6) | (mode << 4) | (mode << 2));
-  const offsets = sequences.map(({ distance, literals }, at) => (literals.length > 0 && distance === sequences[at - 1]?.distance ? 1 : distance + REPEATS));
-  const literal = columnOf(LITERAL_LENGTH, sequences.map(({ literals }) => literals.length), descriptions);
+  const offsets = sequences.map(({ distance, literals }, at) =>
+    literals.length > 0 && distance === sequences[at - 1]?.distance ? 1 : distance + REPEATS,
+  );
+  const literal = columnOf(
+    LITERAL_LENGTH,
+    sequences.map(({ literals }) => literals.length),
+    descriptions,
+  );
   const offset = columnOf(OFFSET, offsets, descriptions);
-  const match = columnOf(MATCH_LENGTH, sequences.map(({ length }) => length), descriptions);
+  const match = columnOf(
+    MATCH_LENGTH,
+    sequences.map(({ length }) => length),
+    descriptions,
+  );
   // Everything in the opposite order to that of unpackBlock.
   const bits = new BitOutput(out);
   for (let at = count - 1; at >= 0; at--) {

@@ -15,18 +15,20 @@ const BLOCK_BYTES_MAX = 128 * 1024;
 const TWO_BYTES_BASE = 256;
 
 /** Always with the size of the content, which `Zstd.decompressedSize` asks for. */
-const writing = (checksum: boolean): Wrap => (inner) => {
-  const sizeCode = inner.length < TWO_BYTES_BASE ? 0 : inner.length < TWO_BYTES_BASE + 0x10000 ? 1 : 2;
-  const out = new ByteOutput().put(MAGIC).byte((sizeCode << 6) | FLAG.singleSegment | (checksum ? FLAG.checksum : 0));
-  out.little(inner.length - (sizeCode === 1 ? TWO_BYTES_BASE : 0), 1 << sizeCode);
-  const blocks = inner.length === 0 ? [inner] : [...piecesOf(inner, BLOCK_BYTES_MAX)];
-  for (const block of blocks) {
-    const packed = packBlock(block);
-    const [type, stored] = packed.length < block.length ? [BLOCK.compressed, packed] : [BLOCK.raw, block];
-    out.little((stored.length << 3) | (type << 1) | (block === blocks.at(-1) ? 1 : 0), 3).put(stored);
-  }
-  return (checksum ? out.little(xxh64Low(inner), 4) : out).written();
-};
+const writing =
+  (checksum: boolean): Wrap =>
+  (inner) => {
+    const sizeCode = inner.length < TWO_BYTES_BASE ? 0 : inner.length < TWO_BYTES_BASE + 0x10000 ? 1 : 2;
+    const out = new ByteOutput().put(MAGIC).byte((sizeCode << 6) | FLAG.singleSegment | (checksum ? FLAG.checksum : 0));
+    out.little(inner.length - (sizeCode === 1 ? TWO_BYTES_BASE : 0), 1 << sizeCode);
+    const blocks = inner.length === 0 ? [inner] : [...piecesOf(inner, BLOCK_BYTES_MAX)];
+    for (const block of blocks) {
+      const packed = packBlock(block);
+      const [type, stored] = packed.length < block.length ? [BLOCK.compressed, packed] : [BLOCK.raw, block];
+      out.little((stored.length << 3) | (type << 1) | (block === blocks.at(-1) ? 1 : 0), 3).put(stored);
+    }
+    return (checksum ? out.little(xxh64Low(inner), 4) : out).written();
+  };
 
 function readFrame(input: ByteInput, out: ByteOutput): Wrap {
   wellFormed(input.skips(MAGIC));
@@ -50,7 +52,9 @@ function readFrame(input: ByteInput, out: ByteOutput): Wrap {
     if (type === BLOCK.compressed) unpackBlock(input.take(length), out, frame);
     else out.put(type === BLOCK.raw ? input.take(length) : new Uint8Array(length).fill(input.byte()));
   }
-  wellFormed((size === null || size === out.length - from) && (!checksum || input.little(4) === xxh64Low(out.written(from))));
+  wellFormed(
+    (size === null || size === out.length - from) && (!checksum || input.little(4) === xxh64Low(out.written(from))),
+  );
   return writing(checksum);
 }
 

@@ -41,9 +41,11 @@ export function fseTable(shares: readonly number[]): FseTable {
 }
 
 /** The state that a stream begins in. */
-export const firstState = (table: FseTable, input: BitInput): FseState => table[input.read(highBit(table.length))] as FseState;
+export const firstState = (table: FseTable, input: BitInput): FseState =>
+  table[input.read(highBit(table.length))] as FseState;
 /** The state behind another. */
-export const nextState = (table: FseTable, { base, bits }: FseState, input: BitInput): FseState => table[base + input.read(bits)] as FseState;
+export const nextState = (table: FseTable, { base, bits }: FseState, input: BitInput): FseState =>
+  table[base + input.read(bits)] as FseState;
 
 /** With so many states left, a share takes `width` bits; the `short` smallest take one less. */
 function shareField(left: number): { width: number; short: number; half: number } {
@@ -64,7 +66,8 @@ export function readFseTable(input: ByteInput, logMax: number, symbolCount: numb
     const share = (low >= short && read(1) === 1 ? low + half - short : low) - 1;
     shares.push(share);
     left -= Math.abs(share);
-    for (let zeros = share === 0 ? 3 : 0; zeros === 3 && shares.length <= symbolCount;) shares.push(...[0, 0, 0].slice(0, (zeros = read(2))));
+    for (let zeros = share === 0 ? 3 : 0; zeros === 3 && shares.length <= symbolCount;)
+      shares.push(...[0, 0, 0].slice(0, (zeros = read(2))));
     wellFormed(shares.length <= symbolCount);
   }
   input.take(Math.ceil(at / 8) - input.at);
@@ -94,11 +97,19 @@ export function writeFseTable(out: ByteOutput, symbols: readonly number[], log: 
 /** The states that a reader has to go through for these symbols. They are found from the last to the first. */
 export function statesFor(table: FseTable, symbols: readonly number[]): FseState[] {
   const leadingTo: FseState[][] = [];
-  for (const state of table) (leadingTo[state.symbol] ??= new Array<FseState>(table.length)).fill(state, state.base, state.base + (1 << state.bits));
+  for (const state of table)
+    (leadingTo[state.symbol] ??= new Array<FseState>(table.length)).fill(
+      state,
+      state.base,
+      state.base + (1 << state.bits),
+    );
   let next = 0;
-  return symbols.toReversed().map((symbol) => {
-    const state = leadingTo[symbol]?.[next] as FseState;
-    next = state.index;
-    return state;
-  }).reverse();
+  return symbols
+    .toReversed()
+    .map((symbol) => {
+      const state = leadingTo[symbol]?.[next] as FseState;
+      next = state.index;
+      return state;
+    })
+    .reverse();
 }

@@ -16,7 +16,8 @@ const CODED_BYTES_MIN = 256;
 
 function readWeights(input: ByteInput): number[] {
   const header = input.byte();
-  if (header >= 128) return [...input.take((header - 126) >> 1)].flatMap((byte) => [byte >> 4, byte & 15]).slice(0, header - 127);
+  if (header >= 128)
+    return [...input.take((header - 126) >> 1)].flatMap((byte) => [byte >> 4, byte & 15]).slice(0, header - 127);
   const coded = new ByteInput(input.take(header));
   const table = readFseTable(coded, 6, CODE_BITS_MAX + 2);
   const bits = new BitInput(coded.take(coded.left));
@@ -74,7 +75,8 @@ export function readLiterals(input: ByteInput, frame: { huffman: HuffmanTable | 
   wellFormed(frame.huffman !== null);
   const lengths = format === 0 ? [] : [coded.little(2), coded.little(2), coded.little(2)];
   const each = Math.ceil(literals.length / (lengths.length + 1));
-  for (let at = 0; at <= lengths.length; at++) decodeStream(coded.take(lengths[at] ?? coded.left), frame.huffman, literals.subarray(at * each, (at + 1) * each));
+  for (let at = 0; at <= lengths.length; at++)
+    decodeStream(coded.take(lengths[at] ?? coded.left), frame.huffman, literals.subarray(at * each, (at + 1) * each));
   return literals;
 }
 
@@ -83,12 +85,17 @@ function weightsFor(counts: readonly number[]): number[] {
   const lengths = counts.map(() => 0);
   const trees = counts.flatMap((count, byte) => (count === 0 ? [] : [{ count, bytes: [byte] }]));
   while (trees.length > 1) {
-    const joined = trees.sort((a, b) => b.count - a.count).splice(-2).reduce((a, b) => ({ count: a.count + b.count, bytes: [...a.bytes, ...b.bytes] }));
+    const joined = trees
+      .sort((a, b) => b.count - a.count)
+      .splice(-2)
+      .reduce((a, b) => ({ count: a.count + b.count, bytes: [...a.bytes, ...b.bytes] }));
     for (const byte of joined.bytes) (lengths[byte] as number)++;
     trees.push(joined);
   }
   const longest = Math.max(...lengths);
-  return longest > CODE_BITS_MAX ? weightsFor(counts.map((count) => Math.ceil(count / 4))) : lengths.map((length) => (length === 0 ? 0 : longest + 1 - length));
+  return longest > CODE_BITS_MAX
+    ? weightsFor(counts.map((count) => Math.ceil(count / 4)))
+    : lengths.map((length) => (length === 0 ? 0 : longest + 1 - length));
 }
 
 /** Weights and four streams; null for bytes beyond ASCII, or all alike. */

@@ -1,7 +1,9 @@
 /** Who logs in by a jaas.conf: the section `Client`, or the only one there is. */
 
 /** As much of a login by Kerberos as a text says. */
-export type PastedKerberos = Readonly<Partial<Record<'principal' | 'keytab' | 'serverPrincipal' | 'configFile', string>>>;
+export type PastedKerberos = Readonly<
+  Partial<Record<'principal' | 'keytab' | 'serverPrincipal' | 'configFile', string>>
+>;
 
 export interface JaasLogin {
   readonly sasl: { readonly user: string } | null;

@@ -30,8 +30,17 @@ export interface Pasted {
 type Draft = { -readonly [Name in keyof Pasted]: Pasted[Name] };
 
 const NOTHING: Pasted = {
-  connectString: null, tls: null, trustFile: null, certificateFile: null, keyFile: null, sasl: null, kerberos: null,
-  sessionTimeoutMs: null, juteMaxBuffer: null, secrets: {}, ignored: 0,
+  connectString: null,
+  tls: null,
+  trustFile: null,
+  certificateFile: null,
+  keyFile: null,
+  sasl: null,
+  kerberos: null,
+  sessionTimeoutMs: null,
+  juteMaxBuffer: null,
+  secrets: {},
+  ignored: 0,
 };
 
 const isOn = (value: string): boolean => /^(true|yes|on|1)$/i.test(value);
@@ -42,9 +51,12 @@ const numberIn = (value: string): number | null => (/^\d{1,10}$/.test(value) ? N
  * `zookeeper.` before the names of ZooKeeper's own client, the environment of its images `KAFKA_`.
  */
 const MEANINGS: readonly (readonly [RegExp, (draft: Draft, value: string) => void])[] = [
-  [/(^|\.)(zookeeper|zk)\.?(connect|connection|servers|hosts?|urls?|address(es)?|connect\.string|connection\.string|endpoints?)$|^dubbo\.registry\.address$|^zkhost$/, (draft, value) => {
-    draft.connectString = connectStringIn(value) ?? draft.connectString;
-  }],
+  [
+    /(^|\.)(zookeeper|zk)\.?(connect|connection|servers|hosts?|urls?|address(es)?|connect\.string|connection\.string|endpoints?)$|^dubbo\.registry\.address$|^zkhost$/,
+    (draft, value) => {
+      draft.connectString = connectStringIn(value) ?? draft.connectString;
+    },
+  ],
   [/client\.secure$|ssl\.client\.enable$/, (draft, value) => (draft.tls = isOn(value))],
   [/clientcnxnsocket$/, (draft, value) => (draft.tls ??= value.endsWith('Netty') ? null : false)],
   [/ssl\.truststore\.location$/, (draft, value) => (draft.trustFile = value)],
@@ -52,11 +64,17 @@ const MEANINGS: readonly (readonly [RegExp, (draft: Draft, value: string) => voi
   [/ssl\.keystore\.location$/, (draft, value) => (draft.certificateFile = value)],
   [/ssl\.keystore\.password$/, (draft, value) => (draft.secrets = { ...draft.secrets, certificateFile: value })],
   [/(zookeeper|zk)\.session\.timeout(\.ms)?$/, (draft, value) => (draft.sessionTimeoutMs = numberIn(value))],
-  [/^zookeeper\.server\.principal$/, (draft, value) => {
-    if (draft.sasl === null) draft.kerberos = { ...draft.kerberos, serverPrincipal: value };
-  }],
+  [
+    /^zookeeper\.server\.principal$/,
+    (draft, value) => {
+      if (draft.sasl === null) draft.kerberos = { ...draft.kerberos, serverPrincipal: value };
+    },
+  ],
   // These two stand in the settings of many who do not log in to ZooKeeper by Kerberos.
-  [/^zookeeper\.sasl\.client\.username$/, (draft, value) => (draft.kerberos &&= { serverPrincipal: value, ...draft.kerberos })],
+  [
+    /^zookeeper\.sasl\.client\.username$/,
+    (draft, value) => (draft.kerberos &&= { serverPrincipal: value, ...draft.kerberos }),
+  ],
   [/^java\.security\.krb5\.conf$/, (draft, value) => (draft.kerberos &&= { ...draft.kerberos, configFile: value })],
   [/^jute\.maxbuffer$/, (draft, value) => (draft.juteMaxBuffer = numberIn(value))],
 ];
@@ -77,7 +95,8 @@ export function readPasted(text: string): Pasted | null {
   const inLines = others.map((line) => connectStringIn(line) ?? serverOption(line));
   draft.connectString ??= inLines.find((found) => found !== null) ?? null;
   if (draft.trustFile !== null || draft.certificateFile !== null) draft.tls ??= true;
-  draft.ignored = settings.length - known.length + inLines.filter((found) => found === null).length - (cluster?.lines ?? 0);
+  draft.ignored =
+    settings.length - known.length + inLines.filter((found) => found === null).length - (cluster?.lines ?? 0);
   const empty = draft.connectString === null && draft.tls === null && draft.sasl === null && draft.kerberos === null;
   return empty ? null : draft;
 }
@@ -95,7 +114,9 @@ function quorumOf(settings: readonly Setting[]): { connectString: string; secure
   const quorum = find('hbase.zookeeper.quorum');
   if (quorum === undefined) return null;
   const port = find('hbase.zookeeper.property.clientPort');
-  const hosts = quorum.split(',').map((host) => (host.includes(':') || port === undefined ? host.trim() : `${host.trim()}:${port}`));
+  const hosts = quorum
+    .split(',')
+    .map((host) => (host.includes(':') || port === undefined ? host.trim() : `${host.trim()}:${port}`));
   const connectString = connectStringIn(hosts.join(','));
   return connectString === null ? null : { connectString, secure: false, lines: port === undefined ? 1 : 2 };
 }

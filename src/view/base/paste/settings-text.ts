@@ -43,12 +43,20 @@ export function readSettings(text: string): SettingsText {
 
 /** Lines without blanks around them; one that ends with a backslash goes on in the next, where an option is a new word. */
 function joinedLines(text: string): string[] {
-  return text.replace(/^\uFEFF/, '').replace(/\\\r?\n\s+(?=["']?-D)/g, ' ').replace(/\\\r?\n\s*/g, '').split(/\r\n|\r|\n/).map((line) => line.trim());
+  return text
+    .replace(/^\uFEFF/, '')
+    .replace(/\\\r?\n\s+(?=["']?-D)/g, ' ')
+    .replace(/\\\r?\n\s*/g, '')
+    .split(/\r\n|\r|\n/)
+    .map((line) => line.trim());
 }
 
 /** YAML's and the shell's remarks behind a value; a password may hold the sign itself. */
 function withoutRemark(value: string): string {
-  return value.replace(/\s+#\s.*$/, '').replace(/,$/, '').trim();
+  return value
+    .replace(/\s+#\s.*$/, '')
+    .replace(/,$/, '')
+    .trim();
 }
 
 function unquoted(value: string): string {

@@ -13,9 +13,11 @@ const TLS = /(?:^|\.)(ssl\.keystore|ssl\.truststore|client\.secure|ssl\.client\.
 const ZOOKEEPERS = /(^|\.)(zookeeper|zk)\./;
 const BARE = /^(ssl|client)\./;
 /** Names with dots that stand in ZooKeeper's own files, or are Java's. */
-const FAMILIES = /^(zookeeper|zk|zoo|jute|ssl|sasl\.client|client\.secure|(server|group|weight)\.\d+$|authprovider|admin|autopurge|quorum|metricsprovider|multiaddress|jvm\.pause|snapshot|fsync|leader|learner|java|javax|jdk|sun|com\.sun|log4j|logback|file\.encoding|(client|server)\.jvmflags$)(\.|$)/;
+const FAMILIES =
+  /^(zookeeper|zk|zoo|jute|ssl|sasl\.client|client\.secure|(server|group|weight)\.\d+$|authprovider|admin|autopurge|quorum|metricsprovider|multiaddress|jvm\.pause|snapshot|fsync|leader|learner|java|javax|jdk|sun|com\.sun|log4j|logback|file\.encoding|(client|server)\.jvmflags$)(\.|$)/;
 /** Kafka's names within those families. */
-const KAFKAS = /^ssl\.(key\.|provider|cipher\.|enabled\.|keymanager|trustmanager|endpoint|secure\.|client\.auth|engine|principal)|^zookeeper\.(connect|connection\.timeout\.ms|session\.timeout\.ms|set\.acl|sync\.time\.ms|max\.in\.flight\.requests|ssl\.client\.enable)$/;
+const KAFKAS =
+  /^ssl\.(key\.|provider|cipher\.|enabled\.|keymanager|trustmanager|endpoint|secure\.|client\.auth|engine|principal)|^zookeeper\.(connect|connection\.timeout\.ms|session\.timeout\.ms|set\.acl|sync\.time\.ms|max\.in\.flight\.requests|ssl\.client\.enable)$/;
 
 /** Leaves out stores, and switches of TLS, that are not for ZooKeeper; their order does not matter. */
 export function withoutOthersTls(settings: readonly Setting[]): readonly Setting[] {
@@ -24,12 +26,17 @@ export function withoutOthersTls(settings: readonly Setting[]): readonly Setting
     return { setting, plain, about: TLS.exec(plain)?.[1]?.replace('ssl.client.enable', 'client.secure') };
   });
   const named = new Set(entries.filter(({ plain }) => ZOOKEEPERS.test(plain)).map(({ about }) => about));
-  const others = entries.some(({ setting, plain, about }) => (
-    (plain.includes('.') && !FAMILIES.test(plain)) || KAFKAS.test(plain)
-    // Named both ways, and the bare one as Kafka spells it.
-    || (about !== undefined && named.has(about) && /^ssl\.(key|trust)store\./.test(setting.name))
-  ));
-  return entries.filter(({ plain, about }) => (
-    about === undefined || ZOOKEEPERS.test(plain) || (BARE.test(plain) && !others && !named.has(about))
-  )).map(({ setting }) => setting);
+  const others = entries.some(
+    ({ setting, plain, about }) =>
+      (plain.includes('.') && !FAMILIES.test(plain)) ||
+      KAFKAS.test(plain) ||
+      // Named both ways, and the bare one as Kafka spells it.
+      (about !== undefined && named.has(about) && /^ssl\.(key|trust)store\./.test(setting.name)),
+  );
+  return entries
+    .filter(
+      ({ plain, about }) =>
+        about === undefined || ZOOKEEPERS.test(plain) || (BARE.test(plain) && !others && !named.has(about)),
+    )
+    .map(({ setting }) => setting);
 }

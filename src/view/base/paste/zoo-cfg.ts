@@ -27,7 +27,9 @@ export function serversOfZooCfg(settings: readonly Setting[]): ClusterAddresses 
   const given = [plainPort, securePort].filter((port) => port !== undefined).length;
   if (lines.length === 0) {
     const port = plainPort ?? securePort;
-    return port === undefined ? null : checked({ connectString: `127.0.0.1:${port}`, secure: plainPort === undefined, lines: given });
+    return port === undefined
+      ? null
+      : checked({ connectString: `127.0.0.1:${port}`, secure: plainPort === undefined, lines: given });
   }
   const members = lines.map(({ value }) => clientPartOf(value));
   const secure = plainPort === undefined && members.every(({ plain }) => plain === null);
@@ -46,7 +48,11 @@ function checked(found: ClusterAddresses): ClusterAddresses | null {
   return readConnectString(found.connectString).ok ? found : null;
 }
 
-function clientPartOf(value: string): { readonly host: string; readonly plain: string | null; readonly tls: string | null } {
+function clientPartOf(value: string): {
+  readonly host: string;
+  readonly plain: string | null;
+  readonly tls: string | null;
+} {
   const [quorum = '', plain = '', tls = ''] = value.split(';').map((part) => part.trim());
   const first = quorum.split('|')[0] ?? '';
   const host = /^(\[[^\]]*\]|[^:]*)/.exec(first)?.[1] ?? '';

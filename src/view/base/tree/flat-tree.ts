@@ -201,7 +201,8 @@ export class FlatTree {
 
   /** The same for those of a node's children that were gone: they may be there again. */
   unknowGone({ marks }: Listing): void {
-    for (let i = 0; i < marks.length; i++) if (((marks[i] as number) & Mark.gone) !== 0) marks[i] = (marks[i] as number) & ~Mark.known;
+    for (let i = 0; i < marks.length; i++)
+      if (((marks[i] as number) & Mark.gone) !== 0) marks[i] = (marks[i] as number) & ~Mark.known;
   }
 
   /** The long part of `setOrder`, which changes nothing yet. */
@@ -218,7 +219,8 @@ export class FlatTree {
   setOrder(order: NameOrder, prepared: Reordered = new Map()): void {
     if (sameOrder(order, this.#order)) return;
     this.#order = order;
-    for (const listing of this.listings()) carryOver(listing, prepared.get(listing.names) ?? atOnce(sortNames(listing.names, order)), order);
+    for (const listing of this.listings())
+      carryOver(listing, prepared.get(listing.names) ?? atOnce(sortNames(listing.names, order)), order);
     this.rebuild();
   }
 
@@ -319,7 +321,8 @@ export class FlatTree {
     const found = atOnce(this.#matches.among(listing.names));
     let next = 0;
     const addBefore = (end: number): void => {
-      for (; next < found.length && (found[next] as number) < end; next++) this.#rows.push(listing.id, found[next] as number);
+      for (; next < found.length && (found[next] as number) < end; next++)
+        this.#rows.push(listing.id, found[next] as number);
     };
     for (const index of expandedIndices(listing)) {
       addBefore(index);

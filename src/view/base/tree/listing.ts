@@ -45,10 +45,19 @@ export interface Listing {
 /** A listing without names yet. */
 export function newListing(id: number, path: string, parent: Listing | null, index: number): Listing {
   return {
-    id, path, parent, index,
+    id,
+    path,
+    parent,
+    index,
     depth: parent === null ? 0 : parent.depth + 1,
-    names: [], note: null, counts: new Int32Array(0), marks: new Uint8Array(0), askedAtMs: new Float64Array(0),
-    open: new Map(), expanded: false, rows: 0,
+    names: [],
+    note: null,
+    counts: new Int32Array(0),
+    marks: new Uint8Array(0),
+    askedAtMs: new Float64Array(0),
+    open: new Map(),
+    expanded: false,
+    rows: 0,
   };
 }
 

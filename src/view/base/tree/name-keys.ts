@@ -14,7 +14,9 @@ const TEXT_BYTES = 6;
 const ZERO = 0x30;
 
 /** Of each byte; 0 is left for the end of the text. In UTF-16, what begins with EE or EF comes after what needs four bytes. */
-const RANKS = Uint8Array.from({ length: 256 }, (_, byte) => (byte === 0xee || byte === 0xef ? byte + 8 : Math.min(byte + 1, 0xff)));
+const RANKS = Uint8Array.from({ length: 256 }, (_, byte) =>
+  byte === 0xee || byte === 0xef ? byte + 8 : Math.min(byte + 1, 0xff),
+);
 const FOLDED_RANKS = RANKS.map((rank, byte) => (byte >= 0x41 && byte <= 0x5a ? rank + 0x20 : rank));
 const encoder = new TextEncoder();
 
@@ -43,7 +45,10 @@ export class NameKeys {
     const raw = this.#raw;
     const end = nameEnd(raw, start);
     const textEnd = this.#textEnd(start, end);
-    if (stage < 0) return textEnd === end || (stage === Stage.sequence && end - textEnd !== SEQUENCE_DIGITS) ? -1 : numberIn(raw, textEnd, end);
+    if (stage < 0)
+      return textEnd === end || (stage === Stage.sequence && end - textEnd !== SEQUENCE_DIGITS)
+        ? -1
+        : numberIn(raw, textEnd, end);
     if (this.#ranks === RANKS || isAscii(raw, start, textEnd)) return this.#text(raw, start + stage, textEnd);
     const folded = encoder.encode(nameAt(raw, start).toLowerCase());
     return this.#text(folded, stage, folded.length - (end - textEnd));
@@ -57,7 +62,12 @@ export class NameKeys {
     return (start) => {
       const end = nameEnd(raw, start);
       const textEnd = start + textBytes;
-      if (textEnd === end || this.#textEnd(start, end) !== textEnd || (end - textEnd === SEQUENCE_DIGITS) !== isSequential) return NaN;
+      if (
+        textEnd === end ||
+        this.#textEnd(start, end) !== textEnd ||
+        (end - textEnd === SEQUENCE_DIGITS) !== isSequential
+      )
+        return NaN;
       for (let at = 0; at < textBytes; at++) if (raw[start + at] !== raw[model + at]) return NaN;
       return numberIn(raw, textEnd, end);
     };
@@ -72,7 +82,8 @@ export class NameKeys {
 
   #text(bytes: Uint8Array, from: number, end: number): number {
     let key = 0;
-    for (let at = from; at < from + TEXT_BYTES; at++) key = key * 256 + (at < end ? (this.#ranks[bytes[at] as number] as number) : 0);
+    for (let at = from; at < from + TEXT_BYTES; at++)
+      key = key * 256 + (at < end ? (this.#ranks[bytes[at] as number] as number) : 0);
     return key;
   }
 }

@@ -16,7 +16,8 @@ export interface NameOrder {
 
 export const NATURAL: NameOrder = { by: 'natural', ignoreCase: false, descending: false };
 
-export const sameOrder = (a: NameOrder, b: NameOrder): boolean => a.by === b.by && a.ignoreCase === b.ignoreCase && a.descending === b.descending;
+export const sameOrder = (a: NameOrder, b: NameOrder): boolean =>
+  a.by === b.by && a.ignoreCase === b.ignoreCase && a.descending === b.descending;
 
 /** More digits than a double holds exactly are left to the text part. */
 export const DIGITS_MAX = 15;

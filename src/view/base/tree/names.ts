@@ -20,7 +20,8 @@ export interface Names extends Iterable<string> {
 export function namesAmong(all: Names, length: number, indexOf: (at: number) => number): Names {
   const at = (index: number): string | undefined => (index >= 0 && index < length ? all.at(indexOf(index)) : undefined);
   return {
-    length, at,
+    length,
+    at,
     *[Symbol.iterator]() {
       for (let index = 0; index < length; index++) yield at(index) as string;
     },
@@ -33,7 +34,10 @@ const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 const oneByOne = new TextDecoder('latin1');
 
 const intAt = (raw: Uint8Array, at: number): number =>
-  ((raw[at] as number) << 24) | ((raw[at + 1] as number) << 16) | ((raw[at + 2] as number) << 8) | (raw[at + 3] as number);
+  ((raw[at] as number) << 24) |
+  ((raw[at + 1] as number) << 16) |
+  ((raw[at + 2] as number) << 8) |
+  (raw[at + 3] as number);
 
 /** Where the name ends that begins there. */
 export const nameEnd = (raw: Uint8Array, start: number): number => start + Math.max(0, intAt(raw, start - INT_BYTES));
@@ -105,7 +109,9 @@ export class PackedNames implements Names {
     if (start === undefined) return undefined;
     if (this.#whole === null && ++this.#asked > 4 * STEP_ITEMS) this.#whole = oneByOne.decode(this.raw);
     const end = nameEnd(this.raw, start);
-    return this.#whole !== null && isAscii(this.raw, start, end) ? this.#whole.slice(start, end) : nameAt(this.raw, start);
+    return this.#whole !== null && isAscii(this.raw, start, end)
+      ? this.#whole.slice(start, end)
+      : nameAt(this.raw, start);
   }
 
   *[Symbol.iterator](): Iterator<string> {

@@ -98,7 +98,8 @@ class Sorting {
     const numberOf = this.#reader.numbersLike(this.#starts[0] ?? 0);
     let alike = true;
     yield* inParts(0, this.#starts.length, (from, to) => {
-      for (let i = from; alike && i < to; i++) alike = !Number.isNaN((this.#keys[i] = numberOf(this.#starts[i] as number)));
+      for (let i = from; alike && i < to; i++)
+        alike = !Number.isNaN((this.#keys[i] = numberOf(this.#starts[i] as number)));
     });
     return alike;
   }
@@ -113,7 +114,12 @@ class Sorting {
     const { lowest, highest } = range;
     if (lowest === highest) return this.#add(from, to, this.#reader.after(stage, lowest), false);
     const count = Math.min(BUCKETS_MAX, to - from);
-    const buckets = { lowest, scale: (count - 0.5) / (highest - lowest), next: new Int32Array(count), ends: new Int32Array(count) };
+    const buckets = {
+      lowest,
+      scale: (count - 0.5) / (highest - lowest),
+      next: new Int32Array(count),
+      ends: new Int32Array(count),
+    };
     yield* inParts(from, to, (first, end) => this.#count(buckets, first, end));
     this.#layOut(buckets, from, stage);
     while (!this.#moveSome(buckets)) yield;
@@ -159,7 +165,9 @@ class Sorting {
 
   /** Those that differ by capitals or leading zeros alone. */
   #compareWhole({ from, to }: Pile): void {
-    this.#starts.subarray(from, to).sort((a, b) => compareNames(nameAt(this.#raw, a), nameAt(this.#raw, b), this.#order));
+    this.#starts
+      .subarray(from, to)
+      .sort((a, b) => compareNames(nameAt(this.#raw, a), nameAt(this.#raw, b), this.#order));
   }
 
   #swap(a: number, b: number): void {

@@ -10,7 +10,12 @@ export const TYPEAHEAD_PAUSE_MS = 700;
  * @param nameOf the name of a row, or null for a row without one
  * @returns -1 when there is none
  */
-export function typeaheadRow(count: number, nameOf: (row: number) => string | null, current: number, typed: string): number {
+export function typeaheadRow(
+  count: number,
+  nameOf: (row: number) => string | null,
+  current: number,
+  typed: string,
+): number {
   const repeated = typed.length > 1 && [...typed].every((letter) => letter === typed[0]);
   const wanted = (repeated ? (typed[0] as string) : typed).toLowerCase();
   // A longer word may still fit the row it has led to.

@@ -3,7 +3,17 @@
 import type { Component } from 'vue';
 
 const { tone = 'neutral', icon = undefined } = defineProps<{
-  tone?: 'neutral' | 'accent' | 'danger' | 'warning' | 'success' | 'production' | 'staging' | 'development' | 'local' | undefined;
+  tone?:
+    | 'neutral'
+    | 'accent'
+    | 'danger'
+    | 'warning'
+    | 'success'
+    | 'production'
+    | 'staging'
+    | 'development'
+    | 'local'
+    | undefined;
   icon?: Component | undefined;
 }>();
 </script>

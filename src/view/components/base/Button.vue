@@ -20,7 +20,13 @@ const {
 </script>
 
 <template>
-  <button class="button" :class="[variant, size, { busy }]" :type="type" :disabled="disabled || busy" :aria-busy="busy || undefined">
+  <button
+    class="button"
+    :class="[variant, size, { busy }]"
+    :type="type"
+    :disabled="disabled || busy"
+    :aria-busy="busy || undefined"
+  >
     <Spinner v-if="busy" class="spin" />
     <component :is="icon" v-if="icon" class="icon" :size="14" aria-hidden="true" />
     <span class="label"><slot /></span>

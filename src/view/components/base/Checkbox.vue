@@ -52,7 +52,7 @@ const id = useId();
   background: var(--bg-field);
 }
 
-.box[data-state="checked"] {
+.box[data-state='checked'] {
   border-color: var(--accent);
   background: var(--accent);
   color: var(--text-on-accent);

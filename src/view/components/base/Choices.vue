@@ -19,8 +19,18 @@ const model = defineModel<Value>({ required: true });
 
 <template>
   <Field v-slot="{ id, described }" :label="label" :hint="hint">
-    <RadioGroupRoot :id="id" v-model="model" class="choices" orientation="horizontal" :aria-label="label" :aria-describedby="described" :disabled="disabled">
-      <RadioGroupItem v-for="option in options" :key="option.value" class="choice" :value="option.value">{{ option.label }}</RadioGroupItem>
+    <RadioGroupRoot
+      :id="id"
+      v-model="model"
+      class="choices"
+      orientation="horizontal"
+      :aria-label="label"
+      :aria-describedby="described"
+      :disabled="disabled"
+    >
+      <RadioGroupItem v-for="option in options" :key="option.value" class="choice" :value="option.value">{{
+        option.label
+      }}</RadioGroupItem>
     </RadioGroupRoot>
   </Field>
 </template>
@@ -55,11 +65,11 @@ const model = defineModel<Value>({ required: true });
   border-end-end-radius: var(--radius-m);
 }
 
-.choice[data-state="unchecked"]:hover:not(:disabled) {
+.choice[data-state='unchecked']:hover:not(:disabled) {
   color: var(--text);
 }
 
-.choice[data-state="checked"] {
+.choice[data-state='checked'] {
   background: var(--chosen-ground, var(--accent-soft));
   color: var(--chosen-text, var(--text));
   font-weight: var(--weight-medium);

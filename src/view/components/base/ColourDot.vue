@@ -6,7 +6,11 @@ const { size = 8 } = defineProps<{ colour: Profile['colour']; size?: number | un
 </script>
 
 <template>
-  <span class="dot" aria-hidden="true" :style="{ background: `var(--colour-${colour})`, width: `${size}px`, height: `${size}px` }" />
+  <span
+    class="dot"
+    aria-hidden="true"
+    :style="{ background: `var(--colour-${colour})`, width: `${size}px`, height: `${size}px` }"
+  />
 </template>
 
 <style scoped>

@@ -1,10 +1,22 @@
 <script setup lang="ts">
 /** Asks before something that cannot be taken back, or would lose typed text. Cancel has the focus. */
-import { AlertDialogCancel, AlertDialogContent, AlertDialogDescription, AlertDialogOverlay, AlertDialogPortal, AlertDialogRoot, AlertDialogTitle } from 'reka-ui';
+import {
+  AlertDialogCancel,
+  AlertDialogContent,
+  AlertDialogDescription,
+  AlertDialogOverlay,
+  AlertDialogPortal,
+  AlertDialogRoot,
+  AlertDialogTitle,
+} from 'reka-ui';
 import { useText } from '../../i18n/use-text.ts';
 import Button from './Button.vue';
 
-const { danger = true, cancel = undefined, busy = false } = defineProps<{
+const {
+  danger = true,
+  cancel = undefined,
+  busy = false,
+} = defineProps<{
   title: string;
   text: string;
   /** The word on the button that does it. */
@@ -27,7 +39,9 @@ const { t } = useText();
         <AlertDialogDescription class="text selectable">{{ text }}</AlertDialogDescription>
         <slot />
         <div class="buttons">
-          <AlertDialogCancel as-child><Button>{{ cancel ?? t('common.cancel') }}</Button></AlertDialogCancel>
+          <AlertDialogCancel as-child
+            ><Button>{{ cancel ?? t('common.cancel') }}</Button></AlertDialogCancel
+          >
           <Button :variant="danger ? 'danger' : 'primary'" :busy="busy" @click="emit('confirm')">{{ confirm }}</Button>
         </div>
       </AlertDialogContent>

@@ -1,6 +1,14 @@
 <script setup lang="ts">
 /** The menu that the secondary button or the menu key opens on what is in its slot. */
-import { ContextMenuContent, ContextMenuItem, ContextMenuLabel, ContextMenuPortal, ContextMenuRoot, ContextMenuSeparator, ContextMenuTrigger } from 'reka-ui';
+import {
+  ContextMenuContent,
+  ContextMenuItem,
+  ContextMenuLabel,
+  ContextMenuPortal,
+  ContextMenuRoot,
+  ContextMenuSeparator,
+  ContextMenuTrigger,
+} from 'reka-ui';
 import MenuRow from './MenuRow.vue';
 import { tickOf, type MenuItem } from './menu-item.ts';
 import { useMenuChoice } from './use-menu-choice.ts';
@@ -18,7 +26,14 @@ const choice = useMenuChoice();
         <template v-for="item in items" :key="item.id">
           <ContextMenuSeparator v-if="item.kind === 'separator'" class="menu-separator" />
           <ContextMenuLabel v-else-if="item.kind === 'heading'" class="menu-heading">{{ item.label }}</ContextMenuLabel>
-          <ContextMenuItem v-else v-bind="tickOf(item)" class="menu-item" :class="{ danger: item.danger }" :disabled="item.disabled ?? false" @select="choice.choose(item)">
+          <ContextMenuItem
+            v-else
+            v-bind="tickOf(item)"
+            class="menu-item"
+            :class="{ danger: item.danger }"
+            :disabled="item.disabled ?? false"
+            @select="choice.choose(item)"
+          >
             <MenuRow :item="item" />
           </ContextMenuItem>
         </template>

@@ -1,11 +1,23 @@
 <script setup lang="ts">
 /** A modal dialog: a heading, a body that scrolls, and buttons in the `footer` slot. Escape and the scrim close it. */
 import { X } from '@lucide/vue';
-import { DialogClose, DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui';
+import {
+  DialogClose,
+  DialogContent,
+  DialogDescription,
+  DialogOverlay,
+  DialogPortal,
+  DialogRoot,
+  DialogTitle,
+} from 'reka-ui';
 import { useTemplateRef } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 
-const { width = 480, description = undefined, persistent = false } = defineProps<{
+const {
+  width = 480,
+  description = undefined,
+  persistent = false,
+} = defineProps<{
   title: string;
   description?: string | undefined;
   width?: number | undefined;
@@ -16,7 +28,9 @@ const open = defineModel<boolean>('open', { required: true });
 const { t } = useText();
 const body = useTemplateRef<HTMLElement>('body');
 const footer = useTemplateRef<HTMLElement>('footer');
-const CONTROLS = ['input', 'textarea', 'select', '[role=combobox]', '[role=radio][tabindex="0"]'].map((name) => `${name}:not(:disabled)`).join(', ');
+const CONTROLS = ['input', 'textarea', 'select', '[role=combobox]', '[role=radio][tabindex="0"]']
+  .map((name) => `${name}:not(:disabled)`)
+  .join(', ');
 
 /**
  * To what is marked with `data-first` or the control in it, else to the first thing to fill in or choose; without one to the button that changes
@@ -26,7 +40,12 @@ function focusFirst(event: Event): void {
   event.preventDefault();
   const dialog = event.target as HTMLElement;
   const first = dialog.querySelector<HTMLElement>('[data-first]') ?? body.value?.querySelector<HTMLElement>(CONTROLS);
-  (first?.querySelector<HTMLElement>(CONTROLS) ?? first ?? footer.value?.querySelector<HTMLElement>('.secondary:not(:disabled)') ?? dialog).focus();
+  (
+    first?.querySelector<HTMLElement>(CONTROLS) ??
+    first ??
+    footer.value?.querySelector<HTMLElement>('.secondary:not(:disabled)') ??
+    dialog
+  ).focus();
 }
 
 function keepWhenPersistent(event: Event): void {

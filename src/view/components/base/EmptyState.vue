@@ -17,7 +17,14 @@ const { compact = false } = defineProps<{
 <template>
   <div class="empty" :class="{ compact, drawn: drawing }">
     <StateDrawing v-if="drawing" class="picture" :state="drawing" />
-    <component :is="icon" v-else-if="icon" class="picture" :size="compact ? 20 : 28" :stroke-width="1.5" aria-hidden="true" />
+    <component
+      :is="icon"
+      v-else-if="icon"
+      class="picture"
+      :size="compact ? 20 : 28"
+      :stroke-width="1.5"
+      aria-hidden="true"
+    />
     <p v-if="title" class="title">{{ title }}</p>
     <p v-if="text" class="text">{{ text }}</p>
     <div v-if="$slots['default']" class="actions"><slot /></div>

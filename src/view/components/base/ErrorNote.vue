@@ -9,7 +9,11 @@ import { useText } from '../../i18n/use-text.ts';
 import IconButton from './IconButton.vue';
 import { useCopy } from './use-copy.ts';
 
-const { failure, title = undefined, compact = false } = defineProps<{
+const {
+  failure,
+  title = undefined,
+  compact = false,
+} = defineProps<{
   failure: Failure;
   /** What was being done; the failure's own message is shown below it. */
   title?: string | undefined;
@@ -22,14 +26,20 @@ const copyText = useCopy();
 /** The code in the person's language; the message, which has the details, follows it. */
 const known = computed(() => any(`error.${failure.code}`));
 /** The message itself in the person's language, where it is known in parts. */
-const reason = computed(() => (failure.reason === undefined ? undefined : any(failure.reason.key, failure.reason.params)));
+const reason = computed(() =>
+  failure.reason === undefined ? undefined : any(failure.reason.key, failure.reason.params),
+);
 const cause = computed(() => harmless(String(failure.reason?.params['cause'] ?? '')));
 const heading = computed(() => title ?? reason.value ?? known.value ?? inWords(failure.message));
 /** An answer of a server is its code and its path, which are shown anyway: its message would say them again. */
-const message = computed(() => (failure.kind === 'answer' && known.value !== undefined ? undefined : inWords(failure.message)));
+const message = computed(() =>
+  failure.kind === 'answer' && known.value !== undefined ? undefined : inWords(failure.message),
+);
 const detail = computed(() => {
   if (reason.value !== undefined) return title === undefined ? undefined : reason.value;
-  const parts = [title === undefined ? undefined : known.value, message.value].filter((part) => part !== undefined && part !== heading.value);
+  const parts = [title === undefined ? undefined : known.value, message.value].filter(
+    (part) => part !== undefined && part !== heading.value,
+  );
   return parts.length === 0 ? undefined : parts.join(': ');
 });
 const hint = computed(() => (failure.hint === null ? undefined : any(failure.hint)));

@@ -3,7 +3,11 @@
 import type { Component } from 'vue';
 import Tooltip from './Tooltip.vue';
 
-const { size = 'medium', pressed = undefined, disabled = false } = defineProps<{
+const {
+  size = 'medium',
+  pressed = undefined,
+  disabled = false,
+} = defineProps<{
   icon: Component;
   label: string;
   /** Key binding as shown to people, e.g. from `useKeys().show(...)`. */
@@ -55,7 +59,7 @@ defineOptions({ inheritAttrs: false });
 }
 
 .icon-button:active:not(:disabled),
-.icon-button[data-state="open"] {
+.icon-button[data-state='open'] {
   background: var(--bg-press);
   color: var(--text);
 }

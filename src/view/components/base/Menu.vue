@@ -1,6 +1,14 @@
 <script setup lang="ts">
 /** A drop-down menu under the button in its slot. */
-import { DropdownMenuContent, DropdownMenuItem, DropdownMenuLabel, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuSeparator, DropdownMenuTrigger } from 'reka-ui';
+import {
+  DropdownMenuContent,
+  DropdownMenuItem,
+  DropdownMenuLabel,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuSeparator,
+  DropdownMenuTrigger,
+} from 'reka-ui';
 import MenuRow from './MenuRow.vue';
 import { tickOf, type MenuItem } from './menu-item.ts';
 import { useMenuChoice } from './use-menu-choice.ts';
@@ -16,11 +24,26 @@ const choice = useMenuChoice();
   <DropdownMenuRoot :modal="false">
     <DropdownMenuTrigger as-child><slot /></DropdownMenuTrigger>
     <DropdownMenuPortal>
-      <DropdownMenuContent class="menu" :align="align" :side-offset="4" :collision-padding="8" @close-auto-focus="choice.closed">
+      <DropdownMenuContent
+        class="menu"
+        :align="align"
+        :side-offset="4"
+        :collision-padding="8"
+        @close-auto-focus="choice.closed"
+      >
         <template v-for="item in items" :key="item.id">
           <DropdownMenuSeparator v-if="item.kind === 'separator'" class="menu-separator" />
-          <DropdownMenuLabel v-else-if="item.kind === 'heading'" class="menu-heading">{{ item.label }}</DropdownMenuLabel>
-          <DropdownMenuItem v-else v-bind="tickOf(item)" class="menu-item" :class="{ danger: item.danger }" :disabled="item.disabled ?? false" @select="choice.choose(item)">
+          <DropdownMenuLabel v-else-if="item.kind === 'heading'" class="menu-heading">{{
+            item.label
+          }}</DropdownMenuLabel>
+          <DropdownMenuItem
+            v-else
+            v-bind="tickOf(item)"
+            class="menu-item"
+            :class="{ danger: item.danger }"
+            :disabled="item.disabled ?? false"
+            @select="choice.choose(item)"
+          >
             <MenuRow :item="item" />
           </DropdownMenuItem>
         </template>

@@ -12,7 +12,9 @@ const stemEnd = computed(() => name.length - (splitSequence(nodeName(name)) === 
 
 <template>
   <span class="node-name mono"
-    ><span class="stem truncate">{{ visible(name.slice(0, stemEnd)) }}</span><span v-if="stemEnd < name.length" class="sequence">{{ name.slice(stemEnd) }}</span></span>
+    ><span class="stem truncate">{{ visible(name.slice(0, stemEnd)) }}</span
+    ><span v-if="stemEnd < name.length" class="sequence">{{ name.slice(stemEnd) }}</span></span
+  >
 </template>
 
 <style scoped>

@@ -23,7 +23,12 @@ function onFocus(event: Event): void {
   <DialogRoot open @update:open="emit('close')">
     <DialogPortal>
       <DialogOverlay class="scrim" />
-      <DialogContent class="quick" aria-describedby="" @open-auto-focus="onFocus" @close-auto-focus="emit('left', $event)">
+      <DialogContent
+        class="quick"
+        aria-describedby=""
+        @open-auto-focus="onFocus"
+        @close-auto-focus="emit('left', $event)"
+      >
         <DialogTitle class="sr-only">{{ title }}</DialogTitle>
         <slot />
       </DialogContent>

@@ -6,7 +6,15 @@
 import { computed, nextTick, useId, useTemplateRef, watch } from 'vue';
 import { useRowWindow } from '../../base/row-window.ts';
 
-const { count, rowPx, itemOf, keyOf = undefined, active, role, steers = true } = defineProps<{
+const {
+  count,
+  rowPx,
+  itemOf,
+  keyOf = undefined,
+  active,
+  role,
+  steers = true,
+} = defineProps<{
   count: number;
   /** Pixels of every row, or of each. */
   rowPx: number | ((at: number) => number);
@@ -51,9 +59,15 @@ const elements = computed(() => Math.max(64, 2 ** Math.ceil(Math.log2(view.range
 const keyFor = (item: Item, at: number): string | number => keyOf?.(item) ?? at % elements.value;
 const heightOf = (at: number): number => (typeof rowPx === 'number' ? rowPx : rowPx(at));
 const idOf = (at: number): string => `${listId}-${at}`;
-const activeId = computed(() => (keyOf === undefined && rows.value.some(({ at }) => at === active) ? idOf(active) : undefined));
+const activeId = computed(() =>
+  keyOf === undefined && rows.value.some(({ at }) => at === active) ? idOf(active) : undefined,
+);
 
-watch(() => [view.onScreen.value.first, view.onScreen.value.last] as const, ([first, last]) => emit('shown', first, last), { immediate: true });
+watch(
+  () => [view.onScreen.value.first, view.onScreen.value.last] as const,
+  ([first, last]) => emit('shown', first, last),
+  { immediate: true },
+);
 
 function onClick(item: Item, at: number, event: MouseEvent): void {
   if (keyOf === undefined) emit('activate', at);
@@ -62,7 +76,14 @@ function onClick(item: Item, at: number, event: MouseEvent): void {
 
 function onKey(event: KeyboardEvent): void {
   // Keys in a button of a row are the button's.
-  if (!steers || event.ctrlKey || event.metaKey || event.altKey || (event.target as HTMLElement).closest('button, input, pre')) return;
+  if (
+    !steers ||
+    event.ctrlKey ||
+    event.metaKey ||
+    event.altKey ||
+    (event.target as HTMLElement).closest('button, input, pre')
+  )
+    return;
   const { first, last } = view.onScreen.value;
   const page = Math.max(1, last - first - 1);
   const step = { ArrowDown: 1, ArrowUp: -1, PageDown: page, PageUp: -page, Home: -count, End: count }[event.key];
@@ -74,7 +95,13 @@ function onKey(event: KeyboardEvent): void {
   if (keyOf !== undefined) void nextTick(() => document.getElementById(idOf(to))?.focus({ preventScroll: true }));
 }
 
-defineExpose({ focus: () => scroller.value?.focus(), reveal: view.reveal, scrollTo: view.scrollTo, shift: view.shift, offset: view.offset });
+defineExpose({
+  focus: () => scroller.value?.focus(),
+  reveal: view.reveal,
+  scrollTo: view.scrollTo,
+  shift: view.shift,
+  offset: view.offset,
+});
 </script>
 
 <template>
@@ -144,7 +171,7 @@ defineExpose({ focus: () => scroller.value?.focus(), reveal: view.reveal, scroll
   background: var(--bg-hover);
 }
 
-.row[aria-selected="true"] {
+.row[aria-selected='true'] {
   background: var(--bg-selected);
 }
 </style>

@@ -2,7 +2,14 @@
 /** One of a few values. */
 import { Check, ChevronDown } from '@lucide/vue';
 import {
-  SelectContent, SelectItem, SelectItemIndicator, SelectItemText, SelectPortal, SelectRoot, SelectTrigger, SelectValue,
+  SelectContent,
+  SelectItem,
+  SelectItemIndicator,
+  SelectItemText,
+  SelectPortal,
+  SelectRoot,
+  SelectTrigger,
+  SelectValue,
   SelectViewport,
 } from 'reka-ui';
 import { computed } from 'vue';
@@ -14,7 +21,11 @@ export interface SelectOption<V extends string> {
   readonly disabled?: boolean | undefined;
 }
 
-const { options, size = 'medium', disabled = false } = defineProps<{
+const {
+  options,
+  size = 'medium',
+  disabled = false,
+} = defineProps<{
   label: string;
   options: readonly SelectOption<Value>[];
   hint?: string | undefined;

@@ -12,7 +12,14 @@ const KEY_PX = 16;
 /** Smaller differences come from rounding. */
 const NOTICED = { '%': 0.05, px: 0.5 } as const;
 
-const { direction, of = 'first', unit = '%', min = 10, max = 90, single = false } = defineProps<{
+const {
+  direction,
+  of = 'first',
+  unit = '%',
+  min = 10,
+  max = 90,
+  single = false,
+} = defineProps<{
   direction: 'horizontal' | 'vertical';
   label: string;
   of?: 'first' | 'second' | undefined;
@@ -40,7 +47,8 @@ function onLayout(sizes: number[]): void {
 }
 
 const observer = new ResizeObserver(([entry]) => {
-  if (entry !== undefined) framePx.value = direction === 'horizontal' ? entry.contentRect.width : entry.contentRect.height;
+  if (entry !== undefined)
+    framePx.value = direction === 'horizontal' ? entry.contentRect.width : entry.contentRect.height;
 });
 onMounted(() => frame.value && observer.observe(frame.value));
 onBeforeUnmount(() => observer.disconnect());
@@ -92,11 +100,11 @@ onBeforeUnmount(() => observer.disconnect());
 .handle::after {
   position: absolute;
   inset: 0;
-  content: "";
+  content: '';
 }
 
 .handle:hover::after,
-.handle[data-state="drag"]::after,
+.handle[data-state='drag']::after,
 .handle:focus-visible::after {
   background: var(--focus);
 }
@@ -110,11 +118,11 @@ onBeforeUnmount(() => observer.disconnect());
   inset: -3px 0;
 }
 
-.handle.horizontal:is(:hover, [data-state="drag"], :focus-visible)::after {
+.handle.horizontal:is(:hover, [data-state='drag'], :focus-visible)::after {
   inset: 0 -1px;
 }
 
-.handle.vertical:is(:hover, [data-state="drag"], :focus-visible)::after {
+.handle.vertical:is(:hover, [data-state='drag'], :focus-visible)::after {
   inset: -1px 0;
 }
 

@@ -32,11 +32,11 @@ svg {
   stroke: var(--accent);
 }
 
-[data-state="empty"] .nodes {
+[data-state='empty'] .nodes {
   stroke-dasharray: 1.2 3;
 }
 
-[data-state="lost"] .nodes {
+[data-state='lost'] .nodes {
   stroke: var(--danger);
 }
 </style>

@@ -2,13 +2,23 @@
 /** One of two or three ways, side by side in a bar of tools; its label is only spoken. */
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 
-defineProps<{ label: string; options: readonly { readonly value: Value; readonly label: string; readonly title?: string }[] }>();
+defineProps<{
+  label: string;
+  options: readonly { readonly value: Value; readonly label: string; readonly title?: string }[];
+}>();
 const model = defineModel<Value>({ required: true });
 </script>
 
 <template>
   <RadioGroupRoot v-model="model" class="switch" orientation="horizontal" :aria-label="label">
-    <RadioGroupItem v-for="option in options" :key="option.value" class="side" :value="option.value" :title="option.title">{{ option.label }}</RadioGroupItem>
+    <RadioGroupItem
+      v-for="option in options"
+      :key="option.value"
+      class="side"
+      :value="option.value"
+      :title="option.title"
+      >{{ option.label }}</RadioGroupItem
+    >
   </RadioGroupRoot>
 </template>
 

@@ -75,7 +75,7 @@ const model = defineModel<Value>({ required: true });
   color: var(--text);
 }
 
-.tab[data-state="active"] {
+.tab[data-state='active'] {
   border-bottom-color: var(--accent);
   color: var(--text);
 }

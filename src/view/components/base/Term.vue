@@ -12,7 +12,9 @@ const { t } = useText();
 </script>
 
 <template>
-  <Tooltip :text="t(`word.${word}`)"><dfn class="term" tabindex="0"><slot /></dfn></Tooltip>
+  <Tooltip :text="t(`word.${word}`)"
+    ><dfn class="term" tabindex="0"><slot /></dfn
+  ></Tooltip>
 </template>
 
 <style scoped>

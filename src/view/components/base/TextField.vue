@@ -3,7 +3,12 @@
 import { computed, ref } from 'vue';
 import Field from './Field.vue';
 
-const { type = 'text', mono = false, rows = undefined, suggestions = undefined } = defineProps<{
+const {
+  type = 'text',
+  mono = false,
+  rows = undefined,
+  suggestions = undefined,
+} = defineProps<{
   label: string;
   hint?: string | undefined;
   problem?: string | undefined;
@@ -102,7 +107,7 @@ textarea.text-input {
   opacity: 0.6;
 }
 
-.text-input[type="number"] {
+.text-input[type='number'] {
   appearance: textfield;
 }
 

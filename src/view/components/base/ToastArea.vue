@@ -16,7 +16,10 @@ const store = useToastsStore();
 const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const toasts = computed(() =>
-  store.toasts.filter(({ connectionId, failure }) => connectionId === undefined || failure !== undefined || connectionId === workbench.shownId),
+  store.toasts.filter(
+    ({ connectionId, failure }) =>
+      connectionId === undefined || failure !== undefined || connectionId === workbench.shownId,
+  ),
 );
 const nameOf = ({ connectionId }: Toast): string | undefined =>
   connectionId === undefined || connections.list.length < 2 ? undefined : connections.byId.get(connectionId)?.name;
@@ -47,7 +50,9 @@ const icons = { info: Info, success: CircleCheck, error: CircleX } as const;
             <span v-if="nameOf(toast)" class="of truncate">{{ nameOf(toast) }}</span>
             {{ toast.text }}
           </p>
-          <button v-if="toast.action" type="button" class="action" @click="store.act(toast.id)">{{ toast.action.label }}</button>
+          <button v-if="toast.action" type="button" class="action" @click="store.act(toast.id)">
+            {{ toast.action.label }}
+          </button>
         </div>
       </template>
       <button type="button" class="dismiss" :aria-label="t('common.dismiss')" @click="store.dismiss(toast.id)">

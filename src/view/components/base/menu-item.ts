@@ -17,7 +17,10 @@ export interface MenuAction {
 }
 
 /** What a screen reader is told of a row with a place for a tick: whether it is there. */
-export function tickOf({ checked }: MenuAction): { readonly role?: 'menuitemcheckbox'; readonly 'aria-checked'?: boolean } {
+export function tickOf({ checked }: MenuAction): {
+  readonly role?: 'menuitemcheckbox';
+  readonly 'aria-checked'?: boolean;
+} {
   return checked === undefined ? {} : { role: 'menuitemcheckbox', 'aria-checked': checked };
 }
 

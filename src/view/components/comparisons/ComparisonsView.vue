@@ -17,7 +17,9 @@ const subjects = computed(() => SUBJECTS.map((value) => ({ value, label: t(`comp
 <template>
   <ViewPage :label="t('view.comparisons.name')" :title="t(`comparisons.${subject}.title`)">
     <template #tools><Switch v-model="subject" :label="t('comparisons.subject')" :options="subjects" /></template>
-    <template #about><span>{{ t(`comparisons.${subject}.about`) }}</span></template>
+    <template #about
+      ><span>{{ t(`comparisons.${subject}.about`) }}</span></template
+    >
     <ProtocolComparison v-if="subject === 'protocols'" />
     <LockComparison v-else :connection-id="connectionId" />
   </ViewPage>

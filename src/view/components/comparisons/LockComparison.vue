@@ -16,19 +16,32 @@ const { t } = useText();
 const { duration } = useFormat();
 const { state, run, reset } = useLockRace(connectionId);
 const fate = ref<HolderFate>('dies');
-const fates = computed(() => (['dies', 'slow', 'paused'] as const).map((value) => ({ value, label: t(`comparisons.fates.${value}`) })));
+const fates = computed(() =>
+  (['dies', 'slow', 'paused'] as const).map((value) => ({ value, label: t(`comparisons.fates.${value}`) })),
+);
 watch(fate, reset);
 
 const KINDS: readonly LockKind[] = ['table', 'redis', 'zookeeper'];
-const rows = computed(() => KINDS.map((kind) => ({ kind, trial: state.race?.trials.find((trial) => trial.kind === kind) })));
+const rows = computed(() =>
+  KINDS.map((kind) => ({ kind, trial: state.race?.trials.find((trial) => trial.kind === kind) })),
+);
 
-const widthOf = (race: LockRace, fromMs: number, toMs: number | null) => ({ width: `${(100 * Math.max(0, Math.min(toMs ?? Infinity, race.elapsedMs) - fromMs)) / race.totalMs}%` });
+const widthOf = (race: LockRace, fromMs: number, toMs: number | null) => ({
+  width: `${(100 * Math.max(0, Math.min(toMs ?? Infinity, race.elapsedMs) - fromMs)) / race.totalMs}%`,
+});
 
 function outcomeOf({ holderUntilMs, totalMs }: LockRace, { kind, enteredMs, requests }: LockTrial): string {
   if (enteredMs === null && state.running !== null) return t('comparisons.entry.waiting', { requests });
   const values = { requests, time: duration(enteredMs ?? totalMs) };
-  if (enteredMs === null) return t(kind === 'table' && fate.value === 'dies' ? 'comparisons.entry.never' : 'comparisons.entry.notYet', values);
-  return t(`comparisons.entry.${kind === 'table' || (fate.value !== 'dies' && enteredMs >= holderUntilMs) ? 'released' : kind}`, values);
+  if (enteredMs === null)
+    return t(
+      kind === 'table' && fate.value === 'dies' ? 'comparisons.entry.never' : 'comparisons.entry.notYet',
+      values,
+    );
+  return t(
+    `comparisons.entry.${kind === 'table' || (fate.value !== 'dies' && enteredMs >= holderUntilMs) ? 'released' : kind}`,
+    values,
+  );
 }
 </script>
 
@@ -36,32 +49,49 @@ function outcomeOf({ holderUntilMs, totalMs }: LockRace, { kind, enteredMs, requ
   <div class="selectable">
     <div class="choice">
       <Switch v-model="fate" :label="t('comparisons.fate')" :options="fates" />
-      <Button size="small" :variant="state.running ? 'secondary' : 'primary'" :icon="state.running ? Square : Play" @click="state.running ? reset() : run(fate)">
+      <Button
+        size="small"
+        :variant="state.running ? 'secondary' : 'primary'"
+        :icon="state.running ? Square : Play"
+        @click="state.running ? reset() : run(fate)"
+      >
         {{ t(state.running ? 'comparisons.stop' : 'comparisons.run') }}
       </Button>
-      <span class="muted">{{ state.race ? t('comparisons.lease', { time: duration(state.race.leaseMs) }) : t('comparisons.guess') }}</span>
+      <span class="muted">{{
+        state.race ? t('comparisons.lease', { time: duration(state.race.leaseMs) }) : t('comparisons.guess')
+      }}</span>
     </div>
     <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('comparisons.failed')" />
     <section v-for="{ kind, trial } in rows" :key="kind" class="lock" :aria-label="t(`comparisons.names.${kind}`)">
       <div>
         <h3>
           {{ t(`comparisons.names.${kind}`) }}
-          <Badge v-if="trial" :tone="trial.program ? 'accent' : 'neutral'">{{ kind === 'zookeeper' ? t('comparisons.thisEnsemble') : trial.program ?? t('comparisons.model') }}</Badge>
+          <Badge v-if="trial" :tone="trial.program ? 'accent' : 'neutral'">{{
+            kind === 'zookeeper' ? t('comparisons.thisEnsemble') : (trial.program ?? t('comparisons.model'))
+          }}</Badge>
         </h3>
         <p class="muted">{{ t(`comparisons.rules.${kind}`) }}</p>
-        <p v-if="trial?.program === null" class="muted">{{ t('comparisons.install', { program: kind === 'table' ? 'sqlite3' : 'redis-server' }) }}</p>
+        <p v-if="trial?.program === null" class="muted">
+          {{ t('comparisons.install', { program: kind === 'table' ? 'sqlite3' : 'redis-server' }) }}
+        </p>
       </div>
       <div v-if="state.race && trial">
         <div class="track" aria-hidden="true">
-          <span :class="fate" :style="widthOf(state.race, 0, fate === 'dies' ? null : state.race.holderUntilMs)">{{ t(`comparisons.bars.${fate}`) }}</span>
+          <span :class="fate" :style="widthOf(state.race, 0, fate === 'dies' ? null : state.race.holderUntilMs)">{{
+            t(`comparisons.bars.${fate}`)
+          }}</span>
         </div>
         <div class="track" aria-hidden="true">
           <span :style="widthOf(state.race, 0, trial.enteredMs)">{{ t('comparisons.bars.waits') }}</span>
-          <span v-if="trial.enteredMs !== null" class="holds" :style="widthOf(state.race, trial.enteredMs, null)">{{ t('comparisons.bars.holds') }}</span>
+          <span v-if="trial.enteredMs !== null" class="holds" :style="widthOf(state.race, trial.enteredMs, null)">{{
+            t('comparisons.bars.holds')
+          }}</span>
         </div>
         <p role="status" :aria-busy="state.running !== null">
           {{ outcomeOf(state.race, trial) }}
-          <strong v-if="trial.twoHolders && !state.running">{{ t(trial.holderTold ? 'comparisons.twoHoldersTold' : 'comparisons.twoHolders') }}</strong>
+          <strong v-if="trial.twoHolders && !state.running">{{
+            t(trial.holderTold ? 'comparisons.twoHoldersTold' : 'comparisons.twoHolders')
+          }}</strong>
         </p>
       </div>
     </section>

@@ -9,7 +9,9 @@ const { t } = useText();
 
 <template>
   <div>
-    <div class="heads" aria-hidden="true"><span v-for="n in 3" :key="n">{{ t('comparisons.machine', { n }) }}</span></div>
+    <div class="heads" aria-hidden="true">
+      <span v-for="n in 3" :key="n">{{ t('comparisons.machine', { n }) }}</span>
+    </div>
     <ol>
       <li v-for="(step, at) in steps" :key="at">
         <span
@@ -18,10 +20,14 @@ const { t } = useText();
           class="message mono"
           :class="{ lost: step.lost, leftwards: step.to < step.from }"
           :style="{ gridColumn: `${2 * Math.min(step.from, step.to)} / ${2 * Math.max(step.from, step.to)}` }"
-          :aria-label="t(step.lost ? 'comparisons.lost' : 'comparisons.sent', { from: step.from, to: step.to, label: step.label })"
-        ><span>{{ step.label }}</span></span>
+          :aria-label="
+            t(step.lost ? 'comparisons.lost' : 'comparisons.sent', { from: step.from, to: step.to, label: step.label })
+          "
+          ><span>{{ step.label }}</span></span
+        >
         <span v-else class="happening" :class="step.what" :style="{ gridColumn: `${2 * step.machine - 1} / span 2` }">
-          <span class="sr-only">{{ t('comparisons.machine', { n: step.machine }) }}</span> {{ t(`comparisons.happenings.${step.what}`) }}
+          <span class="sr-only">{{ t('comparisons.machine', { n: step.machine }) }}</span>
+          {{ t(`comparisons.happenings.${step.what}`) }}
         </span>
       </li>
     </ol>
@@ -104,7 +110,20 @@ li::before {
 
 .lost::after {
   background: var(--danger);
-  clip-path: polygon(20% 0, 50% 30%, 80% 0, 100% 20%, 70% 50%, 100% 80%, 80% 100%, 50% 70%, 20% 100%, 0 80%, 30% 50%, 0 20%);
+  clip-path: polygon(
+    20% 0,
+    50% 30%,
+    80% 0,
+    100% 20%,
+    70% 50%,
+    100% 80%,
+    80% 100%,
+    50% 70%,
+    20% 100%,
+    0 80%,
+    30% 50%,
+    0 20%
+  );
 }
 
 .happening {

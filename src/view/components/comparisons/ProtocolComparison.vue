@@ -11,21 +11,28 @@ import MessageChart from './MessageChart.vue';
 
 const { t } = useText();
 const fault = ref<ProtocolFault>('killed');
-const faults = computed(() => (['killed', 'cut', 'none'] as const).map((value) => ({ value, label: t(`comparisons.faults.${value}`) })));
+const faults = computed(() =>
+  (['killed', 'cut', 'none'] as const).map((value) => ({ value, label: t(`comparisons.faults.${value}`) })),
+);
 const { state, run, protocols } = useProtocolRuns(() => fault.value);
-const columns = computed(() => protocols.flatMap((protocol) => {
-  const ran = state.runs[protocol];
-  return ran === undefined ? [] : [{ protocol, ran }];
-}));
+const columns = computed(() =>
+  protocols.flatMap((protocol) => {
+    const ran = state.runs[protocol];
+    return ran === undefined ? [] : [{ protocol, ran }];
+  }),
+);
 
 function outcomeOf({ verdict, steps, finally: decisions, blocked }: ProtocolRun): string {
-  if (fault.value === 'none') return t('comparisons.outcomes.calm', { n: steps.filter(({ kind }) => kind === 'message').length });
+  if (fault.value === 'none')
+    return t('comparisons.outcomes.calm', { n: steps.filter(({ kind }) => kind === 'message').length });
   const listed = (ids: readonly number[]): string => ids.join(t('comparisons.and'));
-  const who = (decision: string): string => listed(decisions.flatMap((each, at) => (each === decision ? [at + 1] : [])));
+  const who = (decision: string): string =>
+    listed(decisions.flatMap((each, at) => (each === decision ? [at + 1] : [])));
   return t(`comparisons.outcomes.${verdict}`, { blocked: listed(blocked), commit: who('commit'), abort: who('abort') });
 }
 
-const move = (protocol: ProtocolName, event: Event): void => void run(protocol, (event.target as HTMLInputElement).valueAsNumber);
+const move = (protocol: ProtocolName, event: Event): void =>
+  void run(protocol, (event.target as HTMLInputElement).valueAsNumber);
 </script>
 
 <template>
@@ -33,13 +40,31 @@ const move = (protocol: ProtocolName, event: Event): void => void run(protocol, 
     <div class="choice"><Switch v-model="fault" :label="t('comparisons.fault')" :options="faults" /></div>
     <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('comparisons.failed')" />
     <div class="columns">
-      <section v-for="{ protocol, ran } in columns" :key="protocol" class="column selectable" :aria-label="t(`comparisons.names.${protocol}`)">
-        <h3>{{ t(`comparisons.names.${protocol}`) }} <Badge :tone="protocol === 'zab' ? 'accent' : 'neutral'">{{ t(protocol === 'zab' ? 'comparisons.ownCode' : 'comparisons.model') }}</Badge></h3>
-        <p role="status"><strong v-if="fault !== 'none'" :class="ran.verdict">{{ t(`comparisons.verdicts.${ran.verdict}`) }}</strong> {{ outcomeOf(ran) }}</p>
+      <section
+        v-for="{ protocol, ran } in columns"
+        :key="protocol"
+        class="column selectable"
+        :aria-label="t(`comparisons.names.${protocol}`)"
+      >
+        <h3>
+          {{ t(`comparisons.names.${protocol}`) }}
+          <Badge :tone="protocol === 'zab' ? 'accent' : 'neutral'">{{
+            t(protocol === 'zab' ? 'comparisons.ownCode' : 'comparisons.model')
+          }}</Badge>
+        </h3>
+        <p role="status">
+          <strong v-if="fault !== 'none'" :class="ran.verdict">{{ t(`comparisons.verdicts.${ran.verdict}`) }}</strong>
+          {{ outcomeOf(ran) }}
+        </p>
         <p class="muted">{{ t(`comparisons.rules.${protocol}`) }}</p>
         <label v-if="fault !== 'none'" class="muted">
-          {{ t(ran.moment === ran.worstMoment ? 'comparisons.worstMoment' : 'comparisons.moment', { n: ran.moment, of: ran.moments }) }}
-          <input type="range" min="1" :max="ran.moments" :value="ran.moment" @input="move(protocol, $event)">
+          {{
+            t(ran.moment === ran.worstMoment ? 'comparisons.worstMoment' : 'comparisons.moment', {
+              n: ran.moment,
+              of: ran.moments,
+            })
+          }}
+          <input type="range" min="1" :max="ran.moments" :value="ran.moment" @input="move(protocol, $event)" />
         </label>
         <MessageChart class="chart" :steps="ran.steps" />
       </section>

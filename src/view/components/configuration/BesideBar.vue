@@ -38,7 +38,8 @@ const path = computed(() => tidyPath(typed.value));
 function compare(): void {
   const isItself = chosen.value === connectionId && path.value === root;
   const isThere = reading.value?.connectionId === chosen.value && reading.value.path === path.value;
-  if (typed.value.trim().startsWith('/') && !isItself && !isThere) store.compare(connectionId, { connectionId: chosen.value, path: path.value });
+  if (typed.value.trim().startsWith('/') && !isItself && !isThere)
+    store.compare(connectionId, { connectionId: chosen.value, path: path.value });
 }
 watch(chosen, (id) => {
   typed.value = visible(pathIn(id));
@@ -51,14 +52,27 @@ onMounted(compare);
   <div class="bar" role="group" :aria-label="t('configuration.beside')">
     <span>{{ t('configuration.beside') }}</span>
     <Select v-model="chosen" class="connection" hide-label :label="t('configuration.beside')" :options="options" />
-    <TextField v-model="typed" class="path" mono hide-label :label="t('configuration.besidePath')" @keydown.enter="compare" @change="compare" />
+    <TextField
+      v-model="typed"
+      class="path"
+      mono
+      hide-label
+      :label="t('configuration.besidePath')"
+      @keydown.enter="compare"
+      @change="compare"
+    />
     <Checkbox v-model="onlyDiffering" :label="t('configuration.onlyDiffering')" />
     <div class="about">
       <ReadingAbout v-if="reading" :reading="reading" @read="store.read(connectionId, 'beside', $event)" />
       <IconButton class="end" size="small" :icon="X" :label="t('configuration.endCompare')" @click="emit('end')" />
     </div>
   </div>
-  <ErrorNote v-if="reading?.failure" compact :failure="reading.failure" :title="t('configuration.failed', { path: reading.path })" />
+  <ErrorNote
+    v-if="reading?.failure"
+    compact
+    :failure="reading.failure"
+    :title="t('configuration.failed', { path: reading.path })"
+  />
 </template>
 
 <style scoped>

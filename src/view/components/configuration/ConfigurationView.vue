@@ -52,23 +52,42 @@ const beside = computed(() => {
 const besideName = computed(() => {
   const reading = own.value.beside;
   if (reading === null) return '';
-  return reading.connectionId === connectionId ? visible(reading.path) : (connections.byId.get(reading.connectionId)?.name ?? '');
+  return reading.connectionId === connectionId
+    ? visible(reading.path)
+    : (connections.byId.get(reading.connectionId)?.name ?? '');
 });
-const hereName = computed(() => (own.value.beside?.connectionId === connectionId ? visible(root.value ?? '') : (connections.byId.get(connectionId)?.name ?? '')));
+const hereName = computed(() =>
+  own.value.beside?.connectionId === connectionId
+    ? visible(root.value ?? '')
+    : (connections.byId.get(connectionId)?.name ?? ''),
+);
 
-const all = computed(() => (report.value === null || root.value === null ? [] : rowsOf({ root: root.value, settings: report.value.settings }, beside.value)));
+const all = computed(() =>
+  report.value === null || root.value === null
+    ? []
+    : rowsOf({ root: root.value, settings: report.value.settings }, beside.value),
+);
 const hides = ({ name }: SettingRow): boolean => isSecret(name) && !revealed.value.has(name);
 const lineHere = (row: SettingRow): Line => settingLine(row.here, edits.value, hides(row));
-const lineThere = ({ there, ...row }: SettingRow): Line => (there?.value.kind === 'read' ? lineOf(there.value.data, hides({ there, ...row })) : { kind: there?.value.kind ?? 'none' });
+const lineThere = ({ there, ...row }: SettingRow): Line =>
+  there?.value.kind === 'read'
+    ? lineOf(there.value.data, hides({ there, ...row }))
+    : { kind: there?.value.kind ?? 'none' };
 const differing = computed(() => all.value.filter(({ differs }) => differs === true));
-const rows = computed(() => matching(onlyDiffering.value && beside.value ? differing.value : all.value, typed.value, (row) => [lineHere(row), lineThere(row)]));
+const rows = computed(() =>
+  matching(onlyDiffering.value && beside.value ? differing.value : all.value, typed.value, (row) => [
+    lineHere(row),
+    lineThere(row),
+  ]),
+);
 const shown = computed(() => all.value.find(({ name }) => name === selected.value));
 
 const title = computed(() => {
   if (root.value === null) return t('configuration.title.none');
   const path = visible(root.value);
   if (report.value === null) return own.value.here?.busy === false ? path : t('configuration.title.reading', { path });
-  if (beside.value !== null) return count('configuration.title.differ', differing.value.length, { name: besideName.value });
+  if (beside.value !== null)
+    return count('configuration.title.differ', differing.value.length, { name: besideName.value });
   return count('configuration.title.values', all.value.length, { path });
 });
 
@@ -77,13 +96,37 @@ const sizeOf = ({ here }: SettingRow): number => here?.stat?.dataLength ?? 0;
 const changedMs = ({ here }: SettingRow): number => Number(here?.stat?.mtime ?? 0n);
 const columns = computed((): Column<SettingRow>[] => [
   { key: 'path', label: t('configuration.column.path'), width: 'minmax(110px, 2fr)', mono: true },
-  { key: 'value', label: own.value.beside === null ? t('configuration.column.value') : hereName.value, width: 'minmax(90px, 3fr)', mono: true },
-  ...(own.value.beside === null ? [
-    { key: 'size', label: t('configuration.column.size'), width: '64px', numeric: true, spare: true, text: (row: SettingRow) => (sizeOf(row) === 0 ? '' : bytes(sizeOf(row))), compare: (a: SettingRow, b: SettingRow) => sizeOf(b) - sizeOf(a) },
-    { key: 'changed', label: t('configuration.column.changed'), width: '96px', numeric: true, spare: true, text: (row: SettingRow) => (changedMs(row) === 0 ? '' : shortTime(changedMs(row), app.nowMs)), compare: (a: SettingRow, b: SettingRow) => changedMs(b) - changedMs(a) },
-  ] : [{ key: 'there', label: besideName.value, width: 'minmax(90px, 3fr)', mono: true }]),
+  {
+    key: 'value',
+    label: own.value.beside === null ? t('configuration.column.value') : hereName.value,
+    width: 'minmax(90px, 3fr)',
+    mono: true,
+  },
+  ...(own.value.beside === null
+    ? [
+        {
+          key: 'size',
+          label: t('configuration.column.size'),
+          width: '64px',
+          numeric: true,
+          spare: true,
+          text: (row: SettingRow) => (sizeOf(row) === 0 ? '' : bytes(sizeOf(row))),
+          compare: (a: SettingRow, b: SettingRow) => sizeOf(b) - sizeOf(a),
+        },
+        {
+          key: 'changed',
+          label: t('configuration.column.changed'),
+          width: '96px',
+          numeric: true,
+          spare: true,
+          text: (row: SettingRow) => (changedMs(row) === 0 ? '' : shortTime(changedMs(row), app.nowMs)),
+          compare: (a: SettingRow, b: SettingRow) => changedMs(b) - changedMs(a),
+        },
+      ]
+    : [{ key: 'there', label: besideName.value, width: 'minmax(90px, 3fr)', mono: true }]),
 ]);
-const said = (line: Line): string => (line.kind === 'text' ? visibleValue(line.text) : t(`configuration.line.${line.kind}`));
+const said = (line: Line): string =>
+  line.kind === 'text' ? visibleValue(line.text) : t(`configuration.line.${line.kind}`);
 const folderOf = (name: string): string => name.slice(0, name.lastIndexOf('/') + 1);
 
 function reveal(name: string): void {
@@ -100,13 +143,23 @@ function refresh(): void {
   void store.read(connectionId, 'beside');
 }
 
-useCommand('save', () => (reviewing.value = true), () => edits.value.size > 0);
+useCommand(
+  'save',
+  () => (reviewing.value = true),
+  () => edits.value.size > 0,
+);
 
 const onScreen = useOnScreen();
-const isUp = computed(() => ['connected', 'connectedReadOnly'].includes(connections.byId.get(connectionId)?.state ?? ''));
-watch(() => (onScreen.value && isUp.value && root.value === null ? store.firstPlace(connectionId) : null), (path) => {
-  if (path !== null) store.show(connectionId, path);
-}, { immediate: true });
+const isUp = computed(() =>
+  ['connected', 'connectedReadOnly'].includes(connections.byId.get(connectionId)?.state ?? ''),
+);
+watch(
+  () => (onScreen.value && isUp.value && root.value === null ? store.firstPlace(connectionId) : null),
+  (path) => {
+    if (path !== null) store.show(connectionId, path);
+  },
+  { immediate: true },
+);
 </script>
 
 <template>
@@ -120,34 +173,70 @@ watch(() => (onScreen.value && isUp.value && root.value === null ? store.firstPl
   >
     <template #tools>
       <FilterField v-if="all.length > 0" v-model="typed" :label="t('configuration.filter')" />
-      <Button v-if="root !== null && !comparing" size="small" @click="comparing = true">{{ t('configuration.compare') }}</Button>
-      <Button v-if="edits.size > 0" size="small" variant="primary" @click="reviewing = true">{{ count('configuration.review', edits.size) }}</Button>
+      <Button v-if="root !== null && !comparing" size="small" @click="comparing = true">{{
+        t('configuration.compare')
+      }}</Button>
+      <Button v-if="edits.size > 0" size="small" variant="primary" @click="reviewing = true">{{
+        count('configuration.review', edits.size)
+      }}</Button>
     </template>
     <template v-if="own.here" #about>
       <ReadingAbout :reading="own.here" @read="store.read(connectionId, 'here', $event)" />
     </template>
 
-    <BesideBar v-if="comparing && root !== null" v-model:only-differing="onlyDiffering" :connection-id="connectionId" :root="root" @end="endCompare" />
-    <DataTable v-if="all.length > 0" v-model:selected="selected" :label="title" :columns="columns" :rows="rows" filtered :key-of="({ name }) => name">
+    <BesideBar
+      v-if="comparing && root !== null"
+      v-model:only-differing="onlyDiffering"
+      :connection-id="connectionId"
+      :root="root"
+      @end="endCompare"
+    />
+    <DataTable
+      v-if="all.length > 0"
+      v-model:selected="selected"
+      :label="title"
+      :columns="columns"
+      :rows="rows"
+      filtered
+      :key-of="({ name }) => name"
+    >
       <template #path="{ row }">
         <template v-if="row.name === ''">{{ t('configuration.top') }}</template>
-        <template v-else><span class="folder">{{ visible(folderOf(row.name)) }}</span>{{ visible(row.name.slice(folderOf(row.name).length)) }}</template>
+        <template v-else
+          ><span class="folder">{{ visible(folderOf(row.name)) }}</span
+          >{{ visible(row.name.slice(folderOf(row.name).length)) }}</template
+        >
       </template>
       <template #value="{ row }">
         <span v-if="row.here === null" class="faint">{{ t('configuration.notHere') }}</span>
-        <span v-else :class="{ faint: lineHere(row).kind !== 'text', edited: isEdited(row), differs: row.differs && !isEdited(row) }">
+        <span
+          v-else
+          :class="{
+            faint: lineHere(row).kind !== 'text',
+            edited: isEdited(row),
+            differs: row.differs && !isEdited(row),
+          }"
+        >
           <Pencil v-if="isEdited(row)" :size="12" role="img" :aria-label="t('configuration.edited')" />
           {{ said(lineHere(row)) }}
         </span>
       </template>
       <template #there="{ row }">
         <span v-if="row.there === null" class="faint">{{ beside ? t('configuration.notHere') : '' }}</span>
-        <span v-else :class="{ faint: lineThere(row).kind !== 'text', differs: row.differs && !isEdited(row) }">{{ said(lineThere(row)) }}</span>
+        <span v-else :class="{ faint: lineThere(row).kind !== 'text', differs: row.differs && !isEdited(row) }">{{
+          said(lineThere(row))
+        }}</span>
       </template>
     </DataTable>
     <EmptyState v-else-if="report" compact drawing="empty" :title="t('configuration.nothing', { path: root ?? '' })" />
     <EmptyState v-else-if="root === null" compact drawing="empty" :text="t('configuration.none')">
-      <Button v-for="path in store.places(connectionId)" :key="path" size="small" @click="store.show(connectionId, path)">{{ visible(path) }}</Button>
+      <Button
+        v-for="path in store.places(connectionId)"
+        :key="path"
+        size="small"
+        @click="store.show(connectionId, path)"
+        >{{ visible(path) }}</Button
+      >
     </EmptyState>
 
     <template #detail>

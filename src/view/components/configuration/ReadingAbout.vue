@@ -14,12 +14,22 @@ const { time, number } = useFormat();
 <template>
   <template v-if="reading.report">
     <span>{{ count('common.readWith', reading.report.requests, { time: time(reading.report.atMs) }) }}</span>
-    <span v-if="reading.report.more" class="partly">{{ t('configuration.more', { n: number(reading.report.nodes) }) }}</span>
-    <button v-if="reading.report.more && reading.nodesMax < NODES_MOST" type="button" class="link" :disabled="reading.busy" @click="emit('read', NODES_MOST)">
+    <span v-if="reading.report.more" class="partly">{{
+      t('configuration.more', { n: number(reading.report.nodes) })
+    }}</span>
+    <button
+      v-if="reading.report.more && reading.nodesMax < NODES_MOST"
+      type="button"
+      class="link"
+      :disabled="reading.busy"
+      @click="emit('read', NODES_MOST)"
+    >
       {{ t('configuration.further', { n: number(NODES_MOST) }) }}
     </button>
   </template>
-  <button type="button" class="link" :disabled="reading.busy" @click="emit('read')">{{ t(reading.busy ? 'common.loading' : 'common.readAgain') }}</button>
+  <button type="button" class="link" :disabled="reading.busy" @click="emit('read')">
+    {{ t(reading.busy ? 'common.loading' : 'common.readAgain') }}
+  </button>
 </template>
 
 <style scoped>

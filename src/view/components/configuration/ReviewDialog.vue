@@ -28,7 +28,10 @@ const undoAction = useUndoAction();
 
 const edits = computed(() => [...store.of(connectionId).edits.values()]);
 const root = computed(() => store.of(connectionId).here?.path ?? '/');
-const access = useNodeAccess(() => connectionId, () => root.value);
+const access = useNodeAccess(
+  () => connectionId,
+  () => root.value,
+);
 const name = computed(() => nodeName(root.value) || '/');
 const undecided = computed(() => edits.value.some(({ theirs }) => theirs !== undefined));
 const typed = ref<string>('');
@@ -36,7 +39,14 @@ const busy = ref<boolean>(true);
 const late = ref<boolean>(false);
 const unconfirmedCount = ref<number>(0);
 const failure = shallowRef<Failure | null>(null);
-const may = computed(() => !busy.value && access.value.canWrite && !undecided.value && edits.value.length > 0 && (!access.value.production || isTyped(typed.value, name.value)));
+const may = computed(
+  () =>
+    !busy.value &&
+    access.value.canWrite &&
+    !undecided.value &&
+    edits.value.length > 0 &&
+    (!access.value.production || isTyped(typed.value, name.value)),
+);
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
 async function trying(run: () => Promise<void>): Promise<void> {
@@ -51,14 +61,16 @@ async function trying(run: () => Promise<void>): Promise<void> {
   }
 }
 
-const apply = (): Promise<void> => trying(async () => {
-  const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(connectionId);
-  if (written > 0) toasts.say(count('configuration.change.done', written), 'success', undoAction(connectionId, path), connectionId);
-  late.value = changed.length > 0;
-  failure.value = refused ?? stopped ?? null;
-  unconfirmedCount.value = unconfirmed.length;
-  if (edits.value.length === 0) emit('close');
-});
+const apply = (): Promise<void> =>
+  trying(async () => {
+    const { written, path, changed, refused, stopped, unconfirmed = [] } = await store.write(connectionId);
+    if (written > 0)
+      toasts.say(count('configuration.change.done', written), 'success', undoAction(connectionId, path), connectionId);
+    late.value = changed.length > 0;
+    failure.value = refused ?? stopped ?? null;
+    unconfirmedCount.value = unconfirmed.length;
+    if (edits.value.length === 0) emit('close');
+  });
 function giveUp(path: string): void {
   store.giveUp(connectionId, [path]);
   if (edits.value.length === 0) emit('close');
@@ -67,11 +79,24 @@ void trying(() => store.check(connectionId));
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :width="760" :title="count('configuration.change.title', edits.length, { name: access.connectionName })" :description="t('configuration.change.text')">
+  <Dialog
+    v-model:open="open"
+    persistent
+    :width="760"
+    :title="count('configuration.change.title', edits.length, { name: access.connectionName })"
+    :description="t('configuration.change.text')"
+  >
     <p v-if="late" class="notice" role="alert">{{ t('configuration.change.late') }}</p>
     <p v-if="unconfirmedCount > 0" class="notice" role="alert">{{ count('many.unconfirmed', unconfirmedCount) }}</p>
     <ul class="changes">
-      <SettingChange v-for="edit in edits" :key="edit.path" :edit="edit" :root="root" @give-up="giveUp(edit.path)" @keep-mine="store.keepMine(connectionId, edit.path)" />
+      <SettingChange
+        v-for="edit in edits"
+        :key="edit.path"
+        :edit="edit"
+        :root="root"
+        @give-up="giveUp(edit.path)"
+        @keep-mine="store.keepMine(connectionId, edit.path)"
+      />
     </ul>
     <p v-if="undecided" class="notice">{{ t('configuration.change.open') }}</p>
     <TextField
@@ -85,7 +110,9 @@ void trying(() => store.check(connectionId));
     <ErrorNote v-if="failure" :failure="failure" :title="t('configuration.change.failed')" />
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!may" :busy="busy" @click="apply">{{ count('configuration.change.apply', edits.length) }}</Button>
+      <Button variant="primary" :disabled="!may" :busy="busy" @click="apply">{{
+        count('configuration.change.apply', edits.length)
+      }}</Button>
     </template>
   </Dialog>
 </template>

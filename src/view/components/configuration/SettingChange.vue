@@ -22,7 +22,9 @@ const { t, count } = useText();
 const { bytes, time } = useFormat();
 const revealed = ref<boolean>(false);
 
-const name = computed(() => (isWithin(edit.path, root) && edit.path !== root ? edit.path.slice(root === '/' ? 1 : root.length + 1) : edit.path));
+const name = computed(() =>
+  isWithin(edit.path, root) && edit.path !== root ? edit.path.slice(root === '/' ? 1 : root.length + 1) : edit.path,
+);
 const hidden = computed(() => isSecret(name.value) && !revealed.value);
 
 function linesOf(data: SettingData): readonly string[] {
@@ -45,18 +47,46 @@ const sides = computed(() => {
   <li :aria-label="edit.path">
     <header>
       <span class="mono truncate" :title="visible(edit.path)">{{ visible(name) }}</span>
-      <IconButton size="small" :icon="X" :label="t('configuration.change.leaveOut', { path: edit.path })" @click="emit('giveUp')" />
+      <IconButton
+        size="small"
+        :icon="X"
+        :label="t('configuration.change.leaveOut', { path: edit.path })"
+        @click="emit('giveUp')"
+      />
     </header>
-    <p v-if="hidden" class="muted">{{ t('configuration.change.hidden') }} <button type="button" class="link" @click="revealed = true">{{ t('configuration.detail.show') }}</button></p>
+    <p v-if="hidden" class="muted">
+      {{ t('configuration.change.hidden') }}
+      <button type="button" class="link" @click="revealed = true">{{ t('configuration.detail.show') }}</button>
+    </p>
     <template v-else>
-      <div v-for="{ side, sign, lines } in sides" :key="side" class="mono selectable lines" :class="side" role="group" :aria-label="t(`configuration.change.${side}`)">
-        <div v-for="(line, at) in lines.slice(0, LINES_SHOWN)" :key="at"><span aria-hidden="true">{{ `${sign} ` }}</span>{{ line }}</div>
-        <div v-if="lines.length > LINES_SHOWN" class="muted">{{ count('configuration.change.lines', lines.length - LINES_SHOWN) }}</div>
+      <div
+        v-for="{ side, sign, lines } in sides"
+        :key="side"
+        class="mono selectable lines"
+        :class="side"
+        role="group"
+        :aria-label="t(`configuration.change.${side}`)"
+      >
+        <div v-for="(line, at) in lines.slice(0, LINES_SHOWN)" :key="at">
+          <span aria-hidden="true">{{ `${sign} ` }}</span
+          >{{ line }}
+        </div>
+        <div v-if="lines.length > LINES_SHOWN" class="muted">
+          {{ count('configuration.change.lines', lines.length - LINES_SHOWN) }}
+        </div>
       </div>
     </template>
     <div v-if="edit.theirs !== undefined" class="theirs" role="group" :aria-label="t('node.conflict.takeTheirs')">
-      <p>{{ edit.theirs === null ? t('configuration.change.gone') : t('configuration.change.theirs', { time: time(Number(edit.theirs.stat.mtime)) }) }}</p>
-      <div v-if="edit.theirs && !hidden" class="mono selectable lines"><div v-for="(line, at) in linesOf(edit.theirs.data).slice(0, LINES_SHOWN)" :key="at">{{ line }}</div></div>
+      <p>
+        {{
+          edit.theirs === null
+            ? t('configuration.change.gone')
+            : t('configuration.change.theirs', { time: time(Number(edit.theirs.stat.mtime)) })
+        }}
+      </p>
+      <div v-if="edit.theirs && !hidden" class="mono selectable lines">
+        <div v-for="(line, at) in linesOf(edit.theirs.data).slice(0, LINES_SHOWN)" :key="at">{{ line }}</div>
+      </div>
       <p class="choices">
         <Button size="small" @click="emit('giveUp')">{{ t('node.conflict.takeTheirs') }}</Button>
         <Button v-if="edit.theirs" size="small" @click="emit('keepMine')">{{ t('node.banner.keepMine') }}</Button>

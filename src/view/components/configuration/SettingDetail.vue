@@ -36,7 +36,10 @@ const { bytes, dateTime, number } = useFormat();
 const store = useConfigurationStore();
 const dialogs = useDialogsStore();
 const workbench = useWorkbenchStore();
-const access = useNodeAccess(() => connectionId, () => root);
+const access = useNodeAccess(
+  () => connectionId,
+  () => root,
+);
 
 const path = computed(() => pathOf(root, row.name));
 const edit = computed(() => store.of(connectionId).edits.get(path.value));
@@ -58,46 +61,73 @@ const locked = computed(() => {
 });
 const text = computed({
   get: () => form.value?.text ?? '',
-  set: (typed) => store.edit(connectionId, path.value, fromText(typed, form.value?.bom === true) as Uint8Array<ArrayBuffer>),
+  set: (typed) =>
+    store.edit(connectionId, path.value, fromText(typed, form.value?.bom === true) as Uint8Array<ArrayBuffer>),
 });
-const problem = computed(() => (before.value.kind === 'json' && edit.value !== undefined && jsonProblem(text.value) !== null));
+const problem = computed(
+  () => before.value.kind === 'json' && edit.value !== undefined && jsonProblem(text.value) !== null,
+);
 
 const there = computed(() => (row.there?.value.kind === 'read' ? row.there.value.data : null));
 const thereText = computed(() => {
   if (row.there === null) return t('configuration.detail.missing');
   if (row.there.value.kind !== 'read') return t(`configuration.line.${row.there.value.kind}`);
   const { kind, form } = detect(there.value);
-  return kind === 'binary' ? t('configuration.line.binary') : form === null ? t('configuration.line.none') : visible(form.text);
+  return kind === 'binary'
+    ? t('configuration.line.binary')
+    : form === null
+      ? t('configuration.line.none')
+      : visible(form.text);
 });
-const canTake = computed(() => access.value.canWrite && row.here?.value.kind === 'read' && row.there?.value.kind === 'read' && !isSameData(data.value, there.value));
+const canTake = computed(
+  () =>
+    access.value.canWrite &&
+    row.here?.value.kind === 'read' &&
+    row.there?.value.kind === 'read' &&
+    !isSameData(data.value, there.value),
+);
 /** A node that is missing here comes by a copy, which has a preview of its own. */
 const canCopy = computed(() => access.value.canWrite && row.here === null && row.there !== null);
 function copyHere(): void {
   const from = store.of(connectionId).beside;
   if (from === null || row.there === null) return;
   dialogs.open({
-    kind: 'transfer', what: 'copy', connectionId: from.connectionId, path: row.there.path,
+    kind: 'transfer',
+    what: 'copy',
+    connectionId: from.connectionId,
+    path: row.there.path,
     ready: {
-      kind: 'write', from: { kind: 'live', connectionId: from.connectionId, path: row.there.path }, connectionId, path: path.value,
-      ephemerals: false, acl: false, policy: 'skip', removeExtra: false, only: null,
+      kind: 'write',
+      from: { kind: 'live', connectionId: from.connectionId, path: row.there.path },
+      connectionId,
+      path: path.value,
+      ephemerals: false,
+      acl: false,
+      policy: 'skip',
+      removeExtra: false,
+      only: null,
     },
   });
 }
 
 const facts = computed(() => {
   const stat = row.here?.stat;
-  return stat == null ? [] : [
-    { label: t('configuration.detail.size'), text: bytes(stat.dataLength) },
-    { label: t('configuration.detail.changed'), text: dateTime(Number(stat.mtime)) },
-    { label: t('configuration.detail.version'), text: number(stat.version) },
-  ];
+  return stat == null
+    ? []
+    : [
+        { label: t('configuration.detail.size'), text: bytes(stat.dataLength) },
+        { label: t('configuration.detail.changed'), text: dateTime(Number(stat.mtime)) },
+        { label: t('configuration.detail.version'), text: number(stat.version) },
+      ];
 });
 </script>
 
 <template>
   <SideDetail :title="visible(nodeName(path)) || '/'" :address="visible(path)" @close="emit('close')">
     <template v-if="row.here" #address>
-      <button type="button" class="link open" @click="workbench.openNode(connectionId, path)">{{ t('common.openNode') }}</button>
+      <button type="button" class="link open" @click="workbench.openNode(connectionId, path)">
+        {{ t('common.openNode') }}
+      </button>
     </template>
     <DetailPart :title="t('configuration.detail.value')" :note="edit ? t('configuration.edited') : undefined">
       <p v-if="locked" class="muted">{{ locked }}</p>
@@ -121,7 +151,9 @@ const facts = computed(() => {
     <DetailPart v-if="besideName" :title="t('configuration.detail.there', { name: besideName })">
       <pre v-if="!hidden && row.there" class="mono selectable there" tabindex="0">{{ thereText }}</pre>
       <p v-else class="muted">{{ row.there ? t('configuration.line.hidden') : thereText }}</p>
-      <Button v-if="canTake" size="small" @click="store.edit(connectionId, path, there)">{{ t('configuration.detail.takeOver') }}</Button>
+      <Button v-if="canTake" size="small" @click="store.edit(connectionId, path, there)">{{
+        t('configuration.detail.takeOver')
+      }}</Button>
       <Button v-if="canCopy" size="small" @click="copyHere">{{ t('configuration.detail.copyNode') }}</Button>
     </DetailPart>
     <DetailPart v-if="facts.length > 0" :facts="facts" />

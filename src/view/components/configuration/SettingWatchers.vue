@@ -41,11 +41,20 @@ async function ask(): Promise<void> {
     <p v-else-if="watchers.length === 0" class="muted">{{ t('configuration.detail.nobody') }}</p>
     <ul v-else>
       <li v-for="{ session, who, address, own } in watchers" :key="String(session)">
-        <button type="button" class="link truncate" :title="t('sessions.owner')" @click="sessions.show(connectionId, session)">{{ own ? t('sessions.thisWindow') : visible(who ?? formatId(session)) }}</button>
+        <button
+          type="button"
+          class="link truncate"
+          :title="t('sessions.owner')"
+          @click="sessions.show(connectionId, session)"
+        >
+          {{ own ? t('sessions.thisWindow') : visible(who ?? formatId(session)) }}
+        </button>
         <span class="mono address">{{ address }}</span>
       </li>
     </ul>
-    <p v-if="people?.setting" class="muted selectable">{{ t('configuration.detail.setting', { line: people.setting }) }}</p>
+    <p v-if="people?.setting" class="muted selectable">
+      {{ t('configuration.detail.setting', { line: people.setting }) }}
+    </p>
     <p v-if="watchers !== null" class="muted">{{ t('sessions.dataWatchesOnly') }}</p>
     <Button size="small" :busy="busy" @click="ask">{{ t('configuration.detail.ask') }}</Button>
     <ErrorNote v-if="failure" compact :failure="failure" :title="t('configuration.detail.watchers')" />

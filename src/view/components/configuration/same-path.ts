@@ -4,7 +4,8 @@ interface Rooted {
   readonly chroot: string;
 }
 
-const whole = (path: string, root: Rooted | undefined): string => `${root?.chroot === '/' ? '' : (root?.chroot ?? '')}${path === '/' ? '' : path}` || '/';
+const whole = (path: string, root: Rooted | undefined): string =>
+  `${root?.chroot === '/' ? '' : (root?.chroot ?? '')}${path === '/' ? '' : path}` || '/';
 
 /** The path there; the same text where what is shown there does not have it. */
 export function samePathIn(path: string, here: Rooted | undefined, there: Rooted | undefined): string {

@@ -17,18 +17,24 @@ export interface SettingRow {
 }
 
 /** What a value says in one line, or why it does not. */
-export type Line = { readonly kind: 'text'; readonly text: string } | { readonly kind: 'none' | 'binary' | 'long' | 'denied' | 'hidden' };
+export type Line =
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'none' | 'binary' | 'long' | 'denied' | 'hidden' };
 
 const LINE_UNITS_MAX = 300;
 const UNPACKED_BYTES_MAX = 256 * 1024;
 
-const relative = (root: string, path: string): string => (path === root ? '' : path.slice(root === '/' ? 1 : root.length + 1));
+const relative = (root: string, path: string): string =>
+  path === root ? '' : path.slice(root === '/' ? 1 : root.length + 1);
 
 /** The absolute path of a row. */
 export const pathOf = (root: string, name: string): string => (name === '' ? root : joinPath(root, name));
 
 /** Both sides by their names, in natural order. @param there null: nothing is compared */
-export function rowsOf(here: { readonly root: string; readonly settings: readonly Setting[] }, there: typeof here | null): SettingRow[] {
+export function rowsOf(
+  here: { readonly root: string; readonly settings: readonly Setting[] },
+  there: typeof here | null,
+): SettingRow[] {
   const names = new Map<string, { here: Setting | null; there: Setting | null }>();
   for (const setting of here.settings) names.set(relative(here.root, setting.path), { here: setting, there: null });
   for (const setting of there?.settings ?? []) {
@@ -36,7 +42,8 @@ export function rowsOf(here: { readonly root: string; readonly settings: readonl
     names.set(name, { here: names.get(name)?.here ?? null, there: setting });
   }
   const keys = new Map([...names.keys()].map((name) => [name, name.split('/')]));
-  return [...names].map(([name, sides]) => ({ name, ...sides, differs: there === null ? null : differs(sides.here, sides.there) }))
+  return [...names]
+    .map(([name, sides]) => ({ name, ...sides, differs: there === null ? null : differs(sides.here, sides.there) }))
     .sort((a, b) => compareParts(keys.get(a.name) ?? [], keys.get(b.name) ?? []));
 }
 
@@ -62,7 +69,10 @@ export function lineOf(data: SettingData, hides: boolean): Line {
   const { text, labels } = valueText(data, { bytesMax: UNPACKED_BYTES_MAX });
   if (text === null) return { kind: 'binary' };
   // Before the lines are joined: a secret ends where its line does.
-  const line = withoutSecrets(text.slice(0, 4 * LINE_UNITS_MAX)).replace(/\s+/g, ' ').trim().slice(0, LINE_UNITS_MAX);
+  const line = withoutSecrets(text.slice(0, 4 * LINE_UNITS_MAX))
+    .replace(/\s+/g, ' ')
+    .trim()
+    .slice(0, LINE_UNITS_MAX);
   return { kind: 'text', text: chainOf([...labels, line]) };
 }
 
@@ -74,8 +84,16 @@ export function settingLine(setting: Setting | null, edits: SettingEdits, hides:
 }
 
 /** Rows whose name or shown values have the words. What is hidden is not found by its value. */
-export function matching(rows: readonly SettingRow[], typed: string, linesOf: (row: SettingRow) => readonly Line[]): readonly SettingRow[] {
+export function matching(
+  rows: readonly SettingRow[],
+  typed: string,
+  linesOf: (row: SettingRow) => readonly Line[],
+): readonly SettingRow[] {
   const wanted = typed.trim().toLowerCase();
   if (wanted === '') return rows;
-  return rows.filter((row) => [row.name, ...linesOf(row).map((line) => (line.kind === 'text' ? line.text : ''))].some((text) => text.toLowerCase().includes(wanted)));
+  return rows.filter((row) =>
+    [row.name, ...linesOf(row).map((line) => (line.kind === 'text' ? line.text : ''))].some((text) =>
+      text.toLowerCase().includes(wanted),
+    ),
+  );
 }

@@ -22,10 +22,15 @@ const { t } = useText();
 const logins = ['none', 'sasl', 'kerberos'] as const;
 const ways = ['direct', 'ssh', 'kubernetes'] as const;
 const files: readonly FileName[] = ['trustFile', 'certificateFile', 'keyFile'];
-const hints = { trustFile: 'access.trustFileHint', certificateFile: 'access.certificateFileHint', keyFile: null } as const;
+const hints = {
+  trustFile: 'access.trustFileHint',
+  certificateFile: 'access.certificateFileHint',
+  keyFile: null,
+} as const;
 
 const isShown = (name: FileName): boolean => name !== 'keyFile' || form.value.certificateFile.trim() !== '';
-const placeholder = (name: AccessSecretName): string | undefined => (kept.includes(name) ? t('connection.secretKept') : undefined);
+const placeholder = (name: AccessSecretName): string | undefined =>
+  kept.includes(name) ? t('connection.secretKept') : undefined;
 const hintOf = (name: FileName): string | undefined => {
   const key = hints[name];
   return key === null ? undefined : t(key);
@@ -33,28 +38,75 @@ const hintOf = (name: FileName): string | undefined => {
 </script>
 
 <template>
-  <SettingRow v-model="form.encryption" :label="t('access.encryption')" :options="[{ value: 'none', label: t('access.encryptions.none') }, { value: 'tls', label: t('access.encryptions.tls') }]">
+  <SettingRow
+    v-model="form.encryption"
+    :label="t('access.encryption')"
+    :options="[
+      { value: 'none', label: t('access.encryptions.none') },
+      { value: 'tls', label: t('access.encryptions.tls') },
+    ]"
+  >
     <template v-if="form.encryption === 'tls'">
       <div v-for="name in files.filter(isShown)" :key="name" class="pair">
         <TextField v-model="form[name]" mono :label="t(`access.${name}`)" :hint="hintOf(name)" />
-        <TextField v-if="form[name].trim() !== ''" v-model="form.passwords[name]" type="password" :label="t('access.filePassword')" :placeholder="placeholder(name)" />
+        <TextField
+          v-if="form[name].trim() !== ''"
+          v-model="form.passwords[name]"
+          type="password"
+          :label="t('access.filePassword')"
+          :placeholder="placeholder(name)"
+        />
       </div>
-      <p v-for="entry in form.accepted" :key="`${entry.server} ${entry.fingerprint}`" class="accepted" :title="entry.fingerprint">
+      <p
+        v-for="entry in form.accepted"
+        :key="`${entry.server} ${entry.fingerprint}`"
+        class="accepted"
+        :title="entry.fingerprint"
+      >
         {{ t('access.accepted', { server: entry.server }) }}
-        <IconButton :icon="X" :label="t('access.acceptedRemove', { server: entry.server })" @click="form.accepted = form.accepted.filter((other) => other !== entry)" />
+        <IconButton
+          :icon="X"
+          :label="t('access.acceptedRemove', { server: entry.server })"
+          @click="form.accepted = form.accepted.filter((other) => other !== entry)"
+        />
       </p>
     </template>
   </SettingRow>
-  <SettingRow v-model="form.login" :label="t('access.login')" :options="logins.map((value) => ({ value, label: t(`access.logins.${value}`) }))">
-    <KerberosFields v-if="form.login === 'kerberos'" v-model="form.kerberos" :problem="problem('serverPrincipal')" @blur="emit('blur', 'serverPrincipal')" />
+  <SettingRow
+    v-model="form.login"
+    :label="t('access.login')"
+    :options="logins.map((value) => ({ value, label: t(`access.logins.${value}`) }))"
+  >
+    <KerberosFields
+      v-if="form.login === 'kerberos'"
+      v-model="form.kerberos"
+      :problem="problem('serverPrincipal')"
+      @blur="emit('blur', 'serverPrincipal')"
+    />
     <div v-if="form.login === 'sasl'" class="pair">
-      <TextField v-model="form.saslUser" mono :label="t('connection.user')" :hint="t('access.loginHint')" :problem="problem('saslUser')" @focusout="emit('blur', 'saslUser')" />
-      <TextField v-model="form.passwords.sasl" type="password" :label="t('connection.password')" :placeholder="placeholder('sasl')" />
+      <TextField
+        v-model="form.saslUser"
+        mono
+        :label="t('connection.user')"
+        :hint="t('access.loginHint')"
+        :problem="problem('saslUser')"
+        @focusout="emit('blur', 'saslUser')"
+      />
+      <TextField
+        v-model="form.passwords.sasl"
+        type="password"
+        :label="t('connection.password')"
+        :placeholder="placeholder('sasl')"
+      />
     </div>
     <!-- Credentials go with any of these, and who has a digest user looks for it here. -->
     <slot />
   </SettingRow>
-  <SettingRow v-model="form.way" :label="t('access.way')" :options="ways.map((value) => ({ value, label: t(`access.ways.${value}`) }))">
+  <SettingRow
+    v-model="form.way"
+    :label="t('access.way')"
+    :options="ways.map((value) => ({ value, label: t(`access.ways.${value}`) }))"
+  >
     <KubernetesFields
       v-if="form.way === 'kubernetes'"
       v-model="form.kubernetes"
@@ -64,10 +116,30 @@ const hintOf = (name: FileName): string | undefined => {
     />
     <template v-if="form.way === 'ssh'">
       <div class="host">
-        <TextField v-model="form.sshDestination" mono :label="t('access.sshDestination')" :hint="t('access.sshDestinationHint')" :problem="problem('sshDestination')" @focusout="emit('blur', 'sshDestination')" />
-        <TextField v-model="form.sshPort" mono :label="t('access.sshPort')" placeholder="22" :problem="problem('sshPort')" @focusout="emit('blur', 'sshPort')" />
+        <TextField
+          v-model="form.sshDestination"
+          mono
+          :label="t('access.sshDestination')"
+          :hint="t('access.sshDestinationHint')"
+          :problem="problem('sshDestination')"
+          @focusout="emit('blur', 'sshDestination')"
+        />
+        <TextField
+          v-model="form.sshPort"
+          mono
+          :label="t('access.sshPort')"
+          placeholder="22"
+          :problem="problem('sshPort')"
+          @focusout="emit('blur', 'sshPort')"
+        />
       </div>
-      <TextField v-model="form.passwords.ssh" type="password" :label="t('access.sshPassword')" :hint="t('access.sshPasswordHint')" :placeholder="placeholder('ssh')" />
+      <TextField
+        v-model="form.passwords.ssh"
+        type="password"
+        :label="t('access.sshPassword')"
+        :hint="t('access.sshPasswordHint')"
+        :placeholder="placeholder('ssh')"
+      />
     </template>
   </SettingRow>
 </template>

@@ -21,13 +21,17 @@ function ask(): void {
 
 async function allow(): Promise<void> {
   asking.value = false;
-  await connections.allowWrites(connectionId, true).catch((thrown: unknown) => toasts.fail(t('connection.permit.failed'), thrown));
+  await connections
+    .allowWrites(connectionId, true)
+    .catch((thrown: unknown) => toasts.fail(t('connection.permit.failed'), thrown));
 }
 </script>
 
 <template>
   <template v-if="connection?.readOnly && !connection.source">
-    <slot :ask="ask"><Button size="small" :icon="LockOpen" @click="ask">{{ t('connection.permit.offer') }}</Button></slot>
+    <slot :ask="ask"
+      ><Button size="small" :icon="LockOpen" @click="ask">{{ t('connection.permit.offer') }}</Button></slot
+    >
     <ConfirmDialog
       v-model:open="asking"
       :title="t('connection.permit.title', { name: connection.name })"

@@ -72,7 +72,9 @@ function placeholder(entry: AuthForm): string | undefined {
         :problem="problem(`auth.${entry.key}.secret`)"
         @focusout="emit('blur', `auth.${entry.key}.secret`)"
       />
-      <span class="remove"><IconButton :icon="Trash2" :label="t('connection.authRemove')" @click="remove(entry.key)" /></span>
+      <span class="remove"
+        ><IconButton :icon="Trash2" :label="t('connection.authRemove')" @click="remove(entry.key)"
+      /></span>
       <label v-if="entry.saved && entry.secret === '' && !needs.some(({ id }) => id === entry.id)" class="forget">
         <input v-model="entry.forget" type="checkbox" />
         {{ t('connection.secretForget') }}

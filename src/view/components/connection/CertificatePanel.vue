@@ -38,17 +38,28 @@ async function copy(): Promise<void> {
 </script>
 
 <template>
-  <section class="certificate" :class="{ refused: report.problem !== null && !report.accepted }" :aria-label="t('access.certificate.title', { host: report.host })">
+  <section
+    class="certificate"
+    :class="{ refused: report.problem !== null && !report.accepted }"
+    :aria-label="t('access.certificate.title', { host: report.host })"
+  >
     <p v-if="why" class="why">{{ why }}</p>
     <ol>
       <li v-for="(entry, at) in report.chain" :key="entry.fingerprint">
-        <span class="name truncate" :title="entry.names.join(', ')">{{ at === 0 ? entry.subject : t('access.certificate.signedBy', { issuer: entry.subject }) }}</span>
+        <span class="name truncate" :title="entry.names.join(', ')">{{
+          at === 0 ? entry.subject : t('access.certificate.signedBy', { issuer: entry.subject })
+        }}</span>
         <span class="until numeric">{{ t('access.certificate.until', { date: date(entry.untilMs) }) }}</span>
       </li>
     </ol>
     <p v-if="own" class="fingerprint mono">{{ t('access.certificate.fingerprint') }} {{ own.fingerprint }}</p>
     <div class="actions">
-      <Button v-if="report.problem !== null && !report.accepted && own" size="small" @click="emit('accept', own.fingerprint)">{{ t('access.certificate.accept', { server }) }}</Button>
+      <Button
+        v-if="report.problem !== null && !report.accepted && own"
+        size="small"
+        @click="emit('accept', own.fingerprint)"
+        >{{ t('access.certificate.accept', { server }) }}</Button
+      >
       <Button size="small" @click="copy">{{ t(copied ? 'common.copied' : 'access.certificate.copy') }}</Button>
     </div>
     <p v-if="report.problem !== null && !report.accepted" class="hint">{{ t('access.certificate.acceptHint') }}</p>

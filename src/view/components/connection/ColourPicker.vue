@@ -13,7 +13,13 @@ const { t } = useText();
 
 <template>
   <Field v-slot="{ id }" :label="t('connection.colour')">
-    <RadioGroupRoot :id="id" v-model="model" class="colours" orientation="horizontal" :aria-label="t('connection.colour')">
+    <RadioGroupRoot
+      :id="id"
+      v-model="model"
+      class="colours"
+      orientation="horizontal"
+      :aria-label="t('connection.colour')"
+    >
       <RadioGroupItem
         v-for="colour in COLOURS"
         :key="colour"
@@ -43,7 +49,7 @@ const { t } = useText();
   background: var(--own) content-box;
 }
 
-.colour[data-state="checked"] {
+.colour[data-state='checked'] {
   border-width: 3px;
   box-shadow: 0 0 0 2px var(--own);
 }

@@ -31,7 +31,12 @@ function tick(index: number, on: boolean): void {
     <ul tabindex="0" :aria-label="t('start.connections')">
       <li v-for="({ name, state, draft, notes }, index) in entries" :key="index">
         <div class="head">
-          <Checkbox :model-value="ticked.has(index)" :label="oneLine(draft?.group ? `${draft.group}/${name}` : name)" :disabled="state !== 'new'" @update:model-value="tick(index, $event)" />
+          <Checkbox
+            :model-value="ticked.has(index)"
+            :label="oneLine(draft?.group ? `${draft.group}/${name}` : name)"
+            :disabled="state !== 'new'"
+            @update:model-value="tick(index, $event)"
+          />
           <template v-if="draft && state === 'new'">
             <Badge v-if="draft.readOnly">{{ t('connection.readOnly') }}</Badge>
             <EnvironmentBadge :environment="draft.environment" />

@@ -32,7 +32,11 @@ import { useConnectionTest } from './use-connection-test.ts';
 import { usePasted } from './use-pasted.ts';
 import { useTestByItself } from './use-test-by-itself.ts';
 
-const { draft, savedAuth, atAddresses = false } = defineProps<{
+const {
+  draft,
+  savedAuth,
+  atAddresses = false,
+} = defineProps<{
   draft: ProfileDraft;
   savedAuth: readonly string[];
   /** Begins at the addresses of servers. */
@@ -88,7 +92,12 @@ const connectHint = computed(() => {
 function checked(): ProfileDraft | null {
   attempted.value = true;
   if (problems.value.size === 0) return draftOfForm(form);
-  if (['sessionTimeoutMs', 'connectTimeoutMs', 'juteMaxBuffer', 'access.addresses'].some((field) => problems.value.has(field))) advanced.value = true;
+  if (
+    ['sessionTimeoutMs', 'connectTimeoutMs', 'juteMaxBuffer', 'access.addresses'].some((field) =>
+      problems.value.has(field),
+    )
+  )
+    advanced.value = true;
   void nextTick(() => body.value?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus());
   return null;
 }
@@ -123,20 +132,24 @@ async function save(andOpen: boolean): Promise<void> {
 
 onMounted(async () => {
   // Behind the dialog's own focus.
-  if (atAddresses) setTimeout(() => {
-    addresses.value?.focusEnd();
-    (addresses.value?.$el as HTMLElement | undefined)?.scrollIntoView({ block: 'center' });
-  });
+  if (atAddresses)
+    setTimeout(() => {
+      addresses.value?.focusEnd();
+      (addresses.value?.$el as HTMLElement | undefined)?.scrollIntoView({ block: 'center' });
+    });
   // What is saved is only a hint in the fields: a failure is told when the connection is opened.
   if (draft.id !== null) needs.value = await secrets.needsOf(draft.id).catch(() => []);
 });
 
 /** Production is looked at more often than it is changed: a new connection starts read-only there, until somebody chooses. */
 const choseWriting = ref<boolean>(draft.id !== null);
-watch(() => form.environment, (environment, before) => {
-  if (form.colour === ENVIRONMENT_COLOURS[before]) form.colour = ENVIRONMENT_COLOURS[environment];
-  if (!choseWriting.value) form.readOnly = environment === 'production';
-});
+watch(
+  () => form.environment,
+  (environment, before) => {
+    if (form.colour === ENVIRONMENT_COLOURS[before]) form.colour = ENVIRONMENT_COLOURS[environment];
+    if (!choseWriting.value) form.readOnly = environment === 'production';
+  },
+);
 
 /** Servers stand below each other in no connect string: Enter saves, as in every other field. */
 function submit(event: KeyboardEvent): void {
@@ -167,7 +180,13 @@ function close(): void {
 </script>
 
 <template>
-  <Dialog open :width="1056" persistent :title="form.id === null ? t('connection.newTitle') : t('connection.editTitle')" @update:open="close">
+  <Dialog
+    open
+    :width="1056"
+    persistent
+    :title="form.id === null ? t('connection.newTitle') : t('connection.editTitle')"
+    @update:open="close"
+  >
     <div class="columns">
       <form ref="body" class="form" @submit.prevent="save(true)">
         <div @paste="pasted.onPaste" @keydown.enter="submit">
@@ -187,11 +206,28 @@ function close(): void {
           <button type="button" class="undo" @click="pasted.undo">{{ t('access.takenUndo') }}</button>
         </p>
         <div class="pair">
-          <TextField v-model="form.name" :label="t('connection.name')" :placeholder="nameOfServers(form.connectString)" :problem="problem('name')" @focusout="left.add('name')" />
+          <TextField
+            v-model="form.name"
+            :label="t('connection.name')"
+            :placeholder="nameOfServers(form.connectString)"
+            :problem="problem('name')"
+            @focusout="left.add('name')"
+          />
           <EnvironmentPicker v-model="form.environment" />
         </div>
-        <Checkbox v-model="form.readOnly" @click="choseWriting = true" :label="t('connection.readOnly')" :hint="t('connection.readOnlyHint')" />
-        <AccessFields v-model="form.access" :kept="kept" :problem="(field) => problem(`access.${field}`)" @blur="left.add(`access.${$event}`)" @servers="takeServers">
+        <Checkbox
+          v-model="form.readOnly"
+          @click="choseWriting = true"
+          :label="t('connection.readOnly')"
+          :hint="t('connection.readOnlyHint')"
+        />
+        <AccessFields
+          v-model="form.access"
+          :kept="kept"
+          :problem="(field) => problem(`access.${field}`)"
+          @blur="left.add(`access.${$event}`)"
+          @servers="takeServers"
+        >
           <AuthFields v-model="form.auth" :problem="problem" :needs="needs" @blur="left.add($event)" />
         </AccessFields>
         <CollapsibleRoot v-model:open="advanced" class="advanced">
@@ -201,16 +237,54 @@ function close(): void {
           </CollapsibleTrigger>
           <CollapsibleContent class="advanced-fields">
             <div class="pair">
-              <TextField v-model="form.group" :label="t('connection.group')" :placeholder="t('connection.groupPlaceholder')" :suggestions="profiles.groups" />
+              <TextField
+                v-model="form.group"
+                :label="t('connection.group')"
+                :placeholder="t('connection.groupPlaceholder')"
+                :suggestions="profiles.groups"
+              />
               <ColourPicker v-model="form.colour" />
             </div>
             <div class="triple">
-              <TextField v-model="form.sessionTimeoutMs" mono :label="t('connection.sessionTimeout')" :hint="t('connection.sessionTimeoutHint')" :problem="problem('sessionTimeoutMs')" @focusout="left.add('sessionTimeoutMs')" />
-              <TextField v-model="form.connectTimeoutMs" mono :label="t('connection.connectTimeout')" :problem="problem('connectTimeoutMs')" @focusout="left.add('connectTimeoutMs')" />
-              <TextField v-model="form.juteMaxBuffer" mono :label="t('connection.juteMaxBuffer')" :hint="t('connection.juteMaxBufferHint')" :problem="problem('juteMaxBuffer')" @focusout="left.add('juteMaxBuffer')" />
+              <TextField
+                v-model="form.sessionTimeoutMs"
+                mono
+                :label="t('connection.sessionTimeout')"
+                :hint="t('connection.sessionTimeoutHint')"
+                :problem="problem('sessionTimeoutMs')"
+                @focusout="left.add('sessionTimeoutMs')"
+              />
+              <TextField
+                v-model="form.connectTimeoutMs"
+                mono
+                :label="t('connection.connectTimeout')"
+                :problem="problem('connectTimeoutMs')"
+                @focusout="left.add('connectTimeoutMs')"
+              />
+              <TextField
+                v-model="form.juteMaxBuffer"
+                mono
+                :label="t('connection.juteMaxBuffer')"
+                :hint="t('connection.juteMaxBufferHint')"
+                :problem="problem('juteMaxBuffer')"
+                @focusout="left.add('juteMaxBuffer')"
+              />
             </div>
-            <TextField ref="addresses" v-model="form.access.addresses" mono :rows="Math.min(8, Math.max(2, form.access.addresses.split('\n').length))" :label="t('access.addresses')" :hint="t('access.addressesHint')" :problem="problem('access.addresses')" @focusout="left.add('access.addresses')" />
-            <Checkbox v-model="form.canBeReadOnly" :label="t('connection.canBeReadOnly')" :hint="t('connection.canBeReadOnlyHint')" />
+            <TextField
+              ref="addresses"
+              v-model="form.access.addresses"
+              mono
+              :rows="Math.min(8, Math.max(2, form.access.addresses.split('\n').length))"
+              :label="t('access.addresses')"
+              :hint="t('access.addressesHint')"
+              :problem="problem('access.addresses')"
+              @focusout="left.add('access.addresses')"
+            />
+            <Checkbox
+              v-model="form.canBeReadOnly"
+              :label="t('connection.canBeReadOnly')"
+              :hint="t('connection.canBeReadOnlyHint')"
+            />
           </CollapsibleContent>
         </CollapsibleRoot>
         <ErrorNote v-if="saveFailure" :failure="saveFailure" :title="t('start.saveFailed')" />
@@ -229,11 +303,19 @@ function close(): void {
       />
     </div>
     <template #footer>
-      <Button v-if="test.running.value" class="try" :icon="Square" @click="test.stop">{{ t('connection.testStop') }}</Button>
-      <Button v-else class="try" :icon="Plug" @click="runTest">{{ test.ran.value ? t('connection.testAgain') : t('connection.test') }}</Button>
+      <Button v-if="test.running.value" class="try" :icon="Square" @click="test.stop">{{
+        t('connection.testStop')
+      }}</Button>
+      <Button v-else class="try" :icon="Plug" @click="runTest">{{
+        test.ran.value ? t('connection.testAgain') : t('connection.test')
+      }}</Button>
       <Button @click="close">{{ t('common.cancel') }}</Button>
-      <Button :busy="saving === 'save'" :disabled="saving !== null" @click="save(false)">{{ t('connection.save') }}</Button>
-      <Button variant="primary" :busy="saving === 'open'" :disabled="saving !== null" @click="save(true)">{{ t('connection.saveAndOpen') }}</Button>
+      <Button :busy="saving === 'save'" :disabled="saving !== null" @click="save(false)">{{
+        t('connection.save')
+      }}</Button>
+      <Button variant="primary" :busy="saving === 'open'" :disabled="saving !== null" @click="save(true)">{{
+        t('connection.saveAndOpen')
+      }}</Button>
     </template>
   </Dialog>
   <DiscardQuestion v-model:open="asking" @discard="emit('close')" />

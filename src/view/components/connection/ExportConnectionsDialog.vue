@@ -18,7 +18,12 @@ const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 
 const profiles = useProfilesStore().profiles.filter(({ labId }) => labId === null);
-const entries = profiles.map((profile) => ({ name: profile.name, state: 'new' as const, draft: draftOf(profile), notes: [] }));
+const entries = profiles.map((profile) => ({
+  name: profile.name,
+  state: 'new' as const,
+  draft: draftOf(profile),
+  notes: [],
+}));
 const chosen = ref<number[]>([...profiles.keys()]);
 
 const { run, busy, failure } = useLookup(async () => {
@@ -29,13 +34,21 @@ const { run, busy, failure } = useLookup(async () => {
 </script>
 
 <template>
-  <Dialog open :width="720" :title="t('sharing.exportTitle')" :description="t('sharing.exportText')" @update:open="emit('close')">
+  <Dialog
+    open
+    :width="720"
+    :title="t('sharing.exportTitle')"
+    :description="t('sharing.exportText')"
+    @update:open="emit('close')"
+  >
     <EmptyState v-if="entries.length === 0" compact :title="t('start.emptyTitle')" />
     <ConnectionChoices v-else v-model="chosen" :entries="entries" :label="t('sharing.all')" />
     <ErrorNote v-if="failure" :failure="failure" />
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="chosen.length === 0" :busy="busy" @click="run">{{ count('sharing.export', chosen.length) }}</Button>
+      <Button variant="primary" :disabled="chosen.length === 0" :busy="busy" @click="run">{{
+        count('sharing.export', chosen.length)
+      }}</Button>
     </template>
   </Dialog>
 </template>

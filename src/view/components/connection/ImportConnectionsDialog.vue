@@ -34,8 +34,13 @@ const saving = useLookup(async () => {
 });
 const preview = reading.result;
 const failure = computed(() => reading.failure.value ?? saving.failure.value);
-const passwords = computed(() => chosen.value.reduce((sum, index) => sum + (preview.value?.entries[index]?.passwords ?? 0), 0));
-const isGuessed = computed(() => preview.value?.tool !== 'Zooscope' && chosen.value.some((index) => preview.value?.entries[index]?.draft?.readOnly));
+const passwords = computed(() =>
+  chosen.value.reduce((sum, index) => sum + (preview.value?.entries[index]?.passwords ?? 0), 0),
+);
+const isGuessed = computed(
+  () =>
+    preview.value?.tool !== 'Zooscope' && chosen.value.some((index) => preview.value?.entries[index]?.draft?.readOnly),
+);
 
 installed.run();
 watch(preview, (now) => {
@@ -62,14 +67,35 @@ const choose = async (): Promise<void> => read(await pickFile());
 </script>
 
 <template>
-  <Dialog open persistent :width="720" :title="t('sharing.importTitle')" :description="t('sharing.importText')" @update:open="emit('close')">
+  <Dialog
+    open
+    persistent
+    :width="720"
+    :title="t('sharing.importTitle')"
+    :description="t('sharing.importText')"
+    @update:open="emit('close')"
+  >
     <div class="import" @dragover.prevent @drop.prevent="read($event.dataTransfer?.files[0])">
       <div class="sources">
         <Button :icon="FolderOpen" @click="choose">{{ t('sharing.choose') }}</Button>
-        <Button v-for="{ tool, file } in installed.result.value ?? []" :key="file" :title="file" @click="read(file)">{{ t('sharing.installed', { tool }) }}</Button>
+        <Button v-for="{ tool, file } in installed.result.value ?? []" :key="file" :title="file" @click="read(file)">{{
+          t('sharing.installed', { tool })
+        }}</Button>
       </div>
-      <TextField :model-value="pasted" mono :rows="2" :label="t('sharing.paste')" :hint="preview ? undefined : t('sharing.pasteHint')" @update:model-value="readText" />
-      <ConnectionChoices v-if="preview" v-model="chosen" :entries="preview.entries" :label="count('sharing.found', preview.entries.length, { tool: preview.tool })" />
+      <TextField
+        :model-value="pasted"
+        mono
+        :rows="2"
+        :label="t('sharing.paste')"
+        :hint="preview ? undefined : t('sharing.pasteHint')"
+        @update:model-value="readText"
+      />
+      <ConnectionChoices
+        v-if="preview"
+        v-model="chosen"
+        :entries="preview.entries"
+        :label="count('sharing.found', preview.entries.length, { tool: preview.tool })"
+      />
       <p v-if="isGuessed" class="aside">{{ t('sharing.careful') }}</p>
       <div v-if="passwords > 0">
         <Checkbox v-model="withPasswords" :label="count('sharing.passwords', passwords)" />
@@ -79,7 +105,12 @@ const choose = async (): Promise<void> => read(await pickFile());
     </div>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="chosen.length === 0 || saving.busy.value" :busy="reading.busy.value || saving.busy.value" @click="saving.run">
+      <Button
+        variant="primary"
+        :disabled="chosen.length === 0 || saving.busy.value"
+        :busy="reading.busy.value || saving.busy.value"
+        @click="saving.run"
+      >
         {{ chosen.length === 0 ? t('sharing.importNone') : count('sharing.import', chosen.length) }}
       </Button>
     </template>

@@ -17,7 +17,10 @@ const form = defineModel<KerberosForm>({ required: true });
 const { t, cause } = useText();
 const { dateTime } = useFormat();
 
-const fields = { keytab: useTemplateRef<InstanceType<typeof TextField>>('keytab'), server: useTemplateRef<InstanceType<typeof TextField>>('server') };
+const fields = {
+  keytab: useTemplateRef<InstanceType<typeof TextField>>('keytab'),
+  server: useTemplateRef<InstanceType<typeof TextField>>('server'),
+};
 const shown = ref({ keytab: false, server: false });
 watchEffect(() => {
   if (form.value.keytab + form.value.principal !== '') shown.value.keytab = true;
@@ -30,7 +33,13 @@ async function show(part: keyof typeof fields): Promise<void> {
   fields[part].value?.focus();
 }
 
-const { result: identity, run, runSoon } = useLookup((signal) => accessLookups.kerberosIdentity({ ...kerberosOfForm(form.value), serverPrincipal: null }, signal));
+const {
+  result: identity,
+  run,
+  runSoon,
+} = useLookup((signal) =>
+  accessLookups.kerberosIdentity({ ...kerberosOfForm(form.value), serverPrincipal: null }, signal),
+);
 watch(() => [form.value.keytab, form.value.principal, form.value.configFile], runSoon);
 run();
 // Somebody comes back from kinit.
@@ -40,8 +49,11 @@ onBeforeUnmount(() => window.removeEventListener('focus', run));
 const status = computed(() => {
   const { principals: [principal] = [], untilMs = null, problem: trouble = null } = identity.value ?? {};
   if (trouble !== null) return cause(trouble);
-  if (principal === undefined) return t(form.value.keytab.trim() === '' ? 'access.kerberos.byTicket' : 'access.kerberos.byKeytab');
-  return untilMs === null ? t('access.kerberos.as', { principal }) : t('access.kerberos.asUntil', { principal, time: dateTime(untilMs) });
+  if (principal === undefined)
+    return t(form.value.keytab.trim() === '' ? 'access.kerberos.byTicket' : 'access.kerberos.byKeytab');
+  return untilMs === null
+    ? t('access.kerberos.as', { principal })
+    : t('access.kerberos.asUntil', { principal, time: dateTime(untilMs) });
 });
 </script>
 
@@ -51,8 +63,20 @@ const status = computed(() => {
     <button v-if="!shown.keytab" type="button" @click="show('keytab')">{{ t('access.kerberos.useKeytab') }}</button>
   </div>
   <div v-if="shown.keytab" class="pair">
-    <TextField ref="keytab" v-model="form.keytab" mono :label="t('access.kerberos.keytab')" :hint="t('access.kerberos.keytabHint')" />
-    <TextField v-model="form.principal" mono :label="t('access.kerberos.principal')" :placeholder="identity?.principals[0]" :suggestions="identity?.principals" />
+    <TextField
+      ref="keytab"
+      v-model="form.keytab"
+      mono
+      :label="t('access.kerberos.keytab')"
+      :hint="t('access.kerberos.keytabHint')"
+    />
+    <TextField
+      v-model="form.principal"
+      mono
+      :label="t('access.kerberos.principal')"
+      :placeholder="identity?.principals[0]"
+      :suggestions="identity?.principals"
+    />
   </div>
   <div v-if="shown.server" class="pair">
     <TextField
@@ -65,7 +89,12 @@ const status = computed(() => {
       :problem="problem"
       @focusout="emit('blur')"
     />
-    <TextField v-model="form.configFile" mono :label="t('access.kerberos.config')" :hint="t('access.kerberos.configHint')" />
+    <TextField
+      v-model="form.configFile"
+      mono
+      :label="t('access.kerberos.config')"
+      :hint="t('access.kerberos.configHint')"
+    />
   </div>
   <div v-else class="line">
     <p>{{ t('access.kerberos.usualServer') }}</p>

@@ -20,11 +20,17 @@ const emit = defineEmits<{ blur: []; servers: [servers: readonly string[]] }>();
 const form = defineModel<KubernetesForm>({ required: true });
 const { t, count } = useText();
 
-const contexts = useLookup((signal) => accessLookups.kubeContexts({ ...kubernetesOfForm(form.value), namespace: null }, signal));
+const contexts = useLookup((signal) =>
+  accessLookups.kubeContexts({ ...kubernetesOfForm(form.value), namespace: null }, signal),
+);
 const servers = useLookup((signal) => accessLookups.kubeServers(kubernetesOfForm(form.value), signal));
 const taken = shallowRef<KubeServers | null>(null);
 const known = computed(() => contexts.result.value ?? []);
-const options = computed(() => [...new Set([...known.value.map(({ name }) => name), form.value.context])].filter((name) => name !== '').map((name) => ({ value: name, label: name })));
+const options = computed(() =>
+  [...new Set([...known.value.map(({ name }) => name), form.value.context])]
+    .filter((name) => name !== '')
+    .map((name) => ({ value: name, label: name })),
+);
 const context = computed(() => known.value.find(({ name }) => name === form.value.context));
 const failure = computed(() => contexts.failure.value ?? servers.failure.value);
 
@@ -50,19 +56,52 @@ function take(found: KubeServers): void {
 
 function titleOf({ kind, name, servers: all }: KubeServers): string {
   const port = all[0]?.split(':')[1] ?? '';
-  return kind === 'service' ? t('access.kubernetes.service', { name, port }) : count('access.kubernetes.pods', all.length, { name, port });
+  return kind === 'service'
+    ? t('access.kubernetes.service', { name, port })
+    : count('access.kubernetes.pods', all.length, { name, port });
 }
 </script>
 
 <template>
   <div class="triple">
-    <Select v-model="form.context" :label="t('access.kubernetes.context')" :options="options" :disabled="options.length === 0" />
-    <TextField v-model="form.namespace" mono :label="t('access.kubernetes.namespace')" :placeholder="context?.namespace" :problem="problem" @focusout="emit('blur')" />
-    <TextField v-model="form.kubeconfig" mono :label="t('access.kubernetes.kubeconfig')" :placeholder="USUAL_KUBECONFIG" />
+    <Select
+      v-model="form.context"
+      :label="t('access.kubernetes.context')"
+      :options="options"
+      :disabled="options.length === 0"
+    />
+    <TextField
+      v-model="form.namespace"
+      mono
+      :label="t('access.kubernetes.namespace')"
+      :placeholder="context?.namespace"
+      :problem="problem"
+      @focusout="emit('blur')"
+    />
+    <TextField
+      v-model="form.kubeconfig"
+      mono
+      :label="t('access.kubernetes.kubeconfig')"
+      :placeholder="USUAL_KUBECONFIG"
+    />
   </div>
   <div ref="answers" class="found" aria-live="polite">
-    <Button size="small" :icon="Search" :busy="servers.busy.value" :disabled="problem !== undefined" @click="servers.run">{{ t('access.kubernetes.find') }}</Button>
-    <Button v-for="found in servers.result.value ?? []" :key="titleOf(found)" size="small" :icon="found === taken ? Check : undefined" @click="take(found)">{{ titleOf(found) }}</Button>
+    <Button
+      size="small"
+      :icon="Search"
+      :busy="servers.busy.value"
+      :disabled="problem !== undefined"
+      @click="servers.run"
+      >{{ t('access.kubernetes.find') }}</Button
+    >
+    <Button
+      v-for="found in servers.result.value ?? []"
+      :key="titleOf(found)"
+      size="small"
+      :icon="found === taken ? Check : undefined"
+      @click="take(found)"
+      >{{ titleOf(found) }}</Button
+    >
     <p>{{ t(servers.result.value?.length === 0 ? 'access.kubernetes.noneFound' : 'access.kubernetes.hint') }}</p>
     <ErrorNote v-if="failure" class="failure" :failure="failure" />
   </div>

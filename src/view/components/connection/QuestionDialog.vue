@@ -23,7 +23,9 @@ const busy = ref<boolean>(false);
 const typed = computed(() => question.kind !== 'hostKey' && question.kind !== 'confirm' && question.kind !== 'notice');
 const label = computed(() => {
   const { kind, about } = question;
-  return about !== null && (kind === 'password' || kind === 'passphrase' || kind === 'pin') ? t(`question.${kind}`, { about }) : question.text;
+  return about !== null && (kind === 'password' || kind === 'passphrase' || kind === 'pin')
+    ? t(`question.${kind}`, { about })
+    : question.text;
 });
 
 async function answer(given: string | null): Promise<void> {
@@ -44,14 +46,26 @@ async function answer(given: string | null): Promise<void> {
       <p class="muted">{{ t('question.forWhom', { connection: question.connection, through: question.through }) }}</p>
 
       <template v-if="question.kind === 'hostKey' && question.fingerprint">
-        <p>{{ t('question.hostKeyNew', { about: question.about ?? question.through, keyType: question.fingerprint.keyType }) }}</p>
+        <p>
+          {{
+            t('question.hostKeyNew', {
+              about: question.about ?? question.through,
+              keyType: question.fingerprint.keyType,
+            })
+          }}
+        </p>
         <output class="fingerprint mono selectable">{{ question.fingerprint.value }}</output>
         <p>{{ t('question.hostKeyMeaning') }}</p>
         <p class="muted">{{ t('question.hostKeyKept') }}</p>
       </template>
 
       <template v-else-if="typed">
-        <TextField v-model="text" :type="visible ? 'text' : 'password'" :label="label" :problem="question.refused ? t('question.refused') : undefined" />
+        <TextField
+          v-model="text"
+          :type="visible ? 'text' : 'password'"
+          :label="label"
+          :problem="question.refused ? t('question.refused') : undefined"
+        />
         <Checkbox v-if="question.kind === 'code'" v-model="visible" :label="t('question.show')" />
         <Checkbox v-if="question.canKeep" v-model="keep" :label="t('question.keep')" :hint="t('question.keepHint')" />
       </template>
@@ -63,7 +77,9 @@ async function answer(given: string | null): Promise<void> {
     </form>
     <template #footer>
       <Button @click="answer(null)">{{ t('common.cancel') }}</Button>
-      <Button v-if="question.kind === 'hostKey'" variant="primary" :busy="busy" @click="answer('yes')">{{ t('question.trust') }}</Button>
+      <Button v-if="question.kind === 'hostKey'" variant="primary" :busy="busy" @click="answer('yes')">{{
+        t('question.trust')
+      }}</Button>
       <template v-else-if="question.kind === 'confirm'">
         <Button :disabled="busy" @click="answer('no')">{{ t('question.no') }}</Button>
         <Button variant="primary" :busy="busy" @click="answer('yes')">{{ t('question.yes') }}</Button>

@@ -35,7 +35,9 @@ const filled = computed(() => question.needs.filter(({ id }) => (typed[id] ?? ''
 
 function labelOf({ kind, scheme, user }: Need): string {
   if (kind === 'auth' && scheme !== 'digest') return t('connection.secrets.textOf', { scheme });
-  return kind === 'auth' || kind === 'sasl' ? t('connection.secrets.passwordOf', { user }) : t(`connection.secrets.${kind}`);
+  return kind === 'auth' || kind === 'sasl'
+    ? t('connection.secrets.passwordOf', { user })
+    : t(`connection.secrets.${kind}`);
 }
 
 async function give(entries: readonly Need[]): Promise<void> {
@@ -84,7 +86,9 @@ function submit(): void {
       <Button v-if="locked" @click="keeping.unlocking = true">{{ t('connection.secrets.unlock') }}</Button>
       <Button class="without" :disabled="busy" @click="give([])">{{ t('connection.secrets.without') }}</Button>
       <Button @click="secrets.giveUp">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :busy="busy" :disabled="filled.length === 0" @click="submit">{{ t('connection.secrets.connect') }}</Button>
+      <Button variant="primary" :busy="busy" :disabled="filled.length === 0" @click="submit">{{
+        t('connection.secrets.connect')
+      }}</Button>
     </template>
   </Dialog>
 </template>

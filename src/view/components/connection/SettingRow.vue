@@ -14,7 +14,9 @@ const model = defineModel<Value>({ required: true });
     <span class="label" aria-hidden="true">{{ label }}</span>
     <div class="content">
       <RadioGroupRoot v-model="model" class="choices" orientation="horizontal" :aria-label="label">
-        <RadioGroupItem v-for="option in options" :key="option.value" class="choice" :value="option.value">{{ option.label }}</RadioGroupItem>
+        <RadioGroupItem v-for="option in options" :key="option.value" class="choice" :value="option.value">{{
+          option.label
+        }}</RadioGroupItem>
       </RadioGroupRoot>
       <slot />
     </div>
@@ -71,7 +73,7 @@ const model = defineModel<Value>({ required: true });
   color: var(--text);
 }
 
-.choice[data-state="checked"] {
+.choice[data-state='checked'] {
   background: var(--accent-soft);
   color: var(--text);
   font-weight: var(--weight-medium);

@@ -15,7 +15,14 @@ import Spinner from '../base/Spinner.vue';
 import CertificatePanel from './CertificatePanel.vue';
 import { failedServers, serversOf, verdictOf } from './test-lines.ts';
 
-const { steps, running, failure, planned = [], idle = undefined, offersTls = false } = defineProps<{
+const {
+  steps,
+  running,
+  failure,
+  planned = [],
+  idle = undefined,
+  offersTls = false,
+} = defineProps<{
   steps: readonly TestStep[];
   running: boolean;
   /** The test itself could not run. */
@@ -48,7 +55,9 @@ const verdict = computed(() => {
 function wordsOf({ said, detail }: TestStep): string {
   if (said === null) return cause(detail);
   const { key, values } = said;
-  return key === 'children' ? count('connection.said.children', Number(values['n'])) : t(`connection.said.${key}`, values);
+  return key === 'children'
+    ? count('connection.said.children', Number(values['n']))
+    : t(`connection.said.${key}`, values);
 }
 </script>
 
@@ -61,7 +70,9 @@ function wordsOf({ said, detail }: TestStep): string {
     <ErrorNote v-if="failure" :failure="failure" :title="t('connection.testFailed')" />
     <template v-if="isIdle">
       <ol aria-hidden="true">
-        <li v-for="step in planned" :key="step" class="skipped"><CircleMinus class="icon" :size="14" /><span class="step">{{ t(`connection.steps.${step}`) }}</span></li>
+        <li v-for="step in planned" :key="step" class="skipped">
+          <CircleMinus class="icon" :size="14" /><span class="step">{{ t(`connection.steps.${step}`) }}</span>
+        </li>
       </ol>
       <p class="idle">{{ idle }}</p>
     </template>
@@ -81,10 +92,20 @@ function wordsOf({ said, detail }: TestStep): string {
           <span class="detail truncate" :title="wordsOf(entry)">{{ entry.failure ? '' : wordsOf(entry) }}</span>
           <span class="sr-only">{{ t(`connection.outcomes.${entry.outcome}`) }}</span>
           <span class="took numeric">{{ entry.tookMs === null ? '' : duration(entry.tookMs) }}</span>
-          <ErrorNote v-if="offersTls && entry.failure?.code === 'SpeaksTls'" class="failure" :failure="{ ...entry.failure, hint: null }">
+          <ErrorNote
+            v-if="offersTls && entry.failure?.code === 'SpeaksTls'"
+            class="failure"
+            :failure="{ ...entry.failure, hint: null }"
+          >
             <Button size="small" @click="emit('useTls')">{{ t('connection.useTls') }}</Button>
           </ErrorNote>
-          <ErrorNote v-else-if="entry.failure && (!entry.certificate || entry.certificate.problem === null || entry.certificate.accepted)" class="failure" :failure="entry.failure" />
+          <ErrorNote
+            v-else-if="
+              entry.failure && (!entry.certificate || entry.certificate.problem === null || entry.certificate.accepted)
+            "
+            class="failure"
+            :failure="entry.failure"
+          />
           <CertificatePanel
             v-if="entry.certificate && entry.server"
             class="failure"

@@ -86,12 +86,23 @@ onBeforeUnmount(() => cluster.leave(connection.connectionId));
         <p class="selectable">{{ t('workbench.waitingSince', { reason, time: time(connection.sinceMs) }) }}</p>
       </div>
       <div class="actions">
-        <Button variant="primary" :icon="RotateCw" :busy="busy" @click="tryNow">{{ t('workbench.reconnectNow') }}</Button>
+        <Button variant="primary" :icon="RotateCw" :busy="busy" @click="tryNow">{{
+          t('workbench.reconnectNow')
+        }}</Button>
         <Button :icon="Pencil" @click="emit('edit')">{{ t('command.editConnection') }}</Button>
         <Button v-if="test.running.value" :icon="Square" @click="test.stop">{{ t('connection.testStop') }}</Button>
-        <Button v-else :icon="Plug" @click="runTest">{{ t(test.ran.value ? 'connection.testAgain' : 'connection.test') }}</Button>
+        <Button v-else :icon="Plug" @click="runTest">{{
+          t(test.ran.value ? 'connection.testAgain' : 'connection.test')
+        }}</Button>
       </div>
-      <TestSteps v-if="test.ran.value" class="steps" :steps="test.steps.value" :running="test.running.value" :failure="test.failure.value" @accept="accept" />
+      <TestSteps
+        v-if="test.ran.value"
+        class="steps"
+        :steps="test.steps.value"
+        :running="test.running.value"
+        :failure="test.failure.value"
+        @accept="accept"
+      />
     </div>
   </section>
 </template>

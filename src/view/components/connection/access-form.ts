@@ -48,10 +48,19 @@ export function accessFormOf({ tls, sasl, ssh, addresses, kerberos, kubernetes }
     keyFile: tls?.keyFile ?? '',
     accepted: [...(tls?.accepted ?? [])],
     login: (kerberos && 'kerberos') ?? (sasl === null ? 'none' : 'sasl'),
-    kerberos: { principal: kerberos?.principal ?? '', keytab: kerberos?.keytab ?? '', serverPrincipal: kerberos?.serverPrincipal ?? '', configFile: kerberos?.configFile ?? '' },
+    kerberos: {
+      principal: kerberos?.principal ?? '',
+      keytab: kerberos?.keytab ?? '',
+      serverPrincipal: kerberos?.serverPrincipal ?? '',
+      configFile: kerberos?.configFile ?? '',
+    },
     saslUser: sasl?.user ?? '',
     way: (kubernetes && 'kubernetes') ?? (ssh === null ? 'direct' : 'ssh'),
-    kubernetes: { context: kubernetes?.context ?? '', namespace: kubernetes?.namespace ?? '', kubeconfig: kubernetes?.kubeconfig ?? '' },
+    kubernetes: {
+      context: kubernetes?.context ?? '',
+      namespace: kubernetes?.namespace ?? '',
+      kubeconfig: kubernetes?.kubeconfig ?? '',
+    },
     sshDestination: ssh?.destination ?? '',
     sshPort: ssh?.port == null ? '' : String(ssh.port),
     addresses: addresses.map(({ name, address }) => `${name} = ${address}`).join('\n'),
@@ -62,26 +71,41 @@ export function accessFormOf({ tls, sasl, ssh, addresses, kerberos, kubernetes }
 const filledIn = (text: string): string | null => (text.trim() === '' ? null : text.trim());
 
 /** An empty field is left to the system. */
-export const kerberosOfForm = ({ principal, keytab, serverPrincipal, configFile }: KerberosForm): KerberosAccess =>
-  ({ principal: filledIn(principal), keytab: filledIn(keytab), serverPrincipal: filledIn(serverPrincipal), configFile: filledIn(configFile) });
+export const kerberosOfForm = ({ principal, keytab, serverPrincipal, configFile }: KerberosForm): KerberosAccess => ({
+  principal: filledIn(principal),
+  keytab: filledIn(keytab),
+  serverPrincipal: filledIn(serverPrincipal),
+  configFile: filledIn(configFile),
+});
 
 /** An empty field is left to kubectl. */
-export const kubernetesOfForm = ({ context, namespace, kubeconfig }: KubernetesForm): KubernetesAccess =>
-  ({ context: filledIn(context), namespace: filledIn(namespace), kubeconfig: filledIn(kubeconfig) });
+export const kubernetesOfForm = ({ context, namespace, kubeconfig }: KubernetesForm): KubernetesAccess => ({
+  context: filledIn(context),
+  namespace: filledIn(namespace),
+  kubeconfig: filledIn(kubeconfig),
+});
 
 /** Only for a form without problems. */
 export function accessOfForm(form: AccessForm): Access {
   const { encryption, login, way } = form;
   return {
-    tls: encryption === 'none' ? null : {
-      trustFile: filledIn(form.trustFile),
-      certificateFile: filledIn(form.certificateFile),
-      keyFile: filledIn(form.certificateFile) === null ? null : filledIn(form.keyFile),
-      accepted: form.accepted.map((entry) => ({ ...entry })),
-    },
+    tls:
+      encryption === 'none'
+        ? null
+        : {
+            trustFile: filledIn(form.trustFile),
+            certificateFile: filledIn(form.certificateFile),
+            keyFile: filledIn(form.certificateFile) === null ? null : filledIn(form.keyFile),
+            accepted: form.accepted.map((entry) => ({ ...entry })),
+          },
     sasl: login !== 'sasl' ? null : { mechanism: 'DIGEST-MD5', user: form.saslUser.trim() },
-    ssh: way !== 'ssh' ? null : { destination: form.sshDestination.trim(), port: form.sshPort.trim() === '' ? null : Number(form.sshPort) },
-    addresses: addressLines(form.addresses).flatMap((entry) => (entry.address === null ? [] : [{ name: entry.name, address: entry.address }])),
+    ssh:
+      way !== 'ssh'
+        ? null
+        : { destination: form.sshDestination.trim(), port: form.sshPort.trim() === '' ? null : Number(form.sshPort) },
+    addresses: addressLines(form.addresses).flatMap((entry) =>
+      entry.address === null ? [] : [{ name: entry.name, address: entry.address }],
+    ),
     ...(login === 'kerberos' ? { kerberos: kerberosOfForm(form.kerberos) } : {}),
     ...(way === 'kubernetes' ? { kubernetes: kubernetesOfForm(form.kubernetes) } : {}),
   };
@@ -91,13 +115,20 @@ export function accessOfForm(form: AccessForm): Access {
 function subjects(access: Access): Record<AccessSecretName, string | null> {
   const { tls, sasl, ssh } = access;
   return {
-    trustFile: tls?.trustFile ?? null, certificateFile: tls?.certificateFile ?? null, keyFile: tls?.keyFile ?? null,
-    sasl: sasl?.user ?? null, ssh: ssh?.destination ?? null,
+    trustFile: tls?.trustFile ?? null,
+    certificateFile: tls?.certificateFile ?? null,
+    keyFile: tls?.keyFile ?? null,
+    sasl: sasl?.user ?? null,
+    ssh: ssh?.destination ?? null,
   };
 }
 
 /** The passwords to save: typed ones, and null for those that are kept and belong to nothing any more. */
-export function passwordsOfForm(form: AccessForm, before: Access, kept: readonly AccessSecretName[]): NonNullable<ProfileDraft['accessSecrets']> {
+export function passwordsOfForm(
+  form: AccessForm,
+  before: Access,
+  kept: readonly AccessSecretName[],
+): NonNullable<ProfileDraft['accessSecrets']> {
   const now = subjects(accessOfForm(form));
   const then = subjects(before);
   const out: NonNullable<ProfileDraft['accessSecrets']> = {};
@@ -108,22 +139,32 @@ export function passwordsOfForm(form: AccessForm, before: Access, kept: readonly
   return out;
 }
 
-function addressLines(text: string): { readonly line: string; readonly name: string; readonly address: string | null }[] {
-  return text.split('\n').map((line) => line.trim()).filter((line) => line !== '').map((line) => {
-    const [name = '', address = '', ...more] = line.split(/\s*(?:=|\s)\s*/);
-    return { line, name, address: name === '' || address === '' || more.length > 0 ? null : address };
-  });
+function addressLines(
+  text: string,
+): { readonly line: string; readonly name: string; readonly address: string | null }[] {
+  return text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '')
+    .map((line) => {
+      const [name = '', address = '', ...more] = line.split(/\s*(?:=|\s)\s*/);
+      return { line, name, address: name === '' || address === '' || more.length > 0 ? null : address };
+    });
 }
 
 /** By the name of the field. */
 export function accessProblems(form: AccessForm): Map<string, Problem> {
   const problems = new Map<string, Problem>();
-  if (form.login === 'sasl' && form.saslUser.trim() === '') problems.set('saslUser', { key: 'connection.problem.user' });
+  if (form.login === 'sasl' && form.saslUser.trim() === '')
+    problems.set('saslUser', { key: 'connection.problem.user' });
   const misfits = (text: string, pattern: RegExp): boolean => text.trim() !== '' && !pattern.test(text.trim());
-  if (form.login === 'kerberos' && misfits(form.kerberos.serverPrincipal, SERVER_PRINCIPAL)) problems.set('serverPrincipal', { key: 'access.problem.serverPrincipal' });
-  if (form.way === 'kubernetes' && misfits(form.kubernetes.namespace, DNS_LABEL)) problems.set('namespace', { key: 'access.problem.namespace' });
+  if (form.login === 'kerberos' && misfits(form.kerberos.serverPrincipal, SERVER_PRINCIPAL))
+    problems.set('serverPrincipal', { key: 'access.problem.serverPrincipal' });
+  if (form.way === 'kubernetes' && misfits(form.kubernetes.namespace, DNS_LABEL))
+    problems.set('namespace', { key: 'access.problem.namespace' });
   if (form.way === 'ssh') {
-    if (!/^[^\s-]\S*$/.test(form.sshDestination.trim())) problems.set('sshDestination', { key: 'access.problem.sshDestination' });
+    if (!/^[^\s-]\S*$/.test(form.sshDestination.trim()))
+      problems.set('sshDestination', { key: 'access.problem.sshDestination' });
     const port = form.sshPort.trim();
     if (port !== '' && !(/^\d{1,5}$/.test(port) && Number(port) >= 1 && Number(port) <= 65_535)) {
       problems.set('sshPort', { key: 'connection.problem.number', params: { min: 1, max: 65_535 } });

@@ -62,14 +62,27 @@ let lastKey = 0;
 
 /** Fresh credentials. */
 export function newAuth(): AuthForm {
-  return { key: ++lastKey, id: null, scheme: 'digest', schemeName: '', user: '', secret: '', saved: false, forget: false };
+  return {
+    key: ++lastKey,
+    id: null,
+    scheme: 'digest',
+    schemeName: '',
+    user: '',
+    secret: '',
+    saved: false,
+    forget: false,
+  };
 }
 
 /**
  * @param savedAuth ids of the credentials whose secret is saved
  * @param kept passwords of the access settings that are saved
  */
-export function formOf(draft: ProfileDraft, savedAuth: readonly string[], kept: readonly AccessSecretName[] = []): DraftForm {
+export function formOf(
+  draft: ProfileDraft,
+  savedAuth: readonly string[],
+  kept: readonly AccessSecretName[] = [],
+): DraftForm {
   return {
     id: draft.id,
     access: accessFormOf(draft.access),
@@ -138,11 +151,15 @@ const RANGES = {
 /** What is wrong with a form. */
 export function problemsOf(form: DraftForm): Problems {
   const problems = new Map<string, Problem>();
-  if (form.name.trim().length > NAME_MAX) problems.set('name', { key: 'connection.problem.tooLong', params: { max: NAME_MAX } });
+  if (form.name.trim().length > NAME_MAX)
+    problems.set('name', { key: 'connection.problem.tooLong', params: { max: NAME_MAX } });
   const read = readConnectString(form.connectString);
   if (!read.ok) {
     const { what, entry } = read.problem;
-    problems.set('connectString', { key: `connection.problem.${what}`, params: { entry, why: entry, max: CONNECT_STRING_MAX } });
+    problems.set('connectString', {
+      key: `connection.problem.${what}`,
+      params: { entry, why: entry, max: CONNECT_STRING_MAX },
+    });
   }
   for (const field of ['sessionTimeoutMs', 'connectTimeoutMs', 'juteMaxBuffer'] as const) {
     const [min, max] = RANGES[field];
@@ -172,4 +189,9 @@ function checkAuth(entry: AuthForm, problems: Map<string, Problem>): void {
 }
 
 /** A connection has the colour of its environment until it is given another. */
-export const ENVIRONMENT_COLOURS = { production: 'red', staging: 'yellow', development: 'blue', local: 'grey' } as const;
+export const ENVIRONMENT_COLOURS = {
+  production: 'red',
+  staging: 'yellow',
+  development: 'blue',
+  local: 'grey',
+} as const;

@@ -7,7 +7,8 @@ import type { ProfileDraft } from '../../../contract/connections.ts';
 
 /** No login that may be refused once too often, no SSH that asks for a passphrase, no certificate of one's own. */
 export const isHarmless = ({ access, auth }: Pick<ProfileDraft, 'access' | 'auth'>): boolean =>
-  (access.ssh ?? access.kubernetes ?? access.sasl ?? access.kerberos ?? access.tls?.certificateFile ?? null) === null && auth.length === 0;
+  (access.ssh ?? access.kubernetes ?? access.sasl ?? access.kerberos ?? access.tls?.certificateFile ?? null) === null &&
+  auth.length === 0;
 
 /**
  * Whether each server has a port of four digits or more: `10.0.0.1` may become `10.0.0.12`, and `zk:21` is on its way to
@@ -15,7 +16,10 @@ export const isHarmless = ({ access, auth }: Pick<ProfileDraft, 'access' | 'auth
  */
 export function isTypedWhole(connectString: string): boolean {
   const [servers = ''] = connectString.split('/');
-  return servers.trim().split(/[,;\s]+/).every((server) => /[^:]:\d{4,5}$/.test(server));
+  return servers
+    .trim()
+    .split(/[,;\s]+/)
+    .every((server) => /[^:]:\d{4,5}$/.test(server));
 }
 
 /** What of a draft a test goes by, as text: another name is no other test. */

@@ -22,22 +22,33 @@ export function serversOf(steps: readonly TestStep[]): TestedServer[] {
   for (const entry of steps) byServer.set(entry.server, [...(byServer.get(entry.server) ?? []), entry]);
   const several = [...byServer.keys()].filter((server) => server !== null).length > 1;
   const told = new Set<string>();
-  return [...byServer].sort(([a], [b]) => Number(a === null) - Number(b === null)).map(([server, entries]) => {
-    const brief = several && server !== null ? briefOf(entries, told) : null;
-    return { server, entries, brief };
-  });
+  return [...byServer]
+    .sort(([a], [b]) => Number(a === null) - Number(b === null))
+    .map(([server, entries]) => {
+      const brief = several && server !== null ? briefOf(entries, told) : null;
+      return { server, entries, brief };
+    });
 }
 
 /** @param told codes of failures that stand in full already */
 function briefOf(entries: readonly TestStep[], told: Set<string>): BriefServer | null {
-  if (entries.some(({ outcome, certificate }) => outcome === 'running' || outcome === 'warning' || certificate !== undefined)) return null;
+  if (
+    entries.some(
+      ({ outcome, certificate }) => outcome === 'running' || outcome === 'warning' || certificate !== undefined,
+    )
+  )
+    return null;
   const failed = entries.find(({ outcome }) => outcome === 'failed');
   const code = failed?.failure?.code ?? null;
   if (failed !== undefined && (code === null || !told.has(code))) {
     if (code !== null) told.add(code);
     return null;
   }
-  return { outcome: failed === undefined ? 'ok' : 'failed', code, tookMs: entries.reduce((sum, { tookMs }) => sum + (tookMs ?? 0), 0) };
+  return {
+    outcome: failed === undefined ? 'ok' : 'failed',
+    code,
+    tookMs: entries.reduce((sum, { tookMs }) => sum + (tookMs ?? 0), 0),
+  };
 }
 
 export interface TestVerdict {
@@ -53,11 +64,20 @@ const blamedStep = ({ step, failure }: TestStep): TestStep['step'] => (failure?.
 
 /** Of a test that has ended. One server of several that cannot be reached is a warning: the session was opened on another. */
 export function verdictOf(steps: readonly TestStep[]): TestVerdict {
-  const [failed] = steps.filter(({ outcome }) => outcome === 'failed').map(blamedStep).sort((a, b) => LATER_STEPS.indexOf(b) - LATER_STEPS.indexOf(a));
+  const [failed] = steps
+    .filter(({ outcome }) => outcome === 'failed')
+    .map(blamedStep)
+    .sort((a, b) => LATER_STEPS.indexOf(b) - LATER_STEPS.indexOf(a));
   const reached = steps.some(({ step, outcome }) => step === 'session' && (outcome === 'ok' || outcome === 'warning'));
-  if (failed !== undefined && (!reached || failed === 'auth' || failed === 'root')) return { tone: 'failed', step: failed };
-  return { tone: failed !== undefined || steps.some(({ outcome }) => outcome === 'warning') ? 'warning' : 'ok', step: null };
+  if (failed !== undefined && (!reached || failed === 'auth' || failed === 'root'))
+    return { tone: 'failed', step: failed };
+  return {
+    tone: failed !== undefined || steps.some(({ outcome }) => outcome === 'warning') ? 'warning' : 'ok',
+    step: null,
+  };
 }
 
 /** Those that failed at some layer of their own. */
-export const failedServers = (steps: readonly TestStep[]): string[] => [...new Set(steps.flatMap(({ server, outcome }) => (server !== null && outcome === 'failed' ? [server] : [])))];
+export const failedServers = (steps: readonly TestStep[]): string[] => [
+  ...new Set(steps.flatMap(({ server, outcome }) => (server !== null && outcome === 'failed' ? [server] : []))),
+];

@@ -30,7 +30,10 @@ export function useLookup<Result>(ask: (signal: AbortSignal) => Promise<Result>)
     stop();
     const { signal } = abort;
     busy.value = true;
-    ask(signal).then((found) => signal.aborted || settle(found, null), (thrown: unknown) => signal.aborted || settle(null, failureOf(thrown)));
+    ask(signal).then(
+      (found) => signal.aborted || settle(found, null),
+      (thrown: unknown) => signal.aborted || settle(null, failureOf(thrown)),
+    );
   }
 
   function clear(): void {

@@ -9,10 +9,18 @@ import type { DraftForm } from './draft-form.ts';
 type Touched = Pick<DraftForm, 'connectString' | 'access' | 'sessionTimeoutMs' | 'juteMaxBuffer'>;
 
 export function usePasted(form: DraftForm) {
-  const taken = shallowRef<{ readonly pasted: Pasted; readonly before: Touched; readonly wasSuggested: boolean } | null>(null);
+  const taken = shallowRef<{
+    readonly pasted: Pasted;
+    readonly before: Touched;
+    readonly wasSuggested: boolean;
+  } | null>(null);
   /** The servers of a new connection are still those it began with, and nobody has typed there. */
   let suggested = form.id === null;
-  watch(() => form.connectString, () => (suggested = false), { flush: 'sync' });
+  watch(
+    () => form.connectString,
+    () => (suggested = false),
+    { flush: 'sync' },
+  );
 
   /** @returns whether anything in the text is for a connection */
   function take(text: string): boolean {
@@ -23,7 +31,8 @@ export function usePasted(form: DraftForm) {
     const before: Touched = { connectString, access: structuredClone(plain(access)), sessionTimeoutMs, juteMaxBuffer };
     if (pasted.connectString !== null) form.connectString = pasted.connectString;
     if (pasted.tls !== null) access.encryption = pasted.tls ? 'tls' : 'none';
-    for (const name of ['trustFile', 'certificateFile', 'keyFile'] as const) access[name] = pasted[name] ?? access[name];
+    for (const name of ['trustFile', 'certificateFile', 'keyFile'] as const)
+      access[name] = pasted[name] ?? access[name];
     if (pasted.sasl !== null) Object.assign(access, { login: 'sasl', saslUser: pasted.sasl.user });
     if (pasted.kerberos !== null) {
       access.login = 'kerberos';
@@ -81,7 +90,9 @@ function noteOn(pasted: Pasted): string {
   const parts = [
     ...(servers.ok ? [count('connection.servers', servers.servers.length)] : []),
     ...(pasted.tls === null ? [] : [t(pasted.tls ? 'access.takenParts.tls' : 'access.takenParts.plain')]),
-    ...(['trustFile', 'certificateFile'] as const).filter((name) => pasted[name] !== null).map((name) => t(`access.takenParts.${name}`)),
+    ...(['trustFile', 'certificateFile'] as const)
+      .filter((name) => pasted[name] !== null)
+      .map((name) => t(`access.takenParts.${name}`)),
     ...(pasted.sasl === null ? [] : [t('access.takenParts.login', { user: pasted.sasl.user })]),
     ...(pasted.kerberos === null ? [] : [t('access.logins.kerberos')]),
     ...(passwords === 0 ? [] : [count('access.takenParts.passwords', passwords)]),

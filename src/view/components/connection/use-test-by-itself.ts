@@ -26,15 +26,19 @@ export function useTestByItself(form: DraftForm, test: ReturnType<typeof useConn
   const ready = computed(() => (problemsOf(form).size === 0 ? draftOfForm(form) : null));
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  watch(() => (ready.value === null ? '' : testedPart(ready.value)), () => {
-    clearTimeout(timer);
-    const draft = ready.value;
-    test.forgetOther(draft);
-    if (draft === null || form.connectString === begun || !isHarmless(draft) || !isTypedWhole(draft.connectString)) return;
-    timer = setTimeout(() => {
-      if (!test.ran.value) void test.run(draft);
-    }, PAUSE_MS);
-  });
+  watch(
+    () => (ready.value === null ? '' : testedPart(ready.value)),
+    () => {
+      clearTimeout(timer);
+      const draft = ready.value;
+      test.forgetOther(draft);
+      if (draft === null || form.connectString === begun || !isHarmless(draft) || !isTypedWhole(draft.connectString))
+        return;
+      timer = setTimeout(() => {
+        if (!test.ran.value) void test.run(draft);
+      }, PAUSE_MS);
+    },
+  );
   onBeforeUnmount(() => clearTimeout(timer));
 
   return {

@@ -18,14 +18,20 @@ export function useUnreached(connection: () => ConnectionState | undefined): Rea
   const waits = computed(() => {
     const state = connection();
     if (state === undefined || state.source !== undefined || healthOf(state) !== 'waiting') return false;
-    return !connections.seen.has(state.connectionId) && labs.labs.every(({ profileId }) => profileId !== state.profileId);
+    return (
+      !connections.seen.has(state.connectionId) && labs.labs.every(({ profileId }) => profileId !== state.profileId)
+    );
   });
   let timer: ReturnType<typeof setTimeout> | undefined;
-  watch(waits, (now) => {
-    clearTimeout(timer);
-    shown.value = false;
-    if (now) timer = setTimeout(() => (shown.value = true), SHOWN_AFTER_MS);
-  }, { immediate: true });
+  watch(
+    waits,
+    (now) => {
+      clearTimeout(timer);
+      shown.value = false;
+      if (now) timer = setTimeout(() => (shown.value = true), SHOWN_AFTER_MS);
+    },
+    { immediate: true },
+  );
   onBeforeUnmount(() => clearTimeout(timer));
   return shown;
 }

@@ -24,12 +24,21 @@ const NEAR_END_PX = 40;
 let follows = true;
 
 const toEnd = (): void => scroller.value?.scrollTo({ top: scroller.value.scrollHeight });
-watch(() => state.lines, () => {
-  const { scrollHeight = 0, scrollTop = 0, clientHeight = 0 } = scroller.value ?? {};
-  follows = scrollHeight - scrollTop - clientHeight < NEAR_END_PX;
+watch(
+  () => state.lines,
+  () => {
+    const { scrollHeight = 0, scrollTop = 0, clientHeight = 0 } = scroller.value ?? {};
+    follows = scrollHeight - scrollTop - clientHeight < NEAR_END_PX;
+  },
+);
+watch(
+  () => state.lines,
+  () => follows && toEnd(),
+  { flush: 'post' },
+);
+watch([() => state.draft, () => state.question, () => state.failure, () => listed.value.length], toEnd, {
+  flush: 'post',
 });
-watch(() => state.lines, () => follows && toEnd(), { flush: 'post' });
-watch([() => state.draft, () => state.question, () => state.failure, () => listed.value.length], toEnd, { flush: 'post' });
 
 function focus(): void {
   if (getSelection()?.isCollapsed !== false) input.value?.focus({ preventScroll: true });
@@ -38,7 +47,9 @@ function focus(): void {
 onMounted(() => {
   toEnd();
   // Not away from somebody who goes through the panel's tabs by the arrow keys.
-  requestAnimationFrame(() => document.activeElement?.matches('.panel-area [role=tab]:focus-visible') || input.value?.focus());
+  requestAnimationFrame(
+    () => document.activeElement?.matches('.panel-area [role=tab]:focus-visible') || input.value?.focus(),
+  );
 });
 </script>
 
@@ -46,22 +57,56 @@ onMounted(() => {
   <div ref="scroller" class="console mono selectable" @click="focus">
     <p v-if="state.lines.length === 0" class="welcome">
       {{ t('console.welcome') }}
-      <button v-for="example in EXAMPLES" :key="example" type="button" class="example mono" @click="store.run(connectionId, example)">{{ example }}</button>
+      <button
+        v-for="example in EXAMPLES"
+        :key="example"
+        type="button"
+        class="example mono"
+        @click="store.run(connectionId, example)"
+      >
+        {{ example }}
+      </button>
     </p>
     <p v-if="state.dropped > 0" class="muted">{{ count('console.dropped', state.dropped) }}</p>
     <ConsoleLines :connection-id="connectionId" :lines="state.lines" />
     <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('console.failed')" />
-    <div class="prompt" :class="{ apart: !state.running }" :aria-busy="state.running !== null && state.question === null">
+    <div
+      class="prompt"
+      :class="{ apart: !state.running }"
+      :aria-busy="state.running !== null && state.question === null"
+    >
       <span v-if="state.question" class="question" role="alert">{{ state.question }}</span>
       <span v-else-if="state.running" class="muted late">{{ state.progress ?? t('console.running') }}</span>
       <span v-else class="directory">{{ `${visible(state.directory)}>` }}</span>
       <div class="field">
-        <div class="mirror" aria-hidden="true"><span class="draft">{{ state.draft }}</span>{{ `${ghost} ` }}</div>
-        <textarea ref="input" v-model="state.draft" rows="1" spellcheck="false" autocapitalize="off" autocomplete="off" :aria-label="t('console.input')" @keydown="onKey" />
+        <div class="mirror" aria-hidden="true">
+          <span class="draft">{{ state.draft }}</span
+          >{{ `${ghost} ` }}
+        </div>
+        <textarea
+          ref="input"
+          v-model="state.draft"
+          rows="1"
+          spellcheck="false"
+          autocapitalize="off"
+          autocomplete="off"
+          :aria-label="t('console.input')"
+          @keydown="onKey"
+        />
       </div>
-      <Button v-if="state.running" class="stop late" size="small" variant="ghost" :icon="Square" @click="state.running.abort()">{{ t('console.stop') }}</Button>
+      <Button
+        v-if="state.running"
+        class="stop late"
+        size="small"
+        variant="ghost"
+        :icon="Square"
+        @click="state.running.abort()"
+        >{{ t('console.stop') }}</Button
+      >
     </div>
-    <p class="offers muted" role="status"><span v-for="word in listed" :key="word">{{ word }}</span></p>
+    <p class="offers muted" role="status">
+      <span v-for="word in listed" :key="word">{{ word }}</span>
+    </p>
   </div>
 </template>
 

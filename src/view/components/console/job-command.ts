@@ -14,13 +14,27 @@ export function commandOfJob(work: AnyTransferWork): string | null {
     return isSame ? asCommand.setAcl(work.path, work.acl, true) : null;
   }
   if (!work.acl || work.ephemerals) return null;
-  if (work.kind === 'export') return work.format === undefined ? asCommand.on('cp -r', [work.path, `json://${work.file}`]) : null;
-  const sides: readonly TransferSide[] = work.kind === 'compare' ? [work.a, work.b] : [work.from, { kind: 'live', connectionId: work.connectionId, path: work.path }];
-  const words = sides.flatMap((side) => (side.kind === 'live' ? [side.path] : side.kind === 'file' && side.below === '' && side.edited !== true ? [`json://${side.file}`] : []));
-  if (words.length < 2 || new Set(sides.flatMap((side) => (side.kind === 'live' ? [side.connectionId] : []))).size > 1) return null;
+  if (work.kind === 'export')
+    return work.format === undefined ? asCommand.on('cp -r', [work.path, `json://${work.file}`]) : null;
+  const sides: readonly TransferSide[] =
+    work.kind === 'compare'
+      ? [work.a, work.b]
+      : [work.from, { kind: 'live', connectionId: work.connectionId, path: work.path }];
+  const words = sides.flatMap((side) =>
+    side.kind === 'live'
+      ? [side.path]
+      : side.kind === 'file' && side.below === '' && side.edited !== true
+        ? [`json://${side.file}`]
+        : [],
+  );
+  if (words.length < 2 || new Set(sides.flatMap((side) => (side.kind === 'live' ? [side.connectionId] : []))).size > 1)
+    return null;
   if (work.kind === 'compare') return asCommand.on('diff', words);
   if (work.kind === 'write' && work.removeExtra && work.policy !== 'overwrite') return null;
-  const byPolicy: Partial<Record<TransferPolicy, string>> = work.kind === 'move' ? { stop: 'mv', overwrite: 'mv -f' } : { skip: 'cp -r', overwrite: work.removeExtra ? 'mirror' : 'cp -r -f' };
+  const byPolicy: Partial<Record<TransferPolicy, string>> =
+    work.kind === 'move'
+      ? { stop: 'mv', overwrite: 'mv -f' }
+      : { skip: 'cp -r', overwrite: work.removeExtra ? 'mirror' : 'cp -r -f' };
   const command = byPolicy[work.policy];
   return command === undefined ? null : asCommand.on(command, words);
 }

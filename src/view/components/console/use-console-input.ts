@@ -22,22 +22,31 @@ function useOffers(connectionId: string) {
   const offers = shallowRef<(ConsoleOffers & { readonly text: string; readonly listed: boolean }) | null>(null);
   const current = computed(() => (offers.value?.text === state.draft && state.running === null ? offers.value : null));
   /** What all offers add to what is typed. */
-  const ghost = computed(() => (current.value === null ? '' : commonStart(current.value.words).slice(state.draft.length - current.value.start)));
-  const listed = computed(() => (current.value?.listed === true && current.value.words.length > 1 ? current.value.words.map((word) => word.replace(/.*\//, '')) : []));
+  const ghost = computed(() =>
+    current.value === null ? '' : commonStart(current.value.words).slice(state.draft.length - current.value.start),
+  );
+  const listed = computed(() =>
+    current.value?.listed === true && current.value.words.length > 1
+      ? current.value.words.map((word) => word.replace(/.*\//, ''))
+      : [],
+  );
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   async function ask(byKey: boolean): Promise<void> {
     clearTimeout(timer);
     const text = state.draft;
     if (text.trim() === '' || state.running !== null) return;
-    offers.value = { ...await store.complete(connectionId, text), text, listed: byKey };
+    offers.value = { ...(await store.complete(connectionId, text)), text, listed: byKey };
     if (byKey) state.draft += ghost.value;
   }
 
-  watch(() => state.draft, () => {
-    clearTimeout(timer);
-    timer = setTimeout(() => void ask(false), OFFER_AFTER_MS);
-  });
+  watch(
+    () => state.draft,
+    () => {
+      clearTimeout(timer);
+      timer = setTimeout(() => void ask(false), OFFER_AFTER_MS);
+    },
+  );
   onScopeDispose(() => clearTimeout(timer));
   return { ghost, listed, take: () => ask(true) };
 }
@@ -54,7 +63,7 @@ export function useConsoleInput(connectionId: string) {
     if (back === 0) begun = state.draft;
     const earlier = state.typed.filter((line, at) => line.startsWith(begun) && line !== state.typed[at + 1]);
     back = Math.max(0, Math.min(earlier.length, back + step));
-    state.draft = back === 0 ? begun : earlier.at(-back) ?? '';
+    state.draft = back === 0 ? begun : (earlier.at(-back) ?? '');
   }
 
   function giveUp(): void {
@@ -69,7 +78,11 @@ export function useConsoleInput(connectionId: string) {
     if (ctrlKey) return key === 'c' && selectionStart === selectionEnd ? giveUp : null;
     if (key === 'Enter') return () => store.enter(connectionId);
     if (key === 'Escape' && (state.running !== null || value !== '')) return giveUp;
-    if ((key === 'Tab' && value !== '') || (key === 'ArrowRight' && selectionStart === value.length && ghost.value !== '')) return () => void take();
+    if (
+      (key === 'Tab' && value !== '') ||
+      (key === 'ArrowRight' && selectionStart === value.length && ghost.value !== '')
+    )
+      return () => void take();
     if (key === 'ArrowUp' && !value.slice(0, selectionStart).includes('\n')) return () => recall(1);
     return key === 'ArrowDown' && !value.slice(selectionStart).includes('\n') ? () => recall(-1) : null;
   }

@@ -38,47 +38,81 @@ const query = shallowRef<ChangeQuery>({});
 const problems = shallowRef<Partial<Record<keyof typeof form, string>>>({});
 const olderThan = ref<bigint | null>(null);
 const selected = ref<string | null>(null);
-const found = useAsked('dataDir.changes', () => ({ connectionId, query: { ...query.value, ...(olderThan.value !== null && { lastZxid: olderThan.value - 1n }) } }));
+const found = useAsked('dataDir.changes', () => ({
+  connectionId,
+  query: { ...query.value, ...(olderThan.value !== null && { lastZxid: olderThan.value - 1n }) },
+}));
 const rows = computed(() => found.value?.changes ?? []);
 const chosen = computed(() => rows.value.find(({ zxid }) => String(zxid) === selected.value));
 /** The node of the chosen change, where it has just one. */
-const changed = computed(() => (chosen.value?.partsTotal === 1 ? chosen.value.parts[0]?.path ?? null : null));
-const sides = useAsked('dataDir.difference', () => (chosen.value === undefined || changed.value === null ? null : { connectionId, path: changed.value, zxid: chosen.value.zxid }));
-const undoText = computed(() => `${t('dataDir.putBack.sessionText')} ${query.value.path === undefined ? '' : t('dataDir.putBack.within', { path: query.value.path })}`);
-const kinds = computed(() => (['all', ...CHANGE_KINDS] as const).map((value) => ({ value, label: t(`dataDir.kinds.${value}`) })));
+const changed = computed(() => (chosen.value?.partsTotal === 1 ? (chosen.value.parts[0]?.path ?? null) : null));
+const sides = useAsked('dataDir.difference', () =>
+  chosen.value === undefined || changed.value === null
+    ? null
+    : { connectionId, path: changed.value, zxid: chosen.value.zxid },
+);
+const undoText = computed(
+  () =>
+    `${t('dataDir.putBack.sessionText')} ${query.value.path === undefined ? '' : t('dataDir.putBack.within', { path: query.value.path })}`,
+);
+const kinds = computed(() =>
+  (['all', ...CHANGE_KINDS] as const).map((value) => ({ value, label: t(`dataDir.kinds.${value}`) })),
+);
 
 function search(): void {
-  const path = readVisible(form.path.trim()).replace(/(.)\/$/, '$1').replace(/^[^/]/, '/$&') || undefined;
+  const path =
+    readVisible(form.path.trim())
+      .replace(/(.)\/$/, '$1')
+      .replace(/^[^/]/, '/$&') || undefined;
   const session = form.session.trim() === '' ? undefined : parseId(form.session.trim().toLowerCase());
   const [since, until] = [form.since, form.until].map((text) => (text.trim() === '' ? undefined : typedMoment(text)));
   problems.value = {
-    ...(path !== undefined && pathProblem(path) !== null && { path: t('dataDir.changes.badPath') }), ...(session === null && { session: t('dataDir.changes.badSession') }),
-    ...(since === null && { since: t('dataDir.time.forms') }), ...(until === null && { until: t('dataDir.time.forms') }),
+    ...(path !== undefined && pathProblem(path) !== null && { path: t('dataDir.changes.badPath') }),
+    ...(session === null && { session: t('dataDir.changes.badSession') }),
+    ...(since === null && { since: t('dataDir.time.forms') }),
+    ...(until === null && { until: t('dataDir.time.forms') }),
   };
   if (Object.keys(problems.value).length > 0) return;
   olderThan.value = null;
   query.value = {
-    path, session: session ?? undefined, kinds: CHANGE_KINDS.filter((kind) => form.kind === 'all' || form.kind === kind),
+    path,
+    session: session ?? undefined,
+    kinds: CHANGE_KINDS.filter((kind) => form.kind === 'all' || form.kind === kind),
     ...(since && (since.to === 'zxid' ? { firstZxid: since.zxid } : { sinceMs: since.atMs })),
     ...(until && (until.to === 'zxid' ? { lastZxid: until.zxid } : { untilMs: until.atMs })),
   };
 }
 watch(() => form.kind, search);
-watch(() => desk.sought, ({ path = '', session, firstZxid, lastZxid, kinds: [kind = 'all'] = [] }) => {
-  const id = (value?: bigint): string => (value === undefined ? '' : formatId(value));
-  Object.assign(form, { path, kind, session: id(session), since: id(firstZxid), until: id(lastZxid) });
-  search();
-}, { immediate: true });
+watch(
+  () => desk.sought,
+  ({ path = '', session, firstZxid, lastZxid, kinds: [kind = 'all'] = [] }) => {
+    const id = (value?: bigint): string => (value === undefined ? '' : formatId(value));
+    Object.assign(form, { path, kind, session: id(session), since: id(firstZxid), until: id(lastZxid) });
+    search();
+  },
+  { immediate: true },
+);
 
-const kindOf = ({ multi, parts: [first], partsTotal }: LoggedChange): string => (multi && partsTotal > 1 ? count('dataDir.changes.multi', partsTotal) : t(`dataDir.kinds.${first?.kind ?? 'error'}`));
+const kindOf = ({ multi, parts: [first], partsTotal }: LoggedChange): string =>
+  multi && partsTotal > 1 ? count('dataDir.changes.multi', partsTotal) : t(`dataDir.kinds.${first?.kind ?? 'error'}`);
 const columns = computed<Column<LoggedChange>[]>(() => [
   { key: 'when', label: t('dataDir.columns.when'), width: '176px', text: ({ atMs }) => dateTime(atMs) },
   { key: 'kind', label: t('dataDir.columns.kind'), width: '120px', text: kindOf },
-  { key: 'path', label: t('dataDir.columns.path'), width: 'minmax(110px, 2fr)', mono: true, text: ({ parts }) => visible(parts[0]?.path ?? '') },
+  {
+    key: 'path',
+    label: t('dataDir.columns.path'),
+    width: 'minmax(110px, 2fr)',
+    mono: true,
+    text: ({ parts }) => visible(parts[0]?.path ?? ''),
+  },
   { key: 'who', label: t('dataDir.who.title'), width: 'minmax(110px, 1fr)', spare: true },
   { key: 'zxid', label: 'zxid', width: '100px', mono: true, spare: true, text: ({ zxid }) => formatId(zxid) },
 ]);
-const title = computed(() => (found.busy ? t('dataDir.searching') : count(found.value?.more === true ? 'dataDir.changes.more' : 'dataDir.changes.found', rows.value.length)));
+const title = computed(() =>
+  found.busy
+    ? t('dataDir.searching')
+    : count(found.value?.more === true ? 'dataDir.changes.more' : 'dataDir.changes.found', rows.value.length),
+);
 
 const offersOf = ({ session, zxid }: LoggedChange): { label: string; wish: PutBackWish }[] => [
   { label: t('dataDir.putBack.change'), wish: wishOfSession(session, query.value.path, zxid, zxid) },
@@ -96,35 +130,74 @@ function openLife(path: string): void {
   <ViewPage :label="t('view.changes.name')" :title="title" :waiting="found.busy">
     <template #about>
       <span>{{ t('dataDir.changes.about') }}</span>
-      <button v-if="olderThan !== null" type="button" class="link" @click="olderThan = null">{{ t('dataDir.newest') }}</button>
-      <button v-if="found.value?.more" type="button" class="link" @click="olderThan = rows.at(-1)?.zxid ?? null">{{ t('dataDir.older') }}</button>
+      <button v-if="olderThan !== null" type="button" class="link" @click="olderThan = null">
+        {{ t('dataDir.newest') }}
+      </button>
+      <button v-if="found.value?.more" type="button" class="link" @click="olderThan = rows.at(-1)?.zxid ?? null">
+        {{ t('dataDir.older') }}
+      </button>
     </template>
     <form @submit.prevent="search">
       <TextField v-model="form.path" mono :label="t('dataDir.columns.below')" :problem="problems.path" />
-      <TextField v-model="form.since" :label="t('dataDir.changes.since')" :placeholder="t('dataDir.changes.sinceExample')" :problem="problems.since" />
+      <TextField
+        v-model="form.since"
+        :label="t('dataDir.changes.since')"
+        :placeholder="t('dataDir.changes.sinceExample')"
+        :problem="problems.since"
+      />
       <TextField v-model="form.until" :label="t('dataDir.changes.until')" :problem="problems.until" />
       <TextField v-model="form.session" mono :label="t('dataDir.who.session')" :problem="problems.session" />
       <Select v-model="form.kind" :label="t('dataDir.columns.kind')" :options="kinds" />
       <Button type="submit" class="go">{{ t('dataDir.changes.search') }}</Button>
     </form>
     <ErrorNote v-if="found.failure" :failure="found.failure" :title="t('dataDir.failed')" />
-    <DataTable v-else-if="rows.length > 0" v-model:selected="selected" :label="t('view.changes.name')" :columns="columns" :rows="rows" :key-of="(row) => String(row.zxid)">
+    <DataTable
+      v-else-if="rows.length > 0"
+      v-model:selected="selected"
+      :label="t('view.changes.name')"
+      :columns="columns"
+      :rows="rows"
+      :key-of="(row) => String(row.zxid)"
+    >
       <template #who="{ row }"><SessionName :connection-id="connectionId" :session="row.session" /></template>
     </DataTable>
     <EmptyState v-else-if="!found.busy" compact drawing="empty" :title="t('dataDir.changes.none')" />
     <div v-if="changed && sides.value && !sides.busy" class="difference">
-      <NodeSides :path="changed" :a="sides.value.before" :b="sides.value.after" :label-a="t('dataDir.life.before')" :label-b="t('dataDir.life.after')" />
+      <NodeSides
+        :path="changed"
+        :a="sides.value.before"
+        :b="sides.value.after"
+        :label-a="t('dataDir.life.before')"
+        :label-b="t('dataDir.life.after')"
+      />
     </div>
     <template #detail>
-      <SideDetail v-if="chosen" :key="String(chosen.zxid)" :title="kindOf(chosen)" :address="formatId(chosen.zxid)" @close="selected = null">
+      <SideDetail
+        v-if="chosen"
+        :key="String(chosen.zxid)"
+        :title="kindOf(chosen)"
+        :address="formatId(chosen.zxid)"
+        @close="selected = null"
+      >
         <DetailPart :title="dateTime(chosen.atMs)">
           <div class="parts">
             <p v-for="({ path, kind }, at) in chosen.parts" :key="at">
-              {{ t(`dataDir.kinds.${kind}`) }} <button v-if="path" type="button" class="link mono" @click="openLife(path)">{{ visible(path) }}</button>
+              {{ t(`dataDir.kinds.${kind}`) }}
+              <button v-if="path" type="button" class="link mono" @click="openLife(path)">{{ visible(path) }}</button>
             </p>
           </div>
-          <p v-if="chosen.partsTotal > chosen.parts.length">{{ count('common.andMore', chosen.partsTotal - chosen.parts.length) }}</p>
-          <p><button type="button" class="link" @click="dataDirs.move(connectionId, { to: 'zxid', zxid: chosen.zxid - 1n })">{{ t('dataDir.treeBefore') }}</button></p>
+          <p v-if="chosen.partsTotal > chosen.parts.length">
+            {{ count('common.andMore', chosen.partsTotal - chosen.parts.length) }}
+          </p>
+          <p>
+            <button
+              type="button"
+              class="link"
+              @click="dataDirs.move(connectionId, { to: 'zxid', zxid: chosen.zxid - 1n })"
+            >
+              {{ t('dataDir.treeBefore') }}
+            </button>
+          </p>
         </DetailPart>
         <PutBack :connection-id="connectionId" :text="undoText" :offers="offersOf(chosen)" />
         <SessionName whole :connection-id="connectionId" :session="chosen.session" />

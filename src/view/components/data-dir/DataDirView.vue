@@ -55,12 +55,36 @@ const title = computed(() => {
   const first = spans.value[0];
   const last = spans.value.at(-1);
   if (first === undefined || last === undefined) return count('file.nodes', source.nodes);
-  return count('dataDir.title', spans.value.reduce((sum, each) => sum + each.count, 0), { span: span(last.lastMs - first.firstMs) });
+  return count(
+    'dataDir.title',
+    spans.value.reduce((sum, each) => sum + each.count, 0),
+    { span: span(last.lastMs - first.firstMs) },
+  );
 });
 const columns = computed<Column<DeletionRun>[]>(() => [
-  { key: 'path', label: t('dataDir.columns.below'), width: 'minmax(110px, 2fr)', mono: true, text: ({ path }) => visible(path) },
-  { key: 'nodes', label: t('dataDir.columns.nodes'), width: '70px', numeric: true, text: ({ nodes }) => number(nodes), compare: (a, b) => b.nodes - a.nodes },
-  { key: 'when', label: t('dataDir.columns.when'), width: '176px', text: ({ firstMs }) => dateTime(firstMs), compare: (a, b) => b.firstMs - a.firstMs, largestFirst: true },
+  {
+    key: 'path',
+    label: t('dataDir.columns.below'),
+    width: 'minmax(110px, 2fr)',
+    mono: true,
+    text: ({ path }) => visible(path),
+  },
+  {
+    key: 'nodes',
+    label: t('dataDir.columns.nodes'),
+    width: '70px',
+    numeric: true,
+    text: ({ nodes }) => number(nodes),
+    compare: (a, b) => b.nodes - a.nodes,
+  },
+  {
+    key: 'when',
+    label: t('dataDir.columns.when'),
+    width: '176px',
+    text: ({ firstMs }) => dateTime(firstMs),
+    compare: (a, b) => b.firstMs - a.firstMs,
+    largestFirst: true,
+  },
   { key: 'who', label: t('dataDir.who.title'), width: 'minmax(110px, 1fr)', spare: true },
   { key: 'act', label: t('dataDir.columns.action'), width: '80px', spare: true },
 ]);
@@ -82,43 +106,97 @@ async function showBefore({ firstZxid, path }: DeletionRun): Promise<void> {
 <template>
   <ViewPage :label="t('view.overview.name')" :title="title">
     <template #tools>
-      <Button size="small" @click="dialogs.open({ kind: 'transfer', what: 'compare', connectionId, path: '/' })">{{ t('file.compare') }}</Button>
-      <Button size="small" :busy="starting" :title="t('dataDir.startLocalText')" @click="startLocal">{{ t('dataDir.startLocal') }}</Button>
+      <Button size="small" @click="dialogs.open({ kind: 'transfer', what: 'compare', connectionId, path: '/' })">{{
+        t('file.compare')
+      }}</Button>
+      <Button size="small" :busy="starting" :title="t('dataDir.startLocalText')" @click="startLocal">{{
+        t('dataDir.startLocal')
+      }}</Button>
     </template>
     <template #about>
-      <span v-if="spans[0]">{{ t('dataDir.covers', { from: dateTime(spans[0].firstMs), to: dateTime(spans.at(-1)?.lastMs ?? 0) }) }}</span>
-      <span v-if="spans[0]">{{ spans.length > 1 ? count('dataDir.holes', spans.length - 1) : t('dataDir.noHole') }}</span>
+      <span v-if="spans[0]">{{
+        t('dataDir.covers', { from: dateTime(spans[0].firstMs), to: dateTime(spans.at(-1)?.lastMs ?? 0) })
+      }}</span>
+      <span v-if="spans[0]">{{
+        spans.length > 1 ? count('dataDir.holes', spans.length - 1) : t('dataDir.noHole')
+      }}</span>
       <span>{{ count('dataDir.snapshots', source.dataDir?.snapshots ?? 0) }}</span>
       <span>{{ count('dataDir.logs', source.dataDir?.logs ?? 0) }}</span>
-      <button type="button" class="link" @click="dialogs.open({ kind: 'openFile', file: source.file })">{{ t('common.readAgain') }}</button>
+      <button type="button" class="link" @click="dialogs.open({ kind: 'openFile', file: source.file })">
+        {{ t('common.readAgain') }}
+      </button>
     </template>
     <h3 class="part-title">{{ t('dataDir.deletions.title') }}</h3>
     <ErrorNote v-if="desk.summary.failure" :failure="desk.summary.failure" :title="t('dataDir.failed')" />
-    <p v-else-if="deletions.length === 0" class="line">{{ desk.summary.busy ? t('dataDir.indexing', { part: Math.floor(100 * desk.part) }) : t('dataDir.deletions.none') }}</p>
+    <p v-else-if="deletions.length === 0" class="line">
+      {{
+        desk.summary.busy ? t('dataDir.indexing', { part: Math.floor(100 * desk.part) }) : t('dataDir.deletions.none')
+      }}
+    </p>
     <template v-else>
-      <DataTable v-model:selected="selected" :label="t('dataDir.deletions.title')" :columns="columns" :rows="showsAll ? deletions : deletions.slice(0, DELETIONS_SHOWN)" :key-of="(run) => String(run.firstZxid)">
+      <DataTable
+        v-model:selected="selected"
+        :label="t('dataDir.deletions.title')"
+        :columns="columns"
+        :rows="showsAll ? deletions : deletions.slice(0, DELETIONS_SHOWN)"
+        :key-of="(run) => String(run.firstZxid)"
+      >
         <template #who="{ row }"><SessionName :connection-id="connectionId" :session="row.session" /></template>
-        <template #act><span class="link">{{ t('dataDir.putBack.open') }}</span></template>
+        <template #act
+          ><span class="link">{{ t('dataDir.putBack.open') }}</span></template
+        >
       </DataTable>
       <p class="line">
-        <button v-if="!showsAll && deletions.length > DELETIONS_SHOWN" type="button" class="link" @click="showsAll = true">{{ count('common.moreRows', deletions.length - DELETIONS_SHOWN) }}</button>
-        <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { kinds: ['delete'] })">{{ t('dataDir.deletions.search') }}</button>
+        <button
+          v-if="!showsAll && deletions.length > DELETIONS_SHOWN"
+          type="button"
+          class="link"
+          @click="showsAll = true"
+        >
+          {{ count('common.moreRows', deletions.length - DELETIONS_SHOWN) }}
+        </button>
+        <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { kinds: ['delete'] })">
+          {{ t('dataDir.deletions.search') }}
+        </button>
       </p>
     </template>
     <h3 class="part-title next">{{ t(health.value?.starts ? 'dataDir.health.starts' : 'dataDir.health.title') }}</h3>
-    <Button v-if="!checks" size="small" @click="checks = true">{{ t('dataDir.health.check', { size: bytes(source.bytes) }) }}</Button>
+    <Button v-if="!checks" size="small" @click="checks = true">{{
+      t('dataDir.health.check', { size: bytes(source.bytes) })
+    }}</Button>
     <ErrorNote v-else-if="health.failure" :failure="health.failure" :title="t('dataDir.failed')" />
     <FileHealth v-else-if="health.value" :connection-id="connectionId" :inspection="health.value" :path="source.file" />
     <p v-else class="line">
-      {{ t('dataDir.health.checking', { part: Math.floor(100 * desk.part) }) }}<button type="button" class="link" @click="checks = false">{{ t('common.cancel') }}</button>
+      {{ t('dataDir.health.checking', { part: Math.floor(100 * desk.part) })
+      }}<button type="button" class="link" @click="checks = false">{{ t('common.cancel') }}</button>
     </p>
     <template #detail>
-      <SideDetail v-if="chosen" :key="String(chosen.firstZxid)" :title="count('dataDir.deletions.one', chosen.nodes, { span: span(chosen.lastMs - chosen.firstMs) })" :address="visible(chosen.path)" @close="selected = null">
+      <SideDetail
+        v-if="chosen"
+        :key="String(chosen.firstZxid)"
+        :title="count('dataDir.deletions.one', chosen.nodes, { span: span(chosen.lastMs - chosen.firstMs) })"
+        :address="visible(chosen.path)"
+        @close="selected = null"
+      >
         <DetailPart :title="dateTime(chosen.firstMs)">
-          <p><button type="button" class="link" @click="showBefore(chosen)">{{ t('dataDir.treeBefore') }}</button></p>
-          <p><button type="button" class="link" @click="dataDirs.showChanges(connectionId, { ...chosen, kinds: ['delete'] })">{{ t('dataDir.deletions.list') }}</button></p>
+          <p>
+            <button type="button" class="link" @click="showBefore(chosen)">{{ t('dataDir.treeBefore') }}</button>
+          </p>
+          <p>
+            <button
+              type="button"
+              class="link"
+              @click="dataDirs.showChanges(connectionId, { ...chosen, kinds: ['delete'] })"
+            >
+              {{ t('dataDir.deletions.list') }}
+            </button>
+          </p>
         </DetailPart>
-        <PutBack :connection-id="connectionId" :text="t(didMore(chosen) ? 'dataDir.putBack.didMoreText' : 'dataDir.putBack.deletionText')" :offers="offersOf(chosen)" />
+        <PutBack
+          :connection-id="connectionId"
+          :text="t(didMore(chosen) ? 'dataDir.putBack.didMoreText' : 'dataDir.putBack.deletionText')"
+          :offers="offersOf(chosen)"
+        />
         <SessionName whole :connection-id="connectionId" :session="chosen.session" @counted="sessionChanges = $event" />
       </SideDetail>
     </template>

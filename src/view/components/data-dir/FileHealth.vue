@@ -15,7 +15,11 @@ import DataTable from '../view/DataTable.vue';
 import FindingRow from '../view/FindingRow.vue';
 import type { Column } from '../view/table-rows.ts';
 
-const { connectionId, inspection, path } = defineProps<{ connectionId: string; inspection: Inspection; path: string }>();
+const { connectionId, inspection, path } = defineProps<{
+  connectionId: string;
+  inspection: Inspection;
+  path: string;
+}>();
 const { t, count, cause } = useText();
 const { bytes, dateTime } = useFormat();
 const dataDirs = useDataDirStore();
@@ -27,8 +31,21 @@ const failure = shallowRef<Failure | null>(null);
 const columns = computed<Column<Inspection['files'][number]>[]>(() => [
   { key: 'name', label: t('dataDir.columns.file'), width: 'minmax(110px, 1fr)', mono: true, text: ({ name }) => name },
   { key: 'sound', label: t('dataDir.columns.checksums'), width: '90px' },
-  { key: 'last', label: t('dataDir.changes.until'), width: '110px', mono: true, spare: true, text: ({ lastZxid }) => (lastZxid === null ? '' : formatId(lastZxid)) },
-  { key: 'count', label: t('dataDir.columns.has'), width: '130px', numeric: true, text: (file) => count(file.kind === 'log' ? 'dataDir.changes.found' : 'file.nodes', file.count) },
+  {
+    key: 'last',
+    label: t('dataDir.changes.until'),
+    width: '110px',
+    mono: true,
+    spare: true,
+    text: ({ lastZxid }) => (lastZxid === null ? '' : formatId(lastZxid)),
+  },
+  {
+    key: 'count',
+    label: t('dataDir.columns.has'),
+    width: '130px',
+    numeric: true,
+    text: (file) => count(file.kind === 'log' ? 'dataDir.changes.found' : 'file.nodes', file.count),
+  },
   { key: 'bytes', label: t('dataDir.columns.size'), width: '80px', numeric: true, text: (file) => bytes(file.bytes) },
 ]);
 
@@ -43,25 +60,50 @@ async function repair(): Promise<void> {
 <template>
   <div class="health">
     <p v-if="inspection.whole" class="selectable">
-      {{ count('dataDir.health.whole', inspection.whole.nodes, { zxid: formatId(inspection.whole.zxid), time: inspection.whole.atMs ? dateTime(inspection.whole.atMs) : t('dataDir.time.beginning') }) }}
+      {{
+        count('dataDir.health.whole', inspection.whole.nodes, {
+          zxid: formatId(inspection.whole.zxid),
+          time: inspection.whole.atMs ? dateTime(inspection.whole.atMs) : t('dataDir.time.beginning'),
+        })
+      }}
       <strong v-if="inspection.whole.lost > 0">{{ count('dataDir.health.lost', inspection.whole.lost) }}</strong>
     </p>
     <ul v-if="inspection.problems.length > 0">
-      <FindingRow v-for="({ code, fatal, file, detail }, at) in inspection.problems" :key="at" :tone="fatal ? 'wrong' : 'note'" :title="t(`dataDir.health.problems.${code}`, { file })" :text="cause(detail)" />
+      <FindingRow
+        v-for="({ code, fatal, file, detail }, at) in inspection.problems"
+        :key="at"
+        :tone="fatal ? 'wrong' : 'note'"
+        :title="t(`dataDir.health.problems.${code}`, { file })"
+        :text="cause(detail)"
+      />
     </ul>
     <template v-if="!inspection.starts">
       <p>{{ t('dataDir.health.withQuorum') }}</p>
       <p>{{ t(inspection.whole ? 'dataDir.health.alone' : 'dataDir.health.noWhole') }}</p>
-      <p v-if="state === 'written'" class="selectable" role="status"><strong>{{ t('dataDir.health.written', { folder }) }}</strong></p>
+      <p v-if="state === 'written'" class="selectable" role="status">
+        <strong>{{ t('dataDir.health.written', { folder }) }}</strong>
+      </p>
       <form v-else-if="inspection.whole" @submit.prevent="repair">
         <TextField v-model="folder" mono :label="t('dataDir.health.folder')" />
         <Button type="submit" :busy="state === 'writing'">{{ t('dataDir.health.repair') }}</Button>
       </form>
       <ErrorNote v-if="failure" :failure="failure" :title="t('dataDir.health.notWritten')" />
     </template>
-    <p v-if="!listed && inspection.problems.length === 0"><button type="button" class="link" @click="listed = true">{{ t('dataDir.showFiles') }}</button></p>
-    <DataTable v-else :label="t('dataDir.files')" :columns="columns" :rows="inspection.files" :key-of="(file) => file.name">
-      <template #sound="{ row }"><span :class="{ damaged: !row.sound }">{{ t(row.sound ? 'dataDir.health.sound' : 'dataDir.health.damaged') }}</span></template>
+    <p v-if="!listed && inspection.problems.length === 0">
+      <button type="button" class="link" @click="listed = true">{{ t('dataDir.showFiles') }}</button>
+    </p>
+    <DataTable
+      v-else
+      :label="t('dataDir.files')"
+      :columns="columns"
+      :rows="inspection.files"
+      :key-of="(file) => file.name"
+    >
+      <template #sound="{ row }"
+        ><span :class="{ damaged: !row.sound }">{{
+          t(row.sound ? 'dataDir.health.sound' : 'dataDir.health.damaged')
+        }}</span></template
+      >
     </DataTable>
   </div>
 </template>

@@ -28,11 +28,17 @@ const events = computed(() => life.value?.events ?? []);
 const shownZxid = computed(() => connections.byId.get(connectionId)?.lastZxid ?? 0n);
 const picked = ref<bigint | null>(null);
 watch(shownZxid, () => (picked.value = null));
-const chosen = computed(() => events.value.find(({ zxid }) => zxid <= (picked.value ?? shownZxid.value)) ?? events.value.at(-1));
-const sides = useAsked('dataDir.difference', () => (chosen.value === undefined ? null : { connectionId, path, zxid: chosen.value.zxid }));
+const chosen = computed(
+  () => events.value.find(({ zxid }) => zxid <= (picked.value ?? shownZxid.value)) ?? events.value.at(-1),
+);
+const sides = useAsked('dataDir.difference', () =>
+  chosen.value === undefined ? null : { connectionId, path, zxid: chosen.value.zxid },
+);
 const isEnd = ({ kind }: LifeEvent): boolean => kind === 'delete' || kind === 'closeSession';
 /** When the node was as the chosen change left it, or last was. */
-const chosenZxid = computed(() => (chosen.value === undefined ? shownZxid.value : chosen.value.zxid - BigInt(isEnd(chosen.value))));
+const chosenZxid = computed(() =>
+  chosen.value === undefined ? shownZxid.value : chosen.value.zxid - BigInt(isEnd(chosen.value)),
+);
 
 function titleOf({ kind, fields, deletion }: LifeEvent): string {
   if (deletion !== null && deletion.nodes > 1) return count('dataDir.life.deletedWith', deletion.nodes - 1);
@@ -45,9 +51,12 @@ const offers = computed(() => {
   const children = doc?.gone === false ? doc.base?.stat.numChildren : undefined;
   const node = (zxid: bigint, below: boolean): PutBackWish => ({ what: 'node', path, below, zxid });
   const offered: { label: string; wish: PutBackWish }[] = [];
-  if (deletion && deletion.nodes > 1) offered.push({ label: count('dataDir.putBack.all', deletion.nodes), wish: wishOfDeletion(deletion) });
-  if (chosen.value !== undefined || children !== undefined) offered.push({ label: t('dataDir.putBack.node'), wish: node(chosenZxid.value, false) });
-  if (chosen.value?.kind === 'setData' || chosen.value?.kind === 'setACL') offered.push({ label: t('dataDir.putBack.nodeBefore'), wish: node(chosenZxid.value - 1n, false) });
+  if (deletion && deletion.nodes > 1)
+    offered.push({ label: count('dataDir.putBack.all', deletion.nodes), wish: wishOfDeletion(deletion) });
+  if (chosen.value !== undefined || children !== undefined)
+    offered.push({ label: t('dataDir.putBack.node'), wish: node(chosenZxid.value, false) });
+  if (chosen.value?.kind === 'setData' || chosen.value?.kind === 'setACL')
+    offered.push({ label: t('dataDir.putBack.nodeBefore'), wish: node(chosenZxid.value - 1n, false) });
   if (children) offered.push({ label: t('dataDir.putBack.subtree'), wish: node(shownZxid.value, true) });
   return offered;
 });
@@ -60,31 +69,72 @@ const offers = computed(() => {
       <p v-else-if="life.busy" class="muted">{{ t('dataDir.searching') }}</p>
       <p v-else-if="events.length === 0" class="muted">{{ t('dataDir.life.none') }}</p>
       <ul v-else :aria-label="t('dataDir.life.tab')">
-        <li v-if="lastZxid !== undefined"><button type="button" class="link" @click="lastZxid = undefined">{{ t('dataDir.newest') }}</button></li>
+        <li v-if="lastZxid !== undefined">
+          <button type="button" class="link" @click="lastZxid = undefined">{{ t('dataDir.newest') }}</button>
+        </li>
         <li v-for="event in events" :key="String(event.zxid)">
-          <button type="button" class="event" :aria-pressed="event === chosen" :title="formatId(event.zxid)" @click="picked = event.zxid">
+          <button
+            type="button"
+            class="event"
+            :aria-pressed="event === chosen"
+            :title="formatId(event.zxid)"
+            @click="picked = event.zxid"
+          >
             <span class="dot" :class="{ end: isEnd(event), begin: event.kind === 'create' }" />
             <span class="numeric muted">{{ dateTime(event.atMs) }}</span>
             <span class="truncate">{{ titleOf(event) }}</span>
-            <span class="who muted truncate"><SessionName :connection-id="connectionId" :session="event.session" /></span>
+            <span class="who muted truncate"
+              ><SessionName :connection-id="connectionId" :session="event.session"
+            /></span>
           </button>
         </li>
-        <li v-if="life.value?.more"><button type="button" class="link" @click="lastZxid = (events.at(-1)?.zxid ?? 1n) - 1n">{{ t('dataDir.older') }}</button></li>
+        <li v-if="life.value?.more">
+          <button type="button" class="link" @click="lastZxid = (events.at(-1)?.zxid ?? 1n) - 1n">
+            {{ t('dataDir.older') }}
+          </button>
+        </li>
         <li v-else-if="events.at(-1)?.kind !== 'create'" class="muted">{{ t('dataDir.life.older') }}</li>
       </ul>
-      <PutBack v-if="offers.length > 0" :connection-id="connectionId" :text="t('dataDir.putBack.nodeText')" :offers="offers" />
+      <PutBack
+        v-if="offers.length > 0"
+        :connection-id="connectionId"
+        :text="t('dataDir.putBack.nodeText')"
+        :offers="offers"
+      />
     </div>
     <div v-if="chosen" class="change">
       <header>
         <h3>{{ dateTime(chosen.atMs) }}</h3>
-        <button type="button" class="link" @click="dataDirs.move(connectionId, { to: 'zxid', zxid: chosen.deletion ? chosen.deletion.firstZxid - 1n : chosenZxid })">{{ t(isEnd(chosen) ? 'dataDir.treeBefore' : 'dataDir.treeAfter') }}</button>
-        <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session: chosen.session })">{{ t('dataDir.who.all') }}</button>
+        <button
+          type="button"
+          class="link"
+          @click="
+            dataDirs.move(connectionId, {
+              to: 'zxid',
+              zxid: chosen.deletion ? chosen.deletion.firstZxid - 1n : chosenZxid,
+            })
+          "
+        >
+          {{ t(isEnd(chosen) ? 'dataDir.treeBefore' : 'dataDir.treeAfter') }}
+        </button>
+        <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session: chosen.session })">
+          {{ t('dataDir.who.all') }}
+        </button>
       </header>
       <ErrorNote v-if="sides.failure" :failure="sides.failure" :title="t('dataDir.failed')" />
       <Waiting v-else-if="sides.busy || !sides.value" />
       <template v-else>
-        <p v-if="sides.value.before === null && chosen.kind !== 'create'" class="muted">{{ t('dataDir.life.unknownBefore') }}</p>
-        <NodeSides class="both" :path="path" :a="sides.value.before" :b="sides.value.after" :label-a="t('dataDir.life.before')" :label-b="t('dataDir.life.after')" />
+        <p v-if="sides.value.before === null && chosen.kind !== 'create'" class="muted">
+          {{ t('dataDir.life.unknownBefore') }}
+        </p>
+        <NodeSides
+          class="both"
+          :path="path"
+          :a="sides.value.before"
+          :b="sides.value.after"
+          :label-a="t('dataDir.life.before')"
+          :label-b="t('dataDir.life.after')"
+        />
       </template>
     </div>
   </div>
@@ -140,7 +190,7 @@ li > .link {
   background: var(--bg-hover);
 }
 
-.event[aria-pressed="true"] {
+.event[aria-pressed='true'] {
   background: var(--bg-selected);
 }
 

@@ -13,14 +13,21 @@ import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import DetailPart from '../view/DetailPart.vue';
 
-const { connectionId, offers } = defineProps<{ connectionId: string; text: string; offers: readonly { readonly label: string; readonly wish: PutBackWish }[] }>();
+const { connectionId, offers } = defineProps<{
+  connectionId: string;
+  text: string;
+  offers: readonly { readonly label: string; readonly wish: PutBackWish }[];
+}>();
 const { t } = useText();
 const dataDirs = useDataDirStore();
 const profiles = useProfilesStore();
 const commands = useCommandsStore();
 
 const options = computed(() => profiles.profiles.map(({ id, name }) => ({ value: id, label: name })));
-const target = computed({ get: () => dataDirs.targetProfileId(connectionId) ?? '', set: (id) => (dataDirs.of(connectionId).targetProfileId = id) });
+const target = computed({
+  get: () => dataDirs.targetProfileId(connectionId) ?? '',
+  set: (id) => (dataDirs.of(connectionId).targetProfileId = id),
+});
 const isChosen = computed(() => options.value.some(({ value }) => value === target.value));
 const busy = ref<number | null>(null);
 const failure = shallowRef<Failure | null>(null);
@@ -30,7 +37,9 @@ onBeforeUnmount(() => gone.abort());
 async function begin(wish: PutBackWish, at: number): Promise<void> {
   busy.value = at;
   failure.value = null;
-  await dataDirs.putBack(connectionId, wish, gone.signal).catch((thrown: unknown) => (failure.value = failureOf(thrown)));
+  await dataDirs
+    .putBack(connectionId, wish, gone.signal)
+    .catch((thrown: unknown) => (failure.value = failureOf(thrown)));
   busy.value = null;
 }
 </script>
@@ -39,10 +48,26 @@ async function begin(wish: PutBackWish, at: number): Promise<void> {
   <DetailPart :title="t('dataDir.putBack.title')">
     <div class="put-back">
       <p>{{ text }} {{ t(options.length > 0 ? 'dataDir.putBack.preview' : 'dataDir.putBack.noTarget') }}</p>
-      <Select v-if="options.length > 0" v-model="target" size="small" :label="t('dataDir.putBack.into')" :options="options" />
+      <Select
+        v-if="options.length > 0"
+        v-model="target"
+        size="small"
+        :label="t('dataDir.putBack.into')"
+        :options="options"
+      />
       <div class="buttons">
-        <Button v-if="options.length === 0" size="small" @click="commands.run('newConnection')">{{ t('command.newConnection') }}</Button>
-        <Button v-for="({ label, wish }, at) in offers" :key="label" size="small" :variant="at === 0 ? 'primary' : 'secondary'" :disabled="!isChosen" :busy="busy === at" @click="begin(wish, at)">
+        <Button v-if="options.length === 0" size="small" @click="commands.run('newConnection')">{{
+          t('command.newConnection')
+        }}</Button>
+        <Button
+          v-for="({ label, wish }, at) in offers"
+          :key="label"
+          size="small"
+          :variant="at === 0 ? 'primary' : 'secondary'"
+          :disabled="!isChosen"
+          :busy="busy === at"
+          @click="begin(wish, at)"
+        >
           {{ label }}
         </Button>
       </div>

@@ -8,19 +8,30 @@ import { useText } from '../../i18n/use-text.ts';
 import { useAsked, useDataDirStore } from '../../stores/data-dir.ts';
 import DetailPart from '../view/DetailPart.vue';
 
-const { connectionId, session, whole = false } = defineProps<{ connectionId: string; session: bigint; whole?: boolean }>();
+const {
+  connectionId,
+  session,
+  whole = false,
+} = defineProps<{ connectionId: string; session: bigint; whole?: boolean }>();
 /** How many changes the session made; Infinity where there were too many to count. */
 const emit = defineEmits<{ counted: [changes: number] }>();
 const { t } = useText();
 const { dateTime, number } = useFormat();
 const dataDirs = useDataDirStore();
 const known = computed(() => (session === 0n ? undefined : dataDirs.of(connectionId).session(session)));
-const client = computed(() => (session === 0n ? t('dataDir.who.itself') : visible([known.value?.who, known.value?.address].filter(Boolean).join(', '))));
+const client = computed(() =>
+  session === 0n
+    ? t('dataDir.who.itself')
+    : visible([known.value?.who, known.value?.address].filter(Boolean).join(', ')),
+);
 const asked = computed(() => (whole ? session : null));
 const tally = useAsked('dataDir.tally', () => (asked.value === null ? null : { connectionId, session: asked.value }));
-watch(() => tally.value, (told) => {
-  if (told !== null) emit('counted', told.more ? Infinity : told.kinds.reduce((sum, { count }) => sum + count, 0));
-});
+watch(
+  () => tally.value,
+  (told) => {
+    if (told !== null) emit('counted', told.more ? Infinity : told.kinds.reduce((sum, { count }) => sum + count, 0));
+  },
+);
 const facts = computed(() => {
   const { openedMs, closedMs, toldBy } = known.value ?? {};
   return [
@@ -40,10 +51,14 @@ const facts = computed(() => {
   </DetailPart>
   <DetailPart v-if="whole" :title="t(tally.value?.more ? 'dataDir.who.didLast' : 'dataDir.who.did')">
     <p v-for="{ kind, count, path } in tally.value?.kinds" :key="kind" class="truncate">
-      <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session, kinds: [kind] })">{{ t(`dataDir.kinds.${kind}`) }} {{ number(count) }}</button>
+      <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session, kinds: [kind] })">
+        {{ t(`dataDir.kinds.${kind}`) }} {{ number(count) }}
+      </button>
       {{ ' ' }}<span class="mono">{{ visible(path) }}</span>
     </p>
-    <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session })">{{ t('dataDir.who.all') }}</button>
+    <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session })">
+      {{ t('dataDir.who.all') }}
+    </button>
   </DetailPart>
   <span v-else :class="{ mono: !client }" :title="formatId(session)">{{ client || formatId(session) }}</span>
 </template>

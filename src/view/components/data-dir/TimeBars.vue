@@ -28,13 +28,24 @@ const range = computed(() => zoomed.value ?? whole.value);
 const widthMs = computed(() => range.value.untilMs - range.value.sinceMs);
 const asked = useAsked('dataDir.bars', () => ({ connectionId, ...range.value }));
 const bars = computed(() => asked.value ?? []);
-const most = computed(() => ({ count: Math.max(1, ...bars.value.map((bar) => bar.count)), deleted: Math.max(1, ...bars.value.map((bar) => bar.deleted)) }));
+const most = computed(() => ({
+  count: Math.max(1, ...bars.value.map((bar) => bar.count)),
+  deleted: Math.max(1, ...bars.value.map((bar) => bar.deleted)),
+}));
 /** By the root, so that one storm does not flatten the rest. */
-const height = (bar: TimeBar, of: 'count' | 'deleted'): string => (bar[of] === 0 ? '0' : `max(2px, ${Math.sqrt(bar[of] / most.value[of]) * (of === 'count' ? 30 : 14)}px)`);
+const height = (bar: TimeBar, of: 'count' | 'deleted'): string =>
+  bar[of] === 0 ? '0' : `max(2px, ${Math.sqrt(bar[of] / most.value[of]) * (of === 'count' ? 30 : 14)}px)`;
 const marks = computed(() => timeMarks(summary, bars.value, range.value));
 const ticks = computed(() => timeTicks(range.value, -new Date(atMs).getTimezoneOffset() * 60_000));
 const percent = (ms: number): number => 100 * Math.min(1, Math.max(0, placeOfTime(ms, range.value)));
-const holes = computed(() => summary.spans.slice(1).map(({ firstMs }, at) => ({ left: `${percent(summary.spans[at]?.lastMs ?? 0)}%`, right: `${100 - percent(firstMs)}%` })));
+const holes = computed(() =>
+  summary.spans
+    .slice(1)
+    .map(({ firstMs }, at) => ({
+      left: `${percent(summary.spans[at]?.lastMs ?? 0)}%`,
+      right: `${100 - percent(firstMs)}%`,
+    })),
+);
 const pointedMs = ref<number | null>(null);
 const heldMs = ref<number | null>(null);
 const handle = computed(() => percent(heldMs.value ?? atMs));
@@ -44,15 +55,20 @@ function zoom(factor: number): void {
   const sinceMs = Math.max(whole.value.sinceMs, Math.min(atMs - width / 2, whole.value.untilMs - width));
   zoomed.value = width >= whole.value.untilMs - whole.value.sinceMs ? null : { sinceMs, untilMs: sinceMs + width };
 }
-watch(() => atMs, () => {
-  if (atMs < range.value.sinceMs || atMs > range.value.untilMs) zoom(1);
-});
+watch(
+  () => atMs,
+  () => {
+    if (atMs < range.value.sinceMs || atMs > range.value.untilMs) zoom(1);
+  },
+);
 
 function point(event: PointerEvent): void {
   const plot = event.currentTarget as HTMLElement;
   const { left, width } = plot.getBoundingClientRect();
   if (event.type === 'pointerdown' && event.button === 0) plot.setPointerCapture(event.pointerId);
-  pointedMs.value = Math.round(range.value.sinceMs + Math.min(1, Math.max(0, (event.clientX - left) / width)) * widthMs.value);
+  pointedMs.value = Math.round(
+    range.value.sinceMs + Math.min(1, Math.max(0, (event.clientX - left) / width)) * widthMs.value,
+  );
   if (plot.hasPointerCapture(event.pointerId)) heldMs.value = pointedMs.value;
 }
 
@@ -81,17 +97,49 @@ async function goTo(ms: number | null): Promise<void> {
     @keydown.end.prevent="goTo(whole.untilMs)"
   >
     <span v-for="(hole, at) in holes" :key="at" class="hole" :style="hole" :title="t('dataDir.time.hole')" />
-    <span v-for="(bar, at) in bars" :key="at" class="bar" :class="{ later: 100 * at / bars.length > handle }" :style="{ '--up': height(bar, 'count'), '--down': height(bar, 'deleted') }" />
-    <span v-for="mark in marks" :key="`${mark.kind} ${mark.place}`" class="mark" :class="[mark.kind, { last: mark.place > 0.9 }]" :style="{ left: `${100 * mark.place}%` }">
+    <span
+      v-for="(bar, at) in bars"
+      :key="at"
+      class="bar"
+      :class="{ later: (100 * at) / bars.length > handle }"
+      :style="{ '--up': height(bar, 'count'), '--down': height(bar, 'deleted') }"
+    />
+    <span
+      v-for="mark in marks"
+      :key="`${mark.kind} ${mark.place}`"
+      class="mark"
+      :class="[mark.kind, { last: mark.place > 0.9 }]"
+      :style="{ left: `${100 * mark.place}%` }"
+    >
       {{ count(`dataDir.time.marks.${mark.kind}`, mark.count) }}
     </span>
-    <span v-for="tick in ticks" :key="tick" class="tick mono" :style="{ left: `${percent(tick)}%` }">{{ widthMs > SECONDS_SHOWN_BELOW_MS ? shortTime(tick, atMs) : time(tick) }}</span>
-    <span v-if="pointedMs !== null" class="tick pointed mono" :class="{ last: percent(pointedMs) > 80 }" :style="{ left: `${percent(pointedMs)}%` }">{{ dateTime(pointedMs) }}</span>
+    <span v-for="tick in ticks" :key="tick" class="tick mono" :style="{ left: `${percent(tick)}%` }">{{
+      widthMs > SECONDS_SHOWN_BELOW_MS ? shortTime(tick, atMs) : time(tick)
+    }}</span>
+    <span
+      v-if="pointedMs !== null"
+      class="tick pointed mono"
+      :class="{ last: percent(pointedMs) > 80 }"
+      :style="{ left: `${percent(pointedMs)}%` }"
+      >{{ dateTime(pointedMs) }}</span
+    >
     <span class="handle" :style="{ left: `${handle}%` }" />
   </div>
   <div class="zoom">
-    <IconButton size="small" :icon="ZoomIn" :label="t('dataDir.time.zoomIn')" :disabled="widthMs === NARROWEST_MS" @click="zoom(1 / ZOOM)" />
-    <IconButton size="small" :icon="ZoomOut" :label="t('dataDir.time.zoomOut')" :disabled="zoomed === null" @click="zoom(ZOOM)" />
+    <IconButton
+      size="small"
+      :icon="ZoomIn"
+      :label="t('dataDir.time.zoomIn')"
+      :disabled="widthMs === NARROWEST_MS"
+      @click="zoom(1 / ZOOM)"
+    />
+    <IconButton
+      size="small"
+      :icon="ZoomOut"
+      :label="t('dataDir.time.zoomOut')"
+      :disabled="zoomed === null"
+      @click="zoom(ZOOM)"
+    />
   </div>
 </template>
 
@@ -112,7 +160,9 @@ async function goTo(ms: number | null): Promise<void> {
 
 .bar {
   flex: 1;
-  background: linear-gradient(var(--text-faint) 0 0) left 0 bottom 35px / 100% var(--up) no-repeat, linear-gradient(var(--danger) 0 0) 0 49px / 100% var(--down) no-repeat;
+  background:
+    linear-gradient(var(--text-faint) 0 0) left 0 bottom 35px / 100% var(--up) no-repeat,
+    linear-gradient(var(--danger) 0 0) 0 49px / 100% var(--down) no-repeat;
 }
 
 .later {
@@ -179,7 +229,9 @@ async function goTo(ms: number | null): Promise<void> {
   width: 10px;
   height: 52px;
   margin-left: -5px;
-  background: radial-gradient(circle at 5px 5px, var(--accent) 4.5px, transparent 5px), linear-gradient(var(--accent) 0 0) center / 2px 100% no-repeat;
+  background:
+    radial-gradient(circle at 5px 5px, var(--accent) 4.5px, transparent 5px),
+    linear-gradient(var(--accent) 0 0) center / 2px 100% no-repeat;
 }
 
 .zoom {

@@ -31,15 +31,24 @@ const by = ref<(typeof STEPS)[number]>('change');
 const atMs = computed(() => source.atMs ?? 0);
 const isAbout = computed(() => source.dataDir?.precision === 'about' || source.dataDir?.logs === 0);
 const typed = ref<string>('');
-watch(() => source, ({ zxid }) => (typed.value = formatId(zxid ?? 0n)), { immediate: true });
+watch(
+  () => source,
+  ({ zxid }) => (typed.value = formatId(zxid ?? 0n)),
+  { immediate: true },
+);
 const say = (text: string): void => toasts.say(text, 'info', undefined, connectionId);
 
 async function step(back: boolean): Promise<void> {
   if (desk.moving !== null) return;
   const path = workbench.activePath(connectionId);
   const { zxid } = source;
-  if (by.value === 'node') return path === null ? say(t('dataDir.time.noNode')) : dataDirs.move(connectionId, { to: 'step', back, path });
-  if (by.value === 'minute') await dataDirs.move(connectionId, { to: 'time', atMs: Math.max(atMs.value + (back ? -MINUTE_MS : MINUTE_MS), desk.summary.value?.spans[0]?.firstMs ?? 0) });
+  if (by.value === 'node')
+    return path === null ? say(t('dataDir.time.noNode')) : dataDirs.move(connectionId, { to: 'step', back, path });
+  if (by.value === 'minute')
+    await dataDirs.move(connectionId, {
+      to: 'time',
+      atMs: Math.max(atMs.value + (back ? -MINUTE_MS : MINUTE_MS), desk.summary.value?.spans[0]?.firstMs ?? 0),
+    });
   // Also where nothing happened in that minute.
   if (source.zxid === zxid) await dataDirs.move(connectionId, { to: 'step', back });
 }
@@ -57,24 +66,53 @@ function goToTyped(): void {
       <p role="status">
         <strong v-if="atMs === 0">{{ t('dataDir.time.beginning') }}</strong>
         <template v-else>
-          <strong class="numeric">{{ isAbout ? t('dataDir.time.about', { time: time(atMs).slice(0, 5) }) : time(atMs) }}</strong> {{ date(atMs) }}
+          <strong class="numeric">{{
+            isAbout ? t('dataDir.time.about', { time: time(atMs).slice(0, 5) }) : time(atMs)
+          }}</strong>
+          {{ date(atMs) }}
         </template>
-        <template v-if="desk.moving"><Spinner /><button type="button" class="link" @click="desk.moving?.abort()">{{ t('common.cancel') }}</button></template>
+        <template v-if="desk.moving"
+          ><Spinner /><button type="button" class="link" @click="desk.moving?.abort()">
+            {{ t('common.cancel') }}
+          </button></template
+        >
       </p>
-      <input v-model="typed" class="mono" :aria-label="t('dataDir.time.goTo')" :title="t('dataDir.time.forms')" spellcheck="false" @keydown.enter="goToTyped">
+      <input
+        v-model="typed"
+        class="mono"
+        :aria-label="t('dataDir.time.goTo')"
+        :title="t('dataDir.time.forms')"
+        spellcheck="false"
+        @keydown.enter="goToTyped"
+      />
       <div class="steps">
         <IconButton size="small" :icon="ChevronLeft" :label="t('dataDir.time.back')" @click="step(true)" />
         <IconButton size="small" :icon="ChevronRight" :label="t('dataDir.time.forward')" @click="step(false)" />
-        <IconButton size="small" :icon="ChevronLast" :label="t('dataDir.time.newest')" @click="dataDirs.move(connectionId, { to: 'newest' })" />
-        <Switch v-model="by" :label="t('dataDir.time.stepBy')" :options="STEPS.map((value) => ({ value, label: t(`dataDir.time.steps.${value}`) }))" />
+        <IconButton
+          size="small"
+          :icon="ChevronLast"
+          :label="t('dataDir.time.newest')"
+          @click="dataDirs.move(connectionId, { to: 'newest' })"
+        />
+        <Switch
+          v-model="by"
+          :label="t('dataDir.time.stepBy')"
+          :options="STEPS.map((value) => ({ value, label: t(`dataDir.time.steps.${value}`) }))"
+        />
       </div>
     </div>
     <p v-if="desk.summary.failure" class="note selectable">{{ visible(desk.summary.failure.message) }}</p>
-    <p v-else-if="!desk.summary.value" class="note numeric"><Spinner />{{ t('dataDir.indexing', { part: Math.floor(100 * desk.part) }) }}</p>
+    <p v-else-if="!desk.summary.value" class="note numeric">
+      <Spinner />{{ t('dataDir.indexing', { part: Math.floor(100 * desk.part) }) }}
+    </p>
     <p v-else-if="desk.summary.value.spans.length === 0" class="note">{{ t('dataDir.health.problems.noLogs') }}</p>
     <TimeBars v-else :connection-id="connectionId" :summary="desk.summary.value" :at-ms="atMs" @step="step" />
   </section>
-  <NoteBar v-if="source.dataDir && source.dataDir.precision !== 'exact'" tone="warning" :text="t(`dataDir.precision.${source.dataDir.precision}`)" />
+  <NoteBar
+    v-if="source.dataDir && source.dataDir.precision !== 'exact'"
+    tone="warning"
+    :text="t(`dataDir.precision.${source.dataDir.precision}`)"
+  />
 </template>
 
 <style scoped>

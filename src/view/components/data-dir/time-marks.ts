@@ -21,31 +21,55 @@ const APART = 0.16;
 const OUTSTANDING = 5;
 
 /** Below 0 and above 1 for what lies outside. */
-export const placeOfTime = (atMs: number, { sinceMs, untilMs }: TimeRange): number => (atMs - sinceMs) / (untilMs - sinceMs);
+export const placeOfTime = (atMs: number, { sinceMs, untilMs }: TimeRange): number =>
+  (atMs - sinceMs) / (untilMs - sinceMs);
 
 /** Round local times. @param zoneMs how far local time is ahead */
 export function timeTicks({ sinceMs, untilMs }: TimeRange, zoneMs: number): number[] {
   const leastS = (untilMs - sinceMs) / 1_000 / TICKS_MAX;
   const stepMs = 1_000 * (STEPS_S.find((step) => step >= leastS) ?? Math.ceil(leastS / 86_400) * 86_400);
   const firstMs = Math.ceil((sinceMs + zoneMs) / stepMs) * stepMs - zoneMs;
-  return Array.from({ length: TICKS_MAX }, (_, at) => firstMs + at * stepMs).filter((atMs) => placeOfTime(atMs, { sinceMs, untilMs }) < 0.93);
+  return Array.from({ length: TICKS_MAX }, (_, at) => firstMs + at * stepMs).filter(
+    (atMs) => placeOfTime(atMs, { sinceMs, untilMs }) < 0.93,
+  );
 }
 
 /** Deletions stand below the line, all others above; where they crowd, the weightier stays. */
-export function timeMarks({ deletions, electionsMs }: LogSummary, bars: readonly TimeBar[], range: TimeRange): TimeMark[] {
+export function timeMarks(
+  { deletions, electionsMs }: LogSummary,
+  bars: readonly TimeBar[],
+  range: TimeRange,
+): TimeMark[] {
   const peaks = (kind: TimeMark['kind'], counts: readonly number[]): TimeMark[] => {
     const least = OUTSTANDING * Math.max(1, counts.reduce((sum, count) => sum + count, 0) / counts.length);
-    return counts.map((count, at) => ({ kind, count, place: (at + 0.5) / counts.length })).filter(({ count }) => count >= least).sort((a, b) => b.count - a.count).slice(0, 2);
+    return counts
+      .map((count, at) => ({ kind, count, place: (at + 0.5) / counts.length }))
+      .filter(({ count }) => count >= least)
+      .sort((a, b) => b.count - a.count)
+      .slice(0, 2);
   };
   const wanted: TimeMark[] = [
-    ...deletions.filter(({ nodes }) => nodes > 1).map(({ nodes, lastMs }) => ({ kind: 'deleted' as const, count: nodes, place: placeOfTime(lastMs, range) })),
+    ...deletions
+      .filter(({ nodes }) => nodes > 1)
+      .map(({ nodes, lastMs }) => ({ kind: 'deleted' as const, count: nodes, place: placeOfTime(lastMs, range) })),
     ...electionsMs.map((atMs) => ({ kind: 'election' as const, count: 1, place: placeOfTime(atMs, range) })),
-    ...peaks('closed', bars.map(({ closed }) => closed)),
-    ...peaks('dense', bars.map(({ count, deleted }) => Math.max(0, count - deleted))),
+    ...peaks(
+      'closed',
+      bars.map(({ closed }) => closed),
+    ),
+    ...peaks(
+      'dense',
+      bars.map(({ count, deleted }) => Math.max(0, count - deleted)),
+    ),
   ];
   const marks: TimeMark[] = [];
   for (const mark of wanted.filter(({ place }) => place >= 0 && place <= 1)) {
-    if (!marks.some(({ kind, place }) => (kind === 'deleted') === (mark.kind === 'deleted') && Math.abs(place - mark.place) < APART)) marks.push(mark);
+    if (
+      !marks.some(
+        ({ kind, place }) => (kind === 'deleted') === (mark.kind === 'deleted') && Math.abs(place - mark.place) < APART,
+      )
+    )
+      marks.push(mark);
   }
   return marks;
 }

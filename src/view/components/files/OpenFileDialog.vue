@@ -35,7 +35,12 @@ async function begin(edited: boolean): Promise<void> {
   nodes.value = 0;
   try {
     const from = workbench.shown;
-    const { connectionId, source } = await connections.openFile(name, edited, (read) => (nodes.value = read), abort.signal);
+    const { connectionId, source } = await connections.openFile(
+      name,
+      edited,
+      (read) => (nodes.value = read),
+      abort.signal,
+    );
     if (abort.signal.aborted) return;
     // What is found in the files goes back to where somebody came from, unless they choose otherwise.
     if (source?.dataDir && from && !from.source) useDataDirStore().of(connectionId).targetProfileId ??= from.profileId;
@@ -61,12 +66,16 @@ if (file !== null) void begin(false);
   <Dialog v-model:open="open" persistent :title="t('file.title')" :description="t('file.text')" :width="620">
     <form @submit.prevent="begin(false)"><FileField v-model="typed" mode="open" folders /></form>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('file.failed')">
-      <Button v-if="failure.reason?.key === 'reason.editedExport'" size="small" @click="begin(true)">{{ t('transfer.preview.takeEdited') }}</Button>
+      <Button v-if="failure.reason?.key === 'reason.editedExport'" size="small" @click="begin(true)">{{
+        t('transfer.preview.takeEdited')
+      }}</Button>
     </ErrorNote>
     <template #footer>
       <span v-if="running" class="read numeric" role="status">{{ count('file.reading', nodes) }}</span>
       <Button @click="cancel">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="typed.trim() === ''" :busy="running !== null" @click="begin(false)">{{ t('file.begin') }}</Button>
+      <Button variant="primary" :disabled="typed.trim() === ''" :busy="running !== null" @click="begin(false)">{{
+        t('file.begin')
+      }}</Button>
     </template>
   </Dialog>
 </template>

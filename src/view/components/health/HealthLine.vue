@@ -15,7 +15,9 @@ const text = computed(() => (judged ? judgement : line)(view));
 </script>
 
 <template>
-  <span class="health" :class="view.health.tone" :title="full(view)"><HealthMark class="sign" :tone="view.health.tone" :size="12" /><span class="words">{{ text }}</span></span>
+  <span class="health" :class="view.health.tone" :title="full(view)"
+    ><HealthMark class="sign" :tone="view.health.tone" :size="12" /><span class="words">{{ text }}</span></span
+  >
 </template>
 
 <style scoped>

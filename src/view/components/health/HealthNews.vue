@@ -42,14 +42,22 @@ function tell(): void {
   if (changed.length > 0) news.value = changed.map(([, text]) => text).join(t('health.sentences'));
 }
 
-watch(() => [...now.value.values()].join('\n'), () => {
-  clearTimeout(timer);
-  timer = setTimeout(tell, SETTLED_AFTER_MS);
-}, { immediate: true });
+watch(
+  () => [...now.value.values()].join('\n'),
+  () => {
+    clearTimeout(timer);
+    timer = setTimeout(tell, SETTLED_AFTER_MS);
+  },
+  { immediate: true },
+);
 // Other words for the same are no news.
-watch(language, () => {
-  said = new Map(now.value);
-}, { flush: 'post' });
+watch(
+  language,
+  () => {
+    said = new Map(now.value);
+  },
+  { flush: 'post' },
+);
 onBeforeUnmount(() => clearTimeout(timer));
 </script>
 

@@ -21,9 +21,26 @@ export interface HealthText {
 type Brief = 'count' | 'stopped' | 'electing' | 'none' | 'down' | 'mute' | 'single';
 
 const BRIEF: Readonly<Record<Verdict, Brief | null>> = {
-  all: 'count', brittle: 'count', stands: 'count', last: 'count', seen: 'count', atLeast: 'single', uneven: 'count',
-  electing: 'electing', adrift: 'electing', singleLeaderless: 'electing', stopped: 'stopped', none: 'none', mute: 'mute',
-  member: 'single', single: 'single', singleDown: 'down', singleHangs: 'down', singleMute: null, apart: null, unknown: null,
+  all: 'count',
+  brittle: 'count',
+  stands: 'count',
+  last: 'count',
+  seen: 'count',
+  atLeast: 'single',
+  uneven: 'count',
+  electing: 'electing',
+  adrift: 'electing',
+  singleLeaderless: 'electing',
+  stopped: 'stopped',
+  none: 'none',
+  mute: 'mute',
+  member: 'single',
+  single: 'single',
+  singleDown: 'down',
+  singleHangs: 'down',
+  singleMute: null,
+  apart: null,
+  unknown: null,
 };
 /** Good news that a note may take back. */
 const WHOLE: ReadonlySet<Verdict> = new Set(['all', 'brittle', 'single']);
@@ -42,12 +59,17 @@ export function useHealthText(): HealthText {
   }
 
   const notesOf = ({ notes }: EnsembleHealth): string[] =>
-    notes.map(({ kind, servers }) => count(`health.note.${kind}`, servers.length, { servers: servers.join(t('health.list')) }));
+    notes.map(({ kind, servers }) =>
+      count(`health.note.${kind}`, servers.length, { servers: servers.join(t('health.list')) }),
+    );
 
-  const dated = (text: string, { oldSinceMs }: HealthView): string => (oldSinceMs === null ? text : t('health.asOf', { text, time: time(oldSinceMs) }));
+  const dated = (text: string, { oldSinceMs }: HealthView): string =>
+    oldSinceMs === null ? text : t('health.asOf', { text, time: time(oldSinceMs) });
 
   const healthy = ({ health, observers = 0 }: HealthView): string =>
-    (observers === 0 ? t('health.healthy', paramsOf(health)) : count('health.healthyObserved', observers, paramsOf(health)));
+    observers === 0
+      ? t('health.healthy', paramsOf(health))
+      : count('health.healthyObserved', observers, paramsOf(health));
 
   function line(view: HealthView): string {
     const { health, observers = 0 } = view;
@@ -62,7 +84,8 @@ export function useHealthText(): HealthText {
       return key === null ? '' : t(`health.brief.${key}`, paramsOf(health));
     },
     line,
-    judgement: (view) => (view.health.verdict === 'all' && view.health.tone === 'good' ? dated(healthy(view), view) : line(view)),
+    judgement: (view) =>
+      view.health.verdict === 'all' && view.health.tone === 'good' ? dated(healthy(view), view) : line(view),
     notesOf,
     full: (view) => dated([verdict(view.health), ...notesOf(view.health)].join(t('health.sentences')), view),
   };

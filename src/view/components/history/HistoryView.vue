@@ -51,10 +51,14 @@ const chosenId = computed({
     else ownId.value = id;
   },
 });
-const chosen = computed<HistoryOperation | undefined>(() => page.value?.operations.find(({ operationId }) => operationId === chosenId.value));
+const chosen = computed<HistoryOperation | undefined>(() =>
+  page.value?.operations.find(({ operationId }) => operationId === chosenId.value),
+);
 const nothing = computed(() => {
   if (of !== undefined) return { title: t('history.noneOfNode'), text: t('history.noneText') };
-  return path.value === '' ? { title: t('history.none'), text: t('history.noneText') } : { title: t('history.noMatch', { path: path.value }), text: undefined };
+  return path.value === ''
+    ? { title: t('history.none'), text: t('history.noneText') }
+    : { title: t('history.noMatch', { path: path.value }), text: undefined };
 });
 
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -86,7 +90,12 @@ async function forget(): Promise<void> {
 </script>
 
 <template>
-  <EmptyState v-if="of && !failure && page?.operations.length === 0" :icon="HistoryIcon" :title="nothing.title" :text="nothing.text" />
+  <EmptyState
+    v-if="of && !failure && page?.operations.length === 0"
+    :icon="HistoryIcon"
+    :title="nothing.title"
+    :text="nothing.text"
+  />
   <div v-else class="history">
     <div class="side">
       <div v-if="!of" class="bar">
@@ -94,17 +103,28 @@ async function forget(): Promise<void> {
         <p v-if="problem" class="problem" role="alert">{{ problem }}</p>
       </div>
       <ErrorNote v-if="failure" class="note" :failure="failure" :title="t('history.failed')" />
-      <EmptyState v-else-if="page && page.operations.length === 0" :icon="HistoryIcon" :title="nothing.title" :text="nothing.text" />
+      <EmptyState
+        v-else-if="page && page.operations.length === 0"
+        :icon="HistoryIcon"
+        :title="nothing.title"
+        :text="nothing.text"
+      />
       <Waiting v-else-if="page === null" />
       <ul v-else class="list">
         <li v-for="operation in page?.operations ?? []" :key="operation.operationId">
-          <OperationRow :operation="operation" :chosen="operation.operationId === chosenId" @click="chosenId = operation.operationId" />
+          <OperationRow
+            :operation="operation"
+            :chosen="operation.operationId === chosenId"
+            @click="chosenId = operation.operationId"
+          />
         </li>
       </ul>
       <footer v-if="!of && page && page.total > 0">
         <span class="numeric">{{ count('history.onDisk', page.total, { size: bytes(page.bytesOnDisk) }) }}</span>
         <span class="fill" />
-        <Button size="small" variant="ghost" :icon="Trash2" @click="forgetting = true">{{ t('history.forgetAll') }}</Button>
+        <Button size="small" variant="ghost" :icon="Trash2" @click="forgetting = true">{{
+          t('history.forgetAll')
+        }}</Button>
       </footer>
     </div>
     <OperationDetail v-if="chosen" :key="chosen.operationId" class="detail" :operation="chosen" />

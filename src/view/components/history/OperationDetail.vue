@@ -34,7 +34,9 @@ const chosen = ref<number>(0);
 const was = shallowRef<TransferNode | null>(null);
 const now = shallowRef<TransferNode | null>(null);
 /** Its id alone: the rest changes with every request, those made here too. */
-const connectionId = computed(() => connections.list.find(({ profileId }) => profileId === operation.profileId)?.connectionId);
+const connectionId = computed(
+  () => connections.list.find(({ profileId }) => profileId === operation.profileId)?.connectionId,
+);
 /** What is there now can be read, and is read again with another session. */
 const session = computed(() => connections.standing.get(connectionId.value ?? ''));
 const onScreen = useOnScreen();
@@ -54,30 +56,40 @@ async function more(): Promise<void> {
 void more();
 
 /** Reloads the entries after an undo. A second partial undo leaves the state as it is. */
-watch(() => (operation.state === 'partly' ? history.undoCounts.get(operation.operationId) : operation.state), async () => {
-  page.value = null;
-  await more();
-});
+watch(
+  () => (operation.state === 'partly' ? history.undoCounts.get(operation.operationId) : operation.state),
+  async () => {
+    page.value = null;
+    await more();
+  },
+);
 
 let asked = 0;
-watch([entry, session, onScreen], async ([at, stands, shown], [before]) => {
-  // What was read stays in sight while there is no session.
-  if (!shown || (at === before && stands === undefined)) return;
-  const mine = ++asked;
-  was.value = null;
-  now.value = null;
-  if (at === undefined) return;
-  try {
-    const former = await history.value(operation.operationId, at.index);
-    const present = connectionId.value === undefined || stands === undefined ? null : await nodeNow.read(connectionId.value, at.path);
-    if (mine !== asked) return;
-    was.value = former;
-    now.value = present;
-    failure.value = null;
-  } catch (thrown) {
-    if (mine === asked) failure.value = failureOf(thrown);
-  }
-}, { immediate: true });
+watch(
+  [entry, session, onScreen],
+  async ([at, stands, shown], [before]) => {
+    // What was read stays in sight while there is no session.
+    if (!shown || (at === before && stands === undefined)) return;
+    const mine = ++asked;
+    was.value = null;
+    now.value = null;
+    if (at === undefined) return;
+    try {
+      const former = await history.value(operation.operationId, at.index);
+      const present =
+        connectionId.value === undefined || stands === undefined
+          ? null
+          : await nodeNow.read(connectionId.value, at.path);
+      if (mine !== asked) return;
+      was.value = former;
+      now.value = present;
+      failure.value = null;
+    } catch (thrown) {
+      if (mine === asked) failure.value = failureOf(thrown);
+    }
+  },
+  { immediate: true },
+);
 
 function describeEntry({ action, undone, obstacle }: HistoryEntry): string {
   if (undone) return t(action === 'create' ? 'history.takenAway' : 'history.undone');
@@ -86,7 +98,8 @@ function describeEntry({ action, undone, obstacle }: HistoryEntry): string {
 }
 
 function undo(indexes: readonly number[] | null): void {
-  if (connectionId.value !== undefined) dialogs.open({ kind: 'undo', connectionId: connectionId.value, operation, indexes });
+  if (connectionId.value !== undefined)
+    dialogs.open({ kind: 'undo', connectionId: connectionId.value, operation, indexes });
 }
 </script>
 
@@ -97,10 +110,21 @@ function undo(indexes: readonly number[] | null): void {
       <span class="mono truncate muted">{{ placeOf(operation) }}</span>
       <span class="muted small numeric">{{ operation.ensemble }}, {{ dateTime(operation.atMs) }}</span>
       <span class="fill" />
-      <Button v-if="entry && operation.nodes > 1" size="small" :disabled="!connectionId || entry.undone" @click="undo([entry.index])">
+      <Button
+        v-if="entry && operation.nodes > 1"
+        size="small"
+        :disabled="!connectionId || entry.undone"
+        @click="undo([entry.index])"
+      >
         {{ t(entry.action === 'create' ? 'history.takeAway' : 'history.undoOne') }}
       </Button>
-      <Button size="small" variant="primary" :icon="Undo2" :disabled="!connectionId || operation.state === 'undone'" @click="undo(null)">
+      <Button
+        size="small"
+        variant="primary"
+        :icon="Undo2"
+        :disabled="!connectionId || operation.state === 'undone'"
+        @click="undo(null)"
+      >
         {{ operation.nodes > 1 ? t('history.undoAll') : t('history.undo') }}
       </Button>
     </header>
@@ -120,14 +144,26 @@ function undo(indexes: readonly number[] | null): void {
         @click="chosen = each.index"
       >
         <span class="mono truncate" :title="visible(each.path)">{{ visible(each.path) }}</span>
-        <span class="small" :class="each.obstacle && !each.undone ? 'problem' : 'muted'">{{ describeEntry(each) }}</span>
-        <span class="small muted numeric">{{ each.action === 'create' || each.obstacle === 'notRecorded' ? '' : bytes(each.dataLength) }}</span>
+        <span class="small" :class="each.obstacle && !each.undone ? 'problem' : 'muted'">{{
+          describeEntry(each)
+        }}</span>
+        <span class="small muted numeric">{{
+          each.action === 'create' || each.obstacle === 'notRecorded' ? '' : bytes(each.dataLength)
+        }}</span>
       </button>
       <Button v-if="page && page.entries.length < page.total" size="small" variant="ghost" @click="more">
         {{ number(page.entries.length) }} / {{ count('history.nodes', page.total) }}
       </Button>
     </div>
-    <NodeSides v-if="was && entry?.obstacle !== 'notRecorded'" class="sides" :path="entry?.path ?? ''" :a="entry?.action === 'create' ? null : was" :b="now" :label-a="t('history.was')" :label-b="t('history.now')" />
+    <NodeSides
+      v-if="was && entry?.obstacle !== 'notRecorded'"
+      class="sides"
+      :path="entry?.path ?? ''"
+      :a="entry?.action === 'create' ? null : was"
+      :b="now"
+      :label-a="t('history.was')"
+      :label-b="t('history.now')"
+    />
   </section>
 </template>
 

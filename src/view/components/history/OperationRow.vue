@@ -12,10 +12,19 @@ const app = useAppStore();
 </script>
 
 <template>
-  <WorkRow :kind="nameOf(operation)" :place="placeOf(operation)" :at-ms="operation.atMs" :now-ms="app.nowMs" :chosen="chosen" :undone="operation.state === 'undone'">
+  <WorkRow
+    :kind="nameOf(operation)"
+    :place="placeOf(operation)"
+    :at-ms="operation.atMs"
+    :now-ms="app.nowMs"
+    :chosen="chosen"
+    :undone="operation.state === 'undone'"
+  >
     <span class="ensemble truncate">{{ operation.ensemble }}</span>
     <span class="numeric nodes">{{ count('history.nodes', operation.nodes) }}</span>
-    <span v-if="operation.state !== 'done'" class="state truncate" :title="t(`history.states.${operation.state}`)">{{ t(`history.statesShort.${operation.state}`) }}</span>
+    <span v-if="operation.state !== 'done'" class="state truncate" :title="t(`history.states.${operation.state}`)">{{
+      t(`history.statesShort.${operation.state}`)
+    }}</span>
   </WorkRow>
 </template>
 

@@ -16,7 +16,11 @@ import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import { useJobEnd } from '../transfer/use-job-end.ts';
 
-const { connectionId, operation, indexes } = defineProps<{ connectionId: string; operation: HistoryOperation; indexes: readonly number[] | null }>();
+const { connectionId, operation, indexes } = defineProps<{
+  connectionId: string;
+  operation: HistoryOperation;
+  indexes: readonly number[] | null;
+}>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const history = useHistoryStore();
@@ -32,11 +36,15 @@ const connection = computed(() => connections.byId.get(connectionId));
 const nodes = computed(() => indexes?.length ?? operation.nodes);
 /** The entries of a job or an undo can be of any action. */
 const isMixed = computed(() => operation.kind === 'transfer' || operation.kind === 'undo');
-const summary = computed(() => (operation.kind === 'create' ? 'undoCreated' : isMixed.value ? 'undoMixed' : 'undoText'));
+const summary = computed(() =>
+  operation.kind === 'create' ? 'undoCreated' : isMixed.value ? 'undoMixed' : 'undoText',
+);
 const mayRecreate = computed(() => operation.kind === 'delete' || (isMixed.value && operation.job !== 'setAcl'));
 /** More than one node on production: the name has to be typed, as for everything that goes down a subtree. */
 const asksName = computed(() => connection.value?.environment === 'production' && nodes.value > 1);
-const may = computed(() => connection.value?.readOnly === false && (!asksName.value || isTyped(typed.value, name.value)));
+const may = computed(
+  () => connection.value?.readOnly === false && (!asksName.value || isTyped(typed.value, name.value)),
+);
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
 const describeChoice = (choice: 'leave' | 'overwrite'): string =>
@@ -60,17 +68,28 @@ async function undo(): Promise<void> {
 
 <template>
   <Dialog v-model:open="open" :title="t('history.undoTitle', { path: name })" :width="500">
-    <p class="path"><strong>{{ connection?.name }}</strong> <span class="mono">{{ visible(operation.path) }}</span></p>
+    <p class="path">
+      <strong>{{ connection?.name }}</strong> <span class="mono">{{ visible(operation.path) }}</span>
+    </p>
     <p>{{ count(`history.${summary}`, nodes) }}</p>
     <p v-if="mayRecreate" class="limits">{{ t('history.limits') }}</p>
-    <p v-if="connection?.readOnly" class="problem">{{ t('history.readOnly') }} <AllowWrites :connection-id="connectionId" /></p>
+    <p v-if="connection?.readOnly" class="problem">
+      {{ t('history.readOnly') }} <AllowWrites :connection-id="connectionId" />
+    </p>
     <Select
       v-model="conflicts"
       class="field"
       :label="t('history.conflicts')"
       :options="(['leave', 'overwrite'] as const).map((value) => ({ value, label: describeChoice(value) }))"
     />
-    <TextField v-if="asksName" v-model="typed" class="field" mono :label="t('common.typeName', { name: visible(name), connection: connection?.name ?? '' })" @keydown.enter="undo" />
+    <TextField
+      v-if="asksName"
+      v-model="typed"
+      class="field"
+      mono
+      :label="t('common.typeName', { name: visible(name), connection: connection?.name ?? '' })"
+      @keydown.enter="undo"
+    />
     <ErrorNote v-if="failure" class="field" :failure="failure" :title="t('history.undoFailed')" />
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>

@@ -14,7 +14,11 @@ function kindOf({ kind, below, renamedTo }: HistoryOperation): HistoryOperation[
 /** A job has the name that it has among the jobs. */
 export function nameOf(operation: HistoryOperation): string {
   const { t, any } = useText();
-  return (operation.job === undefined ? undefined : any(`transfer.kinds.${operation.job}`)) ?? t(`history.kinds.${kindOf(operation)}`);
+  return (
+    (operation.job === undefined ? undefined : any(`transfer.kinds.${operation.job}`)) ??
+    t(`history.kinds.${kindOf(operation)}`)
+  );
 }
 
-export const placeOf = ({ path, renamedTo }: HistoryOperation): string => `${visible(path)}${renamedTo === undefined ? '' : ` → ${visible(nodeName(renamedTo))}`}`;
+export const placeOf = ({ path, renamedTo }: HistoryOperation): string =>
+  `${visible(path)}${renamedTo === undefined ? '' : ` → ${visible(nodeName(renamedTo))}`}`;

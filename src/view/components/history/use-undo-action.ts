@@ -18,11 +18,22 @@ export function useUndoAction(): (connectionId: string, path: string) => Toast['
   return (connectionId, path) => {
     const operation = history.newest;
     // The newest may have been done elsewhere, at a node of the same path.
-    if (operation === null || operation.path !== path || operation.profileId !== connections.byId.get(connectionId)?.profileId) return undefined;
+    if (
+      operation === null ||
+      operation.path !== path ||
+      operation.profileId !== connections.byId.get(connectionId)?.profileId
+    )
+      return undefined;
     if (operation.nodes > 1 || connections.byId.get(connectionId)?.environment === 'production') {
-      return { label: t('history.undoAsks'), run: () => dialogs.open({ kind: 'undo', connectionId, operation, indexes: null }) };
+      return {
+        label: t('history.undoAsks'),
+        run: () => dialogs.open({ kind: 'undo', connectionId, operation, indexes: null }),
+      };
     }
     const undo = (): Promise<void> => history.undo(connectionId, operation.operationId, null, 'leave').then(showEnd);
-    return { label: t('history.undo'), run: () => void undo().catch((thrown: unknown) => toasts.fail(t('history.undoFailed'), thrown)) };
+    return {
+      label: t('history.undo'),
+      run: () => void undo().catch((thrown: unknown) => toasts.fail(t('history.undoFailed'), thrown)),
+    };
   };
 }

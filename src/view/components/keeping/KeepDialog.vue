@@ -27,7 +27,9 @@ const busy = ref<boolean>(false);
 const failure = ref<Failure | null>(null);
 
 const under = computed(() => state.kind === 'passphrase' && state.chosen);
-const differs = computed(() => kind.value === 'passphrase' && repeated.value !== '' && repeated.value !== passphrase.value);
+const differs = computed(
+  () => kind.value === 'passphrase' && repeated.value !== '' && repeated.value !== passphrase.value,
+);
 const ready = computed(() => {
   if (under.value && !anew.value && current.value === '') return false;
   return kind.value !== 'passphrase' || (passphrase.value !== '' && repeated.value === passphrase.value);
@@ -54,12 +56,29 @@ async function save(): Promise<void> {
 </script>
 
 <template>
-  <Dialog open persistent :width="460" :title="t('keeping.title')" :description="t('keeping.text')" @update:open="busy || emit('close')">
+  <Dialog
+    open
+    persistent
+    :width="460"
+    :title="t('keeping.title')"
+    :description="t('keeping.text')"
+    @update:open="busy || emit('close')"
+  >
     <form id="keep-secrets" class="form" @submit.prevent="save">
       <RadioGroupRoot v-model="kind" class="kinds" :aria-label="t('keeping.title')" :disabled="busy">
-        <RadioGroupItem v-for="each in kinds" :key="each" class="kind" :value="each" :disabled="each === 'keychain' && state.keychainProblem !== null">
+        <RadioGroupItem
+          v-for="each in kinds"
+          :key="each"
+          class="kind"
+          :value="each"
+          :disabled="each === 'keychain' && state.keychainProblem !== null"
+        >
           <span class="name">{{ t(`keeping.kinds.${each}`) }}</span>
-          <span class="what">{{ each === 'keychain' && state.keychainProblem ? t('keeping.noKeychain', { why: state.keychainProblem }) : t(`keeping.hints.${each}`) }}</span>
+          <span class="what">{{
+            each === 'keychain' && state.keychainProblem
+              ? t('keeping.noKeychain', { why: state.keychainProblem })
+              : t(`keeping.hints.${each}`)
+          }}</span>
         </RadioGroupItem>
       </RadioGroupRoot>
       <template v-if="under">
@@ -68,13 +87,21 @@ async function save(): Promise<void> {
       </template>
       <div v-if="kind === 'passphrase'" class="pair">
         <TextField v-model="passphrase" type="password" :label="t('keeping.new')" :disabled="busy" />
-        <TextField v-model="repeated" type="password" :label="t('keeping.repeat')" :disabled="busy" :problem="differs ? t('keeping.differs') : undefined" />
+        <TextField
+          v-model="repeated"
+          type="password"
+          :label="t('keeping.repeat')"
+          :disabled="busy"
+          :problem="differs ? t('keeping.differs') : undefined"
+        />
       </div>
     </form>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('keeping.keepFailed')" />
     <template #footer>
       <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" type="submit" form="keep-secrets" :busy="busy" :disabled="!ready">{{ t('common.save') }}</Button>
+      <Button variant="primary" type="submit" form="keep-secrets" :busy="busy" :disabled="!ready">{{
+        t('common.save')
+      }}</Button>
     </template>
   </Dialog>
 </template>
@@ -104,7 +131,7 @@ async function save(): Promise<void> {
   background: var(--bg-hover);
 }
 
-.kind[data-state="checked"] {
+.kind[data-state='checked'] {
   border-color: var(--accent);
   background: var(--accent-soft);
 }

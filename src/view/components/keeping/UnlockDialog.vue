@@ -40,15 +40,29 @@ function forgotten(): void {
 </script>
 
 <template>
-  <Dialog open persistent :width="420" :title="t('keeping.unlockTitle')" :description="t('keeping.unlockText')" @update:open="answer(null)">
+  <Dialog
+    open
+    persistent
+    :width="420"
+    :title="t('keeping.unlockTitle')"
+    :description="t('keeping.unlockText')"
+    @update:open="answer(null)"
+  >
     <form id="unlock-secrets" @submit.prevent="answer(typed)">
-      <TextField v-model="typed" type="password" :label="t('keeping.passphrase')" :problem="wrong ? t('keeping.wrong') : undefined" />
+      <TextField
+        v-model="typed"
+        type="password"
+        :label="t('keeping.passphrase')"
+        :problem="wrong ? t('keeping.wrong') : undefined"
+      />
     </form>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('keeping.unlockFailed')" />
     <template #footer>
       <Button class="left" variant="ghost" @click="forgotten">{{ t('keeping.forgotten') }}</Button>
       <Button :disabled="busy" @click="answer(null)">{{ t('keeping.notNow') }}</Button>
-      <Button variant="primary" type="submit" form="unlock-secrets" :busy="busy" :disabled="typed === ''">{{ t('keeping.unlock') }}</Button>
+      <Button variant="primary" type="submit" form="unlock-secrets" :busy="busy" :disabled="typed === ''">{{
+        t('keeping.unlock')
+      }}</Button>
     </template>
   </Dialog>
 </template>

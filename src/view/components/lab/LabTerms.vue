@@ -6,14 +6,18 @@ import { useText } from '../../i18n/use-text.ts';
 
 const { terms } = defineProps<{ terms: readonly Term[] }>();
 const { t } = useText();
-const rows = computed(() => terms.map((term) => {
-  const [word, ...meaning] = t(`stage.term.${term}`).split(/(?=[:：])/);
-  return { term, word, meaning: meaning.join('') };
-}));
+const rows = computed(() =>
+  terms.map((term) => {
+    const [word, ...meaning] = t(`stage.term.${term}`).split(/(?=[:：])/);
+    return { term, word, meaning: meaning.join('') };
+  }),
+);
 </script>
 
 <template>
-  <p v-for="{ term, word, meaning } in rows" :key="term" class="selectable">{{ word }}<span>{{ meaning }}</span></p>
+  <p v-for="{ term, word, meaning } in rows" :key="term" class="selectable">
+    {{ word }}<span>{{ meaning }}</span>
+  </p>
 </template>
 
 <style scoped>

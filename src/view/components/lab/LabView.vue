@@ -30,17 +30,22 @@ async function showWalkthroughNodes(): Promise<void> {
 }
 
 // The figures above the tree, and the tree itself, follow what the lab has done.
-watch(() => shown.value?.busy === 0 && connection.value?.state === 'connected', (atRest) => {
-  if (!atRest) return;
-  void useOverviewStore().refresh(connectionId);
-  if (shown.value?.walk) void showWalkthroughNodes();
-});
+watch(
+  () => shown.value?.busy === 0 && connection.value?.state === 'connected',
+  (atRest) => {
+    if (!atRest) return;
+    void useOverviewStore().refresh(connectionId);
+    if (shown.value?.walk) void showWalkthroughNodes();
+  },
+);
 </script>
 
 <template>
   <StagePage v-if="lab && connection" :key="lab.labId" :lab="lab" :session="formatId(connection.sessionId)">
     <p v-if="mayPractise(connection)">
-      <Button :icon="Scale" @click="workbench.openView(connectionId, 'comparisons')">{{ t('view.comparisons.name') }}</Button>
+      <Button :icon="Scale" @click="workbench.openView(connectionId, 'comparisons')">{{
+        t('view.comparisons.name')
+      }}</Button>
       <span>{{ t('view.comparisons.show') }}</span>
     </p>
   </StagePage>

@@ -29,10 +29,12 @@ const { t } = useText();
 const { time, duration } = useFormat();
 const scroller = useTemplateRef<HTMLElement>('scroller');
 
-const below = (above: readonly string[]): number => above.reduce((y, lane) => y + (isServerLane(lane) ? SERVER_LANE : CLIENT_LANE), TOP);
+const below = (above: readonly string[]): number =>
+  above.reduce((y, lane) => y + (isServerLane(lane) ? SERVER_LANE : CLIENT_LANE), TOP);
 const yOf = (lane: string): number => below(lanes.slice(0, lanes.indexOf(lane)));
 const height = computed(() => below(lanes) + 6);
-const nameOf = (lane: string): string => (isServerLane(lane) ? t('stage.server', { id: lane }) : lane === OTHER_CLIENTS ? t('stage.others') : lane);
+const nameOf = (lane: string): string =>
+  isServerLane(lane) ? t('stage.server', { id: lane }) : lane === OTHER_CLIENTS ? t('stage.others') : lane;
 const tickText = (at: number): string => `${time(at)}.${String(Math.floor(at % 1_000)).padStart(3, '0')}`;
 const roles = computed(() => servers.filter(({ id }) => lanes.includes(String(id))));
 const scrolled = ref(0);
@@ -57,7 +59,8 @@ function pathOf({ mark: { event, lane, to }, x, endX }: Placed): string {
   return `M${x} ${y}L${tipX} ${tipY}${[-0.4, 0.4].map((turn) => `M${tipX} ${tipY}l${7 * Math.cos(angle + turn)} ${7 * Math.sin(angle + turn)}`).join('')}`;
 }
 
-const classOf = ({ event, arrival }: Mark): string[] => (event.kind === 'sent' ? [event.packet, arrival === undefined ? 'lost' : ''] : [event.kind]);
+const classOf = ({ event, arrival }: Mark): string[] =>
+  event.kind === 'sent' ? [event.packet, arrival === undefined ? 'lost' : ''] : [event.kind];
 
 function follow(): void {
   const x = layout.placed.find(({ mark }) => mark === (chosen ?? deciding))?.x ?? layout.width;
@@ -69,7 +72,10 @@ watch([() => chosen ?? deciding, () => layout.width], follow, { flush: 'post' })
 
 <template>
   <div v-if="legend" class="legend">
-    <span v-for="stroke in STROKES" :key="stroke"><svg width="20" height="8" :class="stroke" aria-hidden="true"><path d="M0 4h16" /></svg>{{ t(`stage.${stroke}`) }}</span>
+    <span v-for="stroke in STROKES" :key="stroke"
+      ><svg width="20" height="8" :class="stroke" aria-hidden="true"><path d="M0 4h16" /></svg
+      >{{ t(`stage.${stroke}`) }}</span
+    >
     <span>{{ t('stage.logged') }}</span>
     <span>{{ t('stage.event') }}</span>
     <span>{{ t('stage.lost') }}</span>
@@ -77,22 +83,53 @@ watch([() => chosen ?? deciding, () => layout.width], follow, { flush: 'post' })
   <div class="chart">
     <svg class="names" width="80" :height="height" aria-hidden="true">
       <text v-for="lane in lanes" :key="lane" :y="yOf(lane) + 4">{{ nameOf(lane) }}</text>
-      <text v-for="server in roles" :key="server.id" class="role" :class="server.state === 'running' ? server.role : 'down'" :y="yOf(String(server.id)) + 17">{{ roleText(server) }}</text>
+      <text
+        v-for="server in roles"
+        :key="server.id"
+        class="role"
+        :class="server.state === 'running' ? server.role : 'down'"
+        :y="yOf(String(server.id)) + 17"
+      >
+        {{ roleText(server) }}
+      </text>
     </svg>
-    <div ref="scroller" class="scroller" tabindex="0" role="img" :aria-label="t('stage.lanes')" @scroll="scrolled = scroller?.scrollLeft ?? 0">
+    <div
+      ref="scroller"
+      class="scroller"
+      tabindex="0"
+      role="img"
+      :aria-label="t('stage.lanes')"
+      @scroll="scrolled = scroller?.scrollLeft ?? 0"
+    >
       <svg :width="layout.width" :height="height">
         <line v-for="lane in lanes" :key="lane" x2="100%" :y1="yOf(lane)" :y2="yOf(lane)" />
         <g v-for="{ x, ms } in layout.gaps" :key="x" class="axis">
           <rect :x="x - 6" y="18" width="12" :height="height - 36" />
           <text v-if="isWhole(x - 24)" :x="x" y="12" text-anchor="middle">{{ duration(ms) }}</text>
         </g>
-        <text v-for="{ x, at } in layout.ticks.filter((tick) => isWhole(tick.x))" :key="x" class="axis" :x="x" :y="height - 4">{{ tickText(at) }}</text>
-        <g v-for="each in layout.placed" :key="each.mark.event.seq" class="mark" :class="[classOf(each.mark), { chosen: each.mark === chosen }]" @click="emit('choose', each.mark)">
+        <text
+          v-for="{ x, at } in layout.ticks.filter((tick) => isWhole(tick.x))"
+          :key="x"
+          class="axis"
+          :x="x"
+          :y="height - 4"
+        >
+          {{ tickText(at) }}
+        </text>
+        <g
+          v-for="each in layout.placed"
+          :key="each.mark.event.seq"
+          class="mark"
+          :class="[classOf(each.mark), { chosen: each.mark === chosen }]"
+          @click="emit('choose', each.mark)"
+        >
           <path class="target" :d="pathOf(each)" />
           <path :d="pathOf(each)" />
         </g>
         <template v-for="each in layout.placed" :key="each.mark.event.seq">
-          <text v-if="each.label && isWhole(each.x)" :x="each.x" :y="labelY(each)" @click="emit('choose', each.mark)">{{ each.label }}</text>
+          <text v-if="each.label && isWhole(each.x)" :x="each.x" :y="labelY(each)" @click="emit('choose', each.mark)">
+            {{ each.label }}
+          </text>
         </template>
       </svg>
     </div>
@@ -168,7 +205,7 @@ text {
   cursor: pointer;
 }
 
-path[d$="z"] {
+path[d$='z'] {
   fill: currentcolor;
 }
 
@@ -176,23 +213,36 @@ path[d$="z"] {
   color: var(--text);
 }
 
-.axis, .ACK, .logged, .NOTIFICATION {
+.axis,
+.ACK,
+.logged,
+.NOTIFICATION {
   color: var(--text-faint);
 }
 
-.leader, .PROPOSAL, .COMMIT, .INFORM {
+.leader,
+.PROPOSAL,
+.COMMIT,
+.INFORM {
   color: var(--accent);
 }
 
-.COMMIT, .INFORM, .quorum {
+.COMMIT,
+.INFORM,
+.quorum {
   stroke-width: 2.5;
 }
 
-.NOTIFICATION, .action {
+.NOTIFICATION,
+.action {
   stroke-dasharray: 3 2;
 }
 
-.down, .lost, .crashed, .ended, .expired {
+.down,
+.lost,
+.crashed,
+.ended,
+.expired {
   color: var(--danger);
 }
 
@@ -203,7 +253,8 @@ path[d$="z"] {
   opacity: 0;
 }
 
-.chosen .target, .mark:hover .target {
+.chosen .target,
+.mark:hover .target {
   opacity: 0.3;
 }
 </style>

@@ -27,11 +27,20 @@ import LanesChart from './LanesChart.vue';
 /** Marks on each side of the chosen one, and sentences. */
 const DRAWN = 150;
 const TOLD = 200;
-const { events, names, live = undefined } = defineProps<{
+const {
+  events,
+  names,
+  live = undefined,
+} = defineProps<{
   events: readonly LabEvent[];
   names: Recording['sessions'];
   /** Left out for a file. `session` is the window's. */
-  live?: { readonly servers: readonly StageServer[]; readonly session: string } & Pick<StageShown, 'sceneAfter' | 'tried'> | undefined;
+  live?:
+    | ({ readonly servers: readonly StageServer[]; readonly session: string } & Pick<
+        StageShown,
+        'sceneAfter' | 'tried'
+      >)
+    | undefined;
   /** The servers give no events. */
   outside: boolean;
 }>();
@@ -42,10 +51,17 @@ const held = shallowRef<{ readonly events: readonly LabEvent[]; readonly seq: nu
 
 const source = computed(() => held.value?.events ?? events);
 // The state is new with each reading; its sessions only grow.
-const own = computed<Recording['sessions']>((old) => (old !== undefined && Object.keys(old).length === Object.keys(names).length ? old : names));
+const own = computed<Recording['sessions']>((old) =>
+  old !== undefined && Object.keys(old).length === Object.keys(names).length ? old : names,
+);
 const session = computed(() => live?.session ?? '');
 const sessions = computed(() => ({ ...own.value, [session.value]: t('stage.you') }));
-const marks = computed(() => marksOf(source.value.filter((event) => reads.value || !isOthersRead(event, own.value)), sessions.value));
+const marks = computed(() =>
+  marksOf(
+    source.value.filter((event) => reads.value || !isOthersRead(event, own.value)),
+    sessions.value,
+  ),
+);
 const narrator = computed(() => new Narrator(language.value === 'en' ? en : zhCn, source.value, sessions.value));
 const index = computed(() => {
   const at = marks.value.findIndex(({ event }) => event.seq === held.value?.seq);
@@ -54,21 +70,29 @@ const index = computed(() => {
 const chosen = computed(() => marks.value[index.value]);
 const sceneAfter = computed(() => live?.sceneAfter ?? 0);
 /** Earlier scenes are drawn for whoever goes back into them. */
-const inScene = ({ event }: Mark): boolean => event.seq > sceneAfter.value || (held.value?.seq ?? Infinity) <= sceneAfter.value;
+const inScene = ({ event }: Mark): boolean =>
+  event.seq > sceneAfter.value || (held.value?.seq ?? Infinity) <= sceneAfter.value;
 const drawn = computed(() => marks.value.slice(Math.max(0, index.value - DRAWN), index.value + DRAWN).filter(inScene));
 const tried = computed(() => live?.tried ?? null);
 const gist = computed(() => {
   const since = marks.value.filter(({ event }) => event.seq > (tried.value?.after ?? sceneAfter.value));
   return tried.value === null ? gistOf(since) : gistOfStep(since, tried.value.step);
 });
-const deciding = computed(() => (tried.value === null ? undefined : gist.value.find(({ event }) => event.kind === 'said')));
-const servers = computed(() => (live && !held.value ? live.servers : serversAfter(marks.value.slice(0, index.value + 1).map(({ event }) => event))));
+const deciding = computed(() =>
+  tried.value === null ? undefined : gist.value.find(({ event }) => event.kind === 'said'),
+);
+const servers = computed(() =>
+  live && !held.value ? live.servers : serversAfter(marks.value.slice(0, index.value + 1).map(({ event }) => event)),
+);
 const layout = computed(() => layOut(drawn.value, (mark) => harmless(narrator.value.label(mark))));
 const lanes = computed(() => laneOrder(drawn.value, live?.servers.map(({ id }) => id) ?? []));
 const sentence = (mark: Mark): string => harmless(narrator.value.sentence(mark));
 const story = computed(() => {
   const news = marks.value.slice(0, index.value + 2 * DRAWN).filter((mark) => narrator.value.isNews(mark));
-  return news.slice(-TOLD).reverse().map((mark) => ({ mark, at: time(mark.event.at), text: sentence(mark) }));
+  return news
+    .slice(-TOLD)
+    .reverse()
+    .map((mark) => ({ mark, at: time(mark.event.at), text: sentence(mark) }));
 });
 
 function choose(mark: Mark | undefined): void {
@@ -81,8 +105,20 @@ onMounted(() => list.value?.scrollTo({ top: list.value.querySelector<HTMLElement
 const slide = ({ target }: Event): void => choose(marks.value[(target as HTMLInputElement).valueAsNumber]);
 const save = (name: string, text: string): void => saveAsFile(name, new TextEncoder().encode(text));
 const saving = computed(() => [
-  { id: 'text', label: t('stage.saveText'), run: () => save('lab.txt', marks.value.map((mark) => `${new Date(mark.event.at).toISOString()} ${sentence(mark)}\n`).join('')) },
-  { id: 'json', label: t('stage.saveJson'), run: () => save('lab-events.ndjson', writeRecording({ events: source.value, sessions: own.value })) },
+  {
+    id: 'text',
+    label: t('stage.saveText'),
+    run: () =>
+      save(
+        'lab.txt',
+        marks.value.map((mark) => `${new Date(mark.event.at).toISOString()} ${sentence(mark)}\n`).join(''),
+      ),
+  },
+  {
+    id: 'json',
+    label: t('stage.saveJson'),
+    run: () => save('lab-events.ndjson', writeRecording({ events: source.value, sessions: own.value })),
+  },
 ]);
 </script>
 
@@ -90,7 +126,11 @@ const saving = computed(() => [
   <div>
     <ol class="gist" :aria-label="t('stage.gist')">
       <li v-for="mark in gist" :key="mark.event.seq">
-        <button type="button" :class="{ action: mark.lane === '', chosen: held && mark === chosen }" @click="choose(mark)">
+        <button
+          type="button"
+          :class="{ action: mark.lane === '', chosen: held && mark === chosen }"
+          @click="choose(mark)"
+        >
           <span class="muted numeric">{{ time(mark.event.at) }}</span><span>{{ sentence(mark) }}</span>
         </button>
       </li>
@@ -98,26 +138,56 @@ const saving = computed(() => [
     <p v-if="outside" class="muted outside">{{ t('stage.apache') }}</p>
     <div class="controls">
       <h3>{{ t('stage.lanes') }}</h3>
-      <Badge v-if="live && held && chosen" tone="warning">{{ t('stage.heldAt', { time: time(chosen.event.at) }) }}</Badge>
-      <Button v-if="live" size="small" :variant="held ? 'primary' : 'ghost'" :icon="held ? Play : Pause" @click="held ? (held = null) : choose(chosen)">{{ t(held ? 'stage.live' : 'stage.hold') }}</Button>
+      <Badge v-if="live && held && chosen" tone="warning">{{
+        t('stage.heldAt', { time: time(chosen.event.at) })
+      }}</Badge>
+      <Button
+        v-if="live"
+        size="small"
+        :variant="held ? 'primary' : 'ghost'"
+        :icon="held ? Play : Pause"
+        @click="held ? (held = null) : choose(chosen)"
+        >{{ t(held ? 'stage.live' : 'stage.hold') }}</Button
+      >
     </div>
-    <LanesChart :layout="layout" :lanes="lanes" :chosen="held ? chosen : undefined" :deciding="deciding" :legend="!outside" :servers="servers" @choose="choose" />
+    <LanesChart
+      :layout="layout"
+      :lanes="lanes"
+      :chosen="held ? chosen : undefined"
+      :deciding="deciding"
+      :legend="!outside"
+      :servers="servers"
+      @choose="choose"
+    />
     <div class="controls">
       <IconButton size="small" :icon="ChevronLeft" :label="t('stage.back')" @click="choose(marks[index - 1])" />
       <IconButton size="small" :icon="ChevronRight" :label="t('stage.forth')" @click="choose(marks[index + 1])" />
-      <input type="range" min="0" :max="marks.length - 1" :value="index" :aria-label="t('stage.position')" @input="slide">
+      <input
+        type="range"
+        min="0"
+        :max="marks.length - 1"
+        :value="index"
+        :aria-label="t('stage.position')"
+        @input="slide"
+      />
       <Checkbox v-if="!outside" v-model="reads" :label="t('stage.reads')" />
     </div>
     <p class="sentence selectable" role="status">{{ held && chosen ? sentence(chosen) : '' }}</p>
     <div class="controls">
       <h3>{{ t('stage.story') }}</h3>
-      <Menu :items="saving" align="end"><Button size="small" variant="ghost">{{ t('stage.save') }}</Button></Menu>
+      <Menu :items="saving" align="end"
+        ><Button size="small" variant="ghost">{{ t('stage.save') }}</Button></Menu
+      >
       <slot />
     </div>
     <slot name="note" />
     <ol ref="list" :aria-label="t('stage.story')">
       <li v-for="{ mark, at, text } in story" :key="mark.event.seq">
-        <button type="button" :class="{ action: mark.lane === '', chosen: held && mark === chosen }" @click="choose(mark)">
+        <button
+          type="button"
+          :class="{ action: mark.lane === '', chosen: held && mark === chosen }"
+          @click="choose(mark)"
+        >
           <span class="muted numeric">{{ at }}</span><span>{{ text }}</span>
         </button>
       </li>
@@ -150,7 +220,8 @@ input {
   accent-color: var(--accent);
 }
 
-.sentence, .outside {
+.sentence,
+.outside {
   margin: var(--s-2) 0;
 }
 

@@ -15,7 +15,12 @@ import type { MenuItem } from '../base/menu-item.ts';
 import { roleText } from './role-text.ts';
 
 const LEVEL = 26;
-const { state, session, events } = defineProps<{ state: StageState; events: readonly LabEvent[]; session: string; disabled: boolean }>();
+const { state, session, events } = defineProps<{
+  state: StageState;
+  events: readonly LabEvent[];
+  session: string;
+  disabled: boolean;
+}>();
 const emit = defineEmits<{ line: [line: string]; write: [id: number] }>();
 const { t } = useText();
 const leaving = ref<number | null>(null);
@@ -23,40 +28,64 @@ const leaving = ref<number | null>(null);
 /** Arches over the cards, the shortest lowest. */
 const arches = computed(() => {
   const { servers, lines } = state;
-  const pairs = servers.flatMap((a, from) => servers.map((b, to) => ({ a, b, from, to }))).filter(({ a, b, from, to }) => from < to && !(a.observer && b.observer));
+  const pairs = servers
+    .flatMap((a, from) => servers.map((b, to) => ({ a, b, from, to })))
+    .filter(({ a, b, from, to }) => from < to && !(a.observer && b.observer));
   const levels: (typeof pairs)[] = [];
-  return pairs.sort((x, y) => x.to - x.from - (y.to - y.from)).map((pair) => {
-    const { a: { id: a }, b: { id: b }, from, to } = pair;
-    const free = levels.findIndex((taken) => taken.every((other) => other.to <= from || other.from >= to));
-    const level = free < 0 ? levels.push([]) - 1 : free;
-    levels[level]?.push(pair);
-    const { cut = false, delayMs = 0, lossPercent = 0 } = lines.find((line) => [line.a, line.b].every((end) => Number(end) === a || Number(end) === b)) ?? {};
-    const inset = 0.3 / (to - from);
-    const height = (level + 0.6) * LEVEL;
-    const share = (columns: number): string => `${100 * columns / servers.length}%`;
-    const note = [delayMs > 0 && `${delayMs} ms`, lossPercent > 0 && `${lossPercent}%`].filter(Boolean).join(' ');
-    const label = t(cut ? 'stage.mendLine' : 'stage.cutLine', { a, b });
-    return { ends: `${a} ${b}`, cut, note, label, height, style: { left: share(from + 0.5 + inset), width: share(to - from - 2 * inset), height: `${height}px` } };
-  });
+  return pairs
+    .sort((x, y) => x.to - x.from - (y.to - y.from))
+    .map((pair) => {
+      const {
+        a: { id: a },
+        b: { id: b },
+        from,
+        to,
+      } = pair;
+      const free = levels.findIndex((taken) => taken.every((other) => other.to <= from || other.from >= to));
+      const level = free < 0 ? levels.push([]) - 1 : free;
+      levels[level]?.push(pair);
+      const {
+        cut = false,
+        delayMs = 0,
+        lossPercent = 0,
+      } = lines.find((line) => [line.a, line.b].every((end) => Number(end) === a || Number(end) === b)) ?? {};
+      const inset = 0.3 / (to - from);
+      const height = (level + 0.6) * LEVEL;
+      const share = (columns: number): string => `${(100 * columns) / servers.length}%`;
+      const note = [delayMs > 0 && `${delayMs} ms`, lossPercent > 0 && `${lossPercent}%`].filter(Boolean).join(' ');
+      const label = t(cut ? 'stage.mendLine' : 'stage.cutLine', { a, b });
+      return {
+        ends: `${a} ${b}`,
+        cut,
+        note,
+        label,
+        height,
+        style: { left: share(from + 0.5 + inset), width: share(to - from - 2 * inset), height: `${height}px` },
+      };
+    });
 });
 
-const roleOf = (server: StageServer): string => (isCutOff(state, server.id) ? t('stage.cutOff', { role: roleText(server) }) : roleText(server));
+const roleOf = (server: StageServer): string =>
+  isCutOff(state, server.id) ? t('stage.cutOff', { role: roleText(server) }) : roleText(server);
 const addressOf = ({ clientPort }: StageServer): string => `127.0.0.1:${clientPort}`;
 const verbsOf = (server: StageServer): ('kill' | 'pause' | 'resume' | 'start')[] =>
-  (server.state === 'running' ? ['kill', 'pause'] : server.state === 'paused' ? ['kill', 'resume'] : ['start']);
+  server.state === 'running' ? ['kill', 'pause'] : server.state === 'paused' ? ['kill', 'resume'] : ['start'];
 
 /** Of one that is on its own, and has more in its log than in its tree. The others' differ for milliseconds. */
 function unapplied({ id, zxid, role, state: running }: StageServer): { applied: string; logged: string } | null {
   const logged = running === 'running' && (role === 'looking' || isCutOff(state, id)) ? loggedBy(events, id) : null;
   if (zxid === null || logged === null || logged <= zxid) return null;
-  const text = (each: bigint): string => (epochOf(zxid) === epochOf(logged) ? `…${counterOf(each).toString(16)}` : formatId(each));
+  const text = (each: bigint): string =>
+    epochOf(zxid) === epochOf(logged) ? `…${counterOf(each).toString(16)}` : formatId(each);
   return { applied: text(zxid), logged: text(logged) };
 }
 
 function clientsOf({ id, sessions }: StageServer): string {
   const n = sessions.filter((each) => each !== session && state.sessions[each] === undefined).length;
   const named = state.clients.filter(({ server }) => server === id).map(({ name }) => name);
-  return [...named, sessions.includes(session) && t('stage.you'), n > 0 && t('stage.unnamed', { n })].filter(Boolean).join(t('health.list'));
+  return [...named, sessions.includes(session) && t('stage.you'), n > 0 && t('stage.unnamed', { n })]
+    .filter(Boolean)
+    .join(t('health.list'));
 }
 
 function itemsOf({ id }: StageServer): MenuItem[] {
@@ -81,35 +110,80 @@ function remove(): void {
   <div class="board">
     <div class="grid" :style="{ gridTemplateColumns: `repeat(${state.servers.length}, minmax(112px, 1fr))` }">
       <div class="arches" :style="{ height: `${Math.max(...arches.map(({ height }) => height)) + LEVEL / 2}px` }">
-        <div v-for="{ ends, cut, note, label, style } in arches" :key="ends" class="arch" :class="{ cut, faulty: note }" :style="style">
-          <button type="button" :disabled="disabled" :aria-label="label" :title="label" @click="emit('line', `${cut ? 'heal' : 'cut'} ${ends}`)">
+        <div
+          v-for="{ ends, cut, note, label, style } in arches"
+          :key="ends"
+          class="arch"
+          :class="{ cut, faulty: note }"
+          :style="style"
+        >
+          <button
+            type="button"
+            :disabled="disabled"
+            :aria-label="label"
+            :title="label"
+            @click="emit('line', `${cut ? 'heal' : 'cut'} ${ends}`)"
+          >
             <Scissors :size="12" aria-hidden="true" />{{ note }}
           </button>
         </div>
       </div>
-      <div v-for="server in state.servers" :key="server.id" role="group" :aria-label="t('stage.server', { id: server.id })">
+      <div
+        v-for="server in state.servers"
+        :key="server.id"
+        role="group"
+        :aria-label="t('stage.server', { id: server.id })"
+      >
         <div class="card" :class="[server.role, { apart: isCutOff(state, server.id) }]">
-          <p><strong>{{ t('stage.server', { id: server.id }) }}</strong><span class="role">{{ roleOf(server) }}</span></p>
+          <p>
+            <strong>{{ t('stage.server', { id: server.id }) }}</strong
+            ><span class="role">{{ roleOf(server) }}</span>
+          </p>
           <p class="facts">
             <span class="mono selectable">{{ addressOf(server) }}</span>
             <span v-if="server.epoch !== null">{{ t('stage.epoch', { n: server.epoch }) }}</span>
           </p>
-          <p v-if="unapplied(server)" class="facts" :title="t('stage.unappliedAbout')">{{ t('stage.unapplied', unapplied(server) ?? {}) }}</p>
+          <p v-if="unapplied(server)" class="facts" :title="t('stage.unappliedAbout')">
+            {{ t('stage.unapplied', unapplied(server) ?? {}) }}
+          </p>
           <p v-else class="facts">
-            <span v-if="server.zxid !== null" :title="t('stage.term.zxid')">{{ t('stage.zxid') }} <span class="mono">{{ formatId(server.zxid) }}</span></span>
+            <span v-if="server.zxid !== null" :title="t('stage.term.zxid')"
+              >{{ t('stage.zxid') }} <span class="mono">{{ formatId(server.zxid) }}</span></span
+            >
             <span v-if="behindBy(state, server) > 0">{{ t('stage.behind', { n: behindBy(state, server) }) }}</span>
             <span v-else-if="awaitsFirstWrite(state, server)">{{ t('stage.current') }}</span>
           </p>
-          <Button v-for="verb in verbsOf(server)" :key="verb" size="small" variant="ghost" :disabled="disabled" @click="emit('line', `${verb} ${server.id}`)">{{ t(`stage.${verb}`) }}</Button>
-          <Button size="small" variant="ghost" :disabled="disabled || server.role === 'looking'" :title="t('stage.writeAbout', { id: server.id })" @click="emit('write', server.id)">{{ t('stage.write') }}</Button>
-          <Menu :items="itemsOf(server)"><Button size="small" variant="ghost" :disabled="disabled">{{ t('stage.more') }}</Button></Menu>
+          <Button
+            v-for="verb in verbsOf(server)"
+            :key="verb"
+            size="small"
+            variant="ghost"
+            :disabled="disabled"
+            @click="emit('line', `${verb} ${server.id}`)"
+            >{{ t(`stage.${verb}`) }}</Button
+          >
+          <Button
+            size="small"
+            variant="ghost"
+            :disabled="disabled || server.role === 'looking'"
+            :title="t('stage.writeAbout', { id: server.id })"
+            @click="emit('write', server.id)"
+            >{{ t('stage.write') }}</Button
+          >
+          <Menu :items="itemsOf(server)"
+            ><Button size="small" variant="ghost" :disabled="disabled">{{ t('stage.more') }}</Button></Menu
+          >
         </div>
         <p class="clients" :class="{ some: clientsOf(server) }">{{ clientsOf(server) }}</p>
       </div>
     </div>
     <ConfirmDialog
-      :open="leaving !== null" :title="t('stage.removeTitle', { id: leaving ?? 0 })" :text="t('stage.removeText')" :confirm="t('stage.remove')"
-      @update:open="leaving = null" @confirm="remove"
+      :open="leaving !== null"
+      :title="t('stage.removeTitle', { id: leaving ?? 0 })"
+      :text="t('stage.removeText')"
+      :confirm="t('stage.remove')"
+      @update:open="leaving = null"
+      @confirm="remove"
     />
   </div>
 </template>
@@ -195,11 +269,13 @@ function remove(): void {
   color: var(--accent);
 }
 
-.looking .role, .apart .role {
+.looking .role,
+.apart .role {
   color: var(--danger);
 }
 
-.facts, .clients {
+.facts,
+.clients {
   color: var(--text-muted);
   font-size: var(--text-sm);
 }
@@ -215,6 +291,6 @@ function remove(): void {
   height: 10px;
   margin: auto;
   background: var(--text-faint);
-  content: "";
+  content: '';
 }
 </style>

@@ -55,12 +55,28 @@ const servers = computed(() => shown.state?.servers ?? []);
 const voters = computed(() => servers.value.filter(({ observer }) => !observer).length);
 const leader = computed(() => leaderOf(servers.value)?.id ?? null);
 const obstacle = computed(() => (shown.state === null ? null : obstacleOf(shown.state)));
-const waiting = computed(() => shown.state?.clients.filter(({ waits }) => waits).map(({ name }) => name).join(t('health.list')));
-const deserted = computed(() => shown.state !== null && leader.value !== null && !reachesQuorum(shown.state, leader.value));
+const waiting = computed(() =>
+  shown.state?.clients
+    .filter(({ waits }) => waits)
+    .map(({ name }) => name)
+    .join(t('health.list')),
+);
+const deserted = computed(
+  () => shown.state !== null && leader.value !== null && !reachesQuorum(shown.state, leader.value),
+);
 const mending = computed(() => (shown.state === null ? '' : mendingScript(shown.state)));
 /** Its next step counts on the stage as the last one left it. */
-const guided = computed(() => shown.walk !== null && shown.walk.phase !== 'broken' && shown.walk.guesses.length !== WALKTHROUGHS[shown.walk.index]?.steps.length);
-const intro = computed(() => (lab.servers.length > 1 ? [t('stage.intro'), ...(lab.clients === true ? [t('stage.samplesRest')] : [])].join(' ') : t('stage.alone')));
+const guided = computed(
+  () =>
+    shown.walk !== null &&
+    shown.walk.phase !== 'broken' &&
+    shown.walk.guesses.length !== WALKTHROUGHS[shown.walk.index]?.steps.length,
+);
+const intro = computed(() =>
+  lab.servers.length > 1
+    ? [t('stage.intro'), ...(lab.clients === true ? [t('stage.samplesRest')] : [])].join(' ')
+    : t('stage.alone'),
+);
 const title = computed(() => {
   const { state } = shown;
   const id = leader.value;
@@ -79,20 +95,39 @@ const progress = computed(() => {
 });
 /** One line, whatever happens: the switches below must not move under the pointer. */
 const notes = computed(() => {
-  const trouble = obstacle.value ? t(`stage.${obstacle.value}`) : deserted.value && !guided.value && t('stage.electSoon');
-  const news = [progress.value, trouble, waiting.value && !guided.value && t('stage.waiting', { names: waiting.value })].filter(Boolean);
-  return [...news, ...(news.length < 2 ? [t('stage.quorum', { n: Math.floor(voters.value / 2) + 1, all: voters.value })] : [])].join(' · ');
+  const trouble = obstacle.value
+    ? t(`stage.${obstacle.value}`)
+    : deserted.value && !guided.value && t('stage.electSoon');
+  const news = [
+    progress.value,
+    trouble,
+    waiting.value && !guided.value && t('stage.waiting', { names: waiting.value }),
+  ].filter(Boolean);
+  return [
+    ...news,
+    ...(news.length < 2 ? [t('stage.quorum', { n: Math.floor(voters.value / 2) + 1, all: voters.value })] : []),
+  ].join(' · ');
 });
 const items = computed<MenuItem[]>(() => {
   const ids = servers.value.map(({ id }) => id);
-  const line = (id: string, label: string): MenuItem => ({ id, label, disabled: guided.value, run: () => void stage.byHand(id) });
+  const line = (id: string, label: string): MenuItem => ({
+    id,
+    label,
+    disabled: guided.value,
+    run: () => void stage.byHand(id),
+  });
   const parts = ids.slice(1).map((_id, at) => ({ a: ids.slice(0, at + 1).join(), b: ids.slice(at + 1).join() }));
   return [
     ...parts.map((sides) => line(`partition ${sides.a} ${sides.b}`, t('stage.part', sides))),
     line('add server', t('stage.addServer')),
     line('add observer', t('stage.addObserver')),
     { kind: 'separator', id: 'end' },
-    { id: 'reset', label: t('stage.reset'), disabled: guided.value || mending.value === '', run: () => void stage.byHand(mending.value) },
+    {
+      id: 'reset',
+      label: t('stage.reset'),
+      disabled: guided.value || mending.value === '',
+      run: () => void stage.byHand(mending.value),
+    },
   ];
 });
 </script>
@@ -100,14 +135,18 @@ const items = computed<MenuItem[]>(() => {
 <template>
   <SavedLanes v-if="shown.saved" :saved="shown.saved" @close="shown.saved = null" />
   <EmptyState v-else-if="shown.state === null" :icon="Microscope" :title="t('stage.title')" :text="intro">
-    <Button v-if="lab.servers.length > 1" variant="primary" :busy="shown.busy > 0" @click="stage.open()">{{ t('stage.open') }}</Button>
+    <Button v-if="lab.servers.length > 1" variant="primary" :busy="shown.busy > 0" @click="stage.open()">{{
+      t('stage.open')
+    }}</Button>
     <Button @click="openSaved">{{ t('stage.openSaved') }}</Button>
     <ErrorNote v-if="shown.failure" :failure="shown.failure" />
     <UnopenedNote v-if="shown.unopened" :failure="shown.unopened" />
   </EmptyState>
   <ViewPage v-else class="stage" :label="t('view.lab.name')" :title="title">
     <template #tools>
-      <Menu :items="items" align="end"><Button size="small" variant="ghost">{{ t('stage.ensemble') }}</Button></Menu>
+      <Menu :items="items" align="end"
+        ><Button size="small" variant="ghost">{{ t('stage.ensemble') }}</Button></Menu
+      >
       <Button size="small" variant="ghost" :disabled="guided" @click="scripting = true">{{ t('stage.script') }}</Button>
       <Button size="small" variant="ghost" @click="close">{{ t('stage.close') }}</Button>
     </template>
@@ -115,17 +154,33 @@ const items = computed<MenuItem[]>(() => {
       <span class="notes">
         <span class="truncate" :title="notes">{{ notes }}</span>
         <Button v-if="shown.state.doing" size="small" @click="stage.cancel()">{{ t('common.cancel') }}</Button>
-        <Button v-if="shown.state.lines.length > 0 && !guided" size="small" @click="stage.byHand('heal')">{{ t('stage.mend') }}</Button>
+        <Button v-if="shown.state.lines.length > 0 && !guided" size="small" @click="stage.byHand('heal')">{{
+          t('stage.mend')
+        }}</Button>
       </span>
     </template>
     <ErrorNote v-if="shown.failure && !scripting" :failure="shown.failure" />
-    <StageBoard :state="shown.state" :events="shown.events" :session="session" :disabled="guided" @line="stage.byHand" @write="stage.write" />
-    <LanesSection :events="shown.events" :names="shown.state.sessions" :live="{ servers, session, sceneAfter: shown.sceneAfter, tried: shown.tried }" :outside="lab.engine === 'apache'">
+    <StageBoard
+      :state="shown.state"
+      :events="shown.events"
+      :session="session"
+      :disabled="guided"
+      @line="stage.byHand"
+      @write="stage.write"
+    />
+    <LanesSection
+      :events="shown.events"
+      :names="shown.state.sessions"
+      :live="{ servers, session, sceneAfter: shown.sceneAfter, tried: shown.tried }"
+      :outside="lab.engine === 'apache'"
+    >
       <Button size="small" variant="ghost" @click="openSaved">{{ t('stage.openSaved') }}</Button>
       <template #note><UnopenedNote v-if="shown.unopened" :failure="shown.unopened" /></template>
     </LanesSection>
     <ScriptDialog v-model:open="scripting" :lab-id="lab.labId" />
-    <template #detail><WalkthroughPane :lab-id="lab.labId" :voters="voters"><slot /></WalkthroughPane></template>
+    <template #detail
+      ><WalkthroughPane :lab-id="lab.labId" :voters="voters"><slot /></WalkthroughPane
+    ></template>
   </ViewPage>
 </template>
 

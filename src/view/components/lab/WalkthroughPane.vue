@@ -1,7 +1,13 @@
 <script setup lang="ts">
 /** The list of walkthroughs, or one of them: each step waits for the reader's guess, then runs. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import { TERMS, WALKTHROUGH_ROOT, WALKTHROUGH_VOTERS, withServers, type WalkthroughStep } from '../../../lab/walkthroughs/walkthrough.ts';
+import {
+  TERMS,
+  WALKTHROUGH_ROOT,
+  WALKTHROUGH_VOTERS,
+  withServers,
+  type WalkthroughStep,
+} from '../../../lab/walkthroughs/walkthrough.ts';
 import { WALKTHROUGHS } from '../../../lab/walkthroughs/walkthroughs.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useStageStore } from '../../stores/stage.ts';
@@ -16,21 +22,28 @@ const { shown } = stage;
 const guess = ref<number | null>(null);
 const current = computed(() => WALKTHROUGHS[shown.walk?.index ?? -1]);
 const fill = (text = ''): string => withServers(text, shown.state?.names ?? {});
-const answerOf = (step: WalkthroughStep, at = 0): { answer: string } => ({ answer: fill(step[language.value].answers[at]) });
+const answerOf = (step: WalkthroughStep, at = 0): { answer: string } => ({
+  answer: fill(step[language.value].answers[at]),
+});
 const steps = useTemplateRef<HTMLElement>('steps');
 
 // The newest answer, and as much of the next question as there is room for.
-watch(() => shown.walk?.guesses.length, (done = 0) => {
-  if (done === 0) return;
-  (steps.value?.children[done] ?? steps.value?.nextElementSibling)?.scrollIntoView({ block: 'nearest' });
-  steps.value?.children[done - 1]?.scrollIntoView({ block: 'nearest' });
-}, { flush: 'post' });
+watch(
+  () => shown.walk?.guesses.length,
+  (done = 0) => {
+    if (done === 0) return;
+    (steps.value?.children[done] ?? steps.value?.nextElementSibling)?.scrollIntoView({ block: 'nearest' });
+    steps.value?.children[done - 1]?.scrollIntoView({ block: 'nearest' });
+  },
+  { flush: 'post' },
+);
 
 async function begin(index: number): Promise<void> {
   const walk = { index, guesses: [], phase: 'preparing' } as const;
   shown.walk = walk;
   guess.value = null;
-  const ok = await stage.reset(true) && shown.walk === walk && await stage.run(WALKTHROUGHS[index]?.setup.join('\n') ?? '');
+  const ok =
+    (await stage.reset(true)) && shown.walk === walk && (await stage.run(WALKTHROUGHS[index]?.setup.join('\n') ?? ''));
   if (shown.walk === walk) shown.walk = { ...walk, phase: ok ? 'ready' : 'broken' };
 }
 
@@ -41,7 +54,8 @@ async function attempt(step: WalkthroughStep): Promise<void> {
   shown.tried = { after: shown.events.at(-1)?.seq ?? 0, step };
   const ok = await stage.run(step.script.join('\n'));
   guess.value = null;
-  if (shown.walk === walk) shown.walk = ok ? { ...walk, guesses: [...walk.guesses, guessed] } : { ...walk, phase: 'broken' };
+  if (shown.walk === walk)
+    shown.walk = ok ? { ...walk, guesses: [...walk.guesses, guessed] } : { ...walk, phase: 'broken' };
 }
 </script>
 
@@ -56,34 +70,59 @@ async function attempt(step: WalkthroughStep): Promise<void> {
       <p v-if="shown.walk.guesses.length === 0" class="muted">{{ t('stage.guessFirst') }}</p>
       <Spinner v-if="shown.walk.phase === 'preparing'" />
       <ol v-else ref="steps" aria-live="polite">
-        <li v-for="(step, at) in current.steps.slice(0, shown.walk.guesses.length + 1)" :key="at" class="step selectable">
-          <p><strong>{{ fill(step[language].action) }}</strong> {{ fill(step[language].question) }}</p>
+        <li
+          v-for="(step, at) in current.steps.slice(0, shown.walk.guesses.length + 1)"
+          :key="at"
+          class="step selectable"
+        >
+          <p>
+            <strong>{{ fill(step[language].action) }}</strong> {{ fill(step[language].question) }}
+          </p>
           <template v-if="at < shown.walk.guesses.length">
-            <p v-if="shown.walk.guesses[at] !== step.right" class="wrong">{{ t('stage.wrong', answerOf(step, shown.walk.guesses[at])) }}</p>
-            <p class="verdict">{{ t(shown.walk.guesses[at] === step.right ? 'stage.right' : 'stage.answer', answerOf(step, step.right)) }}</p>
+            <p v-if="shown.walk.guesses[at] !== step.right" class="wrong">
+              {{ t('stage.wrong', answerOf(step, shown.walk.guesses[at])) }}
+            </p>
+            <p class="verdict">
+              {{
+                t(shown.walk.guesses[at] === step.right ? 'stage.right' : 'stage.answer', answerOf(step, step.right))
+              }}
+            </p>
             <p class="muted">{{ fill(step[language].why) }}</p>
           </template>
           <form v-else-if="shown.walk.phase === 'ready'" @submit.prevent="attempt(step)">
             <label v-for="(answer, value) in step[language].answers" :key="value">
-              <input v-model="guess" type="radio" name="guess" :value="value" :disabled="shown.busy > 0">{{ fill(answer) }}
+              <input v-model="guess" type="radio" name="guess" :value="value" :disabled="shown.busy > 0" />{{
+                fill(answer)
+              }}
             </label>
-            <Button type="submit" variant="primary" :disabled="guess === null" :busy="shown.busy > 0">{{ t('stage.try') }}</Button>
+            <Button type="submit" variant="primary" :disabled="guess === null" :busy="shown.busy > 0">{{
+              t('stage.try')
+            }}</Button>
           </form>
         </li>
       </ol>
       <p v-if="shown.walk.phase === 'broken' || shown.walk.guesses.length === current.steps.length" class="head">
         <Button @click="begin(shown.walk.index)">{{ t('stage.again') }}</Button>
-        <Button v-if="shown.walk.index + 1 < WALKTHROUGHS.length && shown.walk.phase === 'ready'" variant="primary" @click="begin(shown.walk.index + 1)">{{ t('stage.next') }}</Button>
+        <Button
+          v-if="shown.walk.index + 1 < WALKTHROUGHS.length && shown.walk.phase === 'ready'"
+          variant="primary"
+          @click="begin(shown.walk.index + 1)"
+          >{{ t('stage.next') }}</Button
+        >
       </p>
       <h3 class="muted">{{ t('stage.words') }}</h3>
       <LabTerms :terms="current.terms" />
     </template>
     <template v-else>
       <h2>{{ t('stage.walkthroughs') }}</h2>
-      <p class="muted">{{ voters === WALKTHROUGH_VOTERS ? t('stage.walkAbout', { path: WALKTHROUGH_ROOT }) : t('stage.walkNeeds') }}</p>
+      <p class="muted">
+        {{ voters === WALKTHROUGH_VOTERS ? t('stage.walkAbout', { path: WALKTHROUGH_ROOT }) : t('stage.walkNeeds') }}
+      </p>
       <ol>
         <li v-for="({ title }, at) in WALKTHROUGHS" :key="at">
-          <button type="button" class="choice" :disabled="voters !== WALKTHROUGH_VOTERS" @click="begin(at)">{{ title[language] }}</button>
+          <button type="button" class="choice" :disabled="voters !== WALKTHROUGH_VOTERS" @click="begin(at)">
+            {{ title[language] }}
+          </button>
         </li>
       </ol>
       <slot />
@@ -133,7 +172,8 @@ ol {
   color: var(--text-muted);
 }
 
-.step, .head {
+.step,
+.head {
   scroll-margin: var(--s-3);
 }
 

@@ -6,5 +6,7 @@ import { useLocalEnsemblesStore } from '../../stores/local-ensembles.ts';
 
 /** The local ensemble that a connection leads to, if it may be broken from there. */
 export function labOf(connection: ConnectionState | undefined): Lab | undefined {
-  return connection?.readOnly === false ? useLocalEnsemblesStore().labs.find(({ profileId }) => profileId === connection.profileId) : undefined;
+  return connection?.readOnly === false
+    ? useLocalEnsemblesStore().labs.find(({ profileId }) => profileId === connection.profileId)
+    : undefined;
 }

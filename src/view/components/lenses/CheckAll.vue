@@ -27,5 +27,7 @@ function cancel(): void {
 </script>
 
 <template>
-  <Button size="small" :title="t('lens.checkAllCost')" @click="running ? cancel() : check()">{{ t(running ? 'common.cancel' : 'lens.checkAll') }}</Button>
+  <Button size="small" :title="t('lens.checkAllCost')" @click="running ? cancel() : check()">{{
+    t(running ? 'common.cancel' : 'lens.checkAll')
+  }}</Button>
 </template>

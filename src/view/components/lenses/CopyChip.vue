@@ -9,7 +9,14 @@ const { t } = useText();
 </script>
 
 <template>
-  <span class="chip mono" :class="state" role="img" :aria-label="`${name} ${t(`lens.copy.${state}`)}`" :title="t(`lens.copy.${state}`)">{{ visible(name) }}</span>
+  <span
+    class="chip mono"
+    :class="state"
+    role="img"
+    :aria-label="`${name} ${t(`lens.copy.${state}`)}`"
+    :title="t(`lens.copy.${state}`)"
+    >{{ visible(name) }}</span
+  >
 </template>
 
 <style scoped>

@@ -28,7 +28,9 @@ async function copy(command: string): Promise<void> {
         <p class="selectable">{{ worded(text) }}</p>
         <template v-if="command">
           <code class="mono selectable">{{ oneLine(command) }}</code>
-          <button type="button" class="link" @click="copy(command)">{{ t(copied === command ? 'common.copied' : 'lens.copyCommand') }}</button>
+          <button type="button" class="link" @click="copy(command)">
+            {{ t(copied === command ? 'common.copied' : 'lens.copyCommand') }}
+          </button>
         </template>
       </div>
     </DetailPart>

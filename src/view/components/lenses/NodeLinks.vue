@@ -21,10 +21,20 @@ const shown = (path: string): string => visible(withoutSecrets(decodedName(path)
 
 <template>
   <DetailPart v-if="session !== null && !connections.byId.get(connectionId)?.source" :title="t('lens.session')">
-    <button type="button" class="link mono" @click="sessions.show(connectionId, session)">{{ formatId(session) }}</button>
+    <button type="button" class="link mono" @click="sessions.show(connectionId, session)">
+      {{ formatId(session) }}
+    </button>
   </DetailPart>
   <DetailPart v-if="paths.length > 0" :title="count('lens.nodes', paths.length)">
-    <button v-for="path in paths" :key="path" type="button" class="link mono" @click="lenses.showNode(connectionId, path)">{{ shown(path) }}</button>
+    <button
+      v-for="path in paths"
+      :key="path"
+      type="button"
+      class="link mono"
+      @click="lenses.showNode(connectionId, path)"
+    >
+      {{ shown(path) }}
+    </button>
   </DetailPart>
 </template>
 

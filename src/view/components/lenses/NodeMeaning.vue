@@ -26,18 +26,31 @@ async function ask(): Promise<void> {
   const answer = await lenses.explain(connectionId, path);
   if (own === asked) meaning.value = answer;
 }
-watch(() => lenses.of(connectionId).products.length, () => meaning.value ?? void ask(), { immediate: true });
-watch(() => mzxid, () => meaning.value?.fields.length && void ask());
+watch(
+  () => lenses.of(connectionId).products.length,
+  () => meaning.value ?? void ask(),
+  { immediate: true },
+);
+watch(
+  () => mzxid,
+  () => meaning.value?.fields.length && void ask(),
+);
 </script>
 
 <template>
   <div v-if="meaning" class="meaning" :class="{ plain: inDialog }" role="note" :aria-label="t('lens.whatIsIt')">
     <strong v-if="inDialog">{{ productName(meaning.product) }}</strong>
-    <button v-else type="button" class="link" @click="lenses.show(connectionId, meaning.product)">{{ productName(meaning.product) }}</button>
+    <button v-else type="button" class="link" @click="lenses.show(connectionId, meaning.product)">
+      {{ productName(meaning.product) }}
+    </button>
     <div class="selectable">
-      <p>{{ worded(meaning.text) }} <template v-if="meaning.secret">{{ t('lens.secret') }}</template></p>
+      <p>
+        {{ worded(meaning.text) }} <template v-if="meaning.secret">{{ t('lens.secret') }}</template>
+      </p>
       <p v-if="meaning.fields.length > 0" class="fields mono">
-        <span v-for="([name, value], at) in meaning.fields" :key="at">{{ worded(name) }} <span class="value">{{ worded(value) }}</span></span>
+        <span v-for="([name, value], at) in meaning.fields" :key="at"
+          >{{ worded(name) }} <span class="value">{{ worded(value) }}</span></span
+        >
       </p>
       <p v-for="{ code, tone, title } in troubles" :key="code" :class="tone">{{ worded(title) }}</p>
     </div>

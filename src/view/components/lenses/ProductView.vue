@@ -32,29 +32,48 @@ const reading = computed(() => lenses.readingOf(connectionId, place.value));
 const report = computed(() => reading.value.report);
 const name = computed(() => worded(lenses.titleOf(connectionId, place.value)));
 const file = computed(() => connections.byId.get(connectionId)?.source);
-const isUp = computed(() => ['connected', 'connectedReadOnly'].includes(connections.byId.get(connectionId)?.state ?? ''));
+const isUp = computed(() =>
+  ['connected', 'connectedReadOnly'].includes(connections.byId.get(connectionId)?.state ?? ''),
+);
 
 const filter = ref<string>('');
 /** The code of a finding, or a row. */
 const chosen = shallowRef<string | { readonly table: LensTable; readonly row: LensRow } | null>(null);
 const finding = computed(() => report.value?.findings.find(({ code }) => code === chosen.value));
-const picked = computed(() => (typeof chosen.value === 'object' && report.value?.tables.includes(chosen.value?.table as LensTable) ? chosen.value : null));
-const cells = computed(() => (picked.value?.table.columns ?? [])
-  .map((column, at) => ({ label: worded(column.label), text: cellText(picked.value?.row.cells[at], column), mono: column.kind === 'mono' })).filter(({ text }) => text !== ''));
+const picked = computed(() =>
+  typeof chosen.value === 'object' && report.value?.tables.includes(chosen.value?.table as LensTable)
+    ? chosen.value
+    : null,
+);
+const cells = computed(() =>
+  (picked.value?.table.columns ?? [])
+    .map((column, at) => ({
+      label: worded(column.label),
+      text: cellText(picked.value?.row.cells[at], column),
+      mono: column.kind === 'mono',
+    }))
+    .filter(({ text }) => text !== ''),
+);
 /** `Broker 1`; the table's name where a row begins with something long. */
 const rowTitle = computed(() => {
   const [first] = cells.value;
-  return first !== undefined && first.text.length <= 40 ? `${first.label} ${first.text}` : worded(picked.value?.table.title ?? '');
+  return first !== undefined && first.text.length <= 40
+    ? `${first.label} ${first.text}`
+    : worded(picked.value?.table.title ?? '');
 });
 
 const read = (all?: boolean): void => void lenses.read(connectionId, place.value, all);
 const open = (path: string): void => lenses.showNode(connectionId, path);
 
 const onScreen = useOnScreen();
-watch([onScreen, isUp, () => file.value?.zxid], () => {
-  const isStale = !report.value || (!file.value && !reading.value.all && Date.now() - report.value.atMs > STALE_MS);
-  if (onScreen.value && isUp.value && isStale && reading.value.running === null) read();
-}, { immediate: true, flush: 'post' });
+watch(
+  [onScreen, isUp, () => file.value?.zxid],
+  () => {
+    const isStale = !report.value || (!file.value && !reading.value.all && Date.now() - report.value.atMs > STALE_MS);
+    if (onScreen.value && isUp.value && isStale && reading.value.running === null) read();
+  },
+  { immediate: true, flush: 'post' },
+);
 </script>
 
 <template>
@@ -72,38 +91,69 @@ watch([onScreen, isUp, () => file.value?.zxid], () => {
       <template v-if="report">
         <span>{{ t('lens.place', { name: productName(report.product), path: place.root }) }}</span>
         <span>{{ worded(report.product.brief) }}</span>
-        <span>{{ file || !isUp ? t('lens.asOf', { time: dateTime(report.atMs) }) : count('common.readWith', report.requests, { time: time(report.atMs) }) }}</span>
+        <span>{{
+          file || !isUp
+            ? t('lens.asOf', { time: dateTime(report.atMs) })
+            : count('common.readWith', report.requests, { time: time(report.atMs) })
+        }}</span>
       </template>
       <span v-if="reading.running">{{ count('lens.reading', reading.requests) }}</span>
       <span v-if="isUp">
-        <button type="button" class="link" @click="reading.running ? reading.running.abort() : read()">{{ t(reading.running ? 'walk.stop' : 'common.readAgain') }}</button>
+        <button type="button" class="link" @click="reading.running ? reading.running.abort() : read()">
+          {{ t(reading.running ? 'walk.stop' : 'common.readAgain') }}
+        </button>
       </span>
       <span v-else-if="!report">{{ t('overview.unread') }}</span>
     </template>
 
-    <EmptyState v-if="report === null" compact drawing="empty" :title="t('lens.gone', { name, path: place.root })" :text="t('lens.goneText')">
+    <EmptyState
+      v-if="report === null"
+      compact
+      drawing="empty"
+      :title="t('lens.gone', { name, path: place.root })"
+      :text="t('lens.goneText')"
+    >
       <Button size="small" @click="workbench.openView(connectionId, 'products')">{{ t('view.products.show') }}</Button>
     </EmptyState>
     <template v-if="report">
       <ul :aria-label="t('lens.findings')">
         <FindingRow
-          v-if="report.unread > 0" tone="risky" :title="count('lens.partly', report.unread)" :text="t(reading.all ? 'lens.beyond' : 'lens.partlyText')"
-          :repair="reading.all || reading.running ? undefined : t('lens.readAll')" @repair="read(true)"
+          v-if="report.unread > 0"
+          tone="risky"
+          :title="count('lens.partly', report.unread)"
+          :text="t(reading.all ? 'lens.beyond' : 'lens.partlyText')"
+          :repair="reading.all || reading.running ? undefined : t('lens.readAll')"
+          @repair="read(true)"
         />
         <FindingRow
-          v-for="{ code, tone, title, text, steps } in filter.trim() === '' ? report.findings : []" :key="code" :tone="tone" :title="worded(title)" :text="worded(text)"
-          :repair="t(steps.length > 0 ? 'lens.whatToDo' : 'lens.showNodes')" @repair="chosen = code"
+          v-for="{ code, tone, title, text, steps } in filter.trim() === '' ? report.findings : []"
+          :key="code"
+          :tone="tone"
+          :title="worded(title)"
+          :text="worded(text)"
+          :repair="t(steps.length > 0 ? 'lens.whatToDo' : 'lens.showNodes')"
+          @repair="chosen = code"
         />
       </ul>
       <dl v-if="filter.trim() === '' && report.answers.length > 0">
         <template v-for="({ question, answer, path }, at) in report.answers" :key="at">
           <dt>{{ worded(question) }}</dt>
-          <dd><span class="selectable">{{ worded(answer) }}</span><button v-if="path" type="button" class="link" @click="open(path)">{{ t('lens.node') }}</button></dd>
+          <dd>
+            <span class="selectable">{{ worded(answer) }}</span
+            ><button v-if="path" type="button" class="link" @click="open(path)">{{ t('lens.node') }}</button>
+          </dd>
         </template>
       </dl>
       <ProductTable
-        v-for="table in report.tables" :key="table.key" :table="table" :root="place.root" :filter="filter" :selected="picked?.row ?? null"
-        :beside-detail="Boolean(finding ?? picked)" @update:selected="chosen = $event && { table, row: $event }" @open="open"
+        v-for="table in report.tables"
+        :key="table.key"
+        :table="table"
+        :root="place.root"
+        :filter="filter"
+        :selected="picked?.row ?? null"
+        :beside-detail="Boolean(finding ?? picked)"
+        @update:selected="chosen = $event && { table, row: $event }"
+        @open="open"
       />
       <p v-if="filter.trim() !== ''" class="none">{{ t('common.noMatch') }}</p>
     </template>
@@ -112,9 +162,15 @@ watch([onScreen, isUp, () => file.value?.zxid], () => {
       <FindingDetail v-if="finding" :connection-id="connectionId" :finding="finding" @close="chosen = null" />
       <SideDetail v-else-if="picked" :title="rowTitle" @close="chosen = null">
         <DetailPart :facts="cells" />
-        <NodeLinks :connection-id="connectionId" :paths="picked.row.path ? [picked.row.path] : []" :session="picked.row.session" />
+        <NodeLinks
+          :connection-id="connectionId"
+          :paths="picked.row.path ? [picked.row.path] : []"
+          :session="picked.row.session"
+        />
         <DetailPart v-if="picked.row.fields.length > 0" :title="t('lens.says')">
-          <p v-for="([label, text], at) in picked.row.fields" :key="at" class="field mono selectable"><span>{{ worded(label) }}</span> {{ worded(text) }}</p>
+          <p v-for="([label, text], at) in picked.row.fields" :key="at" class="field mono selectable">
+            <span>{{ worded(label) }}</span> {{ worded(text) }}
+          </p>
         </DetailPart>
       </SideDetail>
     </template>

@@ -30,7 +30,12 @@ const columns = computed<Column<Product>[]>(() => [
   { key: 'name', label: t('lens.product'), width: 'minmax(0, 2fr)', text: productName },
   { key: 'root', label: t('common.path'), width: 'minmax(0, 3fr)', mono: true, text: ({ root }) => visible(root) },
   { key: 'seen', label: t('lens.seen'), width: 'minmax(0, 4fr)', text: ({ brief }) => worded(brief) },
-  { key: 'verdict', label: t('lens.findings'), width: '110px', text: (product) => verdictOf(lenses.readingOf(connectionId, product).report) },
+  {
+    key: 'verdict',
+    label: t('lens.findings'),
+    width: '110px',
+    text: (product) => verdictOf(lenses.readingOf(connectionId, product).report),
+  },
 ]);
 
 onMounted(() => void lenses.find(connectionId));
@@ -47,14 +52,29 @@ onMounted(() => void lenses.find(connectionId));
   >
     <template #tools><CheckAll :connection-id="connectionId" /></template>
     <template #about>
-      <span v-if="found.search">{{ count(found.search.below === null ? 'lens.lookedUsual' : 'lens.lookedBelow', found.search.requests, { path: found.search.below ?? '' }) }}</span>
-      <span><button type="button" class="link" @click="lenses.find(connectionId)">{{ t('common.readAgain') }}</button></span>
+      <span v-if="found.search">{{
+        count(found.search.below === null ? 'lens.lookedUsual' : 'lens.lookedBelow', found.search.requests, {
+          path: found.search.below ?? '',
+        })
+      }}</span>
+      <span
+        ><button type="button" class="link" @click="lenses.find(connectionId)">
+          {{ t('common.readAgain') }}
+        </button></span
+      >
     </template>
     <DataTable
-      v-if="found.products.length > 0" :label="t('view.products.name')" :columns="columns" :rows="found.products" :key-of="subjectOf" :selected="null"
+      v-if="found.products.length > 0"
+      :label="t('view.products.name')"
+      :columns="columns"
+      :rows="found.products"
+      :key-of="subjectOf"
+      :selected="null"
       @update:selected="$event && lenses.show(connectionId, placeOf($event))"
     />
-    <ul v-if="found.search?.more"><FindingRow tone="note" :title="t('lens.notEverywhere')" :text="t('lens.notEverywhereText')" /></ul>
+    <ul v-if="found.search?.more">
+      <FindingRow tone="note" :title="t('lens.notEverywhere')" :text="t('lens.notEverywhereText')" />
+    </ul>
 
     <h3 class="part-title">{{ t('lens.missing') }}</h3>
     <p>{{ t('lens.missingText') }}</p>
@@ -67,7 +87,15 @@ onMounted(() => void lenses.find(connectionId));
       <h3 class="part-title">{{ t('lens.own') }}</h3>
       <p class="selectable">{{ t('lens.ownText', { path: own.folder }) }}</p>
       <p v-if="own.names.length > 0">{{ t('lens.loaded', { names: own.names.join(t('health.list')) }) }}</p>
-      <ul><FindingRow v-for="each in own.problems" :key="each.file" tone="wrong" :title="t('lens.notLoaded', { path: each.file })" :text="worded(each.problem)" /></ul>
+      <ul>
+        <FindingRow
+          v-for="each in own.problems"
+          :key="each.file"
+          tone="wrong"
+          :title="t('lens.notLoaded', { path: each.file })"
+          :text="worded(each.problem)"
+        />
+      </ul>
     </template>
   </ViewPage>
 </template>

@@ -9,10 +9,12 @@ const { t, count, language } = useText();
 const { bytes, number, span } = useFormat();
 
 /** Names in it cannot turn the words around them. */
-export const worded = (phrase: Phrase): string => harmless(typeof phrase === 'string' ? phrase : phrase[language.value === 'en' ? 'en' : 'zh']);
+export const worded = (phrase: Phrase): string =>
+  harmless(typeof phrase === 'string' ? phrase : phrase[language.value === 'en' ? 'en' : 'zh']);
 
 /** `Kafka`, or `Looks like Kafka`. */
-export const productName = ({ name, certain }: Product): string => (certain ? harmless(name) : t('lens.looksLike', { name }));
+export const productName = ({ name, certain }: Product): string =>
+  certain ? harmless(name) : t('lens.looksLike', { name });
 
 /** How a product is, in a word or two: one that was not read must not look well. */
 export function verdictOf(report: LensReport | null | undefined): string {
@@ -30,7 +32,9 @@ export function cellText(cell: Cell | undefined, { kind }: LensColumn): string {
 }
 
 /** The replicas in a cell; none in any other. */
-export const copiesIn = (cell: Cell | undefined) => (typeof cell === 'object' && cell !== null && 'copies' in cell ? cell.copies : []);
+export const copiesIn = (cell: Cell | undefined) =>
+  typeof cell === 'object' && cell !== null && 'copies' in cell ? cell.copies : [];
 
 /** How a cell stands out, if it does. */
-export const toneIn = (cell: Cell | undefined) => (typeof cell === 'object' && cell !== null && 'tone' in cell ? cell.tone : undefined);
+export const toneIn = (cell: Cell | undefined) =>
+  typeof cell === 'object' && cell !== null && 'tone' in cell ? cell.tone : undefined;

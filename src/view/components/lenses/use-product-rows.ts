@@ -25,24 +25,41 @@ export function useProductRows(connection: () => ConnectionState): ComputedRef<P
   const { number } = useFormat();
   const lenses = useLensesStore();
 
-  watch(() => ['connected', 'connectedReadOnly'].includes(connection().state), (isUp) => {
-    if (isUp) lenses.glance(connection().connectionId);
-  }, { immediate: true });
+  watch(
+    () => ['connected', 'connectedReadOnly'].includes(connection().state),
+    (isUp) => {
+      if (isUp) lenses.glance(connection().connectionId);
+    },
+    { immediate: true },
+  );
   // A data directory was moved to another moment.
-  watch(() => connection().source?.zxid, () => {
-    lenses.forgetReadings(connection().connectionId);
-    void lenses.find(connection().connectionId);
-  });
+  watch(
+    () => connection().source?.zxid,
+    () => {
+      lenses.forgetReadings(connection().connectionId);
+      void lenses.find(connection().connectionId);
+    },
+  );
 
   return computed(() => {
     const { connectionId } = connection();
     const products = lenses.of(connectionId).products.filter(({ ordinary }) => !ordinary);
     const rows = products.slice(0, SHOWN_MAX).map((product): ProductRow => {
       const note = verdictOf(lenses.readingOf(connectionId, product).report);
-      const figure = lenses.troubles(connectionId).filter((one) => subjectOf(one.product) === subjectOf(product)).length;
-      return { tab: `products:${subjectOf(product)}`, name: worded(lenses.titleOf(connectionId, product)), note, figure, troubled: true };
+      const figure = lenses
+        .troubles(connectionId)
+        .filter((one) => subjectOf(one.product) === subjectOf(product)).length;
+      return {
+        tab: `products:${subjectOf(product)}`,
+        name: worded(lenses.titleOf(connectionId, product)),
+        note,
+        figure,
+        troubled: true,
+      };
     });
     const figure = products.length - SHOWN_MAX;
-    return figure > 0 ? [...rows, { tab: 'products', name: t('lens.more'), note: number(figure), figure, troubled: false }] : rows;
+    return figure > 0
+      ? [...rows, { tab: 'products', name: t('lens.more'), note: number(figure), figure, troubled: false }]
+      : rows;
   });
 }

@@ -40,14 +40,21 @@ async function save(): Promise<void> {
 </script>
 
 <template>
-  <Dialog v-model:open="open" :width="520" :title="t('lab.engineTitle', { name: lab.name })" :description="t('lab.engineText')">
+  <Dialog
+    v-model:open="open"
+    :width="520"
+    :title="t('lab.engineTitle', { name: lab.name })"
+    :description="t('lab.engineText')"
+  >
     <form id="lab-engine" @submit.prevent="save">
       <EnginePicker v-model:engine="engine" v-model:folder="folder" :disabled="busy" @ready="ready = $event" />
     </form>
     <ErrorNote v-if="failure" class="failure" :failure="failure" />
     <template #footer>
       <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" type="submit" form="lab-engine" :busy="busy" :disabled="!ready">{{ t('lab.engineSave') }}</Button>
+      <Button variant="primary" type="submit" form="lab-engine" :busy="busy" :disabled="!ready">{{
+        t('lab.engineSave')
+      }}</Button>
     </template>
   </Dialog>
 </template>

@@ -25,20 +25,27 @@ const LOOK_AFTER_MS = 250;
 const found = shallowRef<ApacheFound | null>(null);
 const failure = shallowRef<Failure | null>(null);
 const looking = ref<boolean>(false);
-const ready = computed(() => engine.value === 'embedded' || (!looking.value && found.value !== null && found.value.java !== null && found.value.zookeeper !== null));
+const ready = computed(
+  () =>
+    engine.value === 'embedded' ||
+    (!looking.value && found.value !== null && found.value.java !== null && found.value.zookeeper !== null),
+);
 const parts = computed(() => {
   if (found.value === null) return [];
   const { java, javaLooked, zookeeper, zookeeperLooked } = found.value;
   const version = (text: string | null): string => text ?? t('common.unknown');
   return [
     {
-      id: 'zookeeper', there: zookeeper !== null,
-      title: zookeeper === null ? t('lab.noZooKeeper') : t('lab.foundZooKeeper', { version: version(zookeeper.version) }),
+      id: 'zookeeper',
+      there: zookeeper !== null,
+      title:
+        zookeeper === null ? t('lab.noZooKeeper') : t('lab.foundZooKeeper', { version: version(zookeeper.version) }),
       places: zookeeper === null ? zookeeperLooked : [zookeeper.folder],
       help: zookeeper === null ? t('lab.noZooKeeperHelp') : '',
     },
     {
-      id: 'java', there: java !== null,
+      id: 'java',
+      there: java !== null,
       title: java === null ? t('lab.noJava') : t('lab.foundJava', { version: version(java.version) }),
       places: java === null ? javaLooked : [java.file],
       help: java === null ? t('lab.noJavaHelp') : '',
@@ -48,12 +55,16 @@ const parts = computed(() => {
 
 let timer: ReturnType<typeof setTimeout> | undefined;
 let turn = 0;
-watch([engine, folder], ([now, where], before) => {
-  clearTimeout(timer);
-  turn++;
-  looking.value = now === 'apache';
-  if (now === 'apache') timer = setTimeout(() => void look(where, turn), before[1] === where ? 0 : LOOK_AFTER_MS);
-}, { immediate: true });
+watch(
+  [engine, folder],
+  ([now, where], before) => {
+    clearTimeout(timer);
+    turn++;
+    looking.value = now === 'apache';
+    if (now === 'apache') timer = setTimeout(() => void look(where, turn), before[1] === where ? 0 : LOOK_AFTER_MS);
+  },
+  { immediate: true },
+);
 onBeforeUnmount(() => clearTimeout(timer));
 watch(ready, (is) => emit('ready', is), { immediate: true });
 
@@ -78,14 +89,26 @@ async function look(where: string, mine: number): Promise<void> {
       v-model="engine"
       :label="t('lab.engine')"
       :disabled="disabled"
-      :options="[{ value: 'embedded', label: t('lab.engines.embedded') }, { value: 'apache', label: t('lab.engines.apache') }]"
+      :options="[
+        { value: 'embedded', label: t('lab.engines.embedded') },
+        { value: 'apache', label: t('lab.engines.apache') },
+      ]"
       :hint="engine === 'embedded' ? t('lab.embeddedHint') : undefined"
     />
     <template v-if="engine === 'apache'">
-      <TextField v-model="folder" mono :label="t('lab.folder')" :placeholder="t('lab.folderPlaceholder')" :hint="t('lab.folderHint')" :disabled="disabled" />
+      <TextField
+        v-model="folder"
+        mono
+        :label="t('lab.folder')"
+        :placeholder="t('lab.folderPlaceholder')"
+        :hint="t('lab.folderHint')"
+        :disabled="disabled"
+      />
       <ErrorNote v-if="failure" compact :failure="failure" />
       <ul v-else class="parts" role="status" :class="{ looking }">
-        <li v-if="parts.length === 0" class="part"><Spinner :size="12" /><span class="title">{{ t('lab.looking') }}</span></li>
+        <li v-if="parts.length === 0" class="part">
+          <Spinner :size="12" /><span class="title">{{ t('lab.looking') }}</span>
+        </li>
         <li v-for="part in parts" :key="part.id" class="part">
           <CircleCheck v-if="part.there" class="there" :size="14" aria-hidden="true" />
           <CircleX v-else class="missing" :size="14" aria-hidden="true" />

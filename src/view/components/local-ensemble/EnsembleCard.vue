@@ -16,7 +16,16 @@ import StartFailure from './StartFailure.vue';
 import LocalServerRow from './LocalServerRow.vue';
 
 const { lab } = defineProps<{ lab: Lab }>();
-const emit = defineEmits<{ open: []; start: []; stop: []; cancel: []; remove: []; engine: []; stays: [stays: boolean]; copy: [text: string] }>();
+const emit = defineEmits<{
+  open: [];
+  start: [];
+  stop: [];
+  cancel: [];
+  remove: [];
+  engine: [];
+  stays: [stays: boolean];
+  copy: [text: string];
+}>();
 const { t } = useText();
 const app = useAppStore();
 const ensembles = useHealthStore();
@@ -24,7 +33,9 @@ const ensembles = useHealthStore();
 const starting = computed(() => lab.state === 'starting');
 /** All of it is being started; a click ends that. */
 const cancellable = computed(() => starting.value && lab.phase !== null);
-const runs = computed(() => lab.servers.some(({ state }) => state === 'running' || state === 'paused' || state === 'starting'));
+const runs = computed(() =>
+  lab.servers.some(({ state }) => state === 'running' || state === 'paused' || state === 'starting'),
+);
 const missing = computed(() => lab.servers.some(({ state }) => state !== 'running' && state !== 'starting'));
 /** Of servers that need each other. */
 const ensemble = computed(() => (lab.servers.length > 1 && lab.phase === null ? ensembles.ofLab(lab) : null));
@@ -36,16 +47,57 @@ const menu = computed<MenuItem[]>(() => {
   return [
     { id: 'open', label: t('lab.open'), icon: FolderOpen, disabled: starting.value, run: () => emit('open') },
     { kind: 'separator', id: 's1' },
-    { id: 'start', label: runs.value ? t('lab.startAll') : t('lab.start'), icon: Play, disabled: starting.value || !missing.value, run: () => emit('start') },
-    { id: 'stop', label: t('lab.stop'), icon: Square, disabled: !runs.value || cancellable.value, run: () => emit('stop') },
+    {
+      id: 'start',
+      label: runs.value ? t('lab.startAll') : t('lab.start'),
+      icon: Play,
+      disabled: starting.value || !missing.value,
+      run: () => emit('start'),
+    },
+    {
+      id: 'stop',
+      label: t('lab.stop'),
+      icon: Square,
+      disabled: !runs.value || cancellable.value,
+      run: () => emit('stop'),
+    },
     { kind: 'separator', id: 's2' },
-    ...(app.info?.serversMayStay === false ? [] : [{ id: 'stays', label: t('lab.staysAction'), checked: lab.stays, icon: Pin, run: () => emit('stays', !lab.stays) }]),
-    { id: 'engine', label: t('lab.engineAction'), icon: Cog, disabled: runs.value || starting.value, run: () => emit('engine') },
+    ...(app.info?.serversMayStay === false
+      ? []
+      : [
+          {
+            id: 'stays',
+            label: t('lab.staysAction'),
+            checked: lab.stays,
+            icon: Pin,
+            run: () => emit('stays', !lab.stays),
+          },
+        ]),
+    {
+      id: 'engine',
+      label: t('lab.engineAction'),
+      icon: Cog,
+      disabled: runs.value || starting.value,
+      run: () => emit('engine'),
+    },
     { kind: 'separator', id: 's4' },
-    { id: 'copy', label: t('lab.copyConnectString'), icon: Link2, disabled: connectString === null, run: () => emit('copy', connectString ?? '') },
+    {
+      id: 'copy',
+      label: t('lab.copyConnectString'),
+      icon: Link2,
+      disabled: connectString === null,
+      run: () => emit('copy', connectString ?? ''),
+    },
     { id: 'directory', label: t('lab.copyDirectory'), icon: FolderSearch, run: () => emit('copy', dataDir) },
     { kind: 'separator', id: 's3' },
-    { id: 'remove', label: t('lab.delete'), icon: Trash2, danger: true, disabled: starting.value, run: () => emit('remove') },
+    {
+      id: 'remove',
+      label: t('lab.delete'),
+      icon: Trash2,
+      danger: true,
+      disabled: starting.value,
+      run: () => emit('remove'),
+    },
   ];
 });
 </script>
@@ -55,17 +107,34 @@ const menu = computed<MenuItem[]>(() => {
     <div class="line">
       <Spinner v-if="starting" class="spinner" :size="10" />
       <span v-else class="state" :class="lab.state" aria-hidden="true" />
-      <button type="button" class="name truncate" :title="lab.name" :disabled="starting" @click="emit('open')">{{ lab.name }}</button>
+      <button type="button" class="name truncate" :title="lab.name" :disabled="starting" @click="emit('open')">
+        {{ lab.name }}
+      </button>
       <span class="what" :class="state" role="status">{{ what }}</span>
-      <Button v-if="!starting && !runs" size="small" :icon="Play" :aria-label="t('lab.startOne', { name: lab.name })" @click="emit('start')">{{ t('lab.start') }}</Button>
-      <IconButton v-if="cancellable" size="small" :icon="X" :label="t('lab.cancelStart', { name: lab.name })" @click="emit('cancel')" />
+      <Button
+        v-if="!starting && !runs"
+        size="small"
+        :icon="Play"
+        :aria-label="t('lab.startOne', { name: lab.name })"
+        @click="emit('start')"
+        >{{ t('lab.start') }}</Button
+      >
+      <IconButton
+        v-if="cancellable"
+        size="small"
+        :icon="X"
+        :label="t('lab.cancelStart', { name: lab.name })"
+        @click="emit('cancel')"
+      />
       <Menu :items="menu" align="end">
         <IconButton size="small" :icon="Ellipsis" :label="t('lab.actionsOf', { name: lab.name })" />
       </Menu>
     </div>
     <p class="how">
       <span>{{ t(`lab.engines.${lab.engine}`) }}</span><span aria-hidden="true">·</span>
-      <span :class="{ stays: lab.stays }"><Pin v-if="lab.stays" :size="11" aria-hidden="true" />{{ t(lab.stays ? 'lab.stays' : 'lab.ends') }}</span>
+      <span :class="{ stays: lab.stays }"
+        ><Pin v-if="lab.stays" :size="11" aria-hidden="true" />{{ t(lab.stays ? 'lab.stays' : 'lab.ends') }}</span
+      >
     </p>
     <HealthLine v-if="ensemble" class="ensemble" :view="ensemble" />
     <StartFailure v-if="lab.failure" :lab-id="lab.labId" :failure="lab.failure" />

@@ -48,9 +48,11 @@ async function attempt(doing: string, work: () => Promise<unknown>): Promise<voi
 
 /** Why it failed is said in the list. */
 async function start({ labId }: Lab): Promise<void> {
-  await attempt(t('lab.startFailed'), () => store.run(labId).catch((thrown: unknown) => {
-    if (!isSaidInList(thrown)) throw thrown;
-  }));
+  await attempt(t('lab.startFailed'), () =>
+    store.run(labId).catch((thrown: unknown) => {
+      if (!isSaidInList(thrown)) throw thrown;
+    }),
+  );
 }
 
 async function stop(): Promise<void> {
@@ -77,9 +79,12 @@ function ask(servers: number | null): void {
   refused.value = null;
 }
 
-watch(() => store.labs.length, (now, before) => {
-  if (now > before) asking.value = null;
-});
+watch(
+  () => store.labs.length,
+  (now, before) => {
+    if (now > before) asking.value = null;
+  },
+);
 
 defineExpose({ ask });
 onMounted(store.look);
@@ -90,13 +95,31 @@ onBeforeUnmount(store.leave);
   <section :aria-label="t('lab.title')">
     <h2>{{ t('lab.title') }}</h2>
     <div v-if="store.labs.length === 0" class="buttons">
-      <Button :icon="Waypoints" :busy="store.creating !== null && store.creating.servers > 1" :disabled="store.creating !== null" :title="t('lab.startEnsembleText')" @click="emit('create', 3)">
+      <Button
+        :icon="Waypoints"
+        :busy="store.creating !== null && store.creating.servers > 1"
+        :disabled="store.creating !== null"
+        :title="t('lab.startEnsembleText')"
+        @click="emit('create', 3)"
+      >
         {{ t('lab.startEnsemble') }}
       </Button>
-      <Button :icon="Play" :busy="store.creating?.servers === 1" :disabled="store.creating !== null" :title="t('lab.startServerText')" @click="emit('create', 1)">
+      <Button
+        :icon="Play"
+        :busy="store.creating?.servers === 1"
+        :disabled="store.creating !== null"
+        :title="t('lab.startServerText')"
+        @click="emit('create', 1)"
+      >
         {{ t('lab.startServer') }}
       </Button>
-      <Button variant="ghost" :icon="SlidersHorizontal" :disabled="store.creating !== null" @click="ask(DEFAULT_OPTIONS.servers)">{{ t('lab.withOptions') }}</Button>
+      <Button
+        variant="ghost"
+        :icon="SlidersHorizontal"
+        :disabled="store.creating !== null"
+        @click="ask(DEFAULT_OPTIONS.servers)"
+        >{{ t('lab.withOptions') }}</Button
+      >
     </div>
     <ul v-if="store.labs.length > 0 || making">
       <EnsembleCard
@@ -119,7 +142,15 @@ onBeforeUnmount(store.leave);
     </ul>
     <p v-else class="note">{{ t('lab.empty') }}</p>
     <!-- Where there is one, it is started at its own button: another one is made on purpose. -->
-    <Button v-if="store.labs.length > 0" class="another" size="small" :icon="Plus" :disabled="store.creating !== null" @click="ask(DEFAULT_OPTIONS.servers)">{{ t('lab.another') }}</Button>
+    <Button
+      v-if="store.labs.length > 0"
+      class="another"
+      size="small"
+      :icon="Plus"
+      :disabled="store.creating !== null"
+      @click="ask(DEFAULT_OPTIONS.servers)"
+      >{{ t('lab.another') }}</Button
+    >
     <p class="note aside">{{ t('lab.stopWithApp') }}</p>
     <ConfirmDialog
       :open="stopping !== null"
@@ -129,7 +160,15 @@ onBeforeUnmount(store.leave);
       @update:open="stopping = null"
       @confirm="stop"
     />
-    <NewEnsembleDialog v-if="asking !== null" :asked="asking" :busy="store.creating !== null" :failure="refused" :known-folder="knownFolder" @create="create" @close="ask(null)" />
+    <NewEnsembleDialog
+      v-if="asking !== null"
+      :asked="asking"
+      :busy="store.creating !== null"
+      :failure="refused"
+      :known-folder="knownFolder"
+      @create="create"
+      @close="ask(null)"
+    />
     <EngineDialog v-if="switching" :lab="switching" @close="switching = null" />
     <RemoveEnsembleDialog v-if="removing" :lab="removing" @close="removing = null" />
   </section>

@@ -18,26 +18,51 @@ const menu = computed(() => menuOf(lab, server));
 /** Its role; without one, why it has none. */
 const what = computed(() => {
   if (server.state !== 'running') return t(`lab.serverState.${server.state}`);
-  return server.role === null ? t(lab.servers.length === 1 ? 'lab.notServing' : 'lab.electing') : t(`panels.clusterPanel.roles.${server.role}`);
+  return server.role === null
+    ? t(lab.servers.length === 1 ? 'lab.notServing' : 'lab.electing')
+    : t(`panels.clusterPanel.roles.${server.role}`);
 });
-const about = computed(() => (server.zxid === null || server.pid === null ? undefined : t('lab.zxidTitle', { zxid: formatId(server.zxid), pid: server.pid })));
+const about = computed(() =>
+  server.zxid === null || server.pid === null
+    ? undefined
+    : t('lab.zxidTitle', { zxid: formatId(server.zxid), pid: server.pid }),
+);
 </script>
 
 <template>
   <li>
     <div class="line" :class="server.state" :title="about">
-      <span class="state" :class="[server.state, { leaderless: server.state === 'running' && server.role === null }]" aria-hidden="true" />
+      <span
+        class="state"
+        :class="[server.state, { leaderless: server.state === 'running' && server.role === null }]"
+        aria-hidden="true"
+      />
       <span class="id">{{ t('lab.server', { id: server.id }) }}</span>
       <span class="what" :class="{ leads: server.role === 'leader' }">
-        <Crown v-if="server.role === 'leader'" class="crown" :size="12" aria-hidden="true" /><span class="truncate" :title="what">{{ what }}</span>
+        <Crown v-if="server.role === 'leader'" class="crown" :size="12" aria-hidden="true" /><span
+          class="truncate"
+          :title="what"
+          >{{ what }}</span
+        >
       </span>
-      <Badge v-if="server.observer && server.role !== 'observer'" class="observer">{{ t('panels.clusterPanel.roles.observer') }}</Badge>
+      <Badge v-if="server.observer && server.role !== 'observer'" class="observer">{{
+        t('panels.clusterPanel.roles.observer')
+      }}</Badge>
       <span class="mono port">:{{ server.clientPort }}</span>
       <Menu :items="menu" align="end">
-        <IconButton size="small" :icon="Ellipsis" :label="t('lab.actionsOfServer', { id: server.id, name: lab.name })" />
+        <IconButton
+          size="small"
+          :icon="Ellipsis"
+          :label="t('lab.actionsOfServer', { id: server.id, name: lab.name })"
+        />
       </Menu>
     </div>
-    <StartFailure v-if="server.failure && lab.failure === null" :lab-id="lab.labId" :server-id="server.id" :failure="server.failure" />
+    <StartFailure
+      v-if="server.failure && lab.failure === null"
+      :lab-id="lab.labId"
+      :server-id="server.id"
+      :failure="server.failure"
+    />
   </li>
 </template>
 

@@ -40,13 +40,16 @@ const stays = ref<boolean>(DEFAULT_OPTIONS.stays);
 const sampleTree = ref<boolean>(useLocalEnsemblesStore().labs.length === 0);
 const engineReady = ref<boolean>(true);
 
-const counts = (...values: number[]): { value: number; label: string }[] => values.map((value) => ({ value, label: String(value) }));
+const counts = (...values: number[]): { value: number; label: string }[] =>
+  values.map((value) => ({ value, label: String(value) }));
 const count = computed(() => servers.value + (servers.value === 1 ? 0 : observers.value));
 const firstPort = computed(() => (/^\s*\d{1,5}\s*$/.test(port.value) ? Number(port.value) : null));
 const portProblem = computed(() => {
   if (port.value.trim() === '') return undefined;
   const last = (firstPort.value ?? 0) + count.value - 1;
-  return firstPort.value === null || firstPort.value < 1 || last > 65_535 ? t('lab.badPort', { last: 65_536 - count.value }) : undefined;
+  return firstPort.value === null || firstPort.value < 1 || last > 65_535
+    ? t('lab.badPort', { last: 65_536 - count.value })
+    : undefined;
 });
 const portHint = computed(() => {
   if (firstPort.value === null) return t('lab.portHintAny');
@@ -55,7 +58,9 @@ const portHint = computed(() => {
 const note = useTemplateRef<HTMLElement>('note');
 // On a low screen it would be below what is seen.
 watch(note, (shown) => shown?.scrollIntoView({ block: 'nearest' }), { flush: 'post' });
-const ready = computed(() => portProblem.value === undefined && engineReady.value && name.value.trim().length <= NAME_MAX);
+const ready = computed(
+  () => portProblem.value === undefined && engineReady.value && name.value.trim().length <= NAME_MAX,
+);
 
 function create(): void {
   if (!ready.value || busy) return;
@@ -79,10 +84,31 @@ function create(): void {
     <form id="new-lab" class="form" @submit.prevent="create">
       <TextField v-model="name" :label="t('lab.name')" :placeholder="t('lab.namePlaceholder')" :disabled="busy" />
       <div class="pair">
-        <Choices v-model="servers" :label="t('lab.servers')" :options="counts(1, 3, 5)" :hint="t(servers === 1 ? 'lab.oneHint' : servers === 3 ? 'lab.threeHint' : 'lab.fiveHint')" :disabled="busy" />
-        <Choices v-model="observers" :label="t('lab.observers')" :options="counts(0, 1, 2, 3)" :hint="t(servers === 1 ? 'lab.observersNone' : 'lab.observersHint')" :disabled="busy || servers === 1" />
+        <Choices
+          v-model="servers"
+          :label="t('lab.servers')"
+          :options="counts(1, 3, 5)"
+          :hint="t(servers === 1 ? 'lab.oneHint' : servers === 3 ? 'lab.threeHint' : 'lab.fiveHint')"
+          :disabled="busy"
+        />
+        <Choices
+          v-model="observers"
+          :label="t('lab.observers')"
+          :options="counts(0, 1, 2, 3)"
+          :hint="t(servers === 1 ? 'lab.observersNone' : 'lab.observersHint')"
+          :disabled="busy || servers === 1"
+        />
       </div>
-      <TextField v-model="port" class="port" mono :label="t('lab.clientPort')" :placeholder="t('lab.anyPort')" :hint="portHint" :problem="portProblem" :disabled="busy" />
+      <TextField
+        v-model="port"
+        class="port"
+        mono
+        :label="t('lab.clientPort')"
+        :placeholder="t('lab.anyPort')"
+        :hint="portHint"
+        :problem="portProblem"
+        :disabled="busy"
+      />
       <EnginePicker v-model:engine="engine" v-model:folder="folder" :disabled="busy" @ready="engineReady = $event" />
       <StaysChoice v-if="app.info?.serversMayStay !== false" v-model="stays" :disabled="busy" />
       <Checkbox v-model="sampleTree" :label="t('lab.sampleTree')" :hint="t('lab.sampleTreeHint')" :disabled="busy" />
@@ -90,7 +116,9 @@ function create(): void {
     <div v-if="failure" ref="note" class="failure"><ErrorNote :failure="failure" :title="t('lab.createFailed')" /></div>
     <template #footer>
       <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" type="submit" form="new-lab" :busy="busy" :disabled="!ready">{{ t('lab.create') }}</Button>
+      <Button variant="primary" type="submit" form="new-lab" :busy="busy" :disabled="!ready">{{
+        t('lab.create')
+      }}</Button>
     </template>
   </Dialog>
 </template>

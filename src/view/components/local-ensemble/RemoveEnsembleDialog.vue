@@ -44,14 +44,20 @@ watch(nameField, (field) => field?.focus());
 </script>
 
 <template>
-  <Dialog v-model:open="open" :title="t('lab.deleteTitle', { name: lab.name })" :description="t('lab.deleteText', { dir: lab.dataDir })">
+  <Dialog
+    v-model:open="open"
+    :title="t('lab.deleteTitle', { name: lab.name })"
+    :description="t('lab.deleteText', { dir: lab.dataDir })"
+  >
     <form id="remove-lab" @submit.prevent="remove">
       <TextField ref="nameField" v-model="typed" :label="t('lab.deleteType', { name: lab.name })" :disabled="busy" />
     </form>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('lab.deleteFailed')" />
     <template #footer>
       <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="danger" type="submit" form="remove-lab" :busy="busy" :disabled="typed !== lab.name">{{ t('lab.deleteConfirm') }}</Button>
+      <Button variant="danger" type="submit" form="remove-lab" :busy="busy" :disabled="typed !== lab.name">{{
+        t('lab.deleteConfirm')
+      }}</Button>
     </template>
   </Dialog>
 </template>

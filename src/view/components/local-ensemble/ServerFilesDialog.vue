@@ -76,11 +76,26 @@ void read();
   <Dialog v-model:open="open" :width="860" :title="t('lab.filesTitle', { id: serverId, name })">
     <div class="files">
       <ErrorNote v-if="failure" compact :failure="failure" :title="t('lab.filesFailed')" />
-      <Tabs v-model="tab" :label="t('lab.filesTitle', { id: serverId, name })" :tabs="[{ value: 'log', label: t('lab.log') }, { value: 'config', label: t('lab.configuration') }]">
-        <template #end><IconButton size="small" :icon="Copy" :label="t('common.copy')" :disabled="shown.text === ''" @click="copy" /></template>
+      <Tabs
+        v-model="tab"
+        :label="t('lab.filesTitle', { id: serverId, name })"
+        :tabs="[
+          { value: 'log', label: t('lab.log') },
+          { value: 'config', label: t('lab.configuration') },
+        ]"
+      >
+        <template #end
+          ><IconButton size="small" :icon="Copy" :label="t('common.copy')" :disabled="shown.text === ''" @click="copy"
+        /></template>
         <template #log>
           <p v-if="files?.cut" class="cut">{{ t('lab.logCut') }}</p>
-          <pre v-if="files && files.log" ref="logArea" class="text mono selectable" tabindex="0" :aria-label="t('lab.log')">{{ files.log }}</pre>
+          <pre
+            v-if="files && files.log"
+            ref="logArea"
+            class="text mono selectable"
+            tabindex="0"
+            :aria-label="t('lab.log')"
+            >{{ files.log }}</pre>
           <p v-else-if="files" class="text none">{{ t('lab.logEmpty') }}</p>
           <div v-else class="text none"><Spinner :label="t('common.loading')" /></div>
         </template>
@@ -104,7 +119,7 @@ void read();
   flex: 1;
 }
 
-.files :deep(.panel[data-state="active"]) {
+.files :deep(.panel[data-state='active']) {
   display: flex;
   flex-direction: column;
 }

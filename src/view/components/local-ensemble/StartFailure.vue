@@ -7,7 +7,11 @@ import { useDialogsStore } from '../../stores/dialogs.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 
-const { labId, failure, serverId = undefined } = defineProps<{
+const {
+  labId,
+  failure,
+  serverId = undefined,
+} = defineProps<{
   labId: string;
   failure: Failure;
   /** Whose failure it is; else it may say that itself. */
@@ -17,7 +21,9 @@ const { t } = useText();
 const dialogs = useDialogsStore();
 const whose = computed(() => serverId ?? failure.reason?.params['id']);
 /** Its hint is where to find the log. */
-const shown = computed<Failure>(() => (typeof whose.value === 'number' && failure.hint === 'hint.localServer' ? { ...failure, hint: null } : failure));
+const shown = computed<Failure>(() =>
+  typeof whose.value === 'number' && failure.hint === 'hint.localServer' ? { ...failure, hint: null } : failure,
+);
 
 function openLog(): void {
   if (typeof whose.value === 'number') dialogs.open({ kind: 'serverFiles', labId, serverId: whose.value });

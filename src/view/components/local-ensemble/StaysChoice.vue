@@ -14,7 +14,10 @@ const choice = computed({ get: () => (model.value ? 'stay' : 'stop'), set: (next
   <Choices
     v-model="choice"
     :label="t('lab.whenAppEnds')"
-    :options="[{ value: 'stop', label: t('lab.endsWithApp') }, { value: 'stay', label: t('lab.staysOn') }]"
+    :options="[
+      { value: 'stop', label: t('lab.endsWithApp') },
+      { value: 'stay', label: t('lab.staysOn') },
+    ]"
     :hint="t(model ? 'lab.staysHint' : 'lab.endsHint')"
     :disabled="disabled"
   />

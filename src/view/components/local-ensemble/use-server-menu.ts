@@ -28,18 +28,59 @@ export function useServerMenu(shown: boolean): (lab: Lab, server: LabServer) => 
     const paused = state === 'paused';
     const runs = state === 'running' || paused;
     const pause: MenuItem = paused
-      ? { id: 'resume', label: t('lab.resumeServerAction'), icon: Play, run: run('resumeServer', t('lab.resumeFailed')) }
-      : { id: 'pause', label: t('lab.pauseServerAction'), icon: Pause, disabled: !runs, run: run('pauseServer', t('lab.pauseFailed')) };
+      ? {
+          id: 'resume',
+          label: t('lab.resumeServerAction'),
+          icon: Play,
+          run: run('resumeServer', t('lab.resumeFailed')),
+        }
+      : {
+          id: 'pause',
+          label: t('lab.pauseServerAction'),
+          icon: Pause,
+          disabled: !runs,
+          run: run('pauseServer', t('lab.pauseFailed')),
+        };
     return [
-      { id: 'start', label: t('lab.startServerAction'), icon: Play, disabled: runs || state === 'starting', run: run('startServer', t('lab.startFailed')) },
-      { id: 'stop', label: t('lab.stopServerAction'), icon: Square, disabled: !runs, run: run('stopServer', t('lab.stopFailed')) },
-      { id: 'restart', label: t('lab.restartServerAction'), icon: RotateCw, disabled: !runs, run: run('restartServer', t('lab.startFailed')) },
+      {
+        id: 'start',
+        label: t('lab.startServerAction'),
+        icon: Play,
+        disabled: runs || state === 'starting',
+        run: run('startServer', t('lab.startFailed')),
+      },
+      {
+        id: 'stop',
+        label: t('lab.stopServerAction'),
+        icon: Square,
+        disabled: !runs,
+        run: run('stopServer', t('lab.stopFailed')),
+      },
+      {
+        id: 'restart',
+        label: t('lab.restartServerAction'),
+        icon: RotateCw,
+        disabled: !runs,
+        run: run('restartServer', t('lab.startFailed')),
+      },
       { kind: 'separator', id: 's1' },
       // Windows has no such signal.
       ...(app.info?.platform === 'win32' ? [] : [pause]),
-      { id: 'kill', label: t('lab.killServerAction'), icon: OctagonX, danger: true, disabled: !runs, run: run('killServer', t('lab.killFailed')) },
+      {
+        id: 'kill',
+        label: t('lab.killServerAction'),
+        icon: OctagonX,
+        danger: true,
+        disabled: !runs,
+        run: run('killServer', t('lab.killFailed')),
+      },
       { kind: 'separator', id: 's2' },
-      { id: 'files', label: t('lab.filesAction'), icon: FileText, run: () => dialogs.open({ kind: 'serverFiles', labId, serverId: id }) },
+      {
+        id: 'files',
+        label: t('lab.filesAction'),
+        icon: FileText,
+        run: () => dialogs.open({ kind: 'serverFiles', labId, serverId: id }),
+      },
     ];
   };
 }

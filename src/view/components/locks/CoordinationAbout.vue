@@ -18,10 +18,17 @@ const store = useCoordinationStore();
 const connections = useConnectionsStore();
 
 const facts = computed(() => store.of(connectionId));
-const isLive = computed(() => connections.byId.get(connectionId)?.state === 'connected' && facts.value.searched === null && facts.value.failure === null);
+const isLive = computed(
+  () =>
+    connections.byId.get(connectionId)?.state === 'connected' &&
+    facts.value.searched === null &&
+    facts.value.failure === null,
+);
 const places = computed(() => {
   const all = facts.value.report?.places ?? [];
-  return [...all.slice(0, PLACES_SHOWN).map(visible), ...(all.length > PLACES_SHOWN ? ['…'] : [])].join(t('health.list'));
+  return [...all.slice(0, PLACES_SHOWN).map(visible), ...(all.length > PLACES_SHOWN ? ['…'] : [])].join(
+    t('health.list'),
+  );
 });
 </script>
 
@@ -36,9 +43,13 @@ const places = computed(() => {
     <span v-if="facts.searched !== null">{{ t('locks.searched', { path: facts.searched }) }}</span>
     <span v-else-if="places === ''">{{ t('locks.noPlaces') }}</span>
     <span v-else>{{ count('locks.places', facts.report.requests, { places }) }}</span>
-    <span v-if="facts.report.unreadableTotal > 0" :title="facts.report.unreadable.map(visible).join('\n')">{{ count('locks.unreadable', facts.report.unreadableTotal) }}</span>
+    <span v-if="facts.report.unreadableTotal > 0" :title="facts.report.unreadable.map(visible).join('\n')">{{
+      count('locks.unreadable', facts.report.unreadableTotal)
+    }}</span>
     <span v-if="facts.report.more">{{ t('locks.more') }}</span>
-    <button v-if="facts.searched !== null" type="button" class="link" @click="store.leaveSearch(connectionId)">{{ t('locks.back') }}</button>
+    <button v-if="facts.searched !== null" type="button" class="link" @click="store.leaveSearch(connectionId)">
+      {{ t('locks.back') }}
+    </button>
     <button type="button" class="link" @click="emit('further')">{{ t('locks.further') }}</button>
   </template>
 </template>

@@ -23,7 +23,10 @@ const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const dialogs = useDialogsStore();
 const workbench = useWorkbenchStore();
-const access = useNodeAccess(() => connectionId, () => finding.paths[0] ?? '/');
+const access = useNodeAccess(
+  () => connectionId,
+  () => finding.paths[0] ?? '/',
+);
 
 interface Link {
   readonly holder: Participant;
@@ -31,13 +34,15 @@ interface Link {
   readonly next: string;
 }
 /** The holder of each lock waits for the next one of the ring. */
-const ring = computed(() => finding.paths.flatMap((path, at): Link[] => {
-  const next = finding.paths[(at + 1) % finding.paths.length] ?? path;
-  const waiting = new Set(found.find((one) => one.path === next)?.waiting.map(({ session }) => session));
-  const holders = found.find((one) => one.path === path)?.holders ?? [];
-  const holder = holders.find(({ session }) => waiting.has(session)) ?? holders[0];
-  return holder === undefined ? [] : [{ holder, path, next }];
-}));
+const ring = computed(() =>
+  finding.paths.flatMap((path, at): Link[] => {
+    const next = finding.paths[(at + 1) % finding.paths.length] ?? path;
+    const waiting = new Set(found.find((one) => one.path === next)?.waiting.map(({ session }) => session));
+    const holders = found.find((one) => one.path === path)?.holders ?? [];
+    const holder = holders.find(({ session }) => waiting.has(session)) ?? holders[0];
+    return holder === undefined ? [] : [{ holder, path, next }];
+  }),
+);
 const named = (path: string): string => visible(lockName(path, places));
 </script>
 
@@ -45,9 +50,16 @@ const named = (path: string): string => visible(lockName(path, places));
   <SideDetail :title="t('locks.ring.title')" @close="emit('close')">
     <ol>
       <li v-for="link in ring" :key="link.path">
-        <p><strong>{{ visible(nameOf(link.holder)) }}</strong> <span class="mono machine">{{ machineOf(link.holder) }}</span></p>
-        <button type="button" class="holds" @click="workbench.openNode(connectionId, link.path)">{{ t('locks.ring.holds', { path: named(link.path) }) }}</button>
-        <button type="button" class="wants" @click="workbench.openNode(connectionId, link.next)">{{ t('locks.ring.waitsFor', { path: named(link.next) }) }}</button>
+        <p>
+          <strong>{{ visible(nameOf(link.holder)) }}</strong>
+          <span class="mono machine">{{ machineOf(link.holder) }}</span>
+        </p>
+        <button type="button" class="holds" @click="workbench.openNode(connectionId, link.path)">
+          {{ t('locks.ring.holds', { path: named(link.path) }) }}
+        </button>
+        <button type="button" class="wants" @click="workbench.openNode(connectionId, link.next)">
+          {{ t('locks.ring.waitsFor', { path: named(link.next) }) }}
+        </button>
       </li>
     </ol>
     <DetailPart v-if="access.can.write" :title="t('locks.ring.toEnd')">
@@ -55,14 +67,27 @@ const named = (path: string): string => visible(lockName(path, places));
       <div class="buttons">
         <AllowWrites :connection-id="connectionId" />
         <Button
-          v-for="link in ring" :key="link.path" class="harmful" size="small" :disabled="!access.canWrite"
-          @click="dialogs.open({ kind: 'deleteNode', connectionId, path: link.holder.node, breaks: { lock: link.path, who: nameOf(link.holder) } })"
+          v-for="link in ring"
+          :key="link.path"
+          class="harmful"
+          size="small"
+          :disabled="!access.canWrite"
+          @click="
+            dialogs.open({
+              kind: 'deleteNode',
+              connectionId,
+              path: link.holder.node,
+              breaks: { lock: link.path, who: nameOf(link.holder) },
+            })
+          "
         >
           {{ t('locks.detail.breakOne', { name: named(link.path) }) }}
         </Button>
       </div>
     </DetailPart>
-    <DetailPart :title="t('locks.ring.again')"><p class="text">{{ t('locks.ring.howNotAgain') }}</p></DetailPart>
+    <DetailPart :title="t('locks.ring.again')"
+      ><p class="text">{{ t('locks.ring.howNotAgain') }}</p></DetailPart
+    >
   </SideDetail>
 </template>
 

@@ -26,7 +26,8 @@ const most = ref(SHOWN_FIRST);
 
 const deletes = (finding: Finding): boolean => finding.repair === 'delete' && canWrite;
 function repair(finding: Finding): void {
-  if (deletes(finding) && finding.subject.kind === 'node') dialogs.open({ kind: 'deleteNode', connectionId, path: finding.subject.path });
+  if (deletes(finding) && finding.subject.kind === 'node')
+    dialogs.open({ kind: 'deleteNode', connectionId, path: finding.subject.path });
   else emit('show', finding);
 }
 </script>
@@ -41,7 +42,11 @@ function repair(finding: Finding): void {
       :repair="t(deletes(finding) ? 'finding.repair.delete' : 'finding.repair.open')"
       @repair="repair(finding)"
     />
-    <li v-if="findings.length > most"><button type="button" class="link more" @click="most += SHOWN_MORE">{{ count('common.moreRows', findings.length - most) }}</button></li>
+    <li v-if="findings.length > most">
+      <button type="button" class="link more" @click="most += SHOWN_MORE">
+        {{ count('common.moreRows', findings.length - most) }}
+      </button>
+    </li>
   </ul>
 </template>
 

@@ -29,14 +29,27 @@ const { span, dateTime } = useFormat();
 const dialogs = useDialogsStore();
 const sessions = useSessionsStore();
 const workbench = useWorkbenchStore();
-const access = useNodeAccess(() => connectionId, () => listed.path);
+const access = useNodeAccess(
+  () => connectionId,
+  () => listed.path,
+);
 const whole = useOneLock(connectionId, () => listed);
 
 const lock = computed(() => whole.value ?? listed);
 const holder = computed(() => lock.value.holders[0] ?? null);
-const heading = computed(() => t(lock.value.kind === 'queue' ? 'locks.detail.items' : groupOf(lock.value) === 'others' ? 'locks.detail.members' : 'locks.detail.queue'));
+const heading = computed(() =>
+  t(
+    lock.value.kind === 'queue'
+      ? 'locks.detail.items'
+      : groupOf(lock.value) === 'others'
+        ? 'locks.detail.members'
+        : 'locks.detail.queue',
+  ),
+);
 const facts = computed(() => [
-  ...(lock.value.usualMs === null ? [] : [{ label: t('locks.detail.usually'), text: t('locks.detail.usual', { time: span(lock.value.usualMs) }) }]),
+  ...(lock.value.usualMs === null
+    ? []
+    : [{ label: t('locks.detail.usually'), text: t('locks.detail.usual', { time: span(lock.value.usualMs) }) }]),
   ...(lock.value.untilMs === null ? [] : [{ label: t('locks.detail.until'), text: dateTime(lock.value.untilMs) }]),
   ...(lock.value.madeBy === null ? [] : [{ label: t('locks.detail.madeBy'), text: lock.value.madeBy }]),
 ]);
@@ -45,24 +58,48 @@ const canBreak = computed(() => access.value.can.write && holder.value !== null 
 const consequence = computed(() => {
   const [next] = lock.value.waiting;
   const who = holder.value === null ? '' : nameOf(holder.value);
-  return next === undefined ? t('locks.detail.breakNone', { who }) : t('locks.detail.breakNext', { who, next: nameOf(next) });
+  return next === undefined
+    ? t('locks.detail.breakNone', { who })
+    : t('locks.detail.breakNext', { who, next: nameOf(next) });
 });
 
 const open = (path: string): void => workbench.openNode(connectionId, path);
 function breakIt(): void {
-  if (holder.value !== null) dialogs.open({ kind: 'deleteNode', connectionId, path: holder.value.node, breaks: { lock: listed.path, who: nameOf(holder.value) } });
+  if (holder.value !== null)
+    dialogs.open({
+      kind: 'deleteNode',
+      connectionId,
+      path: holder.value.node,
+      breaks: { lock: listed.path, who: nameOf(holder.value) },
+    });
 }
 </script>
 
 <template>
   <SideDetail :title="visible(lockName(listed.path, places))" :address="visible(listed.path)" @close="emit('close')">
-    <template #address><button type="button" class="link open" @click="open(listed.path)">{{ t('common.openNode') }}</button></template>
-    <DetailPart :title="heading"><QueueList :lock="lock" :now-ms="nowMs" :has-servers="access.can.servers" @open="open" @client="sessions.show(connectionId, $event)" /></DetailPart>
+    <template #address
+      ><button type="button" class="link open" @click="open(listed.path)">{{ t('common.openNode') }}</button></template
+    >
+    <DetailPart :title="heading"
+      ><QueueList
+        :lock="lock"
+        :now-ms="nowMs"
+        :has-servers="access.can.servers"
+        @open="open"
+        @client="sessions.show(connectionId, $event)"
+    /></DetailPart>
     <DetailPart v-if="facts.length > 0" :title="t('locks.detail.about')" :facts="facts" />
     <DetailPart v-if="canBreak" :title="t('locks.detail.ifUrgent')">
       <p class="consequence">{{ consequence }}</p>
       <div class="buttons">
-        <Button class="harmful" size="small" :disabled="!access.canWrite" :title="access.whyReadOnly" @click="breakIt">{{ t('locks.detail.break') }}</Button>
+        <Button
+          class="harmful"
+          size="small"
+          :disabled="!access.canWrite"
+          :title="access.whyReadOnly"
+          @click="breakIt"
+          >{{ t('locks.detail.break') }}</Button
+        >
         <AllowWrites :connection-id="connectionId" />
       </div>
     </DetailPart>

@@ -29,7 +29,10 @@ const { t, count } = useText();
 const { span, number } = useFormat();
 const store = useCoordinationStore();
 const workbench = useWorkbenchStore();
-const access = useNodeAccess(() => connectionId, () => '/');
+const access = useNodeAccess(
+  () => connectionId,
+  () => '/',
+);
 const nowMs = useSourceTime(connectionId);
 
 const typed = ref<string>('');
@@ -44,7 +47,9 @@ const findings = computed(() => (facts.value.report === null ? [] : findingsOf(f
 const all = computed(() => (facts.value.report?.found ?? []).filter((one) => groupOf(one) !== null));
 const rows = computed(() => inUrgency(matching(all.value, typed.value), findings.value, facts.value.report?.atMs ?? 0));
 /** Gone with the deadlock itself. */
-const ring = computed(() => findings.value.find(({ code, paths }) => code === 'deadlock' && paths.some((path) => ringPaths.value.includes(path))));
+const ring = computed(() =>
+  findings.value.find(({ code, paths }) => code === 'deadlock' && paths.some((path) => ringPaths.value.includes(path))),
+);
 const shown = computed(() => all.value.find(({ path }) => path === selected.value));
 
 const title = computed(() => {
@@ -59,15 +64,22 @@ const title = computed(() => {
 });
 
 const isGone = ({ holders }: Coordination): boolean => holders[0]?.connected === false;
-const isStuck = (one: Coordination): boolean => findings.value.some((each) => each.code === 'deadlock' && concerns(each, one));
+const isStuck = (one: Coordination): boolean =>
+  findings.value.some((each) => each.code === 'deadlock' && concerns(each, one));
 function holderText(one: Coordination): string {
-  const { kind, holders: [holder], holdersTotal, limit } = one;
+  const {
+    kind,
+    holders: [holder],
+    holdersTotal,
+    limit,
+  } = one;
   if (kind === 'queue' && holdersTotal === 0) return '';
   if (holder === undefined) return t('locks.free');
   const who = visible(nameOf(holder));
   if (isGone(one)) return t('locks.gone', { who });
   if (isStuck(one)) return t('locks.deadlock', { who });
-  if (kind === 'semaphore' && limit !== null && limit > 1) return t('locks.taken', { n: number(holdersTotal), limit: number(limit) });
+  if (kind === 'semaphore' && limit !== null && limit > 1)
+    return t('locks.taken', { n: number(holdersTotal), limit: number(limit) });
   if (holdersTotal === 1) return who;
   return count(holder.mode === 'read' ? 'locks.readers' : 'locks.members', holdersTotal);
 }
@@ -75,19 +87,62 @@ function machineText({ holders }: Coordination): string {
   const machines = new Set(holders.map(machineOf).filter((machine) => machine !== ''));
   return machines.size > 1 ? count('locks.machines', machines.size) : ([...machines][0] ?? '');
 }
-const heldMs = ({ holders, kind }: Coordination): number => (holders[0]?.sinceMs == null || kind === 'queue' ? -1 : nowMs.value - holders[0].sinceMs);
+const heldMs = ({ holders, kind }: Coordination): number =>
+  holders[0]?.sinceMs == null || kind === 'queue' ? -1 : nowMs.value - holders[0].sinceMs;
 const spanText = (ms: number): string => (ms < 0 ? '' : span(ms));
 
 const columns = computed((): Column<Coordination>[] => [
-  { key: 'path', label: t('locks.column.path'), width: 'minmax(110px, 2fr)', mono: true, compare: (a, b) => (a.path < b.path ? -1 : 1) },
-  { key: 'kind', label: t('locks.column.kind'), width: '76px', spare: true, text: ({ kind }) => t(`locks.kind.${kind}`) },
+  {
+    key: 'path',
+    label: t('locks.column.path'),
+    width: 'minmax(110px, 2fr)',
+    mono: true,
+    compare: (a, b) => (a.path < b.path ? -1 : 1),
+  },
+  {
+    key: 'kind',
+    label: t('locks.column.kind'),
+    width: '76px',
+    spare: true,
+    text: ({ kind }) => t(`locks.kind.${kind}`),
+  },
   { key: 'holder', label: t('locks.column.holder'), width: 'minmax(132px, 1.4fr)' },
-  { key: 'machine', label: t('locks.column.machine'), width: 'minmax(90px, 1fr)', mono: true, spare: true, text: machineText },
-  { key: 'held', label: t('locks.column.heldFor'), width: '80px', numeric: true, text: (one) => spanText(heldMs(one)), compare: (a, b) => heldMs(b) - heldMs(a) },
-  { key: 'waiting', label: t('locks.column.waiting'), width: '64px', numeric: true, text: ({ waitingTotal }) => (waitingTotal === 0 ? '' : number(waitingTotal)), compare: (a, b) => b.waitingTotal - a.waitingTotal },
-  { key: 'longest', label: t('locks.column.longest'), width: '88px', numeric: true, text: (one) => spanText(longestWaitMs(one, nowMs.value)), compare: (a, b) => longestWaitMs(b, nowMs.value) - longestWaitMs(a, nowMs.value) },
+  {
+    key: 'machine',
+    label: t('locks.column.machine'),
+    width: 'minmax(90px, 1fr)',
+    mono: true,
+    spare: true,
+    text: machineText,
+  },
+  {
+    key: 'held',
+    label: t('locks.column.heldFor'),
+    width: '80px',
+    numeric: true,
+    text: (one) => spanText(heldMs(one)),
+    compare: (a, b) => heldMs(b) - heldMs(a),
+  },
+  {
+    key: 'waiting',
+    label: t('locks.column.waiting'),
+    width: '64px',
+    numeric: true,
+    text: ({ waitingTotal }) => (waitingTotal === 0 ? '' : number(waitingTotal)),
+    compare: (a, b) => b.waitingTotal - a.waitingTotal,
+  },
+  {
+    key: 'longest',
+    label: t('locks.column.longest'),
+    width: '88px',
+    numeric: true,
+    text: (one) => spanText(longestWaitMs(one, nowMs.value)),
+    compare: (a, b) => longestWaitMs(b, nowMs.value) - longestWaitMs(a, nowMs.value),
+  },
 ]);
-const toldColumns = computed(() => columns.value.filter(({ key }) => key !== 'machine' || all.value.some((one) => machineText(one) !== '')));
+const toldColumns = computed(() =>
+  columns.value.filter(({ key }) => key !== 'machine' || all.value.some((one) => machineText(one) !== '')),
+);
 const groupName = (one: Coordination): string => t(`locks.group.${groupOf(one) ?? 'others'}`);
 const parentOf = (path: string): string => {
   const parent = parentPath(path) ?? '';
@@ -109,7 +164,10 @@ function show(finding: Finding): void {
   if (about === undefined && finding.subject.kind === 'node') workbench.openNode(connectionId, finding.subject.path);
 }
 
-whileOnScreen(() => store.look(connectionId), () => store.leave(connectionId));
+whileOnScreen(
+  () => store.look(connectionId),
+  () => store.leave(connectionId),
+);
 </script>
 
 <template>
@@ -136,7 +194,13 @@ whileOnScreen(() => store.look(connectionId), () => store.leave(connectionId));
       :can-write="access.canWrite"
       @show="show"
     />
-    <MissingSetting v-if="facts.report?.setting && all.length > 0" :connection-id="connectionId" :title="t('locks.untold.title')" :text="t('locks.untold.text')" :setting="facts.report.setting" />
+    <MissingSetting
+      v-if="facts.report?.setting && all.length > 0"
+      :connection-id="connectionId"
+      :title="t('locks.untold.title')"
+      :text="t('locks.untold.text')"
+      :setting="facts.report.setting"
+    />
     <DataTable
       v-if="all.length > 0"
       :selected="selected"
@@ -148,14 +212,36 @@ whileOnScreen(() => store.look(connectionId), () => store.leave(connectionId));
       :group-of="groupName"
       @update:selected="choose"
     >
-      <template #path="{ row }"><span class="parent">{{ parentOf(row.path) }}</span>{{ visible(row.path.slice(row.path.lastIndexOf('/') + 1)) }}</template>
-      <template #holder="{ row }"><span :class="{ wrong: isGone(row) || isStuck(row), free: row.holdersTotal === 0 }">{{ holderText(row) }}</span></template>
+      <template #path="{ row }"
+        ><span class="parent">{{ parentOf(row.path) }}</span
+        >{{ visible(row.path.slice(row.path.lastIndexOf('/') + 1)) }}</template
+      >
+      <template #holder="{ row }"
+        ><span :class="{ wrong: isGone(row) || isStuck(row), free: row.holdersTotal === 0 }">{{
+          holderText(row)
+        }}</span></template
+      >
     </DataTable>
     <EmptyState v-else-if="facts.report && !facts.search" compact drawing="empty" :text="t('locks.where')" />
 
     <template #detail>
-      <DeadlockDetail v-if="ring" :connection-id="connectionId" :finding="ring" :found="all" :places="places" @close="ringPaths = []" />
-      <LockDetail v-else-if="shown" :key="shown.path" :connection-id="connectionId" :listed="shown" :places="places" :now-ms="nowMs" @close="selected = null" />
+      <DeadlockDetail
+        v-if="ring"
+        :connection-id="connectionId"
+        :finding="ring"
+        :found="all"
+        :places="places"
+        @close="ringPaths = []"
+      />
+      <LockDetail
+        v-else-if="shown"
+        :key="shown.path"
+        :connection-id="connectionId"
+        :listed="shown"
+        :places="places"
+        :now-ms="nowMs"
+        @close="selected = null"
+      />
       <SearchDialog v-if="searching" :connection-id="connectionId" @close="searching = false" />
     </template>
   </ViewPage>

@@ -16,30 +16,61 @@ const { span } = useFormat();
 const since = ({ sinceMs }: Participant): string => (sinceMs === null ? t('common.unknown') : span(nowMs - sinceMs));
 const left = ({ expiresAtMs }: Participant): string | null => (expiresAtMs === null ? null : span(expiresAtMs - nowMs));
 /** What stands under a name. */
-const whereOf = ({ address, session }: Participant): string => [address, session === null ? null : formatId(session)].filter((part) => part !== null).join(' · ');
+const whereOf = ({ address, session }: Participant): string =>
+  [address, session === null ? null : formatId(session)].filter((part) => part !== null).join(' · ');
 
 function sayingOf(one: Participant, at: number, holds: boolean): string {
   const params = { who: visible(nameOf(one)), time: since(one) };
   if (!holds) return t(at === 0 ? 'locks.detail.next' : 'locks.detail.waits', params);
-  return t(groupOf(lock) === 'others' ? 'locks.detail.member' : lock.kind === 'election' ? 'locks.detail.leads' : 'locks.detail.holds', params);
+  return t(
+    groupOf(lock) === 'others'
+      ? 'locks.detail.member'
+      : lock.kind === 'election'
+        ? 'locks.detail.leads'
+        : 'locks.detail.holds',
+    params,
+  );
 }
 </script>
 
 <template>
   <ol class="queue">
-    <li v-for="(one, at) in [...lock.holders, ...lock.waiting]" :key="one.node" :class="{ holds: at < lock.holders.length }">
-      <span class="mark numeric"><Lock v-if="at < lock.holders.length" :size="11" aria-hidden="true" /><template v-else>{{ at - lock.holders.length + 1 }}</template></span>
+    <li
+      v-for="(one, at) in [...lock.holders, ...lock.waiting]"
+      :key="one.node"
+      :class="{ holds: at < lock.holders.length }"
+    >
+      <span class="mark numeric"
+        ><Lock v-if="at < lock.holders.length" :size="11" aria-hidden="true" /><template v-else>{{
+          at - lock.holders.length + 1
+        }}</template></span
+      >
       <div class="says">
-        <button type="button" class="name" :title="visible(one.node)" @click="emit('open', one.node)">{{ sayingOf(one, at - (at < lock.holders.length ? 0 : lock.holders.length), at < lock.holders.length) }}</button>
-        <p v-if="hasServers && one.session !== null" class="mono where"><button type="button" class="client" :title="t('sessions.owner')" @click="emit('client', one.session)">{{ whereOf(one) }}</button></p>
+        <button type="button" class="name" :title="visible(one.node)" @click="emit('open', one.node)">
+          {{ sayingOf(one, at - (at < lock.holders.length ? 0 : lock.holders.length), at < lock.holders.length) }}
+        </button>
+        <p v-if="hasServers && one.session !== null" class="mono where">
+          <button type="button" class="client" :title="t('sessions.owner')" @click="emit('client', one.session)">
+            {{ whereOf(one) }}
+          </button>
+        </p>
         <p v-else class="mono where">{{ whereOf(one) }}</p>
-        <p v-if="one.connected === false" class="gone"><span>{{ t('locks.detail.noConnection') }}</span><strong v-if="left(one)">{{ t('locks.detail.endsIn', { time: left(one) ?? '' }) }}</strong></p>
-        <p v-else-if="one.lasting && lock.kind !== 'queue' && lock.kind !== 'lease'" class="gone">{{ t('locks.detail.lasting') }}</p>
-        <p v-else-if="one.connected && at < lock.holders.length" class="where">{{ t('locks.detail.connected', { server: one.server ?? '' }) }}</p>
+        <p v-if="one.connected === false" class="gone">
+          <span>{{ t('locks.detail.noConnection') }}</span
+          ><strong v-if="left(one)">{{ t('locks.detail.endsIn', { time: left(one) ?? '' }) }}</strong>
+        </p>
+        <p v-else-if="one.lasting && lock.kind !== 'queue' && lock.kind !== 'lease'" class="gone">
+          {{ t('locks.detail.lasting') }}
+        </p>
+        <p v-else-if="one.connected && at < lock.holders.length" class="where">
+          {{ t('locks.detail.connected', { server: one.server ?? '' }) }}
+        </p>
       </div>
     </li>
   </ol>
-  <p v-if="lock.waitingTotal > lock.waiting.length" class="more">{{ count('locks.detail.moreWait', lock.waitingTotal - lock.waiting.length) }}</p>
+  <p v-if="lock.waitingTotal > lock.waiting.length" class="more">
+    {{ count('locks.detail.moreWait', lock.waitingTotal - lock.waiting.length) }}
+  </p>
 </template>
 
 <style scoped>
@@ -56,7 +87,7 @@ li:not(:last-child)::before {
   bottom: 0;
   left: 8px;
   border-inline-start: 1px solid var(--line-strong);
-  content: "";
+  content: '';
 }
 
 .mark {

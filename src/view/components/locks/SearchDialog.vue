@@ -23,18 +23,31 @@ const path = computed(() => readVisible(typed.value.trim()));
 const isPath = computed(() => pathProblem(path.value) === null);
 /** Undefined while it is asked. */
 const nodes = ref<number | null | undefined>(undefined);
-const cost = computed(() => (nodes.value === undefined ? '' : nodes.value === null ? t('locks.search.costUnknown') : count('locks.search.cost', nodes.value)));
+const cost = computed(() =>
+  nodes.value === undefined
+    ? ''
+    : nodes.value === null
+      ? t('locks.search.costUnknown')
+      : count('locks.search.cost', nodes.value),
+);
 
-watch(path, (wanted, _before, onCleanup) => {
-  nodes.value = undefined;
-  if (!isPath.value) return;
-  const timer = setTimeout(() => {
-    void store.costOf(connectionId, wanted).catch(() => null).then((answer) => {
-      if (path.value === wanted) nodes.value = answer;
-    });
-  }, ASK_AFTER_MS);
-  onCleanup(() => clearTimeout(timer));
-}, { immediate: true });
+watch(
+  path,
+  (wanted, _before, onCleanup) => {
+    nodes.value = undefined;
+    if (!isPath.value) return;
+    const timer = setTimeout(() => {
+      void store
+        .costOf(connectionId, wanted)
+        .catch(() => null)
+        .then((answer) => {
+          if (path.value === wanted) nodes.value = answer;
+        });
+    }, ASK_AFTER_MS);
+    onCleanup(() => clearTimeout(timer));
+  },
+  { immediate: true },
+);
 
 function start(): void {
   if (!isPath.value) return;

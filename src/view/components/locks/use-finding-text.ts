@@ -28,15 +28,24 @@ export function useFindingText(): (finding: Finding, places: readonly string[], 
         const endsAtMs = facts['expiresAtMs'];
         const key = endsAtMs === undefined ? 'unknown' : facts['next'] === undefined ? 'ends' : 'next';
         const time = span(Number(endsAtMs ?? 0) - nowMs);
-        return { title: t('finding.holderGone.title', params), text: t(`finding.holderGone.${key}`, { ...params, time }) };
+        return {
+          title: t('finding.holderGone.title', params),
+          text: t(`finding.holderGone.${key}`, { ...params, time }),
+        };
       }
       case 'deadlock': {
         const clients = Number(facts['clients'] ?? 2);
-        return { title: clients > 2 ? count('finding.deadlock.more', clients) : t('finding.deadlock.title', params), text: t('finding.deadlock.text') };
+        return {
+          title: clients > 2 ? count('finding.deadlock.more', clients) : t('finding.deadlock.title', params),
+          text: t('finding.deadlock.text'),
+        };
       }
       case 'emptyFolders':
       case 'noProvider':
-        return { title: count(`finding.${code}.title`, Number(facts['count'] ?? 0), params), text: t(`finding.${code}.text`, params) };
+        return {
+          title: count(`finding.${code}.title`, Number(facts['count'] ?? 0), params),
+          text: t(`finding.${code}.text`, params),
+        };
       default:
         return { title: any(`finding.${code}.title`, params) ?? code, text: any(`finding.${code}.text`, params) ?? '' };
     }

@@ -20,7 +20,13 @@ import FindingRow from '../view/FindingRow.vue';
 import { isChanging, type Changing, type Staying } from './preview-rows.ts';
 import PreviewList from './PreviewList.vue';
 
-const { connectionId, state, nodes, write, blocked = false } = defineProps<{
+const {
+  connectionId,
+  state,
+  nodes,
+  write,
+  blocked = false,
+} = defineProps<{
   connectionId: string;
   of: 'values' | 'acls';
   /** How many nodes were chosen. */
@@ -34,7 +40,10 @@ const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const toasts = useToastsStore();
 const undoAction = useUndoAction();
-const access = useNodeAccess(() => connectionId, () => '/');
+const access = useNodeAccess(
+  () => connectionId,
+  () => '/',
+);
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const leftOut = defineModel<ChosenRows>('leftOut', { default: () => NONE_CHOSEN });
 const revealed = ref<boolean>(false);
@@ -45,49 +54,109 @@ const ordered = computed(() => {
   const rank = (node: Node | Staying): number => (late.has(node.path) ? 0 : isChanging(node) ? 1 : 2);
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 });
-const taken = computed(() => nodes.filter((node): node is Node => isChanging(node) && !leftOut.value.names.has(node.path)));
+const taken = computed(() =>
+  nodes.filter((node): node is Node => isChanging(node) && !leftOut.value.names.has(node.path)),
+);
 function leaveOut(paths: readonly string[]): void {
   if (paths.length === 0) return;
   leftOut.value = { anchor: null, names: new Set([...leftOut.value.names, ...paths]) };
 }
-watch(() => state.refused, (refused) => leaveOut(refused.flatMap(({ path }) => path ?? [])));
+watch(
+  () => state.refused,
+  (refused) => leaveOut(refused.flatMap(({ path }) => path ?? [])),
+);
 watch(() => state.uncertain, leaveOut);
-const may = computed(() =>
-  !blocked && state.busy === null && access.value.canWrite && taken.value.length > 0 && (!access.value.production || isTyped(typed.value, access.value.connectionName)));
+const may = computed(
+  () =>
+    !blocked &&
+    state.busy === null &&
+    access.value.canWrite &&
+    taken.value.length > 0 &&
+    (!access.value.production || isTyped(typed.value, access.value.connectionName)),
+);
 
 async function apply(): Promise<void> {
   const outcome = await write(taken.value);
-  if (outcome !== null && outcome.written > 0) toasts.say(count('many.done', outcome.written), 'success', undoAction(connectionId, outcome.path), connectionId);
+  if (outcome !== null && outcome.written > 0)
+    toasts.say(count('many.done', outcome.written), 'success', undoAction(connectionId, outcome.path), connectionId);
   if (outcome?.whole === true) emit('close');
 }
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :width="900" :title="count(`many.${of}.title`, chosen, { name: access.connectionName })" :description="t(`many.${of}.text`)">
+  <Dialog
+    v-model:open="open"
+    persistent
+    :width="900"
+    :title="count(`many.${of}.title`, chosen, { name: access.connectionName })"
+    :description="t(`many.${of}.text`)"
+  >
     <p v-if="chosen > MANY_NODES_MAX" role="alert">{{ count('many.tooMany', MANY_NODES_MAX) }}</p>
     <div v-else class="many">
       <slot />
-      <div v-if="state.late.length > 0" role="alert"><ul><FindingRow tone="risky" :title="count('many.late', state.late.length)" :text="t('many.lateText')" /></ul></div>
+      <div v-if="state.late.length > 0" role="alert">
+        <ul>
+          <FindingRow tone="risky" :title="count('many.late', state.late.length)" :text="t('many.lateText')" />
+        </ul>
+      </div>
       <div v-if="state.unconfirmed > 0" role="alert">
-        <ul><FindingRow tone="risky" :title="count('many.unconfirmed', state.unconfirmed)" :text="t('many.unconfirmedText')" /></ul>
+        <ul>
+          <FindingRow
+            tone="risky"
+            :title="count('many.unconfirmed', state.unconfirmed)"
+            :text="t('many.unconfirmedText')"
+          />
+        </ul>
       </div>
       <div v-if="state.uncertain.length > 0" role="alert">
-        <ul><FindingRow tone="risky" :title="count('many.uncertain', state.uncertain.length)" :text="t('many.uncertainText')" /></ul>
+        <ul>
+          <FindingRow
+            tone="risky"
+            :title="count('many.uncertain', state.uncertain.length)"
+            :text="t('many.uncertainText')"
+          />
+        </ul>
       </div>
-      <ErrorNote v-if="state.failure && (state.unconfirmed === 0 || state.failure.retrySafe)" :failure="state.failure" :title="t('many.failed')" />
-      <ErrorNote v-else-if="state.refused[0]" :failure="state.refused[0]" :title="count('many.refused', state.refused.length)" />
+      <ErrorNote
+        v-if="state.failure && (state.unconfirmed === 0 || state.failure.retrySafe)"
+        :failure="state.failure"
+        :title="t('many.failed')"
+      />
+      <ErrorNote
+        v-else-if="state.refused[0]"
+        :failure="state.refused[0]"
+        :title="count('many.refused', state.refused.length)"
+      />
       <div class="sum">
-        <p role="status">{{ state.busy === 'reading' ? t('common.loading') : count('many.sum', nodes.length, { taken: taken.length }) }}</p>
+        <p role="status">
+          {{
+            state.busy === 'reading' ? t('common.loading') : count('many.sum', nodes.length, { taken: taken.length })
+          }}
+        </p>
         <Checkbox v-if="of === 'values'" v-model="revealed" :label="t('value.secrets.show')" />
       </div>
-      <PreviewList :nodes="ordered" :left-out="leftOut.names" :late="state.late" :revealed="revealed || of === 'acls'" @toggle="leftOut = toggled(leftOut, $event)" />
+      <PreviewList
+        :nodes="ordered"
+        :left-out="leftOut.names"
+        :late="state.late"
+        :revealed="revealed || of === 'acls'"
+        @toggle="leftOut = toggled(leftOut, $event)"
+      />
     </div>
     <template #confirm>
-      <TextField v-if="access.production" v-model="typed" mono :label="t('common.typeName', { name: visible(access.connectionName), connection: access.connectionName })" @keydown.enter="may && apply()" />
+      <TextField
+        v-if="access.production"
+        v-model="typed"
+        mono
+        :label="t('common.typeName', { name: visible(access.connectionName), connection: access.connectionName })"
+        @keydown.enter="may && apply()"
+      />
     </template>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!may" :busy="state.busy === 'writing'" @click="apply">{{ count('many.apply', taken.length) }}</Button>
+      <Button variant="primary" :disabled="!may" :busy="state.busy === 'writing'" @click="apply">{{
+        count('many.apply', taken.length)
+      }}</Button>
     </template>
   </Dialog>
 </template>

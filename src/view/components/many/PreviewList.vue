@@ -11,13 +11,21 @@ import { isChanging, type Changing, type Staying } from './preview-rows.ts';
 
 const ROW_PX = 24;
 
-const { nodes, leftOut } = defineProps<{ nodes: readonly (Changing | Staying)[]; leftOut: ReadonlySet<string>; late: readonly string[]; revealed: boolean }>();
+const { nodes, leftOut } = defineProps<{
+  nodes: readonly (Changing | Staying)[];
+  leftOut: ReadonlySet<string>;
+  late: readonly string[];
+  revealed: boolean;
+}>();
 const emit = defineEmits<{ toggle: [path: string] }>();
 const { t } = useText();
 const active = ref<number>(-1);
 
 /** `line` 0 names the node; then each place has one for what goes and one for what comes. */
-interface Row { readonly node: Changing | Staying; readonly line: number }
+interface Row {
+  readonly node: Changing | Staying;
+  readonly line: number;
+}
 
 /** Where the rows of each node end. */
 const ends = computed(() => {
@@ -64,7 +72,10 @@ function toggle(at: number): void {
     </span>
     <span v-else-if="isChanging(item.node)" class="line place">
       <span class="mono why">{{ sideOf(item) === 'goes' ? '-' : '+' }}</span>
-      <MarkedText :tone="sideOf(item)" :text="toShow(item.node.path, item.node.placeAt((item.line - 1) >> 1)[sideOf(item)], revealed)" />
+      <MarkedText
+        :tone="sideOf(item)"
+        :text="toShow(item.node.path, item.node.placeAt((item.line - 1) >> 1)[sideOf(item)], revealed)"
+      />
     </span>
   </RowList>
 </template>

@@ -16,10 +16,17 @@ import { valueOpener, valuePreview } from './preview-rows.ts';
 
 const WAYS = ['replace', 'property', 'field'] as const;
 
-const { connectionId, paths, sought = undefined } = defineProps<{ connectionId: string; paths: readonly string[]; sought?: Sought | undefined }>();
+const {
+  connectionId,
+  paths,
+  sought = undefined,
+} = defineProps<{ connectionId: string; paths: readonly string[]; sought?: Sought | undefined }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
-const access = useNodeAccess(() => connectionId, () => '/');
+const access = useNodeAccess(
+  () => connectionId,
+  () => '/',
+);
 const { state, writeValues } = useMany(connectionId, paths, 'value');
 const way = ref<(typeof WAYS)[number]>('replace');
 const forms = reactive({
@@ -30,7 +37,10 @@ const forms = reactive({
 const form = computed(() => forms[way.value]);
 /** An empty field would cut out what was searched for: nothing changes until a text is typed there, or Delete is pressed. */
 const answered = ref<boolean>(sought === undefined);
-watch(() => forms.replace.value, () => (answered.value = true));
+watch(
+  () => forms.replace.value,
+  () => (answered.value = true),
+);
 const waits = computed(() => way.value === 'replace' && !answered.value);
 
 const edit = computed(() => {
@@ -40,18 +50,44 @@ const edit = computed(() => {
   return (way.value === 'field' ? settingField : settingProperty)(what.trim(), value, option);
 });
 const problem = computed(() =>
-  (edit.value === null && form.value.what !== '' ? t(way.value === 'field' ? 'many.noPath' : 'many.noExpression') : undefined));
+  edit.value === null && form.value.what !== ''
+    ? t(way.value === 'field' ? 'many.noPath' : 'many.noExpression')
+    : undefined,
+);
 const open = valueOpener();
-const layers = computed(() => new Set(state.nodes.flatMap((node) => (node.kind === 'value' ? open(node).layers.map(({ name }) => LAYERS[name].label) : []))));
-const nodes = computed(() => state.nodes.map((node) => valuePreview(node, waits.value ? null : edit.value, access.value.dataBytesMax, open)));
+const layers = computed(
+  () =>
+    new Set(
+      state.nodes.flatMap((node) =>
+        node.kind === 'value' ? open(node).layers.map(({ name }) => LAYERS[name].label) : [],
+      ),
+    ),
+);
+const nodes = computed(() =>
+  state.nodes.map((node) => valuePreview(node, waits.value ? null : edit.value, access.value.dataBytesMax, open)),
+);
 /** Those that the edit may be meant for, and cannot reach. */
-const unreached = computed(() => nodes.value.filter((node) => 'stays' in node && ['binary', 'packed', 'unwritable'].includes(node.stays ?? '')));
+const unreached = computed(() =>
+  nodes.value.filter((node) => 'stays' in node && ['binary', 'packed', 'unwritable'].includes(node.stays ?? '')),
+);
 </script>
 
 <template>
-  <ManyDialog of="values" :connection-id="connectionId" :chosen="paths.length" :state="state" :nodes="nodes" :write="writeValues" @close="emit('close')">
+  <ManyDialog
+    of="values"
+    :connection-id="connectionId"
+    :chosen="paths.length"
+    :state="state"
+    :nodes="nodes"
+    :write="writeValues"
+    @close="emit('close')"
+  >
     <div class="way">
-      <Switch v-model="way" :label="t('many.way')" :options="WAYS.map((value) => ({ value, label: t(`many.${value}.name`) }))" />
+      <Switch
+        v-model="way"
+        :label="t('many.way')"
+        :options="WAYS.map((value) => ({ value, label: t(`many.${value}.name`) }))"
+      />
       <Checkbox v-model="form.option" :label="t(`many.${way}.option`)" />
     </div>
     <div class="fields">

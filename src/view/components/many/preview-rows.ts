@@ -30,7 +30,19 @@ export interface ChangingValue extends Changing {
 export interface Staying {
   readonly path: string;
   /** Null while it is not said what is to change. */
-  readonly stays: 'gone' | 'denied' | 'beyond' | 'binary' | 'packed' | 'unwritable' | 'same' | 'tooLarge' | 'notJson' | 'notProperties' | 'notThere' | null;
+  readonly stays:
+    | 'gone'
+    | 'denied'
+    | 'beyond'
+    | 'binary'
+    | 'packed'
+    | 'unwritable'
+    | 'same'
+    | 'tooLarge'
+    | 'notJson'
+    | 'notProperties'
+    | 'notThere'
+    | null;
 }
 
 export const isChanging = <C extends Changing>(node: C | Staying): node is C => 'places' in node;
@@ -45,14 +57,23 @@ export function valueOpener(): (node: ValueNode) => OpenedValue {
     const stored = node.data ?? new Uint8Array();
     const bytesMax = Math.max(stored.length, Math.min(left, UNPACKED_AMONG_MANY_BYTES_MAX));
     const opened = known.get(node) ?? openValue(stored, { bytesMax });
-    if (!known.has(node)) left -= opened.layers.reduce((sum, { inner }) => sum + inner.length, opened.stopped?.fault === 'tooLarge' ? bytesMax : 0);
+    if (!known.has(node))
+      left -= opened.layers.reduce(
+        (sum, { inner }) => sum + inner.length,
+        opened.stopped?.fault === 'tooLarge' ? bytesMax : 0,
+      );
     known.set(node, opened);
     return opened;
   };
 }
 
 /** @param bytesMax of the value, with the node's path */
-export function valuePreview(node: OneOfMany, edit: ValueEdit | null, bytesMax: number, open = valueOpener()): ChangingValue | Staying {
+export function valuePreview(
+  node: OneOfMany,
+  edit: ValueEdit | null,
+  bytesMax: number,
+  open = valueOpener(),
+): ChangingValue | Staying {
   const { path } = node;
   if (node.kind !== 'value') return { path, stays: node.kind === 'acl' ? null : node.kind };
   const opened = open(node);
@@ -67,7 +88,11 @@ export function valuePreview(node: OneOfMany, edit: ValueEdit | null, bytesMax: 
 }
 
 /** The stored bytes for new content. A preview is made at each key: they are packed when asked for, or where they may be too many. */
-function storing({ layers }: OpenedValue, content: Uint8Array, bytesMax: number): (() => Uint8Array<ArrayBuffer>) | 'unwritable' | 'tooLarge' {
+function storing(
+  { layers }: OpenedValue,
+  content: Uint8Array,
+  bytesMax: number,
+): (() => Uint8Array<ArrayBuffer>) | 'unwritable' | 'tooLarge' {
   const packings = layers.filter(({ name }) => !isEncoding(name));
   const encoded = orNull(() => closeValue({ layers: layers.slice(packings.length) }, content));
   if (encoded === null) return 'unwritable';
@@ -77,7 +102,12 @@ function storing({ layers }: OpenedValue, content: Uint8Array, bytesMax: number)
   return atWorst > bytesMax && stored().length > bytesMax ? 'tooLarge' : stored;
 }
 
-function contentPreview({ path, stat }: ValueNode, opened: OpenedValue, edit: ValueEdit | null, bytesMax: number): ChangingValue | Staying {
+function contentPreview(
+  { path, stat }: ValueNode,
+  opened: OpenedValue,
+  edit: ValueEdit | null,
+  bytesMax: number,
+): ChangingValue | Staying {
   const form = readText(opened.bytes);
   // Protobuf and its like are often valid UTF-8, and break when a length changes.
   if (form === null || /[\u0000-\u0008\u000e-\u001f]/.test(form.text)) return { path, stays: 'binary' };
@@ -87,18 +117,25 @@ function contentPreview({ path, stat }: ValueNode, opened: OpenedValue, edit: Va
   const splices = all.filter(({ start, end, text: put }) => text.slice(start, end) !== put);
   if (splices.length === 0) return { path, stays: 'same' };
   const units = splices.reduce((sum, { start, end, text: put }) => sum + put.length - (end - start), text.length);
-  if (units > (opened.layers.length === 0 ? bytesMax : UNPACKED_AMONG_MANY_BYTES_MAX)) return { path, stays: 'tooLarge' };
+  if (units > (opened.layers.length === 0 ? bytesMax : UNPACKED_AMONG_MANY_BYTES_MAX))
+    return { path, stays: 'tooLarge' };
   const stored = storing(opened, fromText(spliced(text, splices), bom), bytesMax - 3 * path.length);
   if (typeof stored === 'string') return { path, stays: stored };
   return {
-    path, stat, places: splices.length,
+    path,
+    stat,
+    places: splices.length,
     get data() {
       return stored();
     },
     placeAt(index) {
       const { start, end, text: put } = splices[index] as Splice;
-      const around = { before: text.slice(Math.max(0, start - AROUND_MAX), start).replace(/^[^]*[\r\n]/, ''), after: text.slice(end, end + AROUND_MAX).replace(/[\r\n][^]*/, '') };
-      const cut = (match: string): string => (match.length > 4 * AROUND_MAX ? `${match.slice(0, 4 * AROUND_MAX)}…` : match);
+      const around = {
+        before: text.slice(Math.max(0, start - AROUND_MAX), start).replace(/^[^]*[\r\n]/, ''),
+        after: text.slice(end, end + AROUND_MAX).replace(/[\r\n][^]*/, ''),
+      };
+      const cut = (match: string): string =>
+        match.length > 4 * AROUND_MAX ? `${match.slice(0, 4 * AROUND_MAX)}…` : match;
       return { goes: { ...around, match: cut(text.slice(start, end)) }, comes: { ...around, match: cut(put) } };
     },
   };
@@ -109,8 +146,11 @@ export function aclPreview(node: OneOfMany, acl: readonly Acl[]): Changing | Sta
   if (node.kind !== 'acl') return { path, stays: node.kind === 'value' ? null : node.kind };
   if (equalAcls(node.acl, acl)) return { path, stays: 'same' };
   /** Its own entries are tinted; those that both have follow. */
-  const beside = (one: readonly string[], other: readonly string[]): Marked =>
-    ({ before: '', match: one.filter((entry) => !other.includes(entry)).join(' '), after: ` ${one.filter((entry) => other.includes(entry)).join(' ')}` });
+  const beside = (one: readonly string[], other: readonly string[]): Marked => ({
+    before: '',
+    match: one.filter((entry) => !other.includes(entry)).join(' '),
+    after: ` ${one.filter((entry) => other.includes(entry)).join(' ')}`,
+  });
   const old = node.acl.map(formatAcl);
   const next = acl.map(formatAcl);
   return { path, stat: node.stat, places: 1, placeAt: () => ({ goes: beside(old, next), comes: beside(next, old) }) };

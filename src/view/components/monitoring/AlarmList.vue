@@ -20,7 +20,9 @@ const alarms = computed(() => state.alarms.map((alarm) => ({ alarm, ...wordFindi
 const when = (atMs: number): { time: string } => ({ time: shortTime(atMs, state.atMs ?? atMs) });
 
 function toggleSilence({ key, silentUntilMs }: Alarm): void {
-  monitoring.silence(state.connectionId, key, silentUntilMs === null ? HOUR : 0).catch((thrown: unknown) => toasts.fail(t('monitoring.actionFailed'), thrown));
+  monitoring
+    .silence(state.connectionId, key, silentUntilMs === null ? HOUR : 0)
+    .catch((thrown: unknown) => toasts.fail(t('monitoring.actionFailed'), thrown));
 }
 </script>
 
@@ -28,18 +30,34 @@ function toggleSilence({ key, silentUntilMs }: Alarm): void {
   <p v-if="alarms.length + state.pending.length === 0" class="muted">{{ t('monitoring.alarms.none') }}</p>
   <ul>
     <template v-for="{ alarm, title, why, next } in alarms" :key="alarm.key">
-      <FindingRow :tone="alarm.tone" :title="title" :text="why">{{ title }} <span class="muted since">{{ t('monitoring.alarms.since', when(alarm.sinceMs)) }}</span></FindingRow>
+      <FindingRow :tone="alarm.tone" :title="title" :text="why"
+        >{{ title }}
+        <span class="muted since">{{ t('monitoring.alarms.since', when(alarm.sinceMs)) }}</span></FindingRow
+      >
       <FindingAdvice :connection-id="state.connectionId" :finding="alarm" :point="alarm.rule" :advice="next">
         <button type="button" class="link" @click="toggleSilence(alarm)">
-          {{ alarm.silentUntilMs === null ? t('monitoring.alarms.silence') : t('monitoring.alarms.silent', when(alarm.silentUntilMs)) }}
+          {{
+            alarm.silentUntilMs === null
+              ? t('monitoring.alarms.silence')
+              : t('monitoring.alarms.silent', when(alarm.silentUntilMs))
+          }}
         </button>
       </FindingAdvice>
     </template>
     <FindingRow
-      v-for="alarm in state.pending" :key="`pending ${alarm.key}`" tone="note"
-      :title="wordFinding(alarm, servers).title" :text="t('monitoring.alarms.pending', { time: time(alarm.sinceMs) })"
+      v-for="alarm in state.pending"
+      :key="`pending ${alarm.key}`"
+      tone="note"
+      :title="wordFinding(alarm, servers).title"
+      :text="t('monitoring.alarms.pending', { time: time(alarm.sinceMs) })"
     />
-    <FindingRow v-for="({ part, reason }, index) in state.troubles" :key="index" tone="risky" :title="t(`monitoring.troubles.${part}`)" :text="reason" />
+    <FindingRow
+      v-for="({ part, reason }, index) in state.troubles"
+      :key="index"
+      tone="risky"
+      :title="t(`monitoring.troubles.${part}`)"
+      :text="reason"
+    />
   </ul>
 </template>
 

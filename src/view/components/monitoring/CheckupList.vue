@@ -17,7 +17,11 @@ import { saveText } from './save-files.ts';
 
 const FOLDED = ['unknown', 'fine'] as const;
 
-const { connectionId, name, servers } = defineProps<{ connectionId: string; name: string; servers: readonly string[] }>();
+const { connectionId, name, servers } = defineProps<{
+  connectionId: string;
+  name: string;
+  servers: readonly string[];
+}>();
 const { t } = useText();
 const { time, dateTime } = useFormat();
 const monitoring = useMonitoringStore();
@@ -26,24 +30,39 @@ const failure = shallowRef<Failure | null>(null);
 const opened = ref<number>(-1);
 
 const checkup = computed(() => monitoring.checkupOf(connectionId));
-const pointsIn = (wanted: string): Checkup['points'] => checkup.value?.points.filter(({ state }) => state === wanted) ?? [];
+const pointsIn = (wanted: string): Checkup['points'] =>
+  checkup.value?.points.filter(({ state }) => state === wanted) ?? [];
 const words: ReportWords = {
   heading: (state) => t(`monitoring.headings.${state}`),
   point: (point) => t(`monitoring.points.${point}`),
   notKnown: (point, reason) => t('monitoring.notKnown', { point, reason: t(`monitoring.reasons.${reason}`) }),
   finding: (finding) => wordFinding(finding, servers),
 };
-const isAlarm = ({ code, facts }: HealthFinding): boolean => monitoring.of(connectionId)?.alarms.some((alarm) => alarm.code === code && alarm.facts['rule'] === facts['rule']) ?? false;
-const rows = computed(() => checkup.value?.points.flatMap(({ point, findings }) => findings.map((finding) => ({ point, finding, ...wordFinding(finding, servers) }))));
+const isAlarm = ({ code, facts }: HealthFinding): boolean =>
+  monitoring.of(connectionId)?.alarms.some((alarm) => alarm.code === code && alarm.facts['rule'] === facts['rule']) ??
+  false;
+const rows = computed(() =>
+  checkup.value?.points.flatMap(({ point, findings }) =>
+    findings.map((finding) => ({ point, finding, ...wordFinding(finding, servers) })),
+  ),
+);
 const summary = ({ points, atMs, requests }: Checkup): string =>
-  t('monitoring.checkup.summary', { all: points.length, wrong: pointsIn('wrong').length, risky: pointsIn('risky').length, time: time(atMs), requests });
+  t('monitoring.checkup.summary', {
+    all: points.length,
+    wrong: pointsIn('wrong').length,
+    risky: pointsIn('risky').length,
+    time: time(atMs),
+    requests,
+  });
 
 async function run(): Promise<void> {
   const own = new AbortController();
   running.value = own;
   failure.value = null;
   opened.value = -1;
-  await monitoring.check(connectionId, own.signal).catch((thrown: unknown) => (failure.value = isCancelled(thrown) ? null : failureOf(thrown)));
+  await monitoring
+    .check(connectionId, own.signal)
+    .catch((thrown: unknown) => (failure.value = isCancelled(thrown) ? null : failureOf(thrown)));
   running.value = null;
 }
 onBeforeUnmount(() => running.value?.abort());
@@ -58,23 +77,53 @@ function saveReport(whole: Checkup): void {
   <section class="checkup" :aria-label="t('monitoring.checkup.title')">
     <header>
       <h3 class="part-title">{{ t('monitoring.checkup.title') }}</h3>
-      <Button size="small" @click="running ? running.abort() : run()">{{ t(running ? 'common.cancel' : checkup ? 'monitoring.checkup.again' : 'monitoring.checkup.run') }}</Button>
+      <Button size="small" @click="running ? running.abort() : run()">{{
+        t(running ? 'common.cancel' : checkup ? 'monitoring.checkup.again' : 'monitoring.checkup.run')
+      }}</Button>
     </header>
-    <p class="muted" role="status">{{ running ? t('monitoring.checkup.running') : checkup ? summary(checkup) : t('monitoring.checkup.about') }}</p>
+    <p class="muted" role="status">
+      {{ running ? t('monitoring.checkup.running') : checkup ? summary(checkup) : t('monitoring.checkup.about') }}
+    </p>
     <ErrorNote v-if="failure" :failure="failure" :title="t('monitoring.checkup.failed')" />
     <template v-if="checkup">
       <ul>
         <template v-for="({ point, finding, title, why, next }, index) in rows" :key="index">
-          <FindingRow v-if="isAlarm(finding)" :tone="finding.tone" :title="title" :text="t('monitoring.checkup.asAlarm')" />
-          <FindingRow v-else :tone="finding.tone" :title="title" :text="why" :repair="t('monitoring.checkup.repair')" @repair="opened = opened === index ? -1 : index" />
-          <FindingAdvice v-if="opened === index" :connection-id="connectionId" :finding="finding" :point="point" :advice="next" />
+          <FindingRow
+            v-if="isAlarm(finding)"
+            :tone="finding.tone"
+            :title="title"
+            :text="t('monitoring.checkup.asAlarm')"
+          />
+          <FindingRow
+            v-else
+            :tone="finding.tone"
+            :title="title"
+            :text="why"
+            :repair="t('monitoring.checkup.repair')"
+            @repair="opened = opened === index ? -1 : index"
+          />
+          <FindingAdvice
+            v-if="opened === index"
+            :connection-id="connectionId"
+            :finding="finding"
+            :point="point"
+            :advice="next"
+          />
         </template>
       </ul>
       <details v-for="state in FOLDED.filter((each) => pointsIn(each).length > 0)" :key="state" class="muted">
-        <summary>{{ t('monitoring.checkup.group', { heading: t(`monitoring.headings.${state}`), count: pointsIn(state).length }) }}</summary>
-        <ul><li v-for="each in pointsIn(state)" :key="each.point">{{ pointText(each, words) }}</li></ul>
+        <summary>
+          {{
+            t('monitoring.checkup.group', { heading: t(`monitoring.headings.${state}`), count: pointsIn(state).length })
+          }}
+        </summary>
+        <ul>
+          <li v-for="each in pointsIn(state)" :key="each.point">{{ pointText(each, words) }}</li>
+        </ul>
       </details>
-      <button type="button" class="link report" @click="saveReport(checkup)">{{ t('monitoring.checkup.report') }}</button>
+      <button type="button" class="link report" @click="saveReport(checkup)">
+        {{ t('monitoring.checkup.report') }}
+      </button>
     </template>
   </section>
 </template>

@@ -6,7 +6,12 @@ import { sourceOf, viewOf } from '../../../monitoring/words/wording.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 
-const { connectionId, finding, point } = defineProps<{ connectionId: string; finding: HealthFinding; point: string; advice: string }>();
+const { connectionId, finding, point } = defineProps<{
+  connectionId: string;
+  finding: HealthFinding;
+  point: string;
+  advice: string;
+}>();
 const { t } = useText();
 const workbench = useWorkbenchStore();
 const view = computed(() => viewOf(finding));
@@ -22,7 +27,9 @@ function show(): void {
 <template>
   <li class="advice">
     <p class="selectable">{{ advice }}</p>
-    <button v-if="view !== 'health'" type="button" class="link" @click="show">{{ t(`monitoring.open.${view}`) }}</button>
+    <button v-if="view !== 'health'" type="button" class="link" @click="show">
+      {{ t(`monitoring.open.${view}`) }}
+    </button>
     <a v-if="source" class="link" :href="source" target="_blank" rel="noreferrer">{{ t('monitoring.open.source') }}</a>
     <slot />
   </li>

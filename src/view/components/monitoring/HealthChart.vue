@@ -9,13 +9,31 @@ import { DAY, formatValue, MINUTE } from '../../../monitoring/units.ts';
 import { shortName } from '../../i18n/monitoring-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { figuresAt, LAYOUT, nearest, rowsOf, STROKES, termsOf, textWidth, ticksOf, timeAt, xOf, yOf, type ChartRow } from './chart-geometry.ts';
+import {
+  figuresAt,
+  LAYOUT,
+  nearest,
+  rowsOf,
+  STROKES,
+  termsOf,
+  textWidth,
+  ticksOf,
+  timeAt,
+  xOf,
+  yOf,
+  type ChartRow,
+} from './chart-geometry.ts';
 import { eventText } from './event-text.ts';
 
 const DRAG_LEAST = 6;
 const NAME_WIDTH_MAX = 60;
 
-const { span, before, rules, zoomed } = defineProps<{ span: HealthSpan; before: HealthSpan | null; rules: Rules; zoomed: boolean }>();
+const { span, before, rules, zoomed } = defineProps<{
+  span: HealthSpan;
+  before: HealthSpan | null;
+  rules: Rules;
+  zoomed: boolean;
+}>();
 const emit = defineEmits<{ zoom: [range: readonly [number, number] | null] }>();
 const { t, language } = useText();
 const { time, dateTime } = useFormat();
@@ -24,7 +42,9 @@ const svg = useTemplateRef<SVGSVGElement>('svg');
 defineExpose({ svg });
 
 const width = ref<number>(700);
-const observer = new ResizeObserver(() => requestAnimationFrame(() => (width.value = Math.max(320, frame.value?.clientWidth || width.value))));
+const observer = new ResizeObserver(() =>
+  requestAnimationFrame(() => (width.value = Math.max(320, frame.value?.clientWidth || width.value))),
+);
 onMounted(() => observer.observe(frame.value as HTMLElement));
 onBeforeUnmount(() => observer.disconnect());
 
@@ -32,7 +52,9 @@ const times = computed(() => span.points.map(({ atMs }) => atMs));
 /** In the first minutes it is as long as what is known. */
 const axis = computed(() => ({
   fromMs: zoomed || before?.points.length ? span.fromMs : Math.min(times.value[0] ?? span.fromMs, span.toMs - MINUTE),
-  toMs: span.toMs, left: LAYOUT.label, right: width.value - LAYOUT.value,
+  toMs: span.toMs,
+  left: LAYOUT.label,
+  right: width.value - LAYOUT.value,
 }));
 const rows = computed(() => rowsOf(span, before, rules, axis.value));
 const bottom = computed(() => LAYOUT.head + rows.value.length * LAYOUT.row);
@@ -43,16 +65,31 @@ function briefName(server = ''): string {
   return textWidth(name) <= NAME_WIDTH_MAX ? name : (/:\d+$/.exec(name)?.[0] ?? `…${name.slice(-7)}`);
 }
 
-const terms = computed(() => termsOf(span, axis.value).map((term) => {
-  const server = term.leader === null ? t('monitoring.chart.none') : shortName(term.leader, span.servers);
-  const title = term.leader === null || term.epoch === null ? server : t('monitoring.chart.epoch', { server, epoch: term.epoch });
-  return { ...term, title, text: [title, server, briefName(term.leader ?? '')].find((text) => textWidth(text) + 14 < term.width) };
-}));
+const terms = computed(() =>
+  termsOf(span, axis.value).map((term) => {
+    const server = term.leader === null ? t('monitoring.chart.none') : shortName(term.leader, span.servers);
+    const title =
+      term.leader === null || term.epoch === null ? server : t('monitoring.chart.epoch', { server, epoch: term.epoch });
+    return {
+      ...term,
+      title,
+      text: [title, server, briefName(term.leader ?? '')].find((text) => textWidth(text) + 14 < term.width),
+    };
+  }),
+);
 
 const ticks = computed(() => {
   const { stepMs, times: all } = ticksOf(axis.value, -new Date(span.toMs).getTimezoneOffset() * MINUTE);
   const day = new Intl.DateTimeFormat(language.value, { month: 'short', day: 'numeric' });
-  return all.map((atMs) => ({ x: xOf(axis.value, atMs), text: stepMs >= DAY ? day.format(atMs + DAY / 2) : time(atMs).replace(/^24/, '00').slice(0, stepMs < MINUTE ? 8 : 5) }));
+  return all.map((atMs) => ({
+    x: xOf(axis.value, atMs),
+    text:
+      stepMs >= DAY
+        ? day.format(atMs + DAY / 2)
+        : time(atMs)
+            .replace(/^24/, '00')
+            .slice(0, stepMs < MINUTE ? 8 : 5),
+  }));
 });
 
 /** Events that fall on one spot are one mark; its words stand before it where there is room. */
@@ -66,13 +103,20 @@ const marks = computed(() => {
   }
   return spots.map(({ x, room, events }) => {
     const texts = events.slice(0, 10).map((event) => eventText(event, span.servers));
-    return { x, bad: events.some(({ kind }) => kind === 'firing'), title: texts.join('\n'), text: texts.find((text) => textWidth(text) < room) };
+    return {
+      x,
+      bad: events.some(({ kind }) => kind === 'firing'),
+      title: texts.join('\n'),
+      text: texts.find((text) => textWidth(text) < room),
+    };
   });
 });
 
 const pointer = ref<{ x: number; y: number } | null>(null);
 const dragFrom = ref<number | null>(null);
-const at = computed(() => (pointer.value === null ? times.value.length - 1 : nearest(times.value, timeAt(axis.value, pointer.value.x))));
+const at = computed(() =>
+  pointer.value === null ? times.value.length - 1 : nearest(times.value, timeAt(axis.value, pointer.value.x)),
+);
 const atMs = computed(() => times.value[at.value] ?? span.toMs);
 
 /** The figure for all, and under it that of the line pointed at, of who is beyond the limit, or of yesterday. */
@@ -80,17 +124,42 @@ function readOut({ metric, top, limit }: ChartRow, index: number): { value: stri
   const text = (value = NaN): string => (Number.isNaN(value) ? '–' : formatValue(value, METRICS[metric].unit));
   const { each, overall } = figuresAt(span, metric, at.value);
   const y = (pointer.value?.y ?? -1) - LAYOUT.head - index * LAYOUT.row;
-  const server = y >= 0 && y < LAYOUT.row ? nearest(each.map((value) => yOf(top, value)), y) : each.indexOf(Math.max(...each.filter((value) => value > limit)));
-  if (server >= 0) return { value: text(overall), note: `${briefName(span.servers[server])}: ${text(each[server])}`, bad: (each[server] ?? 0) > limit };
+  const server =
+    y >= 0 && y < LAYOUT.row
+      ? nearest(
+          each.map((value) => yOf(top, value)),
+          y,
+        )
+      : each.indexOf(Math.max(...each.filter((value) => value > limit)));
+  if (server >= 0)
+    return {
+      value: text(overall),
+      note: `${briefName(span.servers[server])}: ${text(each[server])}`,
+      bad: (each[server] ?? 0) > limit,
+    };
   const earlier = before?.points.map((point) => point.atMs + DAY) ?? [];
   const then = nearest(earlier, atMs.value);
-  const isNear = Math.abs((earlier[then] ?? Infinity) - atMs.value) <= Math.max(THIN_STEP_MS, (span.toMs - span.fromMs) / 100);
-  return { value: text(overall), note: before !== null && isNear ? t('monitoring.chart.before', { value: text(figuresAt(before, metric, then).overall) }) : '', bad: false };
+  const isNear =
+    Math.abs((earlier[then] ?? Infinity) - atMs.value) <= Math.max(THIN_STEP_MS, (span.toMs - span.fromMs) / 100);
+  return {
+    value: text(overall),
+    note:
+      before !== null && isNear
+        ? t('monitoring.chart.before', { value: text(figuresAt(before, metric, then).overall) })
+        : '',
+    bad: false,
+  };
 }
 const readOuts = computed(() => rows.value.map(readOut));
-const spoken = computed(() => [
-  dateTime(atMs.value), ...readOuts.value.map(({ value, note }, index) => `${t(`monitoring.metrics.${(rows.value[index] as ChartRow).metric}.name`)} ${value} ${note}`),
-].join(t('health.between')));
+const spoken = computed(() =>
+  [
+    dateTime(atMs.value),
+    ...readOuts.value.map(
+      ({ value, note }, index) =>
+        `${t(`monitoring.metrics.${(rows.value[index] as ChartRow).metric}.name`)} ${value} ${note}`,
+    ),
+  ].join(t('health.between')),
+);
 
 function point({ clientX, clientY }: PointerEvent): number {
   const { left, top } = (frame.value as HTMLElement).getBoundingClientRect();
@@ -107,7 +176,8 @@ function endDrag(event: PointerEvent): void {
   const from = dragFrom.value;
   const to = point(event);
   dragFrom.value = null;
-  if (from !== null && Math.abs(to - from) >= DRAG_LEAST) emit('zoom', [timeAt(axis.value, Math.min(from, to)), timeAt(axis.value, Math.max(from, to))]);
+  if (from !== null && Math.abs(to - from) >= DRAG_LEAST)
+    emit('zoom', [timeAt(axis.value, Math.min(from, to)), timeAt(axis.value, Math.max(from, to))]);
 }
 
 function onKey(event: KeyboardEvent): void {
@@ -124,10 +194,22 @@ function onKey(event: KeyboardEvent): void {
 
 <template>
   <div
-    ref="frame" class="chart" tabindex="0" role="slider" :aria-label="t('monitoring.chart.label')"
-    :aria-valuemin="0" :aria-valuemax="times.length - 1" :aria-valuenow="at" :aria-valuetext="spoken"
-    @pointermove="point" @pointerdown.left="beginDrag" @pointerup="endDrag" @pointerleave="pointer = dragFrom = null"
-    @dblclick="emit('zoom', null)" @keydown="onKey" @blur="pointer = null"
+    ref="frame"
+    class="chart"
+    tabindex="0"
+    role="slider"
+    :aria-label="t('monitoring.chart.label')"
+    :aria-valuemin="0"
+    :aria-valuemax="times.length - 1"
+    :aria-valuenow="at"
+    :aria-valuetext="spoken"
+    @pointermove="point"
+    @pointerdown.left="beginDrag"
+    @pointerup="endDrag"
+    @pointerleave="pointer = dragFrom = null"
+    @dblclick="emit('zoom', null)"
+    @keydown="onKey"
+    @blur="pointer = null"
   >
     <svg ref="svg" :width="width" :height="bottom + LAYOUT.axis" aria-hidden="true">
       <text y="14">{{ t('monitoring.chart.leader') }}</text>
@@ -148,17 +230,30 @@ function onKey(event: KeyboardEvent): void {
         <circle :cx="mark.x" cy="38" r="3.5" />
         <text class="small end" :x="mark.x - 7" y="42">{{ mark.text }}</text>
       </g>
-      <g v-for="(row, index) in rows" :key="row.metric" :data-metric="row.metric" :transform="`translate(0 ${LAYOUT.head + index * LAYOUT.row})`">
+      <g
+        v-for="(row, index) in rows"
+        :key="row.metric"
+        :data-metric="row.metric"
+        :transform="`translate(0 ${LAYOUT.head + index * LAYOUT.row})`"
+      >
         <text y="21">{{ t(`monitoring.metrics.${row.metric}.name`) }}</text>
         <text class="small" y="37">{{ t(`monitoring.metrics.${row.metric}.unit`) }}</text>
         <path v-if="row.paths.beyond" class="limit" :d="`M${axis.left} ${yOf(row.top, row.limit)}H${axis.right}`" />
         <path v-for="stroke in STROKES" :key="stroke" class="line" :class="stroke" :d="row.paths[stroke]" />
         <text class="value end" :x="width" y="21">{{ readOuts[index]?.value }}</text>
-        <text class="small end" :class="{ bad: readOuts[index]?.bad }" :x="width" y="37">{{ readOuts[index]?.note }}</text>
+        <text class="small end" :class="{ bad: readOuts[index]?.bad }" :x="width" y="37">
+          {{ readOuts[index]?.note }}
+        </text>
         <path class="grid" :d="`M0 ${LAYOUT.row - 0.5}H${width}`" />
       </g>
       <path v-if="pointer" class="cursor" :d="`M${xOf(axis, atMs)} ${LAYOUT.head}V${bottom}`" />
-      <rect v-if="pointer && dragFrom !== null" class="range" :x="Math.min(dragFrom, pointer.x)" :width="Math.abs(pointer.x - dragFrom)" :height="bottom" />
+      <rect
+        v-if="pointer && dragFrom !== null"
+        class="range"
+        :x="Math.min(dragFrom, pointer.x)"
+        :width="Math.abs(pointer.x - dragFrom)"
+        :height="bottom"
+      />
     </svg>
   </div>
 </template>

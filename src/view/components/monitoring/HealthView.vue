@@ -57,9 +57,15 @@ const state = computed(() => monitoring.of(connectionId));
 const health = computed(() => ensembles.of(connectionId));
 const rulesText = computed(() => state.value?.rules ?? '');
 const rules = computed(() => parseRules(rulesText.value).rules);
-const spans = computed(() => (Object.keys(SPANS) as (keyof typeof SPANS)[]).map((value) => ({ value, label: t(`monitoring.spans.${value}`) })));
+const spans = computed(() =>
+  (Object.keys(SPANS) as (keyof typeof SPANS)[]).map((value) => ({ value, label: t(`monitoring.spans.${value}`) })),
+);
 const events = computed(() => shown.value?.span.events.toReversed() ?? []);
-const missing = computed(() => (state.value?.withoutFigures.length ? wordFinding(findingOf('words', 'note', state.value.withoutFigures), servers.value) : null));
+const missing = computed(() =>
+  state.value?.withoutFigures.length
+    ? wordFinding(findingOf('words', 'note', state.value.withoutFigures), servers.value)
+    : null,
+);
 
 const title = computed(() => {
   if (state.value?.atMs == null) return t('monitoring.reading');
@@ -76,12 +82,20 @@ async function save(kind: 'png' | 'csv' | 'json'): Promise<void> {
   const iso = (atMs: number): string => new Date(atMs).toISOString();
   const name = `${connection.value?.name}-health-${iso(toMs).slice(0, 19).replaceAll(':', '')}.${kind}`;
   if (kind === 'png') await savePicture(name, `${connection.value?.name}, ${format.dateTime(toMs)}`, chart.value.svg);
-  else saveText(name, (kind === 'csv' ? spanCsv : spanJson)(await monitoring.span(connectionId, fromMs, toMs, ALL_POINTS), iso));
+  else
+    saveText(
+      name,
+      (kind === 'csv' ? spanCsv : spanJson)(await monitoring.span(connectionId, fromMs, toMs, ALL_POINTS), iso),
+    );
 }
-const saving = computed(() => (['png', 'csv', 'json'] as const).map((id) => ({
-  id, label: t(`monitoring.save.${id}`), disabled: chart.value === null,
-  run: () => void save(id).catch((thrown: unknown) => toasts.fail(t('monitoring.actionFailed'), thrown)),
-})));
+const saving = computed(() =>
+  (['png', 'csv', 'json'] as const).map((id) => ({
+    id,
+    label: t(`monitoring.save.${id}`),
+    disabled: chart.value === null,
+    run: () => void save(id).catch((thrown: unknown) => toasts.fail(t('monitoring.actionFailed'), thrown)),
+  })),
+);
 </script>
 
 <template>
@@ -95,24 +109,56 @@ const saving = computed(() => (['png', 'csv', 'json'] as const).map((id) => ({
     <template #tools>
       <Switch v-model="chosen" :label="t('monitoring.span')" :options="spans" />
       <Checkbox v-model="compare" :label="t('monitoring.compare')" />
-      <Menu :items="saving" align="end"><Button size="small" variant="ghost" :icon="Download" :aria-label="t('monitoring.save.menu')" :title="t('monitoring.save.menu')" /></Menu>
+      <Menu :items="saving" align="end"
+        ><Button
+          size="small"
+          variant="ghost"
+          :icon="Download"
+          :aria-label="t('monitoring.save.menu')"
+          :title="t('monitoring.save.menu')"
+      /></Menu>
     </template>
     <template #about>
       <HealthLine v-if="health" :view="health" />
       <span v-if="state?.atMs">{{ t('common.readAt', { time: format.time(state.atMs) }) }}</span>
-      <span v-if="shown?.before">{{ t(shown.before.points.length > 0 ? 'monitoring.compared' : 'monitoring.notCompared') }}</span>
-      <span v-if="zoom"><button type="button" class="link" @click="zoom = null">{{ t('monitoring.zoomOut') }}</button></span>
+      <span v-if="shown?.before">{{
+        t(shown.before.points.length > 0 ? 'monitoring.compared' : 'monitoring.notCompared')
+      }}</span>
+      <span v-if="zoom"
+        ><button type="button" class="link" @click="zoom = null">{{ t('monitoring.zoomOut') }}</button></span
+      >
     </template>
-    <MissingSetting v-if="missing" :connection-id="connectionId" :title="missing.title" :text="missing.why" :setting="WHITELIST" />
-    <HealthChart v-if="shown && shown.span.points.length > 0" ref="chart" v-bind="shown" :rules="rules" @zoom="zoom = $event" />
-    <EmptyState v-else-if="shown && state?.atMs" compact :title="t('monitoring.empty')" :text="t('monitoring.emptyText')" />
+    <MissingSetting
+      v-if="missing"
+      :connection-id="connectionId"
+      :title="missing.title"
+      :text="missing.why"
+      :setting="WHITELIST"
+    />
+    <HealthChart
+      v-if="shown && shown.span.points.length > 0"
+      ref="chart"
+      v-bind="shown"
+      :rules="rules"
+      @zoom="zoom = $event"
+    />
+    <EmptyState
+      v-else-if="shown && state?.atMs"
+      compact
+      :title="t('monitoring.empty')"
+      :text="t('monitoring.emptyText')"
+    />
     <template v-if="events.length > 0">
       <h3 class="part part-title">{{ t('monitoring.chart.events') }}</h3>
       <ul class="events selectable">
         <li v-for="(event, index) in allEvents ? events : events.slice(0, EVENTS_SHOWN)" :key="index">
           <time class="numeric">{{ format.dateTime(event.atMs) }}</time>{{ eventText(event, servers) }}
         </li>
-        <li v-if="!allEvents && events.length > EVENTS_SHOWN"><button type="button" class="link" @click="allEvents = true">{{ count('monitoring.events.all', events.length) }}</button></li>
+        <li v-if="!allEvents && events.length > EVENTS_SHOWN">
+          <button type="button" class="link" @click="allEvents = true">
+            {{ count('monitoring.events.all', events.length) }}
+          </button>
+        </li>
       </ul>
     </template>
     <h3 class="part part-title">{{ t('monitoring.servers') }}</h3>
@@ -120,10 +166,18 @@ const saving = computed(() => (['png', 'csv', 'json'] as const).map((id) => ({
     <template #detail>
       <aside v-if="state && connection" class="side" :aria-label="t('monitoring.alarms.title')">
         <header>
-          <h3>{{ state.alarms.length > 0 ? count('monitoring.alarms.count', state.alarms.length) : t('monitoring.alarms.title') }}</h3>
+          <h3>
+            {{
+              state.alarms.length > 0
+                ? count('monitoring.alarms.count', state.alarms.length)
+                : t('monitoring.alarms.title')
+            }}
+          </h3>
           <button type="button" class="link" @click="editing = true">{{ t('monitoring.rules.open') }}</button>
         </header>
-        <ul v-if="app.settings.clusterPollMs === 0"><FindingRow tone="risky" :title="t('monitoring.byHand')" /></ul>
+        <ul v-if="app.settings.clusterPollMs === 0">
+          <FindingRow tone="risky" :title="t('monitoring.byHand')" />
+        </ul>
         <AlarmList v-else :state="state" :servers="servers" />
         <CheckupList :connection-id="connectionId" :name="connection.name" :servers="servers" />
         <RulesDialog v-if="editing" :connection="connection" :rules="rules" @close="editing = false" />

@@ -25,8 +25,19 @@ import { formOf, readForm } from './rules-form.ts';
 import { saveText } from './save-files.ts';
 
 const PARTS = ['limits', 'paths', 'receivers'] as const;
-const BEYOND_SRVR: readonly RuleName[] = ['errors', 'fsync', 'flood', 'expired', 'descriptors', 'memory', 'watches', 'data', 'disk'];
-const EXAMPLES = 'in /brokers/ids at least 3\nin / only name like {kafka,config,locks}\nbelow /config never size > 100 kB for 5 min';
+const BEYOND_SRVR: readonly RuleName[] = [
+  'errors',
+  'fsync',
+  'flood',
+  'expired',
+  'descriptors',
+  'memory',
+  'watches',
+  'data',
+  'disk',
+];
+const EXAMPLES =
+  'in /brokers/ids at least 3\nin / only name like {kafka,config,locks}\nbelow /config never size > 100 kB for 5 min';
 
 const { connection, rules } = defineProps<{ connection: ConnectionState; rules: Rules }>();
 const emit = defineEmits<{ close: [] }>();
@@ -43,14 +54,21 @@ const complaints = ref<readonly string[]>([]);
 const tested = ref<boolean>(false);
 const permission = ref<NotificationPermission>(notificationPermission());
 
-const labelOf = (column: 'limit' | 'duration', name: RuleName): string => t('monitoring.rules.of', { column: t(`monitoring.rules.${column}`), rule: t(`monitoring.rules.names.${name}`) });
-const valueProblem = (text: string, unit: Unit): string | undefined => (readValue(text, unit) === null ? t('monitoring.rules.expected', { what: t(`monitoring.problems.${unit}`) }) : undefined);
-const problemIn = (field: 'paths' | 'webhooks' | 'commands'): string | undefined => reading.value.problems[field] && wordProblem(reading.value.problems[field]);
+const labelOf = (column: 'limit' | 'duration', name: RuleName): string =>
+  t('monitoring.rules.of', { column: t(`monitoring.rules.${column}`), rule: t(`monitoring.rules.names.${name}`) });
+const valueProblem = (text: string, unit: Unit): string | undefined =>
+  readValue(text, unit) === null
+    ? t('monitoring.rules.expected', { what: t(`monitoring.problems.${unit}`) })
+    : undefined;
+const problemIn = (field: 'paths' | 'webhooks' | 'commands'): string | undefined =>
+  reading.value.problems[field] && wordProblem(reading.value.problems[field]);
 
 /** Why a rule cannot fire as things are. */
 function unarmedHint(name: RuleName): string | undefined {
   if (name === 'delivery') return form.probe ? undefined : t('monitoring.rules.probeOff');
-  return BEYOND_SRVR.includes(name) && monitoring.of(connection.connectionId)?.withoutFigures.length ? t('monitoring.rules.untold') : undefined;
+  return BEYOND_SRVR.includes(name) && monitoring.of(connection.connectionId)?.withoutFigures.length
+    ? t('monitoring.rules.untold')
+    : undefined;
 }
 
 async function attempt(work: () => Promise<unknown> | void): Promise<void> {
@@ -67,7 +85,9 @@ const withRules = (work: (typed: Rules) => Promise<unknown> | void) => (): void 
   if (reading.value.wrongPart === null) void attempt(() => work(reading.value.rules));
   else part.value = reading.value.wrongPart;
 };
-const save = withRules((typed) => monitoring.saveRules(connection.connectionId, formatRules(typed, false)).then(() => emit('close')));
+const save = withRules((typed) =>
+  monitoring.saveRules(connection.connectionId, formatRules(typed, false)).then(() => emit('close')),
+);
 const sendTest = withRules(async (typed) => {
   complaints.value = await monitoring.testDelivery(connection.connectionId, formatRules(typed, false));
   tested.value = complaints.value.length === 0;
@@ -89,10 +109,14 @@ async function allow(): Promise<void> {
 }
 
 const files = computed(() => {
-  const release = cluster.of(connection.connectionId).status?.servers.find(({ version }) => version !== null)?.version ?? '3.9';
+  const release =
+    cluster.of(connection.connectionId).status?.servers.find(({ version }) => version !== null)?.version ?? '3.9';
   const target = { release, job: 'zookeeper', packetBytesMax: connection.juteMaxBuffer };
-  const saving = (id: 'file' | 'prometheus' | 'grafana', ending: string, text: (typed: Rules) => string) =>
-    ({ id, label: t(`monitoring.rules.${id}`), run: withRules((typed) => saveText(connection.name + ending, text(typed))) });
+  const saving = (id: 'file' | 'prometheus' | 'grafana', ending: string, text: (typed: Rules) => string) => ({
+    id,
+    label: t(`monitoring.rules.${id}`),
+    run: withRules((typed) => saveText(connection.name + ending, text(typed))),
+  });
   return [
     { id: 'load', label: t('monitoring.rules.load'), run: () => void attempt(load) },
     { id: 'line', kind: 'separator' as const },
@@ -104,43 +128,121 @@ const files = computed(() => {
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :width="620" :title="t('monitoring.rules.title', { name: connection.name })" :description="t('monitoring.rules.about')">
+  <Dialog
+    v-model:open="open"
+    persistent
+    :width="620"
+    :title="t('monitoring.rules.title', { name: connection.name })"
+    :description="t('monitoring.rules.about')"
+  >
     <div class="parts">
-      <Switch v-model="part" :label="t('monitoring.rules.title', { name: connection.name })" :options="PARTS.map((value) => ({ value, label: t(`monitoring.rules.parts.${value}`) }))" />
-      <button v-if="part === 'limits'" type="button" class="link" @click="form.settings = formOf(DEFAULT_RULES).settings">{{ t('monitoring.rules.reset') }}</button>
+      <Switch
+        v-model="part"
+        :label="t('monitoring.rules.title', { name: connection.name })"
+        :options="PARTS.map((value) => ({ value, label: t(`monitoring.rules.parts.${value}`) }))"
+      />
+      <button
+        v-if="part === 'limits'"
+        type="button"
+        class="link"
+        @click="form.settings = formOf(DEFAULT_RULES).settings"
+      >
+        {{ t('monitoring.rules.reset') }}
+      </button>
     </div>
     <div v-if="part === 'limits'" class="part limits">
-      <span class="head table-head">{{ t('monitoring.rules.rule') }}</span><span class="head table-head">{{ t('monitoring.rules.limit') }}</span><span class="head table-head">{{ t('monitoring.rules.duration') }}</span>
+      <span class="head table-head">{{ t('monitoring.rules.rule') }}</span><span class="head table-head">{{
+        t('monitoring.rules.limit')
+      }}</span
+      ><span class="head table-head">{{ t('monitoring.rules.duration') }}</span>
       <template v-for="setting in form.settings" :key="setting.name">
-        <Checkbox v-model="setting.on" :label="t(`monitoring.rules.names.${setting.name}`)" :hint="unarmedHint(setting.name)" />
-        <TextField v-if="setting.unit" v-model="setting.limit" hide-label :label="labelOf('limit', setting.name)" :problem="valueProblem(setting.limit, setting.unit)" />
+        <Checkbox
+          v-model="setting.on"
+          :label="t(`monitoring.rules.names.${setting.name}`)"
+          :hint="unarmedHint(setting.name)"
+        />
+        <TextField
+          v-if="setting.unit"
+          v-model="setting.limit"
+          hide-label
+          :label="labelOf('limit', setting.name)"
+          :problem="valueProblem(setting.limit, setting.unit)"
+        />
         <span v-else />
-        <TextField v-model="setting.duration" hide-label :label="labelOf('duration', setting.name)" :problem="valueProblem(setting.duration, 'ms')" />
+        <TextField
+          v-model="setting.duration"
+          hide-label
+          :label="labelOf('duration', setting.name)"
+          :problem="valueProblem(setting.duration, 'ms')"
+        />
       </template>
     </div>
     <div v-else-if="part === 'paths'" class="part">
-      <TextField v-model="form.paths" mono :rows="7" :label="t('monitoring.rules.paths')" :hint="t('monitoring.rules.pathsHint')" :placeholder="EXAMPLES" :problem="problemIn('paths')" />
+      <TextField
+        v-model="form.paths"
+        mono
+        :rows="7"
+        :label="t('monitoring.rules.paths')"
+        :hint="t('monitoring.rules.pathsHint')"
+        :placeholder="EXAMPLES"
+        :problem="problemIn('paths')"
+      />
       <Checkbox
-        v-model="form.probe" :disabled="connection.readOnly && !form.probe" :label="t('monitoring.rules.probe')"
+        v-model="form.probe"
+        :disabled="connection.readOnly && !form.probe"
+        :label="t('monitoring.rules.probe')"
         :hint="t(connection.readOnly ? 'monitoring.rules.probeReadOnly' : 'monitoring.rules.probeHint')"
       />
       <TextField
-        v-if="form.probe" v-model="form.probePath" mono :label="t('monitoring.rules.probePath')"
-        :problem="reading.badProbePath ? t('monitoring.rules.expected', { what: t('search.expected.path') }) : undefined"
+        v-if="form.probe"
+        v-model="form.probePath"
+        mono
+        :label="t('monitoring.rules.probePath')"
+        :problem="
+          reading.badProbePath ? t('monitoring.rules.expected', { what: t('search.expected.path') }) : undefined
+        "
       />
     </div>
     <div v-else class="part">
-      <Checkbox v-model="form.desktop" :label="t('monitoring.rules.desktop')" :hint="permission === 'denied' ? t('monitoring.rules.desktopDenied') : undefined" />
-      <p v-if="form.desktop && permission === 'default'"><Button size="small" @click="allow">{{ t('monitoring.rules.allow') }}</Button></p>
-      <TextField v-model="form.webhooks" mono :rows="2" :label="t('monitoring.rules.webhooks')" :hint="t('monitoring.rules.webhooksHint')" :problem="problemIn('webhooks')" />
-      <TextField v-model="form.commands" mono :rows="2" :label="t('monitoring.rules.commands')" :hint="t('monitoring.rules.commandsHint')" :problem="problemIn('commands')" />
-      <p><Button size="small" :busy="busy" :disabled="(form.webhooks + form.commands).trim() === ''" @click="sendTest">{{ t('monitoring.rules.test') }}</Button></p>
+      <Checkbox
+        v-model="form.desktop"
+        :label="t('monitoring.rules.desktop')"
+        :hint="permission === 'denied' ? t('monitoring.rules.desktopDenied') : undefined"
+      />
+      <p v-if="form.desktop && permission === 'default'">
+        <Button size="small" @click="allow">{{ t('monitoring.rules.allow') }}</Button>
+      </p>
+      <TextField
+        v-model="form.webhooks"
+        mono
+        :rows="2"
+        :label="t('monitoring.rules.webhooks')"
+        :hint="t('monitoring.rules.webhooksHint')"
+        :problem="problemIn('webhooks')"
+      />
+      <TextField
+        v-model="form.commands"
+        mono
+        :rows="2"
+        :label="t('monitoring.rules.commands')"
+        :hint="t('monitoring.rules.commandsHint')"
+        :problem="problemIn('commands')"
+      />
+      <p>
+        <Button size="small" :busy="busy" :disabled="(form.webhooks + form.commands).trim() === ''" @click="sendTest">{{
+          t('monitoring.rules.test')
+        }}</Button>
+      </p>
       <p role="status">{{ tested ? t('monitoring.rules.tested') : '' }}</p>
     </div>
     <p v-for="complaint in complaints" :key="complaint" class="complaint selectable" role="alert">{{ complaint }}</p>
     <ErrorNote v-if="failure" :failure="failure" :title="t('monitoring.actionFailed')" />
     <template #footer>
-      <span class="files"><Menu :items="files"><Button>{{ t('monitoring.rules.files') }}</Button></Menu></span>
+      <span class="files"
+        ><Menu :items="files"
+          ><Button>{{ t('monitoring.rules.files') }}</Button></Menu
+        ></span
+      >
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button variant="primary" :disabled="busy" @click="save">{{ t('common.save') }}</Button>
     </template>

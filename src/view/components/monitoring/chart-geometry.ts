@@ -16,10 +16,13 @@ export interface Axis {
   readonly right: number;
 }
 
-export const xOf = ({ fromMs, toMs, left, right }: Axis, atMs: number): number => Math.round((left + ((atMs - fromMs) / (toMs - fromMs)) * (right - left)) * 10) / 10;
-export const timeAt = ({ fromMs, toMs, left, right }: Axis, x: number): number => fromMs + Math.min(1, Math.max(0, (x - left) / (right - left))) * (toMs - fromMs);
+export const xOf = ({ fromMs, toMs, left, right }: Axis, atMs: number): number =>
+  Math.round((left + ((atMs - fromMs) / (toMs - fromMs)) * (right - left)) * 10) / 10;
+export const timeAt = ({ fromMs, toMs, left, right }: Axis, x: number): number =>
+  fromMs + Math.min(1, Math.max(0, (x - left) / (right - left))) * (toMs - fromMs);
 /** Within its row. */
-export const yOf = (top: number, value: number): number => Math.round((LAYOUT.row - MARGIN - (value / top) * (LAYOUT.row - 2 * MARGIN)) * 10) / 10;
+export const yOf = (top: number, value: number): number =>
+  Math.round((LAYOUT.row - MARGIN - (value / top) * (LAYOUT.row - 2 * MARGIN)) * 10) / 10;
 
 /** In the order in which they are painted. */
 export const STROKES = ['before', 'plain', 'leads', 'beyond'] as const;
@@ -34,17 +37,27 @@ export interface ChartRow {
 }
 
 /** Rows that are shown only once a figure has passed this; elections stand in the leader's band and among the events. */
-const SHOWN_ABOVE: Partial<Record<MetricName, number>> = { packet: 10, expired: 0, errors: 0, elections: Infinity, leaderless: Infinity };
+const SHOWN_ABOVE: Partial<Record<MetricName, number>> = {
+  packet: 10,
+  expired: 0,
+  errors: 0,
+  elections: Infinity,
+  leaderless: Infinity,
+};
 /** Every server tells these, from its second reading on. */
 const ALWAYS_SHOWN: readonly MetricName[] = ['latency', 'requests'];
 /** So that one request or one millisecond is no mountain. */
 const TOP_LEAST = { count: 10, ms: 10, bytes: 1_000, percent: 100 };
 
 const highestOf = (span: HealthSpan | null, metric: MetricName): number =>
-  (span?.lines[metric] ?? []).reduce((most, line) => line.reduce<number>((own, value) => Math.max(own, value ?? 0), most), 0);
+  (span?.lines[metric] ?? []).reduce(
+    (most, line) => line.reduce<number>((own, value) => Math.max(own, value ?? 0), most),
+    0,
+  );
 
 /** Whether a server without a figure was only idle. */
-const wasIdle = (span: HealthSpan, metric: MetricName, server: number, at: number): boolean => METRICS[metric].sparse === true && span.lines['nodes']?.[server]?.[at] != null;
+const wasIdle = (span: HealthSpan, metric: MetricName, server: number, at: number): boolean =>
+  METRICS[metric].sparse === true && span.lines['nodes']?.[server]?.[at] != null;
 
 function trace(span: HealthSpan, { metric, top, limit }: Omit<ChartRow, 'paths'>, axis: Axis): Record<Stroke, string> {
   const paths = { before: '', plain: '', leads: '', beyond: '' };
@@ -67,22 +80,39 @@ function trace(span: HealthSpan, { metric, top, limit }: Omit<ChartRow, 'paths'>
 
 /** @param before the same span one day earlier */
 export function rowsOf(span: HealthSpan, before: HealthSpan | null, rules: Rules, axis: Axis): ChartRow[] {
-  const isShown = (metric: MetricName): boolean => ALWAYS_SHOWN.includes(metric) || (metric in span.lines && highestOf(span, metric) > (SHOWN_ABOVE[metric] ?? -1));
+  const isShown = (metric: MetricName): boolean =>
+    ALWAYS_SHOWN.includes(metric) || (metric in span.lines && highestOf(span, metric) > (SHOWN_ABOVE[metric] ?? -1));
   return METRIC_NAMES.filter(isShown).map((metric) => {
     const rule = RULE_NAMES.find((name) => RULES[name].metric === metric && rules.settings[name].on);
-    const top = Math.max(highestOf(span, metric) * 1.1, highestOf(before, metric) * 1.1, TOP_LEAST[METRICS[metric].unit]);
+    const top = Math.max(
+      highestOf(span, metric) * 1.1,
+      highestOf(before, metric) * 1.1,
+      TOP_LEAST[METRICS[metric].unit],
+    );
     const row = { metric, top, limit: rule === undefined ? Infinity : rules.settings[rule].limit };
-    const earlier = before === null ? [] : Object.values(trace(before, row, { ...axis, fromMs: axis.fromMs - DAY, toMs: axis.toMs - DAY }));
+    const earlier =
+      before === null
+        ? []
+        : Object.values(trace(before, row, { ...axis, fromMs: axis.fromMs - DAY, toMs: axis.toMs - DAY }));
     return { ...row, paths: { ...trace(span, row, axis), before: earlier.join('') } };
   });
 }
 
 /** Each server's figure at a point, an idle one's from the minute before; and the one for all. NaN where there is none. */
-export function figuresAt(span: HealthSpan, metric: MetricName, at: number): { readonly each: readonly number[]; readonly overall: number } {
+export function figuresAt(
+  span: HealthSpan,
+  metric: MetricName,
+  at: number,
+): { readonly each: readonly number[]; readonly overall: number } {
   const oldestMs = (span.points[at]?.atMs ?? 0) - MINUTE;
   const each = (span.lines[metric] ?? []).map((line, server) => {
     let own = at;
-    while (line[own] === null && wasIdle(span, metric, server, own) && (span.points[own - 1]?.atMs ?? -Infinity) >= oldestMs) own--;
+    while (
+      line[own] === null &&
+      wasIdle(span, metric, server, own) &&
+      (span.points[own - 1]?.atMs ?? -Infinity) >= oldestMs
+    )
+      own--;
     return line[own] ?? NaN;
   });
   return { each, overall: overallOf(metric, each, span.servers.indexOf(span.points[at]?.leader ?? '')) };
@@ -90,7 +120,10 @@ export function figuresAt(span: HealthSpan, metric: MetricName, at: number): { r
 
 /** The index of the one that is nearest; -1 where there is none. */
 export function nearest(values: readonly number[], wanted: number): number {
-  return values.reduce((best, value, index) => (Math.abs(value - wanted) < Math.abs((values[best] ?? Infinity) - wanted) ? index : best), -1);
+  return values.reduce(
+    (best, value, index) => (Math.abs(value - wanted) < Math.abs((values[best] ?? Infinity) - wanted) ? index : best),
+    -1,
+  );
 }
 
 export interface Term {
@@ -112,14 +145,33 @@ export function termsOf({ points }: HealthSpan, axis: Axis): Term[] {
   return terms.filter(({ leader }) => leader !== '');
 }
 
-const TICK_STEPS = [5 * SECOND, 15 * SECOND, 30 * SECOND, MINUTE, 2 * MINUTE, 5 * MINUTE, 10 * MINUTE, 30 * MINUTE, HOUR, 3 * HOUR, 6 * HOUR, DAY, 2 * DAY, 7 * DAY];
+const TICK_STEPS = [
+  5 * SECOND,
+  15 * SECOND,
+  30 * SECOND,
+  MINUTE,
+  2 * MINUTE,
+  5 * MINUTE,
+  10 * MINUTE,
+  30 * MINUTE,
+  HOUR,
+  3 * HOUR,
+  6 * HOUR,
+  DAY,
+  2 * DAY,
+  7 * DAY,
+];
 const TICK_DISTANCE = 76;
 
 /** Round times of the local clock. @param zoneMs how far that is ahead of UTC */
-export function ticksOf({ fromMs, toMs, left, right }: Axis, zoneMs: number): { readonly stepMs: number; readonly times: readonly number[] } {
+export function ticksOf(
+  { fromMs, toMs, left, right }: Axis,
+  zoneMs: number,
+): { readonly stepMs: number; readonly times: readonly number[] } {
   const stepMs = TICK_STEPS.find((step) => (step / (toMs - fromMs)) * (right - left) >= TICK_DISTANCE) ?? 14 * DAY;
   const times: number[] = [];
-  for (let atMs = Math.ceil((fromMs + zoneMs) / stepMs) * stepMs - zoneMs; atMs <= toMs; atMs += stepMs) times.push(atMs);
+  for (let atMs = Math.ceil((fromMs + zoneMs) / stepMs) * stepMs - zoneMs; atMs <= toMs; atMs += stepMs)
+    times.push(atMs);
   return { stepMs, times };
 }
 

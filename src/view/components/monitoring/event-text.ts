@@ -10,8 +10,10 @@ export function eventText(event: HealthEvent, servers: readonly string[]): strin
   const { t, any } = useText();
   if (event.kind === 'job') return any(`transfer.kinds.${event.job}`) ?? event.job;
   if (event.kind === 'majorityLost') return t('monitoring.events.majorityLost');
-  if ('finding' in event) return t(`monitoring.events.${event.kind}`, { title: wordFinding(event.finding, servers).title });
+  if ('finding' in event)
+    return t(`monitoring.events.${event.kind}`, { title: wordFinding(event.finding, servers).title });
   const server = shortName(event.server, servers) || '?';
-  if (event.kind === 'election' && event.leaderlessMs !== null) return t('monitoring.events.leaderless', { server, time: formatValue(event.leaderlessMs, 'ms') });
+  if (event.kind === 'election' && event.leaderlessMs !== null)
+    return t('monitoring.events.leaderless', { server, time: formatValue(event.leaderlessMs, 'ms') });
   return t(`monitoring.events.${event.kind}`, { server });
 }

@@ -22,7 +22,12 @@ export function formOf({ settings, paths, probe, desktop, webhooks, commands }: 
       const unit = RULES[name].limit?.[1] ?? null;
       return { name, unit, on, limit: writeValue(limit, unit ?? 'count'), duration: writeValue(forMs, 'ms') };
     }),
-    paths: paths.map(({ text }) => text).join('\n'), probe: probe !== null, probePath: probe ?? '/', desktop, webhooks: webhooks.join('\n'), commands: commands.join('\n'),
+    paths: paths.map(({ text }) => text).join('\n'),
+    probe: probe !== null,
+    probePath: probe ?? '/',
+    desktop,
+    webhooks: webhooks.join('\n'),
+    commands: commands.join('\n'),
   };
 }
 
@@ -36,24 +41,42 @@ export interface FormReading {
 }
 
 export function readForm(form: RulesForm): FormReading {
-  const listed = (word: string, text: string): ReturnType<typeof parseRules> => parseRules(text.replace(/^(?=.*\S)/gm, `${word} `));
+  const listed = (word: string, text: string): ReturnType<typeof parseRules> =>
+    parseRules(text.replace(/^(?=.*\S)/gm, `${word} `));
   const paths = parseRules(form.paths);
   const webhooks = listed('webhook', form.webhooks);
   const commands = listed('command', form.commands);
   // Any other rule would be read here, and then dropped.
   const stray = form.paths.split('\n').findIndex((line) => !/^\s*(?:$|#|(?:in|below)\b)/i.test(line));
-  const problems = { paths: stray < 0 ? paths.problems[0] : { line: stray + 1, expected: 'demand' as const }, webhooks: webhooks.problems[0], commands: commands.problems[0] };
-  const settings = form.settings.map(({ name, unit, on, limit, duration }) =>
-    [name, { on, limit: readValue(limit, unit ?? 'count') ?? NaN, forMs: readValue(duration, 'ms') ?? NaN }] as const);
+  const problems = {
+    paths: stray < 0 ? paths.problems[0] : { line: stray + 1, expected: 'demand' as const },
+    webhooks: webhooks.problems[0],
+    commands: commands.problems[0],
+  };
+  const settings = form.settings.map(
+    ({ name, unit, on, limit, duration }) =>
+      [name, { on, limit: readValue(limit, unit ?? 'count') ?? NaN, forMs: readValue(duration, 'ms') ?? NaN }] as const,
+  );
   const probe = form.probe ? form.probePath.trim() : null;
   const badProbePath = probe !== null && pathProblem(probe) !== null;
   const badLimit = settings.some(([, { limit, forMs }]) => Number.isNaN(limit + forMs));
   return {
     rules: {
       settings: Object.fromEntries(settings) as Rules['settings'],
-      paths: paths.rules.paths, probe, desktop: form.desktop, webhooks: webhooks.rules.webhooks, commands: commands.rules.commands,
+      paths: paths.rules.paths,
+      probe,
+      desktop: form.desktop,
+      webhooks: webhooks.rules.webhooks,
+      commands: commands.rules.commands,
     },
-    problems, badProbePath,
-    wrongPart: badLimit ? 'limits' : badProbePath || problems.paths ? 'paths' : (problems.webhooks ?? problems.commands) ? 'receivers' : null,
+    problems,
+    badProbePath,
+    wrongPart: badLimit
+      ? 'limits'
+      : badProbePath || problems.paths
+        ? 'paths'
+        : (problems.webhooks ?? problems.commands)
+          ? 'receivers'
+          : null,
   };
 }

@@ -20,7 +20,11 @@ export function useSpan(connectionId: string) {
   const chosen = ref<keyof typeof SPANS>('hour');
   const zoom = shallowRef<readonly [number, number] | null>(null);
   const compare = ref<boolean>(false);
-  const shown = shallowRef<{ readonly span: HealthSpan; readonly before: HealthSpan | null; readonly zoomed: boolean } | null>(null);
+  const shown = shallowRef<{
+    readonly span: HealthSpan;
+    readonly before: HealthSpan | null;
+    readonly zoomed: boolean;
+  } | null>(null);
   const failure = shallowRef<Failure | null>(null);
   let readings = 0;
 
@@ -30,17 +34,22 @@ export function useSpan(connectionId: string) {
     // By the clock of the host, which may run elsewhere.
     const toMs = zoom.value?.[1] ?? monitoring.of(connectionId)?.atMs ?? Date.now();
     const fromMs = Math.min(zoom.value?.[0] ?? toMs - SPANS[chosen.value], toMs - ZOOM_LEAST_MS);
-    const earlier = (byMs: number): Promise<HealthSpan> => monitoring.span(connectionId, fromMs - byMs, toMs - byMs, POINTS_MAX);
+    const earlier = (byMs: number): Promise<HealthSpan> =>
+      monitoring.span(connectionId, fromMs - byMs, toMs - byMs, POINTS_MAX);
     const [span, before] = await Promise.all([earlier(0), compare.value ? earlier(DAY) : null]);
     if (mine === readings) {
-    shown.value = { span, before, zoomed: zoom.value !== null };
-    failure.value = null;
+      shown.value = { span, before, zoomed: zoom.value !== null };
+      failure.value = null;
     }
   }
 
   watch(chosen, () => (zoom.value = null), { flush: 'sync' });
-  watch([chosen, zoom, compare, onScreen, () => monitoring.of(connectionId)?.atMs], () => {
-    if (onScreen.value) read().catch((thrown: unknown) => (failure.value = failureOf(thrown)));
-  }, { immediate: true });
+  watch(
+    [chosen, zoom, compare, onScreen, () => monitoring.of(connectionId)?.atMs],
+    () => {
+      if (onScreen.value) read().catch((thrown: unknown) => (failure.value = failureOf(thrown)));
+    },
+    { immediate: true },
+  );
   return { chosen, zoom, compare, shown, failure };
 }

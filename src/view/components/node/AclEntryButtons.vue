@@ -53,7 +53,9 @@ const templates = computed<MenuItem[]>(() => {
   <div class="entry-buttons">
     <Button size="small" :icon="Plus" @click="add(NEW_ACL_ENTRY)">{{ t('node.acl.add') }}</Button>
     <Button size="small" :icon="UserPlus" @click="addingUser = true">{{ t('node.acl.addDigest') }}</Button>
-    <Menu :items="templates"><Button size="small" :icon="ChevronDown">{{ t('node.acl.templates') }}</Button></Menu>
+    <Menu :items="templates"
+      ><Button size="small" :icon="ChevronDown">{{ t('node.acl.templates') }}</Button></Menu
+    >
     <DigestDialog v-model:open="addingUser" @add="add({ ...NEW_ACL_ENTRY, id: { scheme: 'digest', id: $event } })" />
   </div>
 </template>

@@ -57,12 +57,16 @@ function listBadges({ assessment, denied }: AclChangeGroup) {
     <table :aria-label="t('aclEditor.preview')">
       <thead class="table-head">
         <tr>
-          <th scope="col" class="narrow"><span class="sr-only">{{ t('aclEditor.columns.include') }}</span></th>
+          <th scope="col" class="narrow">
+            <span class="sr-only">{{ t('aclEditor.columns.include') }}</span>
+          </th>
           <th scope="col" class="narrow">{{ t('aclEditor.columns.count') }}</th>
           <th scope="col" class="acl">{{ t('aclEditor.columns.before') }}</th>
           <th scope="col" class="acl">{{ t('aclEditor.columns.after') }}</th>
           <th scope="col">{{ t('aclEditor.columns.effect') }}</th>
-          <th scope="col" class="narrow"><span class="sr-only">{{ t('aclEditor.columns.paths') }}</span></th>
+          <th scope="col" class="narrow">
+            <span class="sr-only">{{ t('aclEditor.columns.paths') }}</span>
+          </th>
         </tr>
       </thead>
       <tbody>
@@ -101,15 +105,21 @@ function listBadges({ assessment, denied }: AclChangeGroup) {
           </td>
         </tr>
         <AclPreviewRow v-for="row in skippedRows" :key="row.text" v-bind="rowProps" :sample="row.sample">
-          <template #before><span class="effect">{{ row.label }}</span></template>
+          <template #before
+            ><span class="effect">{{ row.label }}</span></template
+          >
           <template #effect>
             <Badge tone="warning">{{ t('aclEditor.badges.skipped') }}</Badge>
             <p class="effect">{{ row.text }}</p>
           </template>
         </AclPreviewRow>
         <AclPreviewRow v-if="preview.unchanged.count > 0" v-bind="rowProps" :sample="preview.unchanged">
-          <template #before><span class="effect">{{ t('aclEditor.sameAcl') }}</span></template>
-          <template #effect><Badge>{{ t('aclEditor.badges.unchanged') }}</Badge></template>
+          <template #before
+            ><span class="effect">{{ t('aclEditor.sameAcl') }}</span></template
+          >
+          <template #effect
+            ><Badge>{{ t('aclEditor.badges.unchanged') }}</Badge></template
+          >
         </AclPreviewRow>
       </tbody>
     </table>

@@ -25,7 +25,9 @@ const iconOf = { yes: Check, no: X, unknown: CircleHelp };
       >
         <component :is="iconOf[answerOf(rights[right])]" :size="13" aria-hidden="true" />
         <span aria-hidden="true">{{ t(`node.acl.perms.${right}`) }}</span>
-        <span class="sr-only">{{ t(`node.acl.right.${answerOf(rights[right])}`, { right: t(`node.acl.perms.${right}`) }) }}</span>
+        <span class="sr-only">{{
+          t(`node.acl.right.${answerOf(rights[right])}`, { right: t(`node.acl.perms.${right}`) })
+        }}</span>
       </span>
     </dd>
     <dt>{{ t('node.acl.identities') }}</dt>

@@ -85,7 +85,9 @@ const resolved = computed(() => (session.value ? resolveAuthEntries(entries.valu
 /** `auth` stands for every login of the session, a mistyped one too: the server stores an entry for each. */
 const manyLogins = computed(() => {
   const logins = (identities.value ?? []).filter((identity) => !/^(?:ip|world):/.test(identity));
-  return logins.length > 1 && entries.value.some(({ id }) => id.scheme === 'auth') ? t('node.acl.manyLogins', { logins: logins.join(t('health.list')) }) : '';
+  return logins.length > 1 && entries.value.some(({ id }) => id.scheme === 'auth')
+    ? t('node.acl.manyLogins', { logins: logins.join(t('health.list')) })
+    : '';
 });
 
 const reload = (): void => void acls.read(connectionId, path);
@@ -127,7 +129,12 @@ useCommand('save', () => save(false));
         <AllowWrites :connection-id="connectionId" />
         <span class="version numeric">{{ t('node.acl.version', { version: base.stat.aversion }) }}</span>
         <span v-if="dirty" class="edited"><span class="dot" aria-hidden="true" />{{ t('node.acl.edited') }}</span>
-        <IconButton v-if="dirty" :icon="RotateCcw" :label="t('node.acl.revert')" @click="acls.revert(connectionId, path)" />
+        <IconButton
+          v-if="dirty"
+          :icon="RotateCcw"
+          :label="t('node.acl.revert')"
+          @click="acls.revert(connectionId, path)"
+        />
         <Button
           v-if="!readOnly && subtreeMode === null"
           size="small"
@@ -198,7 +205,12 @@ useCommand('save', () => save(false));
         <p class="hint">{{ t('node.acl.onlyThis') }}</p>
       </div>
     </template>
-    <EmptyState v-else-if="doc?.failure?.code === 'NoAuth'" drawing="denied" :title="t('node.acl.deniedTitle')" :text="t('node.acl.deniedText')">
+    <EmptyState
+      v-else-if="doc?.failure?.code === 'NoAuth'"
+      drawing="denied"
+      :title="t('node.acl.deniedTitle')"
+      :text="t('node.acl.deniedText')"
+    >
       <AddCredentials primary :connection-id="connectionId" :path="path" @added="reload" />
       <Button @click="reload">{{ t('common.retry') }}</Button>
     </EmptyState>

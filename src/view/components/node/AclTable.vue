@@ -13,7 +13,11 @@ import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import Tooltip from '../base/Tooltip.vue';
 
-const { readOnly = false, identities = null, label } = defineProps<{
+const {
+  readOnly = false,
+  identities = null,
+  label,
+} = defineProps<{
   label: string;
   readOnly?: boolean | undefined;
   /** The session's identities, as `scheme:id`; null when they are not known. */
@@ -61,7 +65,10 @@ function move(index: number, by: -1 | 1): void {
 
 function schemesFor(scheme: string): readonly { value: string; label: string }[] {
   const known: readonly string[] = SCHEMES;
-  return (known.includes(scheme) || scheme === '' ? known : [...known, scheme]).map((value) => ({ value, label: value }));
+  return (known.includes(scheme) || scheme === '' ? known : [...known, scheme]).map((value) => ({
+    value,
+    label: value,
+  }));
 }
 
 function placeholder(scheme: string): string {
@@ -94,9 +101,13 @@ function problemText(index: number): string | undefined {
         <th scope="col" class="scheme">{{ t('node.acl.scheme') }}</th>
         <th scope="col">{{ t('node.acl.id') }}</th>
         <th v-for="[name] in PERMS" :key="name" scope="col" class="perm">
-          <Tooltip :text="t(`node.acl.permTexts.${name}`)"><span tabindex="0">{{ t(`node.acl.perms.${name}`) }}</span></Tooltip>
+          <Tooltip :text="t(`node.acl.permTexts.${name}`)"
+            ><span tabindex="0">{{ t(`node.acl.perms.${name}`) }}</span></Tooltip
+          >
         </th>
-        <th v-if="!readOnly" scope="col" class="tools"><span class="sr-only">{{ t('node.acl.order') }}</span></th>
+        <th v-if="!readOnly" scope="col" class="tools">
+          <span class="sr-only">{{ t('node.acl.order') }}</span>
+        </th>
       </tr>
     </thead>
     <tbody>
@@ -126,7 +137,14 @@ function problemText(index: number): string | undefined {
             :problem="problemText(index)"
             @update:model-value="set(index, { id: { scheme: entry.id.scheme, id: $event } })"
           />
-          <Button v-if="!readOnly && passwordIn(entry.id)" class="hash" size="small" :icon="KeyRound" @click="hash(index)">{{ t('node.acl.hash') }}</Button>
+          <Button
+            v-if="!readOnly && passwordIn(entry.id)"
+            class="hash"
+            size="small"
+            :icon="KeyRound"
+            @click="hash(index)"
+            >{{ t('node.acl.hash') }}</Button
+          >
         </td>
         <td v-for="[name, bit] in PERMS" :key="name" class="perm">
           <Checkbox
@@ -139,7 +157,13 @@ function problemText(index: number): string | undefined {
         </td>
         <td v-if="!readOnly" class="tools">
           <div>
-            <IconButton size="small" :icon="ArrowUp" :label="t('node.acl.up', { n: index + 1 })" :disabled="index === 0" @click="move(index, -1)" />
+            <IconButton
+              size="small"
+              :icon="ArrowUp"
+              :label="t('node.acl.up', { n: index + 1 })"
+              :disabled="index === 0"
+              @click="move(index, -1)"
+            />
             <IconButton
               size="small"
               :icon="ArrowDown"
@@ -147,7 +171,12 @@ function problemText(index: number): string | undefined {
               :disabled="index === acl.length - 1"
               @click="move(index, 1)"
             />
-            <IconButton size="small" :icon="Trash2" :label="t('node.acl.remove', { n: index + 1 })" @click="remove(index)" />
+            <IconButton
+              size="small"
+              :icon="Trash2"
+              :label="t('node.acl.remove', { n: index + 1 })"
+              @click="remove(index)"
+            />
           </div>
         </td>
       </tr>

@@ -69,7 +69,9 @@ const warnings = computed(() => [
   <div v-if="warnings.length > 0" class="acl-warnings">
     <div v-for="warning in warnings" :key="warning.title" class="callout" :class="warning.severity" role="status">
       <component :is="warning.severity === 'danger' ? CircleAlert : TriangleAlert" :size="15" aria-hidden="true" />
-      <p class="selectable"><strong>{{ warning.title }}</strong> {{ warning.text }}</p>
+      <p class="selectable">
+        <strong>{{ warning.title }}</strong> {{ warning.text }}
+      </p>
       <Button v-if="excludable" size="small" @click="emit('exclude', warning.affected)">
         {{ count('aclEditor.exclude', countZnodes(warning.affected)) }}
       </Button>

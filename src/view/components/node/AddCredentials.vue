@@ -17,7 +17,12 @@ import TextField from '../base/TextField.vue';
 import { schemeProblem } from '../connection/scheme-problem.ts';
 import SecretPlace from '../keeping/SecretPlace.vue';
 
-const { connectionId, path, small = false, primary = false } = defineProps<{
+const {
+  connectionId,
+  path,
+  small = false,
+  primary = false,
+} = defineProps<{
   connectionId: string;
   path: string;
   small?: boolean | undefined;
@@ -39,7 +44,13 @@ const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
 const isDigest = computed(() => form.kind === 'digest');
 const userProblem = computed(() => (form.user.includes(':') ? t('connection.problem.colon') : undefined));
 const schemeFault = computed(() => schemeProblem(form.scheme));
-const ready = computed(() => form.secret !== '' && (isDigest.value ? form.user !== '' && userProblem.value === undefined : form.scheme.trim() !== '' && schemeFault.value === null));
+const ready = computed(
+  () =>
+    form.secret !== '' &&
+    (isDigest.value
+      ? form.user !== '' && userProblem.value === undefined
+      : form.scheme.trim() !== '' && schemeFault.value === null),
+);
 const kinds = computed(() => [
   { value: 'digest' as const, label: 'digest' },
   { value: 'other' as const, label: t('connection.otherScheme') },
@@ -56,11 +67,16 @@ async function add(): Promise<void> {
   busy.value = true;
   failure.value = null;
   still.value = false;
-  const given = { scheme: isDigest.value ? 'digest' : form.scheme.trim(), user: isDigest.value ? form.user : '', secret: form.secret };
+  const given = {
+    scheme: isDigest.value ? 'digest' : form.scheme.trim(),
+    user: isDigest.value ? form.user : '',
+    secret: form.secret,
+  };
   try {
     still.value = !(await credentials.add(connectionId, path, given));
     if (still.value) return;
-    if (form.keep) await credentials.keep(connectionId, given).catch((thrown: unknown) => toasts.fail(t('login.notKept'), thrown));
+    if (form.keep)
+      await credentials.keep(connectionId, given).catch((thrown: unknown) => toasts.fail(t('login.notKept'), thrown));
     open.value = false;
     emit('added');
   } catch (thrown) {
@@ -72,16 +88,42 @@ async function add(): Promise<void> {
 </script>
 
 <template>
-  <Button :size="small ? 'small' : undefined" :variant="primary ? 'primary' : undefined" :icon="KeyRound" @click="open = true">{{ t('login.offer') }}</Button>
+  <Button
+    :size="small ? 'small' : undefined"
+    :variant="primary ? 'primary' : undefined"
+    :icon="KeyRound"
+    @click="open = true"
+    >{{ t('login.offer') }}</Button
+  >
   <Dialog v-model:open="open" :title="t('login.title')" :description="t('login.text', { name })" :width="420">
     <form class="form" @submit.prevent="add">
       <div class="who">
         <Select v-model="form.kind" :label="t('connection.scheme')" :options="kinds" />
-        <TextField v-if="isDigest" v-model="form.user" data-first mono :label="t('connection.user')" :problem="userProblem" />
-        <TextField v-else v-model="form.scheme" mono :label="t('connection.schemeName')" :problem="schemeFault === null ? undefined : t(schemeFault)" />
+        <TextField
+          v-if="isDigest"
+          v-model="form.user"
+          data-first
+          mono
+          :label="t('connection.user')"
+          :problem="userProblem"
+        />
+        <TextField
+          v-else
+          v-model="form.scheme"
+          mono
+          :label="t('connection.schemeName')"
+          :problem="schemeFault === null ? undefined : t(schemeFault)"
+        />
       </div>
-      <TextField v-model="form.secret" type="password" :label="t(isDigest ? 'connection.password' : 'connection.authText')" />
-      <Checkbox v-model="form.keep" :label="t(credentials.digestUsersOf(connectionId).includes(form.user) ? 'login.replace' : 'login.keep')" />
+      <TextField
+        v-model="form.secret"
+        type="password"
+        :label="t(isDigest ? 'connection.password' : 'connection.authText')"
+      />
+      <Checkbox
+        v-model="form.keep"
+        :label="t(credentials.digestUsersOf(connectionId).includes(form.user) ? 'login.replace' : 'login.keep')"
+      />
       <SecretPlace v-if="form.keep" />
       <p v-if="still" class="still" role="alert">{{ t('login.still', { path }) }}</p>
       <ErrorNote v-if="failure" :failure="failure" :title="t('login.failed')" />

@@ -40,7 +40,11 @@ const ROW_PX = 30;
 /** Those whose keys work on a row; the others are the tree's, or the open node's. */
 const OF_ROWS: readonly NodeCommandId[] = ['renameNode', 'deleteNode'];
 
-const { connectionId, path, refreshed = 0 } = defineProps<{
+const {
+  connectionId,
+  path,
+  refreshed = 0,
+} = defineProps<{
   connectionId: string;
   path: string;
   /** Grows whenever somebody asks to read again. */
@@ -60,15 +64,31 @@ const names = computed(() => table.names.value ?? []);
 /** Only those that are asked for become strings. */
 function namesFrom(first: number, last: number): string[] {
   const from = Math.max(0, first);
-  return Array.from({ length: Math.min(last + 1, names.value.length) - from }, (_, at) => names.value.at(from + at) as string);
+  return Array.from(
+    { length: Math.min(last + 1, names.value.length) - from },
+    (_, at) => names.value.at(from + at) as string,
+  );
 }
 const all = computed(() => [...names.value]);
-const chosen = useChosenRows({ names: all, active, groups: { namesAt: (at) => namesFrom(at, at), inSight: () => all.value } });
+const chosen = useChosenRows({
+  names: all,
+  active,
+  groups: { namesAt: (at) => namesFrom(at, at), inSight: () => all.value },
+});
 const activeName = computed(() => namesFrom(active.value, active.value)[0]);
-const access = useNodeAccess(() => connectionId, () => path);
+const access = useNodeAccess(
+  () => connectionId,
+  () => path,
+);
 const nodeCommands = useNodeCommands();
 const manyCommands = useManyCommands();
-const forChosen = computed(() => manyCommands(connectionId, chosen.names.value.map((name) => joinPath(path, name)), access.value.readOnly));
+const forChosen = computed(() =>
+  manyCommands(
+    connectionId,
+    chosen.names.value.map((name) => joinPath(path, name)),
+    access.value.readOnly,
+  ),
+);
 /** The first and the last row on screen; others may come to stand there. */
 const range = shallowRef<readonly [number, number]>([0, -1]);
 watch([names, range], () => table.show(namesFrom(...range.value)));
@@ -83,16 +103,19 @@ function sort(by: Sorting): void {
 }
 
 const sorted = (by: Sorting): 'ascending' | 'descending' | undefined =>
-  (order.value.by === by ? (order.value.descending ? 'descending' : 'ascending') : undefined);
+  order.value.by === by ? (order.value.descending ? 'descending' : 'ascending') : undefined;
 
 const isHidden = (name: string): boolean => app.settings.hideSecrets && isSecret(joinPath(path, name));
 
 function valueOf(brief: Brief | undefined, hidden: boolean): string {
   const { value, stat } = brief ?? {};
   if (value === undefined) return '';
-  if (value.kind === 'none') return (stat?.numChildren ?? 0) > 0 ? count('node.children.wide', stat?.numChildren ?? 0) : '';
+  if (value.kind === 'none')
+    return (stat?.numChildren ?? 0) > 0 ? count('node.children.wide', stat?.numChildren ?? 0) : '';
   if (value.kind !== 'text') return t(`node.children.${value.kind}`);
-  return hidden ? t('value.secrets.brief') : visibleValue(app.settings.hideSecrets ? value.masked ?? value.text : value.text);
+  return hidden
+    ? t('value.secrets.brief')
+    : visibleValue(app.settings.hideSecrets ? (value.masked ?? value.text) : value.text);
 }
 
 function open(name: string | undefined, keep: boolean): void {
@@ -115,7 +138,8 @@ function onCommand(event: KeyboardEvent): boolean {
   const id = NODE_COMMANDS.find((each) => each === command);
   if (name === undefined || id === undefined || !OF_ROWS.includes(id)) return false;
   const node = { connectionId, path: joinPath(path, name) };
-  if (canDo(id, { path: node.path, readOnly: access.value.readOnly }) && access.value.can.write) nodeCommands.run(id, node);
+  if (canDo(id, { path: node.path, readOnly: access.value.readOnly }) && access.value.can.write)
+    nodeCommands.run(id, node);
   return true;
 }
 
@@ -126,7 +150,10 @@ function onKey(event: KeyboardEvent): void {
   event.stopPropagation();
 }
 
-watch(() => refreshed, () => void table.list(table.names.value !== null));
+watch(
+  () => refreshed,
+  () => void table.list(table.names.value !== null),
+);
 </script>
 
 <template>
@@ -135,7 +162,9 @@ watch(() => refreshed, () => void table.list(table.names.value !== null));
       <FilterField v-model="filter" :label="t('node.children.filter')" />
       <span v-if="filter" class="found numeric">{{ count('node.children.found', names.length) }}</span>
     </div>
-    <ErrorNote v-if="failure" compact :failure="failure" :title="t('node.children.failed')"><Button size="small" @click="table.list()">{{ t('common.retry') }}</Button></ErrorNote>
+    <ErrorNote v-if="failure" compact :failure="failure" :title="t('node.children.failed')"
+      ><Button size="small" @click="table.list()">{{ t('common.retry') }}</Button></ErrorNote
+    >
     <EmptyState v-if="isWide && table.names.value === null" :title="count('node.children.wide', table.count.value)">
       <Button @click="table.list(true)">{{ t('node.children.listAll') }}</Button>
     </EmptyState>
@@ -159,7 +188,13 @@ watch(() => refreshed, () => void table.list(table.names.value !== null));
           :class="by"
           :aria-pressed="order.by === by"
           :disabled="by !== 'name' && !sortable"
-          :title="by === 'name' ? t('node.children.byNumber') : !sortable ? t('node.children.notSortable', { most: number(SORTED_MAX) }) : undefined"
+          :title="
+            by === 'name'
+              ? t('node.children.byNumber')
+              : !sortable
+                ? t('node.children.notSortable', { most: number(SORTED_MAX) })
+                : undefined
+          "
           @click="sort(by)"
         >
           {{ t(`node.children.${by}`) }}
@@ -186,23 +221,49 @@ watch(() => refreshed, () => void table.list(table.names.value !== null));
         @keydown="onKey"
       >
         <span class="row">
-          <span class="choose" @click.stop="$event.shiftKey ? chosen.click(at, $event) : chosen.toggle([item])" @dblclick.stop><ChoiceBox :state="chosen.stateOf([item])" /></span>
+          <span
+            class="choose"
+            @click.stop="$event.shiftKey ? chosen.click(at, $event) : chosen.toggle([item])"
+            @dblclick.stop
+            ><ChoiceBox :state="chosen.stateOf([item])"
+          /></span>
           <span class="name named mono" :title="visible(item)">
             <NodeName :name="item" />
-            <span v-if="decodedName(item) !== null" class="decoded truncate">{{ visible(decodedName(item) ?? '') }}</span>
-            <Zap v-if="(table.briefOf(item)?.stat?.ephemeralOwner ?? 0n) !== 0n" class="sign" :size="12" role="img" :aria-label="t('node.delete.ephemeral')" />
+            <span v-if="decodedName(item) !== null" class="decoded truncate">{{
+              visible(decodedName(item) ?? '')
+            }}</span>
+            <Zap
+              v-if="(table.briefOf(item)?.stat?.ephemeralOwner ?? 0n) !== 0n"
+              class="sign"
+              :size="12"
+              role="img"
+              :aria-label="t('node.delete.ephemeral')"
+            />
             <Lock v-if="table.briefOf(item)?.locked" class="sign" :size="12" aria-hidden="true" />
           </span>
           <span class="value mono truncate" :class="isHidden(item) ? 'none' : table.briefOf(item)?.value.kind">
-            <Badge v-if="table.briefOf(item)?.layers" class="layers">{{ table.briefOf(item)?.layers }}</Badge>{{ valueOf(table.briefOf(item), isHidden(item)) }}
+            <Badge v-if="table.briefOf(item)?.layers" class="layers">{{ table.briefOf(item)?.layers }}</Badge>{{
+              valueOf(table.briefOf(item), isHidden(item))
+            }}
           </span>
-          <span class="size numeric">{{ table.briefOf(item)?.stat?.dataLength ? bytes(table.briefOf(item)?.stat?.dataLength ?? 0) : '' }}</span>
-          <span class="changed numeric" :title="table.briefOf(item)?.stat ? dateTime(Number(table.briefOf(item)?.stat?.mtime)) : undefined">
+          <span class="size numeric">{{
+            table.briefOf(item)?.stat?.dataLength ? bytes(table.briefOf(item)?.stat?.dataLength ?? 0) : ''
+          }}</span>
+          <span
+            class="changed numeric"
+            :title="table.briefOf(item)?.stat ? dateTime(Number(table.briefOf(item)?.stat?.mtime)) : undefined"
+          >
             {{ table.briefOf(item)?.stat ? shortTime(Number(table.briefOf(item)?.stat?.mtime), app.nowMs) : '' }}
           </span>
         </span>
       </RowList>
-      <ChosenBar v-if="chosen.names.value.length > 0" :count="chosen.names.value.length" :items="forChosen" @clear="chosen.clear()"><AllowWrites :connection-id="connectionId" /></ChosenBar>
+      <ChosenBar
+        v-if="chosen.names.value.length > 0"
+        :count="chosen.names.value.length"
+        :items="forChosen"
+        @clear="chosen.clear()"
+        ><AllowWrites :connection-id="connectionId"
+      /></ChosenBar>
     </template>
     <Waiting v-else-if="!failure" />
   </div>

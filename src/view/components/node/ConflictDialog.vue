@@ -43,18 +43,31 @@ const within = computed(() => doc.draft?.within);
 const unwritable = computed(() => unwritableOf(doc));
 const size = computed(() => dataOf(doc)?.length ?? 0);
 /** All three are compared inside their layers. */
-const sides = computed(() => sidesOf([dataOf(doc), doc.base?.data ?? null, doc.conflict?.data ?? null], within.value && namesOf(within.value)));
+const sides = computed(() =>
+  sidesOf([dataOf(doc), doc.base?.data ?? null, doc.conflict?.data ?? null], within.value && namesOf(within.value)),
+);
 const mine = computed(() => sides.value[0].data);
 const base = computed(() => sides.value[1].data);
 const theirs = computed(() => sides.value[2].data);
 /** What is typed here goes back through these. */
-const opened = computed(() => (unwritable.value === null ? sides.value[0].opened : within.value ?? null));
+const opened = computed(() => (unwritable.value === null ? sides.value[0].opened : (within.value ?? null)));
 const theirsVersion = computed(() => doc.conflict?.stat.version ?? 0);
 /** The edit as text, with what an editor would drop kept beside it; null when any of the three is no text. */
 const mineForm = computed(() => (mine.value === null ? null : readText(mine.value)));
-const asText = computed(() => [mine.value, base.value, theirs.value].every((data) => data === null || readText(data) !== null));
-const editable = computed(() => pair.value === 'theirsMine' && opened.value !== null && asText.value && mineForm.value !== null && editableAsText(mineForm.value.lineEnding));
-const cut = computed(() => !asText.value && [mine.value, base.value, theirs.value].some((data) => (data?.length ?? 0) > HEX_BYTES_MAX));
+const asText = computed(() =>
+  [mine.value, base.value, theirs.value].every((data) => data === null || readText(data) !== null),
+);
+const editable = computed(
+  () =>
+    pair.value === 'theirsMine' &&
+    opened.value !== null &&
+    asText.value &&
+    mineForm.value !== null &&
+    editableAsText(mineForm.value.lineEnding),
+);
+const cut = computed(
+  () => !asText.value && [mine.value, base.value, theirs.value].some((data) => (data?.length ?? 0) > HEX_BYTES_MAX),
+);
 const language = computed(() => {
   const detected = detect(mine.value);
   return asText.value ? languageOf(shownMode('auto', detected, 0).mode) : 'plaintext';
@@ -82,7 +95,9 @@ const layersOf = (side: 0 | 1 | 2): string => (sides.value[side].chain === '' ? 
 const baseLabel = computed(() => t('node.conflict.base', { version: doc.base?.stat.version ?? '' }) + layersOf(1));
 const theirsLabel = computed(() => t('node.conflict.theirs', { version: theirsVersion.value }) + layersOf(2));
 const originalLabel = computed(() => (pair.value === 'theirsMine' ? theirsLabel.value : baseLabel.value));
-const modifiedLabel = computed(() => (pair.value === 'baseTheirs' ? theirsLabel.value : t('node.conflict.mine') + layersOf(0)));
+const modifiedLabel = computed(() =>
+  pair.value === 'baseTheirs' ? theirsLabel.value : t('node.conflict.mine') + layersOf(0),
+);
 const tooLarge = computed(() => size.value > access.dataBytesMax);
 const note = computed(() => {
   if (same.value) return t('node.conflict.same');
@@ -111,11 +126,22 @@ watch(theirsVersion, (now) => {
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :width="1080" :title="t('node.conflict.title', { name: visible(nodeName(doc.path)) || '/' })">
+  <Dialog
+    v-model:open="open"
+    persistent
+    :width="1080"
+    :title="t('node.conflict.title', { name: visible(nodeName(doc.path)) || '/' })"
+  >
     <p class="text">
-      {{ again ? t('node.conflict.again', { theirs: theirsVersion }) : t('node.conflict.text', {
-        base: doc.base?.stat.version ?? '', theirs: theirsVersion, time: dateTime(Number(doc.conflict?.stat.mtime ?? 0n)),
-      }) }}
+      {{
+        again
+          ? t('node.conflict.again', { theirs: theirsVersion })
+          : t('node.conflict.text', {
+              base: doc.base?.stat.version ?? '',
+              theirs: theirsVersion,
+              time: dateTime(Number(doc.conflict?.stat.mtime ?? 0n)),
+            })
+      }}
     </p>
     <div class="choice">
       <Select
@@ -140,10 +166,18 @@ watch(theirsVersion, (now) => {
         :modified-label="modifiedLabel"
       />
     </div>
-    <NoteBar v-if="tooLarge" tone="danger" :text="t('node.data.tooLarge', {
-      size, over: size - access.dataBytesMax, limit: access.juteMaxBuffer,
-      needed: access.juteMaxBuffer + size - access.dataBytesMax,
-    })" />
+    <NoteBar
+      v-if="tooLarge"
+      tone="danger"
+      :text="
+        t('node.data.tooLarge', {
+          size,
+          over: size - access.dataBytesMax,
+          limit: access.juteMaxBuffer,
+          needed: access.juteMaxBuffer + size - access.dataBytesMax,
+        })
+      "
+    />
     <NoteBar v-if="unwritable" tone="danger" :text="`${faultText(unwritable)} ${t('value.unwritable')}`" />
     <ErrorNote v-if="doc.failure" class="failure" :failure="doc.failure" :title="t('node.banner.saveFailed')" />
     <template #footer>

@@ -23,7 +23,17 @@ import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import CreateNotes from './CreateNotes.vue';
 import {
-  isSequentialKind, isTtlKind, meantPath, newPathProblem, parentOfTyped, sequentialPath, TTL_DAYS_MAX, TTL_UNITS, ttlMsOf, typedPath, type TtlUnit,
+  isSequentialKind,
+  isTtlKind,
+  meantPath,
+  newPathProblem,
+  parentOfTyped,
+  sequentialPath,
+  TTL_DAYS_MAX,
+  TTL_UNITS,
+  ttlMsOf,
+  typedPath,
+  type TtlUnit,
 } from './new-node.ts';
 import NewNodeAcl from './NewNodeAcl.vue';
 import { useNewNodeAcl } from './use-new-node-acl.ts';
@@ -31,7 +41,11 @@ import { useNodeAccess } from './use-node-access.ts';
 
 const MonacoEditor = defineAsyncComponent(() => import('../../editor/MonacoEditor.vue'));
 
-const { connectionId, parent, name = '' } = defineProps<{
+const {
+  connectionId,
+  parent,
+  name = '',
+} = defineProps<{
   connectionId: string;
   parent: string;
   /** A name to begin with. */
@@ -65,13 +79,22 @@ const unconfirmedPath = ref<string | null>(null);
 const expected = ref<string>('');
 const touched = ref<boolean>(false);
 const pathField = useTemplateRef<InstanceType<typeof TextField>>('pathField');
-const editor = useTemplateRef<InstanceType<typeof import('../../editor/MonacoEditor.vue')['default']>>('editor');
+const editor = useTemplateRef<InstanceType<(typeof import('../../editor/MonacoEditor.vue'))['default']>>('editor');
 
-const access = useNodeAccess(() => connectionId, () => typedPath(path.value, sequential.value));
+const access = useNodeAccess(
+  () => connectionId,
+  () => typedPath(path.value, sequential.value),
+);
 const sequential = computed(() => isSequentialKind(kind.value));
 const withTtl = computed(() => isTtlKind(kind.value));
 const hasText = computed(() => dataMode.value === 'text' || dataMode.value === 'json');
-const data = computed(() => (dataMode.value === 'null' ? null : hasText.value ? (fromText(text.value, false) as Uint8Array<ArrayBuffer>) : new Uint8Array(0)));
+const data = computed(() =>
+  dataMode.value === 'null'
+    ? null
+    : hasText.value
+      ? (fromText(text.value, false) as Uint8Array<ArrayBuffer>)
+      : new Uint8Array(0),
+);
 const pathFault = computed(() => newPathProblem(path.value, parent, sequential.value));
 const wanted = computed(() => typedPath(path.value, sequential.value));
 const typedParent = computed(() => (pathFault.value === null ? parentOfTyped(visible(wanted.value)) : null));
@@ -92,19 +115,37 @@ const pathHint = computed(() => {
   return undefined;
 });
 const ttlMs = computed(() => (withTtl.value ? ttlMsOf(ttl.value, ttlUnit.value) : null));
-const ttlProblem = computed(() => (withTtl.value && ttlMs.value === null ? t('node.create.ttlProblem', { max: number(TTL_DAYS_MAX) }) : undefined));
-const over = computed(() => (data.value?.length ?? 0) - createDataBytesMax(access.value.sentPath, aclForm.preview.value.acl ?? [], access.value.juteMaxBuffer));
+const ttlProblem = computed(() =>
+  withTtl.value && ttlMs.value === null ? t('node.create.ttlProblem', { max: number(TTL_DAYS_MAX) }) : undefined,
+);
+const over = computed(
+  () =>
+    (data.value?.length ?? 0) -
+    createDataBytesMax(access.value.sentPath, aclForm.preview.value.acl ?? [], access.value.juteMaxBuffer),
+);
 const dataProblem = computed(() => {
   if (over.value > 0) return t('node.create.tooLarge', { over: number(over.value) });
   if (dataMode.value !== 'json') return undefined;
   const found = jsonProblem(text.value);
   if (found === null) return undefined;
   return t('node.create.jsonInvalid', {
-    what: t('node.data.problemAt', { line: found.line, column: found.column, what: t(`node.data.jsonProblem.${found.fault}`) }),
+    what: t('node.data.problemAt', {
+      line: found.line,
+      column: found.column,
+      what: t(`node.data.jsonProblem.${found.fault}`),
+    }),
   });
 });
 const mayDuplicate = computed(() => sequential.value && unconfirmedPath.value === wanted.value);
-const ready = computed(() => pathFault.value === null && ttlProblem.value === undefined && over.value <= 0 && aclForm.ready.value && access.value.canWrite && !busy.value);
+const ready = computed(
+  () =>
+    pathFault.value === null &&
+    ttlProblem.value === undefined &&
+    over.value <= 0 &&
+    aclForm.ready.value &&
+    access.value.canWrite &&
+    !busy.value,
+);
 
 /** The number that the server would give now; another client may be quicker. */
 let asked = 0;
@@ -175,13 +216,22 @@ function close(): void {
   else asking.value = true;
 }
 const open = computed({ get: () => true, set: (next) => next || close() });
-const optionsOf = <V extends string>(values: readonly V[], label: (value: V) => string) => values.map((value) => ({ value, label: label(value) }));
+const optionsOf = <V extends string>(values: readonly V[], label: (value: V) => string) =>
+  values.map((value) => ({ value, label: label(value) }));
 </script>
 
 <template>
   <Dialog v-model:open="open" persistent :title="t('node.create.title')" :width="620">
     <form id="create-node" class="form" @submit.prevent="submit" @keydown.ctrl.enter="submit">
-      <TextField ref="pathField" v-model="path" mono :label="t('node.create.path')" :problem="pathProblem" :hint="pathHint" @blur="touched = true" />
+      <TextField
+        ref="pathField"
+        v-model="path"
+        mono
+        :label="t('node.create.path')"
+        :problem="pathProblem"
+        :hint="pathHint"
+        @blur="touched = true"
+      />
       <div class="pair">
         <Select
           v-model="kind"

@@ -10,7 +10,11 @@ import ErrorNote from '../base/ErrorNote.vue';
 import NoteBar from './NoteBar.vue';
 import type { NewNodeAclForm } from './use-new-node-acl.ts';
 
-const { form, failure, duplicateBelow = null } = defineProps<{
+const {
+  form,
+  failure,
+  duplicateBelow = null,
+} = defineProps<{
   form: NewNodeAclForm;
   failure: Failure | null;
   /** The parent in which another attempt may create a duplicate. */

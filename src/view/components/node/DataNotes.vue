@@ -34,7 +34,8 @@ const hint = computed(() => {
   return t('node.data.looksLike', { what });
 });
 const binaryText = computed(() => {
-  if (note.value === 'notUtf8') return `${view.mode.value === 'auto' ? t('node.data.controls') : t('node.data.notUtf8')} ${hint.value}`.trim();
+  if (note.value === 'notUtf8')
+    return `${view.mode.value === 'auto' ? t('node.data.controls') : t('node.data.notUtf8')} ${hint.value}`.trim();
   return `${t('node.data.controls')} ${hint.value}`.trim();
 });
 </script>
@@ -43,27 +44,41 @@ const binaryText = computed(() => {
   <NoteBar
     v-if="tooLarge && data"
     tone="danger"
-    :text="t('node.data.tooLarge', {
-      size: number(data.length), over: number(data.length - access.dataBytesMax), limit: access.juteMaxBuffer,
-      needed: access.juteMaxBuffer + data.length - access.dataBytesMax,
-    })"
+    :text="
+      t('node.data.tooLarge', {
+        size: number(data.length),
+        over: number(data.length - access.dataBytesMax),
+        limit: access.juteMaxBuffer,
+        needed: access.juteMaxBuffer + data.length - access.dataBytesMax,
+      })
+    "
   >
     <Button size="small" @click="commands.run('editConnection')">{{ t('node.data.settings') }}</Button>
   </NoteBar>
   <NoteBar v-if="data === null" :text="t('node.data.isNull')">
-    <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.put(NO_BYTES)">{{ t('node.data.setEmpty') }}</Button>
+    <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.put(NO_BYTES)">{{
+      t('node.data.setEmpty')
+    }}</Button>
   </NoteBar>
   <NoteBar v-else-if="data.length === 0" :text="t('node.data.isEmpty')">
-    <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.put(null)">{{ t('node.data.setNull') }}</Button>
+    <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.put(null)">{{
+      t('node.data.setNull')
+    }}</Button>
   </NoteBar>
   <template v-else-if="content">
     <NoteBar v-if="note === 'notUtf8' || note === 'controls'" :text="binaryText">
-      <Button v-if="note === 'controls'" size="small" variant="ghost" @click="view.show('text')">{{ t('node.data.showAsText') }}</Button>
+      <Button v-if="note === 'controls'" size="small" variant="ghost" @click="view.show('text')">{{
+        t('node.data.showAsText')
+      }}</Button>
     </NoteBar>
     <NoteBar v-else-if="note === 'huge'" :text="t('node.data.huge', { size: bytes(content.length) })">
       <Button size="small" variant="ghost" @click="view.show('text')">{{ t('node.data.showAsText') }}</Button>
     </NoteBar>
-    <NoteBar v-else-if="note === 'mixedLineEndings' || note === 'oldMacLineEndings'" tone="warning" :text="t(`node.data.${note}`)">
+    <NoteBar
+      v-else-if="note === 'mixedLineEndings' || note === 'oldMacLineEndings'"
+      tone="warning"
+      :text="t(`node.data.${note}`)"
+    >
       <template v-if="!access.readOnly">
         <Button size="small" @click="view.setLineEnding('lf')">{{ t('node.data.useLf') }}</Button>
         <Button size="small" @click="view.setLineEnding('crlf')">{{ t('node.data.useCrlf') }}</Button>

@@ -32,11 +32,15 @@ const facts = computed(() => {
   const name = t(`node.data.kinds.${kind === 'null' || kind === 'empty' ? 'text' : kind}`);
   if (view.shown.value.mode === 'hex') return [name];
   const ending = t(`node.data.lineEndings.${view.lineEnding.value}`);
-  return [name, encoding ?? t('node.data.encoding'), view.bom.value ? t('node.data.bom') : '', ending].filter((fact) => fact !== '');
+  return [name, encoding ?? t('node.data.encoding'), view.bom.value ? t('node.data.bom') : '', ending].filter(
+    (fact) => fact !== '',
+  );
 });
 const size = computed(() => data?.length ?? 0);
 const share = computed(() => Math.min(1, access.dataBytesMax === 0 ? 1 : size.value / access.dataBytesMax));
-const sizeTitle = computed(() => t('node.data.sizeTitle', { max: number(access.dataBytesMax), limit: number(access.juteMaxBuffer) }));
+const sizeTitle = computed(() =>
+  t('node.data.sizeTitle', { max: number(access.dataBytesMax), limit: number(access.juteMaxBuffer) }),
+);
 </script>
 
 <template>

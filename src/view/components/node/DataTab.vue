@@ -60,7 +60,7 @@ const nodes = useNodeStore();
 const toasts = useToastsStore();
 const dialogs = useDialogsStore();
 const undoAction = useUndoAction();
-type Editor = InstanceType<typeof import('../../editor/MonacoEditor.vue')['default']>;
+type Editor = InstanceType<(typeof import('../../editor/MonacoEditor.vue'))['default']>;
 const storedEditor = useTemplateRef<Editor>('storedEditor');
 const readingEditor = useTemplateRef<Editor>('readingEditor');
 const fixedEditor = useTemplateRef<Editor>('fixedEditor');
@@ -83,8 +83,13 @@ const encoding = computed(() => namesOf(opened.value).find(isEncoding));
 const readingNote = computed(() => reading.value && t('value.reading', { form: READERS[reading.value.reader].label }));
 /** Plain text has no line of layers until somebody asks for it. */
 const layersAsked = ref<boolean>(false);
-const hasLayers = computed(() =>
-  opened.value.layers.length > 0 || view.detected.value.kind === 'binary' || reading.value !== null || choosing.choice.value.layers?.length === 0);
+const hasLayers = computed(
+  () =>
+    opened.value.layers.length > 0 ||
+    view.detected.value.kind === 'binary' ||
+    reading.value !== null ||
+    choosing.choice.value.layers?.length === 0,
+);
 /** What was typed belongs to the way in which it was shown. */
 const mode = computed({
   get: () => view.mode.value,
@@ -105,13 +110,25 @@ const cursorText = computed(() => {
 });
 const keyboard = ref<KeyboardState>('away');
 /** How the keyboard leaves the editor, told while it is there. */
-const wayOut = computed(() => (keyboard.value === 'away' || textReadOnly.value ? '' : t(keyboard.value === 'leaving' ? 'node.data.leaving' : 'node.data.wayOut')));
+const wayOut = computed(() =>
+  keyboard.value === 'away' || textReadOnly.value
+    ? ''
+    : t(keyboard.value === 'leaving' ? 'node.data.leaving' : 'node.data.wayOut'),
+);
 
 const dirty = computed(() => isDirty(latest.value));
 const size = computed(() => data.value?.length ?? 0);
 const tooLarge = computed(() => size.value > access.dataBytesMax);
 const textReadOnly = computed(() => access.readOnly || shown.value.textLocked);
-const canSave = computed(() => dirty.value && !tooLarge.value && unwritable.value === null && access.canWrite && latest.value.busy !== 'saving' && !latest.value.gone);
+const canSave = computed(
+  () =>
+    dirty.value &&
+    !tooLarge.value &&
+    unwritable.value === null &&
+    access.canWrite &&
+    latest.value.busy !== 'saving' &&
+    !latest.value.gone,
+);
 const inEditor = computed(() => fixedText.value === null && look.value !== 'table');
 const isHex = computed(() => inEditor.value && shown.value.mode === 'hex');
 const layout = computed(() => layoutOf(shown.value.mode));
@@ -119,7 +136,10 @@ const layout = computed(() => layoutOf(shown.value.mode));
 const modeOptions = computed(() =>
   VIEW_MODES.map((value) => ({
     value,
-    label: value === 'auto' ? t('node.data.autoAs', { mode: t(`node.data.modes.${autoMode.value}`) }) : t(`node.data.modes.${value}`),
+    label:
+      value === 'auto'
+        ? t('node.data.autoAs', { mode: t(`node.data.modes.${autoMode.value}`) })
+        : t(`node.data.modes.${value}`),
   })),
 );
 /** What Auto shows, or would while another mode is chosen. */
@@ -134,7 +154,10 @@ const problem = computed(() => {
   const found = view.problem.value;
   // In another layout it is valid, and its lines are others.
   if (found === null || (formatted.value ?? text.value) !== text.value) return null;
-  const what = found.kind === 'json' ? t(`node.data.jsonProblem.${found.problem.fault}`) : t(`node.data.xmlProblem.${found.problem.fault}`);
+  const what =
+    found.kind === 'json'
+      ? t(`node.data.jsonProblem.${found.problem.fault}`)
+      : t(`node.data.xmlProblem.${found.problem.fault}`);
   const { line, column } = found.problem;
   return { line, column, text: t('node.data.problemAt', { line, column, what }) };
 });
@@ -150,7 +173,8 @@ async function save(): Promise<void> {
   settleEdits();
   if (reviewing.value) return;
   view.checkNow();
-  if ((access.production || problem.value !== null) && canSave.value && latest.value.theirs === null) reviewing.value = true;
+  if ((access.production || problem.value !== null) && canSave.value && latest.value.theirs === null)
+    reviewing.value = true;
   else await write();
 }
 
@@ -162,7 +186,12 @@ async function write(): Promise<void> {
     // JSON that was saved with a slip stays in its editor, to be mended and packed again.
     if (!packs.value && problem.value === null) view.detectAgain();
     const version = nodes.doc(doc.connectionId, doc.path)?.base?.stat.version ?? '';
-    toasts.say(t('node.data.saved', { path: doc.path, version }), 'success', undoAction(doc.connectionId, doc.path), doc.connectionId);
+    toasts.say(
+      t('node.data.saved', { path: doc.path, version }),
+      'success',
+      undoAction(doc.connectionId, doc.path),
+      doc.connectionId,
+    );
   }
   if (again) await save();
 }
@@ -171,7 +200,8 @@ async function write(): Promise<void> {
 function reshape(how: ((text: string, lineBreak?: string) => string | null) | null): void {
   settleEdits();
   const next = how?.(text.value, text.value.includes('\r\n') ? '\r\n' : '\n') ?? null;
-  if (next === null) return toasts.say(t('node.data.notLaidOut', { mode: t(`node.data.modes.${shown.value.mode}`) }), 'info');
+  if (next === null)
+    return toasts.say(t('node.data.notLaidOut', { mode: t(`node.data.modes.${shown.value.mode}`) }), 'info');
   view.typed(next);
 }
 
@@ -180,7 +210,12 @@ async function load(put: (bytes: NodeData) => void): Promise<void> {
     const file = await chooseFile();
     if (file === null) return;
     put(file.bytes);
-    toasts.say(t('node.data.loaded', { name: file.name, size: bytes(file.bytes.length) }), 'info', undefined, doc.connectionId);
+    toasts.say(
+      t('node.data.loaded', { name: file.name, size: bytes(file.bytes.length) }),
+      'info',
+      undefined,
+      doc.connectionId,
+    );
   } catch (thrown) {
     toasts.fail(t('node.data.loadFailed'), thrown);
   }
@@ -197,24 +232,58 @@ function download(what: typeof data): void {
 }
 
 const menu = computed<MenuItem[]>(() => [
-  ...(layout.value === null || access.readOnly ? [] : [
-    { id: 'format', label: t('node.data.format'), disabled: textReadOnly.value, run: () => reshape(layout.value) },
-    { id: 'minify', label: t('node.data.minify'), disabled: textReadOnly.value, run: () => reshape(shown.value.mode === 'json' ? (value) => minifyJson(value) : minifyXml) },
-    { kind: 'separator' as const, id: 's0' },
-  ]),
-  { id: 'null', label: t('node.data.setNull'), disabled: access.readOnly || data.value === null, run: () => view.put(null) },
-  { id: 'empty', label: t('node.data.setEmpty'), disabled: access.readOnly || data.value?.length === 0, run: () => layers.replace(new Uint8Array(0)) },
+  ...(layout.value === null || access.readOnly
+    ? []
+    : [
+        { id: 'format', label: t('node.data.format'), disabled: textReadOnly.value, run: () => reshape(layout.value) },
+        {
+          id: 'minify',
+          label: t('node.data.minify'),
+          disabled: textReadOnly.value,
+          run: () => reshape(shown.value.mode === 'json' ? (value) => minifyJson(value) : minifyXml),
+        },
+        { kind: 'separator' as const, id: 's0' },
+      ]),
+  {
+    id: 'null',
+    label: t('node.data.setNull'),
+    disabled: access.readOnly || data.value === null,
+    run: () => view.put(null),
+  },
+  {
+    id: 'empty',
+    label: t('node.data.setEmpty'),
+    disabled: access.readOnly || data.value?.length === 0,
+    run: () => layers.replace(new Uint8Array(0)),
+  },
   { kind: 'separator', id: 's1' },
-  { id: 'layers', label: t('value.showLayers'), disabled: hasLayers.value || layersAsked.value, run: () => (layersAsked.value = true) },
-  { id: 'lf', label: t('node.data.useLf'), disabled: textReadOnly.value || isHex.value || view.lineEnding.value !== 'crlf', run: () => setLineEnding('lf') },
-  { id: 'crlf', label: t('node.data.useCrlf'), disabled: textReadOnly.value || isHex.value || view.lineEnding.value !== 'lf', run: () => setLineEnding('crlf') },
+  {
+    id: 'layers',
+    label: t('value.showLayers'),
+    disabled: hasLayers.value || layersAsked.value,
+    run: () => (layersAsked.value = true),
+  },
+  {
+    id: 'lf',
+    label: t('node.data.useLf'),
+    disabled: textReadOnly.value || isHex.value || view.lineEnding.value !== 'crlf',
+    run: () => setLineEnding('lf'),
+  },
+  {
+    id: 'crlf',
+    label: t('node.data.useCrlf'),
+    disabled: textReadOnly.value || isHex.value || view.lineEnding.value !== 'lf',
+    run: () => setLineEnding('crlf'),
+  },
   { kind: 'separator', id: 's2' },
   { id: 'load', label: t('node.data.loadFile'), disabled: access.readOnly, run: () => void load(layers.replace) },
   { id: 'download', label: t('node.data.saveFile'), disabled: data.value === null, run: () => download(data) },
-  ...(opened.value.layers.length === 0 ? [] : [
-    { id: 'loadContent', label: t('value.loadContent'), disabled: access.readOnly, run: () => void load(view.put) },
-    { id: 'saveContent', label: t('value.saveContent'), run: () => download(content) },
-  ]),
+  ...(opened.value.layers.length === 0
+    ? []
+    : [
+        { id: 'loadContent', label: t('value.loadContent'), disabled: access.readOnly, run: () => void load(view.put) },
+        { id: 'saveContent', label: t('value.saveContent'), run: () => download(content) },
+      ]),
 ]);
 
 function focus(): void {
@@ -233,17 +302,37 @@ const saveKeys = useCommandsStore().keysShown('save');
 <template>
   <div class="data-tab">
     <PartTools>
-      <Select v-model="mode" class="mode" hide-label size="small" :label="t('node.data.mode')" :options="modeOptions" :disabled="unwritable !== null" />
+      <Select
+        v-model="mode"
+        class="mode"
+        hide-label
+        size="small"
+        :label="t('node.data.mode')"
+        :options="modeOptions"
+        :disabled="unwritable !== null"
+      />
       <LookSwitch v-if="looks.length > 1" v-model="look" :looks="looks" />
       <template v-if="!isHex && look !== 'table'">
-        <IconButton :icon="WrapText" :label="t('node.data.wrap')" :pressed="wrap" :disabled="view.longLine.value && formatted === null" @click="wrap = !wrap" />
+        <IconButton
+          :icon="WrapText"
+          :label="t('node.data.wrap')"
+          :pressed="wrap"
+          :disabled="view.longLine.value && formatted === null"
+          @click="wrap = !wrap"
+        />
         <IconButton :icon="Search" :label="t('node.data.find')" @click="editor?.find()" />
       </template>
       <Menu :items="menu"><IconButton :icon="FileCog" :label="t('node.data.more')" /></Menu>
       <Badge v-if="access.readOnly" :title="access.whyReadOnly">{{ t('node.data.readOnly') }}</Badge>
       <AllowWrites :connection-id="doc.connectionId" />
       <span v-if="dirty" class="edited"><span class="dot" aria-hidden="true" />{{ t('node.data.edited') }}</span>
-      <IconButton v-if="dirty" :icon="RotateCcw" :label="t('node.data.revert')" :disabled="doc.busy === 'saving'" @click="nodes.revert(doc.connectionId, doc.path)" />
+      <IconButton
+        v-if="dirty"
+        :icon="RotateCcw"
+        :label="t('node.data.revert')"
+        :disabled="doc.busy === 'saving'"
+        @click="nodes.revert(doc.connectionId, doc.path)"
+      />
       <Button
         v-if="!access.readOnly"
         :variant="dirty ? 'primary' : 'secondary'"
@@ -258,18 +347,43 @@ const saveKeys = useCommandsStore().keysShown('save');
       </Button>
     </PartTools>
     <LayerBar
-      v-if="hasLayers || layersAsked" :path="doc.path" :layers="layers" :choosing="choosing" :kind="view.detected.value.kind"
-      :reader="reading?.reader ?? null" :stored-bytes="size" :read-only="access.readOnly"
+      v-if="hasLayers || layersAsked"
+      :path="doc.path"
+      :layers="layers"
+      :choosing="choosing"
+      :kind="view.detected.value.kind"
+      :reader="reading?.reader ?? null"
+      :stored-bytes="size"
+      :read-only="access.readOnly"
     />
     <LayerNotes :layers="layers" :unwritable="unwritable" :editable="inEditor && !access.readOnly" />
-    <NoteBar v-if="readingNote" :text="readingNote"><Button size="small" variant="ghost" @click="mode = 'hex'">{{ t('value.showBytes') }}</Button></NoteBar>
+    <NoteBar v-if="readingNote" :text="readingNote"
+      ><Button size="small" variant="ghost" @click="mode = 'hex'">{{ t('value.showBytes') }}</Button></NoteBar
+    >
     <SecretsNote :secrets="secrets" :editable="!access.readOnly && !reading">
-      <Button size="small" :disabled="dirty || !access.canWrite" @click="dialogs.open({ kind: 'changeValues', connectionId: doc.connectionId, paths: [doc.path], found: undefined })">
+      <Button
+        size="small"
+        :disabled="dirty || !access.canWrite"
+        @click="
+          dialogs.open({ kind: 'changeValues', connectionId: doc.connectionId, paths: [doc.path], found: undefined })
+        "
+      >
         {{ t('value.secrets.change') }}
       </Button>
     </SecretsNote>
-    <DataNotes :view="view" :data="data" :content="inEditor && !opened.stopped ? content : null" :access="access" :too-large="tooLarge" />
-    <ValueTable v-if="look === 'table'" class="editor" :text="reading?.text ?? text" :hides-secrets="secrets.hidden.value" />
+    <DataNotes
+      :view="view"
+      :data="data"
+      :content="inEditor && !opened.stopped ? content : null"
+      :access="access"
+      :too-large="tooLarge"
+    />
+    <ValueTable
+      v-if="look === 'table'"
+      class="editor"
+      :text="reading?.text ?? text"
+      :hides-secrets="secrets.hidden.value"
+    />
     <MonacoEditor
       v-else-if="fixedText !== null"
       ref="fixedEditor"
@@ -323,13 +437,21 @@ const saveKeys = useCommandsStore().keysShown('save');
       :wrap="wrap"
       :problem="problem"
       :label="t('node.data.editor', { path: doc.path })"
-      :placeholder="textReadOnly ? '' : data === null ? t('node.data.nullPlaceholder') : t('node.data.emptyPlaceholder')"
+      :placeholder="
+        textReadOnly ? '' : data === null ? t('node.data.nullPlaceholder') : t('node.data.emptyPlaceholder')
+      "
       @update:model-value="view.typed"
       @cursor="cursor = $event"
       @keyboard="keyboard = $event"
     />
     <DataStatus
-      :view="view" :data="data" :access="access" :cursor="cursorText" :too-large="tooLarge" :problem="problem" :way-out="wayOut"
+      :view="view"
+      :data="data"
+      :access="access"
+      :cursor="cursorText"
+      :too-large="tooLarge"
+      :problem="problem"
+      :way-out="wayOut"
       :encoding="encoding ? LAYERS[encoding].label : null"
       @go-to="(line, column) => editor?.goTo(line, column)"
     >
@@ -344,7 +466,9 @@ const saveKeys = useCommandsStore().keysShown('save');
       :before="doc.base?.data ?? null"
       :after="data"
       :layers="namesOf(opened)"
-      :before-label="t('review.now', { version: doc.base?.stat.version ?? '', size: bytes(doc.base?.data?.length ?? 0) })"
+      :before-label="
+        t('review.now', { version: doc.base?.stat.version ?? '', size: bytes(doc.base?.data?.length ?? 0) })
+      "
       :after-label="t('review.after', { size: bytes(size) })"
       @save="write"
       @back="reviewing = false"

@@ -29,7 +29,13 @@ import NoteBar from './NoteBar.vue';
 import { useUndoAction } from '../history/use-undo-action.ts';
 import { useNodeAccess } from './use-node-access.ts';
 
-const { connectionId, path, only = undefined, found = undefined, breaks = undefined } = defineProps<{
+const {
+  connectionId,
+  path,
+  only = undefined,
+  found = undefined,
+  breaks = undefined,
+} = defineProps<{
   connectionId: string;
   path: string;
   /** These below the path, relative, in place of the node itself. */
@@ -46,7 +52,10 @@ const toasts = useToastsStore();
 const tree = useTreeStore();
 const dialogs = useDialogsStore();
 const undoAction = useUndoAction();
-const access = useNodeAccess(() => connectionId, () => path);
+const access = useNodeAccess(
+  () => connectionId,
+  () => path,
+);
 
 /** The tree lists a parent again for the first of its children. */
 const TOLD_MAX = 100;
@@ -73,12 +82,18 @@ const title = computed(() => {
   if (plan === null || plan.truncated || plan.nodes === 0) return t('many.delete.title', named);
   return count('node.delete.titleMany', plan.nodes, named);
 });
-const offersDescendants = computed(() =>
-  found !== undefined && (withDescendants.value || preview.value?.selection?.canIncludeDescendants === true));
+const offersDescendants = computed(
+  () => found !== undefined && (withDescendants.value || preview.value?.selection?.canIncludeDescendants === true),
+);
 const progress = computed(() => jobs.progress.get(jobId.value) ?? null);
 const mayDelete = computed(
-  () => phase.value === 'ready' && preview.value !== null && preview.value.nodes > 0 && !preview.value.truncated && access.value.canWrite
-    && (!access.value.production || isTyped(typed.value, name.value)),
+  () =>
+    phase.value === 'ready' &&
+    preview.value !== null &&
+    preview.value.nodes > 0 &&
+    !preview.value.truncated &&
+    access.value.canWrite &&
+    (!access.value.production || isTyped(typed.value, name.value)),
 );
 const share = computed(() => {
   const total = progress.value?.total ?? preview.value?.nodes ?? 0;
@@ -134,7 +149,10 @@ async function remove(): Promise<void> {
     const undoable = outcome.deleted > 0 && plan.nodes > irreversible;
     const undo = undoable ? undoAction(connectionId, path) : undefined;
     if (outcome.left.length === 0 && !outcome.cancelled && !outcome.stopped) {
-      const said = only === undefined ? t('node.delete.toast', { path }) : count('node.delete.toastMany', outcome.deleted, { path });
+      const said =
+        only === undefined
+          ? t('node.delete.toast', { path })
+          : count('node.delete.toastMany', outcome.deleted, { path });
       toasts.say(said, 'success', undo, connectionId);
       leave();
       emit('close');
@@ -158,7 +176,13 @@ function stop(): void {
 /** More than is counted here: as a job, which has no bound, and a preview of its own. */
 function asJob(): void {
   emit('close');
-  dialogs.open({ kind: 'transfer', what: 'delete', connectionId, path, ready: { kind: 'delete', connectionId, path, acl: true, ephemerals: true } });
+  dialogs.open({
+    kind: 'transfer',
+    what: 'delete',
+    connectionId,
+    path,
+    ready: { kind: 'delete', connectionId, path, acl: true, ephemerals: true },
+  });
 }
 
 /** While it deletes, the way out is to stop. */
@@ -188,10 +212,16 @@ onBeforeUnmount(() => {
     <div v-if="phase === 'counting' && !failure" class="busy" role="status">
       <Spinner />
       <span>{{ t('node.delete.counting') }}</span>
-      <span v-if="progress" class="numeric muted">{{ count('node.delete.counted', progress.total ?? progress.done) }}</span>
+      <span v-if="progress" class="numeric muted">{{
+        count('node.delete.counted', progress.total ?? progress.done)
+      }}</span>
     </div>
     <template v-if="preview && phase !== 'counting' && phase !== 'done'">
-      <NoteBar v-if="preview.truncated" tone="warning" :text="t(only ? 'node.delete.truncatedMany' : 'node.delete.truncated', { max: number(DELETE_NODES_MAX) })">
+      <NoteBar
+        v-if="preview.truncated"
+        tone="warning"
+        :text="t(only ? 'node.delete.truncatedMany' : 'node.delete.truncated', { max: number(DELETE_NODES_MAX) })"
+      >
         <Button v-if="!only" size="small" @click="asJob">{{ t('node.delete.asJob') }}</Button>
       </NoteBar>
       <DeletePlan v-else :preview="preview" />
@@ -206,19 +236,42 @@ onBeforeUnmount(() => {
       @keydown.enter="remove"
     />
     <div v-if="phase === 'deleting'" class="busy" role="status">
-      <div class="bar" role="progressbar" :aria-valuenow="Math.round(share)" aria-valuemin="0" aria-valuemax="100" :aria-label="t('node.delete.deleting')">
+      <div
+        class="bar"
+        role="progressbar"
+        :aria-valuenow="Math.round(share)"
+        aria-valuemin="0"
+        aria-valuemax="100"
+        :aria-label="t('node.delete.deleting')"
+      >
         <span :style="{ width: `${share}%` }" />
       </div>
       <span class="numeric muted">
-        {{ stopping ? t('node.delete.stopping') : t('node.delete.progress', { done: number(progress?.done ?? 0), total: number(preview?.nodes ?? 0) }) }}
+        {{
+          stopping
+            ? t('node.delete.stopping')
+            : t('node.delete.progress', { done: number(progress?.done ?? 0), total: number(preview?.nodes ?? 0) })
+        }}
       </span>
     </div>
     <DeleteReport v-if="report" :report="report" />
-    <ErrorNote v-if="failure" :failure="failure" :title="phase === 'counting' ? t('node.delete.previewFailed') : t('node.delete.failed')" />
+    <ErrorNote
+      v-if="failure"
+      :failure="failure"
+      :title="phase === 'counting' ? t('node.delete.previewFailed') : t('node.delete.failed')"
+    />
     <template #footer>
       <Button v-if="phase === 'deleting'" :disabled="stopping" @click="stop">{{ t('node.delete.stop') }}</Button>
       <template v-else>
-        <Button v-if="failure || report" variant="ghost" @click="report = null; countNodes()">{{ t('node.delete.again') }}</Button>
+        <Button
+          v-if="failure || report"
+          variant="ghost"
+          @click="
+            report = null;
+            countNodes();
+          "
+          >{{ t('node.delete.again') }}</Button
+        >
         <Button @click="close">{{ phase === 'done' ? t('common.close') : t('common.cancel') }}</Button>
         <Button v-if="phase === 'ready' && !preview?.truncated" variant="danger" :disabled="!mayDelete" @click="remove">
           {{ count('node.delete.confirm', preview?.nodes ?? 0) }}

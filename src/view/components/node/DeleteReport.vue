@@ -34,7 +34,9 @@ const leftCount = computed(() => report.leftCount ?? report.left.length);
           <span class="why">{{ any(`error.${row.failure.code}`) ?? cause(row.failure.message) }}</span>
         </li>
       </ul>
-      <p v-if="leftCount > report.left.length">{{ t('common.andMore', { n: number(leftCount - report.left.length) }) }}</p>
+      <p v-if="leftCount > report.left.length">
+        {{ t('common.andMore', { n: number(leftCount - report.left.length) }) }}
+      </p>
     </template>
   </div>
 </template>

@@ -16,11 +16,20 @@ const { number, bytes } = useFormat();
 const rows = computed(() => {
   const depths = new Map<string | null, number>();
   const inOrder = ({ path }: { path: string }): string => path.replaceAll('/', '\0');
-  return preview.sample.toSorted((a, b) => (inOrder(a) < inOrder(b) ? -1 : 1)).map((row) => {
-    const depth = (depths.get(parentPath(row.path)) ?? -1) + 1;
-    depths.set(row.path, depth);
-    return { ...row, depth, name: depth === 0 && preview.only !== undefined ? row.path.slice(preview.path.length).replace(/^\//, '') : nodeName(row.path) };
-  });
+  return preview.sample
+    .toSorted((a, b) => (inOrder(a) < inOrder(b) ? -1 : 1))
+    .map((row) => {
+      const depth = (depths.get(parentPath(row.path)) ?? -1) + 1;
+      depths.set(row.path, depth);
+      return {
+        ...row,
+        depth,
+        name:
+          depth === 0 && preview.only !== undefined
+            ? row.path.slice(preview.path.length).replace(/^\//, '')
+            : nodeName(row.path),
+      };
+    });
 });
 </script>
 
@@ -34,7 +43,9 @@ const rows = computed(() => {
         <span class="size numeric">{{ row.version < 0 ? t('common.unknown') : bytes(row.dataLength) }}</span>
       </li>
     </ul>
-    <p v-if="preview.nodes > rows.length" class="more">{{ t('common.andMore', { n: number(preview.nodes - rows.length) }) }}</p>
+    <p v-if="preview.nodes > rows.length" class="more">
+      {{ t('common.andMore', { n: number(preview.nodes - rows.length) }) }}
+    </p>
   </div>
 </template>
 

@@ -11,7 +11,9 @@ import type { NodeAccess } from './use-node-access.ts';
 const { doc, access } = defineProps<{ doc: NodeDoc; access: NodeAccess }>();
 const { t } = useText();
 const recreating = ref<boolean>(false);
-const text = computed(() => t(!access.can.watch ? 'dataDir.notThere' : isDirty(doc) ? 'node.banner.deletedEdited' : 'node.banner.deleted'));
+const text = computed(() =>
+  t(!access.can.watch ? 'dataDir.notThere' : isDirty(doc) ? 'node.banner.deletedEdited' : 'node.banner.deleted'),
+);
 </script>
 
 <template>

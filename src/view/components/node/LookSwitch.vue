@@ -10,5 +10,11 @@ const { t } = useText();
 </script>
 
 <template>
-  <Switch v-model="look" :label="t('node.data.look')" :options="looks.map((value) => ({ value, label: t(`node.data.looks.${value}`), title: t(`node.data.lookTexts.${value}`) }))" />
+  <Switch
+    v-model="look"
+    :label="t('node.data.look')"
+    :options="
+      looks.map((value) => ({ value, label: t(`node.data.looks.${value}`), title: t(`node.data.lookTexts.${value}`) }))
+    "
+  />
 </template>

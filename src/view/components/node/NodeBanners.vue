@@ -20,17 +20,22 @@ const FLASH_MS = 2_400;
 const dirty = computed(() => isDirty(doc));
 const theirs = computed(() => (dirty.value && !doc.theirsSeen ? doc.theirs : null));
 /** The connection broke off over it, and no server says why. */
-const perhapsTooLarge = computed(() => dirty.value && doc.failure?.code === 'ConnectionLoss' && (dataOf(doc)?.length ?? 0) >= DEFAULT_JUTE_MAX_BUFFER);
+const perhapsTooLarge = computed(
+  () => dirty.value && doc.failure?.code === 'ConnectionLoss' && (dataOf(doc)?.length ?? 0) >= DEFAULT_JUTE_MAX_BUFFER,
+);
 const flash = ref<boolean>(false);
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-watch(() => doc.refreshes, () => {
-  flash.value = true;
-  clearTimeout(timer);
-  timer = setTimeout(() => {
-    flash.value = false;
-  }, FLASH_MS);
-});
+watch(
+  () => doc.refreshes,
+  () => {
+    flash.value = true;
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      flash.value = false;
+    }, FLASH_MS);
+  },
+);
 onBeforeUnmount(() => clearTimeout(timer));
 </script>
 
@@ -47,14 +52,20 @@ onBeforeUnmount(() => clearTimeout(timer));
   <NoteBar v-else-if="doc.stale" tone="warning" :text="t('node.banner.stale')">
     <Button size="small" @click="nodes.read(doc.connectionId, doc.path)">{{ t('node.banner.showNow') }}</Button>
   </NoteBar>
-  <NoteBar v-if="perhapsTooLarge" tone="warning" :text="t('node.banner.perhapsTooLarge', { size: bytes(dataOf(doc)?.length ?? 0) })" />
+  <NoteBar
+    v-if="perhapsTooLarge"
+    tone="warning"
+    :text="t('node.banner.perhapsTooLarge', { size: bytes(dataOf(doc)?.length ?? 0) })"
+  />
   <div v-if="doc.failure && doc.base" class="failure">
     <ErrorNote :failure="doc.failure" :title="dirty ? t('node.banner.saveFailed') : t('node.banner.readFailed')">
       <AddCredentials v-if="doc.failure.code === 'NoAuth'" small :connection-id="doc.connectionId" :path="doc.path" />
       <Button size="small" @click="nodes.dismissFailure(doc.connectionId, doc.path)">{{ t('common.dismiss') }}</Button>
     </ErrorNote>
   </div>
-  <div v-if="flash && doc.base && !dirty" class="flash" role="status">{{ t('node.banner.updated', { version: doc.base.stat.version }) }}</div>
+  <div v-if="flash && doc.base && !dirty" class="flash" role="status">
+    {{ t('node.banner.updated', { version: doc.base.stat.version }) }}
+  </div>
 </template>
 
 <style scoped>

@@ -47,7 +47,12 @@ useEarlyEditor();
     :sought="dialogs.current.found?.sought"
     @close="dialogs.close()"
   />
-  <AclsDialog v-else-if="dialogs.current?.kind === 'changeAcls'" :connection-id="dialogs.current.connectionId" :paths="dialogs.current.paths" @close="dialogs.close()" />
+  <AclsDialog
+    v-else-if="dialogs.current?.kind === 'changeAcls'"
+    :connection-id="dialogs.current.connectionId"
+    :paths="dialogs.current.paths"
+    @close="dialogs.close()"
+  />
   <QuotaDialog
     v-else-if="dialogs.current?.kind === 'quota'"
     :key="dialogs.current.path"

@@ -1,7 +1,17 @@
 <script setup lang="ts">
 /** One open node: its data, Stat, ACL and watches, and what must be known about all of them. */
 import { Ellipsis, RefreshCw } from '@lucide/vue';
-import { computed, defineAsyncComponent, onActivated, onBeforeUnmount, onDeactivated, provide, ref, useTemplateRef, watch } from 'vue';
+import {
+  computed,
+  defineAsyncComponent,
+  onActivated,
+  onBeforeUnmount,
+  onDeactivated,
+  provide,
+  ref,
+  useTemplateRef,
+  watch,
+} from 'vue';
 import { visible } from '../../../model/visible-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -46,7 +56,10 @@ const acls = useAclStore();
 const workbench = useWorkbenchStore();
 const connections = useConnectionsStore();
 const nodeCommands = useNodeCommands();
-const access = useNodeAccess(() => connectionId, () => path);
+const access = useNodeAccess(
+  () => connectionId,
+  () => path,
+);
 
 const doc = computed(() => nodes.doc(connectionId, path));
 const childCount = computed(() => doc.value?.base?.stat.numChildren ?? 0);
@@ -65,7 +78,9 @@ const moment = computed(() => {
   return source?.dataDir === undefined ? null : source.zxid;
 });
 const tabs = computed(() => [
-  ...(childCount.value > 0 ? [{ value: 'children' as const, label: t('node.tabs.children'), note: number(childCount.value) }] : []),
+  ...(childCount.value > 0
+    ? [{ value: 'children' as const, label: t('node.tabs.children'), note: number(childCount.value) }]
+    : []),
   ...partTabs.value,
   ...(moment.value === null ? [] : [{ value: 'life' as const, label: t('dataDir.life.tab') }]),
 ]);
@@ -84,7 +99,13 @@ const denied = computed(() => doc.value?.base === null && doc.value.failure?.cod
 /** It may be seen with ADMIN alone, and by anybody on old servers. */
 const aclShown = computed(() => acls.doc(connectionId, path)?.base != null);
 const unread = computed(() => ({
-  connectionId, path, failure: doc.value?.failure ?? null, readOnly: access.value.readOnly, aclShown: aclShown.value, onRetry: refresh, onShowAcl: () => choose('acl'),
+  connectionId,
+  path,
+  failure: doc.value?.failure ?? null,
+  readOnly: access.value.readOnly,
+  aclShown: aclShown.value,
+  onRetry: refresh,
+  onShowAcl: () => choose('acl'),
 }));
 
 /** How often somebody asked to read again: the table of children follows. */
@@ -99,25 +120,41 @@ function choose(now: NodePart): void {
   part.value = now;
   rememberPart(connectionId, now);
 }
-watch(() => doc.value?.base != null, (isRead) => {
-  if (isRead) part.value ??= partToOpen(connectionId, childCount.value > 0, (doc.value?.base?.data?.length ?? 0) > 0);
-}, { immediate: true });
-watch(() => acls.tabRequest, (request) => {
-  if (request?.connectionId !== connectionId || request.path !== path) return;
-  part.value = 'acl';
-  acls.tabRequest = null;
-}, { immediate: true });
+watch(
+  () => doc.value?.base != null,
+  (isRead) => {
+    if (isRead) part.value ??= partToOpen(connectionId, childCount.value > 0, (doc.value?.base?.data?.length ?? 0) > 0);
+  },
+  { immediate: true },
+);
+watch(
+  () => acls.tabRequest,
+  (request) => {
+    if (request?.connectionId !== connectionId || request.path !== path) return;
+    part.value = 'acl';
+    acls.tabRequest = null;
+  },
+  { immediate: true },
+);
 watch(moment, (zxid) => {
   if (zxid === null) return;
   refresh();
   if (part.value !== 'acl' && aclShown.value) void acls.read(connectionId, path);
 });
-watch(missing, (isMissing) => {
-  if (isMissing && moment.value !== null) part.value ??= 'life';
-}, { immediate: true });
-watch(denied, (isDenied) => {
-  if (isDenied && access.value.can.acls) void acls.read(connectionId, path);
-}, { immediate: true });
+watch(
+  missing,
+  (isMissing) => {
+    if (isMissing && moment.value !== null) part.value ??= 'life';
+  },
+  { immediate: true },
+);
+watch(
+  denied,
+  (isDenied) => {
+    if (isDenied && access.value.can.acls) void acls.read(connectionId, path);
+  },
+  { immediate: true },
+);
 watch(
   () => nodes.isNodeDirty(connectionId, path) || acls.isAclDirty(connectionId, path),
   (dirty) => workbench.setDirty(connectionId, path, dirty),
@@ -130,7 +167,11 @@ onBeforeUnmount(() => {
   acls.release(connectionId, path);
 });
 useCommand('refresh', refresh);
-useCommand('readNewest', () => nodeCommands.run('readNewest', { connectionId, path }), () => access.value.can.watch);
+useCommand(
+  'readNewest',
+  () => nodeCommands.run('readNewest', { connectionId, path }),
+  () => access.value.can.watch,
+);
 </script>
 
 <template>
@@ -141,18 +182,40 @@ useCommand('readNewest', () => nodeCommands.run('readNewest', { connectionId, pa
       <Tabs :model-value="shownPart" :label="t('node.tabs.label')" :tabs="tabs" @update:model-value="choose">
         <template #end>
           <div class="end">
-            <Badge v-if="ephemeral"><Term word="ephemeral">{{ t('node.delete.ephemeral') }}</Term></Badge>
-            <button v-if="ephemeral && access.can.servers && shownPart === 'data'" type="button" class="link truncate" @click="showOwner">{{ t('sessions.owner') }}</button>
-            <ReadInfo v-if="doc.base && (shownPart === 'children' || shownPart === 'stat')" :connection-id="connectionId" :value="doc.base" :access="access" />
+            <Badge v-if="ephemeral"
+              ><Term word="ephemeral">{{ t('node.delete.ephemeral') }}</Term></Badge
+            >
+            <button
+              v-if="ephemeral && access.can.servers && shownPart === 'data'"
+              type="button"
+              class="link truncate"
+              @click="showOwner"
+            >
+              {{ t('sessions.owner') }}
+            </button>
+            <ReadInfo
+              v-if="doc.base && (shownPart === 'children' || shownPart === 'stat')"
+              :connection-id="connectionId"
+              :value="doc.base"
+              :access="access"
+            />
             <div ref="tools" class="tools" />
             <Spinner v-if="doc.busy === 'reading'" />
-            <IconButton v-else-if="access.can.watch" size="small" :icon="RefreshCw" :label="t('common.readAgain')" @click="refresh" />
+            <IconButton
+              v-else-if="access.can.watch"
+              size="small"
+              :icon="RefreshCw"
+              :label="t('common.readAgain')"
+              @click="refresh"
+            />
             <Menu :items="menu" align="end">
               <IconButton size="small" :icon="Ellipsis" :label="t('node.actions')" />
             </Menu>
           </div>
         </template>
-        <template #children><ChildrenTab class="table" :connection-id="connectionId" :path="path" :refreshed="refreshed" /></template>
+        <template #children
+          ><ChildrenTab class="table" :connection-id="connectionId" :path="path" :refreshed="refreshed"
+        /></template>
         <template #data>
           <div class="part">
             <GoneBar :doc="doc" :access="access" />
@@ -165,7 +228,13 @@ useCommand('readNewest', () => nodeCommands.run('readNewest', { connectionId, pa
           <div class="part">
             <GoneBar :doc="doc" :access="access" />
             <EmptyState v-if="doc.base?.noStat" :title="t('file.noStatTitle')" :text="t('file.noStatText')" />
-            <StatTab v-else-if="doc.base" :connection-id="connectionId" :stat="doc.base.stat" :path="path" :session-id="access.sessionId" />
+            <StatTab
+              v-else-if="doc.base"
+              :connection-id="connectionId"
+              :stat="doc.base.stat"
+              :path="path"
+              :session-id="access.sessionId"
+            />
             <UnreadNode v-else v-bind="unread" />
           </div>
         </template>
@@ -173,7 +242,13 @@ useCommand('readNewest', () => nodeCommands.run('readNewest', { connectionId, pa
           <div class="part">
             <GoneBar :doc="doc" :access="access" />
             <UnreadNode v-if="missing" v-bind="unread" />
-            <AclTab v-else-if="access.can.acls" :connection-id="connectionId" :path="path" :access="access" :gone="doc.gone" />
+            <AclTab
+              v-else-if="access.can.acls"
+              :connection-id="connectionId"
+              :path="path"
+              :access="access"
+              :gone="doc.gone"
+            />
             <EmptyState v-else :title="t('file.noAclsTitle')" :text="t('file.noAclsText')" />
           </div>
         </template>

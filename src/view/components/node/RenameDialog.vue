@@ -28,7 +28,10 @@ const whyBad = usePathProblem();
 const jobs = useNodeJobsStore();
 const dialogs = useDialogsStore();
 const rename = useRename();
-const access = useNodeAccess(() => connectionId, () => path);
+const access = useNodeAccess(
+  () => connectionId,
+  () => path,
+);
 
 const old = nodeName(path);
 const name = ref<string>(visible(old));
@@ -48,9 +51,15 @@ const cannot = computed(() => {
   if (preview.value?.itself === true) return t('rename.itself');
   return (preview.value?.unreadable ?? 0) > 0 ? count('rename.unreadable', preview.value?.unreadable ?? 0) : null;
 });
-const ready = computed(() =>
-  preview.value !== null && cannot.value === null && meant.value.kind === 'fits' && access.value.canWrite && !busy.value
-    && (!access.value.production || !preview.value.atOnce || isTyped(typed.value, old)));
+const ready = computed(
+  () =>
+    preview.value !== null &&
+    cannot.value === null &&
+    meant.value.kind === 'fits' &&
+    access.value.canWrite &&
+    !busy.value &&
+    (!access.value.production || !preview.value.atOnce || isTyped(typed.value, old)),
+);
 
 async function look(): Promise<void> {
   try {
@@ -65,7 +74,13 @@ async function submit(): Promise<void> {
   const { path: to } = meant.value;
   if (!preview.value.atOnce) {
     const from = { kind: 'live' as const, connectionId, path };
-    dialogs.open({ kind: 'transfer', what: 'move', connectionId, path, ready: { kind: 'move', from, connectionId, path: to, policy: 'stop', acl: true, ephemerals: false } });
+    dialogs.open({
+      kind: 'transfer',
+      what: 'move',
+      connectionId,
+      path,
+      ready: { kind: 'move', from, connectionId, path: to, policy: 'stop', acl: true, ephemerals: false },
+    });
     return;
   }
   busy.value = true;
@@ -82,10 +97,12 @@ async function submit(): Promise<void> {
 
 void look();
 // After the dialog has put the focus there.
-onMounted(() => setTimeout(() => {
-  field.value?.focus();
-  field.value?.select();
-}));
+onMounted(() =>
+  setTimeout(() => {
+    field.value?.focus();
+    field.value?.select();
+  }),
+);
 onBeforeUnmount(() => abort.abort());
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 </script>
@@ -97,16 +114,25 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
       <p v-if="cannot" class="warn" role="status">{{ cannot }}</p>
       <template v-else-if="preview">
         <p>{{ preview.atOnce ? count('rename.atOnce', preview.nodes) : t('rename.byJob') }}</p>
-        <p v-if="preview.ephemerals > 0" class="warn">{{ count(preview.atOnce ? 'rename.ephemerals' : 'rename.ephemeralsStay', preview.ephemerals) }}</p>
+        <p v-if="preview.ephemerals > 0" class="warn">
+          {{ count(preview.atOnce ? 'rename.ephemerals' : 'rename.ephemeralsStay', preview.ephemerals) }}
+        </p>
         <p class="muted">{{ t('rename.others') }}</p>
       </template>
-      <TextField v-if="access.production && preview?.atOnce && !cannot" v-model="typed" mono :label="t('common.typeName', { name: visible(old), connection: access.connectionName })" />
+      <TextField
+        v-if="access.production && preview?.atOnce && !cannot"
+        v-model="typed"
+        mono
+        :label="t('common.typeName', { name: visible(old), connection: access.connectionName })"
+      />
       <ErrorNote v-if="failure" :failure="failure" :title="t('rename.failed')" />
     </form>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <button type="submit" form="rename-node" hidden />
-      <Button variant="primary" :busy="busy" :disabled="!ready" @click="submit">{{ t(preview?.atOnce === false ? 'transfer.form.start.preview' : 'rename.submit') }}</Button>
+      <Button variant="primary" :busy="busy" :disabled="!ready" @click="submit">{{
+        t(preview?.atOnce === false ? 'transfer.form.start.preview' : 'rename.submit')
+      }}</Button>
     </template>
   </Dialog>
 </template>

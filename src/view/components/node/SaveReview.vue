@@ -17,7 +17,11 @@ import Dialog from '../base/Dialog.vue';
 
 const MonacoDiff = defineAsyncComponent(() => import('../../editor/MonacoDiff.vue'));
 
-const { before, after, layers = undefined } = defineProps<{
+const {
+  before,
+  after,
+  layers = undefined,
+} = defineProps<{
   title: string;
   connectionName: string;
   before: Uint8Array | null;
@@ -63,14 +67,29 @@ const notes = computed<readonly string[]>(() => {
   if (found.kind === 'none') return [t(after === null ? 'review.nothing.toNull' : 'review.nothing.toEmpty')];
   if (found.kind === 'place') return [t('review.place', { at: number(found.at) })];
   const laidOut = found.kind === 'text' && found.laidOut;
-  return [...(found.kind === 'form' ? [t('review.sameText')] : []), ...wordsOf(found.unseen), ...(laidOut ? [t('review.laidOut')] : [])];
+  return [
+    ...(found.kind === 'form' ? [t('review.sameText')] : []),
+    ...wordsOf(found.unseen),
+    ...(laidOut ? [t('review.laidOut')] : []),
+  ];
 });
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :width="difference.kind === 'text' ? 960 : 640" :title="title" :description="t('review.text', { connection: connectionName })">
+  <Dialog
+    v-model:open="open"
+    persistent
+    :width="difference.kind === 'text' ? 960 : 640"
+    :title="title"
+    :description="t('review.text', { connection: connectionName })"
+  >
     <!-- There is nothing to type here: Enter means the same wherever the focus is in the difference. -->
-    <div v-if="difference.kind === 'text'" class="frame" :style="{ height }" @keydown.enter.capture.prevent.stop="emit('save')">
+    <div
+      v-if="difference.kind === 'text'"
+      class="frame"
+      :style="{ height }"
+      @keydown.enter.capture.prevent.stop="emit('save')"
+    >
       <MonacoDiff
         class="diff"
         read-only
@@ -82,13 +101,17 @@ const notes = computed<readonly string[]>(() => {
       />
     </div>
     <dl v-else class="sides">
-      <template v-for="side in (['before', 'after'] as const)" :key="side">
+      <template v-for="side in ['before', 'after'] as const" :key="side">
         <dt>{{ side === 'before' ? beforeLabel : afterLabel }}</dt>
-        <dd v-if="difference.kind === 'place'"><pre class="mono selectable">{{ difference[side] || t('review.ends') }}</pre></dd>
+        <dd v-if="difference.kind === 'place'">
+          <pre class="mono selectable">{{ difference[side] || t('review.ends') }}</pre>
+        </dd>
       </template>
     </dl>
     <p v-if="problem" class="problem" role="alert">{{ t('review.problem', { problem }) }}</p>
-    <p v-if="old.chain !== next.chain" class="problem">{{ t('value.layersChange', { from: old.chain || t('value.noLayers'), to: next.chain || t('value.noLayers') }) }}</p>
+    <p v-if="old.chain !== next.chain" class="problem">
+      {{ t('value.layersChange', { from: old.chain || t('value.noLayers'), to: next.chain || t('value.noLayers') }) }}
+    </p>
     <p v-else-if="old.chain && !outside" class="note">{{ t('value.within', { layers: old.chain }) }}</p>
     <p v-for="note in notes" :key="note" class="note">{{ note }}</p>
     <template #footer>

@@ -15,7 +15,12 @@ import Term from '../base/Term.vue';
 import Tooltip from '../base/Tooltip.vue';
 import { useCopy } from '../base/use-copy.ts';
 
-const { connectionId, stat, path, sessionId } = defineProps<{ connectionId: string; stat: Stat; path: string; sessionId: bigint }>();
+const { connectionId, stat, path, sessionId } = defineProps<{
+  connectionId: string;
+  stat: Stat;
+  path: string;
+  sessionId: bigint;
+}>();
 const { t } = useText();
 const copyText = useCopy();
 const { number, bytes, dateTime } = useFormat();
@@ -35,7 +40,12 @@ interface Row {
 
 function count(field: 'version' | 'cversion' | 'aversion' | 'numChildren' | 'dataLength'): Row {
   const value = stat[field];
-  return { field, value: number(value), also: field === 'dataLength' && value >= 1000 ? bytes(value) : '', copy: String(value) };
+  return {
+    field,
+    value: number(value),
+    also: field === 'dataLength' && value >= 1000 ? bytes(value) : '',
+    copy: String(value),
+  };
 }
 
 function zxid(field: 'czxid' | 'mzxid' | 'pzxid'): Row {
@@ -49,16 +59,30 @@ function date(field: 'ctime' | 'mtime'): Row {
   // Beyond what a date can be: a clock that was very wrong.
   const iso = Math.abs(ms) <= 8.64e15 ? new Date(ms).toISOString() : '';
   if (iso === '') return { field, value: String(stat[field]), also: '', copy: String(stat[field]) };
-  return { field, value: dateTime(ms), also: t('node.stat.utc', { time: iso.replace('T', ' ').replace('Z', '') }), copy: iso };
+  return {
+    field,
+    value: dateTime(ms),
+    also: t('node.stat.utc', { time: iso.replace('T', ' ').replace('Z', '') }),
+    copy: iso,
+  };
 }
 
 const owner = computed<Row>(() => {
   const value = stat.ephemeralOwner;
   const id = formatId(value);
-  return { field: 'ephemeralOwner', value: id, also: value === 0n ? t('node.stat.notEphemeral') : '', copy: id, word: 'ephemeral', mine: value !== 0n && value === sessionId };
+  return {
+    field: 'ephemeralOwner',
+    value: id,
+    also: value === 0n ? t('node.stat.notEphemeral') : '',
+    copy: id,
+    word: 'ephemeral',
+    mine: value !== 0n && value === sessionId,
+  };
 });
 /** A file has no clients. */
-const hasClient = computed(() => stat.ephemeralOwner !== 0n && connections.byId.get(connectionId)?.source?.can.servers !== false);
+const hasClient = computed(
+  () => stat.ephemeralOwner !== 0n && connections.byId.get(connectionId)?.source?.can.servers !== false,
+);
 const groups = computed(() => [
   { name: 'data' as const, rows: [count('dataLength'), count('version'), date('mtime'), zxid('mzxid')] },
   { name: 'children' as const, rows: [count('numChildren'), count('cversion'), zxid('pzxid')] },
@@ -68,7 +92,8 @@ const groups = computed(() => [
 const sequence = computed(() => splitSequence(nodeName(path))?.sequence);
 
 const ZXIDS: ReadonlySet<Field> = new Set(['czxid', 'mzxid', 'pzxid']);
-const explained = (field: Field): string => `${t(`node.stat.fields.${field}`)}${ZXIDS.has(field) ? ` ${t('word.zxid')}` : ''}`;
+const explained = (field: Field): string =>
+  `${t(`node.stat.fields.${field}`)}${ZXIDS.has(field) ? ` ${t('word.zxid')}` : ''}`;
 
 const copied = ref<string>('');
 async function copy(field: string, text: string): Promise<void> {
@@ -80,15 +105,26 @@ async function copy(field: string, text: string): Promise<void> {
   <div class="stat" tabindex="0">
     <table :aria-label="t('node.stat.label', { path })">
       <tbody v-for="group in groups" :key="group.name">
-        <tr class="group part-title"><th colspan="4" scope="rowgroup">{{ t(`node.stat.groups.${group.name}`) }}</th></tr>
+        <tr class="group part-title">
+          <th colspan="4" scope="rowgroup">{{ t(`node.stat.groups.${group.name}`) }}</th>
+        </tr>
         <tr v-for="row in group.rows" :key="row.field">
           <th scope="row" class="field mono">
-            <Tooltip side="right" :text="explained(row.field)"><span tabindex="0">{{ row.field }}</span></Tooltip>
+            <Tooltip side="right" :text="explained(row.field)"
+              ><span tabindex="0">{{ row.field }}</span></Tooltip
+            >
           </th>
           <td class="value selectable">
             <span class="mono main">{{ row.value }}</span>
             <Badge v-if="row.mine" tone="accent">{{ t('node.stat.thisSession') }}</Badge>
-            <button v-if="row.field === 'ephemeralOwner' && hasClient" type="button" class="link" @click="sessions.show(connectionId, stat.ephemeralOwner)">{{ t('sessions.owner') }}</button>
+            <button
+              v-if="row.field === 'ephemeralOwner' && hasClient"
+              type="button"
+              class="link"
+              @click="sessions.show(connectionId, stat.ephemeralOwner)"
+            >
+              {{ t('sessions.owner') }}
+            </button>
             <span v-if="row.also" class="also numeric">
               <Term v-if="row.word" :word="row.word">{{ row.also }}</Term>
               <template v-else>{{ row.also }}</template>
@@ -106,7 +142,9 @@ async function copy(field: string, text: string): Promise<void> {
         </tr>
         <tr v-if="group.name === 'node' && sequence !== undefined">
           <th scope="row" class="field">{{ t('node.stat.sequence') }}</th>
-          <td class="value selectable"><span class="mono main">{{ sequence }}</span></td>
+          <td class="value selectable">
+            <span class="mono main">{{ sequence }}</span>
+          </td>
           <td class="tool" />
           <td class="explanation">{{ t('node.stat.sequenceText') }}</td>
         </tr>

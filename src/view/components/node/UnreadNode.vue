@@ -22,7 +22,12 @@ const doubtOf = usePasswordDoubt();
 </script>
 
 <template>
-  <EmptyState v-if="failure?.code === 'NoNode'" drawing="empty" :title="t('node.gone.title')" :text="t('node.gone.text', { path })">
+  <EmptyState
+    v-if="failure?.code === 'NoNode'"
+    drawing="empty"
+    :title="t('node.gone.title')"
+    :text="t('node.gone.text', { path })"
+  >
     <NearestNode :connection-id="connectionId" :path="path" />
     <Button
       v-if="!readOnly && path !== '/'"
@@ -30,10 +35,19 @@ const doubtOf = usePasswordDoubt();
     >
       {{ t('node.gone.create') }}
     </Button>
-    <Button v-if="!connections.byId.get(connectionId)?.source" @click="dialogs.open({ kind: 'openFile', file: null })">{{ t('dataDir.lookBack') }}</Button>
+    <Button
+      v-if="!connections.byId.get(connectionId)?.source"
+      @click="dialogs.open({ kind: 'openFile', file: null })"
+      >{{ t('dataDir.lookBack') }}</Button
+    >
     <Button @click="emit('retry')">{{ t('common.retry') }}</Button>
   </EmptyState>
-  <EmptyState v-else-if="failure?.code === 'NoAuth'" drawing="denied" :title="t('node.denied.title')" :text="`${t(aclShown ? 'node.denied.text' : 'node.denied.textLocked')} ${doubtOf(connectionId)}`">
+  <EmptyState
+    v-else-if="failure?.code === 'NoAuth'"
+    drawing="denied"
+    :title="t('node.denied.title')"
+    :text="`${t(aclShown ? 'node.denied.text' : 'node.denied.textLocked')} ${doubtOf(connectionId)}`"
+  >
     <AddCredentials primary :connection-id="connectionId" :path="path" />
     <Button v-if="aclShown" @click="emit('showAcl')">{{ t('node.denied.showAcl') }}</Button>
     <Button @click="emit('retry')">{{ t('common.retry') }}</Button>

@@ -19,19 +19,31 @@ const more = ref<boolean>(false);
 const hasOnce = computed(() => watches.of(connectionId).some((each) => each.path === path && each.oneShot));
 
 // What is there is in sight.
-watch(hasOnce, (has) => {
-  if (has) more.value = true;
-}, { immediate: true });
+watch(
+  hasOnce,
+  (has) => {
+    if (has) more.value = true;
+  },
+  { immediate: true },
+);
 watches.track(connectionId).catch((thrown: unknown) => toasts.fail(t('node.watch.listFailed'), thrown, connectionId));
 </script>
 
 <template>
-  <ul><WatchRow v-for="kind in FOLLOWING" :key="kind" :connection-id="connectionId" :path="path" :kind="kind" /></ul>
+  <ul>
+    <WatchRow v-for="kind in FOLLOWING" :key="kind" :connection-id="connectionId" :path="path" :kind="kind" />
+  </ul>
   <CollapsibleRoot v-model:open="more">
-    <CollapsibleTrigger class="more"><ChevronRight :size="14" aria-hidden="true" :class="{ open: more }" />{{ t('node.watch.more') }}</CollapsibleTrigger>
+    <CollapsibleTrigger class="more"
+      ><ChevronRight :size="14" aria-hidden="true" :class="{ open: more }" />{{
+        t('node.watch.more')
+      }}</CollapsibleTrigger
+    >
     <CollapsibleContent>
       <p class="about">{{ t('word.oneShot') }}</p>
-      <ul><WatchRow v-for="kind in ONCE" :key="kind" :connection-id="connectionId" :path="path" :kind="kind" /></ul>
+      <ul>
+        <WatchRow v-for="kind in ONCE" :key="kind" :connection-id="connectionId" :path="path" :kind="kind" />
+      </ul>
     </CollapsibleContent>
   </CollapsibleRoot>
 </template>

@@ -18,7 +18,9 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
   <Dialog v-model:open="open" :title="t('node.watch.title', { name: visible(nodeName(path)) || '/' })" :width="560">
     <p class="path mono selectable">{{ visible(path) }}</p>
     <WatchControls :connection-id="connectionId" :path="path" />
-    <template #footer><Button @click="emit('close')">{{ t('common.close') }}</Button></template>
+    <template #footer
+      ><Button @click="emit('close')">{{ t('common.close') }}</Button></template
+    >
   </Dialog>
 </template>
 

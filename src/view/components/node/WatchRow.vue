@@ -45,15 +45,26 @@ async function toggle(): Promise<void> {
         {{ t(`node.watch.texts.${kind}`) }}
         <Term v-if="followed" :word="`${followed}Watch`">{{ t(`node.watch.kindNames.${followed}`) }}</Term>
       </p>
-      <p v-if="standing?.unread" class="unread" role="status">{{ t(kind === 'recursive' ? 'node.watch.unreadRecursive' : 'node.watch.unread') }}</p>
+      <p v-if="standing?.unread" class="unread" role="status">
+        {{ t(kind === 'recursive' ? 'node.watch.unreadRecursive' : 'node.watch.unread') }}
+      </p>
     </div>
     <p v-if="found" class="state numeric">
-      <template v-if="found.ended === 'fired'">{{ t('node.watch.fired', { time: time(found.endedAtMs ?? 0) }) }}</template>
+      <template v-if="found.ended === 'fired'">{{
+        t('node.watch.fired', { time: time(found.endedAtMs ?? 0) })
+      }}</template>
       <template v-else-if="found.ended">{{ t('node.watch.ended') }}</template>
       <template v-else>{{ t('node.watch.watching', { time: time(found.setAtMs) }) }}</template>
       <span>{{ count('node.watch.events', found.events) }}</span>
     </p>
-    <Button size="small" :busy="busy" :aria-describedby="nameId" :aria-pressed="standing !== undefined" @click="toggle">{{ standing ? t('node.watch.stop') : startWord }}</Button>
+    <Button
+      size="small"
+      :busy="busy"
+      :aria-describedby="nameId"
+      :aria-pressed="standing !== undefined"
+      @click="toggle"
+      >{{ standing ? t('node.watch.stop') : startWord }}</Button
+    >
   </li>
 </template>
 

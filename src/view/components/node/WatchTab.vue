@@ -20,8 +20,14 @@ const toasts = useToastsStore();
 
 const EVENTS_MAX = 100;
 
-const covering = computed(() => watches.of(connectionId).find((watch) => watch.kind === 'recursive' && watch.path !== path && isWithin(path, watch.path)));
-const recursive = computed(() => watches.of(connectionId).some((watch) => watch.kind === 'recursive' && watch.path === path));
+const covering = computed(() =>
+  watches
+    .of(connectionId)
+    .find((watch) => watch.kind === 'recursive' && watch.path !== path && isWithin(path, watch.path)),
+);
+const recursive = computed(() =>
+  watches.of(connectionId).some((watch) => watch.kind === 'recursive' && watch.path === path),
+);
 const events = computed(() => {
   const found: FeedEntry[] = [];
   for (const row of feed.log(connectionId).rows.toReversed()) {

@@ -36,7 +36,11 @@ export function typedPath(text: string, sequential: boolean): string {
  * @param parent where the form began: nothing typed after it is no problem yet
  * @returns `bad`: the path that is wrong, with a sequential one's number in place
  */
-export function newPathProblem(text: string, parent: string, sequential: boolean): { readonly kind: 'unnamed' | 'bad'; readonly path: string } | null {
+export function newPathProblem(
+  text: string,
+  parent: string,
+  sequential: boolean,
+): { readonly kind: 'unnamed' | 'bad'; readonly path: string } | null {
   const prefix = parent === '/' ? '/' : `${parent}/`;
   if (!sequential && [prefix, parent, ''].includes(meantPath(text))) return { kind: 'unnamed', path: '' };
   const path = typedPath(text, sequential);
@@ -48,7 +52,10 @@ export function newPathProblem(text: string, parent: string, sequential: boolean
  *
  * @param stat the parent's: the server counts the children ever created, which is half of changes and children together
  */
-export function sequentialPath(path: string, stat: { readonly cversion: number; readonly numChildren: number }): string {
+export function sequentialPath(
+  path: string,
+  stat: { readonly cversion: number; readonly numChildren: number },
+): string {
   return `${path}${formatSequence((stat.cversion + stat.numChildren) / 2)}`;
 }
 
@@ -63,7 +70,10 @@ export function parentOfTyped(text: string): string | null {
  *
  * @returns `same`: nothing to be done yet; `slash`: that would be another place
  */
-export function renamedPath(path: string, typed: string): { readonly kind: 'fits' | 'same' | 'slash' | 'bad'; readonly path: string } {
+export function renamedPath(
+  path: string,
+  typed: string,
+): { readonly kind: 'fits' | 'same' | 'slash' | 'bad'; readonly path: string } {
   const name = meantPath(typed);
   const renamed = joinPath(parentPath(path) ?? '/', name);
   if (name === '' || renamed === path) return { kind: 'same', path };

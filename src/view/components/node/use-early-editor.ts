@@ -12,9 +12,12 @@ const CALM_MS = 1_000;
 export function useEarlyEditor(): void {
   const app = useAppStore();
   const local = useLocalEnsemblesStore();
-  watch(() => app.beginning || local.labs.some(({ state }) => state === 'starting'), (starting, _before, onCleanup) => {
-    if (starting) return;
-    const timer = setTimeout(() => requestIdleCallback(() => void loadMonaco().catch(() => undefined)), CALM_MS);
-    onCleanup(() => clearTimeout(timer));
-  });
+  watch(
+    () => app.beginning || local.labs.some(({ state }) => state === 'starting'),
+    (starting, _before, onCleanup) => {
+      if (starting) return;
+      const timer = setTimeout(() => requestIdleCallback(() => void loadMonaco().catch(() => undefined)), CALM_MS);
+      onCleanup(() => clearTimeout(timer));
+    },
+  );
 }

@@ -33,14 +33,27 @@ export interface Looking {
 }
 
 /** @param change takes the text that is to be stored @param laidOutFirst as it was chosen for such nodes, if it was */
-export function useLook(text: Readonly<Ref<string>>, mode: () => ShownMode, change: (text: string) => void, laidOutFirst?: boolean): Looking {
-  const lastTyped = shallowRef<{ readonly shown: string; readonly stored: string; readonly packing: Packing } | null>(null);
+export function useLook(
+  text: Readonly<Ref<string>>,
+  mode: () => ShownMode,
+  change: (text: string) => void,
+  laidOutFirst?: boolean,
+): Looking {
+  const lastTyped = shallowRef<{ readonly shown: string; readonly stored: string; readonly packing: Packing } | null>(
+    null,
+  );
   /** What was typed stays as it was typed until the text becomes another. */
   const draft = computed(() => (mode() === 'json' && lastTyped.value?.stored === text.value ? lastTyped.value : null));
   const packing = computed(() => draft.value?.packing ?? (mode() === 'json' ? packingOf(text.value) : null));
   const { length } = text.value;
-  const laidOut = ref<boolean>(laidOutFirst ?? lastChoice ?? (length > LAID_OUT_UNITS_MIN && length <= LAID_OUT_UNITS_MAX && packing.value !== null));
-  const formatted = computed(() => (laidOut.value ? (draft.value?.shown ?? layoutOf(mode())?.(text.value) ?? null) : null));
+  const laidOut = ref<boolean>(
+    laidOutFirst ??
+      lastChoice ??
+      (length > LAID_OUT_UNITS_MIN && length <= LAID_OUT_UNITS_MAX && packing.value !== null),
+  );
+  const formatted = computed(() =>
+    laidOut.value ? (draft.value?.shown ?? layoutOf(mode())?.(text.value) ?? null) : null,
+  );
 
   return {
     look: computed({

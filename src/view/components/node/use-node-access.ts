@@ -46,7 +46,11 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
     const juteMaxBuffer = state?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER;
     const now = {
       readOnly,
-      whyReadOnly: readOnly ? text.t(!can.write ? 'file.readOnly' : serverReadOnly ? 'node.data.readOnlyServer' : 'node.data.readOnlyConnection') : '',
+      whyReadOnly: readOnly
+        ? text.t(
+            !can.write ? 'file.readOnly' : serverReadOnly ? 'node.data.readOnlyServer' : 'node.data.readOnlyConnection',
+          )
+        : '',
       can,
       canWrite: connected && !readOnly,
       connected,

@@ -52,14 +52,23 @@ export function useNodeCommands(): NodeCommands {
   const acls = useAclStore();
   const configurations = useConfigurationStore();
 
-  const transfer = (what: TransferKind) => (node: Node): void => dialogs.open({ kind: 'transfer', what, ...node });
+  const transfer =
+    (what: TransferKind) =>
+    (node: Node): void =>
+      dialogs.open({ kind: 'transfer', what, ...node });
   async function readNewest(connectionId: string, path: string): Promise<void> {
     workbench.openNode(connectionId, path);
-    if (connections.byId.get(connectionId)?.state === 'connectedReadOnly') return toasts.say(t('node.newest.noLeader'), 'info', undefined, connectionId);
+    if (connections.byId.get(connectionId)?.state === 'connectedReadOnly')
+      return toasts.say(t('node.newest.noLeader'), 'info', undefined, connectionId);
     const value = await nodes.readNewest(connectionId, path);
     if (value === null) return;
     if (acls.doc(connectionId, path) !== null) void acls.read(connectionId, path);
-    toasts.say(t('node.newest.done', { path, version: value.stat.version, server: value.read.server }), 'success', undefined, connectionId);
+    toasts.say(
+      t('node.newest.done', { path, version: value.stat.version, server: value.read.server }),
+      'success',
+      undefined,
+      connectionId,
+    );
   }
   const does: Readonly<Record<NodeCommandId, (node: Node) => void>> = {
     refreshBranch: ({ connectionId, path }) => void trees.of(connectionId).refresh(path),
@@ -78,7 +87,8 @@ export function useNodeCommands(): NodeCommands {
       acls.showSubtreeEditor(connectionId, path);
     },
     asConfiguration: ({ connectionId, path }) => configurations.show(connectionId, path),
-    searchBelow: ({ connectionId, path }) => useSearchStore().showSearch(connectionId, `below ${asToken(visible(path))} `, 'focus'),
+    searchBelow: ({ connectionId, path }) =>
+      useSearchStore().showSearch(connectionId, `below ${asToken(visible(path))} `, 'focus'),
     spaceBelow: ({ connectionId, path }) => useSearchStore().showSpace(connectionId, path),
     editQuota: ({ connectionId, path }) => dialogs.open({ kind: 'quota', connectionId, path: quotaSubject(path) }),
     subtreeHistory: ({ path }) => activity.showHistory(path),
@@ -90,8 +100,13 @@ export function useNodeCommands(): NodeCommands {
   function item(id: NodeCommandId, node: Node, readOnly: boolean, tree: boolean): MenuItem {
     const { icon, danger, keys, treeKeys } = commandRow(id) ?? {};
     return {
-      id, icon, danger, label: any(`tree.menu.${id}`) ?? t(`command.${id}`), keys: (tree ? treeKeys : keys) ? commands.keysShown(id) : undefined,
-      disabled: !canDo(id, { path: node.path, readOnly }), run: () => does[id](node),
+      id,
+      icon,
+      danger,
+      label: any(`tree.menu.${id}`) ?? t(`command.${id}`),
+      keys: (tree ? treeKeys : keys) ? commands.keysShown(id) : undefined,
+      disabled: !canDo(id, { path: node.path, readOnly }),
+      run: () => does[id](node),
     };
   }
 
@@ -100,7 +115,13 @@ export function useNodeCommands(): NodeCommands {
     menu(node, readOnly, tree) {
       const state = connections.byId.get(node.connectionId);
       const groups = menuGroups('node') as readonly (readonly NodeCommandId[])[];
-      const shown = groups.map((ids) => ids.filter((id) => (tree || !OF_TREE.has(id)) && (abilitiesOf(state).write || isForStill(id, state?.source?.format)))).filter((ids) => ids.length > 0);
+      const shown = groups
+        .map((ids) =>
+          ids.filter(
+            (id) => (tree || !OF_TREE.has(id)) && (abilitiesOf(state).write || isForStill(id, state?.source?.format)),
+          ),
+        )
+        .filter((ids) => ids.length > 0);
       return shown.flatMap((ids, at): MenuItem[] => [
         ...(at === 0 ? [] : [{ kind: 'separator' as const, id: `line ${at}` }]),
         ...ids.map((id) => item(id, node, readOnly, tree)),

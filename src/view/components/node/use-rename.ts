@@ -22,7 +22,9 @@ export function useRename(): (connectionId: string, path: string, to: string) =>
   function follow(connectionId: string, path: string, to: string): void {
     const renamed = (old: string): string => to + old.slice(path.length);
     const active = workbench.activeTab(connectionId);
-    const moved = workbench.tabsOf(connectionId).filter((tab) => !isView(tab.path) && isWithin(tab.path, path) && !tab.dirty);
+    const moved = workbench
+      .tabsOf(connectionId)
+      .filter((tab) => !isView(tab.path) && isWithin(tab.path, path) && !tab.dirty);
     for (const tab of moved) {
       workbench.openNode(connectionId, renamed(tab.path), !tab.preview);
       workbench.closeTab(connectionId, tab.path);
@@ -44,9 +46,17 @@ export function useRename(): (connectionId: string, path: string, to: string) =>
     await jobs.rename(connectionId, path, to);
     follow(connectionId, path, to);
     tree.nodeChanged(connectionId, to);
-    void tree.of(connectionId).list(parentPath(to) ?? '/').then(() => tree.of(connectionId).follow(to));
+    void tree
+      .of(connectionId)
+      .list(parentPath(to) ?? '/')
+      .then(() => tree.of(connectionId).follow(to));
     const action = undoable ? { label: t('history.undo'), run: () => void undo(connectionId, path, to) } : undefined;
-    toasts.say(t('rename.done', { from: visible(nodeName(path)), to: visible(nodeName(to)) }), 'success', action, connectionId);
+    toasts.say(
+      t('rename.done', { from: visible(nodeName(path)), to: visible(nodeName(to)) }),
+      'success',
+      action,
+      connectionId,
+    );
   }
 
   return (connectionId, path, to) => rename(connectionId, path, to, true);

@@ -14,7 +14,8 @@ import type { NodeData } from '../../stores/node.ts';
 import type { Choosing } from '../value/use-view-choice.ts';
 import { useLook, type Looking } from './use-look.ts';
 
-export type ValueProblem = { readonly kind: 'json'; readonly problem: JsonProblem } | { readonly kind: 'xml'; readonly problem: XmlProblem };
+export type ValueProblem =
+  { readonly kind: 'json'; readonly problem: JsonProblem } | { readonly kind: 'xml'; readonly problem: XmlProblem };
 
 /** A problem as it is shown: line and column from 1. */
 export interface ShownProblem {
@@ -63,7 +64,11 @@ function problemOf(text: string, mode: ShownMode): ValueProblem | null {
 }
 
 /** @param change hands new bytes to the store */
-export function useValueView(data: () => NodeData, change: (data: NodeData) => void, { choice, choose }: Choosing): ValueView {
+export function useValueView(
+  data: () => NodeData,
+  change: (data: NodeData) => void,
+  { choice, choose }: Choosing,
+): ValueView {
   const mode = computed(() => choice.value.mode ?? 'auto');
   const detected = shallowRef<Detected>(detect(data()));
   const text = ref(detected.value.form?.text ?? '');
@@ -131,5 +136,21 @@ export function useValueView(data: () => NodeData, change: (data: NodeData) => v
 
   const looking = useLook(text, () => shown.value.mode, typed, choice.value.look && choice.value.look !== 'stored');
   const checkNow = (): void => void (problem.value = problemOf(text.value, shown.value.mode));
-  return { ...looking, mode, detected, shown, text, bom, lineEnding, longLine, problem, checkNow, hexEdited, put, show, detectAgain, setLineEnding };
+  return {
+    ...looking,
+    mode,
+    detected,
+    shown,
+    text,
+    bom,
+    lineEnding,
+    longLine,
+    problem,
+    checkNow,
+    hexEdited,
+    put,
+    show,
+    detectAgain,
+    setLineEnding,
+  };
 }

@@ -62,8 +62,12 @@ const healthView = computed(() => health.of(connectionId));
 const facts = computed(() => overview.of(connectionId));
 const products = computed(() => lenses.of(connectionId).products.filter(({ ordinary }) => !ordinary));
 /** Without what a lens knows better: Patroni's `/service` is no registry of services. */
-const inhabitants = computed(() => (facts.value.inhabitants ?? [])
-  .filter(({ path }) => !products.value.some(({ root }) => root !== '/' && (isWithin(path, root) || path === parentPath(root)))));
+const inhabitants = computed(() =>
+  (facts.value.inhabitants ?? []).filter(
+    ({ path }) =>
+      !products.value.some(({ root }) => root !== '/' && (isWithin(path, root) || path === parentPath(root))),
+  ),
+);
 
 /** Of the server that leads, or else of one that tells it. */
 const figures = computed(() => {
@@ -71,9 +75,15 @@ const figures = computed(() => {
   const told = up.find(({ role }) => role === 'leader') ?? up[0];
   const sessions = up.reduce((sum, server) => sum + sessionsAt(server), 0);
   return [
-    ...(told?.nodeCount == null ? [] : [{ text: count('overview.facts.nodes', told.nodeCount), word: 'znode' as const }]),
-    ...(told?.dataBytes == null ? [] : [{ text: t('overview.facts.bytes', { size: bytes(told.dataBytes) }), word: null }]),
-    ...(up.some((server) => server.connections !== null) ? [{ text: count('overview.facts.sessions', sessions), word: 'session' as const }] : []),
+    ...(told?.nodeCount == null
+      ? []
+      : [{ text: count('overview.facts.nodes', told.nodeCount), word: 'znode' as const }]),
+    ...(told?.dataBytes == null
+      ? []
+      : [{ text: t('overview.facts.bytes', { size: bytes(told.dataBytes) }), word: null }]),
+    ...(up.some((server) => server.connections !== null)
+      ? [{ text: count('overview.facts.sessions', sessions), word: 'session' as const }]
+      : []),
     ...(told?.version == null ? [] : [{ text: t('overview.facts.version', { version: told.version }), word: null }]),
   ];
 });
@@ -84,9 +94,15 @@ interface Change {
   readonly path: string;
   readonly what: string;
 }
-const isChange = (entry: FeedEntry): boolean => entry.path !== null && (entry.kind === 'watch' || entry.kind === 'write');
+const isChange = (entry: FeedEntry): boolean =>
+  entry.path !== null && (entry.kind === 'watch' || entry.kind === 'write');
 const changes = computed(() => {
-  const found: Change[] = facts.value.news.map(({ atMs, inhabitant }) => ({ key: `${atMs} ${inhabitant.path}`, atMs, path: inhabitant.path, what: textOf(inhabitant) }));
+  const found: Change[] = facts.value.news.map(({ atMs, inhabitant }) => ({
+    key: `${atMs} ${inhabitant.path}`,
+    atMs,
+    path: inhabitant.path,
+    what: textOf(inhabitant),
+  }));
   // From the end: a long feed grows with each change.
   const { rows } = feed.log(connectionId);
   for (let at = rows.length - 1, told = 0; at >= 0 && told < CHANGES_SHOWN; at--) {
@@ -109,12 +125,15 @@ function openInhabitant({ kind, path }: Inhabitant): void {
 }
 
 const onScreen = useOnScreen();
-whileOnScreen(() => {
-  for (const store of [cluster, overview]) store.look(connectionId);
-  if (isUp.value) lenses.glance(connectionId);
-}, () => {
-  for (const store of [cluster, overview]) store.leave(connectionId);
-});
+whileOnScreen(
+  () => {
+    for (const store of [cluster, overview]) store.look(connectionId);
+    if (isUp.value) lenses.glance(connectionId);
+  },
+  () => {
+    for (const store of [cluster, overview]) store.leave(connectionId);
+  },
+);
 watch(isUp, (up) => {
   if (up && onScreen.value) void overview.refresh(connectionId);
 });
@@ -123,60 +142,114 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
 
 <template>
   <ViewPage v-if="connection" :label="t('view.overview.name')" :title="connection.name">
-    <template #badge><Badge :tone="connection.environment">{{ t(`connection.environments.${connection.environment}`) }}</Badge></template>
+    <template #badge
+      ><Badge :tone="connection.environment">{{
+        t(`connection.environments.${connection.environment}`)
+      }}</Badge></template
+    >
     <template #tools>
-      <Button v-if="profile?.labId" size="small" :icon="Copy" :title="profile.connectString" @click="copy(profile.connectString)">{{ t('start.copyConnectString') }}</Button>
-      <Button v-if="hasLab" size="small" @click="workbench.openView(connectionId, 'lab')">{{ t('stage.learn') }}</Button>
+      <Button
+        v-if="profile?.labId"
+        size="small"
+        :icon="Copy"
+        :title="profile.connectString"
+        @click="copy(profile.connectString)"
+        >{{ t('start.copyConnectString') }}</Button
+      >
+      <Button v-if="hasLab" size="small" @click="workbench.openView(connectionId, 'lab')">{{
+        t('stage.learn')
+      }}</Button>
     </template>
     <template #about>
       <span v-if="profile?.labId">{{ t('overview.ownServers') }}</span>
       <HealthLine v-if="healthView" :view="healthView" judged />
       <span v-else>{{ t('overview.asking') }}</span>
-      <span v-for="{ text: figure, word } in figures" :key="figure"><Term v-if="word" :word="word">{{ figure }}</Term><template v-else>{{ figure }}</template></span>
+      <span v-for="{ text: figure, word } in figures" :key="figure"
+        ><Term v-if="word" :word="word">{{ figure }}</Term
+        ><template v-else>{{ figure }}</template></span
+      >
     </template>
 
     <ul v-if="servers.length > 0" class="cards" :aria-label="t('overview.servers')">
-      <ServerCard
-        v-for="server in servers"
-        :key="server.server"
-        :server="server"
-        :profile-id="connection.profileId"
-      />
+      <ServerCard v-for="server in servers" :key="server.server" :server="server" :profile-id="connection.profileId" />
     </ul>
 
     <div class="columns">
       <div class="column">
         <section :aria-label="t('overview.lives')">
-          <h3 class="part-title">{{ t('overview.lives') }}<button type="button" class="link" @click="workbench.openView(connectionId, 'products')">{{ t('view.products.name') }}</button></h3>
-          <ErrorNote v-if="facts.failure && !facts.inhabitants" compact :failure="facts.failure" :title="t('overview.livesFailed')" />
+          <h3 class="part-title">
+            {{ t('overview.lives')
+            }}<button type="button" class="link" @click="workbench.openView(connectionId, 'products')">
+              {{ t('view.products.name') }}
+            </button>
+          </h3>
+          <ErrorNote
+            v-if="facts.failure && !facts.inhabitants"
+            compact
+            :failure="facts.failure"
+            :title="t('overview.livesFailed')"
+          />
           <ul v-else-if="products.length + inhabitants.length > 0">
-            <OverviewLine v-for="one in products" :key="subjectOf(one)" :path="one.root" @open="lenses.show(connectionId, one)">
+            <OverviewLine
+              v-for="one in products"
+              :key="subjectOf(one)"
+              :path="one.root"
+              @open="lenses.show(connectionId, one)"
+            >
               <span class="kind truncate">{{ productName(one) }}</span>
-              <span class="truncate says">{{ [verdictOf(lenses.readingOf(connectionId, one).report), worded(one.brief)].join(' · ') }}</span>
+              <span class="truncate says">{{
+                [verdictOf(lenses.readingOf(connectionId, one).report), worded(one.brief)].join(' · ')
+              }}</span>
             </OverviewLine>
             <OverviewLine v-for="one in inhabitants" :key="one.path" :path="one.path" @open="openInhabitant(one)">
               <span class="kind">{{ nameOf(one) }}</span><span class="truncate says">{{ textOf(one) }}</span>
             </OverviewLine>
           </ul>
-          <p v-else class="none">{{ t(!facts.inhabitants ? 'overview.unread' : facts.unreadable?.length ? 'overview.livesLocked' : 'overview.livesNothing') }}</p>
+          <p v-else class="none">
+            {{
+              t(
+                !facts.inhabitants
+                  ? 'overview.unread'
+                  : facts.unreadable?.length
+                    ? 'overview.livesLocked'
+                    : 'overview.livesNothing',
+              )
+            }}
+          </p>
           <div v-if="isUp && products.length > 0" class="check"><CheckAll :connection-id="connectionId" /></div>
         </section>
         <section v-if="recent.length > 0" :aria-label="t('overview.recent')">
           <h3 class="part-title">{{ t('overview.recent') }}</h3>
-          <ul><OverviewLine v-for="path in recent" :key="path" @open="open(path)"><span class="mono truncate path">{{ visible(path) }}</span></OverviewLine></ul>
+          <ul>
+            <OverviewLine v-for="path in recent" :key="path" @open="open(path)"
+              ><span class="mono truncate path">{{ visible(path) }}</span></OverviewLine
+            >
+          </ul>
         </section>
       </div>
       <div class="column">
-        <WorthALook :connection-id="connectionId"><h3 class="part-title">{{ t('overview.odd') }}</h3></WorthALook>
+        <WorthALook :connection-id="connectionId"
+          ><h3 class="part-title">{{ t('overview.odd') }}</h3></WorthALook
+        >
         <section :aria-label="t('overview.changes')">
-          <h3 class="part-title">{{ t('overview.changes') }}<button type="button" class="link" @click="workbench.showPanel(connectionId, 'feed')">{{ t('view.feed.show') }}</button></h3>
+          <h3 class="part-title">
+            {{ t('overview.changes')
+            }}<button type="button" class="link" @click="workbench.showPanel(connectionId, 'feed')">
+              {{ t('view.feed.show') }}
+            </button>
+          </h3>
           <ul v-if="changes.length > 0">
             <OverviewLine v-for="change in changes" :key="change.key" fresh @open="open(change.path)">
-              <span class="mono at">{{ time(change.atMs) }}</span><span class="mono truncate where">{{ visible(change.path) }}</span><span class="truncate what">{{ change.what }}</span>
+              <span class="mono at">{{ time(change.atMs) }}</span><span class="mono truncate where">{{
+                visible(change.path)
+              }}</span
+              ><span class="truncate what">{{ change.what }}</span>
             </OverviewLine>
           </ul>
           <p v-else class="none">{{ t('overview.changesNothing') }}</p>
-          <p class="check"><button type="button" class="link" @click="commands.run('openFile')">{{ t('dataDir.lost') }}</button></p>
+          <p class="check">
+            <button type="button" class="link" @click="commands.run('openFile')">{{ t('dataDir.lost') }}</button>
+          </p>
         </section>
       </div>
     </div>

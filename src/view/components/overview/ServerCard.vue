@@ -26,12 +26,27 @@ const rests = computed(() => state.value === 'stopped' || state.value === 'kille
 const leads = computed(() => answers.value && server.role === 'leader');
 
 const role = computed(() => {
-  if (!answers.value) return state.value === 'running' ? t(`panels.clusterPanel.reach.${server.reach}`) : t(`lab.endedHere.${state.value}`);
+  if (!answers.value)
+    return state.value === 'running'
+      ? t(`panels.clusterPanel.reach.${server.reach}`)
+      : t(`lab.endedHere.${state.value}`);
   return server.role === null ? '' : t(`panels.clusterPanel.roles.${server.role}`);
 });
-const here = computed(() => (answers.value && server.current ? `${role.value === '' ? '' : ' · '}${t('overview.here')}` : ''));
-const explained = computed(() => (answers.value && (server.role === 'leader' || server.role === 'follower' || server.role === 'observer') ? server.role : null));
-const why = computed(() => (answers.value || rests.value || server.failure === null ? undefined : (server.failure.code === 'ConnectionLoss' ? cause(server.failure.message.replace(`${server.server}: `, '')) : any(`error.${server.failure.code}`) ?? server.failure.message)));
+const here = computed(() =>
+  answers.value && server.current ? `${role.value === '' ? '' : ' · '}${t('overview.here')}` : '',
+);
+const explained = computed(() =>
+  answers.value && (server.role === 'leader' || server.role === 'follower' || server.role === 'observer')
+    ? server.role
+    : null,
+);
+const why = computed(() =>
+  answers.value || rests.value || server.failure === null
+    ? undefined
+    : server.failure.code === 'ConnectionLoss'
+      ? cause(server.failure.message.replace(`${server.server}: `, ''))
+      : (any(`error.${server.failure.code}`) ?? server.failure.message),
+);
 
 /** As in the server's menu: stopped to see an election, and started again. */
 function act(what: 'start' | 'stop'): void {
@@ -44,19 +59,35 @@ function act(what: 'start' | 'stop'): void {
 <template>
   <li class="card" :class="{ leads, gone: !answers && !rests }">
     <div class="row">
-      <strong class="name truncate" :class="{ mono: !local }" :title="server.server">{{ local ? t('overview.server', { id: local.server.id }) : server.server }}</strong>
-      <span class="role"><Term v-if="explained" :word="explained">{{ role }}</Term><template v-else>{{ role }}</template>{{ here }}</span>
+      <strong class="name truncate" :class="{ mono: !local }" :title="server.server">{{
+        local ? t('overview.server', { id: local.server.id }) : server.server
+      }}</strong>
+      <span class="role"
+        ><Term v-if="explained" :word="explained">{{ role }}</Term
+        ><template v-else>{{ role }}</template
+        >{{ here }}</span
+      >
     </div>
     <span v-if="local" class="mono address">{{ server.server }}</span>
     <p v-if="why" class="why">{{ why }}</p>
     <div class="row foot numeric">
       <span>{{ server.roundTripMs === null || !answers ? '–' : duration(server.roundTripMs) }}</span>
       <span class="fill" />
-      <span v-if="answers && server.connections !== null">{{ count('overview.facts.sessions', sessionsAt(server)) }}</span>
-      <button v-if="local && leads" type="button" class="act" @click="act('stop')">{{ t('overview.stopLeader') }}</button>
-      <button v-if="local && rests" type="button" class="act" @click="act('start')">{{ t('overview.startAgain') }}</button>
+      <span v-if="answers && server.connections !== null">{{
+        count('overview.facts.sessions', sessionsAt(server))
+      }}</span>
+      <button v-if="local && leads" type="button" class="act" @click="act('stop')">
+        {{ t('overview.stopLeader') }}
+      </button>
+      <button v-if="local && rests" type="button" class="act" @click="act('start')">
+        {{ t('overview.startAgain') }}
+      </button>
       <Menu v-if="local" :items="menuOf(local.lab, local.server)">
-        <IconButton size="small" :icon="Ellipsis" :label="t('lab.actionsOfServer', { id: local.server.id, name: local.lab.name })" />
+        <IconButton
+          size="small"
+          :icon="Ellipsis"
+          :label="t('lab.actionsOfServer', { id: local.server.id, name: local.lab.name })"
+        />
       </Menu>
     </div>
   </li>
@@ -73,7 +104,9 @@ function act(what: 'start' | 'stop'): void {
   border-radius: var(--radius-l);
   /* The colour lies under a veil, since a gradient would not fade to the next leader. */
   background-image: linear-gradient(transparent, var(--bg-sheet));
-  transition: border-color 240ms, background-color 240ms;
+  transition:
+    border-color 240ms,
+    background-color 240ms;
 }
 
 .leads {

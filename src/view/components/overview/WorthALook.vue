@@ -33,38 +33,68 @@ const health = computed(() => ensembles.of(connectionId)?.health);
 const missing = computed(() => (health.value === undefined ? [] : notesOf(health.value)));
 const held = computed(() => heldForGood(overview.of(connectionId).inhabitants ?? []));
 /** Who is missing is said already. */
-const alarms = computed(() => (monitoring.of(connectionId)?.alarms ?? []).filter(({ rule }) => !AVAILABILITY_RULES.includes(rule))
-  .map((alarm) => ({ ...alarm, ...wordFinding(alarm, connections.byId.get(connectionId)?.servers ?? []) })));
+const alarms = computed(() =>
+  (monitoring.of(connectionId)?.alarms ?? [])
+    .filter(({ rule }) => !AVAILABILITY_RULES.includes(rule))
+    .map((alarm) => ({ ...alarm, ...wordFinding(alarm, connections.byId.get(connectionId)?.servers ?? []) })),
+);
 /** The worst of each product that somebody has looked at. */
-const troubles = computed(() => lenses.troubles(connectionId).filter(({ product }, at, all) => all[at - 1]?.product !== product));
+const troubles = computed(() =>
+  lenses.troubles(connectionId).filter(({ product }, at, all) => all[at - 1]?.product !== product),
+);
 const unreadable = computed(() => overview.of(connectionId).unreadable ?? []);
 const doubtOf = usePasswordDoubt();
 </script>
 
 <template>
-  <section v-if="missing.length + alarms.length + held.length + troubles.length + unreadable.length > 0" :aria-label="t('overview.odd')">
+  <section
+    v-if="missing.length + alarms.length + held.length + troubles.length + unreadable.length > 0"
+    :aria-label="t('overview.odd')"
+  >
     <slot />
     <ul>
       <FindingRow
-        v-for="note in missing" :key="note" :tone="health?.tone === 'bad' ? 'wrong' : 'risky'" :title="note"
-        :repair="t('view.cluster.show')" @repair="workbench.showPanel(connectionId, 'cluster')"
+        v-for="note in missing"
+        :key="note"
+        :tone="health?.tone === 'bad' ? 'wrong' : 'risky'"
+        :title="note"
+        :repair="t('view.cluster.show')"
+        @repair="workbench.showPanel(connectionId, 'cluster')"
       />
       <FindingRow
-        v-for="alarm in alarms" :key="alarm.key" :tone="alarm.tone" :title="alarm.title" :text="alarm.why"
-        :repair="t('monitoring.alarms.show')" @repair="workbench.openView(connectionId, 'health')"
+        v-for="alarm in alarms"
+        :key="alarm.key"
+        :tone="alarm.tone"
+        :title="alarm.title"
+        :text="alarm.why"
+        :repair="t('monitoring.alarms.show')"
+        @repair="workbench.openView(connectionId, 'health')"
       />
       <FindingRow
-        v-for="path in held" :key="path" tone="risky" :title="t('overview.lasting', { path })" :text="t('overview.lastingText')"
-        :repair="t('common.openNode')" @repair="workbench.openNode(connectionId, path)"
+        v-for="path in held"
+        :key="path"
+        tone="risky"
+        :title="t('overview.lasting', { path })"
+        :text="t('overview.lastingText')"
+        :repair="t('common.openNode')"
+        @repair="workbench.openNode(connectionId, path)"
       />
       <FindingRow
-        v-for="{ product, tone, title } in troubles" :key="subjectOf(product)" :tone="tone" :title="worded(title)"
+        v-for="{ product, tone, title } in troubles"
+        :key="subjectOf(product)"
+        :tone="tone"
+        :title="worded(title)"
         :text="t('lens.asOf', { time: time(lenses.readingOf(connectionId, product).report?.atMs ?? 0) })"
-        :repair="t('lens.open', { name: product.name })" @repair="lenses.show(connectionId, product)"
+        :repair="t('lens.open', { name: product.name })"
+        @repair="lenses.show(connectionId, product)"
       />
       <FindingRow
-        v-if="unreadable.length > 0" tone="risky" :title="t('overview.unreadable', { paths: unreadable.slice(0, 3).map(visible).join(t('health.list')) })"
-        :text="doubtOf(connectionId) || t('overview.unreadableText')" :repair="t('common.openNode')" @repair="workbench.openNode(connectionId, unreadable[0] ?? '/')"
+        v-if="unreadable.length > 0"
+        tone="risky"
+        :title="t('overview.unreadable', { paths: unreadable.slice(0, 3).map(visible).join(t('health.list')) })"
+        :text="doubtOf(connectionId) || t('overview.unreadableText')"
+        :repair="t('common.openNode')"
+        @repair="workbench.openNode(connectionId, unreadable[0] ?? '/')"
       />
     </ul>
   </section>

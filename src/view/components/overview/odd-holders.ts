@@ -8,6 +8,8 @@ export function heldForGood(inhabitants: readonly Inhabitant[]): string[] {
   return inhabitants.flatMap((one) => {
     if (one.kind === 'election') return one.leader.ephemeral ? [] : [one.path];
     if (one.kind !== 'locks') return [];
-    return one.locks.filter(({ holder }) => !holder.ephemeral).map(({ name }) => (name === '' ? one.path : joinPath(one.path, name)));
+    return one.locks
+      .filter(({ holder }) => !holder.ephemeral)
+      .map(({ name }) => (name === '' ? one.path : joinPath(one.path, name)));
   });
 }

@@ -15,7 +15,8 @@ export function useInhabitantText(): InhabitantText {
   function locks({ locks: shown, held }: Extract<Inhabitant, { kind: 'locks' }>): string {
     if (shown.length === 0) return t(held === null ? 'overview.is.manyLocks' : 'overview.is.noLocks');
     const texts = shown.map(({ name, holder, waiting }) =>
-      count(name === '' ? 'overview.is.lockOwn' : 'overview.is.lock', waiting, { name, holder: holder.who }));
+      count(name === '' ? 'overview.is.lockOwn' : 'overview.is.lock', waiting, { name, holder: holder.who }),
+    );
     const more = (held ?? 0) - shown.length;
     return [...texts, ...(more > 0 ? [count('overview.is.moreLocks', more)] : [])].join(t('health.between'));
   }

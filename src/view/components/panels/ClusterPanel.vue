@@ -34,7 +34,11 @@ const servers = computed(() => view.value.status?.servers ?? []);
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
 const profileId = computed(() => connections.byId.get(connectionId)?.profileId ?? '');
 /** One that is paused from here has no say, whatever it said in the last round. */
-const heard = computed(() => servers.value.filter(({ server, reach }) => reach === 'up' && labs.serverAt(profileId.value, server)?.server.state !== 'paused'));
+const heard = computed(() =>
+  servers.value.filter(
+    ({ server, reach }) => reach === 'up' && labs.serverAt(profileId.value, server)?.server.state !== 'paused',
+  ),
+);
 const leader = computed(() => heard.value.find(({ role }) => role === 'leader'));
 /** They answer that they have no leader. */
 const leaderless = computed(() => servers.value.filter(({ failure }) => failure?.code === 'NotServing').length);
@@ -50,7 +54,10 @@ const pace = computed(() => {
   return every === 0 ? t('panels.clusterPanel.byHand') : t('panels.clusterPanel.every', { time: duration(every) });
 });
 
-whileOnScreen(() => cluster.look(connectionId), () => cluster.leave(connectionId));
+whileOnScreen(
+  () => cluster.look(connectionId),
+  () => cluster.leave(connectionId),
+);
 </script>
 
 <template>
@@ -61,17 +68,35 @@ whileOnScreen(() => cluster.look(connectionId), () => cluster.leave(connectionId
       </span>
       <span v-if="summary" class="mono summary" :class="{ none: !leader }">{{ summary }}</span>
       <span class="fill" />
-      <span v-if="view.status" class="asked numeric">{{ t('panels.clusterPanel.asked', { time: time(view.status.atMs), pace }) }}</span>
+      <span v-if="view.status" class="asked numeric">{{
+        t('panels.clusterPanel.asked', { time: time(view.status.atMs), pace })
+      }}</span>
       <Spinner v-if="view.busy" />
-      <IconButton v-else :icon="RefreshCw" :label="t('panels.clusterPanel.refresh')" @click="cluster.refresh(connectionId)" />
+      <IconButton
+        v-else
+        :icon="RefreshCw"
+        :label="t('panels.clusterPanel.refresh')"
+        @click="cluster.refresh(connectionId)"
+      />
     </div>
     <EnsembleNews :connection-id="connectionId" />
-    <ErrorNote v-if="view.failure" class="failure" compact :failure="view.failure" :title="t('panels.clusterPanel.failed')" />
+    <ErrorNote
+      v-if="view.failure"
+      class="failure"
+      compact
+      :failure="view.failure"
+      :title="t('panels.clusterPanel.failed')"
+    />
     <div v-if="servers.length > 0" class="frame" tabindex="0">
       <table :aria-label="t('panels.clusterPanel.label', { name })">
         <thead class="table-head">
           <tr>
-            <th v-for="column in CLUSTER_COLUMNS" :key="column" scope="col" :class="[column, { numeric: NUMERIC_COLUMNS.has(column) }]">
+            <th
+              v-for="column in CLUSTER_COLUMNS"
+              :key="column"
+              scope="col"
+              :class="[column, { numeric: NUMERIC_COLUMNS.has(column) }]"
+            >
               <Tooltip side="top" :text="t(`panels.clusterPanel.texts.${column}`)">
                 <span tabindex="0">{{ t(`panels.clusterPanel.columns.${column}`) }}</span>
               </Tooltip>
@@ -79,7 +104,13 @@ whileOnScreen(() => cluster.look(connectionId), () => cluster.leave(connectionId
           </tr>
         </thead>
         <tbody>
-          <ClusterRow v-for="server in servers" :key="server.server" :server="server" :all="servers" :profile-id="profileId" />
+          <ClusterRow
+            v-for="server in servers"
+            :key="server.server"
+            :server="server"
+            :all="servers"
+            :profile-id="profileId"
+          />
         </tbody>
       </table>
     </div>

@@ -15,7 +15,11 @@ import Term from '../base/Term.vue';
 import { useServerMenu } from '../local-ensemble/use-server-menu.ts';
 import { CLUSTER_COLUMNS } from './cluster-columns.ts';
 
-const { server, all, profileId } = defineProps<{ server: ServerStatus; all: readonly ServerStatus[]; profileId: string }>();
+const { server, all, profileId } = defineProps<{
+  server: ServerStatus;
+  all: readonly ServerStatus[];
+  profileId: string;
+}>();
 const { t, any, cause, count } = useText();
 const { number, duration } = useFormat();
 const labs = useLocalEnsemblesStore();
@@ -38,7 +42,8 @@ const reach = computed(() => {
 const rests = computed(() => endedHere.value === 'stopped');
 const answers = computed(() => reach.value === 'up');
 const outliers = computed(() => outliersOf(server, all));
-const titleOf = (outlier: Outlier): string | undefined => (outliers.value.has(outlier) ? t(`panels.clusterPanel.outlier.${outlier}`) : undefined);
+const titleOf = (outlier: Outlier): string | undefined =>
+  outliers.value.has(outlier) ? t(`panels.clusterPanel.outlier.${outlier}`) : undefined;
 const show = (value: number | null): string => (value === null ? '–' : number(value));
 
 const latency = computed(() => {
@@ -46,7 +51,10 @@ const latency = computed(() => {
   if (value === null) return { shown: '–', range: undefined };
   // Below ten, tenths tell servers apart.
   const avg = number(value.avg < 10 ? Math.round(value.avg * 10) / 10 : Math.round(value.avg));
-  return { shown: t('panels.clusterPanel.latencyValue', { avg }), range: t('panels.clusterPanel.latencyRange', { min: number(value.min), max: number(value.max) }) };
+  return {
+    shown: t('panels.clusterPanel.latencyValue', { avg }),
+    range: t('panels.clusterPanel.latencyRange', { min: number(value.min), max: number(value.max) }),
+  };
 });
 const why = computed(() => {
   const known = local.value?.server.failure?.reason;
@@ -60,21 +68,37 @@ const why = computed(() => {
   if (server.reach === 'silent') return t('panels.clusterPanel.silentText');
   return server.reach === 'unknown' ? t('panels.clusterPanel.reach.unknown') : '';
 });
-const synced = computed(() => (server.syncedFollowers === null ? undefined : count('panels.clusterPanel.synced', server.syncedFollowers)));
+const synced = computed(() =>
+  server.syncedFollowers === null ? undefined : count('panels.clusterPanel.synced', server.syncedFollowers),
+);
 const odd = computed(() => [...outliers.value].map(titleOf).join('. '));
-const refused = computed(() => (server.refused.length === 0 ? '' : t('panels.clusterPanel.refused', { words: server.refused.join(', ') })));
+const refused = computed(() =>
+  server.refused.length === 0 ? '' : t('panels.clusterPanel.refused', { words: server.refused.join(', ') }),
+);
 </script>
 
 <template>
   <tr :class="[reach, { current: server.current, rests }]">
     <th scope="row" class="server">
       <span class="cell">
-        <span class="light" :class="[reach, { rests, degraded: server.role === 'read-only' }]" :title="t(`panels.clusterPanel.reach.${reach}`)" />
+        <span
+          class="light"
+          :class="[reach, { rests, degraded: server.role === 'read-only' }]"
+          :title="t(`panels.clusterPanel.reach.${reach}`)"
+        />
         <span class="mono selectable truncate" :title="server.server">{{ server.server }}</span>
-        <span v-if="answers && outliers.size > 0" class="mark" :title="odd"><TriangleAlert :size="13" aria-hidden="true" /><span class="sr-only">{{ odd }}</span></span>
-        <Badge v-if="server.current" tone="accent" :icon="MapPin" :title="t('panels.clusterPanel.here')"><span class="here">{{ t('panels.clusterPanel.here') }}</span></Badge>
+        <span v-if="answers && outliers.size > 0" class="mark" :title="odd"
+          ><TriangleAlert :size="13" aria-hidden="true" /><span class="sr-only">{{ odd }}</span></span
+        >
+        <Badge v-if="server.current" tone="accent" :icon="MapPin" :title="t('panels.clusterPanel.here')"
+          ><span class="here">{{ t('panels.clusterPanel.here') }}</span></Badge
+        >
         <Menu v-if="local" :items="menuOf(local.lab, local.server)">
-          <IconButton size="small" :icon="Ellipsis" :label="t('lab.actionsOfServer', { id: local.server.id, name: local.lab.name })" />
+          <IconButton
+            size="small"
+            :icon="Ellipsis"
+            :label="t('lab.actionsOfServer', { id: local.server.id, name: local.lab.name })"
+          />
         </Menu>
         <span class="sr-only">{{ t(`panels.clusterPanel.reach.${reach}`) }}</span>
       </span>
@@ -85,7 +109,9 @@ const refused = computed(() => (server.refused.length === 0 ? '' : t('panels.clu
           <Crown v-if="server.role === 'leader'" class="crown" :size="13" aria-hidden="true" />
           <span :class="{ strong: server.role === 'leader', degraded: server.role === 'read-only' }" :title="synced">
             <Term v-if="server.role === 'observer'" word="observer">{{ t('panels.clusterPanel.roles.observer') }}</Term>
-            <template v-else>{{ server.role === null ? t('common.unknown') : t(`panels.clusterPanel.roles.${server.role}`) }}</template>
+            <template v-else>{{
+              server.role === null ? t('common.unknown') : t(`panels.clusterPanel.roles.${server.role}`)
+            }}</template>
           </span>
         </span>
       </td>
@@ -93,23 +119,40 @@ const refused = computed(() => (server.refused.length === 0 ? '' : t('panels.clu
       <td class="figure" :class="{ odd: titleOf('epoch') }" :title="titleOf('epoch')">{{ show(server.epoch) }}</td>
       <td class="figure counter">{{ show(server.counter) }}</td>
       <td class="figure" :class="{ odd: titleOf('lag') }" :title="titleOf('lag')">{{ show(server.lag) }}</td>
-      <td class="figure" :class="{ odd: titleOf('latency') }" :title="[titleOf('latency'), latency.range].filter(Boolean).join(', ')">{{ latency.shown }}</td>
+      <td
+        class="figure"
+        :class="{ odd: titleOf('latency') }"
+        :title="[titleOf('latency'), latency.range].filter(Boolean).join(', ')"
+      >
+        {{ latency.shown }}
+      </td>
       <td class="figure" :class="{ odd: titleOf('roundTrip') }" :title="titleOf('roundTrip')">
         {{ server.roundTripMs === null ? '–' : duration(server.roundTripMs) }}
       </td>
       <td class="figure">{{ show(server.connections) }}</td>
-      <td class="figure" :class="{ odd: titleOf('outstanding') }" :title="titleOf('outstanding')">{{ show(server.outstanding) }}</td>
+      <td class="figure" :class="{ odd: titleOf('outstanding') }" :title="titleOf('outstanding')">
+        {{ show(server.outstanding) }}
+      </td>
       <td class="figure" :class="{ odd: titleOf('nodes') }" :title="titleOf('nodes')">{{ show(server.nodeCount) }}</td>
       <td class="figure">
-        <span v-if="server.watchCount === null && refused" class="refused" :title="refused">{{ t('panels.clusterPanel.refusedShort') }}</span>
+        <span v-if="server.watchCount === null && refused" class="refused" :title="refused">{{
+          t('panels.clusterPanel.refusedShort')
+        }}</span>
         <template v-else>{{ show(server.watchCount) }}</template>
       </td>
-      <td class="version selectable" :class="{ odd: titleOf('version') }" :title="titleOf('version') ?? server.version ?? ''">
+      <td
+        class="version selectable"
+        :class="{ odd: titleOf('version') }"
+        :title="titleOf('version') ?? server.version ?? ''"
+      >
         {{ server.version ?? '–' }}
       </td>
     </template>
     <td v-else class="why" :colspan="CLUSTER_COLUMNS.length - 1">
-      <span class="words"><span class="selectable">{{ why }}</span><span v-if="refused" class="refused">{{ refused }}</span></span>
+      <span class="words"
+        ><span class="selectable">{{ why }}</span
+        ><span v-if="refused" class="refused">{{ refused }}</span></span
+      >
     </td>
   </tr>
 </template>

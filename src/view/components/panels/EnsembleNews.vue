@@ -24,9 +24,13 @@ async function run(work: () => Promise<void>): Promise<void> {
     <Info :size="14" aria-hidden="true" />
     <p class="selectable">
       {{ t('panels.clusterPanel.news.differs') }}
-      <template v-if="news.added.length > 0">{{ t('panels.clusterPanel.news.added', { servers: news.added.join(t('health.list')) }) }}</template>
+      <template v-if="news.added.length > 0">{{
+        t('panels.clusterPanel.news.added', { servers: news.added.join(t('health.list')) })
+      }}</template>
       {{ ' ' }}
-      <template v-if="news.removed.length > 0">{{ t('panels.clusterPanel.news.removed', { servers: news.removed.join(t('health.list')) }) }}</template>
+      <template v-if="news.removed.length > 0">{{
+        t('panels.clusterPanel.news.removed', { servers: news.removed.join(t('health.list')) })
+      }}</template>
     </p>
     <Button size="small" :busy="busy" @click="run(takeOver)">{{ t('panels.clusterPanel.news.takeOver') }}</Button>
   </div>

@@ -19,7 +19,14 @@ const workbench = useWorkbenchStore();
 
 const tone = computed(() => toneOf(entry));
 const icons: Record<Tone, typeof CircleDot> = {
-  plain: CircleDot, created: CirclePlus, deleted: Trash2, changed: CircleDot, session: Link2, bad: Link2Off, gap: TriangleAlert, write: Pencil,
+  plain: CircleDot,
+  created: CirclePlus,
+  deleted: Trash2,
+  changed: CircleDot,
+  session: Link2,
+  bad: Link2Off,
+  gap: TriangleAlert,
+  write: Pencil,
 };
 const icon = computed(() => (entry.type.endsWith('Removed') ? Eraser : icons[tone.value]));
 const ms = computed(() => String(entry.atMs % 1000).padStart(3, '0'));
@@ -35,7 +42,9 @@ const where = computed(() => {
 
 <template>
   <div class="feed-line" :class="[tone, { yours: entry.watchId !== null }]">
-    <time class="numeric" :title="dateTime(entry.atMs)">{{ time(entry.atMs) }}<span class="ms">.{{ ms }}</span></time>
+    <time class="numeric" :title="dateTime(entry.atMs)"
+      >{{ time(entry.atMs) }}<span class="ms">.{{ ms }}</span></time
+    >
     <component :is="icon" class="icon" :size="13" aria-hidden="true" />
     <span class="what" :title="entry.type">{{ whatOf(entry, text) }}</span>
     <button

@@ -85,11 +85,30 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
   <section class="feed-panel" :aria-label="t('panels.feedPanel.label', { name })">
     <div class="toolbar">
       <FilterField v-model="pathFilter" :label="t('panels.filterPath')" />
-      <Select v-model="kind" class="kind" hide-label size="small" :label="t('panels.feedPanel.kind')" :options="options" />
+      <Select
+        v-model="kind"
+        class="kind"
+        hide-label
+        size="small"
+        :label="t('panels.feedPanel.kind')"
+        :options="options"
+      />
       <span class="fill" />
-      <Badge v-if="frozen" tone="warning">{{ t('panels.feedPanel.paused') }} · {{ count('panels.newer', behind) }}</Badge>
-      <IconButton :icon="frozen ? Play : Pause" :label="frozen ? t('panels.resume') : t('panels.pause')" :pressed="frozen !== null" @click="pause" />
-      <IconButton :icon="Eraser" :label="t('panels.clear')" :disabled="rows.length === 0" @click="feed.clear(connectionId)" />
+      <Badge v-if="frozen" tone="warning"
+        >{{ t('panels.feedPanel.paused') }} · {{ count('panels.newer', behind) }}</Badge
+      >
+      <IconButton
+        :icon="frozen ? Play : Pause"
+        :label="frozen ? t('panels.resume') : t('panels.pause')"
+        :pressed="frozen !== null"
+        @click="pause"
+      />
+      <IconButton
+        :icon="Eraser"
+        :label="t('panels.clear')"
+        :disabled="rows.length === 0"
+        @click="feed.clear(connectionId)"
+      />
     </div>
     <NewestList
       v-if="rows.length > 0"
@@ -118,8 +137,18 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.histor
         <FeedValues v-if="expanded.has(item.seq)" :entry="item" />
       </template>
     </NewestList>
-    <EmptyState v-else-if="live.length > 0 && (kind !== 'all' || pathFilter !== '')" compact :title="t('common.noMatch')" />
-    <EmptyState v-else compact :icon="Radio" :title="t('panels.feedPanel.emptyTitle')" :text="t('panels.feedPanel.emptyText')" />
+    <EmptyState
+      v-else-if="live.length > 0 && (kind !== 'all' || pathFilter !== '')"
+      compact
+      :title="t('common.noMatch')"
+    />
+    <EmptyState
+      v-else
+      compact
+      :icon="Radio"
+      :title="t('panels.feedPanel.emptyTitle')"
+      :text="t('panels.feedPanel.emptyText')"
+    />
   </section>
 </template>
 

@@ -19,8 +19,15 @@ const { bytes } = useFormat();
 const KEPT_BYTES_MAX = 4096;
 
 const inside = computed(() => sidesOf([entry.before ?? null, entry.after ?? null]));
-const texts = computed(() => inside.value.map(({ data }) => (data === null ? '' : readText(data)?.text.slice(0, KEPT_BYTES_MAX) ?? hexLines(data, KEPT_BYTES_MAX))));
-const secrets = useSecrets(() => entry.path ?? '', () => texts.value);
+const texts = computed(() =>
+  inside.value.map(({ data }) =>
+    data === null ? '' : (readText(data)?.text.slice(0, KEPT_BYTES_MAX) ?? hexLines(data, KEPT_BYTES_MAX)),
+  ),
+);
+const secrets = useSecrets(
+  () => entry.path ?? '',
+  () => texts.value,
+);
 
 const linesOf = (text = ''): readonly string[] | null => (text === '' ? null : secrets.mask(text).split(/\r\n?|\n/));
 
@@ -42,12 +49,18 @@ const sides = computed(() => {
       <h4>
         {{ t(`panels.feedPanel.${side.name}`) }}
         <span v-if="side.chain">{{ side.chain }}</span>
-        <span v-if="Math.max(side.value?.length ?? 0, side.data?.length ?? 0) >= KEPT_BYTES_MAX">{{ t('panels.feedPanel.cut', { size: bytes(KEPT_BYTES_MAX) }) }}</span>
+        <span v-if="Math.max(side.value?.length ?? 0, side.data?.length ?? 0) >= KEPT_BYTES_MAX">{{
+          t('panels.feedPanel.cut', { size: bytes(KEPT_BYTES_MAX) })
+        }}</span>
       </h4>
       <p v-if="side.value === undefined" class="none">{{ t('common.unknown') }}</p>
       <p v-else-if="side.value === null" class="none">{{ t('panels.feedPanel.null') }}</p>
       <p v-else-if="side.lines === null" class="none">{{ t('panels.feedPanel.empty') }}</p>
-      <pre v-else class="mono" tabindex="0"><span v-for="(line, index) in side.lines" :key="index" :class="{ changed: side.changed.has(index) }">{{ line }}
+      <pre
+        v-else
+        class="mono"
+        tabindex="0"
+      ><span v-for="(line, index) in side.lines" :key="index" :class="{ changed: side.changed.has(index) }">{{ line }}
 </span></pre>
     </section>
   </div>

@@ -8,7 +8,9 @@ const { count } = useText();
 </script>
 
 <template>
-  <div class="missing"><TriangleAlert :size="13" aria-hidden="true" />{{ count('panels.missing', toSeq - fromSeq + 1) }}</div>
+  <div class="missing">
+    <TriangleAlert :size="13" aria-hidden="true" />{{ count('panels.missing', toSeq - fromSeq + 1) }}
+  </div>
 </template>
 
 <style scoped>

@@ -7,7 +7,12 @@ import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import RowList from '../base/RowList.vue';
 
-const { items, heightOf, idOf, isOpen = undefined } = defineProps<{
+const {
+  items,
+  heightOf,
+  idOf,
+  isOpen = undefined,
+} = defineProps<{
   items: readonly T[];
   heightOf: (item: T) => number;
   /** A number that stays with the item and is the same for no other; rises from bottom to top. */
@@ -29,7 +34,9 @@ const list = useTemplateRef<List>('list');
 const activeId = ref<number | null>(null);
 const arrived = ref<number>(0);
 let lastShown = 0;
-const active = computed(() => (activeId.value === null ? -1 : items.findIndex((item) => idOf(item) === activeId.value)));
+const active = computed(() =>
+  activeId.value === null ? -1 : items.findIndex((item) => idOf(item) === activeId.value),
+);
 const itemAt = (at: number): T => items[at] as T;
 /** The list may ask for rows that have just gone. */
 const heightAt = (at: number): number => (at < items.length ? heightOf(itemAt(at)) : 0);
@@ -92,7 +99,9 @@ function onShown(first: number, last: number): void {
     >
       <slot :item="item" />
     </RowList>
-    <button v-if="arrived > 0" type="button" class="arrived" @click="list?.scrollTo(0)">{{ count('panels.newer', arrived) }}</button>
+    <button v-if="arrived > 0" type="button" class="arrived" @click="list?.scrollTo(0)">
+      {{ count('panels.newer', arrived) }}
+    </button>
   </div>
 </template>
 

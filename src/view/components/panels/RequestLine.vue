@@ -19,7 +19,9 @@ const ms = computed(() => String(entry.atMs % 1000).padStart(3, '0'));
 
 <template>
   <div class="request-line request-grid" :class="{ failed: !ok }">
-    <time class="numeric" :title="dateTime(entry.atMs)">{{ time(entry.atMs) }}<span class="ms">.{{ ms }}</span></time>
+    <time class="numeric" :title="dateTime(entry.atMs)"
+      >{{ time(entry.atMs) }}<span class="ms">.{{ ms }}</span></time
+    >
     <span class="mono truncate">{{ entry.operation }}</span>
     <button
       v-if="entry.path"

@@ -65,7 +65,9 @@ requests.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.hi
       </span>
     </div>
     <div class="heads table-head request-grid" aria-hidden="true">
-      <span v-for="column in COLUMNS" :key="column" :class="column">{{ t(`panels.requestsPanel.columns.${column}`) }}</span>
+      <span v-for="column in COLUMNS" :key="column" :class="column">{{
+        t(`panels.requestsPanel.columns.${column}`)
+      }}</span>
     </div>
     <NewestList
       v-if="rows.length > 0"
@@ -81,13 +83,24 @@ requests.track(connectionId).catch((thrown: unknown) => toasts.fail(t('panels.hi
       <RequestLine v-else :entry="item" />
     </NewestList>
     <EmptyState v-else-if="all.length > 0" compact class="list" :title="t('common.noMatch')" />
-    <EmptyState v-else compact class="list" :icon="ScrollText" :title="t('panels.requestsPanel.emptyTitle')" :text="t('panels.requestsPanel.emptyText')" />
+    <EmptyState
+      v-else
+      compact
+      class="list"
+      :icon="ScrollText"
+      :title="t('panels.requestsPanel.emptyTitle')"
+      :text="t('panels.requestsPanel.emptyText')"
+    />
     <footer v-if="totals.requests > 0" class="totals numeric">
       <span>{{ count('panels.requestsPanel.totals', totals.requests) }}</span>
       <span v-if="totals.failed > 0" class="failed">{{ count('panels.requestsPanel.failed', totals.failed) }}</span>
       <span>{{ t('panels.requestsPanel.bytes', { out: bytes(totals.bytesOut), in: bytes(totals.bytesIn) }) }}</span>
-      <span v-if="totals.averageMs !== null">{{ t('panels.requestsPanel.average', { time: duration(totals.averageMs) }) }}</span>
-      <span v-if="totals.slowestMs !== null">{{ t('panels.requestsPanel.slowest', { time: duration(totals.slowestMs) }) }}</span>
+      <span v-if="totals.averageMs !== null">{{
+        t('panels.requestsPanel.average', { time: duration(totals.averageMs) })
+      }}</span>
+      <span v-if="totals.slowestMs !== null">{{
+        t('panels.requestsPanel.slowest', { time: duration(totals.slowestMs) })
+      }}</span>
     </footer>
   </section>
 </template>

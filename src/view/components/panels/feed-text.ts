@@ -32,7 +32,9 @@ export function whoseOf({ kind, watchId, watchKind }: FeedEntry, { t }: Text): s
   if (kind !== 'watch') return null;
   if (watchId === null || watchKind === undefined) return t('panels.feedPanel.apps');
   const once = watchKind !== 'persistent' && watchKind !== 'recursive';
-  return t(once ? 'panels.feedPanel.yoursGone' : 'panels.feedPanel.yours', { kind: t(`node.watch.kinds.${watchKind}`) });
+  return t(once ? 'panels.feedPanel.yoursGone' : 'panels.feedPanel.yours', {
+    kind: t(`node.watch.kinds.${watchKind}`),
+  });
 }
 
 export const hasValues = (entry: FeedEntry): boolean => entry.before !== undefined || entry.after !== undefined;

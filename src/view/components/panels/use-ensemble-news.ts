@@ -34,7 +34,9 @@ export function useEnsembleNews(connectionId: () => string): EnsembleNewsUse {
   const news = computed(() => (profile.value === undefined ? undefined : connection.value?.ensemble));
   const unknown = computed(() => {
     const names = news.value?.unknownNames ?? [];
-    return names.length === 0 ? '' : count('panels.clusterPanel.news.unknown', names.length, { names: names.join(t('health.list')) });
+    return names.length === 0
+      ? ''
+      : count('panels.clusterPanel.news.unknown', names.length, { names: names.join(t('health.list')) });
   });
 
   async function enterAddresses(): Promise<void> {
@@ -73,12 +75,16 @@ export function useUnknownNamesNote(connectionId: () => string): void {
     if (shown !== null) toasts.dismiss(shown);
     shown = null;
   };
-  watch(unknown, (text) => {
-    dismiss();
-    const profileId = connections.byId.get(connectionId())?.profileId ?? '';
-    if (text === '' || !sayOnce(`names.${profileId}`, (news.value?.unknownNames ?? []).join())) return;
-    const action = { label: t('panels.clusterPanel.news.enter'), run: () => void enterAddresses() };
-    shown = toasts.note(t('panels.clusterPanel.news.unknownNote', { unknown: text }), action, connectionId());
-  }, { immediate: true });
+  watch(
+    unknown,
+    (text) => {
+      dismiss();
+      const profileId = connections.byId.get(connectionId())?.profileId ?? '';
+      if (text === '' || !sayOnce(`names.${profileId}`, (news.value?.unknownNames ?? []).join())) return;
+      const action = { label: t('panels.clusterPanel.news.enter'), run: () => void enterAddresses() };
+      shown = toasts.note(t('panels.clusterPanel.news.unknownNote', { unknown: text }), action, connectionId());
+    },
+    { immediate: true },
+  );
   onScopeDispose(dismiss);
 }

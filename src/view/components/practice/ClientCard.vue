@@ -26,7 +26,9 @@ const practice = usePracticeStore();
 const workbench = useWorkbenchStore();
 const toasts = useToastsStore();
 
-const client = computed(() => practice.of(connectionId).clients.find((each) => each.who === who && each.recipe === recipe));
+const client = computed(() =>
+  practice.of(connectionId).clients.find((each) => each.who === who && each.recipe === recipe),
+);
 const state = computed(() => client.value?.state ?? 'idle');
 const active = computed(() => client.value !== undefined && isAtIt(client.value) && state.value !== 'crashed');
 const busy = ref<boolean>(false);
@@ -35,12 +37,16 @@ const put = ref<string | null>(null);
 
 const sentence = computed(() => {
   const { value: one } = client;
-  if (recipe === 'counter') return one?.number == null ? t('practice.countsNothing') : t('practice.counted', { n: number(one.number) });
+  if (recipe === 'counter')
+    return one?.number == null ? t('practice.countsNothing') : t('practice.counted', { n: number(one.number) });
   if (put.value !== null && state.value === 'idle') return t('practice.hasPut', { entry: put.value });
   if (one === undefined) return t('practice.state.idle');
   const time = span(Math.max(0, nowMs - one.sinceMs));
   if (one.state === 'has') return t(`practice.has.${recipe}`, { time, entry: visible(one.entry ?? '') });
-  if (one.state === 'waits') return one.ahead === null ? t('practice.state.waitsForEntry', { time }) : count('practice.state.comesNext', one.ahead, { time });
+  if (one.state === 'waits')
+    return one.ahead === null
+      ? t('practice.state.waitsForEntry', { time })
+      : count('practice.state.comesNext', one.ahead, { time });
   if (one.state !== 'crashed') return t(`practice.state.${one.state}`);
   const leftMs = one.sinceMs + one.sessionTimeoutMs - nowMs;
   return leftMs > 0 ? t('practice.state.crashed', { time: span(leftMs) }) : t('practice.state.crashedEnds');
@@ -64,31 +70,61 @@ async function run(work: (actions: ReturnType<typeof practice.actions>) => Promi
     busy.value = false;
   }
 }
-const putEntry = (): Promise<void> => run(async (actions) => {
-  const entry = t('practice.entry', { n: practice.nextEntry() });
-  await actions.put(path, entry);
-  put.value = client.value?.failure == null ? entry : null;
-});
+const putEntry = (): Promise<void> =>
+  run(async (actions) => {
+    const entry = t('practice.entry', { n: practice.nextEntry() });
+    await actions.put(path, entry);
+    put.value = client.value?.failure == null ? entry : null;
+  });
 </script>
 
 <template>
   <section class="card" :class="[state, { counts: recipe === 'counter' }]" :aria-label="t(`practice.who.${who}`)">
-    <p class="head"><span class="name">{{ t(`practice.who.${who}`) }}</span><span v-if="session" class="mono selectable session">{{ session }}</span></p>
+    <p class="head">
+      <span class="name">{{ t(`practice.who.${who}`) }}</span
+      ><span v-if="session" class="mono selectable session">{{ session }}</span>
+    </p>
     <p class="state" role="status">{{ sentence }}</p>
     <p v-if="nodeName || fence" class="facts">
-      <span v-if="client?.node" class="truncate">{{ t('practice.node') }} <button type="button" class="link mono" @click="workbench.openNode(connectionId, client.node)">{{ nodeName }}</button></span>
-      <span v-if="fence">{{ t('practice.fence') }} <span class="mono selectable">{{ fence }}</span></span>
+      <span v-if="client?.node" class="truncate"
+        >{{ t('practice.node') }}
+        <button type="button" class="link mono" @click="workbench.openNode(connectionId, client.node)">
+          {{ nodeName }}
+        </button></span
+      >
+      <span v-if="fence"
+        >{{ t('practice.fence') }} <span class="mono selectable">{{ fence }}</span></span
+      >
     </p>
     <ErrorNote v-if="client?.failure" compact :failure="client.failure" />
     <div class="actions">
-      <Button v-if="recipe === 'counter'" size="small" :busy="busy" :disabled="!canBegin" @click="run((actions) => actions.count(path))">{{ t('practice.add') }}</Button>
+      <Button
+        v-if="recipe === 'counter'"
+        size="small"
+        :busy="busy"
+        :disabled="!canBegin"
+        @click="run((actions) => actions.count(path))"
+        >{{ t('practice.add') }}</Button
+      >
       <template v-else>
-        <Button v-if="!active" size="small" :disabled="!canBegin || busy" @click="run((actions) => actions.begin(recipe, path, t(`practice.who.${who}`)))">{{ t(`practice.begin.${recipe}`) }}</Button>
+        <Button
+          v-if="!active"
+          size="small"
+          :disabled="!canBegin || busy"
+          @click="run((actions) => actions.begin(recipe, path, t(`practice.who.${who}`)))"
+          >{{ t(`practice.begin.${recipe}`) }}</Button
+        >
         <template v-else>
-          <Button size="small" :disabled="busy" @click="run((actions) => actions.end(recipe))">{{ state === 'has' || state === 'unsure' ? t(`practice.end.${recipe}`) : t('practice.stop') }}</Button>
-          <Button v-if="client?.node" size="small" :disabled="busy" @click="run((actions) => actions.crash(recipe))">{{ t('practice.crash') }}</Button>
+          <Button size="small" :disabled="busy" @click="run((actions) => actions.end(recipe))">{{
+            state === 'has' || state === 'unsure' ? t(`practice.end.${recipe}`) : t('practice.stop')
+          }}</Button>
+          <Button v-if="client?.node" size="small" :disabled="busy" @click="run((actions) => actions.crash(recipe))">{{
+            t('practice.crash')
+          }}</Button>
         </template>
-        <Button v-if="recipe === 'queue'" size="small" :disabled="!canBegin || busy" @click="putEntry">{{ t('practice.put') }}</Button>
+        <Button v-if="recipe === 'queue'" size="small" :disabled="!canBegin || busy" @click="putEntry">{{
+          t('practice.put')
+        }}</Button>
       </template>
     </div>
   </section>

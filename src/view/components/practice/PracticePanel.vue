@@ -26,12 +26,21 @@ const current = computed(() => practice.of(connectionId));
 const clients = computed(() => current.value.clients.filter(({ recipe }) => recipe === current.value.recipe));
 const recipe = computed({ get: () => current.value.recipe, set: (next) => practice.choose(connectionId, next) });
 const path = computed(() => current.value.paths[current.value.recipe]);
-const typed = computed({ get: () => visible(path.value), set: (next) => practice.setPath(connectionId, readVisible(next.trim())) });
+const typed = computed({
+  get: () => visible(path.value),
+  set: (next) => practice.setPath(connectionId, readVisible(next.trim())),
+});
 const problem = computed(() => problemOf(path.value) ?? undefined);
 const options = computed(() => RECIPES.map((value) => ({ value, label: t(`practice.recipe.${value}`) })));
 const said = computed(() => {
   const timeoutMs = clients.value.find(({ state }) => state === 'crashed')?.sessionTimeoutMs ?? 0;
-  return t(explanation(recipe.value, clients.value.map(({ state }) => state)), { timeout: duration(timeoutMs) });
+  return t(
+    explanation(
+      recipe.value,
+      clients.value.map(({ state }) => state),
+    ),
+    { timeout: duration(timeoutMs) },
+  );
 });
 
 onMounted(() => void practice.load(connectionId).catch(() => undefined));
@@ -51,7 +60,16 @@ onMounted(() => void practice.load(connectionId).catch(() => undefined));
       />
     </div>
     <div class="clients">
-      <ClientCard v-for="who in CLIENTS" :key="`${recipe} ${who}`" :connection-id="connectionId" :who="who" :recipe="recipe" :path="path" :can-begin="problem === undefined" :now-ms="nowMs" />
+      <ClientCard
+        v-for="who in CLIENTS"
+        :key="`${recipe} ${who}`"
+        :connection-id="connectionId"
+        :who="who"
+        :recipe="recipe"
+        :path="path"
+        :can-begin="problem === undefined"
+        :now-ms="nowMs"
+      />
       <p class="said" aria-live="polite">{{ said }}</p>
     </div>
   </section>

@@ -2,4 +2,5 @@
 
 import type { ConnectionState } from '../../../contract/connections.ts';
 
-export const mayPractise = ({ environment, readOnly, source }: ConnectionState): boolean => environment === 'local' && !readOnly && source === undefined;
+export const mayPractise = ({ environment, readOnly, source }: ConnectionState): boolean =>
+  environment === 'local' && !readOnly && source === undefined;

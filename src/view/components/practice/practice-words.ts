@@ -16,4 +16,5 @@ export function explanation(recipe: PracticeRecipe, states: readonly PracticeCli
 }
 
 /** While one is so, the path is settled. */
-export const isAtIt = ({ state }: PracticeClient): boolean => state !== 'idle' && state !== 'over' && state !== 'deleted';
+export const isAtIt = ({ state }: PracticeClient): boolean =>
+  state !== 'idle' && state !== 'over' && state !== 'deleted';

@@ -22,7 +22,8 @@ import FindingRow from '../view/FindingRow.vue';
 const FIELDS = { count: 'count', countHardLimit: 'count', bytes: 'bytes', byteHardLimit: 'bytes' } as const;
 type Key = keyof QuotaLimits;
 const KEYS = Object.keys(FIELDS) as Key[];
-const each = <T,>(of: (key: Key) => T): Record<Key, T> => Object.fromEntries(KEYS.map((key) => [key, of(key)])) as Record<Key, T>;
+const each = <T,>(of: (key: Key) => T): Record<Key, T> =>
+  Object.fromEntries(KEYS.map((key) => [key, of(key)])) as Record<Key, T>;
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const emit = defineEmits<{ close: [] }>();
@@ -30,7 +31,10 @@ const { t, count } = useText();
 const { bytes } = useFormat();
 const dialogs = useDialogsStore();
 const toasts = useToastsStore();
-const access = useNodeAccess(() => connectionId, () => path);
+const access = useNodeAccess(
+  () => connectionId,
+  () => path,
+);
 const { state, reachable, write, countNodes } = useQuotas(connectionId, () => path);
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const typed = reactive(each(() => ''));
@@ -40,27 +44,51 @@ const failure = shallowRef<Failure | null>(null);
 
 const own = computed(() => state.quotas?.find((quota) => quota.path === path));
 const other = computed(() => (own.value === undefined ? state.quotas?.[0] : undefined));
-watch(() => own.value?.mzxid, () => Object.assign(typed, each((key) => String(own.value?.limits[key] ?? ''))));
+watch(
+  () => own.value?.mzxid,
+  () =>
+    Object.assign(
+      typed,
+      each((key) => String(own.value?.limits[key] ?? '')),
+    ),
+);
 
 const nodes = ref<number | null>(null);
-watch(() => state.quotas?.length === 0, async (isNew) => (nodes.value = isNew ? await countNodes() : null));
+watch(
+  () => state.quotas?.length === 0,
+  async (isNew) => (nodes.value = isNew ? await countNodes() : null),
+);
 const used = computed(() => own.value?.used ?? { count: nodes.value, bytes: null });
 
 /** NaN for what is no limit. */
-const limits = computed(() => each((key) => {
-  if (typed[key].trim() === '') return null;
-  const amount = Math.round(readAmount(typed[key], FIELDS[key] === 'bytes' ? SIZES : COUNTS) ?? NaN);
-  return Number.isSafeInteger(amount) && amount >= 0 ? amount : NaN;
-}));
-const allowed = computed(() => access.value.canWrite && !busy.value && (!access.value.production || isTyped(name.value, nodeName(path))));
-const may = computed(() => allowed.value && !KEYS.some((key) => Number.isNaN(limits.value[key])) && KEYS.some((key) => limits.value[key] !== (own.value?.limits[key] ?? null)));
+const limits = computed(() =>
+  each((key) => {
+    if (typed[key].trim() === '') return null;
+    const amount = Math.round(readAmount(typed[key], FIELDS[key] === 'bytes' ? SIZES : COUNTS) ?? NaN);
+    return Number.isSafeInteger(amount) && amount >= 0 ? amount : NaN;
+  }),
+);
+const allowed = computed(
+  () => access.value.canWrite && !busy.value && (!access.value.production || isTyped(name.value, nodeName(path))),
+);
+const may = computed(
+  () =>
+    allowed.value &&
+    !KEYS.some((key) => Number.isNaN(limits.value[key])) &&
+    KEYS.some((key) => limits.value[key] !== (own.value?.limits[key] ?? null)),
+);
 
 async function save(next: QuotaLimits): Promise<void> {
   busy.value = true;
   failure.value = null;
   try {
     await write(next, own.value);
-    toasts.say(t(KEYS.every((key) => next[key] === null) ? 'quota.removed' : 'quota.saved', { path }), 'success', undefined, connectionId);
+    toasts.say(
+      t(KEYS.every((key) => next[key] === null) ? 'quota.removed' : 'quota.saved', { path }),
+      'success',
+      undefined,
+      connectionId,
+    );
     emit('close');
   } catch (thrown) {
     failure.value = failureOf(thrown);
@@ -75,10 +103,18 @@ async function save(next: QuotaLimits): Promise<void> {
     <p v-if="!reachable">{{ t('quota.chroot') }}</p>
     <ErrorNote v-else-if="state.failure" :failure="state.failure" :title="t('quota.notRead')" />
     <ul v-else-if="other">
-      <FindingRow tone="note" :title="t('quota.other', { path: other.path })" :text="t('quota.otherText')" :repair="t('quota.show')" @repair="dialogs.open({ kind: 'quota', connectionId, path: other.path })" />
+      <FindingRow
+        tone="note"
+        :title="t('quota.other', { path: other.path })"
+        :text="t('quota.otherText')"
+        :repair="t('quota.show')"
+        @repair="dialogs.open({ kind: 'quota', connectionId, path: other.path })"
+      />
     </ul>
     <div v-else class="form" @keydown.enter="may && save(limits)">
-      <p v-if="used.count !== null" class="wide">{{ count(own ? 'quota.used' : 'quota.usedNodes', used.count, { size: bytes(used.bytes ?? 0) }) }}</p>
+      <p v-if="used.count !== null" class="wide">
+        {{ count(own ? 'quota.used' : 'quota.usedNodes', used.count, { size: bytes(used.bytes ?? 0) }) }}
+      </p>
       <TextField
         v-for="key in KEYS"
         :key="key"
@@ -91,12 +127,18 @@ async function save(next: QuotaLimits): Promise<void> {
       />
       <p class="wide muted">{{ access.whyReadOnly || t('quota.effect') }}</p>
       <div v-if="access.production && !access.readOnly" class="wide">
-        <TextField v-model="name" mono :label="t('common.typeName', { name: visible(nodeName(path)), connection: access.connectionName })" />
+        <TextField
+          v-model="name"
+          mono
+          :label="t('common.typeName', { name: visible(nodeName(path)), connection: access.connectionName })"
+        />
       </div>
       <ErrorNote v-if="failure" class="wide" :failure="failure" :title="t('quota.failed')" />
     </div>
     <template #footer>
-      <Button v-if="own" class="remove" :disabled="!allowed" @click="save(each(() => null))">{{ t('quota.remove') }}</Button>
+      <Button v-if="own" class="remove" :disabled="!allowed" @click="save(each(() => null))">{{
+        t('quota.remove')
+      }}</Button>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button variant="primary" :disabled="!may" :busy="busy" @click="save(limits)">{{ t('common.save') }}</Button>
     </template>

@@ -20,17 +20,28 @@ const { t } = useText();
 const { bytes, number } = useFormat();
 const dialogs = useDialogsStore();
 const { state, reachable } = useQuotas(connectionId, () => '/');
-const rows = computed(() => state.quotas?.filter((quota) => isWithin(quota.path, path) || isWithin(path, quota.path)) ?? []);
+const rows = computed(
+  () => state.quotas?.filter((quota) => isWithin(quota.path, path) || isWithin(path, quota.path)) ?? [],
+);
 const subject = computed(() => (selected !== null && isWithin(selected, path) ? selected : path));
 const columns = computed<Column<Quota>[]>(() => [
-  { key: 'path', label: t('common.path'), width: 'minmax(110px, 1fr)', mono: true, text: (quota) => visible(quota.path) },
+  {
+    key: 'path',
+    label: t('common.path'),
+    width: 'minmax(110px, 1fr)',
+    mono: true,
+    text: (quota) => visible(quota.path),
+  },
   ...QUOTA_MEASURES.map((key) => ({ key, label: t(`quota.${key}`), width: 'minmax(0, 240px)', numeric: true })),
 ]);
 
 function useInWords(quota: Quota, measure: QuotaMeasure): string {
   const { used, limit, hard } = useOf(quota, measure);
-  const format = (amount: number | null): string => (amount === null ? t('common.unknown') : (measure === 'bytes' ? bytes : number)(amount));
-  return limit === null ? format(used) : t(hard ? 'quota.ofHard' : 'quota.ofSoft', { used: format(used), limit: format(limit) });
+  const format = (amount: number | null): string =>
+    amount === null ? t('common.unknown') : (measure === 'bytes' ? bytes : number)(amount);
+  return limit === null
+    ? format(used)
+    : t(hard ? 'quota.ofHard' : 'quota.ofSoft', { used: format(used), limit: format(limit) });
 }
 
 const edit = (at: string | null): void => void (at !== null && dialogs.open({ kind: 'quota', connectionId, path: at }));
@@ -40,12 +51,23 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
   <div v-if="reachable">
     <div class="head">
       <h3 class="part-title">{{ t('quota.all') }}</h3>
-      <button v-if="mayHaveQuota(subject)" type="button" class="link truncate" @click="edit(subject)">{{ t('quota.edit', { path: subject }) }}</button>
+      <button v-if="mayHaveQuota(subject)" type="button" class="link truncate" @click="edit(subject)">
+        {{ t('quota.edit', { path: subject }) }}
+      </button>
     </div>
     <ErrorNote v-if="state.failure" compact :failure="state.failure" :title="t('quota.notRead')" />
-    <DataTable v-else-if="rows.length > 0" :selected="null" :label="t('quota.all')" :columns="columns" :rows="rows" :key-of="(quota: Quota) => quota.path" @update:selected="edit">
+    <DataTable
+      v-else-if="rows.length > 0"
+      :selected="null"
+      :label="t('quota.all')"
+      :columns="columns"
+      :rows="rows"
+      :key-of="(quota: Quota) => quota.path"
+      @update:selected="edit"
+    >
       <template v-for="measure in QUOTA_MEASURES" :key="measure" #[measure]="{ row }">
-        {{ useInWords(row, measure) }} <ShareBar v-if="useOf(row, measure).limit !== null" v-bind="useOf(row, measure).bar" />
+        {{ useInWords(row, measure) }}
+        <ShareBar v-if="useOf(row, measure).limit !== null" v-bind="useOf(row, measure).bar" />
       </template>
     </DataTable>
     <p v-else-if="state.quotas">{{ t('quota.none') }}</p>

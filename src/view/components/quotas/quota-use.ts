@@ -11,5 +11,10 @@ export function useOf({ limits, used }: Quota, measure: QuotaMeasure) {
   const hard = limits[HARD_LIMITS[measure]];
   const limit = hard ?? limits[measure];
   const share = limit === null ? 0 : (used[measure] ?? 0) / limit;
-  return { used: used[measure], limit, hard: hard !== null, bar: { share, tone: share >= 1 ? 'wrong' as const : share > 0.8 ? 'risky' as const : null } };
+  return {
+    used: used[measure],
+    limit,
+    hard: hard !== null,
+    bar: { share, tone: share >= 1 ? ('wrong' as const) : share > 0.8 ? ('risky' as const) : null },
+  };
 }

@@ -8,13 +8,23 @@ const { text, judged = false } = defineProps<{ text: string; judged?: boolean | 
 const pieces = computed(() => {
   const { words, problem } = parseFilter(text);
   const wrong = judged && problem !== null ? [problem] : [];
-  const cuts = [...new Set([0, ...[...words, ...wrong].flatMap(({ start, end }) => [start, end])])].sort((a, b) => a - b);
-  return cuts.map((from, at) => ({ text: text.slice(from, cuts[at + 1]), word: words.some(({ start }) => start === from), wrong: wrong[0]?.start === from }));
+  const cuts = [...new Set([0, ...[...words, ...wrong].flatMap(({ start, end }) => [start, end])])].sort(
+    (a, b) => a - b,
+  );
+  return cuts.map((from, at) => ({
+    text: text.slice(from, cuts[at + 1]),
+    word: words.some(({ start }) => start === from),
+    wrong: wrong[0]?.start === from,
+  }));
 });
 </script>
 
 <template>
-  <span class="mono"><span v-for="(piece, at) in pieces" :key="at" :class="{ word: piece.word, wrong: piece.wrong }">{{ piece.text }}</span></span>
+  <span class="mono"
+    ><span v-for="(piece, at) in pieces" :key="at" :class="{ word: piece.word, wrong: piece.wrong }">{{
+      piece.text
+    }}</span></span
+  >
 </template>
 
 <style scoped>

@@ -21,7 +21,12 @@ import { byParent, HIT_COLUMNS, sortedHits, type HitRow } from './hit-rows.ts';
 
 const ROW_PX = 30;
 
-const { hits, grouped, actions } = defineProps<{ hits: readonly Hit[]; grouped: boolean; excerpts: boolean; actions: readonly MenuAction[] }>();
+const { hits, grouped, actions } = defineProps<{
+  hits: readonly Hit[];
+  grouped: boolean;
+  excerpts: boolean;
+  actions: readonly MenuAction[];
+}>();
 const chosen = defineModel<ChosenRows>('chosen', { required: true });
 const emit = defineEmits<{ open: [path: string] }>();
 const { t } = useText();
@@ -30,14 +35,23 @@ const app = useAppStore();
 const order = ref<Order>({ key: 'path', reversed: false });
 const closed = shallowRef<ChosenRows>(NONE_CHOSEN);
 const active = ref<number>(-1);
-const rows = computed(() => (grouped ? byParent(sortedHits(hits, order.value), closed.value.names) : sortedHits(hits, order.value)));
+const rows = computed(() =>
+  grouped ? byParent(sortedHits(hits, order.value), closed.value.names) : sortedHits(hits, order.value),
+);
 
-const pathsOf = (row: HitRow | undefined): readonly string[] => (row === undefined ? [] : 'rows' in row ? row.rows : [row]).map(({ path }) => path);
-const { stateOf, toggle, ...choice } = useChosenRows({
-  names: computed(() => hits.map(({ path }) => path)),
-  active,
-  groups: { namesAt: (at) => pathsOf(rows.value[at]), inSight: () => rows.value.flatMap((row) => ('rows' in row ? [] : row.path)) },
-}, chosen);
+const pathsOf = (row: HitRow | undefined): readonly string[] =>
+  (row === undefined ? [] : 'rows' in row ? row.rows : [row]).map(({ path }) => path);
+const { stateOf, toggle, ...choice } = useChosenRows(
+  {
+    names: computed(() => hits.map(({ path }) => path)),
+    active,
+    groups: {
+      namesAt: (at) => pathsOf(rows.value[at]),
+      inSight: () => rows.value.flatMap((row) => ('rows' in row ? [] : row.path)),
+    },
+  },
+  chosen,
+);
 
 function open(row: HitRow): void {
   if ('rows' in row) closed.value = toggled(closed.value, row.name);
@@ -56,11 +70,23 @@ function onKey(event: KeyboardEvent): void {
 <template>
   <div class="hits" :class="{ excerpts }">
     <div class="line head table-head">
-      <button type="button" class="choose" role="checkbox" :aria-checked="stateOf() === 'some' ? 'mixed' : stateOf() === 'all'" :aria-label="t('common.chooseAll')" @click="toggle()">
+      <button
+        type="button"
+        class="choose"
+        role="checkbox"
+        :aria-checked="stateOf() === 'some' ? 'mixed' : stateOf() === 'all'"
+        :aria-label="t('common.chooseAll')"
+        @click="toggle()"
+      >
         <ChoiceBox :state="stateOf()" />
       </button>
       <template v-for="key in HIT_COLUMNS" :key="key">
-        <SortButton :direction="directionOf(order, key, key !== 'path')" :class="{ numeric: key !== 'path' }" :aria-pressed="order.key === key" @click="order = nextOrder(order, key)">
+        <SortButton
+          :direction="directionOf(order, key, key !== 'path')"
+          :class="{ numeric: key !== 'path' }"
+          :aria-pressed="order.key === key"
+          @click="order = nextOrder(order, key)"
+        >
           {{ t(`search.columns.${key}`) }}
         </SortButton>
         <span v-if="key === 'path' && excerpts">{{ t('search.columns.found') }}</span>
@@ -82,10 +108,14 @@ function onKey(event: KeyboardEvent): void {
       @keydown="onKey"
     >
       <span class="line">
-        <span class="choose" @click.stop="$event.shiftKey ? choice.click(at, $event) : toggle(pathsOf(item))"><ChoiceBox :state="stateOf(pathsOf(item))" /></span>
+        <span class="choose" @click.stop="$event.shiftKey ? choice.click(at, $event) : toggle(pathsOf(item))"
+          ><ChoiceBox :state="stateOf(pathsOf(item))"
+        /></span>
         <span v-if="'rows' in item" class="group">
           <component :is="closed.names.has(item.name) ? ChevronRight : ChevronDown" :size="14" aria-hidden="true" />
-          <span class="mono truncate">{{ visible(item.name) }}</span><span class="numeric">{{ number(item.rows.length) }}</span>
+          <span class="mono truncate">{{ visible(item.name) }}</span><span class="numeric">{{
+            number(item.rows.length)
+          }}</span>
         </span>
         <template v-else>
           <span class="name" :class="{ within: grouped }" :title="visible(item.path)">

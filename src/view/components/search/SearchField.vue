@@ -28,8 +28,18 @@ const chosen = ref<number>(-1);
 
 const offers = computed(() => offersFor(typed.value.slice(0, caret.value)));
 const begun = computed(() => typed.value.slice(offers.value.start, caret.value));
-const paths = useCompletion(() => connectionId, computed(() => begun.value || '/'), computed(() => offering.value && offers.value.isPath));
-const choices = computed(() => (!offering.value ? [] : offers.value.isPath ? paths.offered.value.slice(0, PATHS_MAX).map((path) => asToken(visible(path))) : offers.value.words));
+const paths = useCompletion(
+  () => connectionId,
+  computed(() => begun.value || '/'),
+  computed(() => offering.value && offers.value.isPath),
+);
+const choices = computed(() =>
+  !offering.value
+    ? []
+    : offers.value.isPath
+      ? paths.offered.value.slice(0, PATHS_MAX).map((path) => asToken(visible(path)))
+      : offers.value.words,
+);
 /** What is still being typed is no mistake yet. */
 const said = computed(() => (problem !== null && (tried.value || problem.end < caret.value) ? problem : null));
 watch([typed, offering], () => (chosen.value = -1));
@@ -85,7 +95,13 @@ defineExpose({ focus: () => input.value?.focus() });
     <div class="box" :class="{ bad: said }">
       <Search :size="15" :stroke-width="1.75" aria-hidden="true" />
       <div class="text">
-        <FilterText class="drawn" aria-hidden="true" :text="typed" :judged="said !== null" :style="{ translate: `${-scrolled}px` }" />
+        <FilterText
+          class="drawn"
+          aria-hidden="true"
+          :text="typed"
+          :judged="said !== null"
+          :style="{ translate: `${-scrolled}px` }"
+        />
         <input
           ref="input"
           :value="typed"
@@ -112,10 +128,19 @@ defineExpose({ focus: () => input.value?.focus() });
       <slot />
       <Button size="small" variant="primary" @click="begin">{{ t('search.start') }}</Button>
     </div>
-    <p v-if="said" class="problem" role="alert">{{ t('search.expectedHere', { what: t(`search.expected.${said.expected}`) }) }}</p>
+    <p v-if="said" class="problem" role="alert">
+      {{ t('search.expectedHere', { what: t(`search.expected.${said.expected}`) }) }}
+    </p>
     <div v-show="choices.length > 0" class="offers" :style="{ '--caret': offers.start }" @mousedown.prevent>
       <ul :id="`${id}-list`" role="listbox" :aria-label="t('search.offers')">
-        <li v-for="(choice, at) in choices" :id="`${id}-${at}`" :key="choice" role="option" :aria-selected="at === chosen" @click="take(choice)">
+        <li
+          v-for="(choice, at) in choices"
+          :id="`${id}-${at}`"
+          :key="choice"
+          role="option"
+          :aria-selected="at === chosen"
+          @click="take(choice)"
+        >
           <span class="word mono truncate">{{ choice }}</span>
           <span v-if="!offers.isPath" class="meaning truncate">{{ any(`search.words.${choice}`) }}</span>
           <span class="mono">{{ WORDS[choice as Word] }}</span>

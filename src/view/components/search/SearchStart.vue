@@ -6,8 +6,13 @@ import { useText } from '../../i18n/use-text.ts';
 import FilterText from './FilterText.vue';
 
 const OFTEN = {
-  large: 'size > 512 kB', open: 'acl world can write', wide: 'children > 10000', fresh: 'changed within 10 min',
-  left: 'children 0 size 0 age > 30 d', field: 'value $..port = 5432', odd: 'below /queue not name item-*',
+  large: 'size > 512 kB',
+  open: 'acl world can write',
+  wide: 'children > 10000',
+  fresh: 'changed within 10 min',
+  left: 'children 0 size 0 age > 30 d',
+  field: 'value $..port = 5432',
+  odd: 'below /queue not name item-*',
 } as const;
 
 const { lately } = defineProps<{ lately: readonly string[] }>();
@@ -16,9 +21,20 @@ const { t } = useText();
 const columns = computed(() => [
   [
     { title: t('search.lately'), rows: lately.map((filter) => ({ filter, meaning: '' })) },
-    { title: t('search.oftenAsked'), rows: (Object.keys(OFTEN) as (keyof typeof OFTEN)[]).map((key) => ({ filter: OFTEN[key], meaning: t(`search.often.${key}`) })) },
+    {
+      title: t('search.oftenAsked'),
+      rows: (Object.keys(OFTEN) as (keyof typeof OFTEN)[]).map((key) => ({
+        filter: OFTEN[key],
+        meaning: t(`search.often.${key}`),
+      })),
+    },
   ].filter(({ rows }) => rows.length > 0),
-  [{ title: t('search.allWords'), rows: (Object.keys(WORDS) as Word[]).map((word) => ({ filter: WORDS[word], meaning: t(`search.words.${word}`) })) }],
+  [
+    {
+      title: t('search.allWords'),
+      rows: (Object.keys(WORDS) as Word[]).map((word) => ({ filter: WORDS[word], meaning: t(`search.words.${word}`) })),
+    },
+  ],
 ]);
 </script>
 

@@ -43,7 +43,10 @@ const store = useSearchStore();
 const workbench = useWorkbenchStore();
 const history = useHistoryStore();
 const tree = useTreeStore();
-const access = useNodeAccess(() => connectionId, () => '/');
+const access = useNodeAccess(
+  () => connectionId,
+  () => '/',
+);
 const manyCommands = useManyCommands();
 const { search } = store.of(connectionId);
 const { walk } = search;
@@ -53,27 +56,42 @@ const layout = ref<'parents' | 'list'>('parents');
 const chosen = shallowRef<ChosenRows>(NONE_CHOSEN);
 /** The last that this app had written when the search began. */
 const writtenBefore = shallowRef<HistoryOperation | null>(history.newest);
-const outdated = computed(() => history.newest !== writtenBefore.value && history.newest?.profileId === workbench.desk(connectionId)?.profileId);
+const outdated = computed(
+  () => history.newest !== writtenBefore.value && history.newest?.profileId === workbench.desk(connectionId)?.profileId,
+);
 
 const reading = computed(() => parseFilter(search.typed));
 /** Of the last filter that could be read. */
 const cost = computed<{ root: string; values: boolean }>((before) => {
   const { filter } = reading.value;
-  return filter === null ? before ?? { root: '/', values: false } : { root: rootOf(filter), values: readsValues(filter) };
+  return filter === null
+    ? (before ?? { root: '/', values: false })
+    : { root: rootOf(filter), values: readsValues(filter) };
 });
 const ran = computed(() => parseFilter(search.ran).filter);
 const byName = computed(() => ran.value !== null && readsNamesOnly(ran.value));
 const byValue = computed(() => ran.value !== null && readsValues(ran.value));
-const noneText = computed(() => (byName.value ? t('search.noNameText') : t(byValue.value ? 'search.noValueText' : 'search.noneText')));
+const noneText = computed(() =>
+  byName.value ? t('search.noNameText') : t(byValue.value ? 'search.noValueText' : 'search.noneText'),
+);
 const inValues = computed(() => ran.value && widerFilter(ran.value));
-const forChosen = computed(() => manyCommands(connectionId, [...chosen.value.names].sort(), access.value.readOnly, () => foundBy(ran.value, search.hits)));
+const forChosen = computed(() =>
+  manyCommands(connectionId, [...chosen.value.names].sort(), access.value.readOnly, () =>
+    foundBy(ran.value, search.hits),
+  ),
+);
 const layouts = computed(() => (['parents', 'list'] as const).map((value) => ({ value, label: t(`search.${value}`) })));
 
-const found = ({ path, excerpt }: Hit): string => (excerpt === null ? '' : Object.values(toShow(path, excerpt, false)).join(''));
+const found = ({ path, excerpt }: Hit): string =>
+  excerpt === null ? '' : Object.values(toShow(path, excerpt, false)).join('');
 const save = (name: string, text: string): void => saveAsFile(name, new TextEncoder().encode(text));
 const files = computed(() => [
   { id: 'csv', label: t('search.asCsv'), run: () => save('search.csv', hitsAsCsv(search.hits, found)) },
-  { id: 'paths', label: t('search.asPaths'), run: () => save('search.txt', search.hits.map(({ path }) => `${visible(path)}\n`).join('')) },
+  {
+    id: 'paths',
+    label: t('search.asPaths'),
+    run: () => save('search.txt', search.hits.map(({ path }) => `${visible(path)}\n`).join('')),
+  },
 ]);
 
 function start(typed = search.typed): void {
@@ -86,7 +104,8 @@ function start(typed = search.typed): void {
 
 /** In all hits, unless some are chosen. Where writes are not allowed yet, the bar that comes with a choice offers that. */
 function replace(): void {
-  if (chosen.value.names.size === 0) chosen.value = { anchor: null, names: new Set(search.hits.map(({ path }) => path)) };
+  if (chosen.value.names.size === 0)
+    chosen.value = { anchor: null, names: new Set(search.hits.map(({ path }) => path)) };
   if (!access.value.readOnly) forChosen.value.find(({ id }) => id === 'changeValues')?.run();
 }
 
@@ -103,44 +122,98 @@ function arrive(): void {
 }
 onMounted(arrive);
 onActivated(arrive);
-watch(() => search.wish, (wish) => wish === null || arrive(), { flush: 'post' });
+watch(
+  () => search.wish,
+  (wish) => wish === null || arrive(),
+  { flush: 'post' },
+);
 </script>
 
 <template>
   <section class="search" :aria-label="t('view.search.name')">
     <div class="top">
-      <SearchField ref="field" v-model="search.typed" :connection-id="connectionId" :problem="reading.problem" @start="start()">
+      <SearchField
+        ref="field"
+        v-model="search.typed"
+        :connection-id="connectionId"
+        :problem="reading.problem"
+        @start="start()"
+      >
         <WalkTools v-if="access.can.servers || walk.isUnderWay" :walk="walk" />
       </SearchField>
-      <SearchCost v-if="state.phase === 'idle' || search.typed.trim() !== search.ran" v-bind="cost" :walk="walk" :live="access.can.servers" />
+      <SearchCost
+        v-if="state.phase === 'idle' || search.typed.trim() !== search.ran"
+        v-bind="cost"
+        :walk="walk"
+        :live="access.can.servers"
+      />
       <template v-if="state.phase !== 'idle'">
-        <ShareBar class="progress" :class="{ over: !walk.isUnderWay }" tone="accent" :share="state.total ? state.counts.nodes / state.total : 0" />
+        <ShareBar
+          class="progress"
+          :class="{ over: !walk.isUnderWay }"
+          tone="accent"
+          :share="state.total ? state.counts.nodes / state.total : 0"
+        />
         <header v-if="!state.failure || state.counts.nodes > 0">
           <h2 class="numeric">{{ count(byName ? 'search.foundByName' : 'search.found', state.counts.found) }}</h2>
           <p class="numeric truncate" :role="walk.isUnderWay ? undefined : 'status'">{{ walkText(state) }}</p>
           <template v-if="search.hits.length > 0">
             <Switch v-model="layout" :label="t('search.layout')" :options="layouts" />
-            <Button v-if="byValue && access.can.write" size="small" :icon="Replace" @click="replace">{{ t('search.replace') }}</Button>
-            <Menu :items="files" align="end"><Button size="small" :icon="Download">{{ t('search.save') }}</Button></Menu>
+            <Button v-if="byValue && access.can.write" size="small" :icon="Replace" @click="replace">{{
+              t('search.replace')
+            }}</Button>
+            <Menu :items="files" align="end"
+              ><Button size="small" :icon="Download">{{ t('search.save') }}</Button></Menu
+            >
           </template>
         </header>
-        <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('search.failed')"><Button size="small" @click="start()">{{ t('common.retry') }}</Button></ErrorNote>
+        <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('search.failed')"
+          ><Button size="small" @click="start()">{{ t('common.retry') }}</Button></ErrorNote
+        >
         <ul v-if="outdated && search.hits.length > 0">
-          <FindingRow tone="note" :title="t('search.outdated')" :text="t('search.outdatedText')" :repair="t('search.again')" @repair="start(search.ran)" />
+          <FindingRow
+            tone="note"
+            :title="t('search.outdated')"
+            :text="t('search.outdatedText')"
+            :repair="t('search.again')"
+            @repair="start(search.ran)"
+          />
         </ul>
       </template>
     </div>
     <SearchStart v-if="state.phase === 'idle'" :lately="workbench.desk(connectionId)?.searches ?? []" @fill="fill" />
     <template v-else>
-      <HitTable v-if="search.hits.length > 0" v-model:chosen="chosen" :hits="search.hits" :actions="forChosen" :grouped="layout === 'parents'" :excerpts="byValue" @open="tree.goTo(connectionId, $event)" />
-      <EmptyState v-else-if="state.phase === 'done'" compact drawing="empty" :title="t(byName ? 'search.noName' : 'search.none')" :text="noneText">
+      <HitTable
+        v-if="search.hits.length > 0"
+        v-model:chosen="chosen"
+        :hits="search.hits"
+        :actions="forChosen"
+        :grouped="layout === 'parents'"
+        :excerpts="byValue"
+        @open="tree.goTo(connectionId, $event)"
+      />
+      <EmptyState
+        v-else-if="state.phase === 'done'"
+        compact
+        drawing="empty"
+        :title="t(byName ? 'search.noName' : 'search.none')"
+        :text="noneText"
+      >
         <Button v-if="inValues" size="small" @click="start(inValues)">{{ t('search.inValues') }}</Button>
       </EmptyState>
       <div class="notes">
-        <ul v-if="state.counts.found > search.hits.length"><FindingRow tone="note" :title="count('search.more', search.hits.length)" :text="t('search.moreText')" /></ul>
+        <ul v-if="state.counts.found > search.hits.length">
+          <FindingRow tone="note" :title="count('search.more', search.hits.length)" :text="t('search.moreText')" />
+        </ul>
         <UnreadableNodes :connection-id="connectionId" :counts="state.counts" />
       </div>
-      <ChosenBar v-if="chosen.names.size > 0" :count="chosen.names.size" :items="forChosen" @clear="chosen = NONE_CHOSEN"><AllowWrites :connection-id="connectionId" /></ChosenBar>
+      <ChosenBar
+        v-if="chosen.names.size > 0"
+        :count="chosen.names.size"
+        :items="forChosen"
+        @clear="chosen = NONE_CHOSEN"
+        ><AllowWrites :connection-id="connectionId"
+      /></ChosenBar>
     </template>
   </section>
 </template>

@@ -27,7 +27,10 @@ const tree = useTreeStore();
       v-if="counts.unreadable > 0"
       tone="note"
       :title="count('walk.unreadable', counts.unreadable)"
-      :text="counts.unreadablePaths.slice(0, NAMED_MAX).map(visible).join(', ') + (counts.unreadable > NAMED_MAX ? ', …' : '')"
+      :text="
+        counts.unreadablePaths.slice(0, NAMED_MAX).map(visible).join(', ') +
+        (counts.unreadable > NAMED_MAX ? ', …' : '')
+      "
       :repair="t('common.openNode')"
       @repair="tree.goTo(connectionId, counts.unreadablePaths[0] ?? '/')"
     />

@@ -11,14 +11,27 @@ import Switch from '../base/Switch.vue';
 const { walk } = defineProps<{ walk: Walk }>();
 const { t } = useText();
 const { number } = useFormat();
-const paces = computed(() => (['gentle', 'quick'] as const).map((value) => ({ value, label: t(`walk.${value}`), title: t(`walk.${value}Text`, { rate: number(GENTLE_RATE) }) })));
+const paces = computed(() =>
+  (['gentle', 'quick'] as const).map((value) => ({
+    value,
+    label: t(`walk.${value}`),
+    title: t(`walk.${value}Text`, { rate: number(GENTLE_RATE) }),
+  })),
+);
 const paused = computed(() => walk.state.phase === 'paused');
 </script>
 
 <template>
-  <Switch :model-value="walk.state.pace" :label="t('walk.pace')" :options="paces" @update:model-value="walk.steer($event)" />
+  <Switch
+    :model-value="walk.state.pace"
+    :label="t('walk.pace')"
+    :options="paces"
+    @update:model-value="walk.steer($event)"
+  />
   <template v-if="walk.isUnderWay">
-    <Button size="small" :icon="paused ? Play : Pause" @click="walk.steer(walk.state.pace, !paused)">{{ t(paused ? 'walk.resume' : 'walk.pause') }}</Button>
+    <Button size="small" :icon="paused ? Play : Pause" @click="walk.steer(walk.state.pace, !paused)">{{
+      t(paused ? 'walk.resume' : 'walk.pause')
+    }}</Button>
     <Button size="small" @click="walk.stop()">{{ t('walk.stop') }}</Button>
   </template>
 </template>

@@ -14,27 +14,43 @@ export type HitRow = Hit | Group<Hit>;
 /** They come in the order of their paths; of the other columns the largest and newest is what is looked for. */
 export function sortedHits(hits: readonly Hit[], { key, reversed }: Order): readonly Hit[] {
   const field = HIT_COLUMNS.find((column) => column === key) ?? 'path';
-  const sorted = field === 'path' ? hits : hits.map((hit) => ({ hit, by: Number(hit.stat?.[field] ?? -1) })).sort((a, b) => b.by - a.by).map(({ hit }) => hit);
+  const sorted =
+    field === 'path'
+      ? hits
+      : hits
+          .map((hit) => ({ hit, by: Number(hit.stat?.[field] ?? -1) }))
+          .sort((a, b) => b.by - a.by)
+          .map(({ hit }) => hit);
   return reversed ? sorted.toReversed() : sorted;
 }
 
 /** Each parent, then its hits unless it is closed. */
 export const byParent = (hits: readonly Hit[], closed: ReadonlySet<string>): readonly HitRow[] =>
-  inGroups(hits, ({ path }) => parentPath(path) ?? '/').flatMap((group): HitRow[] => (closed.has(group.name) ? [group] : [group, ...group.rows]));
+  inGroups(hits, ({ path }) => parentPath(path) ?? '/').flatMap((group): HitRow[] =>
+    closed.has(group.name) ? [group] : [group, ...group.rows],
+  );
 
 /** For a change of the hits: a replacement has to meet all that the search met, also in other capitals. */
 export function foundBy(filter: Filter | null, hits: readonly Hit[]): Found {
-  const [pattern] = (filter === null ? [] : conditionsOf(filter, true)).flatMap((each) => (each.on === 'value' ? each.pattern : []));
+  const [pattern] = (filter === null ? [] : conditionsOf(filter, true)).flatMap((each) =>
+    each.on === 'value' ? each.pattern : [],
+  );
   const nodes = hits.flatMap(({ path, stat }) =>
-    (stat === null ? [] : [{ path, czxid: stat.czxid, version: stat.version, aversion: stat.aversion }]));
+    stat === null ? [] : [{ path, czxid: stat.czxid, version: stat.version, aversion: stat.aversion }],
+  );
   if (pattern === undefined || pattern.how === 'glob' || pattern.how === 'differs') return { nodes, sought: undefined };
   const { text, how } = pattern;
-  const otherCase = how === 'contains' && hits.some(({ excerpt }) => excerpt?.match !== text && excerpt?.match.toLowerCase() === text);
-  return { nodes, sought: otherCase ? { text: `(?i)${escaped(text)}`, expression: true } : { text, expression: how === 'expression' } };
+  const otherCase =
+    how === 'contains' && hits.some(({ excerpt }) => excerpt?.match !== text && excerpt?.match.toLowerCase() === text);
+  return {
+    nodes,
+    sought: otherCase ? { text: `(?i)${escaped(text)}`, expression: true } : { text, expression: how === 'expression' },
+  };
 }
 
 /** A spreadsheet runs what begins like a formula, even in quotes. */
-const cell = (text: string): string => `"${(/^\s*[=+\-@]|^[\t\r]/.test(text) ? `'${text}` : text).replaceAll('"', '""')}"`;
+const cell = (text: string): string =>
+  `"${(/^\s*[=+\-@]|^[\t\r]/.test(text) ? `'${text}` : text).replaceAll('"', '""')}"`;
 
 /** With a byte order mark, without which Excel does not read UTF-8. @param found what is shown of a hit's value */
 export function hitsAsCsv(hits: readonly Hit[], found: (hit: Hit) => string): string {

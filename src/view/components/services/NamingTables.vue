@@ -20,15 +20,57 @@ const names = computed(() => tables.value.flatMap(({ holders }) => holders));
 const total = computed(() => tables.value.reduce((sum, { holdersTotal }) => sum + holdersTotal, 0));
 const sequences = computed(() => found.filter(({ kind }) => kind === 'sequence'));
 const nameColumns = computed((): Column<Participant>[] => [
-  { key: 'name', label: t('services.names.name'), width: 'minmax(140px, 1fr)', mono: true, text: ({ node }) => visible(nodeName(node)) },
-  { key: 'addresses', label: t('services.names.addresses'), width: 'minmax(140px, 2fr)', mono: true, text: ({ instance }) => instance?.address ?? '' },
+  {
+    key: 'name',
+    label: t('services.names.name'),
+    width: 'minmax(140px, 1fr)',
+    mono: true,
+    text: ({ node }) => visible(nodeName(node)),
+  },
+  {
+    key: 'addresses',
+    label: t('services.names.addresses'),
+    width: 'minmax(140px, 2fr)',
+    mono: true,
+    text: ({ instance }) => instance?.address ?? '',
+  },
 ]);
 const sequenceColumns = computed((): Column<Coordination>[] => [
-  { key: 'path', label: t('locks.column.path'), width: 'minmax(110px, 1fr)', mono: true, text: ({ path }) => visible(path) },
-  { key: 'newest', label: t('services.sequences.newest'), width: 'minmax(110px, 1fr)', mono: true, text: ({ holders: [newest] }) => (newest ? visible(nodeName(newest.node)) : '') },
-  { key: 'given', label: t('services.sequences.given'), width: '180px', spare: true, text: ({ holders: [newest] }) => (newest?.sinceMs == null ? '' : dateTime(newest.sinceMs)) },
-  { key: 'kept', label: t('services.sequences.kept'), width: '80px', numeric: true, text: ({ holdersTotal }) => number(holdersTotal) },
-  { key: 'next', label: t('services.sequences.next'), width: '100px', numeric: true, text: ({ nextNumber }) => number(nextNumber ?? 0) },
+  {
+    key: 'path',
+    label: t('locks.column.path'),
+    width: 'minmax(110px, 1fr)',
+    mono: true,
+    text: ({ path }) => visible(path),
+  },
+  {
+    key: 'newest',
+    label: t('services.sequences.newest'),
+    width: 'minmax(110px, 1fr)',
+    mono: true,
+    text: ({ holders: [newest] }) => (newest ? visible(nodeName(newest.node)) : ''),
+  },
+  {
+    key: 'given',
+    label: t('services.sequences.given'),
+    width: '180px',
+    spare: true,
+    text: ({ holders: [newest] }) => (newest?.sinceMs == null ? '' : dateTime(newest.sinceMs)),
+  },
+  {
+    key: 'kept',
+    label: t('services.sequences.kept'),
+    width: '80px',
+    numeric: true,
+    text: ({ holdersTotal }) => number(holdersTotal),
+  },
+  {
+    key: 'next',
+    label: t('services.sequences.next'),
+    width: '100px',
+    numeric: true,
+    text: ({ nextNumber }) => number(nextNumber ?? 0),
+  },
 ]);
 const folderOf = ({ node }: Participant): string => visible(parentPath(node) ?? '/');
 
@@ -38,11 +80,33 @@ function open(path: string | null): void {
 </script>
 
 <template>
-  <DetailPart v-if="names.length > 0" class="part" :note="total > names.length ? t('services.partly', { shown: number(names.length), total: number(total) }) : undefined" :title="t('services.names.title')">
-    <DataTable :selected="null" :label="t('services.names.title')" :columns="nameColumns" :rows="names" :key-of="({ node }) => node" :group-of="folderOf" @update:selected="open" />
+  <DetailPart
+    v-if="names.length > 0"
+    class="part"
+    :note="
+      total > names.length ? t('services.partly', { shown: number(names.length), total: number(total) }) : undefined
+    "
+    :title="t('services.names.title')"
+  >
+    <DataTable
+      :selected="null"
+      :label="t('services.names.title')"
+      :columns="nameColumns"
+      :rows="names"
+      :key-of="({ node }) => node"
+      :group-of="folderOf"
+      @update:selected="open"
+    />
   </DetailPart>
   <DetailPart v-if="sequences.length > 0" class="part" :title="t('services.sequences.title')">
-    <DataTable :selected="null" :label="t('services.sequences.title')" :columns="sequenceColumns" :rows="sequences" :key-of="({ path }) => path" @update:selected="open" />
+    <DataTable
+      :selected="null"
+      :label="t('services.sequences.title')"
+      :columns="sequenceColumns"
+      :rows="sequences"
+      :key-of="({ path }) => path"
+      @update:selected="open"
+    />
   </DetailPart>
 </template>
 

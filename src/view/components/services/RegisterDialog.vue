@@ -34,7 +34,10 @@ const whyBad = usePathProblem();
 const jobs = useNodeJobsStore();
 const toasts = useToastsStore();
 const tree = useTreeStore();
-const access = useNodeAccess(() => connectionId, () => '/');
+const access = useNodeAccess(
+  () => connectionId,
+  () => '/',
+);
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
 const typed = ref<string>(visible(first));
@@ -50,17 +53,30 @@ const folder = computed(() => readVisible(typed.value.trim()));
 const known = computed(() => services.find(({ path }) => path === folder.value));
 const folderProblem = computed(() => {
   if (folder.value.endsWith('/')) return t('services.register.needsName');
-  return known.value !== undefined && isForeign(known.value) ? t('services.register.foreign') : (whyBad(folder.value) ?? undefined);
+  return known.value !== undefined && isForeign(known.value)
+    ? t('services.register.foreign')
+    : (whyBad(folder.value) ?? undefined);
 });
-const addressHint = computed(() => t(known.value?.madeBy === 'Dubbo' ? 'services.register.likeDubbo' : 'services.register.likeCurator'));
+const addressHint = computed(() =>
+  t(known.value?.madeBy === 'Dubbo' ? 'services.register.likeDubbo' : 'services.register.likeCurator'),
+);
 const node = computed(() => {
-  const made = folderProblem.value === undefined ? newInstance({ folder: folder.value, address: address.value, lasting: lasting.value }, Date.now()) : null;
+  const made =
+    folderProblem.value === undefined
+      ? newInstance({ folder: folder.value, address: address.value, lasting: lasting.value }, Date.now())
+      : null;
   return made !== null && made.madeBy === (known.value?.madeBy ?? made.madeBy) ? made : null;
 });
-const preview = computed(() => (node.value === null ? [] : [
-  { label: t('services.register.node'), text: visible(node.value.path), mono: true },
-  ...(node.value.value === '' ? [] : [{ label: t('services.register.value'), text: visible(node.value.value), mono: true }]),
-]));
+const preview = computed(() =>
+  node.value === null
+    ? []
+    : [
+        { label: t('services.register.node'), text: visible(node.value.path), mono: true },
+        ...(node.value.value === ''
+          ? []
+          : [{ label: t('services.register.value'), text: visible(node.value.value), mono: true }]),
+      ],
+);
 const aclForm = useNewNodeAcl({
   connectionId,
   parent: () => (node.value === null ? null : parentPath(node.value.path)),
@@ -98,10 +114,27 @@ async function register(): Promise<void> {
 </script>
 
 <template>
-  <Dialog v-model:open="open" persistent :title="t('services.register.title', { name: access.connectionName })" :width="560">
+  <Dialog
+    v-model:open="open"
+    persistent
+    :title="t('services.register.title', { name: access.connectionName })"
+    :width="560"
+  >
     <form class="form" @submit.prevent="register">
-      <TextField v-model="typed" mono :label="t('services.register.folder')" :suggestions="suggestions" :problem="tried ? folderProblem : undefined" />
-      <TextField v-model="address" mono :label="t('services.register.address')" :hint="addressHint" :problem="tried && !folderProblem && !node ? addressHint : undefined" />
+      <TextField
+        v-model="typed"
+        mono
+        :label="t('services.register.folder')"
+        :suggestions="suggestions"
+        :problem="tried ? folderProblem : undefined"
+      />
+      <TextField
+        v-model="address"
+        mono
+        :label="t('services.register.address')"
+        :hint="addressHint"
+        :problem="tried && !folderProblem && !node ? addressHint : undefined"
+      />
       <Checkbox v-model="lasting" :label="t('services.register.lasting')" :hint="t('services.register.lastingHint')" />
       <DetailPart v-if="node" :facts="preview" />
       <NewNodeAcl v-if="node" :form="aclForm" />

@@ -16,25 +16,44 @@ import SideDetail from '../view/SideDetail.vue';
 import { isSecret } from '../../../values/secrets.ts';
 import { balancingOf, isConsumer, serviceName, stateOf } from './service-rows.ts';
 
-const { connectionId, service, instance } = defineProps<{ connectionId: string; service: Coordination; instance: Participant }>();
+const { connectionId, service, instance } = defineProps<{
+  connectionId: string;
+  service: Coordination;
+  instance: Participant;
+}>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const { dateTime } = useFormat();
 const dialogs = useDialogsStore();
 const sessions = useSessionsStore();
 const workbench = useWorkbenchStore();
-const access = useNodeAccess(() => connectionId, () => instance.node);
+const access = useNodeAccess(
+  () => connectionId,
+  () => instance.node,
+);
 
 const shownSecrets = ref<ReadonlySet<string>>(new Set());
-watch(() => instance.node, () => {
-  shownSecrets.value = new Set();
-});
+watch(
+  () => instance.node,
+  () => {
+    shownSecrets.value = new Set();
+  },
+);
 const facts = computed(() => [
   { label: t('services.detail.state'), text: t(`services.state.${stateOf(instance)}`) },
-  ...(instance.session === null ? [] : [{ label: t('services.detail.session'), text: formatId(instance.session), mono: true }]),
+  ...(instance.session === null
+    ? []
+    : [{ label: t('services.detail.session'), text: formatId(instance.session), mono: true }]),
   ...(instance.address === null ? [] : [{ label: t('locks.column.machine'), text: instance.address, mono: true }]),
   ...(instance.sinceMs === null ? [] : [{ label: t('services.detail.registered'), text: dateTime(instance.sinceMs) }]),
-  ...(instance.lasting === null ? [] : [{ label: t('services.detail.kind'), text: t(instance.lasting ? 'services.detail.lasting' : 'services.detail.dynamic') }]),
+  ...(instance.lasting === null
+    ? []
+    : [
+        {
+          label: t('services.detail.kind'),
+          text: t(instance.lasting ? 'services.detail.lasting' : 'services.detail.dynamic'),
+        },
+      ]),
   ...(service.madeBy === null ? [] : [{ label: t('services.detail.madeBy'), text: service.madeBy }]),
 ]);
 const offers = computed(() => !isConsumer({ service, instance }));
@@ -43,27 +62,57 @@ const isHidden = (name: string): boolean => isSecret(name) && !shownSecrets.valu
 </script>
 
 <template>
-  <SideDetail :title="visible(serviceName(service))" :address="visible(instance.instance?.address ?? instance.node)" @close="emit('close')">
-    <template #address><button type="button" class="link" @click="workbench.openNode(connectionId, instance.node)">{{ t('common.openNode') }}</button></template>
+  <SideDetail
+    :title="visible(serviceName(service))"
+    :address="visible(instance.instance?.address ?? instance.node)"
+    @close="emit('close')"
+  >
+    <template #address
+      ><button type="button" class="link" @click="workbench.openNode(connectionId, instance.node)">
+        {{ t('common.openNode') }}
+      </button></template
+    >
     <DetailPart :facts="facts" />
     <DetailPart v-if="says.length > 0" :title="t('services.detail.says')">
       <dl>
         <template v-for="{ name, value } in says" :key="name">
           <dt>{{ visible(name) }}</dt>
-          <dd v-if="isHidden(name)">{{ t('services.detail.hidden') }} <button type="button" class="link" @click="shownSecrets = new Set([...shownSecrets, name])">{{ t('services.detail.show') }}</button></dd>
+          <dd v-if="isHidden(name)">
+            {{ t('services.detail.hidden') }}
+            <button type="button" class="link" @click="shownSecrets = new Set([...shownSecrets, name])">
+              {{ t('services.detail.show') }}
+            </button>
+          </dd>
           <dd v-else class="selectable">{{ visible(value) }}</dd>
         </template>
       </dl>
     </DetailPart>
     <DetailPart v-if="offers && service.madeBy !== null" :title="t('services.choice.title')">
-      <p>{{ service.madeBy === 'Dubbo' ? t('services.choice.dubbo', { rule: visible(balancingOf(instance)) }) : t('services.choice.curator') }}</p>
+      <p>
+        {{
+          service.madeBy === 'Dubbo'
+            ? t('services.choice.dubbo', { rule: visible(balancingOf(instance)) })
+            : t('services.choice.curator')
+        }}
+      </p>
       <p class="after">{{ t('services.choice.unmeasured') }}</p>
     </DetailPart>
     <DetailPart>
       <p v-if="access.canWrite && offers" class="after">{{ t('services.detail.afterwards') }}</p>
       <div class="buttons">
-        <Button v-if="instance.session !== null && access.can.servers" size="small" @click="sessions.show(connectionId, instance.session)">{{ t('sessions.owner') }}</Button>
-        <Button v-if="access.canWrite && offers" size="small" class="harmful" @click="dialogs.open({ kind: 'deleteNode', connectionId, path: instance.node })">{{ t('services.detail.takeOut') }}</Button>
+        <Button
+          v-if="instance.session !== null && access.can.servers"
+          size="small"
+          @click="sessions.show(connectionId, instance.session)"
+          >{{ t('sessions.owner') }}</Button
+        >
+        <Button
+          v-if="access.canWrite && offers"
+          size="small"
+          class="harmful"
+          @click="dialogs.open({ kind: 'deleteNode', connectionId, path: instance.node })"
+          >{{ t('services.detail.takeOut') }}</Button
+        >
       </div>
     </DetailPart>
   </SideDetail>

@@ -23,7 +23,15 @@ import type { Column } from '../view/table-rows.ts';
 import ViewPage from '../view/ViewPage.vue';
 import NamingTables from './NamingTables.vue';
 import RegisterDialog from './RegisterDialog.vue';
-import { instanceRows, isConsumer, serviceNames, shareOf, stateOf, versionOf, type InstanceRow } from './service-rows.ts';
+import {
+  instanceRows,
+  isConsumer,
+  serviceNames,
+  shareOf,
+  stateOf,
+  versionOf,
+  type InstanceRow,
+} from './service-rows.ts';
 import ServiceDetail from './ServiceDetail.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
@@ -31,7 +39,10 @@ const { t, count } = useText();
 const { span, number, percent } = useFormat();
 const store = useCoordinationStore();
 const workbench = useWorkbenchStore();
-const access = useNodeAccess(() => connectionId, () => '/');
+const access = useNodeAccess(
+  () => connectionId,
+  () => '/',
+);
 const nowMs = useSourceTime(connectionId);
 
 const typed = ref<string>('');
@@ -42,7 +53,9 @@ const registering = ref<boolean>(false);
 const facts = computed(() => store.of(connectionId));
 const findings = computed(() => (facts.value.report === null ? [] : findingsOf(facts.value.report, true)));
 const services = computed(() => (facts.value.report?.found ?? []).filter(({ kind }) => kind === 'service'));
-const naming = computed(() => (facts.value.report?.found ?? []).filter(({ kind }) => kind === 'nameTable' || kind === 'sequence'));
+const naming = computed(() =>
+  (facts.value.report?.found ?? []).filter(({ kind }) => kind === 'nameTable' || kind === 'sequence'),
+);
 const names = computed(() => serviceNames(services.value));
 const rows = computed(() => instanceRows(matching(services.value, typed.value)));
 const keyOf = ({ service, instance }: InstanceRow): string => instance?.node ?? service.path;
@@ -54,7 +67,8 @@ const title = computed(() => {
   const instances = services.value.reduce((sum, { holdersTotal }) => sum + holdersTotal, 0);
   return count('services.title.instances', instances, { services: count('services.title.all', services.value.length) });
 });
-const sinceMs = ({ instance }: InstanceRow): number => (instance?.sinceMs == null ? -1 : nowMs.value - instance.sinceMs);
+const sinceMs = ({ instance }: InstanceRow): number =>
+  instance?.sinceMs == null ? -1 : nowMs.value - instance.sinceMs;
 function shareText(row: InstanceRow): string {
   if (isConsumer(row)) return t('services.consumer');
   const share = row.instance && shareOf(row.service, row.instance);
@@ -62,26 +76,42 @@ function shareText(row: InstanceRow): string {
 }
 const columns = computed((): Column<InstanceRow>[] => [
   { key: 'instance', label: t('services.column.instance'), width: 'minmax(140px, 2fr)' },
-  { key: 'version', label: t('services.column.version'), width: 'minmax(60px, 1fr)', spare: true, text: ({ instance }) => (instance === null ? '' : visible(versionOf(instance))) },
+  {
+    key: 'version',
+    label: t('services.column.version'),
+    width: 'minmax(60px, 1fr)',
+    spare: true,
+    text: ({ instance }) => (instance === null ? '' : visible(versionOf(instance))),
+  },
   { key: 'share', label: t('services.column.share'), width: '100px', numeric: true, text: shareText },
-  { key: 'since', label: t('services.column.since'), width: '80px', numeric: true, text: (row) => (sinceMs(row) < 0 ? '' : span(sinceMs(row))), compare: (a, b) => sinceMs(b) - sinceMs(a) },
+  {
+    key: 'since',
+    label: t('services.column.since'),
+    width: '80px',
+    numeric: true,
+    text: (row) => (sinceMs(row) < 0 ? '' : span(sinceMs(row))),
+    compare: (a, b) => sinceMs(b) - sinceMs(a),
+  },
   { key: 'state', label: t('services.column.state'), width: 'minmax(100px, 1fr)' },
 ]);
 /** Without those that no instance has anything for. */
-const toldColumns = computed(() => columns.value.filter(({ text }) => text === undefined || rows.value.some((row) => text(row) !== '')));
+const toldColumns = computed(() =>
+  columns.value.filter(({ text }) => text === undefined || rows.value.some((row) => text(row) !== '')),
+);
 function groupOf({ service }: InstanceRow): string {
   const { holders, holdersTotal, path } = service;
   const name = visible(names.value.get(service) ?? path);
-  return holders.length === holdersTotal ? name : `${name} (${t('services.partly', { shown: number(holders.length), total: number(holdersTotal) })})`;
+  return holders.length === holdersTotal
+    ? name
+    : `${name} (${t('services.partly', { shown: number(holders.length), total: number(holdersTotal) })})`;
 }
 
 /** To the instance that a finding is about, else to its node. */
 function show({ subject, paths: [first] }: Finding): void {
   if (first !== undefined) {
-  typed.value = '';
-  selected.value = first;
-  }
-  else if (subject.kind === 'node') workbench.openNode(connectionId, subject.path);
+    typed.value = '';
+    selected.value = first;
+  } else if (subject.kind === 'node') workbench.openNode(connectionId, subject.path);
 }
 
 function showNew(path: string): void {
@@ -89,7 +119,10 @@ function showNew(path: string): void {
   void store.refresh(connectionId);
 }
 
-whileOnScreen(() => store.look(connectionId), () => store.leave(connectionId));
+whileOnScreen(
+  () => store.look(connectionId),
+  () => store.leave(connectionId),
+);
 </script>
 
 <template>
@@ -117,20 +150,58 @@ whileOnScreen(() => store.look(connectionId), () => store.leave(connectionId));
       :can-write="access.canWrite"
       @show="show"
     />
-    <MissingSetting v-if="facts.report?.setting && services.length > 0" :connection-id="connectionId" :title="t('locks.untold.title')" :text="t('locks.untold.text')" :setting="facts.report.setting" />
-    <DataTable v-if="services.length > 0" v-model:selected="selected" :label="t('view.services.name')" :columns="toldColumns" :rows="rows" filtered :key-of="keyOf" :group-of="groupOf" :counts="(row: InstanceRow) => row.instance !== null && !isConsumer(row)">
+    <MissingSetting
+      v-if="facts.report?.setting && services.length > 0"
+      :connection-id="connectionId"
+      :title="t('locks.untold.title')"
+      :text="t('locks.untold.text')"
+      :setting="facts.report.setting"
+    />
+    <DataTable
+      v-if="services.length > 0"
+      v-model:selected="selected"
+      :label="t('view.services.name')"
+      :columns="toldColumns"
+      :rows="rows"
+      filtered
+      :key-of="keyOf"
+      :group-of="groupOf"
+      :counts="(row: InstanceRow) => row.instance !== null && !isConsumer(row)"
+    >
       <template #instance="{ row }">
-        <span v-if="row.instance" class="mono">{{ visible(row.instance.instance?.address || row.instance.node) }} <span v-if="row.instance.instance?.id !== row.instance.instance?.address" class="id">{{ visible(row.instance.instance?.id ?? '') }}</span></span>
+        <span v-if="row.instance" class="mono"
+          >{{ visible(row.instance.instance?.address || row.instance.node) }}
+          <span v-if="row.instance.instance?.id !== row.instance.instance?.address" class="id">{{
+            visible(row.instance.instance?.id ?? '')
+          }}</span></span
+        >
         <span v-else class="wrong">{{ t('services.none') }}</span>
       </template>
-      <template #state="{ row }"><span v-if="row.instance" class="state" :class="stateOf(row.instance)">{{ t(`services.state.${stateOf(row.instance)}`) }}</span></template>
+      <template #state="{ row }"
+        ><span v-if="row.instance" class="state" :class="stateOf(row.instance)">{{
+          t(`services.state.${stateOf(row.instance)}`)
+        }}</span></template
+      >
     </DataTable>
     <EmptyState v-else-if="facts.report && !facts.search" compact drawing="empty" :text="t('services.where')" />
     <NamingTables :found="matching(naming, typed)" @open="workbench.openNode(connectionId, $event)" />
 
     <template #detail>
-      <ServiceDetail v-if="shown?.instance" :connection-id="connectionId" :service="shown.service" :instance="shown.instance" @close="selected = null" />
-      <RegisterDialog v-if="registering" :connection-id="connectionId" :services="services" :first="shown?.service.path ?? '/services/'" @registered="showNew" @close="registering = false" />
+      <ServiceDetail
+        v-if="shown?.instance"
+        :connection-id="connectionId"
+        :service="shown.service"
+        :instance="shown.instance"
+        @close="selected = null"
+      />
+      <RegisterDialog
+        v-if="registering"
+        :connection-id="connectionId"
+        :services="services"
+        :first="shown?.service.path ?? '/services/'"
+        @registered="showNew"
+        @close="registering = false"
+      />
       <SearchDialog v-if="searching" :connection-id="connectionId" @close="searching = false" />
     </template>
   </ViewPage>
@@ -152,7 +223,7 @@ whileOnScreen(() => store.look(connectionId), () => store.leave(connectionId));
   margin-inline-end: 6px;
   border-radius: 50%;
   background: var(--text-faint);
-  content: "";
+  content: '';
 }
 
 .alive::before {

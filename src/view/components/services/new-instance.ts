@@ -33,6 +33,16 @@ export function newInstance({ folder, address, lasting }: InstanceForm, nowMs: n
   if (behind !== undefined || query !== undefined) return null;
   // Named by its address, so that the server refuses it a second time.
   const id = `${host}:${port}`;
-  const fields = { name: nodeName(folder), id, address: host, port, sslPort: null, payload: null, registrationTimeUTC: nowMs, serviceType: lasting ? 'PERMANENT' : 'DYNAMIC', uriSpec: null };
+  const fields = {
+    name: nodeName(folder),
+    id,
+    address: host,
+    port,
+    sslPort: null,
+    payload: null,
+    registrationTimeUTC: nowMs,
+    serviceType: lasting ? 'PERMANENT' : 'DYNAMIC',
+    uriSpec: null,
+  };
   return { madeBy: 'Curator', path: joinPath(folder, id), value: JSON.stringify(fields) };
 }

@@ -10,9 +10,15 @@ export interface InstanceRow {
 }
 
 export const instanceRows = (services: readonly Coordination[]): readonly InstanceRow[] =>
-  services.flatMap((service) => [...(service.holders.length === 0 ? [null] : service.holders), ...service.waiting].map((instance) => ({ service, instance })));
+  services.flatMap((service) =>
+    [...(service.holders.length === 0 ? [null] : service.holders), ...service.waiting].map((instance) => ({
+      service,
+      instance,
+    })),
+  );
 
-export const isConsumer = ({ service, instance }: InstanceRow): boolean => instance !== null && service.waiting.includes(instance);
+export const isConsumer = ({ service, instance }: InstanceRow): boolean =>
+  instance !== null && service.waiting.includes(instance);
 
 /** The name of its folder; Dubbo's `providers` and Kafka's `ids` have theirs one above. */
 export const serviceName = ({ path }: Coordination): string => nodeName(path.replace(/(?<=.)\/(?:providers|ids)$/, ''));
@@ -24,7 +30,8 @@ export function serviceNames(services: readonly Coordination[]): ReadonlyMap<Coo
   return new Map(services.map((one) => [one, times.get(serviceName(one)) === 1 ? serviceName(one) : one.path]));
 }
 
-const said = ({ instance }: Participant, wanted: string): string | undefined => instance?.says.find(({ name }) => name === wanted)?.value;
+const said = ({ instance }: Participant, wanted: string): string | undefined =>
+  instance?.says.find(({ name }) => name === wanted)?.value;
 const DUBBO_WEIGHT = 100;
 
 /** The rule that a provider of Dubbo's proposes to its consumers. */
@@ -35,11 +42,20 @@ export const balancingOf = (one: Participant): string => said(one, 'loadbalance'
  * Curator's in turn, Dubbo's by weight among those of one version and group. Null where the nodes do not tell.
  */
 export function shareOf({ madeBy, holders, holdersTotal }: Coordination, one: Participant): number | null {
-  if (madeBy === null || holders.length < holdersTotal || !holders.includes(one) || holders.some(({ instance }) => instance === null)) return null;
+  if (
+    madeBy === null ||
+    holders.length < holdersTotal ||
+    !holders.includes(one) ||
+    holders.some(({ instance }) => instance === null)
+  )
+    return null;
   const isDubbo = madeBy === 'Dubbo';
   if (isDubbo && !['random', 'roundrobin'].includes(balancingOf(one))) return null;
-  const weightOf = (each: Participant): number => (each.instance?.enabled === false ? 0 : isDubbo ? Math.max(0, Number(said(each, 'weight') ?? DUBBO_WEIGHT)) : 1);
-  const peers = holders.filter((each) => !isDubbo || ['version', 'group'].every((name) => said(each, name) === said(one, name)));
+  const weightOf = (each: Participant): number =>
+    each.instance?.enabled === false ? 0 : isDubbo ? Math.max(0, Number(said(each, 'weight') ?? DUBBO_WEIGHT)) : 1;
+  const peers = holders.filter(
+    (each) => !isDubbo || ['version', 'group'].every((name) => said(each, name) === said(one, name)),
+  );
   const total = peers.reduce((sum, each) => sum + weightOf(each), 0);
   return total > 0 ? weightOf(one) / total : null;
 }

@@ -23,12 +23,16 @@ async function copy(line: string): Promise<void> {
 <template>
   <ul v-if="desk && !desk.knowsWhitelist" class="notes">
     <FindingRow tone="note" :title="title" :text="text">
-      <template #end><IconButton size="small" :icon="X" :label="t('common.dismiss')" @click="desk.knowsWhitelist = true" /></template>
+      <template #end
+        ><IconButton size="small" :icon="X" :label="t('common.dismiss')" @click="desk.knowsWhitelist = true"
+      /></template>
     </FindingRow>
     <li class="setting">
       <span>{{ t('sessions.setting.line') }}</span>
       <code class="mono selectable">{{ setting }}</code>
-      <button type="button" class="link" @click="copy(setting)">{{ t(copied ? 'common.copied' : 'common.copy') }}</button>
+      <button type="button" class="link" @click="copy(setting)">
+        {{ t(copied ? 'common.copied' : 'common.copy') }}
+      </button>
     </li>
   </ul>
 </template>

@@ -33,7 +33,15 @@ const rows = computed(() => {
   const all: [label: string, text: string | null | undefined, mono?: boolean][] = [
     [t('sessions.detail.session'), formatId(session), true],
     [t('sessions.detail.connected'), connected(client)],
-    [t('sessions.detail.was'), last.value && t('sessions.detail.wasAt', { address: last.value.address, server: last.value.server, time: dateTime(last.value.atMs) })],
+    [
+      t('sessions.detail.was'),
+      last.value &&
+        t('sessions.detail.wasAt', {
+          address: last.value.address,
+          server: last.value.server,
+          time: dateTime(last.value.atMs),
+        }),
+    ],
     [t('sessions.detail.began'), client?.server === null ? client.beganOn : null],
     [t('sessions.detail.says'), client?.says, true],
     [t('sessions.detail.timeout'), client?.timeoutMs == null ? null : duration(client.timeoutMs)],
@@ -46,7 +54,9 @@ const rows = computed(() => {
 function connected(of: ClientSession | null): string | null {
   if (of === null) return null;
   if (of.server === null) return of.connected === false ? t('sessions.gone') : null;
-  return of.sinceMs === null ? of.server : t('sessions.detail.since', { server: of.server, time: dateTime(of.sinceMs) });
+  return of.sinceMs === null
+    ? of.server
+    : t('sessions.detail.since', { server: of.server, time: dateTime(of.sinceMs) });
 }
 
 const open = (path: string): void => workbench.openNode(connectionId, path);
@@ -57,20 +67,42 @@ const open = (path: string): void => workbench.openNode(connectionId, path);
     <p v-if="!client && !last" class="muted">{{ t('sessions.detail.endedUnknown') }}</p>
     <DetailPart :facts="rows" />
     <template v-if="client">
-      <DetailPart :title="t('sessions.detail.nodes')" :note="client.ephemerals === null ? undefined : number(client.ephemerals)">
+      <DetailPart
+        :title="t('sessions.detail.nodes')"
+        :note="client.ephemerals === null ? undefined : number(client.ephemerals)"
+      >
         <ul v-if="facts.belongings && facts.belongings.nodes.length > 0" class="paths">
-          <li v-for="path in facts.belongings.nodes" :key="path"><button type="button" class="mono truncate" :title="visible(path)" @click="open(path)">{{ visible(path) }}</button></li>
+          <li v-for="path in facts.belongings.nodes" :key="path">
+            <button type="button" class="mono truncate" :title="visible(path)" @click="open(path)">
+              {{ visible(path) }}
+            </button>
+          </li>
         </ul>
-        <p v-else class="muted">{{ t(client.ephemerals === null ? 'sessions.detail.nodesUnknown' : 'sessions.detail.noNodes') }}</p>
+        <p v-else class="muted">
+          {{ t(client.ephemerals === null ? 'sessions.detail.nodesUnknown' : 'sessions.detail.noNodes') }}
+        </p>
       </DetailPart>
-      <DetailPart :title="t('sessions.detail.watches')" :note="client.watches === null ? undefined : number(client.watches)">
+      <DetailPart
+        :title="t('sessions.detail.watches')"
+        :note="client.watches === null ? undefined : number(client.watches)"
+      >
         <ul v-if="facts.belongings?.watched && facts.belongings.watched.length > 0" class="paths">
-          <li v-for="path in facts.belongings.watched" :key="path"><button type="button" class="mono truncate" :title="visible(path)" @click="open(path)">{{ visible(path) }}</button></li>
+          <li v-for="path in facts.belongings.watched" :key="path">
+            <button type="button" class="mono truncate" :title="visible(path)" @click="open(path)">
+              {{ visible(path) }}
+            </button>
+          </li>
         </ul>
         <p v-else-if="facts.belongings?.watched" class="muted">{{ t('sessions.detail.noWatches') }}</p>
         <template v-else>
           <p class="muted">{{ t('sessions.detail.warning') }}</p>
-          <Button size="small" class="list" :busy="facts.busy === 'watches'" @click="sessions.listWatches(connectionId)">{{ t('sessions.detail.list') }}</Button>
+          <Button
+            size="small"
+            class="list"
+            :busy="facts.busy === 'watches'"
+            @click="sessions.listWatches(connectionId)"
+            >{{ t('sessions.detail.list') }}</Button
+          >
         </template>
       </DetailPart>
       <p v-if="!client.own" class="muted">{{ t('sessions.detail.cannotEnd') }}</p>

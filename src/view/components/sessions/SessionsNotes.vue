@@ -15,7 +15,9 @@ const sessions = useSessionsStore();
   <MissingSetting
     v-if="report.setting"
     :connection-id="report.connectionId"
-    :title="t(report.servers.some(({ toldBy }) => toldBy !== null) ? 'sessions.setting.some' : 'sessions.setting.title')"
+    :title="
+      t(report.servers.some(({ toldBy }) => toldBy !== null) ? 'sessions.setting.some' : 'sessions.setting.title')
+    "
     :text="t('sessions.setting.text')"
     :setting="report.setting"
   />

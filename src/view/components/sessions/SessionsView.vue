@@ -32,30 +32,47 @@ const nowMs = useSeconds();
 const facts = computed(() => sessions.of(connectionId));
 const report = computed(() => facts.value.report);
 const all = computed(() => report.value?.sessions ?? []);
-const rows = computed(() => (typed.value.trim() === '' ? all.value : all.value.filter((one) => isFound(one, typed.value))));
+const rows = computed(() =>
+  typed.value.trim() === '' ? all.value : all.value.filter((one) => isFound(one, typed.value)),
+);
 const columns = useSessionColumns(() => report.value);
 const tellers = computed(() => report.value?.servers.filter(({ toldBy }) => toldBy !== null).length ?? 0);
 const busiest = computed(() => Math.max(1, ...all.value.map(loadOf)));
 const shares = computed(() => sharesOf(all.value));
-const groupings = computed(() => [{ value: 'load', label: t('sessions.byLoad') }, { value: 'machine', label: t('sessions.byMachine') }, { value: 'server', label: t('sessions.byServer') }] as const);
+const groupings = computed(
+  () =>
+    [
+      { value: 'load', label: t('sessions.byLoad') },
+      { value: 'machine', label: t('sessions.byMachine') },
+      { value: 'server', label: t('sessions.byServer') },
+    ] as const,
+);
 
 const title = computed(() => {
   if (report.value === null) return t('sessions.asking');
   const { servers, more } = report.value;
   const known = all.value.length + more;
-  if (tellers.value > 0) return count('sessions.title', known, { machines: count('sessions.machines', machinesOf(all.value)) });
-  return count('sessions.partly', servers.reduce((sum, { connections }) => sum + (connections ?? 0), 0), { known: count('sessions.known', known) });
+  if (tellers.value > 0)
+    return count('sessions.title', known, { machines: count('sessions.machines', machinesOf(all.value)) });
+  return count(
+    'sessions.partly',
+    servers.reduce((sum, { connections }) => sum + (connections ?? 0), 0),
+    { known: count('sessions.known', known) },
+  );
 });
 
 const answers = computed(() => {
   const servers = report.value?.servers.length ?? 0;
   if (tellers.value === servers) return count('sessions.answered', servers);
-  return tellers.value === 0 ? count('sessions.noneTells', servers) : count('sessions.tell', servers, { told: tellers.value });
+  return tellers.value === 0
+    ? count('sessions.noneTells', servers)
+    : count('sessions.tell', servers, { told: tellers.value });
 });
 
 const groupOf = computed(() => {
   if (by.value === 'load') return undefined;
-  if (by.value === 'server') return ({ server, beganOn }: ClientSession): string => server ?? beganOn ?? t('sessions.elsewhere');
+  if (by.value === 'server')
+    return ({ server, beganOn }: ClientSession): string => server ?? beganOn ?? t('sessions.elsewhere');
   return (one: ClientSession): string => {
     const machine = machineOf(one);
     const share = percent(shares.value.get(machine ?? '') ?? 0);
@@ -66,16 +83,23 @@ const groupOf = computed(() => {
 
 const selected = computed({
   get: () => (facts.value.selected === null ? null : formatId(facts.value.selected)),
-  set: (id) => void sessions.select(connectionId, id === null ? null : (all.value.find(({ session }) => formatId(session) === id)?.session ?? null)),
+  set: (id) =>
+    void sessions.select(
+      connectionId,
+      id === null ? null : (all.value.find(({ session }) => formatId(session) === id)?.session ?? null),
+    ),
 });
 const client = computed(() => all.value.find(({ session }) => session === facts.value.selected) ?? null);
 
 const endOf = ({ expiresAtMs }: ClientSession): string =>
-  (expiresAtMs === null ? t('sessions.endsSoon') : t('sessions.endsIn', { span: span(expiresAtMs - nowMs.value) }));
+  expiresAtMs === null ? t('sessions.endsSoon') : t('sessions.endsIn', { span: span(expiresAtMs - nowMs.value) });
 
 const refresh = (): void => void sessions.refresh(connectionId, { anew: true });
 
-whileOnScreen(() => sessions.look(connectionId), () => sessions.leave(connectionId));
+whileOnScreen(
+  () => sessions.look(connectionId),
+  () => sessions.leave(connectionId),
+);
 </script>
 
 <template>
@@ -94,14 +118,28 @@ whileOnScreen(() => sessions.look(connectionId), () => sessions.leave(connection
     <template v-if="report" #about>
       <span>{{ answers }}</span>
       <span>{{ t('common.readAt', { time: time(report.atMs) }) }}</span>
-      <button type="button" class="link" :disabled="facts.busy !== null" @click="refresh">{{ t('common.readAgain') }}</button>
+      <button type="button" class="link" :disabled="facts.busy !== null" @click="refresh">
+        {{ t('common.readAgain') }}
+      </button>
     </template>
 
     <template v-if="report">
       <SessionsNotes :report="report" />
       <p v-if="report.nodesBy === 'reading'" class="looked">
-        <span>{{ report.looked.length === 0 ? t('sessions.lookedNowhere') : t('sessions.looked', { paths: report.looked.map(visible).join(', ') }) }}</span>
-        <button type="button" class="link" :title="t('sessions.furtherCost')" :disabled="facts.busy !== null" @click="sessions.refresh(connectionId, { further: true })">{{ t('sessions.further') }}</button>
+        <span>{{
+          report.looked.length === 0
+            ? t('sessions.lookedNowhere')
+            : t('sessions.looked', { paths: report.looked.map(visible).join(', ') })
+        }}</span>
+        <button
+          type="button"
+          class="link"
+          :title="t('sessions.furtherCost')"
+          :disabled="facts.busy !== null"
+          @click="sessions.refresh(connectionId, { further: true })"
+        >
+          {{ t('sessions.further') }}
+        </button>
       </p>
       <EmptyState v-if="all.length === 0" compact drawing="empty" :text="t('sessions.none')" />
       <DataTable
@@ -119,7 +157,11 @@ whileOnScreen(() => sessions.look(connectionId), () => sessions.leave(connection
           <span v-else-if="row.own" class="muted">{{ t('sessions.thisWindow') }}</span>
           <span v-else class="muted mono">{{ formatId(row.session) }}</span>
         </template>
-        <template #machine="{ row }"><span :class="{ muted: !row.address }">{{ row.address ?? visible(machineOf(row) ?? t('sessions.noneSaid')) }}</span></template>
+        <template #machine="{ row }"
+          ><span :class="{ muted: !row.address }">{{
+            row.address ?? visible(machineOf(row) ?? t('sessions.noneSaid'))
+          }}</span></template
+        >
         <template #since="{ row }">
           <span v-if="row.connected === false" class="wrong">{{ t('sessions.gone') }}</span>
           <template v-else>{{ row.sinceMs === null ? '' : span(report.atMs - row.sinceMs) }}</template>
@@ -134,7 +176,13 @@ whileOnScreen(() => sessions.look(connectionId), () => sessions.leave(connection
       </DataTable>
       <p v-if="report.more > 0" class="looked">{{ count('sessions.more', report.more) }}</p>
     </template>
-    <template #detail><SessionDetail v-if="facts.selected !== null" :connection-id="connectionId" :session="facts.selected" :client="client" /></template>
+    <template #detail
+      ><SessionDetail
+        v-if="facts.selected !== null"
+        :connection-id="connectionId"
+        :session="facts.selected"
+        :client="client"
+    /></template>
   </ViewPage>
 </template>
 

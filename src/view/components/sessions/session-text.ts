@@ -4,7 +4,8 @@ import type { ClientSession } from '../../../contract/sessions.ts';
 import { formatId } from '../../../model/zxid.ts';
 
 /** An address without its port; where it is known only from a node, what that says. */
-export const machineOf = ({ address, says, last }: ClientSession): string | null => hostOf(address) ?? says ?? hostOf(last?.address ?? null);
+export const machineOf = ({ address, says, last }: ClientSession): string | null =>
+  hostOf(address) ?? says ?? hostOf(last?.address ?? null);
 
 const hostOf = (address: string | null): string | null => address?.replace(/:\d+$/, '') ?? null;
 
@@ -14,12 +15,22 @@ export const loadOf = ({ perSecond, requests }: ClientSession): number => perSec
 /** Whether a client has what somebody types: a name, a machine, a session, a path, a server. */
 export function isFound(one: ClientSession, typed: string): boolean {
   const wanted = typed.trim().toLowerCase();
-  const all = [one.who, one.address, one.says, one.server, one.beganOn, one.last?.address, formatId(one.session), ...one.nodes];
+  const all = [
+    one.who,
+    one.address,
+    one.says,
+    one.server,
+    one.beganOn,
+    one.last?.address,
+    formatId(one.session),
+    ...one.nodes,
+  ];
   return all.some((text) => text?.toLowerCase().includes(wanted) === true);
 }
 
 /** How many machines they are on, as far as these are known. */
-export const machinesOf = (sessions: readonly ClientSession[]): number => new Set(sessions.map(machineOf).filter((machine) => machine !== null)).size;
+export const machinesOf = (sessions: readonly ClientSession[]): number =>
+  new Set(sessions.map(machineOf).filter((machine) => machine !== null)).size;
 
 /** Each machine's part of all requests, 0 to 1. */
 export function sharesOf(sessions: readonly ClientSession[]): ReadonlyMap<string, number> {

@@ -10,36 +10,119 @@ import type { Column } from '../view/table-rows.ts';
 import { loadOf } from './session-text.ts';
 
 type SessionColumn = Column<ClientSession>;
-const byText = (of: (row: ClientSession) => string | null) => (one: ClientSession, other: ClientSession): number => (of(one) ?? '~').localeCompare(of(other) ?? '~', undefined, { numeric: true });
-const most = (of: (row: ClientSession) => number | null) => (one: ClientSession, other: ClientSession): number => (of(other) ?? -1) - (of(one) ?? -1);
+const byText =
+  (of: (row: ClientSession) => string | null) =>
+  (one: ClientSession, other: ClientSession): number =>
+    (of(one) ?? '~').localeCompare(of(other) ?? '~', undefined, { numeric: true });
+const most =
+  (of: (row: ClientSession) => number | null) =>
+  (one: ClientSession, other: ClientSession): number =>
+    (of(other) ?? -1) - (of(one) ?? -1);
 
 export function useSessionColumns(report: () => SessionsReport | null): ComputedRef<readonly SessionColumn[]> {
   const { t } = useText();
   const { number } = useFormat();
   const figure = (value: number | null): string => (value === null || value === 0 ? '' : number(value));
-  const who: SessionColumn = { key: 'who', label: '', width: 'minmax(110px, 1.4fr)', compare: byText((row) => row.who) };
-  const ephemerals: SessionColumn = { key: 'ephemerals', label: '', width: '84px', numeric: true, spare: true, text: (row) => figure(row.ephemerals), compare: most((row) => row.ephemerals) };
+  const who: SessionColumn = {
+    key: 'who',
+    label: '',
+    width: 'minmax(110px, 1.4fr)',
+    compare: byText((row) => row.who),
+  };
+  const ephemerals: SessionColumn = {
+    key: 'ephemerals',
+    label: '',
+    width: '84px',
+    numeric: true,
+    spare: true,
+    text: (row) => figure(row.ephemerals),
+    compare: most((row) => row.ephemerals),
+  };
 
   function whole(all: SessionsReport): SessionColumn[] {
     const rates = all.sessions.some(({ perSecond }) => perSecond !== null);
     return [
       who,
-      { key: 'machine', label: t('sessions.column.machine'), width: 'minmax(130px, 1fr)', mono: true, compare: byText((row) => row.address) },
-      { key: 'server', label: t('sessions.column.server'), width: 'minmax(90px, .9fr)', mono: true, spare: true, text: ({ server, beganOn }) => server ?? beganOn ?? '', compare: byText((row) => row.server) },
-      { key: 'since', label: t('sessions.column.since'), width: '100px', numeric: true, compare: (one, other) => (one.sinceMs ?? 0) - (other.sinceMs ?? 0) },
-      { key: 'load', label: t(rates ? 'sessions.column.load' : 'sessions.column.total'), width: '116px', numeric: true, compare: most(loadOf) },
+      {
+        key: 'machine',
+        label: t('sessions.column.machine'),
+        width: 'minmax(130px, 1fr)',
+        mono: true,
+        compare: byText((row) => row.address),
+      },
+      {
+        key: 'server',
+        label: t('sessions.column.server'),
+        width: 'minmax(90px, .9fr)',
+        mono: true,
+        spare: true,
+        text: ({ server, beganOn }) => server ?? beganOn ?? '',
+        compare: byText((row) => row.server),
+      },
+      {
+        key: 'since',
+        label: t('sessions.column.since'),
+        width: '100px',
+        numeric: true,
+        compare: (one, other) => (one.sinceMs ?? 0) - (other.sinceMs ?? 0),
+      },
+      {
+        key: 'load',
+        label: t(rates ? 'sessions.column.load' : 'sessions.column.total'),
+        width: '116px',
+        numeric: true,
+        compare: most(loadOf),
+      },
       { ...ephemerals, label: t('sessions.column.ephemerals') },
-      ...(all.watchesAtMs === null ? [] : [{ key: 'watches', label: t('sessions.column.watches'), width: '64px', numeric: true, spare: true, text: ({ watches }: ClientSession) => figure(watches), compare: most((row) => row.watches) }]),
+      ...(all.watchesAtMs === null
+        ? []
+        : [
+            {
+              key: 'watches',
+              label: t('sessions.column.watches'),
+              width: '64px',
+              numeric: true,
+              spare: true,
+              text: ({ watches }: ClientSession) => figure(watches),
+              compare: most((row) => row.watches),
+            },
+          ]),
     ];
   }
 
   const partly = (): SessionColumn[] => [
     who,
-    { key: 'machine', label: t('sessions.column.says'), width: 'minmax(130px, 1fr)', mono: true, compare: byText((row) => row.says) },
-    { key: 'began', label: t('sessions.column.began'), width: 'minmax(90px, .9fr)', mono: true, text: ({ beganOn }) => beganOn ?? '', compare: byText((row) => row.beganOn) },
-    { key: 'session', label: t('sessions.column.session'), width: '150px', mono: true, spare: true, text: ({ session }) => formatId(session) },
+    {
+      key: 'machine',
+      label: t('sessions.column.says'),
+      width: 'minmax(130px, 1fr)',
+      mono: true,
+      compare: byText((row) => row.says),
+    },
+    {
+      key: 'began',
+      label: t('sessions.column.began'),
+      width: 'minmax(90px, .9fr)',
+      mono: true,
+      text: ({ beganOn }) => beganOn ?? '',
+      compare: byText((row) => row.beganOn),
+    },
+    {
+      key: 'session',
+      label: t('sessions.column.session'),
+      width: '150px',
+      mono: true,
+      spare: true,
+      text: ({ session }) => formatId(session),
+    },
     { ...ephemerals, label: t('sessions.column.ephemerals') },
-    { key: 'among', label: t('sessions.column.among'), width: 'minmax(120px, 2fr)', mono: true, text: ({ nodes }) => visible(nodes[0] ?? '') },
+    {
+      key: 'among',
+      label: t('sessions.column.among'),
+      width: 'minmax(120px, 2fr)',
+      mono: true,
+      text: ({ nodes }) => visible(nodes[0] ?? ''),
+    },
   ];
 
   return computed(() => {

@@ -14,7 +14,13 @@ import { nearness, type Measure } from './space-rows.ts';
 
 const TABLES = ['subtrees', 'values', 'lists'] as const;
 
-const { report, whole, limit } = defineProps<{ report: SpaceReport; whole: Subtree; parts: readonly Subtree[]; by: Measure; limit: number }>();
+const { report, whole, limit } = defineProps<{
+  report: SpaceReport;
+  whole: Subtree;
+  parts: readonly Subtree[];
+  by: Measure;
+  limit: number;
+}>();
 const selected = defineModel<string | null>('selected', { required: true });
 const emit = defineEmits<{ enter: [path: string]; open: [path: string] }>();
 const { t } = useText();
@@ -23,33 +29,80 @@ const table = ref<(typeof TABLES)[number]>('subtrees');
 
 const pathOf = ({ path }: { path: string }): string => path;
 const amount = <Key extends 'bytes' | 'nodes' | 'ephemerals' | 'children'>(key: Key): Column<Record<Key, number>> => ({
-  key, label: t(`space.${key}`), width: '84px', numeric: true, spare: key === 'ephemerals',
-  text: (row) => (row[key] === 0 ? '' : (key === 'bytes' ? bytes : number)(row[key])), compare: (a, b) => b[key] - a[key],
+  key,
+  label: t(`space.${key}`),
+  width: '84px',
+  numeric: true,
+  spare: key === 'ephemerals',
+  text: (row) => (row[key] === 0 ? '' : (key === 'bytes' ? bytes : number)(row[key])),
+  compare: (a, b) => b[key] - a[key],
 });
-const pathColumn = computed<Column<{ path: string }>>(() => ({ key: 'path', label: t('common.path'), width: 'minmax(110px, 1fr)', mono: true, text: ({ path }) => visible(path) }));
+const pathColumn = computed<Column<{ path: string }>>(() => ({
+  key: 'path',
+  label: t('common.path'),
+  width: 'minmax(110px, 1fr)',
+  mono: true,
+  text: ({ path }) => visible(path),
+}));
 const ofSubtrees = computed<Column<Subtree>[]>(() => [
-  pathColumn.value, { key: 'share', label: t('space.share'), width: '48px' }, amount('bytes'), amount('nodes'), amount('ephemerals'),
+  pathColumn.value,
+  { key: 'share', label: t('space.share'), width: '48px' },
+  amount('bytes'),
+  amount('nodes'),
+  amount('ephemerals'),
   { key: 'ways', label: t('space.ways'), width: '160px', numeric: true },
 ]);
 const ofBulks = computed<Column<Bulk>[]>(() => [
-  pathColumn.value, ...(table.value === 'lists' ? [amount('children'), { ...amount('bytes'), label: t('space.listBytes') }] : [amount('bytes')]),
+  pathColumn.value,
+  ...(table.value === 'lists'
+    ? [amount('children'), { ...amount('bytes'), label: t('space.listBytes') }]
+    : [amount('bytes')]),
   { key: 'limit', label: t('space.ofLimit', { limit: bytes(limit) }), width: '190px', numeric: true },
 ]);
-const bulks = computed(() => (table.value === 'subtrees' ? [] : report[table.value].filter(({ path }) => isWithin(path, whole.path))));
+const bulks = computed(() =>
+  table.value === 'subtrees' ? [] : report[table.value].filter(({ path }) => isWithin(path, whole.path)),
+);
 </script>
 
 <template>
   <div>
-    <Switch v-model="table" class="which" :label="t('space.largest')" :options="TABLES.map((value) => ({ value, label: t(`space.tables.${value}`) }))" />
-    <DataTable v-if="table === 'subtrees'" v-model:selected="selected" :label="t('space.tables.subtrees')" :columns="ofSubtrees" :rows="parts" :key-of="pathOf">
-      <template #share="{ row }"><ShareBar :share="row[by] / whole[by]" :tone="row.path === selected ? 'accent' : null" /></template>
+    <Switch
+      v-model="table"
+      class="which"
+      :label="t('space.largest')"
+      :options="TABLES.map((value) => ({ value, label: t(`space.tables.${value}`) }))"
+    />
+    <DataTable
+      v-if="table === 'subtrees'"
+      v-model:selected="selected"
+      :label="t('space.tables.subtrees')"
+      :columns="ofSubtrees"
+      :rows="parts"
+      :key-of="pathOf"
+    >
+      <template #share="{ row }"
+        ><ShareBar :share="row[by] / whole[by]" :tone="row.path === selected ? 'accent' : null"
+      /></template>
       <template #ways="{ row }">
-        <button v-if="row.nodes > 1" type="button" class="link" @click.stop="emit('enter', row.path)">{{ t('space.enter') }}</button>
+        <button v-if="row.nodes > 1" type="button" class="link" @click.stop="emit('enter', row.path)">
+          {{ t('space.enter') }}
+        </button>
         <button type="button" class="link" @click.stop="emit('open', row.path)">{{ t('common.openNode') }}</button>
       </template>
     </DataTable>
-    <DataTable v-else :selected="null" :label="t(`space.tables.${table}`)" :columns="ofBulks" :rows="bulks" :key-of="pathOf" @update:selected="$event && emit('open', $event)">
-      <template #limit="{ row }">{{ `${Math.round((100 * row.bytes) / limit)}%` }} <ShareBar :share="row.bytes / limit" :tone="nearness(row.bytes / limit)" /></template>
+    <DataTable
+      v-else
+      :selected="null"
+      :label="t(`space.tables.${table}`)"
+      :columns="ofBulks"
+      :rows="bulks"
+      :key-of="pathOf"
+      @update:selected="$event && emit('open', $event)"
+    >
+      <template #limit="{ row }"
+        >{{ `${Math.round((100 * row.bytes) / limit)}%` }}
+        <ShareBar :share="row.bytes / limit" :tone="nearness(row.bytes / limit)"
+      /></template>
     </DataTable>
   </div>
 </template>

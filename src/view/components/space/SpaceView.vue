@@ -32,7 +32,10 @@ const { t, count } = useText();
 const { bytes, span } = useFormat();
 const store = useSearchStore();
 const tree = useTreeStore();
-const access = useNodeAccess(() => connectionId, () => '/');
+const access = useNodeAccess(
+  () => connectionId,
+  () => '/',
+);
 const { space } = store.of(connectionId);
 const { walk } = space;
 const by = ref<Measure>('bytes');
@@ -44,54 +47,94 @@ const children = computed(() => (space.report === null ? [] : childrenIn(space.r
 /** Undefined where the report says nothing of what is in it. */
 const whole = computed(() => {
   if (space.report?.total.path === space.path) return space.report.total;
-  return space.report?.subtrees.find(({ path, nodes }) => path === space.path && (nodes === 1 || children.value.length > 0));
+  return space.report?.subtrees.find(
+    ({ path, nodes }) => path === space.path && (nodes === 1 || children.value.length > 0),
+  );
 });
 const report = computed(() => (whole.value === undefined ? null : space.report));
 const parts = computed(() => (report.value && whole.value ? partsOf(report.value, whole.value, by.value) : []));
-const near = computed(() => (report.value === null ? [] : nearLimit(report.value, access.value.juteMaxBuffer).filter(({ path }) => isWithin(path, space.path))));
+const near = computed(() =>
+  report.value === null
+    ? []
+    : nearLimit(report.value, access.value.juteMaxBuffer).filter(({ path }) => isWithin(path, space.path)),
+);
 const isLarge = computed(() => access.value.can.servers && (cost.value ?? Infinity) > COUNTED_UP_TO);
 const title = computed(() => {
   if (whole.value === undefined) return t(walk.isUnderWay ? 'space.measuring' : 'space.question');
-  return count(report.value?.estimated === true ? 'space.about' : 'space.total', whole.value.nodes, { size: bytes(whole.value.bytes) });
+  return count(report.value?.estimated === true ? 'space.about' : 'space.total', whole.value.nodes, {
+    size: bytes(whole.value.bytes),
+  });
 });
 const countAll = computed(() => {
   const nodes = whole.value?.nodes ?? cost.value;
-  return nodes === null || walk.state.pace === 'quick' ? t('space.countAll') : t('space.countAllIn', { time: span((nodes * 1_000) / GENTLE_RATE) });
+  return nodes === null || walk.state.pace === 'quick'
+    ? t('space.countAll')
+    : t('space.countAllIn', { time: span((nodes * 1_000) / GENTLE_RATE) });
 });
 
 const measure = (sample: boolean): void => void store.measure(connectionId, sample);
 const open = (path: string): void => void tree.goTo(connectionId, path);
 const finding = ({ what, path, bytes: size, children }: NearLimit): string =>
-  count(`space.near.${what}`, children, { path, size: bytes(size), percent: Math.round((100 * size) / access.value.juteMaxBuffer) });
+  count(`space.near.${what}`, children, {
+    path,
+    size: bytes(size),
+    percent: Math.round((100 * size) / access.value.juteMaxBuffer),
+  });
 
-watch([() => space.path, report, () => access.value.connected], async ([path]) => {
-  if (report.value !== null || walk.isUnderWay || !access.value.connected) return;
-  cost.value = await walk.costOf(path).catch(() => null);
-  if (path === space.path && !access.value.production) measure(isLarge.value);
-}, { immediate: true });
+watch(
+  [() => space.path, report, () => access.value.connected],
+  async ([path]) => {
+    if (report.value !== null || walk.isUnderWay || !access.value.connected) return;
+    cost.value = await walk.costOf(path).catch(() => null);
+    if (path === space.path && !access.value.production) measure(isLarge.value);
+  },
+  { immediate: true },
+);
 </script>
 
 <template>
   <ViewPage :label="t('view.space.name')" :title="title" :waiting="!whole && walk.isUnderWay">
     <template #tools>
       <WalkTools v-if="walk.isUnderWay || report?.estimated !== false" :walk="walk" />
-      <Switch v-if="report" v-model="by" :label="t('space.by')" :options="(['bytes', 'nodes'] as const).map((value) => ({ value, label: t(`space.${value}`) }))" />
+      <Switch
+        v-if="report"
+        v-model="by"
+        :label="t('space.by')"
+        :options="(['bytes', 'nodes'] as const).map((value) => ({ value, label: t(`space.${value}`) }))"
+      />
     </template>
     <template #about>
       <span v-if="space.path !== '/'">
         <template v-for="path in pathLineage(space.path).slice(0, -1)" :key="path">
-          <button type="button" class="link" @click="space.path = path">{{ path === '/' ? t('space.wholeTree') : visible(nodeName(path)) }}</button>{{ ' / ' }}
+          <button type="button" class="link" @click="space.path = path">
+            {{ path === '/' ? t('space.wholeTree') : visible(nodeName(path)) }}</button>{{ ' / ' }}
         </template>
         {{ visible(nodeName(space.path)) }}
       </span>
       <span v-if="report?.estimated">{{ count('space.estimated', report.counts.nodes) }}</span>
-      <span v-if="walk.state.phase === 'done' ? report?.estimated === false : walk.state.phase !== 'idle'">{{ walkText(walk.state) }}</span>
-      <button v-if="report && !walk.isUnderWay" type="button" class="link" @click="measure(false)">{{ report.estimated ? countAll : t('space.again') }}</button>
+      <span v-if="walk.state.phase === 'done' ? report?.estimated === false : walk.state.phase !== 'idle'">{{
+        walkText(walk.state)
+      }}</span>
+      <button v-if="report && !walk.isUnderWay" type="button" class="link" @click="measure(false)">
+        {{ report.estimated ? countAll : t('space.again') }}
+      </button>
     </template>
     <div class="parts">
-      <ErrorNote v-if="walk.state.phase === 'failed' && walk.state.failure" :failure="walk.state.failure" :title="t('space.failed')" />
+      <ErrorNote
+        v-if="walk.state.phase === 'failed' && walk.state.failure"
+        :failure="walk.state.failure"
+        :title="t('space.failed')"
+      />
       <template v-if="report && whole">
-        <TreeMap v-if="whole[by] > 0 && parts.length > 0" v-model:selected="selected" :whole="whole" :parts="parts" :by="by" :near="near" @enter="space.path = $event" />
+        <TreeMap
+          v-if="whole[by] > 0 && parts.length > 0"
+          v-model:selected="selected"
+          :whole="whole"
+          :parts="parts"
+          :by="by"
+          :near="near"
+          @enter="space.path = $event"
+        />
         <ul v-if="near.length > 0" :aria-label="t('space.nearLimit')">
           <FindingRow
             v-for="each in near.slice(0, FINDINGS_MAX)"
@@ -104,13 +147,34 @@ watch([() => space.path, report, () => access.value.connected], async ([path]) =
           />
         </ul>
         <UnreadableNodes :connection-id="connectionId" :counts="report.counts" />
-        <SpaceTables v-model:selected="selected" :report="report" :whole="whole" :parts="parts" :by="by" :limit="access.juteMaxBuffer" @enter="space.path = $event" @open="open" />
+        <SpaceTables
+          v-model:selected="selected"
+          :report="report"
+          :whole="whole"
+          :parts="parts"
+          :by="by"
+          :limit="access.juteMaxBuffer"
+          @enter="space.path = $event"
+          @open="open"
+        />
       </template>
-      <EmptyState v-else-if="!walk.isUnderWay" compact drawing="whole" :title="cost === null ? t('space.notYet') : count('search.cost.nodes', cost, { path: space.path })" :text="t('space.costText')">
+      <EmptyState
+        v-else-if="!walk.isUnderWay"
+        compact
+        drawing="whole"
+        :title="cost === null ? t('space.notYet') : count('search.cost.nodes', cost, { path: space.path })"
+        :text="t('space.costText')"
+      >
         <Button v-if="isLarge" variant="primary" @click="measure(true)">{{ t('space.sample') }}</Button>
         <Button :variant="isLarge ? 'secondary' : 'primary'" @click="measure(false)">{{ countAll }}</Button>
       </EmptyState>
-      <QuotaTable v-if="access.connected" :key="walk.state.endedAtMs" :connection-id="connectionId" :path="space.path" :selected="selected" />
+      <QuotaTable
+        v-if="access.connected"
+        :key="walk.state.endedAtMs"
+        :connection-id="connectionId"
+        :path="space.path"
+        :selected="selected"
+      />
     </div>
   </ViewPage>
 </template>

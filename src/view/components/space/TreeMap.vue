@@ -13,7 +13,12 @@ const HEIGHT_PX = 260;
 /** Smaller ones could not be pointed at, and are drawn as one. */
 const SHARE_MIN = 0.002;
 
-const { whole, parts, by, near } = defineProps<{ whole: Subtree; parts: readonly Subtree[]; by: Measure; near: readonly NearLimit[] }>();
+const { whole, parts, by, near } = defineProps<{
+  whole: Subtree;
+  parts: readonly Subtree[];
+  by: Measure;
+  near: readonly NearLimit[];
+}>();
 const selected = defineModel<string | null>('selected', { required: true });
 const emit = defineEmits<{ enter: [path: string] }>();
 const { t } = useText();
@@ -25,13 +30,20 @@ onMounted(() => map.value && observer.observe(map.value));
 onBeforeUnmount(() => observer.disconnect());
 
 const tiles = computed(() => {
-  const large = parts.filter((part) => part[by] > whole[by] * SHARE_MIN).map(({ path, [by]: size }) => ({ path, size }));
+  const large = parts
+    .filter((part) => part[by] > whole[by] * SHARE_MIN)
+    .map(({ path, [by]: size }) => ({ path, size }));
   const rest = large.reduce((left, { size }) => left - size, whole[by] - (by === 'nodes' ? 1 : 0));
   const all = [...large, ...(rest > 0 ? [{ path: null, size: rest }] : [])].sort((a, b) => b.size - a.size);
-  return tiled(all.map(({ size }) => size), { x: 0, y: 0, width: width.value, height: HEIGHT_PX }).map((box, at) => {
+  return tiled(
+    all.map(({ size }) => size),
+    { x: 0, y: 0, width: width.value, height: HEIGHT_PX },
+  ).map((box, at) => {
     const { path, size } = all[at] as (typeof all)[number];
     return {
-      path, name: path === null ? t('space.rest') : visible(path.slice(whole.path.length).replace(/^\//, '')), size: by === 'bytes' ? bytes(size) : number(size),
+      path,
+      name: path === null ? t('space.rest') : visible(path.slice(whole.path.length).replace(/^\//, '')),
+      size: by === 'bytes' ? bytes(size) : number(size),
       tone: path === null ? 'rest' : near.find((each) => isWithin(each.path, path))?.tone,
       named: box.width > 48 && box.height > 40,
       style: { left: `${box.x}px`, top: `${box.y}px`, width: `${box.width}px`, height: `${box.height}px` },

@@ -20,7 +20,9 @@ export function partsOf(report: SpaceReport, whole: Subtree, by: Measure): Subtr
     const [largest] = children;
     return largest !== undefined && largest.nodes > 1 && largest[by] > part[by] / 5 ? children.flatMap(opened) : [part];
   };
-  return childrenIn(report, whole.path, by).flatMap(opened).sort((a, b) => b[by] - a[by]);
+  return childrenIn(report, whole.path, by)
+    .flatMap(opened)
+    .sort((a, b) => b[by] - a[by]);
 }
 
 /** Red only for what fails already: what comes near is a warning, as in Health. @param share of a limit */
@@ -32,9 +34,12 @@ export interface NearLimit extends Bulk {
 }
 
 /** Values and lists that take more than half of a reply, the worst first. */
-export const nearLimit = (report: SpaceReport, juteMaxBuffer: number): NearLimit[] => (['values', 'lists'] as const)
-  .flatMap((what) => report[what].flatMap((bulk) => {
-    const tone = nearness(bulk.bytes / juteMaxBuffer);
-    return tone === null ? [] : [{ ...bulk, what, tone }];
-  }))
-  .sort((a, b) => b.bytes - a.bytes);
+export const nearLimit = (report: SpaceReport, juteMaxBuffer: number): NearLimit[] =>
+  (['values', 'lists'] as const)
+    .flatMap((what) =>
+      report[what].flatMap((bulk) => {
+        const tone = nearness(bulk.bytes / juteMaxBuffer);
+        return tone === null ? [] : [{ ...bulk, what, tone }];
+      }),
+    )
+    .sort((a, b) => b.bytes - a.bytes);

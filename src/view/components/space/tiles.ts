@@ -21,16 +21,19 @@ export function tiled(sizes: readonly number[], within: Box): Box[] {
     let along = 0;
     for (const area of strip) {
       const length = area / thickness;
-      boxes.push(upright ? { x, y: y + along, width: thickness, height: length } : { x: x + along, y, width: length, height: thickness });
+      boxes.push(
+        upright
+          ? { x, y: y + along, width: thickness, height: length }
+          : { x: x + along, y, width: length, height: thickness },
+      );
       along += length;
     }
     if (upright) {
-    x = x + thickness;
-    width = width - thickness;
-    }
-    else {
-    y = y + thickness;
-    height = height - thickness;
+      x = x + thickness;
+      width = width - thickness;
+    } else {
+      y = y + thickness;
+      height = height - thickness;
     }
   }
   return boxes;

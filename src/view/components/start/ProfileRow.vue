@@ -30,7 +30,9 @@ const { ago, dateTime } = useFormat();
 const app = useAppStore();
 const ensembles = useHealthStore();
 
-const opened = computed(() => (profile.lastOpenedMs === null ? t('start.never') : ago(profile.lastOpenedMs, app.nowMs)));
+const opened = computed(() =>
+  profile.lastOpenedMs === null ? t('start.never') : ago(profile.lastOpenedMs, app.nowMs),
+);
 /** Only of what is open: nothing is connected to unasked. */
 const ensemble = computed(() => ensembles.ofProfile(profile.id));
 const openedAt = computed(() => (profile.lastOpenedMs === null ? undefined : dateTime(profile.lastOpenedMs)));
@@ -58,7 +60,9 @@ const menu = computed<MenuItem[]>(() => [
         <span v-if="isOpen" class="is-open">{{ t('start.opened') }}</span>
       </td>
       <td class="servers">
-        <span class="mono truncate" :title="profile.connectString">{{ briefConnectString(profile.connectString) }}</span>
+        <span class="mono truncate" :title="profile.connectString">{{
+          briefConnectString(profile.connectString)
+        }}</span>
         <HealthLine v-if="ensemble" class="ensemble" :view="ensemble" />
       </td>
       <td class="environment">

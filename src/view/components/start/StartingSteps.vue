@@ -13,7 +13,11 @@ const { t, count } = useText();
 const steps = computed(() => {
   const writes = lab.phase === 'sample' || lab.state === 'running';
   return [
-    ...lab.servers.map(({ id, state }) => ({ text: t('start.steps.server', { id }), begun: true, done: state === 'running' })),
+    ...lab.servers.map(({ id, state }) => ({
+      text: t('start.steps.server', { id }),
+      begun: true,
+      done: state === 'running',
+    })),
     { text: t('start.steps.write'), begun: lab.phase === 'write', done: writes },
     ...(lab.clients === true ? [{ text: t('start.steps.sample'), begun: writes, done: false }] : []),
   ];

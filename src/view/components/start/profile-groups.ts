@@ -20,7 +20,10 @@ export interface GroupTitles {
 /** Whether a connection has every word of the search in its name, group or servers. */
 export function matchesSearch(profile: Profile, search: string): boolean {
   const text = `${profile.name}\n${profile.group ?? ''}\n${profile.connectString}`.toLowerCase();
-  return search.toLowerCase().split(/\s+/).every((word) => text.includes(word));
+  return search
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => text.includes(word));
 }
 
 function recentOf(profiles: readonly Profile[]): readonly Profile[] {
@@ -30,12 +33,22 @@ function recentOf(profiles: readonly Profile[]): readonly Profile[] {
 }
 
 /** @param collator orders names and groups in the person's language */
-export function groupProfiles(profiles: readonly Profile[], search: string, titles: GroupTitles, collator: Intl.Collator): ProfileGroup[] {
+export function groupProfiles(
+  profiles: readonly Profile[],
+  search: string,
+  titles: GroupTitles,
+  collator: Intl.Collator,
+): ProfileGroup[] {
   const recent = search.trim() === '' ? recentOf(profiles) : [];
-  const found = profiles.filter((profile) => matchesSearch(profile, search) && !recent.includes(profile)).sort((a, b) => collator.compare(a.name, b.name));
+  const found = profiles
+    .filter((profile) => matchesSearch(profile, search) && !recent.includes(profile))
+    .sort((a, b) => collator.compare(a.name, b.name));
   const groups: ProfileGroup[] = recent.length === 0 ? [] : [{ key: 'recent', title: titles.recent, profiles: recent }];
-  const names = [...new Set(found.flatMap(({ group }) => (group === null ? [] : [group])))].sort((a, b) => collator.compare(a, b));
-  for (const name of names) groups.push({ key: `group ${name}`, title: name, profiles: found.filter(({ group }) => group === name) });
+  const names = [...new Set(found.flatMap(({ group }) => (group === null ? [] : [group])))].sort((a, b) =>
+    collator.compare(a, b),
+  );
+  for (const name of names)
+    groups.push({ key: `group ${name}`, title: name, profiles: found.filter(({ group }) => group === name) });
   const rest = found.filter(({ group }) => group === null);
   if (rest.length > 0) groups.push({ key: 'ungrouped', title: titles.ungrouped, profiles: rest });
   return groups;

@@ -7,7 +7,13 @@ import { ArrowLeft, ArrowRight, ChevronDown, ChevronRight, RefreshCw, X } from '
 import { computed, ref, shallowRef, watch } from 'vue';
 import { visible } from '../../../model/visible-text.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { chosenNodes, hasTickAbove, isTicked, nodesOfDifference, type ChosenNode } from '../../base/difference-choice.ts';
+import {
+  chosenNodes,
+  hasTickAbove,
+  isTicked,
+  nodesOfDifference,
+  type ChosenNode,
+} from '../../base/difference-choice.ts';
 import { differenceRows, type DifferenceRow } from '../../base/difference-tree.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -17,7 +23,13 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { toWriteWork } from '../../stores/difference-work.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { useTransfersStore, type TransferAction, type TransferItem, type TransferJob, type TransferSide } from '../../stores/transfers.ts';
+import {
+  useTransfersStore,
+  type TransferAction,
+  type TransferItem,
+  type TransferJob,
+  type TransferSide,
+} from '../../stores/transfers.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import EmptyState from '../base/EmptyState.vue';
@@ -89,11 +101,15 @@ async function load(): Promise<void> {
     failure.value = failureOf(thrown);
   }
 }
-watch(() => job.jobId, () => {
-  closed.value = new Set();
-  filter.value = null;
-  void load();
-}, { immediate: true });
+watch(
+  () => job.jobId,
+  () => {
+    closed.value = new Set();
+    filter.value = null;
+    void load();
+  },
+  { immediate: true },
+);
 watch(filter, () => void load());
 
 /** What differs; for a branch that does not differ itself, how many below it do. */
@@ -150,7 +166,8 @@ function onKey(event: KeyboardEvent): void {
 const writable = (side: TransferSide | undefined): boolean =>
   side?.kind === 'live' && connections.byId.get(side.connectionId)?.readOnly === false;
 
-const whyNot = (side: TransferSide | undefined): string | undefined => (writable(side) ? undefined : t('transfer.compare.cannotWrite'));
+const whyNot = (side: TransferSide | undefined): string | undefined =>
+  writable(side) ? undefined : t('transfer.compare.cannotWrite');
 
 const missing = (to: 'a' | 'b'): 'create' | 'remove' => (to === 'a' ? 'create' : 'remove');
 const applyTicked = (to: 'a' | 'b'): void => void preview(to, checkedNodes.value[to]);
@@ -180,7 +197,8 @@ const production = (to: 'a' | 'b'): boolean => {
 
 function preview(to: 'a' | 'b', only: ChosenNode[]): void {
   const ready = toWriteWork(work.value, to, only);
-  if (ready !== null) dialogs.open({ kind: 'transfer', what: 'copy', connectionId: ready.connectionId, path: ready.path, ready });
+  if (ready !== null)
+    dialogs.open({ kind: 'transfer', what: 'copy', connectionId: ready.connectionId, path: ready.path, ready });
 }
 
 /** Writes one node, and says what became of it. */
@@ -197,7 +215,8 @@ async function write(to: 'a' | 'b', only: ChosenNode[]): Promise<void> {
       return;
     }
     const [item] = left === 0 ? [] : (await transfers.items(jobId, ['leave', 'fail'], 0, 1)).items;
-    const why = item === undefined ? (end?.failure?.message ?? t(`transfer.job.states.${end?.state ?? 'stopped'}`)) : what(item);
+    const why =
+      item === undefined ? (end?.failure?.message ?? t(`transfer.job.states.${end?.state ?? 'stopped'}`)) : what(item);
     toasts.say(t('transfer.compare.notApplied', { why }), 'info', show);
   } catch (thrown) {
     toasts.fail(t('transfer.form.failed'), thrown);
@@ -220,17 +239,25 @@ async function again(): Promise<void> {
       <JobCounts v-model:filter="filter" :job="job" words="sides" />
       <span class="fill" />
       <template v-if="ticked.size > 0">
-        <Button size="small" :disabled="!writable(work?.a)" :title="whyNot(work?.a)" @click="applyTicked('a')">{{ applyLabel('a') }}</Button>
-        <Button size="small" :disabled="!writable(work?.b)" :title="whyNot(work?.b)" @click="applyTicked('b')">{{ applyLabel('b') }}</Button>
+        <Button size="small" :disabled="!writable(work?.a)" :title="whyNot(work?.a)" @click="applyTicked('a')">{{
+          applyLabel('a')
+        }}</Button>
+        <Button size="small" :disabled="!writable(work?.b)" :title="whyNot(work?.b)" @click="applyTicked('b')">{{
+          applyLabel('b')
+        }}</Button>
         <IconButton size="small" :icon="X" :label="t('common.chooseNone')" @click="ticked = new Set()" />
       </template>
-      <Button v-else size="small" variant="ghost" :icon="RefreshCw" @click="again">{{ t('transfer.compare.again') }}</Button>
+      <Button v-else size="small" variant="ghost" :icon="RefreshCw" @click="again">{{
+        t('transfer.compare.again')
+      }}</Button>
     </div>
     <ErrorNote v-if="failure" class="note" :failure="failure" :title="t('transfer.items.loadFailed')" />
     <EmptyState v-else-if="total === 0" :title="t('transfer.compare.same')" />
     <div v-else class="panes">
       <div class="tree">
-        <p v-if="total !== null && total > items.length" class="cut">{{ t('transfer.compare.cut', { n: number(items.length) }) }}</p>
+        <p v-if="total !== null && total > items.length" class="cut">
+          {{ t('transfer.compare.cut', { n: number(items.length) }) }}
+        </p>
         <RowList
           v-slot="{ item: row }"
           class="rows"
@@ -246,7 +273,14 @@ async function again(): Promise<void> {
           @keydown="onKey"
         >
           <span class="indent" :style="{ width: `${row.depth * 14}px` }" />
-          <button v-if="row.below > 0" type="button" class="twist" tabindex="-1" :aria-hidden="true" @click.stop="toggle(row)">
+          <button
+            v-if="row.below > 0"
+            type="button"
+            class="twist"
+            tabindex="-1"
+            :aria-hidden="true"
+            @click.stop="toggle(row)"
+          >
             <component :is="row.open ? ChevronDown : ChevronRight" :size="13" aria-hidden="true" />
           </button>
           <span v-else class="twist" />
@@ -256,16 +290,35 @@ async function again(): Promise<void> {
             :disabled="hasTickAbove(ticked, row.path)"
             :model-value="isTicked(ticked, row.path)"
             @click.stop
-            @update:model-value="(on) => tick(row.path, on)" />
-          <span class="name mono truncate" :class="row.item?.action" :title="visible(row.path) || undefined">{{ visible(row.name) }}</span>
+            @update:model-value="(on) => tick(row.path, on)"
+          />
+          <span class="name mono truncate" :class="row.item?.action" :title="visible(row.path) || undefined">{{
+            visible(row.name)
+          }}</span>
           <span class="what truncate" :class="{ numeric: row.item === null }">{{ whatOf(row) }}</span>
         </RowList>
       </div>
       <div class="sides">
         <div v-if="one" class="one">
           <span class="mono truncate selectable path">{{ visible(one.path) || t('transfer.items.root') }}</span>
-          <Button v-if="ticked.size === 0" size="small" :icon="ArrowLeft" :disabled="!writable(work?.a)" :title="whyNot(work?.a)" @click="applyOne('a')">{{ t('transfer.compare.oneToA') }}</Button>
-          <Button v-if="ticked.size === 0" size="small" :icon="ArrowRight" :disabled="!writable(work?.b)" :title="whyNot(work?.b)" @click="applyOne('b')">{{ t('transfer.compare.oneToB') }}</Button>
+          <Button
+            v-if="ticked.size === 0"
+            size="small"
+            :icon="ArrowLeft"
+            :disabled="!writable(work?.a)"
+            :title="whyNot(work?.a)"
+            @click="applyOne('a')"
+            >{{ t('transfer.compare.oneToA') }}</Button
+          >
+          <Button
+            v-if="ticked.size === 0"
+            size="small"
+            :icon="ArrowRight"
+            :disabled="!writable(work?.b)"
+            :title="whyNot(work?.b)"
+            @click="applyOne('b')"
+            >{{ t('transfer.compare.oneToB') }}</Button
+          >
         </div>
         <JobDifference class="both" :job-id="job.jobId" :path="chosen" :label-a="labels.a" :label-b="labels.b" />
       </div>

@@ -88,7 +88,10 @@ function onDrop(event: DragEvent): void {
 }
 
 if (mode === 'open') {
-  transfers.files().then((files) => (found.value = files), () => undefined);
+  transfers.files().then(
+    (files) => (found.value = files),
+    () => undefined,
+  );
 }
 const nameOf = (path: string): string => path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
 </script>
@@ -96,15 +99,41 @@ const nameOf = (path: string): string => path.slice(Math.max(path.lastIndexOf('/
 <template>
   <div class="file" @dragover="uploads && $event.preventDefault()" @drop="onDrop">
     <div class="row">
-      <TextField v-model="file" class="name" mono :label="t('transfer.form.file')" :hint="t(folders ? 'dataDir.folderHint' : downloads ? 'transfer.form.fileHintDownload' : 'transfer.form.fileHint')" :problem="problem || undefined" />
+      <TextField
+        v-model="file"
+        class="name"
+        mono
+        :label="t('transfer.form.file')"
+        :hint="
+          t(folders ? 'dataDir.folderHint' : downloads ? 'transfer.form.fileHintDownload' : 'transfer.form.fileHint')
+        "
+        :problem="problem || undefined"
+      />
       <Button v-if="hasDialog" class="browse" @click="browse(mode)">{{ t('transfer.form.browse') }}</Button>
-      <Button v-if="hasDialog && folders" class="browse" @click="browse('folder')">{{ t('dataDir.chooseFolder') }}</Button>
-      <Button v-if="uploads && arrived === null" class="browse" :title="t('transfer.form.uploadHint')" @click="upload">{{ t('transfer.form.upload') }}</Button>
-      <Button v-else-if="uploads" class="browse numeric" @click="stop?.abort()">{{ t('transfer.form.uploading', { part: number(Math.floor(100 * (arrived ?? 0))) }) }}</Button>
+      <Button v-if="hasDialog && folders" class="browse" @click="browse('folder')">{{
+        t('dataDir.chooseFolder')
+      }}</Button>
+      <Button
+        v-if="uploads && arrived === null"
+        class="browse"
+        :title="t('transfer.form.uploadHint')"
+        @click="upload"
+        >{{ t('transfer.form.upload') }}</Button
+      >
+      <Button v-else-if="uploads" class="browse numeric" @click="stop?.abort()">{{
+        t('transfer.form.uploading', { part: number(Math.floor(100 * (arrived ?? 0))) })
+      }}</Button>
     </div>
     <div v-if="recent.length > 0" class="recent">
       <p class="caption truncate">{{ t('transfer.form.recentFiles', { folder: found?.folder ?? '' }) }}</p>
-      <button v-for="entry in recent" :key="entry.file" type="button" class="entry" :class="{ chosen: entry.file === file }" @click="file = entry.file">
+      <button
+        v-for="entry in recent"
+        :key="entry.file"
+        type="button"
+        class="entry"
+        :class="{ chosen: entry.file === file }"
+        @click="file = entry.file"
+      >
         <span class="mono truncate">{{ nameOf(entry.file) }}</span>
         <span class="numeric">{{ bytes(entry.bytes) }}</span>
         <span class="numeric">{{ dateTime(entry.atMs) }}</span>

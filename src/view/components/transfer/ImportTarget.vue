@@ -17,7 +17,10 @@ const { t } = useText();
 const others = computed(() => {
   if (places === null) return [];
   const { original, below } = places;
-  const all = [{ what: 'original' as const, to: original }, { what: 'below' as const, to: below }];
+  const all = [
+    { what: 'original' as const, to: original },
+    { what: 'below' as const, to: below },
+  ];
   return all.filter(({ to }, i) => to !== path.value && all.findIndex((each) => each.to === to) === i);
 });
 </script>
@@ -27,7 +30,9 @@ const others = computed(() => {
     <LiveSideFields v-model:connection-id="connectionId" v-model:path="path" writing />
     <p class="note">{{ t('transfer.form.becomes', { path }) }}</p>
     <div v-if="others.length > 0" class="others">
-      <Button v-for="{ what, to } in others" :key="what" size="small" @click="path = to">{{ t(`transfer.form.places.${what}`, { path: to }) }}</Button>
+      <Button v-for="{ what, to } in others" :key="what" size="small" @click="path = to">{{
+        t(`transfer.form.places.${what}`, { path: to })
+      }}</Button>
     </div>
   </div>
 </template>

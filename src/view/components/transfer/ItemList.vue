@@ -14,7 +14,13 @@ import ErrorNote from '../base/ErrorNote.vue';
 import RowList from '../base/RowList.vue';
 import ItemRow from './ItemRow.vue';
 
-const { jobId, actions, words, refresh = 0, chooseFirst = false } = defineProps<{
+const {
+  jobId,
+  actions,
+  words,
+  refresh = 0,
+  chooseFirst = false,
+} = defineProps<{
   jobId: string;
   /** Null for all. */
   actions: readonly TransferAction[] | null;
@@ -72,12 +78,16 @@ function reload(): void {
   for (const page of keep.slice(0, 3)) void load(page);
 }
 
-watch(() => [jobId, actions?.join()], () => {
-  total.value = null;
-  active.value = 0;
-  pages.clear();
-  reload();
-}, { immediate: true });
+watch(
+  () => [jobId, actions?.join()],
+  () => {
+    total.value = null;
+    active.value = 0;
+    pages.clear();
+    reload();
+  },
+  { immediate: true },
+);
 watch(() => refresh, reload);
 /** Asks for the pages of what is on screen. */
 function onShown(first: number, last: number): void {
@@ -100,10 +110,17 @@ function onEnter(): void {
 <template>
   <div class="items">
     <div class="heads table-head item-grid" aria-hidden="true">
-      <span v-for="column in (['action', 'path', 'what', 'size'] as const)" :key="column" :class="column">{{ t(`transfer.items.columns.${column}`) }}</span>
+      <span v-for="column in ['action', 'path', 'what', 'size'] as const" :key="column" :class="column">{{
+        t(`transfer.items.columns.${column}`)
+      }}</span>
     </div>
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('transfer.items.loadFailed')" />
-    <EmptyState v-else-if="total === 0" compact :title="t(words === 'done' || words === 'exported' ? 'transfer.items.noTrouble' : 'transfer.items.none')" :text="words === 'done' ? t('transfer.items.noneText') : undefined" />
+    <EmptyState
+      v-else-if="total === 0"
+      compact
+      :title="t(words === 'done' || words === 'exported' ? 'transfer.items.noTrouble' : 'transfer.items.none')"
+      :text="words === 'done' ? t('transfer.items.noneText') : undefined"
+    />
     <RowList
       v-else
       v-slot="{ item, at }"
@@ -114,7 +131,7 @@ function onEnter(): void {
       :item-of="itemAt"
       :active="active"
       :label="t('transfer.items.label')"
-      :attributes="(item) => ({ 'class': 'item-grid', 'aria-selected': item !== undefined && item.path === chosen })"
+      :attributes="(item) => ({ class: 'item-grid', 'aria-selected': item !== undefined && item.path === chosen })"
       @activate="choose"
       @shown="onShown"
       @dblclick="(item) => item && emit('open', item)"

@@ -13,7 +13,14 @@ const { t } = useText();
 const { bytes } = useFormat();
 const what = useItemWhat();
 
-const ICONS = { create: CirclePlus, change: Pencil, remove: CircleMinus, same: Equal, leave: SkipForward, fail: CircleX } as const;
+const ICONS = {
+  create: CirclePlus,
+  change: Pencil,
+  remove: CircleMinus,
+  same: Equal,
+  leave: SkipForward,
+  fail: CircleX,
+} as const;
 const parent = computed(() => item.path.slice(0, item.path.lastIndexOf('/') + 1));
 const name = computed(() => (item.path === '' ? t('transfer.items.root') : item.path.slice(parent.value.length)));
 </script>
@@ -23,8 +30,16 @@ const name = computed(() => (item.path === '' ? t('transfer.items.root') : item.
     <component :is="ICONS[item.action]" :size="13" aria-hidden="true" />
     <span class="truncate">{{ t(`transfer.${words}.${item.action}`) }}</span>
   </span>
-  <span class="path mono" :title="visible(item.path)"><span class="parent">{{ visible(parent) }}</span><span class="name">{{ visible(name) }}</span></span>
-  <span class="what truncate" :class="{ risky: item.warnings }" :title="item.message === null ? undefined : harmless(item.message)">{{ harmless(what(item)) }}</span>
+  <span class="path mono" :title="visible(item.path)"
+    ><span class="parent">{{ visible(parent) }}</span
+    ><span class="name">{{ visible(name) }}</span></span
+  >
+  <span
+    class="what truncate"
+    :class="{ risky: item.warnings }"
+    :title="item.message === null ? undefined : harmless(item.message)"
+    >{{ harmless(what(item)) }}</span
+  >
   <span class="size numeric">{{ item.dataLength > 0 ? bytes(item.dataLength) : '' }}</span>
 </template>
 

@@ -15,9 +15,13 @@ const READS: ReadonlySet<string> = new Set(['export', 'write', 'move', 'compare'
 /** What a change under way means differs with what comes of the reading: a file, nodes, a list. */
 const kind = computed(() => (job.work.kind === 'export' || job.work.kind === 'compare' ? job.work.kind : 'copy'));
 const zxids = computed(() =>
-  job.zxidBefore === null || job.zxidAfter === null ? '' : t('transfer.job.zxids', { before: formatId(job.zxidBefore), after: formatId(job.zxidAfter) }),
+  job.zxidBefore === null || job.zxidAfter === null
+    ? ''
+    : t('transfer.job.zxids', { before: formatId(job.zxidBefore), after: formatId(job.zxidAfter) }),
 );
-const reads = computed(() => READS.has(job.work.kind) && !isRunning(job) && (job.zxidBefore !== null || kind.value === 'compare'));
+const reads = computed(
+  () => READS.has(job.work.kind) && !isRunning(job) && (job.zxidBefore !== null || kind.value === 'compare'),
+);
 /** That it is of one moment can only be said where the zxids are known. */
 const quiet = computed(() => reads.value && job.state === 'done' && (zxids.value !== '' || kind.value === 'compare'));
 const KNOWN = ['ephemeral', 'system', 'unreadable', 'vanished'] as const;
@@ -25,17 +29,29 @@ const isKnown = (reason: string): reason is (typeof KNOWN)[number] => (KNOWN as 
 const leftOut = computed(() =>
   Object.entries(job.leftOut)
     .filter(([, n]) => n > 0)
-    .map(([reason, n]) => (isKnown(reason) ? count(`transfer.leftOut.${reason}`, n) : `${number(n)} (${any(`transfer.reasons.${reason}`) ?? reason})`))
+    .map(([reason, n]) =>
+      isKnown(reason)
+        ? count(`transfer.leftOut.${reason}`, n)
+        : `${number(n)} (${any(`transfer.reasons.${reason}`) ?? reason})`,
+    )
     .join('; '),
 );
 </script>
 
 <template>
   <div v-if="(reads && job.changed > 0) || quiet || leftOut || job.cautions?.length" class="consistency">
-    <p v-if="reads && job.changed > 0"><strong>{{ count('transfer.job.changed', job.changed) }}.</strong> {{ t(`transfer.job.changedText.${kind}`) }} <span class="mono">{{ zxids }}</span></p>
-    <p v-else-if="quiet">{{ t(job.work.kind === 'compare' ? 'transfer.job.consistentBoth' : 'transfer.job.consistent') }} <span class="mono">{{ zxids }}</span></p>
+    <p v-if="reads && job.changed > 0">
+      <strong>{{ count('transfer.job.changed', job.changed) }}.</strong> {{ t(`transfer.job.changedText.${kind}`) }}
+      <span class="mono">{{ zxids }}</span>
+    </p>
+    <p v-else-if="quiet">
+      {{ t(job.work.kind === 'compare' ? 'transfer.job.consistentBoth' : 'transfer.job.consistent') }}
+      <span class="mono">{{ zxids }}</span>
+    </p>
     <p v-if="leftOut">{{ t('transfer.job.leftOut', { list: leftOut }) }}</p>
-    <p v-for="{ key, paths } in job.cautions?.map(cautionWords)" :key="key"><strong>{{ t(`transfer.cautions.${key}`, { paths }) }}</strong></p>
+    <p v-for="{ key, paths } in job.cautions?.map(cautionWords)" :key="key">
+      <strong>{{ t(`transfer.cautions.${key}`, { paths }) }}</strong>
+    </p>
   </div>
 </template>
 

@@ -13,8 +13,13 @@ const { number } = useFormat();
 const ORDER: readonly TransferAction[] = ['create', 'change', 'remove', 'same', 'leave', 'fail'];
 const shown = computed(() => ORDER.filter((action) => job.counts[action] > 0));
 /** What is the same, or was done without trouble, is only counted. */
-const listed = computed<ReadonlySet<TransferAction>>(() =>
-  new Set(job.dryRun || job.work.kind === 'compare' ? ORDER.filter((action) => action !== 'same') : (['leave', 'fail'] as const)),
+const listed = computed<ReadonlySet<TransferAction>>(
+  () =>
+    new Set(
+      job.dryRun || job.work.kind === 'compare'
+        ? ORDER.filter((action) => action !== 'same')
+        : (['leave', 'fail'] as const),
+    ),
 );
 
 function choose(action: TransferAction): void {

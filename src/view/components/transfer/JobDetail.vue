@@ -7,7 +7,15 @@ import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { canResume, isRunning, useTransfersStore, type JobControl, type TransferAction, type TransferItem, type TransferJob } from '../../stores/transfers.ts';
+import {
+  canResume,
+  isRunning,
+  useTransfersStore,
+  type JobControl,
+  type TransferAction,
+  type TransferItem,
+  type TransferJob,
+} from '../../stores/transfers.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
@@ -56,11 +64,14 @@ const words = computed(() => (job.work.kind === 'export' ? 'exported' : 'done'))
 const actions = computed<readonly TransferAction[]>(() => (filter.value === null ? ['leave', 'fail'] : [filter.value]));
 const refresh = computed(() => `${job.state} ${job.counts.leave + job.counts.fail}`);
 
-watch(() => job.jobId, () => {
-  filter.value = null;
-  chosen.value = null;
-  rate.value = job.nodesPerSecondMax === null ? '' : String(job.nodesPerSecondMax);
-});
+watch(
+  () => job.jobId,
+  () => {
+    filter.value = null;
+    chosen.value = null;
+    rate.value = job.nodesPerSecondMax === null ? '' : String(job.nodesPerSecondMax);
+  },
+);
 
 async function control(action: JobControl): Promise<void> {
   try {
@@ -90,7 +101,8 @@ async function reportText(): Promise<string> {
   const lines: string[] = [];
   for (let from = 0; from < REPORT_MAX; from += PAGE) {
     const { items, total } = await transfers.items(job.jobId, ['leave', 'fail'], from, PAGE);
-    for (const item of items) lines.push([t(`transfer.${words.value}.${item.action}`), item.path, what(item), item.message ?? ''].join('\t'));
+    for (const item of items)
+      lines.push([t(`transfer.${words.value}.${item.action}`), item.path, what(item), item.message ?? ''].join('\t'));
     if (from + PAGE < total) continue;
     return lines.join('\n');
   }
@@ -113,27 +125,72 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
     <header>
       <h2>{{ t(`transfer.kinds.${kindOfJob(job)}`) }}</h2>
       <span class="mono truncate paths">{{ pathsOfJob(job) }}</span>
-      <span class="state" :class="isIncomplete(job) ? null : job.state">{{ t(`transfer.job.states.${job.state}`) }}</span>
+      <span class="state" :class="isIncomplete(job) ? null : job.state">{{
+        t(`transfer.job.states.${job.state}`)
+      }}</span>
       <span v-if="isIncomplete(job)" class="state incomplete">{{ t('transfer.job.incomplete') }}</span>
       <span class="fill" />
-      <Button v-if="job.state === 'running' || job.state === 'waiting'" size="small" :icon="Pause" @click="control('pause')">{{ t('transfer.job.pause') }}</Button>
-      <Button v-if="canResume(job)" size="small" :variant="endsAtOthers(job) ? 'secondary' : 'primary'" :icon="Play" @click="control('resume')">{{ t('transfer.job.resume') }}</Button>
-      <Button v-if="running" size="small" :icon="Square" @click="control('cancel')">{{ t('transfer.job.cancel') }}</Button>
-      <Button v-if="download.isOffered(job)" size="small" variant="primary" :icon="Download" @click="download.take(job)">{{ t('transfer.job.download') }}</Button>
-      <Button v-if="job.operationId !== null" size="small" :icon="Undo2" @click="activity.showHistory('', job.operationId)">{{ t('transfer.job.undo') }}</Button>
+      <Button
+        v-if="job.state === 'running' || job.state === 'waiting'"
+        size="small"
+        :icon="Pause"
+        @click="control('pause')"
+        >{{ t('transfer.job.pause') }}</Button
+      >
+      <Button
+        v-if="canResume(job)"
+        size="small"
+        :variant="endsAtOthers(job) ? 'secondary' : 'primary'"
+        :icon="Play"
+        @click="control('resume')"
+        >{{ t('transfer.job.resume') }}</Button
+      >
+      <Button v-if="running" size="small" :icon="Square" @click="control('cancel')">{{
+        t('transfer.job.cancel')
+      }}</Button>
+      <Button
+        v-if="download.isOffered(job)"
+        size="small"
+        variant="primary"
+        :icon="Download"
+        @click="download.take(job)"
+        >{{ t('transfer.job.download') }}</Button
+      >
+      <Button
+        v-if="job.operationId !== null"
+        size="small"
+        :icon="Undo2"
+        @click="activity.showHistory('', job.operationId)"
+        >{{ t('transfer.job.undo') }}</Button
+      >
       <CopyAsCommand v-if="command && !running" :command="command" />
-      <Button v-if="!running" size="small" variant="ghost" :icon="Trash2" @click="control('forget')">{{ t('transfer.job.forget') }}</Button>
+      <Button v-if="!running" size="small" variant="ghost" :icon="Trash2" @click="control('forget')">{{
+        t('transfer.job.forget')
+      }}</Button>
     </header>
     <div class="facts">
       <p class="names">
-        <span v-if="job.fromName">{{ t(isCompare ? 'transfer.compare.a' : 'transfer.form.from') }} <strong>{{ job.fromName }}</strong></span>
-        <span v-if="job.toName">{{ t(isCompare ? 'transfer.compare.b' : job.work.kind in ONE_PLACE ? 'transfer.form.on' : 'transfer.form.to') }} <strong class="selectable">{{ job.toName }}</strong></span>
+        <span v-if="job.fromName"
+          >{{ t(isCompare ? 'transfer.compare.a' : 'transfer.form.from') }} <strong>{{ job.fromName }}</strong></span
+        >
+        <span v-if="job.toName"
+          >{{
+            t(isCompare ? 'transfer.compare.b' : job.work.kind in ONE_PLACE ? 'transfer.form.on' : 'transfer.form.to')
+          }}
+          <strong class="selectable">{{ job.toName }}</strong></span
+        >
         <span>{{ t('transfer.job.started') }} {{ dateTime(job.startedAtMs) }}</span>
         <span v-if="running && job.phase !== 'running'">{{ t(`transfer.job.phases.${job.phase}`) }}</span>
       </p>
       <JobProgress :job="job" />
       <form v-if="running" class="rate" @submit.prevent="setRate">
-        <TextField v-model="rate" type="number" :label="t('transfer.job.limit')" :placeholder="t('transfer.job.noLimit')" @change="setRate" />
+        <TextField
+          v-model="rate"
+          type="number"
+          :label="t('transfer.job.limit')"
+          :placeholder="t('transfer.job.noLimit')"
+          @change="setRate"
+        />
       </form>
       <p v-if="job.state === 'interrupted'" class="muted">{{ t('transfer.job.interruptedText') }}</p>
       <ErrorNote v-if="job.failure" :failure="job.failure">
@@ -148,13 +205,31 @@ async function takeReport(to: 'clipboard' | 'file'): Promise<void> {
       <div class="report-head">
         <h3 class="part-title">{{ t('transfer.job.report') }}</h3>
         <span class="fill" />
-        <Button size="small" variant="ghost" :icon="FolderOpen" :disabled="chosen === null" @click="chosen !== null && open({ path: chosen } as TransferItem)">
+        <Button
+          size="small"
+          variant="ghost"
+          :icon="FolderOpen"
+          :disabled="chosen === null"
+          @click="chosen !== null && open({ path: chosen } as TransferItem)"
+        >
           {{ t('common.openNode') }}
         </Button>
-        <Button size="small" variant="ghost" :icon="Copy" :disabled="!hasReport" @click="takeReport('clipboard')">{{ t('transfer.job.copyReport') }}</Button>
-        <Button size="small" variant="ghost" :icon="Download" :disabled="!hasReport" @click="takeReport('file')">{{ t('transfer.job.saveReport') }}</Button>
+        <Button size="small" variant="ghost" :icon="Copy" :disabled="!hasReport" @click="takeReport('clipboard')">{{
+          t('transfer.job.copyReport')
+        }}</Button>
+        <Button size="small" variant="ghost" :icon="Download" :disabled="!hasReport" @click="takeReport('file')">{{
+          t('transfer.job.saveReport')
+        }}</Button>
       </div>
-      <ItemList v-model:chosen="chosen" class="list" :job-id="job.jobId" :actions="actions" :words="words" :refresh="refresh" @open="open" />
+      <ItemList
+        v-model:chosen="chosen"
+        class="list"
+        :job-id="job.jobId"
+        :actions="actions"
+        :words="words"
+        :refresh="refresh"
+        @open="open"
+      />
     </template>
   </section>
 </template>

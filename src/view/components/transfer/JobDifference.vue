@@ -11,7 +11,13 @@ import Waiting from '../base/Waiting.vue';
 
 const NodeSides = defineAsyncComponent(() => import('./NodeSides.vue'));
 
-const { jobId, path, labelA, labelB, swap = false } = defineProps<{
+const {
+  jobId,
+  path,
+  labelA,
+  labelB,
+  swap = false,
+} = defineProps<{
   jobId: string;
   path: string | null;
   labelA: string;
@@ -24,26 +30,37 @@ const transfers = useTransfersStore();
 const sides = shallowRef<{ path: string; a: TransferNode | null; b: TransferNode | null } | null>(null);
 const failure = shallowRef<Failure | null>(null);
 
-watch(() => [jobId, path] as const, async ([job, wanted]) => {
-  failure.value = null;
-  if (wanted === null) {
-    sides.value = null;
-    return;
-  }
-  try {
-    const found = await transfers.difference(job, wanted);
-    if (path === wanted && jobId === job) sides.value = { path: wanted, ...found };
-  } catch (thrown) {
-    if (path === wanted && jobId === job) failure.value = failureOf(thrown);
-  }
-}, { immediate: true });
+watch(
+  () => [jobId, path] as const,
+  async ([job, wanted]) => {
+    failure.value = null;
+    if (wanted === null) {
+      sides.value = null;
+      return;
+    }
+    try {
+      const found = await transfers.difference(job, wanted);
+      if (path === wanted && jobId === job) sides.value = { path: wanted, ...found };
+    } catch (thrown) {
+      if (path === wanted && jobId === job) failure.value = failureOf(thrown);
+    }
+  },
+  { immediate: true },
+);
 </script>
 
 <template>
   <div class="difference">
     <EmptyState v-if="path === null" compact :title="t('transfer.compare.choose')" />
     <ErrorNote v-else-if="failure" :failure="failure" :title="t('transfer.compare.readFailed')" />
-    <NodeSides v-else-if="sides && sides.path === path" :path="sides.path" :a="swap ? sides.b : sides.a" :b="swap ? sides.a : sides.b" :label-a="labelA" :label-b="labelB" />
+    <NodeSides
+      v-else-if="sides && sides.path === path"
+      :path="sides.path"
+      :a="swap ? sides.b : sides.a"
+      :b="swap ? sides.a : sides.b"
+      :label-a="labelA"
+      :label-b="labelB"
+    />
     <Waiting v-else />
   </div>
 </template>

@@ -12,14 +12,19 @@ const { t, count } = useText();
 const { number, duration, bytes } = useFormat();
 
 const running = computed(() => isRunning(job));
-const share = computed(() => (job.nodesTotal === null || job.nodesTotal === 0 ? null : Math.min(100, (job.nodes / job.nodesTotal) * 100)));
+const share = computed(() =>
+  job.nodesTotal === null || job.nodesTotal === 0 ? null : Math.min(100, (job.nodes / job.nodesTotal) * 100),
+);
 const numbers = computed(() => {
-  const done = job.nodesTotal === null || !running.value
-    ? count(nodesOfJob(job) === job.nodes ? 'transfer.job.progressUnknown' : 'transfer.preview.looked', job.nodes)
-    : t('transfer.job.progress', { done: number(job.nodes), total: number(job.nodesTotal) });
+  const done =
+    job.nodesTotal === null || !running.value
+      ? count(nodesOfJob(job) === job.nodes ? 'transfer.job.progressUnknown' : 'transfer.preview.looked', job.nodes)
+      : t('transfer.job.progress', { done: number(job.nodes), total: number(job.nodesTotal) });
   const parts = [done, bytes(job.bytes)];
-  if (running.value && job.nodesPerSecond > 0) parts.push(t('transfer.job.rate', { rate: number(Math.round(job.nodesPerSecond)) }));
-  if (running.value && job.remainingMs !== null) parts.push(t('transfer.job.remaining', { time: duration(job.remainingMs) }));
+  if (running.value && job.nodesPerSecond > 0)
+    parts.push(t('transfer.job.rate', { rate: number(Math.round(job.nodesPerSecond)) }));
+  if (running.value && job.remainingMs !== null)
+    parts.push(t('transfer.job.remaining', { time: duration(job.remainingMs) }));
   if (!running.value) parts.push(t('transfer.job.took', { time: duration(Math.round(job.elapsedMs)) }));
   if (job.latencyMs !== null) parts.push(t('transfer.job.latency', { time: duration(job.latencyMs) }));
   parts.push(count('transfer.job.requests', job.requests));
@@ -78,8 +83,12 @@ const numbers = computed(() => {
 }
 
 @keyframes slide {
-  from { transform: translateX(-100%); }
-  to { transform: translateX(340%); }
+  from {
+    transform: translateX(-100%);
+  }
+  to {
+    transform: translateX(340%);
+  }
 }
 
 @media (prefers-reduced-motion: reduce) {

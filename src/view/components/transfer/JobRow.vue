@@ -11,14 +11,25 @@ const { job, chosen } = defineProps<{ job: TransferJob; chosen: boolean }>();
 const { t, count } = useText();
 const app = useAppStore();
 
-const share = computed(() => (isRunning(job) && job.nodesTotal ? Math.min(100, (job.nodes / job.nodesTotal) * 100) : null));
+const share = computed(() =>
+  isRunning(job) && job.nodesTotal ? Math.min(100, (job.nodes / job.nodesTotal) * 100) : null,
+);
 const trouble = computed(() => job.state === 'stopped' || job.state === 'interrupted');
 </script>
 
 <template>
-  <WorkRow :kind="t(`transfer.kinds.${kindOfJob(job)}`)" :place="pathsOfJob(job)" :at-ms="job.startedAtMs" :now-ms="app.nowMs" :chosen="chosen" :share="share">
+  <WorkRow
+    :kind="t(`transfer.kinds.${kindOfJob(job)}`)"
+    :place="pathsOfJob(job)"
+    :at-ms="job.startedAtMs"
+    :now-ms="app.nowMs"
+    :chosen="chosen"
+    :share="share"
+  >
     <span class="state" :class="{ trouble, running: isRunning(job) }">{{ t(`transfer.job.states.${job.state}`) }}</span>
-    <span v-if="job.counts.fail > 0" class="state trouble numeric">{{ count('transfer.job.failed', job.counts.fail) }}</span>
+    <span v-if="job.counts.fail > 0" class="state trouble numeric">{{
+      count('transfer.job.failed', job.counts.fail)
+    }}</span>
     <span v-else-if="isIncomplete(job)" class="state trouble">{{ t('transfer.job.incomplete') }}</span>
     <span class="numeric nodes">{{ count('transfer.job.progressUnknown', nodesOfJob(job)) }}</span>
   </WorkRow>

@@ -15,7 +15,13 @@ import { useSecrets } from '../value/use-secrets.ts';
 
 const MonacoDiff = defineAsyncComponent(() => import('../../editor/MonacoDiff.vue'));
 
-const { path, a, b, labelA, labelB } = defineProps<{ path: string; a: TransferNode | null; b: TransferNode | null; labelA: string; labelB: string }>();
+const { path, a, b, labelA, labelB } = defineProps<{
+  path: string;
+  a: TransferNode | null;
+  b: TransferNode | null;
+  labelA: string;
+  labelB: string;
+}>();
 const { t } = useText();
 const { bytes, number } = useFormat();
 
@@ -23,25 +29,42 @@ const HEX_BYTES_MAX = 64 * 1024;
 const sides = computed(() => sidesOf([a?.data ?? null, b?.data ?? null]));
 const asText = computed(() => sides.value.every(({ data }) => data === null || readText(data) !== null));
 const cut = computed(() => !asText.value && sides.value.some(({ data }) => (data?.length ?? 0) > HEX_BYTES_MAX));
-const language = computed(() => (asText.value ? languageOf(shownMode('auto', detect(sides.value[1].data ?? sides.value[0].data), 0).mode) : 'plaintext'));
+const language = computed(() =>
+  asText.value
+    ? languageOf(shownMode('auto', detect(sides.value[1].data ?? sides.value[0].data), 0).mode)
+    : 'plaintext',
+);
 
-const texts = computed(() => sides.value.map(({ data }) => {
-  // Null, empty and absent have no lines: the labels above tell them apart.
-  if (data === null || data.length === 0) return '';
-  return asText.value ? (readText(data)?.text ?? '') : hexLines(data, HEX_BYTES_MAX);
-}));
-const secrets = useSecrets(() => path, () => texts.value);
+const texts = computed(() =>
+  sides.value.map(({ data }) => {
+    // Null, empty and absent have no lines: the labels above tell them apart.
+    if (data === null || data.length === 0) return '';
+    return asText.value ? (readText(data)?.text ?? '') : hexLines(data, HEX_BYTES_MAX);
+  }),
+);
+const secrets = useSecrets(
+  () => path,
+  () => texts.value,
+);
 const show = (text = ''): string => (text === '' ? '' : secrets.mask(text));
 
 function facts(label: string, node: TransferNode | null, chain: string): string {
   if (node === null) return `${label}: ${t('transfer.compare.absent')}`;
   const { data, ttlMs, stat } = node;
-  const size = data === null ? t('transfer.compare.noData') : data.length === 0 ? t('transfer.compare.empty') : bytes(data.length);
+  const size =
+    data === null ? t('transfer.compare.noData') : data.length === 0 ? t('transfer.compare.empty') : bytes(data.length);
   const kind = t(`transfer.nodeKinds.${node.kind}`);
-  const parts = [ttlMs === null ? kind : `${kind} ${number(ttlMs)} ms`, size, ...(stat === null ? [] : [t('transfer.compare.version', { version: stat.version })])];
+  const parts = [
+    ttlMs === null ? kind : `${kind} ${number(ttlMs)} ms`,
+    size,
+    ...(stat === null ? [] : [t('transfer.compare.version', { version: stat.version })]),
+  ];
   return `${label}: ${(chain === '' ? parts : [...parts, chain]).join(', ')}`;
 }
-const labels = computed(() => ({ a: facts(labelA, a, sides.value[0].chain), b: facts(labelB, b, sides.value[1].chain) }));
+const labels = computed(() => ({
+  a: facts(labelA, a, sides.value[0].chain),
+  b: facts(labelB, b, sides.value[1].chain),
+}));
 
 const aclOf = (node: TransferNode | null): string => {
   if (node === null) return '';
@@ -56,7 +79,10 @@ const modified = computed({ get: () => show(texts.value[1]), set: () => undefine
   <div class="sides">
     <p v-if="cut" class="note">{{ t('transfer.compare.hexCut', { size: bytes(HEX_BYTES_MAX) }) }}</p>
     <SecretsNote :secrets="secrets" />
-    <p v-if="original === '' && modified === ''" class="valueless"><span>{{ labels.a }}</span><span>{{ labels.b }}</span></p>
+    <p v-if="original === '' && modified === ''" class="valueless">
+      <span>{{ labels.a }}</span
+      ><span>{{ labels.b }}</span>
+    </p>
     <div v-else class="frame">
       <MonacoDiff
         :key="`${original.length} ${language}`"

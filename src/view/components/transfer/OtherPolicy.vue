@@ -25,14 +25,22 @@ function again(policy: 'skip' | 'overwrite'): void {
   const kind = kindOfJob(job);
   if (work.value === null || (kind !== 'import' && kind !== 'copy' && kind !== 'move')) return;
   const { connectionId, path, from } = work.value;
-  dialogs.open({ kind: 'transfer', what: kind, connectionId, path: from.kind === 'live' ? from.path : path, ready: { ...work.value, policy } });
+  dialogs.open({
+    kind: 'transfer',
+    what: kind,
+    connectionId,
+    path: from.kind === 'live' ? from.path : path,
+    ready: { ...work.value, policy },
+  });
 }
 </script>
 
 <template>
   <template v-if="work !== null">
     <!-- A move takes nothing away that did not arrive: leaving nodes would end it again. -->
-    <Button v-if="work.kind === 'write'" size="small" @click="again('skip')">{{ t('transfer.job.leaveOthers') }}</Button>
+    <Button v-if="work.kind === 'write'" size="small" @click="again('skip')">{{
+      t('transfer.job.leaveOthers')
+    }}</Button>
     <Button size="small" @click="again('overwrite')">{{ t('transfer.job.overwriteOthers') }}</Button>
   </template>
 </template>

@@ -23,9 +23,11 @@ const changes = computed(() => job.counts.create + job.counts.change + job.count
 const DEFAULT: readonly TransferAction[] = ['create', 'change', 'remove', 'leave', 'fail'];
 const actions = computed(() => (filter.value === null ? DEFAULT : [filter.value]));
 const hasPolicy = computed(() => job.work.kind === 'write' || job.work.kind === 'move');
-const meanwhile = computed(() => (job.work.kind === 'write' || job.work.kind === 'move'
-  ? t('transfer.preview.changedSince', { what: t(`transfer.form.policies.${job.work.policy}`) })
-  : t('transfer.preview.takesNow')));
+const meanwhile = computed(() =>
+  job.work.kind === 'write' || job.work.kind === 'move'
+    ? t('transfer.preview.changedSince', { what: t(`transfer.form.policies.${job.work.policy}`) })
+    : t('transfer.preview.takesNow'),
+);
 const left = computed(() => job.counts.leave + job.counts.fail);
 const hasUndoWarning = computed(() => job.warnings?.some(({ kind }) => kind !== 'widensAccess') === true);
 const stops = computed(() => endsAtOthers(job));
@@ -33,9 +35,13 @@ const stops = computed(() => endsAtOthers(job));
 const edited = computed(() => job.work.kind === 'write' && job.failure?.reason?.key === 'reason.editedExport');
 
 // The node at which it would end comes first: both sides of it are what there is to decide on.
-watch(stops, (is) => {
-  if (is) filter.value = job.counts.fail > 0 ? 'fail' : 'leave';
-}, { immediate: true });
+watch(
+  stops,
+  (is) => {
+    if (is) filter.value = job.counts.fail > 0 ? 'fail' : 'leave';
+  },
+  { immediate: true },
+);
 </script>
 
 <template>
@@ -46,17 +52,40 @@ watch(stops, (is) => {
       <span class="numeric muted">{{ count('transfer.preview.looked', job.nodes) }}</span>
     </div>
     <template v-else>
-      <ErrorNote v-if="job.failure" :failure="job.failure" :title="t(stops ? 'transfer.preview.wouldStop' : 'transfer.preview.failed')">
-        <template v-if="edited" #default><Button size="small" @click="emit('takeEdited')">{{ t('transfer.preview.takeEdited') }}</Button></template>
+      <ErrorNote
+        v-if="job.failure"
+        :failure="job.failure"
+        :title="t(stops ? 'transfer.preview.wouldStop' : 'transfer.preview.failed')"
+      >
+        <template v-if="edited" #default
+          ><Button size="small" @click="emit('takeEdited')">{{ t('transfer.preview.takeEdited') }}</Button></template
+        >
       </ErrorNote>
       <JobWarnings :warnings="job.warnings" />
       <JobCounts v-model:filter="filter" :job="job" words="actions" />
       <p v-if="changes === 0 && left === 0 && !job.failure" class="nothing">{{ t('transfer.preview.nothing') }}</p>
       <template v-else-if="changes + left > 0 || filter !== null">
-        <p class="muted">{{ meanwhile }} {{ t(hasUndoWarning ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable') }}</p>
+        <p class="muted">
+          {{ meanwhile }} {{ t(hasUndoWarning ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable') }}
+        </p>
         <div class="panes" :class="{ split: chosen !== null }" :style="{ '--rows': changes + left }">
-          <ItemList v-model:chosen="chosen" choose-first class="list" :job-id="job.jobId" :actions="actions" words="actions" />
-          <JobDifference v-if="chosen !== null" class="difference" :job-id="job.jobId" :path="chosen" swap :label-a="t('transfer.preview.now')" :label-b="t(hasPolicy ? 'transfer.preview.source' : 'transfer.preview.after')" />
+          <ItemList
+            v-model:chosen="chosen"
+            choose-first
+            class="list"
+            :job-id="job.jobId"
+            :actions="actions"
+            words="actions"
+          />
+          <JobDifference
+            v-if="chosen !== null"
+            class="difference"
+            :job-id="job.jobId"
+            :path="chosen"
+            swap
+            :label-a="t('transfer.preview.now')"
+            :label-b="t(hasPolicy ? 'transfer.preview.source' : 'transfer.preview.after')"
+          />
         </div>
         <JobConsistency :job="job" />
       </template>

@@ -27,7 +27,14 @@ import { useJobEnd } from './use-job-end.ts';
 
 type WritingWork = Exclude<TransferWork, { kind: 'export' | 'compare' }>;
 
-const { kind, connectionId, path, only = undefined, exact = false, ready = null } = defineProps<{
+const {
+  kind,
+  connectionId,
+  path,
+  only = undefined,
+  exact = false,
+  ready = null,
+} = defineProps<{
   kind: TransferKind;
   connectionId: string;
   path: string;
@@ -46,11 +53,14 @@ const showEnd = useJobEnd();
 
 const other = useOtherEnd({ kind, connectionId, path, many: only !== undefined });
 const form = ref<TransferForm>(newForm({ otherId: other.id, otherPath: other.pathAt(other.id) }));
-watch(() => form.value.otherId, (now, before) => {
-  const suggested = other.pathAt;
-  // What was typed stays.
-  if (form.value.otherPath === suggested(before)) form.value.otherPath = suggested(now);
-});
+watch(
+  () => form.value.otherId,
+  (now, before) => {
+    const suggested = other.pathAt;
+    // What was typed stays.
+    if (form.value.otherPath === suggested(before)) form.value.otherPath = suggested(now);
+  },
+);
 const work = shallowRef<WritingWork | null>(ready);
 const previewId = ref<string | null>(null);
 const failure = shallowRef<Failure | null>(null);
@@ -67,15 +77,29 @@ const reads = computed(() => kind === 'export' || kind === 'compare');
 const name = computed(() => nodeName(path) || '/');
 const asked = computed<TransferWork | null>(() => {
   const { value } = form;
-  return workOf(kind, connectionId, path, mayRemoveExtra(value) ? value : { ...value, removeExtra: false }, choices.value);
+  return workOf(
+    kind,
+    connectionId,
+    path,
+    mayRemoveExtra(value) ? value : { ...value, removeExtra: false },
+    choices.value,
+  );
 });
 const preview = computed(() => (previewId.value === null ? undefined : transfers.byId.get(previewId.value)));
-const changes = computed(() => (preview.value === undefined ? 0 : preview.value.counts.create + preview.value.counts.change + preview.value.counts.remove));
+const changes = computed(() =>
+  preview.value === undefined
+    ? 0
+    : preview.value.counts.create + preview.value.counts.change + preview.value.counts.remove,
+);
 const targetName = computed(() => (work.value === null ? '' : nodeName(work.value.path) || '/'));
 const target = computed(() => connections.byId.get(work.value?.connectionId ?? ''));
 const production = computed(() => target.value?.environment === 'production');
 const mayWrite = computed(
-  () => preview.value?.state === 'done' && changes.value > 0 && (!production.value || isTyped(typed.value, targetName.value)) && target.value?.readOnly === false,
+  () =>
+    preview.value?.state === 'done' &&
+    changes.value > 0 &&
+    (!production.value || isTyped(typed.value, targetName.value)) &&
+    target.value?.readOnly === false,
 );
 /** What the button says that it does: a work that came whole is a part of a comparison, or a deletion. */
 const does = computed(() => {
@@ -83,7 +107,13 @@ const does = computed(() => {
   if (putsBack) return 'putBack';
   return isPart ? 'apply' : 'copy';
 });
-const titleKey = computed(() => (isPart ? t(putsBack ? 'transfer.kinds.putBack' : 'transfer.compare.apply') : t(`transfer.titles.${kind}`, { name: only === undefined ? visible(name.value) : count('transfer.chosenNodes', only.length) })));
+const titleKey = computed(() =>
+  isPart
+    ? t(putsBack ? 'transfer.kinds.putBack' : 'transfer.compare.apply')
+    : t(`transfer.titles.${kind}`, {
+        name: only === undefined ? visible(name.value) : count('transfer.chosenNodes', only.length),
+      }),
+);
 
 async function trying(run: () => Promise<void>): Promise<void> {
   busy.value = true;
@@ -121,7 +151,8 @@ async function makePreview(): Promise<void> {
 /** Somebody changed the file on purpose, and says so. */
 function takeEdited(): Promise<void> {
   const asked = work.value;
-  if (asked?.kind === 'write' && asked.from.kind === 'file') work.value = { ...asked, from: { ...asked.from, edited: true } };
+  if (asked?.kind === 'write' && asked.from.kind === 'file')
+    work.value = { ...asked, from: { ...asked.from, edited: true } };
   return trying(makePreview);
 }
 
@@ -151,9 +182,12 @@ onBeforeUnmount(dropPreview);
 
 if (ready !== null) void trying(makePreview);
 if (kind === 'export') {
-  transfers.suggestFile(connectionId, path).then((file) => {
-    if (form.value.file === '') form.value.file = file;
-  }, () => undefined);
+  transfers.suggestFile(connectionId, path).then(
+    (file) => {
+      if (form.value.file === '') form.value.file = file;
+    },
+    () => undefined,
+  );
 }
 </script>
 
@@ -192,13 +226,21 @@ if (kind === 'export') {
       />
     </template>
     <template #footer>
-      <Button v-if="work !== null && ready === null" class="aside" @click="back">{{ t('transfer.preview.back') }}</Button>
+      <Button v-if="work !== null && ready === null" class="aside" @click="back">{{
+        t('transfer.preview.back')
+      }}</Button>
       <AllowWrites v-if="preview && target" :connection-id="target.connectionId" />
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button v-if="work === null" variant="primary" :disabled="asked === null || refused" :busy="busy" @click="begin">
         {{ t(`transfer.form.start.${kind === 'export' ? 'export' : reads ? 'compare' : 'preview'}`) }}
       </Button>
-      <Button v-else :variant="production || (preview?.counts.remove ?? 0) > 0 ? 'danger' : 'primary'" :disabled="!mayWrite" :busy="busy" @click="write">
+      <Button
+        v-else
+        :variant="production || (preview?.counts.remove ?? 0) > 0 ? 'danger' : 'primary'"
+        :disabled="!mayWrite"
+        :busy="busy"
+        @click="write"
+      >
         {{ count(`transfer.preview.go.${does}`, changes) }}
       </Button>
     </template>

@@ -18,9 +18,25 @@ import TextField from '../base/TextField.vue';
 import FileField from './FileField.vue';
 import ImportTarget from './ImportTarget.vue';
 import LiveSideFields from './LiveSideFields.vue';
-import { compressionOf, COMPRESSIONS, EXPORT_FORMATS, importPlaces, mayRemoveExtra, otherPlaces, POLICIES, withEnding, withFormat, type TransferForm, type TransferKind } from './transfer-form.ts';
+import {
+  compressionOf,
+  COMPRESSIONS,
+  EXPORT_FORMATS,
+  importPlaces,
+  mayRemoveExtra,
+  otherPlaces,
+  POLICIES,
+  withEnding,
+  withFormat,
+  type TransferForm,
+  type TransferKind,
+} from './transfer-form.ts';
 
-const { kind, path, many = false } = defineProps<{
+const {
+  kind,
+  path,
+  many = false,
+} = defineProps<{
   kind: TransferKind;
   /** The node that was chosen. */
   path: string;
@@ -37,18 +53,27 @@ const connections = useConnectionsStore();
 
 const app = useAppStore();
 const compressions = computed(() => COMPRESSIONS.filter((value) => value !== 'zstd' || app.info?.zstd === true));
-watch(() => form.value.compression, (compression) => {
-  form.value.file = withEnding(form.value.file, compression);
-});
+watch(
+  () => form.value.compression,
+  (compression) => {
+    form.value.file = withEnding(form.value.file, compression);
+  },
+);
 
-watch(() => form.value.format, (format) => {
-  form.value.file = withFormat(form.value.file, format);
-});
+watch(
+  () => form.value.format,
+  (format) => {
+    form.value.file = withFormat(form.value.file, format);
+  },
+);
 
 // The name decides, as on the command line.
-watch(() => (kind === 'export' ? form.value.file : ''), (file) => {
-  form.value.compression = compressionOf(file) ?? form.value.compression;
-});
+watch(
+  () => (kind === 'export' ? form.value.file : ''),
+  (file) => {
+    form.value.compression = compressionOf(file) ?? form.value.compression;
+  },
+);
 
 const INFO_AFTER_MS = 200;
 const info = shallowRef<ExportFileInfo | null>(null);
@@ -59,14 +84,23 @@ const infoText = computed(() => {
   if (info.value === null) return '';
   const { format, bytes: size, atMs, source, root } = info.value;
   const what = { format: t(`transfer.form.formats.${format}`), size: bytes(size) };
-  return atMs === null ? t('transfer.form.infoForeign', what) : t('transfer.form.info', { ...what, time: dateTime(atMs), source: source ?? '', root: root ?? '' });
+  return atMs === null
+    ? t('transfer.form.infoForeign', what)
+    : t('transfer.form.info', { ...what, time: dateTime(atMs), source: source ?? '', root: root ?? '' });
 });
 
-const places = computed(() => (kind === 'import' && info.value !== null ? importPlaces(info.value, path, connections.byId.get(form.value.otherId)?.chroot ?? '') : null));
+const places = computed(() =>
+  kind === 'import' && info.value !== null
+    ? importPlaces(info.value, path, connections.byId.get(form.value.otherId)?.chroot ?? '')
+    : null,
+);
 /** Back to where it was, unless a person has said otherwise. */
-watch(() => places.value?.original ?? path, (now, before) => {
-  if (form.value.otherPath === before) form.value.otherPath = now;
-});
+watch(
+  () => places.value?.original ?? path,
+  (now, before) => {
+    if (form.value.otherPath === before) form.value.otherPath = now;
+  },
+);
 
 const workbench = useWorkbenchStore();
 /** Who names a folder mostly means the node's own name below it. */
@@ -79,13 +113,17 @@ const proposed = computed(() => {
 const asked = ref<string>('');
 watch(badFile, (failure) => emit('refused', failure !== null));
 let timer: ReturnType<typeof setTimeout> | undefined;
-watch(() => (readsFile.value ? form.value.file.trim() : ''), (file) => {
-  clearTimeout(timer);
-  info.value = null;
-  badFile.value = null;
-  asked.value = file;
-  if (file !== '') timer = setTimeout(() => void look(file), INFO_AFTER_MS);
-}, { immediate: true });
+watch(
+  () => (readsFile.value ? form.value.file.trim() : ''),
+  (file) => {
+    clearTimeout(timer);
+    info.value = null;
+    badFile.value = null;
+    asked.value = file;
+    if (file !== '') timer = setTimeout(() => void look(file), INFO_AFTER_MS);
+  },
+  { immediate: true },
+);
 
 async function look(file: string): Promise<void> {
   try {
@@ -105,9 +143,18 @@ async function look(file: string): Promise<void> {
       :label="t('transfer.form.against')"
       :options="(['live', 'file'] as const).map((value) => ({ value, label: t(`transfer.form.sides.${value}`) }))"
     />
-    <FileField v-if="kind === 'export' || readsFile" v-model="form.file" :mode="kind === 'export' ? 'save' : 'open'" @replace="form.overwriteFile = $event" />
+    <FileField
+      v-if="kind === 'export' || readsFile"
+      v-model="form.file"
+      :mode="kind === 'export' ? 'save' : 'open'"
+      @replace="form.overwriteFile = $event"
+    />
     <template v-if="kind === 'export'">
-      <Select v-model="form.format" :label="t('transfer.form.format')" :options="EXPORT_FORMATS.map((value) => ({ value, label: t(`transfer.form.exportFormats.${value}`) }))" />
+      <Select
+        v-model="form.format"
+        :label="t('transfer.form.format')"
+        :options="EXPORT_FORMATS.map((value) => ({ value, label: t(`transfer.form.exportFormats.${value}`) }))"
+      />
       <p v-if="form.format === 'zkui'" class="info">{{ t('transfer.form.zkuiLimits') }}</p>
     </template>
     <Select
@@ -118,7 +165,12 @@ async function look(file: string): Promise<void> {
     />
     <p v-if="infoText" class="info">{{ infoText }}</p>
     <ErrorNote v-if="badFile" :failure="badFile" :title="t('transfer.form.badFile')" />
-    <ImportTarget v-if="kind === 'import'" v-model:connection-id="form.otherId" v-model:path="form.otherPath" :places="places" />
+    <ImportTarget
+      v-if="kind === 'import'"
+      v-model:connection-id="form.otherId"
+      v-model:path="form.otherPath"
+      :places="places"
+    />
     <LiveSideFields
       v-if="kind === 'copy' || kind === 'move' || (kind === 'compare' && form.against === 'live')"
       v-model:connection-id="form.otherId"
@@ -127,7 +179,9 @@ async function look(file: string): Promise<void> {
     />
     <p v-if="many && kind === 'copy'" class="info">{{ t('transfer.form.manyBelow') }}</p>
     <div v-if="proposed.length > 0" class="places">
-      <Button v-for="place in proposed" :key="place" size="small" @click="form.otherPath = place">{{ t('transfer.form.placeAt', { path: place }) }}</Button>
+      <Button v-for="place in proposed" :key="place" size="small" @click="form.otherPath = place">{{
+        t('transfer.form.placeAt', { path: place })
+      }}</Button>
     </div>
     <Select
       v-if="writes"
@@ -136,14 +190,24 @@ async function look(file: string): Promise<void> {
       :options="POLICIES.map((value) => ({ value, label: t(`transfer.form.policies.${value}`) }))"
     />
     <div class="checks">
-      <Checkbox v-if="form.format !== 'zkui'" v-model="form.acl" :label="t('transfer.form.acl')" :hint="writes ? t('transfer.form.aclHint') : undefined" />
+      <Checkbox
+        v-if="form.format !== 'zkui'"
+        v-model="form.acl"
+        :label="t('transfer.form.acl')"
+        :hint="writes ? t('transfer.form.aclHint') : undefined"
+      />
       <Checkbox
         v-if="kind === 'export' || kind === 'compare'"
         v-model="form.ephemerals"
         :label="t('transfer.form.ephemerals')"
         :hint="kind === 'export' ? t('transfer.form.ephemeralsHint') : undefined"
       />
-      <Checkbox v-if="kind === 'import' || kind === 'copy'" v-model="form.removeExtra" :disabled="!mayRemoveExtra(form)" :label="t('transfer.form.removeExtra')" />
+      <Checkbox
+        v-if="kind === 'import' || kind === 'copy'"
+        v-model="form.removeExtra"
+        :disabled="!mayRemoveExtra(form)"
+        :label="t('transfer.form.removeExtra')"
+      />
       <Checkbox v-if="kind === 'export'" v-model="form.overwriteFile" :label="t('transfer.form.overwriteFile')" />
     </div>
     <TextField

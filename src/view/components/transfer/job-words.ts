@@ -10,7 +10,8 @@ export const isPutBack = (work: TransferJob['work']): boolean => kindOfWork(work
 export const kindOfJob = ({ work }: TransferJob): JobKind => kindOfWork(work);
 
 /** Of a job that writes and has ended, those that it wrote; else those that it has looked at. */
-export const nodesOfJob = (job: TransferJob): number => (job.endedAtMs === null || job.work.kind === 'export' || job.work.kind === 'compare' ? job.nodes : nodesWritten(job));
+export const nodesOfJob = (job: TransferJob): number =>
+  job.endedAtMs === null || job.work.kind === 'export' || job.work.kind === 'compare' ? job.nodes : nodesWritten(job);
 
 /** Whether a job reached its end without doing all its work. For an undo, a skipped znode is not restored either. */
 export function isIncomplete({ state, counts, work }: TransferJob): boolean {
@@ -32,15 +33,28 @@ export function pathsOfJob(job: TransferJob): string {
 }
 
 /** Where a job takes from, and where it writes: the ensemble's name, where one is known, and the path or the file. */
-export function routeOfJob({ work, fromName, toName }: TransferJob): { readonly name: string | null; readonly place: string }[] {
+export function routeOfJob({
+  work,
+  fromName,
+  toName,
+}: TransferJob): { readonly name: string | null; readonly place: string }[] {
   switch (work.kind) {
     case 'write':
     case 'move':
-      return [{ name: work.from.kind === 'file' && !isPutBack(work) ? null : fromName, place: placeOf(work.from) }, { name: toName, place: work.path }];
+      return [
+        { name: work.from.kind === 'file' && !isPutBack(work) ? null : fromName, place: placeOf(work.from) },
+        { name: toName, place: work.path },
+      ];
     case 'export':
-      return [{ name: fromName, place: work.path }, { name: null, place: fileName(work.file) }];
+      return [
+        { name: fromName, place: work.path },
+        { name: null, place: fileName(work.file) },
+      ];
     case 'compare':
-      return [{ name: fromName, place: placeOf(work.a) }, { name: toName, place: placeOf(work.b) }];
+      return [
+        { name: fromName, place: placeOf(work.a) },
+        { name: toName, place: placeOf(work.b) },
+      ];
     case 'delete':
     case 'setAcl':
     case 'undo':
@@ -49,7 +63,8 @@ export function routeOfJob({ work, fromName, toName }: TransferJob): { readonly 
 }
 
 /** Whether a job ended, or a preview says that it would, at nodes that differ: the same again would end there again. */
-export const endsAtOthers = ({ failure }: TransferJob): boolean => failure?.code === 'Exists' || failure?.code === 'MoveIncomplete';
+export const endsAtOthers = ({ failure }: TransferJob): boolean =>
+  failure?.code === 'Exists' || failure?.code === 'MoveIncomplete';
 
 /** Where a node of a job is in an ensemble that is written or read; null where the job has only files there. */
 export function nodeOfJob({ work }: TransferJob): { readonly connectionId: string; readonly path: string } | null {

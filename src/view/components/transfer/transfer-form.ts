@@ -56,7 +56,10 @@ export function otherPath(kind: TransferKind, path: string, { isSameEnsemble, la
 export function otherPlaces(path: string, typed: string, lastFolder: string | null): readonly string[] {
   const name = nodeName(path);
   if (name === '' || pathProblem(typed) !== null) return [];
-  const places = [...(nodeName(typed) === name || typed === `${path}-copy` ? [] : [typed]), ...(lastFolder === null ? [] : [lastFolder])].map((folder) => joinPath(folder, name));
+  const places = [
+    ...(nodeName(typed) === name || typed === `${path}-copy` ? [] : [typed]),
+    ...(lastFolder === null ? [] : [lastFolder]),
+  ].map((folder) => joinPath(folder, name));
   return [...new Set(places)].filter((place) => place !== typed && place !== path && !isWithin(place, path));
 }
 
@@ -72,7 +75,11 @@ export interface ImportPlaces {
  * @param here the node that was chosen
  * @param chroot of the connection that is written to
  */
-export function importPlaces({ format, source, root }: Pick<ExportFileInfo, 'format' | 'source' | 'root'>, here: string, chroot: string): ImportPlaces {
+export function importPlaces(
+  { format, source, root }: Pick<ExportFileInfo, 'format' | 'source' | 'root'>,
+  here: string,
+  chroot: string,
+): ImportPlaces {
   // ZooNavigator takes what it exports out of its place, and puts it below the node that is chosen.
   if (format === 'zoonavigator') return { original: here, below: here };
   // The paths of the others are whole.
@@ -89,8 +96,16 @@ export function importPlaces({ format, source, root }: Pick<ExportFileInfo, 'for
 /** What the dialog begins with. @param other the other end */
 export function newForm(other: Pick<TransferForm, 'otherId' | 'otherPath'>): TransferForm {
   return {
-    file: '', ...other,
-    against: 'live', format: 'zooscope', compression: 'gzip', overwriteFile: false, acl: true, ephemerals: false, policy: 'stop', removeExtra: false,
+    file: '',
+    ...other,
+    against: 'live',
+    format: 'zooscope',
+    compression: 'gzip',
+    overwriteFile: false,
+    acl: true,
+    ephemerals: false,
+    policy: 'stop',
+    removeExtra: false,
     rate: '',
   };
 }
@@ -125,7 +140,13 @@ export function readRate(typed: string): number | null {
  *
  * @param choices the selected znodes of an export or a copy; null for all
  */
-export function workOf(kind: TransferKind, connectionId: string, path: string, form: TransferForm, choices: TransferChoice[] | null = null): TransferWork | null {
+export function workOf(
+  kind: TransferKind,
+  connectionId: string,
+  path: string,
+  form: TransferForm,
+  choices: TransferChoice[] | null = null,
+): TransferWork | null {
   const { acl, ephemerals, policy, removeExtra } = form;
   const here = { connectionId, path };
   const other = { connectionId: form.otherId, path: form.otherPath };
@@ -136,16 +157,51 @@ export function workOf(kind: TransferKind, connectionId: string, path: string, f
   switch (kind) {
     case 'export': {
       const format = form.format === 'zkui' ? { format: form.format } : {};
-      return file === '' ? null : { kind: 'export', ...here, file, ...format, compression: form.compression, overwriteFile: form.overwriteFile, ...(choices === null ? {} : { only: choices }), acl, ephemerals };
+      return file === ''
+        ? null
+        : {
+            kind: 'export',
+            ...here,
+            file,
+            ...format,
+            compression: form.compression,
+            overwriteFile: form.overwriteFile,
+            ...(choices === null ? {} : { only: choices }),
+            acl,
+            ephemerals,
+          };
     }
     case 'import':
-      return file === '' || !otherFits ? null : { kind: 'write', from: { kind: 'file', file, below: '' }, ...other, policy, removeExtra, only: null, acl, ephemerals: false };
+      return file === '' || !otherFits
+        ? null
+        : {
+            kind: 'write',
+            from: { kind: 'file', file, below: '' },
+            ...other,
+            policy,
+            removeExtra,
+            only: null,
+            acl,
+            ephemerals: false,
+          };
     case 'copy':
-      return otherFits ? { kind: 'write', from: live, ...other, policy, removeExtra, only: choices, acl, ephemerals: false } : null;
+      return otherFits
+        ? { kind: 'write', from: live, ...other, policy, removeExtra, only: choices, acl, ephemerals: false }
+        : null;
     case 'move':
-      return otherFits ? { kind: 'move', from: live as Extract<TransferSide, { kind: 'live' }>, ...other, policy, acl, ephemerals: false } : null;
+      return otherFits
+        ? {
+            kind: 'move',
+            from: live as Extract<TransferSide, { kind: 'live' }>,
+            ...other,
+            policy,
+            acl,
+            ephemerals: false,
+          }
+        : null;
     case 'compare': {
-      if (form.against === 'file') return file === '' ? null : { kind: 'compare', a: live, b: { kind: 'file', file, below: '' }, acl, ephemerals };
+      if (form.against === 'file')
+        return file === '' ? null : { kind: 'compare', a: live, b: { kind: 'file', file, below: '' }, acl, ephemerals };
       return otherFits ? { kind: 'compare', a: live, b: { kind: 'live', ...other }, acl, ephemerals } : null;
     }
     case 'delete':

@@ -17,16 +17,23 @@ export function useDownload(): Download {
   const toasts = useToastsStore();
   const transfers = useTransfersStore();
   const folder = ref<string | null>(null);
-  if (useAppStore().info?.host === 'web') transfers.files().then((files) => (folder.value = files.folder), () => undefined);
+  if (useAppStore().info?.host === 'web')
+    transfers.files().then(
+      (files) => (folder.value = files.folder),
+      () => undefined,
+    );
 
   return {
     isOffered({ work, state }) {
-      if (folder.value === null || work.kind !== 'export' || state !== 'done' || !work.file.startsWith(folder.value)) return false;
+      if (folder.value === null || work.kind !== 'export' || state !== 'done' || !work.file.startsWith(folder.value))
+        return false;
       return /^[\\/]/.test(work.file.slice(folder.value.length));
     },
     take({ work }) {
       if (work.kind !== 'export') return;
-      transfers.download(work.file).catch((thrown: unknown) => toasts.fail(t('transfer.job.downloadFailed'), thrown, work.connectionId));
+      transfers
+        .download(work.file)
+        .catch((thrown: unknown) => toasts.fail(t('transfer.job.downloadFailed'), thrown, work.connectionId));
     },
   };
 }

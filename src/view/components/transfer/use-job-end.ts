@@ -34,12 +34,17 @@ export function useJobEnd(): (job: TransferJob) => Promise<void> {
     // Who opens the page of jobs next finds this one.
     activity.jobId = jobId;
     // That an export takes no ephemeral nodes was asked for.
-    const meant = job?.work.kind === 'export' ? job.leftOut['ephemeral'] ?? 0 : 0;
-    if (job?.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > meant) return show();
+    const meant = job?.work.kind === 'export' ? (job.leftOut['ephemeral'] ?? 0) : 0;
+    if (job?.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > meant)
+      return show();
     if (job.warnings?.some(({ kind }) => kind === 'temporaryAcl') === true) return show();
     const leftOut = meant > 0 ? [t('transfer.job.leftOut', { list: count('transfer.leftOut.ephemeral', meant) })] : [];
-    const says = [count(`transfer.job.ended.${kindOfJob(job)}`, nodesWritten(job)), ...leftOut].join(t('health.sentences'));
-    const action = download.isOffered(job) ? { label: t('transfer.job.download'), run: () => download.take(job) } : { label: t('transfer.job.show'), run: show };
+    const says = [count(`transfer.job.ended.${kindOfJob(job)}`, nodesWritten(job)), ...leftOut].join(
+      t('health.sentences'),
+    );
+    const action = download.isOffered(job)
+      ? { label: t('transfer.job.download'), run: () => download.take(job) }
+      : { label: t('transfer.job.show'), run: show };
     toasts.say(says, 'success', action, isShown(job.work.connectionId) ? job.work.connectionId : undefined);
   };
 }

@@ -15,27 +15,45 @@ export interface OtherEndProposal {
 }
 
 /** @param many several nodes go below the path, and keep their names */
-export function useOtherEnd({ kind, connectionId, path, many }: { kind: TransferKind; connectionId: string; path: string; many: boolean }): OtherEndProposal {
+export function useOtherEnd({
+  kind,
+  connectionId,
+  path,
+  many,
+}: {
+  kind: TransferKind;
+  connectionId: string;
+  path: string;
+  many: boolean;
+}): OtherEndProposal {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
   const here = connections.byId.get(connectionId);
   const isFile = here?.source !== undefined;
   const others = connections.list.filter((state) => state.connectionId !== connectionId && abilitiesOf(state).write);
   /** What comes out of a file goes to an ensemble; a subtree is compared with the same one elsewhere. */
-  const partner = isFile ? connections.list.find((state) => !state.readOnly)?.connectionId ?? '' : kind === 'compare' ? others[0]?.connectionId : undefined;
+  const partner = isFile
+    ? (connections.list.find((state) => !state.readOnly)?.connectionId ?? '')
+    : kind === 'compare'
+      ? others[0]?.connectionId
+      : undefined;
 
   return {
     id: partner ?? connectionId,
     pathAt(id) {
       // Unless a person says otherwise, to where it was.
       if (isFile) return `${here.chroot}${path === '/' ? '' : path}` || '/';
-      return otherPath(kind, path, { isSameEnsemble: id === connectionId, lastFolder: workbench.desk(id)?.lastFolder ?? null, many });
+      return otherPath(kind, path, {
+        isSameEnsemble: id === connectionId,
+        lastFolder: workbench.desk(id)?.lastFolder ?? null,
+        many,
+      });
     },
     remember(work) {
       if (work.kind !== 'write' && work.kind !== 'move') return;
       const desk = workbench.desk(work.connectionId);
       const folder = many ? work.path : parentPath(work.path);
-      const isBeside = work.connectionId === connectionId && folder !== null && folder === parentPath(path) ;
+      const isBeside = work.connectionId === connectionId && folder !== null && folder === parentPath(path);
       if (desk !== undefined && folder !== null && !isBeside) desk.lastFolder = folder;
     },
   };

@@ -16,5 +16,7 @@ void nearestAbove(connectionId, path).then((found) => {
 </script>
 
 <template>
-  <Button v-if="nearest !== null" @click="tree.goTo(connectionId, nearest)">{{ t('tree.openNearest', { path: nearest }) }}</Button>
+  <Button v-if="nearest !== null" @click="tree.goTo(connectionId, nearest)">{{
+    t('tree.openNearest', { path: nearest })
+  }}</Button>
 </template>

@@ -17,7 +17,12 @@ import { useRowClicks } from './use-row-clicks.ts';
 const ROW_PX = 22;
 const COMFORTABLE_ROW_PX = 26;
 
-const { tree, selected, watched, sinceThen = undefined } = defineProps<{
+const {
+  tree,
+  selected,
+  watched,
+  sinceThen = undefined,
+} = defineProps<{
   tree: TreeSession;
   label: string;
   /** The path of the node that is open. */
@@ -171,7 +176,15 @@ defineExpose({ focus: () => list.value?.focus() });
     @contextmenu="onContextMenu"
     @focus="tree.pointFirst()"
   >
-    <TreeRow :view="view" :since="sinceThen?.(view.path) ?? null" :chroot="chroot" :watched="watched.has(view.path)" :trouble="troubles.get(view.path)" @toggle="clicks.toggle(view)" @note="emit('note', view.path)" />
+    <TreeRow
+      :view="view"
+      :since="sinceThen?.(view.path) ?? null"
+      :chroot="chroot"
+      :watched="watched.has(view.path)"
+      :trouble="troubles.get(view.path)"
+      @toggle="clicks.toggle(view)"
+      @note="emit('note', view.path)"
+    />
   </RowList>
 </template>
 
@@ -190,11 +203,11 @@ defineExpose({ focus: () => list.value?.focus() });
   outline: none;
 }
 
-.tree :deep(.row[aria-selected="true"]) {
+.tree :deep(.row[aria-selected='true']) {
   --text-faint: var(--text-muted);
 }
 
-.tree:not(:focus-within) :deep(.row[aria-selected="true"]) {
+.tree:not(:focus-within) :deep(.row[aria-selected='true']) {
   background: var(--bg-selected-idle);
 }
 

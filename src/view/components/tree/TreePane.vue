@@ -42,7 +42,15 @@ const list = useTemplateRef<{ focus: () => void }>('list');
 const filterInput = useTemplateRef<HTMLInputElement>('filterInput');
 const selected = computed(() => workbench.activePath(id.value));
 const lenses = useLensesStore();
-const troubles = computed(() => new Map(lenses.troubles(id.value).toReversed().flatMap(({ paths, title }) => paths.map((path) => [path, worded(title)] as const))));
+const troubles = computed(
+  () =>
+    new Map(
+      lenses
+        .troubles(id.value)
+        .toReversed()
+        .flatMap(({ paths, title }) => paths.map((path) => [path, worded(title)] as const)),
+    ),
+);
 const watched = computed(() => new Set(watches.standing(id.value).map(({ path }) => path)));
 const rowCount = computed(() => {
   void tree.version.value;
@@ -69,9 +77,12 @@ watch(selected, (path) => {
   if (path !== null) tree.follow(path);
 });
 /** Whoever reads the open node has its number of children with it. */
-watch(() => (selected.value === null ? undefined : nodes.doc(id.value, selected.value)?.base?.stat), (stat) => {
-  if (stat !== undefined && selected.value !== null) tree.learn(selected.value, stat);
-});
+watch(
+  () => (selected.value === null ? undefined : nodes.doc(id.value, selected.value)?.base?.stat),
+  (stat) => {
+    if (stat !== undefined && selected.value !== null) tree.learn(selected.value, stat);
+  },
+);
 
 function open(path: string, keep: boolean): void {
   workbench.openNode(id.value, path, keep);
@@ -88,10 +99,19 @@ function onNote(path: string): void {
 const nodeCommands = useNodeCommands();
 const manyCommands = useManyCommands();
 const chosen = shallowRef<ChosenRows>(NONE_CHOSEN);
-const forChosen = computed(() => (chosen.value.names.size === 0 ? [] : manyCommands(id.value, [...chosen.value.names].sort(), connection.readOnly)));
+const forChosen = computed(() =>
+  chosen.value.names.size === 0 ? [] : manyCommands(id.value, [...chosen.value.names].sort(), connection.readOnly),
+);
 watch(selected, () => (chosen.value = NONE_CHOSEN));
 // What has no row any more is not chosen: nothing is done to nodes that nobody sees.
-watch(tree.version, () => (chosen.value = stillThere(chosen.value, [...chosen.value.names].filter((path) => tree.rowOf(path) >= 0))));
+watch(
+  tree.version,
+  () =>
+    (chosen.value = stillThere(
+      chosen.value,
+      [...chosen.value.names].filter((path) => tree.rowOf(path) >= 0),
+    )),
+);
 const menuPath = ref<string | null>(null);
 const target = (): string | null => {
   const key = tree.cursor.value;
@@ -113,7 +133,8 @@ const menu = computed<MenuItem[]>(() => {
     { id: 'openTab', label: t('tree.menu.openInNewTab'), icon: PanelRightOpen, run: () => open(path, true) },
     ...nodeCommands.menu({ connectionId: id.value, path }, connection.readOnly, true),
   ];
-  if (tree.isExtraRoot(path)) items.push({ id: 'unroot', label: t('tree.menu.removeRoot'), icon: X, run: () => tree.removeRoot(path) });
+  if (tree.isExtraRoot(path))
+    items.push({ id: 'unroot', label: t('tree.menu.removeRoot'), icon: X, run: () => tree.removeRoot(path) });
   return items;
 });
 
@@ -124,11 +145,31 @@ const options = computed<MenuItem[]>(() => {
     { id: 'refresh', label: t('tree.refreshAll'), icon: RefreshCw, run: () => void tree.refreshAll() },
     { id: 'collapse', label: t('tree.collapseAll'), icon: ChevronsDownUp, run: () => tree.collapseAll() },
     { kind: 'separator', id: 's1' },
-    { id: 'natural', label: t('tree.sortNatural'), checked: order.by === 'natural', run: () => void tree.setOrder({ ...order, by: 'natural' }) },
-    { id: 'unit', label: t('tree.sortCodeUnit'), checked: order.by === 'codeUnit', run: () => void tree.setOrder({ ...order, by: 'codeUnit' }) },
+    {
+      id: 'natural',
+      label: t('tree.sortNatural'),
+      checked: order.by === 'natural',
+      run: () => void tree.setOrder({ ...order, by: 'natural' }),
+    },
+    {
+      id: 'unit',
+      label: t('tree.sortCodeUnit'),
+      checked: order.by === 'codeUnit',
+      run: () => void tree.setOrder({ ...order, by: 'codeUnit' }),
+    },
     { kind: 'separator', id: 's2' },
-    { id: 'case', label: t('tree.sortIgnoreCase'), checked: order.ignoreCase, run: () => void tree.setOrder({ ...order, ignoreCase: !order.ignoreCase }) },
-    { id: 'descending', label: t('tree.sortDescending'), checked: order.descending, run: () => void tree.setOrder({ ...order, descending: !order.descending }) },
+    {
+      id: 'case',
+      label: t('tree.sortIgnoreCase'),
+      checked: order.ignoreCase,
+      run: () => void tree.setOrder({ ...order, ignoreCase: !order.ignoreCase }),
+    },
+    {
+      id: 'descending',
+      label: t('tree.sortDescending'),
+      checked: order.descending,
+      run: () => void tree.setOrder({ ...order, descending: !order.descending }),
+    },
   ];
 });
 
@@ -196,7 +237,13 @@ useCommand('filterTree', () => filterInput.value?.select());
         />
       </div>
     </ContextMenu>
-    <ChosenBar v-if="forChosen.length > 0" narrow :count="chosen.names.size" :items="forChosen" @clear="chosen = NONE_CHOSEN" />
+    <ChosenBar
+      v-if="forChosen.length > 0"
+      narrow
+      :count="chosen.names.size"
+      :items="forChosen"
+      @clear="chosen = NONE_CHOSEN"
+    />
   </section>
 </template>
 

@@ -10,13 +10,24 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { RowView } from './row-view.ts';
 
-const { view, chroot } = defineProps<{ view: RowView; watched: boolean; trouble?: string | undefined; chroot: string; since: SinceThen }>();
+const { view, chroot } = defineProps<{
+  view: RowView;
+  watched: boolean;
+  trouble?: string | undefined;
+  chroot: string;
+  since: SinceThen;
+}>();
 const emit = defineEmits<{ toggle: []; note: [] }>();
 
 const { t, any } = useText();
 const { number } = useFormat();
 
-const title = computed(() => [view.path, view.decoded].filter((text) => text !== null).map(visible).join('\n'));
+const title = computed(() =>
+  [view.path, view.decoded]
+    .filter((text) => text !== null)
+    .map(visible)
+    .join('\n'),
+);
 const noteText = computed(() => {
   const { note } = view;
   if (note === null) return '';
@@ -36,11 +47,20 @@ const action = computed(() => {
 </script>
 
 <template>
-  <div class="row" :class="{ gone: view.gone, note: view.note !== null, locked: view.locked }" :style="{ '--level': view.level }">
+  <div
+    class="row"
+    :class="{ gone: view.gone, note: view.note !== null, locked: view.locked }"
+    :style="{ '--level': view.level }"
+  >
     <template v-if="view.note === null">
       <span class="twisty" aria-hidden="true" @click.stop="emit('toggle')" @dblclick.stop>
         <Spinner v-if="view.loading" :size="11" />
-        <ChevronRight v-else-if="view.expandable" class="chevron" :class="{ open: view.expanded, unknown: view.count === null }" :size="14" />
+        <ChevronRight
+          v-else-if="view.expandable"
+          class="chevron"
+          :class="{ open: view.expanded, unknown: view.count === null }"
+          :size="14"
+        />
       </span>
       <span class="name" :title="title">
         <span v-if="view.path === '/' && chroot" class="chroot mono truncate">{{ visible(chroot) }}</span>
@@ -49,13 +69,24 @@ const action = computed(() => {
       </span>
       <span class="marks">
         <RefreshCw v-if="view.stale" class="stale" :size="12" :aria-label="t('tree.marks.stale')" />
-        <span v-if="trouble" role="img" :title="trouble" :aria-label="trouble"><CircleAlert class="trouble" :size="12" /></span>
+        <span v-if="trouble" role="img" :title="trouble" :aria-label="trouble"
+          ><CircleAlert class="trouble" :size="12"
+        /></span>
         <Eye v-if="watched" class="watched" :size="12" :aria-label="t('tree.marks.watched')" />
         <Zap v-if="view.ephemeral" class="ephemeral" :size="12" :aria-label="t('tree.marks.ephemeral')" />
         <Lock v-if="view.locked" class="lock" :size="12" :aria-label="t('tree.marks.locked')" />
-        <span v-if="since" class="word" :class="{ alert: since === 'gone' }" :title="t('dataDir.since.text')">{{ t(`dataDir.since.${since}`) }}</span>
+        <span v-if="since" class="word" :class="{ alert: since === 'gone' }" :title="t('dataDir.since.text')">{{
+          t(`dataDir.since.${since}`)
+        }}</span>
         <span v-if="view.gone" class="word">{{ t(view.ofRoot ? 'tree.marks.missing' : 'tree.marks.gone') }}</span>
-        {{ ' ' }}<span v-if="view.count" class="count numeric" aria-hidden="true" :title="t('tree.childrenExact', { n: number(view.count) })">{{ number(view.count) }}</span>
+        {{ ' '
+        }}<span
+          v-if="view.count"
+          class="count numeric"
+          aria-hidden="true"
+          :title="t('tree.childrenExact', { n: number(view.count) })"
+          >{{ number(view.count) }}</span
+        >
       </span>
     </template>
     <template v-else>
@@ -64,7 +95,9 @@ const action = computed(() => {
         <CircleAlert v-else-if="view.note.kind === 'failed'" class="alert" :size="12" />
       </span>
       <span class="name truncate" :title="noteText">{{ noteText }}</span>
-      <button v-if="action" type="button" class="action" tabindex="-1" @click.stop="emit('note')" @dblclick.stop>{{ action }}</button>
+      <button v-if="action" type="button" class="action" tabindex="-1" @click.stop="emit('note')" @dblclick.stop>
+        {{ action }}
+      </button>
     </template>
   </div>
 </template>
@@ -76,7 +109,8 @@ const action = computed(() => {
   height: 100%;
   padding-inline: calc((var(--level) - 1) * 12px + 4px) var(--s-2);
   /* A line below the twisty of each node above; the tree gives it a colour. */
-  background: repeating-linear-gradient(to right, var(--guide, transparent) 0 1px, transparent 1px 12px) no-repeat 12px 0 / calc((var(--level) - 1) * 12px) 100%;
+  background: repeating-linear-gradient(to right, var(--guide, transparent) 0 1px, transparent 1px 12px) no-repeat 12px
+    0 / calc((var(--level) - 1) * 12px) 100%;
 }
 
 .twisty {

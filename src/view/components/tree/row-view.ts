@@ -38,9 +38,20 @@ export function rowView(tree: TreeSession, row: number): RowView {
   const { listing, index } = place;
   const key = tree.keyOf(place);
   const base = {
-    row, key, level: listing.depth + 1, position: index + 1, setSize: listing.names.length,
-    decoded: null, expanded: false, loading: false, count: null,
-    ephemeral: false, locked: false, gone: false, stale: false, expandable: false,
+    row,
+    key,
+    level: listing.depth + 1,
+    position: index + 1,
+    setSize: listing.names.length,
+    decoded: null,
+    expanded: false,
+    loading: false,
+    count: null,
+    ephemeral: false,
+    locked: false,
+    gone: false,
+    stale: false,
+    expandable: false,
     ofRoot: listing.depth === (index === NOTE_ROW ? 1 : 0),
   };
   if (index === NOTE_ROW) return { ...base, path: listing.path, position: 1, setSize: 1, note: listing.note, name: '' };
@@ -52,7 +63,12 @@ export function rowView(tree: TreeSession, row: number): RowView {
   const ephemeral = (marks & Mark.ephemeral) !== 0;
   const gone = (marks & Mark.gone) !== 0;
   return {
-    ...base, path, name, note: null, ephemeral, gone,
+    ...base,
+    path,
+    name,
+    note: null,
+    ephemeral,
+    gone,
     decoded: decodedName(name),
     expanded: own?.expanded ?? false,
     loading: tree.loading.has(path),

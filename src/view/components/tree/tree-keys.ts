@@ -18,7 +18,10 @@ export interface TreeKeyActions {
  *
  * @returns for a letter the row that it leads to, the present one when there is none; and what ends the word
  */
-function typing(tree: TreeSession): { readonly letter: (letter: string, current: number) => number; readonly end: () => void } {
+function typing(tree: TreeSession): {
+  readonly letter: (letter: string, current: number) => number;
+  readonly end: () => void;
+} {
   const { model, cursor } = tree;
   let word = '';
   let typedAtMs = 0;
@@ -47,8 +50,9 @@ function typing(tree: TreeSession): { readonly letter: (letter: string, current:
 const SIBLINGS_MAX = 30;
 
 async function expandSiblings(tree: TreeSession, { listing }: Place): Promise<void> {
-  const closed = Array.from(listing.counts, (_count, index) => ({ listing, index }))
-    .filter((sibling) => !tree.model.isExpanded(sibling) && (listing.counts[sibling.index] ?? 0) > 0);
+  const closed = Array.from(listing.counts, (_count, index) => ({ listing, index })).filter(
+    (sibling) => !tree.model.isExpanded(sibling) && (listing.counts[sibling.index] ?? 0) > 0,
+  );
   for (const sibling of closed.slice(0, SIBLINGS_MAX)) await tree.expand(sibling);
 }
 

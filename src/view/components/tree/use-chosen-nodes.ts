@@ -8,7 +8,9 @@ import { rowView } from './row-view.ts';
 export function useChosenNodes(tree: TreeSession, chosen: Ref<ChosenRows>) {
   const cursorRow = (): number => (tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value));
   const pathsOf = (first: number, last: number): string[] =>
-    Array.from({ length: last - first + 1 }, (_, at) => rowView(tree, first + at)).filter(({ note, gone }) => note === null && !gone).map(({ path }) => path);
+    Array.from({ length: last - first + 1 }, (_, at) => rowView(tree, first + at))
+      .filter(({ note, gone }) => note === null && !gone)
+      .map(({ path }) => path);
 
   function range(to: number): void {
     const anchor = chosen.value.anchor ?? tree.cursor.value;
@@ -24,7 +26,8 @@ export function useChosenNodes(tree: TreeSession, chosen: Ref<ChosenRows>) {
   return {
     /** Before the cursor moves. @param open the node that looks chosen while no other is @returns whether the click chose */
     click(row: number, open: string | null, { shiftKey, ctrlKey, metaKey }: MouseEvent): boolean {
-      const withOpen = chosen.value.names.size === 0 && open !== null && open !== rowView(tree, row).path && tree.rowOf(open) >= 0;
+      const withOpen =
+        chosen.value.names.size === 0 && open !== null && open !== rowView(tree, row).path && tree.rowOf(open) >= 0;
       if (shiftKey) range(row);
       else if (ctrlKey || metaKey) toggle(row, withOpen ? toggled(NONE_CHOSEN, open) : chosen.value);
       else chosen.value = NONE_CHOSEN;

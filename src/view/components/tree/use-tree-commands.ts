@@ -43,7 +43,12 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
     return () => nodeCommands.run(id, { connectionId: connection.connectionId, path: path ?? '/' });
   }
 
-  for (const id of TREE_COMMANDS) useCommand(id, () => findAction(id)?.(), () => findAction(id) !== null);
+  for (const id of TREE_COMMANDS)
+    useCommand(
+      id,
+      () => findAction(id)?.(),
+      () => findAction(id) !== null,
+    );
 
   return (event) => {
     // A table with checked rows takes over these commands, but a key in the tree always means the tree's rows.

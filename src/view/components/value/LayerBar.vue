@@ -39,7 +39,9 @@ const PACKINGS = LAYER_NAMES.filter((name) => !isEncoding(name));
 
 const names = computed(() => namesOf(layers.opened.value));
 const packings = computed(() => names.value.filter((name) => !isEncoding(name)));
-const byHand = computed(() => choosing.choice.value.layers?.join() === names.value.join() || choosing.choice.value.reader === reader);
+const byHand = computed(
+  () => choosing.choice.value.layers?.join() === names.value.join() || choosing.choice.value.reader === reader,
+);
 
 function sayWhyNot(refusal: ValueError | null): void {
   if (refusal !== null) toasts.say(faultText(refusal), 'info');
@@ -49,12 +51,17 @@ const storeAs = (next: readonly LayerName[]): void => sayWhyNot(layers.storeAs(n
 
 function readBy(name: ReaderName): void {
   const { layers: all, bytes: content } = layers.opened.value;
-  if (readValue(all[packings.value.length]?.outer ?? content, name) === null) return sayWhyNot(new ValueError('malformed', '', READERS[name].label));
+  if (readValue(all[packings.value.length]?.outer ?? content, name) === null)
+    return sayWhyNot(new ValueError('malformed', '', READERS[name].label));
   if (names.value.some(isEncoding)) readAs(packings.value);
   choosing.choose({ reader: name, mode: undefined });
 }
 
-const heading = (id: 'instead' | 'encoding' | 'packing' | 'format' | 'around'): MenuItem => ({ kind: 'heading', id, label: t(`value.headings.${id}`) });
+const heading = (id: 'instead' | 'encoding' | 'packing' | 'format' | 'around'): MenuItem => ({
+  kind: 'heading',
+  id,
+  label: t(`value.headings.${id}`),
+});
 const itemsOf = (among: readonly LayerName[], run: (name: LayerName) => void, present?: LayerName): MenuAction[] =>
   among.map((name) => ({ id: name, label: LAYERS[name].label, checked: name === present, run: () => run(name) }));
 
@@ -71,15 +78,29 @@ function chipMenu(name: LayerName, at: number): MenuItem[] {
 }
 
 const readMenu = computed<MenuItem[]>(() => [
-  heading('encoding'), ...itemsOf(ENCODINGS, (name) => readAs([...packings.value, name]), names.value.at(-1)),
-  heading('format'), ...READER_NAMES.map((name) => ({ id: name, label: READERS[name].label, checked: name === reader, run: () => readBy(name) })),
-  heading('packing'), ...itemsOf(PACKINGS, (name) => readAs([...packings.value, name])),
+  heading('encoding'),
+  ...itemsOf(ENCODINGS, (name) => readAs([...packings.value, name]), names.value.at(-1)),
+  heading('format'),
+  ...READER_NAMES.map((name) => ({
+    id: name,
+    label: READERS[name].label,
+    checked: name === reader,
+    run: () => readBy(name),
+  })),
+  heading('packing'),
+  ...itemsOf(PACKINGS, (name) => readAs([...packings.value, name])),
 ]);
 const storeMenu = computed<MenuItem[]>(() => [
   heading('encoding'),
-  { id: 'utf-8', label: t('node.data.encoding'), checked: !names.value.some(isEncoding), run: () => storeAs(packings.value) },
+  {
+    id: 'utf-8',
+    label: t('node.data.encoding'),
+    checked: !names.value.some(isEncoding),
+    run: () => storeAs(packings.value),
+  },
   ...itemsOf(ENCODINGS, (name) => storeAs([...packings.value, name]), names.value.at(-1)),
-  heading('around'), ...itemsOf(PACKINGS, (name) => storeAs([name, ...names.value])),
+  heading('around'),
+  ...itemsOf(PACKINGS, (name) => storeAs([name, ...names.value])),
 ]);
 </script>
 
@@ -88,21 +109,31 @@ const storeMenu = computed<MenuItem[]>(() => [
     <ol :aria-label="t('value.layers')">
       <li v-for="(name, at) in names" :key="at">
         <Menu :items="chipMenu(name, at)">
-          <button type="button" class="chip">{{ LAYERS[name].label }}<ChevronDown :size="12" aria-hidden="true" /></button>
+          <button type="button" class="chip">
+            {{ LAYERS[name].label }}<ChevronDown :size="12" aria-hidden="true" />
+          </button>
         </Menu>
         <ChevronRight :size="12" aria-hidden="true" />
       </li>
-      <li><span class="chip">{{ reader ? READERS[reader].label : t(`node.data.kinds.${kind}`) }}</span></li>
+      <li>
+        <span class="chip">{{ reader ? READERS[reader].label : t(`node.data.kinds.${kind}`) }}</span>
+      </li>
     </ol>
-    <span v-if="packings.length > 0" class="numeric">{{ t('value.sizes', { stored: bytes(storedBytes), content: bytes(layers.content.value?.length ?? 0) }) }}</span>
+    <span v-if="packings.length > 0" class="numeric">{{
+      t('value.sizes', { stored: bytes(storedBytes), content: bytes(layers.content.value?.length ?? 0) })
+    }}</span>
     <span v-if="!byHand && names.some(isEncoding)">{{ t('value.guessed') }}</span>
     <template v-if="byHand">
       <span class="truncate">{{ t('value.chosenFor', { kind: visible(kindOfPath(path)) }) }}</span>
       <button type="button" class="link" @click="readAs(undefined)">{{ t('value.recognise') }}</button>
     </template>
     <span class="menus">
-      <Menu :items="readMenu" align="end"><Button size="small" variant="ghost" :title="t('value.readAsTitle')">{{ t('value.readAs') }}</Button></Menu>
-      <Menu v-if="!readOnly" :items="storeMenu" align="end"><Button size="small" variant="ghost" :title="t('value.storeAsTitle')">{{ t('value.storeAs') }}</Button></Menu>
+      <Menu :items="readMenu" align="end"
+        ><Button size="small" variant="ghost" :title="t('value.readAsTitle')">{{ t('value.readAs') }}</Button></Menu
+      >
+      <Menu v-if="!readOnly" :items="storeMenu" align="end"
+        ><Button size="small" variant="ghost" :title="t('value.storeAsTitle')">{{ t('value.storeAs') }}</Button></Menu
+      >
     </span>
   </div>
 </template>

@@ -20,17 +20,27 @@ const faultText = useFaultText();
 
 /** They stay the same while the content is edited. */
 const found = computed(() => layers.opened.value.layers);
-const notes = computed(() => (editable ? found.value : []).flatMap((layer) => {
-  const form = LAYERS[layer.name].label;
-  if (layer.inner.length > TRIED_BYTES_MAX && !isEncoding(layer.name)) return [t('value.untried', { form })];
-  return inexactLayers({ layers: [layer] }).map((name) => t(isEncoding(name) ? 'value.inexactEncoding' : 'value.inexact', { form }));
-}));
+const notes = computed(() =>
+  (editable ? found.value : []).flatMap((layer) => {
+    const form = LAYERS[layer.name].label;
+    if (layer.inner.length > TRIED_BYTES_MAX && !isEncoding(layer.name)) return [t('value.untried', { form })];
+    return inexactLayers({ layers: [layer] }).map((name) =>
+      t(isEncoding(name) ? 'value.inexactEncoding' : 'value.inexact', { form }),
+    );
+  }),
+);
 </script>
 
 <template>
-  <NoteBar v-if="layers.opened.value.stopped" tone="warning" :text="`${faultText(layers.opened.value.stopped)} ${t('value.shownAsBytes')}`" />
+  <NoteBar
+    v-if="layers.opened.value.stopped"
+    tone="warning"
+    :text="`${faultText(layers.opened.value.stopped)} ${t('value.shownAsBytes')}`"
+  />
   <NoteBar v-for="(note, at) in notes" :key="at" :text="note" />
   <NoteBar v-if="unwritable" tone="danger" :text="`${faultText(unwritable)} ${t('value.unwritable')}`">
-    <Button size="small" @click="layers.storeAs(namesOf(layers.opened.value).slice(0, -1))">{{ t('value.storeAsUtf8') }}</Button>
+    <Button size="small" @click="layers.storeAs(namesOf(layers.opened.value).slice(0, -1))">{{
+      t('value.storeAsUtf8')
+    }}</Button>
   </NoteBar>
 </template>

@@ -11,8 +11,13 @@ const { t } = useText();
 </script>
 
 <template>
-  <NoteBar v-if="present" :text="t(!hidden ? 'value.secrets.shown' : editable ? 'value.secrets.hiddenLocked' : 'value.secrets.hidden')">
+  <NoteBar
+    v-if="present"
+    :text="t(!hidden ? 'value.secrets.shown' : editable ? 'value.secrets.hiddenLocked' : 'value.secrets.hidden')"
+  >
     <slot v-if="hidden && editable" />
-    <Button size="small" @click="revealed = hidden">{{ t(hidden ? 'value.secrets.show' : 'value.secrets.hide') }}</Button>
+    <Button size="small" @click="revealed = hidden">{{
+      t(hidden ? 'value.secrets.show' : 'value.secrets.hide')
+    }}</Button>
   </NoteBar>
 </template>

@@ -9,5 +9,6 @@ import { useText } from '../../i18n/use-text.ts';
 export function useFaultText(): (error: ValueError) => string {
   const { t } = useText();
   const { bytes } = useFormat();
-  return ({ fault, form, detail }) => t(`value.faults.${fault}`, { form, detail: fault === 'tooLarge' ? bytes(Number(detail)) : visible(detail) });
+  return ({ fault, form, detail }) =>
+    t(`value.faults.${fault}`, { form, detail: fault === 'tooLarge' ? bytes(Number(detail)) : visible(detail) });
 }

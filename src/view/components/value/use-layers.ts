@@ -8,7 +8,13 @@ import type { LayerName } from '../../../values/layers.ts';
 import { encodeValue, openValue, type OpenedValue } from '../../../values/open-value.ts';
 import { ValueError, attempt } from '../../../values/value-error.ts';
 import { onSettleEdits, settleEdits } from '../../base/pending-edits.ts';
-import { editedWithin, isEncoding, namesOf, openPreferring, type LayeredEdit } from '../../editor/value/layered-value.ts';
+import {
+  editedWithin,
+  isEncoding,
+  namesOf,
+  openPreferring,
+  type LayeredEdit,
+} from '../../editor/value/layered-value.ts';
 import { dataOf, useNodeStore, type NodeData, type NodeDoc } from '../../stores/node.ts';
 import type { Choosing } from './use-view-choice.ts';
 
@@ -64,12 +70,19 @@ export function useLayers(doc: () => NodeDoc, { choice, choose }: Choosing): Lay
 
   const found = computed(() => {
     const stored = data.value ?? NO_BYTES;
-    return within.value ?? (stored === chosenFor.value ? openValue(stored, { layers: preferred.value }) : openPreferring(stored, preferred.value));
+    return (
+      within.value ??
+      (stored === chosenFor.value
+        ? openValue(stored, { layers: preferred.value })
+        : openPreferring(stored, preferred.value))
+    );
   });
   // Hex shows the bytes of the encoding, not their UTF-8.
   const opened = computed(() => {
     const names = namesOf(found.value);
-    return choice.value.mode === 'hex' && names.some(isEncoding) ? openValue(data.value ?? NO_BYTES, { layers: names.slice(0, -1) }) : found.value;
+    return choice.value.mode === 'hex' && names.some(isEncoding)
+      ? openValue(data.value ?? NO_BYTES, { layers: names.slice(0, -1) })
+      : found.value;
   });
 
   function pack(content: Uint8Array): void {
@@ -89,12 +102,18 @@ export function useLayers(doc: () => NodeDoc, { choice, choose }: Choosing): Lay
     replace,
     change(content) {
       if (content === null) replace(null);
-      else if (waiting.value !== null || (content.length > PACKED_AT_ONCE_BYTES && (within.value?.layers.length ?? 0) > 0)) wait(content);
+      else if (
+        waiting.value !== null ||
+        (content.length > PACKED_AT_ONCE_BYTES && (within.value?.layers.length ?? 0) > 0)
+      )
+        wait(content);
       else pack(content);
     },
     readAs(layers) {
       settleEdits();
-      const refusal = within.value?.unwritable ?? (layers === undefined ? null : openValue(data.value ?? NO_BYTES, { layers }).stopped);
+      const refusal =
+        within.value?.unwritable ??
+        (layers === undefined ? null : openValue(data.value ?? NO_BYTES, { layers }).stopped);
       if (refusal !== null) return refusal;
       chosenFor.value = data.value;
       choose({ layers, reader: undefined, ...(choice.value.mode === 'hex' ? { mode: undefined } : {}) });

@@ -25,30 +25,59 @@ export interface ValueReading {
 }
 
 /** All of it follows the value as it was last detected, so that nothing takes the editor's place while somebody types. */
-export function useReading(doc: () => NodeDoc, view: ValueView, layers: Layers, { choice, choose }: Choosing): ValueReading {
+export function useReading(
+  doc: () => NodeDoc,
+  view: ValueView,
+  layers: Layers,
+  { choice, choose }: Choosing,
+): ValueReading {
   const reading = shallowRef<Reading | null>(null);
-  watch([view.detected, () => choice.value.reader], ([{ kind }, reader]) => {
-    const { bytes, stopped } = layers.opened.value;
-    const read = (): Reading | null => (reader && readValue(bytes, reader)) ?? (kind === 'binary' && stopped === null ? readValue(bytes) : null);
-    reading.value = view.mode.value === 'auto' && bytes.length > 0 ? read() : null;
-  }, { immediate: true });
+  watch(
+    [view.detected, () => choice.value.reader],
+    ([{ kind }, reader]) => {
+      const { bytes, stopped } = layers.opened.value;
+      const read = (): Reading | null =>
+        (reader && readValue(bytes, reader)) ?? (kind === 'binary' && stopped === null ? readValue(bytes) : null);
+      reading.value = view.mode.value === 'auto' && bytes.length > 0 ? read() : null;
+    },
+    { immediate: true },
+  );
 
-  const detectedText = computed(() => reading.value?.text ?? (view.detected.value.kind === 'binary' ? null : view.detected.value.form?.text ?? ''));
+  const detectedText = computed(
+    () =>
+      reading.value?.text ?? (view.detected.value.kind === 'binary' ? null : (view.detected.value.form?.text ?? '')),
+  );
   const lenses = useLensesStore();
   const isWhollySecret = (): boolean => isSecret(doc().path) || lenses.isSecret(doc().connectionId, doc().path);
-  const secrets = useSecrets(() => doc().path, () => [detectedText.value], isWhollySecret);
-  watch(() => isDirty(doc()), (dirty) => {
-    secrets.revealed.value ||= dirty;
-  }, { immediate: true });
+  const secrets = useSecrets(
+    () => doc().path,
+    () => [detectedText.value],
+    isWhollySecret,
+  );
+  watch(
+    () => isDirty(doc()),
+    (dirty) => {
+      secrets.revealed.value ||= dirty;
+    },
+    { immediate: true },
+  );
 
-  const hasTable = computed(() => (reading.value !== null || view.shown.value.mode === 'json') && hasJsonTable(detectedText.value ?? ''));
+  const hasTable = computed(
+    () => (reading.value !== null || view.shown.value.mode === 'json') && hasJsonTable(detectedText.value ?? ''),
+  );
   const looks = computed<readonly Look[]>(() => {
     if (secrets.hidden.value && isWhollySecret()) return [];
-    const ofText: Look[] = reading.value !== null ? ['formatted'] : layoutOf(view.shown.value.mode) === null ? [] : ['stored', 'formatted'];
+    const ofText: Look[] =
+      reading.value !== null ? ['formatted'] : layoutOf(view.shown.value.mode) === null ? [] : ['stored', 'formatted'];
     return hasTable.value ? [...ofText, 'table'] : ofText;
   });
   const look = computed<Look>({
-    get: () => (choice.value.look === 'table' && looks.value.includes('table') ? 'table' : reading.value === null ? view.look.value : 'formatted'),
+    get: () =>
+      choice.value.look === 'table' && looks.value.includes('table')
+        ? 'table'
+        : reading.value === null
+          ? view.look.value
+          : 'formatted',
     set(next) {
       settleEdits();
       choose({ look: next });
@@ -56,6 +85,9 @@ export function useReading(doc: () => NodeDoc, view: ValueView, layers: Layers, 
     },
   });
   const fixedText = computed(() =>
-    (reading.value === null && !secrets.hidden.value ? null : secrets.mask(reading.value?.text ?? view.formatted.value ?? view.text.value)));
+    reading.value === null && !secrets.hidden.value
+      ? null
+      : secrets.mask(reading.value?.text ?? view.formatted.value ?? view.text.value),
+  );
   return { reading, secrets, looks, look, fixedText };
 }

@@ -14,15 +14,28 @@ export interface Secrets {
 }
 
 /** @param texts null for bytes @param isWholly whether all of the value is a secret */
-export function useSecrets(path: () => string, texts: () => readonly (string | null)[], isWholly = () => isSecret(path())): Secrets {
+export function useSecrets(
+  path: () => string,
+  texts: () => readonly (string | null)[],
+  isWholly = () => isSecret(path()),
+): Secrets {
   const app = useAppStore();
   const revealed = ref<boolean>(false);
-  const present = computed(() => app.settings.hideSecrets && texts().some((text) => text !== '' && (isWholly() || secretSpans(text ?? '').length > 0)));
+  const present = computed(
+    () =>
+      app.settings.hideSecrets &&
+      texts().some((text) => text !== '' && (isWholly() || secretSpans(text ?? '').length > 0)),
+  );
   const hidden = computed(() => !revealed.value && present.value);
   function hide(): void {
     revealed.value = false;
   }
   watch(path, hide);
   onDeactivated(hide);
-  return { revealed, present, hidden, mask: (text) => (!hidden.value ? text : isWholly() ? HIDDEN : withoutSecrets(text)) };
+  return {
+    revealed,
+    present,
+    hidden,
+    mask: (text) => (!hidden.value ? text : isWholly() ? HIDDEN : withoutSecrets(text)),
+  };
 }

@@ -9,7 +9,11 @@ import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
 import type { MenuAction } from '../base/menu-item.ts';
 
-const { count, items, narrow = false } = defineProps<{
+const {
+  count,
+  items,
+  narrow = false,
+} = defineProps<{
   count: number;
   items: readonly MenuAction[];
   /** There is room for one button, which opens them as a menu. */
@@ -32,7 +36,9 @@ for (const id of narrow ? [] : (['exportNode', 'copyNode', 'deleteNode'] as cons
 <template>
   <div class="chosen" role="toolbar" :aria-label="text.t('common.chosenActions')">
     <span class="count numeric" role="status">{{ text.count('common.chosen', count) }}</span>
-    <Menu v-if="narrow" :items="ordered"><Button size="small" :icon="Ellipsis">{{ text.t('common.more') }}</Button></Menu>
+    <Menu v-if="narrow" :items="ordered"
+      ><Button size="small" :icon="Ellipsis">{{ text.t('common.more') }}</Button></Menu
+    >
     <Button
       v-for="item in narrow ? [] : ordered"
       :key="item.id"

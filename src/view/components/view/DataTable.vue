@@ -8,12 +8,30 @@ import { computed, ref, useTemplateRef } from 'vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import SortButton from './SortButton.vue';
-import { directionOf, firstOf, inGroups, inOrder, nextOrder, type Column, type Direction, type Order } from './table-rows.ts';
+import {
+  directionOf,
+  firstOf,
+  inGroups,
+  inOrder,
+  nextOrder,
+  type Column,
+  type Direction,
+  type Order,
+} from './table-rows.ts';
 
 /** More rows at once are a burden for the window and help nobody. */
 const PAGE = 200;
 
-const { columns, rows, keyOf, groupOf = undefined, first = null, toneOf = undefined, counts = undefined, rowsAtFirst = PAGE } = defineProps<{
+const {
+  columns,
+  rows,
+  keyOf,
+  groupOf = undefined,
+  first = null,
+  toneOf = undefined,
+  counts = undefined,
+  rowsAtFirst = PAGE,
+} = defineProps<{
   /** What the rows are, spoken. */
   label: string;
   columns: readonly Column<Row>[];
@@ -44,17 +62,33 @@ const closed = ref<ReadonlySet<string>>(new Set());
 const table = useTemplateRef<HTMLElement>('table');
 
 const sorted = computed(() => inOrder(rows, columns, order.value));
-const groups = computed(() => (groupOf === undefined ? [{ name: '', rows: sorted.value }] : inGroups(sorted.value, groupOf)));
-const sizes = computed(() => new Map(groups.value.map((group) => [group.name, counts === undefined ? group.rows.length : group.rows.filter(counts).length])));
-const open = computed(() => groups.value.map((group) => (closed.value.has(group.name) ? { name: group.name, rows: [] } : group)));
+const groups = computed(() =>
+  groupOf === undefined ? [{ name: '', rows: sorted.value }] : inGroups(sorted.value, groupOf),
+);
+const sizes = computed(
+  () =>
+    new Map(
+      groups.value.map((group) => [
+        group.name,
+        counts === undefined ? group.rows.length : group.rows.filter(counts).length,
+      ]),
+    ),
+);
+const open = computed(() =>
+  groups.value.map((group) => (closed.value.has(group.name) ? { name: group.name, rows: [] } : group)),
+);
 const shown = computed(() => firstOf(open.value, most.value));
 const hidden = computed(() => Math.max(0, open.value.reduce((sum, group) => sum + group.rows.length, 0) - most.value));
 const template = computed(() => ({
   '--columns': columns.map(({ width }) => width).join(' '),
-  '--columns-narrow': columns.filter(({ spare }) => spare !== true).map(({ width }) => width).join(' '),
+  '--columns-narrow': columns
+    .filter(({ spare }) => spare !== true)
+    .map(({ width }) => width)
+    .join(' '),
 }));
 
-const sortOf = ({ key, numeric = false, largestFirst = numeric }: Column<Row>): Direction | undefined => directionOf(order.value, key, largestFirst);
+const sortOf = ({ key, numeric = false, largestFirst = numeric }: Column<Row>): Direction | undefined =>
+  directionOf(order.value, key, largestFirst);
 
 function toggle(name: string): void {
   const next = new Set(closed.value);
@@ -81,7 +115,15 @@ function onKey(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <div ref="table" class="table" role="table" :aria-label="label" :aria-rowcount="rows.length + 1" :style="template" @keydown="onKey">
+  <div
+    ref="table"
+    class="table"
+    role="table"
+    :aria-label="label"
+    :aria-rowcount="rows.length + 1"
+    :style="template"
+    @keydown="onKey"
+  >
     <div class="row head table-head" role="row">
       <span
         v-for="column in columns"
@@ -90,16 +132,22 @@ function onKey(event: KeyboardEvent): void {
         :class="{ numeric: column.numeric, spare: column.spare }"
         :aria-sort="sortOf(column)"
       >
-        <SortButton v-if="column.compare" :direction="sortOf(column)" @click="order = nextOrder(order, column.key)">{{ column.label }}</SortButton>
+        <SortButton v-if="column.compare" :direction="sortOf(column)" @click="order = nextOrder(order, column.key)">{{
+          column.label
+        }}</SortButton>
         <template v-else>{{ column.label }}</template>
       </span>
     </div>
     <template v-for="group in shown" :key="group.name">
       <div v-if="groupOf" class="group" role="row">
-        <span role="rowheader"><button type="button" :aria-expanded="!closed.has(group.name)" @click="toggle(group.name)">
-          <component :is="closed.has(group.name) ? ChevronRight : ChevronDown" :size="14" aria-hidden="true" />
-          <span class="truncate">{{ group.name }}</span><span class="size numeric">{{ number(sizes.get(group.name) ?? 0) }}</span>
-        </button></span>
+        <span role="rowheader"
+          ><button type="button" :aria-expanded="!closed.has(group.name)" @click="toggle(group.name)">
+            <component :is="closed.has(group.name) ? ChevronRight : ChevronDown" :size="14" aria-hidden="true" />
+            <span class="truncate">{{ group.name }}</span><span class="size numeric">{{
+              number(sizes.get(group.name) ?? 0)
+            }}</span>
+          </button></span
+        >
       </div>
       <div
         v-for="row in group.rows"
@@ -116,7 +164,14 @@ function onKey(event: KeyboardEvent): void {
           role="cell"
           :class="{ numeric: column.numeric, mono: column.mono, spare: column.spare }"
         >
-          <button v-if="at === 0" type="button" class="opener truncate" data-row :aria-pressed="keyOf(row) === selected" @click.stop="choose(row)">
+          <button
+            v-if="at === 0"
+            type="button"
+            class="opener truncate"
+            data-row
+            :aria-pressed="keyOf(row) === selected"
+            @click.stop="choose(row)"
+          >
             <slot :name="column.key" :row="row">{{ column.text?.(row) }}</slot>
           </button>
           <slot v-else :name="column.key" :row="row">{{ column.text?.(row) }}</slot>
@@ -124,7 +179,11 @@ function onKey(event: KeyboardEvent): void {
       </div>
     </template>
     <div v-if="hidden > 0" role="row">
-      <span role="cell"><button type="button" class="link more" @click="most += PAGE">{{ count('common.moreRows', hidden) }}</button></span>
+      <span role="cell"
+        ><button type="button" class="link more" @click="most += PAGE">
+          {{ count('common.moreRows', hidden) }}
+        </button></span
+      >
     </div>
     <p v-if="rows.length === 0" class="none">{{ t(filtered ? 'common.noMatch' : 'common.noRows') }}</p>
   </div>

@@ -1,6 +1,10 @@
 <script setup lang="ts">
 /** A part of a detail: a heading with a figure, facts as pairs, and what else stands in the slot. */
-const { title = undefined, note = undefined, facts = [] } = defineProps<{
+const {
+  title = undefined,
+  note = undefined,
+  facts = [],
+} = defineProps<{
   title?: string | undefined;
   note?: string | undefined;
   facts?: readonly { readonly label: string; readonly text: string; readonly mono?: boolean | undefined }[] | undefined;
@@ -9,7 +13,10 @@ const { title = undefined, note = undefined, facts = [] } = defineProps<{
 
 <template>
   <section>
-    <h4 v-if="title" class="part-title"><span>{{ title }}</span><span v-if="note" class="note numeric">{{ note }}</span></h4>
+    <h4 v-if="title" class="part-title">
+      <span>{{ title }}</span
+      ><span v-if="note" class="note numeric">{{ note }}</span>
+    </h4>
     <dl v-if="facts.length > 0">
       <template v-for="fact in facts" :key="fact.label">
         <dt>{{ fact.label }}</dt>

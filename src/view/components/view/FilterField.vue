@@ -18,7 +18,15 @@ function onEscape(event: KeyboardEvent): void {
 <template>
   <label class="filter">
     <ListFilter :size="13" aria-hidden="true" />
-    <input v-model="model" type="search" :aria-label="label" :placeholder="label" autocomplete="off" spellcheck="false" @keydown.esc="onEscape">
+    <input
+      v-model="model"
+      type="search"
+      :aria-label="label"
+      :placeholder="label"
+      autocomplete="off"
+      spellcheck="false"
+      @keydown.esc="onEscape"
+    />
   </label>
 </template>
 

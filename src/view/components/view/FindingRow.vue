@@ -3,7 +3,12 @@
 import { CircleAlert, Info, TriangleAlert } from '@lucide/vue';
 import { useText } from '../../i18n/use-text.ts';
 
-const { tone, title, text = undefined, repair = undefined } = defineProps<{
+const {
+  tone,
+  title,
+  text = undefined,
+  repair = undefined,
+} = defineProps<{
   /** Wrong by now; risky; only to know. */
   tone: 'wrong' | 'risky' | 'note';
   title: string;
@@ -17,9 +22,19 @@ const ICONS = { wrong: CircleAlert, risky: TriangleAlert, note: Info } as const;
 
 <template>
   <li class="finding">
-    <component :is="ICONS[tone]" class="sign" :class="tone" :size="15" :stroke-width="1.75" role="img" :aria-label="t(`common.tone.${tone}`)" />
+    <component
+      :is="ICONS[tone]"
+      class="sign"
+      :class="tone"
+      :size="15"
+      :stroke-width="1.75"
+      role="img"
+      :aria-label="t(`common.tone.${tone}`)"
+    />
     <div class="says selectable">
-      <p><slot>{{ title }}</slot></p>
+      <p>
+        <slot>{{ title }}</slot>
+      </p>
       <p v-if="text" class="text">{{ text }}</p>
     </div>
     <button v-if="repair" type="button" class="link" @click="emit('repair')">{{ repair }}</button>

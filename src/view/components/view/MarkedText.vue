@@ -6,7 +6,10 @@ defineProps<{ text: Marked; tone: 'found' | 'goes' | 'comes' }>();
 </script>
 
 <template>
-  <span class="marked mono truncate" :title="text.before + text.match + text.after">{{ text.before }}<mark v-if="text.match" :class="tone">{{ text.match }}</mark>{{ text.after }}</span>
+  <span class="marked mono truncate" :title="text.before + text.match + text.after"
+    >{{ text.before }}<mark v-if="text.match" :class="tone">{{ text.match }}</mark
+    >{{ text.after }}</span
+  >
 </template>
 
 <style scoped>

@@ -8,7 +8,9 @@ defineProps<{
 </script>
 
 <template>
-  <span class="share" aria-hidden="true"><span :class="tone" :style="{ width: `${Math.min(1, share || 0) * 100}%` }" /></span>
+  <span class="share" aria-hidden="true"
+    ><span :class="tone" :style="{ width: `${Math.min(1, share || 0) * 100}%` }"
+  /></span>
 </template>
 
 <style scoped>

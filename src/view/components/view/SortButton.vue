@@ -8,7 +8,12 @@ defineProps<{ direction?: Direction | undefined }>();
 
 <template>
   <button type="button" class="sorter">
-    <slot /><component :is="direction === 'descending' ? ArrowDown : ArrowUp" v-if="direction" :size="12" aria-hidden="true" />
+    <slot /><component
+      :is="direction === 'descending' ? ArrowDown : ArrowUp"
+      v-if="direction"
+      :size="12"
+      aria-hidden="true"
+    />
   </button>
 </template>
 

@@ -10,7 +10,11 @@ import ErrorNote from '../base/ErrorNote.vue';
 import Spinner from '../base/Spinner.vue';
 import { useCommand } from '../base/use-command.ts';
 
-const { failure = null, failed = undefined, refresh = undefined } = defineProps<{
+const {
+  failure = null,
+  failed = undefined,
+  refresh = undefined,
+} = defineProps<{
   /** The view's name, spoken. */
   label: string;
   title: string;
@@ -25,19 +29,27 @@ const { failure = null, failed = undefined, refresh = undefined } = defineProps<
 }>();
 const { t } = useText();
 
-useCommand('refresh', () => void refresh?.(), () => refresh !== undefined);
+useCommand(
+  'refresh',
+  () => void refresh?.(),
+  () => refresh !== undefined,
+);
 </script>
 
 <template>
   <div class="view">
     <section class="page" tabindex="0" :aria-label="label">
       <header>
-        <h2 class="selectable">{{ waiting && failure ? label : title }} <Spinner v-if="waiting && !failure" /><slot name="badge" /></h2>
+        <h2 class="selectable">
+          {{ waiting && failure ? label : title }} <Spinner v-if="waiting && !failure" /><slot name="badge" />
+        </h2>
         <div v-if="$slots['tools']" class="tools"><slot name="tools" /></div>
         <p v-if="$slots['about']" class="about"><slot name="about" /></p>
       </header>
       <ErrorNote v-if="failure" class="failure" :failure="failure" :title="failed">
-        <template v-if="refresh" #default><Button size="small" @click="refresh?.()">{{ t('common.retry') }}</Button></template>
+        <template v-if="refresh" #default
+          ><Button size="small" @click="refresh?.()">{{ t('common.retry') }}</Button></template
+        >
       </ErrorNote>
       <slot />
     </section>
@@ -132,7 +144,7 @@ h2 {
   color: var(--text-muted);
   font-weight: normal;
   text-decoration: none;
-  content: "·";
+  content: '·';
 }
 
 .failure {

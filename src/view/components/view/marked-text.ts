@@ -16,7 +16,9 @@ function dottedOut(path: string, { before, match, after }: Marked): Marked {
   if (isSecret(path)) return { before: '', match: HIDDEN, after: '' };
   const lead = withoutSecrets(before);
   const whole = withoutSecrets(before + match + after);
-  return whole.startsWith(lead + match) ? { before: lead, match, after: whole.slice(lead.length + match.length) } : { before: '', match: '', after: whole };
+  return whole.startsWith(lead + match)
+    ? { before: lead, match, after: whole.slice(lead.length + match.length) }
+    : { before: '', match: '', after: whole };
 }
 
 /** @param path of the node, whose name may say that all of it is secret */
@@ -24,5 +26,9 @@ export function toShow(path: string, text: Marked, revealed: boolean): Marked {
   const { before, match, after } = revealed ? text : dottedOut(path, text);
   const inLine = (part: string): string => harmless(part.replace(/\r\n?|\n/g, '↵'));
   const lead = before.trimStart();
-  return { before: inLine(lead.length > LEAD_MAX ? `…${lead.slice(-LEAD_MAX)}` : lead), match: inLine(match), after: inLine(after.trimEnd()) };
+  return {
+    before: inLine(lead.length > LEAD_MAX ? `…${lead.slice(-LEAD_MAX)}` : lead),
+    match: inLine(match),
+    after: inLine(after.trimEnd()),
+  };
 }

@@ -30,20 +30,27 @@ export interface Group<Row> {
 }
 
 /** Rows in an order; those that are equal stay as they came. */
-export function inOrder<Row>(rows: readonly Row[], columns: readonly Column<Row>[], order: Order | null): readonly Row[] {
+export function inOrder<Row>(
+  rows: readonly Row[],
+  columns: readonly Column<Row>[],
+  order: Order | null,
+): readonly Row[] {
   const compare = columns.find(({ key }) => key === order?.key)?.compare;
   if (compare === undefined) return rows;
   return order?.reversed === true ? rows.toSorted((one, other) => compare(other, one)) : rows.toSorted(compare);
 }
 
 /** The order that a click on a column's head asks for. */
-export const nextOrder = (order: Order | null, key: string): Order => ({ key, reversed: order?.key === key && !order.reversed });
+export const nextOrder = (order: Order | null, key: string): Order => ({
+  key,
+  reversed: order?.key === key && !order.reversed,
+});
 
 export type Direction = 'ascending' | 'descending';
 
 /** How a column runs, if the rows are sorted by it. */
 export const directionOf = (order: Order | null, key: string, largestFirst: boolean): Direction | undefined =>
-  (order?.key !== key ? undefined : order.reversed === largestFirst ? 'ascending' : 'descending');
+  order?.key !== key ? undefined : order.reversed === largestFirst ? 'ascending' : 'descending';
 
 /** Groups in the order in which their first rows stand. */
 export function inGroups<Row>(rows: readonly Row[], groupOf: (row: Row) => string): readonly Group<Row>[] {

@@ -33,18 +33,28 @@ export interface RowChoice {
 const MOVES: readonly string[] = ['ArrowDown', 'ArrowUp', 'PageDown', 'PageUp', 'Home', 'End'];
 
 /** @param chosen where the choice is kept, if somebody else owns it */
-export function useChosenRows({ names, active, groups }: ChoosableRows, chosen: Ref<ChosenRows> = shallowRef(NONE_CHOSEN)): RowChoice {
+export function useChosenRows(
+  { names, active, groups }: ChoosableRows,
+  chosen: Ref<ChosenRows> = shallowRef(NONE_CHOSEN),
+): RowChoice {
   const namesAt = groups?.namesAt ?? ((at: number) => names.value.slice(at, at + 1));
   const isEmpty = computed(() => chosen.value.names.size === 0);
   const has = (name: string): boolean => chosen.value.names.has(name);
   /** Where the keyboard was before: a range begins there. */
   let before: string | undefined;
-  watch(() => (isEmpty.value ? null : names.value), (now) => {
-    if (now !== null) chosen.value = stillThere(chosen.value, now);
-  });
-  watch(active, (_now, was) => {
-    [before] = namesAt(was);
-  }, { flush: 'sync' });
+  watch(
+    () => (isEmpty.value ? null : names.value),
+    (now) => {
+      if (now !== null) chosen.value = stillThere(chosen.value, now);
+    },
+  );
+  watch(
+    active,
+    (_now, was) => {
+      [before] = namesAt(was);
+    },
+    { flush: 'sync' },
+  );
 
   const stateAmong = (some: readonly string[]): State => (!some.some(has) ? 'none' : some.every(has) ? 'all' : 'some');
   // All names are asked for only once something is chosen: there may be a million.
@@ -61,7 +71,7 @@ export function useChosenRows({ names, active, groups }: ChoosableRows, chosen: 
   /** With Shift the range reaches to that row; whoever goes there without begins the next range there. */
   function goTo(at: number, shift: boolean): boolean {
     const [to] = namesAt(at);
-    const order = shift ? groups?.inSight() ?? names.value : [];
+    const order = shift ? (groups?.inSight() ?? names.value) : [];
     if (to !== undefined && order.includes(to)) chosen.value = ranged(chosen.value, order, before, to);
     else if (!shift && chosen.value.anchor !== null) chosen.value = { ...chosen.value, anchor: null };
     return shift;
@@ -69,7 +79,9 @@ export function useChosenRows({ names, active, groups }: ChoosableRows, chosen: 
 
   return {
     names: computed(() => (isEmpty.value ? [] : names.value.filter(has))),
-    stateOf, toggle, clear,
+    stateOf,
+    toggle,
+    clear,
     click(at, { shiftKey, ctrlKey, metaKey }) {
       if (shiftKey || !(ctrlKey || metaKey)) return goTo(at, shiftKey);
       toggle(namesAt(at));

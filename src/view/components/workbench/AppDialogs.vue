@@ -42,15 +42,21 @@ const question = computed(() => {
   if (request?.kind === 'closeTab') {
     const { connectionId, path } = request;
     return {
-      title: t('workbench.closeTabTitle'), text: t('workbench.closeTabText', { path: isView(path) ? t(`view.${path as ViewName}.name`) : path }), confirm: t('workbench.discard'),
-      doing: '', run: async () => workbench.closeTab(connectionId, path),
+      title: t('workbench.closeTabTitle'),
+      text: t('workbench.closeTabText', { path: isView(path) ? t(`view.${path as ViewName}.name`) : path }),
+      confirm: t('workbench.discard'),
+      doing: '',
+      run: async () => workbench.closeTab(connectionId, path),
     };
   }
   if (request?.kind === 'removeProfile') {
     const { profileId } = request;
     return {
-      title: t('start.removeTitle', { name: profiles.byId(profileId)?.name ?? '' }), text: t('start.removeText'),
-      confirm: t('common.remove'), doing: t('start.removeFailed'), run: () => profiles.remove(profileId),
+      title: t('start.removeTitle', { name: profiles.byId(profileId)?.name ?? '' }),
+      text: t('start.removeText'),
+      confirm: t('common.remove'),
+      doing: t('start.removeFailed'),
+      run: () => profiles.remove(profileId),
     };
   }
   return null;
@@ -72,13 +78,28 @@ async function answer(): Promise<void> {
 </script>
 
 <template>
-  <ConnectionDialog v-if="current?.kind === 'connection'" :draft="current.draft" :saved-auth="current.savedAuth" :at-addresses="current.atAddresses" @close="dialogs.close" />
+  <ConnectionDialog
+    v-if="current?.kind === 'connection'"
+    :draft="current.draft"
+    :saved-auth="current.savedAuth"
+    :at-addresses="current.atAddresses"
+    @close="dialogs.close"
+  />
   <ImportConnectionsDialog v-else-if="current?.kind === 'importConnections'" @close="dialogs.close" />
   <ExportConnectionsDialog v-else-if="current?.kind === 'exportConnections'" @close="dialogs.close" />
-  <OpenFileDialog v-else-if="current?.kind === 'openFile'" :key="current.file ?? ''" :file="current.file" @close="dialogs.close" />
+  <OpenFileDialog
+    v-else-if="current?.kind === 'openFile'"
+    :key="current.file ?? ''"
+    :file="current.file"
+    @close="dialogs.close"
+  />
   <SettingsDialog v-else-if="current?.kind === 'settings'" @close="dialogs.close" />
   <CommandPalette v-else-if="current?.kind === 'palette'" @close="dialogs.close" />
-  <GoToPathDialog v-else-if="current?.kind === 'goToPath' && workbench.shownId" :connection-id="workbench.shownId" @close="dialogs.close" />
+  <GoToPathDialog
+    v-else-if="current?.kind === 'goToPath' && workbench.shownId"
+    :connection-id="workbench.shownId"
+    @close="dialogs.close"
+  />
   <EndSessionDialog
     v-else-if="current?.kind === 'endSession'"
     :connection-id="current.connectionId"
@@ -86,7 +107,12 @@ async function answer(): Promise<void> {
     :ephemerals="current.ephemerals"
     @close="dialogs.close"
   />
-  <ServerFilesDialog v-else-if="current?.kind === 'serverFiles'" :lab-id="current.labId" :server-id="current.serverId" @close="dialogs.close" />
+  <ServerFilesDialog
+    v-else-if="current?.kind === 'serverFiles'"
+    :lab-id="current.labId"
+    :server-id="current.serverId"
+    @close="dialogs.close"
+  />
   <TransferDialog
     v-else-if="current?.kind === 'transfer'"
     :kind="current.what"

@@ -2,8 +2,15 @@
 /** The menus of the app behind one button, where no system draws them. F10 opens them, and leads back to where one was. */
 import { ChevronRight, Menu as Lines } from '@lucide/vue';
 import {
-  DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot, DropdownMenuSeparator, DropdownMenuSub, DropdownMenuSubContent,
-  DropdownMenuSubTrigger, DropdownMenuTrigger,
+  DropdownMenuContent,
+  DropdownMenuItem,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuSeparator,
+  DropdownMenuSub,
+  DropdownMenuSubContent,
+  DropdownMenuSubTrigger,
+  DropdownMenuTrigger,
 } from 'reka-ui';
 import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
@@ -46,9 +53,17 @@ useCommand('showMenu', toggle);
 
 <template>
   <DropdownMenuRoot v-model:open="open" :modal="false">
-    <DropdownMenuTrigger as-child><IconButton :icon="Lines" :label="t('workbench.mainMenu')" :keys="commands.keysShown('showMenu')" /></DropdownMenuTrigger>
+    <DropdownMenuTrigger as-child
+      ><IconButton :icon="Lines" :label="t('workbench.mainMenu')" :keys="commands.keysShown('showMenu')"
+    /></DropdownMenuTrigger>
     <DropdownMenuPortal>
-      <DropdownMenuContent class="menu" align="start" :side-offset="4" :collision-padding="8" @close-auto-focus="closed">
+      <DropdownMenuContent
+        class="menu"
+        align="start"
+        :side-offset="4"
+        :collision-padding="8"
+        @close-auto-focus="closed"
+      >
         <DropdownMenuSub v-for="menu in menus.menus" :key="menu.name">
           <DropdownMenuSubTrigger class="menu-item">
             <span class="name">{{ menu.label }}</span>
@@ -57,7 +72,13 @@ useCommand('showMenu', toggle);
           <DropdownMenuPortal>
             <DropdownMenuSubContent class="menu" :side-offset="2" :collision-padding="8">
               <template v-for="item in rowsOf(menu.groups)" :key="item.id">
-                <DropdownMenuItem v-if="isAction(item)" v-bind="tickOf(item)" class="menu-item" :disabled="item.disabled ?? false" @select="choice.choose(item)">
+                <DropdownMenuItem
+                  v-if="isAction(item)"
+                  v-bind="tickOf(item)"
+                  class="menu-item"
+                  :disabled="item.disabled ?? false"
+                  @select="choice.choose(item)"
+                >
                   <MenuRow :item="item" />
                 </DropdownMenuItem>
                 <DropdownMenuSeparator v-else class="menu-separator" />

@@ -18,7 +18,10 @@ const recent = recentCommands();
 const available = commands.available.filter((command) => command !== 'showPalette');
 
 const found = computed(() => {
-  const words = typed.value.toLowerCase().split(/\s+/).filter((word) => word !== '');
+  const words = typed.value
+    .toLowerCase()
+    .split(/\s+/)
+    .filter((word) => word !== '');
   const matching = available
     .map((command) => ({ command, title: t(nameOfCommand(command)) }))
     .filter(({ title }) => words.every((word) => title.toLowerCase().includes(word)));
@@ -27,9 +30,13 @@ const found = computed(() => {
 /** -1: none, since Enter must not end anything that was not chosen. */
 const chosen = ref<number>(-1);
 
-watch(found, (now) => {
-  chosen.value = firstChosen(now);
-}, { immediate: true, flush: 'sync' });
+watch(
+  found,
+  (now) => {
+    chosen.value = firstChosen(now);
+  },
+  { immediate: true, flush: 'sync' },
+);
 
 function run(command: CommandId | undefined): void {
   if (command === undefined) return;

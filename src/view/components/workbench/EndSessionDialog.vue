@@ -26,11 +26,34 @@ const toasts = useToastsStore();
 const busy = ref<boolean>(false);
 
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
-const dirty = computed(() => workbench.tabsOf(connectionId).filter((tab) => tab.dirty).map(({ path }) => path));
+const dirty = computed(() =>
+  workbench
+    .tabsOf(connectionId)
+    .filter((tab) => tab.dirty)
+    .map(({ path }) => path),
+);
 const watching = computed(() => watches.standing(connectionId).length);
 const losses = computed(() => [
-  ...(renew || dirty.value.length === 0 ? [] : [{ id: 'edits', title: count('workbench.ending.edits', dirty.value.length), paths: dirty.value, all: dirty.value.length }]),
-  ...(ephemerals.count === 0 ? [] : [{ id: 'ephemerals', title: count('workbench.ending.ephemerals', ephemerals.count), paths: ephemerals.first, all: ephemerals.count }]),
+  ...(renew || dirty.value.length === 0
+    ? []
+    : [
+        {
+          id: 'edits',
+          title: count('workbench.ending.edits', dirty.value.length),
+          paths: dirty.value,
+          all: dirty.value.length,
+        },
+      ]),
+  ...(ephemerals.count === 0
+    ? []
+    : [
+        {
+          id: 'ephemerals',
+          title: count('workbench.ending.ephemerals', ephemerals.count),
+          paths: ephemerals.first,
+          all: ephemerals.count,
+        },
+      ]),
 ]);
 const text = computed(() => {
   if (renew) return t('workbench.ending.renewText');
@@ -60,6 +83,12 @@ async function end(): Promise<void> {
     @update:open="emit('close')"
     @confirm="end"
   >
-    <LossList v-for="loss in losses" :key="loss.id" :title="loss.title" :names="loss.paths.map(visible)" :all="loss.all" />
+    <LossList
+      v-for="loss in losses"
+      :key="loss.id"
+      :title="loss.title"
+      :names="loss.paths.map(visible)"
+      :all="loss.all"
+    />
   </ConfirmDialog>
 </template>

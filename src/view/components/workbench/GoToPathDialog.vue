@@ -42,6 +42,16 @@ onMounted(() => void nextTick(() => field.value?.focus()));
 
 <template>
   <QuickDialog own-focus :title="t('workbench.goToPathTitle')" @close="emit('close')" @left="onLeft">
-    <PathField ref="field" inline :connection-id="connectionId" :path="start" :label="t('workbench.goToPathTitle')" :recent="recent" @go="go" @search="onSearch" @leave="emit('close')" />
+    <PathField
+      ref="field"
+      inline
+      :connection-id="connectionId"
+      :path="start"
+      :label="t('workbench.goToPathTitle')"
+      :recent="recent"
+      @go="go"
+      @search="onSearch"
+      @leave="emit('close')"
+    />
   </QuickDialog>
 </template>

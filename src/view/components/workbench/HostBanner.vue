@@ -18,7 +18,9 @@ const shown = computed(() => app.link.kind === 'lost' || app.link.kind === 'clos
     {{ app.link.kind === 'closed' ? t('workbench.hostClosedText') : t('workbench.hostLostRetry') }}
     <span v-if="app.link.reason" class="aside">{{ cause(app.link.reason) }}</span>
     <template #actions>
-      <Button v-if="app.link.kind === 'lost'" size="small" @click="app.reconnect">{{ t('workbench.reconnectNow') }}</Button>
+      <Button v-if="app.link.kind === 'lost'" size="small" @click="app.reconnect">{{
+        t('workbench.reconnectNow')
+      }}</Button>
     </template>
   </Banner>
 </template>

@@ -18,13 +18,25 @@ const lists = computed(() => {
     { id: 'edits', title: count('workbench.ending.edits', edits.length), names: edits, all: edits.length },
     { id: 'dialog', title: t('desktop.dialog'), names: [], all: dialog ? 1 : 0 },
     { id: 'jobs', title: count('desktop.jobs', jobs.length), names: named, all: jobs.length },
-    { id: 'ephemerals', title: count('workbench.ending.ephemerals', ephemerals.count), names: ephemerals.first, all: ephemerals.count },
+    {
+      id: 'ephemerals',
+      title: count('workbench.ending.ephemerals', ephemerals.count),
+      names: ephemerals.first,
+      all: ephemerals.count,
+    },
   ].filter(({ all }) => all > 0);
 });
 </script>
 
 <template>
-  <ConfirmDialog open :title="t('desktop.leaveTitle')" :text="t('desktop.leaveText')" :confirm="t('common.close')" @update:open="leaving.decide(false)" @confirm="leaving.decide(true)">
+  <ConfirmDialog
+    open
+    :title="t('desktop.leaveTitle')"
+    :text="t('desktop.leaveText')"
+    :confirm="t('common.close')"
+    @update:open="leaving.decide(false)"
+    @confirm="leaving.decide(true)"
+  >
     <LossList v-for="{ id, title, names, all } in lists" :key="id" :title="title" :names="names" :all="all" />
   </ConfirmDialog>
 </template>

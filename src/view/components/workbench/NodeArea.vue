@@ -21,7 +21,9 @@ const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
 const NodeView = defineAsyncComponent(() => import('../node/NodeView.vue'));
-const home = computed(() => (viewsOf(connections.byId.get(connectionId)).some(({ name }) => name === HOME_VIEW) ? HOME_VIEW : null));
+const home = computed(() =>
+  viewsOf(connections.byId.get(connectionId)).some(({ name }) => name === HOME_VIEW) ? HOME_VIEW : null,
+);
 const active = computed(() => workbench.activeTab(connectionId) ?? home.value);
 const shown = computed(() => {
   const path = active.value;
@@ -29,7 +31,9 @@ const shown = computed(() => {
   if (!isView(path)) return { component: NodeView, props: { connectionId, path } };
   const { name, subject } = viewOfTab(path);
   const { component, each } = VIEWS[name];
-  return each === undefined || subject === '' ? { component, props: { connectionId } } : { component: each.component, props: { connectionId, subject } };
+  return each === undefined || subject === ''
+    ? { component, props: { connectionId } }
+    : { component: each.component, props: { connectionId, subject } };
 });
 </script>
 

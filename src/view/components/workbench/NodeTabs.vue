@@ -64,7 +64,12 @@ const menu = computed<MenuItem[]>(() => {
     { id: 'all', label: t('workbench.tabMenu.closeAll'), run: () => closeOthers(null) },
     { kind: 'separator', id: 's1' },
     { id: 'keep', label: t('workbench.tabMenu.keep'), run: () => workbench.keepTab(connectionId, path) },
-    { id: 'reveal', label: t('workbench.tabMenu.reveal'), disabled: isView(path), run: () => void tree.of(connectionId).reveal(path) },
+    {
+      id: 'reveal',
+      label: t('workbench.tabMenu.reveal'),
+      disabled: isView(path),
+      run: () => void tree.of(connectionId).reveal(path),
+    },
   ];
 });
 
@@ -83,13 +88,31 @@ function onKey(event: KeyboardEvent): void {
   void nextTick(() => strip.value?.querySelector<HTMLElement>('[aria-selected="true"]')?.focus());
 }
 
-watch(active, () => {
-  void nextTick(() => strip.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' }));
-}, { immediate: true });
+watch(
+  active,
+  () => {
+    void nextTick(() =>
+      strip.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' }),
+    );
+  },
+  { immediate: true },
+);
 
-useCommand('closeTab', () => close(active.value ?? ''), () => active.value !== null);
-useCommand('nextTab', () => workbench.step(connectionId, 1), () => tabs.value.length > 1);
-useCommand('previousTab', () => workbench.step(connectionId, -1), () => tabs.value.length > 1);
+useCommand(
+  'closeTab',
+  () => close(active.value ?? ''),
+  () => active.value !== null,
+);
+useCommand(
+  'nextTab',
+  () => workbench.step(connectionId, 1),
+  () => tabs.value.length > 1,
+);
+useCommand(
+  'previousTab',
+  () => workbench.step(connectionId, -1),
+  () => tabs.value.length > 1,
+);
 </script>
 
 <template>
@@ -114,7 +137,13 @@ useCommand('previousTab', () => workbench.step(connectionId, -1), () => tabs.val
         <NodeName v-else class="name" :name="title(tab)" />
         <span v-if="tab.dirty" class="sr-only">{{ t('workbench.unsaved') }}</span>
         <!-- For the pointer; keys have a command of their own. -->
-        <span class="close" aria-hidden="true" :title="t('workbench.closeTab', { path: isView(tab.path) ? called(tab.path) : tab.path })" @click.stop="close(tab.path)"><X :size="13" /></span>
+        <span
+          class="close"
+          aria-hidden="true"
+          :title="t('workbench.closeTab', { path: isView(tab.path) ? called(tab.path) : tab.path })"
+          @click.stop="close(tab.path)"
+          ><X :size="13"
+        /></span>
       </div>
     </div>
   </ContextMenu>
@@ -158,7 +187,7 @@ useCommand('previousTab', () => workbench.step(connectionId, -1), () => tabs.val
   inset: 0 0 auto;
   height: 2px;
   background: var(--accent);
-  content: "";
+  content: '';
 }
 
 .preview .name {
@@ -201,7 +230,7 @@ useCommand('previousTab', () => workbench.step(connectionId, -1), () => tabs.val
   height: 8px;
   border-radius: 50%;
   background: var(--text-muted);
-  content: "";
+  content: '';
 }
 
 .tab.dirty .close:not(:hover) svg {

@@ -18,7 +18,9 @@ const commands = useCommandsStore();
 const connections = useConnectionsStore();
 
 const views = computed(() => viewsOf(connections.byId.get(connectionId), 'panel'));
-const tabs = computed(() => views.value.map(({ name, icon }) => ({ value: name, label: t(`view.${name}.name`), icon })));
+const tabs = computed(() =>
+  views.value.map(({ name, icon }) => ({ value: name, label: t(`view.${name}.name`), icon })),
+);
 const desk = computed(() => workbench.desk(connectionId));
 /** What was left open may have no place here any more. */
 const shown = computed(() => views.value.find(({ name }) => name === desk.value?.panel)?.name ?? views.value[0]?.name);
@@ -35,9 +37,17 @@ function hide(): void {
 <template>
   <section v-if="desk && shown" class="panel-area" :aria-label="t('workbench.panel')">
     <Tabs :model-value="shown" :label="t('workbench.panel')" :tabs="tabs" @update:model-value="choose">
-      <template v-for="view in views" :key="view.name" #[view.name]><component :is="view.component" :connection-id="connectionId" /></template>
+      <template v-for="view in views" :key="view.name" #[view.name]
+        ><component :is="view.component" :connection-id="connectionId"
+      /></template>
       <template #end>
-        <IconButton size="small" :icon="ChevronDown" :label="t('workbench.hidePanel')" :keys="commands.keysShown('togglePanel')" @click="hide" />
+        <IconButton
+          size="small"
+          :icon="ChevronDown"
+          :label="t('workbench.hidePanel')"
+          :keys="commands.keysShown('togglePanel')"
+          @click="hide"
+        />
       </template>
     </Tabs>
   </section>

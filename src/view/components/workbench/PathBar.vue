@@ -25,12 +25,16 @@ const canForward = computed(() => workbench.canGo(connectionId, 1));
 const parent = computed(() => (path.value === null ? null : parentPath(path.value)));
 const recent = computed(() => workbench.desk(connectionId)?.recent.slice(0, 12) ?? []);
 
-const isFavourite = computed(() => path.value !== null && workbench.desk(connectionId)?.favourites.includes(path.value) === true);
+const isFavourite = computed(
+  () => path.value !== null && workbench.desk(connectionId)?.favourites.includes(path.value) === true,
+);
 
 function toggleFavourite(): void {
   const desk = workbench.desk(connectionId);
   if (desk === undefined || path.value === null) return;
-  desk.favourites = isFavourite.value ? desk.favourites.filter((other) => other !== path.value) : [path.value, ...desk.favourites];
+  desk.favourites = isFavourite.value
+    ? desk.favourites.filter((other) => other !== path.value)
+    : [path.value, ...desk.favourites];
 }
 
 function go(to: string): void {
@@ -46,21 +50,69 @@ async function copy(): Promise<void> {
   await copyText(path.value);
 }
 
-useCommand('back', () => workbench.go(connectionId, -1), () => canBack.value);
-useCommand('forward', () => workbench.go(connectionId, 1), () => canForward.value);
+useCommand(
+  'back',
+  () => workbench.go(connectionId, -1),
+  () => canBack.value,
+);
+useCommand(
+  'forward',
+  () => workbench.go(connectionId, 1),
+  () => canForward.value,
+);
 useCommand('goToParent', goUp, () => parent.value !== null);
 useCommand('toggleFavourite', toggleFavourite, () => path.value !== null);
-useCommand('copyPath', () => void copy(), () => path.value !== null);
+useCommand(
+  'copyPath',
+  () => void copy(),
+  () => path.value !== null,
+);
 </script>
 
 <template>
   <nav class="path-bar" :aria-label="t('workbench.pathBar')">
-    <IconButton :icon="ArrowLeft" :label="t('workbench.back')" :keys="commands.keysShown('back')" :disabled="!canBack" @click="workbench.go(connectionId, -1)" />
-    <IconButton :icon="ArrowRight" :label="t('workbench.forward')" :keys="commands.keysShown('forward')" :disabled="!canForward" @click="workbench.go(connectionId, 1)" />
-    <IconButton :icon="ArrowUp" :label="t('command.goToParent')" :keys="commands.keysShown('goToParent')" :disabled="parent === null" @click="goUp" />
-    <PathField :connection-id="connectionId" :path="path ?? ''" :label="t('workbench.pathBar')" :recent="recent" @go="go" />
-    <IconButton :icon="Star" :label="t('search.favourite')" :pressed="isFavourite" :disabled="path === null" @click="toggleFavourite" />
-    <IconButton :icon="Copy" :label="t('workbench.copyPath')" :keys="commands.keysShown('copyPath')" :disabled="path === null" @click="copy" />
+    <IconButton
+      :icon="ArrowLeft"
+      :label="t('workbench.back')"
+      :keys="commands.keysShown('back')"
+      :disabled="!canBack"
+      @click="workbench.go(connectionId, -1)"
+    />
+    <IconButton
+      :icon="ArrowRight"
+      :label="t('workbench.forward')"
+      :keys="commands.keysShown('forward')"
+      :disabled="!canForward"
+      @click="workbench.go(connectionId, 1)"
+    />
+    <IconButton
+      :icon="ArrowUp"
+      :label="t('command.goToParent')"
+      :keys="commands.keysShown('goToParent')"
+      :disabled="parent === null"
+      @click="goUp"
+    />
+    <PathField
+      :connection-id="connectionId"
+      :path="path ?? ''"
+      :label="t('workbench.pathBar')"
+      :recent="recent"
+      @go="go"
+    />
+    <IconButton
+      :icon="Star"
+      :label="t('search.favourite')"
+      :pressed="isFavourite"
+      :disabled="path === null"
+      @click="toggleFavourite"
+    />
+    <IconButton
+      :icon="Copy"
+      :label="t('workbench.copyPath')"
+      :keys="commands.keysShown('copyPath')"
+      :disabled="path === null"
+      @click="copy"
+    />
   </nav>
 </template>
 

@@ -22,7 +22,13 @@ const BY_NAME_MAX = 10;
 /** The choice behind the paths. */
 const SEARCH = '';
 
-const { connectionId, path, recent = [], inline = false, keep = false } = defineProps<{
+const {
+  connectionId,
+  path,
+  recent = [],
+  inline = false,
+  keep = false,
+} = defineProps<{
   connectionId: string;
   /** What stands there while nobody types. */
   path: string;
@@ -48,13 +54,19 @@ const edited = ref<boolean>(false);
 const chosen = ref<number>(-1);
 const active = computed(() => focused.value && edited.value);
 const { offered, note, busy } = useCompletion(() => connectionId, typed, active);
-const favourites = computed(() => (keep ? [] : useWorkbenchStore().desk(connectionId)?.favourites ?? []));
+const favourites = computed(() => (keep ? [] : (useWorkbenchStore().desk(connectionId)?.favourites ?? [])));
 const byName = computed(() => !keep && edited.value && /^\s*[^\s/]/.test(typed.value));
 const choices = computed(() => {
   if (!byName.value) return edited.value ? offered.value : [...new Set([...favourites.value, ...recent])];
   const known = fuzzyPaths(usePathsStore().known(connectionId), readVisible(typed.value), BY_NAME_MAX);
   // It may be a path that only lacks its first slash.
-  return [...new Set([...known, ...(typed.value.includes('/') && problem.value === null ? [tidyPath(typed.value)] : []), SEARCH])];
+  return [
+    ...new Set([
+      ...known,
+      ...(typed.value.includes('/') && problem.value === null ? [tidyPath(typed.value)] : []),
+      SEARCH,
+    ]),
+  ];
 });
 const open = computed(() => focused.value && (choices.value.length > 0 || note.value !== null));
 const problem = computed(() => {
@@ -62,9 +74,12 @@ const problem = computed(() => {
   return edited.value && typed.value.trim() !== '' ? whyBad(text) : null;
 });
 
-watch(toRef(() => path), (next) => {
-  if (!focused.value) typed.value = visible(next);
-});
+watch(
+  toRef(() => path),
+  (next) => {
+    if (!focused.value) typed.value = visible(next);
+  },
+);
 watch(choices, () => {
   chosen.value = byName.value ? 0 : -1;
 });
@@ -73,7 +88,13 @@ function search(): void {
   const words = typed.value.trim().split(/\s+/);
   input.value?.blur();
   emit('search');
-  useSearchStore().showSearch(connectionId, words.map((word, at) => `${at < words.length - 1 || word.includes('/') ? 'path' : 'name'} ${asToken(word)}`).join(' '), 'run');
+  useSearchStore().showSearch(
+    connectionId,
+    words
+      .map((word, at) => `${at < words.length - 1 || word.includes('/') ? 'path' : 'name'} ${asToken(word)}`)
+      .join(' '),
+    'run',
+  );
 }
 
 /** The path that was typed. One with a blank at its end is meant where there is one. */
@@ -187,7 +208,9 @@ defineExpose({ focus: () => input.value?.focus() });
     </div>
     <div v-if="open || problem" class="popup">
       <p v-if="problem" class="note problem" role="alert">{{ t('workbench.pathInvalid', { why: problem }) }}</p>
-      <p v-if="!edited && choices.length > 0" class="caption">{{ t(favourites.length > 0 ? 'search.favouritesAndRecent' : 'workbench.recentPaths') }}</p>
+      <p v-if="!edited && choices.length > 0" class="caption">
+        {{ t(favourites.length > 0 ? 'search.favouritesAndRecent' : 'workbench.recentPaths') }}
+      </p>
       <ul :id="`${id}-list`" ref="listbox" role="listbox" :aria-label="label">
         <li
           v-for="(choice, at) in choices"
@@ -202,7 +225,13 @@ defineExpose({ focus: () => input.value?.focus() });
         >
           <Search v-if="choice === SEARCH" class="sign" :size="12" aria-hidden="true" />
           {{ choice === SEARCH ? t('search.wholeTree', { text: typed.trim() }) : visible(choice) }}
-          <Star v-if="favourites.includes(choice)" class="sign" :size="12" role="img" :aria-label="t('search.favourite')" />
+          <Star
+            v-if="favourites.includes(choice)"
+            class="sign"
+            :size="12"
+            role="img"
+            :aria-label="t('search.favourite')"
+          />
         </li>
       </ul>
       <p v-if="note" class="note">{{ note }}</p>

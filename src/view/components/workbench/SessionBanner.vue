@@ -73,7 +73,11 @@ const lostText = computed(() => {
   const { count: all, first } = connection.lostEphemerals ?? { count: 0, first: [] };
   if (all === 0) return '';
   const more = all > LOST_SHOWN_MAX ? [count('common.andMore', all - LOST_SHOWN_MAX)] : [];
-  return count('workbench.expiredLost', all, { paths: [...first.slice(0, LOST_SHOWN_MAX).map(visible), ...more].join(t('health.list')) }) + t('health.sentences');
+  return (
+    count('workbench.expiredLost', all, {
+      paths: [...first.slice(0, LOST_SHOWN_MAX).map(visible), ...more].join(t('health.list')),
+    }) + t('health.sentences')
+  );
 });
 
 const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: string; text: string } | null>(() => {
@@ -82,34 +86,68 @@ const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: st
       if (!lost.value) return null;
       const wasThere = healthOf(connection) === 'lost';
       const reason = connection.reason === null ? t('workbench.noAnswerYet') : cause(connection.reason);
-      const said = behind.value ? t('workbench.behindText') : t(wasThere ? 'workbench.lostText' : 'workbench.waitingText', { reason });
+      const said = behind.value
+        ? t('workbench.behindText')
+        : t(wasThere ? 'workbench.lostText' : 'workbench.waitingText', { reason });
       return {
-        icon: Unplug, tone: 'warning', title: t(wasThere ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
+        icon: Unplug,
+        tone: 'warning',
+        title: t(wasThere ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
         text: notServing.value === null ? said : t(`lab.banner.${notServing.value}`),
       };
     }
     case 'expired':
-      return { icon: TimerOff, tone: 'danger', title: t('workbench.expiredTitle'), text: `${lostText.value}${t('workbench.expiredText')}` };
+      return {
+        icon: TimerOff,
+        tone: 'danger',
+        title: t('workbench.expiredTitle'),
+        text: `${lostText.value}${t('workbench.expiredText')}`,
+      };
     case 'authFailed':
       if (profiles.byId(connection.profileId)?.access.kerberos !== undefined) {
-        return { icon: KeyRound, tone: 'danger', title: t('error.KerberosFailed'), text: cause(connection.reason ?? '') };
+        return {
+          icon: KeyRound,
+          tone: 'danger',
+          title: t('error.KerberosFailed'),
+          text: cause(connection.reason ?? ''),
+        };
       }
-      return { icon: KeyRound, tone: 'danger', title: t('workbench.authFailedTitle'), text: t('workbench.authFailedText') };
+      return {
+        icon: KeyRound,
+        tone: 'danger',
+        title: t('workbench.authFailedTitle'),
+        text: t('workbench.authFailedText'),
+      };
     case 'closed':
       return { icon: Unplug, tone: 'danger', title: t('workbench.closedTitle'), text: '' };
     case 'connectedReadOnly':
-      return { icon: TriangleAlert, tone: 'warning', title: t('workbench.readOnlyServerTitle'), text: t('workbench.readOnlyServerText') };
+      return {
+        icon: TriangleAlert,
+        tone: 'warning',
+        title: t('workbench.readOnlyServerTitle'),
+        text: t('workbench.readOnlyServerText'),
+      };
     default:
       if (connection.chrootMissing === true) {
         const text = t(connection.readOnly ? 'workbench.chrootMissingReadOnly' : 'workbench.chrootMissingText');
-        return { icon: FolderX, tone: 'warning', title: t('workbench.chrootMissingTitle', { chroot: visible(connection.chroot) }), text };
+        return {
+          icon: FolderX,
+          tone: 'warning',
+          title: t('workbench.chrootMissingTitle', { chroot: visible(connection.chroot) }),
+          text,
+        };
       }
-      return connection.outdated ? { icon: Settings2, tone: 'warning', title: t('workbench.outdatedTitle'), text: t('workbench.outdatedText') } : null;
+      return connection.outdated
+        ? { icon: Settings2, tone: 'warning', title: t('workbench.outdatedTitle'), text: t('workbench.outdatedText') }
+        : null;
   }
 });
 /** What lies behind a refused connection: the ensemble as a whole. Of servers that run here, the text says it already. */
 const ensemble = computed(() => {
-  const view = connection.state === 'connecting' && !connection.needsPerson && lab.value === undefined ? ensembles.of(connection.connectionId) : null;
+  const view =
+    connection.state === 'connecting' && !connection.needsPerson && lab.value === undefined
+      ? ensembles.of(connection.connectionId)
+      : null;
   return view?.health.tone === 'bad' ? line(view) : null;
 });
 const ended = computed(() => banner.value?.tone === 'danger');
@@ -151,20 +189,49 @@ async function reopen(): Promise<void> {
 }
 
 const mayReopen = computed(() => ended.value || outdated.value || connection.needsPerson || behind.value);
-useCommand('reopenConnection', () => void reopen(), () => mayReopen.value);
+useCommand(
+  'reopenConnection',
+  () => void reopen(),
+  () => mayReopen.value,
+);
 </script>
 
 <template>
   <Banner v-if="banner" :icon="banner.icon" :tone="banner.tone">
-    <strong>{{ banner.title }}{{ outdated || chrootMissing ? t('health.sentences') : '' }}</strong> <span v-if="!outdated && !chrootMissing" class="aside">{{ t('workbench.since', { time: time(connection.sinceMs) }) }}</span> <!-- Said by itself to those who hear the window (HealthNews).
-    --><strong v-if="ensemble" aria-hidden="true">{{ ensemble }}{{ t('health.sentences') }}</strong>{{ banner.text }}
+    <strong>{{ banner.title }}{{ outdated || chrootMissing ? t('health.sentences') : '' }}</strong>
+    <span v-if="!outdated && !chrootMissing" class="aside">{{
+      t('workbench.since', { time: time(connection.sinceMs) })
+    }}</span>
+    <!-- Said by itself to those who hear the window (HealthNews).
+    --><strong v-if="ensemble" aria-hidden="true">{{ ensemble }}{{ t('health.sentences') }}</strong
+    >{{ banner.text }}
     <template #actions>
-      <Button v-if="connection.state === 'authFailed' || connection.needsPerson || chrootMissing" size="small" @click="emit('edit')">{{ t('command.editConnection') }}</Button>
-      <Button v-if="!ended && connection.state === 'connecting' && notServing !== null" size="small" variant="primary" :busy="notServing === 'starting'" @click="startServers">
+      <Button
+        v-if="connection.state === 'authFailed' || connection.needsPerson || chrootMissing"
+        size="small"
+        @click="emit('edit')"
+        >{{ t('command.editConnection') }}</Button
+      >
+      <Button
+        v-if="!ended && connection.state === 'connecting' && notServing !== null"
+        size="small"
+        variant="primary"
+        :busy="notServing === 'starting'"
+        @click="startServers"
+      >
         {{ t('lab.bannerStart') }}
       </Button>
-      <Button v-if="chrootMissing && !connection.readOnly" size="small" variant="primary" :busy="busy" @click="makeChroot">{{ t('workbench.makeChroot') }}</Button>
-      <Button v-if="mayReopen" size="small" variant="primary" :busy="busy" @click="reopen">{{ t('workbench.reopen') }}</Button>
+      <Button
+        v-if="chrootMissing && !connection.readOnly"
+        size="small"
+        variant="primary"
+        :busy="busy"
+        @click="makeChroot"
+        >{{ t('workbench.makeChroot') }}</Button
+      >
+      <Button v-if="mayReopen" size="small" variant="primary" :busy="busy" @click="reopen">{{
+        t('workbench.reopen')
+      }}</Button>
     </template>
   </Banner>
 </template>

@@ -25,16 +25,26 @@ const form = reactive({
 });
 const busy = ref<boolean>(false);
 
-const themes = computed(() => (['system', 'light', 'dark'] as const).map((value) => ({ value, label: t(`start.themes.${value}`) })));
-const languages = computed(() => (['system', 'en', 'zh-CN'] as const).map((value) => ({ value, label: t(`start.languages.${value}`) })));
+const themes = computed(() =>
+  (['system', 'light', 'dark'] as const).map((value) => ({ value, label: t(`start.themes.${value}`) })),
+);
+const languages = computed(() =>
+  (['system', 'en', 'zh-CN'] as const).map((value) => ({ value, label: t(`start.languages.${value}`) })),
+);
 
 const wholeFrom = (text: string, min: number): boolean => /^\d{1,9}$/.test(text.trim()) && Number(text) >= min;
-const wideProblem = computed(() => (wholeFrom(form.wideNodeChildren, 1) ? undefined : t('settings.number', { min: 1 })));
+const wideProblem = computed(() =>
+  wholeFrom(form.wideNodeChildren, 1) ? undefined : t('settings.number', { min: 1 }),
+);
 const pollProblem = computed(() => (wholeFrom(form.clusterPollMs, 0) ? undefined : t('settings.number', { min: 0 })));
 
 async function save(): Promise<void> {
   if (wideProblem.value !== undefined || pollProblem.value !== undefined) return;
-  const next: Settings = { ...form, wideNodeChildren: Number(form.wideNodeChildren), clusterPollMs: Number(form.clusterPollMs) };
+  const next: Settings = {
+    ...form,
+    wideNodeChildren: Number(form.wideNodeChildren),
+    clusterPollMs: Number(form.clusterPollMs),
+  };
   busy.value = true;
   await app.change(next, t('settings.failed'));
   emit('close');
@@ -51,8 +61,20 @@ async function save(): Promise<void> {
       <Checkbox v-model="form.comfortable" :label="t('settings.comfortable')" />
       <Checkbox v-model="form.hideSecrets" :label="t('value.secrets.setting')" :hint="t('value.secrets.settingHint')" />
       <Checkbox v-model="form.liveRefresh" :label="t('settings.liveRefresh')" :hint="t('settings.liveRefreshHint')" />
-      <TextField v-model="form.wideNodeChildren" mono :label="t('settings.wideNodeChildren')" :hint="t('settings.wideNodeChildrenHint')" :problem="wideProblem" />
-      <TextField v-model="form.clusterPollMs" mono :label="t('settings.clusterPollMs')" :hint="t('settings.clusterPollHint')" :problem="pollProblem" />
+      <TextField
+        v-model="form.wideNodeChildren"
+        mono
+        :label="t('settings.wideNodeChildren')"
+        :hint="t('settings.wideNodeChildrenHint')"
+        :problem="wideProblem"
+      />
+      <TextField
+        v-model="form.clusterPollMs"
+        mono
+        :label="t('settings.clusterPollMs')"
+        :hint="t('settings.clusterPollHint')"
+        :problem="pollProblem"
+      />
     </form>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>

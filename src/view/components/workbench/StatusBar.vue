@@ -45,7 +45,10 @@ const since = computed(() => {
 const ensemble = computed(() => (connection.needsPerson ? null : ensembles.of(connection.connectionId)));
 const traffic = computed(() => {
   const { bytesIn, bytesOut } = connection.totals;
-  return [t('workbench.traffic', { out: bytes(bytesOut), in: bytes(bytesIn) }), count('workbench.watches', connection.load.watches)].join(t('health.list'));
+  return [
+    t('workbench.traffic', { out: bytes(bytesOut), in: bytes(bytesIn) }),
+    count('workbench.watches', connection.load.watches),
+  ].join(t('health.list'));
 });
 
 async function copySession(): Promise<void> {
@@ -53,7 +56,9 @@ async function copySession(): Promise<void> {
 }
 
 async function endWrites(): Promise<void> {
-  await useConnectionsStore().allowWrites(connection.connectionId, false).catch((thrown: unknown) => useToastsStore().fail(t('connection.permit.failed'), thrown));
+  await useConnectionsStore()
+    .allowWrites(connection.connectionId, false)
+    .catch((thrown: unknown) => useToastsStore().fail(t('connection.permit.failed'), thrown));
 }
 </script>
 
@@ -67,20 +72,40 @@ async function endWrites(): Promise<void> {
       </Tooltip>
       <span v-if="connection.server" class="mono">{{ connection.server }}</span>
     </span>
-    <button v-if="ensemble" type="button" class="ensemble" @click="commands.run('showCluster')"><HealthLine :view="ensemble" /></button>
-    <AllowWrites v-slot="{ ask }" :connection-id="connection.connectionId">
-      <button type="button" class="read-only" :title="t('connection.permit.offer')" @click="ask"><Lock :size="11" aria-hidden="true" />{{ t('common.readOnly') }}</button>
-    </AllowWrites>
-    <button v-if="connection.writableUntilMs" type="button" class="read-only lifted" :title="t('connection.permit.end')" @click="endWrites">
-      <LockOpen :size="11" aria-hidden="true" />{{ t('connection.permit.until', { time: time(connection.writableUntilMs) }) }}
+    <button v-if="ensemble" type="button" class="ensemble" @click="commands.run('showCluster')">
+      <HealthLine :view="ensemble" />
     </button>
-    <button v-if="labOf(connection)?.onStage" type="button" class="read-only lifted" :title="t('stage.isOpenAbout')" @click="useWorkbenchStore().openView(connection.connectionId, 'lab')">
+    <AllowWrites v-slot="{ ask }" :connection-id="connection.connectionId">
+      <button type="button" class="read-only" :title="t('connection.permit.offer')" @click="ask">
+        <Lock :size="11" aria-hidden="true" />{{ t('common.readOnly') }}
+      </button>
+    </AllowWrites>
+    <button
+      v-if="connection.writableUntilMs"
+      type="button"
+      class="read-only lifted"
+      :title="t('connection.permit.end')"
+      @click="endWrites"
+    >
+      <LockOpen :size="11" aria-hidden="true" />{{
+        t('connection.permit.until', { time: time(connection.writableUntilMs) })
+      }}
+    </button>
+    <button
+      v-if="labOf(connection)?.onStage"
+      type="button"
+      class="read-only lifted"
+      :title="t('stage.isOpenAbout')"
+      @click="useWorkbenchStore().openView(connection.connectionId, 'lab')"
+    >
       <Microscope :size="11" aria-hidden="true" />{{ t('stage.isOpen') }}
     </button>
     <span class="gap" />
     <RunningJobs />
     <span v-if="connection.load.queued > 0">{{ t('workbench.queued', { n: number(connection.load.queued) }) }}</span>
-    <span v-if="connection.load.inFlight > 0">{{ t('workbench.inFlight', { n: number(connection.load.inFlight) }) }}</span>
+    <span v-if="connection.load.inFlight > 0">{{
+      t('workbench.inFlight', { n: number(connection.load.inFlight) })
+    }}</span>
     <span v-if="connection.sessionId !== 0n" class="own">
       {{ t('workbench.ownSession') }}
       <Tooltip :text="t('workbench.copySession', { time: duration(connection.sessionTimeoutMs) })" side="top">
@@ -88,10 +113,22 @@ async function endWrites(): Promise<void> {
       </Tooltip>
     </span>
     <Tooltip :text="traffic" side="top">
-      <button type="button" class="numeric" @click="commands.run('showRequests')">{{ count('workbench.requests', connection.totals.requests) }}</button>
+      <button type="button" class="numeric" @click="commands.run('showRequests')">
+        {{ count('workbench.requests', connection.totals.requests) }}
+      </button>
     </Tooltip>
-    <Tooltip :text="panelOpen ? t('workbench.hidePanel') : t('workbench.showPanel')" :keys="commands.keysShown('togglePanel')" side="top">
-      <button type="button" class="panel" :aria-label="t('command.togglePanel')" :aria-pressed="panelOpen" @click="commands.run('togglePanel')">
+    <Tooltip
+      :text="panelOpen ? t('workbench.hidePanel') : t('workbench.showPanel')"
+      :keys="commands.keysShown('togglePanel')"
+      side="top"
+    >
+      <button
+        type="button"
+        class="panel"
+        :aria-label="t('command.togglePanel')"
+        :aria-pressed="panelOpen"
+        @click="commands.run('togglePanel')"
+      >
         <PanelBottom :size="13" aria-hidden="true" />
       </button>
     </Tooltip>

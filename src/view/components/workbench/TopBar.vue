@@ -38,9 +38,12 @@ const rowsOf = useMenuRows();
 
 const THEMES = ['themeSystem', 'themeLight', 'themeDark'] as const;
 const LANGUAGES = ['languageSystem', 'languageEnglish', 'languageChinese'] as const;
-const settings = computed(() => rowsOf([THEMES, LANGUAGES, ['settings', 'showPalette'] as const].map((group) => group.map(menus.entry))));
+const settings = computed(() =>
+  rowsOf([THEMES, LANGUAGES, ['settings', 'showPalette'] as const].map((group) => group.map(menus.entry))),
+);
 
-const placeOf = ({ source, servers }: ConnectionState): string => source?.file.replaceAll('\\', '/') ?? servers[0] ?? '';
+const placeOf = ({ source, servers }: ConnectionState): string =>
+  source?.file.replaceAll('\\', '/') ?? servers[0] ?? '';
 
 /** Its server or its file, where another tab has the same name. */
 function toldApart(connection: ConnectionState): string {
@@ -73,7 +76,13 @@ function onKey(event: KeyboardEvent): void {
     >
       <House :size="15" aria-hidden="true" />
     </button>
-    <div v-if="connections.list.length > 0" class="tabs" role="tablist" :aria-label="t('workbench.connections')" @keydown="onKey">
+    <div
+      v-if="connections.list.length > 0"
+      class="tabs"
+      role="tablist"
+      :aria-label="t('workbench.connections')"
+      @keydown="onKey"
+    >
       <div
         v-for="connection in connections.list"
         :key="connection.connectionId"
@@ -92,16 +101,32 @@ function onKey(event: KeyboardEvent): void {
         <FileText v-else-if="connection.source" class="file" :size="12" aria-hidden="true" />
         <HealthMark v-else :tone="ensembles.of(connection.connectionId)?.health.tone ?? 'unknown'" />
         <span class="name truncate" :class="healthOf(connection)" :title="connection.name">{{ connection.name }}</span>
-        <span v-if="toldApart(connection)" class="place truncate" :title="placeOf(connection)">{{ toldApart(connection) }}</span>
+        <span v-if="toldApart(connection)" class="place truncate" :title="placeOf(connection)">{{
+          toldApart(connection)
+        }}</span>
         <TabHealth :view="ensembles.of(connection.connectionId)" />
         <Lock v-if="connection.readOnly" class="lock" :size="12" :aria-label="t('common.readOnly')" />
         <EnvironmentBadge v-if="!connection.source" :environment="connection.environment" />
         <!-- For the pointer; keys have a command of their own. -->
-        <span class="close" aria-hidden="true" :title="t('workbench.closeConnection', { name: connection.name })" @click.stop="close(connection)"><X :size="13" /></span>
+        <span
+          class="close"
+          aria-hidden="true"
+          :title="t('workbench.closeConnection', { name: connection.name })"
+          @click.stop="close(connection)"
+          ><X :size="13"
+        /></span>
       </div>
     </div>
     <!-- In words while there is room: the first tab may be the sample's, and this is the way to one's own servers. -->
-    <Button v-if="connections.list.length === 1 && workbench.shownId !== null" class="another" size="small" variant="ghost" :icon="Plus" @click="commands.run('newConnection')">{{ t('command.newConnection') }}</Button>
+    <Button
+      v-if="connections.list.length === 1 && workbench.shownId !== null"
+      class="another"
+      size="small"
+      variant="ghost"
+      :icon="Plus"
+      @click="commands.run('newConnection')"
+      >{{ t('command.newConnection') }}</Button
+    >
     <IconButton
       v-else
       class="another"
@@ -115,7 +140,11 @@ function onKey(event: KeyboardEvent): void {
       type="button"
       class="jobs"
       :class="{ active: activity.shown }"
-      :aria-label="transfers.running > 0 ? `${t('transfer.openPage')}: ${count('transfer.running', transfers.running)}` : t('transfer.openPage')"
+      :aria-label="
+        transfers.running > 0
+          ? `${t('transfer.openPage')}: ${count('transfer.running', transfers.running)}`
+          : t('transfer.openPage')
+      "
       :aria-current="activity.shown ? 'page' : undefined"
       :title="t('transfer.openPage')"
       @click="activity.show(transfers.list.length > 0)"
@@ -201,7 +230,7 @@ function onKey(event: KeyboardEvent): void {
   inset: 0 0 auto;
   height: 2px;
   background: var(--line-colour);
-  content: "";
+  content: '';
   opacity: 0.5;
 }
 
@@ -261,7 +290,7 @@ function onKey(event: KeyboardEvent): void {
   inset: 0 0 auto;
   height: 2px;
   background: var(--accent);
-  content: "";
+  content: '';
 }
 
 .running {

@@ -24,7 +24,9 @@ const overview = useOverviewStore();
 const sessions = useSessionsStore();
 const commands = useCommandsStore();
 const workbench = useWorkbenchStore();
-const views = computed(() => viewsOf(connection, 'tab').filter(({ found }) => found?.(connection.connectionId) ?? true));
+const views = computed(() =>
+  viewsOf(connection, 'tab').filter(({ found }) => found?.(connection.connectionId) ?? true),
+);
 const products = useProductRows(() => connection);
 const active = computed(() => workbench.activeTab(connection.connectionId) ?? HOME_VIEW);
 
@@ -39,7 +41,10 @@ const counts = computed<Partial<Record<ViewName, Count>>>(() => {
   const { connectionId } = connection;
   const { held, waiting, services } = viewCounts(overview.of(connectionId), coordination.of(connectionId).report);
   const clients = sessions.of(connectionId).report?.sessions.length ?? 0;
-  const locks = [count('overview.count.held', held), ...(waiting > 0 ? [count('overview.count.waiting', waiting)] : [])].join(t('health.list'));
+  const locks = [
+    count('overview.count.held', held),
+    ...(waiting > 0 ? [count('overview.count.waiting', waiting)] : []),
+  ].join(t('health.list'));
   const alarms = monitoring.of(connectionId)?.alarms.length ?? 0;
   return {
     ...(alarms > 0 && { health: { figure: alarms, note: count('monitoring.alarms.count', alarms), troubled: true } }),
@@ -49,14 +54,29 @@ const counts = computed<Partial<Record<ViewName, Count>>>(() => {
   };
 });
 const rows = computed((): (Count & { tab: ViewTab; name: string; icon: Component; keys?: string | undefined })[] => [
-  ...views.value.map(({ name, icon, command }) => ({ tab: name, name: t(`view.${name}.name`), icon, keys: commands.keysShown(command), ...counts.value[name] })),
+  ...views.value.map(({ name, icon, command }) => ({
+    tab: name,
+    name: t(`view.${name}.name`),
+    icon,
+    keys: commands.keysShown(command),
+    ...counts.value[name],
+  })),
   ...products.value.map((product) => ({ ...product, icon: VIEWS.products.icon })),
 ]);
 
 // Rows and figures come from what the overview reads, also where the window opens on another tab.
-watch(() => connection.state, () => {
-  if (active.value !== HOME_VIEW && connection.source === undefined && overview.of(connection.connectionId).atMs === 0) void overview.refresh(connection.connectionId);
-}, { immediate: true });
+watch(
+  () => connection.state,
+  () => {
+    if (
+      active.value !== HOME_VIEW &&
+      connection.source === undefined &&
+      overview.of(connection.connectionId).atMs === 0
+    )
+      void overview.refresh(connection.connectionId);
+  },
+  { immediate: true },
+);
 </script>
 
 <template>

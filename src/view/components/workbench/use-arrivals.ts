@@ -36,9 +36,13 @@ export function useArrivals(): void {
     else toasts.note(count('desktop.crashed', arrival.edits));
   }
 
-  watch(() => [arrivals.waiting, dialogs.current] as const, ([[first], current]) => {
-    if (first !== undefined && current === null) show(first);
-  }, { immediate: true });
+  watch(
+    () => [arrivals.waiting, dialogs.current] as const,
+    ([[first], current]) => {
+      if (first !== undefined && current === null) show(first);
+    },
+    { immediate: true },
+  );
 
   /** Editors and lists that take a drop themselves have said so by now. */
   function onDrag(event: DragEvent): void {

@@ -50,7 +50,8 @@ export function useCompletion(connectionId: () => string, typed: Ref<string>, ac
     if (found.kind === 'wide') return show([], t('workbench.wideCompletions', { count: number(found.count) }));
     if (found.kind === 'failed') return show([], t('workbench.completionFailed', { path: query.parent }));
     const list = completions(found.names, query, OFFERED_MAX);
-    const none = found.names.length > 0 && query.prefix !== '' ? t('workbench.noCompletions', { path: query.parent }) : null;
+    const none =
+      found.names.length > 0 && query.prefix !== '' ? t('workbench.noCompletions', { path: query.parent }) : null;
     return show(list, list.length === 0 ? none : null);
   }
 

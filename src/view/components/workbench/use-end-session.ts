@@ -30,7 +30,8 @@ export function useEndSession(): EndSession {
         // A file has no session, and nothing that could be lost with it.
         if (connections.byId.get(connectionId)?.source !== undefined) return await connections.close(connectionId);
         const { ephemerals } = await connections.ending(connectionId);
-        const loses = unsaved.of(connectionId).length > 0 || watches.standing(connectionId).length > 0 || ephemerals.count > 0;
+        const loses =
+          unsaved.of(connectionId).length > 0 || watches.standing(connectionId).length > 0 || ephemerals.count > 0;
         if (loses) dialogs.open({ kind: 'endSession', connectionId, renew: false, ephemerals });
         else await connections.close(connectionId);
       } catch (thrown) {
@@ -41,7 +42,8 @@ export function useEndSession(): EndSession {
       try {
         const { ephemerals, outdated } = await connections.ending(connectionId);
         const state = connections.byId.get(connectionId);
-        if (!outdated && !refused && (state === undefined || (healthOf(state) !== 'ended' && !state.needsPerson))) return;
+        if (!outdated && !refused && (state === undefined || (healthOf(state) !== 'ended' && !state.needsPerson)))
+          return;
         if (ephemerals.count > 0) dialogs.open({ kind: 'endSession', connectionId, renew: true, ephemerals });
         else await connections.reopen(connectionId);
       } catch (thrown) {

@@ -10,10 +10,18 @@ export function useMenuRows(): (groups: readonly (readonly MenuEntry[])[]) => Me
   const commands = useCommandsStore();
   const menus = useMenusStore();
   const rowOf = ({ command, label, enabled, chosen }: MenuEntry): MenuItem => ({
-    id: command, label, keys: commands.keysShown(command as CommandId), disabled: !enabled, checked: chosen ?? undefined, run: () => menus.run(command),
+    id: command,
+    label,
+    keys: commands.keysShown(command as CommandId),
+    disabled: !enabled,
+    checked: chosen ?? undefined,
+    run: () => menus.run(command),
   });
-  return (groups) => groups.filter((group) => group.length > 0).flatMap((group, at) => [
-    ...(at === 0 ? [] : [{ kind: 'separator' as const, id: `line ${at}` }]),
-    ...group.map(rowOf),
-  ]);
+  return (groups) =>
+    groups
+      .filter((group) => group.length > 0)
+      .flatMap((group, at) => [
+        ...(at === 0 ? [] : [{ kind: 'separator' as const, id: `line ${at}` }]),
+        ...group.map(rowOf),
+      ]);
 }

@@ -11,9 +11,18 @@ export function useReporting(): void {
   const toasts = useToastsStore();
   const isDesktop = (): boolean => app.info?.host === 'electron';
 
-  useCommand('showLogs', () => void app.showLogs().catch((thrown: unknown) => toasts.fail(t('command.showLogs'), thrown)), isDesktop);
-  useCommand('copyDetails', () => void app.copyDetails().then(
-    () => toasts.say(t('common.copied')),
-    (thrown: unknown) => toasts.fail(t('command.copyDetails'), thrown),
-  ), isDesktop);
+  useCommand(
+    'showLogs',
+    () => void app.showLogs().catch((thrown: unknown) => toasts.fail(t('command.showLogs'), thrown)),
+    isDesktop,
+  );
+  useCommand(
+    'copyDetails',
+    () =>
+      void app.copyDetails().then(
+        () => toasts.say(t('common.copied')),
+        (thrown: unknown) => toasts.fail(t('command.copyDetails'), thrown),
+      ),
+    isDesktop,
+  );
 }

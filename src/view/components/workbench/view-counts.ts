@@ -16,19 +16,31 @@ const sum = (figures: readonly number[]): number => figures.reduce((a, b) => a +
 
 function countsOf(found: CoordinationReport['found']): ViewCounts {
   const held = found.filter((one) => groupOf(one) === 'locks' && one.holdersTotal > 0);
-  return { held: held.length, waiting: sum(held.map(({ waitingTotal }) => waitingTotal)), services: found.filter(({ kind }) => kind === 'service').length };
+  return {
+    held: held.length,
+    waiting: sum(held.map(({ waitingTotal }) => waitingTotal)),
+    services: found.filter(({ kind }) => kind === 'service').length,
+  };
 }
 
 /** What was read only in part gives no figure. */
-export function viewCounts({ inhabitants, atMs }: OverviewFacts, report: Pick<CoordinationReport, 'found' | 'more' | 'atMs'> | null): ViewCounts {
+export function viewCounts(
+  { inhabitants, atMs }: OverviewFacts,
+  report: Pick<CoordinationReport, 'found' | 'more' | 'atMs'> | null,
+): ViewCounts {
   if (report !== null && !report.more && report.atMs >= atMs) return countsOf(report.found);
   const known = inhabitants ?? [];
   const folders = known.filter((one) => one.kind === 'locks');
   // The overview reads fewer places: what lies elsewhere has not gone for that.
-  const elsewhere = countsOf((report?.more === false ? report.found : []).filter(({ path }) => !known.some((one) => isWithin(path, one.path))));
+  const elsewhere = countsOf(
+    (report?.more === false ? report.found : []).filter(({ path }) => !known.some((one) => isWithin(path, one.path))),
+  );
   return {
     held: folders.some(({ held }) => held === null) ? 0 : elsewhere.held + sum(folders.map(({ held }) => held ?? 0)),
-    waiting: folders.some(({ held, locks }) => held !== locks.length) ? 0 : elsewhere.waiting + sum(folders.flatMap(({ locks }) => locks.map(({ waiting }) => waiting))),
-    services: elsewhere.services + sum(known.map((one) => (one.kind === 'services' ? one.services.length + one.more : 0))),
+    waiting: folders.some(({ held, locks }) => held !== locks.length)
+      ? 0
+      : elsewhere.waiting + sum(folders.flatMap(({ locks }) => locks.map(({ waiting }) => waiting))),
+    services:
+      elsewhere.services + sum(known.map((one) => (one.kind === 'services' ? one.services.length + one.more : 0))),
   };
 }

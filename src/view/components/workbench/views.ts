@@ -4,7 +4,25 @@
  * A view gets the `connectionId`, and is loaded when it is shown first.
  */
 
-import { Activity, ChartLine, ChartPie, Clock, FlaskConical, Gauge, Lock, Microscope, Network, Scale, ScrollText, Search, Server, Share2, SlidersHorizontal, Terminal, Users } from '@lucide/vue';
+import {
+  Activity,
+  ChartLine,
+  ChartPie,
+  Clock,
+  FlaskConical,
+  Gauge,
+  Lock,
+  Microscope,
+  Network,
+  Scale,
+  ScrollText,
+  Search,
+  Server,
+  Share2,
+  SlidersHorizontal,
+  Terminal,
+  Users,
+} from '@lucide/vue';
 import { defineAsyncComponent, type Component } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { useConfigurationStore } from '../../stores/configuration.ts';
@@ -34,33 +52,106 @@ const hasServers = ({ source }: ConnectionState): boolean => source?.can.servers
 const isDataDir = ({ source }: ConnectionState): boolean => source?.dataDir !== undefined;
 
 export const VIEWS: Readonly<Record<ViewName, ViewRow>> = {
-  overview: { icon: Gauge, place: 'tab', when: (state) => hasServers(state) || isDataDir(state), component: defineAsyncComponent(() => import('./HomeView.vue')) },
-  search: { icon: Search, place: 'tab', keys: ['Mod+Shift+F'], component: defineAsyncComponent(() => import('../search/SearchView.vue')) },
+  overview: {
+    icon: Gauge,
+    place: 'tab',
+    when: (state) => hasServers(state) || isDataDir(state),
+    component: defineAsyncComponent(() => import('./HomeView.vue')),
+  },
+  search: {
+    icon: Search,
+    place: 'tab',
+    keys: ['Mod+Shift+F'],
+    component: defineAsyncComponent(() => import('../search/SearchView.vue')),
+  },
   lab: {
-    icon: Microscope, place: 'tab', component: defineAsyncComponent(() => import('../lab/LabView.vue')),
+    icon: Microscope,
+    place: 'tab',
+    component: defineAsyncComponent(() => import('../lab/LabView.vue')),
     when: (state) => labOf(state) !== undefined,
   },
-  health: { icon: ChartLine, place: 'tab', when: hasServers, component: defineAsyncComponent(() => import('../monitoring/HealthView.vue')) },
-  changes: { icon: Clock, place: 'tab', when: isDataDir, component: defineAsyncComponent(() => import('../data-dir/ChangesView.vue')) },
-  sessions: { icon: Users, place: 'tab', when: hasServers, component: defineAsyncComponent(() => import('../sessions/SessionsView.vue')) },
+  health: {
+    icon: ChartLine,
+    place: 'tab',
+    when: hasServers,
+    component: defineAsyncComponent(() => import('../monitoring/HealthView.vue')),
+  },
+  changes: {
+    icon: Clock,
+    place: 'tab',
+    when: isDataDir,
+    component: defineAsyncComponent(() => import('../data-dir/ChangesView.vue')),
+  },
+  sessions: {
+    icon: Users,
+    place: 'tab',
+    when: hasServers,
+    component: defineAsyncComponent(() => import('../sessions/SessionsView.vue')),
+  },
   locks: { icon: Lock, place: 'tab', component: defineAsyncComponent(() => import('../locks/LocksView.vue')) },
-  services: { icon: Server, place: 'tab', component: defineAsyncComponent(() => import('../services/ServicesView.vue')) },
+  services: {
+    icon: Server,
+    place: 'tab',
+    component: defineAsyncComponent(() => import('../services/ServicesView.vue')),
+  },
   configuration: {
-    icon: SlidersHorizontal, place: 'tab', component: defineAsyncComponent(() => import('../configuration/ConfigurationView.vue')),
-    found: (connectionId) => useConfigurationStore().places(connectionId).length > 0 || useConfigurationStore().firstPlace(connectionId) !== null,
+    icon: SlidersHorizontal,
+    place: 'tab',
+    component: defineAsyncComponent(() => import('../configuration/ConfigurationView.vue')),
+    found: (connectionId) =>
+      useConfigurationStore().places(connectionId).length > 0 ||
+      useConfigurationStore().firstPlace(connectionId) !== null,
   },
   space: { icon: ChartPie, place: 'tab', component: defineAsyncComponent(() => import('../space/SpaceView.vue')) },
   products: {
     // Above the tree stand the products themselves.
-    icon: Share2, place: 'tab', found: () => false, component: defineAsyncComponent(() => import('../lenses/ProductsView.vue')),
-    each: { component: defineAsyncComponent(() => import('../lenses/ProductView.vue')), title: (connectionId, subject) => useLensesStore().titleOf(connectionId, placeOf(subject)) },
+    icon: Share2,
+    place: 'tab',
+    found: () => false,
+    component: defineAsyncComponent(() => import('../lenses/ProductsView.vue')),
+    each: {
+      component: defineAsyncComponent(() => import('../lenses/ProductView.vue')),
+      title: (connectionId, subject) => useLensesStore().titleOf(connectionId, placeOf(subject)),
+    },
   },
-  comparisons: { icon: Scale, place: 'tab', when: mayPractise, found: () => false, component: defineAsyncComponent(() => import('../comparisons/ComparisonsView.vue')) },
-  feed: { icon: Activity, place: 'panel', when: hasServers, component: defineAsyncComponent(() => import('../panels/FeedPanel.vue')) },
-  cluster: { icon: Network, place: 'panel', when: hasServers, component: defineAsyncComponent(() => import('../panels/ClusterPanel.vue')) },
-  requests: { icon: ScrollText, place: 'panel', when: hasServers, component: defineAsyncComponent(() => import('../panels/RequestsPanel.vue')) },
-  console: { icon: Terminal, place: 'panel', keys: ['Mod+Shift+Y'], when: hasServers, component: defineAsyncComponent(() => import('../console/ConsolePanel.vue')) },
-  practice: { icon: FlaskConical, place: 'panel', when: mayPractise, component: defineAsyncComponent(() => import('../practice/PracticePanel.vue')) },
+  comparisons: {
+    icon: Scale,
+    place: 'tab',
+    when: mayPractise,
+    found: () => false,
+    component: defineAsyncComponent(() => import('../comparisons/ComparisonsView.vue')),
+  },
+  feed: {
+    icon: Activity,
+    place: 'panel',
+    when: hasServers,
+    component: defineAsyncComponent(() => import('../panels/FeedPanel.vue')),
+  },
+  cluster: {
+    icon: Network,
+    place: 'panel',
+    when: hasServers,
+    component: defineAsyncComponent(() => import('../panels/ClusterPanel.vue')),
+  },
+  requests: {
+    icon: ScrollText,
+    place: 'panel',
+    when: hasServers,
+    component: defineAsyncComponent(() => import('../panels/RequestsPanel.vue')),
+  },
+  console: {
+    icon: Terminal,
+    place: 'panel',
+    keys: ['Mod+Shift+Y'],
+    when: hasServers,
+    component: defineAsyncComponent(() => import('../console/ConsolePanel.vue')),
+  },
+  practice: {
+    icon: FlaskConical,
+    place: 'panel',
+    when: mayPractise,
+    component: defineAsyncComponent(() => import('../practice/PracticePanel.vue')),
+  },
 };
 
 /** Shown where no tab is open. */
@@ -75,4 +166,7 @@ const all: readonly View[] = VIEW_NAMES.map((name) => ({ ...VIEWS[name], name, c
 
 /** The views of a connection in their order, of one place or of all. */
 export const viewsOf = (connection: ConnectionState | undefined, place?: ViewRow['place']): readonly View[] =>
-  all.filter((view) => (place === undefined || view.place === place) && (connection === undefined || (view.when?.(connection) ?? true)));
+  all.filter(
+    (view) =>
+      (place === undefined || view.place === place) && (connection === undefined || (view.when?.(connection) ?? true)),
+  );

@@ -27,7 +27,10 @@ export function hexDump(bytes: Uint8Array, bytesMax = bytes.length): string {
  * @returns null when the text is not hex
  */
 export function parseHex(text: string): Uint8Array | null {
-  const digits = text.replace(/0x|\\x/gi, ' ').replace(/[\s,:;]+/g, ' ').trim();
+  const digits = text
+    .replace(/0x|\\x/gi, ' ')
+    .replace(/[\s,:;]+/g, ' ')
+    .trim();
   if (digits === '') return null;
   const packed = digits.split(' ').map((part) => (part.length === 1 ? `0${part}` : part));
   if (!packed.every((part) => /^([0-9a-f]{2})+$/i.test(part))) return null;

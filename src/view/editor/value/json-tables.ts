@@ -23,7 +23,9 @@ const DEPTH_MAX = 8;
 
 function membersOf({ type, children = [] }: JsonNode): (readonly [string, JsonNode])[] {
   if (type === 'array') return children.map((item, at) => [String(at), item]);
-  return children.flatMap(({ children: [name, value] = [] }) => (value === undefined ? [] : [[String(name?.value), value] as const]));
+  return children.flatMap(({ children: [name, value] = [] }) =>
+    value === undefined ? [] : [[String(name?.value), value] as const],
+  );
 }
 
 /** Objects are alike when more than half of the table's cells are filled. @param names of each one's members @returns null where they are not */
@@ -35,17 +37,22 @@ function columnsOf(names: readonly (readonly string[])[]): string[] | null {
 
 function tableOf(text: string, path: string, members: ReturnType<typeof membersOf>): JsonTable | null {
   if (members.length < 2 || members.some(([, { type }]) => type !== 'object')) return null;
-  const rows = members.map(([key, row]) => ({ key, cells: new Map(membersOf(row).map(([name, value]) => [name, fieldText(text, value)])) }));
+  const rows = members.map(([key, row]) => ({
+    key,
+    cells: new Map(membersOf(row).map(([name, value]) => [name, fieldText(text, value)])),
+  }));
   const columns = columnsOf(rows.map(({ cells }) => [...cells.keys()]));
   return columns === null ? null : { path, columns, rows };
 }
 
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null && !Array.isArray(value);
+const isObject = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function holdsTable(value: unknown, depth: number): boolean {
   if (typeof value !== 'object' || value === null) return false;
   const members: unknown[] = Object.values(value);
-  if (members.length >= 2 && members.every(isObject) && columnsOf(members.map((row) => Object.keys(row))) !== null) return true;
+  if (members.length >= 2 && members.every(isObject) && columnsOf(members.map((row) => Object.keys(row))) !== null)
+    return true;
   return depth < DEPTH_MAX && members.some((member) => holdsTable(member, depth + 1));
 }
 
@@ -67,7 +74,8 @@ export function jsonTables(text: string): JsonTable[] {
     const table = tableOf(text, path, members);
     if (table !== null) tables.push(table);
     for (const [key, member] of depth < DEPTH_MAX ? members : []) {
-      if (member.children !== undefined) visit(member, node.type === 'array' ? `${path}[${key}]` : `${path}.${key}`, depth + 1);
+      if (member.children !== undefined)
+        visit(member, node.type === 'array' ? `${path}[${key}]` : `${path}.${key}`, depth + 1);
     }
   }
   const root = text.length > TABLE_UNITS_MAX ? null : parseJson(text);

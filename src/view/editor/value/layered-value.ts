@@ -16,10 +16,14 @@ export const isEncoding = (name: LayerName): boolean => LAYERS[name].kind === 'e
 export const namesOf = ({ layers }: OpenedValue): LayerName[] => layers.map(({ name }) => name);
 
 /** The bytes to store for other content, and how they came about. */
-export function editedWithin({ layers }: OpenedValue, bytes: Uint8Array): { data: Uint8Array<ArrayBuffer>; edit: LayeredEdit } {
+export function editedWithin(
+  { layers }: OpenedValue,
+  bytes: Uint8Array,
+): { data: Uint8Array<ArrayBuffer>; edit: LayeredEdit } {
   const closed = attempt(() => closeValue({ layers }, bytes));
   const unwritable = closed instanceof ValueError ? closed : null;
-  const data = unwritable === null ? closed : closeValue({ layers: layers.filter(({ name }) => !isEncoding(name)) }, bytes);
+  const data =
+    unwritable === null ? closed : closeValue({ layers: layers.filter(({ name }) => !isEncoding(name)) }, bytes);
   return { data: data as Uint8Array<ArrayBuffer>, edit: { layers, bytes, stopped: null, unwritable } };
 }
 
@@ -44,14 +48,25 @@ export interface Side {
 }
 
 /** Values as they are compared. @param layers those of an edit among them */
-export function sidesOf<const Values extends readonly (Uint8Array | null)[]>(values: Values, layers?: readonly LayerName[]): { [At in keyof Values]: Side } {
-  const all = values.map((stored) => stored && valueText(stored, { layers: layers?.length ? namesOf(openPreferring(stored, layers)) : undefined }));
+export function sidesOf<const Values extends readonly (Uint8Array | null)[]>(
+  values: Values,
+  layers?: readonly LayerName[],
+): { [At in keyof Values]: Side } {
+  const all = values.map(
+    (stored) =>
+      stored && valueText(stored, { layers: layers?.length ? namesOf(openPreferring(stored, layers)) : undefined }),
+  );
   const readable = all.every((one) => one?.text !== null);
   return all.map((one): Side => {
     if (one === null) return { data: null, chain: '', opened: null };
-    if (readable && one.reader !== null) return { data: utf8Bytes(one.text ?? ''), chain: chainOf(one.labels), opened: null };
+    if (readable && one.reader !== null)
+      return { data: utf8Bytes(one.text ?? ''), chain: chainOf(one.labels), opened: null };
     // Beside bytes, text is shown in the bytes of its own encoding.
     const shown = one.opened.layers.filter(({ name }) => readable || !isEncoding(name));
-    return { data: one.opened.layers[shown.length]?.outer ?? one.opened.bytes, chain: chainOf(one.labels.slice(0, shown.length)), opened: one.opened };
+    return {
+      data: one.opened.layers[shown.length]?.outer ?? one.opened.bytes,
+      chain: chainOf(one.labels.slice(0, shown.length)),
+      opened: one.opened,
+    };
   }) as { [At in keyof Values]: Side };
 }

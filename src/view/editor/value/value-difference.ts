@@ -18,26 +18,26 @@ export interface UnseenChange {
 
 export type ValueDifference =
   | {
-    readonly kind: 'text';
-    readonly before: string;
-    readonly after: string;
-    readonly language: TextKind;
-    /** Both are shown with one thing a line, though they are stored in long lines. */
-    readonly laidOut: boolean;
-    readonly unseen: UnseenChange;
-  }
+      readonly kind: 'text';
+      readonly before: string;
+      readonly after: string;
+      readonly language: TextKind;
+      /** Both are shown with one thing a line, though they are stored in long lines. */
+      readonly laidOut: boolean;
+      readonly unseen: UnseenChange;
+    }
   /** One is null or empty, and the other is too. */
   | { readonly kind: 'none' }
   /** The same text, stored in another way. */
   | { readonly kind: 'form'; readonly unseen: UnseenChange }
   | {
-    readonly kind: 'place';
-    /** The offset of the first byte that differs. */
-    readonly at: number;
-    /** The rows of bytes from there. */
-    readonly before: string;
-    readonly after: string;
-  };
+      readonly kind: 'place';
+      /** The offset of the first byte that differs. */
+      readonly at: number;
+      /** The rows of bytes from there. */
+      readonly before: string;
+      readonly after: string;
+    };
 
 type Data = Uint8Array | null;
 
@@ -85,10 +85,12 @@ function unseenChange(from: TextForm, to: TextForm): UnseenChange {
 
 /** Both laid out, where they are of one kind, have long lines, and still differ. */
 function inReadableLines(old: Detected, next: Detected): readonly [string, string] | null {
-  const format = old.kind !== next.kind ? null : next.kind === 'json' ? formatJson : next.kind === 'xml' ? formatXml : null;
+  const format =
+    old.kind !== next.kind ? null : next.kind === 'json' ? formatJson : next.kind === 'xml' ? formatXml : null;
   const from = old.form?.text ?? '';
   const to = next.form?.text ?? '';
-  if (format === null || Math.max(lineMeasures(from).longest, lineMeasures(to).longest) <= READABLE_LINE_UNITS) return null;
+  if (format === null || Math.max(lineMeasures(from).longest, lineMeasures(to).longest) <= READABLE_LINE_UNITS)
+    return null;
   const a = format(from);
   const b = format(to);
   return a === null || b === null || a === b ? null : [a, b];

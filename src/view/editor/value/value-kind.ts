@@ -11,7 +11,18 @@ export type TextKind = 'json' | 'xml' | 'yaml' | 'properties' | 'text';
 export type ValueKind = 'null' | 'empty' | TextKind | 'binary';
 
 /** What the first bytes of binary data say about it. */
-export const BINARY_HINTS = ['gzip', 'zlib', 'zstd', 'lz4', 'snappy', 'java', 'protobuf', 'hbase', 'thrift', 'counter'] as const;
+export const BINARY_HINTS = [
+  'gzip',
+  'zlib',
+  'zstd',
+  'lz4',
+  'snappy',
+  'java',
+  'protobuf',
+  'hbase',
+  'thrift',
+  'counter',
+] as const;
 export type BinaryHint = (typeof BINARY_HINTS)[number];
 
 export interface Detected {

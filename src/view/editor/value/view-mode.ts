@@ -30,7 +30,8 @@ export function shownMode(chosen: ViewMode, detected: Detected, bytesLength: num
   const { kind, form } = detected;
   const hex = (note: ModeNote | null): Shown => ({ mode: 'hex', note, textLocked: false });
   if (chosen === 'hex') return hex(null);
-  if (kind === 'null' || kind === 'empty') return { mode: chosen === 'auto' ? 'text' : chosen, note: null, textLocked: false };
+  if (kind === 'null' || kind === 'empty')
+    return { mode: chosen === 'auto' ? 'text' : chosen, note: null, textLocked: false };
   if (form === null) return hex('notUtf8');
   if (chosen === 'auto' && kind === 'binary') return hex('controls');
   if (chosen === 'auto' && bytesLength > TEXT_BYTES_MAX) return hex('huge');

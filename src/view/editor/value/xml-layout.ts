@@ -7,7 +7,8 @@ import { indentOf } from '../../../values/json-text.ts';
 import { xmlProblem } from './xml-text.ts';
 
 /** All parts of a well-formed text: comment, CDATA, instruction, document type, end tag, tag, text. */
-const PART = /<!--[\s\S]*?-->|<!\[CDATA\[[\s\S]*?\]\]>|<\?[\s\S]*?\?>|<!DOCTYPE(?:[^[>]|\[[\s\S]*?\])*>|<\/[^>]*>|<(?:"[^"]*"|'[^']*'|[^'">])*>|[^<]+/g;
+const PART =
+  /<!--[\s\S]*?-->|<!\[CDATA\[[\s\S]*?\]\]>|<\?[\s\S]*?\?>|<!DOCTYPE(?:[^[>]|\[[\s\S]*?\])*>|<\/[^>]*>|<(?:"[^"]*"|'[^']*'|[^'">])*>|[^<]+/g;
 const PRESERVES = /\sxml:space\s*=\s*["']preserve["']/;
 
 interface Part {
@@ -18,7 +19,8 @@ interface Part {
 }
 
 /** The same XML with each element that holds only elements over several lines. */
-export const formatXml = (text: string, lineBreak = '\n'): string | null => layOut(text, (depth) => lineBreak + indentOf(depth));
+export const formatXml = (text: string, lineBreak = '\n'): string | null =>
+  layOut(text, (depth) => lineBreak + indentOf(depth));
 
 /** The same XML without space between tags. */
 export const minifyXml = (text: string): string | null => layOut(text, () => '');
@@ -56,7 +58,8 @@ function partsOf(text: string): Part[] {
     const around = open.at(-1);
     if (part.kind === 'close') {
       open.pop();
-      if (around !== undefined) around.part.verbatim = around.says || around.elements === 0 || PRESERVES.test(around.part.text);
+      if (around !== undefined)
+        around.part.verbatim = around.says || around.elements === 0 || PRESERVES.test(around.part.text);
       return part;
     }
     if (around !== undefined) {

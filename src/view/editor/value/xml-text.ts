@@ -5,7 +5,18 @@
 
 import { lineAndColumn, type TextProblem } from '../../../values/json-text.ts';
 
-export type XmlFault = 'empty' | 'text' | 'tag' | 'attribute' | 'doubled' | 'mismatch' | 'unclosed' | 'reference' | 'comment' | 'roots' | 'declaration';
+export type XmlFault =
+  | 'empty'
+  | 'text'
+  | 'tag'
+  | 'attribute'
+  | 'doubled'
+  | 'mismatch'
+  | 'unclosed'
+  | 'reference'
+  | 'comment'
+  | 'roots'
+  | 'declaration';
 export type XmlProblem = TextProblem<XmlFault>;
 
 const NAME = '[A-Za-z_:\\u00c0-\\uffff][\\w:.\\-\\u00b7-\\uffff]*';
@@ -71,7 +82,9 @@ function skipSpecial(text: string, at: number): number | Fault | null {
   if (!text.startsWith('<!DOCTYPE', at)) return null;
   const inner = text.indexOf('[', at);
   const end = text.indexOf('>', at);
-  return inner !== -1 && inner < end ? past('>', text.indexOf(']', inner), 'declaration') : past('>', at, 'declaration');
+  return inner !== -1 && inner < end
+    ? past('>', text.indexOf(']', inner), 'declaration')
+    : past('>', at, 'declaration');
 }
 
 function textFault(text: string, from: number, to: number, outside: boolean): Fault | null {

@@ -36,7 +36,8 @@ export const access = {
     service: 'Service {name}:{port}',
     pods: '{n} pod of {name}:{port} | {n} pods of {name}:{port}',
     hint: 'By kubectl port-forward. Name each pod under “Servers” to see them all; a service leads to one of them.',
-    noneFound: 'Nothing in this namespace has a usual port of ZooKeeper. Try another one, or type the service or the pods under “Servers”.',
+    noneFound:
+      'Nothing in this namespace has a usual port of ZooKeeper. Try another one, or type the service or the pods under “Servers”.',
   },
   encryption: 'Encryption',
   encryptions: { none: 'None', tls: 'TLS' },

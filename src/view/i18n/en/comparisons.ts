@@ -9,7 +9,8 @@ export const comparisons = {
   protocols: {
     name: 'Protocols',
     title: 'The leader fails in the middle of a write: who goes on?',
-    about: 'Three simulated machines decide whether x=1 counts. Machine 3 leads, fails, and comes back later. Dashed messages are lost.',
+    about:
+      'Three simulated machines decide whether x=1 counts. Machine 3 leads, fails, and comes back later. Dashed messages are lost.',
   },
   locks: {
     name: 'Locks',
@@ -92,12 +93,15 @@ export const comparisons = {
   },
   entry: {
     waiting: 'B waits. Requests so far: {requests}.',
-    never: 'Nobody notices. After {time} and {requests} requests B still waits, until somebody deletes the row by hand.',
+    never:
+      'Nobody notices. After {time} and {requests} requests B still waits, until somebody deletes the row by hand.',
     notYet: 'After {time} and {requests} requests B has not got in.',
     released: 'A gave it back. B got in after {time} and {requests} requests.',
     redis: 'The key expired; Redis knows nothing of A. B got in after {time} and {requests} requests.',
-    zookeeper: 'The leader missed the pings and ended A’s session, and a watch told B. It got in after {time} and {requests} requests.',
+    zookeeper:
+      'The leader missed the pings and ended A’s session, and a watch told B. It got in after {time} and {requests} requests.',
   },
   twoHolders: 'Two holders, and nothing tells A.',
-  twoHoldersTold: 'Two holders until A hears that its session has expired: what the lock guards should check a fencing number.',
+  twoHoldersTold:
+    'Two holders until A hears that its session has expired: what the lock guards should check a fencing number.',
 };

@@ -29,7 +29,8 @@ export const connection = {
   connectString: 'Servers',
   connectStringPlaceholder: 'host:2181, or paste anything that names them',
   connectStringHint: '{servers}',
-  connectStringHintNew: 'Type the servers, or paste a client’s settings: servers, TLS and passwords are taken from them.',
+  connectStringHintNew:
+    'Type the servers, or paste a client’s settings: servers, TLS and passwords are taken from them.',
   connectStringHintChroot: '{servers}, below {chroot}',
   servers: '{n} server | {n} servers',
   problem: {
@@ -43,7 +44,8 @@ export const connection = {
     space: '“{entry}”: put a comma between servers, and a colon before a port.',
     chroot: 'The chroot is not valid: {why}.',
     chrootInside: '“{entry}” stands behind the chroot. Name all servers first, and the chroot once, at the end.',
-    login: 'A user and a password do not belong here: leave out what stands before the {\'@\'}, and add credentials below.',
+    login:
+      "A user and a password do not belong here: leave out what stands before the {'@'}, and add credentials below.",
     url: 'This is a URL. A connect string is host:port,host:port/chroot, as {entry}.',
     scheme: 'Enter a scheme.',
     schemeSasl: 'SASL and Kerberos go under Login, in the connection’s settings.',

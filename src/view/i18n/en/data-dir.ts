@@ -146,10 +146,13 @@ export const dataDir = {
     nodeText: 'Value and ACL come back as they were.',
     sessionSince: 'Undo this and its later changes…',
     session: 'Undo all that the session did…',
-    sessionText: 'Only nodes that were changed are touched: each becomes what it was before, even if others have written to it since.',
+    sessionText:
+      'Only nodes that were changed are touched: each becomes what it was before, even if others have written to it since.',
     within: 'Only at or below {path}.',
-    didMoreText: 'The session changed more than this. Putting back spares nodes that were made again; undoing it all also overwrites what others wrote since.',
-    deletionText: 'Only this deletion, not the session’s other changes. Nodes that were made again since stay as they are.',
+    didMoreText:
+      'The session changed more than this. Putting back spares nodes that were made again; undoing it all also overwrites what others wrote since.',
+    deletionText:
+      'Only this deletion, not the session’s other changes. Nodes that were made again since stay as they are.',
   },
   health: {
     title: 'Health of the files',
@@ -161,12 +164,14 @@ export const dataDir = {
     lost: '{n} later change cannot be applied. | {n} later changes cannot be applied.',
     sound: 'Sound',
     damaged: 'Damaged',
-    withQuorum: 'If the other servers of its ensemble have a quorum: stop it, move its version-2 away, keep myid, and start it. It copies everything from them.',
+    withQuorum:
+      'If the other servers of its ensemble have a quorum: stop it, move its version-2 away, keep myid, and start it. It copies everything from them.',
     alone: 'Else write the last whole state as a copy that a server starts on. These files stay as they are.',
     noWhole: 'Else add a sound snapshot from a backup or from another server.',
     folder: 'New folder',
     repair: 'Write the repaired copy',
-    written: 'Written to {folder}. Stop the server, give that folder to its user, name it as dataDir (and dataLogDir), and start it. Keep the old files.',
+    written:
+      'Written to {folder}. Stop the server, give that folder to its user, name it as dataDir (and dataLogDir), and start it. Keep the old files.',
     notWritten: 'The copy was not written',
     problems: {
       snapshotDamaged: '{file} is damaged',

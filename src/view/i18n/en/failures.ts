@@ -171,16 +171,19 @@ export const error = {
   UnknownWatch: 'The watch is not there any more',
   UnknownJob: 'The job is not there any more',
   JobRuns: 'The job is running',
-  NotUndoable: 'This znode can no longer be read, so the save could not be undone. Nothing was written; use the console to overwrite it anyway',
+  NotUndoable:
+    'This znode can no longer be read, so the save could not be undone. Nothing was written; use the console to overwrite it anyway',
 } satisfies Readonly<Record<FailureCode, string>>;
 
 export const hint = {
   checkName: 'Check the spelling of the host name, the VPN and the DNS.',
   checkPort: 'Check the host, the port and the firewall, and whether the server runs.',
   clientPort: 'Use the port for clients (clientPort in zoo.cfg), which is often 2181.',
-  checkServer: 'Check that this is a ZooKeeper client port, that it does not want TLS, and that the ensemble has a quorum.',
+  checkServer:
+    'Check that this is a ZooKeeper client port, that it does not want TLS, and that the ensemble has a quorum.',
   checkConnectString: 'It looks like host1:2181,host2:2181/chroot.',
-  trust: 'Compare its fingerprint with whoever runs the server. Then accept it, or add its authority to the trusted ones.',
+  trust:
+    'Compare its fingerprint with whoever runs the server. Then accept it, or add its authority to the trusted ones.',
   certificateName: 'Use a name of the certificate in the connect string, or accept the certificate for this server.',
   certificateDates: 'Renew the certificate on the server. If its dates are right, check the clock of this computer.',
   clientCertificate: 'Choose the file with your certificate. An authority that the server trusts must have signed it.',
@@ -189,7 +192,8 @@ export const hint = {
   tlsFile: 'Choose another file, or enter its password again.',
   serverTls: 'Check the TLS settings and the log of the server.',
   checkCredentials: 'Check the user and the password of this connection.',
-  addAuth: 'Add credentials that the ACL of the node allows. If yours should do, enter the password again in the settings of the connection: ZooKeeper takes a wrong one without a word.',
+  addAuth:
+    'Add credentials that the ACL of the node allows. If yours should do, enter the password again in the settings of the connection: ZooKeeper takes a wrong one without a word.',
   reopen: 'Reopen the connection to get a new session.',
   lookThenRetry: 'It may or may not have taken effect. When the connection is back, look before trying again.',
   retry: 'Nothing was changed. It is safe to try again.',
@@ -221,12 +225,14 @@ export const hint = {
   notServing: 'An election is going on, or too few servers run.',
   appLost: 'It comes back by itself; otherwise open Zooscope again.',
   report: 'This is our mistake. Please report it with the copied text.',
-  chooseAcl: 'Add credentials that have the ADMIN permission there, or create the znodes one at a time and choose their ACLs.',
+  chooseAcl:
+    'Add credentials that have the ADMIN permission there, or create the znodes one at a time and choose their ACLs.',
 };
 
 /** What a message says, where the app knows it in parts. */
 export const reason = {
-  editedExport: 'The file was changed since it was exported: its order, its counts or its checksum no longer fit (line {line})',
+  editedExport:
+    'The file was changed since it was exported: its order, its counts or its checksum no longer fit (line {line})',
   file: {
     missing: 'There is no file {file}',
     path: 'A part of the path {file} is no folder',
@@ -246,8 +252,10 @@ export const reason = {
   existsData: '{path} is there already, and its data differs.',
   existsAcl: '{path} is there already, and its ACL differs.',
   existsBoth: '{path} is there already, and its data and its ACL differ.',
-  moveIncomplete: 'Nodes that are not at the target as they are at the source: {nodes}, the first {path}. Nothing was removed.',
-  moveWouldNot: 'Nodes that would not be at the target as they are at the source: {nodes}, the first {path}. Nothing would be removed.',
+  moveIncomplete:
+    'Nodes that are not at the target as they are at the source: {nodes}, the first {path}. Nothing was removed.',
+  moveWouldNot:
+    'Nodes that would not be at the target as they are at the source: {nodes}, the first {path}. Nothing would be removed.',
   endedCode: 'Server {id} ended by itself with exit code {code}.',
   endedSignal: 'Server {id} was ended by the signal {signal}, not from here.',
   endedUnknown: 'Server {id} ended by itself.',
@@ -258,9 +266,12 @@ export const reason = {
   noWrite: 'No write succeeded within {seconds} s. Servers that serve: {serving}.',
   runsAlready: 'Server {id} runs already, started by another program.',
   notMade: 'The files of the servers could not be made in {dir}: {why}',
-  portClient: 'The client port {port} of server {id} is taken by another program. End that, or change clientPort in {file}.',
-  portQuorum: 'The quorum port {port} of server {id} is taken by another program. End that, or choose another in the line server.{id} of every zoo.cfg, as in {file}.',
-  portElection: 'The election port {port} of server {id} is taken by another program. End that, or choose another in the line server.{id} of every zoo.cfg, as in {file}.',
+  portClient:
+    'The client port {port} of server {id} is taken by another program. End that, or change clientPort in {file}.',
+  portQuorum:
+    'The quorum port {port} of server {id} is taken by another program. End that, or choose another in the line server.{id} of every zoo.cfg, as in {file}.',
+  portElection:
+    'The election port {port} of server {id} is taken by another program. End that, or choose another in the line server.{id} of every zoo.cfg, as in {file}.',
   portChosen: 'Port {port} is taken by another program. Choose another client port.',
   portForbidden: 'Port {port} is for the administrator alone. Choose another client port, above 1023.',
   portsTooHigh: 'The client ports would run from {first} to {last}, and 65535 is the highest.',

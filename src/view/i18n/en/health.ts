@@ -39,13 +39,16 @@ export const health = {
     single: 'up',
   },
   note: {
-    unseen: '{servers} cannot be reached from here, but counts as in sync | {servers} cannot be reached from here, but count as in sync',
-    observers: '{servers} is missing: an observer, which has no vote | {servers} are missing: observers, which have no vote',
+    unseen:
+      '{servers} cannot be reached from here, but counts as in sync | {servers} cannot be reached from here, but count as in sync',
+    observers:
+      '{servers} is missing: an observer, which has no vote | {servers} are missing: observers, which have no vote',
     outside: '{servers} answers, but belongs to no quorum | {servers} answer, but belong to no quorum',
     hangs: '{servers} takes connections and does not answer | {servers} take connections and do not answer',
     unreachable: '{servers} cannot be reached | {servers} cannot be reached',
   },
-  healthyObserved: 'Healthy: {up} of {all} servers that vote are up, and 1 observer | Healthy: {up} of {all} servers that vote are up, and {n} observers',
+  healthyObserved:
+    'Healthy: {up} of {all} servers that vote are up, and 1 observer | Healthy: {up} of {all} servers that vote are up, and {n} observers',
   observers: 'plus 1 observer | plus {n} observers',
   healthy: 'Healthy: {up} of {all} servers are up',
   between: '; ',

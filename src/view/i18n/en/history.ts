@@ -7,7 +7,16 @@ export const history = {
   noneOfNode: 'No changes to this znode have been recorded',
   noMatch: 'Nothing here at or below {path}',
   onDisk: '{n} operation, {size} on this disk | {n} operations, {size} on this disk',
-  kinds: { create: 'Created', setData: 'Saved', setAcl: 'ACL set', delete: 'Deleted', deleteBelow: 'Deleted below', rename: 'Renamed', transfer: 'Job', undo: 'Undone' },
+  kinds: {
+    create: 'Created',
+    setData: 'Saved',
+    setAcl: 'ACL set',
+    delete: 'Deleted',
+    deleteBelow: 'Deleted below',
+    rename: 'Renamed',
+    transfer: 'Job',
+    undo: 'Undone',
+  },
   states: { kept: 'not known whether it took place', done: '', undone: 'undone', partly: 'undone in part' },
   /** For the list, where there is little room. */
   statesShort: { kept: 'uncertain', done: '', undone: 'undone', partly: 'undone in part' },
@@ -23,7 +32,8 @@ export const history = {
   undoOne: 'Put this node back',
   undoTitle: 'Undo: {path}',
   undoText: 'Puts back {n} node as it was. | Puts back {n} nodes as they were.',
-  undoCreated: 'Deletes the created znode, unless it has children. | Deletes {n} created znodes, except those with other children.',
+  undoCreated:
+    'Deletes the created znode, unless it has children. | Deletes {n} created znodes, except those with other children.',
   undoMixed:
     'Reverts {n} change: restores what was overwritten or deleted, and deletes what was created. | ' +
     'Reverts {n} changes: restores what was overwritten or deleted, and deletes what was created.',

@@ -7,7 +7,8 @@ export const lab = {
   startEnsembleText: 'Three servers that elect a leader',
   startServer: 'Start a local server',
   startServerText: 'One alone',
-  stopWithApp: 'They run when you start or open them. At its very first start Zooscope makes one with a sample tree, to look around in. New to ZooKeeper? Open an ensemble and choose “Learn how it works”.',
+  stopWithApp:
+    'They run when you start or open them. At its very first start Zooscope makes one with a sample tree, to look around in. New to ZooKeeper? Open an ensemble and choose “Learn how it works”.',
   withOptions: 'Start with options…',
   state: {
     stopped: 'stopped',
@@ -23,7 +24,14 @@ export const lab = {
   },
   making: 'making the files…',
   server: 'Server {id}',
-  serverState: { stopped: 'stopped', starting: 'starting', running: 'running', paused: 'paused', killed: 'killed', failed: 'failed' },
+  serverState: {
+    stopped: 'stopped',
+    starting: 'starting',
+    running: 'running',
+    paused: 'paused',
+    killed: 'killed',
+    failed: 'failed',
+  },
   /** In the cluster panel, in place of what it said before. */
   endedHere: {
     starting: 'It is being started.',
@@ -65,7 +73,8 @@ export const lab = {
   engines: { embedded: 'Embedded', apache: 'Apache ZooKeeper' },
   embeddedHint: 'Zooscope’s own server. It starts in a moment and needs no Java.',
   engineTitle: 'Engine of “{name}”',
-  engineText: 'Both engines use the same data directory and the same zoo.cfg. Nothing is converted or copied: the next start goes on with what is there.',
+  engineText:
+    'Both engines use the same data directory and the same zoo.cfg. Nothing is converted or copied: the next start goes on with what is there.',
   engineSave: 'Use from the next start',
   folder: 'Folder of Apache ZooKeeper',
   folderPlaceholder: 'looked for in the usual places',
@@ -73,10 +82,12 @@ export const lab = {
   looking: 'Looking for Apache ZooKeeper and Java…',
   foundZooKeeper: 'Apache ZooKeeper {version}',
   noZooKeeper: 'Apache ZooKeeper was not found',
-  noZooKeeperHelp: 'Unpack a release and name its folder above, or set ZOOKEEPER_HOME. On Debian: apt install zookeeper',
+  noZooKeeperHelp:
+    'Unpack a release and name its folder above, or set ZOOKEEPER_HOME. On Debian: apt install zookeeper',
   foundJava: 'Java {version}',
   noJava: 'Java was not found',
-  noJavaHelp: 'Put java on PATH or set JAVA_HOME, and start Zooscope again. On Debian: apt install default-jre-headless',
+  noJavaHelp:
+    'Put java on PATH or set JAVA_HOME, and start Zooscope again. On Debian: apt install default-jre-headless',
   newTitle: 'New local ensemble',
   name: 'Name',
   namePlaceholder: 'chosen for you',
@@ -97,7 +108,8 @@ export const lab = {
   endsWithApp: 'Stop the servers',
   staysOn: 'Leave them running',
   endsHint: 'They end with Zooscope, also when it crashes or is killed.',
-  staysHint: 'They go on without Zooscope, also when it crashes or is killed, until they are stopped or the machine shuts down. Zooscope finds them again at its next start.',
+  staysHint:
+    'They go on without Zooscope, also when it crashes or is killed, until they are stopped or the machine shuts down. Zooscope finds them again at its next start.',
   sampleTree: 'Plant the sample tree',
   sampleTreeHint: 'Examples of every kind of node, to look around.',
   create: 'Start',
@@ -113,7 +125,8 @@ export const lab = {
   stopText: 'Its sessions end when they time out. Its data stays, and it can be started again.',
   stopConfirm: 'Stop',
   deleteTitle: 'Delete “{name}”?',
-  deleteText: 'Its servers are stopped, its connection is closed, and everything in {dir} is removed. This cannot be undone.',
+  deleteText:
+    'Its servers are stopped, its connection is closed, and everything in {dir} is removed. This cannot be undone.',
   deleteType: 'Type {name} to delete it',
   deleteConfirm: 'Delete',
   deleted: 'Deleted “{name}”',

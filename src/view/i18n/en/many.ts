@@ -53,7 +53,8 @@ export const many = {
   },
   late: '{n} node was changed since it was shown | {n} nodes were changed since they were shown',
   lateText: 'The differences below are made anew, and none of them is written yet.',
-  refused: '{n} node was refused and is left out; what is ticked below is not written yet | {n} nodes were refused and are left out; what is ticked below is not written yet',
+  refused:
+    '{n} node was refused and is left out; what is ticked below is not written yet | {n} nodes were refused and are left out; what is ticked below is not written yet',
   failed: 'The change did not come to its end; History has whatever was written',
   tooMany: 'One change takes at most {n} node: choose fewer. | One change takes at most {n} nodes: choose fewer.',
   apply: 'Change {n} node | Change {n} nodes',
@@ -61,8 +62,7 @@ export const many = {
   withDescendants: 'Include descendants that are not selected',
   parentsIncluded: 'Parents of the selected nodes are included where they are needed.',
   unconfirmed:
-    'The reply was lost: {n} node may have been written | ' +
-    'The reply was lost: {n} nodes may have been written',
+    'The reply was lost: {n} node may have been written | ' + 'The reply was lost: {n} nodes may have been written',
   unconfirmedText: 'Try again when the connection is back. Nodes that already have the change are not changed twice.',
   uncertain:
     '{n} node may already have this change, and is left out | ' +

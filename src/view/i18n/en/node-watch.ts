@@ -25,8 +25,10 @@ export const watch = {
   events: '{n} event | {n} events',
   ended: 'Ended: the session expired',
   fired: 'Fired at {time}, gone',
-  unread: 'This session may not read the node. Newer servers (since 3.8.4 and 3.9.2) tell it nothing of the node until it may.',
-  unreadRecursive: 'This session may not read the node. Newer servers (since 3.8.4 and 3.9.2) tell it only of the nodes below that it may read.',
+  unread:
+    'This session may not read the node. Newer servers (since 3.8.4 and 3.9.2) tell it nothing of the node until it may.',
+  unreadRecursive:
+    'This session may not read the node. Newer servers (since 3.8.4 and 3.9.2) tell it only of the nodes below that it may read.',
   covers: 'A recursive watch on {path} covers this node too.',
   recent: 'Recent events here',
   noEvents: 'No event yet',

@@ -4,14 +4,31 @@ import { watch } from './node-watch.ts';
 
 export const node = {
   label: 'Node {path}',
-  tabs: { label: 'Parts of the node', children: 'Children', data: 'Data', stat: 'Stat', acl: 'ACL', watch: 'Watch', history: 'History' },
+  tabs: {
+    label: 'Parts of the node',
+    children: 'Children',
+    data: 'Data',
+    stat: 'Stat',
+    acl: 'ACL',
+    watch: 'Watch',
+    history: 'History',
+  },
   children: {
-    label: 'Children of {path}', name: 'Name', value: 'Value', size: 'Size', changed: 'Changed',
-    filter: 'Filter by name', found: '{n} found | {n} found', failed: 'The children could not be listed',
-    wide: '{n} child | {n} children', listAll: 'List them',
+    label: 'Children of {path}',
+    name: 'Name',
+    value: 'Value',
+    size: 'Size',
+    changed: 'Changed',
+    filter: 'Filter by name',
+    found: '{n} found | {n} found',
+    failed: 'The children could not be listed',
+    wide: '{n} child | {n} children',
+    listAll: 'List them',
     byNumber: 'Sequential nodes stand in the order of their numbers.',
     notSortable: 'Sorting by this reads every child: up to {most} of them.',
-    long: 'large: open it to see', binary: 'binary', denied: 'not readable here',
+    long: 'large: open it to see',
+    binary: 'binary',
+    denied: 'not readable here',
   },
   actions: 'Actions of the node',
   readInfo: 'Version {version}, read at {time} from {server}',
@@ -19,7 +36,8 @@ export const node = {
   staleInfo: 'Not connected: as it was read at {time} from {server}',
   newest: {
     done: '{server} answered, as new as the leader: version {version} of {path}',
-    noLeader: 'The server has lost its quorum, so there is no leader to read through. What you see is what this server has.',
+    noLeader:
+      'The server has lost its quorum, so there is no leader to read through. What you see is what this server has.',
   },
   failedTitle: 'The node could not be read',
   gone: {
@@ -31,7 +49,8 @@ export const node = {
     title: 'No permission to read the data',
     text: 'This session lacks READ on the node. Its ACL says who has it.',
     password: 'You are logged in as {users}. ZooKeeper takes any digest password: a wrong one shows only like this.',
-    textLocked: 'This session lacks READ on the node, and may not see its ACL either. Whoever keeps the node has credentials that may.',
+    textLocked:
+      'This session lacks READ on the node, and may not see its ACL either. Whoever keeps the node has credentials that may.',
     showAcl: 'Show the ACL',
   },
   banner: {
@@ -45,7 +64,8 @@ export const node = {
     showNow: 'Show it',
     updated: 'Updated to version {version}',
     saveFailed: 'It was not saved. Your edit is kept.',
-    perhapsTooLarge: 'Servers end the connection over a request that is larger than their jute.maxbuffer: these {size} may be more than they take.',
+    perhapsTooLarge:
+      'Servers end the connection over a request that is larger than their jute.maxbuffer: these {size} may be more than they take.',
     readFailed: 'Reading again failed. This is what was read last.',
   },
   data: {
@@ -54,7 +74,14 @@ export const node = {
     modes: { auto: 'Auto', json: 'JSON', xml: 'XML', yaml: 'YAML', properties: 'Properties', text: 'Text', hex: 'Hex' },
     autoAs: 'Auto: {mode}',
     kinds: {
-      null: 'null', empty: 'empty', json: 'JSON', xml: 'XML', yaml: 'YAML', properties: 'Properties', text: 'Text', binary: 'Binary',
+      null: 'null',
+      empty: 'empty',
+      json: 'JSON',
+      xml: 'XML',
+      yaml: 'YAML',
+      properties: 'Properties',
+      text: 'Text',
+      binary: 'Binary',
     },
     hints: {
       gzip: 'gzip-compressed',
@@ -72,7 +99,11 @@ export const node = {
     wrap: 'Wrap long lines',
     look: 'Layout',
     looks: { stored: 'As stored', formatted: 'Formatted', table: 'Table' },
-    lookTexts: { stored: 'The value as it is, to be edited', formatted: 'Laid out to be read; the value keeps its own layout', table: 'Its list of alike objects, in rows' },
+    lookTexts: {
+      stored: 'The value as it is, to be edited',
+      formatted: 'Laid out to be read; the value keeps its own layout',
+      table: 'Its list of alike objects, in rows',
+    },
     savedPacked: 'Saves on one line',
     formattedOf: 'Data of {path}, formatted',
     formattedLocked: 'Formatted to be read. Choose “As stored” to edit the value.',
@@ -103,7 +134,8 @@ export const node = {
     locked: 'Shown as it is; not edited here, because line endings would change.',
     size: '{size} of {max}',
     sizeTitle: 'Data, of the {max} bytes that fit into one request for this path (jute.maxbuffer {limit})',
-    tooLarge: 'Too large to save: {size} bytes, {over} more than fit into one request. To allow it, set jute.maxbuffer to {needed} or more on every server, restart them, and set the same in this connection, where it is {limit}. Nothing is lost meanwhile.',
+    tooLarge:
+      'Too large to save: {size} bytes, {over} more than fit into one request. To allow it, set jute.maxbuffer to {needed} or more on every server, restart them, and set the same in this connection, where it is {limit}. Nothing is lost meanwhile.',
     settings: 'Settings of the connection…',
     more: 'Change the value, or take it from a file',
     wayOut: 'Escape, then Tab leaves',
@@ -187,7 +219,8 @@ export const node = {
       aversion: 'How often the ACL was set.',
       ctime: 'When the node was created, by the clock of the leader.',
       czxid: 'The transaction that created the node.',
-      ephemeralOwner: 'The session that owns an ephemeral node; it goes with it. 0 for all others, container and TTL nodes included.',
+      ephemeralOwner:
+        'The session that owns an ephemeral node; it goes with it. 0 for all others, container and TTL nodes included.',
     },
     zxid: 'epoch {epoch}, counter {counter}',
     utc: '{time} UTC',
@@ -245,7 +278,8 @@ export const node = {
       scheme: 'Choose a scheme.',
       worldId: 'The only id of world is “anyone”.',
       digestId: 'A digest id is user:hash. “Add a user” makes one from a password.',
-      digestPassword: 'This looks like a password, and everybody who may read the node could read it. A hash belongs here.',
+      digestPassword:
+        'This looks like a password, and everybody who may read the node could read it. A hash belongs here.',
       digestMasked: 'The hash is masked. Saving would lock the user out.',
       ipId: 'An address, or an address with a number of bits: 10.0.0.0/8.',
       emptyId: 'Enter an id.',
@@ -360,21 +394,26 @@ export const node = {
     created: 'Created {path}',
     needsName: 'Enter a name.',
     noParent: '{path} does not exist. Tick “Create missing parents”, or correct the path.',
-    tooLarge: 'The data is {over} bytes too large for one request. jute.maxbuffer allows more: on every server, and in the settings of this connection.',
+    tooLarge:
+      'The data is {over} bytes too large for one request. jute.maxbuffer allows more: on every server, and in the settings of this connection.',
     jsonInvalid: 'Not valid JSON: {what}',
     problemPath: 'Not a valid path: {why}.',
   },
   delete: {
-    title: 'Delete {name}?', titleMany: 'Delete {n} node of {name}? | Delete {n} nodes of {name}?',
+    title: 'Delete {name}?',
+    titleMany: 'Delete {n} node of {name}? | Delete {n} nodes of {name}?',
     counting: 'Counting what would go…',
     counted: '{n} node so far | {n} nodes so far',
     what: 'Deletes {n} node, with {bytes} of data. | Deletes {n} nodes, with {bytes} of data.',
     ephemerals: '{n} of them is ephemeral: its owner loses it. | {n} of them are ephemeral: their owners lose them.',
     whatUnseen: 'Deletes {n} node. | Deletes {n} nodes.',
-    unseen: '{n} of them shows this session nothing of itself: it goes whatever is in it by then, unless it has children. | {n} of them show this session nothing of themselves: they go whatever is in them by then, unless they have children.',
-    staying: '{n} node stays: this session may not list all that is below it. | {n} nodes stay: this session may not list all that is below them.',
+    unseen:
+      '{n} of them shows this session nothing of itself: it goes whatever is in it by then, unless it has children. | {n} of them show this session nothing of themselves: they go whatever is in them by then, unless they have children.',
+    staying:
+      '{n} node stays: this session may not list all that is below it. | {n} nodes stay: this session may not list all that is below them.',
     truncated: 'More than {max} nodes: too many to be counted here. They can be deleted by a job, after a preview.',
-    truncatedMany: 'More than {max} nodes: too many to be counted here. Choose fewer, or delete them one by one.', asJob: 'Delete by a job…',
+    truncatedMany: 'More than {max} nodes: too many to be counted here. Choose fewer, or delete them one by one.',
+    asJob: 'Delete by a job…',
     sample: 'What is deleted',
     ephemeral: 'ephemeral',
     titleLock: 'Take {name} away from {who}?',
@@ -394,6 +433,7 @@ export const node = {
     untouched: '{n} node was not tried. | {n} nodes were not tried.',
     cancelled: 'Stopped before the end.',
     stopped: 'It ended early',
-    toast: 'Deleted {path}', toastMany: 'Deleted {n} node of {path} | Deleted {n} nodes of {path}',
+    toast: 'Deleted {path}',
+    toastMany: 'Deleted {n} node of {path} | Deleted {n} nodes of {path}',
   },
 };

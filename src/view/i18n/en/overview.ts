@@ -3,7 +3,12 @@
 export const overview = {
   views: 'Views',
   asking: 'Asking the servers',
-  facts: { nodes: '{n} node | {n} nodes', bytes: '{size} with paths', sessions: '{n} session | {n} sessions', version: 'ZooKeeper {version}' },
+  facts: {
+    nodes: '{n} node | {n} nodes',
+    bytes: '{size} with paths',
+    sessions: '{n} session | {n} sessions',
+    version: 'ZooKeeper {version}',
+  },
   servers: 'Servers',
   server: 'Server {id}',
   here: 'you are here',

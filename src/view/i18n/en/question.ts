@@ -19,7 +19,8 @@ export const question = {
   keepHint: 'It is saved once it was accepted.',
   refused: 'This was not accepted. Please try again.',
   hostKeyNew: 'This computer does not know {about} yet. It shows this {keyType} key:',
-  hostKeyMeaning: 'Compare it with the fingerprint that the administrator of the host gives you. If they differ, somebody may be listening in: then cancel.',
+  hostKeyMeaning:
+    'Compare it with the fingerprint that the administrator of the host gives you. If they differ, somebody may be listening in: then cancel.',
   hostKeyKept: 'If you trust it, ssh remembers the key and tells you should it ever change.',
   trust: 'Trust it and connect',
   yes: 'Yes',

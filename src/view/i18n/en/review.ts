@@ -12,7 +12,10 @@ export const review = {
   lineEnding: 'The lines end with {to} instead of {from}.',
   bom: { added: 'A byte order mark is added.', removed: 'The byte order mark goes.' },
   sameText: 'The text stays the same.',
-  nothing: { toNull: 'Empty becomes null: the node then holds no data at all.', toEmpty: 'null becomes empty: zero bytes.' },
+  nothing: {
+    toNull: 'Empty becomes null: the node then holds no data at all.',
+    toEmpty: 'null becomes empty: zero bytes.',
+  },
   place: 'The first difference is at byte {at}.',
   ends: '(ends before it)',
   problem: 'It has a mistake. {problem}',

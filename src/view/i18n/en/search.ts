@@ -83,7 +83,8 @@ export const search = {
   },
   none: 'No node matches',
   noneText: 'A word by itself is looked for in names; = means the whole. Capitals count in quotes.',
-  noValueText: '= means the whole value. Capitals count in quotes. Compressed values are looked into up to 4 MiB unpacked.',
+  noValueText:
+    '= means the whole value. Capitals count in quotes. Compressed values are looked into up to 4 MiB unpacked.',
   noName: 'No node has such a name',
   noNameText: 'Only names were looked at.',
   inValues: 'Look for it in values',
@@ -115,6 +116,8 @@ export const walk = {
   stopped: 'Stopped before the end: {far}',
   waiting: 'Waiting for a connection: {far}',
   done: 'Went through {n} node at {time} | Went through {n} nodes at {time}',
-  unopened: '{n} packed value is damaged or too large: it was not searched inside | {n} packed values are damaged or too large: they were not searched inside',
-  unreadable: '{n} node could not be read: what is in and below it may be missing | {n} nodes could not be read: what is in and below them may be missing',
+  unopened:
+    '{n} packed value is damaged or too large: it was not searched inside | {n} packed values are damaged or too large: they were not searched inside',
+  unreadable:
+    '{n} node could not be read: what is in and below it may be missing | {n} nodes could not be read: what is in and below them may be missing',
 };

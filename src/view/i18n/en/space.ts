@@ -5,7 +5,8 @@ export const space = {
   measuring: 'Measuring…',
   total: '{size} in {n} node | {size} in {n} nodes',
   about: 'About {size} in {n} node | About {size} in {n} nodes',
-  estimated: 'Estimated from {n} node; a few large values can put sizes far off, either way | Estimated from {n} nodes; a few large values can put sizes far off, either way',
+  estimated:
+    'Estimated from {n} node; a few large values can put sizes far off, either way | Estimated from {n} nodes; a few large values can put sizes far off, either way',
   notYet: 'Nothing is measured yet',
   costText: 'Counting takes a small request for each node, a sample a few thousand in all. No value is read.',
   sample: 'Estimate from a sample',
@@ -35,7 +36,8 @@ export const space = {
   near: {
     values: '{path} holds {size}: {percent}% of jute.maxbuffer',
     valuesText: 'Past the limit the server drops the connection of whoever writes it.',
-    lists: '{path} has {n} child: the list takes {percent}% of jute.maxbuffer | {path} has {n} children: the list takes {percent}% of jute.maxbuffer',
+    lists:
+      '{path} has {n} child: the list takes {percent}% of jute.maxbuffer | {path} has {n} children: the list takes {percent}% of jute.maxbuffer',
     listsText: 'Past the limit Java clients cannot list them any more. Zooscope still can.',
   },
   listBytes: 'Names alone',
@@ -66,7 +68,8 @@ export const quota = {
     bytes: 'Enter a size, such as 50 MB',
   },
   exceeded: 'More is in use already',
-  effect: 'Past a soft limit servers warn in their log; past a hard one, which goes before it, they refuse the write. Servers since 3.7 do both only with zookeeper.enforceQuota=true; older ones have no hard limits.',
+  effect:
+    'Past a soft limit servers warn in their log; past a hard one, which goes before it, they refuse the write. Servers since 3.7 do both only with zookeeper.enforceQuota=true; older ones have no hard limits.',
   other: '{path} has a quota',
   otherText: 'One quota cannot lie within another.',
   show: 'Show it',

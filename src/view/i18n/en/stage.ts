@@ -2,7 +2,8 @@
 
 export const stage = {
   title: 'Learn how ZooKeeper works, on this ensemble',
-  intro: 'Follow walkthroughs, or kill, pause and cut off servers yourself, and see every vote and proposal. Opening and closing the lab restart the servers; the data stay.',
+  intro:
+    'Follow walkthroughs, or kill, pause and cut off servers yourself, and see every vote and proposal. Opening and closing the lab restart the servers; the data stay.',
   samplesRest: 'The sample’s small clients leave, with their locks and services, until the lab is closed.',
   learn: 'Learn how it works',
   alone: 'A server alone has nobody to talk to. Start a local ensemble on the start page.',
@@ -38,7 +39,8 @@ export const stage = {
   current: 'up to date',
   zxid: 'zxid',
   unapplied: 'applied {applied}, logged {logged}',
-  unappliedAbout: 'Its log has a proposal that is not committed, and so not in its tree. It votes with the zxid of its log.',
+  unappliedAbout:
+    'Its log has a proposal that is not committed, and so not in its tree. It votes with the zxid of its log.',
   epoch: 'epoch {n}',
   kill: 'Kill',
   stop: 'Stop cleanly',
@@ -61,7 +63,8 @@ export const stage = {
   others: 'other clients',
   unnamed: 'others: {n}',
   lanes: 'What they say to each other',
-  apache: 'Apache’s servers are seen from outside only: their roles, and the answers to the lab’s clients. Votes, proposals and catching up are not drawn.',
+  apache:
+    'Apache’s servers are seen from outside only: their roles, and the answers to the lab’s clients. Votes, proposals and catching up are not drawn.',
   PROPOSAL: 'proposal',
   ACK: 'acknowledged',
   COMMIT: 'commit',
@@ -85,12 +88,14 @@ export const stage = {
   savedTitle: 'The lanes of {name}',
   closeSaved: 'Back to the lab',
   events: '1 event | {n} events',
-  passedOver: 'Line {line} is not understood, and left out | {n} lines are not understood, and left out; the first is line {line}',
+  passedOver:
+    'Line {line} is not understood, and left out | {n} lines are not understood, and left out; the first is line {line}',
   gist: 'In short',
   story: 'What happened, newest first',
   script: 'Script…',
   scriptTitle: 'Script',
-  scriptAbout: 'What you did by hand, with the servers named by their roles. Change it, run it again, or keep it for “zooscope lab run FILE”.',
+  scriptAbout:
+    'What you did by hand, with the servers named by their roles. Change it, run it again, or keep it for “zooscope lab run FILE”.',
   openScript: 'Open…',
   forms: 'The lines of a script',
   run: 'Run',
@@ -118,7 +123,8 @@ export const stage = {
     epoch: 'Epoch: the number of a leader’s reign. A leader with an old one is not obeyed.',
     zxid: 'Zxid: the number of a transaction: its epoch, then a counter of eight hex digits.',
     proposal: 'Proposal: a write that the leader has sent out. It is committed when a quorum has it on disk.',
-    catchUp: 'DIFF, TRUNC, SNAP: a server that comes back gets what it lacks, cuts off what it has too much, or gets the whole tree.',
+    catchUp:
+      'DIFF, TRUNC, SNAP: a server that comes back gets what it lacks, cuts off what it has too much, or gets the whole tree.',
     sync: 'Sync: a request that is answered when its server has caught up with the leader.',
     watch: 'Watch: the wish to be told of the next change of a node.',
     session: 'Session: a client as the whole ensemble knows it, from one connection to the next.',

@@ -18,7 +18,12 @@ export const start = {
   removeText: 'The saved connection and its passwords are forgotten. Nothing changes on the servers.',
   never: 'Never opened',
   starting: 'Starting {n} server | Starting {n} servers',
-  steps: { server: 'Server {id} listens', write: 'A first write is taken', sample: 'The sample tree and its clients', done: 'Done' },
+  steps: {
+    server: 'Server {id} listens',
+    write: 'A first write is taken',
+    sample: 'The sample tree and its clients',
+    done: 'Done',
+  },
   emptyTitle: 'No connections yet',
   emptyText: 'Connect to an ensemble you have, or start one here: it needs no Java and comes with a small sample tree.',
   emptyTextLocal: 'Those that you save appear here. Your local servers are beside them.',

@@ -14,10 +14,19 @@ export const value = {
   leave: 'Show without decoding {form}',
   storeWithout: 'Store without {form}',
   storeAsUtf8: 'Store as UTF-8',
-  headings: { instead: 'Read instead as', encoding: 'Encoding', packing: 'Packed with', format: 'Binary format', around: 'Pack it all with' },
-  inexact: 'An edit is saved as {form} again, but not packed to the byte as its writer did. Unpacked, only your change differs.',
-  untried: 'An edit is saved as {form} again, perhaps not packed to the byte as its writer did. Unpacked, only your change differs.',
-  inexactEncoding: 'This value has one character under two codes of {form}. An edit is saved with the first of them for both.',
+  headings: {
+    instead: 'Read instead as',
+    encoding: 'Encoding',
+    packing: 'Packed with',
+    format: 'Binary format',
+    around: 'Pack it all with',
+  },
+  inexact:
+    'An edit is saved as {form} again, but not packed to the byte as its writer did. Unpacked, only your change differs.',
+  untried:
+    'An edit is saved as {form} again, perhaps not packed to the byte as its writer did. Unpacked, only your change differs.',
+  inexactEncoding:
+    'This value has one character under two codes of {form}. An edit is saved with the first of them for both.',
   unwritable: 'Remove it to save. Store as UTF-8 only if the programs that read this value expect that.',
   shownAsBytes: 'Its bytes are shown; the menu beside Save writes them to a file.',
   reading: '{form} is decoded to be read. It is edited as bytes.',
@@ -29,7 +38,8 @@ export const value = {
   layersChange: 'It is stored as {to} instead of {from}.',
   noLayers: 'plain bytes',
   many: 'Values within {layers} are changed inside and stored so again. Packed bytes may differ from their writer’s.',
-  unreached: '{n} value, further down the list, cannot be changed here: edit it in its node. | {n} values, further down the list, cannot be changed here: edit each in its node.',
+  unreached:
+    '{n} value, further down the list, cannot be changed here: edit it in its node. | {n} values, further down the list, cannot be changed here: edit each in its node.',
   faults: {
     malformed: 'The value is not {form}, or it is damaged or cut short.',
     tooLarge: 'This {form} unpacks to more than {detail}, which is the limit.',

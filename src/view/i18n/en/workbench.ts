@@ -70,13 +70,15 @@ export const workbench = {
   copySession: 'Timeout {time}. A click copies the id',
   lostTitle: 'Not connected',
   lostText: '{reason}. Zooscope goes on trying; edits are kept, and what is shown is as it was last read.',
-  behindText: 'The servers that answer are behind what this session has seen, and refuse it: they may have lost their data. Reopen to see what they have; edits are kept.',
+  behindText:
+    'The servers that answer are behind what this session has seen, and refuse it: they may have lost their data. Reopen to see what they have; edits are kept.',
   waitingTitle: 'Not connected yet',
   waitingText: '{reason}. Zooscope goes on trying.',
   waitingSince: '{reason}. Zooscope has tried since {time}, and goes on.',
   noAnswerYet: 'No answer yet',
   chrootMissingTitle: 'The chroot {chroot} does not exist',
-  chrootMissingText: 'The connection shows only what is below it. Correct the connect string, or create the chroot: it inherits the ACL of its nearest existing ancestor, and History cannot undo that.',
+  chrootMissingText:
+    'The connection shows only what is below it. Correct the connect string, or create the chroot: it inherits the ACL of its nearest existing ancestor, and History cannot undo that.',
   chrootMissingReadOnly: 'The connection shows what is below it, and is read-only. Correct the connect string.',
   makeChroot: 'Create it',
   chrootFailed: '{chroot} could not be created',
@@ -92,7 +94,8 @@ export const workbench = {
   reopenFailed: 'The connection could not be reopened',
   closeFailed: 'The connection could not be closed',
   readOnlyServerTitle: 'This server has lost its quorum',
-  readOnlyServerText: 'Only reading works: it shows what it knows, which may be old. Zooscope looks for a server that takes writes, and goes there by itself.',
+  readOnlyServerText:
+    'Only reading works: it shows what it knows, which may be old. Zooscope looks for a server that takes writes, and goes there by itself.',
   writesAgain: '{name}: the ensemble takes writes again.',
   hostLostTitle: 'Zooscope’s own connection was lost',
   hostLostRetry: 'Trying again…',

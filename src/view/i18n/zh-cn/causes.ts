@@ -35,8 +35,8 @@ const connection: Causes = {
   'a server that takes writes was found': '已找到可写入的服务器',
   'the server does not know the session any more': '服务器已不认识该会话',
   'closed without an answer': '未收到响应便已关闭',
-  'abandoned': '已放弃',
-  'closed': '已关闭',
+  abandoned: '已放弃',
+  closed: '已关闭',
   'closed at once': '立即被关闭',
   'the connection was lost before the reply came: {cause}': '收到响应前连接中断：{cause}',
   'the connection was lost before the request was sent: {cause}': '请求发出前连接中断：{cause}',
@@ -55,11 +55,13 @@ const answers: Causes = {
   'the server reports inconsistent data': '服务器报告数据不一致',
   'the connection was lost before the reply came': '收到响应前连接中断',
   'the server could not read the request': '服务器无法读取请求',
-  'the server does not know this operation (an older version, or it is switched off)': '服务器不支持此操作（版本较旧，或已关闭）',
+  'the server does not know this operation (an older version, or it is switched off)':
+    '服务器不支持此操作（版本较旧，或已关闭）',
   'the operation took too long': '操作耗时过长',
   'the server refuses these arguments': '服务器拒绝这些参数',
   'the server does not know this session': '服务器不认识该会话',
-  'no quorum of the new configuration is connected and in step with the leader': '新配置中没有已连接且与 leader 同步的多数派',
+  'no quorum of the new configuration is connected and in step with the leader':
+    '新配置中没有已连接且与 leader 同步的多数派',
   'another reconfiguration is in progress': '另一次重新配置正在进行',
   'the server reports an API error': '服务器报告 API 错误',
   'no such node': '节点不存在',
@@ -78,7 +80,8 @@ const answers: Causes = {
   'no such watch': '监视不存在',
   'no reply came in time': '未及时收到响应',
   'reconfiguration is switched off on the server (reconfigEnabled)': '服务器已关闭重新配置（reconfigEnabled）',
-  'the server demands authentication before any request, such as a login by Kerberos or SASL': '服务器要求先通过认证才能发送请求，例如 Kerberos 或 SASL 登录',
+  'the server demands authentication before any request, such as a login by Kerberos or SASL':
+    '服务器要求先通过认证才能发送请求，例如 Kerberos 或 SASL 登录',
   'the quota is used up': '配额已用完',
   'the server is overloaded and turned the request away': '服务器过载，拒绝了该请求',
   'the server answered with error {code}': '服务器返回错误 {code}',
@@ -100,24 +103,33 @@ const probe: Causes = {
 
 /** TLS (platform/way/tls). */
 const tls: Causes = {
-  'this port takes TLS alone: turn TLS on for the connection, or use the port in the clear': '该端口只接受 TLS：请为连接启用 TLS，或使用明文端口',
-  'this port does not speak TLS: turn TLS off for the connection, or use the port for TLS': '该端口不使用 TLS：请为连接关闭 TLS，或使用 TLS 端口',
+  'this port takes TLS alone: turn TLS on for the connection, or use the port in the clear':
+    '该端口只接受 TLS：请为连接启用 TLS，或使用明文端口',
+  'this port does not speak TLS: turn TLS off for the connection, or use the port for TLS':
+    '该端口不使用 TLS：请为连接关闭 TLS，或使用 TLS 端口',
   'the server asks for a client certificate: choose the file with yours': '服务器要求客户端证书：请选择您的证书文件',
-  'the server speaks neither TLS 1.2 nor 1.3: allow one of them on the server (ssl.enabledProtocols)': '服务器不支持 TLS 1.2 和 1.3：请在服务器上启用其中之一（ssl.enabledProtocols）',
-  'the server and this app have no cipher in common: allow a current one on the server (ssl.ciphersuites)': '服务器与本应用没有共同的加密套件：请在服务器上启用较新的套件（ssl.ciphersuites）',
-  'the server did not end the TLS handshake in time: try again, and look at the load of the server': '服务器未及时完成 TLS 握手：请重试，并检查服务器负载',
-  'the server closed the connection during the TLS handshake: its log says why': '服务器在 TLS 握手期间关闭了连接：原因见其日志',
+  'the server speaks neither TLS 1.2 nor 1.3: allow one of them on the server (ssl.enabledProtocols)':
+    '服务器不支持 TLS 1.2 和 1.3：请在服务器上启用其中之一（ssl.enabledProtocols）',
+  'the server and this app have no cipher in common: allow a current one on the server (ssl.ciphersuites)':
+    '服务器与本应用没有共同的加密套件：请在服务器上启用较新的套件（ssl.ciphersuites）',
+  'the server did not end the TLS handshake in time: try again, and look at the load of the server':
+    '服务器未及时完成 TLS 握手：请重试，并检查服务器负载',
+  'the server closed the connection during the TLS handshake: its log says why':
+    '服务器在 TLS 握手期间关闭了连接：原因见其日志',
   'the server shows no certificate': '服务器没有出示证书',
   'the certificate is for {names} and not for {host}: connect by such a name, or accept this certificate for this server':
     '证书属于 {names}，而不是 {host}：请用该名称连接，或为此服务器接受该证书',
   'the certificate of the server is signed by nobody but itself: compare its fingerprint, then accept it or add it to the trusted ones':
     '服务器证书为自签名：请核对指纹，然后接受它或将其加入受信任的证书',
-  'the certificate of the server cannot be used for this: it has to be made anew': '服务器证书不能用于此目的：需要重新签发',
-  'the certificate of the server comes from {issuer}, which is not trusted: {cause}': '服务器证书由 {issuer} 签发，而它不受信任：{cause}',
+  'the certificate of the server cannot be used for this: it has to be made anew':
+    '服务器证书不能用于此目的：需要重新签发',
+  'the certificate of the server comes from {issuer}, which is not trusted: {cause}':
+    '服务器证书由 {issuer} 签发，而它不受信任：{cause}',
   'add its certificate to the file of trusted authorities': '请将其证书加入受信任机构的文件',
   'choose a file with its certificate as the trusted authorities': '请选择含有其证书的文件作为受信任机构',
   '{whose} ended on {day}: it has to be renewed on the server': '{whose}已于 {day} 到期：需要在服务器上更新',
-  '{whose} begins on {day}: look at the clocks of this machine and of the server': '{whose}自 {day} 起才有效：请检查本机和服务器的时钟',
+  '{whose} begins on {day}: look at the clocks of this machine and of the server':
+    '{whose}自 {day} 起才有效：请检查本机和服务器的时钟',
   'the certificate of the server': '服务器证书',
 };
 
@@ -130,7 +142,8 @@ const ssh: Causes = {
   'the host key of {host} has changed since it was last seen': '{host} 的主机密钥与上次不同',
   'the host {host} has no address here ({why})': '此处查不到主机 {host} 的地址（{why}）',
   '{host} port {port} does not answer': '{host} 的端口 {port} 没有响应',
-  '{host} refused the connection: no SSH server listens on port {port}': '{host} 拒绝了连接：端口 {port} 上没有 SSH 服务器',
+  '{host} refused the connection: no SSH server listens on port {port}':
+    '{host} 拒绝了连接：端口 {port} 上没有 SSH 服务器',
   '{host} port {port} cannot be reached ({why})': '无法到达 {host} 的端口 {port}（{why}）',
   'the host took the connection and then kept silent': '主机接受了连接，之后没有响应',
   'the host closed the connection before the login was done': '登录完成前主机关闭了连接',
@@ -151,26 +164,26 @@ const feed: Causes = {
   'missing parent': '缺少的父节点',
   '{deleted} nodes deleted, {left} left alone': '已删除 {deleted} 个节点，{left} 个保持不变',
   'no secret for {entry}: opened without it': '没有 {entry} 的密码：未使用它便已打开',
-  'persistent': '持久',
-  'ephemeral': '临时',
-  'persistentSequential': '持久、顺序',
-  'ephemeralSequential': '临时、顺序',
-  'container': '容器',
-  'ttl': '限时',
-  'ttlSequential': '限时、顺序',
+  persistent: '持久',
+  ephemeral: '临时',
+  persistentSequential: '持久、顺序',
+  ephemeralSequential: '临时、顺序',
+  container: '容器',
+  ttl: '限时',
+  ttlSequential: '限时、顺序',
   '{kind}: {nodes} nodes, {requests} requests, {state}': '{kind}：{nodes} 个节点，{requests} 个请求，{state}',
   '{kind} (preview)': '{kind}（预览）',
-  'export': '导出',
-  'write': '写入',
-  'move': '移动',
-  'delete': '删除',
-  'setAcl': '设置 ACL',
-  'compare': '比较',
-  'undo': '撤销',
-  'done': '完成',
-  'cancelled': '已取消',
-  'stopped': '已停止',
-  'interrupted': '已中断',
+  export: '导出',
+  write: '写入',
+  move: '移动',
+  delete: '删除',
+  setAcl: '设置 ACL',
+  compare: '比较',
+  undo: '撤销',
+  done: '完成',
+  cancelled: '已取消',
+  stopped: '已停止',
+  interrupted: '已中断',
 };
 
 /** Between the window and the app (view/api). */
@@ -193,8 +206,10 @@ const refused: Causes = {
   'there are {n} local ensembles already: delete one of them': '已有 {n} 个本地集群：请先删除一个',
   '{n} jobs are running: wait for one of them, or cancel it': '{n} 个任务正在运行：请等待其中一个完成，或将其取消',
   '{n} requests wait to be sent already': '已有 {n} 个请求等待发送',
-  'a {one} watch stands at {path}, and servers before 3.9 keep only one of it and a {other} one': '{path} 上已有 {one} 监视，3.9 之前的服务器只能保留它与 {other} 监视之一',
-  'the ACL holds masked digest ids (user:x): saving it would lock those users out': 'ACL 含有被遮盖的 digest 标识（user:x）：保存会使这些用户失去访问权限',
+  'a {one} watch stands at {path}, and servers before 3.9 keep only one of it and a {other} one':
+    '{path} 上已有 {one} 监视，3.9 之前的服务器只能保留它与 {other} 监视之一',
+  'the ACL holds masked digest ids (user:x): saving it would lock those users out':
+    'ACL 含有被遮盖的 digest 标识（user:x）：保存会使这些用户失去访问权限',
   'there is no preview of deleting {path} any more: make a new one': '删除 {path} 的预览已失效：请重新预览',
   '{path} belongs to ZooKeeper and cannot be deleted': '{path} 属于 ZooKeeper，不能删除',
   'a time to live is 1 to {max} ms': '存活时间为 1 到 {max} 毫秒',
@@ -211,7 +226,19 @@ const refused: Causes = {
   'its servers run: stop them first': '其服务器正在运行：请先停止',
   'the app is closing': '应用正在关闭',
   'this is not the passphrase of the saved passwords': '这不是已保存密码的口令',
-  'the saved passwords are locked: without their passphrase no password can be saved': '已保存的密码已锁定：没有口令就无法保存密码',
+  'the saved passwords are locked: without their passphrase no password can be saved':
+    '已保存的密码已锁定：没有口令就无法保存密码',
 };
 
-export const zhCauses: Causes = { ...labCauses, ...connection, ...answers, ...probe, ...tls, ...ssh, ...accessCauses, ...link, ...refused, ...feed };
+export const zhCauses: Causes = {
+  ...labCauses,
+  ...connection,
+  ...answers,
+  ...probe,
+  ...tls,
+  ...ssh,
+  ...accessCauses,
+  ...link,
+  ...refused,
+  ...feed,
+};

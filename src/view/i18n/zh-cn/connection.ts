@@ -46,7 +46,7 @@ export const connection: Same<typeof en> = {
     space: '“{entry}”：服务器之间请用逗号分隔，端口前请用冒号。',
     chroot: 'chroot 无效：{why}。',
     chrootInside: '“{entry}”位于 chroot 之后。请先列出所有服务器，最后只写一次 chroot。',
-    login: '用户名和密码不应写在这里：请删去 {\'@\'} 之前的部分，并在下方添加凭据。',
+    login: "用户名和密码不应写在这里：请删去 {'@'} 之前的部分，并在下方添加凭据。",
     url: '这是一个 URL。连接字符串的格式是 host:port,host:port/chroot，例如 {entry}。',
     scheme: '请填写 scheme。',
     schemeSasl: 'SASL 和 Kerberos 请在连接设置的“登录”中配置。',

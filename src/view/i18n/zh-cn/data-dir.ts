@@ -164,12 +164,14 @@ export const dataDir: Same<typeof en> = {
     lost: '其后的 {n} 次变更无法应用。',
     sound: '完好',
     damaged: '已损坏',
-    withQuorum: '如果集群中其他服务器仍有多数派：停止该服务器，移走 version-2，保留 myid，然后启动。它会从其他服务器复制全部数据。',
+    withQuorum:
+      '如果集群中其他服务器仍有多数派：停止该服务器，移走 version-2，保留 myid，然后启动。它会从其他服务器复制全部数据。',
     alone: '否则，可将最后的完整状态写成可供启动的副本。现有文件保持不变。',
     noWhole: '否则，请从备份或其他服务器补充一个完好的快照。',
     folder: '新文件夹',
     repair: '写入修复后的副本',
-    written: '已写入 {folder}。请停止服务器，将该文件夹的属主改为运行用户，设为 dataDir（及 dataLogDir）后启动。请保留旧文件。',
+    written:
+      '已写入 {folder}。请停止服务器，将该文件夹的属主改为运行用户，设为 dataDir（及 dataLogDir）后启动。请保留旧文件。',
     notWritten: '副本未写入',
     problems: {
       snapshotDamaged: '{file} 已损坏',

@@ -190,7 +190,8 @@ export const hint: Same<typeof enHint> = {
   tlsFile: '请选择其他文件，或重新输入密码。',
   serverTls: '请检查服务器的 TLS 设置和日志。',
   checkCredentials: '请检查此连接的用户名和密码。',
-  addAuth: '请添加该节点 ACL 允许的凭据。如果现有凭据本应有效，请在连接设置中重新输入密码：ZooKeeper 不会提示密码错误。',
+  addAuth:
+    '请添加该节点 ACL 允许的凭据。如果现有凭据本应有效，请在连接设置中重新输入密码：ZooKeeper 不会提示密码错误。',
   reopen: '请重新打开连接以获得新会话。',
   lookThenRetry: '操作可能已生效，也可能没有。连接恢复后，请先查看再重试。',
   retry: '没有任何改动，可以放心重试。',
@@ -259,8 +260,10 @@ export const reason: Same<typeof enReason> = {
   runsAlready: '服务器 {id} 已在运行，由其他程序启动。',
   notMade: '未能在 {dir} 中创建服务器的文件：{why}',
   portClient: '服务器 {id} 的客户端端口 {port} 已被其他程序占用。请结束该程序，或修改 {file} 中的 clientPort。',
-  portQuorum: '服务器 {id} 的 quorum 端口 {port} 已被其他程序占用。请结束该程序，或在每份 zoo.cfg 的 server.{id} 行中另选端口，例如 {file}。',
-  portElection: '服务器 {id} 的选举端口 {port} 已被其他程序占用。请结束该程序，或在每份 zoo.cfg 的 server.{id} 行中另选端口，例如 {file}。',
+  portQuorum:
+    '服务器 {id} 的 quorum 端口 {port} 已被其他程序占用。请结束该程序，或在每份 zoo.cfg 的 server.{id} 行中另选端口，例如 {file}。',
+  portElection:
+    '服务器 {id} 的选举端口 {port} 已被其他程序占用。请结束该程序，或在每份 zoo.cfg 的 server.{id} 行中另选端口，例如 {file}。',
   portChosen: '端口 {port} 已被其他程序占用。请选择其他客户端端口。',
   portForbidden: '端口 {port} 仅限管理员使用。请选择大于 1023 的其他客户端端口。',
   portsTooHigh: '客户端端口将从 {first} 到 {last}，而最大端口为 65535。',

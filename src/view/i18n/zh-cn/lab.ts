@@ -10,7 +10,8 @@ export const lab: Same<typeof en> = {
   startEnsembleText: '三台服务器，选举出一个 leader',
   startServer: '启动本地服务器',
   startServerText: '单独一台',
-  stopWithApp: '启动或打开时才会运行。Zooscope 首次启动时会创建一个带示例树的集群，供您随意浏览。初次接触 ZooKeeper？请打开一个集群，选择“学习其原理”。',
+  stopWithApp:
+    '启动或打开时才会运行。Zooscope 首次启动时会创建一个带示例树的集群，供您随意浏览。初次接触 ZooKeeper？请打开一个集群，选择“学习其原理”。',
   withOptions: '按选项启动…',
   state: {
     stopped: '已停止',
@@ -26,7 +27,14 @@ export const lab: Same<typeof en> = {
   },
   making: '正在创建文件…',
   server: '服务器 {id}',
-  serverState: { stopped: '已停止', starting: '正在启动', running: '运行中', paused: '已暂停', killed: '已强制终止', failed: '失败' },
+  serverState: {
+    stopped: '已停止',
+    starting: '正在启动',
+    running: '运行中',
+    paused: '已暂停',
+    killed: '已强制终止',
+    failed: '失败',
+  },
   endedHere: {
     starting: '正在启动。',
     stopped: '已从此处停止。',
@@ -78,7 +86,8 @@ export const lab: Same<typeof en> = {
   noZooKeeperHelp: '请解压发行版并在上方填写其文件夹，或设置 ZOOKEEPER_HOME。Debian 上：apt install zookeeper',
   foundJava: 'Java {version}',
   noJava: '未找到 Java',
-  noJavaHelp: '请将 java 加入 PATH 或设置 JAVA_HOME，然后重新启动 Zooscope。Debian 上：apt install default-jre-headless',
+  noJavaHelp:
+    '请将 java 加入 PATH 或设置 JAVA_HOME，然后重新启动 Zooscope。Debian 上：apt install default-jre-headless',
   newTitle: '新建本地集群',
   name: '名称',
   namePlaceholder: '自动命名',
@@ -99,7 +108,8 @@ export const lab: Same<typeof en> = {
   endsWithApp: '停止服务器',
   staysOn: '让它们继续运行',
   endsHint: '它们随 Zooscope 一起结束，即使 Zooscope 崩溃或被强制终止。',
-  staysHint: '没有 Zooscope 它们也继续运行（即使 Zooscope 崩溃或被强制终止），直到被停止或机器关机。下次启动时 Zooscope 会重新找到它们。',
+  staysHint:
+    '没有 Zooscope 它们也继续运行（即使 Zooscope 崩溃或被强制终止），直到被停止或机器关机。下次启动时 Zooscope 会重新找到它们。',
   sampleTree: '植入示例树',
   sampleTreeHint: '包含各类节点的示例，便于浏览。',
   create: '启动',

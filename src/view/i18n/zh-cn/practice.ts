@@ -24,7 +24,12 @@ export const practice: Same<typeof en> = {
     over: '会话已结束，其节点已消失',
     deleted: '有人删除了它的节点：它已不再持有任何东西',
   },
-  has: { lock: '已持有锁 {time}', election: '已领导 {time}', queue: '正在处理“{entry}”，已 {time}', service: '已注册 {time}' },
+  has: {
+    lock: '已持有锁 {time}',
+    election: '已领导 {time}',
+    queue: '正在处理“{entry}”，已 {time}',
+    service: '已注册 {time}',
+  },
   hasPut: '已放入“{entry}”',
   counted: '上次相加后计数器为 {n}',
   countsNothing: '尚未相加',
@@ -43,7 +48,8 @@ export const practice: Same<typeof en> = {
       alone: '它的节点在该路径下排在第一位，这就是锁。让另一个客户端也请求它。',
       waits: '每个客户端都有一个带编号的节点，并监视排在自己前面的那个。释放锁或使其崩溃，看看下一个何时得到它。',
       crashed: '客户端未告别就离开了。服务器会保留它的会话和锁，直到 {timeout}没有收到任何消息。',
-      tookOver: '会话结束，其节点消失，下一个客户端得到了锁。只是停顿的进程会以为自己仍持有锁：更大的防护编号让其他系统可以拒绝它。',
+      tookOver:
+        '会话结束，其节点消失，下一个客户端得到了锁。只是停顿的进程会以为自己仍持有锁：更大的防护编号让其他系统可以拒绝它。',
     },
     election: {
       idle: '所有候选者中只有一个领导。先参加选举，再让第二个客户端也参加。',

@@ -9,7 +9,8 @@ export const sharing: Same<typeof en> = {
   choose: '选择文件…',
   installed: '本机的 {tool}',
   paste: '或粘贴其内容',
-  pasteHint: 'prettyZoo.cfg、ZooInspector 的 defaultConnectionSettings.cfg，或设置 ZooNavigator 的 CONNECTION_ 变量的内容：Compose 文件、env 文件、清单、docker run。',
+  pasteHint:
+    'prettyZoo.cfg、ZooInspector 的 defaultConnectionSettings.cfg，或设置 ZooNavigator 的 CONNECTION_ 变量的内容：Compose 文件、env 文件、清单、docker run。',
   found: '{tool} 的 {n} 个连接',
   careful: '不在本机的连接默认为只读的生产环境，可在编辑连接时更改。',
   passwords: '同时导入 {n} 个密码',

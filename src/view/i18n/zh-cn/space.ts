@@ -69,7 +69,8 @@ export const quota: Same<typeof en.quota> = {
     bytes: '请输入大小，例如 50 MB',
   },
   exceeded: '当前用量已超过此值',
-  effect: '超过软限制时服务器在日志中警告；超过硬限制（优先于软限制）时拒绝写入。3.7 及以后的服务器须设置 zookeeper.enforceQuota=true 才会生效；更早的版本没有硬限制。',
+  effect:
+    '超过软限制时服务器在日志中警告；超过硬限制（优先于软限制）时拒绝写入。3.7 及以后的服务器须设置 zookeeper.enforceQuota=true 才会生效；更早的版本没有硬限制。',
   other: '{path} 已有配额',
   otherText: '配额不能相互嵌套。',
   show: '查看',

@@ -5,7 +5,8 @@ import type { Causes } from '../same.ts';
 export const storedFileCauses: Causes = {
   'The saved {kind} could not be read: {cause}. They are kept as {copy}. To restore them, quit Zooscope, repair that file and rename it to {file}.':
     '无法读取已保存的{kind}：{cause}。原文件已保留为 {copy}。如需恢复，请退出 Zooscope，修复该文件并将其重命名为 {file}。',
-  'The saved {kind} could not be read: {cause}. They are kept as {copy}.': '无法读取已保存的{kind}：{cause}。原文件已保留为 {copy}。',
+  'The saved {kind} could not be read: {cause}. They are kept as {copy}.':
+    '无法读取已保存的{kind}：{cause}。原文件已保留为 {copy}。',
   connections: '连接',
   settings: '设置',
   'local servers': '本地服务器',

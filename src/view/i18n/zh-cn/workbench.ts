@@ -73,13 +73,15 @@ export const workbench: Same<typeof en> = {
   copySession: '超时 {time}。点击复制会话 ID',
   lostTitle: '未连接',
   lostText: '{reason}。Zooscope 会继续尝试；修改会保留，当前显示的是最后一次读到的内容。',
-  behindText: '有响应的服务器落后于此会话见过的进度，因而拒绝它：这些服务器可能已丢失数据。重新打开即可查看其现有内容；修改会保留。',
+  behindText:
+    '有响应的服务器落后于此会话见过的进度，因而拒绝它：这些服务器可能已丢失数据。重新打开即可查看其现有内容；修改会保留。',
   waitingTitle: '尚未连接',
   waitingText: '{reason}。Zooscope 会继续尝试。',
   waitingSince: '{reason}。Zooscope 自 {time} 起一直在尝试。',
   noAnswerYet: '尚无响应',
   chrootMissingTitle: 'chroot {chroot} 不存在',
-  chrootMissingText: '此连接只显示其下的内容。请修正连接字符串，或创建该 chroot：它将继承最近的现有祖先节点的 ACL，且无法在历史中撤销。',
+  chrootMissingText:
+    '此连接只显示其下的内容。请修正连接字符串，或创建该 chroot：它将继承最近的现有祖先节点的 ACL，且无法在历史中撤销。',
   chrootMissingReadOnly: '此连接只显示其下的内容，并且为只读。请修正连接字符串。',
   makeChroot: '创建',
   chrootFailed: '无法创建 {chroot}',

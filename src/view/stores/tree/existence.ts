@@ -6,7 +6,9 @@ import { backend } from '../backend.ts';
 /** False for each path where no node is; without an answer there may be one. */
 export async function mayExist(connectionId: string, paths: readonly string[]): Promise<readonly boolean[]> {
   if (paths.length === 0) return [];
-  const stats = await backend().call('tree.stats', { connectionId, paths: [...paths] }).catch(() => []);
+  const stats = await backend()
+    .call('tree.stats', { connectionId, paths: [...paths] })
+    .catch(() => []);
   return paths.map((_path, i) => stats[i]?.error !== 'NoNode');
 }
 

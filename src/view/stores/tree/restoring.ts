@@ -58,7 +58,10 @@ export class Restoring {
 
   /** Whether a node that is not in the tree will not come into it by listing those above once more. */
   #isGone(path: string): boolean {
-    const above = pathLineage(path).reverse().map((ancestor) => this.#model.locate(ancestor)).find((place) => place !== null);
+    const above = pathLineage(path)
+      .reverse()
+      .map((ancestor) => this.#model.locate(ancestor))
+      .find((place) => place !== null);
     const note = above == null ? undefined : this.#model.listingOf(above)?.note;
     return !UNHEARD.includes(note?.kind ?? '');
   }

@@ -206,7 +206,9 @@ export class TreeSession {
   /** The rows stay as they are until all is sorted. */
   setOrder(order: NameOrder): Promise<void> {
     this.#options.keep({ order });
-    return this.#ordering.run(this.model.prepareOrder(order), (sorted) => this.#change(() => this.model.setOrder(order, sorted)));
+    return this.#ordering.run(this.model.prepareOrder(order), (sorted) =>
+      this.#change(() => this.model.setOrder(order, sorted)),
+    );
   }
 
   /** `setQuery` for somebody who goes on typing. */
@@ -229,7 +231,8 @@ export class TreeSession {
    */
   async reveal(path: string): Promise<void> {
     await this.showCreated(path);
-    if (this.model.locate(path) === null && (await mayExist(this.#options.connectionId, [path]))[0] === true) this.#setRoots([...this.#extraRoots, path]);
+    if (this.model.locate(path) === null && (await mayExist(this.#options.connectionId, [path]))[0] === true)
+      this.#setRoots([...this.#extraRoots, path]);
     this.select(pathLineage(path).findLast((ancestor) => this.model.locate(ancestor) !== null) ?? '/');
   }
 
@@ -305,7 +308,11 @@ export class TreeSession {
       if (answer.kind === 'listed' && watch) this.#stale.delete(path);
       else this.#stale.add(path);
       this.#sorting.add(path);
-      this.#take(path, answer, answer.kind === 'listed' ? await betweenFrames(sortVector(answer.names, this.model.order)) : []);
+      this.#take(
+        path,
+        answer,
+        answer.kind === 'listed' ? await betweenFrames(sortVector(answer.names, this.model.order)) : [],
+      );
     } catch (thrown) {
       this.#stale.add(path);
       const failure = failureOf(thrown);
@@ -324,7 +331,8 @@ export class TreeSession {
       place.listing.marks[place.index] = (place.listing.marks[place.index] ?? 0) & ~Mark.gone;
       place.listing.counts[place.index] = answer.count;
       // Deleted and made again: what they list is another matter.
-      for (const child of this.model.listingOf(place)?.open.values() ?? []) if (child.expanded && child.note?.kind === 'gone') this.#relister.request(child.path);
+      for (const child of this.model.listingOf(place)?.open.values() ?? [])
+        if (child.expanded && child.note?.kind === 'gone') this.#relister.request(child.path);
     });
     void this.#restoring.goOn();
   }
@@ -336,9 +344,11 @@ export class TreeSession {
       if (place === null) return;
       const listing = this.model.listingOf(place);
       // Names that were read before stay readable through a bad connection.
-      if (note.kind === 'failed' && listing !== undefined && listing.names.length > 0) this.model.setNote(listing, note);
+      if (note.kind === 'failed' && listing !== undefined && listing.names.length > 0)
+        this.model.setNote(listing, note);
       else this.model.setChildren(place, [], note);
-      if (note.kind === 'denied') this.model.know(place, (place.listing.marks[place.index] ?? 0) | Mark.locked, UNKNOWN_COUNT, performance.now());
+      if (note.kind === 'denied')
+        this.model.know(place, (place.listing.marks[place.index] ?? 0) | Mark.locked, UNKNOWN_COUNT, performance.now());
     });
   }
 
@@ -360,7 +370,8 @@ export class TreeSession {
       const listing = place === null ? undefined : this.model.listingOf(place);
       if (place === null || listing?.expanded !== true || this.model.rowOf(place) === -1) continue;
       if (listing.note?.kind === 'wide') continue;
-      if (listing.names.length > this.#options.wideAbove()) this.#change(() => this.model.setNote(listing, { kind: 'stale' }));
+      if (listing.names.length > this.#options.wideAbove())
+        this.#change(() => this.model.setNote(listing, { kind: 'stale' }));
       else this.#relister.request(stale);
     }
   }

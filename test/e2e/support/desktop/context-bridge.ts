@@ -16,7 +16,9 @@ export class World {
   readonly makeError = this.run('(message) => new Error(message)') as (message: string) => Error;
   readonly makeArray = this.run('(items) => [...items]') as (items: readonly unknown[]) => unknown;
   readonly makeBytes = this.run('(bytes) => new Uint8Array(bytes)') as (bytes: Uint8Array) => unknown;
-  readonly makeFrozen = this.run('(entries) => Object.freeze(Object.fromEntries(entries))') as (entries: readonly (readonly [string, unknown])[]) => unknown;
+  readonly makeFrozen = this.run('(entries) => Object.freeze(Object.fromEntries(entries))') as (
+    entries: readonly (readonly [string, unknown])[],
+  ) => unknown;
   readonly makeObject = this.run('(entries) => Object.fromEntries(entries)') as typeof this.makeFrozen;
 
   run(code: string): unknown {
@@ -28,11 +30,17 @@ export class World {
   }
   /** Seen by its scripts under this name. */
   expose(name: string, value: unknown): void {
-    (this.run('(name, value) => Object.defineProperty(globalThis, name, { value })') as (name: string, value: unknown) => void)(name, value);
+    (
+      this.run('(name, value) => Object.defineProperty(globalThis, name, { value })') as (
+        name: string,
+        value: unknown,
+      ) => void
+    )(name, value);
   }
 }
 
-const isPlain = (value: object): boolean => !types.isProxy(value) && Object.prototype.toString.call(value) === '[object Object]';
+const isPlain = (value: object): boolean =>
+  !types.isProxy(value) && Object.prototype.toString.call(value) === '[object Object]';
 
 /** @returns what the other world gets. @throws DataCloneError */
 export function pass(value: unknown, from: World, to: World): unknown {
@@ -50,7 +58,8 @@ export function pass(value: unknown, from: World, to: World): unknown {
   }
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value) && !types.isProxy(value)) return to.makeArray(value.map((item) => pass(item, from, to)));
-  if (isPlain(value)) return to.makeObject(Object.entries(value).map(([name, member]) => [name, pass(member, from, to)]));
+  if (isPlain(value))
+    return to.makeObject(Object.entries(value).map(([name, member]) => [name, pass(member, from, to)]));
   const copy: unknown = structuredClone(value);
   return types.isUint8Array(copy) ? to.makeBytes(copy) : copy;
 }

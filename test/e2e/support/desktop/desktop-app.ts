@@ -51,7 +51,11 @@ export interface Desktop {
   /** The arguments of all that was told under a name. */
   toldOf(what: string): (readonly unknown[])[];
   /** An event of the system, such as `app` `second-instance`. */
-  emit(of: 'app' | 'powerMonitor' | 'nativeTheme' | 'menuBar' | 'notification' | 'window', event: string, ...args: unknown[]): void;
+  emit(
+    of: 'app' | 'powerMonitor' | 'nativeTheme' | 'menuBar' | 'notification' | 'window',
+    event: string,
+    ...args: unknown[]
+  ): void;
   contents(event: string, ...args: unknown[]): void;
   clickClose(): void;
   crash(reason?: string): Promise<void>;
@@ -70,16 +74,30 @@ async function standIn(): Promise<string> {
   await zooscope(folder, ['--version']).ended;
   const source = fileURLToPath(new URL('electron-module.ts', import.meta.url));
   writeFileSync(join(folder, 'electron.mjs'), (await transformWithOxc(readFileSync(source, 'utf8'), source)).code);
-  writeFileSync(join(folder, 'hook.mjs'), `export const resolve = (name, context, next) =>
-    name === 'electron' ? { url: new URL('electron.mjs', import.meta.url).href, shortCircuit: true } : next(name, context);`);
-  writeFileSync(join(folder, 'take-place.mjs'), "import { register } from 'node:module'; register('./hook.mjs', import.meta.url);");
+  writeFileSync(
+    join(folder, 'hook.mjs'),
+    `export const resolve = (name, context, next) =>
+    name === 'electron' ? { url: new URL('electron.mjs', import.meta.url).href, shortCircuit: true } : next(name, context);`,
+  );
+  writeFileSync(
+    join(folder, 'take-place.mjs'),
+    "import { register } from 'node:module'; register('./hook.mjs', import.meta.url);",
+  );
   return join(folder, 'take-place.mjs');
 }
 
 /** A data directory with one saved connection: without one, the first start makes three servers. */
 export function homeWith(connectString: string): string {
   const home = temporaryDirectory();
-  const profile = { ...PROFILE_DEFAULTS, id: 'orders', name: 'orders', connectString, keptSecrets: [], labId: null, lastOpenedMs: null };
+  const profile = {
+    ...PROFILE_DEFAULTS,
+    id: 'orders',
+    name: 'orders',
+    connectString,
+    keptSecrets: [],
+    labId: null,
+    lastOpenedMs: null,
+  };
   writeFileSync(join(home, 'profiles.json'), JSON.stringify({ schema: 2, profiles: [profile] }));
   return home;
 }
@@ -118,7 +136,8 @@ export async function startDesktop(browser: Browser, options: DesktopOptions = {
     if (message.kind === 'told') {
       told.push(message);
       const answer = answers.get(message.what);
-      if (message.reply !== null && answer !== undefined) say({ kind: 'reply', reply: message.reply, value: answer(...(message.args as never[])) });
+      if (message.reply !== null && answer !== undefined)
+        say({ kind: 'reply', reply: message.reply, value: answer(...(message.args as never[])) });
     } else if (message.kind === 'load') void window.load(browser, message);
     else if (message.kind === 'reload') void window.reload();
     else if (message.kind === 'close') void window.close(message.atOnce);
@@ -127,7 +146,10 @@ export async function startDesktop(browser: Browser, options: DesktopOptions = {
   });
 
   const desktop: Desktop = {
-    home, told, answers, ended,
+    home,
+    told,
+    answers,
+    ended,
     pid: child.pid ?? 0,
     err: () => err,
     get page() {
@@ -147,6 +169,16 @@ export async function startDesktop(browser: Browser, options: DesktopOptions = {
       if (options.home === undefined) removeTemporaryDirectory(home);
     },
   };
-  await Promise.race([ended, eventually(() => expect(told.map(({ what }) => what), err).toContain('show'), 30_000)]);
+  await Promise.race([
+    ended,
+    eventually(
+      () =>
+        expect(
+          told.map(({ what }) => what),
+          err,
+        ).toContain('show'),
+      30_000,
+    ),
+  ]);
   return desktop;
 }

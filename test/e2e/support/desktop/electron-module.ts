@@ -35,7 +35,9 @@ function ask<T>(what: string, ...args: unknown[]): Promise<T> {
 }
 /** Without functions and windows, which cannot be sent. */
 const plain = (args: unknown[]): unknown[] =>
-  JSON.parse(JSON.stringify(args, (_key, value: unknown) => (value instanceof BrowserWindow ? `window ${value.id}` : value))) as unknown[];
+  JSON.parse(
+    JSON.stringify(args, (_key, value: unknown) => (value instanceof BrowserWindow ? `window ${value.id}` : value)),
+  ) as unknown[];
 
 class App extends EventEmitter {
   readonly windows = new Set<BrowserWindow>();
@@ -136,11 +138,16 @@ interface MenuItem {
 }
 /** A person chooses in the menu bar: `click`, with the item's label. */
 const menuBar = new EventEmitter();
-const everyItem = (items: readonly MenuItem[]): readonly MenuItem[] => items.flatMap((item) => [item, ...everyItem(item.submenu ?? [])]);
+const everyItem = (items: readonly MenuItem[]): readonly MenuItem[] =>
+  items.flatMap((item) => [item, ...everyItem(item.submenu ?? [])]);
 export const Menu = {
   buildFromTemplate: (template: readonly MenuItem[]) => ({ template, popup: () => tell('popup', template) }),
   setApplicationMenu(menu: { template: readonly MenuItem[] }) {
-    menuBar.removeAllListeners().on('click', (_event, label: string) => everyItem(menu.template).find((item) => item.label === label)?.click?.());
+    menuBar.removeAllListeners().on('click', (_event, label: string) =>
+      everyItem(menu.template)
+        .find((item) => item.label === label)
+        ?.click?.(),
+    );
     tell('menu', menu.template);
   },
 };
@@ -191,7 +198,8 @@ export const safeStorage = {
 };
 
 let check: (contents: unknown, permission: string, origin: string) => boolean = () => true;
-let beforeRequest: (details: { url: string }, answer: (to: { cancel: boolean }) => void) => void = (_details, answer) => answer({ cancel: false });
+let beforeRequest: (details: { url: string }, answer: (to: { cancel: boolean }) => void) => void = (_details, answer) =>
+  answer({ cancel: false });
 export const session = {
   defaultSession: {
     setPermissionRequestHandler: (_handler: Handler) => undefined,
@@ -243,7 +251,9 @@ export class BrowserWindow extends EventEmitter {
     app.emit('web-contents-created', {}, this.webContents);
   }
   loadURL(url: string): Promise<void> {
-    const permissions = ['clipboard-read', 'clipboard-sanitized-write', 'notifications'].filter((name) => check(this.webContents, name, new URL(url).origin === 'null' ? url : new URL(url).origin));
+    const permissions = ['clipboard-read', 'clipboard-sanitized-write', 'notifications'].filter((name) =>
+      check(this.webContents, name, new URL(url).origin === 'null' ? url : new URL(url).origin),
+    );
     this.webContents.mainFrame.url = url;
     say({ kind: 'load', window: this.id, url, preload: this.#preload, permissions });
     this.webContents.once('did-finish-load', () => this.emit('ready-to-show'));
@@ -294,7 +304,12 @@ process.on('message', (message: ToMain) => {
     replies.get(message.reply)?.(message.value);
     replies.delete(message.reply);
   } else if (message.kind === 'event') {
-    const of = message.of === 'notification' ? Notification.last : message.of === 'window' ? BrowserWindow.all.get(1) : parts[message.of];
+    const of =
+      message.of === 'notification'
+        ? Notification.last
+        : message.of === 'window'
+          ? BrowserWindow.all.get(1)
+          : parts[message.of];
     const event = preventable();
     of?.emit(message.event, event, ...message.args);
     tell('emitted', message.event, event.defaultPrevented);
@@ -311,12 +326,25 @@ function ofWindow(message: Extract<ToMain, { readonly window: number }>): void {
   else if (message.kind === 'heldBack') window.heldBack();
   else if (message.kind === 'gone') window.gone();
   else if (message.kind === 'contents') webContents.emit(message.event, ...message.args);
-  else ipcMain.emit(message.channel, { sender: webContents, senderFrame: message.frame === null ? webContents.mainFrame : { url: message.frame } }, ...message.args);
+  else
+    ipcMain.emit(
+      message.channel,
+      { sender: webContents, senderFrame: message.frame === null ? webContents.mainFrame : { url: message.frame } },
+      ...message.args,
+    );
 }
 
 async function serve({ request, url, method }: Extract<ToMain, { readonly kind: 'request' }>): Promise<void> {
   const cancelled = await new Promise<boolean>((resolve) => beforeRequest({ url }, ({ cancel }) => resolve(cancel)));
-  const answer = cancelled ? null : await handlers.get(new URL(url).protocol.slice(0, -1))?.(new Request(url, { method }));
+  const answer = cancelled
+    ? null
+    : await handlers.get(new URL(url).protocol.slice(0, -1))?.(new Request(url, { method }));
   const body = new Uint8Array((await answer?.arrayBuffer()) ?? new ArrayBuffer(0));
-  say({ kind: 'answer', request, status: answer?.status ?? 0, headers: Object.fromEntries(answer?.headers ?? []), body });
+  say({
+    kind: 'answer',
+    request,
+    status: answer?.status ?? 0,
+    headers: Object.fromEntries(answer?.headers ?? []),
+    body,
+  });
 }

@@ -14,7 +14,10 @@ const toWeb = (url: string): string => url.replace(APP, WEB);
 const toApp = (url: string): string => url.replace(WEB, APP);
 
 /** What a page in Electron may do, in Chromium's words for automation. */
-const PERMISSIONS: Readonly<Record<string, string>> = { 'clipboard-read': 'clipboard-read', 'clipboard-sanitized-write': 'clipboard-write' };
+const PERMISSIONS: Readonly<Record<string, string>> = {
+  'clipboard-read': 'clipboard-read',
+  'clipboard-sanitized-write': 'clipboard-write',
+};
 
 type Answer = Extract<FromMain, { readonly kind: 'answer' }>;
 
@@ -47,15 +50,30 @@ export class PageWindow {
   }
 
   async load(browser: Browser, { url, preload, permissions }: Extract<FromMain, { kind: 'load' }>): Promise<void> {
-    const context = await browser.newContext({ viewport: { width: 1280, height: 820 }, locale: 'en-US', reducedMotion: 'reduce' });
+    const context = await browser.newContext({
+      viewport: { width: 1280, height: 820 },
+      locale: 'en-US',
+      reducedMotion: 'reduce',
+    });
     this.#context = context;
     context.setDefaultTimeout(15_000);
-    await context.grantPermissions(permissions.flatMap((name) => PERMISSIONS[name] ?? []), { origin: WEB });
+    await context.grantPermissions(
+      permissions.flatMap((name) => PERMISSIONS[name] ?? []),
+      { origin: WEB },
+    );
     await context.route('**/*', (route) => this.#serve(route));
     await context.exposeBinding('toMainProcess', ({ frame, page }, channel: string, text: string) => {
-      this.#say({ kind: 'ipc', window: this.#window, channel, args: unpack(text), frame: frame === page.mainFrame() ? null : toApp(frame.url()) });
+      this.#say({
+        kind: 'ipc',
+        window: this.#window,
+        channel,
+        args: unpack(text),
+        frame: frame === page.mainFrame() ? null : toApp(frame.url()),
+      });
     });
-    await context.addInitScript({ content: `(${runPreload.toString()})(${JSON.stringify(readFileSync(preload, 'utf8'))})` });
+    await context.addInitScript({
+      content: `(${runPreload.toString()})(${JSON.stringify(readFileSync(preload, 'utf8'))})`,
+    });
     this.#url = toWeb(url);
     await this.#open();
   }
@@ -78,9 +96,19 @@ export class PageWindow {
     const page = this.#page;
     // Between a crash and the next page, what is sent reaches nobody.
     if (page === undefined) return;
-    this.#sending = this.#sending.then(() => page.evaluate(([name, text]) => {
-      (globalThis as unknown as { fromMainProcess?: (name: string, text: string) => void }).fromMainProcess?.(name, text);
-    }, [channel, pack(args)] as const)).catch(() => undefined);
+    this.#sending = this.#sending
+      .then(() =>
+        page.evaluate(
+          ([name, text]) => {
+            (globalThis as unknown as { fromMainProcess?: (name: string, text: string) => void }).fromMainProcess?.(
+              name,
+              text,
+            );
+          },
+          [channel, pack(args)] as const,
+        ),
+      )
+      .catch(() => undefined);
   }
 
   answer(answer: Answer): void {
@@ -136,7 +164,11 @@ export class PageWindow {
     this.#say({ kind: 'request', request, url: toApp(route.request().url()), method: route.request().method() });
     const { status, headers, body } = await answered;
     // The page may be gone by now.
-    await (status === 0 ? route.abort('blockedbyclient') : route.fulfill({ status, headers: { ...headers }, body: Buffer.from(body) })).catch(() => undefined);
+    await (
+      status === 0
+        ? route.abort('blockedbyclient')
+        : route.fulfill({ status, headers: { ...headers }, body: Buffer.from(body) })
+    ).catch(() => undefined);
   }
 
   #tell(event: string, ...args: unknown[]): void {
@@ -164,12 +196,16 @@ function revive(value: unknown): unknown {
 /** Runs in the page, before its scripts: `electron` for the preload, as lib/sandboxed_renderer of Electron has it. */
 function runPreload(preload: string): void {
   type Listener = (...args: unknown[]) => void;
-  interface Page { toMainProcess(channel: string, text: string): Promise<void>; fromMainProcess?: (channel: string, text: string) => void }
+  interface Page {
+    toMainProcess(channel: string, text: string): Promise<void>;
+    fromMainProcess?: (channel: string, text: string) => void;
+  }
   const page = globalThis as unknown as Page;
   const packed = (value: unknown): string =>
     JSON.stringify(value, (_key, each: unknown) => {
       if (typeof each === 'bigint') return { $n: String(each) };
-      if (each instanceof Uint8Array) return { $b: btoa(Array.from(each, (byte) => String.fromCharCode(byte)).join('')) };
+      if (each instanceof Uint8Array)
+        return { $b: btoa(Array.from(each, (byte) => String.fromCharCode(byte)).join('')) };
       return each === undefined ? { $u: 1 } : each;
     });
   const revived = (value: unknown): unknown => {
@@ -182,7 +218,8 @@ function runPreload(preload: string): void {
   };
   const listeners = new Map<string, Listener[]>();
   page.fromMainProcess = (channel, text) => {
-    for (const listener of [...(listeners.get(channel) ?? [])]) listener({}, ...(revived(JSON.parse(text)) as unknown[]));
+    for (const listener of [...(listeners.get(channel) ?? [])])
+      listener({}, ...(revived(JSON.parse(text)) as unknown[]));
   };
   const across = (value: unknown): unknown => {
     if (typeof value === 'function') return (...args: unknown[]) => across((value as Listener)(...args.map(across)));
@@ -191,12 +228,19 @@ function runPreload(preload: string): void {
   const electron = {
     ipcRenderer: {
       send: (channel: string, ...args: unknown[]) => void page.toMainProcess(channel, packed(structuredClone(args))),
-      on: (channel: string, listener: Listener) => listeners.set(channel, [...(listeners.get(channel) ?? []), listener]),
-      off: (channel: string, listener: Listener) => listeners.set(channel, (listeners.get(channel) ?? []).filter((other) => other !== listener)),
+      on: (channel: string, listener: Listener) =>
+        listeners.set(channel, [...(listeners.get(channel) ?? []), listener]),
+      off: (channel: string, listener: Listener) =>
+        listeners.set(
+          channel,
+          (listeners.get(channel) ?? []).filter((other) => other !== listener),
+        ),
     },
     contextBridge: {
       exposeInMainWorld: (name: string, api: object) =>
-        Object.defineProperty(globalThis, name, { value: Object.freeze(Object.fromEntries(Object.entries(api).map(([key, member]) => [key, across(member)]))) }),
+        Object.defineProperty(globalThis, name, {
+          value: Object.freeze(Object.fromEntries(Object.entries(api).map(([key, member]) => [key, across(member)]))),
+        }),
     },
     // A browser knows no paths: the name stands for it.
     webUtils: { getPathForFile: (file: File) => `/dropped/${file.name}` },

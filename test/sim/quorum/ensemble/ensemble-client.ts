@@ -116,7 +116,8 @@ export class EnsembleClient {
 
   /** One write more, if it can. */
   writeLast(): void {
-    if (this.#ready && this.#session?.closing === false) this.#call(lastCall(this.#parts.sizes, `${this.name}:${this.#xid}`));
+    if (this.#ready && this.#session?.closing === false)
+      this.#call(lastCall(this.#parts.sizes, `${this.name}:${this.#xid}`));
   }
 
   #loop(): void {
@@ -138,7 +139,8 @@ export class EnsembleClient {
     }
     const many = 1 + below(random, 3);
     for (let i = 0; i < many && this.#sent.length < IN_FLIGHT_MAX && this.#session?.closing === false; i++) {
-      for (const asked of nextCall(random, this.#parts.sizes, `${this.name}:${this.#xid}`, this.#parts.reconfigurable)) this.#call(asked);
+      for (const asked of nextCall(random, this.#parts.sizes, `${this.name}:${this.#xid}`, this.#parts.reconfigurable))
+        this.#call(asked);
     }
   }
 
@@ -147,13 +149,22 @@ export class EnsembleClient {
     const session = this.#session;
     if (record === null || session === null) return;
     const call: Call = {
-      order: this.#parts.count(), connection: record, sessionId: session.id, xid: ++this.#xid, asked,
-      answered: null, zxid: 0n, err: 0, body: Buffer.alloc(0),
+      order: this.#parts.count(),
+      connection: record,
+      sessionId: session.id,
+      xid: ++this.#xid,
+      asked,
+      answered: null,
+      zxid: 0n,
+      err: 0,
+      body: Buffer.alloc(0),
     };
     this.calls.push(call);
     if (asked.type === -11) session.closing = true;
     this.#sent.push(call);
-    this.#parts.note(`  ${this.name} asks ${record.server}: ${call.xid} ${asked.kind} ${asked.path} ${asked.version ?? ''}`);
+    this.#parts.note(
+      `  ${this.name} asks ${record.server}: ${call.xid} ${asked.kind} ${asked.path} ${asked.version ?? ''}`,
+    );
     this.#send(call.xid, asked.type, asked.body);
   }
 
@@ -177,29 +188,36 @@ export class EnsembleClient {
     const attempt = ++this.#attempt;
     const server = this.#parts.server();
     const again = (): void => {
-      if (attempt === this.#attempt && this.#socket === null) scheduler.after(RETRY_MS + below(random, 100), () => attempt === this.#attempt && this.#connect());
+      if (attempt === this.#attempt && this.#socket === null)
+        scheduler.after(RETRY_MS + below(random, 100), () => attempt === this.#attempt && this.#connect());
     };
-    network.connect(name, { host: server, port: CLIENT_PORT }, CONNECT_MS, (socket) => {
-      if (attempt !== this.#attempt) {
-        socket.close();
-        return { onData: () => undefined, onClose: () => undefined };
-      }
-      this.#socket = socket;
-      this.#heardMs = scheduler.nowMs;
-      this.#received = Buffer.alloc(0);
-      this.#record = { wire: socket.wire, server, watches: [] };
-      const { id = 0n, password = Buffer.alloc(16) } = this.session ?? {};
-      this.#frame(connectRequestPayload({ timeoutMs, sessionId: id, password, lastZxidSeen: this.#seen }));
-      this.#sentMs.set(0, scheduler.nowMs);
-      return {
-        onData: (bytes) => {
-          if (this.#socket === socket) this.#data(bytes);
-        },
-        onClose: () => {
-          if (this.#socket === socket) this.#lost();
-        },
-      };
-    }, again);
+    network.connect(
+      name,
+      { host: server, port: CLIENT_PORT },
+      CONNECT_MS,
+      (socket) => {
+        if (attempt !== this.#attempt) {
+          socket.close();
+          return { onData: () => undefined, onClose: () => undefined };
+        }
+        this.#socket = socket;
+        this.#heardMs = scheduler.nowMs;
+        this.#received = Buffer.alloc(0);
+        this.#record = { wire: socket.wire, server, watches: [] };
+        const { id = 0n, password = Buffer.alloc(16) } = this.session ?? {};
+        this.#frame(connectRequestPayload({ timeoutMs, sessionId: id, password, lastZxidSeen: this.#seen }));
+        this.#sentMs.set(0, scheduler.nowMs);
+        return {
+          onData: (bytes) => {
+            if (this.#socket === socket) this.#data(bytes);
+          },
+          onClose: () => {
+            if (this.#socket === socket) this.#lost();
+          },
+        };
+      },
+      again,
+    );
   }
 
   #leave(): void {
@@ -247,7 +265,13 @@ export class EnsembleClient {
       return;
     }
     if (former === null) {
-      this.#session = { id, password: Buffer.from(payload.subarray(20, 36)), heard: [], closing: false, expired: false };
+      this.#session = {
+        id,
+        password: Buffer.from(payload.subarray(20, 36)),
+        heard: [],
+        closing: false,
+        expired: false,
+      };
       this.sessions.push(this.#session);
     } else if (former.id !== id) this.#parts.fail(`${this.name} asked for session ${former.id} and got ${id}`);
     (this.#session as ClientSession).heard.push(this.#sentMs.get(0) ?? 0);
@@ -261,9 +285,15 @@ export class EnsembleClient {
   /** What was not told yet is watched from where this client stands. */
   #watchAgain(record: ClientConnectionRecord, before: readonly WatchRecord[]): void {
     if (before.length === 0) return;
-    for (const { kind, path } of before) record.watches.push({ kind, path, since: this.#seen, seenBefore: this.#seen, fired: false, seenAfter: null });
+    for (const { kind, path } of before)
+      record.watches.push({ kind, path, since: this.#seen, seenBefore: this.#seen, fired: false, seenAfter: null });
     const paths = (kind: string): string[] => before.filter((watch) => watch.kind === kind).map(({ path }) => path);
-    this.#call({ type: 101, kind: 'setWatches', path: '', body: ask.setWatches(this.#seen, paths('data'), [], paths('child')) });
+    this.#call({
+      type: 101,
+      kind: 'setWatches',
+      path: '',
+      body: ask.setWatches(this.#seen, paths('data'), [], paths('child')),
+    });
   }
 
   #answer(payload: Buffer): void {
@@ -279,7 +309,8 @@ export class EnsembleClient {
       return;
     }
     this.#session?.heard.push(this.#sentMs.get(reply.xid) ?? 0);
-    if (reply.zxid < this.#seen) this.#parts.fail(`${this.name} saw ${this.#seen.toString(16)} and is answered at ${reply.zxid.toString(16)}`);
+    if (reply.zxid < this.#seen)
+      this.#parts.fail(`${this.name} saw ${this.#seen.toString(16)} and is answered at ${reply.zxid.toString(16)}`);
     this.#seen = reply.zxid;
     for (const watch of this.#record?.watches ?? []) {
       if (!watch.fired) watch.seenBefore = reply.zxid;
@@ -290,11 +321,21 @@ export class EnsembleClient {
 
   #answered(call: Call, reply: { readonly zxid: bigint; readonly err: number; readonly body: Buffer }): void {
     Object.assign(call, { answered: this.#parts.count(), zxid: reply.zxid, err: reply.err, body: reply.body });
-    const { asked: { watch, path, writes, type } } = call;
+    const {
+      asked: { watch, path, writes, type },
+    } = call;
     if (writes === true) this.answeredWrites++;
-    if (reply.err === SESSION_MOVED) this.#parts.fail(`${this.name} is told that its session has moved, which no client is`);
+    if (reply.err === SESSION_MOVED)
+      this.#parts.fail(`${this.name} is told that its session has moved, which no client is`);
     if (watch !== undefined && reply.err === 0) {
-      call.connection.watches.push({ kind: watch, path, since: reply.zxid, seenBefore: reply.zxid, fired: false, seenAfter: null });
+      call.connection.watches.push({
+        kind: watch,
+        path,
+        since: reply.zxid,
+        seenBefore: reply.zxid,
+        fired: false,
+        seenAfter: null,
+      });
     }
     if (type === -11) {
       this.#forget();

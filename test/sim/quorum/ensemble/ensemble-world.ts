@@ -61,9 +61,10 @@ const PROGRESS = 5;
 const VIOLATIONS_MAX = 20;
 
 /** Everything that follows from a step without time passing. */
-const settled = (): Promise<void> => new Promise((resolve) => {
-  setImmediate(resolve);
-});
+const settled = (): Promise<void> =>
+  new Promise((resolve) => {
+    setImmediate(resolve);
+  });
 
 class EnsembleWorld {
   readonly violations: string[] = [];
@@ -106,12 +107,27 @@ class EnsembleWorld {
     const voters = withOld ? 3 : 3 + 2 * below(this.#random, 2);
     const observers = withOld ? 2 : below(this.#random, 3);
     this.#grows = seed % 8 === 5 && !withOld;
-    this.#membership = this.#grows ? membershipOf([1], 1) : membershipOf(Array.from({ length: voters + observers }, (_, i) => i + 1), voters);
+    this.#membership = this.#grows
+      ? membershipOf([1], 1)
+      : membershipOf(
+          Array.from({ length: voters + observers }, (_, i) => i + 1),
+          voters,
+        );
     this.#reconfigures = below(this.#random, 4) === 0 || this.#grows || withOld;
     this.#history = new History(this.#membership, (what) => this.#fail(what));
     this.#members = Array.from({ length: voters + observers }, (_, i) => this.#makeMember(i, voters));
     this.#clients = Array.from({ length: 2 + below(this.#random, 2) }, (_, i) => this.#makeClient(i));
-    this.#reader = seed % 3 === 0 ? new ReadOnlyClient({ seed, scheduler: this.#scheduler, network: this.#network, hosts: this.#members.map(({ host }) => host), timeoutMs: SESSION_MS, fail: (what) => this.#fail(what) }) : null;
+    this.#reader =
+      seed % 3 === 0
+        ? new ReadOnlyClient({
+            seed,
+            scheduler: this.#scheduler,
+            network: this.#network,
+            hosts: this.#members.map(({ host }) => host),
+            timeoutMs: SESSION_MS,
+            fail: (what) => this.#fail(what),
+          })
+        : null;
     this.#plan = planFaults(this.#random, this.#members.length, FAULTS_MS);
     this.#plan.forEach((fault, i) => {
       if (onlyFaults?.has(i) !== false) this.#scheduler.after(fault.atMs, () => this.#strike(i, fault));
@@ -124,7 +140,8 @@ class EnsembleWorld {
       current: () => this.#current,
       applied: (life, database, txn, before) => {
         this.#history.applied(life.of.sid, txn, before);
-        if (database.digestMismatches > 0) this.#fail(`${life.of.sid} has another digest than ${formatId(txn.header.zxid)} carries`);
+        if (database.digestMismatches > 0)
+          this.#fail(`${life.of.sid} has another digest than ${formatId(txn.header.zxid)} carries`);
       },
       began: ({ of: { sid } }, epoch, start) => {
         this.#note(`${sid} serves epoch ${epoch} from ${formatId(start)}`);
@@ -139,16 +156,27 @@ class EnsembleWorld {
     try {
       await this.#live();
     } catch (error) {
-      this.#fail(`it threw ${error instanceof Error ? error.stack ?? error.message : String(error)}`);
+      this.#fail(`it threw ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
     } finally {
       watchWith(null);
     }
     const { violations, trace } = this;
-    const answers = this.#clients.reduce((sum, { calls }) => sum + calls.filter(({ answered }) => answered !== null).length, 0);
+    const answers = this.#clients.reduce(
+      (sum, { calls }) => sum + calls.filter(({ answered }) => answered !== null).length,
+      0,
+    );
     return {
-      seed: this.#seed, violations, trace, answers, readOnlyAnswers: this.#reader?.answers ?? 0,
-      reconfigurations: [...this.#history.proposed.values()].filter(({ txn: { body } }) => body.type === RECONFIG).length,
-      steps: this.#steps, epochs: this.#history.established.length, transactions: this.#history.proposed.size, syncs: this.#syncs,
+      seed: this.#seed,
+      violations,
+      trace,
+      answers,
+      readOnlyAnswers: this.#reader?.answers ?? 0,
+      reconfigurations: [...this.#history.proposed.values()].filter(({ txn: { body } }) => body.type === RECONFIG)
+        .length,
+      steps: this.#steps,
+      epochs: this.#history.established.length,
+      transactions: this.#history.proposed.size,
+      syncs: this.#syncs,
     };
   }
 
@@ -163,9 +191,18 @@ class EnsembleWorld {
     }
     const before = this.#clients.map(({ answeredWrites }) => answeredWrites);
     const limitMs = FAULTS_MS + QUIET_LIMIT_MS;
-    const progress = await this.#runUntil(limitMs, () =>
-      this.#agreed() && this.#clients.every(({ answeredWrites, serving }, i) => serving && answeredWrites >= (before[i] as number) + PROGRESS));
-    if (!progress) this.#fail(`no progress ${QUIET_LIMIT_MS} ms after the faults stopped: ${this.#members.map(({ sid, mode }) => `${sid} ${mode}`).join(', ')}`);
+    const progress = await this.#runUntil(
+      limitMs,
+      () =>
+        this.#agreed() &&
+        this.#clients.every(
+          ({ answeredWrites, serving }, i) => serving && answeredWrites >= (before[i] as number) + PROGRESS,
+        ),
+    );
+    if (!progress)
+      this.#fail(
+        `no progress ${QUIET_LIMIT_MS} ms after the faults stopped: ${this.#members.map(({ sid, mode }) => `${sid} ${mode}`).join(', ')}`,
+      );
     else if (this.violations.length === 0) await this.#rest();
   }
 
@@ -190,17 +227,30 @@ class EnsembleWorld {
 
   async #becomeAlike(notBeforeMs: number): Promise<void> {
     const fromMs = this.#scheduler.nowMs;
-    const done = await this.#runUntil(fromMs + QUIET_LIMIT_MS, () => this.#scheduler.nowMs > fromMs + notBeforeMs && this.#alike());
-    if (!done) this.#fail(`not alike: ${this.#members.map(({ sid, mode, life }) => `${sid} ${mode} ${formatId(life?.stored?.database.tree.lastZxid ?? -1n)} ${life?.stored?.database.sessions.size}`).join(', ')}`);
+    const done = await this.#runUntil(
+      fromMs + QUIET_LIMIT_MS,
+      () => this.#scheduler.nowMs > fromMs + notBeforeMs && this.#alike(),
+    );
+    if (!done)
+      this.#fail(
+        `not alike: ${this.#members.map(({ sid, mode, life }) => `${sid} ${mode} ${formatId(life?.stored?.database.tree.lastZxid ?? -1n)} ${life?.stored?.database.sessions.size}`).join(', ')}`,
+      );
   }
 
   #judge(): void {
     const last = this.#lastZxid();
     const heldSessions = new Set(this.#clients.flatMap(({ session }) => (session === null ? [] : [session.id])));
-    const { tree, openSessions } = judge({
-      history: this.#history, committed: this.#history.committed(last), clients: this.#clients,
-      epochOf: (wire) => this.#epochs.get(wire) ?? 0, mayExpire: (sessionId, atMs) => this.#mayExpire(sessionId, atMs), localSessions: this.#localSessions,
-    }, (what) => this.#fail(what));
+    const { tree, openSessions } = judge(
+      {
+        history: this.#history,
+        committed: this.#history.committed(last),
+        clients: this.#clients,
+        epochOf: (wire) => this.#epochs.get(wire) ?? 0,
+        mayExpire: (sessionId, atMs) => this.#mayExpire(sessionId, atMs),
+        localSessions: this.#localSessions,
+      },
+      (what) => this.#fail(what),
+    );
     this.#reader?.judge(this.#history);
     const due = tree.walk();
     for (const { sid, life } of this.#members) {
@@ -210,11 +260,16 @@ class EnsembleWorld {
       if (database.tree.digest !== tree.digest()) this.#fail(`${sid} has another digest than the history`);
       const difference = treeDifference(database.tree, due);
       if (difference !== null) this.#fail(`${sid} has another tree than the history: ${difference}`);
-      const sessions = Array.from(database.sessions.entries(), ([id]) => id).sort().join();
-      if (sessions !== [...openSessions].sort().join()) this.#fail(`${sid} has the sessions ${sessions}, and the history ${[...openSessions].join()}`);
+      const sessions = Array.from(database.sessions.entries(), ([id]) => id)
+        .sort()
+        .join();
+      if (sessions !== [...openSessions].sort().join())
+        this.#fail(`${sid} has the sessions ${sessions}, and the history ${[...openSessions].join()}`);
     }
-    for (const id of openSessions) if (!heldSessions.has(id)) this.#fail(`session ${formatId(id)} is nobody's, and does not expire`);
-    for (const owner of tree.ephemerals.keys()) if (!openSessions.has(owner)) this.#fail(`an ephemeral of ${formatId(owner)} is left over`);
+    for (const id of openSessions)
+      if (!heldSessions.has(id)) this.#fail(`session ${formatId(id)} is nobody's, and does not expire`);
+    for (const owner of tree.ephemerals.keys())
+      if (!openSessions.has(owner)) this.#fail(`an ephemeral of ${formatId(owner)} is left over`);
   }
 
   async #runUntil(untilMs: number, done: () => boolean): Promise<boolean> {
@@ -230,7 +285,7 @@ class EnsembleWorld {
 
   #strike(number: number, { kind, a, b, forMs }: Fault): void {
     const leader = this.#members.find(({ mode }) => mode === 'leader');
-    const one = kind.startsWith('leader') && leader !== undefined ? leader : this.#members[a] as SimMember;
+    const one = kind.startsWith('leader') && leader !== undefined ? leader : (this.#members[a] as SimMember);
     const other = this.#members[b] as SimMember;
     this.#note(`fault ${number}: ${kind} ${one.sid} ${other.sid} ${forMs} ms`);
     switch (kind) {
@@ -343,7 +398,9 @@ class EnsembleWorld {
       const spareMs = SESSION_MS * 0.9 - SYNC_LIMIT * TICK_MS * 1.1 - SLACK_MS;
       if (atMs - heardMs >= spareMs) return true;
       // Who stands still himself does not hear what was said to him meanwhile.
-      return this.#members.some(({ stalls }) => stalls.some(([from, to]) => to >= heardMs - SESSION_MS && from <= atMs));
+      return this.#members.some(({ stalls }) =>
+        stalls.some(([from, to]) => to >= heardMs - SESSION_MS && from <= atMs),
+      );
     }
     return true;
   }
@@ -352,8 +409,13 @@ class EnsembleWorld {
     // Who joins knows the first server and itself, as a voter or an observer.
     const membership = this.#grows && i > 0 ? membershipOf([1, i + 1], 1 + (i % 2)) : this.#membership;
     return new SimMember(BigInt(i + 1), i >= voters, this.#config(), {
-      scheduler: this.#scheduler, network: this.#network, random: this.#random, membership, standaloneEnabled: !this.#grows,
-      initLimit: INIT_LIMIT, syncLimit: SYNC_LIMIT,
+      scheduler: this.#scheduler,
+      network: this.#network,
+      random: this.#random,
+      membership,
+      standaloneEnabled: !this.#grows,
+      initLimit: INIT_LIMIT,
+      syncLimit: SYNC_LIMIT,
       onEnter: (life) => {
         this.#current = life;
       },
@@ -367,9 +429,16 @@ class EnsembleWorld {
 
   #makeClient(i: number): EnsembleClient {
     return new EnsembleClient({
-      name: `c${i + 1}`, random: this.#random, sizes: this.#sizes, scheduler: this.#scheduler, network: this.#network, timeoutMs: SESSION_MS,
+      name: `c${i + 1}`,
+      random: this.#random,
+      sizes: this.#sizes,
+      scheduler: this.#scheduler,
+      network: this.#network,
+      timeoutMs: SESSION_MS,
       server: () => this.#pickServer(),
-      reconfigurable: this.#withOld ? { from: 4, members: 2, leave: true } : { members: this.#reconfigures ? this.#members.length : 0, leave: this.#grows },
+      reconfigurable: this.#withOld
+        ? { from: 4, members: 2, leave: true }
+        : { members: this.#reconfigures ? this.#members.length : 0, leave: this.#grows },
       count: () => this.#count++,
       fail: (what) => this.#fail(what),
       note: (text) => {
@@ -387,14 +456,22 @@ class EnsembleWorld {
 
   #config(): ZooCfg {
     const keys = {
-      tickTime: String(TICK_MS), dataDir: '/data', clientPort: '2181',
+      tickTime: String(TICK_MS),
+      dataDir: '/data',
+      clientPort: '2181',
       preAllocSize: String([0, 0, 4][below(this.#random, 3)]),
       snapCount: String([5, 20, 60, 1000][below(this.#random, 4)]),
       'snapshot.compression.method': below(this.#random, 4) === 0 ? 'snappy' : '',
-      localSessionsEnabled: String(this.#localSessions), localSessionsUpgradingEnabled: String(this.#localSessions),
+      localSessionsEnabled: String(this.#localSessions),
+      localSessionsUpgradingEnabled: String(this.#localSessions),
       ...(this.#reconfigures ? { reconfigEnabled: 'true', skipACL: 'yes' } : {}),
     };
-    return parseZooCfg(Object.entries(keys).map(([key, value]) => `${key}=${value}`).join('\n'), new Map([['readonlymode.enabled', String(this.#seed % 3 === 0)]]));
+    return parseZooCfg(
+      Object.entries(keys)
+        .map(([key, value]) => `${key}=${value}`)
+        .join('\n'),
+      new Map([['readonlymode.enabled', String(this.#seed % 3 === 0)]]),
+    );
   }
 
   #fail(what: string): void {

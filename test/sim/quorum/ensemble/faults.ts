@@ -4,10 +4,28 @@ import { below, type Random } from '../../../../src/base/random.ts';
 
 /** What happens to one process, or to all of them. */
 export type ProcessFault =
-  | 'kill' | 'powerCut' | 'silentPowerCut' | 'restart' | 'blackout' | 'stall' | 'leaderPowerCut' | 'leaderKill' | 'leaderStall';
+  | 'kill'
+  | 'powerCut'
+  | 'silentPowerCut'
+  | 'restart'
+  | 'blackout'
+  | 'stall'
+  | 'leaderPowerCut'
+  | 'leaderKill'
+  | 'leaderStall';
 
 export type FaultKind =
-  | ProcessFault | 'diskFull' | 'clockJump' | 'part' | 'alone' | 'cut' | 'heal' | 'slowDisk' | 'badSync' | 'clientsAway' | 'leaderAlone';
+  | ProcessFault
+  | 'diskFull'
+  | 'clockJump'
+  | 'part'
+  | 'alone'
+  | 'cut'
+  | 'heal'
+  | 'slowDisk'
+  | 'badSync'
+  | 'clientsAway'
+  | 'leaderAlone';
 
 export interface Fault {
   readonly atMs: number;
@@ -19,8 +37,30 @@ export interface Fault {
 }
 
 const KINDS: readonly FaultKind[] = [
-  'kill', 'powerCut', 'powerCut', 'silentPowerCut', 'part', 'part', 'alone', 'alone', 'cut', 'heal', 'heal', 'stall', 'slowDisk', 'badSync',
-  'blackout', 'diskFull', 'clockJump', 'clientsAway', 'restart', 'leaderPowerCut', 'leaderKill', 'leaderAlone', 'leaderAlone', 'leaderStall',
+  'kill',
+  'powerCut',
+  'powerCut',
+  'silentPowerCut',
+  'part',
+  'part',
+  'alone',
+  'alone',
+  'cut',
+  'heal',
+  'heal',
+  'stall',
+  'slowDisk',
+  'badSync',
+  'blackout',
+  'diskFull',
+  'clockJump',
+  'clientsAway',
+  'restart',
+  'leaderPowerCut',
+  'leaderKill',
+  'leaderAlone',
+  'leaderAlone',
+  'leaderStall',
 ];
 
 export function planFaults(random: Random, members: number, untilMs: number): Fault[] {

@@ -5,7 +5,11 @@
  */
 
 import { counterOf, epochOf, formatId } from '../../../../src/model/zxid.ts';
-import { formatMembership, parseMembershipText, type Membership } from '../../../../src/ensemble/replication/quorum/membership.ts';
+import {
+  formatMembership,
+  parseMembershipText,
+  type Membership,
+} from '../../../../src/ensemble/replication/quorum/membership.ts';
 import { decodeTransaction, encodeTransaction } from '../../../../src/ensemble/txn/transaction-codec.ts';
 import type { Transaction } from '../../../../src/ensemble/txn/transaction.ts';
 
@@ -50,7 +54,7 @@ export class History {
   /** Entries on their way to a member's log, as they are in the file. */
   appended(sid: bigint, bytes: Uint8Array, nowMs: number): void {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const length = view.getInt32(at + 8);
       this.#append(sid, Buffer.from(bytes.slice(at + 12, at + 12 + length)), nowMs);
       at += length + 13;
@@ -59,10 +63,12 @@ export class History {
 
   /** A leader begins to serve. */
   began({ epoch, sid, start }: Established): void {
-    if (this.#established.some((other) => other.epoch === epoch)) this.#fail(`epoch ${epoch} has two leaders; ${sid} is the second`);
+    if (this.#established.some((other) => other.epoch === epoch))
+      this.#fail(`epoch ${epoch} has two leaders; ${sid} is the second`);
     this.#established.push({ epoch, sid, start });
     for (const zxid of this.#applied) {
-      if (epochOf(zxid) < epoch && zxid > start) this.#fail(`${sid} leads epoch ${epoch} from ${formatId(start)}, without the committed ${formatId(zxid)}`);
+      if (epochOf(zxid) < epoch && zxid > start)
+        this.#fail(`${sid} leads epoch ${epoch} from ${formatId(start)}, without the committed ${formatId(zxid)}`);
     }
   }
 
@@ -79,7 +85,8 @@ export class History {
     const { version } = membership;
     const body = this.proposed.get(version)?.txn.body;
     const proposed = body?.type === RECONFIG && String(Buffer.from(body.data ?? [])) === formatMembership(membership);
-    if (counterOf(version) !== 0 && !proposed) this.#fail(`${sid} leads epoch ${epoch} with the configuration ${formatId(version)}, which nobody proposed`);
+    if (counterOf(version) !== 0 && !proposed)
+      this.#fail(`${sid} leads epoch ${epoch} with the configuration ${formatId(version)}, which nobody proposed`);
   }
 
   /** A member that serves clients applied a transaction. @param before what its tree had */
@@ -87,11 +94,14 @@ export class History {
     const { zxid } = txn.header;
     const known = this.proposed.get(zxid);
     if (known === undefined) this.#fail(`${sid} applies ${formatId(zxid)}, which nobody proposed`);
-    else if (!known.bytes.equals(encodeTransaction(txn))) this.#fail(`${sid} applies another ${formatId(zxid)} than was proposed`);
-    else if (!this.#applied.has(zxid) && !this.#hasQuorum(zxid, known.holders)) this.#fail(`${formatId(zxid)} is applied by ${sid}, and no quorum has it`);
+    else if (!known.bytes.equals(encodeTransaction(txn)))
+      this.#fail(`${sid} applies another ${formatId(zxid)} than was proposed`);
+    else if (!this.#applied.has(zxid) && !this.#hasQuorum(zxid, known.holders))
+      this.#fail(`${formatId(zxid)} is applied by ${sid}, and no quorum has it`);
     if (!this.#follows(zxid, before)) this.#fail(`${sid} applies ${formatId(zxid)} after ${formatId(before)}`);
     const cut = this.#cutBefore(zxid);
-    if (cut !== undefined) this.#fail(`${sid} applies ${formatId(zxid)}, and epoch ${cut.epoch} began at ${formatId(cut.start)} without it`);
+    if (cut !== undefined)
+      this.#fail(`${sid} applies ${formatId(zxid)}, and epoch ${cut.epoch} began at ${formatId(cut.start)} without it`);
     this.#applied.add(zxid);
   }
 
@@ -123,8 +133,20 @@ export class History {
     for (const [epoch, membership] of this.#beganWith) {
       if (epoch <= epochOf(zxid) && membership.version > newest.version) newest = membership;
     }
-    for (const [of, { txn: { body } }] of this.proposed) {
-      if (body.type !== RECONFIG || body.data === null || of > zxid || of < newest.version || this.#cutBefore(of) !== undefined) continue;
+    for (const [
+      of,
+      {
+        txn: { body },
+      },
+    ] of this.proposed) {
+      if (
+        body.type !== RECONFIG ||
+        body.data === null ||
+        of > zxid ||
+        of < newest.version ||
+        this.#cutBefore(of) !== undefined
+      )
+        continue;
       newest = parseMembershipText(String(Buffer.from(body.data)), { standaloneEnabled: false });
     }
     return newest.verifier.hasQuorum(holders);

@@ -14,14 +14,21 @@ const withTrace = withLogs || process.env['SIM_SEED'] !== undefined;
 let report: Partial<EnsembleReport> = {};
 
 process.on('unhandledRejection', (error) => {
-  process.stdout.write(`${JSON.stringify({ ...report, violations: [`nobody caught ${error instanceof Error ? error.stack ?? '' : String(error)}`] })}\n`);
+  process.stdout.write(
+    `${JSON.stringify({ ...report, violations: [`nobody caught ${error instanceof Error ? (error.stack ?? '') : String(error)}`] })}\n`,
+  );
   process.exit(1);
 });
 
 for (let i = 0; i < count; i++) {
   const seed = from + i * stride;
   report = { seed };
-  report = await runEnsemble({ seed, withLogs, withOld, ...(faults === undefined ? {} : { onlyFaults: new Set(faults.split(',').map(Number)) }) });
+  report = await runEnsemble({
+    seed,
+    withLogs,
+    withOld,
+    ...(faults === undefined ? {} : { onlyFaults: new Set(faults.split(',').map(Number)) }),
+  });
   const { violations = [] } = report;
   const { trace, ...rest } = report;
   process.stdout.write(`${JSON.stringify(violations.length > 0 || withTrace ? { ...rest, trace } : rest)}\n`);

@@ -20,13 +20,16 @@ const NOBODY: SimHandler = { onData: () => undefined, onClose: () => undefined }
 
 /** @param voters so many of them vote, the others observe */
 export function membershipOf(sids: readonly number[], voters: number): Membership {
-  return makeMembership(sids.map((sid, i) => ({
-    sid: BigInt(sid),
-    addresses: [{ host: `n${sid}`, quorumPort: 2888, electionPort: 3888 }],
-    role: i < voters ? 'participant' as const : 'observer' as const,
-    client: { host: `n${sid}`, port: 2181 },
-    secureClient: null, unreadClients: null,
-  })));
+  return makeMembership(
+    sids.map((sid, i) => ({
+      sid: BigInt(sid),
+      addresses: [{ host: `n${sid}`, quorumPort: 2888, electionPort: 3888 }],
+      role: i < voters ? ('participant' as const) : ('observer' as const),
+      client: { host: `n${sid}`, port: 2181 },
+      secureClient: null,
+      unreadClients: null,
+    })),
+  );
 }
 
 type Accept = (socket: CarriedSocket) => SocketHandler | null;
@@ -45,7 +48,8 @@ export function listenAt(place: MemberPlace, at: { readonly port: number }, acce
     return carried;
   });
   return Promise.resolve({
-    host, port: at.port,
+    host,
+    port: at.port,
     close: () => {
       stop();
       return Promise.resolve();
@@ -59,14 +63,20 @@ export function quorumNetworkAt(place: MemberPlace): QuorumNetwork {
     election: (onInput) => new SimElectionNetwork(place, onInput),
     listen: (at, accept) => listenAt(place, at, accept),
     connect({ to, timeoutMs }, onOpen, onFail) {
-      network.connect(host, to, timeoutMs, (socket) => {
-        if (!alive()) return NOBODY;
-        const carried = new CarriedSocket(scheduler, socket, enter);
-        enter(() => {
-          carried.handler = onOpen(carried);
-        });
-        return carried;
-      }, () => enter(() => onFail('nobody answers')));
+      network.connect(
+        host,
+        to,
+        timeoutMs,
+        (socket) => {
+          if (!alive()) return NOBODY;
+          const carried = new CarriedSocket(scheduler, socket, enter);
+          enter(() => {
+            carried.handler = onOpen(carried);
+          });
+          return carried;
+        },
+        () => enter(() => onFail('nobody answers')),
+      );
     },
   };
 }
@@ -117,12 +127,18 @@ class SimElectionNetwork implements ElectionNetwork {
     const { network, host, alive } = this.#place;
     const [address] = addresses;
     if (address === undefined) return;
-    network.connect(host, address, timeoutMs, (socket) => {
-      if (!alive()) return NOBODY;
-      const { link, handler } = this.#adopt(socket);
-      this.#tell({ kind: 'connected', sid, link });
-      return handler;
-    }, () => this.#tell({ kind: 'connectFailed', sid }));
+    network.connect(
+      host,
+      address,
+      timeoutMs,
+      (socket) => {
+        if (!alive()) return NOBODY;
+        const { link, handler } = this.#adopt(socket);
+        this.#tell({ kind: 'connected', sid, link });
+        return handler;
+      },
+      () => this.#tell({ kind: 'connectFailed', sid }),
+    );
   }
 
   #write(link: number, bytes: Uint8Array): void {

@@ -104,6 +104,7 @@ function look({ send }: LeaderEffects, endOf: ReadonlyMap<LinkId, bigint>): void
     // Behind a proposal of the history comes its commit; behind one that is under way another one, or NEWLEADER.
     const walked = send[i + 2]?.link === link && send[i + 2]?.message.kind === 'commit';
     if (kind !== 'trunc' || end === undefined || !walked) return;
-    if (epochOf(message.zxid) !== epochOf(end)) watcher?.broken(`a TRUNC from ${formatId(end)} to ${formatId(message.zxid)}, across an epoch`);
+    if (epochOf(message.zxid) !== epochOf(end))
+      watcher?.broken(`a TRUNC from ${formatId(end)} to ${formatId(message.zxid)}, across an epoch`);
   });
 }

@@ -26,10 +26,20 @@ const NOT_READ_ONLY = -119;
 const NO_NODE = -101;
 /** Everything that is a write, or needs a leader. */
 const WRITES: readonly (readonly [number, Uint8Array])[] = [
-  [1, ask.create('/from-reader', 'x')], [1, ask.create('/from-reader', 'x', 1)], [2, ask.delete('/from-reader')], [5, ask.setData('/', 'x')],
-  [9, ask.path('/')], [14, ask.multi([5, ask.setData('/', 'x')])], [15, ask.create('/from-reader', 'x', 2)],
+  [1, ask.create('/from-reader', 'x')],
+  [1, ask.create('/from-reader', 'x', 1)],
+  [2, ask.delete('/from-reader')],
+  [5, ask.setData('/', 'x')],
+  [9, ask.path('/')],
+  [14, ask.multi([5, ask.setData('/', 'x')])],
+  [15, ask.create('/from-reader', 'x', 2)],
 ];
-const READS: readonly (readonly [number, Uint8Array])[] = [[3, ask.read('/from-reader')], [4, ask.read('/')], [12, ask.read('/', true)], [11, Buffer.alloc(0)]];
+const READS: readonly (readonly [number, Uint8Array])[] = [
+  [3, ask.read('/from-reader')],
+  [4, ask.read('/')],
+  [12, ask.read('/', true)],
+  [11, Buffer.alloc(0)],
+];
 
 export class ReadOnlyClient {
   resting = false;
@@ -48,7 +58,11 @@ export class ReadOnlyClient {
 
   /** Nothing that was proposed came from a read-only server's client. */
   judge({ proposed }: History): void {
-    for (const { txn: { header: { sessionId, zxid } } } of proposed.values()) {
+    for (const {
+      txn: {
+        header: { sessionId, zxid },
+      },
+    } of proposed.values()) {
       if (this.#sessions.has(sessionId)) this.#parts.fail(`${formatId(zxid)} is of a read-only server’s session`);
     }
   }
@@ -70,16 +84,22 @@ export class ReadOnlyClient {
   /** @param onData is told of everything that has come so far */
   #open(host: string, first: Uint8Array, onData: (bytes: Buffer, socket: SimSocket) => void): void {
     let received: Buffer = Buffer.alloc(0);
-    this.#parts.network.connect('reader', { host, port: CLIENT_PORT }, CONNECT_MS, (socket) => {
-      socket.write(new Uint8Array(first));
-      return {
-        onData: (bytes) => {
-          received = Buffer.concat([received, bytes]);
-          onData(received, socket);
-        },
-        onClose: () => undefined,
-      };
-    }, () => undefined);
+    this.#parts.network.connect(
+      'reader',
+      { host, port: CLIENT_PORT },
+      CONNECT_MS,
+      (socket) => {
+        socket.write(new Uint8Array(first));
+        return {
+          onData: (bytes) => {
+            received = Buffer.concat([received, bytes]);
+            onData(received, socket);
+          },
+          onClose: () => undefined,
+        };
+      },
+      () => undefined,
+    );
   }
 
   #talk(host: string): void {
@@ -92,7 +112,10 @@ export class ReadOnlyClient {
         const frame = bytes.subarray(at + 4, at + 4 + bytes.readInt32BE(at));
         at += 4 + frame.length;
         if (answered >= 0) this.#judge(host, order[answered] as readonly [number, Uint8Array], frame);
-        else if (this.#welcome(frame)) order.forEach(([type, body], i) => socket.write(new Uint8Array(framed(Buffer.concat([jute.int(i + 1), jute.int(type), body])))));
+        else if (this.#welcome(frame))
+          order.forEach(([type, body], i) =>
+            socket.write(new Uint8Array(framed(Buffer.concat([jute.int(i + 1), jute.int(type), body])))),
+          );
         else socket.close();
       }
       if (answered === order.length) socket.close();
@@ -110,7 +133,10 @@ export class ReadOnlyClient {
     const { err } = parseReply(payload);
     const isWrite = WRITES.some(([of]) => of === type);
     const fits = isWrite ? err === NOT_READ_ONLY : err === 0 || err === NO_NODE;
-    if (!fits) this.#parts.fail(`${host} is read-only and answers operation ${type} with ${err} at ${formatId(payload.readBigInt64BE(4))}`);
+    if (!fits)
+      this.#parts.fail(
+        `${host} is read-only and answers operation ${type} with ${err} at ${formatId(payload.readBigInt64BE(4))}`,
+      );
     this.answers++;
   }
 }

@@ -9,7 +9,11 @@ import { silentLogger, type Logger } from '../../../../src/base/logger.ts';
 import type { ZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
 import { QuorumPeer, type QuorumPeerEnvironment } from '../../../../src/ensemble/peer/quorum-peer.ts';
 import type { StoredDatabase } from '../../../../src/ensemble/peer/stored-database.ts';
-import { formatMembership, makeMembership, type Membership } from '../../../../src/ensemble/replication/quorum/membership.ts';
+import {
+  formatMembership,
+  makeMembership,
+  type Membership,
+} from '../../../../src/ensemble/replication/quorum/membership.ts';
 import type { ServerSpec } from '../../../../src/ensemble/replication/quorum/server-spec.ts';
 import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
@@ -103,7 +107,13 @@ export class SimMember {
     onEnter(life);
     life.environment = this.#environment(life);
     const options = {
-      config: this.#config, configText: '', jaas: null, sid: this.sid, initLimit, syncLimit, standaloneEnabled,
+      config: this.#config,
+      configText: '',
+      jaas: null,
+      sid: this.sid,
+      initLimit,
+      syncLimit,
+      standaloneEnabled,
       membership: this.#known(),
       configFiles: {
         saveNext: (text: string) => {
@@ -121,13 +131,16 @@ export class SimMember {
       },
       onFailure: (error: unknown) => this.#failed(life, error),
     };
-    QuorumPeer.start(life.environment, options).then((member) => {
-      if (!life.over) life.member = member;
-    }, (error: unknown) => {
-      if (life.over) return;
-      if (/ENOSPC|EIO/.test(String(error))) this.#failed(life, error);
-      else onBroken(`${this.sid} does not start: ${String(error)}`);
-    });
+    QuorumPeer.start(life.environment, options).then(
+      (member) => {
+        if (!life.over) life.member = member;
+      },
+      (error: unknown) => {
+        if (life.over) return;
+        if (/ENOSPC|EIO/.test(String(error))) this.#failed(life, error);
+        else onBroken(`${this.sid} does not start: ${String(error)}`);
+      },
+    );
   }
 
   /** @param power whether the disk loses what was not synced @param silently nobody is told that the host is gone */
@@ -222,15 +235,21 @@ export class SimMember {
     return {
       clock: this.#clock(enter),
       random: seededRandom(random.uint32()),
-      logger: this.#logger(), digests: nodeDigests, gzip: nodeGzip,
-      snapshots: storage, logs: storage, snapshotDirectory: '/data/version-2', logDirectory: '/data/version-2',
+      logger: this.#logger(),
+      digests: nodeDigests,
+      gzip: nodeGzip,
+      snapshots: storage,
+      logs: storage,
+      snapshotDirectory: '/data/version-2',
+      logDirectory: '/data/version-2',
       defer: (fn) => void scheduler.after(0, () => enter(fn)),
       host: { environment: () => [], openFiles: () => null, formatDate: String },
       listenHttp: () => Promise.reject(new Error('no HTTP here')),
-      listen: (at, accept) => listenAt(place, at, (socket) => {
-        onAccept(socket.remotePort, life.member?.state.epoch ?? 0);
-        return accept(socket);
-      }),
+      listen: (at, accept) =>
+        listenAt(place, at, (socket) => {
+          onAccept(socket.remotePort, life.member?.state.epoch ?? 0);
+          return accept(socket);
+        }),
       quorum: quorumNetworkAt(place),
     };
   }
@@ -238,7 +257,14 @@ export class SimMember {
   #logger(): Logger {
     const { note, withLogs } = this.#parts;
     if (!withLogs) return silentLogger;
-    return { log: (level, message, fields = {}) => note(`  ${this.sid} ${level}: ${message} ${Object.entries(fields).map(([key, value]) => `${key}=${String(value)}`).join(' ')}`) };
+    return {
+      log: (level, message, fields = {}) =>
+        note(
+          `  ${this.sid} ${level}: ${message} ${Object.entries(fields)
+            .map(([key, value]) => `${key}=${String(value)}`)
+            .join(' ')}`,
+        ),
+    };
   }
 
   #clock(enter: (fn: () => void) => void): Clock {

@@ -4,7 +4,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { walkTree, type WalkedNode } from '../../../unit/ensemble/tree/walk.ts';
 
 /** The configuration stands in the tree without a transaction, at times that are each member's own. */
-const ofClients = (nodes: readonly WalkedNode[]): WalkedNode[] => nodes.filter(({ path }) => path !== '/zookeeper/config');
+const ofClients = (nodes: readonly WalkedNode[]): WalkedNode[] =>
+  nodes.filter(({ path }) => path !== '/zookeeper/config');
 
 /** @returns the first node that differs, in words; null when none does */
 export function treeDifference(tree: Parameters<typeof walkTree>[0], history: readonly WalkedNode[]): string | null {

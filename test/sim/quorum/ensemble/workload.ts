@@ -6,7 +6,18 @@ import { ask } from '../../../interop/server-conversation.ts';
 
 export interface Asked {
   readonly type: number;
-  readonly kind: 'create' | 'delete' | 'setData' | 'multi' | 'close' | 'reconfig' | 'read' | 'children' | 'exists' | 'sync' | 'setWatches';
+  readonly kind:
+    | 'create'
+    | 'delete'
+    | 'setData'
+    | 'multi'
+    | 'close'
+    | 'reconfig'
+    | 'read'
+    | 'children'
+    | 'exists'
+    | 'sync'
+    | 'setWatches';
   readonly path: string;
   readonly body: Buffer;
   /** It becomes a transaction. */
@@ -28,7 +39,8 @@ const DATA_BYTES_MAX = 1_000_000;
 const LARGE_ONE_IN = 500;
 
 /** A value of any size: a large one is in pieces wherever it comes through. */
-const anySize = (random: Random, tag: string): string => tag.padEnd(Math.min(DATA_BYTES_MAX, below(random, 2 ** (10 + below(random, 11)))), '.');
+const anySize = (random: Random, tag: string): string =>
+  tag.padEnd(Math.min(DATA_BYTES_MAX, below(random, 2 ** (10 + below(random, 11)))), '.');
 const sized = (random: Random, tag: string): string => (below(random, LARGE_ONE_IN) === 0 ? anySize(random, tag) : tag);
 
 /** What a client leaves when it has nothing more to write: most of the tree, as a rule. */
@@ -50,7 +62,12 @@ export interface Reconfigurable {
  * @param sizes chance for the sizes of values alone
  * @param tag data that nobody else writes
  */
-export function nextCall(random: Random, sizes: Random, tag: string, { members, leave, from = 1 }: Reconfigurable): Asked[] {
+export function nextCall(
+  random: Random,
+  sizes: Random,
+  tag: string,
+  { members, leave, from = 1 }: Reconfigurable,
+): Asked[] {
   if (members > 0 && below(random, 30) === 0) {
     const sid = from + below(random, members);
     if (leave && below(random, 3) === 0) return [reconfig(null, String(sid))];
@@ -86,7 +103,9 @@ export function nextCall(random: Random, sizes: Random, tag: string, { members, 
     case 15:
       return [{ type: 12, kind: 'children', path, body: ask.read(path, true), watch: 'child' }];
     case 16:
-      return below(random, 12) === 0 ? [{ type: -11, kind: 'close', path: '', body: Buffer.alloc(0), writes: true }] : [sync(path)];
+      return below(random, 12) === 0
+        ? [{ type: -11, kind: 'close', path: '', body: Buffer.alloc(0), writes: true }]
+        : [sync(path)];
     default:
       return [setData(path, sized(sizes, tag), below(random, 2) === 0 ? below(random, 6) : -1)];
   }
@@ -112,12 +131,21 @@ function sync(path: string): Asked {
 const joining = (sid: number, role: string): string => `server.${sid}=n${sid}:2888:3888:${role};n${sid}:2181`;
 
 function reconfig(joins: string | null, leaves: string | null): Asked {
-  return { type: 16, kind: 'reconfig', path: '', writes: true, body: Buffer.concat([jute.string(joins), jute.string(leaves), jute.string(null), jute.long(-1n)]) };
+  return {
+    type: 16,
+    kind: 'reconfig',
+    path: '',
+    writes: true,
+    body: Buffer.concat([jute.string(joins), jute.string(leaves), jute.string(null), jute.long(-1n)]),
+  };
 }
 
 function multi(random: Random, path: string, data: string): Asked {
   const parts: (readonly [number, Uint8Array])[] = [
-    [1, ask.create(`${path}/m`, data)], [5, ask.setData(path, data)], [2, ask.delete(`${path}/m`)], [13, ask.delete(path, below(random, 3))],
+    [1, ask.create(`${path}/m`, data)],
+    [5, ask.setData(path, data)],
+    [2, ask.delete(`${path}/m`)],
+    [13, ask.delete(path, below(random, 3))],
   ];
   const body = ask.multi(...parts.filter(() => below(random, 3) > 0));
   return { type: 14, kind: 'multi', path, data, writes: true, body };

@@ -5,13 +5,24 @@ import { ClientConnection, type ConnectionOwner } from '../../../../src/ensemble
 import { ClientConnections } from '../../../../src/ensemble/clients/client-connections.ts';
 import { settle, TestClient } from '../server/harness.ts';
 
-function connected(connections: ClientConnections, outstanding: number): { readonly socket: TestClient; readonly connection: ClientConnection } {
+function connected(
+  connections: ClientConnections,
+  outstanding: number,
+): { readonly socket: TestClient; readonly connection: ClientConnection } {
   const socket = new TestClient('1.1.1.1');
   const owner: ConnectionOwner = {
-    admitted: () => undefined, overloaded: () => false, nowMs: () => 0,
+    admitted: () => undefined,
+    overloaded: () => false,
+    nowMs: () => 0,
     closed: (connection) => connections.remove(connection),
   };
-  const connection = new ClientConnection({ key: connections.newKey(), socket, owner, requestBytesMax: 1000, establishedMs: 0 });
+  const connection = new ClientConnection({
+    key: connections.newKey(),
+    socket,
+    owner,
+    requestBytesMax: 1000,
+    establishedMs: 0,
+  });
   socket.handler = connection;
   connection.outstanding = outstanding;
   connections.add(connection);

@@ -20,13 +20,23 @@ async function open(text: string) {
   const connections = new ClientConnections({ perAddress: config.maxClientCnxns, all: 0 });
   const accepted: boolean[] = [];
   const ports = await ClientPorts.open(config, readClientPortSettings(config), {
-    connections, stats, clock: new TestClock(), logger: silentLogger,
+    connections,
+    stats,
+    clock: new TestClock(),
+    logger: silentLogger,
     listen: (options, accept) => {
       if (options.port === 7) return Promise.reject(new Error('it is in use'));
       const place = { ...options, closed: false };
       opened.push(place);
       accept({} as Parameters<typeof accept>[0]);
-      return Promise.resolve({ host: options.host ?? '::', port: options.port, close: () => { place.closed = true; return Promise.resolve(); } });
+      return Promise.resolve({
+        host: options.host ?? '::',
+        port: options.port,
+        close: () => {
+          place.closed = true;
+          return Promise.resolve();
+        },
+      });
     },
     accept: (_socket, onSecurePort) => {
       accepted.push(onSecurePort);
@@ -45,12 +55,30 @@ describe('ports for clients', () => {
   test.each([
     ['clientPort=1', [[1, 'in the clear', false]]],
     [`secureClientPort=2\nsecureClientPortAddress=::1\n${stores}`, [[2, 'TLS', true]]],
-    [`clientPort=1\nsecureClientPort=2\n${stores}`, [[1, 'in the clear', false], [2, 'TLS', true]]],
+    [
+      `clientPort=1\nsecureClientPort=2\n${stores}`,
+      [
+        [1, 'in the clear', false],
+        [2, 'TLS', true],
+      ],
+    ],
     [`clientPort=1\nclient.portUnification=true\n${stores}`, [[1, 'both', false]]],
-    [`clientPort=1\nsecureClientPort=2\nclient.portUnification=true\n${stores}`, [[1, 'both', false], [2, 'TLS', true]]],
+    [
+      `clientPort=1\nsecureClientPort=2\nclient.portUnification=true\n${stores}`,
+      [
+        [1, 'both', false],
+        [2, 'TLS', true],
+      ],
+    ],
   ])('%j', async (text, expected) => {
     const { ports, opened, accepted } = await open(text);
-    expect(opened.map(({ port, tls }, at) => [port, tls === undefined ? 'in the clear' : tls.plainToo ? 'both' : 'TLS', accepted[at]])).toEqual(expected);
+    expect(
+      opened.map(({ port, tls }, at) => [
+        port,
+        tls === undefined ? 'in the clear' : tls.plainToo ? 'both' : 'TLS',
+        accepted[at],
+      ]),
+    ).toEqual(expected);
     expect(portsOf(ports).port).toBe(text.includes('clientPort=1') ? 1 : -1);
     expect(portsOf(ports).securePort).toBe(text.includes('secureClientPort=2') ? 2 : -1);
   });
@@ -73,20 +101,44 @@ describe('ports for clients', () => {
     const { ports, opened } = await open(`clientPort=1\n${stores}`);
     await portsOf(ports).move({ host: '::', port: 4 }, true);
     await portsOf(ports).move(null, false);
-    expect([portsOf(ports).port, portsOf(ports).securePort, opened.map(({ tls, closed }) => [tls !== undefined, closed])]).toEqual([-1, 4, [[false, true], [true, false]]]);
+    expect([
+      portsOf(ports).port,
+      portsOf(ports).securePort,
+      opened.map(({ tls, closed }) => [tls !== undefined, closed]),
+    ]).toEqual([
+      -1,
+      4,
+      [
+        [false, true],
+        [true, false],
+      ],
+    ]);
   });
 
   test('handshakes count among the connections of their address, and have a limit of their own', async () => {
-    const { ports, opened, stats } = await open(`secureClientPort=2\nmaxClientCnxns=3\nnetty.server.outstandingHandshake.limit=4\n${stores}`);
+    const { ports, opened, stats } = await open(
+      `secureClientPort=2\nmaxClientCnxns=3\nnetty.server.outstandingHandshake.limit=4\n${stores}`,
+    );
     const gate = opened[0]?.tls?.handshakes;
     if (gate === undefined) throw new Error('no gate');
-    expect(['a', 'a', 'a', 'a', 'b', 'b'].map((address) => gate.begin(address))).toEqual([true, true, true, false, true, false]);
+    expect(['a', 'a', 'a', 'a', 'b', 'b'].map((address) => gate.begin(address))).toEqual([
+      true,
+      true,
+      true,
+      false,
+      true,
+      false,
+    ]);
     expect(portsOf(ports).handshakes).toBe(4);
     gate.end('a', 'nonsense', false);
     gate.end('b', null, false);
     expect(portsOf(ports).handshakes).toBe(2);
     expect(gate.begin('a')).toBe(true);
     const counters = new Map<string, number>(stats.counters());
-    expect([counters.get('connection_rejected'), counters.get('tls_handshake_exceeded'), counters.get('unsuccessful_handshake')]).toEqual([1, 1, 1]);
+    expect([
+      counters.get('connection_rejected'),
+      counters.get('tls_handshake_exceeded'),
+      counters.get('unsuccessful_handshake'),
+    ]).toEqual([1, 1, 1]);
   });
 });

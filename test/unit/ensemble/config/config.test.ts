@@ -42,9 +42,18 @@ describe('properties text', () => {
 describe('zoo.cfg', () => {
   test('has defaults for all but two keys', () => {
     expect(parseZooCfg(base)).toMatchObject({
-      dataDir: '/data', dataLogDir: '/data', tickMs: 3000, clientPort: 2181, clientPortAddress: null, maxClientCnxns: 60,
-      minSessionTimeoutMs: 6000, maxSessionTimeoutMs: 60_000, snapRetainCount: 3, purgeIntervalMs: 0,
-      clientPortListenBacklog: -1, reconfigEnabled: false,
+      dataDir: '/data',
+      dataLogDir: '/data',
+      tickMs: 3000,
+      clientPort: 2181,
+      clientPortAddress: null,
+      maxClientCnxns: 60,
+      minSessionTimeoutMs: 6000,
+      maxSessionTimeoutMs: 60_000,
+      snapRetainCount: 3,
+      purgeIntervalMs: 0,
+      clientPortListenBacklog: -1,
+      reconfigEnabled: false,
     });
   });
 
@@ -63,31 +72,54 @@ peerType=participant
 snapCount=7
 4lw.commands.whitelist=*
 `;
-    const cfg = parseZooCfg(text, new Map([['zookeeper.snapCount', '9'], ['zookeeper.skipACL', 'yes']]));
+    const cfg = parseZooCfg(
+      text,
+      new Map([
+        ['zookeeper.snapCount', '9'],
+        ['zookeeper.skipACL', 'yes'],
+      ]),
+    );
     expect(cfg).toMatchObject({
-      dataLogDir: '/logs', tickMs: 500, clientPortAddress: '127.0.0.1', maxClientCnxns: 0, minSessionTimeoutMs: 100,
-      maxSessionTimeoutMs: 10_000, snapRetainCount: 3, purgeIntervalMs: 86_400_000,
+      dataLogDir: '/logs',
+      tickMs: 500,
+      clientPortAddress: '127.0.0.1',
+      maxClientCnxns: 0,
+      minSessionTimeoutMs: 100,
+      maxSessionTimeoutMs: 10_000,
+      snapRetainCount: 3,
+      purgeIntervalMs: 86_400_000,
     });
     // As in Apache's server, the file wins over -D.
     expect(Object.fromEntries(cfg.properties)).toEqual({
-      'zookeeper.snapCount': '7', 'zookeeper.skipACL': 'yes', 'zookeeper.4lw.commands.whitelist': '*',
+      'zookeeper.snapCount': '7',
+      'zookeeper.skipACL': 'yes',
+      'zookeeper.4lw.commands.whitelist': '*',
     });
   });
 
-  test('takes numbers below 0 for no limit and for off where Apache\'s server does', () => {
-    expect(parseZooCfg(`${base}maxClientCnxns=-1\nautopurge.purgeInterval=-1\nautopurge.snapRetainCount=-1`))
-      .toMatchObject({ maxClientCnxns: 0, purgeIntervalMs: 0, snapRetainCount: 3 });
+  test("takes numbers below 0 for no limit and for off where Apache's server does", () => {
+    expect(
+      parseZooCfg(`${base}maxClientCnxns=-1\nautopurge.purgeInterval=-1\nautopurge.snapRetainCount=-1`),
+    ).toMatchObject({ maxClientCnxns: 0, purgeIntervalMs: 0, snapRetainCount: 3 });
   });
 
   test.each([
-    ['2', 7_200_000], ['10m', 600_000], ['90S', 90_000], ['1500ms', 1_500], ['2d', 172_800_000], ['0m', 0],
+    ['2', 7_200_000],
+    ['10m', 600_000],
+    ['90S', 90_000],
+    ['1500ms', 1_500],
+    ['2d', 172_800_000],
+    ['0m', 0],
   ])('reads autopurge.purgeInterval=%s as from 3.10 on', (text, purgeIntervalMs) => {
     expect(parseZooCfg(`${base}autopurge.purgeInterval=${text}`)).toMatchObject({ purgeIntervalMs });
   });
 
   test.each([
     ['clientPort=1', 'dataDir is not set'],
-    [`${base}autopurge.purgeInterval=2x`, 'autopurge.purgeInterval=2x: a whole number is needed, with or without a unit'],
+    [
+      `${base}autopurge.purgeInterval=2x`,
+      'autopurge.purgeInterval=2x: a whole number is needed, with or without a unit',
+    ],
     ['dataDir=/d', 'clientPort is not set'],
     [`${base}tickTime=x`, 'tickTime=x: a whole number is needed'],
     [`${base}tickTime=0`, 'tickTime=0: must be between'],
@@ -110,19 +142,26 @@ snapCount=7
   });
 
   test('lets switches of missing parts stand as long as they are off', () => {
-    expect(() => parseZooCfg(`${base}sslQuorum=false\nadmin.enableServer=false\nlocalSessionsEnabled=false`)).not.toThrow();
+    expect(() =>
+      parseZooCfg(`${base}sslQuorum=false\nadmin.enableServer=false\nlocalSessionsEnabled=false`),
+    ).not.toThrow();
   });
 });
 
 describe('comments behind values', () => {
   test('are found in every key but passwords', () => {
-    const text = '# c\ndataDir=/d # data\nclientPort=2181\t# clients\nssl.keyStore.password=a #b\na=b#c\nserver.1=h:1:2 # one\n';
+    const text =
+      '# c\ndataDir=/d # data\nclientPort=2181\t# clients\nssl.keyStore.password=a #b\na=b#c\nserver.1=h:1:2 # one\n';
     expect(keysWithComments(text)).toEqual(['dataDir', 'clientPort', 'server.1']);
   });
 
   test('are spoken of where they spoil a value', () => {
-    expect(withWordOnComments('clientPort=2181 # x: a whole number is needed')).toMatch(/needed\. .*comments have lines of their own$/);
-    expect(withWordOnComments('clientPort=2181#: a whole number is needed')).toBe('clientPort=2181#: a whole number is needed');
+    expect(withWordOnComments('clientPort=2181 # x: a whole number is needed')).toMatch(
+      /needed\. .*comments have lines of their own$/,
+    );
+    expect(withWordOnComments('clientPort=2181#: a whole number is needed')).toBe(
+      'clientPort=2181#: a whole number is needed',
+    );
   });
 });
 
@@ -136,31 +175,53 @@ describe('settings', () => {
     expect(() => settings({ 'jute.maxbuffer': '-0x200000' })).toThrow('must be between 1 ');
   });
 
-  test('have the defaults of Apache\'s server', () => {
+  test("have the defaults of Apache's server", () => {
     expect(settings({})).toMatchObject({
-      requestBytesMax: 0xfffff, globalOutstandingLimit: 1000, snapCount: 100_000, preallocateBytes: 64 * 1024 * 1024,
-      forceSync: true, extendedTypes: false, digestEnabled: true, skipAcl: false, enforceQuota: false, superDigest: null,
-      digestAlgorithm: 'SHA1', sessionlessTimeoutMs: 10_000, containerCheckMs: 60_000, containerNeverUsedMs: 0,
+      requestBytesMax: 0xfffff,
+      globalOutstandingLimit: 1000,
+      snapCount: 100_000,
+      preallocateBytes: 64 * 1024 * 1024,
+      forceSync: true,
+      extendedTypes: false,
+      digestEnabled: true,
+      skipAcl: false,
+      enforceQuota: false,
+      superDigest: null,
+      digestAlgorithm: 'SHA1',
+      sessionlessTimeoutMs: 10_000,
+      containerCheckMs: 60_000,
+      containerNeverUsedMs: 0,
     });
     expect(settings({}).words).toEqual(new Set(['srvr']));
   });
 
   test('read what is set', () => {
-    expect(settings({ 'jute.maxbuffer': '4194304', 'zookeeper.forceSync': 'no', 'zookeeper.snapCount': '0' })).toMatchObject({
-      requestBytesMax: 4194304, forceSync: false, snapCount: 2,
+    expect(
+      settings({ 'jute.maxbuffer': '4194304', 'zookeeper.forceSync': 'no', 'zookeeper.snapCount': '0' }),
+    ).toMatchObject({
+      requestBytesMax: 4194304,
+      forceSync: false,
+      snapCount: 2,
     });
-    expect(settings({ 'zookeeper.4lw.commands.whitelist': 'ruok, stat' }).words).toEqual(new Set(['ruok', 'stat', 'srvr']));
+    expect(settings({ 'zookeeper.4lw.commands.whitelist': 'ruok, stat' }).words).toEqual(
+      new Set(['ruok', 'stat', 'srvr']),
+    );
     expect(settings({ 'readonlymode.enabled': 'true' }).words).toEqual(new Set(['srvr', 'isro']));
     expect(settings({ 'zookeeper.4lw.commands.whitelist': 'ruok, *' }).words).toBe('all');
   });
 
   test('name what is wrong', () => {
-    expect(() => settings({ 'zookeeper.skipACL': 'perhaps' })).toThrow('zookeeper.skipACL=perhaps: yes or no is needed');
+    expect(() => settings({ 'zookeeper.skipACL': 'perhaps' })).toThrow(
+      'zookeeper.skipACL=perhaps: yes or no is needed',
+    );
     expect(() => settings({ 'zookeeper.snapCount': 'x' })).toThrow('zookeeper.snapCount=x');
   });
 
   test('local sessions are off unless asked for, and upgraded only if that is asked for as well', () => {
     expect(parseZooCfg(base)).toMatchObject({ localSessionsEnabled: false, localSessionsUpgradingEnabled: false });
-    expect(parseZooCfg(`${base}localSessionsEnabled=true`)).toMatchObject({ localSessionsEnabled: true, localSessionsUpgradingEnabled: false });
+    expect(parseZooCfg(`${base}localSessionsEnabled=true`)).toMatchObject({
+      localSessionsEnabled: true,
+      localSessionsUpgradingEnabled: false,
+    });
   });
 });

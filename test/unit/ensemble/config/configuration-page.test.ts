@@ -7,7 +7,11 @@ import { ConfigError } from '../../../../src/ensemble/config/config-error.ts';
 import { readMemberSettings } from '../../../../src/ensemble/config/member-settings.ts';
 import type { KeyRow } from '../../../../src/ensemble/config/keys/key-row.ts';
 import { KEY_TABLES } from '../../../../src/ensemble/config/keys/keys.ts';
-import { leftOutProperties, refuseMissingParts, unknownProperties } from '../../../../src/ensemble/config/known-keys.ts';
+import {
+  leftOutProperties,
+  refuseMissingParts,
+  unknownProperties,
+} from '../../../../src/ensemble/config/known-keys.ts';
 import { readQuorumSasl } from '../../../../src/ensemble/config/quorum-sasl-settings.ts';
 import { readQuorumTls } from '../../../../src/ensemble/config/quorum-tls-settings.ts';
 import { readSettings } from '../../../../src/ensemble/config/settings.ts';
@@ -32,7 +36,9 @@ const rows: readonly Row[] = page.split('\n').flatMap((line) => {
 });
 
 const keysThat = (standing: string): string[] => rows.filter((row) => row.standing === standing).map(({ key }) => key);
-const STORES = ['ssl.', 'ssl.quorum.'].map((prefix) => `${prefix}keyStore.location=key.pem\n${prefix}trustStore.location=trust.pem\n`).join('');
+const STORES = ['ssl.', 'ssl.quorum.']
+  .map((prefix) => `${prefix}keyStore.location=key.pem\n${prefix}trustStore.location=trust.pem\n`)
+  .join('');
 const QUORUM = 'portUnification=true\nquorum.auth.enableSasl=true\n';
 const BASE = `dataDir=/data\nclientPort=2181\nadmin.enableServer=true\n${STORES}${QUORUM}`;
 /** Where a row stands for several keys. */
@@ -40,12 +46,18 @@ const EXAMPLES: Readonly<Record<string, string>> = { 'authProvider.N': 'authProv
 /** Names that are whole as properties. */
 const WHOLE = new Set(['java.security.auth.login.config', 'jute.maxbuffer', 'readonlymode.enabled']);
 
-const keysOf = (of: (row: KeyRow) => boolean): readonly string[] => KEY_TABLES.flat().filter(of).map(({ key }) => key);
+const keysOf = (of: (row: KeyRow) => boolean): readonly string[] =>
+  KEY_TABLES.flat()
+    .filter(of)
+    .map(({ key }) => key);
 const WITHOUT_EFFECT = keysOf(({ here }) => here === 'no effect');
 const ENSEMBLE_ONLY = keysOf(({ here, named }) => here === 'ensemble' && named !== 'in file');
-const refusedAlways = (standard: (text: string | null) => boolean): ReadonlyMap<string, string | null> => new Map(
-  KEY_TABLES.flat().flatMap((row) => (row.here === 'refused' && row.byPart !== true && standard(row.standard) ? [[row.key, row.standard]] : [])),
-);
+const refusedAlways = (standard: (text: string | null) => boolean): ReadonlyMap<string, string | null> =>
+  new Map(
+    KEY_TABLES.flat().flatMap((row) =>
+      row.here === 'refused' && row.byPart !== true && standard(row.standard) ? [[row.key, row.standard]] : [],
+    ),
+  );
 const REFUSED = [...refusedAlways((text) => text === null).keys()];
 const REFUSED_UNLESS = refusedAlways((text) => text === 'true' || text === 'false');
 const ONLY_CLASS = refusedAlways((text) => text?.includes('.') === true);
@@ -76,14 +88,32 @@ function honouredProperties(): ReadonlySet<string> {
     }
   }
   const properties = new Asked(SWITCHED_ON);
-  for (const reader of [readSettings, readAdminSettings, readTlsSettings, readMemberSettings, readQuorumTls, readQuorumSasl]) reader(properties);
+  for (const reader of [
+    readSettings,
+    readAdminSettings,
+    readTlsSettings,
+    readMemberSettings,
+    readQuorumTls,
+    readQuorumSasl,
+  ])
+    reader(properties);
   return asked;
 }
 
 /** The page with its tables as the rows have them. */
 function written(): string {
-  const tables = KEY_TABLES.map((table) => table.map(({ key, standard, here, does }) => `| \`${key}\` | ${standard === null ? '–' : `\`${standard}\``} | ${here} | ${does} |`).join('\n'));
-  return page.replace(/(\| key \| default \| here \| \|\n\| --- \| --- \| --- \| --- \|\n)(?:\|.*\n)*/g, (_all, head: string) => `${head}${tables.shift() ?? ''}\n`);
+  const tables = KEY_TABLES.map((table) =>
+    table
+      .map(
+        ({ key, standard, here, does }) =>
+          `| \`${key}\` | ${standard === null ? '–' : `\`${standard}\``} | ${here} | ${does} |`,
+      )
+      .join('\n'),
+  );
+  return page.replace(
+    /(\| key \| default \| here \| \|\n\| --- \| --- \| --- \| --- \|\n)(?:\|.*\n)*/g,
+    (_all, head: string) => `${head}${tables.shift() ?? ''}\n`,
+  );
 }
 
 /** As the server reads it. @throws ConfigError */
@@ -106,7 +136,9 @@ describe('docs/server-configuration.md', () => {
     const keys = rows.map(({ key }) => key);
     expect(keys.filter((key, at) => keys.indexOf(key) !== at)).toEqual([]);
     expect(keys.length).toBeGreaterThan(200);
-    expect(new Set(rows.map(({ standing }) => standing))).toEqual(new Set(['honoured', 'ensemble', 'no effect', 'refused']));
+    expect(new Set(rows.map(({ standing }) => standing))).toEqual(
+      new Set(['honoured', 'ensemble', 'no effect', 'refused']),
+    );
   });
 
   test('calls honoured, or refused, what the code asks for', () => {
@@ -117,9 +149,12 @@ describe('docs/server-configuration.md', () => {
     expect(keysThat('honoured').filter((key) => !read.has(key))).toEqual([]);
   });
 
-  test.each(rows.filter(({ standard }) => standard !== null))('$key may have the value that it has without being set', ({ key, standard }) => {
-    expect(() => read(key, standard ?? '')).not.toThrow();
-  });
+  test.each(rows.filter(({ standard }) => standard !== null))(
+    '$key may have the value that it has without being set',
+    ({ key, standard }) => {
+      expect(() => read(key, standard ?? '')).not.toThrow();
+    },
+  );
 
   test.each(keysThat('refused'))('%s is refused by name', (key) => {
     const complaints = ['true', 'false', 'x'].flatMap((value) => {
@@ -131,16 +166,27 @@ describe('docs/server-configuration.md', () => {
         return [(error as ConfigError).message];
       }
     });
-    expect(complaints.some((message) => message.includes(key) && message.includes('not supported') || /cannot be used here/.test(message))).toBe(true);
+    expect(
+      complaints.some(
+        (message) =>
+          (message.includes(key) && message.includes('not supported')) || /cannot be used here/.test(message),
+      ),
+    ).toBe(true);
   });
 
   test('says the same of what is accepted as the lists do', () => {
     expect(new Set(keysThat('no effect'))).toEqual(new Set(WITHOUT_EFFECT));
     expect(ENSEMBLE_ONLY.filter((key) => !keysThat('ensemble').includes(key))).toEqual([]);
     const refused = keysThat('refused');
-    expect([...REFUSED, ...REFUSED_UNLESS.keys(), ...ONLY_CLASS.keys()].filter((key) => !refused.includes(key))).toEqual([]);
+    expect(
+      [...REFUSED, ...REFUSED_UNLESS.keys(), ...ONLY_CLASS.keys()].filter((key) => !refused.includes(key)),
+    ).toEqual([]);
     const names = new Set(zooCfgKeys());
-    expect(keysThat('ensemble').filter((key) => !ENSEMBLE_ONLY.includes(key) && !names.has(key) && EXAMPLES[key] === undefined)).toEqual([]);
+    expect(
+      keysThat('ensemble').filter(
+        (key) => !ENSEMBLE_ONLY.includes(key) && !names.has(key) && EXAMPLES[key] === undefined,
+      ),
+    ).toEqual([]);
   });
 
   test('says that members heed what they read', () => {
@@ -155,21 +201,42 @@ describe('docs/server-configuration.md', () => {
     expect([...asked].sort()).toEqual([...ENSEMBLE_ONLY].sort());
   });
 
-  test.each(ENSEMBLE_ONLY.filter((key) => key !== 'leaderServes'))('%s is refused by name when it cannot be read', (key) => {
-    expect(() => readMemberSettings(new Map([[WHOLE.has(key) ? key : `zookeeper.${key}`, 'x']]))).toThrow(`${key}=x`);
-  });
+  test.each(ENSEMBLE_ONLY.filter((key) => key !== 'leaderServes'))(
+    '%s is refused by name when it cannot be read',
+    (key) => {
+      expect(() => readMemberSettings(new Map([[WHOLE.has(key) ? key : `zookeeper.${key}`, 'x']]))).toThrow(`${key}=x`);
+    },
+  );
 
   test('tells of what is set and can be done without, and of nothing else', () => {
-    const told = (text: string): string[] => leftOutProperties(parseZooCfg(`${BASE}${text}`).properties).map(({ key, value }) => `${key}=${value}`);
-    expect(told('emulate353TTLNodes=true\nauthProvider.1=my.Provider\nbitHashCacheSize=5')).toEqual(['emulate353TTLNodes=true', 'authProvider.1=my.Provider']);
-    expect(told('emulate353TTLNodes=false\nauthProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider')).toEqual([]);
+    const told = (text: string): string[] =>
+      leftOutProperties(parseZooCfg(`${BASE}${text}`).properties).map(({ key, value }) => `${key}=${value}`);
+    expect(told('emulate353TTLNodes=true\nauthProvider.1=my.Provider\nbitHashCacheSize=5')).toEqual([
+      'emulate353TTLNodes=true',
+      'authProvider.1=my.Provider',
+    ]);
+    expect(
+      told('emulate353TTLNodes=false\nauthProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider'),
+    ).toEqual([]);
   });
 
   test('leaves no key of the list unknown, and a slip of the pen is', () => {
     const known = new Set(zooCfgKeys());
-    const properties = new Map(rows.filter(({ key }) => !known.has(key)).map(({ key }) => [WHOLE.has(key) ? key : `zookeeper.${EXAMPLES[key] ?? key}`, '1']));
+    const properties = new Map(
+      rows
+        .filter(({ key }) => !known.has(key))
+        .map(({ key }) => [WHOLE.has(key) ? key : `zookeeper.${EXAMPLES[key] ?? key}`, '1']),
+    );
     properties.delete('zookeeper.server.1');
     expect(unknownProperties(properties)).toEqual([]);
-    expect(unknownProperties(new Map([['zookeeper.snapCuont', '1'], ['java.io.tmpdir', '/'], ['zookeeper.superUser.7', 'x']]))).toEqual(['zookeeper.snapCuont']);
+    expect(
+      unknownProperties(
+        new Map([
+          ['zookeeper.snapCuont', '1'],
+          ['java.io.tmpdir', '/'],
+          ['zookeeper.superUser.7', 'x'],
+        ]),
+      ),
+    ).toEqual(['zookeeper.snapCuont']);
   });
 });

@@ -5,7 +5,8 @@ import { readQuorumSasl } from '../../../../src/ensemble/config/quorum-sasl-sett
 import { readQuorumTls } from '../../../../src/ensemble/config/quorum-tls-settings.ts';
 import { parseZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
 
-const read = <T>(reader: (properties: ReadonlyMap<string, string>) => T, keys: string): T => reader(parseZooCfg(`dataDir=/data\nclientPort=2181\n${keys}`).properties);
+const read = <T>(reader: (properties: ReadonlyMap<string, string>) => T, keys: string): T =>
+  reader(parseZooCfg(`dataDir=/data\nclientPort=2181\n${keys}`).properties);
 const STORES = 'ssl.quorum.keyStore.location=k.pem\nssl.quorum.trustStore.location=t.p12\n';
 
 describe('TLS between members', () => {
@@ -22,16 +23,28 @@ describe('TLS between members', () => {
   });
 
   test('has its own stores and names, not those of the client port', () => {
-    const settings = read(readQuorumTls, `${STORES}sslQuorum=true\nssl.keyStore.location=client.pem\nssl.quorum.clientAuth=want\nssl.quorum.protocol=TLSv1.2`);
+    const settings = read(
+      readQuorumTls,
+      `${STORES}sslQuorum=true\nssl.keyStore.location=client.pem\nssl.quorum.clientAuth=want\nssl.quorum.protocol=TLSv1.2`,
+    );
     expect(settings?.tls).toMatchObject({
-      keyStore: { location: 'k.pem', key: 'ssl.quorum.keyStore.location' }, clientAuth: 'want', versions: ['TLSv1.2'], reload: false,
+      keyStore: { location: 'k.pem', key: 'ssl.quorum.keyStore.location' },
+      clientAuth: 'want',
+      versions: ['TLSv1.2'],
+      reload: false,
     });
     expect(settings).toMatchObject({ checksCalled: true, checksCallers: true, reverseLookup: true });
   });
 
   test('hostnameVerification=false counts for callers too', () => {
-    expect(read(readQuorumTls, `${STORES}sslQuorum=true\nssl.quorum.hostnameVerification=false`)).toMatchObject({ checksCalled: false, checksCallers: false });
-    expect(read(readQuorumTls, `${STORES}sslQuorum=true\nssl.quorum.clientHostnameVerification=false`)).toMatchObject({ checksCalled: true, checksCallers: false });
+    expect(read(readQuorumTls, `${STORES}sslQuorum=true\nssl.quorum.hostnameVerification=false`)).toMatchObject({
+      checksCalled: false,
+      checksCallers: false,
+    });
+    expect(read(readQuorumTls, `${STORES}sslQuorum=true\nssl.quorum.clientHostnameVerification=false`)).toMatchObject({
+      checksCalled: true,
+      checksCallers: false,
+    });
   });
 
   test.each([
@@ -52,17 +65,33 @@ describe('SASL between members', () => {
   });
 
   test('has sections of its own in the JAAS file', () => {
-    expect(read(readQuorumSasl, 'quorum.auth.enableSasl=true')).toEqual({ callerProves: false, demanded: false, serverSection: 'QuorumServer', learnerSection: 'QuorumLearner' });
-    expect(read(readQuorumSasl, [
-      'quorum.auth.enableSasl=true', 'quorum.auth.learnerRequireSasl=true', 'quorum.auth.serverRequireSasl=true',
-      'quorum.auth.server.saslLoginContext=A', 'quorum.auth.learner.saslLoginContext=B',
-    ].join('\n'))).toEqual({ callerProves: true, demanded: true, serverSection: 'A', learnerSection: 'B' });
+    expect(read(readQuorumSasl, 'quorum.auth.enableSasl=true')).toEqual({
+      callerProves: false,
+      demanded: false,
+      serverSection: 'QuorumServer',
+      learnerSection: 'QuorumLearner',
+    });
+    expect(
+      read(
+        readQuorumSasl,
+        [
+          'quorum.auth.enableSasl=true',
+          'quorum.auth.learnerRequireSasl=true',
+          'quorum.auth.serverRequireSasl=true',
+          'quorum.auth.server.saslLoginContext=A',
+          'quorum.auth.learner.saslLoginContext=B',
+        ].join('\n'),
+      ),
+    ).toEqual({ callerProves: true, demanded: true, serverSection: 'A', learnerSection: 'B' });
   });
 
   test.each([
     ['quorum.auth.serverRequireSasl=true', 'quorum.auth.enableSasl must be true as well'],
     ['quorum.auth.learnerRequireSasl=true', 'quorum.auth.enableSasl must be true as well'],
-    ['quorum.auth.enableSasl=true\nquorum.auth.serverRequireSasl=true', 'quorum.auth.learnerRequireSasl must be true as well'],
+    [
+      'quorum.auth.enableSasl=true\nquorum.auth.serverRequireSasl=true',
+      'quorum.auth.learnerRequireSasl must be true as well',
+    ],
     ['quorum.auth.enableSasl=true\nquorum.auth.kerberos.servicePrincipal=zkquorum/h', 'not supported'],
   ])('refuses %j', (keys, message) => {
     expect(() => read(readQuorumSasl, keys)).toThrow(message);

@@ -18,10 +18,16 @@ const text = readFileSync(new URL('../../../../docs/data-directory.md', import.m
 function rowsBelow(heading: string): string[][] {
   const section = text.slice(text.indexOf(`## ${heading}`)).split('\n## ')[0] ?? '';
   const lines = section.split('\n').filter((line) => line.startsWith('|'));
-  return lines.slice(2).map((line) => line.split('|').slice(1, -1).map((cell) => cell.trim()));
+  return lines.slice(2).map((line) =>
+    line
+      .split('|')
+      .slice(1, -1)
+      .map((cell) => cell.trim()),
+  );
 }
 
-const words = (cell: string | undefined): string[] => [...(cell ?? '').matchAll(/`([^`]+)`/g)].map((match) => match[1] as string);
+const words = (cell: string | undefined): string[] =>
+  [...(cell ?? '').matchAll(/`([^`]+)`/g)].map((match) => match[1] as string);
 
 interface Read {
   readonly settings: Settings;
@@ -34,9 +40,16 @@ function read(...lines: string[]): Read {
 }
 
 describe('settings', () => {
-  const rows = rowsBelow('Settings').flatMap(([keys, defaults = '']) => words(keys).map((key, i) => ({
-    key, standard: defaults.split(',')[i]?.replace(/\(.*\)/, '').trim() ?? '',
-  })));
+  const rows = rowsBelow('Settings').flatMap(([keys, defaults = '']) =>
+    words(keys).map((key, i) => ({
+      key,
+      standard:
+        defaults
+          .split(',')
+          [i]?.replace(/\(.*\)/, '')
+          .trim() ?? '',
+    })),
+  );
   const other: Readonly<Record<string, string>> = { yes: 'no', false: 'true', none: 'gz' };
 
   test('are all there', () => {
@@ -121,12 +134,24 @@ const misplaced: Readonly<Record<string, (disk: MemoryDisk) => readonly [snapsho
 
 /** What the document quotes, as a pattern. */
 function pattern(quoted: string): RegExp {
-  const escaped = quoted.replace(/[()+*?[\]^$|\\]/g, '\\$&').replace(/\.\.\./g, '<any>').replace(/\./g, '\\.');
-  return new RegExp(escaped.replace(/<any>/g, '.*').replace(/\\\.X\b/g, '\\.[\\w.]+').replace(/\bN\b/g, '\\d+').replace(/0x[A-Z]\b/g, '0x\\w+'));
+  const escaped = quoted
+    .replace(/[()+*?[\]^$|\\]/g, '\\$&')
+    .replace(/\.\.\./g, '<any>')
+    .replace(/\./g, '\\.');
+  return new RegExp(
+    escaped
+      .replace(/<any>/g, '.*')
+      .replace(/\\\.X\b/g, '\\.[\\w.]+')
+      .replace(/\bN\b/g, '\\d+')
+      .replace(/0x[A-Z]\b/g, '0x\\w+'),
+  );
 }
 
 async function refusalOf(snapshots: MemoryDisk, logs: MemoryDisk): Promise<string> {
-  const error: unknown = await recover(snapshots, { newTarget: newDatabase, codecs, logs }).then(() => null, (reason: unknown) => reason);
+  const error: unknown = await recover(snapshots, { newTarget: newDatabase, codecs, logs }).then(
+    () => null,
+    (reason: unknown) => reason,
+  );
   expect(error).toBeInstanceOf(StorageError);
   return (error as StorageError).message;
 }
@@ -139,7 +164,11 @@ describe('refusals', () => {
   test('each that is documented is one that is tried here', () => {
     const tried = [...Object.keys(refusals), ...Object.keys(misplaced)];
     expect(ours.length).toBe(tried.length);
-    for (const quoted of ours) expect(tried.filter((key) => quoted.includes(key)), quoted).toHaveLength(1);
+    for (const quoted of ours)
+      expect(
+        tried.filter((key) => quoted.includes(key)),
+        quoted,
+      ).toHaveLength(1);
   });
 
   test.each(Object.entries(refusals))('%s', async (key, spoil) => {

@@ -45,7 +45,10 @@ function expectGolden(database: ZkDatabase): void {
     expect(ours?.stat, path).toEqual(Object.fromEntries(Object.entries(stat).map(([k, v]) => [k, String(v)])));
     if (acl === null) continue;
     const node = database.tree.node(path);
-    expect(node?.acl.map(({ perms, id }) => ({ perms, ...id })), path).toEqual(acl);
+    expect(
+      node?.acl.map(({ perms, id }) => ({ perms, ...id })),
+      path,
+    ).toEqual(acl);
   }
   for (const { session, paths } of tree.ephemerals) {
     expect([...database.tree.ephemeralsOf(BigInt(session))].sort()).toEqual([...paths].sort());
@@ -83,7 +86,9 @@ describe("Apache's data directory", () => {
 
   test('every logged transaction is written byte for byte as Apache wrote it', () => {
     for (const { txn, bytes, offset } of readLog('log.1', golden('log.1'))) {
-      expect(Buffer.from(encodeTransaction(txn)).toString('hex'), `at ${offset}`).toBe(Buffer.from(bytes).toString('hex'));
+      expect(Buffer.from(encodeTransaction(txn)).toString('hex'), `at ${offset}`).toBe(
+        Buffer.from(bytes).toString('hex'),
+      );
     }
   });
 

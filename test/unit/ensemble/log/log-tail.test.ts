@@ -77,7 +77,8 @@ describe('what was written and changed afterwards is no torn write', () => {
 
   test('a lost sector with more behind it than one batch', () => {
     const header = { sessionId: 1n, cxid: 1, timeMs: 5n, type: -1 };
-    const entry = (zxid: bigint): Uint8Array => logEntry(encodeTransaction({ header: { ...header, zxid }, body: { type: -1, err: -1 }, digest: null }));
+    const entry = (zxid: bigint): Uint8Array =>
+      logEntry(encodeTransaction({ header: { ...header, zxid }, body: { type: -1, err: -1 }, digest: null }));
     const bytes = Buffer.concat([logHeader(), ...Array.from({ length: 1100 }, (_, i) => entry(BigInt(i + 1)))]);
     bytes.fill(0, 512, 1024);
     const { damage } = damageOf(bytes);

@@ -79,18 +79,24 @@ describe('the end of the log', () => {
     expect(walkTree(again.target.tree)).toEqual(walkTree(written.database.tree));
   });
 
-  test.each([0, 5, 16, 30])('a last log of %i bytes, without a whole transaction, makes room for the next', async (length) => {
-    const written = await writeDirectory(10);
-    const entry = Buffer.concat([fileBytes(written.disk, 'log.1').slice(0, 16), logEntry(new Uint8Array(40).fill(1))]);
-    written.disk.put('log.b', entry.subarray(0, length));
-    const { zxid } = await start(written.disk);
-    expect(zxid).toBe(10n);
-    expect([...written.disk.files.keys()]).toEqual(['snapshot.0', 'log.1']);
-    written.log.roll();
-    written.step();
-    await written.log.sync();
-    expect(await start(written.disk)).toMatchObject({ zxid: 11n });
-  });
+  test.each([0, 5, 16, 30])(
+    'a last log of %i bytes, without a whole transaction, makes room for the next',
+    async (length) => {
+      const written = await writeDirectory(10);
+      const entry = Buffer.concat([
+        fileBytes(written.disk, 'log.1').slice(0, 16),
+        logEntry(new Uint8Array(40).fill(1)),
+      ]);
+      written.disk.put('log.b', entry.subarray(0, length));
+      const { zxid } = await start(written.disk);
+      expect(zxid).toBe(10n);
+      expect([...written.disk.files.keys()]).toEqual(['snapshot.0', 'log.1']);
+      written.log.roll();
+      written.step();
+      await written.log.sync();
+      expect(await start(written.disk)).toMatchObject({ zxid: 11n });
+    },
+  );
 });
 
 function withZeros(bytes: Uint8Array, from: number): Uint8Array {
@@ -152,7 +158,10 @@ describe('snapshots and logs together', () => {
 
 describe('what is refused, by name', () => {
   async function refusal(disk: MemoryDisk): Promise<StorageError> {
-    const error: unknown = await start(disk).then(() => null, (reason: unknown) => reason);
+    const error: unknown = await start(disk).then(
+      () => null,
+      (reason: unknown) => reason,
+    );
     expect(error).toBeInstanceOf(StorageError);
     return error as StorageError;
   }
@@ -160,7 +169,10 @@ describe('what is refused, by name', () => {
   test('logs without a snapshot, unless told to trust them', async () => {
     const written = await writeDirectory(5);
     await written.disk.remove('snapshot.0');
-    expect(await refusal(written.disk)).toMatchObject({ code: 'SnapshotMissing', message: expect.stringContaining('snapshot.trust.empty') as string });
+    expect(await refusal(written.disk)).toMatchObject({
+      code: 'SnapshotMissing',
+      message: expect.stringContaining('snapshot.trust.empty') as string,
+    });
     expect(await start(written.disk, true)).toMatchObject({ zxid: 5n, snapshot: null, fresh: false });
   });
 
@@ -168,7 +180,11 @@ describe('what is refused, by name', () => {
     const written = await writeDirectory(5);
     const name = await putSnapshot(written.disk, written.database);
     for (const file of ['snapshot.0', name]) written.disk.put(file, fileBytes(written.disk, file).slice(0, -3));
-    expect(await refusal(written.disk)).toMatchObject({ code: 'SnapshotCorrupt', file: name, message: expect.stringContaining('1 older') as string });
+    expect(await refusal(written.disk)).toMatchObject({
+      code: 'SnapshotCorrupt',
+      file: name,
+      message: expect.stringContaining('1 older') as string,
+    });
   });
 
   test('a broken snapshot without any log', async () => {
@@ -184,13 +200,22 @@ describe('what is refused, by name', () => {
       await written.log.sync();
     }
     const all = Object.fromEntries([...written.disk.files].map(([name, { bytes }]) => [name, bytes]));
-    const without = (name: string): MemoryDisk => memoryDisk(Object.fromEntries(Object.entries(all).filter(([other]) => other !== name)));
+    const without = (name: string): MemoryDisk =>
+      memoryDisk(Object.fromEntries(Object.entries(all).filter(([other]) => other !== name)));
     const message = 'after 0xa comes 0x15 in log.15';
-    expect(await refusal(without('log.b'))).toMatchObject({ code: 'LogGap', file: 'log.15', message: expect.stringContaining(message) as string });
+    expect(await refusal(without('log.b'))).toMatchObject({
+      code: 'LogGap',
+      file: 'log.15',
+      message: expect.stringContaining(message) as string,
+    });
     expect(await refusal(without('log.1'))).toMatchObject({ code: 'LogGap', file: 'log.b' });
     const cut = without('');
     cut.put('log.b', (all['log.b'] as Uint8Array).slice(0, 300));
-    expect(await refusal(cut)).toMatchObject({ code: 'LogCorrupt', file: 'log.b', message: expect.stringContaining('needs a backup') as string });
+    expect(await refusal(cut)).toMatchObject({
+      code: 'LogCorrupt',
+      file: 'log.b',
+      message: expect.stringContaining('needs a backup') as string,
+    });
   });
 
   test('a changed byte in an entry, with file and offset and what to do', async () => {
@@ -212,7 +237,12 @@ describe('what is refused, by name', () => {
     strange.writeInt32BE(99, 28);
     const header = fileBytes(written.disk, 'log.1').slice(0, 16);
     written.disk.put('log.4', Buffer.concat([header, logEntry(strange)]));
-    expect(await refusal(written.disk)).toMatchObject({ code: 'LogCorrupt', file: 'log.4', offset: 16, message: expect.stringContaining('type 99') as string });
+    expect(await refusal(written.disk)).toMatchObject({
+      code: 'LogCorrupt',
+      file: 'log.4',
+      offset: 16,
+      message: expect.stringContaining('type 99') as string,
+    });
   });
 
   test('a newest snapshot that cannot be used, when the log before it is gone as well', async () => {
@@ -226,7 +256,9 @@ describe('what is refused, by name', () => {
     await written.disk.remove('log.b');
     const error = await refusal(written.disk);
     expect(error).toMatchObject({ code: 'LogGap', file: name });
-    expect(error.message).toMatch(/snapshot\.14 cannot be used.*ends at 0xa.*up to 0x14 are missing.*move that file away/);
+    expect(error.message).toMatch(
+      /snapshot\.14 cannot be used.*ends at 0xa.*up to 0x14 are missing.*move that file away/,
+    );
     await written.disk.remove(name);
     expect(await start(written.disk)).toMatchObject({ zxid: 10n });
   });
@@ -245,15 +277,25 @@ describe('what is refused, by name', () => {
   test('a disk that cannot be written, when something has to be repaired', async () => {
     const written = await writeDirectory(10);
     written.disk.failWith(new Error('EROFS: read-only file system'));
-    expect(await refusal(written.disk)).toMatchObject({ code: 'WriteFailed', file: 'log.1', message: expect.stringMatching(/EROFS.*must be able to write/) as string });
+    expect(await refusal(written.disk)).toMatchObject({
+      code: 'WriteFailed',
+      file: 'log.1',
+      message: expect.stringMatching(/EROFS.*must be able to write/) as string,
+    });
   });
 
   test('a disk that cannot be read', async () => {
     const written = await writeDirectory(3);
     const broken = { ...written.disk, list: () => Promise.reject(new Error('EIO')) };
-    await expect(recover(broken, { newTarget: newDatabase, codecs })).rejects.toMatchObject({ code: 'ReadFailed', file: null });
+    await expect(recover(broken, { newTarget: newDatabase, codecs })).rejects.toMatchObject({
+      code: 'ReadFailed',
+      file: null,
+    });
     const gone = { ...written.disk, readTail: (name: string) => Promise.reject(new Error(`EACCES ${name}`)) };
-    await expect(recover(gone, { newTarget: newDatabase, codecs })).rejects.toMatchObject({ code: 'ReadFailed', file: 'snapshot.0' });
+    await expect(recover(gone, { newTarget: newDatabase, codecs })).rejects.toMatchObject({
+      code: 'ReadFailed',
+      file: 'snapshot.0',
+    });
   });
 
   test('a file that is no log', async () => {
@@ -270,7 +312,10 @@ describe('a snapshot that cannot be written', () => {
     let released = 0;
     const counted = { ...source, release: () => (released++, source.release()) };
     disk.failWith(new Error('ENOSPC'));
-    await expect(writeSnapshot(disk, counted, () => Promise.resolve(), plain)).rejects.toMatchObject({ code: 'WriteFailed', file: 'snapshot.14' });
+    await expect(writeSnapshot(disk, counted, () => Promise.resolve(), plain)).rejects.toMatchObject({
+      code: 'WriteFailed',
+      file: 'snapshot.14',
+    });
     expect(released).toBeGreaterThan(0);
   });
 });
@@ -286,7 +331,8 @@ describe('random damage', () => {
       const disk = memoryDisk(Object.fromEntries([...written.disk.files].map(([name, { bytes }]) => [name, bytes])));
       const name = names[below(random, names.length)] as string;
       const bytes = fileBytes(disk, name).slice(0, below(random, 10) === 0 ? below(random, 4000) : undefined);
-      for (let n = below(random, 4); n >= 0 && bytes.length > 0; n--) bytes[below(random, Math.min(bytes.length, 9000))] = random.uint32();
+      for (let n = below(random, 4); n >= 0 && bytes.length > 0; n--)
+        bytes[below(random, Math.min(bytes.length, 9000))] = random.uint32();
       disk.put(name, bytes);
       try {
         const { target, zxid } = await start(disk);

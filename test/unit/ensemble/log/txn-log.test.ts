@@ -9,8 +9,13 @@ import { memoryDisk } from './memory-disk.ts';
 import { codecs, fileBytes, newDatabase, writeDirectory } from './writing.ts';
 
 const txn = (zxid: bigint): Uint8Array =>
-  encodeTransaction({ header: { sessionId: 1n, cxid: 2, zxid, timeMs: 3n, type: -1 }, body: { type: -1, err: -101 }, digest: null });
-const zxids = (name: string, bytes: Uint8Array): bigint[] => [...readLog(name, bytes)].map((entry) => entry.txn.header.zxid);
+  encodeTransaction({
+    header: { sessionId: 1n, cxid: 2, zxid, timeMs: 3n, type: -1 },
+    body: { type: -1, err: -101 },
+    digest: null,
+  });
+const zxids = (name: string, bytes: Uint8Array): bigint[] =>
+  [...readLog(name, bytes)].map((entry) => entry.txn.header.zxid);
 
 describe('bytes', () => {
   test('header, entry, zeros', async () => {
@@ -86,7 +91,10 @@ describe('group commit', () => {
       for (let i = 0; i < 8; i++) {
         step();
         const count = txns.length;
-        log.sync().then(() => (durable = count), () => undefined);
+        log.sync().then(
+          () => (durable = count),
+          () => undefined,
+        );
         if (i === 4) log.roll();
       }
       while (++ticks < cutAfter) await new Promise((resolve) => setImmediate(resolve));
@@ -143,7 +151,11 @@ describe('failures', () => {
     const first = log.sync();
     log.append(txn(3n), 3n);
     const second = log.sync();
-    await expect(first).rejects.toMatchObject({ name: 'StorageError', code: 'WriteFailed', message: expect.stringContaining('ENOSPC') as string });
+    await expect(first).rejects.toMatchObject({
+      name: 'StorageError',
+      code: 'WriteFailed',
+      message: expect.stringContaining('ENOSPC') as string,
+    });
     await expect(second).rejects.toMatchObject({ code: 'WriteFailed' });
     disk.failWith(null);
     await expect(log.sync()).rejects.toMatchObject({ code: 'WriteFailed' });

@@ -15,7 +15,8 @@ const exchange = (): AuthExchange => ({
   begin: () => ({ send: [], end: null }),
   push: (chunk) => ({
     send: [Uint8Array.of(9)],
-    end: chunk[0] === RIGHT ? { passed: true, rest: chunk.subarray(1) } : { passed: false, reason: 'it is not believed' },
+    end:
+      chunk[0] === RIGHT ? { passed: true, rest: chunk.subarray(1) } : { passed: false, reason: 'it is not believed' },
   }),
   giveUp: (reason) => ({ passed: false, reason }),
 });
@@ -43,15 +44,26 @@ class Socket implements ClientSocket {
 }
 
 function setUp(auth: PeerAuth = { caller: exchange, called: exchange }) {
-  const state: { accept: ((socket: ClientSocket) => SocketHandler | null) | null; open: ((socket: ClientSocket) => SocketHandler) | null; timers: (() => void)[]; logged: string[]; closed: boolean } = {
-    accept: null, open: null, timers: [], logged: [], closed: false,
+  const state: {
+    accept: ((socket: ClientSocket) => SocketHandler | null) | null;
+    open: ((socket: ClientSocket) => SocketHandler) | null;
+    timers: (() => void)[];
+    logged: string[];
+    closed: boolean;
+  } = {
+    accept: null,
+    open: null,
+    timers: [],
+    logged: [],
+    closed: false,
   };
   const network: QuorumNetwork = {
     election: () => ({ listen: () => Promise.resolve(), perform: () => undefined, close: () => Promise.resolve() }),
     listen(_at, accept) {
       state.accept = accept;
       return Promise.resolve({
-        host: 'here', port: 7,
+        host: 'here',
+        port: 7,
         close: () => {
           state.closed = true;
           return Promise.resolve();
@@ -62,8 +74,18 @@ function setUp(auth: PeerAuth = { caller: exchange, called: exchange }) {
       state.open = onOpen;
     },
   };
-  const clock = { monotonicMs: () => 0, wallMs: () => 0, after: (_ms: number, fn: () => void) => (state.timers.push(fn), () => void state.timers.splice(state.timers.indexOf(fn), 1)) };
-  const logger = { log: (level: string, message: string, fields?: Readonly<Record<string, unknown>>) => void state.logged.push(`${level} ${message}: ${String(fields?.['reason'])}`) };
+  const clock = {
+    monotonicMs: () => 0,
+    wallMs: () => 0,
+    after: (_ms: number, fn: () => void) => (
+      state.timers.push(fn),
+      () => void state.timers.splice(state.timers.indexOf(fn), 1)
+    ),
+  };
+  const logger = {
+    log: (level: string, message: string, fields?: Readonly<Record<string, unknown>>) =>
+      void state.logged.push(`${level} ${message}: ${String(fields?.['reason'])}`),
+  };
   return { state, network: authenticatedNetwork(network, auth, { clock, logger, timeoutMs: 100 }) };
 }
 
@@ -126,7 +148,11 @@ describe('a call', () => {
     const { state, network } = setUp();
     const heard: number[][] = [];
     const failures: string[] = [];
-    network.connect({ to: { host: 'a', port: 1 }, timeoutMs: 1 }, () => guest(heard), (reason) => void failures.push(reason));
+    network.connect(
+      { to: { host: 'a', port: 1 }, timeoutMs: 1 },
+      () => guest(heard),
+      (reason) => void failures.push(reason),
+    );
     state.open?.(new Socket()).onData(Uint8Array.of(RIGHT, 4));
     expect([heard, failures]).toEqual([[[4]], []]);
     state.open?.(new Socket()).onData(Uint8Array.of(WRONG));
@@ -137,7 +163,11 @@ describe('a call', () => {
   test('is nobody’s to judge where this server need not prove anything', () => {
     const { state, network } = setUp({ caller: null, called: exchange });
     const heard: number[][] = [];
-    network.connect({ to: { host: 'a', port: 1 }, timeoutMs: 1 }, () => guest(heard), () => undefined);
+    network.connect(
+      { to: { host: 'a', port: 1 }, timeoutMs: 1 },
+      () => guest(heard),
+      () => undefined,
+    );
     state.open?.(new Socket()).onData(NO_BYTES);
     expect(heard).toEqual([[]]);
   });

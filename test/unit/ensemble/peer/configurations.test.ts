@@ -4,11 +4,16 @@ import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/base/text.ts';
 import { Configurations, lastSeenAtStart } from '../../../../src/ensemble/peer/configurations.ts';
 import type { Memberships } from '../../../../src/ensemble/replication/election/memberships.ts';
-import { formatMembership, parseMembershipText, type Membership } from '../../../../src/ensemble/replication/quorum/membership.ts';
+import {
+  formatMembership,
+  parseMembershipText,
+  type Membership,
+} from '../../../../src/ensemble/replication/quorum/membership.ts';
 
 /** @param members such as `1 2 3 4o`, where `o` is an observer; `2'` has moved */
 function membership(members: string, version: number): Membership {
-  const line = (one: string): string => `server.${one[0]}=h${one[0]}:${one.includes("'") ? 9 : 1}:2:${one.includes('o') ? 'observer' : 'participant'};10`;
+  const line = (one: string): string =>
+    `server.${one[0]}=h${one[0]}:${one.includes("'") ? 9 : 1}:2:${one.includes('o') ? 'observer' : 'participant'};10`;
   return parseMembershipText([...members.split(' ').map(line), `version=${version.toString(16)}`].join('\n'));
 }
 
@@ -25,14 +30,26 @@ test.each([
   ['whoever follows a leader that moves begins anew', 1n, '1 2 3', "1 2 3'", true],
   ['others that come and go change nothing', 1n, '1 2 3', '1 3 4', false],
 ])('%s', (_name, sid, before, after, major) => {
-  const configurations = new Configurations(membership(before, 1), null, { reconfigEnabled: true, standaloneEnabled: true }, null, () => undefined);
+  const configurations = new Configurations(
+    membership(before, 1),
+    null,
+    { reconfigEnabled: true, standaloneEnabled: true },
+    null,
+    () => undefined,
+  );
   expect(configurations.activate(membership(after, 2), sid, LEADER, null).major).toBe(major);
 });
 
 describe('one that was proposed and cut out of the log again', () => {
   const text = (of: Membership): Uint8Array => encodeUtf8(formatMembership(of));
   const proposed = (changes: Memberships[] = []): Configurations => {
-    const configurations = new Configurations(membership('1 2 3', 1), null, { reconfigEnabled: true, standaloneEnabled: true }, null, (now) => void changes.push(now));
+    const configurations = new Configurations(
+      membership('1 2 3', 1),
+      null,
+      { reconfigEnabled: true, standaloneEnabled: true },
+      null,
+      (now) => void changes.push(now),
+    );
     configurations.see(membership('1 3 4', 5));
     return configurations;
   };
@@ -79,7 +96,13 @@ describe('what a server that starts has last seen', () => {
 });
 
 test('without reconfigEnabled the configuration is that of zoo.cfg, and gets no version', () => {
-  const configurations = new Configurations(membership('1 2 3', 0), null, { reconfigEnabled: false, standaloneEnabled: true }, null, () => undefined);
+  const configurations = new Configurations(
+    membership('1 2 3', 0),
+    null,
+    { reconfigEnabled: false, standaloneEnabled: true },
+    null,
+    () => undefined,
+  );
   configurations.see(membership('1 2 3', 5));
   expect([configurations.pending, configurations.lastSeen.version]).toEqual([false, 0n]);
 });

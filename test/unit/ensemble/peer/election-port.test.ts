@@ -4,7 +4,10 @@ import { listenForElections } from '../../../../src/ensemble/peer/election-port.
 import { settle, TestClock } from '../server/harness.ts';
 
 /** Taken until so many tries were made. */
-function portTakenFor(times: number): { readonly tries: (string | null)[]; readonly network: Parameters<typeof listenForElections>[0] } {
+function portTakenFor(times: number): {
+  readonly tries: (string | null)[];
+  readonly network: Parameters<typeof listenForElections>[0];
+} {
   const tries: (string | null)[] = [];
   const listen = (host: string | null): Promise<void> => {
     tries.push(host);
@@ -17,7 +20,11 @@ test('the election port is tried again, a second apart, as often as is said', as
   const clock = new TestClock();
   const { tries, network } = portTakenFor(2);
   let done = false;
-  const listening = listenForElections(network, { host: 'h', port: 1, attempts: 3 }, { clock, logger: silentLogger }).then(() => {
+  const listening = listenForElections(
+    network,
+    { host: 'h', port: 1, attempts: 3 },
+    { clock, logger: silentLogger },
+  ).then(() => {
     done = true;
   });
   await settle();
@@ -32,13 +39,19 @@ test('the election port is tried again, a second apart, as often as is said', as
 test('the last refusal is told; 0 stands for no last one', async () => {
   const clock = new TestClock();
   const few = portTakenFor(9);
-  const refused = expect(listenForElections(few.network, { host: null, port: 1, attempts: 2 }, { clock, logger: silentLogger })).rejects.toThrow('in use');
+  const refused = expect(
+    listenForElections(few.network, { host: null, port: 1, attempts: 2 }, { clock, logger: silentLogger }),
+  ).rejects.toThrow('in use');
   await settle();
   await clock.advance(60_000);
   await refused;
   expect(few.tries).toEqual([null, null]);
   const many = portTakenFor(9);
-  const listening = listenForElections(many.network, { host: null, port: 1, attempts: 0 }, { clock, logger: silentLogger });
+  const listening = listenForElections(
+    many.network,
+    { host: null, port: 1, attempts: 0 },
+    { clock, logger: silentLogger },
+  );
   await settle();
   await clock.advance(60_000);
   await listening;

@@ -1,7 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { parseZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
 import { parseMembershipText } from '../../../../src/ensemble/replication/quorum/membership.ts';
-import { isEnsembleKey, isMembershipKey, readEnsembleConfig, readMembership, readMyId, withClientOfLine } from '../../../../src/ensemble/peer/ensemble-config.ts';
+import {
+  isEnsembleKey,
+  isMembershipKey,
+  readEnsembleConfig,
+  readMembership,
+  readMyId,
+  withClientOfLine,
+} from '../../../../src/ensemble/peer/ensemble-config.ts';
 
 const THREE = 'server.1=a:1:2;3\nserver.2=b:1:2:participant;[::1]:4\nserver.3=c:1:2:observer\n';
 const LIMITS = 'initLimit=10\nsyncLimit=5\n';
@@ -10,30 +17,43 @@ describe('what zoo.cfg says of an ensemble', () => {
   test('is nothing without server lines, and nothing that counts with one alone', () => {
     expect(readEnsembleConfig('dataDir=/d\nclientPort=1\n', null)).toBeNull();
     expect(readEnsembleConfig('server.1=a:1:2\n', null)).toBeNull();
-    expect(parseZooCfg('dataDir=/d\nclientPort=1\nserver.1=a:1:2\n', new Map(), { elsewhere: isMembershipKey }).clientPort).toBe(1);
+    expect(
+      parseZooCfg('dataDir=/d\nclientPort=1\nserver.1=a:1:2\n', new Map(), { elsewhere: isMembershipKey }).clientPort,
+    ).toBe(1);
   });
 
   test('is a quorum of one where that is wanted', () => {
-    expect(readEnsembleConfig(`server.1=a:1:2\nstandaloneEnabled=false\n${LIMITS}`, null)?.membership.members.size).toBe(1);
+    expect(
+      readEnsembleConfig(`server.1=a:1:2\nstandaloneEnabled=false\n${LIMITS}`, null)?.membership.members.size,
+    ).toBe(1);
   });
 
   test('needs its limits, and a role that there is', () => {
     expect(() => readEnsembleConfig(THREE, null)).toThrow('initLimit is not set, which an ensemble needs');
     expect(() => readEnsembleConfig(`${THREE}initLimit=10\nsyncLimit=0\n`, null)).toThrow('syncLimit');
-    expect(() => readEnsembleConfig(`${THREE}${LIMITS}peerType=boss\n`, null)).toThrow('peerType=boss: participant or observer is needed');
+    expect(() => readEnsembleConfig(`${THREE}${LIMITS}peerType=boss\n`, null)).toThrow(
+      'peerType=boss: participant or observer is needed',
+    );
   });
 
   test('with a dynamic file stands in that file alone, and nothing else stands there', () => {
     const dynamic = { text: THREE, version: 0n };
-    expect(() => readEnsembleConfig(`${LIMITS}server.1=a:1:2\n`, dynamic)).toThrow('server.1: with dynamicConfigFile it belongs into that file');
-    expect(() => readEnsembleConfig(LIMITS, { text: `${THREE}tickTime=1\n`, version: 0n })).toThrow('tickTime: stands in the dynamic file');
+    expect(() => readEnsembleConfig(`${LIMITS}server.1=a:1:2\n`, dynamic)).toThrow(
+      'server.1: with dynamicConfigFile it belongs into that file',
+    );
+    expect(() => readEnsembleConfig(LIMITS, { text: `${THREE}tickTime=1\n`, version: 0n })).toThrow(
+      'tickTime: stands in the dynamic file',
+    );
     expect(readEnsembleConfig('', { text: 'server.1=a:1:2\n', version: 0n })).toBeNull();
     expect([...(readMembership('', { text: 'server.1=a:1:2;3\n', version: 0n })?.members.keys() ?? [])]).toEqual([1n]);
     expect(readMembership('dataDir=/d\n', null)).toBeNull();
   });
 
   test('may stand in a dynamic file, whose name tells its version', () => {
-    const read = readEnsembleConfig(`dynamicConfigFile=/d/zoo.cfg.dynamic.100000003\n${LIMITS}`, { text: THREE, version: 0x1_0000_0003n });
+    const read = readEnsembleConfig(`dynamicConfigFile=/d/zoo.cfg.dynamic.100000003\n${LIMITS}`, {
+      text: THREE,
+      version: 0x1_0000_0003n,
+    });
     expect(read?.membership.version).toBe(0x1_0000_0003n);
     expect([...(read?.membership.members.keys() ?? [])]).toEqual([1n, 2n, 3n]);
   });
@@ -63,20 +83,38 @@ describe('a member', () => {
 
   test('has its port for TLS there, too', async () => {
     const own = parseMembershipText('server.1=a:1:2;;5\nserver.2=b:1:2;3');
-    const config = parseZooCfg('dataDir=/d\nclientPort=9\n', new Map(), { elsewhere: isEnsembleKey, portElsewhere: true });
+    const config = parseZooCfg('dataDir=/d\nclientPort=9\n', new Map(), {
+      elsewhere: isEnsembleKey,
+      portElsewhere: true,
+    });
     const same = async (host: string): Promise<string> => host;
-    expect(await withClientOfLine(config, own, 1n, same)).toMatchObject({ clientPort: 9, secureClientPort: 5, secureClientPortAddress: '0.0.0.0' });
-    await expect(withClientOfLine({ ...config, secureClientPort: 6 }, own, 1n, same)).rejects.toThrow('secureClientPort=6: server.1 says that clients come to 0.0.0.0, port 5');
+    expect(await withClientOfLine(config, own, 1n, same)).toMatchObject({
+      clientPort: 9,
+      secureClientPort: 5,
+      secureClientPortAddress: '0.0.0.0',
+    });
+    await expect(withClientOfLine({ ...config, secureClientPort: 6 }, own, 1n, same)).rejects.toThrow(
+      'secureClientPort=6: server.1 says that clients come to 0.0.0.0, port 5',
+    );
   });
 
   test('refuses a zoo.cfg that says another port or address than its own line', async () => {
-    await expect(ofLine('clientPort=9\n', 2n)).rejects.toThrow('clientPort=9: server.2 says that clients come to ::1, port 4; leave out one of the two');
-    await expect(ofLine('clientPort=4\nclientPortAddress=::2\n', 2n)).rejects.toThrow('clientPort=4 and clientPortAddress=::2: server.2 says');
-    await expect(ofLine('clientPort=3\nclientPortAddress=::2\n', 1n)).rejects.toThrow('server.1 says that clients come to 0.0.0.0, port 3');
+    await expect(ofLine('clientPort=9\n', 2n)).rejects.toThrow(
+      'clientPort=9: server.2 says that clients come to ::1, port 4; leave out one of the two',
+    );
+    await expect(ofLine('clientPort=4\nclientPortAddress=::2\n', 2n)).rejects.toThrow(
+      'clientPort=4 and clientPortAddress=::2: server.2 says',
+    );
+    await expect(ofLine('clientPort=3\nclientPortAddress=::2\n', 1n)).rejects.toThrow(
+      'server.1 says that clients come to 0.0.0.0, port 3',
+    );
   });
 
   const ofLine = (text: string, sid: bigint): ReturnType<typeof withClientOfLine> => {
-    const config = parseZooCfg(`dataDir=/d\n${text}${THREE}`, new Map(), { elsewhere: isEnsembleKey, portElsewhere: true });
+    const config = parseZooCfg(`dataDir=/d\n${text}${THREE}`, new Map(), {
+      elsewhere: isEnsembleKey,
+      portElsewhere: true,
+    });
     return withClientOfLine(config, membership, sid, async (host) => (host === 'me' ? '::1' : host));
   };
 });

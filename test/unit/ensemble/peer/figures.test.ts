@@ -77,7 +77,12 @@ describe('learners that are brought up to date', () => {
 
     constructor(syncStats: LearnerSyncStats) {
       const database = new ZkDatabase({ extendedTypes: true, digestEnabled: true, hashSeed: 1 });
-      this.link = new LearnerHandler(this.#socket, () => database, { bufferMax: 1000, establishedMs: 0, syncStats }, { onMessage: () => undefined, onClosed: () => undefined });
+      this.link = new LearnerHandler(
+        this.#socket,
+        () => database,
+        { bufferMax: 1000, establishedMs: 0, syncStats },
+        { onMessage: () => undefined, onClosed: () => undefined },
+      );
     }
 
     says(message: LearnerMessage): void {
@@ -141,7 +146,11 @@ describe('srst', () => {
       stats.add('election_time', 200);
       stats.packetsSent = 5;
       stats.reset();
-      expect([count(stats, 'commit_count'), count(stats, 'auth_failed_count'), stats.packetsSent]).toEqual([figuresStay ? 1 : 0, 1, 0]);
+      expect([count(stats, 'commit_count'), count(stats, 'auth_failed_count'), stats.packetsSent]).toEqual([
+        figuresStay ? 1 : 0,
+        1,
+        0,
+      ]);
       expect(summary(stats, 'election_time')).toEqual(figuresStay ? [1, 200] : [0, 0]);
     }
   });

@@ -40,7 +40,9 @@ test('it reads no further until what is here is taken in, whatever else is no re
 });
 
 /** What a learner is told, and whether it gave up, when these chunks come and then nothing more. */
-async function heard(chunks: Iterable<Uint8Array>): Promise<{ readonly kinds: string[]; readonly digest: bigint | undefined; readonly closed: string | null }> {
+async function heard(
+  chunks: Iterable<Uint8Array>,
+): Promise<{ readonly kinds: string[]; readonly digest: bigint | undefined; readonly closed: string | null }> {
   const kinds: string[] = [];
   let digest: bigint | undefined;
   let closed: string | null = null;
@@ -74,18 +76,32 @@ test('a tree is whole with its last byte, whatever the sizes of its values and o
     const maker = new TxnMaker(seededRandom(dataBytesMax), database.tree, { nodesMax: 12, dataBytesMax });
     for (let i = 0; i < 30; i++) database.apply(maker.next());
     const source = database.snapshot();
-    const bytes = concatBytes([...Array.from(contentChunks(source), (chunk) => chunk.slice()), signatureBytes().slice()]);
+    const bytes = concatBytes([
+      ...Array.from(contentChunks(source), (chunk) => chunk.slice()),
+      signatureBytes().slice(),
+    ]);
     source.release();
     for (const size of [1_448, 65_536, bytes.length - 1, bytes.length].concat(dataBytesMax < 1_000 ? [1, 7] : [])) {
       const { kinds, digest, closed } = await heard(cut(bytes, size));
-      expect({ dataBytesMax, size, kinds, digest, closed }).toEqual({ dataBytesMax, size, kinds: ['snap'], digest: database.tree.digest, closed: null });
+      expect({ dataBytesMax, size, kinds, digest, closed }).toEqual({
+        dataBytesMax,
+        size,
+        kinds: ['snap'],
+        digest: database.tree.digest,
+        closed: null,
+      });
     }
   }
 });
 
 test('a tree that cannot be one is not waited for', async () => {
   // A session count, an ACL count and a length that no value has, and one that none can have.
-  for (const wrong of [[0xff, 0, 0, 0], [0, 0, 0, 0, 0xff, 0, 0, 0], [0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0, 0, 0], [0, 0, 0, 0, 0, 0, 0, 0, 0x7f, 0, 0, 0]]) {
+  for (const wrong of [
+    [0xff, 0, 0, 0],
+    [0, 0, 0, 0, 0xff, 0, 0, 0],
+    [0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0, 0, 0],
+    [0, 0, 0, 0, 0, 0, 0, 0, 0x7f, 0, 0, 0],
+  ]) {
     const { kinds, closed } = await heard([new Uint8Array(wrong)]);
     expect({ kinds, closed }).toEqual({ kinds: [], closed: expect.any(String) });
   }

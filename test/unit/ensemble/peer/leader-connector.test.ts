@@ -36,18 +36,32 @@ function calling(answer: (attempt: number) => string | null | true, leader = 1n)
     },
   };
   const membership = parseMembershipText([1, 2, 3].map((sid) => `server.${sid}=h${sid}:1:2`).join('\n'));
-  const call = new LeaderConnector({
-    clock, logger: silentLogger, connectTimeoutMs: CONNECT_TIMEOUT_MS, observerMasters: null,
-    network: network as QuorumNetwork,
-    settings: readMemberSettings(new Map()),
-    configurations: new Configurations(membership, null, { reconfigEnabled: false, standaloneEnabled: true }, null, () => undefined),
-  }, leader, false, {
-    onOpen: (socket) => {
-      opened.push(socket);
-      return { onData: () => undefined, onDrain: () => undefined, onClose: () => undefined };
+  const call = new LeaderConnector(
+    {
+      clock,
+      logger: silentLogger,
+      connectTimeoutMs: CONNECT_TIMEOUT_MS,
+      observerMasters: null,
+      network: network as QuorumNetwork,
+      settings: readMemberSettings(new Map()),
+      configurations: new Configurations(
+        membership,
+        null,
+        { reconfigEnabled: false, standaloneEnabled: true },
+        null,
+        () => undefined,
+      ),
     },
-    onFail: (reason) => void failed.push([clock.monotonicMs(), reason]),
-  });
+    leader,
+    false,
+    {
+      onOpen: (socket) => {
+        opened.push(socket);
+        return { onData: () => undefined, onDrain: () => undefined, onClose: () => undefined };
+      },
+      onFail: (reason) => void failed.push([clock.monotonicMs(), reason]),
+    },
+  );
   call.begin();
   return { clock, call, tries, failed, opened };
 }
@@ -62,7 +76,10 @@ test('a server that is silent is given up after the time for all tries, not afte
 test('a later try has the time that is left', async () => {
   const { clock, tries, failed } = calling((attempt) => (attempt === 1 ? 'refused' : null));
   await clock.advance(20 * CONNECT_TIMEOUT_MS);
-  expect(tries).toEqual([[0, CONNECT_TIMEOUT_MS], [6, CONNECT_TIMEOUT_MS - 6]]);
+  expect(tries).toEqual([
+    [0, CONNECT_TIMEOUT_MS],
+    [6, CONNECT_TIMEOUT_MS - 6],
+  ]);
   expect(failed).toEqual([[CONNECT_TIMEOUT_MS, 'the leader cannot be reached']]);
 });
 

@@ -11,18 +11,43 @@ import { CommittedLog } from '../../../../src/ensemble/replication/leader/commit
 import { parseMembershipText } from '../../../../src/ensemble/replication/quorum/membership.ts';
 import { settle, TestClock } from '../server/harness.ts';
 
-async function waitingLeader(epochWaitMs: number): Promise<{ readonly term: LeaderEpoch; readonly clock: TestClock; readonly ended: string[]; readonly stats: ServerStats }> {
+async function waitingLeader(
+  epochWaitMs: number,
+): Promise<{
+  readonly term: LeaderEpoch;
+  readonly clock: TestClock;
+  readonly ended: string[];
+  readonly stats: ServerStats;
+}> {
   const clock = new TestClock();
   const ended: string[] = [];
   const stats = new ServerStats();
   const membership = parseMembershipText([1, 2, 3].map((sid) => `server.${sid}=h${sid}:1:2`).join('\n'));
   const stored = {
-    epochs: { accepted: 0, current: 0 }, lastLogged: 0n, committed: new CommittedLog(), settled: () => Promise.resolve(), apply: () => undefined,
+    epochs: { accepted: 0, current: 0 },
+    lastLogged: 0n,
+    committed: new CommittedLog(),
+    settled: () => Promise.resolve(),
+    apply: () => undefined,
   };
   const parts = {
-    sid: 1n, clock, logger: silentLogger, stored, stats, connectTimeoutMs: 1, connectDelayMs: 0, onAllAddresses: false, packetBytesMax: 1,
+    sid: 1n,
+    clock,
+    logger: silentLogger,
+    stored,
+    stats,
+    connectTimeoutMs: 1,
+    connectDelayMs: 0,
+    onAllAddresses: false,
+    packetBytesMax: 1,
     network: { listen: () => Promise.resolve({ host: '', port: 0, close: () => Promise.resolve() }) },
-    configurations: new Configurations(membership, null, { reconfigEnabled: false, standaloneEnabled: true }, null, () => undefined),
+    configurations: new Configurations(
+      membership,
+      null,
+      { reconfigEnabled: false, standaloneEnabled: true },
+      null,
+      () => undefined,
+    ),
     limits: { tickMs: 100, initLimit: 100, syncLimit: 5 },
     settings: readMemberSettings(new Map([['zookeeper.leader.maxTimeToWaitForEpoch', String(epochWaitMs)]])),
     events: { onEnded: (reason: string) => void ended.push(reason) },

@@ -23,10 +23,20 @@ class Port {
   constructor() {
     const database = new ZkDatabase({ extendedTypes: true, digestEnabled: true, hashSeed: 1 });
     const syncStats = new LearnerSyncStats(new ServerStats());
-    this.links = new LearnerHandlers({ clock: this.clock, logger: silentLogger, bufferMax: 1000, silenceMs: SILENCE_MS, syncStats, database: () => database }, {
-      onMessage: (link) => void this.heard.push(link),
-      onClosed: (link) => void this.closed.push(link),
-    });
+    this.links = new LearnerHandlers(
+      {
+        clock: this.clock,
+        logger: silentLogger,
+        bufferMax: 1000,
+        silenceMs: SILENCE_MS,
+        syncStats,
+        database: () => database,
+      },
+      {
+        onMessage: (link) => void this.heard.push(link),
+        onClosed: (link) => void this.closed.push(link),
+      },
+    );
   }
 
   call(): TestClient & { handler: SocketHandler } {

@@ -38,14 +38,34 @@ class Lone {
     this.lastZxid = lastZxid;
   }
 
-  static async start(config: Readonly<Record<string, string>> = {}, defines: readonly (readonly [string, string])[] = [['readonlymode.enabled', 'true']]): Promise<Lone> {
+  static async start(
+    config: Readonly<Record<string, string>> = {},
+    defines: readonly (readonly [string, string])[] = [['readonlymode.enabled', 'true']],
+  ): Promise<Lone> {
     const { disk, database } = await writeDirectory(20);
     const lone = new Lone(disk, database.tree.lastZxid);
-    const keys = { tickTime: '500', dataDir: '/data', clientPort: '2181', preAllocSize: '0', 'znode.container.checkIntervalMs': '1000', ...config };
-    const text = Object.entries(keys).map(([key, value]) => `${key}=${value}`).join('\n');
+    const keys = {
+      tickTime: '500',
+      dataDir: '/data',
+      clientPort: '2181',
+      preAllocSize: '0',
+      'znode.container.checkIntervalMs': '1000',
+      ...config,
+    };
+    const text = Object.entries(keys)
+      .map(([key, value]) => `${key}=${value}`)
+      .join('\n');
     const environment = {
-      clock: lone.clock, random: seededRandom(1), logger: silentLogger, digests: nodeDigests, gzip: nodeGzip,
-      snapshots: disk, logs: disk, snapshotDirectory: '', logDirectory: '', quorum: nobody,
+      clock: lone.clock,
+      random: seededRandom(1),
+      logger: silentLogger,
+      digests: nodeDigests,
+      gzip: nodeGzip,
+      snapshots: disk,
+      logs: disk,
+      snapshotDirectory: '',
+      logDirectory: '',
+      quorum: nobody,
       defer: (fn: () => void) => void setImmediate(fn),
       host: { environment: () => [], openFiles: () => null, formatDate: String },
       listenHttp: () => Promise.reject(new Error('no HTTP here')),
@@ -55,8 +75,14 @@ class Lone {
       },
     };
     lone.member = await QuorumPeer.start(environment, {
-      config: parseZooCfg(text, new Map(defines)), configText: text, jaas: null, sid: 1n, initLimit: 10, syncLimit: 5,
-      membership: parseMembershipText(TEXT), onFailure: (error) => expect.unreachable(String(error)),
+      config: parseZooCfg(text, new Map(defines)),
+      configText: text,
+      jaas: null,
+      sid: 1n,
+      initLimit: 10,
+      syncLimit: 5,
+      membership: parseMembershipText(TEXT),
+      onFailure: (error) => expect.unreachable(String(error)),
     });
     return lone;
   }
@@ -67,7 +93,9 @@ class Lone {
     return client;
   }
 
-  async join(options: RawConnectOptions = {}): Promise<{ readonly client: TestClient; readonly answer: Buffer | undefined }> {
+  async join(
+    options: RawConnectOptions = {},
+  ): Promise<{ readonly client: TestClient; readonly answer: Buffer | undefined }> {
     const client = this.open();
     client.sendFrame(connectRequestPayload({ timeoutMs: 4000, readOnly: true, ...options }));
     await settle();
@@ -98,13 +126,16 @@ describe('read-only mode', () => {
     expect(await slow.word('isro')).toBe('ro');
   });
 
-  test.each([[[]], [[['readonlymode.enabled', 'false']]]] as const)('is off unless it is asked for: %j', async (defines) => {
-    const lone = await Lone.start({ '4lw.commands.whitelist': 'isro' }, defines);
-    await lone.clock.advance(60_000);
-    expect(await lone.word('isro')).toBe('null');
-    const { client, answer } = await lone.join();
-    expect([client.closed, answer]).toEqual([true, undefined]);
-  });
+  test.each([[[]], [[['readonlymode.enabled', 'false']]]] as const)(
+    'is off unless it is asked for: %j',
+    async (defines) => {
+      const lone = await Lone.start({ '4lw.commands.whitelist': 'isro' }, defines);
+      await lone.clock.advance(60_000);
+      expect(await lone.word('isro')).toBe('null');
+      const { client, answer } = await lone.join();
+      expect([client.closed, answer]).toEqual([true, undefined]);
+    },
+  );
 
   test('serves reads and refuses writes, and writes nothing down whatever the time', async () => {
     const lone = await Lone.start();
@@ -147,7 +178,15 @@ describe('read-only mode', () => {
 test('the role refuses what changes something, or needs a leader, and nothing else', () => {
   const role = new ReadOnlyRole();
   const refused = [...OPERATIONS.keys(), 20].filter((type) => {
-    const request = { connection: 1, sessionId: 1n, cxid: 1, type, body: new Uint8Array(0), identities: [], receivedMs: 0 };
+    const request = {
+      connection: 1,
+      sessionId: 1n,
+      cxid: 1,
+      type,
+      body: new Uint8Array(0),
+      identities: [],
+      receivedMs: 0,
+    };
     const { persist, send, apply, answer } = role.step({ kind: 'request', request, wallMs: 0, monotonicMs: 0 });
     expect([persist, send, apply, answer.length]).toEqual([[], [], [], 1]);
     return answer[0]?.refusal === -119;

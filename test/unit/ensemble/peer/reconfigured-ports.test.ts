@@ -11,15 +11,21 @@ const line = (clients: string): ServerSpec => parseServerSpec(1n, `a:1:2${client
 async function after(first: string, ...next: string[]): Promise<string[]> {
   const ports = { port: 3, securePort: 4 };
   const fake = {
-    get port() { return ports.port; },
-    get securePort() { return ports.securePort; },
+    get port() {
+      return ports.port;
+    },
+    get securePort() {
+      return ports.securePort;
+    },
     move: async (at: { port: number } | null, secure: boolean) => {
       if (at?.port === 7) throw new Error('in use');
       ports[secure ? 'securePort' : 'port'] = at?.port ?? -1;
     },
   };
   const errors: string[] = [];
-  const lines = new ReconfiguredPorts(fake as unknown as ClientPorts, line(first), { log: (_level, message) => void errors.push(message) });
+  const lines = new ReconfiguredPorts(fake as unknown as ClientPorts, line(first), {
+    log: (_level, message) => void errors.push(message),
+  });
   const seen: string[] = [];
   for (const one of next) {
     await lines.follow(line(one));
@@ -34,5 +40,8 @@ test('they move, open and close with it, each by itself', async () => {
 
 test('those of zoo.cfg stay until a line names them, and all stay when it cannot be read or its port is taken', async () => {
   expect(await after('', ';3', ';;4', '')).toEqual(['3 4', '-1 4', '-1 -1']);
-  expect(await after(';3;4', ';5;6;8', ';7;4')).toEqual(['3 4', '3 4 the new client port cannot be listened on; the old one stays']);
+  expect(await after(';3;4', ';5;6;8', ';7;4')).toEqual([
+    '3 4',
+    '3 4 the new client port cannot be listened on; the old one stays',
+  ]);
 });

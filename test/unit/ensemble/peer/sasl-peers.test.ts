@@ -11,7 +11,12 @@ import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { AUTH_STATUS, AuthPacketReader, encodeAuthPacket } from '../../../../src/wire/quorum/auth-packet.ts';
 
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
-const SETTINGS: QuorumSaslSettings = { callerProves: true, demanded: true, serverSection: 'QuorumServer', learnerSection: 'QuorumLearner' };
+const SETTINGS: QuorumSaslSettings = {
+  callerProves: true,
+  demanded: true,
+  serverSection: 'QuorumServer',
+  learnerSection: 'QuorumLearner',
+};
 
 interface Made {
   readonly auth: PeerAuth;
@@ -22,7 +27,10 @@ function peers(user: string, password: string, more: Partial<QuorumSaslSettings>
   const logged: string[] = [];
   const jaas = `QuorumServer { ${MODULE} user_ann="secret" user_bob="b\\"\\\\ö"; }; QuorumLearner { ${MODULE} username="${user}" password="${password}"; };`;
   const logger = { log: (level: string, message: string) => void logged.push(`${level} ${message}`) };
-  return { auth: saslPeers({ ...SETTINGS, ...more }, jaas, { random: seededRandom(7), digests: nodeDigests, logger }), logged };
+  return {
+    auth: saslPeers({ ...SETTINGS, ...more }, jaas, { random: seededRandom(7), digests: nodeDigests, logger }),
+    logged,
+  };
 }
 
 const callerOf = ({ auth }: Made): AuthExchange => {
@@ -32,7 +40,11 @@ const callerOf = ({ auth }: Made): AuthExchange => {
 };
 
 /** Lets both talk, each byte a chunk of its own. @param behind what the caller says when it has done */
-function talk(caller: AuthExchange, called: AuthExchange, behind = ''): { readonly caller: AuthEnd | null; readonly called: AuthEnd | null } {
+function talk(
+  caller: AuthExchange,
+  called: AuthExchange,
+  behind = '',
+): { readonly caller: AuthEnd | null; readonly called: AuthEnd | null } {
   const ends: { caller: AuthEnd | null; called: AuthEnd | null } = { caller: null, called: null };
   const lines = { caller: [...caller.begin().send], called: [] as Uint8Array[] };
   const hear = (to: 'caller' | 'called', bytes: Uint8Array): void => {
@@ -53,15 +65,25 @@ function talk(caller: AuthExchange, called: AuthExchange, behind = ''): { readon
 }
 
 describe('an exchange between members', () => {
-  test.each([['ann', 'secret'], ['bob', 'b\\"\\\\ö']])('%s with the right password is believed, and so is the server', (user, password) => {
-    const made = peers(user, password);
-    expect(talk(callerOf(made), made.auth.called())).toEqual({ caller: { passed: true, rest: new Uint8Array(0) }, called: { passed: true, rest: new Uint8Array(0) } });
-  });
-
-  test.each([['ann', 'guess', 'the password does not fit'], ['eve', 'secret', 'there is no such user']])('%s with %s is not', (user, password, reason) => {
+  test.each([
+    ['ann', 'secret'],
+    ['bob', 'b\\"\\\\ö'],
+  ])('%s with the right password is believed, and so is the server', (user, password) => {
     const made = peers(user, password);
     expect(talk(callerOf(made), made.auth.called())).toEqual({
-      caller: { passed: false, reason: expect.stringContaining('does not believe') as string }, called: { passed: false, reason },
+      caller: { passed: true, rest: new Uint8Array(0) },
+      called: { passed: true, rest: new Uint8Array(0) },
+    });
+  });
+
+  test.each([
+    ['ann', 'guess', 'the password does not fit'],
+    ['eve', 'secret', 'there is no such user'],
+  ])('%s with %s is not', (user, password, reason) => {
+    const made = peers(user, password);
+    expect(talk(callerOf(made), made.auth.called())).toEqual({
+      caller: { passed: false, reason: expect.stringContaining('does not believe') as string },
+      called: { passed: false, reason },
     });
   });
 
@@ -72,17 +94,31 @@ describe('an exchange between members', () => {
   });
 
   test('a server that says yes without knowing the password is not believed', () => {
-    for (const token of ['', 'rspauth=00000000000000000000000000000000', 'realm="zk-quorum-sasl-md5",nonce="x",charset=utf-8,algorithm=md5-sess']) {
+    for (const token of [
+      '',
+      'rspauth=00000000000000000000000000000000',
+      'realm="zk-quorum-sasl-md5",nonce="x",charset=utf-8,algorithm=md5-sess',
+    ]) {
       const caller = callerOf(peers('ann', 'secret'));
       caller.begin();
-      expect(caller.push(encodeAuthPacket({ status: AUTH_STATUS.success, token: encodeUtf8(token) })).end?.passed).toBe(false);
+      expect(caller.push(encodeAuthPacket({ status: AUTH_STATUS.success, token: encodeUtf8(token) })).end?.passed).toBe(
+        false,
+      );
     }
     const caller = callerOf(peers('ann', 'secret'));
     caller.begin();
-    caller.push(encodeAuthPacket({ status: AUTH_STATUS.inProgress, token: encodeUtf8('realm="zk-quorum-sasl-md5",nonce="x",charset=utf-8,algorithm=md5-sess') }));
-    expect(caller.push(encodeAuthPacket({ status: AUTH_STATUS.success, token: encodeUtf8('rspauth=00') })).end).toEqual({
-      passed: false, reason: 'the server does not know the password',
-    });
+    caller.push(
+      encodeAuthPacket({
+        status: AUTH_STATUS.inProgress,
+        token: encodeUtf8('realm="zk-quorum-sasl-md5",nonce="x",charset=utf-8,algorithm=md5-sess'),
+      }),
+    );
+    expect(caller.push(encodeAuthPacket({ status: AUTH_STATUS.success, token: encodeUtf8('rspauth=00') })).end).toEqual(
+      {
+        passed: false,
+        reason: 'the server does not know the password',
+      },
+    );
   });
 
   test('somebody who begins with something else', () => {
@@ -107,7 +143,8 @@ describe('an exchange between members', () => {
 describe('packets of an exchange', () => {
   test('that cannot be are refused', () => {
     const whole = encodeAuthPacket({ status: AUTH_STATUS.inProgress, token: encodeUtf8('x') });
-    const changed = (at: number, value: number): Uint8Array => Uint8Array.from(whole, (byte, index) => (index === at ? value : byte));
+    const changed = (at: number, value: number): Uint8Array =>
+      Uint8Array.from(whole, (byte, index) => (index === at ? value : byte));
     for (const bytes of [changed(0, 0), changed(11, 7), changed(12, 1), changed(12, 0x80)]) {
       const reader = new AuthPacketReader();
       reader.push(bytes);

@@ -19,24 +19,44 @@ import { memoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
 import { fileBytes, newDatabase, writeDirectory } from '../log/writing.ts';
 import { TestClock } from '../server/harness.ts';
 
-async function open(disk: MemoryDisk, sync: Partial<SyncSettings> = {}): Promise<{ readonly stored: StoredDatabase; readonly failures: unknown[] }> {
+async function open(
+  disk: MemoryDisk,
+  sync: Partial<SyncSettings> = {},
+): Promise<{ readonly stored: StoredDatabase; readonly failures: unknown[] }> {
   const failures: unknown[] = [];
   const environment = {
-    clock: new TestClock(), random: seededRandom(1), logger: silentLogger, digests: nodeDigests, gzip: nodeGzip,
-    snapshots: disk, logs: disk, snapshotDirectory: '', logDirectory: '',
+    clock: new TestClock(),
+    random: seededRandom(1),
+    logger: silentLogger,
+    digests: nodeDigests,
+    gzip: nodeGzip,
+    snapshots: disk,
+    logs: disk,
+    snapshotDirectory: '',
+    logDirectory: '',
     defer: (fn: () => void) => void setImmediate(fn),
     host: { environment: () => [], openFiles: () => null, formatDate: String },
     listenHttp: () => Promise.reject(new Error('no HTTP here')),
     listen: () => Promise.reject(new Error('no clients here')),
   };
-  const stored = await StoredDatabase.open(environment, readSettings(new Map()), new ServerStats(), {
-    onDurable: () => undefined,
-    onFailure: (error) => void failures.push(error),
-  }, { ...SYNC_DEFAULTS, ...sync });
+  const stored = await StoredDatabase.open(
+    environment,
+    readSettings(new Map()),
+    new ServerStats(),
+    {
+      onDurable: () => undefined,
+      onFailure: (error) => void failures.push(error),
+    },
+    { ...SYNC_DEFAULTS, ...sync },
+  );
   return { stored, failures };
 }
 
-const refused = (zxid: bigint): Transaction => ({ header: { sessionId: 7n, cxid: 1, zxid, timeMs: 0n, type: -1 }, body: { type: -1, err: -101 }, digest: null });
+const refused = (zxid: bigint): Transaction => ({
+  header: { sessionId: 7n, cxid: 1, zxid, timeMs: 0n, type: -1 },
+  body: { type: -1, err: -101 },
+  digest: null,
+});
 
 describe('a history cut short', () => {
   test('ends where the leader says, in the tree and on disk', async () => {
@@ -47,7 +67,9 @@ describe('a history cut short', () => {
     await stored.close();
     const again = await open(disk);
     expect(again.stored.database.tree.lastZxid).toBe(7n);
-    expect(again.stored.database.tree.digest).toBe(txns.filter(({ digest }) => digest !== null).findLast(({ header }) => header.zxid <= 7n)?.digest);
+    expect(again.stored.database.tree.digest).toBe(
+      txns.filter(({ digest }) => digest !== null).findLast(({ header }) => header.zxid <= 7n)?.digest,
+    );
   });
 
   test('cannot be when every snapshot is newer: then all stays, and the log goes on', async () => {
@@ -87,7 +109,10 @@ describe('a history cut short', () => {
     expect(stored.lastLogged).toBe(0n);
   });
 
-  test.each([['in the same file', false], ['in a new file', true]])('ends there where Apache’s server has logged transactions twice, %s', async (_where, inNewFile) => {
+  test.each([
+    ['in the same file', false],
+    ['in a new file', true],
+  ])('ends there where Apache’s server has logged transactions twice, %s', async (_where, inNewFile) => {
     const { disk, txns } = await writeDirectory(8);
     const entries = txns.map((txn) => logEntry(encodeTransaction(txn)));
     const header = fileBytes(disk, 'log.1').slice(0, LOG_HEADER_BYTES);
@@ -102,7 +127,9 @@ describe('a history cut short', () => {
     await stored.close();
     const again = await open(disk);
     expect(again.stored.lastLogged).toBe(5n);
-    expect(again.stored.database.tree.digest).toBe(txns.findLast(({ digest, header: { zxid } }) => digest !== null && zxid <= 5n)?.digest);
+    expect(again.stored.database.tree.digest).toBe(
+      txns.findLast(({ digest, header: { zxid } }) => digest !== null && zxid <= 5n)?.digest,
+    );
   });
 
   test('is refused where the log has ended before', async () => {

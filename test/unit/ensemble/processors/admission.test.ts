@@ -21,9 +21,18 @@ function admit(bytes: Uint8Array, pieceBytes: number, limit = 1000): Admitted[] 
 
 describe.each([1, 3, 7, 10_000])('bytes in pieces of %i', (pieceBytes) => {
   test('a conversation', () => {
-    const bytes = Buffer.concat([connect, request(1, 4, jute.string('/')), request(-4, 100, auth), request(2, 102, jute.buffer(null)), request(3, -11)]);
+    const bytes = Buffer.concat([
+      connect,
+      request(1, 4, jute.string('/')),
+      request(-4, 100, auth),
+      request(2, 102, jute.buffer(null)),
+      request(3, -11),
+    ]);
     expect(admit(bytes, pieceBytes)).toEqual([
-      { kind: 'connect', request: expect.objectContaining({ timeoutMs: 4000, sessionId: 5n, readOnly: false }) as unknown },
+      {
+        kind: 'connect',
+        request: expect.objectContaining({ timeoutMs: 4000, sessionId: 5n, readOnly: false }) as unknown,
+      },
       { kind: 'request', xid: 1, type: 4, body: new Uint8Array(jute.string('/')) },
       { kind: 'auth', xid: -4, packet: { type: 0, scheme: 'digest', auth: new Uint8Array(Buffer.from('a:b')) } },
       { kind: 'sasl', xid: 2, token: null },
@@ -32,7 +41,9 @@ describe.each([1, 3, 7, 10_000])('bytes in pieces of %i', (pieceBytes) => {
   });
 
   test('a word, and nothing after it', () => {
-    expect(admit(Buffer.concat([Buffer.from('ruok\r\nruok'), connect]), pieceBytes)).toMatchObject([{ kind: 'word', word: 'ruok' }]);
+    expect(admit(Buffer.concat([Buffer.from('ruok\r\nruok'), connect]), pieceBytes)).toMatchObject([
+      { kind: 'word', word: 'ruok' },
+    ]);
   });
 
   test('four letters that are no word', () => {
@@ -51,7 +62,8 @@ describe('what ends a connection', () => {
     ['an auth packet that cannot be read', Buffer.concat([connect, request(-4, 100, jute.int(0))]), 'truncated'],
   ])('%s', (_what, bytes, reason) => {
     expect(admit(Buffer.concat([bytes, request(9, 4)]), 10_000).at(-1)).toEqual({
-      kind: 'close', reason: expect.stringContaining(reason) as unknown,
+      kind: 'close',
+      reason: expect.stringContaining(reason) as unknown,
     });
   });
 

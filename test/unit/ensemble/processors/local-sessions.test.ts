@@ -111,7 +111,13 @@ describe('a server that has a leader', () => {
 
 describe('screening', () => {
   const request = (type: number, body: Uint8Array): Request => ({
-    connection: 1, sessionId: OWN, cxid: 3, type, body, identities: [], receivedMs: 0,
+    connection: 1,
+    sessionId: OWN,
+    cxid: 3,
+    type,
+    body,
+    identities: [],
+    receivedMs: 0,
   });
   const screening = ({ upgrades = true, isLocal = true } = {}) => {
     const sessions = learner();
@@ -122,7 +128,10 @@ describe('screening', () => {
 
   test('opens the session before the request that wants an ephemeral node, once', () => {
     const screen = screening();
-    expect(screen.screen(request(1, EPHEMERAL)).map(({ type, connection }) => [type, connection])).toEqual([[-10, null], [1, 1]]);
+    expect(screen.screen(request(1, EPHEMERAL)).map(({ type, connection }) => [type, connection])).toEqual([
+      [-10, null],
+      [1, 1],
+    ]);
     expect(screen.screen(request(1, EPHEMERAL))).toHaveLength(1);
     expect(screening({ isLocal: false }).screen(request(1, EPHEMERAL))).toHaveLength(1);
   });
@@ -141,7 +150,14 @@ describe('screening', () => {
 
 describe('a server that has a leader', () => {
   const request = (cxid: number, more: Partial<Request> = {}): Request => ({
-    connection: 1, sessionId: OWN, cxid, type: 5, body: ask.setData('/a', 'x'), identities: [], receivedMs: 0, ...more,
+    connection: 1,
+    sessionId: OWN,
+    cxid,
+    type: 5,
+    body: ask.setData('/a', 'x'),
+    identities: [],
+    receivedMs: 0,
+    ...more,
   });
   const forwarded: number[] = [];
   const role = new LearnerRole('follower');
@@ -157,7 +173,9 @@ describe('a server that has a leader', () => {
     expect(step(request(3, { type: -11, local: true }))).toEqual([]);
     expect(forwarded).toEqual([1]);
     const header = { sessionId: OWN, cxid: 1, zxid: 1n, timeMs: 0n, type: -1 };
-    expect(role.committed({ header, body: { type: -1, err: -101 }, digest: null }).released.map(({ cxid }) => cxid)).toEqual([2, 3]);
+    expect(
+      role.committed({ header, body: { type: -1, err: -101 }, digest: null }).released.map(({ cxid }) => cxid),
+    ).toEqual([2, 3]);
     expect(step(request(4, { refusal: -102 })).map(({ cxid }) => cxid)).toEqual([4]);
   });
 });

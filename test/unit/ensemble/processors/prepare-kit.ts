@@ -29,14 +29,30 @@ export class Bench {
 
   constructor(options: Partial<PrepareOptions> = {}) {
     const all: PrepareOptions = {
-      extendedTypes: true, digestEnabled: true, enforceQuota: false, reconfigEnabled: false, closeSessionPaths: true, requestBytesMax: 0xf_ffff, ...options,
+      extendedTypes: true,
+      digestEnabled: true,
+      enforceQuota: false,
+      reconfigEnabled: false,
+      closeSessionPaths: true,
+      requestBytesMax: 0xf_ffff,
+      ...options,
     };
     const { extendedTypes, digestEnabled } = all;
     this.database = new ZkDatabase({ extendedTypes, digestEnabled });
-    const access = new AccessControl({ skipAcl: false, superDigest: null, digestAlgorithm: 'SHA1', digestEnabled: true }, nodeDigests);
+    const access = new AccessControl(
+      { skipAcl: false, superDigest: null, digestAlgorithm: 'SHA1', digestEnabled: true },
+      nodeDigests,
+    );
     const { tree } = this.database;
     this.outstanding = new OutstandingChanges(tree, digestEnabled);
-    const tools = { options: all, tree, outstanding: this.outstanding, access, sessions: this.sessions, quotaPassed: this.#noteQuota };
+    const tools = {
+      options: all,
+      tree,
+      outstanding: this.outstanding,
+      access,
+      sessions: this.sessions,
+      quotaPassed: this.#noteQuota,
+    };
     this.prepProcessor = new PrepRequestProcessor(tools, 0n);
     for (const id of [SESSION, OTHER_SESSION]) this.run(-10, jute.int(10_000), { sessionId: id });
   }
@@ -49,7 +65,14 @@ export class Bench {
   prepare(type: number, body: Uint8Array = new Uint8Array(0), more: Partial<Request> = {}): Transaction {
     this.wallMs += 10;
     const request: Request = {
-      connection: 1, sessionId: SESSION, cxid: 7, type, body, identities: [HOME], receivedMs: 0, ...more,
+      connection: 1,
+      sessionId: SESSION,
+      cxid: 7,
+      type,
+      body,
+      identities: [HOME],
+      receivedMs: 0,
+      ...more,
     };
     return this.prepProcessor.prepare(request, { wallMs: this.wallMs, monotonicMs: 0 });
   }

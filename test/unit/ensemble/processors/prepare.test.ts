@@ -36,8 +36,11 @@ describe('the order of checks', () => {
     bench.run(1, ask.create('/dir', ''));
     bench.run(1, ask.create('/dir/a', ''));
     expect(bench.code(2, ask.delete('/zookeeper', 9), { sessionId: 9n })).toBe(-12);
-    expect(['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config', '', 'x', '/a\0'].map((path) => bench.code(2, ask.delete(path)))).toEqual(
-      [-8, -8, -8, -8, -8, -8, -8]);
+    expect(
+      ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config', '', 'x', '/a\0'].map((path) =>
+        bench.code(2, ask.delete(path)),
+      ),
+    ).toEqual([-8, -8, -8, -8, -8, -8, -8]);
     expect(bench.code(2, ask.delete('/shut/missing'))).toBe(-102);
     expect(bench.code(2, ask.delete('/dir/missing', 5))).toBe(-101);
     expect(bench.code(2, ask.delete('/dir', 5))).toBe(-103);
@@ -52,7 +55,12 @@ describe('the order of checks', () => {
   });
 
   test('of reconfig', () => {
-    const body = encode(ReconfigRequest, { joiningServers: null, leavingServers: '3', newMembers: null, curConfigId: -1n });
+    const body = encode(ReconfigRequest, {
+      joiningServers: null,
+      leavingServers: '3',
+      newMembers: null,
+      curConfigId: -1n,
+    });
     expect(new Bench().code(16, body)).toBe(-123);
     expect(new Bench({ reconfigEnabled: true }).code(16, body, { sessionId: 9n })).toBe(-12);
     expect(new Bench({ reconfigEnabled: true }).code(16, body)).toBe(-6);
@@ -64,7 +72,11 @@ describe('a refused write', () => {
     const bench = new Bench();
     const { digest } = bench.database.tree;
     const { txn } = bench.run(5, ask.setData('/missing', ''));
-    expect(txn).toMatchObject({ header: { zxid: 3n, type: -1, cxid: 7, sessionId: SESSION }, body: { err: -101 }, digest });
+    expect(txn).toMatchObject({
+      header: { zxid: 3n, type: -1, cxid: 7, sessionId: SESSION },
+      body: { err: -101 },
+      digest,
+    });
     expect(bench.run(1, jute.int(5)).txn).toMatchObject({ header: { zxid: 4n }, body: { type: -1, err: -5 } });
     expect(bench.database.tree.digest).toBe(digest);
   });
@@ -86,7 +98,16 @@ describe('writes in flight', () => {
       bench.prepare(2, ask.delete('/a/s0000000000')),
     ];
     expect(txns.map(({ body }) => ('path' in body ? body.path : body.type === -1 ? body.err : ''))).toEqual([
-      '/a', -110, '/a', -103, '/a/s0000000000', '/a/s0000000001', -111, '/a', -102, -102,
+      '/a',
+      -110,
+      '/a',
+      -103,
+      '/a/s0000000000',
+      '/a/s0000000001',
+      -111,
+      '/a',
+      -102,
+      -102,
     ]);
     for (const txn of txns) {
       bench.apply(txn);
@@ -101,7 +122,11 @@ describe('writes in flight', () => {
     bench.run(1, ask.create('/old', '', 1));
     bench.run(1, ask.create('/gone', '', 1));
     bench.run(1, ask.create('/theirs', '', 1), { sessionId: OTHER_SESSION });
-    const txns = [bench.prepare(1, ask.create('/new', '', 1)), bench.prepare(2, ask.delete('/gone')), bench.prepare(-11)];
+    const txns = [
+      bench.prepare(1, ask.create('/new', '', 1)),
+      bench.prepare(2, ask.delete('/gone')),
+      bench.prepare(-11),
+    ];
     expect(txns[2]?.body).toEqual({ type: -11, paths: ['/new', '/old'] });
     expect(bench.prepare(1, ask.create('/late', '')).body).toEqual({ type: -1, err: -112 });
     for (const txn of txns) bench.apply(txn);
@@ -136,12 +161,32 @@ describe('writes in flight', () => {
 
 describe('multi', () => {
   const parts = (body: TxnBody): unknown[] =>
-    body.type === 14 ? body.parts.map((part) => (part.type === -1 ? part.err : 'path' in part ? `${part.type} ${part.path}` : part.type)) : [body];
+    body.type === 14
+      ? body.parts.map((part) =>
+          part.type === -1 ? part.err : 'path' in part ? `${part.type} ${part.path}` : part.type,
+        )
+      : [body];
 
   test('sees its own parts, and leaves nothing of a failed one', () => {
     const bench = new Bench();
-    const good = bench.prepare(14, ask.multi([1, ask.create('/m', '')], [15, ask.create('/m/c', '')], [13, ask.pathInt('/m', 0)], [2, ask.delete('/m/c')]));
-    const bad = bench.prepare(14, ask.multi([1, ask.create('/m/d', '')], [5, ask.setData('/m', 'x')], [2, ask.delete('/m/c')], [2, ask.delete('/m')]));
+    const good = bench.prepare(
+      14,
+      ask.multi(
+        [1, ask.create('/m', '')],
+        [15, ask.create('/m/c', '')],
+        [13, ask.pathInt('/m', 0)],
+        [2, ask.delete('/m/c')],
+      ),
+    );
+    const bad = bench.prepare(
+      14,
+      ask.multi(
+        [1, ask.create('/m/d', '')],
+        [5, ask.setData('/m', 'x')],
+        [2, ask.delete('/m/c')],
+        [2, ask.delete('/m')],
+      ),
+    );
     const after = bench.prepare(5, ask.setData('/m', 'y', 0));
     const gone = bench.prepare(5, ask.setData('/m/d', ''));
     expect(parts(good.body)).toEqual(['1 /m', '1 /m/c', '13 /m', '2 /m/c']);
@@ -155,7 +200,15 @@ describe('multi', () => {
 
   test('the flags say what a create is; a TTL needs its own kind of part', () => {
     const bench = new Bench();
-    const kinds = bench.run(14, ask.multi([1, ask.create('/a', '', 4)], [15, ask.create('/b', '', 4)], [19, ask.create('/c', '')], [21, ask.createTtl('/d', 5n)]));
+    const kinds = bench.run(
+      14,
+      ask.multi(
+        [1, ask.create('/a', '', 4)],
+        [15, ask.create('/b', '', 4)],
+        [19, ask.create('/c', '')],
+        [21, ask.createTtl('/d', 5n)],
+      ),
+    );
     expect(parts(kinds.txn.body)).toEqual(['19 /a', '19 /b', '19 /c', '21 /d']);
     for (const flags of [5, 9]) {
       const bad = bench.prepare(14, ask.multi([2, ask.delete('/nope')], [1, ask.create('/f', '', flags)]));
@@ -188,7 +241,10 @@ describe('quotas', () => {
     expect(bench.code(5, ask.setData('/q/a', 'cde'))).toBe(0);
     expect(bench.code(1, ask.create('/q/b', ''))).toBe(0);
     expect(bench.code(1, ask.create('/q/c', ''))).toBe(-125);
-    expect(bench.run(14, ask.multi([1, ask.create('/q/c', '')])).txn.body).toEqual({ type: 14, parts: [{ type: -1, err: -125 }] });
+    expect(bench.run(14, ask.multi([1, ask.create('/q/c', '')])).txn.body).toEqual({
+      type: 14,
+      parts: [{ type: -1, err: -125 }],
+    });
     expect(bench.code(1, ask.create('/elsewhere', 'abcdefgh'))).toBe(0);
   });
 
@@ -245,11 +301,15 @@ describe.each([1, 2, 3, 4])('random writes, seed %i', (seed) => {
       const sessionId = pick([SESSION, SESSION, OTHER_SESSION]);
       const kind = below(random, 40);
       const txn =
-        kind === 0 ? bench.prepare(-11, undefined, { sessionId })
-        : kind === 1 ? bench.prepare(-10, jute.int(10_000), { sessionId })
-        : kind < 8 ? bench.prepare(14, ask.multi(...Array.from({ length: below(random, 4) }, one)), { sessionId })
-        : kind < 10 ? bench.prepare(7, ask.setAcl(pick(paths), open), { sessionId })
-        : bench.prepare(...one(), { sessionId });
+        kind === 0
+          ? bench.prepare(-11, undefined, { sessionId })
+          : kind === 1
+            ? bench.prepare(-10, jute.int(10_000), { sessionId })
+            : kind < 8
+              ? bench.prepare(14, ask.multi(...Array.from({ length: below(random, 4) }, one)), { sessionId })
+              : kind < 10
+                ? bench.prepare(7, ask.setAcl(pick(paths), open), { sessionId })
+                : bench.prepare(...one(), { sessionId });
       inFlight.push(txn);
       if (txn.body.type === -11) bench.sessions.remove(sessionId);
       while (inFlight.length > below(random, 30)) {

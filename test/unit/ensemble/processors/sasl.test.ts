@@ -9,7 +9,11 @@ import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
 
 describe('directives', () => {
   test('are tokens and quoted texts', () => {
-    expect([...(parseDirectives(' A=b,\tc = "d\\"e, f\\\\" ,,nc=00000001') ?? [])]).toEqual([['a', 'b'], ['c', 'd"e, f\\'], ['nc', '00000001']]);
+    expect([...(parseDirectives(' A=b,\tc = "d\\"e, f\\\\" ,,nc=00000001') ?? [])]).toEqual([
+      ['a', 'b'],
+      ['c', 'd"e, f\\'],
+      ['nc', '00000001'],
+    ]);
     expect(parseDirectives('')?.size).toBe(0);
   });
 
@@ -33,7 +37,13 @@ describe('an exchange', () => {
   test('is over after one response: a password cannot be guessed twice against one nonce', () => {
     const exchange = new DigestMd5Exchange(tools);
     exchange.next(new Uint8Array(0));
-    expect(exchange.next(encodeUtf8('nonsense'))).toMatchObject({ kind: 'refused', reason: 'the response is malformed' });
-    expect(exchange.next(encodeUtf8('username="bob"'))).toMatchObject({ kind: 'refused', reason: 'the exchange is over' });
+    expect(exchange.next(encodeUtf8('nonsense'))).toMatchObject({
+      kind: 'refused',
+      reason: 'the response is malformed',
+    });
+    expect(exchange.next(encodeUtf8('username="bob"'))).toMatchObject({
+      kind: 'refused',
+      reason: 'the exchange is over',
+    });
   });
 });

@@ -40,7 +40,10 @@ describe('the session tracker', () => {
     const tracker = new SessionTracker(1000, 1n, 500);
     tracker.track(1n, 3000, 500);
     tracker.track(2n, 3000, 1400);
-    expect(tracker.buckets()).toEqual([{ deadlineMs: 4000, sessions: [1n] }, { deadlineMs: 5000, sessions: [2n] }]);
+    expect(tracker.buckets()).toEqual([
+      { deadlineMs: 4000, sessions: [1n] },
+      { deadlineMs: 5000, sessions: [2n] },
+    ]);
     expect(tracker.nextDeadlineMs).toBe(1000);
     expect(tracker.expire(3999)).toEqual([]);
     expect(tracker.expire(4000)).toEqual([1n]);
@@ -63,7 +66,9 @@ describe('the session tracker', () => {
   test('what it says of a session', () => {
     const tracker = new SessionTracker(1000, 1n, 0);
     tracker.track(1n, 2000, 0);
-    expect([tracker.check(1n), tracker.check(2n), tracker.checkGlobal(1n), tracker.checkGlobal(2n)]).toEqual([0, -12, 0, -112]);
+    expect([tracker.check(1n), tracker.check(2n), tracker.checkGlobal(1n), tracker.checkGlobal(2n)]).toEqual([
+      0, -12, 0, -112,
+    ]);
     tracker.expire(5000);
     expect(tracker.check(1n)).toBe(-112);
     tracker.remove(1n);
@@ -74,9 +79,21 @@ describe('the session tracker', () => {
 
 describe('a connect request', () => {
   const facts = { readOnly: null, lastZxid: 7n, minTimeoutMs: 1000, maxTimeoutMs: 10_000 };
-  const request = { protocolVersion: 0, lastZxidSeen: 0n, timeoutMs: 5000, sessionId: 0n, password: null, readOnly: null };
+  const request = {
+    protocolVersion: 0,
+    lastZxidSeen: 0n,
+    timeoutMs: 5000,
+    sessionId: 0n,
+    password: null,
+    readOnly: null,
+  };
 
-  test.each([[5000, 5000], [1, 1000], [-1, 1000], [99_999, 10_000]])('timeout %i becomes %i', (asked, given) => {
+  test.each([
+    [5000, 5000],
+    [1, 1000],
+    [-1, 1000],
+    [99_999, 10_000],
+  ])('timeout %i becomes %i', (asked, given) => {
     expect(decideAttachment({ ...request, timeoutMs: asked }, facts)).toEqual({ kind: 'create', timeoutMs: given });
   });
 
@@ -87,8 +104,14 @@ describe('a connect request', () => {
 
   test('to take a session up again', () => {
     const again = { ...request, sessionId: 5n };
-    expect(decideAttachment({ ...again, password: sessionPassword(5n) }, facts)).toMatchObject({ kind: 'attach', passwordFits: true });
-    expect(decideAttachment({ ...again, password: sessionPassword(6n) }, facts)).toMatchObject({ kind: 'attach', passwordFits: false });
+    expect(decideAttachment({ ...again, password: sessionPassword(5n) }, facts)).toMatchObject({
+      kind: 'attach',
+      passwordFits: true,
+    });
+    expect(decideAttachment({ ...again, password: sessionPassword(6n) }, facts)).toMatchObject({
+      kind: 'attach',
+      passwordFits: false,
+    });
   });
 
   test('to a read-only server: only of who may read only, and with no session of the ensemble', () => {
@@ -97,14 +120,25 @@ describe('a connect request', () => {
     expect(kinds).toEqual(['close', 'close', 'create']);
     const again = { ...request, readOnly: true };
     expect(decideAttachment({ ...again, sessionId: 5n, password: sessionPassword(5n) }, here).kind).toBe('close');
-    expect(decideAttachment({ ...again, sessionId: 6n, password: sessionPassword(6n) }, here)).toMatchObject({ kind: 'attach', passwordFits: true });
+    expect(decideAttachment({ ...again, sessionId: 6n, password: sessionPassword(6n) }, here)).toMatchObject({
+      kind: 'attach',
+      passwordFits: true,
+    });
     expect(connectResponse(null, true, true).readOnly).toBe(true);
   });
 
   test('is answered with the read-only byte only if it had one', () => {
-    expect(connectResponse({ id: 5n, timeoutMs: 9 }, true)).toMatchObject({ sessionId: 5n, timeoutMs: 9, readOnly: false });
+    expect(connectResponse({ id: 5n, timeoutMs: 9 }, true)).toMatchObject({
+      sessionId: 5n,
+      timeoutMs: 9,
+      readOnly: false,
+    });
     expect(connectResponse(null, false)).toEqual({
-      protocolVersion: 0, timeoutMs: 0, sessionId: 0n, password: new Uint8Array(16), readOnly: null,
+      protocolVersion: 0,
+      timeoutMs: 0,
+      sessionId: 0n,
+      password: new Uint8Array(16),
+      readOnly: null,
     });
   });
 });

@@ -6,7 +6,13 @@ import { ask } from '../../../interop/server-conversation.ts';
 import { Bench } from './prepare-kit.ts';
 
 const read = (sessionId: bigint, cxid: number): Request => ({
-  connection: 1, sessionId, cxid, type: 4, body: new Uint8Array(0), identities: [], receivedMs: 0,
+  connection: 1,
+  sessionId,
+  cxid,
+  type: 4,
+  body: new Uint8Array(0),
+  identities: [],
+  receivedMs: 0,
 });
 const cxids = (requests: readonly Request[]): number[] => requests.map(({ cxid }) => cxid);
 

@@ -24,8 +24,13 @@ describe('the throttle of connections', () => {
   });
 
   test('tokens come back with time, never more than there may be', () => {
-    const limited = throttle({ connection_throttle_tokens: '3', connection_throttle_fill_time: '10', connection_throttle_fill_count: '2' });
-    const taken = (nowMs: number): number => Array.from({ length: 9 }, () => limited.take(1, nowMs)).filter(Boolean).length;
+    const limited = throttle({
+      connection_throttle_tokens: '3',
+      connection_throttle_fill_time: '10',
+      connection_throttle_fill_count: '2',
+    });
+    const taken = (nowMs: number): number =>
+      Array.from({ length: 9 }, () => limited.take(1, nowMs)).filter(Boolean).length;
     expect(taken(0)).toBe(3);
     expect(taken(10)).toBe(0);
     expect(taken(11)).toBe(2);
@@ -34,8 +39,12 @@ describe('the throttle of connections', () => {
 
   test('the chance to be turned away grows while nothing is left, and shrinks again', () => {
     const blue = throttle({
-      connection_throttle_tokens: '2', connection_throttle_fill_time: '1000', connection_throttle_freeze_time: '10',
-      connection_throttle_drop_increase: '0.5', connection_throttle_drop_decrease: '.25', connection_throttle_decrease_ratio: '0.5',
+      connection_throttle_tokens: '2',
+      connection_throttle_fill_time: '1000',
+      connection_throttle_freeze_time: '10',
+      connection_throttle_drop_increase: '0.5',
+      connection_throttle_drop_decrease: '.25',
+      connection_throttle_decrease_ratio: '0.5',
     });
     for (let i = 0; i < 2; i++) blue.take(1, 0);
     for (const nowMs of [11, 22]) blue.take(1, nowMs);
@@ -47,18 +56,28 @@ describe('the throttle of connections', () => {
   });
 
   test('weights: tokens count whole global sessions, and a weight that makes no sense is replaced', () => {
-    expect(settings({ connection_throttle_tokens: '5', connection_throttle_weight_enabled: 'true' }).connections).toMatchObject({
-      tokens: 15, fillCount: 3, weights: { global: 3, local: 1, renew: 2 },
+    expect(
+      settings({ connection_throttle_tokens: '5', connection_throttle_weight_enabled: 'true' }).connections,
+    ).toMatchObject({
+      tokens: 15,
+      fillCount: 3,
+      weights: { global: 3, local: 1, renew: 2 },
     });
-    expect(settings({
-      connection_throttle_weight_enabled: 'true', connection_throttle_global_session_weight: '2',
-      connection_throttle_local_session_weight: '4', connection_throttle_renew_session_weight: '-1',
-    }).connections.weights).toEqual({ global: 4, local: 4, renew: 2 });
+    expect(
+      settings({
+        connection_throttle_weight_enabled: 'true',
+        connection_throttle_global_session_weight: '2',
+        connection_throttle_local_session_weight: '4',
+        connection_throttle_renew_session_weight: '-1',
+      }).connections.weights,
+    ).toEqual({ global: 4, local: 4, renew: 2 });
   });
 
   test('what is no number is named', () => {
     expect(() => settings({ connection_throttle_tokens: '-1' })).toThrow('zookeeper.connection_throttle_tokens=-1');
-    expect(() => settings({ connection_throttle_drop_increase: 'much' })).toThrow('zookeeper.connection_throttle_drop_increase=much: a number is needed');
+    expect(() => settings({ connection_throttle_drop_increase: 'much' })).toThrow(
+      'zookeeper.connection_throttle_drop_increase=much: a number is needed',
+    );
   });
 });
 
@@ -81,24 +100,54 @@ describe('the throttle of requests', () => {
     const waiters = new Map<number, Waiter & { ended: boolean }>();
     const world = { inProcess: 0, submitted: [] as Request[], dropped: [] as number[] };
     const waiterOf = (key: number): Waiter & { ended: boolean } => {
-      const known = waiters.get(key) ?? { ended: false, timeoutMs: 1000, destroy() { this.ended = true; } };
+      const known = waiters.get(key) ?? {
+        ended: false,
+        timeoutMs: 1000,
+        destroy() {
+          this.ended = true;
+        },
+      };
       waiters.set(key, known);
       return known;
     };
     const throttle = new RequestThrottler(settings(keys).requests, {
-      clock, stats,
+      clock,
+      stats,
       inProcess: () => world.inProcess,
-      submit: (request) => { world.inProcess++; world.submitted.push(request); },
-      waiter: (key) => (waiters.get(key)),
+      submit: (request) => {
+        world.inProcess++;
+        world.submitted.push(request);
+      },
+      waiter: (key) => waiters.get(key),
       dropped: (request) => world.dropped.push(request.cxid),
     });
     const ask = (connection: number | null, cxid: number, type: number = Op.setData): void => {
       if (connection !== null) waiterOf(connection);
-      throttle.submit({ connection, sessionId: 1n, cxid, type, body: new Uint8Array(0), identities: [], receivedMs: clock.monotonicMs() });
+      throttle.submit({
+        connection,
+        sessionId: 1n,
+        cxid,
+        type,
+        body: new Uint8Array(0),
+        identities: [],
+        receivedMs: clock.monotonicMs(),
+      });
     };
     const count = (name: string): number | undefined => new Map<string, number>(stats.counters()).get(name);
-    const finish = (): void => { world.inProcess--; throttle.drain(); };
-    return { clock, throttle, ask, count, finish, waiterOf, world, done: () => world.submitted.map(({ cxid }) => cxid) };
+    const finish = (): void => {
+      world.inProcess--;
+      throttle.drain();
+    };
+    return {
+      clock,
+      throttle,
+      ask,
+      count,
+      finish,
+      waiterOf,
+      world,
+      done: () => world.submitted.map(({ cxid }) => cxid),
+    };
   }
 
   test('off, it is not felt', () => {
@@ -138,7 +187,10 @@ describe('the throttle of requests', () => {
   });
 
   test('by latency: what waited longer than its session may be silent goes, with its connection', async () => {
-    const { ask, world, clock, waiterOf } = stage({ request_throttle_max_requests: '1', request_stale_latency_check: 'true' });
+    const { ask, world, clock, waiterOf } = stage({
+      request_throttle_max_requests: '1',
+      request_stale_latency_check: 'true',
+    });
     ask(9, 0);
     ask(1, 1);
     await clock.advance(900);
@@ -149,13 +201,26 @@ describe('the throttle of requests', () => {
   });
 
   test('what waited too long is turned away in its turn, but for pings and what begins and ends sessions', async () => {
-    const { ask, world, clock, finish, count } = stage({ request_throttle_max_requests: '1', throttled_op_wait_time: '50' });
+    const { ask, world, clock, finish, count } = stage({
+      request_throttle_max_requests: '1',
+      throttled_op_wait_time: '50',
+    });
     ask(9, 0);
-    for (const [cxid, type] of [[1, Op.setData], [2, Op.ping], [3, Op.closeSession], [4, Op.getData]] as const) ask(1, cxid, type);
+    for (const [cxid, type] of [
+      [1, Op.setData],
+      [2, Op.ping],
+      [3, Op.closeSession],
+      [4, Op.getData],
+    ] as const)
+      ask(1, cxid, type);
     await clock.advance(60);
     for (let i = 0; i < 4; i++) finish();
     expect(world.submitted.map(({ cxid, type, refusal }) => [cxid, type, refusal])).toEqual([
-      [0, Op.setData, undefined], [1, Op.notification, -127], [2, Op.ping, undefined], [3, Op.closeSession, undefined], [4, Op.notification, -127],
+      [0, Op.setData, undefined],
+      [1, Op.notification, -127],
+      [2, Op.ping, undefined],
+      [3, Op.closeSession, undefined],
+      [4, Op.notification, -127],
     ]);
     expect(count('throttled_ops')).toBe(2);
   });

@@ -13,16 +13,26 @@ function tlv(tag: number, contents: Uint8Array): Uint8Array {
 }
 
 const attribute = (oid: string, tag: number, value: string | Uint8Array): Uint8Array =>
-  tlv(0x30, Uint8Array.from([...bytes(oid), ...tlv(tag, typeof value === 'string' ? new TextEncoder().encode(value) : value)]));
-const set = (...attributes: readonly Uint8Array[]): Uint8Array => tlv(0x31, Uint8Array.from(attributes.flatMap((one) => [...one])));
-const name = (...sets: readonly Uint8Array[]): string | null => principalName(Uint8Array.from(sets.flatMap((one) => [...one])));
+  tlv(
+    0x30,
+    Uint8Array.from([...bytes(oid), ...tlv(tag, typeof value === 'string' ? new TextEncoder().encode(value) : value)]),
+  );
+const set = (...attributes: readonly Uint8Array[]): Uint8Array =>
+  tlv(0x31, Uint8Array.from(attributes.flatMap((one) => [...one])));
+const name = (...sets: readonly Uint8Array[]): string | null =>
+  principalName(Uint8Array.from(sets.flatMap((one) => [...one])));
 
 const CN = '0603550403';
 const O = '060355040a';
 
 describe('names of owners', () => {
   test('the last part first, parts of one set joined', () => {
-    expect(name(set(attribute(O, 0x0c, 'Zoo')), set(attribute(CN, 0x13, 'al'), attribute('060a0992268993f22c640101', 0x0c, 'x')))).toBe('CN=al+UID=x,O=Zoo');
+    expect(
+      name(
+        set(attribute(O, 0x0c, 'Zoo')),
+        set(attribute(CN, 0x13, 'al'), attribute('060a0992268993f22c640101', 0x0c, 'x')),
+      ),
+    ).toBe('CN=al+UID=x,O=Zoo');
     expect(name()).toBe('');
   });
 
@@ -52,7 +62,8 @@ describe('names of owners', () => {
   });
 
   test('what is no certificate has no owner', () => {
-    for (const hex of ['', '30', '3000', '30023000', '300430020500', '3080', 'ff'.repeat(20)]) expect(certificateOwner(bytes(hex))).toBeNull();
+    for (const hex of ['', '30', '3000', '30023000', '300430020500', '3080', 'ff'.repeat(20)])
+      expect(certificateOwner(bytes(hex))).toBeNull();
     expect(principalName(bytes('3100'))).toBeNull();
     expect(principalName(bytes('31023000'))).toBeNull();
   });
@@ -60,16 +71,69 @@ describe('names of owners', () => {
 
 describe('names in ACLs', () => {
   test.each([
-    '', 'CN=a', ' cn = a , ou=b', 'CN=a;OU=b', 'CN=a+OU=b,O=c', 'CN=', 'CN=,O=b', 'CN="a,b"', 'CN="a" ,O=b', 'CN=a\\,b', 'CN=a\\41', 'CN="a\\"b"',
-    'CN=#0c0161', '1.2.3=a', 'OID.1.2.3=a', '2.999=x', 'EMAILADDRESS=a@b', 'EMAIL=a', 'S=x', 'T=x', 'IP=x', 'DNQ=x', 'CN=a#b', 'CN=a=b', 'CN=é', 'CN=\\ a\\ ',
+    '',
+    'CN=a',
+    ' cn = a , ou=b',
+    'CN=a;OU=b',
+    'CN=a+OU=b,O=c',
+    'CN=',
+    'CN=,O=b',
+    'CN="a,b"',
+    'CN="a" ,O=b',
+    'CN=a\\,b',
+    'CN=a\\41',
+    'CN="a\\"b"',
+    'CN=#0c0161',
+    '1.2.3=a',
+    'OID.1.2.3=a',
+    '2.999=x',
+    'EMAILADDRESS=a@b',
+    'EMAIL=a',
+    'S=x',
+    'T=x',
+    'IP=x',
+    'DNQ=x',
+    'CN=a#b',
+    'CN=a=b',
+    'CN=é',
+    'CN=\\ a\\ ',
     'CN=a\\\\+OU=b',
   ])('%j is one', (text) => {
     expect(isDistinguishedName(text)).toBe(true);
   });
 
   test.each([
-    'CN', '=a', 'a', 'anyone', 'CN=a,', ',CN=a', 'CN=a,,O=b', 'CN="a', 'CN="a"b', 'CN=a\\', 'CN=a\\x', 'CN=a\\4', 'CN=a"b', 'CN=#', 'CN=#0c', 'CN=#0c01',
-    'CN=#zz', 'CN=#0c016', '1=a', '1.=a', '4.5.6=a', '1.40.3=a', 'X=a', 'E=a@b', 'SN=x', 'CN=a<b', 'CN=a>b', 'CN=a+b', 'C N=a', 'CN=a;b', 'CN="a\\\\",O=b',
+    'CN',
+    '=a',
+    'a',
+    'anyone',
+    'CN=a,',
+    ',CN=a',
+    'CN=a,,O=b',
+    'CN="a',
+    'CN="a"b',
+    'CN=a\\',
+    'CN=a\\x',
+    'CN=a\\4',
+    'CN=a"b',
+    'CN=#',
+    'CN=#0c',
+    'CN=#0c01',
+    'CN=#zz',
+    'CN=#0c016',
+    '1=a',
+    '1.=a',
+    '4.5.6=a',
+    '1.40.3=a',
+    'X=a',
+    'E=a@b',
+    'SN=x',
+    'CN=a<b',
+    'CN=a>b',
+    'CN=a+b',
+    'C N=a',
+    'CN=a;b',
+    'CN="a\\\\",O=b',
   ])('%j is none', (text) => {
     expect(isDistinguishedName(text)).toBe(false);
   });
@@ -81,7 +145,10 @@ describe('the provider', () => {
   test('proves what the certificate says, and nothing without one', () => {
     expect(provider.authenticate(new Uint8Array(0), '127.0.0.1', null)).toBeNull();
     expect(provider.authenticate(null, '127.0.0.1', 'CN=a')).toEqual([{ scheme: 'x509', id: 'CN=a' }]);
-    expect(certificateIdentities('CN=boss', 'CN=boss')).toEqual([{ scheme: 'super', id: 'CN=boss' }, { scheme: 'x509', id: 'CN=boss' }]);
+    expect(certificateIdentities('CN=boss', 'CN=boss')).toEqual([
+      { scheme: 'super', id: 'CN=boss' },
+      { scheme: 'x509', id: 'CN=boss' },
+    ]);
     expect(certificateIdentities('CN=a', null)).toEqual([{ scheme: 'x509', id: 'CN=a' }]);
   });
 

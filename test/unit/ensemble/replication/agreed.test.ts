@@ -3,9 +3,16 @@
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/base/logger.ts';
 import { Configurations } from '../../../../src/ensemble/peer/configurations.ts';
-import { ELECTION_DEFAULTS, FastLeaderElection } from '../../../../src/ensemble/replication/election/fast-leader-election.ts';
+import {
+  ELECTION_DEFAULTS,
+  FastLeaderElection,
+} from '../../../../src/ensemble/replication/election/fast-leader-election.ts';
 import { formatForFile, readAgreed, readAgreedFile } from '../../../../src/ensemble/replication/quorum/agreed.ts';
-import { formatMembership, parseMembershipText, type Membership } from '../../../../src/ensemble/replication/quorum/membership.ts';
+import {
+  formatMembership,
+  parseMembershipText,
+  type Membership,
+} from '../../../../src/ensemble/replication/quorum/membership.ts';
 import { STATE, decodeNotification, encodeNotification } from '../../../../src/wire/quorum/notification.ts';
 
 const lines = ['server.1=a:1:2:participant;h:3;h:4', 'server.2=b:1:2:observer;;h:4', 'server.3=c:1:2:participant;h:3'];
@@ -34,12 +41,15 @@ describe('a configuration that members have agreed on', () => {
     ['a key', [...lines, 'zone.1=1:2'], 'zone.1: does not belong in a membership', [1n, 3n]],
     ['a role', [...lines.slice(0, 2), 'server.3=c:1:2:witness;h:3'], 'has the role witness', [1n, 3n]],
     ['another form of address', [...lines, 'server.4=quic!d'], 'server.4=quic!d', [1n, 3n]],
-  ])('with %s that is not known stays as it came, and what can be read of it finds the others', (_what, text, problem, voters) => {
-    const read = agreed(...text);
-    expect(read.unread?.problem).toContain(problem);
-    expect(formatMembership(read)).toBe([...text, VERSION].join('\n'));
-    expect([...read.verifier.voters]).toEqual(voters);
-  });
+  ])(
+    'with %s that is not known stays as it came, and what can be read of it finds the others',
+    (_what, text, problem, voters) => {
+      const read = agreed(...text);
+      expect(read.unread?.problem).toContain(problem);
+      expect(formatMembership(read)).toBe([...text, VERSION].join('\n'));
+      expect([...read.verifier.voters]).toEqual(voters);
+    },
+  );
 
   test('is none without a version, or without a server that can be found', () => {
     expect(readAgreed([...lines, 'zone.1=1'].join('\n'))).toContain('zone.1');
@@ -47,9 +57,15 @@ describe('a configuration that members have agreed on', () => {
   });
 
   test('comes back from its file, whose other mistakes are told', () => {
-    for (const text of [[...lines, 'zone.1=1:2'], [...lines.slice(0, 2), 'server.3=c:1:2:participant;h:3;h:4;5']]) {
+    for (const text of [
+      [...lines, 'zone.1=1:2'],
+      [...lines.slice(0, 2), 'server.3=c:1:2:participant;h:3;h:4;5'],
+    ]) {
       const read = agreed(...text);
-      expect({ ...readAgreedFile(formatForFile(read), read.version), verifier: null }).toEqual({ ...read, verifier: null });
+      expect({ ...readAgreedFile(formatForFile(read), read.version), verifier: null }).toEqual({
+        ...read,
+        verifier: null,
+      });
     }
     expect(formatForFile(agreed(...lines))).toBe(lines.join('\n'));
     expect(readAgreedFile('server.1=a:1:2:chief\n', 7n)).toBeNull();
@@ -59,26 +75,43 @@ describe('a configuration that members have agreed on', () => {
 describe('a server that cannot read all of the configuration', () => {
   const before = parseMembershipText('server.1=a:1:2;3\nserver.2=b:1:2;3\nserver.3=c:1:2;3\nversion=100000000');
   const config = `server.1=a:1:2:participant;3\nserver.2=b:1:2:participant;3\nserver.3=c:1:2:participant;3\nzone.1=1:2:3\n${VERSION}`;
-  const hears = (state: number, leader: bigint, round = 1n): Uint8Array => encodeNotification({ state, leader, zxid: 0n, round, peerEpoch: 0n, config });
+  const hears = (state: number, leader: bigint, round = 1n): Uint8Array =>
+    encodeNotification({ state, leader, zxid: 0n, round, peerEpoch: 0n, config });
 
   test('adopts it, stands for no election though its id is the highest, and votes for who can lead', () => {
-    const election = new FastLeaderElection({ ...ELECTION_DEFAULTS, sid: 3n, logger: silentLogger, reconfigEnabled: true, memberships: { current: before, lastSeen: before } });
+    const election = new FastLeaderElection({
+      ...ELECTION_DEFAULTS,
+      sid: 3n,
+      logger: silentLogger,
+      reconfigEnabled: true,
+      memberships: { current: before, lastSeen: before },
+    });
     election.look({ lastZxid: 0n, currentEpoch: 0n }, 0);
     expect(election.proposal.leader).toBe(3n);
     const { adopted } = election.receive(2n, hears(STATE.looking, 2n), 1);
     expect([adopted?.version, adopted?.unread === null]).toEqual([0x1_0000_0007n, false]);
-    const said = election.receive(2n, hears(STATE.looking, 2n), 2).send.map(({ payload }) => decodeNotification(payload));
+    const said = election
+      .receive(2n, hears(STATE.looking, 2n), 2)
+      .send.map(({ payload }) => decodeNotification(payload));
     expect(said.map(({ leader, config: told }) => [leader, told])).toContainEqual([2n, config]);
     expect(election.tick(true, 1_000).outcome).toMatchObject({ state: STATE.following, vote: { leader: 2n } });
     // Not even when others say that it leads.
     election.look({ lastZxid: 0n, currentEpoch: 0n }, 2_000);
-    expect([1n, 2n].map((sid) => election.receive(sid, hears(STATE.following, 3n, election.round), 2_001).outcome)).toEqual([null, null]);
+    expect(
+      [1n, 2n].map((sid) => election.receive(sid, hears(STATE.following, 3n, election.round), 2_001).outcome),
+    ).toEqual([null, null]);
   });
 
   test('says so once', () => {
     const told: string[] = [];
     const logger = { log: (level: string, message: string) => void told.push(`${level}: ${message}`) };
-    const configurations = new Configurations(before, null, { reconfigEnabled: true, standaloneEnabled: true, logger }, null, () => undefined);
+    const configurations = new Configurations(
+      before,
+      null,
+      { reconfigEnabled: true, standaloneEnabled: true, logger },
+      null,
+      () => undefined,
+    );
     const next = configurations.read(config) as Membership;
     configurations.see(next);
     configurations.activate(next, 3n, 1n, null);

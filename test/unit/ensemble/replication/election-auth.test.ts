@@ -1,7 +1,10 @@
 /** Election connections of servers that prove who they are, behind the greeting and before anything else. */
 
 import { describe, expect, test } from 'vitest';
-import { QuorumCnxManager, type QuorumCnxEffects } from '../../../../src/ensemble/replication/election/quorum-cnx-manager.ts';
+import {
+  QuorumCnxManager,
+  type QuorumCnxEffects,
+} from '../../../../src/ensemble/replication/election/quorum-cnx-manager.ts';
 import type { AuthExchange, PeerAuth } from '../../../../src/ensemble/replication/quorum/peer-auth.ts';
 import { electionFrame } from '../../../../src/wire/quorum/election-frame.ts';
 import { encodeGreeting } from '../../../../src/wire/quorum/election-greeting.ts';
@@ -29,7 +32,8 @@ class Host {
 
   constructor(sid: bigint, auth: PeerAuth | undefined = AUTH) {
     this.connections = new QuorumCnxManager({
-      sid, auth,
+      sid,
+      auth,
       ownAddresses: [address(sid)],
       multiAddress: false,
       addressesOf: (other) => (other <= 3n ? [address(other)] : []),
@@ -124,7 +128,10 @@ describe('a server that is called', () => {
   });
 
   test('where no proof is demanded, calls back one that has hung up after its greeting', () => {
-    const lenient: PeerAuth = { ...AUTH, called: () => ({ ...one('', '!'), giveUp: () => ({ passed: true, rest: new Uint8Array(0) }) }) };
+    const lenient: PeerAuth = {
+      ...AUTH,
+      called: () => ({ ...one('', '!'), giveUp: () => ({ passed: true, rest: new Uint8Array(0) }) }),
+    };
     const { host } = caller(1n, lenient);
     expect(Host.shown(host.connections.step({ kind: 'closed', link: 1 }, 0))).toEqual(['close', 'call 1']);
   });

@@ -2,7 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/base/logger.ts';
-import { QuorumCnxManager, STRANGERS_MAX, type QuorumCnxEffects } from '../../../../src/ensemble/replication/election/quorum-cnx-manager.ts';
+import {
+  QuorumCnxManager,
+  STRANGERS_MAX,
+  type QuorumCnxEffects,
+} from '../../../../src/ensemble/replication/election/quorum-cnx-manager.ts';
 import { encodeGreeting } from '../../../../src/wire/quorum/election-greeting.ts';
 
 const GREETING_MS = 1_000;
@@ -10,17 +14,24 @@ const AT = [{ host: 'h', port: 1 }];
 
 function connections(): QuorumCnxManager {
   return new QuorumCnxManager({
-    sid: 2n, ownAddresses: AT, multiAddress: false, logger: silentLogger, connectTimeoutMs: 1, greetingTimeoutMs: GREETING_MS,
+    sid: 2n,
+    ownAddresses: AT,
+    multiAddress: false,
+    logger: silentLogger,
+    connectTimeoutMs: 1,
+    greetingTimeoutMs: GREETING_MS,
     addressesOf: (sid) => (sid <= 3n ? AT : []),
   });
 }
 
-const closed = ({ network }: QuorumCnxEffects): number[] => network.flatMap((effect) => (effect.kind === 'close' ? [effect.link] : []));
+const closed = ({ network }: QuorumCnxEffects): number[] =>
+  network.flatMap((effect) => (effect.kind === 'close' ? [effect.link] : []));
 
 test('is sent away in time, and however many there are, a member is heard', () => {
   const machine = connections();
   const gone: number[] = [];
-  for (let link = 1; link <= 2 * STRANGERS_MAX; link++) gone.push(...closed(machine.step({ kind: 'accepted', link }, 0)));
+  for (let link = 1; link <= 2 * STRANGERS_MAX; link++)
+    gone.push(...closed(machine.step({ kind: 'accepted', link }, 0)));
   expect(gone).toEqual(Array.from({ length: STRANGERS_MAX }, (_, i) => i + 1));
   const member = 1_000;
   machine.step({ kind: 'accepted', link: member }, 1);

@@ -3,7 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/base/logger.ts';
 import type { ElectionEffects, Outcome } from '../../../../src/ensemble/replication/election/election-effects.ts';
-import { ELECTION_DEFAULTS, FastLeaderElection } from '../../../../src/ensemble/replication/election/fast-leader-election.ts';
+import {
+  ELECTION_DEFAULTS,
+  FastLeaderElection,
+} from '../../../../src/ensemble/replication/election/fast-leader-election.ts';
 import { formatMembership, parseMembershipText } from '../../../../src/ensemble/replication/quorum/membership.ts';
 import { STATE, decodeNotification, encodeNotification } from '../../../../src/wire/quorum/notification.ts';
 
@@ -43,7 +46,8 @@ class Ensemble {
   /** `1 follows 3 at 0`, in the order in which they decided. */
   get decided(): string[] {
     return [...this.outcomes].map(([sid, { state, vote, atMs }]) =>
-      state === STATE.leading ? `${sid} leads at ${atMs}` : `${sid} follows ${vote.leader} at ${atMs}`);
+      state === STATE.leading ? `${sid} leads at ${atMs}` : `${sid} follows ${vote.leader} at ${atMs}`,
+    );
   }
 
   #server(sid: bigint): FastLeaderElection {
@@ -61,17 +65,30 @@ class Ensemble {
 }
 
 function electionOf(sid: bigint, current = membership, lastSeen = current): FastLeaderElection {
-  return new FastLeaderElection({ ...ELECTION_DEFAULTS, sid, logger: silentLogger, reconfigEnabled: true, memberships: { current, lastSeen } });
+  return new FastLeaderElection({
+    ...ELECTION_DEFAULTS,
+    sid,
+    logger: silentLogger,
+    reconfigEnabled: true,
+    memberships: { current, lastSeen },
+  });
 }
 
 /** Two servers say what they have to say to each other until nothing is left. @returns how many messages that took */
-function talk(one: readonly [bigint, FastLeaderElection], other: readonly [bigint, FastLeaderElection], first: ElectionEffects): number {
-  const mail = first.send.filter(({ sid }) => sid === other[0]).map(({ payload }) => ({ from: one, to: other, payload }));
+function talk(
+  one: readonly [bigint, FastLeaderElection],
+  other: readonly [bigint, FastLeaderElection],
+  first: ElectionEffects,
+): number {
+  const mail = first.send
+    .filter(({ sid }) => sid === other[0])
+    .map(({ payload }) => ({ from: one, to: other, payload }));
   let count = 0;
   for (let next = mail.shift(); next !== undefined && count < 100; next = mail.shift()) {
     const { from, to, payload } = next;
     count++;
-    for (const said of to[1].receive(from[0], payload, 0).send) if (said.sid === from[0]) mail.push({ from: to, to: from, payload: said.payload });
+    for (const said of to[1].receive(from[0], payload, 0).send)
+      if (said.sid === from[0]) mail.push({ from: to, to: from, payload: said.payload });
   }
   return count;
 }
@@ -105,7 +122,10 @@ describe('an election', () => {
     expect(late.receive(2n, said(STATE.looking, 0n), 1).outcome).toBeNull();
     expect(late.receive(3n, said(STATE.looking, 0n), 1).outcome).toBeNull();
     expect(late.receive(2n, said(STATE.following, 1n), 5).outcome).toBeNull();
-    expect(late.receive(3n, said(STATE.leading, 1n), 6).outcome).toMatchObject({ state: STATE.following, vote: { leader: 3n, peerEpoch: 1n } });
+    expect(late.receive(3n, said(STATE.leading, 1n), 6).outcome).toMatchObject({
+      state: STATE.following,
+      vote: { leader: 3n, peerEpoch: 1n },
+    });
   });
 
   test('tells a better vote once to one that begins after it was told', () => {
@@ -136,7 +156,11 @@ describe('a server without a vote', () => {
     const voter = electionOf(1n, parseMembershipText(text));
     voter.look(EMPTY, 0);
     const asks = (round: bigint, nowMs: number): number =>
-      voter.receive(3n, encodeNotification({ state: STATE.looking, leader: -1n, zxid: 0n, round, peerEpoch: 0n, config: text }), nowMs).send.length;
+      voter.receive(
+        3n,
+        encodeNotification({ state: STATE.looking, leader: -1n, zxid: 0n, round, peerEpoch: 0n, config: text }),
+        nowMs,
+      ).send.length;
     expect([asks(2n, 0), asks(2n, 1), asks(3n, 2), asks(3n, 201), asks(3n, 202)]).toEqual([1, 0, 1, 0, 1]);
   });
 
@@ -158,8 +182,10 @@ describe('a server without a vote', () => {
     const states = [observed, next].map((lastSeen) => {
       const election = electionOf(3n, observed, lastSeen);
       election.look(EMPTY, 0);
-      const says = (state: number): Uint8Array => encodeNotification({ state, leader: 1n, zxid: 0n, round: 9n, peerEpoch: 1n, config: text });
-      return [election.receive(2n, says(STATE.following), 1), election.receive(1n, says(STATE.leading), 1)].at(-1)?.outcome?.state;
+      const says = (state: number): Uint8Array =>
+        encodeNotification({ state, leader: 1n, zxid: 0n, round: 9n, peerEpoch: 1n, config: text });
+      return [election.receive(2n, says(STATE.following), 1), election.receive(1n, says(STATE.leading), 1)].at(-1)
+        ?.outcome?.state;
     });
     expect(states).toEqual([STATE.observing, STATE.following]);
   });
@@ -168,13 +194,23 @@ describe('a server without a vote', () => {
     const joins = electionOf(2n);
     joins.look(EMPTY, 0);
     const config = 'server.1=n1:1:2:participant;3\nserver.3=n3:1:2|m3:1:2:observer;3\nversion=100000000';
-    const { adopted } = joins.receive(1n, encodeNotification({ state: STATE.leading, leader: 1n, zxid: 0n, round: 1n, peerEpoch: 1n, config }), 0);
+    const { adopted } = joins.receive(
+      1n,
+      encodeNotification({ state: STATE.leading, leader: 1n, zxid: 0n, round: 1n, peerEpoch: 1n, config }),
+      0,
+    );
     expect(adopted?.version).toBe(0x1_0000_0000n);
   });
 });
 
 test('one that has decided hears when a latecomer wins its voter, and not when that has decided too', () => {
-  const afterLatecomer = (...decided: bigint[]): Ensemble => new Ensemble().look(1n, 2n).deliver(1n, 2n).tick(200, ...decided).look(3n).deliver(1n, 2n, 3n);
+  const afterLatecomer = (...decided: bigint[]): Ensemble =>
+    new Ensemble()
+      .look(1n, 2n)
+      .deliver(1n, 2n)
+      .tick(200, ...decided)
+      .look(3n)
+      .deliver(1n, 2n, 3n);
   expect(afterLatecomer(2n).decided).toEqual(['2 leads at 200']);
   expect(afterLatecomer(2n).turned).toContain('1 from 2');
   expect(afterLatecomer(1n, 2n).turned).not.toContain('1 from 2');

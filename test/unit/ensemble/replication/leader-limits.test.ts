@@ -23,7 +23,9 @@ function answered(talk: LeaderTalk, halfTicks: number, by: readonly number[]): L
 }
 
 /** Who was let go, each once: whoever speaks on after that is let go again. */
-const gone = (talk: LeaderTalk): string[] => [...new Set(talk.take().filter((line) => line.endsWith('is let go') || line.startsWith('END')))];
+const gone = (talk: LeaderTalk): string[] => [
+  ...new Set(talk.take().filter((line) => line.endsWith('is let go') || line.startsWith('END'))),
+];
 
 describe('a follower whose disk has stopped, though it answers pings', () => {
   test('is let go after syncLimit ticks', () => {
@@ -64,7 +66,9 @@ describe('the leader’s own disk has stopped', () => {
   test('it makes way when a quorum has what it waits for without it', () => {
     const talk = serving().propose('1:1').ack(2, '1:1').ack(3, '1:1');
     expect(gone(answered(talk, SYNC_LIMIT_HALF_TICKS + 1, [2, 3]))).toEqual([]);
-    expect(gone(answered(talk, 1, [2, 3]))).toEqual(['END this server’s disk did not take in for 5 ticks what the others have']);
+    expect(gone(answered(talk, 1, [2, 3]))).toEqual([
+      'END this server’s disk did not take in for 5 ticks what the others have',
+    ]);
   });
 
   test('it stays where the others could not go on without it, or where it gets on', () => {

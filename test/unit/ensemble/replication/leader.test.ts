@@ -15,7 +15,12 @@ function serving(): LeaderTalk {
 /** It leads epoch 3 after these transactions, with server 2 beside it. */
 function successor(...places: string[]): LeaderTalk {
   const talk = new LeaderTalk({ committed: txns(...places), acceptedEpoch: 2, currentEpoch: 2 });
-  talk.info(2, 2).done().ackEpoch(2, 2, places.at(-1) as string).ack(2, '3:0').done();
+  talk
+    .info(2, 2)
+    .done()
+    .ackEpoch(2, 2, places.at(-1) as string)
+    .ack(2, '3:0')
+    .done();
   talk.take();
   return talk;
 }
@@ -79,7 +84,9 @@ describe('an epoch begins', () => {
   });
 
   test('an observer and a repeated promise count for nothing', () => {
-    expect(new LeaderTalk().info(4, 0, true).info(2).done().ackEpoch(4, 0, '0:0').ackEpoch(2, -1, '0:0').take()).toEqual([
+    expect(
+      new LeaderTalk().info(4, 0, true).info(2).done().ackEpoch(4, 0, '0:0').ackEpoch(2, -1, '0:0').take(),
+    ).toEqual([
       '< 4 OBSERVERINFO accepted 0',
       '< 2 FOLLOWERINFO accepted 0',
       'disk: write acceptedEpoch 1',
@@ -92,7 +99,13 @@ describe('an epoch begins', () => {
   });
 
   test('a server that has more is not led', () => {
-    expect(new LeaderTalk({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 }).info(2, 1).done().ackEpoch(2, 1, '1:6').take()).toEqual([
+    expect(
+      new LeaderTalk({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 })
+        .info(2, 1)
+        .done()
+        .ackEpoch(2, 1, '1:6')
+        .take(),
+    ).toEqual([
       '< 2 FOLLOWERINFO accepted 1',
       'disk: write acceptedEpoch 2',
       'disk: done',
@@ -100,7 +113,13 @@ describe('an epoch begins', () => {
       '< 2 ACKEPOCH epoch 1 at 1:6',
       '> 2 is let go',
     ]);
-    expect(new LeaderTalk({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 }).info(2, 1).done().ackEpoch(2, 2, '1:2').take()).toEqual([
+    expect(
+      new LeaderTalk({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 })
+        .info(2, 1)
+        .done()
+        .ackEpoch(2, 2, '1:2')
+        .take(),
+    ).toEqual([
       '< 2 FOLLOWERINFO accepted 1',
       'disk: write acceptedEpoch 2',
       'disk: done',
@@ -118,10 +137,9 @@ describe('an epoch begins', () => {
   });
 
   test('a later configuration than its own is refused', () => {
-    expect(new LeaderTalk().hear(2, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 0, configVersion: 1n }).take()).toEqual([
-      '< 2 FOLLOWERINFO accepted 0',
-      '> 2 is let go',
-    ]);
+    expect(
+      new LeaderTalk().hear(2, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 0, configVersion: 1n }).take(),
+    ).toEqual(['< 2 FOLLOWERINFO accepted 0', '> 2 is let go']);
   });
 });
 
@@ -149,14 +167,20 @@ describe('a learner is brought up to date', () => {
   });
 
   test('SNAP: it says a zxid that nobody has, whether the leader’s log reaches back so far or not', () => {
-    const asked = [
-      '< 3 FOLLOWERINFO accepted 3', '> 3 LEADERINFO epoch 3', '< 3 ACKEPOCH epoch -1 at 0:4294967295',
-    ];
+    const asked = ['< 3 FOLLOWERINFO accepted 3', '> 3 LEADERINFO epoch 3', '< 3 ACKEPOCH epoch -1 at 0:4294967295'];
     const talk = successor('2:1', '2:2').info(3, 3).ackEpoch(3, -1, '0:4294967295');
     expect(talk.done(txns('0:7', '1:1', '2:1')).take()).toEqual([
-      ...asked, 'disk: read the log from 0:4294967295 for 3', 'disk: done', '> 3 SNAP 3:0', '> 3 NEWLEADER epoch 3',
+      ...asked,
+      'disk: read the log from 0:4294967295 for 3',
+      'disk: done',
+      '> 3 SNAP 3:0',
+      '> 3 NEWLEADER epoch 3',
     ]);
-    expect(successor('0:7', '2:1').info(3, 3).ackEpoch(3, -1, '0:4294967295').take()).toEqual([...asked, '> 3 SNAP 3:0', '> 3 NEWLEADER epoch 3']);
+    expect(successor('0:7', '2:1').info(3, 3).ackEpoch(3, -1, '0:4294967295').take()).toEqual([
+      ...asked,
+      '> 3 SNAP 3:0',
+      '> 3 NEWLEADER epoch 3',
+    ]);
   });
 
   test('TRUNC: it has more than was ever committed', () => {
@@ -197,11 +221,7 @@ describe('a learner is brought up to date', () => {
   test('SNAP instead of a TRUNC across an epoch', () => {
     const talk = successor('1:1', '1:2').propose('3:1').durable('3:1').ack(2, '3:1');
     talk.take();
-    expect(join(talk, '2:1')).toEqual([
-      '< 3 ACKEPOCH epoch 2 at 2:1',
-      '> 3 SNAP 3:1',
-      '> 3 NEWLEADER epoch 3',
-    ]);
+    expect(join(talk, '2:1')).toEqual(['< 3 ACKEPOCH epoch 2 at 2:1', '> 3 SNAP 3:1', '> 3 NEWLEADER epoch 3']);
   });
 
   test('late: what is committed as history, what is under way as proposals', () => {
@@ -228,7 +248,14 @@ describe('a learner is brought up to date', () => {
   });
 
   test('DIFF from the disk: memory does not reach back', () => {
-    expect(successor('2:3', '2:4').info(3, 2).ackEpoch(3, 2, '2:1').done(txns('2:1', '2:2', '2:3', '2:4')).take().slice(2)).toEqual([
+    expect(
+      successor('2:3', '2:4')
+        .info(3, 2)
+        .ackEpoch(3, 2, '2:1')
+        .done(txns('2:1', '2:2', '2:3', '2:4'))
+        .take()
+        .slice(2),
+    ).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:1',
       'disk: read the log from 2:1 for 3',
       'disk: done',
@@ -265,12 +292,20 @@ describe('a learner is brought up to date', () => {
   });
 
   test('an observer must come again while too many learners are brought up to date in its way; one that votes never must', () => {
-    const talk = new LeaderTalk({ acceptedEpoch: 2, currentEpoch: 2, committed: txns('2:1'), syncsMax: { snap: 1, diff: 1 } });
+    const talk = new LeaderTalk({
+      acceptedEpoch: 2,
+      currentEpoch: 2,
+      committed: txns('2:1'),
+      syncsMax: { snap: 1, diff: 1 },
+    });
     talk.info(2, 2).done().ackEpoch(2, 2, '2:1').ack(2, '3:0').done();
     talk.info(4, 0, true).ackEpoch(4, 0, '2:1');
     talk.take();
     expect(talk.info(5, 0, true).ackEpoch(5, 0, '2:1').take()).toEqual([
-      '< 5 OBSERVERINFO accepted 0', '> 5 LEADERINFO epoch 3', '< 5 ACKEPOCH epoch 0 at 2:1', '> 5 is let go',
+      '< 5 OBSERVERINFO accepted 0',
+      '> 5 LEADERINFO epoch 3',
+      '< 5 ACKEPOCH epoch 0 at 2:1',
+      '> 5 is let go',
     ]);
     // A snapshot is another way.
     expect(talk.info(6, 0, true).ackEpoch(6, 1, '1:9').done().take()).toContain('> 6 SNAP 3:0');
@@ -280,11 +315,9 @@ describe('a learner is brought up to date', () => {
   });
 
   test('one that comes again is a new one, and its former connection is let go', () => {
-    expect(serving().hear(22, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 1, configVersion: 0n }).take()).toEqual([
-      '< 22 FOLLOWERINFO accepted 1',
-      '> 22 LEADERINFO epoch 1',
-      '> 2 is let go',
-    ]);
+    expect(
+      serving().hear(22, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 1, configVersion: 0n }).take(),
+    ).toEqual(['< 22 FOLLOWERINFO accepted 1', '> 22 LEADERINFO epoch 1', '> 2 is let go']);
   });
 });
 
@@ -364,7 +397,9 @@ describe('transactions', () => {
 
   test('a learner’s sync is answered between the commits that it stood between', () => {
     const request = { sessionId: 7n, cxid: 5, type: 9, body: new Uint8Array(0), identities: [] };
-    expect(serving().propose('1:1').hear(2, { kind: 'request', request }).propose('1:2').durable('1:2').ack(2, '1:2').take()).toEqual([
+    expect(
+      serving().propose('1:1').hear(2, { kind: 'request', request }).propose('1:2').durable('1:2').ack(2, '1:2').take(),
+    ).toEqual([
       'ask: 1:1',
       'disk: log 1:1',
       '> 2 PROPOSAL 1:1',
@@ -442,10 +477,7 @@ describe('an epoch ends', () => {
   test('when fewer than a quorum are heard for syncLimit', () => {
     const talk = serving();
     talk.ticks(10).take();
-    expect(talk.ticks(2).take()).toEqual([
-      '> 2 is let go',
-      'END fewer learners than a quorum are in step',
-    ]);
+    expect(talk.ticks(2).take()).toEqual(['> 2 is let go', 'END fewer learners than a quorum are in step']);
   });
 
   test('not while they answer its pings', () => {

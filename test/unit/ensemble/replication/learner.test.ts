@@ -13,7 +13,15 @@ function serving(observer = false): LearnerTalk {
 
 describe('an epoch begins', () => {
   test('fresh servers', () => {
-    expect(new LearnerTalk().hear(say.leaderInfo(1)).done().hear(say.diff('0:0'), say.newLeader(1)).done().hear(say.upToDate()).take()).toEqual([
+    expect(
+      new LearnerTalk()
+        .hear(say.leaderInfo(1))
+        .done()
+        .hear(say.diff('0:0'), say.newLeader(1))
+        .done()
+        .hear(say.upToDate())
+        .take(),
+    ).toEqual([
       '> FOLLOWERINFO accepted 0',
       '< LEADERINFO epoch 1',
       'disk: write acceptedEpoch 1',
@@ -31,7 +39,9 @@ describe('an epoch begins', () => {
   });
 
   test('an epoch below the promised one is refused', () => {
-    expect(new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' }).hear(say.leaderInfo(3)).take()).toEqual([
+    expect(
+      new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' }).hear(say.leaderInfo(3)).take(),
+    ).toEqual([
       '> FOLLOWERINFO accepted 4',
       '< LEADERINFO epoch 3',
       'END the leader offers epoch 3, and epoch 4 was promised',
@@ -39,21 +49,24 @@ describe('an epoch begins', () => {
   });
 
   test('an epoch that was promised before is not promised twice', () => {
-    expect(new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' }).hear(say.leaderInfo(4)).take()).toEqual([
-      '> FOLLOWERINFO accepted 4',
-      '< LEADERINFO epoch 4',
-      '> ACKEPOCH epoch -1 at 3:1',
-    ]);
+    expect(
+      new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' }).hear(say.leaderInfo(4)).take(),
+    ).toEqual(['> FOLLOWERINFO accepted 4', '< LEADERINFO epoch 4', '> ACKEPOCH epoch -1 at 3:1']);
   });
 
   test('a tree is asked for with a zxid that nobody has, but never where the promise counts', () => {
-    expect(new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true }).hear(say.leaderInfo(4)).take()).toEqual([
-      '> FOLLOWERINFO accepted 4',
-      '< LEADERINFO epoch 4',
-      '> ACKEPOCH epoch -1 at 0:4294967295',
-    ]);
-    expect(new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true }).hear(say.leaderInfo(5)).done().take().at(-1))
-      .toBe('> ACKEPOCH epoch 3 at 3:1');
+    expect(
+      new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true })
+        .hear(say.leaderInfo(4))
+        .take(),
+    ).toEqual(['> FOLLOWERINFO accepted 4', '< LEADERINFO epoch 4', '> ACKEPOCH epoch -1 at 0:4294967295']);
+    expect(
+      new LearnerTalk({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true })
+        .hear(say.leaderInfo(5))
+        .done()
+        .take()
+        .at(-1),
+    ).toBe('> ACKEPOCH epoch 3 at 3:1');
   });
 
   test('DIFF: history is logged and applied, and acknowledged as a whole', () => {
@@ -76,7 +89,9 @@ describe('an epoch begins', () => {
   test('TRUNC, then DIFF: what comes waits until the log is cut', () => {
     const talk = new LearnerTalk({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
     talk.hear(say.leaderInfo(3)).done().take();
-    expect(talk.hear(say.trunc('2:2')).history('3:1').hear(say.newLeader(3)).done().durable('3:1').done().take()).toEqual([
+    expect(
+      talk.hear(say.trunc('2:2')).history('3:1').hear(say.newLeader(3)).done().durable('3:1').done().take(),
+    ).toEqual([
       '< TRUNC 2:2',
       'disk: cut after 2:2',
       '< PROPOSAL 3:1',
@@ -96,7 +111,14 @@ describe('an epoch begins', () => {
   test('SNAP: the tree takes the place of everything', () => {
     const talk = new LearnerTalk({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
     talk.hear(say.leaderInfo(9)).done().take();
-    expect(talk.hear(say.snap('8:5'), say.proposal('8:6'), say.commit('8:6'), say.newLeader(9)).done().durable('8:6').done().take()).toEqual([
+    expect(
+      talk
+        .hear(say.snap('8:5'), say.proposal('8:6'), say.commit('8:6'), say.newLeader(9))
+        .done()
+        .durable('8:6')
+        .done()
+        .take(),
+    ).toEqual([
       '< SNAP 8:5',
       'disk: install the tree of 8:5',
       '< PROPOSAL 8:6',
@@ -115,7 +137,14 @@ describe('an epoch begins', () => {
   test('proposals that are under way are acknowledged by themselves, behind the history', () => {
     const talk = new LearnerTalk({ acceptedEpoch: 1, currentEpoch: 1, lastZxid: '1:1' });
     talk.hear(say.leaderInfo(2)).done().take();
-    expect(talk.hear(say.diff('1:1'), say.proposal('2:1'), say.newLeader(2)).durable('2:1').done().hear(say.upToDate(), say.commit('2:1')).take()).toEqual([
+    expect(
+      talk
+        .hear(say.diff('1:1'), say.proposal('2:1'), say.newLeader(2))
+        .durable('2:1')
+        .done()
+        .hear(say.upToDate(), say.commit('2:1'))
+        .take(),
+    ).toEqual([
       '< DIFF 1:1',
       '< PROPOSAL 2:1',
       'disk: log 2:1',
@@ -136,19 +165,21 @@ describe('an epoch begins', () => {
   test('what is between NEWLEADER and UPTODATE is logged and acknowledged', () => {
     const talk = new LearnerTalk();
     talk.hear(say.leaderInfo(1)).done().hear(say.diff('0:0'), say.newLeader(1)).take();
-    expect(talk.hear(say.proposal('1:1')).done().durable('1:1').hear(say.commit('1:1'), say.upToDate()).take()).toEqual([
-      '< PROPOSAL 1:1',
-      'disk: log 1:1',
-      'disk: done',
-      '> ACK 1:0',
-      'disk: has 1:1',
-      '> ACK 1:1',
-      '< COMMIT 1:1',
-      'apply 1:1',
-      '< UPTODATE',
-      '> ACK 1:0',
-      'SERVE epoch 1',
-    ]);
+    expect(talk.hear(say.proposal('1:1')).done().durable('1:1').hear(say.commit('1:1'), say.upToDate()).take()).toEqual(
+      [
+        '< PROPOSAL 1:1',
+        'disk: log 1:1',
+        'disk: done',
+        '> ACK 1:0',
+        'disk: has 1:1',
+        '> ACK 1:1',
+        '< COMMIT 1:1',
+        'apply 1:1',
+        '< UPTODATE',
+        '> ACK 1:0',
+        'SERVE epoch 1',
+      ],
+    );
   });
 
   test('a leader that says nothing is left after initLimit', () => {
@@ -164,18 +195,24 @@ describe('an epoch begins', () => {
       '< PROPOSAL 1:1',
       'END proposal before the leader said where to begin',
     ]);
-    expect(new LearnerTalk().hear(say.leaderInfo(1)).done().hear(say.diff('0:0'), say.newLeader(2)).take().slice(-1)).toEqual([
-      'END NEWLEADER of epoch 2 is not awaited',
-    ]);
-    expect(new LearnerTalk().hear(say.leaderInfo(1)).done().hear(say.diff('0:0'), say.upToDate()).take().slice(-1)).toEqual([
-      'END UPTODATE is not awaited',
-    ]);
+    expect(
+      new LearnerTalk().hear(say.leaderInfo(1)).done().hear(say.diff('0:0'), say.newLeader(2)).take().slice(-1),
+    ).toEqual(['END NEWLEADER of epoch 2 is not awaited']);
+    expect(
+      new LearnerTalk().hear(say.leaderInfo(1)).done().hear(say.diff('0:0'), say.upToDate()).take().slice(-1),
+    ).toEqual(['END UPTODATE is not awaited']);
   });
 });
 
 describe('transactions', () => {
   test('are acknowledged when the disk has them, and applied when they are committed', () => {
-    expect(serving().hear(say.proposal('1:1'), say.proposal('1:2')).durable('1:2').hear(say.commit('1:1'), say.commit('1:2')).take()).toEqual([
+    expect(
+      serving()
+        .hear(say.proposal('1:1'), say.proposal('1:2'))
+        .durable('1:2')
+        .hear(say.commit('1:1'), say.commit('1:2'))
+        .take(),
+    ).toEqual([
       '< PROPOSAL 1:1',
       'disk: log 1:1',
       '< PROPOSAL 1:2',
@@ -223,10 +260,7 @@ describe('transactions', () => {
   });
 
   test('a ping is answered with the sessions that were heard of', () => {
-    expect(serving().hear(say.ping('1:0')).take()).toEqual([
-      '< PING 1:0',
-      '> PING 1:0 sessions 7',
-    ]);
+    expect(serving().hear(say.ping('1:0')).take()).toEqual(['< PING 1:0', '> PING 1:0 sessions 7']);
   });
 
   test('a ping is not answered before NEWLEADER: the leader would take the answer for that', () => {
@@ -246,20 +280,15 @@ describe('transactions', () => {
   test('what the leader’s tree has already is passed over when it is proposed and committed', () => {
     const talk = new LearnerTalk();
     talk.hear(say.leaderInfo(1)).done().hear(say.snap('1:5')).done().take();
-    expect(talk.hear(say.proposal('1:4'), say.proposal('1:5'), say.commit('1:4'), say.commit('1:5'), say.proposal('1:6')).take()).toEqual([
-      '< PROPOSAL 1:4',
-      '< PROPOSAL 1:5',
-      '< COMMIT 1:4',
-      '< COMMIT 1:5',
-      '< PROPOSAL 1:6',
-      'disk: log 1:6',
-    ]);
+    expect(
+      talk
+        .hear(say.proposal('1:4'), say.proposal('1:5'), say.commit('1:4'), say.commit('1:5'), say.proposal('1:6'))
+        .take(),
+    ).toEqual(['< PROPOSAL 1:4', '< PROPOSAL 1:5', '< COMMIT 1:4', '< COMMIT 1:5', '< PROPOSAL 1:6', 'disk: log 1:6']);
   });
 
   test('a leader that falls silent is left after syncLimit', () => {
-    expect(serving().ticks(11).take()).toEqual([
-      'END nothing was heard of the leader for 5 ticks',
-    ]);
+    expect(serving().ticks(11).take()).toEqual(['END nothing was heard of the leader for 5 ticks']);
   });
 
   test('it leaves when its own disk has stopped, though the leader speaks, and not when that only is slow', () => {

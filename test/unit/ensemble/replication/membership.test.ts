@@ -3,14 +3,23 @@
 import { describe, expect, test } from 'vitest';
 import { ConfigError } from '../../../../src/ensemble/config/config-error.ts';
 import {
-  formatMembership, parseMembership, parseMembershipText, sameMembership, withVersion,
+  formatMembership,
+  parseMembership,
+  parseMembershipText,
+  sameMembership,
+  withVersion,
 } from '../../../../src/ensemble/replication/quorum/membership.ts';
 import { hierarchical, majority } from '../../../../src/model/quorum.ts';
 import { formatServerSpec, parseServerSpec } from '../../../../src/ensemble/replication/quorum/server-spec.ts';
 import { VoteTracker } from '../../../../src/ensemble/replication/quorum/vote-tracker.ts';
 import { seededRandom, below } from '../../../../src/base/random.ts';
 
-const three = ['server.1=a:1:2:participant;0.0.0.0:10', 'server.2=b:1:2:participant', 'server.3=c:1:2:observer', 'version=1f'].join('\n');
+const three = [
+  'server.1=a:1:2:participant;0.0.0.0:10',
+  'server.2=b:1:2:participant',
+  'server.3=c:1:2:observer',
+  'version=1f',
+].join('\n');
 const set = (...sids: number[]): Set<bigint> => new Set(sids.map(BigInt));
 
 describe('a server line', () => {
@@ -31,15 +40,30 @@ describe('a server line', () => {
   });
 
   test('with several addresses needs multiAddress, and prints them by host', () => {
-    expect(formatServerSpec(parseServerSpec(1n, 'z:1:2|a:3:4', { multiAddress: true }))).toBe('a:3:4|z:1:2:participant');
+    expect(formatServerSpec(parseServerSpec(1n, 'z:1:2|a:3:4', { multiAddress: true }))).toBe(
+      'a:3:4|z:1:2:participant',
+    );
     expect(() => parseServerSpec(1n, 'z:1:2|a:3:4')).toThrow(ConfigError);
-    expect(() => parseServerSpec(1n, 'z:1:2:observer|a:3:4:participant', { multiAddress: true })).toThrow('different roles');
+    expect(() => parseServerSpec(1n, 'z:1:2:observer|a:3:4:participant', { multiAddress: true })).toThrow(
+      'different roles',
+    );
   });
 
-  test.each(['h', 'h:1', 'h:1:2:chief', 'h:1:1', 'h:x:2', 'h:1:70000', 'h:1:2:participant:9', 'h:1:2;a:b:c', 'h:1:2;1;2;3', 'h:1:2;1;x', '[::1:1:2', '', 'h:1:2;x'])(
-    '%j is refused',
-    (text) => expect(() => parseServerSpec(7n, text)).toThrow(/^server\.7=/),
-  );
+  test.each([
+    'h',
+    'h:1',
+    'h:1:2:chief',
+    'h:1:1',
+    'h:x:2',
+    'h:1:70000',
+    'h:1:2:participant:9',
+    'h:1:2;a:b:c',
+    'h:1:2;1;2;3',
+    'h:1:2;1;x',
+    '[::1:1:2',
+    '',
+    'h:1:2;x',
+  ])('%j is refused', (text) => expect(() => parseServerSpec(7n, text)).toThrow(/^server\.7=/));
 });
 
 describe('a membership', () => {
@@ -59,15 +83,30 @@ describe('a membership', () => {
   });
 
   test('with groups and weights is printed with all of them', () => {
-    const text = ['server.1=a:1:2', 'server.2=b:1:2', 'server.3=c:1:2', 'group.1=1:2', 'group.2=3', 'weight.1=5'].join('\n');
-    expect(formatMembership(parseMembershipText(text))).toBe([
-      'server.1=a:1:2:participant', 'server.2=b:1:2:participant', 'server.3=c:1:2:participant',
-      'group.1=1:2', 'group.2=3', 'weight.1=5', 'weight.2=1', 'weight.3=1', 'version=0',
-    ].join('\n'));
+    const text = ['server.1=a:1:2', 'server.2=b:1:2', 'server.3=c:1:2', 'group.1=1:2', 'group.2=3', 'weight.1=5'].join(
+      '\n',
+    );
+    expect(formatMembership(parseMembershipText(text))).toBe(
+      [
+        'server.1=a:1:2:participant',
+        'server.2=b:1:2:participant',
+        'server.3=c:1:2:participant',
+        'group.1=1:2',
+        'group.2=3',
+        'weight.1=5',
+        'weight.2=1',
+        'weight.3=1',
+        'version=0',
+      ].join('\n'),
+    );
   });
 
   test('takes only its own keys out of a zoo.cfg, but a text must hold nothing else', () => {
-    const entries = new Map([['dataDir', '/x'], ['server.1', 'a:1:2'], ['server.2', 'b:1:2']]);
+    const entries = new Map([
+      ['dataDir', '/x'],
+      ['server.1', 'a:1:2'],
+      ['server.2', 'b:1:2'],
+    ]);
     expect(parseMembership(entries).members.size).toBe(2);
     expect(() => parseMembershipText('server.1=a:1:2\ndataDir=/x')).toThrow('dataDir');
   });
@@ -87,7 +126,9 @@ describe('a membership', () => {
   test('is the same as another of its version, or of its members', () => {
     const membership = parseMembershipText(three);
     expect(sameMembership(membership, withVersion(membership, 5n))).toBe(true);
-    expect(sameMembership(membership, parseMembershipText(three.replace('1f', '20').replace('b:1:2', 'd:1:2')))).toBe(false);
+    expect(sameMembership(membership, parseMembershipText(three.replace('1f', '20').replace('b:1:2', 'd:1:2')))).toBe(
+      false,
+    );
     expect(sameMembership(membership, parseMembershipText(three.replace('b:1:2', 'd:1:2')))).toBe(true);
   });
 });
@@ -103,7 +144,11 @@ describe('a quorum', () => {
   });
 
   test('of groups: the majority of groups, the majority of weights in each', () => {
-    const groups = new Map([[1n, [1n, 2n, 3n]], [2n, [4n, 5n, 6n]], [3n, [7n, 8n, 9n]]]);
+    const groups = new Map([
+      [1n, [1n, 2n, 3n]],
+      [2n, [4n, 5n, 6n]],
+      [3n, [7n, 8n, 9n]],
+    ]);
     const weights = new Map(Array.from({ length: 9 }, (_, i) => [BigInt(i + 1), 1n]));
     const verifier = hierarchical(set(1, 2, 3, 4, 5, 6, 7, 8, 9), { groups, weights });
     expect(verifier.hasQuorum(set(1, 2, 4, 5))).toBe(true);
@@ -113,8 +158,17 @@ describe('a quorum', () => {
   });
 
   test('of groups: one without weight does not count', () => {
-    const groups = new Map([[1n, [1n]], [2n, [2n]]]);
-    const verifier = hierarchical(set(1, 2), { groups, weights: new Map([[1n, 3n], [2n, 0n]]) });
+    const groups = new Map([
+      [1n, [1n]],
+      [2n, [2n]],
+    ]);
+    const verifier = hierarchical(set(1, 2), {
+      groups,
+      weights: new Map([
+        [1n, 3n],
+        [2n, 0n],
+      ]),
+    });
     expect(verifier.hasQuorum(set(1))).toBe(true);
     expect(verifier.hasQuorum(set(2))).toBe(false);
   });
@@ -123,7 +177,11 @@ describe('a quorum', () => {
     for (let seed = 1; seed <= 200; seed++) {
       const random = seededRandom(seed);
       const sids = Array.from({ length: 3 + below(random, 5) }, (_, i) => BigInt(i + 1));
-      const groups = new Map<bigint, bigint[]>([[1n, []], [2n, []], [3n, []]]);
+      const groups = new Map<bigint, bigint[]>([
+        [1n, []],
+        [2n, []],
+        [3n, []],
+      ]);
       for (const sid of sids) groups.get(BigInt(1 + below(random, 3)))?.push(sid);
       const weights = new Map(sids.map((sid) => [sid, BigInt(below(random, 4))]));
       const verifier = hierarchical(new Set(sids), { groups, weights });

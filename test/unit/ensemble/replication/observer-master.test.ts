@@ -5,7 +5,10 @@ import { seededRandom } from '../../../../src/base/random.ts';
 import { ObserverMasters } from '../../../../src/ensemble/peer/observer-masters.ts';
 import { CommittedLog } from '../../../../src/ensemble/replication/leader/committed-log.ts';
 import type { LearnerMessage } from '../../../../src/ensemble/replication/messages.ts';
-import { ObserverMaster, type ObserverMasterInput } from '../../../../src/ensemble/replication/observer-master/observer-master.ts';
+import {
+  ObserverMaster,
+  type ObserverMasterInput,
+} from '../../../../src/ensemble/replication/observer-master/observer-master.ts';
 import { parseMembership } from '../../../../src/ensemble/replication/quorum/membership.ts';
 import type { Transaction } from '../../../../src/ensemble/txn/transaction.ts';
 import { txn, txns } from './talk.ts';
@@ -25,7 +28,13 @@ class Talk {
     this.#log = new CommittedLog(500, applied);
     this.#lastApplied = lastApplied;
     this.machine = new ObserverMaster({
-      ...LIMITS, epoch: 2, configVersion: () => 5n, configText: () => 'servers', lastApplied: () => this.#lastApplied, committedLog: this.#log, syncsMax: { snap: 2, diff: 3 },
+      ...LIMITS,
+      epoch: 2,
+      configVersion: () => 5n,
+      configText: () => 'servers',
+      lastApplied: () => this.#lastApplied,
+      committedLog: this.#log,
+      syncsMax: { snap: 2, diff: 3 },
     });
   }
 
@@ -34,7 +43,8 @@ class Talk {
     expect([persist, ended]).toEqual([[], null]);
     for (const task of tasks) this.#lines.push(`disk: ${formatTask(task)}`);
     for (const { link, message } of send) this.#lines.push(`> ${link} ${formatLeaderMessage(message)}`);
-    for (const step of steps) this.#lines.push(step.kind === 'event' ? formatEvent(step.event) : `apply ${step.txn.header.zxid}`);
+    for (const step of steps)
+      this.#lines.push(step.kind === 'event' ? formatEvent(step.event) : `apply ${step.txn.header.zxid}`);
     for (const link of close) this.#lines.push(`close ${link}`);
     return this;
   }
@@ -83,9 +93,23 @@ const serving = (applied = txns('1:1', '1:2')): Talk => {
 
 describe('an observer comes to a follower', () => {
   test('it is brought up to date at once, with nobody to wait for, and told of everything from then on', () => {
-    expect(new Talk(txns('1:1', '1:2', '1:3')).info(7).promise(7, '1:1').apply('2:1').ack(7, '2:0').ack(7, '2:0').apply('2:2').take()).toEqual([
+    expect(
+      new Talk(txns('1:1', '1:2', '1:3'))
+        .info(7)
+        .promise(7, '1:1')
+        .apply('2:1')
+        .ack(7, '2:0')
+        .ack(7, '2:0')
+        .apply('2:2')
+        .take(),
+    ).toEqual([
       '> 7 LEADERINFO epoch 2',
-      '> 7 DIFF 1:3', '> 7 PROPOSAL 1:2', '> 7 COMMIT 1:2', '> 7 PROPOSAL 1:3', '> 7 COMMIT 1:3', '> 7 NEWLEADER epoch 2',
+      '> 7 DIFF 1:3',
+      '> 7 PROPOSAL 1:2',
+      '> 7 COMMIT 1:2',
+      '> 7 PROPOSAL 1:3',
+      '> 7 COMMIT 1:3',
+      '> 7 NEWLEADER epoch 2',
       '> 7 INFORM 2:1',
       '> 7 UPTODATE',
       '> 7 INFORM 2:2',
@@ -94,7 +118,10 @@ describe('an observer comes to a follower', () => {
 
   test('that is ahead of this follower is cut back, and gets it again', () => {
     expect(new Talk(txns('2:1', '2:2')).info(7).promise(7, '2:3').ack(7, '2:0').apply('2:3').take().slice(1)).toEqual([
-      '> 7 TRUNC 2:2', '> 7 NEWLEADER epoch 2', '> 7 UPTODATE', '> 7 INFORM 2:3',
+      '> 7 TRUNC 2:2',
+      '> 7 NEWLEADER epoch 2',
+      '> 7 UPTODATE',
+      '> 7 INFORM 2:3',
     ]);
   });
 
@@ -107,9 +134,15 @@ describe('an observer comes to a follower', () => {
   });
 
   test('a voter, one with a later configuration, and one that speaks out of turn are sent away', () => {
-    expect(new Talk([]).info(2, { observer: false }).info(7, { configVersion: 6n }).ack(8, '2:0').take()).toEqual(['close 2', 'close 7', 'close 8']);
+    expect(new Talk([]).info(2, { observer: false }).info(7, { configVersion: 6n }).ack(8, '2:0').take()).toEqual([
+      'close 2',
+      'close 7',
+      'close 8',
+    ]);
     expect(new Talk(txns('1:1')).info(7).promise(7, '1:1').ack(7, '1:0').take().at(-1)).toBe('close 7');
-    expect(new Talk(txns('1:1')).info(7).hear(7, { kind: 'revalidate', sessionId: 1n, timeoutMs: 1 }).take().at(-1)).toBe('close 7');
+    expect(
+      new Talk(txns('1:1')).info(7).hear(7, { kind: 'revalidate', sessionId: 1n, timeoutMs: 1 }).take().at(-1),
+    ).toBe('close 7');
   });
 });
 
@@ -118,9 +151,17 @@ describe('an observer that serves', () => {
     const request = { sessionId: 3n, cxid: 1, type: 9, body: new Uint8Array(0), identities: [] };
     const talk = serving();
     talk.hear(7, { kind: 'request', request }).step({ kind: 'synced', link: 7 });
-    talk.hear(7, { kind: 'revalidate', sessionId: 3n, timeoutMs: 9 }).step({ kind: 'revalidated', link: 7, sessionId: 3n, valid: true });
+    talk
+      .hear(7, { kind: 'revalidate', sessionId: 3n, timeoutMs: 9 })
+      .step({ kind: 'revalidated', link: 7, sessionId: 3n, valid: true });
     talk.hear(7, { kind: 'ping', zxid: 0n, sessions: [{ id: 3n, timeoutMs: 9 }] });
-    expect(talk.take()).toEqual(['decide type 9 for 7', '> 7 SYNC', 'revalidate', '> 7 REVALIDATE session 3 lives', 'touched']);
+    expect(talk.take()).toEqual([
+      'decide type 9 for 7',
+      '> 7 SYNC',
+      'revalidate',
+      '> 7 REVALIDATE session 3 lives',
+      'touched',
+    ]);
   });
 
   test('a reconfiguration tells it who leads', () => {
@@ -130,20 +171,30 @@ describe('an observer that serves', () => {
   test('is pinged, and sent away when it is silent; nothing is said to one that is gone', () => {
     expect(serving().apply('2:1').ticks(1).take()).toEqual(['> 7 INFORM 2:1', '> 7 PING 2:1']);
     expect(serving().ticks(11).take().at(-1)).toBe('close 7');
-    expect(serving().step({ kind: 'linkClosed', link: 7 }).apply('2:1').step({ kind: 'synced', link: 7 }).take()).toEqual([]);
+    expect(
+      serving().step({ kind: 'linkClosed', link: 7 }).apply('2:1').step({ kind: 'synced', link: 7 }).take(),
+    ).toEqual([]);
     expect(serving().machine.synced).toBe(1);
   });
 });
 
 describe('whom an observer goes to', () => {
-  const membership = parseMembership(new Map([
-    ['server.1', 'a:1:2'], ['server.2', 'b:1:2'], ['server.3', 'c:1:2'], ['server.4', 'd:1:2:observer'],
-  ]), { standaloneEnabled: true, multiAddress: false });
+  const membership = parseMembership(
+    new Map([
+      ['server.1', 'a:1:2'],
+      ['server.2', 'b:1:2'],
+      ['server.3', 'c:1:2'],
+      ['server.4', 'd:1:2:observer'],
+    ]),
+    { standaloneEnabled: true, multiAddress: false },
+  );
 
   test('every voter but the leader, one after the other, at the one port', () => {
     const masters = new ObserverMasters(9, seededRandom(1));
     const asked = Array.from({ length: 4 }, () => masters.next(membership, 3n));
-    expect(new Set(asked.slice(0, 2).map((place) => `${place?.sid} ${place?.at.host}:${place?.at.port}`))).toEqual(new Set(['1 a:9', '2 b:9']));
+    expect(new Set(asked.slice(0, 2).map((place) => `${place?.sid} ${place?.at.host}:${place?.at.port}`))).toEqual(
+      new Set(['1 a:9', '2 b:9']),
+    );
     expect(asked.slice(2)).toEqual(asked.slice(0, 2));
   });
 });

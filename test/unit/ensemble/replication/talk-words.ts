@@ -12,7 +12,8 @@ export function zxidOf(place: string): bigint {
 
 export const formatZxid = (zxid: bigint): string => `${epochOf(zxid)}:${counterOf(zxid)}`;
 
-export const formatReason = (reason: string): string => `END ${reason.replaceAll(/0x[0-9a-f]+/g, (hex) => formatZxid(BigInt(hex)))}`;
+export const formatReason = (reason: string): string =>
+  `END ${reason.replaceAll(/0x[0-9a-f]+/g, (hex) => formatZxid(BigInt(hex)))}`;
 
 export function formatTask(task: Task): string {
   switch (task.kind) {

@@ -7,12 +7,24 @@ import { CommittedLog } from '../../../../src/ensemble/replication/leader/commit
 import type { LeaderEffects, LearnerEffects, Task } from '../../../../src/ensemble/replication/effects.ts';
 import { Leader } from '../../../../src/ensemble/replication/leader/leader.ts';
 import type { LeaderInput, LeaderOptions } from '../../../../src/ensemble/replication/leader/leader-input.ts';
-import { Learner, type LearnerInput, type LearnerOptions } from '../../../../src/ensemble/replication/learner/learner.ts';
+import {
+  Learner,
+  type LearnerInput,
+  type LearnerOptions,
+} from '../../../../src/ensemble/replication/learner/learner.ts';
 import type { LeaderMessage, LearnerMessage } from '../../../../src/ensemble/replication/messages.ts';
 import { majority } from '../../../../src/model/quorum.ts';
 import type { Transaction } from '../../../../src/ensemble/txn/transaction.ts';
 import { makeZxid } from '../../../../src/model/zxid.ts';
-import { formatEvent, formatLeaderMessage, formatLearnerMessage, formatReason, formatTask, formatZxid, zxidOf } from './talk-words.ts';
+import {
+  formatEvent,
+  formatLeaderMessage,
+  formatLearnerMessage,
+  formatReason,
+  formatTask,
+  formatZxid,
+  zxidOf,
+} from './talk-words.ts';
 
 const TICK_MS = 100;
 const LIMITS = { tickMs: TICK_MS, initLimit: 10, syncLimit: 5 };
@@ -60,17 +72,40 @@ export interface LeaderHas {
 export class LeaderTalk extends Transcript {
   readonly machine: Leader;
 
-  constructor({ committed = [], lastZxid, acceptedEpoch = 0, currentEpoch = 0, configVersion = 0n, designated, voters, syncsMax = { snap: 10, diff: 100 } }: LeaderHas = {}) {
+  constructor({
+    committed = [],
+    lastZxid,
+    acceptedEpoch = 0,
+    currentEpoch = 0,
+    configVersion = 0n,
+    designated,
+    voters,
+    syncsMax = { snap: 10, diff: 100 },
+  }: LeaderHas = {}) {
     super();
     const rule = majority(new Set([1n, 2n, 3n]));
     const options: LeaderOptions = {
-      ...LIMITS, sid: 1n, rule, configVersion, acceptedEpoch, currentEpoch,
+      ...LIMITS,
+      sid: 1n,
+      rule,
+      configVersion,
+      acceptedEpoch,
+      currentEpoch,
       configText: () => 'servers',
       lastZxid: lastZxid === undefined ? (committed.at(-1)?.header.zxid ?? 0n) : zxidOf(lastZxid),
       committedLog: new CommittedLog(500, committed),
       diskSyncAllowed: true,
-      forceSnapshot: false, syncsMax,
-      ...(designated === undefined ? {} : { reconfiguration: { version: () => configVersion, rules: () => voters?.().map((sids) => majority(new Set(sids))) ?? [rule], designate: () => designated } }),
+      forceSnapshot: false,
+      syncsMax,
+      ...(designated === undefined
+        ? {}
+        : {
+            reconfiguration: {
+              version: () => configVersion,
+              rules: () => voters?.().map((sids) => majority(new Set(sids))) ?? [rule],
+              designate: () => designated,
+            },
+          }),
     };
     this.machine = new Leader(options);
     this.#step({ kind: 'start', nowMs: 0 });
@@ -112,7 +147,14 @@ export class LeaderTalk extends Transcript {
 
   reconfigure(place: string): this {
     const { header } = txn(place);
-    this.#step({ kind: 'propose', txn: { header: { ...header, type: 16 }, body: { type: 16, path: '/zookeeper/config', data: null, version: -1 }, digest: null } });
+    this.#step({
+      kind: 'propose',
+      txn: {
+        header: { ...header, type: 16 },
+        body: { type: 16, path: '/zookeeper/config', data: null, version: -1 },
+        digest: null,
+      },
+    });
     return this;
   }
 
@@ -171,7 +213,8 @@ export class LeaderTalk extends Transcript {
       this.note(`disk: ${formatTask(task)}`);
     }
     for (const { link, message } of send) this.note(`> ${link} ${formatLeaderMessage(message)}`);
-    for (const step of steps) this.note(step.kind === 'apply' ? `apply ${formatZxid(step.txn.header.zxid)}` : formatEvent(step.event));
+    for (const step of steps)
+      this.note(step.kind === 'apply' ? `apply ${formatZxid(step.txn.header.zxid)}` : formatEvent(step.event));
     for (const link of close) this.note(`> ${link} is let go`);
     if (ended !== null) this.note(formatReason(ended));
   }
@@ -181,11 +224,26 @@ export class LeaderTalk extends Transcript {
 export class LearnerTalk extends Transcript {
   readonly machine: Learner;
 
-  constructor(has: { readonly lastZxid?: string; readonly acceptedEpoch?: number; readonly currentEpoch?: number; readonly observer?: boolean; readonly wantsTree?: boolean } = {}) {
+  constructor(
+    has: {
+      readonly lastZxid?: string;
+      readonly acceptedEpoch?: number;
+      readonly currentEpoch?: number;
+      readonly observer?: boolean;
+      readonly wantsTree?: boolean;
+    } = {},
+  ) {
     super();
     const { lastZxid = '0:0', acceptedEpoch = 0, currentEpoch = 0, observer = false, wantsTree = false } = has;
     const options: LearnerOptions = {
-      ...LIMITS, sid: 2n, observer, wantsTree, configVersion: 0n, acceptedEpoch, currentEpoch, lastZxid: zxidOf(lastZxid),
+      ...LIMITS,
+      sid: 2n,
+      observer,
+      wantsTree,
+      configVersion: 0n,
+      acceptedEpoch,
+      currentEpoch,
+      lastZxid: zxidOf(lastZxid),
       touched: () => [{ id: 7n, timeoutMs: 4000 }],
     };
     this.machine = new Learner(options);
@@ -202,7 +260,8 @@ export class LearnerTalk extends Transcript {
 
   /** Heard, each with its commit. */
   history(...places: readonly string[]): this {
-    for (const place of places) this.hear({ kind: 'proposal', txn: txn(place) }, { kind: 'commit', zxid: zxidOf(place) });
+    for (const place of places)
+      this.hear({ kind: 'proposal', txn: txn(place) }, { kind: 'commit', zxid: zxidOf(place) });
     return this;
   }
 
@@ -239,7 +298,8 @@ export class LearnerTalk extends Transcript {
       this.note(`disk: ${formatTask(task)}`);
     }
     for (const message of send) this.note(`> ${formatLearnerMessage(message)}`);
-    for (const step of steps) this.note(step.kind === 'apply' ? `apply ${formatZxid(step.txn.header.zxid)}` : formatEvent(step.event));
+    for (const step of steps)
+      this.note(step.kind === 'apply' ? `apply ${formatZxid(step.txn.header.zxid)}` : formatEvent(step.event));
     if (ended !== null) this.note(formatReason(ended));
   }
 }

@@ -4,7 +4,10 @@ import { UnreachedMembers } from '../../../../src/ensemble/replication/election/
 
 function world(): { readonly lines: string[]; readonly unreached: UnreachedMembers } {
   const lines: string[] = [];
-  const logger: Logger = { log: (level, message, fields) => void lines.push(`${level}: ${message} ${fields?.['sid']} ${fields?.['reason']} ${fields?.['seconds']}`) };
+  const logger: Logger = {
+    log: (level, message, fields) =>
+      void lines.push(`${level}: ${message} ${fields?.['sid']} ${fields?.['reason']} ${fields?.['seconds']}`),
+  };
   return { lines, unreached: new UnreachedMembers(logger) };
 }
 

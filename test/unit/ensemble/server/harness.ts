@@ -9,7 +9,13 @@ import type { ClientSocket, SocketHandler } from '../../../../src/ensemble/clien
 import { StandaloneServer } from '../../../../src/ensemble/server.ts';
 import { nodeDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
-import { connectRequestPayload, jute, parseReply, type RawConnectOptions, type RawReply } from '../../../support/raw-client.ts';
+import {
+  connectRequestPayload,
+  jute,
+  parseReply,
+  type RawConnectOptions,
+  type RawReply,
+} from '../../../support/raw-client.ts';
 import { memoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
 
 /** Time that goes on only when it is told to. */
@@ -149,7 +155,10 @@ export class Harness {
   readonly http: readonly HttpHandler[];
   readonly #accept: (socket: ClientSocket) => SocketHandler | null;
 
-  private constructor(parts: Pick<Harness, 'clock' | 'disk' | 'server' | 'failures' | 'http'>, accept: (socket: ClientSocket) => SocketHandler | null) {
+  private constructor(
+    parts: Pick<Harness, 'clock' | 'disk' | 'server' | 'failures' | 'http'>,
+    accept: (socket: ClientSocket) => SocketHandler | null,
+  ) {
     this.clock = parts.clock;
     this.disk = parts.disk;
     this.server = parts.server;
@@ -163,23 +172,48 @@ export class Harness {
     const disk = options.disk ?? memoryDisk();
     const failures: unknown[] = [];
     const http: HttpHandler[] = [];
-    const keys = { tickTime: '1000', dataDir: '/data', clientPort: '2181', preAllocSize: '0', '4lw.commands.whitelist': '*', ...options.config };
-    const config = parseZooCfg(Object.entries(keys).map(([key, value]) => `${key}=${value}`).join('\n'));
+    const keys = {
+      tickTime: '1000',
+      dataDir: '/data',
+      clientPort: '2181',
+      preAllocSize: '0',
+      '4lw.commands.whitelist': '*',
+      ...options.config,
+    };
+    const config = parseZooCfg(
+      Object.entries(keys)
+        .map(([key, value]) => `${key}=${value}`)
+        .join('\n'),
+    );
     let accept: (socket: ClientSocket) => SocketHandler | null = () => null;
-    const server = await StandaloneServer.start({
-      clock, random: seededRandom(1), logger: silentLogger, digests: nodeDigests, gzip: nodeGzip,
-      snapshots: disk, logs: disk, snapshotDirectory: '/data/version-2', logDirectory: '/data/version-2',
-      defer: (fn: () => void) => void setImmediate(fn),
-      host: { environment: () => [['host.name', 'test']], openFiles: () => null, formatDate: (wallMs) => `T+${wallMs - 1_700_000_000_000}` },
-      listenHttp: (_options, handler) => {
-        http.push(handler);
-        return Promise.resolve({ port: 0, close: () => Promise.resolve() });
+    const server = await StandaloneServer.start(
+      {
+        clock,
+        random: seededRandom(1),
+        logger: silentLogger,
+        digests: nodeDigests,
+        gzip: nodeGzip,
+        snapshots: disk,
+        logs: disk,
+        snapshotDirectory: '/data/version-2',
+        logDirectory: '/data/version-2',
+        defer: (fn: () => void) => void setImmediate(fn),
+        host: {
+          environment: () => [['host.name', 'test']],
+          openFiles: () => null,
+          formatDate: (wallMs) => `T+${wallMs - 1_700_000_000_000}`,
+        },
+        listenHttp: (_options, handler) => {
+          http.push(handler);
+          return Promise.resolve({ port: 0, close: () => Promise.resolve() });
+        },
+        listen: (_options, own) => {
+          accept = own;
+          return Promise.resolve({ host: '127.0.0.1', port: 2181, close: () => Promise.resolve() });
+        },
       },
-      listen: (_options, own) => {
-        accept = own;
-        return Promise.resolve({ host: '127.0.0.1', port: 2181, close: () => Promise.resolve() });
-      },
-    }, { config, onFailure: (error) => failures.push(error) });
+      { config, onFailure: (error) => failures.push(error) },
+    );
     return new Harness({ clock, disk, server, failures, http }, accept);
   }
 
@@ -191,14 +225,20 @@ export class Harness {
   }
 
   /** A connection with a session. */
-  async join(options: RawConnectOptions = {}): Promise<TestClient & { sessionId: bigint; password: Buffer; timeoutMs: number }> {
+  async join(
+    options: RawConnectOptions = {},
+  ): Promise<TestClient & { sessionId: bigint; password: Buffer; timeoutMs: number }> {
     const client = this.open();
     if (client === undefined) throw new Error('the server refused the connection');
     client.sendFrame(connectRequestPayload({ timeoutMs: 5000, ...options }));
     await settle();
     const [answer] = client.frames();
     if (answer === undefined) throw new Error('no answer to the connect request');
-    const session = { timeoutMs: answer.readInt32BE(4), sessionId: answer.readBigInt64BE(8), password: answer.subarray(20, 36) };
+    const session = {
+      timeoutMs: answer.readInt32BE(4),
+      sessionId: answer.readBigInt64BE(8),
+      password: answer.subarray(20, 36),
+    };
     return Object.assign(client, session);
   }
 

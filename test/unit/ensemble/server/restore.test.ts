@@ -25,8 +25,12 @@ function command(harness: Harness, name: string, body: Uint8Array = new Uint8Arr
   const [handler] = harness.http;
   if (handler === undefined) throw new Error('no AdminServer');
   return handler({
-    method: name === 'restore' ? 'POST' : 'GET', path: `/commands/${name}`, query: new Map(),
-    authorization: 'digest a:b', remoteAddress: '127.0.0.1', body: pieces(body),
+    method: name === 'restore' ? 'POST' : 'GET',
+    path: `/commands/${name}`,
+    query: new Map(),
+    authorization: 'digest a:b',
+    remoteAddress: '127.0.0.1',
+    body: pieces(body),
   });
 }
 
@@ -98,7 +102,9 @@ describe('restore', () => {
       const harness = await withOld(disk);
       const done = command(harness, 'restore', snapshot);
       for (let turn = 0; turn < turns; turn++) await new Promise((resolve) => setImmediate(resolve));
-      const files = new Map([...disk.files].flatMap(([name, { durable }]) => (durable === null ? [] : [[name, durable] as const])));
+      const files = new Map(
+        [...disk.files].flatMap(([name, { durable }]) => (durable === null ? [] : [[name, durable] as const])),
+      );
       const next = await Harness.start({ config, disk: memoryDisk(Object.fromEntries(files)) });
       const old = await has(next, '/old4');
       const fresh = await has(next, '/new');
@@ -113,7 +119,10 @@ describe('restore', () => {
 
   test('what still waited to be let in when it began comes to nothing', async () => {
     const disk = memoryDisk();
-    const harness = await Harness.start({ disk, config: { ...config, request_throttle_max_requests: '1', request_throttle_stall_time: '5' } });
+    const harness = await Harness.start({
+      disk,
+      config: { ...config, request_throttle_max_requests: '1', request_throttle_stall_time: '5' },
+    });
     const client = await harness.join();
     for (let i = 0; i < 30; i++) client.ask(1, ask.create(`/waiting${i}`, 'x'));
     expect((await command(harness, 'restore', await someSnapshot())).status).toBe(200);

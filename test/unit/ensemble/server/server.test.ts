@@ -54,7 +54,9 @@ describe('time', () => {
   });
 
   test('used containers and old TTL nodes go', async () => {
-    const harness = await Harness.start({ config: { extendedTypesEnabled: 'true', 'znode.container.checkIntervalMs': '1000', maxSessionTimeout: '600000' } });
+    const harness = await Harness.start({
+      config: { extendedTypesEnabled: 'true', 'znode.container.checkIntervalMs': '1000', maxSessionTimeout: '600000' },
+    });
     const client = await join(harness, 600_000);
     await client.do(19, ask.create('/c', '', 4));
     await client.do(1, ask.create('/c/x', ''));
@@ -68,7 +70,13 @@ describe('time', () => {
   });
 
   test('the limit of deletions per minute holds', async () => {
-    const harness = await Harness.start({ config: { 'znode.container.checkIntervalMs': '1000', 'znode.container.maxPerMinute': '60', maxSessionTimeout: '600000' } });
+    const harness = await Harness.start({
+      config: {
+        'znode.container.checkIntervalMs': '1000',
+        'znode.container.maxPerMinute': '60',
+        maxSessionTimeout: '600000',
+      },
+    });
     const client = await join(harness, 600_000);
     for (const name of ['a', 'b', 'c']) {
       await client.do(19, ask.create(`/${name}`, '', 4));
@@ -137,7 +145,7 @@ describe('limits', () => {
 });
 
 describe('order', () => {
-  test('a read waits for its own session\'s writes, and for nobody else\'s', async () => {
+  test("a read waits for its own session's writes, and for nobody else's", async () => {
     const harness = await Harness.start();
     const writer = await join(harness);
     const reader = await join(harness);
@@ -151,16 +159,30 @@ describe('order', () => {
     expect(reader.replies().map(({ err }) => err)).toEqual([-101]);
     expect(writer.replies()).toEqual([]);
     await settle();
-    expect(writer.replies().map(({ xid, err }) => [xid, err])).toEqual([[1, 0], [2, 0], [-2, 0], [3, 0], [4, -101]]);
+    expect(writer.replies().map(({ xid, err }) => [xid, err])).toEqual([
+      [1, 0],
+      [2, 0],
+      [-2, 0],
+      [3, 0],
+      [4, -101],
+    ]);
   });
 
   test('bytes that come one by one say the same', async () => {
     const harness = await Harness.start();
     const client = await join(harness);
-    const bytes = Buffer.concat([request(1, 1, ask.create('/a', 'x')), request(2, 4, ask.read('/a')), request(3, 14, ask.multi())]);
+    const bytes = Buffer.concat([
+      request(1, 1, ask.create('/a', 'x')),
+      request(2, 4, ask.read('/a')),
+      request(3, 14, ask.multi()),
+    ]);
     for (const byte of bytes) client.send(Buffer.of(byte));
     await settle();
-    expect(client.replies().map(({ xid, err }) => [xid, err])).toEqual([[1, 0], [2, 0], [3, 0]]);
+    expect(client.replies().map(({ xid, err }) => [xid, err])).toEqual([
+      [1, 0],
+      [2, 0],
+      [3, 0],
+    ]);
   });
 
   test('one fsync serves all that came while the last one ran', async () => {
@@ -211,7 +233,8 @@ describe('the disk', () => {
     const harness = await Harness.start({ config });
     const client = await join(harness, 100_000_000);
     for (let at = 0; at < 120; at++) await client.do(1, ask.create(`/n${at}`, ''));
-    const count = async (prefix: string): Promise<number> => (await harness.disk.list()).filter((name) => name.startsWith(prefix)).length;
+    const count = async (prefix: string): Promise<number> =>
+      (await harness.disk.list()).filter((name) => name.startsWith(prefix)).length;
     expect(await count('snapshot.')).toBeGreaterThan(5);
     expect(await count('log.')).toBeGreaterThan(5);
     await harness.clock.advance(3_600_000);
@@ -247,7 +270,10 @@ describe('who may see what, since 3.8.4', () => {
   });
 
   test('events are kept from those who may not read', async () => {
-    for (const [eventsNeedRead, seen] of [['true', 0], ['false', 1]] as const) {
+    for (const [eventsNeedRead, seen] of [
+      ['true', 0],
+      ['false', 1],
+    ] as const) {
       const harness = await Harness.start({ config: { 'zooscope.eventsNeedRead': eventsNeedRead } });
       const a = await join(harness);
       const b = await join(harness);
@@ -268,22 +294,39 @@ describe('as since 3.9', () => {
     await b.do(5, ask.setData('/x', 'y'));
     a.ask(101, ask.setWatches(0n, ['/x'], [], []));
     await settle();
-    expect(a.replies().map(({ xid, zxid }) => [xid, zxid])).toEqual([[-1, 3n], [-1, 4n], [-1, -1n], [2, 4n]]);
+    expect(a.replies().map(({ xid, zxid }) => [xid, zxid])).toEqual([
+      [-1, 3n],
+      [-1, 4n],
+      [-1, -1n],
+      [2, 4n],
+    ]);
   });
 
   test('create2 within a multi is answered with the stat, and create is not', async () => {
     const harness = await Harness.start();
     const client = await join(harness);
-    const { body } = await client.do(14, ask.multi([1, ask.create('/a', '')], [15, ask.create('/b', '')], [2, ask.delete('/a')]));
+    const { body } = await client.do(
+      14,
+      ask.multi([1, ask.create('/a', '')], [15, ask.create('/b', '')], [2, ask.delete('/a')]),
+    );
     const results = MultiResponse.read(new JuteReader(new Uint8Array(body)));
-    expect(results).toEqual([{ type: 1, path: '/a' }, { type: 15, path: '/b', stat: expect.objectContaining({ czxid: 2n, version: 0 }) }, { type: 2 }]);
+    expect(results).toEqual([
+      { type: 1, path: '/a' },
+      { type: 15, path: '/b', stat: expect.objectContaining({ czxid: 2n, version: 0 }) },
+      { type: 2 },
+    ]);
   });
 
   test('an ACL entry without a scheme is not valid, one without an id cannot be read', async () => {
     const harness = await Harness.start();
     const client = await join(harness);
     const codes: number[] = [];
-    for (const [scheme, id] of [[null, 'x'], [null, null], ['digest', null], ['world', null]] as const) {
+    for (const [scheme, id] of [
+      [null, 'x'],
+      [null, null],
+      ['digest', null],
+      ['world', null],
+    ] as const) {
       codes.push((await client.do(1, ask.create('/x', '', 0, jute.vector([jute.acl(31, scheme, id)])))).err);
     }
     expect(codes).toEqual([-114, -114, -5, -5]);
@@ -291,14 +334,21 @@ describe('as since 3.9', () => {
 });
 
 describe('requests that nobody may send', () => {
-  test.each([[-10, 'createSession'], [20, 'deleteContainer'], [13, 'check']])('%i, %s', async (type) => {
+  test.each([
+    [-10, 'createSession'],
+    [20, 'deleteContainer'],
+    [13, 'check'],
+  ])('%i, %s', async (type) => {
     const harness = await Harness.start();
     const client = await join(harness);
     client.ask(3, exists('/'));
     client.ask(type, ask.pathInt('/', 0));
     client.ask(3, exists('/'));
     await settle();
-    expect(client.replies().map(({ zxid, err }) => [zxid, err])).toEqual([[1n, 0], [-1n, -6]]);
+    expect(client.replies().map(({ zxid, err }) => [zxid, err])).toEqual([
+      [1n, 0],
+      [-1n, -6],
+    ]);
     expect(client.closed).toBe(true);
     expect(await harness.word('srvr')).toContain('Zxid: 0x1\n');
   });

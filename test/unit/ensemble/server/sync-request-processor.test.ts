@@ -5,7 +5,8 @@ import { ask } from '../../../interop/server-conversation.ts';
 import { memoryDisk } from '../log/memory-disk.ts';
 import { Harness, settle } from './harness.ts';
 
-const snapshots = (harness: Harness): string[] => [...harness.disk.files.keys()].filter((name) => name.startsWith('snapshot.') && name !== 'snapshot.0');
+const snapshots = (harness: Harness): string[] =>
+  [...harness.disk.files.keys()].filter((name) => name.startsWith('snapshot.') && name !== 'snapshot.0');
 
 describe('snapshots', () => {
   test('are taken when the log has grown by a size', async () => {
@@ -42,7 +43,9 @@ describe('snapshots', () => {
   });
 
   test('a way of packing that does not exist is refused by its key', async () => {
-    await expect(Harness.start({ config: { 'snapshot.compression.method': 'zstd' } })).rejects.toThrow('snapshot.compression.method=zstd');
+    await expect(Harness.start({ config: { 'snapshot.compression.method': 'zstd' } })).rejects.toThrow(
+      'snapshot.compression.method=zstd',
+    );
   });
 });
 
@@ -75,6 +78,7 @@ describe('the disk', () => {
       await new Promise((resolve) => setImmediate(resolve));
     }
     await settle();
-    for (const client of clients) expect(client.replies().map(({ err }) => err)).toEqual(Array.from({ length: 10 }, () => 0));
+    for (const client of clients)
+      expect(client.replies().map(({ err }) => err)).toEqual(Array.from({ length: 10 }, () => 0));
   });
 });

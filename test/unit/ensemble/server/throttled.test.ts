@@ -44,7 +44,10 @@ const figure = async (harness: Harness, name: string): Promise<string | undefine
 
 test('with one request at a time, others wait, and those that waited too long are told so in their turn', async () => {
   const { disk, hold, release } = slowDisk();
-  const harness = await Harness.start({ disk, config: { request_throttle_max_requests: '1', throttled_op_wait_time: '50' } });
+  const harness = await Harness.start({
+    disk,
+    config: { request_throttle_max_requests: '1', throttled_op_wait_time: '50' },
+  });
   const writer = await harness.join();
   const reader = await harness.join();
   hold();
@@ -58,8 +61,14 @@ test('with one request at a time, others wait, and those that waited too long ar
   await harness.clock.advance(60);
   release();
   await settle();
-  expect(writer.replies().map(({ xid, err }) => [xid, err])).toEqual([[1, 0], [2, -127]]);
-  expect(reader.replies().map(({ xid, err }) => [xid, err])).toEqual([[1, -127], [-2, 0]]);
+  expect(writer.replies().map(({ xid, err }) => [xid, err])).toEqual([
+    [1, 0],
+    [2, -127],
+  ]);
+  expect(reader.replies().map(({ xid, err }) => [xid, err])).toEqual([
+    [1, -127],
+    [-2, 0],
+  ]);
   expect((await reader.do(3, ask.read('/a'))).err).toBe(0);
   expect(await figure(harness, 'throttled_ops')).toBe('2');
 });
@@ -106,7 +115,9 @@ test('large requests that are not done yet leave no room for others', async () =
 });
 
 test('sessions cost tokens, and who finds none is sent away', async () => {
-  const harness = await Harness.start({ config: { connection_throttle_tokens: '2', connection_throttle_fill_time: '1000' } });
+  const harness = await Harness.start({
+    config: { connection_throttle_tokens: '2', connection_throttle_fill_time: '1000' },
+  });
   const kept = await harness.join();
   await harness.join();
   await expect(harness.join()).rejects.toThrow('no answer');

@@ -29,11 +29,21 @@ export function transaction(zxid: bigint, config: string | null = null): Transac
   const type = config === null ? -1 : RECONFIG;
   const header = { sessionId: 7n, cxid: 1, zxid, timeMs: 0n, type };
   if (config === null) return { header, body: { type: -1, err: -101 }, digest: null };
-  return { header, body: { type: RECONFIG, path: '/zookeeper/config', data: new TextEncoder().encode(config), version: 1 }, digest: null };
+  return {
+    header,
+    body: { type: RECONFIG, path: '/zookeeper/config', data: new TextEncoder().encode(config), version: 1 },
+    digest: null,
+  };
 }
 
 /** Of the one client there is. */
-export const request = (type: number): ForwardedRequest => ({ sessionId: 7n, cxid: 1, type, body: new Uint8Array(0), identities: [] });
+export const request = (type: number): ForwardedRequest => ({
+  sessionId: 7n,
+  cxid: 1,
+  type,
+  body: new Uint8Array(0),
+  identities: [],
+});
 
 /** The last transaction in the log; what the tree came with when there is none. */
 export const lastOf = ({ log, base }: Disk): bigint => log.at(-1)?.header.zxid ?? base;

@@ -5,7 +5,13 @@
  */
 
 import { CommittedLog } from '../../../../src/ensemble/replication/leader/committed-log.ts';
-import type { LeaderEffects, LeaderEvent, LearnerEffects, LearnerEvent, Task } from '../../../../src/ensemble/replication/effects.ts';
+import type {
+  LeaderEffects,
+  LeaderEvent,
+  LearnerEffects,
+  LearnerEvent,
+  Task,
+} from '../../../../src/ensemble/replication/effects.ts';
 import { Leader } from '../../../../src/ensemble/replication/leader/leader.ts';
 import type { LeaderInput, Reconfiguration } from '../../../../src/ensemble/replication/leader/leader-input.ts';
 import { Learner, type LearnerInput } from '../../../../src/ensemble/replication/learner/learner.ts';
@@ -22,7 +28,9 @@ const LIMITS = { tickMs: TICK_MS, initLimit: 10, syncLimit: 5 };
 const WRITE = 1;
 const SYNC = 9;
 
-type Packet = { readonly from: number; readonly to: number } & ({ readonly up: LearnerMessage } | { readonly down: LeaderMessage });
+type Packet = { readonly from: number; readonly to: number } & (
+  { readonly up: LearnerMessage } | { readonly down: LeaderMessage }
+);
 
 export class Stage {
   readonly #lines: string[] = [];
@@ -57,7 +65,12 @@ export class Stage {
 
   given(sid: number, { log = [], base = 0n, accepted, current }: Given): this {
     const epoch = epochOf(log.at(-1) ?? base);
-    this.#disks.set(sid, { log: log.map((zxid) => transaction(zxid)), base, accepted: accepted ?? epoch, current: current ?? epoch });
+    this.#disks.set(sid, {
+      log: log.map((zxid) => transaction(zxid)),
+      base,
+      accepted: accepted ?? epoch,
+      current: current ?? epoch,
+    });
     return this;
   }
 
@@ -65,13 +78,19 @@ export class Stage {
   leads(sid: number): this {
     const disk = this.#disk(sid);
     const machine = new Leader({
-      ...LIMITS, sid: BigInt(sid), rule: majority(new Set(this.#voters.map(BigInt))),
+      ...LIMITS,
+      sid: BigInt(sid),
+      rule: majority(new Set(this.#voters.map(BigInt))),
       reconfiguration: this.#reconfiguration(sid),
       configVersion: 0n,
       configText: () => this.#configText(),
-      acceptedEpoch: disk.accepted, currentEpoch: disk.current, lastZxid: lastOf(disk),
+      acceptedEpoch: disk.accepted,
+      currentEpoch: disk.current,
+      lastZxid: lastOf(disk),
       committedLog: new CommittedLog(500, disk.log),
-      diskSyncAllowed: true, forceSnapshot: false, syncsMax: { snap: 10, diff: 100 },
+      diskSyncAllowed: true,
+      forceSnapshot: false,
+      syncsMax: { snap: 10, diff: 100 },
     });
     this.#leader = { sid, machine };
     this.#lead({ kind: 'start', nowMs: this.#nowMs });
@@ -82,7 +101,14 @@ export class Stage {
   joins(sid: number, { observer = false, wantsTree = false } = {}): this {
     const disk = this.#disk(sid);
     const machine = new Learner({
-      ...LIMITS, sid: BigInt(sid), observer, wantsTree, configVersion: 0n, acceptedEpoch: disk.accepted, currentEpoch: disk.current, lastZxid: lastOf(disk),
+      ...LIMITS,
+      sid: BigInt(sid),
+      observer,
+      wantsTree,
+      configVersion: 0n,
+      acceptedEpoch: disk.accepted,
+      currentEpoch: disk.current,
+      lastZxid: lastOf(disk),
       touched: () => this.#touched.get(sid)?.splice(0) ?? [],
     });
     this.#learners.set(sid, { machine, observer });
@@ -111,7 +137,9 @@ export class Stage {
 
   /** A client writes, or changes the configuration, at this server. */
   write(sid: number, config: string | null = null): this {
-    this.#lines.push(`a client of ${this.#name(sid)} ${config === null ? 'writes' : `asks for the configuration "${config}"`}`);
+    this.#lines.push(
+      `a client of ${this.#name(sid)} ${config === null ? 'writes' : `asks for the configuration "${config}"`}`,
+    );
     if (sid === this.#leader?.sid) this.#propose(sid, config);
     else this.#learn(sid, { kind: 'forward', request: request(WRITE) });
     return this;
@@ -169,8 +197,10 @@ export class Stage {
   ticks(count: number, only: number | null = null): this {
     for (let i = 0; i < count; i++) {
       this.#nowMs += TICK_MS / 2;
-      if (this.#leader !== null && (only === null || only === this.#leader.sid)) this.#lead({ kind: 'tick', nowMs: this.#nowMs });
-      for (const sid of [...this.#learners.keys()]) if (only === null || only === sid) this.#learn(sid, { kind: 'tick', nowMs: this.#nowMs });
+      if (this.#leader !== null && (only === null || only === this.#leader.sid))
+        this.#lead({ kind: 'tick', nowMs: this.#nowMs });
+      for (const sid of [...this.#learners.keys()])
+        if (only === null || only === sid) this.#learn(sid, { kind: 'tick', nowMs: this.#nowMs });
     }
     return this;
   }
@@ -217,7 +247,9 @@ export class Stage {
     const packet = this.#packets.shift();
     if (packet === undefined) return false;
     const { from, to } = packet;
-    this.#lines.push(`${this.#name(from)} -> ${this.#name(to)}: ${'up' in packet ? learnerWords(packet.up) : leaderWords(packet.down)}`);
+    this.#lines.push(
+      `${this.#name(from)} -> ${this.#name(to)}: ${'up' in packet ? learnerWords(packet.up) : leaderWords(packet.down)}`,
+    );
     if ('up' in packet) this.#lead({ kind: 'message', link: from, message: packet.up, nowMs: this.#nowMs });
     else this.#learn(to, { kind: 'message', message: packet.down, nowMs: this.#nowMs });
     return true;
@@ -269,7 +301,10 @@ export class Stage {
         break;
       case 'readLog':
         found.push(...readFrom(disk, task.from));
-        done = found.length === 0 ? 'has no log that reaches back so far' : `gives the log from ${hex(found[0]?.header.zxid ?? 0n)} on`;
+        done =
+          found.length === 0
+            ? 'has no log that reaches back so far'
+            : `gives the log from ${hex(found[0]?.header.zxid ?? 0n)} on`;
         break;
       case 'truncate':
         disk.log = disk.log.filter(({ header }) => header.zxid <= task.zxid);
@@ -293,7 +328,11 @@ export class Stage {
     const leader = this.#leader;
     if (leader === null) return;
     const { sid } = leader;
-    const { persist, tasks, send, steps, close, ended }: LeaderEffects = this.taps.leader(sid, input, leader.machine.step(input));
+    const { persist, tasks, send, steps, close, ended }: LeaderEffects = this.taps.leader(
+      sid,
+      input,
+      leader.machine.step(input),
+    );
     this.#store(sid, persist, tasks);
     for (const { link, message } of send) this.#packets.push({ from: sid, to: link, down: message });
     for (const step of steps) {
@@ -314,7 +353,8 @@ export class Stage {
     const words = eventWords(event);
     if (words !== null) this.#lines.push(`  ${this.#name(sid)} ${words}`);
     if (event.kind === 'forwarded') this.#propose(event.link, null);
-    else if (event.kind === 'revalidate') this.#lead({ kind: 'revalidated', link: event.link, sessionId: event.sessionId, valid: event.sessionId === 7n });
+    else if (event.kind === 'revalidate')
+      this.#lead({ kind: 'revalidated', link: event.link, sessionId: event.sessionId, valid: event.sessionId === 7n });
     else if (event.kind === 'activate' && this.#next !== null) {
       this.#voters = [...this.#next];
       this.#next = null;
@@ -324,7 +364,12 @@ export class Stage {
   #learn(sid: number, input: LearnerInput): void {
     const learner = this.#learners.get(sid);
     if (learner === undefined) return;
-    const { persist, tasks, send, steps, ended }: LearnerEffects = this.taps.learner(sid, learner.observer, input, learner.machine.step(input));
+    const { persist, tasks, send, steps, ended }: LearnerEffects = this.taps.learner(
+      sid,
+      learner.observer,
+      input,
+      learner.machine.step(input),
+    );
     this.#store(sid, persist, tasks);
     for (const message of send) this.#packets.push({ from: sid, to: this.#leader?.sid ?? 0, up: message });
     for (const step of steps) {
@@ -370,7 +415,10 @@ export class Stage {
   #reconfiguration(sid: number): Reconfiguration {
     return {
       version: () => 0n,
-      rules: () => [this.#voters, ...(this.#next === null ? [] : [this.#next])].map((voters) => majority(new Set(voters.map(BigInt)))),
+      rules: () =>
+        [this.#voters, ...(this.#next === null ? [] : [this.#next])].map((voters) =>
+          majority(new Set(voters.map(BigInt))),
+        ),
       designate: (_txn, acked) => {
         const next = this.#next ?? this.#voters;
         if (next.includes(sid)) return BigInt(sid);

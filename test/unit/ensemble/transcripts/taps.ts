@@ -18,7 +18,8 @@ export class Taps {
 
   leader(sid: number, input: LeaderInput, effects: LeaderEffects): LeaderEffects {
     this.#master = BigInt(sid);
-    if (input.kind === 'start') this.#tap = new LeaderTap(this.#sink(sid), this.#master, () => new Set(this.#voters().map(BigInt)));
+    if (input.kind === 'start')
+      this.#tap = new LeaderTap(this.#sink(sid), this.#master, () => new Set(this.#voters().map(BigInt)));
     this.#tap?.step(input, effects);
     return effects;
   }

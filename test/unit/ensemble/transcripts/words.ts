@@ -60,7 +60,9 @@ export function eventWords(event: LeaderEvent | LearnerEvent): string | null {
     case 'forwarded':
       return null;
     case 'touched':
-      return event.sessions.length === 0 ? null : `has heard of sessions ${event.sessions.map(({ id }) => id).join(', ')}`;
+      return event.sessions.length === 0
+        ? null
+        : `has heard of sessions ${event.sessions.map(({ id }) => id).join(', ')}`;
     case 'revalidate':
       return `looks whether session ${event.sessionId} is alive`;
     case 'revalidated':

@@ -27,7 +27,13 @@ interface CreateMore {
 }
 
 const create = (path: string, more: CreateMore = {}): TxnBody => ({
-  type: 1, path, data: new Uint8Array([1, 2]), acl: OPEN_ACL, ephemeral: false, parentCVersion: -1, ...more,
+  type: 1,
+  path,
+  data: new Uint8Array([1, 2]),
+  acl: OPEN_ACL,
+  ephemeral: false,
+  parentCVersion: -1,
+  ...more,
 });
 
 describe('against the simple tree', () => {
@@ -42,18 +48,22 @@ describe('against the simple tree', () => {
       const expected = simple.apply(next);
       const { result, changes } = tree.apply(next);
       expect(result, `transaction ${i}`).toEqual(expected.result);
-      expect(changes.map((change) => ({ ...change, parentAcl: change.kind === 'data' ? null : change.parentAcl }))).toEqual(
+      expect(
+        changes.map((change) => ({ ...change, parentAcl: change.kind === 'data' ? null : change.parentAcl })),
+      ).toEqual(
         expected.changes.map((change) => ({ ...change, parentAcl: change.kind === 'data' ? null : change.parentAcl })),
       );
       if (i % 100 !== 99) continue;
       expect(walkTree(tree)).toEqual(simple.walk());
       // Asked for again after every hundred changes, so that a list which was kept too long shows.
-      for (const { path } of simple.walk()) expect(vector(ustring).read(new JuteReader(tree.encodedChildren(path))), path).toEqual(tree.children(path));
+      for (const { path } of simple.walk())
+        expect(vector(ustring).read(new JuteReader(tree.encodedChildren(path))), path).toEqual(tree.children(path));
       expect(tree.digest).toBe(simple.digest());
       expect(tree.nodeCount).toBe(simple.nodes.size + 1);
       expect(tree.dataBytes).toBe(simple.dataBytes());
       expect(tree.allChildrenNumber('/')).toBe(simple.nodes.size - 1);
-      for (const session of maker.sessions) expect(tree.ephemeralsOf(session)).toEqual(simple.ephemerals.get(session) ?? []);
+      for (const session of maker.sessions)
+        expect(tree.ephemeralsOf(session)).toEqual(simple.ephemerals.get(session) ?? []);
       expect(tree.ephemeralCount).toBe([...simple.ephemerals.values()].flat().length);
       expect(new Set(tree.sessionsWithEphemerals())).toEqual(new Set(simple.ephemerals.keys()));
     }
@@ -149,7 +159,10 @@ describe('what is there already', () => {
     expect(tree.node('/a')?.pzxid).toBe(6n);
     expect(tree.apply(txn({ type: 2, path: '/no/parent' })).result).toEqual({ type: -1, err: -101 });
     expect(tree.apply(txn({ type: 5, path: '/gone', data: null, version: 1 })).result).toEqual({ type: -1, err: -101 });
-    expect(tree.apply(txn({ type: 7, path: '/gone', acl: OPEN_ACL, version: 1 })).result).toEqual({ type: -1, err: -101 });
+    expect(tree.apply(txn({ type: 7, path: '/gone', acl: OPEN_ACL, version: 1 })).result).toEqual({
+      type: -1,
+      err: -101,
+    });
   });
 
   test('deleting a node whose later children are in the snapshot takes them along', () => {

@@ -35,7 +35,8 @@ export class SimpleTree {
   readonly ephemerals = new Map<bigint, string[]>();
 
   constructor() {
-    for (const path of ['/', '/zookeeper', '/zookeeper/config', '/zookeeper/quota']) this.nodes.set(path, blank(OPEN_ACL));
+    for (const path of ['/', '/zookeeper', '/zookeeper/config', '/zookeeper/quota'])
+      this.nodes.set(path, blank(OPEN_ACL));
     const config = this.nodes.get('/zookeeper/config') as SimpleNode;
     config.acl = READ_ACL;
     config.aversion = -1;
@@ -132,7 +133,14 @@ export class SimpleTree {
     const { czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner } = node;
     const numChildren = this.children(path).length;
     return {
-      czxid, mzxid, pzxid, ctime, mtime, version, aversion, numChildren,
+      czxid,
+      mzxid,
+      pzxid,
+      ctime,
+      mtime,
+      version,
+      aversion,
+      numChildren,
       cversion: cversion * 2 - numChildren,
       ephemeralOwner: owner === CONTAINER || isTtl(owner) ? 0n : owner,
       dataLength: node.data?.length ?? 0,
@@ -140,13 +148,17 @@ export class SimpleTree {
   }
 
   walk(): WalkedNode[] {
-    return [...this.nodes].map(([path, node]) => ({
-      path,
-      data: node.data === null ? null : Buffer.from(node.data).toString('base64'),
-      acl: node.acl.map(formatAcl),
-      stat: Object.fromEntries(Object.entries(this.stat(path)).map(([key, value]) => [key, String(value)])),
-      children: this.children(path).map((child) => child.slice(child.lastIndexOf('/') + 1)).sort(),
-    })).sort((a, b) => (a.path < b.path ? -1 : 1));
+    return [...this.nodes]
+      .map(([path, node]) => ({
+        path,
+        data: node.data === null ? null : Buffer.from(node.data).toString('base64'),
+        acl: node.acl.map(formatAcl),
+        stat: Object.fromEntries(Object.entries(this.stat(path)).map(([key, value]) => [key, String(value)])),
+        children: this.children(path)
+          .map((child) => child.slice(child.lastIndexOf('/') + 1))
+          .sort(),
+      }))
+      .sort((a, b) => (a.path < b.path ? -1 : 1));
   }
 
   /** Facts 4.8, word for word. */
@@ -155,10 +167,14 @@ export class SimpleTree {
     for (const [path, node] of this.nodes) {
       if (path.startsWith('/zookeeper/')) continue;
       const fields = Buffer.alloc(60);
-      [node.czxid, node.mzxid, node.pzxid, node.ctime, node.mtime].forEach((value, i) => fields.writeBigInt64BE(value, i * 8));
+      [node.czxid, node.mzxid, node.pzxid, node.ctime, node.mtime].forEach((value, i) =>
+        fields.writeBigInt64BE(value, i * 8),
+      );
       [node.version, node.cversion, node.aversion].forEach((value, i) => fields.writeInt32BE(value, 40 + i * 4));
       fields.writeBigInt64BE(node.owner, 52);
-      sum += BigInt(crc32(Buffer.concat([Buffer.from(path === '/' ? '' : path), node.data ?? new Uint8Array(0), fields])));
+      sum += BigInt(
+        crc32(Buffer.concat([Buffer.from(path === '/' ? '' : path), node.data ?? new Uint8Array(0), fields])),
+      );
     }
     return BigInt.asIntN(64, sum);
   }
@@ -170,7 +186,16 @@ export class SimpleTree {
 
 function blank(acl: readonly Acl[]): SimpleNode {
   return {
-    data: new Uint8Array(0), acl, czxid: 0n, mzxid: 0n, pzxid: 0n, ctime: 0n, mtime: 0n,
-    version: 0, cversion: 0, aversion: 0, owner: 0n,
+    data: new Uint8Array(0),
+    acl,
+    czxid: 0n,
+    mzxid: 0n,
+    pzxid: 0n,
+    ctime: 0n,
+    mtime: 0n,
+    version: 0,
+    cversion: 0,
+    aversion: 0,
+    owner: 0n,
   };
 }

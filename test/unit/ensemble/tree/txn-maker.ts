@@ -54,7 +54,13 @@ export class TxnMaker {
   next(): Transaction {
     this.#timeMs += BigInt(below(this.#random, 5000));
     const [sessionId, body] = this.#choose();
-    const header = { sessionId, cxid: below(this.#random, 1000), zxid: ++this.#zxid, timeMs: this.#timeMs, type: body.type };
+    const header = {
+      sessionId,
+      cxid: below(this.#random, 1000),
+      zxid: ++this.#zxid,
+      timeMs: this.#timeMs,
+      type: body.type,
+    };
     return { header, body, digest: null };
   }
 
@@ -153,4 +159,3 @@ export class TxnMaker {
     return items[below(this.#random, items.length)] as T;
   }
 }
-

@@ -88,7 +88,11 @@ describe('a snapshot', () => {
     database.apply({ header: { ...header, zxid: 1n, type: 1 }, body: create, digest: null });
     const chunks = snapshotChunks({ ...database.snapshot(), sessions: manySessions(10_000) });
     const first = chunks.next();
-    database.apply({ header: { ...header, zxid: 2n, type: 7 }, body: { type: 7, path: '/secret', acl: narrower, version: 1 }, digest: null });
+    database.apply({
+      header: { ...header, zxid: 2n, type: 7 },
+      body: { type: 7, path: '/secret', acl: narrower, version: 1 },
+      digest: null,
+    });
     const rest = [...chunks];
     expect(rest.length).toBeGreaterThan(1);
     const restored = await load(Buffer.concat([first.value as Uint8Array, ...rest]), 1n);
@@ -103,7 +107,14 @@ describe('a snapshot', () => {
       database.apply({ header: { ...header, zxid: ++zxid, type: body.type }, body, digest: null });
     };
     const create = (path: string, id: string): void =>
-      apply({ type: 1, path, data: null, acl: [{ perms: 31, id: { scheme: 'digest', id } }], ephemeral: false, parentCVersion: Number(zxid) });
+      apply({
+        type: 1,
+        path,
+        data: null,
+        acl: [{ perms: 31, id: { scheme: 'digest', id } }],
+        ephemeral: false,
+        parentCVersion: Number(zxid),
+      });
     for (const path of ['/a', '/b', '/c', '/c/d']) create(path, 'old:1');
     const source = database.snapshot();
     const names: string[] = [];

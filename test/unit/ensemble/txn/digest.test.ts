@@ -24,7 +24,17 @@ test('the sum over all nodes is the digest of the tree', () => {
 
 test('below /zookeeper/ nothing counts', () => {
   expect(['/', '/zookeeper', '/zookeeper2', '/zookeeper/config'].map(isDigested)).toEqual([true, true, true, false]);
-  const fields = { czxid: 0n, mzxid: 0n, pzxid: 0n, ctime: 0n, mtime: 0n, version: 0, cversion: 0, aversion: 0, ephemeralOwner: 0n };
+  const fields = {
+    czxid: 0n,
+    mzxid: 0n,
+    pzxid: 0n,
+    ctime: 0n,
+    mtime: 0n,
+    version: 0,
+    cversion: 0,
+    aversion: 0,
+    ephemeralOwner: 0n,
+  };
   expect(nodeDigest('/zookeeper/quota', null, fields)).toBe(0);
   expect(nodeDigest('/', null, fields)).toBe(nodeDigest('', null, fields));
 });

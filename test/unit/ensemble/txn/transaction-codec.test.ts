@@ -27,11 +27,28 @@ const bodies: readonly TxnBody[] = [
   { type: -11, paths: [] },
   { type: -11, paths: null },
   { type: 14, parts: [] },
-  { type: 14, parts: [{ type: 13, path: '/a', version: 1 }, { type: 1, path: '/b', data, acl, ephemeral: false, parentCVersion: 2 }] },
-  { type: 14, parts: [{ type: 2, path: '/a' }, { type: -1, err: -101 }, { type: -1, err: -2 }] },
+  {
+    type: 14,
+    parts: [
+      { type: 13, path: '/a', version: 1 },
+      { type: 1, path: '/b', data, acl, ephemeral: false, parentCVersion: 2 },
+    ],
+  },
+  {
+    type: 14,
+    parts: [
+      { type: 2, path: '/a' },
+      { type: -1, err: -101 },
+      { type: -1, err: -2 },
+    ],
+  },
 ];
 const header = { sessionId: -3n, cxid: 9, zxid: 0x7_0000_0001n, timeMs: 1_700_000_000_000n };
-const withBody = (body: TxnBody, digest: bigint | null): Transaction => ({ header: { ...header, type: body.type }, body, digest });
+const withBody = (body: TxnBody, digest: bigint | null): Transaction => ({
+  header: { ...header, type: body.type },
+  body,
+  digest,
+});
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
 /** Reads bytes that may be anything. @returns null when they were refused as they should be */
@@ -56,15 +73,24 @@ describe('every type', () => {
   test('byte for byte: a closeSession', () => {
     const bytes = encodeTransaction(withBody({ type: -11, paths: ['/e'] }, 2n));
     expect(hex(bytes)).toBe(
-      'fffffffffffffffd' + '00000009' + '0000000700000001' + '0000018bcfe56800' + 'fffffff5' +
-        '00000001' + '000000022f65' + '00000002' + '0000000000000002',
+      'fffffffffffffffd' +
+        '00000009' +
+        '0000000700000001' +
+        '0000018bcfe56800' +
+        'fffffff5' +
+        '00000001' +
+        '000000022f65' +
+        '00000002' +
+        '0000000000000002',
     );
   });
 });
 
 describe('older forms', () => {
   test('a create without the cversion of its parent is read as -1', () => {
-    const bytes = encodeTransaction(withBody({ type: 1, path: '/a', data, acl, ephemeral: false, parentCVersion: 6 }, null));
+    const bytes = encodeTransaction(
+      withBody({ type: 1, path: '/a', data, acl, ephemeral: false, parentCVersion: 6 }, null),
+    );
     expect(decodeTransaction(bytes.subarray(0, -4)).body).toMatchObject({ path: '/a', parentCVersion: -1 });
   });
 
@@ -80,7 +106,9 @@ describe('older forms', () => {
     const bytes = Buffer.concat([deletion, version]);
     bytes.writeInt32BE(13, 28);
     expect(decodeTransaction(bytes).body).toEqual({ type: 13, path: '/a', version: 1 });
-    expect(() => encodeTransaction(withBody({ type: 13, path: '/a', version: 1 }, null))).toThrow('a check outside a multi');
+    expect(() => encodeTransaction(withBody({ type: 13, path: '/a', version: 1 }, null))).toThrow(
+      'a check outside a multi',
+    );
   });
 });
 

@@ -27,7 +27,11 @@ export class SimpleWatches {
   /** removeWatches by type: 1 children, 2 data, 3 any, 4 persistent, 5 recursive. */
   remove(connection: number, path: string, type: number): boolean {
     const kinds: Record<number, readonly string[]> = {
-      1: ['child'], 2: ['data'], 3: ['child', 'data', 'persistent', 'recursive'], 4: ['persistent'], 5: ['recursive'],
+      1: ['child'],
+      2: ['data'],
+      3: ['child', 'data', 'persistent', 'recursive'],
+      4: ['persistent'],
+      5: ['recursive'],
     };
     const before = this.watches.length;
     this.watches = this.watches.filter(
@@ -41,16 +45,26 @@ export class SimpleWatches {
     const { path } = change;
     const parent = parentPath(path) ?? '/';
     const type = { created: 1, deleted: 2, data: 3 }[change.kind];
-    const onNode = this.#who((watch) => (watch.kind === 'recursive' ? isWithin(path, watch.path) : watch.path === path && watch.kind !== 'child'));
+    const onNode = this.#who((watch) =>
+      watch.kind === 'recursive' ? isWithin(path, watch.path) : watch.path === path && watch.kind !== 'child',
+    );
     const groups = [[...onNode].map((connection): SimpleEvent => `${connection} ${type} ${path}`)];
     this.watches = this.watches.filter((watch) => !(watch.path === path && watch.kind === 'data'));
     if (change.kind === 'data') return groups;
     if (change.kind === 'deleted') {
-      const onChildren = this.#who((watch) => watch.path === path && (watch.kind === 'child' || watch.kind === 'persistent'));
-      groups.push([...onChildren].filter((connection) => !onNode.has(connection)).map((connection): SimpleEvent => `${connection} 2 ${path}`));
+      const onChildren = this.#who(
+        (watch) => watch.path === path && (watch.kind === 'child' || watch.kind === 'persistent'),
+      );
+      groups.push(
+        [...onChildren]
+          .filter((connection) => !onNode.has(connection))
+          .map((connection): SimpleEvent => `${connection} 2 ${path}`),
+      );
       this.watches = this.watches.filter((watch) => !(watch.path === path && watch.kind === 'child'));
     }
-    const onParent = this.#who((watch) => watch.path === parent && (watch.kind === 'child' || watch.kind === 'persistent'));
+    const onParent = this.#who(
+      (watch) => watch.path === parent && (watch.kind === 'child' || watch.kind === 'persistent'),
+    );
     groups.push([...onParent].map((connection): SimpleEvent => `${connection} 4 ${parent}`));
     this.watches = this.watches.filter((watch) => !(watch.path === parent && watch.kind === 'child'));
     return groups;

@@ -8,7 +8,13 @@ import { OPEN_ACL, READ_ACL } from '../../../../src/model/acl.ts';
 import { eventName, type WatcherType } from '../../../../src/model/watch.ts';
 import { SimpleWatches, type SimpleEvent } from './simple-watches.ts';
 
-const change = (kind: TreeChange['kind'], path: string): TreeChange => ({ kind, path, zxid: 7n, acl: OPEN_ACL, parentAcl: READ_ACL });
+const change = (kind: TreeChange['kind'], path: string): TreeChange => ({
+  kind,
+  path,
+  zxid: 7n,
+  acl: OPEN_ACL,
+  parentAcl: READ_ACL,
+});
 const shown = (events: readonly WatchNotice[]): string[] =>
   events.map(({ connection, type, path }) => `${connection} ${eventName(type)} ${path}`);
 
@@ -16,9 +22,16 @@ const shown = (events: readonly WatchNotice[]): string[] =>
 function life(kind: WatchKind): string[] {
   const tables = new WatchManagers();
   const steps = [
-    change('created', '/a/b'), change('data', '/a/b'), change('created', '/a/b/c'), change('data', '/a/b/c'),
-    change('created', '/a/b/c/d'), change('deleted', '/a/b/c/d'), change('deleted', '/a/b/c'), change('deleted', '/a/b'),
-    change('created', '/a/other'), change('data', '/a'),
+    change('created', '/a/b'),
+    change('data', '/a/b'),
+    change('created', '/a/b/c'),
+    change('data', '/a/b/c'),
+    change('created', '/a/b/c/d'),
+    change('deleted', '/a/b/c/d'),
+    change('deleted', '/a/b/c'),
+    change('deleted', '/a/b'),
+    change('created', '/a/other'),
+    change('data', '/a'),
   ];
   return steps.flatMap((step) => {
     tables.add(1, '/a/b', kind);
@@ -39,14 +52,24 @@ describe('kinds', () => {
 
   test('persistent', () => {
     expect(life('persistent')).toEqual([
-      '1 NodeCreated /a/b', '1 NodeDataChanged /a/b', '1 NodeChildrenChanged /a/b', '1 NodeChildrenChanged /a/b', '1 NodeDeleted /a/b',
+      '1 NodeCreated /a/b',
+      '1 NodeDataChanged /a/b',
+      '1 NodeChildrenChanged /a/b',
+      '1 NodeChildrenChanged /a/b',
+      '1 NodeDeleted /a/b',
     ]);
   });
 
   test('persistent recursive never hears NodeChildrenChanged', () => {
     expect(life('recursive')).toEqual([
-      '1 NodeCreated /a/b', '1 NodeDataChanged /a/b', '1 NodeCreated /a/b/c', '1 NodeDataChanged /a/b/c',
-      '1 NodeCreated /a/b/c/d', '1 NodeDeleted /a/b/c/d', '1 NodeDeleted /a/b/c', '1 NodeDeleted /a/b',
+      '1 NodeCreated /a/b',
+      '1 NodeDataChanged /a/b',
+      '1 NodeCreated /a/b/c',
+      '1 NodeDataChanged /a/b/c',
+      '1 NodeCreated /a/b/c/d',
+      '1 NodeDeleted /a/b/c/d',
+      '1 NodeDeleted /a/b/c',
+      '1 NodeDeleted /a/b',
     ]);
   });
 
@@ -78,7 +101,10 @@ describe('one change', () => {
     tables.add(1, '/a', 'data');
     tables.add(2, '/', 'persistent');
     expect(shown(tables.trigger(change('deleted', '/a')))).toEqual([
-      '1 NodeDeleted /a', '2 NodeDeleted /a', '3 NodeChildrenChanged /', '2 NodeChildrenChanged /',
+      '1 NodeDeleted /a',
+      '2 NodeDeleted /a',
+      '3 NodeChildrenChanged /',
+      '2 NodeChildrenChanged /',
     ]);
     expect(tables.watchCount).toBe(2);
   });
@@ -113,19 +139,30 @@ describe('one change', () => {
 });
 
 describe('after a reconnect', () => {
-  const nodes = new Map([['/old', { mzxid: 5n, pzxid: 5n }], ['/new', { mzxid: 15n, pzxid: 15n }]]);
+  const nodes = new Map([
+    ['/old', { mzxid: 5n, pzxid: 5n }],
+    ['/new', { mzxid: 15n, pzxid: 15n }],
+  ]);
   const view = { stat: (path: string) => nodes.get(path) };
 
   test('what was missed is told at once, the rest is registered', () => {
     const tables = new WatchManagers();
     const all = ['/old', '/new', '/gone'];
     const lists = {
-      dataWatches: all, existWatches: all, childWatches: all, persistentWatches: all, persistentRecursiveWatches: all,
+      dataWatches: all,
+      existWatches: all,
+      childWatches: all,
+      persistentWatches: all,
+      persistentRecursiveWatches: all,
     };
     const events = tables.reset(1, 10n, lists, view);
     expect(shown(events)).toEqual([
-      '1 NodeDataChanged /new', '1 NodeDeleted /gone', '1 NodeCreated /old', '1 NodeCreated /new',
-      '1 NodeChildrenChanged /new', '1 NodeDeleted /gone',
+      '1 NodeDataChanged /new',
+      '1 NodeDeleted /gone',
+      '1 NodeCreated /old',
+      '1 NodeCreated /new',
+      '1 NodeChildrenChanged /new',
+      '1 NodeDeleted /gone',
     ]);
     expect(events.every(({ zxid, acl }) => zxid === -1n && acl === null)).toBe(true);
     expect(all.map((path) => tables.check(1, path, 2))).toEqual([true, false, true]);
@@ -144,8 +181,14 @@ describe('counts', () => {
     tables.add(3, '/c', 'child');
     expect(tables.summary()).toEqual({ connections: 2, paths: 2, watches: 3 });
     expect(tables.watchCount).toBe(5);
-    expect([...tables.byConnection()]).toEqual([[1, ['/a']], [2, ['/a', '/b']]]);
-    expect([...tables.byPath()]).toEqual([['/a', [1, 2]], ['/b', [2]]]);
+    expect([...tables.byConnection()]).toEqual([
+      [1, ['/a']],
+      [2, ['/a', '/b']],
+    ]);
+    expect([...tables.byPath()]).toEqual([
+      ['/a', [1, 2]],
+      ['/b', [2]],
+    ]);
     tables.removeConnection(2);
     tables.removeConnection(9);
     expect(tables.summary()).toEqual({ connections: 1, paths: 1, watches: 1 });
@@ -184,7 +227,9 @@ describe('against the simple list', () => {
   });
 
   function compare(tables: WatchManagers, simple: SimpleWatches, step: TreeChange): void {
-    const events = tables.trigger(step).map(({ connection, type, path }): SimpleEvent => `${connection} ${type} ${path}`);
+    const events = tables
+      .trigger(step)
+      .map(({ connection, type, path }): SimpleEvent => `${connection} ${type} ${path}`);
     for (const group of simple.trigger(step)) {
       expect(events.splice(0, group.length).sort()).toEqual(group.sort());
     }

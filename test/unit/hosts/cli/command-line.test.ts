@@ -12,21 +12,30 @@ test('opens the app when nothing is said', () => {
 test('serves on loopback, on the usual port, unless told otherwise', () => {
   expect(read('serve')).toStrictEqual({ kind: 'serve', host: '127.0.0.1', port: null, connect: null });
   expect(read('serve', '--host', '0.0.0.0', '--port=0', '--connect', 'a:1,[::1]:2/x')).toStrictEqual({
-    kind: 'serve', host: '0.0.0.0', port: 0, connect: 'a:1,[::1]:2/x',
+    kind: 'serve',
+    host: '0.0.0.0',
+    port: 0,
+    connect: 'a:1,[::1]:2/x',
   });
   expect(read('serve', '--host', '[::1]')).toMatchObject({ host: '::1' });
 });
 
 test('leaves everything behind `server` to the server', () => {
   expect(read('server', '-Da=b', '-D', 'c=d', '--help', 'zoo.cfg')).toStrictEqual({
-    kind: 'server', argv: ['-Da=b', '-D', 'c=d', '--help', 'zoo.cfg'],
+    kind: 'server',
+    argv: ['-Da=b', '-D', 'c=d', '--help', 'zoo.cfg'],
   });
 });
 
 test('prints the version and the help on standard output', () => {
   expect(read('--version')).toStrictEqual({ kind: 'end', exitCode: 0, out: '1.2.3\n', err: '' });
   for (const argv of [['--help'], ['serve', '--help'], ['help'], ['help', 'connections', 'list']]) {
-    expect(read(...argv)).toMatchObject({ kind: 'end', exitCode: 0, out: expect.stringMatching(/^Usage: zooscope/), err: '' });
+    expect(read(...argv)).toMatchObject({
+      kind: 'end',
+      exitCode: 0,
+      out: expect.stringMatching(/^Usage: zooscope/),
+      err: '',
+    });
   }
 });
 
@@ -74,16 +83,28 @@ describe('a mistake costs exit code 2 and one line', () => {
 describe('commands that look', () => {
   test.each([
     [['who', 'zk1', '/app/lock'], { verb: 'who', of: { path: '/app/lock' }, watches: false }],
-    [['who', 'zk1', '0x1000a1f3c5e0003', '--watches'], { verb: 'who', of: { session: 0x1000a1f3c5e0003n }, watches: true }],
+    [
+      ['who', 'zk1', '0x1000a1f3c5e0003', '--watches'],
+      { verb: 'who', of: { session: 0x1000a1f3c5e0003n }, watches: true },
+    ],
     [['locks', 'zk1'], { verb: 'locks', path: null, rate: null }],
     [['locks', 'zk1/app', '/jobs', '--rate', '500'], { verb: 'locks', path: '/jobs', rate: 500 }],
     [['locks', '--connection', 'orders'], { verb: 'locks', path: null, rate: null }],
     [['who', '--connection', 'orders', '/app'], { verb: 'who', of: { path: '/app' }, watches: false }],
     [['sessions', 'zk1'], { verb: 'sessions', watches: false, everything: false, further: false }],
-    [['sessions', '--connection', 'orders', '--further'], { verb: 'sessions', watches: false, everything: false, further: true }],
+    [
+      ['sessions', '--connection', 'orders', '--further'],
+      { verb: 'sessions', watches: false, everything: false, further: true },
+    ],
   ])('%j', (argv, task) => expect(readCommandLine(argv, '1')).toMatchObject({ kind: 'look', task }));
 
-  test.each([[['who', 'zk1', 'worker'], /neither a path .* nor a session/], [['who', 'zk1'], /missing required argument/], [['sessions', 'zk1', '/a'], /too many arguments/], [['locks', 'zk1', 'a'], /'a': /], [['locks'], /missing required argument/]])('%j is refused', (argv, message) => {
+  test.each([
+    [['who', 'zk1', 'worker'], /neither a path .* nor a session/],
+    [['who', 'zk1'], /missing required argument/],
+    [['sessions', 'zk1', '/a'], /too many arguments/],
+    [['locks', 'zk1', 'a'], /'a': /],
+    [['locks'], /missing required argument/],
+  ])('%j is refused', (argv, message) => {
     const command = readCommandLine(argv, '1');
     expect(command).toMatchObject({ kind: 'end', exitCode: 2 });
     expect('err' in command && command.err).toMatch(message);

@@ -23,7 +23,13 @@ interface Plan {
   readonly startable?: boolean;
 }
 
-function machineOf({ platform = 'linux', env = { DISPLAY: ':0' }, programs = [], ends, startable = true }: Plan): FakeMachine {
+function machineOf({
+  platform = 'linux',
+  env = { DISPLAY: ':0' },
+  programs = [],
+  ends,
+  startable = true,
+}: Plan): FakeMachine {
   const ran: string[][] = [];
   const started: string[][] = [];
   return {
@@ -65,7 +71,13 @@ describe('the desktop app', () => {
     root = temporaryDirectory();
     told = [];
     files = {
-      root, version: '1', view: '', preload: '', serverEntry: '', cliEntry: '', resources: '',
+      root,
+      version: '1',
+      view: '',
+      preload: '',
+      serverEntry: '',
+      cliEntry: '',
+      resources: '',
       desktopEntry: join(root, 'out', 'main', 'main.js'),
     };
     touch(files.desktopEntry);
@@ -89,8 +101,16 @@ describe('the desktop app', () => {
   test('is given the file to look into, by its address', async () => {
     installElectron();
     const machine = machineOf({});
-    await runDesktop({ machine, files, signal: new AbortController().signal, tell: () => undefined, file: join(root, 'of today') });
-    expect(machine.ran).toStrictEqual([[electronFile('dist/electron'), files.desktopEntry, `${pathToFileURL(root).href}/of%20today`]]);
+    await runDesktop({
+      machine,
+      files,
+      signal: new AbortController().signal,
+      tell: () => undefined,
+      file: join(root, 'of today'),
+    });
+    expect(machine.ran).toStrictEqual([
+      [electronFile('dist/electron'), files.desktopEntry, `${pathToFileURL(root).href}/of%20today`],
+    ]);
   });
 
   test('runs where its program is', async () => {
@@ -135,12 +155,37 @@ describe('the desktop app', () => {
   });
 
   test.each<[string, string, Plan, () => void]>([
-    ['without a display, and fetches nothing', 'there is no display for a window', { env: {} }, () => touch(electronFile('install.js'))],
+    [
+      'without a display, and fetches nothing',
+      'there is no display for a window',
+      { env: {} },
+      () => touch(electronFile('install.js')),
+    ],
     ['without its package', 'the desktop app is not in this package (docs/install.md)', {}, () => undefined],
-    ['when it cannot be fetched', "Electron's program is not here and could not be fetched", { ends: () => ({ code: 1 }) }, () => touch(electronFile('install.js'))],
-    ['when its program dies at once', "Electron's program does not run here", { ends: () => ({ code: null, signal: 'SIGTRAP', ranMs: 300 }) }, () => installElectron()],
-    ['when its program cannot be started', "Electron's program does not run here", { ends: () => ({ code: null, ranMs: 1 }) }, () => installElectron()],
-    ['when it shows no window, however late', "Electron's program does not run here", { ends: () => ({ code: 69 }) }, () => installElectron()],
+    [
+      'when it cannot be fetched',
+      "Electron's program is not here and could not be fetched",
+      { ends: () => ({ code: 1 }) },
+      () => touch(electronFile('install.js')),
+    ],
+    [
+      'when its program dies at once',
+      "Electron's program does not run here",
+      { ends: () => ({ code: null, signal: 'SIGTRAP', ranMs: 300 }) },
+      () => installElectron(),
+    ],
+    [
+      'when its program cannot be started',
+      "Electron's program does not run here",
+      { ends: () => ({ code: null, ranMs: 1 }) },
+      () => installElectron(),
+    ],
+    [
+      'when it shows no window, however late',
+      "Electron's program does not run here",
+      { ends: () => ({ code: 69 }) },
+      () => installElectron(),
+    ],
   ])('gives way %s', async (_when, what, plan, prepare) => {
     prepare();
     const machine = machineOf(plan);
@@ -179,7 +224,11 @@ describe('the browser', () => {
 
   test('is Edge on Windows, where each has it', async () => {
     const edge = join('C:\\Program Files (x86)', 'Microsoft', 'Edge', 'Application', 'msedge.exe');
-    const machine = machineOf({ platform: 'win32', programs: [edge, 'rundll32'], env: { 'ProgramFiles(x86)': 'C:\\Program Files (x86)' } });
+    const machine = machineOf({
+      platform: 'win32',
+      programs: [edge, 'rundll32'],
+      env: { 'ProgramFiles(x86)': 'C:\\Program Files (x86)' },
+    });
     expect(await openBrowser(machine, url)).toBe(true);
     expect(machine.started).toStrictEqual([[expect.stringContaining('msedge.exe'), `--app=${url}`]]);
   });

@@ -2,12 +2,18 @@ import { expect, test } from 'vitest';
 import { readCommandLine } from '../../../../src/hosts/cli/command-line.ts';
 
 test.each([
-  [['--value', 'a "b" or c', '--size', '+1kB'], ['value "a ""b"" or c"', 'size >1kB', '']],
+  [
+    ['--value', 'a "b" or c', '--size', '+1kB'],
+    ['value "a ""b"" or c"', 'size >1kB', ''],
+  ],
   [['value', 'two words', 'size > 5'], ['value "two words" size > 5']],
 ])('find %j keeps text as text', (words, filters) => {
   expect(readCommandLine(['find', 'zk1', '/a', ...words], '0')).toMatchObject({ path: '/a', task: { filters } });
 });
 
 test('a saved connection stands in place of the connect string', () => {
-  expect(readCommandLine(['du', '/a', '--connection', 'orders'], '0')).toMatchObject({ path: '/a', at: { access: { connection: 'orders' } } });
+  expect(readCommandLine(['du', '/a', '--connection', 'orders'], '0')).toMatchObject({
+    path: '/a',
+    at: { access: { connection: 'orders' } },
+  });
 });

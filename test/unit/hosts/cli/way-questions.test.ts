@@ -5,20 +5,35 @@ import type { Terminal } from '../../../../src/hosts/cli/terminal.ts';
 import { terminalAsker } from '../../../../src/hosts/cli/way-questions.ts';
 import type { AskPerson, WayQuestion } from '../../../../src/services/ports.ts';
 
-const question = (kind: WayQuestion['kind'], more: Partial<WayQuestion> = {}): WayQuestion =>
-  ({ kind, through: 'bastion', about: null, text: `${kind}?`, fingerprint: null, refused: false, canKeep: false, ...more });
+const question = (kind: WayQuestion['kind'], more: Partial<WayQuestion> = {}): WayQuestion => ({
+  kind,
+  through: 'bastion',
+  about: null,
+  text: `${kind}?`,
+  fingerprint: null,
+  refused: false,
+  canKeep: false,
+  ...more,
+});
 
 function begin(): { readonly ask: AskPerson; readonly seen: string[]; readonly answer: (text: string | null) => void } {
   const seen: string[] = [];
   let settle: (text: string | null) => void = () => undefined;
-  const put = (how: string) => (text: string, over?: { addEventListener(type: 'abort', fn: () => void): void }): Promise<string | null> => {
-    seen.push(`${how}: ${text}`);
-    return new Promise((resolve) => {
-      settle = resolve;
-      over?.addEventListener('abort', () => resolve(null));
-    });
+  const put =
+    (how: string) =>
+    (text: string, over?: { addEventListener(type: 'abort', fn: () => void): void }): Promise<string | null> => {
+      seen.push(`${how}: ${text}`);
+      return new Promise((resolve) => {
+        settle = resolve;
+        over?.addEventListener('abort', () => resolve(null));
+      });
+    };
+  const terminal: Terminal = {
+    isTty: true,
+    ask: put('shown'),
+    askHidden: put('hidden'),
+    say: (text) => void seen.push(`said: ${text}`),
   };
-  const terminal: Terminal = { isTty: true, ask: put('shown'), askHidden: put('hidden'), say: (text) => void seen.push(`said: ${text}`) };
   return { ask: terminalAsker(terminal) as AskPerson, seen, answer: (text) => settle(text) };
 }
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
@@ -50,10 +65,19 @@ test('a question that is over makes way for the next; a notice needs no answer a
   await turn();
   answer('secret');
   expect((await next)?.text).toBe('secret');
-  expect(seen).toStrictEqual(['said: SSH to bastion: notice?\n', 'hidden: SSH to bastion asks:\ncode? ', 'hidden: SSH to bastion asks:\npassword? ']);
+  expect(seen).toStrictEqual([
+    'said: SSH to bastion: notice?\n',
+    'hidden: SSH to bastion asks:\ncode? ',
+    'hidden: SSH to bastion asks:\npassword? ',
+  ]);
 });
 
 test('without a terminal nobody is there', () => {
-  const terminal: Terminal = { isTty: false, ask: () => Promise.resolve(null), askHidden: () => Promise.resolve(null), say: () => undefined };
+  const terminal: Terminal = {
+    isTty: false,
+    ask: () => Promise.resolve(null),
+    askHidden: () => Promise.resolve(null),
+    say: () => undefined,
+  };
   expect(terminalAsker(terminal)).toBeUndefined();
 });

@@ -10,11 +10,34 @@ import { electron, FakeWindow, resetElectron } from './electron-app.ts';
 const standIn = vi.hoisted(() => ({ current: {} as Record<string, unknown> }));
 vi.mock('electron', () => {
   // Read at each use, so that each test has a fresh one.
-  const names = ['app', 'BrowserWindow', 'dialog', 'ipcMain', 'Menu', 'nativeTheme', 'Notification', 'powerMonitor', 'powerSaveBlocker', 'protocol', 'safeStorage', 'screen', 'session', 'shell'];
-  return Object.defineProperties({}, Object.fromEntries(names.map((name) => [name, { enumerable: true, get: () => standIn.current[name] }])));
+  const names = [
+    'app',
+    'BrowserWindow',
+    'dialog',
+    'ipcMain',
+    'Menu',
+    'nativeTheme',
+    'Notification',
+    'powerMonitor',
+    'powerSaveBlocker',
+    'protocol',
+    'safeStorage',
+    'screen',
+    'session',
+    'shell',
+  ];
+  return Object.defineProperties(
+    {},
+    Object.fromEntries(names.map((name) => [name, { enumerable: true, get: () => standIn.current[name] }])),
+  );
 });
 
-const app = vi.hoisted(() => ({ closed: 0, chosen: [] as (string | null)[], options: [] as unknown[], refuse: null as Error | null }));
+const app = vi.hoisted(() => ({
+  closed: 0,
+  chosen: [] as (string | null)[],
+  options: [] as unknown[],
+  refuse: null as Error | null,
+}));
 vi.mock('../../../../src/hosts/compose.ts', () => ({
   composeApp: (options: unknown) => {
     app.options.push(options);
@@ -26,7 +49,14 @@ vi.mock('../../../../src/hosts/compose.ts', () => ({
         onEvent: () => () => undefined,
         close: () => undefined,
       }),
-      window: { unsaved: 0, arrive: () => undefined, mayClose: () => Promise.resolve('leave'), onMenus: () => undefined, choose: () => undefined, pageLost: () => undefined },
+      window: {
+        unsaved: 0,
+        arrive: () => undefined,
+        mayClose: () => Promise.resolve('leave'),
+        onMenus: () => undefined,
+        choose: () => undefined,
+        pageLost: () => undefined,
+      },
       chooseStart: (connect: string | null) => {
         app.chosen.push(connect);
         return Promise.resolve();
@@ -55,7 +85,8 @@ beforeEach(() => {
 });
 afterEach(() => {
   for (const name of signals) {
-    for (const listener of process.listeners(name)) if (!before.get(name)?.includes(listener)) process.off(name, listener);
+    for (const listener of process.listeners(name))
+      if (!before.get(name)?.includes(listener)) process.off(name, listener);
   }
   vi.unstubAllEnvs();
   removeTemporaryDirectory(home);
@@ -98,7 +129,11 @@ test('opens one window, closed in on all sides', async () => {
   expect(electron.session.defaultSession.request).toBeDefined();
   expect(electron.protocol.handle).toHaveBeenCalledWith('app', expect.any(Function));
   expect(app.chosen).toStrictEqual([null]);
-  expect(app.options[0]).toMatchObject({ host: 'electron', dataDirectory: home, serverEnv: { ELECTRON_RUN_AS_NODE: '1' } });
+  expect(app.options[0]).toMatchObject({
+    host: 'electron',
+    dataDirectory: home,
+    serverEnv: { ELECTRON_RUN_AS_NODE: '1' },
+  });
 });
 
 describe('the door', () => {
@@ -119,7 +154,10 @@ describe('the door', () => {
   test.each([
     ['a frame inside the page', () => ({ url: START_URL })],
     ['a frame that is gone', () => null],
-    ['another site', (window: FakeWindow) => Object.assign(window.webContents.mainFrame, { url: 'https://evil.example/' })],
+    [
+      'another site',
+      (window: FakeWindow) => Object.assign(window.webContents.mainFrame, { url: 'https://evil.example/' }),
+    ],
   ])('takes nothing from %s', async (_what, frameOf) => {
     const window = await start();
     ask(frameOf(window), window);
@@ -136,7 +174,11 @@ describe('the door', () => {
     expect(webContents.sent).toStrictEqual([]);
     webContents.emit('did-start-navigation', { isMainFrame: true, isSameDocument: false });
     expect(webContents.sent).toStrictEqual([[CLOSED, 'the page is being left']]);
-    electron.ipcMain.emit(FRAME, { sender: webContents, senderFrame: webContents.mainFrame }, { t: 'q', m: 'call', a: ['c', 'x', 1], i: 'r' });
+    electron.ipcMain.emit(
+      FRAME,
+      { sender: webContents, senderFrame: webContents.mainFrame },
+      { t: 'q', m: 'call', a: ['c', 'x', 1], i: 'r' },
+    );
     await new Promise((resolve) => setImmediate(resolve));
     expect(webContents.sent).toHaveLength(1);
     expect(webContents.listenerCount('destroyed')).toBe(0);
@@ -193,6 +235,9 @@ test('keeps the place of the window', async () => {
   window.close();
   const { readFile } = await import('node:fs/promises');
   await vi.waitFor(async () => {
-    expect(JSON.parse(await readFile(join(home, 'window.json'), 'utf8'))).toMatchObject({ bounds: { x: 10 }, maximized: true });
+    expect(JSON.parse(await readFile(join(home, 'window.json'), 'utf8'))).toMatchObject({
+      bounds: { x: 10 },
+      maximized: true,
+    });
   });
 });

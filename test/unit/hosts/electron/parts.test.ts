@@ -31,12 +31,18 @@ describe('what is our page', () => {
   test.each([START_URL, 'app://zooscope/', 'app://zooscope/index.html?a#b'])('%s is', (url) => {
     expect(isOurPage(url)).toBe(true);
   });
-  test.each(['app://other/index.html', 'https://zooscope/', 'file:///index.html', 'app:zooscope', 'about:blank', '', 'app://zooscope.evil/', 'app://zooscope:1/'])(
-    '%j is not',
-    (url) => {
-      expect(isOurPage(url)).toBe(false);
-    },
-  );
+  test.each([
+    'app://other/index.html',
+    'https://zooscope/',
+    'file:///index.html',
+    'app:zooscope',
+    'about:blank',
+    '',
+    'app://zooscope.evil/',
+    'app://zooscope:1/',
+  ])('%j is not', (url) => {
+    expect(isOurPage(url)).toBe(false);
+  });
 });
 
 describe('the scheme', () => {
@@ -56,14 +62,16 @@ describe('the scheme', () => {
     expect(answer.headers.get('content-security-policy')).toBe(CONTENT_SECURITY_POLICY);
   });
 
-  test.each(['app://zooscope/../secret.txt', 'app://zooscope/%2e%2e/secret.txt', 'app://zooscope/missing', 'app://other/index.html'])(
-    'serves nothing at %s',
-    async (url) => {
-      const answer = await (await handler())(new Request(url));
-      expect(answer.status).toBe(404);
-      expect(answer.headers.get('content-security-policy')).toBe(CONTENT_SECURITY_POLICY);
-    },
-  );
+  test.each([
+    'app://zooscope/../secret.txt',
+    'app://zooscope/%2e%2e/secret.txt',
+    'app://zooscope/missing',
+    'app://other/index.html',
+  ])('serves nothing at %s', async (url) => {
+    const answer = await (await handler())(new Request(url));
+    expect(answer.status).toBe(404);
+    expect(answer.headers.get('content-security-policy')).toBe(CONTENT_SECURITY_POLICY);
+  });
 
   test('takes only reading', async () => {
     expect((await (await handler())(new Request(START_URL, { method: 'POST' }))).status).toBe(404);
@@ -95,7 +103,13 @@ describe('pages', () => {
 
   test('open no window; links of the list go to the browser', () => {
     const { contents, opened } = openPage();
-    for (const url of ['https://zookeeper.apache.org/doc/', 'https://evil.example/', 'http://github.com/', 'file:///x', 'app://zooscope/']) {
+    for (const url of [
+      'https://zookeeper.apache.org/doc/',
+      'https://evil.example/',
+      'http://github.com/',
+      'file:///x',
+      'app://zooscope/',
+    ]) {
       expect(contents.openHandler?.({ url })).toStrictEqual({ action: 'deny' });
     }
     expect(opened).toStrictEqual(['https://zookeeper.apache.org/doc/']);
@@ -108,7 +122,11 @@ describe('pages', () => {
   });
 
   test.each([
-    'https://github.com.evil.example/', 'https://user@github.com/', 'https://github.com:8443/', 'https://evilgithub.com/', 'not a url',
+    'https://github.com.evil.example/',
+    'https://user@github.com/',
+    'https://github.com:8443/',
+    'https://evilgithub.com/',
+    'not a url',
   ])('do not get %j opened outside', (url) => {
     expect(mayOpenOutside(url)).toBe(false);
   });
@@ -138,23 +156,48 @@ test('a session grants nothing but the clipboard and notifications to our page, 
     defaultSession.beforeRequest?.(...([{ url }, (value: { cancel: boolean }) => (cancel = value.cancel)] as never[]));
     return cancel;
   };
-  for (const url of ['https://evil.example/', 'http://127.0.0.1:2181/', 'ws://127.0.0.1/', 'file:///etc/passwd', 'nonsense']) {
+  for (const url of [
+    'https://evil.example/',
+    'http://127.0.0.1:2181/',
+    'ws://127.0.0.1/',
+    'file:///etc/passwd',
+    'nonsense',
+  ]) {
     expect(isCancelled(url), url).toBe(true);
   }
-  for (const url of [START_URL, 'blob:app://zooscope/1', 'data:font/ttf;base64,AA==']) expect(isCancelled(url), url).toBe(false);
+  for (const url of [START_URL, 'blob:app://zooscope/1', 'data:font/ttf;base64,AA=='])
+    expect(isCancelled(url), url).toBe(false);
 });
 
 describe('passwords', () => {
   const stored = () => nodeStore(join(folder, 'secrets.json'));
-  const options = (fake: FakeSafeStorage, platform: string) => ({ safeStorage: fake as unknown as SafeStorage, platform, store: stored(), logger: silentLogger });
+  const options = (fake: FakeSafeStorage, platform: string) => ({
+    safeStorage: fake as unknown as SafeStorage,
+    platform,
+    store: stored(),
+    logger: silentLogger,
+  });
   const vault = (fake: FakeSafeStorage, platform: string) =>
     openVault({
-      folder: join(folder, 'secrets'), platform, logger: silentLogger, given: () => Promise.resolve(null), cost: { n: 16, r: 1, p: 1 },
-      keychains: [safeStorageKeychain(options(fake, platform))], former: formerDesktopSecrets(options(fake, platform)),
+      folder: join(folder, 'secrets'),
+      platform,
+      logger: silentLogger,
+      given: () => Promise.resolve(null),
+      cost: { n: 16, r: 1, p: 1 },
+      keychains: [safeStorageKeychain(options(fake, platform))],
+      former: formerDesktopSecrets(options(fake, platform)),
     });
   /** As releases up to 0.1.0 wrote them. */
   const save = (secrets: Record<string, string>) =>
-    stored().save({ schema: 1, secrets: Object.fromEntries(Object.entries(secrets).map(([name, secret]) => [name, new FakeSafeStorage().encryptString(secret).toString('base64')])) });
+    stored().save({
+      schema: 1,
+      secrets: Object.fromEntries(
+        Object.entries(secrets).map(([name, secret]) => [
+          name,
+          new FakeSafeStorage().encryptString(secret).toString('base64'),
+        ]),
+      ),
+    });
 
   test('of an earlier release open, and move over without loss', async () => {
     await save({ a: 'swordfish', b: '密码' });
@@ -165,18 +208,21 @@ describe('passwords', () => {
     expect(await again.keeping.state()).toMatchObject({ kind: 'keychain', place: 'desktopKeychain' });
   });
 
-  test.each(['basic_text', 'unknown'])('that Linux without a keychain only obfuscated (%s) open, and wait for a better place', async (backend) => {
-    await save({ a: 'x' });
-    const fake = Object.assign(new FakeSafeStorage(), { backend });
-    const secrets = vault(fake, 'linux');
-    expect(await secrets.get('a')).toBe('x');
-    expect(await secrets.keeping.state()).toMatchObject({ kind: 'memory', chosen: false });
-    await secrets.set('b', 'y');
-    expect(JSON.stringify(await stored().load())).not.toContain('"b"');
-    await secrets.keeping.keep({ kind: 'passphrase', passphrase: 'p' });
-    expect(await stored().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
-    expect([await secrets.get('a'), await secrets.get('b')]).toStrictEqual(['x', 'y']);
-  });
+  test.each(['basic_text', 'unknown'])(
+    'that Linux without a keychain only obfuscated (%s) open, and wait for a better place',
+    async (backend) => {
+      await save({ a: 'x' });
+      const fake = Object.assign(new FakeSafeStorage(), { backend });
+      const secrets = vault(fake, 'linux');
+      expect(await secrets.get('a')).toBe('x');
+      expect(await secrets.keeping.state()).toMatchObject({ kind: 'memory', chosen: false });
+      await secrets.set('b', 'y');
+      expect(JSON.stringify(await stored().load())).not.toContain('"b"');
+      await secrets.keeping.keep({ kind: 'passphrase', passphrase: 'p' });
+      expect(await stored().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
+      expect([await secrets.get('a'), await secrets.get('b')]).toStrictEqual(['x', 'y']);
+    },
+  );
 
   test('stay in memory where nothing can encrypt', async () => {
     const secrets = vault(Object.assign(new FakeSafeStorage(), { available: false }), 'darwin');
@@ -219,31 +265,47 @@ describe('the place of the window', () => {
     expect(await loadWindowPlace(store(), screens)).toStrictEqual({ bounds: null, maximized: false });
   });
 
-  test.each(['{"schema":1,"bounds":{"x":"1"}}', 'null', 'no json'])('is nobody’s trouble when it cannot be read: %s', async (text) => {
-    writeFileSync(join(folder, 'window.json'), text);
-    expect(await loadWindowPlace(store(), screens)).toStrictEqual({ bounds: null, maximized: false });
-  });
+  test.each(['{"schema":1,"bounds":{"x":"1"}}', 'null', 'no json'])(
+    'is nobody’s trouble when it cannot be read: %s',
+    async (text) => {
+      writeFileSync(join(folder, 'window.json'), text);
+      expect(await loadWindowPlace(store(), screens)).toStrictEqual({ bounds: null, maximized: false });
+    },
+  );
 });
 
 describe('the menus', () => {
   const everyItem = (items: readonly MenuItemConstructorOptions[]): MenuItemConstructorOptions[] =>
     items.flatMap((item) => [item, ...(Array.isArray(item.submenu) ? everyItem(item.submenu) : [])]);
 
-  test.each(['darwin', 'linux', 'win32'])('of %s close no window, load no page anew, and are in the language of the app', (platform) => {
-    const items = everyItem(menuTemplate({ platform, texts: textsIn('zh-CN', []), menus: [], choose: () => undefined }));
-    // Those of Electron hold others, with English names and with keys of their own.
-    const barred = ['close', 'reload', 'forceReload', 'appMenu', 'fileMenu', 'editMenu', 'viewMenu', 'windowMenu'];
-    expect(items.filter(({ role }) => barred.includes(role ?? ''))).toStrictEqual([]);
-    const english = items.filter(({ type, label }) => type !== 'separator' && !/\p{Script=Han}/u.test(label ?? ''));
-    expect(english.map(({ label }) => label)).toStrictEqual(platform === 'darwin' ? ['Zooscope'] : []);
-  });
+  test.each(['darwin', 'linux', 'win32'])(
+    'of %s close no window, load no page anew, and are in the language of the app',
+    (platform) => {
+      const items = everyItem(
+        menuTemplate({ platform, texts: textsIn('zh-CN', []), menus: [], choose: () => undefined }),
+      );
+      // Those of Electron hold others, with English names and with keys of their own.
+      const barred = ['close', 'reload', 'forceReload', 'appMenu', 'fileMenu', 'editMenu', 'viewMenu', 'windowMenu'];
+      expect(items.filter(({ role }) => barred.includes(role ?? ''))).toStrictEqual([]);
+      const english = items.filter(({ type, label }) => type !== 'separator' && !/\p{Script=Han}/u.test(label ?? ''));
+      expect(english.map(({ label }) => label)).toStrictEqual(platform === 'darwin' ? ['Zooscope'] : []);
+    },
+  );
 
   test('offer what the page can do, by its keys, which stay the page’s own', () => {
     const asked: string[] = [];
     const save = { command: 'save', label: 'Save & close', keys: 'Mod+Alt+ArrowLeft', enabled: false, chosen: null };
     const dark = { command: 'themeDark', label: 'Dark', keys: null, enabled: true, chosen: true };
-    const menus: PageMenu[] = [{ name: 'file', label: 'File', groups: [[save], [dark]] }, { name: 'go', label: 'Go', groups: [] }];
-    const [file, ...others] = menuTemplate({ platform: 'linux', texts: textsIn('en', []), menus, choose: (command) => asked.push(command) });
+    const menus: PageMenu[] = [
+      { name: 'file', label: 'File', groups: [[save], [dark]] },
+      { name: 'go', label: 'Go', groups: [] },
+    ];
+    const [file, ...others] = menuTemplate({
+      platform: 'linux',
+      texts: textsIn('en', []),
+      menus,
+      choose: (command) => asked.push(command),
+    });
     const items = file?.submenu as MenuItemConstructorOptions[];
     for (const item of items) (item.click as (() => void) | undefined)?.();
     expect(asked).toStrictEqual(['save', 'themeDark']);
@@ -260,33 +322,53 @@ describe('the menus', () => {
 
 describe('what reaches the app', () => {
   test('are links and exports among its arguments', () => {
-    const args = ['/app/out/main/main.js', '--inspect=a.jsonl', 'zk://zk1:2181/a', 'a.jsonl.gz', '/b.jsonl', 'zk://', 'http://x/', 'c.txt'];
+    const args = [
+      '/app/out/main/main.js',
+      '--inspect=a.jsonl',
+      'zk://zk1:2181/a',
+      'a.jsonl.gz',
+      '/b.jsonl',
+      'zk://',
+      'http://x/',
+      'c.txt',
+    ];
     expect(arrivalsIn(args, '/home/ann')).toStrictEqual([
-      { kind: 'link', link: 'zk://zk1:2181/a' }, { kind: 'file', file: '/home/ann/a.jsonl.gz' }, { kind: 'file', file: '/b.jsonl' },
+      { kind: 'link', link: 'zk://zk1:2181/a' },
+      { kind: 'file', file: '/home/ann/a.jsonl.gz' },
+      { kind: 'file', file: '/b.jsonl' },
     ]);
   });
 
   test('may be a file by its address, as a desktop gives it, whatever its name', () => {
     expect(arrivalsIn(['file:///home/ann/of%20today.txt', 'file:///%zz.jsonl'], '/')).toStrictEqual([
-      { kind: 'file', file: '/home/ann/of today.txt' }, { kind: 'file', file: 'file:///%zz.jsonl' },
+      { kind: 'file', file: '/home/ann/of today.txt' },
+      { kind: 'file', file: 'file:///%zz.jsonl' },
     ]);
   });
 
   test('before there is a page is kept for it, and told in order', () => {
     const app = new EventEmitter();
     const prevented: string[] = [];
-    const tell = (name: string, what: string): boolean => app.emit(name, { preventDefault: () => prevented.push(what) }, what);
+    const tell = (name: string, what: string): boolean =>
+      app.emit(name, { preventDefault: () => prevented.push(what) }, what);
     const give = collectArrivals(app as App, [{ kind: 'file', file: '/first.jsonl' }]);
     tell('open-url', 'zk://zk1:2181');
     const got: unknown[] = [];
     give((arrival) => got.push(arrival));
     tell('open-file', '/later.txt');
     tell('open-url', 'https://elsewhere/');
-    expect(got).toStrictEqual([{ kind: 'file', file: '/first.jsonl' }, { kind: 'link', link: 'zk://zk1:2181' }, { kind: 'file', file: '/later.txt' }]);
+    expect(got).toStrictEqual([
+      { kind: 'file', file: '/first.jsonl' },
+      { kind: 'link', link: 'zk://zk1:2181' },
+      { kind: 'file', file: '/later.txt' },
+    ]);
     expect(prevented).toHaveLength(3);
   });
 
   test('is not shown again at the next start', () => {
-    expect(argumentsAfter(['main.js', 'zk://old:1'], [{ kind: 'file', file: '/b.jsonl' }])).toStrictEqual(['main.js', '/b.jsonl']);
+    expect(argumentsAfter(['main.js', 'zk://old:1'], [{ kind: 'file', file: '/b.jsonl' }])).toStrictEqual([
+      'main.js',
+      '/b.jsonl',
+    ]);
   });
 });

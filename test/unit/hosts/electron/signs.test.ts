@@ -28,7 +28,10 @@ vi.mock('electron', async () => {
       system.shown.push(this);
     }
   }
-  return { Notification, powerSaveBlocker: { start: () => system.told.push('awake'), stop: () => system.told.push('may sleep') } };
+  return {
+    Notification,
+    powerSaveBlocker: { start: () => system.told.push('awake'), stop: () => system.told.push('may sleep') },
+  };
 });
 
 beforeEach(() => {
@@ -37,11 +40,32 @@ beforeEach(() => {
 
 describe('a job', () => {
   const job = (over: Partial<TransferJob>): Jobs =>
-    new Map([['j', { jobId: 'j', dryRun: false, state: 'running', nodes: 0, nodesTotal: null, elapsedMs: 0, work: { kind: 'export', path: '/orders' }, ...over } as TransferJob]]);
+    new Map([
+      [
+        'j',
+        {
+          jobId: 'j',
+          dryRun: false,
+          state: 'running',
+          nodes: 0,
+          nodesTotal: null,
+          elapsedMs: 0,
+          work: { kind: 'export', path: '/orders' },
+          ...over,
+        } as TransferJob,
+      ],
+    ]);
   const chosen: string[] = [];
   const signs = (focused: boolean): ((...steps: Jobs[]) => unknown[]) => {
-    const window = { isDestroyed: () => false, isFocused: () => focused, setProgressBar: (share: number) => system.told.push(share) };
-    const tell = showJobSigns(window as unknown as BrowserWindow, { texts: () => textsIn('en', []), onChosen: (id) => chosen.push(id) });
+    const window = {
+      isDestroyed: () => false,
+      isFocused: () => focused,
+      setProgressBar: (share: number) => system.told.push(share),
+    };
+    const tell = showJobSigns(window as unknown as BrowserWindow, {
+      texts: () => textsIn('en', []),
+      onChosen: (id) => chosen.push(id),
+    });
     let before: Jobs = new Map();
     return (...steps) => {
       for (const now of steps) {
@@ -53,8 +77,24 @@ describe('a job', () => {
   };
 
   test('shows how far it is, keeps the machine awake but for pauses, and tells of its end where nobody looks', () => {
-    const told = signs(false)(job({}), job({ nodes: 5, nodesTotal: 10 }), job({ state: 'paused', nodes: 5, nodesTotal: 10 }), job({ nodes: 9, nodesTotal: 10 }), job({ state: 'done', elapsedMs: 60_000 }));
-    expect(told).toStrictEqual(['awake', 2, 0.5, 'may sleep', 'awake', 0.9, 'may sleep', -1, { title: 'Job done', body: '/orders' }]);
+    const told = signs(false)(
+      job({}),
+      job({ nodes: 5, nodesTotal: 10 }),
+      job({ state: 'paused', nodes: 5, nodesTotal: 10 }),
+      job({ nodes: 9, nodesTotal: 10 }),
+      job({ state: 'done', elapsedMs: 60_000 }),
+    );
+    expect(told).toStrictEqual([
+      'awake',
+      2,
+      0.5,
+      'may sleep',
+      'awake',
+      0.9,
+      'may sleep',
+      -1,
+      { title: 'Job done', body: '/orders' },
+    ]);
     (system.shown[0] as EventEmitter).emit('click');
     expect(chosen).toStrictEqual(['j']);
   });
@@ -68,7 +108,9 @@ describe('a job', () => {
   });
 
   test('that is a preview shows nothing', () => {
-    expect(signs(false)(job({ dryRun: true }), job({ dryRun: true, state: 'done', elapsedMs: 60_000 }))).toStrictEqual([]);
+    expect(signs(false)(job({ dryRun: true }), job({ dryRun: true, state: 'done', elapsedMs: 60_000 }))).toStrictEqual(
+      [],
+    );
   });
 });
 
@@ -97,7 +139,12 @@ describe('for a report', () => {
   test('the details name versions and the system, and nothing of the environment', () => {
     vi.stubEnv('ZOOSCOPE_PASSPHRASE', 'hush-hush');
     vi.stubEnv('APPIMAGE', '/home/ann/Zooscope.AppImage');
-    const text = hostWindow({ shell: { showItemInFolder: () => undefined }, logFile: '/home/ann/zooscope.log', version: '1.2.3', language: 'en-US' }).details();
+    const text = hostWindow({
+      shell: { showItemInFolder: () => undefined },
+      logFile: '/home/ann/zooscope.log',
+      version: '1.2.3',
+      language: 'en-US',
+    }).details();
     expect(text).toMatch(/^Zooscope 1\.2\.3 \(AppImage\)\nElectron .+, Chromium .+, Node \d.*\n\w+ .+, \w+, en-US$/);
     expect(text).not.toMatch(/hush|ann/);
   });

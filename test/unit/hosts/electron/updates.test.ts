@@ -39,7 +39,10 @@ const nameAddress = (): void => writeFileSync(join(resources, 'app-update.yml'),
 function updaterWith(version: string | null): Updater & { readonly calls: string[] } {
   const calls: string[] = [];
   return {
-    calls, autoDownload: true, allowPrerelease: true, logger: console,
+    calls,
+    autoDownload: true,
+    allowPrerelease: true,
+    logger: console,
     checkForUpdates() {
       calls.push(this.autoDownload ? 'checked and fetched' : 'checked');
       return Promise.resolve({ isUpdateAvailable: version !== null, updateInfo: { version: version ?? '0.1.0' } });
@@ -48,7 +51,12 @@ function updaterWith(version: string | null): Updater & { readonly calls: string
   };
 }
 const offer = (load: () => Updater): Promise<void> =>
-  offerUpdate(window, { resources, load: () => Promise.resolve(load()), texts: () => texts, logger: { log: (level, message) => void said.push(`${level}: ${message}`) } });
+  offerUpdate(window, {
+    resources,
+    load: () => Promise.resolve(load()),
+    texts: () => texts,
+    logger: { log: (level, message) => void said.push(`${level}: ${message}`) },
+  });
 
 test('a package without an address loads nothing and asks nobody', async () => {
   const load = vi.fn(() => updaterWith('9.0.0'));

@@ -36,7 +36,13 @@ describe('local servers', () => {
   const servers = (script = LISTENS): ReturnType<typeof localServers> => {
     const entry = join(folder, 'server.cjs');
     writeFileSync(entry, script);
-    const own = localServers({ directory: join(folder, 'servers'), command: process.execPath, entry, guard: NO_GUARD, guardDirectory: folder });
+    const own = localServers({
+      directory: join(folder, 'servers'),
+      command: process.execPath,
+      entry,
+      guard: NO_GUARD,
+      guardDirectory: folder,
+    });
     made.push(own);
     return own;
   };
@@ -58,12 +64,17 @@ describe('local servers', () => {
     const file = join(folder, 'file');
     writeFileSync(file, '');
     const parts = { command: process.execPath, entry: file, guard: NO_GUARD, guardDirectory: folder };
-    await expect(localServers({ ...parts, directory: file }).create('abc', shape(3))).rejects.toMatchObject({ code: 'FileFailed' });
+    await expect(localServers({ ...parts, directory: file }).create('abc', shape(3))).rejects.toMatchObject({
+      code: 'FileFailed',
+    });
     // The directory's own path can be had, and those below it are too long for the system.
     let deep = folder;
     while (deep.length < 4_080) deep = join(deep, 'd'.repeat(Math.max(1, Math.min(200, 4_079 - deep.length))));
     mkdirSync(deep, { recursive: true });
-    await expect(localServers({ ...parts, directory: deep }).create('abc', shape(3))).rejects.toMatchObject({ code: 'FileFailed', message: expect.stringContaining('ENAMETOOLONG') });
+    await expect(localServers({ ...parts, directory: deep }).create('abc', shape(3))).rejects.toMatchObject({
+      code: 'FileFailed',
+      message: expect.stringContaining('ENAMETOOLONG'),
+    });
     expect(readdirSync(deep)).toStrictEqual([]);
   });
 
@@ -73,10 +84,18 @@ describe('local servers', () => {
     const configs = [1, 2, 3].map((id) => readFileSync(join(dir, `server-${id}`, 'zoo.cfg'), 'utf8'));
     const members = configs.map((config) => config.match(/^server\.\d=.*$/gm));
     expect(members[0]).toHaveLength(3);
-    expect(members[0]?.join()).toMatch(/^server\.1=127\.0\.0\.1:\d+:\d+,server\.2=127\.0\.0\.1:\d+:\d+,server\.3=127\.0\.0\.1:\d+:\d+$/);
+    expect(members[0]?.join()).toMatch(
+      /^server\.1=127\.0\.0\.1:\d+:\d+,server\.2=127\.0\.0\.1:\d+:\d+,server\.3=127\.0\.0\.1:\d+:\d+$/,
+    );
     expect(members).toStrictEqual([members[0], members[0], members[0]]);
-    for (const config of configs) for (const line of ['initLimit=10', 'syncLimit=5', '4lw.commands.whitelist=*', 'clientPortAddress=127.0.0.1']) expect(config).toContain(`${line}\n`);
-    expect([1, 2, 3].map((id) => readFileSync(join(dir, `server-${id}`, 'data', 'myid'), 'utf8'))).toStrictEqual(['1\n', '2\n', '3\n']);
+    for (const config of configs)
+      for (const line of ['initLimit=10', 'syncLimit=5', '4lw.commands.whitelist=*', 'clientPortAddress=127.0.0.1'])
+        expect(config).toContain(`${line}\n`);
+    expect([1, 2, 3].map((id) => readFileSync(join(dir, `server-${id}`, 'data', 'myid'), 'utf8'))).toStrictEqual([
+      '1\n',
+      '2\n',
+      '3\n',
+    ]);
     const ports = (await own.read(dir)).map(({ clientPort }) => clientPort);
     expect(new Set([...ports, ...(members[0]?.join().match(/\d{5}/g) ?? [])].map(String)).size).toBe(9);
   });
@@ -96,7 +115,10 @@ describe('local servers', () => {
     await first.stop();
     await second.kill();
     expect(exits.map(({ signal }) => signal)).toStrictEqual(['SIGTERM', 'SIGKILL']);
-    await expect(own.start(dir, 4, HOW, () => undefined)).rejects.toMatchObject({ code: 'LocalServerFailed', message: expect.stringContaining('no server 4') });
+    await expect(own.start(dir, 4, HOW, () => undefined)).rejects.toMatchObject({
+      code: 'LocalServerFailed',
+      message: expect.stringContaining('no server 4'),
+    });
   });
 
   test('start on another client port when theirs is taken, and keep it; a port for the others is not moved', async () => {
@@ -112,7 +134,9 @@ describe('local servers', () => {
       expect(readFileSync(file, 'utf8')).toContain(`clientPort=${server.clientPort}\n`);
       expect((await own.read(dir))[1]?.clientPort).toBe(server.clientPort);
       await server.stop();
-      await expect(own.start(dir, 1, HOW, () => undefined)).rejects.toMatchObject({ message: expect.stringContaining(`the election port ${electionPort} of server 1 is taken`) });
+      await expect(own.start(dir, 1, HOW, () => undefined)).rejects.toMatchObject({
+        message: expect.stringContaining(`the election port ${electionPort} of server 1 is taken`),
+      });
     } finally {
       for (const other of others) other.close();
     }
@@ -135,7 +159,9 @@ describe('local servers', () => {
     const own = servers();
     const { dir } = await own.create('abc', shape(3));
     const lock = await takeInstanceLock(join(dir, '.guard'));
-    await expect(own.start(dir, 1, HOW, () => undefined)).rejects.toMatchObject({ message: expect.stringContaining('another program') });
+    await expect(own.start(dir, 1, HOW, () => undefined)).rejects.toMatchObject({
+      message: expect.stringContaining('another program'),
+    });
     await lock?.release();
     const server = await own.start(dir, 1, HOW, () => undefined);
     expect(await takeInstanceLock(join(dir, '.guard'))).toBeNull();
@@ -149,7 +175,14 @@ describe('local servers', () => {
     const { dir } = await own.create('abc', shape(3));
     const server = await own.start(dir, 1, HOW, () => undefined);
     await server.stop();
-    for (const other of [folder, join(folder, 'servers'), join(dir, 'server-1'), join(folder, 'servers', '..', 'server.cjs'), '/', '']) {
+    for (const other of [
+      folder,
+      join(folder, 'servers'),
+      join(dir, 'server-1'),
+      join(folder, 'servers', '..', 'server.cjs'),
+      '/',
+      '',
+    ]) {
       await expect(own.remove(other)).rejects.toMatchObject({ code: 'LocalServerFailed' });
     }
     await own.remove(dir);
@@ -161,12 +194,19 @@ describe('local servers', () => {
     const own = servers('console.error("zooscope: the data directory is damaged"); process.exit(2)');
     const { dir } = await own.create('abc', shape(1));
     await expect(own.start(dir, 1, HOW, () => undefined)).rejects.toMatchObject({
-      kind: 'usage', code: 'LocalServerFailed', message: expect.stringMatching(/exit code 2: zooscope: the data directory is damaged$/),
+      kind: 'usage',
+      code: 'LocalServerFailed',
+      message: expect.stringMatching(/exit code 2: zooscope: the data directory is damaged$/),
       reason: { key: 'reason.startCode', params: { id: 1, code: 2, cause: 'the data directory is damaged' } },
     });
     mkdirSync(join(folder, 'empty'));
-    await expect(own.start(join(folder, 'empty'), 1, HOW, () => undefined)).rejects.toMatchObject({ code: 'LocalServerFailed' });
+    await expect(own.start(join(folder, 'empty'), 1, HOW, () => undefined)).rejects.toMatchObject({
+      code: 'LocalServerFailed',
+    });
     writeFileSync(join(dir, 'server-1', 'zoo.cfg'), 'tickTime=2000\n');
-    await expect(own.start(dir, 1, HOW, () => undefined)).rejects.toMatchObject({ code: 'LocalServerFailed', message: expect.stringContaining('dataDir is not set') });
+    await expect(own.start(dir, 1, HOW, () => undefined)).rejects.toMatchObject({
+      code: 'LocalServerFailed',
+      message: expect.stringContaining('dataDir is not set'),
+    });
   });
 });

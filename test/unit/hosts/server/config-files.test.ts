@@ -17,7 +17,9 @@ afterEach(() => rmSync(directory, { recursive: true }));
 function keysAfter(before: string, members: string, sid: bigint): ReadonlyMap<string, string> {
   const file = join(directory, 'zoo.cfg');
   writeFileSync(file, before);
-  configFilesOf(relative(process.cwd(), file), sid, silentLogger).saveCurrent(parseMembershipText(`${members}\nversion=100000002`));
+  configFilesOf(relative(process.cwd(), file), sid, silentLogger).saveCurrent(
+    parseMembershipText(`${members}\nversion=100000002`),
+  );
   expect(readFileSync(`${file}.bak`, 'utf8')).toBe(before);
   return parseProperties(readFileSync(file, 'utf8'));
 }
@@ -40,7 +42,11 @@ describe('zoo.cfg, when a reconfiguration is in force', () => {
   const members = 'server.1=a:1:2:participant\nserver.2=b:1:2:participant\nserver.12=c:1:2:observer;0.0.0.0:7';
 
   test('leads to the dynamic file from wherever the server is started', () => {
-    const keys = keysAfter('dataDir=/d\nclientPort=5\nserver.1=a:1:2\nserver.2=b:1:2\npeerType=participant\n', members, 1n);
+    const keys = keysAfter(
+      'dataDir=/d\nclientPort=5\nserver.1=a:1:2\nserver.2=b:1:2\npeerType=participant\n',
+      members,
+      1n,
+    );
     expect(keys.get('dynamicConfigFile')).toBe(join(directory, 'zoo.cfg.dynamic.100000002'));
     expect(readFileSync(keys.get('dynamicConfigFile') ?? '', 'utf8')).toBe(members);
     expect([...keys.keys()].sort()).toEqual(['clientPort', 'dataDir', 'dynamicConfigFile']);
@@ -52,11 +58,20 @@ describe('zoo.cfg, when a reconfiguration is in force', () => {
 
   test('leaves each of the ports to the own line where it has it', () => {
     const both = 'dataDir=/d\nclientPort=5\nsecureClientPort=6\nsecureClientPortAddress=::1\n';
-    const kept = (clients: string): string => [...keysAfter(both, `server.1=a:1:2:participant${clients}`, 1n).keys()].filter((key) => /port/i.test(key)).join();
-    expect([kept(''), kept(';5'), kept(';;6'), kept(';5;6')]).toEqual(['clientPort,secureClientPort,secureClientPortAddress', 'secureClientPort,secureClientPortAddress', 'clientPort', '']);
+    const kept = (clients: string): string =>
+      [...keysAfter(both, `server.1=a:1:2:participant${clients}`, 1n).keys()].filter((key) => /port/i.test(key)).join();
+    expect([kept(''), kept(';5'), kept(';;6'), kept(';5;6')]).toEqual([
+      'clientPort,secureClientPort,secureClientPortAddress',
+      'secureClientPort,secureClientPortAddress',
+      'clientPort',
+      '',
+    ]);
   });
 
   test('leaves the client port to the own line where it has one', () => {
-    expect([...keysAfter('dataDir=/d\nclientPort 7\nclientPortAddress=::1\n', members, 12n).keys()].sort()).toEqual(['dataDir', 'dynamicConfigFile']);
+    expect([...keysAfter('dataDir=/d\nclientPort 7\nclientPortAddress=::1\n', members, 12n).keys()].sort()).toEqual([
+      'dataDir',
+      'dynamicConfigFile',
+    ]);
   });
 });

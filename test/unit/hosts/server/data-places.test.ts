@@ -23,12 +23,14 @@ function plant(name: string): string {
 async function settled(lines: string): Promise<{ dataDir: string; dataLogDir: string; said: readonly string[] }> {
   const text = `clientPort=1\n${lines}`;
   const said: string[] = [];
-  const { dataDir, dataLogDir } = await withDataPlaces(parseZooCfg(text), Buffer.from(text), { log: (_level, message) => void said.push(message) });
+  const { dataDir, dataLogDir } = await withDataPlaces(parseZooCfg(text), Buffer.from(text), {
+    log: (_level, message) => void said.push(message),
+  });
   return { dataDir, dataLogDir, said };
 }
 
 describe('a dataDir with letters beyond ASCII', () => {
-  test('is the one in which Apache\'s server has its data', async () => {
+  test("is the one in which Apache's server has its data", async () => {
     const theirs = plant('zoÃ«');
     const { dataDir, dataLogDir, said } = await settled(`dataDir=${join(folder, 'zoë')}`);
     expect([dataDir, dataLogDir]).toEqual([theirs, theirs]);
@@ -37,9 +39,15 @@ describe('a dataDir with letters beyond ASCII', () => {
 
   test('is the one that it names where that has data, and the others are named', async () => {
     const own = plant('zoë');
-    expect(await settled(`dataDir=${own}`)).toMatchObject({ dataDir: own, said: [expect.stringContaining('would begin an empty tree')] });
+    expect(await settled(`dataDir=${own}`)).toMatchObject({
+      dataDir: own,
+      said: [expect.stringContaining('would begin an empty tree')],
+    });
     plant('zoÃ«');
-    expect(await settled(`dataDir=${own}`)).toMatchObject({ dataDir: own, said: [expect.stringContaining(`others in ${join(folder, 'zoÃ«')}`)] });
+    expect(await settled(`dataDir=${own}`)).toMatchObject({
+      dataDir: own,
+      said: [expect.stringContaining(`others in ${join(folder, 'zoÃ«')}`)],
+    });
   });
 
   test('means one place to both servers where it is escaped', async () => {
@@ -50,6 +58,9 @@ describe('a dataDir with letters beyond ASCII', () => {
   test('has its logs where they are', async () => {
     const data = plant('data');
     const logs = plant('lÃ¶g');
-    expect(await settled(`dataDir=${data}\ndataLogDir=${join(folder, 'lög')}`)).toMatchObject({ dataDir: data, dataLogDir: logs });
+    expect(await settled(`dataDir=${data}\ndataLogDir=${join(folder, 'lög')}`)).toMatchObject({
+      dataDir: data,
+      dataLogDir: logs,
+    });
   });
 });

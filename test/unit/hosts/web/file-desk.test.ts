@@ -23,7 +23,14 @@ beforeEach(async () => {
   const view = join(folder, 'view');
   mkdirSync(view);
   writeFileSync(join(view, 'index.html'), '<!doctype html>');
-  host = await startWebHost({ openDoor: fakeDoors().open, folder: view, exports, host: '127.0.0.1', port: 0, logger: silentLogger });
+  host = await startWebHost({
+    openDoor: fakeDoors().open,
+    folder: view,
+    exports,
+    host: '127.0.0.1',
+    port: 0,
+    logger: silentLogger,
+  });
   ({ cookie, key } = await enterWeb(host.url));
 });
 afterEach(async () => {
@@ -36,11 +43,20 @@ interface Said {
   readonly text: string;
 }
 
-async function post(asked: Record<string, string>, body: string | null = null, authorization = bearer(key)): Promise<Said> {
-  const answer = await fetch(`${host.origin}/files?${new URLSearchParams(asked).toString()}`, { method: 'POST', body, headers: { cookie, authorization } });
+async function post(
+  asked: Record<string, string>,
+  body: string | null = null,
+  authorization = bearer(key),
+): Promise<Said> {
+  const answer = await fetch(`${host.origin}/files?${new URLSearchParams(asked).toString()}`, {
+    method: 'POST',
+    body,
+    headers: { cookie, authorization },
+  });
   return { status: answer.status, text: await answer.text() };
 }
-const download = (code: string, headers: Record<string, string> = { cookie }): Promise<Response> => fetch(`${host.origin}/files?code=${code}`, { headers });
+const download = (code: string, headers: Record<string, string> = { cookie }): Promise<Response> =>
+  fetch(`${host.origin}/files?code=${code}`, { headers });
 
 describe('a file that is brought', () => {
   test.skipIf(process.platform === 'win32')('can be read by its owner alone', async () => {
@@ -56,7 +72,13 @@ describe('a file that is brought', () => {
   });
 
   test('never leaves the folder, whatever it is called', async () => {
-    for (const [name, kept] of [['../../up.jsonl', 'up.jsonl'], ['C:\\Users\\a\\b.txt', 'b.txt'], ['..', 'export'], ['a\u0000b', 'a-b'], ['', 'export-2']] as const) {
+    for (const [name, kept] of [
+      ['../../up.jsonl', 'up.jsonl'],
+      ['C:\\Users\\a\\b.txt', 'b.txt'],
+      ['..', 'export'],
+      ['a\u0000b', 'a-b'],
+      ['', 'export-2'],
+    ] as const) {
       expect(await post({ name }, 'x')).toStrictEqual({ status: 200, text: join(exports, kept) });
     }
   });
@@ -64,11 +86,22 @@ describe('a file that is brought', () => {
   test('is refused without the key of the page, and with no folder to put it in', async () => {
     expect((await post({ name: 'a' }, 'x', '')).status).toBe(401);
     writeFileSync(exports, 'a file in its place');
-    expect(await post({ name: 'a.jsonl' }, 'x')).toMatchObject({ status: 409, text: expect.stringContaining('a.jsonl: ') });
+    expect(await post({ name: 'a.jsonl' }, 'x')).toMatchObject({
+      status: 409,
+      text: expect.stringContaining('a.jsonl: '),
+    });
   });
 
   test('that does not arrive whole leaves nothing', async () => {
-    const head = ['POST /files?name=half.jsonl HTTP/1.1', `host: 127.0.0.1:${host.port}`, `cookie: ${cookie}`, `authorization: ${bearer(key)}`, 'content-length: 100', '', 'half'];
+    const head = [
+      'POST /files?name=half.jsonl HTTP/1.1',
+      `host: 127.0.0.1:${host.port}`,
+      `cookie: ${cookie}`,
+      `authorization: ${bearer(key)}`,
+      'content-length: 100',
+      '',
+      'half',
+    ];
     const socket = connect(host.port, '127.0.0.1', () => socket.write(head.join('\r\n')));
     await vi.waitFor(() => expect(readdirSync(exports)).toHaveLength(1));
     socket.destroy();
@@ -89,12 +122,20 @@ describe('a file that is taken', () => {
     expect((await download(code, {})).status).toBe(401);
     const answer = await download(code);
     expect(await answer.text()).toBe('whole');
-    expect(answer.headers.get('content-disposition')).toBe("attachment; filename=\"export\"; filename*=UTF-8''it%27s%20%E8%8A%82%E7%82%B9.jsonl");
+    expect(answer.headers.get('content-disposition')).toBe(
+      'attachment; filename="export"; filename*=UTF-8\'\'it%27s%20%E8%8A%82%E7%82%B9.jsonl',
+    );
     expect((await download(code)).status).toBe(404);
   });
 
   test('is one of the folder, also behind a link', async () => {
-    for (const file of [join(folder, 'secret'), join(exports, '..', 'secret'), join(exports, 'link.jsonl'), exports, join(exports, 'none')]) {
+    for (const file of [
+      join(folder, 'secret'),
+      join(exports, '..', 'secret'),
+      join(exports, 'link.jsonl'),
+      exports,
+      join(exports, 'none'),
+    ]) {
       expect(await post({ take: file })).toMatchObject({ status: 409 });
     }
     expect((await post({ take: join(exports, "it's 节点.jsonl") }, null, '')).status).toBe(401);

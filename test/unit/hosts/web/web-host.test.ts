@@ -62,10 +62,13 @@ describe('going in', () => {
   });
 
   test('lets a ticket in once, and keeps only so many', async () => {
-    const status = async (url: string): Promise<number> => (await ask({ port: host.port, path: `/?${url.split('?')[1]}` })).status;
+    const status = async (url: string): Promise<number> =>
+      (await ask({ port: host.port, path: `/?${url.split('?')[1]}` })).status;
     const first = host.ticketUrl();
     const second = host.ticketUrl();
-    expect([await status(first), await status(first), await status(second), await status(host.url)]).toStrictEqual([303, 401, 303, 303]);
+    expect([await status(first), await status(first), await status(second), await status(host.url)]).toStrictEqual([
+      303, 401, 303, 303,
+    ]);
     const oldest = host.ticketUrl();
     const rest = Array.from({ length: 16 }, () => host.ticketUrl());
     expect(await status(oldest)).toBe(401);
@@ -98,7 +101,9 @@ describe('going in', () => {
     ['for the session without a cookie', '/session', {}],
     ['with the token at another path', '/index.html?TOKEN', {}],
   ])('answers 401 %s, and says how to get in', async (_what, path, headers: Record<string, string>) => {
-    const named = Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, value.replace('PORT', String(host.port))]));
+    const named = Object.fromEntries(
+      Object.entries(headers).map(([name, value]) => [name, value.replace('PORT', String(host.port))]),
+    );
     const token = host.url.split('?')[1] ?? '';
     const answer = await ask({ port: host.port, path: path.replace('TOKEN', token), headers: named });
     expect(answer.status).toBe(401);
@@ -119,21 +124,29 @@ describe('going in', () => {
   test('tells a page whether its session is still known', async () => {
     expect(await get('/session', { authorization: bearer(key) })).toMatchObject({ status: 204 });
     expect(await get('/session', { authorization: bearer('x') })).toMatchObject({ status: 401 });
-    expect(await ask({ port: host.port, path: '/session', headers: { authorization: bearer(key) } })).toMatchObject({ status: 401 });
+    expect(await ask({ port: host.port, path: '/session', headers: { authorization: bearer(key) } })).toMatchObject({
+      status: 401,
+    });
   });
 });
 
 describe('other sites', () => {
-  test.each(['evil.example', 'evil.example:PORT', '127.0.0.1', '127.0.0.1:1', '127.0.0.1.evil.example:PORT', '127.0.0.2:PORT', '[::1]:PORT', 'a b'])(
-    'refuses the Host %j, with a cookie and with the token',
-    async (name) => {
-      const header = name.replace('PORT', String(host.port));
-      expect(await get('/', { host: header })).toMatchObject({ status: 403 });
-      const token = await ask({ port: host.port, path: `/?${host.url.split('?')[1]}`, headers: { host: header } });
-      expect(token).toMatchObject({ status: 403 });
-      expect(token.headers['set-cookie']).toBeUndefined();
-    },
-  );
+  test.each([
+    'evil.example',
+    'evil.example:PORT',
+    '127.0.0.1',
+    '127.0.0.1:1',
+    '127.0.0.1.evil.example:PORT',
+    '127.0.0.2:PORT',
+    '[::1]:PORT',
+    'a b',
+  ])('refuses the Host %j, with a cookie and with the token', async (name) => {
+    const header = name.replace('PORT', String(host.port));
+    expect(await get('/', { host: header })).toMatchObject({ status: 403 });
+    const token = await ask({ port: host.port, path: `/?${host.url.split('?')[1]}`, headers: { host: header } });
+    expect(token).toMatchObject({ status: 403 });
+    expect(token.headers['set-cookie']).toBeUndefined();
+  });
 
   test('says whether the name or the port is another, as behind a proxy or a tunnel', async () => {
     expect((await get('/', { host: 'tools.example' })).body).toContain('does not work behind a reverse proxy');
@@ -160,14 +173,27 @@ describe('other sites', () => {
     const { origin, port } = host;
     const token = new URL(host.url).searchParams.get('token') ?? '';
     const stolen = cookie.split('=')[1] ?? '';
-    const guesses = [{}, { 'sec-websocket-protocol': 'zooscope' }, offer(''), offer(stolen), offer(token), offer(`${key}x`), offer(key.slice(1))];
+    const guesses = [
+      {},
+      { 'sec-websocket-protocol': 'zooscope' },
+      offer(''),
+      offer(stolen),
+      offer(token),
+      offer(`${key}x`),
+      offer(key.slice(1)),
+    ];
     for (const headers of guesses) {
-      expect(await askUpgrade({ port, path: '/socket', headers: { cookie, origin, ...headers } })).toMatchObject({ status: 401 });
+      expect(await askUpgrade({ port, path: '/socket', headers: { cookie, origin, ...headers } })).toMatchObject({
+        status: 401,
+      });
     }
     for (const path of ['/session', '/key']) {
       for (const headers of [{}, { authorization: bearer('') }, { authorization: bearer(stolen) }]) {
         const answer = await get(path, headers);
-        expect(answer).toMatchObject({ status: 401, body: expect.stringContaining('Open the address that Zooscope printed') });
+        expect(answer).toMatchObject({
+          status: 401,
+          body: expect.stringContaining('Open the address that Zooscope printed'),
+        });
         expect(answer.body).not.toContain(key);
       }
     }
@@ -214,10 +240,17 @@ describe('what answers carry', () => {
       askUpgrade({ port, path: '/socket', headers: { origin } }),
       askUpgrade({ port, path: '/x', headers: { origin, cookie, ...offer(key) } }),
     ]);
-    expect(answers.map((answer) => answer.status)).toStrictEqual([200, 200, 200, 204, 401, 404, 403, 401, 303, 405, 401, 404]);
+    expect(answers.map((answer) => answer.status)).toStrictEqual([
+      200, 200, 200, 204, 401, 404, 403, 401, 303, 405, 401, 404,
+    ]);
     answers.forEach(expectHeaders);
-    expect(await askRaw(port, 'GET / HTTP/1.1\r\nConnection: close\r\n\r\n')).toMatch(/^HTTP\/1\.1 403 [^]*\r\nContent-Security-Policy: /);
-    for (const raw of ['nonsense\r\n\r\n', 'GET http://evil.example/ HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n']) {
+    expect(await askRaw(port, 'GET / HTTP/1.1\r\nConnection: close\r\n\r\n')).toMatch(
+      /^HTTP\/1\.1 403 [^]*\r\nContent-Security-Policy: /,
+    );
+    for (const raw of [
+      'nonsense\r\n\r\n',
+      'GET http://evil.example/ HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n',
+    ]) {
       expect(await askRaw(port, raw)).toContain('Content-Security-Policy: default-src');
     }
   });
@@ -238,13 +271,27 @@ describe('what answers carry', () => {
     for (const method of ['POST', 'PUT', 'DELETE', 'OPTIONS']) {
       expect(await ask({ port: host.port, method, headers: { cookie } })).toMatchObject({ status: 405 });
     }
-    expect(await ask({ port: host.port, method: 'HEAD', headers: { cookie } })).toMatchObject({ status: 200, body: '' });
+    expect(await ask({ port: host.port, method: 'HEAD', headers: { cookie } })).toMatchObject({
+      status: 200,
+      body: '',
+    });
   });
 });
 
 test.each([
-  '/../secret.txt', '/..%2fsecret.txt', '/%2e%2e/secret.txt', '/assets/../../secret.txt', '/assets%2f..%2f..%2fsecret.txt',
-  '//secret.txt', '/..\\secret.txt', '/..%5csecret.txt', '/link.txt', '/assets', '/%00', '/index.html%00.txt', '/%',
+  '/../secret.txt',
+  '/..%2fsecret.txt',
+  '/%2e%2e/secret.txt',
+  '/assets/../../secret.txt',
+  '/assets%2f..%2f..%2fsecret.txt',
+  '//secret.txt',
+  '/..\\secret.txt',
+  '/..%5csecret.txt',
+  '/link.txt',
+  '/assets',
+  '/%00',
+  '/index.html%00.txt',
+  '/%',
 ])('leads nowhere outside of the view: %s', async (path) => {
   const answer = await get(path);
   expect(answer.status).toBe(404);
@@ -253,7 +300,10 @@ test.each([
 
 describe('sockets', () => {
   const socket = async (): Promise<WebSocket> => {
-    const own = new WebSocket(`${host.origin.replace('http', 'ws')}/socket`, socketProtocols(key), { origin: host.origin, headers: { cookie } });
+    const own = new WebSocket(`${host.origin.replace('http', 'ws')}/socket`, socketProtocols(key), {
+      origin: host.origin,
+      headers: { cookie },
+    });
     await new Promise((resolve, reject) => own.once('open', resolve).once('error', reject));
     return own;
   };
@@ -285,14 +335,22 @@ describe('sockets', () => {
   describe('of views that do not read', () => {
     const limits = { pauseBytes: 64 * 1024, eventBytesMax: 4 * 1024 * 1024, silentMs: 60_000 };
     const MEGA = 16 * 1024 * 1024;
-    const callFrame = (n: number): Uint8Array => encodeFrame({ t: 'q', m: 'call', a: [`c${n}`, 'value', { key: 'mega' }], i: `r${n}` });
+    const callFrame = (n: number): Uint8Array =>
+      encodeFrame({ t: 'q', m: 'call', a: [`c${n}`, 'value', { key: 'mega' }], i: `r${n}` });
     let slowDoor: FakeDoors;
     let own: WebSocket;
 
     beforeEach(async () => {
       await host.close();
       slowDoor = fakeDoors({ mega: new Uint8Array(MEGA) });
-      host = await startWebHost({ openDoor: slowDoor.open, folder: join(folder, 'view'), host: '127.0.0.1', port: 0, logger: silentLogger, limits });
+      host = await startWebHost({
+        openDoor: slowDoor.open,
+        folder: join(folder, 'view'),
+        host: '127.0.0.1',
+        port: 0,
+        logger: silentLogger,
+        limits,
+      });
       ({ cookie, key } = await enterWeb(host.url));
       own = await socket();
       own.pause();
@@ -334,5 +392,7 @@ describe('sockets', () => {
 test('says what is wrong when the port is taken or the view is not built', async () => {
   const options = { openDoor: door.open, folder: join(folder, 'view'), host: '127.0.0.1', logger: silentLogger };
   await expect(startWebHost({ ...options, port: host.port })).rejects.toMatchObject({ code: 'EADDRINUSE' });
-  await expect(startWebHost({ ...options, port: 0, folder: join(folder, 'none') })).rejects.toMatchObject({ code: 'ENOENT' });
+  await expect(startWebHost({ ...options, port: 0, folder: join(folder, 'none') })).rejects.toMatchObject({
+    code: 'ENOENT',
+  });
 });

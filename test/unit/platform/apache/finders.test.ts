@@ -40,12 +40,21 @@ describe('Java', () => {
     const env = { JAVA_HOME: join(home, 'jdk'), PATH: ['relative', join(home, 'bin')].join(delimiter) };
     expect(await findJava(bare(env))).toMatchObject({ found: { file: own, version: null } });
     program('jdk/bin/java', 1);
-    expect(await findJava(bare(env))).toEqual({ found: { file: other, version: null }, looked: [`${own} does not run`] });
+    expect(await findJava(bare(env))).toEqual({
+      found: { file: other, version: null },
+      looked: [`${own} does not run`],
+    });
   });
 
   test('tells where it looked', async () => {
-    expect(await findJava(bare())).toEqual({ found: null, looked: ['JAVA_HOME is not set', 'there is no java on PATH'] });
-    expect(await findJava(bare({ JAVA_HOME: home }))).toEqual({ found: null, looked: ['there is no java on PATH', `${join(home, 'bin', 'java')} is not there`] });
+    expect(await findJava(bare())).toEqual({
+      found: null,
+      looked: ['JAVA_HOME is not set', 'there is no java on PATH'],
+    });
+    expect(await findJava(bare({ JAVA_HOME: home }))).toEqual({
+      found: null,
+      looked: ['there is no java on PATH', `${join(home, 'bin', 'java')} is not there`],
+    });
   });
 });
 
@@ -70,17 +79,27 @@ describe("ZooKeeper's jars", () => {
     put('debian/zookeeper.jar');
     put('debian/zookeeper-3.8.0.jar');
     put('debian/slf4j-simple.jar');
-    const classpath = (name: string): string[] | undefined => findZooKeeper(bare(), join(home, name)).found?.classpath.split(delimiter);
+    const classpath = (name: string): string[] | undefined =>
+      findZooKeeper(bare(), join(home, name)).found?.classpath.split(delimiter);
     expect(classpath('old')).toEqual([join(home, 'old', 'zookeeper-3.4.14.jar'), join(home, 'old', 'lib', '*')]);
     expect(classpath('jars')).toEqual([join(home, 'jars', '*')]);
-    expect(classpath('debian')?.filter((part) => part !== '/etc/zookeeper/conf')).toEqual([join(home, 'debian', 'zookeeper.jar'), join(home, 'debian', 'slf4j-simple.jar')]);
+    expect(classpath('debian')?.filter((part) => part !== '/etc/zookeeper/conf')).toEqual([
+      join(home, 'debian', 'zookeeper.jar'),
+      join(home, 'debian', 'slf4j-simple.jar'),
+    ]);
   });
 
   test('a chosen folder is the only one that is looked at', () => {
     put('zk/lib/zookeeper-3.9.2.jar');
     const gone = join(home, 'gone');
-    expect(findZooKeeper(bare({ ZOOKEEPER_HOME: join(home, 'zk') }), gone)).toEqual({ found: null, looked: [`${gone} is not there`] });
-    expect(findZooKeeper(bare(), home)).toEqual({ found: null, looked: [`${home} has no zookeeper jar, nor has its lib`] });
+    expect(findZooKeeper(bare({ ZOOKEEPER_HOME: join(home, 'zk') }), gone)).toEqual({
+      found: null,
+      looked: [`${gone} is not there`],
+    });
+    expect(findZooKeeper(bare(), home)).toEqual({
+      found: null,
+      looked: [`${home} has no zookeeper jar, nor has its lib`],
+    });
   });
 });
 
@@ -103,25 +122,32 @@ test('the engine takes the flags that zkServer.sh takes', async () => {
   expect(args).toEqual(expect.arrayContaining(['-Xmx64m', '-Da=b', '-Dc=d', join(home, 'zk', 'lib', '*'), '/zoo.cfg']));
 });
 
-test.runIf(process.platform === 'linux')('in a plain locale Java gets one in which it finds files whose names are not ASCII', async () => {
-  put('zk/lib/zookeeper-3.9.2.jar');
-  put('jdk/bin/java', '#!/bin/sh\nfor last; do :; done\nprintf %s "$LC_ALL $last"\n', 0o755);
-  const localeOfJava = async (locale: Record<string, string>, file: string): Promise<string> => {
-    const env = { JAVA_HOME: join(home, 'jdk'), ...locale };
-    const engine = await apacheEngine({ env, platform: 'linux' }, join(home, 'zk'));
-    return spawnSync(engine.command, engine.argsFor(file), { env, input: 'go\n', encoding: 'utf8' }).stdout;
-  };
-  expect(await localeOfJava({}, '/ü/zoo.cfg')).toBe('C.UTF-8 /ü/zoo.cfg');
-  expect(await localeOfJava({ LC_ALL: 'POSIX', LANG: 'C.UTF-8' }, '/ü/zoo.cfg')).toBe('C.UTF-8 /ü/zoo.cfg');
-  expect(await localeOfJava({ LANG: 'de_DE.utf8' }, '/ü/zoo.cfg')).toBe(' /ü/zoo.cfg');
-  expect(await localeOfJava({}, '/zoo.cfg')).toBe(' /zoo.cfg');
-});
+test.runIf(process.platform === 'linux')(
+  'in a plain locale Java gets one in which it finds files whose names are not ASCII',
+  async () => {
+    put('zk/lib/zookeeper-3.9.2.jar');
+    put('jdk/bin/java', '#!/bin/sh\nfor last; do :; done\nprintf %s "$LC_ALL $last"\n', 0o755);
+    const localeOfJava = async (locale: Record<string, string>, file: string): Promise<string> => {
+      const env = { JAVA_HOME: join(home, 'jdk'), ...locale };
+      const engine = await apacheEngine({ env, platform: 'linux' }, join(home, 'zk'));
+      return spawnSync(engine.command, engine.argsFor(file), { env, input: 'go\n', encoding: 'utf8' }).stdout;
+    };
+    expect(await localeOfJava({}, '/ü/zoo.cfg')).toBe('C.UTF-8 /ü/zoo.cfg');
+    expect(await localeOfJava({ LC_ALL: 'POSIX', LANG: 'C.UTF-8' }, '/ü/zoo.cfg')).toBe('C.UTF-8 /ü/zoo.cfg');
+    expect(await localeOfJava({ LANG: 'de_DE.utf8' }, '/ü/zoo.cfg')).toBe(' /ü/zoo.cfg');
+    expect(await localeOfJava({}, '/zoo.cfg')).toBe(' /zoo.cfg');
+  },
+);
 
 test('the engine says which variable led nowhere, and what is used in its place', async () => {
   put('zk/lib/zookeeper-3.9.2.jar');
   put('zk/bin/zkServer.sh');
   const java = program('bin/java', 0);
-  const env = { PATH: [join(home, 'bin'), join(home, 'zk', 'bin')].join(delimiter), JAVA_HOME: join(home, 'jdk'), ZOOKEEPER_HOME: join(home, 'gone') };
+  const env = {
+    PATH: [join(home, 'bin'), join(home, 'zk', 'bin')].join(delimiter),
+    JAVA_HOME: join(home, 'jdk'),
+    ZOOKEEPER_HOME: join(home, 'gone'),
+  };
   expect((await apacheEngine(bare(env), null)).passedOver).toEqual([
     `ZOOKEEPER_HOME is passed over, as ${join(home, 'gone')} is not there; used is ${join(home, 'zk')}`,
     `JAVA_HOME is passed over, as ${join(home, 'jdk', 'bin', 'java')} is not there; used is ${java}`,

@@ -4,7 +4,11 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join, relative } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { readConfigFacts } from '../../../../src/hosts/local-ensemble/read-config.ts';
-import { checkIds, openEnsembleDirectory, type DirectoryRequest } from '../../../../src/platform/local-ensemble/directory.ts';
+import {
+  checkIds,
+  openEnsembleDirectory,
+  type DirectoryRequest,
+} from '../../../../src/platform/local-ensemble/directory.ts';
 import { temporaryDirectory } from '../../../support/process-guard.ts';
 
 let directory = '';
@@ -13,7 +17,14 @@ beforeEach(() => {
 });
 
 const open = (request: Partial<DirectoryRequest> = {}) =>
-  openEnsembleDirectory({ directory, servers: null, observers: null, clientPort: null, readConfig: readConfigFacts, ...request });
+  openEnsembleDirectory({
+    directory,
+    servers: null,
+    observers: null,
+    clientPort: null,
+    readConfig: readConfigFacts,
+    ...request,
+  });
 const config = (id: number): string => join(directory, `server-${id}`, 'zoo.cfg');
 
 async function make(request: Partial<DirectoryRequest> = {}): Promise<void> {
@@ -23,7 +34,11 @@ async function make(request: Partial<DirectoryRequest> = {}): Promise<void> {
 test('three servers from port 2181 on, unless more is said; nothing is written before it is asked for', async () => {
   const opened = await open();
   expect(opened).toMatchObject({ shape: { servers: 3, observers: 0 }, fresh: true });
-  expect(opened.places.map(({ id, clientPort, observer }) => [id, clientPort, observer])).toEqual([[1, 2181, false], [2, 2182, false], [3, 2183, false]]);
+  expect(opened.places.map(({ id, clientPort, observer }) => [id, clientPort, observer])).toEqual([
+    [1, 2181, false],
+    [2, 2182, false],
+    [3, 2183, false],
+  ]);
   expect(new Set(opened.places.flatMap(({ peers }) => [peers?.quorumPort, peers?.electionPort])).size).toBe(6);
   expect(readdirSync(directory)).toEqual([]);
   await opened.write();
@@ -54,13 +69,17 @@ test('takes up servers whose membership stands in a dynamic file', async () => {
   for (const id of [1, 2]) {
     const lines = readFileSync(config(id), 'utf8').split('\n');
     const isStatic = (line: string): boolean => !line.startsWith('server.') && !line.startsWith('clientPort');
-    const members = lines.filter((line) => line.startsWith('server.')).map((line, index) => `${line}:participant;127.0.0.1:${6000 + index}`);
+    const members = lines
+      .filter((line) => line.startsWith('server.'))
+      .map((line, index) => `${line}:participant;127.0.0.1:${6000 + index}`);
     writeFileSync(`${config(id)}.dynamic.100000000`, members.join('\n'));
     const dynamicFile = `${config(id)}.dynamic.100000000`.replaceAll('\\', '\\\\').replaceAll('ü', '\\u00fc');
     writeFileSync(config(id), [...lines.filter(isStatic), `dynamicConfigFile=${dynamicFile}`, ''].join('\n'));
   }
   expect((await open()).places.map(({ clientPort }) => clientPort)).toEqual([6000, 6001]);
-  await expect(open({ clientPort: 7000 })).rejects.toThrow('the client port cannot be changed here: it stands in the line server.1 of every member');
+  await expect(open({ clientPort: 7000 })).rejects.toThrow(
+    'the client port cannot be changed here: it stands in the line server.1 of every member',
+  );
 });
 
 test.each([
@@ -75,7 +94,10 @@ test.each([
 test('is refused where dataDir leads somewhere else when a server is started somewhere else', async () => {
   await make({ servers: 1 });
   const data = join(directory, 'server-1', 'data');
-  writeFileSync(config(1), `dataDir=${relative(process.cwd(), data).replaceAll('\\', '\\\\').replaceAll('ü', '\\u00fc')}\nclientPort=2181\n`);
+  writeFileSync(
+    config(1),
+    `dataDir=${relative(process.cwd(), data).replaceAll('\\', '\\\\').replaceAll('ü', '\\u00fc')}\nclientPort=2181\n`,
+  );
   await expect(open()).rejects.toThrow(`not ${data}: was the directory moved or copied? Correct the line`);
 });
 
@@ -96,7 +118,9 @@ test('is refused when a server is missing or speaks of others', async () => {
   await make();
   mkdirSync(join(directory, 'server-4', 'data', 'version-2'), { recursive: true });
   writeFileSync(config(4), readFileSync(config(1)));
-  await expect(open()).rejects.toThrow(`${config(1)}: it speaks of servers 1, 2, 3, and ${directory} has 1, 2, 3, 4: this is no ensemble that was made here`);
+  await expect(open()).rejects.toThrow(
+    `${config(1)}: it speaks of servers 1, 2, 3, and ${directory} has 1, 2, 3, 4: this is no ensemble that was made here`,
+  );
   await expect(open()).rejects.toThrow(/What a reconfiguration took out must be moved away: server-4$/);
 });
 

@@ -8,7 +8,11 @@ import { checkPorts, freePorts, isPortFree, portTrouble } from '../../../../src/
 
 const places = (...ports: readonly (readonly [number, number, number])[]): ServerPlace[] =>
   ports.map(([clientPort, quorumPort, electionPort], index) => ({
-    id: index + 1, observer: false, ...pathsOf('/d', index + 1), clientPort, peers: { quorumPort, electionPort },
+    id: index + 1,
+    observer: false,
+    ...pathsOf('/d', index + 1),
+    clientPort,
+    peers: { quorumPort, electionPort },
   }));
 
 test('a port that somebody has', async () => {
@@ -16,7 +20,7 @@ test('a port that somebody has', async () => {
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   expect([await portTrouble(port), await isPortFree(port)]).toEqual(['taken', false]);
-  const [client, quorum] = await freePorts(2, new Set([port])) as [number, number];
+  const [client, quorum] = (await freePorts(2, new Set([port]))) as [number, number];
   await expect(checkPorts(places([client, quorum, port]))).rejects.toThrow(
     `election port ${port} of server 1 is taken: choose another in the line server.1 of every zoo.cfg, as in /d/server-1/zoo.cfg`,
   );
@@ -24,10 +28,14 @@ test('a port that somebody has', async () => {
 });
 
 test('a port that two of the servers have', async () => {
-  const [a, b, c, d, e] = await freePorts(5, new Set()) as [number, number, number, number, number];
+  const [a, b, c, d, e] = (await freePorts(5, new Set())) as [number, number, number, number, number];
   await checkPorts(places([a, b, c]));
-  await expect(checkPorts(places([a, b, c], [a, d, e]))).rejects.toThrow(`client port ${a} of server 2 is the client port of server 1 too: choose others with --client-port`);
-  await expect(checkPorts(places([a, b, c], [d, e, b]))).rejects.toThrow(`election port ${b} of server 2 is the quorum port of server 1 too: choose another`);
+  await expect(checkPorts(places([a, b, c], [a, d, e]))).rejects.toThrow(
+    `client port ${a} of server 2 is the client port of server 1 too: choose others with --client-port`,
+  );
+  await expect(checkPorts(places([a, b, c], [d, e, b]))).rejects.toThrow(
+    `election port ${b} of server 2 is the quorum port of server 1 too: choose another`,
+  );
 });
 
 test('a port that is for the administrator is not called taken', async () => {

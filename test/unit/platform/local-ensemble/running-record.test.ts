@@ -6,7 +6,12 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { takeUpServer } from '../../../../src/platform/local-ensemble/found-server.ts';
-import { findRunning, forgetRunning, writeRunning, type FoundServer } from '../../../../src/platform/local-ensemble/running-record.ts';
+import {
+  findRunning,
+  forgetRunning,
+  writeRunning,
+  type FoundServer,
+} from '../../../../src/platform/local-ensemble/running-record.ts';
 import type { ProcessExit } from '../../../../src/platform/processes/node-processes.ts';
 import { processFacts } from '../../../../src/platform/processes/process-facts.ts';
 import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
@@ -73,7 +78,10 @@ describe('a running server', () => {
       await vi.waitFor(() => expect(child.signalCode ?? child.exitCode).toBe(how === 'kill' ? 'SIGKILL' : 0));
       await server.stop();
     }
-    expect(exits).toEqual([{ code: null, signal: null, logTail: 'the last words' }, { code: null, signal: null, logTail: 'the last words' }]);
+    expect(exits).toEqual([
+      { code: null, signal: null, logTail: 'the last words' },
+      { code: null, signal: null, logTail: 'the last words' },
+    ]);
   });
 
   test('that is just ending, and so has no command any more, still runs', async () => {
@@ -97,7 +105,11 @@ describe('a running server', () => {
 describe('another process with its number', () => {
   test.each([
     ['started at another time', async () => ({ started: 'a boot before 123' }), () => configFile],
-    ['of another command', async (pid: number) => ({ started: (await processFacts(pid))?.started }), () => '/elsewhere/server-1/zoo.cfg'],
+    [
+      'of another command',
+      async (pid: number) => ({ started: (await processFacts(pid))?.started }),
+      () => '/elsewhere/server-1/zoo.cfg',
+    ],
   ])('%s is not taken for it', async (_how, change, argument) => {
     const other = await lasting(argument());
     write({ pid: other.pid, clientPort: 2181, ...(await change(other.pid)) });
@@ -108,7 +120,10 @@ describe('another process with its number', () => {
   test('gets no signal, even when it came after the server was taken up', async () => {
     const exits: ProcessExit[] = [];
     const other = await lasting();
-    const server = takeUp({ pid: other.pid, started: 'a time at which the server was started', clientPort: 2181, paused: false }, exits);
+    const server = takeUp(
+      { pid: other.pid, started: 'a time at which the server was started', clientPort: 2181, paused: false },
+      exits,
+    );
     await server.stop();
     await server.kill();
     await server.pause();
@@ -117,22 +132,35 @@ describe('another process with its number', () => {
     expect(signalled(other)).toBe(false);
   });
 
-  test.each(['', '{', '[]', 'null', '{"pid":"1"}', '{"pid":-1,"started":"x","clientPort":1}', '{"pid":0,"started":"x","clientPort":1}'])('a record %j is none', async (text) => {
+  test.each([
+    '',
+    '{',
+    '[]',
+    'null',
+    '{"pid":"1"}',
+    '{"pid":-1,"started":"x","clientPort":1}',
+    '{"pid":0,"started":"x","clientPort":1}',
+  ])('a record %j is none', async (text) => {
     writeFileSync(recordFile(), text);
     expect(await findRunning(configFile)).toBeNull();
   });
 });
 
 describe('what the system says of a process', () => {
-  test.each(['linux', 'darwin'])('asked as on %s: the same time of start through its life, its command, whether it is paused', async (platform) => {
-    const child = await lasting();
-    const before = await processFacts(child.pid, platform);
-    expect(before).toMatchObject({ paused: false, command: expect.stringContaining(configFile) });
-    child.kill('SIGSTOP');
-    await vi.waitFor(async () => expect(await processFacts(child.pid, platform)).toMatchObject({ paused: true, started: before?.started }));
-    child.kill('SIGKILL');
-    await vi.waitFor(async () => expect(await processFacts(child.pid, platform)).toBeNull());
-  });
+  test.each(['linux', 'darwin'])(
+    'asked as on %s: the same time of start through its life, its command, whether it is paused',
+    async (platform) => {
+      const child = await lasting();
+      const before = await processFacts(child.pid, platform);
+      expect(before).toMatchObject({ paused: false, command: expect.stringContaining(configFile) });
+      child.kill('SIGSTOP');
+      await vi.waitFor(async () =>
+        expect(await processFacts(child.pid, platform)).toMatchObject({ paused: true, started: before?.started }),
+      );
+      child.kill('SIGKILL');
+      await vi.waitFor(async () => expect(await processFacts(child.pid, platform)).toBeNull());
+    },
+  );
 
   test('a process that exec replaces keeps its time of start', async () => {
     const child = spawn('/bin/sh', ['-c', 'read -r line && exec sleep 1000'], { stdio: ['pipe', 'ignore', 'ignore'] });
@@ -140,7 +168,9 @@ describe('what the system says of a process', () => {
     children.push(child);
     const before = await processFacts(child.pid ?? 0);
     child.stdin.write('go\n');
-    await vi.waitFor(async () => expect(await processFacts(child.pid ?? 0)).toMatchObject({ started: before?.started, command: 'sleep 1000' }));
+    await vi.waitFor(async () =>
+      expect(await processFacts(child.pid ?? 0)).toMatchObject({ started: before?.started, command: 'sleep 1000' }),
+    );
   });
 
   test.each([0, 1, -1, 1.5, Number.NaN])('of %s it says nothing', async (pid) => {
@@ -150,6 +180,10 @@ describe('what the system says of a process', () => {
   test('the record holds just that', async () => {
     const { pid } = await lasting();
     await writeRunning(configFile, pid, 2181);
-    expect(JSON.parse(readFileSync(recordFile(), 'utf8'))).toEqual({ pid, started: (await processFacts(pid))?.started, clientPort: 2181 });
+    expect(JSON.parse(readFileSync(recordFile(), 'utf8'))).toEqual({
+      pid,
+      started: (await processFacts(pid))?.started,
+      clientPort: 2181,
+    });
   });
 });

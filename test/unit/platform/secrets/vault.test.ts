@@ -5,7 +5,12 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/base/logger.ts';
 import { systemKeychain, type Keychain } from '../../../../src/platform/secrets/keychain.ts';
-import { openVault, type FormerSecrets, type Vault, type VaultOptions } from '../../../../src/platform/secrets/vault.ts';
+import {
+  openVault,
+  type FormerSecrets,
+  type Vault,
+  type VaultOptions,
+} from '../../../../src/platform/secrets/vault.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
 
 let folder: string;
@@ -35,7 +40,15 @@ class FakeKeychain implements Keychain {
 }
 
 const open = (options: Partial<VaultOptions> = {}): Vault =>
-  openVault({ folder: join(folder, 'secrets'), platform: 'linux', keychains: [], given: () => Promise.resolve(null), logger: silentLogger, cost: CHEAP, ...options });
+  openVault({
+    folder: join(folder, 'secrets'),
+    platform: 'linux',
+    keychains: [],
+    given: () => Promise.resolve(null),
+    logger: silentLogger,
+    cost: CHEAP,
+    ...options,
+  });
 
 /** Somebody who answers each question with the next passphrase. A question may be told twice while its answer is tried. */
 function answering(vault: Vault, ...answers: (string | null)[]): { asked: number } {
@@ -56,7 +69,10 @@ function answering(vault: Vault, ...answers: (string | null)[]): { asked: number
 }
 
 const files = (): string[] => readdirSync(join(folder, 'secrets'));
-const written = (): string => files().map((name) => readFileSync(join(folder, 'secrets', name), 'utf8')).join('\n');
+const written = (): string =>
+  files()
+    .map((name) => readFileSync(join(folder, 'secrets', name), 'utf8'))
+    .join('\n');
 
 describe('with a keychain', () => {
   test('what one process saved, another finds, and nothing is in the clear', async () => {
@@ -65,7 +81,12 @@ describe('with a keychain', () => {
     const other = open({ keychains: [keychain] });
     expect(await other.get('profile/a')).toBe('swordfish 密码');
     expect(await other.get('profile/b')).toBeNull();
-    expect(await other.keeping.state()).toMatchObject({ kind: 'keychain', place: 'linuxKeychain', chosen: true, locked: false });
+    expect(await other.keeping.state()).toMatchObject({
+      kind: 'keychain',
+      place: 'linuxKeychain',
+      chosen: true,
+      locked: false,
+    });
     expect(written()).not.toContain('swordfish');
     expect(written()).not.toContain(Buffer.from('swordfish').toString('base64').slice(0, 11));
     await other.remove('profile/a');
@@ -76,9 +97,12 @@ describe('with a keychain', () => {
   test('many at once lose nothing of each other, and leave one file and one key', async () => {
     const keychain = new FakeKeychain();
     const vaults = Array.from({ length: 4 }, () => open({ keychains: [keychain] }));
-    await Promise.all(vaults.flatMap((vault, at) => Array.from({ length: 5 }, (_, n) => vault.set(`${at}/${n}`, `secret ${at} ${n}`))));
+    await Promise.all(
+      vaults.flatMap((vault, at) => Array.from({ length: 5 }, (_, n) => vault.set(`${at}/${n}`, `secret ${at} ${n}`))),
+    );
     const reader = open({ keychains: [keychain] });
-    for (let at = 0; at < 4; at++) for (let n = 0; n < 5; n++) expect(await reader.get(`${at}/${n}`)).toBe(`secret ${at} ${n}`);
+    for (let at = 0; at < 4; at++)
+      for (let n = 0; n < 5; n++) expect(await reader.get(`${at}/${n}`)).toBe(`secret ${at} ${n}`);
     expect(files()).toHaveLength(1);
     expect(keychain.held.size).toBe(1);
   });
@@ -89,7 +113,10 @@ describe('with a keychain', () => {
     keychain.refuses = true;
     const vault = open({ keychains: [keychain] });
     expect(await vault.get('a')).toBeNull();
-    await expect(vault.set('b', 'y')).rejects.toMatchObject({ code: 'KeychainFailed', message: expect.stringContaining('denied') });
+    await expect(vault.set('b', 'y')).rejects.toMatchObject({
+      code: 'KeychainFailed',
+      message: expect.stringContaining('denied'),
+    });
     keychain.refuses = false;
     expect(await vault.get('a')).toBe('x');
   });
@@ -106,11 +133,17 @@ describe('with a keychain', () => {
   });
 
   test('the library that is not installed is named where it is missed', async () => {
-    const keychain = systemKeychain(() => Promise.reject(Object.assign(new RangeError('no'), { code: 'ERR_MODULE_NOT_FOUND' })));
+    const keychain = systemKeychain(() =>
+      Promise.reject(Object.assign(new RangeError('no'), { code: 'ERR_MODULE_NOT_FOUND' })),
+    );
     const vault = open({ keychains: [keychain] });
     await vault.set('a', 'x');
     expect(await vault.get('a')).toBe('x');
-    expect(await vault.keeping.state()).toMatchObject({ kind: 'memory', chosen: false, keychainProblem: expect.stringContaining('@napi-rs/keyring') });
+    expect(await vault.keeping.state()).toMatchObject({
+      kind: 'memory',
+      chosen: false,
+      keychainProblem: expect.stringContaining('@napi-rs/keyring'),
+    });
   });
 });
 
@@ -121,7 +154,12 @@ describe('without a keychain', () => {
     expect(await vault.keeping.state()).toMatchObject({ kind: 'memory', chosen: false });
     expect(await open().get('a')).toBeNull();
     await vault.keeping.keep({ kind: 'passphrase', passphrase: 'open sesame' });
-    expect(await vault.keeping.state()).toMatchObject({ kind: 'passphrase', place: 'passphraseFile', chosen: true, locked: false });
+    expect(await vault.keeping.state()).toMatchObject({
+      kind: 'passphrase',
+      place: 'passphraseFile',
+      chosen: true,
+      locked: false,
+    });
     const next = open();
     expect(await next.keeping.state()).toMatchObject({ kind: 'passphrase', locked: true });
     const person = answering(next, 'open sesame');
@@ -199,8 +237,12 @@ describe('under a passphrase', () => {
     const person = answering(running, 'first', 'second');
     expect(await running.get('a')).toBe('x');
     const vault = open();
-    await expect(vault.keeping.keep({ kind: 'passphrase', passphrase: 'second' })).rejects.toMatchObject({ code: 'SecretsLocked' });
-    await expect(vault.keeping.keep({ kind: 'passphrase', passphrase: 'second', current: 'wrong' })).rejects.toMatchObject({ code: 'WrongPassphrase' });
+    await expect(vault.keeping.keep({ kind: 'passphrase', passphrase: 'second' })).rejects.toMatchObject({
+      code: 'SecretsLocked',
+    });
+    await expect(
+      vault.keeping.keep({ kind: 'passphrase', passphrase: 'second', current: 'wrong' }),
+    ).rejects.toMatchObject({ code: 'WrongPassphrase' });
     await vault.keeping.keep({ kind: 'passphrase', passphrase: 'second', current: 'first' });
     expect(await vault.get('a')).toBe('x');
     await running.set('b', 'y');
@@ -221,9 +263,17 @@ describe('under a passphrase', () => {
 test('a file of a newer release, or a damaged one, is refused by name and left as it is', async () => {
   mkdirSync(join(folder, 'secrets'));
   const file = join(folder, 'secrets', '7.json');
-  for (const text of ['{"schema":2,"key":{"by":"memory"},"secrets":{},"changes":[]}', '{"schema":1', 'null', '{"schema":1,"changes":[],"key":{"by":"passphrase"},"secrets":{}}']) {
+  for (const text of [
+    '{"schema":2,"key":{"by":"memory"},"secrets":{},"changes":[]}',
+    '{"schema":1',
+    'null',
+    '{"schema":1,"changes":[],"key":{"by":"passphrase"},"secrets":{}}',
+  ]) {
     writeFileSync(file, text);
-    await expect(open().set('a', 'x')).rejects.toMatchObject({ code: 'StoreFailed', message: expect.stringContaining('7.json') });
+    await expect(open().set('a', 'x')).rejects.toMatchObject({
+      code: 'StoreFailed',
+      message: expect.stringContaining('7.json'),
+    });
     expect(readFileSync(file, 'utf8')).toBe(text);
   }
 });
@@ -237,7 +287,10 @@ describe('passwords of an earlier release', () => {
   test('move to a keychain at the first use; what is newer stays', async () => {
     const keychain = new FakeKeychain();
     await open({ keychains: [keychain] }).set('b', 'newer');
-    const old = new Map([['a', 'x'], ['b', 'y']]);
+    const old = new Map([
+      ['a', 'x'],
+      ['b', 'y'],
+    ]);
     const vault = open({ keychains: [keychain], former: former(old) });
     expect(await vault.get('a')).toBe('x');
     expect(old.size).toBe(0);

@@ -1,7 +1,18 @@
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import {
-  appendFileSync, existsSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, truncateSync, writeFileSync,
+  appendFileSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -36,7 +47,8 @@ const kinds = (['none', 'gzip', 'zstd'] as const).filter((kind) => kind !== 'zst
 
 describe.each(kinds)('an export in a file, compression %s', (compression) => {
   const output = (overwrite = false) => fileExportOutput({ file, compression, overwrite });
-  const plain = async (path: string): Promise<Uint8Array> => (compression === 'gzip' ? gunzipSync(readFileSync(path)) : await all(fileExportInput(path).chunks()));
+  const plain = async (path: string): Promise<Uint8Array> =>
+    compression === 'gzip' ? gunzipSync(readFileSync(path)) : await all(fileExportInput(path).chunks());
 
   test('has its name only when it is whole', async () => {
     const parts = [bytesOf(10), bytesOf(3_000_000), bytesOf(0), bytesOf(700_000), bytesOf(700_000)];
@@ -108,7 +120,10 @@ describe.each(kinds)('an export in a file, compression %s', (compression) => {
     await one.write(first);
     await two.begin(0);
     await two.write(second.subarray(0, 1_100_000));
-    await expect(one.finish()).rejects.toMatchObject({ code: 'FileFailed', message: expect.stringContaining('another export') as string });
+    await expect(one.finish()).rejects.toMatchObject({
+      code: 'FileFailed',
+      message: expect.stringContaining('another export') as string,
+    });
     await one.close();
     await two.write(second.subarray(1_100_000));
     await two.finish();
@@ -119,7 +134,10 @@ describe.each(kinds)('an export in a file, compression %s', (compression) => {
   test('says what is left when the system refuses', async () => {
     writeFileSync(join(folder, 'plain'), '');
     const below = fileExportOutput({ file: join(folder, 'plain', 'x'), compression, overwrite: false });
-    await expect(below.begin(0)).rejects.toMatchObject({ code: 'FileFailed', message: expect.stringContaining('a folder in its path is none') });
+    await expect(below.begin(0)).rejects.toMatchObject({
+      code: 'FileFailed',
+      message: expect.stringContaining('a folder in its path is none'),
+    });
     await expect(output().begin(5)).rejects.toMatchObject({ code: 'FileFailed' });
   });
 
@@ -162,7 +180,8 @@ describe('links, pipes and folders under the name of an export', () => {
     await write('link');
     await write('dangling', false);
     expect(readdirSync(join(folder, 'disk')).sort()).toStrictEqual(['later', 'real']);
-    for (const name of ['disk/real', 'disk/later']) expect(readFileSync(join(folder, name))).toStrictEqual(Buffer.of(1));
+    for (const name of ['disk/real', 'disk/later'])
+      expect(readFileSync(join(folder, name))).toStrictEqual(Buffer.of(1));
     for (const name of ['link', 'dangling']) expect(lstatSync(join(folder, name)).isSymbolicLink()).toBe(true);
   });
 
@@ -174,7 +193,11 @@ describe('links, pipes and folders under the name of an export', () => {
     const refusal = { code: 'FileFailed', reason: { key: 'reason.file.device' } };
     await expect(write('pipe')).rejects.toMatchObject(refusal);
     // More than there are threads for files: none of them waits for a writer.
-    await Promise.all(Array.from({ length: 8 }, () => expect(all(fileExportInput(join(folder, 'pipe')).chunks())).rejects.toMatchObject(refusal)));
+    await Promise.all(
+      Array.from({ length: 8 }, () =>
+        expect(all(fileExportInput(join(folder, 'pipe')).chunks())).rejects.toMatchObject(refusal),
+      ),
+    );
     expect(lstatSync(join(folder, 'pipe')).isFIFO()).toBe(true);
   });
 });
@@ -184,7 +207,10 @@ describe('an input', () => {
     ['one that is not there', 'none', /ENOENT/, 'FileFailed'],
     ['a folder', '.', /EISDIR/, 'FileFailed'],
   ])('%s', async (_what, name, message, code) => {
-    await expect(all(fileExportInput(join(folder, name)).chunks())).rejects.toMatchObject({ code, message: expect.stringMatching(message) });
+    await expect(all(fileExportInput(join(folder, name)).chunks())).rejects.toMatchObject({
+      code,
+      message: expect.stringMatching(message),
+    });
   });
 
   test('gzip is told by its first bytes; truncated and broken gzip is refused', async () => {
@@ -194,10 +220,16 @@ describe('an input', () => {
     writeFileSync(path, packed);
     expect(same(await all(fileExportInput(path).chunks()), text)).toBe(true);
     writeFileSync(path, packed.subarray(0, -9));
-    await expect(all(fileExportInput(path).chunks())).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(/truncated/) });
+    await expect(all(fileExportInput(path).chunks())).rejects.toMatchObject({
+      code: 'BadExport',
+      message: expect.stringMatching(/truncated/),
+    });
     packed[60] = (packed[60] as number) ^ 0xff;
     writeFileSync(path, packed);
-    await expect(all(fileExportInput(path).chunks())).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(/gzip is broken/) });
+    await expect(all(fileExportInput(path).chunks())).rejects.toMatchObject({
+      code: 'BadExport',
+      message: expect.stringMatching(/gzip is broken/),
+    });
   });
 
   test('a reader who goes away early leaves nothing open', async () => {
@@ -223,7 +255,9 @@ describe('an input', () => {
       const path = join(folder, 'x');
       const options = { file: path, compression: 'zstd', overwrite: false } as const;
       if (!hasZstd) {
-        expect(() => fileExportOutput(options)).toThrow(expect.objectContaining({ code: 'FileFailed', message: needsNewer }));
+        expect(() => fileExportOutput(options)).toThrow(
+          expect.objectContaining({ code: 'FileFailed', message: needsNewer }),
+        );
         expect(existsSync(partOf(path))).toBe(false);
         return;
       }
@@ -234,10 +268,16 @@ describe('an input', () => {
       await out.finish();
       const packed = readFileSync(path);
       writeFileSync(path, packed.subarray(0, -9));
-      await expect(all(fileExportInput(path).chunks())).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(/truncated/) });
+      await expect(all(fileExportInput(path).chunks())).rejects.toMatchObject({
+        code: 'BadExport',
+        message: expect.stringMatching(/truncated/),
+      });
       packed[packed.length - 900] = (packed[packed.length - 900] as number) ^ 0xff;
       writeFileSync(path, packed);
-      await expect(all(fileExportInput(path).chunks())).rejects.toMatchObject({ code: 'BadExport', message: expect.stringMatching(/zstd is broken/) });
+      await expect(all(fileExportInput(path).chunks())).rejects.toMatchObject({
+        code: 'BadExport',
+        message: expect.stringMatching(/zstd is broken/),
+      });
     });
   });
 });
@@ -288,7 +328,8 @@ test('base64 is taken only as the standard has it', () => {
   const { base64 } = tools;
   expect(base64.decode(base64.encode(Uint8Array.of(1, 2, 255)))).toStrictEqual(Uint8Array.of(1, 2, 255));
   expect(base64.decode('')).toStrictEqual(new Uint8Array(0));
-  for (const bad of ['A', 'AA', 'AA=', 'AAE', 'AA==\n', 'A-_=', 'AB==', '====', 'AAEC=']) expect(base64.decode(bad), bad).toBeNull();
+  for (const bad of ['A', 'AA', 'AA=', 'AAE', 'AA==\n', 'A-_=', 'AB==', '====', 'AAEC='])
+    expect(base64.decode(bad), bad).toBeNull();
 });
 
 test('sha256 goes over all that it was given', () => {

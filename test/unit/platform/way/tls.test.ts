@@ -28,7 +28,10 @@ async function listen(server: Server): Promise<number> {
 }
 
 /** Answers everything with the same word, as a server does with `ruok`. */
-function secured(options: TlsOptions, onSocket: (socket: Socket) => void = (socket) => socket.on('data', () => socket.end('imok'))): Promise<number> {
+function secured(
+  options: TlsOptions,
+  onSocket: (socket: Socket) => void = (socket) => socket.on('data', () => socket.end('imok')),
+): Promise<number> {
   const server = createServer(options, (socket) => {
     socket.on('error', () => undefined);
     onSocket(socket);
@@ -37,7 +40,8 @@ function secured(options: TlsOptions, onSocket: (socket: Socket) => void = (sock
   return listen(server);
 }
 
-const plain = (onSocket: (socket: Socket) => void): Promise<number> => listen(createPlainServer((socket) => onSocket(socket.on('error', () => undefined))));
+const plain = (onSocket: (socket: Socket) => void): Promise<number> =>
+  listen(createPlainServer((socket) => onSocket(socket.on('error', () => undefined))));
 
 interface Outcome {
   readonly text: string;
@@ -63,29 +67,50 @@ describeWith(['openssl'], 'TLS to a server', () => {
   });
 
   function way(tls: Partial<TlsAccess> | null, access: Partial<Access> = {}): Way {
-    const settings = tls === null ? null : { trustFile: authority.own.certificateFile, certificateFile: null, keyFile: null, accepted: [], ...tls };
-    const made = nodeWays({ random: nodeRandom })({ name: 'test', access: { ...direct(), tls: settings, ...access }, secrets: {} });
+    const settings =
+      tls === null
+        ? null
+        : { trustFile: authority.own.certificateFile, certificateFile: null, keyFile: null, accepted: [], ...tls };
+    const made = nodeWays({ random: nodeRandom })({
+      name: 'test',
+      access: { ...direct(), tls: settings, ...access },
+      secrets: {},
+    });
     ways.push(made);
     return made;
   }
 
   /** Says `ruok` and hears what comes until the end. */
-  function ask(port: number, tls: Partial<TlsAccess> | null = {}, { host = '127.0.0.1', ...access }: Partial<Access> & { host?: string } = {}): Promise<Outcome> {
+  function ask(
+    port: number,
+    tls: Partial<TlsAccess> | null = {},
+    { host = '127.0.0.1', ...access }: Partial<Access> & { host?: string } = {},
+  ): Promise<Outcome> {
     const { transport } = way(tls, access);
     return new Promise((resolve) => {
       const steps: WayStep[] = [];
       let text = '';
-      const connection = transport.connect({ host, port }, {
-        onStep: (step) => steps.push(step),
-        onOpen: () => connection.write(new TextEncoder().encode('ruok')),
-        onData: (chunk) => {
-          text += new TextDecoder().decode(chunk);
+      const connection = transport.connect(
+        { host, port },
+        {
+          onStep: (step) => steps.push(step),
+          onOpen: () => connection.write(new TextEncoder().encode('ruok')),
+          onData: (chunk) => {
+            text += new TextDecoder().decode(chunk);
+          },
+          onClose: (reason, failure) => {
+            const told = steps.find((step) => step.layer === 'tls');
+            resolve({
+              text,
+              steps,
+              reason,
+              failure,
+              code: failure?.code,
+              report: told?.layer === 'tls' ? told.report : undefined,
+            });
+          },
         },
-        onClose: (reason, failure) => {
-          const told = steps.find((step) => step.layer === 'tls');
-          resolve({ text, steps, reason, failure, code: failure?.code, report: told?.layer === 'tls' ? told.report : undefined });
-        },
-      });
+      );
     });
   }
 
@@ -98,18 +123,29 @@ describeWith(['openssl'], 'TLS to a server', () => {
     expect(report).toMatchObject({ host: '127.0.0.1', protocol: version, problem: null, accepted: false });
     expect(report?.chain).toHaveLength(1);
     const [told] = report?.chain ?? [];
-    expect(told).toMatchObject({ subject: 'server', names: ['localhost', '127.0.0.1'], issuer: 'Authority', pem: server.certificate });
+    expect(told).toMatchObject({
+      subject: 'server',
+      names: ['localhost', '127.0.0.1'],
+      issuer: 'Authority',
+      pem: server.certificate,
+    });
     expect(told?.fingerprint).toMatch(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/);
     expect((told?.untilMs ?? 0) - (told?.fromMs ?? 0)).toBe(30 * 86_400_000);
   });
 
   test('the name that was asked for counts, and goes to the server, wherever it is', async () => {
     const asked: string[] = [];
-    const port = await secured({ ...own(authority.issue({ subject: '/CN=x', names: 'DNS:*.zoo.example' })), SNICallback: (name, done) => {
-      asked.push(name);
-      done(null);
-    } });
-    const addresses = [{ name: 'zk1.zoo.example', address: '127.0.0.1' }, { name: 'zk9.example:2281', address: `127.0.0.1:${port}` }];
+    const port = await secured({
+      ...own(authority.issue({ subject: '/CN=x', names: 'DNS:*.zoo.example' })),
+      SNICallback: (name, done) => {
+        asked.push(name);
+        done(null);
+      },
+    });
+    const addresses = [
+      { name: 'zk1.zoo.example', address: '127.0.0.1' },
+      { name: 'zk9.example:2281', address: `127.0.0.1:${port}` },
+    ];
     expect((await ask(port, {}, { host: 'zk1.zoo.example', addresses })).text).toBe('imok');
     const { code, reason, report } = await ask(2281, {}, { host: 'zk9.example', addresses });
     expect([code, report?.problem]).toEqual(['CertificateName', 'name']);
@@ -119,25 +155,56 @@ describeWith(['openssl'], 'TLS to a server', () => {
   });
 
   test.each<[string, () => Certificate, string, RegExp]>([
-    ['expired', () => authority.issue({ subject: '/CN=server', names: NAMES, days: -1 }), 'CertificateExpired', /ended on \d{4}-\d\d-\d\d: it has to be renewed/],
-    ['notYetValid', () => authority.issue({ subject: '/CN=server', names: NAMES, from: '20600101' }), 'CertificateNotYetValid', /begins on 2060-01-01: look at the clocks/],
-    ['untrusted', () => new Authority('/CN=Mallory').issue({ subject: '/CN=server', names: NAMES }), 'CertificateUntrusted', /Mallory/],
-    ['untrusted', () => new Authority('/CN=Mallory').issue({ subject: '/CN=server', names: NAMES, days: -1 }), 'CertificateUntrusted', /Mallory/],
+    [
+      'expired',
+      () => authority.issue({ subject: '/CN=server', names: NAMES, days: -1 }),
+      'CertificateExpired',
+      /ended on \d{4}-\d\d-\d\d: it has to be renewed/,
+    ],
+    [
+      'notYetValid',
+      () => authority.issue({ subject: '/CN=server', names: NAMES, from: '20600101' }),
+      'CertificateNotYetValid',
+      /begins on 2060-01-01: look at the clocks/,
+    ],
+    [
+      'untrusted',
+      () => new Authority('/CN=Mallory').issue({ subject: '/CN=server', names: NAMES }),
+      'CertificateUntrusted',
+      /Mallory/,
+    ],
+    [
+      'untrusted',
+      () => new Authority('/CN=Mallory').issue({ subject: '/CN=server', names: NAMES, days: -1 }),
+      'CertificateUntrusted',
+      /Mallory/,
+    ],
     ['selfSigned', () => new Authority('/CN=127.0.0.1').own, 'CertificateSelfSigned', /compare its fingerprint/],
-  ])('%s is told and refused, and taken when that certificate is accepted for that server', async (problem, make, code, clause) => {
-    const certificate = make();
-    const port = await secured(own(certificate));
-    const refused = await ask(port);
-    expect(refused).toMatchObject({ code, text: '', report: { problem, accepted: false }, failure: { layer: 'tls', report: { problem } } });
-    expect(refused.reason).toMatch(clause);
+  ])(
+    '%s is told and refused, and taken when that certificate is accepted for that server',
+    async (problem, make, code, clause) => {
+      const certificate = make();
+      const port = await secured(own(certificate));
+      const refused = await ask(port);
+      expect(refused).toMatchObject({
+        code,
+        text: '',
+        report: { problem, accepted: false },
+        failure: { layer: 'tls', report: { problem } },
+      });
+      expect(refused.reason).toMatch(clause);
 
-    const fingerprint = refused.report?.chain[0]?.fingerprint ?? '';
-    const accepted = await ask(port, { accepted: [{ server: `127.0.0.1:${port}`, fingerprint }] });
-    expect(accepted).toMatchObject({ text: 'imok', report: { problem, accepted: true } });
-    for (const other of [
-      { server: `localhost:${port}`, fingerprint }, { server: `127.0.0.1:${port + 1}`, fingerprint }, { server: `127.0.0.1:${port}`, fingerprint: server.certificate },
-    ]) expect((await ask(port, { accepted: [other] })).code).toBe(code);
-  });
+      const fingerprint = refused.report?.chain[0]?.fingerprint ?? '';
+      const accepted = await ask(port, { accepted: [{ server: `127.0.0.1:${port}`, fingerprint }] });
+      expect(accepted).toMatchObject({ text: 'imok', report: { problem, accepted: true } });
+      for (const other of [
+        { server: `localhost:${port}`, fingerprint },
+        { server: `127.0.0.1:${port + 1}`, fingerprint },
+        { server: `127.0.0.1:${port}`, fingerprint: server.certificate },
+      ])
+        expect((await ask(port, { accepted: [other] })).code).toBe(code);
+    },
+  );
 
   test('an intermediate authority that the server forgot', async () => {
     const between = new Authority('/CN=Between', authority);
@@ -151,7 +218,13 @@ describeWith(['openssl'], 'TLS to a server', () => {
   });
 
   describe.each(['TLSv1.2', 'TLSv1.3'] as const)('%s: a server that wants a certificate', (version) => {
-    const demands = (): TlsOptions => ({ ...own(server), ca: authority.own.certificate, requestCert: true, minVersion: version, maxVersion: version });
+    const demands = (): TlsOptions => ({
+      ...own(server),
+      ca: authority.own.certificate,
+      requestCert: true,
+      minVersion: version,
+      maxVersion: version,
+    });
 
     test('gets one', async () => {
       const alice = authority.issue({ subject: '/CN=alice' });
@@ -175,18 +248,24 @@ describeWith(['openssl'], 'TLS to a server', () => {
   });
 
   test('a port of the other kind, in both directions', async () => {
-    const answering = await plain((socket) => socket.on('data', (bytes: Buffer) => socket.end(bytes.toString().startsWith('ruok') ? 'imok' : '')));
+    const answering = await plain((socket) =>
+      socket.on('data', (bytes: Buffer) => socket.end(bytes.toString().startsWith('ruok') ? 'imok' : '')),
+    );
     expect((await ask(answering)).code).toBe('SpeaksPlain');
     expect((await ask(await plain((socket) => socket.end('SSH-2.0-OpenSSH_9\r\n')))).code).toBe('SpeaksPlain');
     expect((await ask(await secured(own(server)), null)).code).toBe('SpeaksTls');
   });
 
   test('a port that speaks HTTP, however it answers to what is none', async () => {
-    const atOnce = (socket: Socket): void => void socket.once('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
+    const atOnce = (socket: Socket): void =>
+      void socket.once('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
     // Go's and Python's wait for the end of a line; the second sends a page alone.
-    const byLine = (answer: string) => (socket: Socket): void => void socket.on('data', (bytes: Buffer) => {
-      if (bytes.includes('\n')) socket.end(answer);
-    });
+    const byLine =
+      (answer: string) =>
+      (socket: Socket): void =>
+        void socket.on('data', (bytes: Buffer) => {
+          if (bytes.includes('\n')) socket.end(answer);
+        });
     const outcomes = await Promise.all([
       ask(await plain(atOnce), null),
       ask(await plain(atOnce)),
@@ -201,9 +280,13 @@ describeWith(['openssl'], 'TLS to a server', () => {
     const { reason, failure } = await ask(await plain((socket) => socket.on('data', () => socket.end())), null);
     expect([reason, failure]).toEqual([null, undefined]);
     // A port for both kinds, of a server that has no quorum: it answers to the words, and gives no session.
-    const both = await plain((socket) => socket.once('data', (bytes: Buffer) => {
-      socket.end(bytes[0] === 0x16 ? Buffer.of(0x15, 3, 3, 0, 2, 2, 40) : bytes.toString() === 'ruok\n' ? 'imok' : '');
-    }));
+    const both = await plain((socket) =>
+      socket.once('data', (bytes: Buffer) => {
+        socket.end(
+          bytes[0] === 0x16 ? Buffer.of(0x15, 3, 3, 0, 2, 2, 40) : bytes.toString() === 'ruok\n' ? 'imok' : '',
+        );
+      }),
+    );
     expect((await ask(both, null)).code).toBeUndefined();
   });
 
@@ -214,11 +297,17 @@ describeWith(['openssl'], 'TLS to a server', () => {
       socket.on('data', () => socket.end());
     });
     const { transport } = way(null);
-    const attempt = (): Promise<void> => new Promise((resolve) => {
-      const connection = transport.connect({ host: '127.0.0.1', port }, {
-        onOpen: () => connection.write(Uint8Array.of(1)), onData: () => undefined, onClose: () => resolve(),
+    const attempt = (): Promise<void> =>
+      new Promise((resolve) => {
+        const connection = transport.connect(
+          { host: '127.0.0.1', port },
+          {
+            onOpen: () => connection.write(Uint8Array.of(1)),
+            onData: () => undefined,
+            onClose: () => resolve(),
+          },
+        );
       });
-    });
     for (let i = 0; i < 5; i++) await attempt();
     expect(calls).toBe(6);
   });
@@ -226,7 +315,13 @@ describeWith(['openssl'], 'TLS to a server', () => {
   test('a server that is silent in the handshake costs bounded time', async () => {
     const port = await plain(() => undefined);
     const { files, settings } = { files: new TlsFiles(ACCESS, {}), settings: ACCESS };
-    const stream = tlsDial({ dial: tcpDial({ random: nodeRandom }), files, settings, looks: new Looks(), handshakeMs: 50 })({ host: '127.0.0.1', port }, () => undefined);
+    const stream = tlsDial({
+      dial: tcpDial({ random: nodeRandom }),
+      files,
+      settings,
+      looks: new Looks(),
+      handshakeMs: 50,
+    })({ host: '127.0.0.1', port }, () => undefined);
     const error = await new Promise((resolve) => stream.once('error', resolve));
     expect(error).toMatchObject({ failure: { code: 'TlsTimeout' } });
   });
@@ -234,9 +329,10 @@ describeWith(['openssl'], 'TLS to a server', () => {
   test('the end of a way ends its connections, and there are no new ones', async () => {
     const port = await secured(own(server), () => undefined);
     const { transport, close } = way({});
-    const open = (onOpen: () => void): Promise<string | null> => new Promise((resolve) => {
-      transport.connect({ host: '127.0.0.1', port }, { onOpen, onData: () => undefined, onClose: resolve });
-    });
+    const open = (onOpen: () => void): Promise<string | null> =>
+      new Promise((resolve) => {
+        transport.connect({ host: '127.0.0.1', port }, { onOpen, onData: () => undefined, onClose: resolve });
+      });
     await open(close);
     expect(await open(() => undefined)).toBe('the connection was closed here');
   });
@@ -250,7 +346,10 @@ describeWith(['openssl'], 'TLS to a server', () => {
       socket.pipe(onward).pipe(socket);
     });
     const reason = await new Promise((resolve) => {
-      way({}).transport.connect({ host: '127.0.0.1', port: between }, { onOpen: () => undefined, onData: () => reset(), onClose: resolve });
+      way({}).transport.connect(
+        { host: '127.0.0.1', port: between },
+        { onOpen: () => undefined, onData: () => reset(), onClose: resolve },
+      );
     });
     expect(reason).toBe('the connection was reset');
   });
@@ -259,16 +358,20 @@ describeWith(['openssl'], 'TLS to a server', () => {
     const port = await secured(own(server));
     const trustFile = authority.file('changing.pem', new Authority('/CN=Mallory').own.certificate);
     const { transport } = way({ trustFile });
-    const code = (): Promise<string> => new Promise((resolve) => {
-      const connection = transport.connect({ host: '127.0.0.1', port }, {
-        onOpen: () => {
-          connection.close();
-          resolve('open');
-        },
-        onData: () => undefined,
-        onClose: (_reason, failure) => resolve(failure?.code ?? 'closed'),
+    const code = (): Promise<string> =>
+      new Promise((resolve) => {
+        const connection = transport.connect(
+          { host: '127.0.0.1', port },
+          {
+            onOpen: () => {
+              connection.close();
+              resolve('open');
+            },
+            onData: () => undefined,
+            onClose: (_reason, failure) => resolve(failure?.code ?? 'closed'),
+          },
+        );
       });
-    });
     expect(await code()).toBe('CertificateUntrusted');
     authority.file('changing.pem', `${authority.own.certificate}\n`);
     expect(await code()).toBe('open');

@@ -24,20 +24,28 @@ export class Tree implements Nodes {
   readonly asked: string[] = [];
 
   constructor(nodes: Readonly<Record<string, TreeNode | bigint | string>>) {
-    for (const [path, node] of Object.entries(nodes)) this.add(path, typeof node === 'bigint' ? { session: node } : typeof node === 'string' ? { value: node } : node);
+    for (const [path, node] of Object.entries(nodes))
+      this.add(path, typeof node === 'bigint' ? { session: node } : typeof node === 'string' ? { value: node } : node);
   }
 
   add(path: string, node: TreeNode): void {
     const parent = parentPath(path);
     if (parent !== null && !this.#nodes.has(parent)) this.add(parent, {});
-    if (!this.#nodes.has(path) && parent !== null) this.#children.set(parent, [...(this.#children.get(parent) ?? []), path.slice(path.lastIndexOf('/') + 1)]);
+    if (!this.#nodes.has(path) && parent !== null)
+      this.#children.set(parent, [...(this.#children.get(parent) ?? []), path.slice(path.lastIndexOf('/') + 1)]);
     this.#nodes.set(path, node);
   }
 
   #stat(path: string, node: TreeNode): ReturnType<typeof statOf> {
     const numChildren = this.#children.get(path)?.length ?? 0;
     const made = Math.max(node.made ?? 0, numChildren);
-    return statOf({ numChildren, dataLength: node.value?.length ?? 0, cversion: made * 2 - numChildren, ephemeralOwner: node.session ?? 0n, ctime: BigInt(node.ctimeMs ?? 0) });
+    return statOf({
+      numChildren,
+      dataLength: node.value?.length ?? 0,
+      cversion: made * 2 - numChildren,
+      ephemeralOwner: node.session ?? 0n,
+      ctime: BigInt(node.ctimeMs ?? 0),
+    });
   }
 
   #get(path: string): TreeNode {

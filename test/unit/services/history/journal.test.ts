@@ -15,10 +15,25 @@ const facts = { ensemble: 'orders', profileId: 'p1', kind: 'delete', path: '/a' 
 
 function imageOf(path: string, data: Uint8Array | null = new Uint8Array([0, 255, 10])): KeptImage {
   return {
-    path, action: 'delete', data, acl: [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }], aclMasked: false, kind: 'ttl', ttlMs: 9_007_199_254_740_993n,
+    path,
+    action: 'delete',
+    data,
+    acl: [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }],
+    aclMasked: false,
+    kind: 'ttl',
+    ttlMs: 9_007_199_254_740_993n,
     stat: {
-      czxid: -1n, mzxid: 0x7fff_ffff_ffff_ffffn, ctime: 1n, mtime: 2n, version: 3, cversion: 4, aversion: 5, ephemeralOwner: -0x8000_0000_0000_0000n,
-      dataLength: 3, numChildren: 0, pzxid: 6n,
+      czxid: -1n,
+      mzxid: 0x7fff_ffff_ffff_ffffn,
+      ctime: 1n,
+      mtime: 2n,
+      version: 3,
+      cversion: 4,
+      aversion: 5,
+      ephemeralOwner: -0x8000_0000_0000_0000n,
+      dataLength: 3,
+      numChildren: 0,
+      pzxid: 6n,
     },
     after: null,
   };
@@ -32,7 +47,11 @@ interface Told {
 function journalOn(folder: MemoryLogs, bytesMax?: number): { readonly journal: Journal; readonly told: Told } {
   const told: Told = { changed: [], forgotten: [] };
   const journal = new Journal({
-    folder, base64, clock: fakeClock(), random: seededRandom(folder.appends + 1), logger: silentLogger,
+    folder,
+    base64,
+    clock: fakeClock(),
+    random: seededRandom(folder.appends + 1),
+    logger: silentLogger,
     onChanged: (operation) => told.changed.push(operation),
     onForgotten: (ids) => told.forgotten.push(ids),
     ...(bytesMax === undefined ? {} : { bytesMax }),
@@ -68,7 +87,10 @@ test('operations are listed newest first, with what they kept; one that kept not
   const second = await journal.begin({ ...facts, path: '/z' });
   await second.keep([imageOf('/z')], 'abc');
   await second.end();
-  expect((await journal.operations()).map(({ path, nodes, bytes, state }) => [path, nodes, bytes, state])).toEqual([['/z', 1, 3, 'done'], ['/a', 3, 9, 'done']]);
+  expect((await journal.operations()).map(({ path, nodes, bytes, state }) => [path, nodes, bytes, state])).toEqual([
+    ['/z', 1, 3, 'done'],
+    ['/a', 3, 9, 'done'],
+  ]);
   expect(told.changed.map(({ nodes }) => nodes)).toEqual([3, 1]);
   expect((await entriesOf(journal, second.operationId))[0]?.after).toBe('abc');
   // The next run of the app has the same.
@@ -86,7 +108,10 @@ test('what keep resolved is there after a crash at any later write, and says tha
     folder.failFrom = crash;
     const operation = await journal.begin(facts);
     for (const path of ['/a/1', '/a/2', '/a/3']) {
-      const done = await operation.keep([imageOf(path)]).then(() => true, () => false);
+      const done = await operation.keep([imageOf(path)]).then(
+        () => true,
+        () => false,
+      );
       if (done) kept.push(path);
     }
     if (crash > 4) await operation.end();
@@ -131,7 +156,10 @@ test('undone entries are remembered; forgetting is for good', async () => {
   await operation.end();
   await journal.markUndone(operation.operationId, [1], false);
   const again = journalOn(folder).journal;
-  expect(await again.get(operation.operationId)).toMatchObject({ operation: { state: 'partly' }, undone: new Set([1]) });
+  expect(await again.get(operation.operationId)).toMatchObject({
+    operation: { state: 'partly' },
+    undone: new Set([1]),
+  });
   await again.markUndone(operation.operationId, [0], true);
   expect((await again.get(operation.operationId)).operation.state).toBe('undone');
   await again.forget(null);
@@ -177,28 +205,35 @@ test('an operation that cannot be read any more does not keep others from being 
   const next = await journal.begin(facts);
   await next.keep([imageOf('/z')]);
   await next.end();
-  expect((await journal.operations()).map(({ nodes, state }) => [nodes, state])).toEqual([[1, 'done'], [2, 'kept']]);
+  expect((await journal.operations()).map(({ nodes, state }) => [nodes, state])).toEqual([
+    [1, 'done'],
+    [2, 'kept'],
+  ]);
   expect((await entriesOf(journal, operation.operationId)).map(({ path }) => path)).toEqual(['/a', '/a/c']);
 });
 
 // Each beginning lets the index be written anew at another kind of line.
-test.each([1, 2, 3])('writing the index anew loses no operation and brings none back, behind %i others', async (others) => {
-  const folder = memoryLogs();
-  const { journal } = journalOn(folder);
-  const keepOne = async (): Promise<string> => {
-    const operation = await journal.begin(facts);
-    await operation.keep([imageOf('/a')]);
-    await operation.end();
-    return operation.operationId;
-  };
-  const expectSameAfterRestart = async (): Promise<void> => {
-    if ((folder.files.get('index.log')?.length ?? 0) < 20) expect(await journalOn(folder).journal.operations()).toEqual(await journal.operations());
-  };
-  for (let i = 0; i < others; i++) await keepOne();
-  for (let i = 0; i < 340; i++) {
-    const operationId = await keepOne();
-    await expectSameAfterRestart();
-    await journal.forget([operationId]);
-    await expectSameAfterRestart();
-  }
-});
+test.each([1, 2, 3])(
+  'writing the index anew loses no operation and brings none back, behind %i others',
+  async (others) => {
+    const folder = memoryLogs();
+    const { journal } = journalOn(folder);
+    const keepOne = async (): Promise<string> => {
+      const operation = await journal.begin(facts);
+      await operation.keep([imageOf('/a')]);
+      await operation.end();
+      return operation.operationId;
+    };
+    const expectSameAfterRestart = async (): Promise<void> => {
+      if ((folder.files.get('index.log')?.length ?? 0) < 20)
+        expect(await journalOn(folder).journal.operations()).toEqual(await journal.operations());
+    };
+    for (let i = 0; i < others; i++) await keepOne();
+    for (let i = 0; i < 340; i++) {
+      const operationId = await keepOne();
+      await expectSameAfterRestart();
+      await journal.forget([operationId]);
+      await expectSameAfterRestart();
+    }
+  },
+);

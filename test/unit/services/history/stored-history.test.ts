@@ -15,8 +15,13 @@ const SAMPLE = join(import.meta.dirname, '../../../vectors/stored/a7ec4b5/histor
 
 const openJournal = (files: Map<string, string[]>): Journal =>
   new Journal({
-    folder: memoryLogs(files), base64: tools.base64, clock: fakeClock(), random: seededRandom(1), logger: silentLogger,
-    onChanged: () => undefined, onForgotten: () => undefined,
+    folder: memoryLogs(files),
+    base64: tools.base64,
+    clock: fakeClock(),
+    random: seededRandom(1),
+    logger: silentLogger,
+    onChanged: () => undefined,
+    onForgotten: () => undefined,
   });
 
 test('the history stored by commit a7ec4b5 opens with all its entries', async () => {

@@ -34,8 +34,13 @@ async function deleteRecorded(paths: readonly string[]) {
     }),
   };
   const journal = new Journal({
-    folder, base64: tools.base64, clock: fakeClock(), random: seededRandom(2), logger: silentLogger,
-    onChanged: () => undefined, onForgotten: () => undefined,
+    folder,
+    base64: tools.base64,
+    clock: fakeClock(),
+    random: seededRandom(2),
+    logger: silentLogger,
+    onChanged: () => undefined,
+    onForgotten: () => undefined,
   });
   const operation = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'delete', path: '/a' });
   await runJob({ kind: 'delete', at: liveAt(keeper.source(), '/a') }, {}, { before: operation });

@@ -16,15 +16,25 @@ import { memoryLogs } from '../memory-logs.ts';
 import { FakeKeeper, itemsAt, liveAt, runJob, seededRandom } from '../../transfer/engine-support.ts';
 
 const READ: readonly Acl[] = [{ perms: 1 | 16, id: { scheme: 'world', id: 'anyone' } }];
-const FULL: readonly Acl[] = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }, { perms: 1, id: { scheme: 'ip', id: '10.0.0.1' } }];
+const FULL: readonly Acl[] = [
+  { perms: 31, id: { scheme: 'world', id: 'anyone' } },
+  { perms: 1, id: { scheme: 'ip', id: '10.0.0.1' } },
+];
 
 function setUp() {
   const keeper = new FakeKeeper(seededRandom(3));
   const folder = memoryLogs();
   const journal = new Journal({
-    folder, base64: tools.base64, clock: fakeClock(), random: seededRandom(4), logger: silentLogger, onChanged: () => undefined, onForgotten: () => undefined,
+    folder,
+    base64: tools.base64,
+    clock: fakeClock(),
+    random: seededRandom(4),
+    logger: silentLogger,
+    onChanged: () => undefined,
+    onForgotten: () => undefined,
   });
-  const begin = (kind: 'delete' | 'transfer' | 'undo') => journal.begin({ ensemble: 'e', profileId: 'p', kind, path: '/a' });
+  const begin = (kind: 'delete' | 'transfer' | 'undo') =>
+    journal.begin({ ensemble: 'e', profileId: 'p', kind, path: '/a' });
   /** Runs a job with the journal. @returns its operation */
   const run = async (work: Work, kind: 'delete' | 'transfer' = 'transfer'): Promise<string> => {
     const operation = await begin(kind);
@@ -43,7 +53,12 @@ function setUp() {
     const items: JobItem[] = [];
     const own = await begin('undo');
     const parts = { journal, operationId, path: '/a', indexes: null, conflicts, own, source: keeper.source() };
-    const end = await createUndoJob(parts, { clock: nodeClock, tools, onItems: (told) => items.push(...told), onProgress: () => undefined }).run();
+    const end = await createUndoJob(parts, {
+      clock: nodeClock,
+      tools,
+      onItems: (told) => items.push(...told),
+      onProgress: () => undefined,
+    }).run();
     const { operation } = await journal.get(operationId);
     return { end, items, state: operation.state, ownId: own.operationId };
   };
@@ -52,7 +67,17 @@ function setUp() {
 const text = (keeper: FakeKeeper, path: string): string => decodeUtf8(keeper.node(path).data ?? new Uint8Array(0));
 const image = (keeper: FakeKeeper, path: string, more: Partial<BeforeImage>): BeforeImage => {
   const { data, acl } = keeper.node(path);
-  return { path, action: 'setData', data, acl, aclMasked: false, kind: 'persistent', ttlMs: null, stat: keeper.statOf(path), ...more };
+  return {
+    path,
+    action: 'setData',
+    data,
+    acl,
+    aclMasked: false,
+    kind: 'persistent',
+    ttlMs: null,
+    stat: keeper.statOf(path),
+    ...more,
+  };
 };
 
 test('a deletion comes back whole; what was made anew meanwhile stays, or is kept before it goes', async () => {
@@ -93,7 +118,14 @@ test('what a job overwrote comes back, but not over what somebody wrote behind i
   for (const path of ['/a', '/a/1', '/a/2', '/b', '/b/1', '/b/2']) keeper.put(path, `old ${path}`, FULL);
   for (const path of ['/b', '/b/1', '/b/2']) keeper.setAcl(path, READ);
   const before = keeper.dump('/a');
-  const work = { kind: 'write', from: liveAt(keeper.source(), '/b'), to: liveAt(keeper.source(), '/a'), policy: 'overwrite', removeExtra: false, only: null } as const;
+  const work = {
+    kind: 'write',
+    from: liveAt(keeper.source(), '/b'),
+    to: liveAt(keeper.source(), '/a'),
+    policy: 'overwrite',
+    removeExtra: false,
+    only: null,
+  } as const;
   const operationId = await run(work);
   expect(keeper.dump('/a')).toEqual(keeper.dump('/b'));
   keeper.set('/a/2', encodeUtf8('theirs'));
@@ -131,7 +163,14 @@ test('of a node that was kept twice, because somebody wrote in between, their st
   keeper.after = (operation, path) => {
     if (operation === 'exists' && path === '/a' && looks++ === 0) keeper.set('/a', encodeUtf8('theirs'));
   };
-  const work = { kind: 'write', from: liveAt(keeper.source(), '/b'), to: liveAt(keeper.source(), '/a'), policy: 'overwrite', removeExtra: false, only: null } as const;
+  const work = {
+    kind: 'write',
+    from: liveAt(keeper.source(), '/b'),
+    to: liveAt(keeper.source(), '/a'),
+    policy: 'overwrite',
+    removeExtra: false,
+    only: null,
+  } as const;
   const operationId = await run(work);
   expect(text(keeper, '/a')).toBe('ours');
   expect((await undo(operationId)).items).toMatchObject([{ action: 'change' }]);
@@ -147,7 +186,11 @@ test.each([
   const [from, to] = what.kind === 'move' ? ['/a', '/new'] : ['/z', '/a'];
   const before = keeper.dump('/a/b');
   const operation = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'transfer', path: '/a' });
-  await runJob({ ...what, from: liveAt(keeper.source(), from), to: liveAt(keeper.source(), to), policy: 'overwrite' }, { acl: false }, { before: operation });
+  await runJob(
+    { ...what, from: liveAt(keeper.source(), from), to: liveAt(keeper.source(), to), policy: 'overwrite' },
+    { acl: false },
+    { before: operation },
+  );
   await operation.end();
   expect(keeper.nodes.has('/a/b')).toBe(false);
   await undo(operation.operationId);
@@ -179,7 +222,13 @@ test('what a put-back created goes again, but not what others have changed, made
   keeper.put('/a/anew', 'then');
   keeper.put('/a/parent/theirs', '');
   const { items, ownId } = await undo(operationId);
-  expect(['', 'anew', 'changed', 'ours', 'parent'].flatMap((path) => itemsAt(items, path))).toEqual(['leave hasChildren', 'leave changed', 'leave changed', 'remove', 'leave hasChildren']);
+  expect(['', 'anew', 'changed', 'ours', 'parent'].flatMap((path) => itemsAt(items, path))).toEqual([
+    'leave hasChildren',
+    'leave changed',
+    'leave changed',
+    'remove',
+    'leave hasChildren',
+  ]);
   expect(keeper.nodes.has('/a/ours')).toBe(false);
   await undo(ownId);
   expect(text(keeper, '/a/ours/deep')).toBe('then');

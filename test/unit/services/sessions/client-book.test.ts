@@ -5,7 +5,8 @@ import { parseCons } from '../../../../src/services/sessions/parse-cons.ts';
 import { createHarness, text, type Harness } from '../harness.ts';
 import { answerOf } from './answers.ts';
 
-const srvr = (role: string, connections: number): string => `Zookeeper version: 3.8.0-x, built on now\nConnections: ${connections}\nMode: ${role}\nNode count: 12\n`;
+const srvr = (role: string, connections: number): string =>
+  `Zookeeper version: 3.8.0-x, built on now\nConnections: ${connections}\nMode: ${role}\nNode count: 12\n`;
 const SERVERS = { 'zk1:2181': 'member-1', 'zk2:2181': 'member-3' } as const;
 const WORDS = ['cons', 'dump', 'wchs', 'wchc', 'wchp'];
 const LINE = '4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs,conf,envi,dirs';
@@ -14,7 +15,13 @@ const LINE = '4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs,conf,envi,dir
 function answering(h: Harness, allowed: readonly string[]): void {
   for (const [server, place] of Object.entries(SERVERS)) {
     h.words.set(`${server} srvr`, srvr(place === 'member-3' ? 'leader' : 'follower', 2));
-    for (const word of WORDS) h.words.set(`${server} ${word}`, allowed.includes(word) ? answerOf('apache-3.9.5', place, word) : `${word} is not executed because it is not in the whitelist.\n`);
+    for (const word of WORDS)
+      h.words.set(
+        `${server} ${word}`,
+        allowed.includes(word)
+          ? answerOf('apache-3.9.5', place, word)
+          : `${word} is not executed because it is not in the whitelist.\n`,
+      );
   }
 }
 
@@ -24,15 +31,35 @@ test('one table over all servers: who, where, what is theirs, and how many a sec
   const connectionId = await h.open();
   const first = await h.call('sessions.list', { connectionId });
   expect(first).toMatchObject({ nodesBy: 'servers', setting: null, more: 0, dumpLeft: false, watchesAtMs: null });
-  expect(first.servers.map(({ toldBy, connections }) => [toldBy, connections])).toEqual([['cons', 2], ['cons', 2]]);
-  expect(first.sessions.map(({ server, who, ephemerals, connected, perSecond }) => [server, who, ephemerals, connected, perSecond])).toEqual(
-    expect.arrayContaining([['zk1:2181', null, 2, true, null], ['zk2:2181', 'Kafka broker 2', 1, true, null]]),
+  expect(first.servers.map(({ toldBy, connections }) => [toldBy, connections])).toEqual([
+    ['cons', 2],
+    ['cons', 2],
+  ]);
+  expect(
+    first.sessions.map(({ server, who, ephemerals, connected, perSecond }) => [
+      server,
+      who,
+      ephemerals,
+      connected,
+      perSecond,
+    ]),
+  ).toEqual(
+    expect.arrayContaining([
+      ['zk1:2181', null, 2, true, null],
+      ['zk2:2181', 'Kafka broker 2', 1, true, null],
+    ]),
   );
   const broker = first.sessions.find(({ who }) => who !== null);
-  expect(await h.call('sessions.belongings', { connectionId, session: broker?.session ?? 0n })).toEqual({ nodes: ['/brokers/ids/2'], watched: null });
+  expect(await h.call('sessions.belongings', { connectionId, session: broker?.session ?? 0n })).toEqual({
+    nodes: ['/brokers/ids/2'],
+    watched: null,
+  });
 
   const cons = answerOf('apache-3.9.5', 'member-3', 'cons');
-  h.words.set('zk2:2181 cons', cons.replace(/recved=(\d+),sent=(\d+),sid/, (_all, count: string) => `recved=${Number(count) + 50},sent=1,sid`));
+  h.words.set(
+    'zk2:2181 cons',
+    cons.replace(/recved=(\d+),sent=(\d+),sid/, (_all, count: string) => `recved=${Number(count) + 50},sent=1,sid`),
+  );
   await h.clock.advance(10_000);
   expect(await h.call('sessions.watches', { connectionId })).toMatchObject({ watches: 4 });
   const second = await h.call('sessions.list', { connectionId });
@@ -43,7 +70,10 @@ test('one table over all servers: who, where, what is theirs, and how many a sec
 test('servers as Apache ships them: owners and machines from the nodes, the server from the id, and the line that is missing', async () => {
   const h = createHarness();
   answering(h, []);
-  h.ensemble.put('/zookeeper/config', 'server.1=zk1:2888:3888:participant;2181\nserver.2=zk2:2888:3888:participant;2181');
+  h.ensemble.put(
+    '/zookeeper/config',
+    'server.1=zk1:2888:3888:participant;2181\nserver.2=zk2:2888:3888:participant;2181',
+  );
   h.ensemble.put('/locks', null);
   h.ensemble.put('/locks/a', null);
   h.ensemble.add('/locks/a/lock-0000000001', text('10.0.5.17'), OPEN_ACL, 0x200000000000041n);
@@ -52,7 +82,16 @@ test('servers as Apache ships them: owners and machines from the nodes, the serv
   const connectionId = await h.open();
   const report = await h.call('sessions.list', { connectionId });
   expect(report).toMatchObject({ nodesBy: 'reading', looked: ['/locks'], setting: LINE });
-  expect(report.sessions).toMatchObject([{ session: 0x200000000000041n, says: '10.0.5.17', beganOn: 'zk2:2181', server: null, connected: null, ephemerals: 1 }]);
+  expect(report.sessions).toMatchObject([
+    {
+      session: 0x200000000000041n,
+      says: '10.0.5.17',
+      beganOn: 'zk2:2181',
+      server: null,
+      connected: null,
+      ephemerals: 1,
+    },
+  ]);
   const asked = h.asked.length;
   const reads = h.client.counts.get('getData');
   await h.call('sessions.list', { connectionId });
@@ -66,11 +105,16 @@ test('an AdminServer tells the same where no four-letter word does', async () =>
   const h = createHarness();
   answering(h, []);
   for (const [server, place] of Object.entries(SERVERS)) {
-    for (const command of ['connections', 'dump', 'watches']) h.words.set(`${server.replace('2181', '8080')} ${command}`, answerOf('apache-3.9.5', place, `${command}.http`));
+    for (const command of ['connections', 'dump', 'watches'])
+      h.words.set(`${server.replace('2181', '8080')} ${command}`, answerOf('apache-3.9.5', place, `${command}.http`));
   }
   const connectionId = await h.open();
   const report = await h.call('sessions.list', { connectionId });
-  expect(report).toMatchObject({ nodesBy: 'servers', setting: null, servers: [{ toldBy: 'adminServer' }, { toldBy: 'adminServer' }] });
+  expect(report).toMatchObject({
+    nodesBy: 'servers',
+    setting: null,
+    servers: [{ toldBy: 'adminServer' }, { toldBy: 'adminServer' }],
+  });
   expect(report.sessions.map(({ ephemerals }) => ephemerals).toSorted()).toEqual([1, 2]);
   expect(await h.call('sessions.watches', { connectionId })).toMatchObject({ watches: 4 });
 });
@@ -84,9 +128,19 @@ test('whose a node is and who watches it; on a node of nobody it says so', async
   h.ensemble.add('/brokers/ids/2', text('{"host":"10.0.5.18"}'), OPEN_ACL, owner?.session ?? 0n);
   const connectionId = await h.open();
   const people = await h.call('sessions.who', { connectionId, path: '/brokers/ids/2', watchers: true });
-  expect(people.owner).toMatchObject({ who: 'Kafka broker 2', address: owner?.address, server: 'zk2:2181', says: '10.0.5.18', nodes: ['/brokers/ids/2'] });
+  expect(people.owner).toMatchObject({
+    who: 'Kafka broker 2',
+    address: owner?.address,
+    server: 'zk2:2181',
+    says: '10.0.5.18',
+    nodes: ['/brokers/ids/2'],
+  });
   expect(people.watchers?.map(({ address }) => address)).toContain(owner?.address);
-  expect(await h.call('sessions.who', { connectionId, path: '/brokers', watchers: false })).toMatchObject({ owner: null, watchers: null, setting: null });
+  expect(await h.call('sessions.who', { connectionId, path: '/brokers', watchers: false })).toMatchObject({
+    owner: null,
+    watchers: null,
+    setting: null,
+  });
 });
 
 test('a name from a value is short and plain, an address is a machine', () => {

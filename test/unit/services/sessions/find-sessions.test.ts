@@ -6,19 +6,31 @@ import { findSessions } from '../../../../src/services/sessions/find-sessions.ts
 import { fakeClock } from '../fake-clock.ts';
 import { answerOf } from './answers.ts';
 
-const servers: ServerAddress[] = [{ host: 'zk-1', port: 2181 }, { host: 'zk-3', port: 2181 }];
+const servers: ServerAddress[] = [
+  { host: 'zk-1', port: 2181 },
+  { host: 'zk-3', port: 2181 },
+];
 const REFUSAL = (word: string): string => `${word} is not executed because it is not in the whitelist.\n`;
 const place = ({ host }: ServerAddress) => (host === 'zk-1' ? 'member-1' : 'member-3');
-const [first, last] = (['member-1', 'member-3'] as const).map((member) => parseCons(answerOf('apache-3.8.0', member, 'cons')).find(({ session }) => session !== null));
+const [first, last] = (['member-1', 'member-3'] as const).map((member) =>
+  parseCons(answerOf('apache-3.8.0', member, 'cons')).find(({ session }) => session !== null),
+);
 
 function asking(allowed: readonly string[], config = '') {
   const asked: string[] = [];
   return {
-    asked, clock: fakeClock(), servers, refused: new Map<string, Set<string>>(),
-    askAdmin: () => Promise.reject(new ConnectionLostError('nobody there', false)), config: () => Promise.resolve(config),
+    asked,
+    clock: fakeClock(),
+    servers,
+    refused: new Map<string, Set<string>>(),
+    askAdmin: () => Promise.reject(new ConnectionLostError('nobody there', false)),
+    config: () => Promise.resolve(config),
     ask(server: ServerAddress, word: string): Promise<string> {
       asked.push(`${server.host} ${word}`);
-      if (word === 'srvr') return Promise.resolve(`Zookeeper version: 3.8.0-x, built on now\nMode: ${server.host === 'zk-3' ? 'leader' : 'follower'}\nNode count: 9\n`);
+      if (word === 'srvr')
+        return Promise.resolve(
+          `Zookeeper version: 3.8.0-x, built on now\nMode: ${server.host === 'zk-3' ? 'leader' : 'follower'}\nNode count: 9\n`,
+        );
       return Promise.resolve(allowed.includes(word) ? answerOf('apache-3.8.0', place(server), word) : REFUSAL(word));
     },
   };
@@ -34,7 +46,11 @@ test('the machine, the server and the end of each session, for one question to e
   expect(found.get(other)).toMatchObject({ address: last?.address, server: 'zk-3:2181', connected: true });
   expect(found.get(other)?.expiresAtMs).toBeTypeOf('number');
   expect(found.get(gone)).toEqual({ session: gone, address: null, server: null, connected: false, expiresAtMs: null });
-  expect(from.asked.filter((each) => !/(srvr|wchs)$/.test(each)).toSorted()).toEqual(['zk-1 cons', 'zk-3 cons', 'zk-3 dump']);
+  expect(from.asked.filter((each) => !/(srvr|wchs)$/.test(each)).toSorted()).toEqual([
+    'zk-1 cons',
+    'zk-3 cons',
+    'zk-3 dump',
+  ]);
 });
 
 test('where servers tell nothing, or one of them is not asked, nobody is said to be gone', async () => {

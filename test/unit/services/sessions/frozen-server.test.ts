@@ -10,6 +10,16 @@ test('a frozen server is waited for once in a round, and its clients count as no
     return Promise.reject(new ConnectionLostError('no answer', false));
   };
   const clock = { monotonicMs: () => nowMs, wallMs: () => nowMs, after: () => () => undefined };
-  const round = await askClients({ clock, servers: [{ host: 'zk1', port: 2181 }], ask, askAdmin: ask, config: () => Promise.resolve(''), refused: new Map() }, false);
+  const round = await askClients(
+    {
+      clock,
+      servers: [{ host: 'zk1', port: 2181 }],
+      ask,
+      askAdmin: ask,
+      config: () => Promise.resolve(''),
+      refused: new Map(),
+    },
+    false,
+  );
   expect(round).toMatchObject({ atMs: 3_000, whole: false, servers: [{ toldBy: null }] });
 });

@@ -1,23 +1,47 @@
 import { queryObjects } from 'node:v8';
 import { describe, expect, test } from 'vitest';
-import { clientPortOf, connectionsOf, ephemeralsOf, parseAdmin, watchesByPathOf, watchesBySessionOf } from '../../../../src/services/sessions/parse-admin.ts';
+import {
+  clientPortOf,
+  connectionsOf,
+  ephemeralsOf,
+  parseAdmin,
+  watchesByPathOf,
+  watchesBySessionOf,
+} from '../../../../src/services/sessions/parse-admin.ts';
 import { parseCons } from '../../../../src/services/sessions/parse-cons.ts';
 import { parseDump } from '../../../../src/services/sessions/parse-dump.ts';
-import { parseWatchesByPath, parseWatchesBySession, parseWatchSummary } from '../../../../src/services/sessions/parse-watches.ts';
+import {
+  parseWatchesByPath,
+  parseWatchesBySession,
+  parseWatchSummary,
+} from '../../../../src/services/sessions/parse-watches.ts';
 import { answerOf, ENGINES } from './answers.ts';
 
 const PATHS = [['/locks/stock/lock-0000000000', '/services/a bü:x'], ['/brokers/ids/2']];
 const WATCHED = [['/brokers/ids/2'], ['/brokers/ids/2', '/nothing', '/services']];
 /** The sessions in the order of their ids. */
-const inOrder = <V>(map: ReadonlyMap<bigint, V>): V[] => [...map].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, value]) => value);
+const inOrder = <V>(map: ReadonlyMap<bigint, V>): V[] =>
+  [...map].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, value]) => value);
 const admin = (...of: Parameters<typeof answerOf>) => parseAdmin(answerOf(...of)) ?? {};
 
 describe.each(ENGINES)('what %s answers', (engine) => {
   test('cons and connections name the same clients', () => {
-    const told = parseCons(answerOf(engine, 'alone', 'cons')).filter(({ session }) => session !== null).sort((a, b) => a.address.localeCompare(b.address));
-    expect(told.map(({ lastOperation, timeoutMs, received }) => [lastOperation, timeoutMs, received])).toEqual([['GETD', 10_000, 14], ['EXIS', 20_000, 11]]);
-    expect(told.every(({ address, sinceMs, session }) => address.startsWith('127.0.0.1:') && (sinceMs ?? 0) > 1.79e12 && (session ?? 0n) > 2n ** 53n)).toBe(true);
-    expect(connectionsOf(admin(engine, 'alone', 'connections.http')).sort((a, b) => a.address.localeCompare(b.address))).toEqual(told);
+    const told = parseCons(answerOf(engine, 'alone', 'cons'))
+      .filter(({ session }) => session !== null)
+      .sort((a, b) => a.address.localeCompare(b.address));
+    expect(told.map(({ lastOperation, timeoutMs, received }) => [lastOperation, timeoutMs, received])).toEqual([
+      ['GETD', 10_000, 14],
+      ['EXIS', 20_000, 11],
+    ]);
+    expect(
+      told.every(
+        ({ address, sinceMs, session }) =>
+          address.startsWith('127.0.0.1:') && (sinceMs ?? 0) > 1.79e12 && (session ?? 0n) > 2n ** 53n,
+      ),
+    ).toBe(true);
+    expect(
+      connectionsOf(admin(engine, 'alone', 'connections.http')).sort((a, b) => a.address.localeCompare(b.address)),
+    ).toEqual(told);
   });
 
   test('dump: owners everywhere, deadlines where they are decided, timeouts where they are not', () => {
@@ -25,7 +49,9 @@ describe.each(ENGINES)('what %s answers', (engine) => {
     const nowMs = Math.max(...clients.map(({ sinceMs }) => sinceMs ?? 0));
     const alone = parseDump(answerOf(engine, 'alone', 'dump'), nowMs);
     expect(inOrder(alone?.ephemerals ?? new Map())).toEqual(PATHS);
-    const [first = 0, second = 0] = inOrder(alone?.expiresAtMs ?? new Map<bigint, number>()).map((atMs) => atMs - nowMs);
+    const [first = 0, second = 0] = inOrder(alone?.expiresAtMs ?? new Map<bigint, number>()).map(
+      (atMs) => atMs - nowMs,
+    );
     expect(first).toBeGreaterThan(8_000);
     expect(first).toBeLessThan(14_000);
     expect(second - first).toBe(10_000);
@@ -40,20 +66,31 @@ describe.each(ENGINES)('what %s answers', (engine) => {
   test('watches by session and by path, and how many there are', () => {
     const bySession = parseWatchesBySession(answerOf(engine, 'alone', 'wchc'));
     expect(inOrder(bySession).map((paths) => paths.toSorted())).toEqual(WATCHED);
-    expect(inOrder(watchesBySessionOf(admin(engine, 'alone', 'watches.http'))).map((paths) => paths.toSorted())).toEqual(WATCHED);
+    expect(
+      inOrder(watchesBySessionOf(admin(engine, 'alone', 'watches.http'))).map((paths) => paths.toSorted()),
+    ).toEqual(WATCHED);
     const byPath = parseWatchesByPath(answerOf(engine, 'alone', 'wchp'));
     expect(byPath.get('/brokers/ids/2')?.toSorted()).toEqual([...bySession.keys()].toSorted());
-    expect(watchesByPathOf(admin(engine, 'alone', 'watches_by_path.http')).get('/nothing')).toEqual(byPath.get('/nothing'));
+    expect(watchesByPathOf(admin(engine, 'alone', 'watches_by_path.http')).get('/nothing')).toEqual(
+      byPath.get('/nothing'),
+    );
     expect(parseWatchSummary(answerOf(engine, 'alone', 'wchs'))).toEqual({ connections: 2, paths: 3, watches: 4 });
     expect(clientPortOf(admin(engine, 'alone', 'configuration.http'))).toBeGreaterThan(0);
   });
 });
 
 test('3.4: no sets of connections, whole averages; addresses of IPv6 with and without brackets', () => {
-  const dump = 'SessionTracker dump:\nSession Sets (1):\n1 expire at Fri Mar 01 23:59:58 CET 2019:\n\t0x16939d0b0a40001\nephemeral nodes dump:\nSessions with Ephemerals (1):\n0x16939d0b0a40001:\n\t/a\n';
+  const dump =
+    'SessionTracker dump:\nSession Sets (1):\n1 expire at Fri Mar 01 23:59:58 CET 2019:\n\t0x16939d0b0a40001\nephemeral nodes dump:\nSessions with Ephemerals (1):\n0x16939d0b0a40001:\n\t/a\n';
   const nowMs = Date.UTC(2019, 2, 1, 22, 59, 50);
-  expect(parseDump(dump, nowMs)).toEqual({ expiresAtMs: new Map([[0x16939d0b0a40001n, nowMs + 8_000]]), timeoutMs: new Map(), ephemerals: new Map([[0x16939d0b0a40001n, ['/a']]]) });
-  const addresses = parseCons(' /0:0:0:0:0:0:0:1:4711[1](queued=0,recved=1,sent=0)\n /[fe80:0:0:0:0:0:0:2]:9[0](queued=0,recved=1,sent=0)\n').map(({ address }) => address);
+  expect(parseDump(dump, nowMs)).toEqual({
+    expiresAtMs: new Map([[0x16939d0b0a40001n, nowMs + 8_000]]),
+    timeoutMs: new Map(),
+    ephemerals: new Map([[0x16939d0b0a40001n, ['/a']]]),
+  });
+  const addresses = parseCons(
+    ' /0:0:0:0:0:0:0:1:4711[1](queued=0,recved=1,sent=0)\n /[fe80:0:0:0:0:0:0:2]:9[0](queued=0,recved=1,sent=0)\n',
+  ).map(({ address }) => address);
   expect(addresses).toEqual(['[::1]:4711', '[fe80:0:0:0:0:0:0:2]:9']);
 });
 
@@ -63,12 +100,22 @@ test('what is no answer is none', () => {
   expect(parseCons(refusal)).toEqual([]);
   expect(parseWatchSummary(refusal)).toBeNull();
   expect(parseAdmin('<html>404</html>')).toBeNull();
-  expect(parseAdmin('{"command":"dump","error":"This ZooKeeper instance is not currently serving requests"}')).toBeNull();
-  expect(parseAdmin('{"command":"x","error":null,"path":"/id 72060230527549440","n":1.2345678901234567}')).toMatchObject({ path: '/id 72060230527549440' });
+  expect(
+    parseAdmin('{"command":"dump","error":"This ZooKeeper instance is not currently serving requests"}'),
+  ).toBeNull();
+  expect(
+    parseAdmin('{"command":"x","error":null,"path":"/id 72060230527549440","n":1.2345678901234567}'),
+  ).toMatchObject({ path: '/id 72060230527549440' });
 });
 
 test.each<[string, (rest: string) => string | undefined]>([
-  ['dump', (rest) => parseDump(`SessionTracker dump:\nephemeral nodes dump:\n0x1:\n\t/locks/stock/lock-1\n${rest}`, 0)?.ephemerals.get(1n)?.[0]],
+  [
+    'dump',
+    (rest) =>
+      parseDump(`SessionTracker dump:\nephemeral nodes dump:\n0x1:\n\t/locks/stock/lock-1\n${rest}`, 0)?.ephemerals.get(
+        1n,
+      )?.[0],
+  ],
   ['cons', (rest) => parseCons(` /192.168.100.200:40112[1](sid=0x1)\n${rest}`)[0]?.address],
 ])('what is kept of %s does not keep the whole answer in memory', (_word, read) => {
   const liveBytes = (): number => {

@@ -8,8 +8,17 @@ import { settle } from '../fake-clock.ts';
 import { createHarness, text, type Harness } from '../harness.ts';
 
 const STAT = {
-  czxid: 0x1_0000_0001n, mzxid: 0x1_0000_0002n, ctime: 1_700_000_000_000n, mtime: 1_700_000_001_000n, version: 3, cversion: 2, aversion: 1,
-  ephemeralOwner: 0n, dataLength: 5, numChildren: 7, pzxid: 0x1_0000_0003n,
+  czxid: 0x1_0000_0001n,
+  mzxid: 0x1_0000_0002n,
+  ctime: 1_700_000_000_000n,
+  mtime: 1_700_000_001_000n,
+  version: 3,
+  cversion: 2,
+  aversion: 1,
+  ephemeralOwner: 0n,
+  dataLength: 5,
+  numChildren: 7,
+  pzxid: 0x1_0000_0003n,
 };
 const OPEN = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }];
 const NODES: readonly NodeRecord[] = [
@@ -31,8 +40,20 @@ test('is listed among what is open, with what it is and what it cannot do', asyn
   const { h, connectionId } = await opened();
   const [state] = await h.call('connections.list', {});
   expect(state).toMatchObject({
-    connectionId, name: 'app.jsonl', readOnly: true, chroot: '/app', state: 'connected',
-    source: { kind: 'file', file: FILE, nodes: 4, format: 'zooscope', from: 'zk1:2181,zk2:2181/chroot', root: '/app', can: { write: false, watch: false, acls: true, servers: false } },
+    connectionId,
+    name: 'app.jsonl',
+    readOnly: true,
+    chroot: '/app',
+    state: 'connected',
+    source: {
+      kind: 'file',
+      file: FILE,
+      nodes: 4,
+      format: 'zooscope',
+      from: 'zk1:2181,zk2:2181/chroot',
+      root: '/app',
+      can: { write: false, watch: false, acls: true, servers: false },
+    },
   });
   expect(h.told('connections.changed').at(-1)).toEqual(state);
   expect((await h.call('connections.openFile', { file: FILE })).connectionId).toBe(connectionId);
@@ -42,26 +63,43 @@ test('answers the calls of the tree and of a node', async () => {
   const { h, connectionId } = await opened();
   const at = { connectionId, path: '/config' };
   expect(await h.call('tree.children', { connectionId, path: '/', wideAbove: null, watch: true })).toMatchObject({
-    kind: 'listed', count: 2, names: Uint8Array.of(0, 0, 0, 2, 0, 0, 0, 6, ...text('config'), 0, 0, 0, 5, ...text('locks')),
+    kind: 'listed',
+    count: 2,
+    names: Uint8Array.of(0, 0, 0, 2, 0, 0, 0, 6, ...text('config'), 0, 0, 0, 5, ...text('locks')),
   });
-  expect(await h.call('tree.children', { connectionId, path: '/', wideAbove: 1, watch: true })).toMatchObject({ kind: 'wide', count: 2 });
+  expect(await h.call('tree.children', { connectionId, path: '/', wideAbove: 1, watch: true })).toMatchObject({
+    kind: 'wide',
+    count: 2,
+  });
   // Of the seven children one is in the file: the tree shows what can be opened.
   expect(await h.call('tree.stats', { connectionId, paths: ['/config', '/none'] })).toMatchObject([
-    { stat: { numChildren: 1 }, locked: false, error: null }, { stat: null, error: 'NoNode' },
+    { stat: { numChildren: 1 }, locked: false, error: null },
+    { stat: null, error: 'NoNode' },
   ]);
-  expect(await h.call('node.read', { ...at, watch: true })).toMatchObject({ data: text('hello'), stat: STAT, read: { server: 'app.jsonl', zxid: 0x1_0000_0abcn, atMs: 1_790_000_000_000 } });
+  expect(await h.call('node.read', { ...at, watch: true })).toMatchObject({
+    data: text('hello'),
+    stat: STAT,
+    read: { server: 'app.jsonl', zxid: 0x1_0000_0abcn, atMs: 1_790_000_000_000 },
+  });
   expect(await h.call('node.stat', { connectionId, path: '/none' })).toBeNull();
   expect(await h.call('acl.read', at)).toMatchObject({ acl: OPEN, masked: false, identities: null });
   expect(await h.fail('acl.read', { connectionId, path: '/config/配置' })).toMatchObject({ code: 'NotInFile' });
-  expect(await h.fail('node.read', { connectionId, path: '/none', watch: false })).toMatchObject({ kind: 'answer', code: 'NoNode' });
+  expect(await h.fail('node.read', { connectionId, path: '/none', watch: false })).toMatchObject({
+    kind: 'answer',
+    code: 'NoNode',
+  });
 });
 
 test('cannot be written to, and is gone when it is closed', async () => {
   const { h, connectionId } = await opened();
-  expect(await h.fail('node.write', { connectionId, path: '/config', data: null, version: 3 })).toMatchObject({ code: 'ReadOnlyConnection' });
+  expect(await h.fail('node.write', { connectionId, path: '/config', data: null, version: 3 })).toMatchObject({
+    code: 'ReadOnlyConnection',
+  });
   await h.call('connections.close', { connectionId });
   expect(h.told('connections.closed')).toEqual([{ connectionId }]);
-  expect(await h.fail('node.read', { connectionId, path: '/config', watch: false })).toMatchObject({ code: 'UnknownConnection' });
+  expect(await h.fail('node.read', { connectionId, path: '/config', watch: false })).toMatchObject({
+    code: 'UnknownConnection',
+  });
 });
 
 test('is copied to an ensemble, and compared with one, as the file that it is', async () => {
@@ -70,11 +108,28 @@ test('is copied to an ensemble, and compared with one, as the file that it is', 
   const from = { kind: 'live' as const, connectionId, path: '/config' };
   const job = await h.call('transfer.read', {
     dryRun: true,
-    work: { kind: 'write', from, connectionId: live, path: '/copy', policy: 'stop', removeExtra: false, only: null, acl: true, ephemerals: false },
+    work: {
+      kind: 'write',
+      from,
+      connectionId: live,
+      path: '/copy',
+      policy: 'stop',
+      removeExtra: false,
+      only: null,
+      acl: true,
+      ephemerals: false,
+    },
   });
   expect(job.work).toMatchObject({ from: { kind: 'file', file: FILE, below: 'config' } });
   const compared = await h.call('transfer.read', {
-    dryRun: false, work: { kind: 'compare', a: from, b: { kind: 'live', connectionId: live, path: '/config' }, acl: true, ephemerals: false },
+    dryRun: false,
+    work: {
+      kind: 'compare',
+      a: from,
+      b: { kind: 'live', connectionId: live, path: '/config' },
+      acl: true,
+      ephemerals: false,
+    },
   });
   expect(compared).toMatchObject({ work: { a: { kind: 'file', file: FILE, below: 'config' } }, fromName: FILE });
   await settle();
@@ -83,7 +138,11 @@ test('is copied to an ensemble, and compared with one, as the file that it is', 
 test('damage, and a name that is none, are told', async () => {
   const h = createHarness();
   h.transfer.files.contents.set(FILE, encodeUtf8(exportOf(NODES).text.replace('"path":"config"', '"path":"config')));
-  expect(await h.fail('connections.openFile', { file: FILE })).toMatchObject({ code: 'BadExport', message: expect.stringMatching(/line 3/), hint: 'hint.checkFile' });
+  expect(await h.fail('connections.openFile', { file: FILE })).toMatchObject({
+    code: 'BadExport',
+    message: expect.stringMatching(/line 3/),
+    hint: 'hint.checkFile',
+  });
   expect(await h.fail('connections.openFile', { file: '/none' })).toMatchObject({ code: 'FileFailed' });
   expect(await h.fail('connections.openFile', { file: 'app.jsonl' })).toMatchObject({ code: 'BadFileName' });
   expect(await h.call('connections.list', {})).toEqual([]);

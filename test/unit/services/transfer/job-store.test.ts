@@ -6,13 +6,16 @@ import { memoryLogs } from '../memory-logs.ts';
 test('the log that the engine writes to is the one that is closed', async () => {
   const folder = memoryLogs();
   let open = 0;
-  const store = new JobStore({
-    ...folder,
-    log: (name) => {
-      open++;
-      return { ...folder.log(name), close: async () => void open-- };
+  const store = new JobStore(
+    {
+      ...folder,
+      log: (name) => {
+        open++;
+        return { ...folder.log(name), close: async () => void open-- };
+      },
     },
-  }, silentLogger);
+    silentLogger,
+  );
   const log = store.engineLog('job');
   expect(store.engineLog('job')).toBe(log);
   await store.closeEngineLog('job');

@@ -20,14 +20,34 @@ function setUp() {
   const logs = memoryLogs();
   const started: (() => void)[] = [];
   const profile = { id: 'p', name: 'orders', juteMaxBuffer: 1_048_575, hosts: 'a:1' };
-  const connection = { profile, readOnly: false, credentials: [], waySettings: { access: direct() }, feed: { add: () => undefined }, connectionId: 'c' };
+  const connection = {
+    profile,
+    readOnly: false,
+    credentials: [],
+    waySettings: { access: direct() },
+    feed: { add: () => undefined },
+    connectionId: 'c',
+  };
   let reopen = (): Promise<unknown> => Promise.resolve(connection);
   const createJob: CreateJob = (_work, _options, { log }) => {
     let cancel = (): void => undefined;
     const ended = new Promise<void>((resolve) => (cancel = resolve));
     const progress: JobEnd['progress'] = {
-      state: 'running', phase: 'running', nodes: 0, nodesTotal: null, bytes: 0, counts: { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 },
-      leftOut: {}, nodesPerSecond: 0, remainingMs: null, elapsedMs: 0, requests: 0, inFlight: 0, latencyMs: null, sessionsLost: 0, at: null,
+      state: 'running',
+      phase: 'running',
+      nodes: 0,
+      nodesTotal: null,
+      bytes: 0,
+      counts: { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 },
+      leftOut: {},
+      nodesPerSecond: 0,
+      remainingMs: null,
+      elapsedMs: 0,
+      requests: 0,
+      inFlight: 0,
+      latencyMs: null,
+      sessionsLost: 0,
+      at: null,
     };
     return {
       progress,
@@ -35,17 +55,49 @@ function setUp() {
         started.push(cancel);
         await log?.append(['begun']);
         await ended;
-        return { state: 'cancelled', failure: null, resumable: true, progress, zxidBefore: null, zxidAfter: null, changed: 0 };
+        return {
+          state: 'cancelled',
+          failure: null,
+          resumable: true,
+          progress,
+          zxidBefore: null,
+          zxidAfter: null,
+          changed: 0,
+        };
       },
-      pause: () => undefined, resume: () => undefined, cancel: () => cancel(), setNodesPerSecondMax: () => undefined,
+      pause: () => undefined,
+      resume: () => undefined,
+      cancel: () => cancel(),
+      setNodesPerSecondMax: () => undefined,
     };
   };
-  const ports = { clock: nodeClock, random: seededRandom(1), logger: silentLogger, hash: () => Promise.resolve(new Uint8Array(20)), transfer };
+  const ports = {
+    clock: nodeClock,
+    random: seededRandom(1),
+    logger: silentLogger,
+    hash: () => Promise.resolve(new Uint8Array(20)),
+    transfer,
+  };
   const journal = new Journal({
-    folder: logs, base64: transfer.tools.base64, clock: nodeClock, random: seededRandom(2), logger: silentLogger, onChanged: () => undefined, onForgotten: () => undefined,
+    folder: logs,
+    base64: transfer.tools.base64,
+    clock: nodeClock,
+    random: seededRandom(2),
+    logger: silentLogger,
+    onChanged: () => undefined,
+    onForgotten: () => undefined,
   });
   const connections = { get: () => connection, find: () => undefined, open: () => reopen() };
-  const parts = { ports, connections, journal, notices: { add: () => undefined }, tell: () => undefined, createJob, openClient: () => undefined, askServer: () => undefined };
+  const parts = {
+    ports,
+    connections,
+    journal,
+    notices: { add: () => undefined },
+    tell: () => undefined,
+    createJob,
+    openClient: () => undefined,
+    askServer: () => undefined,
+  };
   const service = new TransferService(parts as unknown as TransferParts);
   return { service, started, logs, connection, onReopen: (fn: () => Promise<unknown>) => (reopen = fn) };
 }
@@ -60,7 +112,10 @@ async function interruptedJob(parts: ReturnType<typeof setUp>): Promise<string> 
 test('a job that is told twice to go on goes on once', async () => {
   const parts = setUp();
   const jobId = await interruptedJob(parts);
-  const [first, second] = await Promise.allSettled([parts.service.control(jobId, 'resume'), parts.service.control(jobId, 'resume')]);
+  const [first, second] = await Promise.allSettled([
+    parts.service.control(jobId, 'resume'),
+    parts.service.control(jobId, 'resume'),
+  ]);
   expect(first.status).toBe('fulfilled');
   expect(second).toMatchObject({ status: 'rejected', reason: { code: 'NotResumable' } });
   expect(parts.started).toHaveLength(2);

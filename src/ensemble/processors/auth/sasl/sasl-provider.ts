@@ -11,7 +11,8 @@ export function saslProvider(anyUserId: string | null): AuthProvider {
     scheme: 'sasl',
     // A Kerberos principal (KerberosName): a plain name, or name[/host]@realm.
     isValid: (id) => !id.includes('@') || /^[^/@]*(\/[^/@]*)?@[^/@]*$/.test(id),
-    matches: (held, expression) => held === 'super' || held === expression || (anyUserId !== null && expression === anyUserId),
+    matches: (held, expression) =>
+      held === 'super' || held === expression || (anyUserId !== null && expression === anyUserId),
     authenticates: true,
     // An auth packet proves nothing: only the exchange of tokens does.
     authenticate: () => null,

@@ -8,8 +8,27 @@ import { derElement } from '../../../../base/der.ts';
 import { fromHex } from '../../../../base/bytes.ts';
 
 const KEYWORDS: ReadonlySet<string> = new Set([
-  'CN', 'C', 'L', 'S', 'ST', 'O', 'OU', 'T', 'IP', 'STREET', 'DC', 'DNQUALIFIER', 'DNQ', 'SURNAME', 'GIVENNAME',
-  'INITIALS', 'GENERATION', 'EMAIL', 'EMAILADDRESS', 'UID', 'SERIALNUMBER',
+  'CN',
+  'C',
+  'L',
+  'S',
+  'ST',
+  'O',
+  'OU',
+  'T',
+  'IP',
+  'STREET',
+  'DC',
+  'DNQUALIFIER',
+  'DNQ',
+  'SURNAME',
+  'GIVENNAME',
+  'INITIALS',
+  'GENERATION',
+  'EMAIL',
+  'EMAILADDRESS',
+  'UID',
+  'SERIALNUMBER',
 ]);
 const OID = /^(?:[01]\.(?:0*[0-3]?\d)|2\.\d+)(?:\.\d+)*$/;
 /** What may stand behind a backslash, besides two hex digits. */
@@ -27,12 +46,18 @@ export function isDistinguishedName(text: string): boolean {
 }
 
 function isRelativeName(text: string): boolean {
-  return split(text, (char) => char === '+', (all, at) => at === 0 || all[at - 1] === '\\').every(isAttribute);
+  return split(
+    text,
+    (char) => char === '+',
+    (all, at) => at === 0 || all[at - 1] === '\\',
+  ).every(isAttribute);
 }
 
 /** Parts between separators that are neither escaped nor between quotes. */
 function split(
-  text: string, separates: (char: string) => boolean, escaped: (text: string, at: number, searched: number) => boolean,
+  text: string,
+  separates: (char: string) => boolean,
+  escaped: (text: string, at: number, searched: number) => boolean,
 ): string[] {
   const out: string[] = [];
   let start = 0;

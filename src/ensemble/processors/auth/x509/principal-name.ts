@@ -73,5 +73,7 @@ function escaped(text: string): string {
   const lead = /^[ \r]*/.exec(inner)?.[0].length ?? 0;
   const end = inner.length - (/[ \r]*$/.exec(inner)?.[0].length ?? 0);
   const guarded = (part: string): string => part.replace(/[^]/g, '\\$&');
-  return lead >= end ? guarded(inner) : guarded(inner.slice(0, lead)) + inner.slice(lead, end) + guarded(inner.slice(end));
+  return lead >= end
+    ? guarded(inner)
+    : guarded(inner.slice(0, lead)) + inner.slice(lead, end) + guarded(inner.slice(end));
 }

@@ -15,7 +15,8 @@ export function x509Provider(superUser: string | null): AuthProvider {
     matches: (held, expression) => held === expression || held === superUser,
     authenticates: true,
     // The packet's bytes count for nothing: the certificate was shown when the connection began.
-    authenticate: (_credential, _remoteAddress, owner) => (owner === null ? null : certificateIdentities(owner, superUser)),
+    authenticate: (_credential, _remoteAddress, owner) =>
+      owner === null ? null : certificateIdentities(owner, superUser),
     userName: (id) => id,
   };
 }

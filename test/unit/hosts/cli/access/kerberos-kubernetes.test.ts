@@ -6,13 +6,21 @@ import { openJobFolder } from '../../../../../src/hosts/cli/transfer/job-folder.
 import type { TransferCommand } from '../../../../../src/hosts/cli/transfer/typed-command.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../../../support/process-guard.ts';
 
-const copy = (...options: readonly string[]) => readCommandLine(['copy', 'zk:2181', '/a', 'zk:2181', '/b', ...options], '0');
+const copy = (...options: readonly string[]) =>
+  readCommandLine(['copy', 'zk:2181', '/a', 'zk:2181', '/b', ...options], '0');
 
 test('each side may have its own', () => {
-  expect(copy('--kube-namespace', 'orders', '--kube-context-to', 'shop', '--server-principal-from', 'zk@A.TEST')).toMatchObject({ settings: {
-    accessFrom: { kerberos: { serverPrincipal: 'zk@A.TEST', keytab: null }, kubernetes: { context: null, namespace: 'orders' } },
-    accessTo: { kubernetes: { context: 'shop', namespace: 'orders' } },
-  } });
+  expect(
+    copy('--kube-namespace', 'orders', '--kube-context-to', 'shop', '--server-principal-from', 'zk@A.TEST'),
+  ).toMatchObject({
+    settings: {
+      accessFrom: {
+        kerberos: { serverPrincipal: 'zk@A.TEST', keytab: null },
+        kubernetes: { context: null, namespace: 'orders' },
+      },
+      accessTo: { kubernetes: { context: 'shop', namespace: 'orders' } },
+    },
+  });
 });
 
 test.each([
@@ -27,8 +35,8 @@ test.each([
 
 test('the same command in another cluster is another job', async () => {
   const home = temporaryDirectory();
-  const first = await openJobFolder(home, { ...copy() as TransferCommand, networks: [undefined, 'staging'] });
-  const second = await openJobFolder(home, { ...copy() as TransferCommand, networks: [undefined, 'production'] });
+  const first = await openJobFolder(home, { ...(copy() as TransferCommand), networks: [undefined, 'staging'] });
+  const second = await openJobFolder(home, { ...(copy() as TransferCommand), networks: [undefined, 'production'] });
   expect(second.folder).not.toBe(first.folder);
   await Promise.all([first.release(false), second.release(false)]);
   removeTemporaryDirectory(home);

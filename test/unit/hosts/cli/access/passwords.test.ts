@@ -11,7 +11,12 @@ import { readAuthVariable } from '../../../../../src/hosts/cli/transfer/argument
 import { memorySecrets } from '../../../../../src/platform/secrets/memory-secrets.ts';
 import { temporaryDirectory } from '../../../../support/process-guard.ts';
 
-const nobody: Terminal = { isTty: false, ask: () => Promise.resolve(null), askHidden: () => Promise.resolve(null), say: () => undefined };
+const nobody: Terminal = {
+  isTty: false,
+  ask: () => Promise.resolve(null),
+  askHidden: () => Promise.resolve(null),
+  say: () => undefined,
+};
 const folder = temporaryDirectory();
 function file(name: string, bytes: string | Uint8Array): string {
   writeFileSync(join(folder, name), bytes);
@@ -19,10 +24,20 @@ function file(name: string, bytes: string | Uint8Array): string {
 }
 
 test('a side has its own before what is for both, a value goes before a file', () => {
-  const env = { ZOOSCOPE_SASL_PASSWORD: 'both', ZOOSCOPE_SASL_PASSWORD_TO: 'second', ZOOSCOPE_KEY_PASSWORD_FROM_FILE: file('own', 'first\n'), ZOOSCOPE_KEY_PASSWORD: 'both' };
+  const env = {
+    ZOOSCOPE_SASL_PASSWORD: 'both',
+    ZOOSCOPE_SASL_PASSWORD_TO: 'second',
+    ZOOSCOPE_KEY_PASSWORD_FROM_FILE: file('own', 'first\n'),
+    ZOOSCOPE_KEY_PASSWORD: 'both',
+  };
   const of = passwordsOf(env, nobody);
-  expect([of('FROM').given('sasl'), of('TO').given('sasl'), of('FROM').given('keyFile'), of('TO').given('keyFile'), of('TO').given('ssh')])
-    .toStrictEqual(['both', 'second', 'first', 'both', null]);
+  expect([
+    of('FROM').given('sasl'),
+    of('TO').given('sasl'),
+    of('FROM').given('keyFile'),
+    of('TO').given('keyFile'),
+    of('TO').given('ssh'),
+  ]).toStrictEqual(['both', 'second', 'first', 'both', null]);
   expect(givenPasswords(env)).toStrictEqual({ keyFile: 'first', sasl: 'both' });
 });
 
@@ -32,7 +47,9 @@ test.each([
   ['as PowerShell writes it', Buffer.from('\ufeffpass word \r\n', 'utf16le')],
   ['without an end of line', 'pass word '],
 ])('a file %s', (name, bytes) => {
-  expect(passwordsOf({ ZOOSCOPE_CA_PASSWORD_FILE: file(name, bytes) }, nobody)('TO').given('trustFile')).toBe('pass word ');
+  expect(passwordsOf({ ZOOSCOPE_CA_PASSWORD_FILE: file(name, bytes) }, nobody)('TO').given('trustFile')).toBe(
+    'pass word ',
+  );
 });
 
 test('a file that is not there, or begins with an empty line, is named with its variable', () => {
@@ -43,36 +60,76 @@ test('a file that is not there, or begins with an empty line, is named with its 
 
 test('credentials of the environment may stand in a file, too', () => {
   const env = { ZOOSCOPE_AUTH_FILE: file('auth', '\ufeffdigest:ann:one\r\n\r\ndigest:bob:t:wo\r\n') };
-  expect(readAuthVariable(env, 'ZOOSCOPE_AUTH')).toStrictEqual([{ scheme: 'digest', credentials: 'ann:one' }, { scheme: 'digest', credentials: 'bob:t:wo' }]);
+  expect(readAuthVariable(env, 'ZOOSCOPE_AUTH')).toStrictEqual([
+    { scheme: 'digest', credentials: 'ann:one' },
+    { scheme: 'digest', credentials: 'bob:t:wo' },
+  ]);
   expect(() => readAuthVariable({ ZOOSCOPE_AUTH_FILE: join(folder, 'none') }, 'ZOOSCOPE_AUTH')).toThrow(/none/);
 });
 
 test('whoever is asked is asked once for both sides; nobody there: the variable is named', async () => {
   const asked: string[] = [];
-  const terminal: Terminal = { ...nobody, isTty: true, askHidden: (question) => (asked.push(question), Promise.resolve('typed')) };
+  const terminal: Terminal = {
+    ...nobody,
+    isTty: true,
+    askHidden: (question) => (asked.push(question), Promise.resolve('typed')),
+  };
   const of = passwordsOf({}, terminal);
-  expect([await of('FROM').ask('sasl', 'the password of ann'), await of('TO').ask('sasl', 'the password of ann')]).toStrictEqual(['typed', 'typed']);
+  expect([
+    await of('FROM').ask('sasl', 'the password of ann'),
+    await of('TO').ask('sasl', 'the password of ann'),
+  ]).toStrictEqual(['typed', 'typed']);
   expect(asked).toStrictEqual(['the password of ann: ']);
-  await expect(passwordsOf({}, nobody)('TO').ask('sasl', 'the password of ann')).rejects.toThrow('the password of ann is needed: set ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE');
+  await expect(passwordsOf({}, nobody)('TO').ask('sasl', 'the password of ann')).rejects.toThrow(
+    'the password of ann is needed: set ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE',
+  );
 });
 
 test('nobody there: all that are missing are named at once, of a typed connection and of a saved one', async () => {
-  const [ca, cert] = ['trust-pkcs12.jks', 'keys-java8.p12'].map((name) => join(import.meta.dirname, '../../../../vectors/key-files', name)) as [string, string];
-  const access = { ...PROFILE_DEFAULTS.access, tls: { trustFile: ca, certificateFile: cert, keyFile: null, accepted: [] } };
-  const profile = { ...PROFILE_DEFAULTS, id: 'p', name: 'orders', connectString: 'zk:2181', access, auth: [], keptSecrets: ['trustFile'], labId: null, lastOpenedMs: null };
+  const [ca, cert] = ['trust-pkcs12.jks', 'keys-java8.p12'].map((name) =>
+    join(import.meta.dirname, '../../../../vectors/key-files', name),
+  ) as [string, string];
+  const access = {
+    ...PROFILE_DEFAULTS.access,
+    tls: { trustFile: ca, certificateFile: cert, keyFile: null, accepted: [] },
+  };
+  const profile = {
+    ...PROFILE_DEFAULTS,
+    id: 'p',
+    name: 'orders',
+    connectString: 'zk:2181',
+    access,
+    auth: [],
+    keptSecrets: ['trustFile'],
+    labId: null,
+    lastOpenedMs: null,
+  };
   const parts = (env: Record<string, string>) => ({
     store: { load: () => Promise.resolve({ kind: 'document' as const, value: { schema: 3, profiles: [profile] } }) },
-    secrets: memorySecrets(), passwords: passwordsOf(env, nobody)('FROM'), hasAuth: false,
+    secrets: memorySecrets(),
+    passwords: passwordsOf(env, nobody)('FROM'),
+    hasAuth: false,
   });
   const typed = { connection: null, tls: true, ca, cert, key: null, sasl: 'ann', ssh: null };
-  await expect(openAccess(typed, 'zk:2181', parts({}))).rejects.toThrow(/^3 passwords .*SASL_PASSWORD to .* ann; ZOOSCOPE_CA_PASSWORD to .*\.jks; ZOOSCOPE_CERT_PASSWORD to .*\.p12/);
-  await expect(openAccess(typed, 'zk:2181', parts({ ZOOSCOPE_SASL_PASSWORD: 'x' }))).rejects.toThrow(/^2 passwords are needed: set ZOOSCOPE_CA_PASSWORD/);
-  await expect(openAccess({ connection: 'orders' }, '', parts({}))).rejects.toThrow(/^2 passwords .*ZOOSCOPE_CA_PASSWORD to .*'orders'; ZOOSCOPE_CERT_PASSWORD to /);
+  await expect(openAccess(typed, 'zk:2181', parts({}))).rejects.toThrow(
+    /^3 passwords .*SASL_PASSWORD to .* ann; ZOOSCOPE_CA_PASSWORD to .*\.jks; ZOOSCOPE_CERT_PASSWORD to .*\.p12/,
+  );
+  await expect(openAccess(typed, 'zk:2181', parts({ ZOOSCOPE_SASL_PASSWORD: 'x' }))).rejects.toThrow(
+    /^2 passwords are needed: set ZOOSCOPE_CA_PASSWORD/,
+  );
+  await expect(openAccess({ connection: 'orders' }, '', parts({}))).rejects.toThrow(
+    /^2 passwords .*ZOOSCOPE_CA_PASSWORD to .*'orders'; ZOOSCOPE_CERT_PASSWORD to /,
+  );
 });
 
 test('what is started from here inherits no password', () => {
   const env: NodeJS.ProcessEnv = {
-    PATH: '/bin', ZOOSCOPE_HOME: '/h', ZOOSCOPE_AUTH: 'a', ZOOSCOPE_AUTH_TO: 'b', ZOOSCOPE_CERT_PASSWORD: 'c', ZOOSCOPE_SSH_PASSWORD_FROM: 'd',
+    PATH: '/bin',
+    ZOOSCOPE_HOME: '/h',
+    ZOOSCOPE_AUTH: 'a',
+    ZOOSCOPE_AUTH_TO: 'b',
+    ZOOSCOPE_CERT_PASSWORD: 'c',
+    ZOOSCOPE_SSH_PASSWORD_FROM: 'd',
     ZOOSCOPE_SASL_PASSWORD_FILE: '/f',
   };
   const before = { ...env };

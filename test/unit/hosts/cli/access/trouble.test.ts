@@ -15,7 +15,10 @@ function ways() {
   return {
     news,
     begin(host: string): { readonly connection: Connection; readonly events: ConnectionEvents } {
-      const connection = news.transport.connect({ host, port: 1 }, { onOpen: () => undefined, onData: () => undefined, onClose: () => undefined });
+      const connection = news.transport.connect(
+        { host, port: 1 },
+        { onOpen: () => undefined, onData: () => undefined, onClose: () => undefined },
+      );
       return { connection, events: events as unknown as ConnectionEvents };
     },
   };

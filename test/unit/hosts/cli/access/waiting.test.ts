@@ -15,7 +15,12 @@ import { temporaryDirectory } from '../../../../support/process-guard.ts';
 import { fakeClock } from '../../../services/fake-clock.ts';
 
 const CLOSE_SESSION = -11;
-const terminal = { isTty: false, ask: () => Promise.resolve(null), askHidden: () => Promise.resolve(null), say: () => undefined };
+const terminal = {
+  isTty: false,
+  ask: () => Promise.resolve(null),
+  askHidden: () => Promise.resolve(null),
+  say: () => undefined,
+};
 
 async function listen(serve: (socket: Socket) => void): Promise<string> {
   const server = createServer((socket) => serve(socket.on('error', () => undefined))).listen(0, '127.0.0.1');
@@ -31,33 +36,57 @@ function frameOf(...ints: number[]): Buffer {
 }
 
 /** Gives sessions, and answers each request with that code; null: not at all. */
-const answering = (code: () => number | null): Promise<string> => listen((socket) => socket.once('data', (first: Buffer) => {
-  // A four-letter word.
-  if (first[0] !== 0) return void socket.end();
-  socket.write(frameOf(0, 30_000, 0, 1, 16, 0, 0, 0, 0));
-  socket.on('data', (bytes: Buffer) => {
-    for (let at = 0; at < bytes.length; at += 4 + bytes.readInt32BE(at)) {
-      if (bytes.readInt32BE(at + 8) === CLOSE_SESSION) return void socket.end();
-      const err = code();
-      if (err !== null) socket.write(frameOf(bytes.readInt32BE(at + 4), 0, 1, err));
-    }
-  });
-}));
+const answering = (code: () => number | null): Promise<string> =>
+  listen((socket) =>
+    socket.once('data', (first: Buffer) => {
+      // A four-letter word.
+      if (first[0] !== 0) return void socket.end();
+      socket.write(frameOf(0, 30_000, 0, 1, 16, 0, 0, 0, 0));
+      socket.on('data', (bytes: Buffer) => {
+        for (let at = 0; at < bytes.length; at += 4 + bytes.readInt32BE(at)) {
+          if (bytes.readInt32BE(at + 8) === CLOSE_SESSION) return void socket.end();
+          const err = code();
+          if (err !== null) socket.write(frameOf(bytes.readInt32BE(at + 4), 0, 1, err));
+        }
+      });
+    }),
+  );
 
-async function look(argv: readonly string[], signal = new AbortController().signal): Promise<{ exitCode: number; said: string }> {
+async function look(
+  argv: readonly string[],
+  signal = new AbortController().signal,
+): Promise<{ exitCode: number; said: string }> {
   const command = readCommandLine(argv, '0');
   if (command.kind !== 'look') throw new TypeError(JSON.stringify(command));
   let said = '';
   const print = (text: string): void => void (said += text);
-  const exitCode = await runLook({ command, dataDirectory: temporaryDirectory(), env: {}, terminal, logger: silentLogger, signal, stdout: print, stderr: print });
+  const exitCode = await runLook({
+    command,
+    dataDirectory: temporaryDirectory(),
+    env: {},
+    terminal,
+    logger: silentLogger,
+    signal,
+    stdout: print,
+    stderr: print,
+  });
   return { exitCode, said };
 }
 
 test('a reason is said after a second, once; silence after ten, counted from the last answer', async () => {
   const clock = fakeClock();
   const said = [] as string[];
-  const client = { state: 'connecting' as ClientState, load: { inFlight: 0, queued: 0, watches: 0 }, requests: new Emitter<RequestRecord>() };
-  const stop = tellWaiting(client, () => 'refused', clock, (line) => said.push(line));
+  const client = {
+    state: 'connecting' as ClientState,
+    load: { inFlight: 0, queued: 0, watches: 0 },
+    requests: new Emitter<RequestRecord>(),
+  };
+  const stop = tellWaiting(
+    client,
+    () => 'refused',
+    clock,
+    (line) => said.push(line),
+  );
   await clock.advance(1_000);
   expect(said.splice(0)).toEqual(['waiting: refused']);
   await clock.advance(20_000);
@@ -75,22 +104,31 @@ test('a reason is said after a second, once; silence after ten, counted from the
 
 test('a port that speaks HTTP is named', async () => {
   const server = await listen((socket) => socket.once('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')));
-  expect(await look(['locks', server])).toEqual({ exitCode: 1, said: expect.stringContaining('this port speaks HTTP') });
+  expect(await look(['locks', server])).toEqual({
+    exitCode: 1,
+    said: expect.stringContaining('this port speaks HTTP'),
+  });
 });
 
 test.each([['locks'], ['who', '/a']])('%s names a chroot that does not exist', async (verb, ...rest) => {
   const server = await answering(() => ErrorCode.NoNode);
-  expect(await look([verb, `${server}/app`, ...rest])).toEqual({ exitCode: 1, said: expect.stringContaining('zooscope: the chroot /app does not exist\n') });
+  expect(await look([verb, `${server}/app`, ...rest])).toEqual({
+    exitCode: 1,
+    said: expect.stringContaining('zooscope: the chroot /app does not exist\n'),
+  });
 });
 
-test.each([['locks'], ['sessions'], ['who', '/a']])('one signal ends %s while no request is answered', async (verb, ...rest) => {
-  const end = new AbortController();
-  const server = await answering(() => {
-    end.abort();
-    return null;
-  });
-  expect(await look([verb, server, ...rest], end.signal)).toMatchObject({ exitCode: 130 });
-});
+test.each([['locks'], ['sessions'], ['who', '/a']])(
+  'one signal ends %s while no request is answered',
+  async (verb, ...rest) => {
+    const end = new AbortController();
+    const server = await answering(() => {
+      end.abort();
+      return null;
+    });
+    expect(await look([verb, server, ...rest], end.signal)).toMatchObject({ exitCode: 130 });
+  },
+);
 
 test('the small clients begin below a root that may not be read', async () => {
   const end = new AbortController();
@@ -101,13 +139,29 @@ test('the small clients begin below a root that may not be read', async () => {
 test('each loss of the connection is said, and what came of it', async () => {
   const clock = fakeClock();
   const said = [] as string[];
-  const client = { state: 'connected' as ClientState, load: { inFlight: 0, queued: 0, watches: 0 }, requests: new Emitter<RequestRecord>() };
-  onTestFinished(tellWaiting(client, () => 'refused', clock, (line) => said.push(line)));
+  const client = {
+    state: 'connected' as ClientState,
+    load: { inFlight: 0, queued: 0, watches: 0 },
+    requests: new Emitter<RequestRecord>(),
+  };
+  onTestFinished(
+    tellWaiting(
+      client,
+      () => 'refused',
+      clock,
+      (line) => said.push(line),
+    ),
+  );
   for (const state of ['connected', 'connecting', 'connected', 'connecting', 'expired'] as const) {
     client.state = state;
     await clock.advance(3_000);
   }
-  expect(said).toEqual(['waiting: refused', 'connected again, with the same session', 'waiting: refused', 'the session has expired, and its ephemerals and watches with it']);
+  expect(said).toEqual([
+    'waiting: refused',
+    'connected again, with the same session',
+    'waiting: refused',
+    'the session has expired, and its ephemerals and watches with it',
+  ]);
 });
 
 test('a server that hangs up at once may be at its maxClientCnxns', async () => {

@@ -16,17 +16,34 @@ describe('one ensemble', () => {
   });
 
   test('by TLS, SASL and SSH; files mean TLS and are absolute', () => {
-    expect(read('delete', 'a', '/x', '--recursive', '--tls')).toMatchObject({ settings: { accessTo: { ...PLAIN, tls: true } } });
-    expect(read('export', 'a', '/x', '-o', 'f', '--ca', 'ca.pem', '--cert', '/c.p12', '--sasl', 'u', '--ssh', 'me@bastion')).toMatchObject({
-      settings: { accessFrom: { connection: null, tls: true, ca: resolve('ca.pem'), cert: '/c.p12', key: null, sasl: 'u', ssh: 'me@bastion' } },
+    expect(read('delete', 'a', '/x', '--recursive', '--tls')).toMatchObject({
+      settings: { accessTo: { ...PLAIN, tls: true } },
+    });
+    expect(
+      read('export', 'a', '/x', '-o', 'f', '--ca', 'ca.pem', '--cert', '/c.p12', '--sasl', 'u', '--ssh', 'me@bastion'),
+    ).toMatchObject({
+      settings: {
+        accessFrom: {
+          connection: null,
+          tls: true,
+          ca: resolve('ca.pem'),
+          cert: '/c.p12',
+          key: null,
+          sasl: 'u',
+          ssh: 'me@bastion',
+        },
+      },
     });
   });
 
   test('a saved connection stands for the connect string, too', () => {
     expect(read('export', '/x', '-o', 'f', '--connection', 'orders')).toMatchObject({
-      task: { from: { connect: '(saved)', path: '/x' } }, settings: { accessFrom: { connection: 'orders' } },
+      task: { from: { connect: '(saved)', path: '/x' } },
+      settings: { accessFrom: { connection: 'orders' } },
     });
-    expect(read('import', '/tmp/f', '/x', '--connection', 'orders')).toMatchObject({ task: { from: { file: '/tmp/f' }, to: { connect: '(saved)', path: '/x' } } });
+    expect(read('import', '/tmp/f', '/x', '--connection', 'orders')).toMatchObject({
+      task: { from: { file: '/tmp/f' }, to: { connect: '(saved)', path: '/x' } },
+    });
   });
 });
 
@@ -39,7 +56,9 @@ describe('two ensembles', () => {
       task: { from: { connect: '(saved)', path: '/x' }, to: { connect: 'b', path: '/y' } },
       settings: { accessFrom: { connection: 'orders' }, accessTo: { tls: true } },
     });
-    expect(read('move', '/x', '/y', '--connection', 'orders')).toMatchObject({ task: { from: { connect: '(saved)' }, to: { connect: '(saved)', path: '/y' } } });
+    expect(read('move', '/x', '/y', '--connection', 'orders')).toMatchObject({
+      task: { from: { connect: '(saved)' }, to: { connect: '(saved)', path: '/y' } },
+    });
   });
 
   test.each([
@@ -57,28 +76,41 @@ describe('a word of diff that may be a path and names an export', () => {
   let folder: string;
   beforeAll(() => {
     folder = temporaryDirectory();
-    for (const name of ['a.jsonl', 'a.jsonl.gz', 'a.jsonl.zst', 'a.gz', 'a.zst', 'a.json', 'plain']) writeFileSync(join(folder, name), '');
+    for (const name of ['a.jsonl', 'a.jsonl.gz', 'a.jsonl.zst', 'a.gz', 'a.zst', 'a.json', 'plain'])
+      writeFileSync(join(folder, name), '');
     mkdirSync(join(folder, 'folder.json'));
   });
   afterAll(() => removeTemporaryDirectory(folder));
   const saved = (path: string) => ({ connect: '(saved)', path });
 
-  test.each(['a.jsonl', 'a.jsonl.gz', 'a.jsonl.zst', 'a.gz', 'a.zst', 'a.json'])('is that file beside a saved connection: %s', (name) => {
-    const file = join(folder, name);
-    expect(read('diff', file, '/', '--connection', 'o')).toMatchObject({ task: { a: { file }, b: saved('/') } });
-    expect(read('diff', '/', file, '--connection', 'o')).toMatchObject({ task: { a: saved('/'), b: { file } } });
-    expect(read('diff', 'a:1', '/x', file, '--connection-to', 'o')).toMatchObject({ task: { a: { connect: 'a:1' }, b: { file } } });
-  });
+  test.each(['a.jsonl', 'a.jsonl.gz', 'a.jsonl.zst', 'a.gz', 'a.zst', 'a.json'])(
+    'is that file beside a saved connection: %s',
+    (name) => {
+      const file = join(folder, name);
+      expect(read('diff', file, '/', '--connection', 'o')).toMatchObject({ task: { a: { file }, b: saved('/') } });
+      expect(read('diff', '/', file, '--connection', 'o')).toMatchObject({ task: { a: saved('/'), b: { file } } });
+      expect(read('diff', 'a:1', '/x', file, '--connection-to', 'o')).toMatchObject({
+        task: { a: { connect: 'a:1' }, b: { file } },
+      });
+    },
+  );
 
-  test.each(['plain', 'folder.json', 'none.jsonl'])('is a path where it is no file, or not named like an export: %s', (name) => {
-    const path = join(folder, name);
-    expect(read('diff', path, '/', '--connection', 'o')).toMatchObject({ task: { a: saved(path), b: saved('/') } });
-  });
+  test.each(['plain', 'folder.json', 'none.jsonl'])(
+    'is a path where it is no file, or not named like an export: %s',
+    (name) => {
+      const path = join(folder, name);
+      expect(read('diff', path, '/', '--connection', 'o')).toMatchObject({ task: { a: saved(path), b: saved('/') } });
+    },
+  );
 
   test('is a path behind a connect string', () => {
     const path = join(folder, 'a.jsonl');
-    expect(read('diff', 'a:1', path, '/y', '--connection-to', 'o')).toMatchObject({ task: { a: { connect: 'a:1', path }, b: saved('/y') } });
-    expect(read('diff', 'a:1', path, 'b:1', '/y')).toMatchObject({ task: { a: { connect: 'a:1', path }, b: { connect: 'b:1' } } });
+    expect(read('diff', 'a:1', path, '/y', '--connection-to', 'o')).toMatchObject({
+      task: { a: { connect: 'a:1', path }, b: saved('/y') },
+    });
+    expect(read('diff', 'a:1', path, 'b:1', '/y')).toMatchObject({
+      task: { a: { connect: 'a:1', path }, b: { connect: 'b:1' } },
+    });
   });
 });
 
@@ -93,11 +125,23 @@ test.each([
   ['diff', 'a:1', '/x', '/y', '--connection', 'o'],
   ['diff', '/x', 'a:1', '/y', '--connection-from', 'p', '--connection-to', 'o'],
 ])('a saved login does not go to a host that was typed: %s %s %s %s %s %s', (...argv) => {
-  expect(read(...argv)).toMatchObject({ kind: 'end', exitCode: 2, err: expect.stringMatching(/^zooscope: --connection stands in place of the connect string 'a:1': leave one of them out[^\n]*\n$/) });
+  expect(read(...argv)).toMatchObject({
+    kind: 'end',
+    exitCode: 2,
+    err: expect.stringMatching(
+      /^zooscope: --connection stands in place of the connect string 'a:1': leave one of them out[^\n]*\n$/,
+    ),
+  });
 });
 
 test('serve opens what is reached so', () => {
-  expect(read('serve', '--connect', 'a:1', '--tls')).toStrictEqual({ kind: 'serve', host: '127.0.0.1', port: null, connect: 'a:1', access: { ...PLAIN, tls: true } });
+  expect(read('serve', '--connect', 'a:1', '--tls')).toStrictEqual({
+    kind: 'serve',
+    host: '127.0.0.1',
+    port: null,
+    connect: 'a:1',
+    access: { ...PLAIN, tls: true },
+  });
   expect(read('serve', '--connection', 'orders')).toMatchObject({ connect: null, access: { connection: 'orders' } });
 });
 
@@ -109,13 +153,41 @@ const taking = (): readonly string[] => {
   };
   const names = [...help('--help').matchAll(/^ {2}([a-z]+) /gm)].map(([, name = '']) => name);
   // `demo` goes to servers of this machine alone.
-  return names.filter((name) => name !== 'demo').map((name) => help(name, '--help')).filter((text) => /<connect>|<hosts>|<sides\.\.\.>/.test(text));
+  return names
+    .filter((name) => name !== 'demo')
+    .map((name) => help(name, '--help'))
+    .filter((text) => /<connect>|<hosts>|<sides\.\.\.>/.test(text));
 };
 
 test('every command that takes a connect string takes the options', () => {
   const helps = taking();
-  expect(helps.map((text) => text.split(' ')[2])).toStrictEqual(['serve', 'sh', 'export', 'diff', 'import', 'copy', 'move', 'delete', 'sessions', 'who', 'locks', 'find', 'du', 'lens', 'check', 'watch']);
-  for (const option of ['--tls', '--ca <file>', '--cert <file>', '--key <file>', '--sasl <user>', '--ssh <[user@]host>', '--connection <name>']) {
+  expect(helps.map((text) => text.split(' ')[2])).toStrictEqual([
+    'serve',
+    'sh',
+    'export',
+    'diff',
+    'import',
+    'copy',
+    'move',
+    'delete',
+    'sessions',
+    'who',
+    'locks',
+    'find',
+    'du',
+    'lens',
+    'check',
+    'watch',
+  ]);
+  for (const option of [
+    '--tls',
+    '--ca <file>',
+    '--cert <file>',
+    '--key <file>',
+    '--sasl <user>',
+    '--ssh <[user@]host>',
+    '--connection <name>',
+  ]) {
     for (const text of helps) expect(text).toContain(`  ${option} `);
   }
 });
@@ -128,7 +200,11 @@ test.each([
   [['export', 'a', '/x', '-o', 'f', '--ssh', 'ann:geheim@host']],
 ])('there is no option for a password, and what was typed is not repeated: %j', (argv) => {
   const command = read(...argv);
-  expect(command).toMatchObject({ kind: 'end', exitCode: 2, err: expect.stringMatching(/^zooscope: .*Passwords are no options.*ZOOSCOPE_SASL_PASSWORD_FILE.*\n$/) });
+  expect(command).toMatchObject({
+    kind: 'end',
+    exitCode: 2,
+    err: expect.stringMatching(/^zooscope: .*Passwords are no options.*ZOOSCOPE_SASL_PASSWORD_FILE.*\n$/),
+  });
   expect(JSON.stringify(command)).not.toContain('geheim');
 });
 

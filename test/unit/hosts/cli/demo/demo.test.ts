@@ -42,15 +42,22 @@ afterEach(async () => {
 
 const random = seededRandom(7);
 function openClient(): FakeZooKeeper {
-  const client = new FakeZooKeeper(ensemble, { connectString: '127.0.0.1:2181', transport: fakeTransport(new Map()), clock, random });
+  const client = new FakeZooKeeper(ensemble, {
+    connectString: '127.0.0.1:2181',
+    transport: fakeTransport(new Map()),
+    clock,
+    random,
+  });
   client.connect();
   clients.push(client);
   return client;
 }
-const begin = (...doings: ((hand: Hand) => Promise<void>)[]): void => void lives.push(...doings.map((doing) => live({ openClient, clock, random, signal: end.signal }, doing)));
+const begin = (...doings: ((hand: Hand) => Promise<void>)[]): void =>
+  void lives.push(...doings.map((doing) => live({ openClient, clock, random, signal: end.signal }, doing)));
 const stand = (all: typeof STANDING): void => begin(...all.map((who) => (hand: Hand) => standOnce(hand, who)));
 const text = (path: string): string => new TextDecoder().decode(ensemble.node(path).data ?? new Uint8Array());
-const line = (folder: string): string[] => inSequence(ensemble.children(folder)).map((name) => text(`${folder}/${name}`));
+const line = (folder: string): string[] =>
+  inSequence(ensemble.children(folder)).map((name) => text(`${folder}/${name}`));
 
 /** Who was first at each second. */
 async function watched(folder: string, seconds: number): Promise<(string | undefined)[]> {
@@ -121,7 +128,12 @@ test('what the sample tree has in their places goes, also that of earlier releas
   ensemble.put(`${LOCK}/lock-0000000008`, 'worker-20');
   const others = ensemble.nodes.size - 3 - 2 - 3 - 1;
   await takeOver(client, STANDING);
-  expect([line(LOCK), ensemble.children('/election'), ensemble.children('/services/catalogue'), ensemble.nodes.size]).toEqual([['worker-20'], [], [], others]);
+  expect([
+    line(LOCK),
+    ensemble.children('/election'),
+    ensemble.children('/services/catalogue'),
+    ensemble.nodes.size,
+  ]).toEqual([['worker-20'], [], [], others]);
   await client.close();
 });
 
@@ -135,7 +147,11 @@ describe('lasting nodes', () => {
       lengths.add(ensemble.children(QUEUE.folder).length);
     }
     expect(text('/queue/job-0000000000')).toBe('mine');
-    expect([Math.min(...lengths) >= QUEUE.atLeast, Math.max(...lengths) <= QUEUE.atMost, lengths.size > 1]).toEqual([true, true, true]);
+    expect([Math.min(...lengths) >= QUEUE.atLeast, Math.max(...lengths) <= QUEUE.atMost, lengths.size > 1]).toEqual([
+      true,
+      true,
+      true,
+    ]);
   });
 
   test('the setting changes until somebody writes another text', async () => {
@@ -151,8 +167,16 @@ describe('lasting nodes', () => {
 
 test('the command takes servers of this machine, and nothing else', () => {
   const read = (...argv: string[]) => readCommandLine(['demo', ...argv], '1.2.3');
-  expect(read('localhost:2181,[::1]:2182/app')).toStrictEqual({ kind: 'demo', connect: 'localhost:2181,[::1]:2182/app', exitWithParent: false });
-  for (const [hosts, problem] of [['127.0.0.1:2181,zk.example.org', 'zk.example.org may be'], ['127.0.0.1.example.org', 'this machine'], ['', 'at least one server']] as const) {
+  expect(read('localhost:2181,[::1]:2182/app')).toStrictEqual({
+    kind: 'demo',
+    connect: 'localhost:2181,[::1]:2182/app',
+    exitWithParent: false,
+  });
+  for (const [hosts, problem] of [
+    ['127.0.0.1:2181,zk.example.org', 'zk.example.org may be'],
+    ['127.0.0.1.example.org', 'this machine'],
+    ['', 'at least one server'],
+  ] as const) {
     expect(read(hosts)).toMatchObject({ kind: 'end', exitCode: 2, out: '', err: expect.stringContaining(problem) });
   }
 });

@@ -5,13 +5,45 @@ const read = (...argv: string[]) => readCommandLine(['ensemble', ...argv], '1.2.
 
 test('leaves to the directory what is not said', () => {
   expect(read()).toStrictEqual({
-    kind: 'ensemble', servers: null, observers: null, engine: 'embedded', dir: null, clientPort: null, zookeeper: null, sample: false, json: false,
+    kind: 'ensemble',
+    servers: null,
+    observers: null,
+    engine: 'embedded',
+    dir: null,
+    clientPort: null,
+    zookeeper: null,
+    sample: false,
+    json: false,
   });
 });
 
 test('takes everything that can be said', () => {
-  expect(read('--servers', '5', '--observers=2', '--engine', 'apache', '--dir', 'here', '--client-port', '0', '--zookeeper', '/zk', '--sample', '--json')).toStrictEqual({
-    kind: 'ensemble', servers: 5, observers: 2, engine: 'apache', dir: 'here', clientPort: 0, zookeeper: '/zk', sample: true, json: true,
+  expect(
+    read(
+      '--servers',
+      '5',
+      '--observers=2',
+      '--engine',
+      'apache',
+      '--dir',
+      'here',
+      '--client-port',
+      '0',
+      '--zookeeper',
+      '/zk',
+      '--sample',
+      '--json',
+    ),
+  ).toStrictEqual({
+    kind: 'ensemble',
+    servers: 5,
+    observers: 2,
+    engine: 'apache',
+    dir: 'here',
+    clientPort: 0,
+    zookeeper: '/zk',
+    sample: true,
+    json: true,
   });
 });
 
@@ -24,7 +56,12 @@ test.each([
 });
 
 test('prints its help', () => {
-  expect(read('--help')).toMatchObject({ kind: 'end', exitCode: 0, out: expect.stringMatching(/^Usage: zooscope ensemble/), err: '' });
+  expect(read('--help')).toMatchObject({
+    kind: 'end',
+    exitCode: 0,
+    out: expect.stringMatching(/^Usage: zooscope ensemble/),
+    err: '',
+  });
 });
 
 describe('a mistake costs exit code 2 and one line', () => {

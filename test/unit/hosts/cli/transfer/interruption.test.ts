@@ -6,7 +6,8 @@ import type { JobProgress } from '../../../../../src/transfer/api.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-const progress = (nodes: number): JobProgress => ({ state: 'running', phase: 'running', nodes, bytes: 0, counts: {} }) as unknown as JobProgress;
+const progress = (nodes: number): JobProgress =>
+  ({ state: 'running', phase: 'running', nodes, bytes: 0, counts: {} }) as unknown as JobProgress;
 
 test('after a signal what is under way is waited for while something comes, and no longer', async () => {
   let signal: (exitCode: number) => void = () => undefined;

@@ -7,13 +7,36 @@ import type { JobProgress } from '../../../../../src/transfer/api.ts';
 const COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
 
 /** Shows a state each 250 ms, and gives what was written with the second in which it was. */
-function during(ms: number, at: (elapsedMs: number) => { readonly state: JobProgress['state']; readonly trouble?: string; readonly nodes?: number }): string[] {
+function during(
+  ms: number,
+  at: (elapsedMs: number) => {
+    readonly state: JobProgress['state'];
+    readonly trouble?: string;
+    readonly nodes?: number;
+  },
+): string[] {
   const written: string[] = [];
   let nowMs = 0;
-  const line = progressLine({ columns: null, write: (text) => written.push(`${nowMs / 1_000} ${text.trim()}`), nowMs: () => nowMs });
+  const line = progressLine({
+    columns: null,
+    write: (text) => written.push(`${nowMs / 1_000} ${text.trim()}`),
+    nowMs: () => nowMs,
+  });
   for (; nowMs <= ms; nowMs += 250) {
     const { state, trouble, nodes = 0 } = at(nowMs);
-    const progress = { state, phase: 'running', nodes, nodesTotal: null, bytes: 0, nodesPerSecond: 0, remainingMs: null, elapsedMs: nowMs, counts: COUNTS, leftOut: {}, sessionsLost: 0 };
+    const progress = {
+      state,
+      phase: 'running',
+      nodes,
+      nodesTotal: null,
+      bytes: 0,
+      nodesPerSecond: 0,
+      remainingMs: null,
+      elapsedMs: nowMs,
+      counts: COUNTS,
+      leftOut: {},
+      sessionsLost: 0,
+    };
     line.show(progress as unknown as JobProgress, trouble ?? null);
   }
   return written;
@@ -25,7 +48,9 @@ test('an ensemble that does not answer is told within two seconds, with the reas
 });
 
 test('one that refuses is told after a second', () => {
-  expect(during(4_000, () => ({ state: 'waiting', trouble: 'a:1: refused' }))).toEqual(['1 zooscope: waiting: a:1: refused']);
+  expect(during(4_000, () => ({ state: 'waiting', trouble: 'a:1: refused' }))).toEqual([
+    '1 zooscope: waiting: a:1: refused',
+  ]);
 });
 
 test('one that answers soon is no news', () => {

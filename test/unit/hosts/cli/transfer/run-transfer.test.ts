@@ -8,7 +8,15 @@ import { installNodeText } from '../../../../../src/platform/runtime/node-text.t
 import { freePort } from '../../../../support/ports.ts';
 import { UsageError, KeeperError, type ZooError } from '../../../../../src/model/errors.ts';
 import { createJob } from '../../../../../src/transfer/job.ts';
-import type { JobCounts, JobDeps, JobEnd, JobItem, JobOptions, JobProgress, Work } from '../../../../../src/transfer/api.ts';
+import type {
+  JobCounts,
+  JobDeps,
+  JobEnd,
+  JobItem,
+  JobOptions,
+  JobProgress,
+  Work,
+} from '../../../../../src/transfer/api.ts';
 
 let home: string;
 beforeEach(() => {
@@ -18,14 +26,42 @@ afterEach(() => rmSync(home, { recursive: true, force: true }));
 
 const NO_COUNTS: JobCounts = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
 const progress = (more: Partial<JobProgress> = {}): JobProgress => ({
-  state: 'running', phase: 'running', nodes: 1234, nodesTotal: 5000, bytes: 1_500_000, counts: NO_COUNTS, leftOut: {}, nodesPerSecond: 800,
-  remainingMs: 61_000, elapsedMs: 2000, requests: 9, inFlight: 0, latencyMs: 1, sessionsLost: 0, at: null, ...more,
+  state: 'running',
+  phase: 'running',
+  nodes: 1234,
+  nodesTotal: 5000,
+  bytes: 1_500_000,
+  counts: NO_COUNTS,
+  leftOut: {},
+  nodesPerSecond: 800,
+  remainingMs: 61_000,
+  elapsedMs: 2000,
+  requests: 9,
+  inFlight: 0,
+  latencyMs: 1,
+  sessionsLost: 0,
+  at: null,
+  ...more,
 });
 const end = (more: Partial<JobEnd> = {}): JobEnd => ({
-  state: 'done', failure: null, resumable: true, progress: progress({ state: 'done', phase: 'finished' }), zxidBefore: 1n, zxidAfter: 0x10n, changed: 0, ...more,
+  state: 'done',
+  failure: null,
+  resumable: true,
+  progress: progress({ state: 'done', phase: 'finished' }),
+  zxidBefore: 1n,
+  zxidAfter: 0x10n,
+  changed: 0,
+  ...more,
 });
 const item = (more: Partial<JobItem>): JobItem => ({
-  path: 'a/b', action: 'create', differences: [], reason: null, message: null, kind: 'persistent', dataLength: 3, ...more,
+  path: 'a/b',
+  action: 'create',
+  differences: [],
+  reason: null,
+  message: null,
+  kind: 'persistent',
+  dataLength: 3,
+  ...more,
 });
 
 interface Seen {
@@ -39,7 +75,11 @@ interface Seen {
 type Play = (deps: JobDeps, signal: (exitCode: number) => void) => JobEnd | Promise<JobEnd>;
 
 /** Runs a command line on a job that does what the test says. */
-async function run(argv: readonly string[], play: Play, more: Partial<RunTransferOptions> = {}): Promise<Seen & { code: number }> {
+async function run(
+  argv: readonly string[],
+  play: Play,
+  more: Partial<RunTransferOptions> = {},
+): Promise<Seen & { code: number }> {
   const seen: Seen = { out: '', err: '', work: null, options: null, cancelled: 0, exits: [] };
   const command = readCommandLine(argv, '1', {});
   if (command.kind !== 'transfer') throw new Error(JSON.stringify(command));
@@ -51,7 +91,12 @@ async function run(argv: readonly string[], play: Play, more: Partial<RunTransfe
     stdout: (text) => (seen.out += text),
     stderr: (text) => (seen.err += text),
     columns: null,
-    terminal: { isTty: false, ask: () => Promise.resolve(null), askHidden: () => Promise.resolve(null), say: () => undefined },
+    terminal: {
+      isTty: false,
+      ask: () => Promise.resolve(null),
+      askHidden: () => Promise.resolve(null),
+      say: () => undefined,
+    },
     env: {},
     onSignal: (fn) => {
       signal = fn;
@@ -78,24 +123,58 @@ async function run(argv: readonly string[], play: Play, more: Partial<RunTransfe
 }
 const COPY = ['copy', 'a:1', '/x', 'b:2', '/y'];
 const failed = (failure: ZooError, more: Partial<JobEnd> = {}): JobEnd => end({ state: 'stopped', failure, ...more });
-const counts = (more: Partial<JobCounts>): Partial<JobEnd> => ({ progress: progress({ counts: { ...NO_COUNTS, ...more } }) });
+const counts = (more: Partial<JobCounts>): Partial<JobEnd> => ({
+  progress: progress({ counts: { ...NO_COUNTS, ...more } }),
+});
 
 describe('the exit code', () => {
   test.each([
     ['all done', COPY, end(), 0],
     ['a node failed', COPY, end(counts({ create: 5, fail: 1 })), 1],
-    ['a node was left for what it is', COPY, end({ progress: progress({ counts: { ...NO_COUNTS, leave: 3 }, leftOut: { ephemeral: 2, unreadable: 1 } }) }), 1],
-    ['left by rule', COPY, end({ progress: progress({ counts: { ...NO_COUNTS, leave: 3 }, leftOut: { ephemeral: 1, system: 1, vanished: 1 } }) }), 0],
+    [
+      'a node was left for what it is',
+      COPY,
+      end({ progress: progress({ counts: { ...NO_COUNTS, leave: 3 }, leftOut: { ephemeral: 2, unreadable: 1 } }) }),
+      1,
+    ],
+    [
+      'left by rule',
+      COPY,
+      end({
+        progress: progress({ counts: { ...NO_COUNTS, leave: 3 }, leftOut: { ephemeral: 1, system: 1, vanished: 1 } }),
+      }),
+      0,
+    ],
     ['diff: equal', ['diff', 'a', '/x', 'b', '/y'], end(counts({ same: 4 })), 0],
     ['diff: differs', ['diff', 'a', '/x', 'b', '/y'], end(counts({ same: 4, remove: 1 })), 1],
     ['a bad file', COPY, failed(new UsageError('BadExport', 'line 3: out of order'), { resumable: false }), 2],
-    ['a file that went bad on the way', COPY, failed(new UsageError('BadExport', 'edited'), { resumable: false, ...counts({ create: 5 }) }), 4],
-    ['a file that is not there', ['import', 'no-such', 'a', '/x'], failed(new UsageError('FileFailed', 'no such file')), 2],
-    ['no room on the disk', ['export', 'a', '/x', '-o', 'f'], failed(new UsageError('FileFailed', 'the disk is full')), 3],
+    [
+      'a file that went bad on the way',
+      COPY,
+      failed(new UsageError('BadExport', 'edited'), { resumable: false, ...counts({ create: 5 }) }),
+      4,
+    ],
+    [
+      'a file that is not there',
+      ['import', 'no-such', 'a', '/x'],
+      failed(new UsageError('FileFailed', 'no such file')),
+      2,
+    ],
+    [
+      'no room on the disk',
+      ['export', 'a', '/x', '-o', 'f'],
+      failed(new UsageError('FileFailed', 'the disk is full')),
+      3,
+    ],
     ['stopped, can go on', COPY, failed(new UsageError('Unreachable', 'a:1: not reached')), 3],
     ['stopped for good', COPY, failed(new KeeperError(-102, '/x'), { resumable: false }), 4],
     ['stopped at a node that differs', COPY, failed(new UsageError('Exists', '/y is there already')), 3],
-    ['a dry run that finds that it would stop', [...COPY, '--dry-run'], failed(new UsageError('Exists', '/y is there already'), { resumable: false }), 1],
+    [
+      'a dry run that finds that it would stop',
+      [...COPY, '--dry-run'],
+      failed(new UsageError('Exists', '/y is there already'), { resumable: false }),
+      1,
+    ],
     ['nothing there', COPY, failed(new KeeperError(-101, '/x')), 2],
   ] as const)('%s', async (_what, argv, result, code) => {
     expect((await run(argv, () => result)).code).toBe(code);
@@ -112,7 +191,12 @@ describe('the exit code', () => {
 });
 
 test('a node whose ACL was not carried is no success', async () => {
-  for (const [reason, code] of [['aclMasked', 1], ['aclNotSet', 1], ['changed', 0], [null, 0]] as const) {
+  for (const [reason, code] of [
+    ['aclMasked', 1],
+    ['aclNotSet', 1],
+    ['changed', 0],
+    [null, 0],
+  ] as const) {
     const result = await run(COPY, ({ onItems }) => (onItems([item({ reason })]), end()));
     expect(result.code, String(reason)).toBe(code);
   }
@@ -121,13 +205,30 @@ test('a node whose ACL was not carried is no success', async () => {
 describe('a deletion', () => {
   const DELETE = ['delete', 'a:1', '/app/old', '--recursive'];
   test('is refused where nobody can be asked', async () => {
-    expect(await run(DELETE, () => end())).toMatchObject({ code: 2, work: null, err: expect.stringContaining('--yes') });
+    expect(await run(DELETE, () => end())).toMatchObject({
+      code: 2,
+      work: null,
+      err: expect.stringContaining('--yes'),
+    });
     expect(await run([...DELETE, '--dry-run'], () => end())).toMatchObject({ code: 0, options: { dryRun: true } });
-    expect(await run([...DELETE, '--yes'], () => end())).toMatchObject({ code: 0, work: { kind: 'delete', at: { path: '/app/old' } } });
+    expect(await run([...DELETE, '--yes'], () => end())).toMatchObject({
+      code: 0,
+      work: { kind: 'delete', at: { path: '/app/old' } },
+    });
   });
-  test.each([['old', 0], ['/app/old', 2], ['', 2], [null, 2]])('asks for the name of the node: %j', async (answer, code) => {
+  test.each([
+    ['old', 0],
+    ['/app/old', 2],
+    ['', 2],
+    [null, 2],
+  ])('asks for the name of the node: %j', async (answer, code) => {
     let asked = '';
-    const terminal = { isTty: true, ask: (question: string) => ((asked = question), Promise.resolve(answer)), askHidden: () => Promise.resolve(null), say: () => undefined };
+    const terminal = {
+      isTty: true,
+      ask: (question: string) => ((asked = question), Promise.resolve(answer)),
+      askHidden: () => Promise.resolve(null),
+      say: () => undefined,
+    };
     expect((await run(DELETE, () => end(), { terminal })).code).toBe(code);
     expect(asked).toContain('Type its name (old)');
   });
@@ -146,7 +247,11 @@ describe('an interrupted run', () => {
 
   test('is gone on with, or begun again, only when that is said', async () => {
     expect(await run(COPY, stop)).toMatchObject({ code: 3, out: expect.stringContaining('--resume goes on') });
-    expect(await run(COPY, () => end())).toMatchObject({ code: 2, work: null, err: expect.stringContaining('--resume') });
+    expect(await run(COPY, () => end())).toMatchObject({
+      code: 2,
+      work: null,
+      err: expect.stringContaining('--resume'),
+    });
     expect(await run(COPY, () => end())).toMatchObject({ code: 2, work: null });
     let lines: string[] = [];
     const look: Play = async (deps) => ((lines = await linesOf(deps)), failed(new UsageError('Unreachable', 'again')));
@@ -173,12 +278,18 @@ describe('an interrupted run', () => {
     await run(COPY, stop);
     expect((await run(['copy', 'a:1', '/x', 'b:2', '/z'], () => end())).code).toBe(0);
     expect(await run([...COPY, '--no-acl'], () => end())).toMatchObject({ code: 0 });
-    expect(await run(['move', 'a:1', '/x', 'b:2', '/y', '--resume'], () => end())).toMatchObject({ code: 0, err: expect.stringContaining('begins anew') });
+    expect(await run(['move', 'a:1', '/x', 'b:2', '/y', '--resume'], () => end())).toMatchObject({
+      code: 0,
+      err: expect.stringContaining('begins anew'),
+    });
   });
 
   test('--no-acl creates open znodes and warns; --inherit-acl does neither', async () => {
     const open = await run([...COPY, '--no-acl'], () => end());
-    expect(open).toMatchObject({ options: { acl: false, openAcl: true }, err: expect.stringContaining('open to everyone') });
+    expect(open).toMatchObject({
+      options: { acl: false, openAcl: true },
+      err: expect.stringContaining('open to everyone'),
+    });
     const inherited = await run([...COPY, '--inherit-acl'], () => end());
     expect(inherited.options).toMatchObject({ acl: false });
     expect(inherited.options).not.toHaveProperty('openAcl');
@@ -216,7 +327,12 @@ test('a signal ends in a known state, a second one at once', async () => {
     signal(130);
     return end({ state: 'cancelled' });
   });
-  expect(result).toMatchObject({ code: 130, cancelled: 1, exits: [130], err: expect.stringContaining('ending when what is under way is finished') });
+  expect(result).toMatchObject({
+    code: 130,
+    cancelled: 1,
+    exits: [130],
+    err: expect.stringContaining('ending when what is under way is finished'),
+  });
   expect(readdirSync(join(home, 'transfers'))).toHaveLength(1);
 });
 
@@ -225,11 +341,22 @@ test('the report names what failed, and sums up', async () => {
     onProgress(progress());
     onItems([
       item({ action: 'fail', reason: 'NoAuth', message: 'not authorised\nat all' }),
-      item({ action: 'leave', reason: 'ephemeral' }), item({ action: 'create' }), item({ action: 'create', reason: 'aclMasked' }),
+      item({ action: 'leave', reason: 'ephemeral' }),
+      item({ action: 'create' }),
+      item({ action: 'create', reason: 'aclMasked' }),
     ]);
     return end({
-      changed: 2, failure: new UsageError('X' as never, 'why'), state: 'stopped',
-      progress: progress({ nodes: 12_345, bytes: 2_500_000, elapsedMs: 61_000, counts: { ...NO_COUNTS, create: 12_000, fail: 1, leave: 344 }, leftOut: { ephemeral: 344 }, sessionsLost: 1 }),
+      changed: 2,
+      failure: new UsageError('X' as never, 'why'),
+      state: 'stopped',
+      progress: progress({
+        nodes: 12_345,
+        bytes: 2_500_000,
+        elapsedMs: 61_000,
+        counts: { ...NO_COUNTS, create: 12_000, fail: 1, leave: 344 },
+        leftOut: { ephemeral: 344 },
+        sessionsLost: 1,
+      }),
     });
   });
   expect(result.out).toBe(`failed   /y/a/b  NoAuth: not authorised | at all
@@ -247,11 +374,20 @@ copy a:1 /x to b:2 /y: stopped
 
 test('a dry run and a comparison list every node that differs', async () => {
   const play: Play = ({ onItems }) => {
-    onItems([item({}), item({ action: 'change', path: 'c', differences: ['data', 'acl'] }), item({ action: 'remove', path: '', kind: 'ttl' }), item({ action: 'same' })]);
+    onItems([
+      item({}),
+      item({ action: 'change', path: 'c', differences: ['data', 'acl'] }),
+      item({ action: 'remove', path: '', kind: 'ttl' }),
+      item({ action: 'same' }),
+    ]);
     return end();
   };
-  expect((await run([...COPY, '--dry-run'], play)).out).toContain('create   /y/a/b  3 bytes\nchange   /y/c  3 bytes  data, acl\nremove   /y  3 bytes  ttl\ncopy');
-  expect((await run(['diff', 'f', 'a', '/x'], play)).out).toContain('only in B  /a/b\ndiffers    /c  data, acl\nonly in A  /  ttl\ndiff A f, B a /x: done');
+  expect((await run([...COPY, '--dry-run'], play)).out).toContain(
+    'create   /y/a/b  3 bytes\nchange   /y/c  3 bytes  data, acl\nremove   /y  3 bytes  ttl\ncopy',
+  );
+  expect((await run(['diff', 'f', 'a', '/x'], play)).out).toContain(
+    'only in B  /a/b\ndiffers    /c  data, acl\nonly in A  /  ttl\ndiff A f, B a /x: done',
+  );
 });
 
 test('JSON: one object a line', async () => {
@@ -262,11 +398,21 @@ test('JSON: one object a line', async () => {
   });
   // What Node's readline takes for the end of a line, too.
   expect(result.out.trimEnd().split(/[\n\u2028\u2029]/)).toHaveLength(3);
-  const lines = result.out.trimEnd().split('\n').map((line) => JSON.parse(line) as Record<string, unknown>);
+  const lines = result.out
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line) as Record<string, unknown>);
   expect(lines).toMatchObject([
     { type: 'item', path: 'a/b', action: 'create' },
     { type: 'item', path: 'of\u2028two\u2029ends' },
-    { type: 'end', state: 'stopped', resumable: true, zxidBefore: '0x1', zxidAfter: '0x10', failure: { code: 'Unreachable', message: 'gone' } },
+    {
+      type: 'end',
+      state: 'stopped',
+      resumable: true,
+      zxidBefore: '0x1',
+      zxidAfter: '0x10',
+      failure: { code: 'Unreachable', message: 'gone' },
+    },
   ]);
   expect(result.err).toBe('zooscope: gone\n');
   const refused = await run(['delete', 'a', '/x', '--recursive', '--json'], () => end());
@@ -281,7 +427,9 @@ test('progress: written over on a terminal, sparse elsewhere, none when quiet', 
     return end();
   };
   const onTerminal = await run(COPY, play, { columns: 60 });
-  expect(onTerminal.err.includes('cannot be undone\n\r1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 left\u001b[K')).toBe(true);
+  expect(
+    onTerminal.err.includes('cannot be undone\n\r1,234 nodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 left\u001b[K'),
+  ).toBe(true);
   expect(onTerminal.err).toContain('verifying');
   expect(onTerminal.err.endsWith('\r\u001b[K')).toBe(true);
   expect((await run(COPY, play)).err).toBe(
@@ -293,7 +441,9 @@ test('progress: written over on a terminal, sparse elsewhere, none when quiet', 
 
 describe('an ensemble that is not reached', () => {
   /** The real job, which is less patient. */
-  const impatient: Partial<RunTransferOptions> = { createJob: (work, options, deps) => createJob(work, options, { ...deps, patienceMs: 3_500 }) };
+  const impatient: Partial<RunTransferOptions> = {
+    createJob: (work, options, deps) => createJob(work, options, { ...deps, patienceMs: 3_500 }),
+  };
   const never: Play = () => end();
 
   test('is waited for with what is wrong, said once, and again at the end', async () => {
@@ -302,7 +452,9 @@ describe('an ensemble that is not reached', () => {
     const refused = `${server}: connection refused (nothing listens there)`;
     const { code, err, out } = await run(['export', server, '/x', '-o', join(home, 'f')], never, impatient);
     expect(code).toBe(3);
-    expect(err).toBe(`zooscope: waiting: ${refused}\nzooscope: ${server}: not reached within 4 s: no server answered; ${refused}\n`);
+    expect(err).toBe(
+      `zooscope: waiting: ${refused}\nzooscope: ${server}: not reached within 4 s: no server answered; ${refused}\n`,
+    );
     expect(out).toContain('no node was processed');
     expect(out).not.toContain('not reached');
   }, 15_000);
@@ -312,6 +464,8 @@ describe('an ensemble that is not reached', () => {
     const one = `127.0.0.1:${await freePort()}`;
     const other = `127.0.0.1:${await freePort()}`;
     const { err } = await run(['diff', one, '/x', other, '/x'], never, { ...impatient, columns: 200 });
-    expect(err).toMatch(new RegExp(`\\rwaiting: (?:first ensemble: ${one}|second ensemble: ${other}): connection refused`));
+    expect(err).toMatch(
+      new RegExp(`\\rwaiting: (?:first ensemble: ${one}|second ensemble: ${other}): connection refused`),
+    );
   }, 15_000);
 });

@@ -1,22 +1,46 @@
 /** What goes to ssh, and what it says, where no ssh is needed to find out. */
 
 import { describe, expect, test } from 'vitest';
-import { destinationProblem, masterArgs, ownStreamArgs, sharedStreamArgs } from '../../../../../src/platform/way/ssh/ssh-command.ts';
+import {
+  destinationProblem,
+  masterArgs,
+  ownStreamArgs,
+  sharedStreamArgs,
+} from '../../../../../src/platform/way/ssh/ssh-command.ts';
 import { readPrompt } from '../../../../../src/platform/way/ssh/ssh-prompts.ts';
 import { forwardError, SshReport } from '../../../../../src/platform/way/ssh/ssh-report.ts';
 
 describe('a destination', () => {
-  test.each(['bastion', 'ops@bastion.example.com', 'CORP\\ops@bastion', 'ops@[2001:db8::1]', 'ssh://ops@bastion:2222', 'a@b@host'])('%s is handed on', (destination) => {
+  test.each([
+    'bastion',
+    'ops@bastion.example.com',
+    'CORP\\ops@bastion',
+    'ops@[2001:db8::1]',
+    'ssh://ops@bastion:2222',
+    'a@b@host',
+  ])('%s is handed on', (destination) => {
     expect(destinationProblem(destination)).toBeNull();
   });
-  test.each(['', '-oProxyCommand=x', 'ops@-oProxyCommand=x', 'a b', 'host;x', '$(x)', 'ops@`x`', 'host\nx', 'ops@', 'x|y'])('%j is not', (destination) => {
+  test.each([
+    '',
+    '-oProxyCommand=x',
+    'ops@-oProxyCommand=x',
+    'a b',
+    'host;x',
+    '$(x)',
+    'ops@`x`',
+    'host\nx',
+    'ops@',
+    'x|y',
+  ])('%j is not', (destination) => {
     expect(destinationProblem(destination)).not.toBeNull();
   });
   test('stands behind the end of the options', () => {
     const ssh = { program: 'ssh', configFile: null };
     const to = { destination: 'bastion', port: 2222 };
     const server = { host: '::1', port: 2181 };
-    for (const args of [masterArgs(ssh, to, '/t/c1'), ownStreamArgs(ssh, to, server)]) expect(args.slice(-4)).toEqual(['-p', '2222', '--', 'bastion']);
+    for (const args of [masterArgs(ssh, to, '/t/c1'), ownStreamArgs(ssh, to, server)])
+      expect(args.slice(-4)).toEqual(['-p', '2222', '--', 'bastion']);
     expect(sharedStreamArgs('/t/c1', server)).toContain('[::1]:2181');
   });
 });
@@ -33,10 +57,17 @@ describe('a prompt', () => {
   ])('%j', (text, hint, kind, about) => {
     expect(readPrompt(text, hint)).toMatchObject({ kind, about });
   });
-  test.each(['is SHA256:abc+/=.', 'is: SHA256:abc+/='])('for an unknown host shows its whole fingerprint: %s', (words) => {
-    const text = `The authenticity of host 'b (192.0.2.1)' can't be established.\nED25519 key fingerprint ${words}\nAre you sure you want to continue connecting (yes/no/[fingerprint])? `;
-    expect(readPrompt(text, '')).toMatchObject({ kind: 'hostKey', about: 'b (192.0.2.1)', fingerprint: { keyType: 'ED25519', value: 'SHA256:abc+/=' } });
-  });
+  test.each(['is SHA256:abc+/=.', 'is: SHA256:abc+/='])(
+    'for an unknown host shows its whole fingerprint: %s',
+    (words) => {
+      const text = `The authenticity of host 'b (192.0.2.1)' can't be established.\nED25519 key fingerprint ${words}\nAre you sure you want to continue connecting (yes/no/[fingerprint])? `;
+      expect(readPrompt(text, '')).toMatchObject({
+        kind: 'hostKey',
+        about: 'b (192.0.2.1)',
+        fingerprint: { keyType: 'ED25519', value: 'SHA256:abc+/=' },
+      });
+    },
+  );
 });
 
 describe('the end of ssh', () => {
@@ -45,12 +76,21 @@ describe('the end of ssh', () => {
     ['ssh: connect to host bastion port 22: Connection timed out', 'BastionSilent'],
     ['Connection timed out during banner exchange', 'BastionSilent'],
     ['ssh: connect to host bastion port 22: No route to host', 'BastionUnreachable'],
-    ['No ED25519 host key is known for bastion and you have requested strict checking.\nHost key verification failed.', 'HostKeyUnknown'],
+    [
+      'No ED25519 host key is known for bastion and you have requested strict checking.\nHost key verification failed.',
+      'HostKeyUnknown',
+    ],
     ['Received disconnect from 192.0.2.1 port 22:2: Too many authentication failures', 'TooManyKeys'],
-    ['Unable to negotiate with 192.0.2.1 port 22: no matching host key type found. Their offer: ssh-rsa', 'NoCommonAlgorithm'],
+    [
+      'Unable to negotiate with 192.0.2.1 port 22: no matching host key type found. Their offer: ssh-rsa',
+      'NoCommonAlgorithm',
+    ],
     ['/home/a/.ssh/config: line 3: Bad configuration option: foo', 'BadConfiguration'],
     ['kex_exchange_identification: Connection closed by remote host', 'BastionClosed'],
-    ['ops@jump: Permission denied (publickey).\nkex_exchange_identification: Connection closed by remote host', 'LoginRefused'],
+    [
+      'ops@jump: Permission denied (publickey).\nkex_exchange_identification: Connection closed by remote host',
+      'LoginRefused',
+    ],
     ['something new', 'SshFailed'],
   ])('%j', (said, code) => {
     const report = new SshReport();
