@@ -52,6 +52,7 @@ const named = (path: string): string => visible(lockName(path, places));
       <li v-for="link in ring" :key="link.path">
         <p>
           <strong>{{ visible(nameOf(link.holder)) }}</strong>
+          {{ ' ' }}
           <span class="mono machine">{{ machineOf(link.holder) }}</span>
         </p>
         <button type="button" class="holds" @click="workbench.openNode(connectionId, link.path)">

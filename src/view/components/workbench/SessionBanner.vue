@@ -199,6 +199,7 @@ useCommand(
 <template>
   <Banner v-if="banner" :icon="banner.icon" :tone="banner.tone">
     <strong>{{ banner.title }}{{ outdated || chrootMissing ? t('health.sentences') : '' }}</strong>
+    {{ ' ' }}
     <span v-if="!outdated && !chrootMissing" class="aside">{{
       t('workbench.since', { time: time(connection.sinceMs) })
     }}</span>
