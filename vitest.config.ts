@@ -15,6 +15,8 @@ function chosenProject(argv: readonly string[]): string {
   return only !== undefined && /^[a-z0-9-]+$/.test(only) ? only : 'all';
 }
 
+const soakFiles = process.env['ZOOSCOPE_SOAK'] === '1' ? [] : ['**/*.soak.test.ts'];
+
 const seconds = (count: number): number => count * 1000;
 
 export default defineConfig({
@@ -39,6 +41,7 @@ export default defineConfig({
         test: {
           name: 'interop',
           include: ['test/interop/**/*.test.ts'],
+          exclude: soakFiles,
           globalSetup: ['test/support/java-classes.ts'],
           testTimeout: seconds(240),
           hookTimeout: seconds(300),
@@ -48,6 +51,7 @@ export default defineConfig({
         test: {
           name: 'e2e',
           include: ['test/e2e/**/*.test.ts'],
+          exclude: soakFiles,
           globalSetup: ['test/support/java-classes.ts'],
           testTimeout: seconds(120),
           hookTimeout: seconds(150),

@@ -1,0 +1,12 @@
+/**
+ * Lets a test do more work in `npm run test:soak` than in the regular suites. That command runs every
+ * `*.soak.test.ts` file, and every test file that imports this module.
+ */
+
+/** Whether this is a soak run. Register a soak-only test with `if (isSoak)`, so that it is not reported as skipped. */
+export const isSoak = process.env['ZOOSCOPE_SOAK'] === '1';
+
+/** Picks a size, a number of seeds or a list of variants for the kind of run. */
+export function bySuite<T>(values: { readonly regular: T; readonly soak: T }): T {
+  return isSoak ? values.soak : values.regular;
+}
