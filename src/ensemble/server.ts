@@ -20,7 +20,8 @@ import { recover, type Recovered } from './log/recovery.ts';
 import { readNamelessSnapshot } from './log/snapshot-reader.ts';
 import { SessionTracker, firstSessionId } from './processors/session-tracker.ts';
 import { ServerStats } from './processors/stats.ts';
-import { makePrepProcessor, ZooKeeperServer, type ZooKeeperServerParts } from './zookeeper-server.ts';
+import { makePrepProcessor } from './prep-processor-factory.ts';
+import { ZooKeeperServer, type ZooKeeperServerParts } from './zookeeper-server.ts';
 import { StandaloneRole } from './roles/standalone-role.ts';
 import { ZkDatabase } from './tree/zk-database.ts';
 

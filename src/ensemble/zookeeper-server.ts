@@ -4,17 +4,13 @@
  * order persist, send, apply, answer (roles/role.ts).
  */
 
-import { NO_BYTES } from '../base/bytes.ts';
 import type { ErrorCode } from '../model/error-code.ts';
 import { answerWord } from './admin/four-letter-words.ts';
 import type { AdminView } from './admin/admin-view.ts';
 import type { EnsembleView } from './admin/ensemble-view.ts';
-import { AuditTrail, type AuditSink } from './audit-trail.ts';
+import type { AuditTrail } from './audit-trail.ts';
 import { ClientConnection, type ConnectionOwner } from './clients/client-connection.ts';
 import type { Settings } from './config/settings.ts';
-import { ConfigError } from './config/config-error.ts';
-import { saslUsers } from './config/jaas-file.ts';
-import { checkEnforcedSchemes } from './config/security-settings.ts';
 import type { ServerConfig } from './config/server-config.ts';
 import type { ClientConnections } from './clients/client-connections.ts';
 import type { Effects, ServerRole, ToEnsemble } from './roles/role.ts';
@@ -24,22 +20,18 @@ import { ClientTap } from './clients/client-tap.ts';
 import { Guards } from './clients/guards.ts';
 import { Housekeeping } from './housekeeping.ts';
 import type { ClientSocket, SocketHandler } from './clients/listener.ts';
-import { AccessControl, withIdentities } from './processors/auth/access-control.ts';
-import { SaslServer } from './processors/auth/sasl/sasl-server.ts';
-import { saslProvider } from './processors/auth/sasl/sasl-provider.ts';
-import { certificateIdentities, x509Provider } from './processors/auth/x509/x509-provider.ts';
+import { withIdentities, type AccessControl } from './processors/auth/access-control.ts';
+import type { SaslServer } from './processors/auth/sasl/sasl-server.ts';
+import { certificateIdentities } from './processors/auth/x509/x509-provider.ts';
 import { eagerRefusal } from './processors/eager-check.ts';
-import type { Reconfigure } from './processors/prepare/prepare-context.ts';
-import { OutstandingChanges } from './processors/prepare/outstanding-changes.ts';
-import { PrepRequestProcessor } from './processors/prepare/prep-request-processor.ts';
 import { FinalRequestProcessor } from './processors/reply/final-request-processor.ts';
 import { isWrite, type Request } from './processors/request.ts';
 import { SessionUpgrade } from './processors/session-upgrade.ts';
-import type { DecidingSessions, Expiring, Sessions } from './processors/sessions.ts';
+import type { Expiring, Sessions } from './processors/sessions.ts';
 import { outstandingLimit } from './processors/throttle/outstanding-limit.ts';
 import { RequestThrottler } from './processors/throttle/request-throttler.ts';
 import type { ServerStats } from './processors/stats.ts';
-import { quotaNotes } from './processors/prepare/quota-notes.ts';
+import { createAccessControl, createAuditTrail, createSaslServer } from './server-security.ts';
 import { serverView } from './server-view.ts';
 import type { ZkDatabase } from './tree/zk-database.ts';
 import type { Transaction } from './txn/transaction.ts';
@@ -116,9 +108,9 @@ export class ZooKeeperServer implements ConnectionOwner {
     this.#sessions = role.sessions;
     this.#readOnly = role.readOnly ?? false;
     this.#voters = role.voters;
-    const access = this.#makeAccess();
+    const access = createAccessControl(environment, settings, parts.config);
     this.#eagerAccess = role.checksAclsEarly === true ? access : null;
-    this.audit = settings.audit ? this.#makeAudit(access) : null;
+    this.audit = settings.audit ? createAuditTrail(environment, access, parts.connections) : null;
     this.#guards = new Guards(settings.security, settings.throttle, environment.random, this.nowMs());
     this.#throttle = this.#makeThrottle();
     this.#finalProcessor = this.#makeFinalProcessor(access);
@@ -127,7 +119,7 @@ export class ZooKeeperServer implements ConnectionOwner {
     this.#sessionUpgrade = role.upgradesSessions
       ? new SessionUpgrade(role.sessions, parts.config.localSessionsUpgradingEnabled)
       : null;
-    this.#requests = this.#makeRequests(access, this.#makeSasl(parts.jaas), role);
+    this.#requests = this.#makeRequests(access, createSaslServer(environment, settings, parts.jaas), role);
     this.#housekeeping = this.#makeHousekeeping(role.expires);
     this.#view = serverView({
       ...parts,
@@ -270,35 +262,6 @@ export class ZooKeeperServer implements ConnectionOwner {
     return may;
   }
 
-  #makeAudit(access: AccessControl): AuditTrail {
-    const {
-      connections,
-      environment: { audit, logger, host },
-    } = this.#parts;
-    const sink: AuditSink = audit ?? {
-      write: (line, failed) => logger.log(failed ? 'error' : 'info', `audit: ${line}`),
-    };
-    const serverUser = new Map(host.environment()).get('user.name') ?? '<NA>';
-    return new AuditTrail({ sink, access, serverUser, addressOf: (key) => connections.addressOf(key) });
-  }
-
-  #makeAccess(): AccessControl {
-    const { settings, config, environment } = this.#parts;
-    const { security, saslInAcls, saslAnyUser, digestAuthEnabled: digestEnabled } = settings;
-    const knowsX509 = security.x509InAcls || config.clientPorts.tls !== null;
-    const access = new AccessControl(
-      {
-        ...settings,
-        digestEnabled,
-        sasl: saslInAcls ? saslProvider(saslAnyUser) : null,
-        x509: knowsX509 ? x509Provider(security.x509SuperUser) : null,
-      },
-      environment.digests,
-    );
-    checkEnforcedSchemes(security, (scheme) => access.knows(scheme));
-    return access;
-  }
-
   #makeThrottle(): RequestThrottler {
     const {
       environment: { clock },
@@ -333,19 +296,6 @@ export class ZooKeeperServer implements ConnectionOwner {
         },
       },
     });
-  }
-
-  #makeSasl(jaas: string | null): SaslServer | null {
-    const {
-      settings,
-      environment: { random, digests },
-    } = this.#parts;
-    const { saslSection, saslSuperPassword } = settings;
-    const users = jaas === null ? null : saslUsers(jaas, saslSection, saslSuperPassword);
-    if (users === null) return null;
-    if (digests.digest('MD5', NO_BYTES) === null)
-      throw new ConfigError('SASL DIGEST-MD5 needs MD5, which this machine refuses');
-    return new SaslServer(settings, { random, digests, users });
   }
 
   #makeRequests(
@@ -414,19 +364,4 @@ export class ZooKeeperServer implements ConnectionOwner {
       purgeIntervalMs: config.purgeIntervalMs,
     });
   }
-}
-
-/** The stage that decides, for the servers that do: one alone, and a leader. */
-export function makePrepProcessor(
-  { config, settings, database, environment: { logger, clock } }: ZooKeeperServerParts,
-  access: AccessControl,
-  sessions: DecidingSessions,
-  lastZxid: bigint,
-  reconfigure?: Reconfigure,
-): PrepRequestProcessor {
-  const { tree } = database;
-  const options = { ...settings, reconfigEnabled: config.reconfigEnabled };
-  const outstanding = new OutstandingChanges(tree, options.digestEnabled);
-  const tools = { options, tree, outstanding, access, sessions, quotaPassed: quotaNotes(logger, clock) };
-  return new PrepRequestProcessor(reconfigure === undefined ? tools : { ...tools, reconfigure }, lastZxid);
 }

@@ -8,7 +8,6 @@ import { makeZxid } from '../../model/zxid.ts';
 import type { CancelTimer } from '../../base/clock.ts';
 import { decodeUtf8 } from '../../base/text.ts';
 import { Op } from '../../wire/operations.ts';
-import type { LeadingView, ObserverView, ProposalSizes } from '../admin/ensemble-view.ts';
 import { LeaderRole } from '../roles/leader-role.ts';
 import type { Listener } from '../clients/listener.ts';
 import { LeaderSessions } from '../processors/leader-sessions.ts';
@@ -16,20 +15,21 @@ import { LocalSessions } from '../processors/local-sessions.ts';
 import { firstSessionId, SessionTracker } from '../processors/session-tracker.ts';
 import type { LeaderEffects, LeaderEvent, Task } from '../replication/effects.ts';
 import { LeaderTap } from '../replication/event-taps.ts';
-import { Leader } from '../replication/leader/leader.ts';
+import type { Leader } from '../replication/leader/leader.ts';
 import type { LeaderInput } from '../replication/leader/leader-input.ts';
 import type { ForwardedRequest, LinkId } from '../replication/messages.ts';
 import { formatMembership, withVersion } from '../replication/quorum/membership.ts';
-import { makePrepProcessor, ZooKeeperServer } from '../zookeeper-server.ts';
+import { makePrepProcessor } from '../prep-processor-factory.ts';
+import { ZooKeeperServer } from '../zookeeper-server.ts';
 import { encodeTransaction } from '../txn/transaction-codec.ts';
 import type { Transaction } from '../txn/transaction.ts';
-import { designateLeader } from './configurations.ts';
+import { createLeader } from './create-leader.ts';
+import { LeaderMetrics } from './leader-metrics.ts';
 import { LearnerHandlers } from './learner-handlers.ts';
 import { LearnerSyncStats } from './learner-sync-stats.ts';
 import type { Designated, PeerEpoch, PeerEpochParts } from './peer-epoch.ts';
 
 const NOBODY: ReadonlySet<bigint> = new Set();
-const NO_SIZES: ProposalSizes = { last: -1, min: -1, max: -1 };
 
 export class LeaderEpoch implements PeerEpoch {
   readonly #parts: PeerEpochParts;
@@ -37,14 +37,13 @@ export class LeaderEpoch implements PeerEpoch {
   readonly #machine: Leader;
   readonly #tap: LeaderTap | null;
   readonly #handlers: LearnerHandlers;
+  readonly #metrics: LeaderMetrics;
   #listener: Listener | null = null;
   #serving: ZooKeeperServer | null = null;
   #role: LeaderRole | null = null;
   #sessions: LeaderSessions | null = null;
   #cancelTick: CancelTimer = () => undefined;
   #tasks: Promise<void> = Promise.resolve();
-  #sizes = NO_SIZES;
-  #servingSinceMs = 0;
   /** When it began to wait for followers. */
   #startedMs: number | null = null;
   #successor: Designated | null = null;
@@ -56,16 +55,7 @@ export class LeaderEpoch implements PeerEpoch {
   constructor(parts: PeerEpochParts, voters: ReadonlySet<bigint> = NOBODY) {
     this.#parts = parts;
     this.#voters = new Set(voters);
-    const {
-      sid,
-      stored,
-      configurations,
-      limits,
-      clock,
-      logger,
-      packetBytesMax: bufferMax,
-      settings: { sync },
-    } = parts;
+    const { sid, stored, configurations, limits, clock, logger, packetBytesMax: bufferMax } = parts;
     this.#tap =
       parts.eventSink === undefined
         ? null
@@ -85,29 +75,8 @@ export class LeaderEpoch implements PeerEpoch {
         onClosed: (link) => this.#gone(link),
       },
     );
-    const { snapshotSizeFactor, forceSnapshot, snapsMax: snap, diffsMax: diff } = sync;
-    this.#machine = new Leader({
-      ...limits,
-      sid,
-      rule: configurations.current.verifier,
-      reconfiguration: {
-        version: () => configurations.lastSeen.version,
-        rules: () =>
-          configurations.pending
-            ? [configurations.current.verifier, configurations.lastSeen.verifier]
-            : [configurations.current.verifier],
-        designate: (_txn, acked) => designateLeader(configurations.lastSeen, configurations.current, sid, acked),
-      },
-      configVersion: configurations.lastSeen.version,
-      configText: (epoch) => this.#configText(epoch),
-      acceptedEpoch: stored.epochs.accepted,
-      currentEpoch: stored.epochs.current,
-      lastZxid: stored.lastLogged,
-      committedLog: stored.committed,
-      diskSyncAllowed: snapshotSizeFactor === null || snapshotSizeFactor >= 0,
-      forceSnapshot,
-      syncsMax: { snap, diff },
-    });
+    this.#machine = createLeader(parts, (epoch) => this.#configText(epoch));
+    this.#metrics = new LeaderMetrics(this.#machine, this.#handlers, clock);
   }
 
   get serving(): ZooKeeperServer | null {
@@ -307,8 +276,11 @@ export class LeaderEpoch implements PeerEpoch {
     stored.beginEpoch(zxid);
     this.#giveFirstVersion(epoch);
     configurations.activate(configurations.lastSeen, sid, sid, sid);
-    const parts = this.#parts.servingParts(sid, { leading: () => this.#leading(), learning: () => null });
-    this.#servingSinceMs = this.#nowMs();
+    const parts = this.#parts.servingParts(sid, {
+      leading: () => this.#metrics.view(configurations.current.verifier),
+      learning: () => null,
+    });
+    this.#metrics.recordServingStart();
     const nowMs = this.#nowMs();
     const tracker = new SessionTracker(
       limits.tickMs,
@@ -348,43 +320,8 @@ export class LeaderEpoch implements PeerEpoch {
     events.onServing(epoch);
   }
 
-  #leading(): LeadingView {
-    const { verifier } = this.#parts.configurations.current;
-    const { learners, pendingSyncs } = this.#machine;
-    const serving = learners.filter((learner) => learner.serving);
-    const followers = serving.filter(({ observer }) => !observer);
-    return {
-      learners: learners.length,
-      syncedFollowers: followers.filter(({ sid }) => verifier.isVoter(sid)).length,
-      syncedNonVoting: followers.filter(({ sid }) => !verifier.isVoter(sid)).length,
-      syncedObservers: serving.length - followers.length,
-      pendingSyncs,
-      proposalSizes: this.#sizes,
-      resetProposalSizes: () => {
-        this.#sizes = NO_SIZES;
-      },
-      uptimeMs: this.#nowMs() - this.#servingSinceMs,
-      observers: serving.filter(({ observer }) => observer).flatMap(({ link, sid }) => this.#observerView(link, sid)),
-      resetObservers: () => {
-        for (const { link, observer } of serving) if (observer) this.#handlers.get(link)?.resetCounts();
-      },
-    };
-  }
-
-  #observerView(link: LinkId, sid: bigint): ObserverView[] {
-    const handler = this.#handlers.get(link);
-    if (handler === undefined) return [];
-    const { remote, establishedMs, queued, counts } = handler;
-    return [{ sid, remote, establishedMs, queuedPackets: queued.packets, queuedBytes: queued.bytes, ...counts }];
-  }
-
-  #count(bytes: number): void {
-    const { min, max } = this.#sizes;
-    this.#sizes = { last: bytes, min: min < 0 ? bytes : Math.min(min, bytes), max: Math.max(max, bytes) };
-  }
-
   #propose(txn: Transaction): void {
-    this.#count(encodeTransaction(txn).length);
+    this.#metrics.recordProposal(encodeTransaction(txn).length);
     const { configurations } = this.#parts;
     if (txn.body.type === Op.reconfig && txn.body.data !== null) {
       const next = configurations.read(decodeUtf8(txn.body.data));

@@ -5,67 +5,37 @@
 
 import { ClientPorts } from '../clients/client-ports.ts';
 import { readPeerConfig, type PeerConfig } from '../config/server-config.ts';
-import type { ZooCfg } from '../config/zoo-cfg.ts';
 import type { HttpListener } from '../admin/http/http-exchange.ts';
 import { openAdminPorts } from '../admin-ports.ts';
 import type { EnsembleView } from '../admin/ensemble-view.ts';
-import type { CancelTimer } from '../../base/clock.ts';
 import { below } from '../../base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
 import { CONFIG_PATH } from '../../model/zpath.ts';
 import { ClientConnections } from '../clients/client-connections.ts';
-import type { ServerEnvironment } from '../environment.ts';
 import { ServerStats } from '../processors/stats.ts';
-import type { ElectionNetwork, QuorumNetwork } from './quorum-network.ts';
-import { ElectionPeer, type ElectionInput } from '../replication/election/election-peer.ts';
 import type { Outcome } from '../replication/election/election-effects.ts';
-import { ELECTION_DEFAULTS } from '../replication/election/fast-leader-election.ts';
 import { observes, understood } from '../replication/election/memberships.ts';
 import type { PeerAuth } from '../replication/quorum/peer-auth.ts';
-import { formatMembership, type Membership } from '../replication/quorum/membership.ts';
+import { formatMembership } from '../replication/quorum/membership.ts';
 import type { ZooKeeperServer, ZooKeeperServerParts } from '../zookeeper-server.ts';
 import { STATE } from '../../wire/quorum/notification.ts';
 import { Availability } from './availability.ts';
-import { listenForElections } from './election-port.ts';
+import { ElectionRunner } from './election-runner.ts';
 import { ReconfiguredPorts } from './reconfigured-ports.ts';
 import { memberControl } from './member-control.ts';
 import { ensembleView } from './member-view.ts';
 import { LeaderEpoch } from './leader-epoch.ts';
 import { LearnerEpoch } from './learner-epoch.ts';
 import { ObserverMasters } from './observer-masters.ts';
+import { resolveEpochSettings, type QuorumPeerEnvironment, type QuorumPeerOptions } from './quorum-peer-options.ts';
 import { ReadOnlyServer } from './read-only-server.ts';
 import { securedNetwork } from './secured-network.ts';
 import { StoredDatabase } from './stored-database.ts';
-import { Configurations, lastSeenAtStart, type ConfigFiles } from './configurations.ts';
-import type { Designated, EpochView, PeerEpoch, PeerEpochLimits, PeerEpochParts } from './peer-epoch.ts';
+import { Configurations, lastSeenAtStart } from './configurations.ts';
+import type { Designated, EpochView, PeerEpoch, PeerEpochParts } from './peer-epoch.ts';
 import { turnedAway } from './turned-away.ts';
 
-export interface QuorumPeerOptions {
-  readonly config: ZooCfg;
-  /** The text of zoo.cfg, for administration to show. */
-  readonly configText: string;
-  readonly jaas: string | null;
-  readonly sid: bigint;
-  readonly membership: Membership;
-  readonly initLimit: number;
-  readonly syncLimit: number;
-  /** true when absent */
-  readonly standaloneEnabled?: boolean;
-  /** Ticks to reach a leader; 0, or absent: initLimit. */
-  readonly connectLimit?: number;
-  /** Election and leader port are on every address; false when absent. */
-  readonly onAllAddresses?: boolean;
-  /** Absent: configurations are kept in the tree only. */
-  readonly configFiles?: ConfigFiles;
-  /** Told when the server cannot go on: the disk failed. Nothing is acknowledged any more. */
-  readonly onFailure: (error: unknown) => void;
-  /** Told once: there is a quorum, and clients are served. */
-  readonly onServing?: () => void;
-}
-
-export interface QuorumPeerEnvironment extends ServerEnvironment {
-  readonly quorum: QuorumNetwork;
-}
+export type { QuorumPeerEnvironment, QuorumPeerOptions };
 
 /** What others may see of it. */
 export interface QuorumPeerState {
@@ -77,7 +47,6 @@ export interface QuorumPeerState {
 /** No server has this id. */
 const NOBODY = -1n;
 const NO_STANDING: EpochView = { leading: () => null, learning: () => null };
-const DEFAULT_PACKET_BYTES = 2 * 0xf_ffff;
 
 export class QuorumPeer {
   readonly #environment: QuorumPeerEnvironment;
@@ -90,13 +59,11 @@ export class QuorumPeer {
   readonly #stored: StoredDatabase;
   readonly #connections: ClientConnections;
   readonly #configurations: Configurations;
-  readonly #election: ElectionPeer;
-  readonly #electionNetwork: ElectionNetwork;
+  readonly #election: ElectionRunner;
   #ports: ClientPorts | null = null;
   #reconfiguredPorts: ReconfiguredPorts | null = null;
   #http: readonly HttpListener[] = [];
   #epoch: PeerEpoch | null = null;
-  #cancelTick: CancelTimer = () => undefined;
   #stopping = false;
   /** Whether clients were ever served. */
   #served = false;
@@ -116,10 +83,8 @@ export class QuorumPeer {
     this.#stats = stats;
     this.#availability = new Availability(stats, environment.clock);
     this.#stored = stored;
-    const { sid, membership, syncLimit } = options;
-    const {
-      member: { observerMasterPort, readOnlyMode, election },
-    } = config;
+    const { sid } = options;
+    const { observerMasterPort, readOnlyMode } = config.member;
     this.#observerMasters =
       observerMasterPort === null ? null : new ObserverMasters(observerMasterPort, environment.random);
     this.#readOnly = new ReadOnlyServer({
@@ -135,25 +100,15 @@ export class QuorumPeer {
       perAddress: config.maxClientCnxns,
       all: config.settings.connectionsMax,
     });
-    const { minIntervalMs, maxIntervalMs, connectTimeoutMs, greetingTimeoutMs } = election;
-    this.#election = new ElectionPeer({
-      ...ELECTION_DEFAULTS,
-      minIntervalMs,
-      maxIntervalMs,
-      connectTimeoutMs,
-      sid,
-      logger: environment.logger,
-      events: environment.events,
-      memberships: this.#configurations.memberships,
-      reconfigEnabled: config.reconfigEnabled,
-      ownAddresses: (membership.members.get(sid)?.addresses ?? []).map(({ host, electionPort: port }) => ({
-        host,
-        port,
-      })),
-      greetingTimeoutMs: greetingTimeoutMs ?? syncLimit * config.tickMs,
-      auth,
-    });
-    this.#electionNetwork = environment.quorum.election((input) => this.#elect(input));
+    this.#election = new ElectionRunner(
+      { environment, options, config, auth, memberships: this.#configurations.memberships },
+      {
+        onAdopted: (membership) => this.#configurations.activate(membership, sid, NOBODY, null),
+        onLooking: (other) => this.#epoch?.looking?.(other),
+        onVoteChanged: (other) => this.#epoch?.turned?.(other),
+        onOutcome: (outcome) => this.#begin(outcome),
+      },
+    );
   }
 
   /**
@@ -215,7 +170,7 @@ export class QuorumPeer {
   async stop(): Promise<void> {
     if (this.#stopping) return;
     this.#stopping = true;
-    this.#cancelTick();
+    this.#election.stop();
     this.#readOnly.end();
     const term = this.#epoch;
     term?.serving?.audit?.stopping();
@@ -225,7 +180,7 @@ export class QuorumPeer {
         term.stop('this server stops');
       });
     }
-    await Promise.all([this.#ports?.close(), this.#electionNetwork.close(), ...this.#http.map((port) => port.close())]);
+    await Promise.all([this.#ports?.close(), this.#election.close(), ...this.#http.map((port) => port.close())]);
     await this.#stored.close();
   }
 
@@ -247,17 +202,10 @@ export class QuorumPeer {
   }
 
   async #open(): Promise<void> {
-    const { sid, membership, onAllAddresses = false } = this.#options;
+    const { sid, membership } = this.#options;
     const config = this.#config;
-    const { bindAttempts: attempts } = config.member.election;
     const { listen, logger, clock } = this.#environment;
-    const own = membership.members.get(sid)?.addresses[0];
-    if (own !== undefined)
-      await listenForElections(
-        this.#electionNetwork,
-        { host: onAllAddresses ? null : own.host, port: own.electionPort, attempts },
-        { clock, logger },
-      );
+    await this.#election.listen();
     const { words } = config.settings;
     this.#ports = await ClientPorts.open(config, config.clientPorts, {
       listen,
@@ -298,22 +246,7 @@ export class QuorumPeer {
     this.#readOnly.begin();
     this.#availability.looks();
     const { lastLogged: lastZxid, epochs } = this.#stored;
-    this.#elect({ kind: 'look', standing: { lastZxid, currentEpoch: BigInt(epochs.current) } });
-  }
-
-  #elect(input: ElectionInput): void {
-    if (this.#stopping) return;
-    const { clock } = this.#environment;
-    const { network, outcome, adopted, looking, turned } = this.#election.step(input, clock.monotonicMs());
-    if (adopted !== null) this.#configurations.activate(adopted, this.#options.sid, NOBODY, null);
-    this.#electionNetwork.perform(network);
-    this.#cancelTick();
-    const due = this.#election.deadlineMs;
-    if (due !== null)
-      this.#cancelTick = clock.after(Math.max(0, due - clock.monotonicMs()), () => this.#elect({ kind: 'tick' }));
-    for (const sid of looking) this.#epoch?.looking?.(sid);
-    for (const sid of turned) this.#epoch?.turned?.(sid);
-    if (outcome !== null) this.#begin(outcome);
+    this.#election.start({ lastZxid, currentEpoch: BigInt(epochs.current) });
   }
 
   #begin({ state, vote, supporters }: Outcome): void {
@@ -335,26 +268,17 @@ export class QuorumPeer {
 
   #epochParts(): PeerEpochParts {
     const { clock, logger, random, quorum: network } = this.#environment;
-    const { sid, initLimit, syncLimit, connectLimit = 0, onAllAddresses = false } = this.#options;
-    const { tickMs, member, settings } = this.#config;
-    const { observerConnectDelayMs: connectDelayMs } = member;
-    const limits: PeerEpochLimits = { tickMs, initLimit, syncLimit };
+    const { observerConnectDelayMs: connectDelayMs } = this.#config.member;
     return {
-      sid,
+      ...resolveEpochSettings(this.#options, this.#config),
       clock,
       logger,
       network,
-      limits,
-      onAllAddresses,
-      settings: member,
       eventSink: this.#environment.events,
-      connectTimeoutMs: tickMs * (connectLimit === 0 ? initLimit : connectLimit),
       connectDelayMs: this.#observes && connectDelayMs > 0 ? below(random, connectDelayMs) : 0,
       configurations: this.#configurations,
       stored: this.#stored,
       stats: this.#stats,
-      packetBytesMax: Math.max(DEFAULT_PACKET_BYTES, settings.requestBytesMax * 2),
-      observerMasterPort: member.observerMasterPort,
       observerMasters: this.#observerMasters,
       servingParts: (leader, standing) => this.#servingParts(leader, standing),
       events: {

@@ -28,8 +28,8 @@ export const OLD_MEMBER: readonly Change[] = [
   },
   {
     file: `${replication}/quorum/agreed.ts`,
-    find: 'return reading(() => parseMembershipText(text, ALL_ALLOWED),',
-    replace: 'return reading(() => (refuseForOld(text), parseMembershipText(text, ALL_ALLOWED)),',
+    find: '() => parseMembershipText(text, ALL_ALLOWED)',
+    replace: '() => (refuseForOld(text), parseMembershipText(text, ALL_ALLOWED))',
   },
 ];
 
@@ -89,9 +89,9 @@ export const PLANTED: readonly Planted[] = [
     name: 'a leader counts itself before the disk has it',
     changes: [
       {
-        file: `${replication}/leader/leader.ts`,
-        find: 'proposals.add(txn, rules);',
-        replace: 'proposals.add(txn, rules); proposals.ack(this.#options.sid, txn.header.zxid);',
+        file: `${replication}/leader/broadcast.ts`,
+        find: 'this.#out.persist(txn);',
+        replace: 'this.#out.persist(txn); proposals.ack(this.#options.sid, txn.header.zxid);',
       },
     ],
     // With a single server that is before anybody could be told.

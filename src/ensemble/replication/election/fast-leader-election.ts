@@ -9,11 +9,10 @@ import { STATE, decodeNotification, encodeNotification, type Notification } from
 import { QuorumWireError } from '../../../wire/quorum/quorum-wire-error.ts';
 import { readAgreed } from '../quorum/agreed.ts';
 import { formatMembership, type Membership } from '../quorum/membership.ts';
-import { VoteTracker } from '../quorum/vote-tracker.ts';
 import { Answered } from './answered.ts';
 import { emptyEffects, type ElectionEffects } from './election-effects.ts';
-import { observes, supersedes, understood, votersOf, type Memberships } from './memberships.ts';
-import { isGreater, sameVote, type Candidate, type Vote } from './vote.ts';
+import { canVote, observes, supersedes, understood, votersOf, type Memberships } from './memberships.ts';
+import { isGreater, tallyVotes, toVote, type Candidate, type Vote } from './vote.ts';
 
 export interface ElectionOptions {
   readonly sid: bigint;
@@ -184,7 +183,7 @@ export class FastLeaderElection {
 
   #heard(sid: bigint, message: Notification, nowMs: number): void {
     if (this.#adoptsConfigOf(sid, message, nowMs)) return;
-    if (!this.#isVoter(sid)) {
+    if (!canVote(this.#memberships, sid)) {
       const said = [
         message.state,
         message.round,
@@ -235,7 +234,7 @@ export class FastLeaderElection {
   }
 
   #consider(sid: bigint, message: Notification, looking: Looking, nowMs: number): void {
-    const valid = this.#isVoter(sid) && this.#isVoter(message.leader);
+    const valid = canVote(this.#memberships, sid) && canVote(this.#memberships, message.leader);
     if (looking.agreed !== null) {
       if (!valid || !this.#isBetter(message, this.#proposal)) {
         looking.deadlineMs = nowMs + this.#options.finalizeWaitMs;
@@ -275,9 +274,9 @@ export class FastLeaderElection {
   }
 
   #count(sid: bigint, message: Notification, looking: Looking, nowMs: number): void {
-    looking.received.set(sid, this.#voteOf(message, { state: STATE.looking, version: 0 }));
+    looking.received.set(sid, toVote(message, { state: STATE.looking, version: 0 }));
     const mine = { ...this.#proposal, round: this.#round, state: STATE.looking, version: 0 };
-    const tracker = this.#track(looking.received, mine);
+    const tracker = tallyVotes(this.#memberships, looking.received, mine);
     if (!tracker.hasAllQuorums()) return;
     looking.agreed = tracker.agreed;
     // Nobody is left whose vote could be better. Apache waits all the same; the wait is for speed alone, as a leader is
@@ -289,17 +288,17 @@ export class FastLeaderElection {
 
   /** The sender follows or leads: join, if a quorum and the leader itself say so. */
   #considerSettled(sid: bigint, message: Notification, looking: Looking): void {
-    const vote = this.#voteOf(message, message);
+    const vote = toVote(message, message);
     if (message.round === this.#round) {
       looking.received.set(sid, { ...vote, version: 0 });
-      const tracker = this.#track(looking.received, vote);
+      const tracker = tallyVotes(this.#memberships, looking.received, vote);
       if (tracker.hasAllQuorums() && this.#leads(looking.received, message)) {
         this.#decide(vote, tracker.agreed);
         return;
       }
     }
     looking.outOfElection.set(sid, vote);
-    const tracker = this.#track(looking.outOfElection, vote);
+    const tracker = tallyVotes(this.#memberships, looking.outOfElection, vote);
     if (!tracker.hasAllQuorums() || !this.#leads(looking.outOfElection, message)) return;
     this.#round = message.round;
     this.#decide(vote, tracker.agreed);
@@ -345,15 +344,6 @@ export class FastLeaderElection {
     return this.#take();
   }
 
-  #track(votes: ReadonlyMap<bigint, Vote>, vote: Vote): VoteTracker {
-    const { current, lastSeen } = this.#memberships;
-    const tracker = new VoteTracker(
-      lastSeen.version > current.version ? [current.verifier, lastSeen.verifier] : [current.verifier],
-    );
-    for (const [sid, cast] of votes) if (sameVote(vote, cast)) tracker.add(sid);
-    return tracker;
-  }
-
   #isBetter(a: Candidate, b: Candidate): boolean {
     return this.#memberships.current.verifier.weightOf(a.leader) !== 0n && isGreater(a, b);
   }
@@ -363,11 +353,6 @@ export class FastLeaderElection {
     return this.#mayLead
       ? { leader: this.#options.sid, zxid: lastZxid, peerEpoch: currentEpoch }
       : { leader: MIN_LONG, zxid: MIN_LONG, peerEpoch: MIN_LONG };
-  }
-
-  #voteOf(message: Notification, { state, version }: { readonly state: number; readonly version: number }): Vote {
-    const { leader, zxid, peerEpoch, round } = message;
-    return { leader, zxid, peerEpoch, round, state, version };
   }
 
   #configText(): string {
@@ -386,11 +371,6 @@ export class FastLeaderElection {
 
   get #mayLead(): boolean {
     return this.#memberships.current.verifier.isVoter(this.#options.sid) && understood(this.#memberships);
-  }
-
-  #isVoter(sid: bigint): boolean {
-    const { current, lastSeen } = this.#memberships;
-    return current.verifier.isVoter(sid) || lastSeen.verifier.isVoter(sid);
   }
 
   #take(): ElectionEffects {

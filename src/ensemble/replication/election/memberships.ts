@@ -14,6 +14,11 @@ export function votersOf({ current, lastSeen }: Memberships): ReadonlySet<bigint
   return new Set([...current.verifier.voters, ...lastSeen.verifier.voters]);
 }
 
+/** Whether the server is a voter in either configuration. */
+export function canVote({ current, lastSeen }: Memberships, sid: bigint): boolean {
+  return current.verifier.isVoter(sid) || lastSeen.verifier.isVoter(sid);
+}
+
 /** Whether this server can tell a quorum, of each of them: nobody else may lead. */
 export function understood({ current, lastSeen }: Memberships): boolean {
   return current.unread === null && lastSeen.unread === null;

@@ -1,6 +1,8 @@
-/** Votes: their order and when two are the same (Vote, FastLeaderElection.totalOrderPredicate). */
+/** Votes: their order, when two are the same, and how they are counted (Vote, FastLeaderElection.totalOrderPredicate). */
 
-import { STATE } from '../../../wire/quorum/notification.ts';
+import { STATE, type Notification } from '../../../wire/quorum/notification.ts';
+import { VoteTracker } from '../quorum/vote-tracker.ts';
+import type { Memberships } from './memberships.ts';
 
 /** Which server shall lead, and what it has. */
 export interface Candidate {
@@ -36,4 +38,23 @@ export function sameVote(a: Vote, b: Vote): boolean {
   }
   if (a.version > 0 !== b.version > 0) return true;
   return a.peerEpoch === b.peerEpoch;
+}
+
+/** Converts a notification to a vote. The caller chooses the state and version, which affect `sameVote`. */
+export function toVote(message: Notification, { state, version }: Pick<Vote, 'state' | 'version'>): Vote {
+  const { leader, zxid, peerEpoch, round } = message;
+  return { leader, zxid, peerEpoch, round, state, version };
+}
+
+/** Counts the servers that agree with `vote`, in the active configuration and in a pending one (getVoteTracker). */
+export function tallyVotes(
+  { current, lastSeen }: Memberships,
+  votes: ReadonlyMap<bigint, Vote>,
+  vote: Vote,
+): VoteTracker {
+  const tracker = new VoteTracker(
+    lastSeen.version > current.version ? [current.verifier, lastSeen.verifier] : [current.verifier],
+  );
+  for (const [sid, cast] of votes) if (sameVote(vote, cast)) tracker.add(sid);
+  return tracker;
 }

@@ -37,6 +37,11 @@ export interface Reconfiguration {
   designate(txn: Transaction, acked: ReadonlyMap<bigint, bigint>): bigint;
 }
 
+/** Returns the rules that must each have a quorum: the active configuration's, and a pending one's. */
+export function quorumRules({ reconfiguration, rule }: LeaderOptions): readonly QuorumRule[] {
+  return reconfiguration?.rules() ?? [rule];
+}
+
 export type LeaderInput =
   | { readonly kind: 'start'; readonly nowMs: number }
   | { readonly kind: 'message'; readonly link: LinkId; readonly message: LearnerMessage; readonly nowMs: number }

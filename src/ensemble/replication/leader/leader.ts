@@ -1,6 +1,7 @@
 /**
  * The leader of an ensemble (Leader, LearnerHandler). In: learners' messages, its own clients'
  * transactions, the disk's word, ticks. Out: effects.
+ * This class runs ZAB's discovery and synchronization phases, and delegates the broadcast phase to `Broadcast`.
  * Must hold: no epoch is led without a quorum that promised it; nothing is committed without a quorum that has it;
  * every learner is told everything in one order, from where its own log ends.
  */
@@ -9,38 +10,29 @@ import { invariant } from '../../../base/invariant.ts';
 import { counterOf, epochOf, formatId, makeZxid } from '../../../model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderEffects, Task } from '../effects.ts';
-import type { LeaderMessage, LearnerMessage, LinkId, QuorumRule } from '../messages.ts';
+import type { LearnerMessage, LinkId } from '../messages.ts';
+import { Broadcast } from './broadcast.ts';
 import { EpochAgreement } from './epoch-agreement.ts';
-import type { LeaderInput, LeaderOptions } from './leader-input.ts';
+import { quorumRules, type LeaderInput, type LeaderOptions } from './leader-input.ts';
 import { LeaderOutbox } from './outbox.ts';
 import { Liveness } from './liveness.ts';
 import { Learners, UNSYNCED, type LearnerProgress, type LearnerView } from './learners.ts';
-import { SyncLimitCheck } from '../sync-limit-check.ts';
-import { Proposals } from './proposals.ts';
-import { Syncs } from './syncs.ts';
 import { planMessages, planSync } from './sync-plan.ts';
 
 /** REQUEST's type of a sync (ZooDefs.OpCode.sync). */
 const SYNC = 9;
-/** ZooDefs.OpCode.reconfig, as a transaction */
-const RECONFIG = 16;
-const COUNTER_MAX = 0xffff_ffff;
 
 export class Leader {
   readonly #options: LeaderOptions;
   readonly #agreement: EpochAgreement;
   readonly #learners = new Learners();
   readonly #liveness: Liveness;
-  readonly #syncs = new Syncs();
-  readonly #disk = new SyncLimitCheck();
   readonly #out = new LeaderOutbox();
   readonly #newLeaderAcks = new Set<bigint>();
-  #proposals: Proposals | null = null;
+  readonly #broadcast: Broadcast;
   #startedMs = 0;
   #halfTicks = 0;
   #serving = false;
-  /** Another is to lead. */
-  #retired = false;
   #ended = false;
 
   constructor(options: LeaderOptions) {
@@ -48,6 +40,7 @@ export class Leader {
     const own = { currentEpoch: options.currentEpoch, lastZxid: options.lastZxid };
     this.#agreement = new EpochAgreement(options.sid, options.rule, own);
     this.#liveness = new Liveness(options);
+    this.#broadcast = new Broadcast(options, this.#learners, this.#liveness, this.#out);
   }
 
   get serving(): boolean {
@@ -61,23 +54,23 @@ export class Leader {
 
   /** Proposed and not committed, in order: on this server's disk, or on its way there. */
   get outstanding(): readonly Transaction[] {
-    return this.#proposals?.outstanding ?? [];
+    return this.#broadcast.outstanding;
   }
 
   /** What the epoch's history has reached. */
   get lastCommitted(): bigint {
-    return this.#proposals?.lastCommitted ?? this.#options.lastZxid;
+    return this.#broadcast.lastCommitted;
   }
 
   /** Who may be counted for a new configuration: those in step. Nobody once another is to lead: who logged it would wait for ever. */
   get synced(): ReadonlySet<bigint> {
-    if (this.#retired) return new Set();
+    if (this.#broadcast.retired) return new Set();
     return new Set([this.#options.sid, ...this.#learners.synced()]);
   }
 
   /** Syncs that wait for what was proposed before them. */
   get pendingSyncs(): number {
-    return this.#syncs.size;
+    return this.#broadcast.pendingSyncs;
   }
 
   /** For `mntr`: learners by sid with whether they are in step. */
@@ -103,16 +96,16 @@ export class Leader {
       case 'progress':
         return this.#liveness.progress(input.link, input.nowMs);
       case 'propose':
-        return this.#propose(input.txn, this.#rules());
+        return this.#propose(input.txn);
       case 'sync':
-        return this.#sync(input.link, input.nowMs);
+        return this.#broadcast.sync(input.link, input.nowMs);
       case 'revalidated':
         return this.#out.send(input.link, { kind: 'revalidated', sessionId: input.sessionId, valid: input.valid });
       case 'durable':
-        this.#proposals?.ack(this.#options.sid, input.zxid);
+        this.#broadcast.ack(this.#options.sid, input.zxid);
         return this.#commit();
       case 'activated':
-        this.#proposals?.ruleBy(this.#rules());
+        this.#broadcast.applyActiveRules();
         return this.#commit();
       case 'done':
         return this.#done(input.task, input.txns ?? []);
@@ -155,13 +148,13 @@ export class Leader {
       case 'ping':
         this.#out.event({ kind: 'touched', sessions: message.sessions });
         this.#liveness.answered(link);
-        this.#takeSyncs(nowMs);
+        this.#broadcast.confirmSyncs(nowMs);
         return;
       case 'revalidate':
         this.#out.event({ kind: 'revalidate', link, sessionId: message.sessionId, timeoutMs: message.timeoutMs });
         return;
       case 'request':
-        if (message.request.type === SYNC) this.#sync(link, nowMs);
+        if (message.request.type === SYNC) this.#broadcast.sync(link, nowMs);
         else this.#out.event({ kind: 'forwarded', link, request: message.request });
     }
   }
@@ -181,7 +174,7 @@ export class Leader {
     const settled = this.#agreement.epoch !== null;
     this.#agreement.offer(info.sid, info.acceptedEpoch);
     if (!settled) this.#considerEpoch();
-    else if (this.#agreement.isBehind(info, this.#rules()))
+    else if (this.#agreement.isBehind(info, quorumRules(this.#options)))
       this.#out.task({ kind: 'saveAcceptedEpoch', epoch: info.acceptedEpoch });
     else this.#offerEpoch(link);
   }
@@ -195,7 +188,7 @@ export class Leader {
   #offerEpoch(link: LinkId): void {
     const { epoch } = this.#agreement;
     // Not before this server's own promise is durable: then everybody who waits is told at once.
-    if (epoch !== null && this.#proposals !== null) this.#out.send(link, { kind: 'leaderInfo', epoch });
+    if (epoch !== null && this.#broadcast.isOpen) this.#out.send(link, { kind: 'leaderInfo', epoch });
   }
 
   #done(task: Task, txns: readonly Transaction[]): void {
@@ -203,7 +196,7 @@ export class Leader {
     if (task.kind === 'saveAcceptedEpoch' && task.epoch > this.#epoch()) {
       this.#out.end(`a voter has promised epoch ${task.epoch}, and cannot follow epoch ${this.#epoch()}`);
     } else if (task.kind === 'saveAcceptedEpoch') {
-      this.#proposals = new Proposals(sid, makeZxid(task.epoch, 0));
+      this.#broadcast.open(task.epoch);
       for (const { link } of this.#learners.in('epoch')) this.#offerEpoch(link);
       this.#agreement.ack(sid, { currentEpoch, lastZxid });
       this.#considerAgreed();
@@ -219,7 +212,7 @@ export class Leader {
   #ackEpoch(learner: LearnerProgress, currentEpoch: number, lastZxid: bigint): void {
     if (
       learner.stage !== 'epoch' ||
-      this.#proposals === null ||
+      !this.#broadcast.isOpen ||
       !this.#agreement.ack(learner.sid, { currentEpoch, lastZxid })
     ) {
       this.#drop(learner.link, true);
@@ -276,7 +269,7 @@ export class Leader {
     }
     if (learner.stage === 'syncing') {
       learner.stage = this.#serving ? 'serving' : 'acked';
-      this.#liveness.synced(learner.link, this.#lastProposed, nowMs);
+      this.#liveness.synced(learner.link, this.#broadcast.lastProposed, nowMs);
       if (!learner.observer) this.#newLeaderAcks.add(learner.sid);
       if (this.#serving) this.#out.send(learner.link, { kind: 'upToDate' });
       else this.#considerServing();
@@ -284,14 +277,14 @@ export class Leader {
     }
     // The first transaction of an epoch has no zxid of its own to be acknowledged.
     if (counterOf(zxid) === 0 || learner.observer || epochOf(zxid) !== this.#epoch()) return;
-    this.#proposals?.ack(learner.sid, zxid);
+    this.#broadcast.ack(learner.sid, zxid);
     this.#liveness.acknowledged(learner.link, zxid);
     this.#commit();
   }
 
   #considerServing(): void {
     if (this.#serving || !this.#newLeaderAcks.has(this.#options.sid)) return;
-    if (!this.#rules().every((rule) => rule.hasQuorum(this.#newLeaderAcks))) return;
+    if (!quorumRules(this.#options).every((rule) => rule.hasQuorum(this.#newLeaderAcks))) return;
     this.#serving = true;
     this.#out.event({ kind: 'serve', epoch: this.#epoch(), zxid: makeZxid(this.#epoch(), 0) });
     for (const learner of this.#learners.in('acked')) {
@@ -300,105 +293,31 @@ export class Leader {
     }
   }
 
-  #propose(txn: Transaction, rules: readonly QuorumRule[]): void {
-    const proposals = this.#proposals;
-    invariant(
-      this.#serving && proposals !== null,
-      `${formatId(txn.header.zxid)} proposed before the epoch is established`,
-    );
-    if (counterOf(txn.header.zxid) === COUNTER_MAX) {
-      this.#out.end('the counter of zxids has reached its end: a new epoch is needed');
-      return;
-    }
-    proposals.add(txn, rules);
-    this.#out.persist(txn);
-    for (const { link, observer } of this.#learners.inStream())
-      if (!observer) this.#out.send(link, { kind: 'proposal', txn });
+  #propose(txn: Transaction): void {
+    invariant(this.#serving, `${formatId(txn.header.zxid)} proposed before the epoch is established`);
+    this.#broadcast.propose(txn);
   }
 
   #commit(): void {
-    const proposals = this.#proposals;
-    if (proposals === null || !this.#serving) return;
-    while (!this.#retired) {
-      const txn = proposals.takeCommitted();
-      if (txn === null) return;
-      const { zxid } = txn.header;
-      this.#out.synced(this.#syncs.before(zxid), this.#learners);
-      this.#options.committedLog.add(txn);
-      this.#out.apply(txn);
-      if (txn.body.type === RECONFIG) this.#activate(txn, proposals.acked);
-      else this.#tell((observer) => (observer ? { kind: 'inform', txn } : { kind: 'commit', zxid }));
-      this.#out.synced(this.#syncs.ready(zxid), this.#learners);
-    }
-  }
-
-  /** The new configuration is in force with its commit. A leader that is not to lead on commits nothing more. */
-  #activate(txn: Transaction, acked: ReadonlyMap<bigint, bigint>): void {
-    const { reconfiguration, sid } = this.#options;
-    const { zxid } = txn.header;
-    const designatedLeader = reconfiguration?.designate(txn, acked) ?? sid;
-    this.#tell((observer) =>
-      observer
-        ? { kind: 'informAndActivate', txn, designatedLeader }
-        : { kind: 'commitAndActivate', zxid, designatedLeader },
-    );
-    this.#out.event({ kind: 'activate', txn, designatedLeader });
-    this.#retired = designatedLeader !== sid;
-  }
-
-  #tell(message: (observer: boolean) => LeaderMessage): void {
-    for (const { link, observer } of this.#learners.inStream()) this.#out.send(link, message(observer));
-  }
-
-  #rules(): readonly QuorumRule[] {
-    return this.#options.reconfiguration?.rules() ?? [this.#options.rule];
-  }
-
-  /**
-   * A sync is answered behind everything that was proposed before it (Leader.processSync). Apache's leader answers even
-   * when it was paused for so long that another one may lead by now, and what is read then is from before that; here
-   * it waits until a quorum has answered, or it goes down with this leader.
-   */
-  #sync(link: LinkId | null, nowMs: number): void {
-    this.#syncs.ask(link, this.#lastProposed);
-    this.#takeSyncs(nowMs);
-  }
-
-  #takeSyncs(nowMs: number): void {
-    if (
-      this.#retired ||
-      !this.#syncs.doubtful ||
-      !this.#liveness.isSurelyLeader(this.#options.sid, this.#rules(), nowMs)
-    )
-      return;
-    this.#syncs.confirm();
-    this.#out.synced(this.#syncs.ready(this.lastCommitted), this.#learners);
+    if (this.#serving) this.#broadcast.commit();
   }
 
   #tick(nowMs: number): void {
     const { tickMs, initLimit, sid } = this.#options;
-    const zxid = this.#lastProposed;
+    const zxid = this.#broadcast.lastProposed;
     for (const link of this.#liveness.silent(zxid, nowMs)) this.#drop(link, true);
     if (!this.#serving) {
       if (nowMs - this.#startedMs > initLimit * tickMs) this.#out.end(`no quorum came within ${initLimit} ticks`);
       return;
     }
-    this.#checkDisk(nowMs);
+    this.#broadcast.checkDisk(nowMs);
     for (const { link } of this.#learners.in('serving')) {
       this.#out.send(link, { kind: 'ping', zxid });
       this.#liveness.pinged(link, nowMs);
     }
-    if (++this.#halfTicks % 2 === 0 && !this.#liveness.hasQuorum(sid, this.#rules(), nowMs)) {
+    if (++this.#halfTicks % 2 === 0 && !this.#liveness.hasQuorum(sid, quorumRules(this.#options), nowMs)) {
       this.#out.end('fewer learners than a quorum are in step');
     }
-  }
-
-  /** Others can go on without this server, whose disk has stopped: nothing would be written as long as it leads. */
-  #checkDisk(nowMs: number): void {
-    const { tickMs, syncLimit } = this.#options;
-    const { durable = 0n, waitsForSelf = 0n } = this.#proposals ?? {};
-    if (this.#disk.behindMs(durable, waitsForSelf, nowMs) > tickMs * syncLimit)
-      this.#out.end(`this server’s disk did not take in for ${syncLimit} ticks what the others have`);
   }
 
   /** @param close whether the connection still stands */
@@ -406,16 +325,12 @@ export class Leader {
     if (close) this.#out.close(link);
     const learner = this.#learners.remove(link);
     this.#liveness.remove(link);
-    if (learner !== undefined && !learner.observer) this.#proposals?.forget(learner.sid);
-  }
-
-  get #lastProposed(): bigint {
-    return this.#proposals?.lastProposed ?? 0n;
+    if (learner !== undefined && !learner.observer) this.#broadcast.forget(learner.sid);
   }
 
   #lastProcessed(): bigint {
     const { committedLog, lastZxid } = this.#options;
-    if (this.#serving) return this.#proposals?.lastCommitted ?? lastZxid;
+    if (this.#serving) return this.#broadcast.lastCommitted;
     return committedLog.txns.at(-1)?.header.zxid ?? lastZxid;
   }
 

@@ -1,0 +1,35 @@
+/** Creates the leader state machine for one epoch from the server's settings and stored state. */
+
+import { Leader } from '../replication/leader/leader.ts';
+import { designateLeader } from './configurations.ts';
+import type { PeerEpochParts } from './peer-epoch.ts';
+
+/** @param configText returns the configuration to send with NEWLEADER in the given epoch */
+export function createLeader(
+  { sid, stored, configurations, limits, settings }: PeerEpochParts,
+  configText: (epoch: number) => string,
+): Leader {
+  const { snapshotSizeFactor, forceSnapshot, snapsMax: snap, diffsMax: diff } = settings.sync;
+  return new Leader({
+    ...limits,
+    sid,
+    rule: configurations.current.verifier,
+    reconfiguration: {
+      version: () => configurations.lastSeen.version,
+      rules: () =>
+        configurations.pending
+          ? [configurations.current.verifier, configurations.lastSeen.verifier]
+          : [configurations.current.verifier],
+      designate: (_txn, acked) => designateLeader(configurations.lastSeen, configurations.current, sid, acked),
+    },
+    configVersion: configurations.lastSeen.version,
+    configText,
+    acceptedEpoch: stored.epochs.accepted,
+    currentEpoch: stored.epochs.current,
+    lastZxid: stored.lastLogged,
+    committedLog: stored.committed,
+    diskSyncAllowed: snapshotSizeFactor === null || snapshotSizeFactor >= 0,
+    forceSnapshot,
+    syncsMax: { snap, diff },
+  });
+}

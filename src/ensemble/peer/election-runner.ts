@@ -1,0 +1,119 @@
+/** Connects the election state machine (`ElectionPeer`) to the election port and the clock, and reports its results. */
+
+import type { CancelTimer } from '../../base/clock.ts';
+import type { PeerConfig } from '../config/server-config.ts';
+import type { Outcome } from '../replication/election/election-effects.ts';
+import { ElectionPeer, type ElectionInput } from '../replication/election/election-peer.ts';
+import { ELECTION_DEFAULTS, type Standing } from '../replication/election/fast-leader-election.ts';
+import type { Memberships } from '../replication/election/memberships.ts';
+import type { Membership } from '../replication/quorum/membership.ts';
+import type { PeerAuth } from '../replication/quorum/peer-auth.ts';
+import { listenForElections } from './election-port.ts';
+import type { ElectionNetwork } from './quorum-network.ts';
+import type { QuorumPeerEnvironment, QuorumPeerOptions } from './quorum-peer-options.ts';
+
+export interface ElectionRunnerDeps {
+  readonly environment: QuorumPeerEnvironment;
+  readonly options: QuorumPeerOptions;
+  readonly config: PeerConfig;
+  readonly auth: PeerAuth | undefined;
+  /** The configurations at startup. Later ones arrive through `setMemberships`. */
+  readonly memberships: Memberships;
+}
+
+export interface ElectionRunnerEvents {
+  /** A notification carried a newer configuration. The handler must save it, because messages are sent next. */
+  onAdopted(membership: Membership): void;
+  /** Another server is LOOKING while this one is not. */
+  onLooking(sid: bigint): void;
+  /** That server has switched to a better candidate in the round that has already ended here. */
+  onVoteChanged(sid: bigint): void;
+  onOutcome(outcome: Outcome): void;
+}
+
+export class ElectionRunner {
+  readonly #deps: ElectionRunnerDeps;
+  readonly #events: ElectionRunnerEvents;
+  readonly #machine: ElectionPeer;
+  readonly #network: ElectionNetwork;
+  #cancelTick: CancelTimer = () => undefined;
+  #stopped = false;
+
+  constructor(deps: ElectionRunnerDeps, events: ElectionRunnerEvents) {
+    this.#deps = deps;
+    this.#events = events;
+    const { environment, options, config, auth, memberships } = deps;
+    const { sid, membership, syncLimit } = options;
+    const { minIntervalMs, maxIntervalMs, connectTimeoutMs, greetingTimeoutMs } = config.member.election;
+    const addresses = membership.members.get(sid)?.addresses ?? [];
+    this.#machine = new ElectionPeer({
+      ...ELECTION_DEFAULTS,
+      minIntervalMs,
+      maxIntervalMs,
+      connectTimeoutMs,
+      sid,
+      logger: environment.logger,
+      events: environment.events,
+      memberships,
+      reconfigEnabled: config.reconfigEnabled,
+      ownAddresses: addresses.map(({ host, electionPort: port }) => ({ host, port })),
+      greetingTimeoutMs: greetingTimeoutMs ?? syncLimit * config.tickMs,
+      auth,
+    });
+    this.#network = environment.quorum.election((input) => this.#step(input));
+  }
+
+  /** Opens the election port. A server that is not in the configuration has none. */
+  async listen(): Promise<void> {
+    const { environment, options, config } = this.#deps;
+    const { sid, membership, onAllAddresses = false } = options;
+    const own = membership.members.get(sid)?.addresses[0];
+    if (own === undefined) return;
+    const host = onAllAddresses ? null : own.host;
+    const attempts = config.member.election.bindAttempts;
+    await listenForElections(this.#network, { host, port: own.electionPort, attempts }, environment);
+  }
+
+  /** Starts an election with this server's last zxid and current epoch. */
+  start(standing: Standing): void {
+    this.#step({ kind: 'look', standing });
+  }
+
+  setMemberships(memberships: Memberships): void {
+    this.#machine.setMemberships(memberships);
+  }
+
+  setEpoch(epoch: bigint): void {
+    this.#machine.setEpoch(epoch);
+  }
+
+  /** Takes a role without an election, after a reconfiguration that designated the leader. */
+  assume(state: number, leader: bigint, zxid: bigint): void {
+    this.#machine.assume(state, leader, zxid);
+  }
+
+  /** Ignores all further input. The connections stay open until `close`. */
+  stop(): void {
+    this.#stopped = true;
+    this.#cancelTick();
+  }
+
+  close(): Promise<void> {
+    return this.#network.close();
+  }
+
+  #step(input: ElectionInput): void {
+    if (this.#stopped) return;
+    const { clock } = this.#deps.environment;
+    const { network, outcome, adopted, looking, turned } = this.#machine.step(input, clock.monotonicMs());
+    if (adopted !== null) this.#events.onAdopted(adopted);
+    this.#network.perform(network);
+    this.#cancelTick();
+    const due = this.#machine.deadlineMs;
+    if (due !== null)
+      this.#cancelTick = clock.after(Math.max(0, due - clock.monotonicMs()), () => this.#step({ kind: 'tick' }));
+    for (const sid of looking) this.#events.onLooking(sid);
+    for (const sid of turned) this.#events.onVoteChanged(sid);
+    if (outcome !== null) this.#events.onOutcome(outcome);
+  }
+}

@@ -1,0 +1,62 @@
+/** The metrics that a leader reports through `mntr` and the AdminServer: learners, proposal sizes and uptime. */
+
+import type { Clock } from '../../base/clock.ts';
+import type { LeadingView, ObserverView, ProposalSizes } from '../admin/ensemble-view.ts';
+import type { Leader } from '../replication/leader/leader.ts';
+import type { LinkId, QuorumRule } from '../replication/messages.ts';
+import type { LearnerHandlers } from './learner-handlers.ts';
+
+const NO_SIZES: ProposalSizes = { last: -1, min: -1, max: -1 };
+
+export class LeaderMetrics {
+  readonly #leader: Leader;
+  readonly #handlers: LearnerHandlers;
+  readonly #clock: Clock;
+  #sizes = NO_SIZES;
+  #servingSinceMs = 0;
+
+  constructor(leader: Leader, handlers: LearnerHandlers, clock: Clock) {
+    this.#leader = leader;
+    this.#handlers = handlers;
+    this.#clock = clock;
+  }
+
+  recordServingStart(): void {
+    this.#servingSinceMs = this.#clock.monotonicMs();
+  }
+
+  recordProposal(bytes: number): void {
+    const { min, max } = this.#sizes;
+    this.#sizes = { last: bytes, min: min < 0 ? bytes : Math.min(min, bytes), max: Math.max(max, bytes) };
+  }
+
+  /** @param verifier the active configuration, which determines the followers that vote */
+  view(verifier: QuorumRule): LeadingView {
+    const { learners, pendingSyncs } = this.#leader;
+    const serving = learners.filter((learner) => learner.serving);
+    const followers = serving.filter(({ observer }) => !observer);
+    return {
+      learners: learners.length,
+      syncedFollowers: followers.filter(({ sid }) => verifier.isVoter(sid)).length,
+      syncedNonVoting: followers.filter(({ sid }) => !verifier.isVoter(sid)).length,
+      syncedObservers: serving.length - followers.length,
+      pendingSyncs,
+      proposalSizes: this.#sizes,
+      resetProposalSizes: () => {
+        this.#sizes = NO_SIZES;
+      },
+      uptimeMs: this.#clock.monotonicMs() - this.#servingSinceMs,
+      observers: serving.filter(({ observer }) => observer).flatMap(({ link, sid }) => this.#observerView(link, sid)),
+      resetObservers: () => {
+        for (const { link, observer } of serving) if (observer) this.#handlers.get(link)?.resetCounts();
+      },
+    };
+  }
+
+  #observerView(link: LinkId, sid: bigint): ObserverView[] {
+    const handler = this.#handlers.get(link);
+    if (handler === undefined) return [];
+    const { remote, establishedMs, queued, counts } = handler;
+    return [{ sid, remote, establishedMs, queuedPackets: queued.packets, queuedBytes: queued.bytes, ...counts }];
+  }
+}

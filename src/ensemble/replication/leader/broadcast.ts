@@ -1,0 +1,161 @@
+/**
+ * The broadcast phase of ZAB on the leader (Leader.propose, tryToCommit, processSync). It sends proposals, commits them
+ * in zxid order once a quorum has them, and answers each sync after the proposals that preceded it.
+ */
+
+import { invariant } from '../../../base/invariant.ts';
+import { counterOf, formatId, makeZxid } from '../../../model/zxid.ts';
+import type { Transaction } from '../../txn/transaction.ts';
+import type { LeaderMessage, LinkId } from '../messages.ts';
+import { SyncLimitCheck } from '../sync-limit-check.ts';
+import { quorumRules, type LeaderOptions } from './leader-input.ts';
+import type { Learners } from './learners.ts';
+import type { Liveness } from './liveness.ts';
+import type { LeaderOutbox } from './outbox.ts';
+import { Proposals } from './proposals.ts';
+import { Syncs } from './syncs.ts';
+
+/** The transaction type of a reconfiguration (ZooDefs.OpCode.reconfig). */
+const RECONFIG = 16;
+const COUNTER_MAX = 0xffff_ffff;
+
+export class Broadcast {
+  readonly #options: LeaderOptions;
+  readonly #learners: Learners;
+  readonly #liveness: Liveness;
+  readonly #out: LeaderOutbox;
+  readonly #syncs = new Syncs();
+  readonly #disk = new SyncLimitCheck();
+  #proposals: Proposals | null = null;
+  #retired = false;
+
+  constructor(options: LeaderOptions, learners: Learners, liveness: Liveness, out: LeaderOutbox) {
+    this.#options = options;
+    this.#learners = learners;
+    this.#liveness = liveness;
+    this.#out = out;
+  }
+
+  get isOpen(): boolean {
+    return this.#proposals !== null;
+  }
+
+  /** Whether a committed reconfiguration has designated another leader. */
+  get retired(): boolean {
+    return this.#retired;
+  }
+
+  get outstanding(): readonly Transaction[] {
+    return this.#proposals?.outstanding ?? [];
+  }
+
+  get lastProposed(): bigint {
+    return this.#proposals?.lastProposed ?? 0n;
+  }
+
+  get lastCommitted(): bigint {
+    return this.#proposals?.lastCommitted ?? this.#options.lastZxid;
+  }
+
+  get pendingSyncs(): number {
+    return this.#syncs.size;
+  }
+
+  /** Starts the zxid sequence of the epoch. Call it once this server has saved the epoch as accepted. */
+  open(epoch: number): void {
+    this.#proposals = new Proposals(this.#options.sid, makeZxid(epoch, 0));
+  }
+
+  /** Records that a server has logged everything up to `zxid`. */
+  ack(sid: bigint, zxid: bigint): void {
+    this.#proposals?.ack(sid, zxid);
+  }
+
+  /** Discards the acknowledgements of a follower that has disconnected. */
+  forget(sid: bigint): void {
+    this.#proposals?.forget(sid);
+  }
+
+  /** After a reconfiguration, outstanding proposals no longer need a quorum of the old configuration. */
+  applyActiveRules(): void {
+    this.#proposals?.ruleBy(quorumRules(this.#options));
+  }
+
+  propose(txn: Transaction): void {
+    const proposals = this.#proposals;
+    invariant(proposals !== null, `${formatId(txn.header.zxid)} proposed before the epoch is established`);
+    if (counterOf(txn.header.zxid) === COUNTER_MAX) {
+      this.#out.end('the counter of zxids has reached its end: a new epoch is needed');
+      return;
+    }
+    proposals.add(txn, quorumRules(this.#options));
+    this.#out.persist(txn);
+    for (const { link, observer } of this.#learners.inStream())
+      if (!observer) this.#out.send(link, { kind: 'proposal', txn });
+  }
+
+  /** Commits every proposal that has a quorum. Call it only while the leader is serving. */
+  commit(): void {
+    const proposals = this.#proposals;
+    if (proposals === null) return;
+    while (!this.#retired) {
+      const txn = proposals.takeCommitted();
+      if (txn === null) return;
+      const { zxid } = txn.header;
+      this.#out.synced(this.#syncs.before(zxid), this.#learners);
+      this.#options.committedLog.add(txn);
+      this.#out.apply(txn);
+      if (txn.body.type === RECONFIG) this.#activate(txn, proposals.acked);
+      else this.#sendToAll((observer) => (observer ? { kind: 'inform', txn } : { kind: 'commit', zxid }));
+      this.#out.synced(this.#syncs.ready(zxid), this.#learners);
+    }
+  }
+
+  /**
+   * A sync is answered behind everything that was proposed before it (Leader.processSync). Apache's leader answers even
+   * when it was paused for so long that another one may lead by now, and what is read then is from before that; here
+   * it waits until a quorum has answered, or it goes down with this leader.
+   */
+  sync(link: LinkId | null, nowMs: number): void {
+    this.#syncs.ask(link, this.lastProposed);
+    this.confirmSyncs(nowMs);
+  }
+
+  /** Answers the waiting syncs if a quorum has recently confirmed that this server still leads. */
+  confirmSyncs(nowMs: number): void {
+    if (
+      this.#retired ||
+      !this.#syncs.doubtful ||
+      !this.#liveness.isSurelyLeader(this.#options.sid, quorumRules(this.#options), nowMs)
+    )
+      return;
+    this.#syncs.confirm();
+    this.#out.synced(this.#syncs.ready(this.lastCommitted), this.#learners);
+  }
+
+  /** Others can go on without this server, whose disk has stopped: nothing would be written as long as it leads. */
+  checkDisk(nowMs: number): void {
+    const { tickMs, syncLimit } = this.#options;
+    const { durable = 0n, waitsForSelf = 0n } = this.#proposals ?? {};
+    if (this.#disk.behindMs(durable, waitsForSelf, nowMs) > tickMs * syncLimit)
+      this.#out.end(`this server’s disk did not take in for ${syncLimit} ticks what the others have`);
+  }
+
+  /** The new configuration is in force with its commit. A leader that is not to lead on commits nothing more. */
+  #activate(txn: Transaction, acked: ReadonlyMap<bigint, bigint>): void {
+    const { reconfiguration, sid } = this.#options;
+    const { zxid } = txn.header;
+    const designatedLeader = reconfiguration?.designate(txn, acked) ?? sid;
+    this.#sendToAll((observer) =>
+      observer
+        ? { kind: 'informAndActivate', txn, designatedLeader }
+        : { kind: 'commitAndActivate', zxid, designatedLeader },
+    );
+    this.#out.event({ kind: 'activate', txn, designatedLeader });
+    this.#retired = designatedLeader !== sid;
+  }
+
+  #sendToAll(message: (observer: boolean) => LeaderMessage): void {
+    for (const { link, observer } of this.#learners.inStream()) this.#out.send(link, message(observer));
+  }
+}

@@ -1,0 +1,67 @@
+/** Builds a server's access control, SASL authentication and audit trail from its settings. */
+
+import { NO_BYTES } from '../base/bytes.ts';
+import { AuditTrail, type AuditSink } from './audit-trail.ts';
+import type { ClientConnections } from './clients/client-connections.ts';
+import { ConfigError } from './config/config-error.ts';
+import { saslUsers } from './config/jaas-file.ts';
+import { checkEnforcedSchemes } from './config/security-settings.ts';
+import type { ServerConfig } from './config/server-config.ts';
+import type { Settings } from './config/settings.ts';
+import type { ServerEnvironment } from './environment.ts';
+import { AccessControl } from './processors/auth/access-control.ts';
+import { saslProvider } from './processors/auth/sasl/sasl-provider.ts';
+import { SaslServer } from './processors/auth/sasl/sasl-server.ts';
+import { x509Provider } from './processors/auth/x509/x509-provider.ts';
+
+/** @throws ConfigError when the settings enforce an unknown authentication scheme */
+export function createAccessControl(
+  environment: ServerEnvironment,
+  settings: Settings,
+  config: ServerConfig,
+): AccessControl {
+  const { security, saslInAcls, saslAnyUser, digestAuthEnabled: digestEnabled } = settings;
+  const knowsX509 = security.x509InAcls || config.clientPorts.tls !== null;
+  const access = new AccessControl(
+    {
+      ...settings,
+      digestEnabled,
+      sasl: saslInAcls ? saslProvider(saslAnyUser) : null,
+      x509: knowsX509 ? x509Provider(security.x509SuperUser) : null,
+    },
+    environment.digests,
+  );
+  checkEnforcedSchemes(security, (scheme) => access.knows(scheme));
+  return access;
+}
+
+/**
+ * @param jaas the text of the JAAS file
+ * @returns null when SASL is not configured
+ * @throws ConfigError when the JAAS file is invalid or MD5 is unavailable
+ */
+export function createSaslServer(
+  { random, digests }: ServerEnvironment,
+  settings: Settings,
+  jaas: string | null,
+): SaslServer | null {
+  const { saslSection, saslSuperPassword } = settings;
+  const users = jaas === null ? null : saslUsers(jaas, saslSection, saslSuperPassword);
+  if (users === null) return null;
+  if (digests.digest('MD5', NO_BYTES) === null)
+    throw new ConfigError('SASL DIGEST-MD5 needs MD5, which this machine refuses');
+  return new SaslServer(settings, { random, digests, users });
+}
+
+/** Audit records go to the server log unless the environment has an audit sink. */
+export function createAuditTrail(
+  { audit, logger, host }: ServerEnvironment,
+  access: AccessControl,
+  connections: ClientConnections,
+): AuditTrail {
+  const sink: AuditSink = audit ?? {
+    write: (line, failed) => logger.log(failed ? 'error' : 'info', `audit: ${line}`),
+  };
+  const serverUser = new Map(host.environment()).get('user.name') ?? '<NA>';
+  return new AuditTrail({ sink, access, serverUser, addressOf: (key) => connections.addressOf(key) });
+}
