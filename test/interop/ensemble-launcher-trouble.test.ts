@@ -14,7 +14,7 @@ import {
 import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { freePort } from '../support/ports.ts';
+import { freePorts } from '../support/ports.ts';
 import { temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
 import { connectRaw } from '../support/raw-client.ts';
@@ -64,7 +64,7 @@ function contentOf(directory: string): unknown {
 describe('before there is an ensemble', () => {
   test('a client port that is taken', async () => {
     const dir = temporaryDirectory();
-    const port = await freePort();
+    const [, , port = 0] = await freePorts(3);
     await take(port);
     // The last of the three.
     expectRefused(

@@ -1,33 +1,60 @@
 /**
- * Free TCP ports on 127.0.0.1 for servers a test starts.
- * Must hold: a port is given out once per process, and lies below the range from which systems pick ports for
- * outgoing connections (32768 on Linux), so that nobody takes it between the pick and the server's bind.
+ * Free TCP ports for the servers that a test starts.
+ *
+ * A port can stay unbound for a long time after it is picked: a server is stopped and restarted, or a follower binds
+ * its quorum port only when it becomes the leader. Checking that a port is free is therefore not enough when test
+ * files run concurrently. Each process reserves whole blocks of ports and returns each port only once.
  */
 
+import { randomInt } from 'node:crypto';
+import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
 
-const lowest = 12_000;
-const highest = 32_000;
-const given = new Set<number>();
+/** The range ends below the ports that Zooscope picks for local ensembles (20000 and up) and below ephemeral ports. */
+const FIRST_PORT = 12_000;
+const END_PORT = 20_000;
+const BLOCK_SIZE = 40;
+const BLOCK_COUNT = (END_PORT - FIRST_PORT) / BLOCK_SIZE;
+
+const reservedPorts: number[] = [];
 
 /** Picks this many different free ports. */
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
-  for (let attempt = 0; ports.length < count; attempt += 1) {
-    if (attempt > 1_000) throw new Error(`no ${count} free ports between ${lowest} and ${highest}`);
-    const port = lowest + Math.floor(Math.random() * (highest - lowest));
-    if (given.has(port) || !(await canListen(port))) continue;
-    given.add(port);
-    ports.push(port);
-  }
+  while (ports.length < count) ports.push(await freePort());
   return ports;
 }
 
 /** Picks one free port. */
 export async function freePort(): Promise<number> {
-  const [port] = await freePorts(1);
-  if (port === undefined) throw new Error('no free port');
-  return port;
+  for (;;) {
+    const port = reservedPorts.shift();
+    if (port === undefined) await reserveBlock();
+    else if (await canListen(port)) return port;
+  }
+}
+
+async function reserveBlock(): Promise<void> {
+  const offset = randomInt(BLOCK_COUNT);
+  for (let index = 0; index < BLOCK_COUNT; index++) {
+    const lockPort = FIRST_PORT + ((offset + index) % BLOCK_COUNT) * BLOCK_SIZE;
+    if (!(await tryLock(lockPort))) continue;
+    for (let port = lockPort + 1; port < lockPort + BLOCK_SIZE; port++) reservedPorts.push(port);
+    return;
+  }
+  throw new Error(`All ports from ${FIRST_PORT} to ${END_PORT - 1} are reserved. Stop other test runs and try again.`);
+}
+
+/** A UDP socket on a block's first port is the lock, because the system releases it however the process ends. */
+function tryLock(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = createSocket('udp4');
+    socket.once('error', () => socket.close(() => resolve(false)));
+    socket.bind({ address: '127.0.0.1', port, exclusive: true }, () => {
+      socket.unref();
+      resolve(true);
+    });
+  });
 }
 
 function canListen(port: number): Promise<boolean> {
