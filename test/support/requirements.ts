@@ -175,9 +175,10 @@ export function describeWith(names: readonly PartName[], title: string, body: ()
 function findJava(): JavaPart | undefined {
   const home = process.env['JAVA_HOME'];
   const candidates = [...(home ? [join(home, 'bin', executableName('java'))] : []), ...onPath('java')];
-  for (const command of candidates) {
-    // Starting it is the only proof: macOS has a /usr/bin/java that only offers a download.
-    if (isExecutable(command) && spawnSync(command, ['-version'], { stdio: 'ignore' }).status === 0) return { command };
+  for (const command of candidates.filter(isExecutable)) {
+    // macOS has a /usr/bin/java that only offers a download, so the command has to be tried there.
+    if (process.platform !== 'darwin' || spawnSync(command, ['-version'], { stdio: 'ignore' }).status === 0)
+      return { command };
   }
   return undefined;
 }
@@ -213,7 +214,8 @@ function jarVersion(directory: string): string | undefined {
 
 function findChromium(): ChromiumPart | undefined {
   const given = process.env['CHROMIUM_PATH'];
-  const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
+  // The headless shell comes first because it needs less CPU than the full browser.
+  const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
   const candidates = [...(given ? [given] : []), ...names.flatMap(onPath)];
   const executable = candidates.find(isExecutable);
   return executable === undefined ? undefined : { executable };

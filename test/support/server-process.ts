@@ -80,7 +80,8 @@ export interface ServerSpec extends Engine {
 const host = '127.0.0.1';
 const startTimeoutMs = 40_000;
 const stopTimeoutMs = 8_000;
-const pollMs = 25;
+const minPollMs = 25;
+const maxPollMs = 100;
 
 /** A handle on a server that is not started yet. */
 export function createServerProcess(spec: ServerSpec): ServerHandle {
@@ -156,11 +157,13 @@ export function createServerProcess(spec: ServerSpec): ServerHandle {
       }
     },
     async waitServing(timeoutMs = startTimeoutMs) {
-      const deadline = Date.now() + timeoutMs;
-      while (Date.now() < deadline) {
+      const startedAt = Date.now();
+      while (Date.now() < startedAt + timeoutMs) {
         if (!alive())
           throw failure(`ended with ${child?.exitCode ?? child?.signalCode ?? 'no process'} before it served`);
         if ((await handle.mode()) !== undefined) return;
+        // Each probe costs the server CPU time, so a slow start is probed less often.
+        const pollMs = Math.min(maxPollMs, minPollMs + (Date.now() - startedAt) / 10);
         await new Promise((resolve) => setTimeout(resolve, pollMs));
       }
       throw failure(`did not serve within ${timeoutMs} ms`);
