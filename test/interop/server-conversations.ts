@@ -6,6 +6,9 @@ import { randomConversation } from './server-random-talk.ts';
 import { sessionConversation } from './server-session-talk.ts';
 import { ask, open, type Conversation, type Room, type Talker } from './server-conversation.ts';
 
+/** The servers' tickTime. They limit session timeouts to between 2 and 20 ticks, which outlasts any run. */
+export const TICK_MS = 600_000;
+
 const ODD_PATHS = [
   '',
   '/',
@@ -434,7 +437,8 @@ export const conversations: readonly Conversation[] = [
   {
     name: 'sessions',
     async hold(room) {
-      await each([-1, 0, 1, 999, 1000, 5_000, 10_000, 10_001, 100_000_000, 0x7fff_ffff], async (timeoutMs) => {
+      const aroundLimits = [2 * TICK_MS, 20 * TICK_MS].flatMap((limit) => [limit - 1, limit, limit + 1]);
+      await each([-1, 0, 1, 10_000, ...aroundLimits, 100_000_000, 0x7fff_ffff], async (timeoutMs) => {
         await room.join(`timeout ${timeoutMs}`, { timeoutMs });
       });
       await room.join('old client', { readOnly: 'omit' });
@@ -574,7 +578,7 @@ const lastConversation: Conversation = {
   },
 };
 
-/** Conversations by chance alone when seeds are asked for: sessions that the others leave would expire meanwhile. */
+/** With ZOOSCOPE_SEEDS, only the random conversations run. */
 export const chosenConversations =
   process.env['ZOOSCOPE_SEEDS'] === undefined
     ? [...conversations, ...randomConversations, lastConversation]

@@ -9,7 +9,7 @@ import { apacheHas } from '../support/apache-releases.ts';
 import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
 import { describeWith } from '../support/requirements.ts';
 import { Room } from './server-conversation.ts';
-import { chosenConversations, holdAll } from './server-conversations.ts';
+import { chosenConversations, holdAll, TICK_MS } from './server-conversations.ts';
 
 /** Debian's 3.8.0 has the later rule for watch events, but not the one for exists. */
 const asApache = [`-Dzookeeper.zooscope.existsNeedsRead=${apacheHas('existsNeedsRead')}`];
@@ -20,9 +20,10 @@ describeWith(['java', 'zookeeper'], 'conversations with Apache ZooKeeper and wit
   let embedded = new Map<string, readonly string[]>();
 
   beforeAll(async () => {
-    // No container and no session that a conversation leaves behind goes meanwhile: the moment would be each server's own.
+    // Nothing may expire during the run. Each server would log the expiry at a different point in the conversations,
+    // and all later zxids would differ. Containers are checked hourly, and the shortest session lasts 20 minutes.
     const jvm = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=3600000'];
-    const config = { enforceQuota: 'true', tickTime: '6000' };
+    const config = { enforceQuota: 'true', tickTime: String(TICK_MS) };
     running = await Promise.all([
       startApacheStandalone({ config, jvm }),
       startEmbeddedStandalone({ config, jvm: [...jvm, ...asApache] }),

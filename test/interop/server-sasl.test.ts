@@ -280,9 +280,11 @@ describeWith(['java', 'zookeeper'], 'SASL with Apache ZooKeeper and with the emb
       const file = join(temporaryDirectory('zooscope-jaas-'), 'jaas.conf');
       writeFileSync(file, jaas);
       const properties = [...jvm, ...(withFile ? [`-Djava.security.auth.login.config=${file}`] : [])];
+      // Zxids are compared, so the sessions that earlier attempts abandon must not expire during the run.
+      const withLongSessions = { ...config, tickTime: '600000' };
       running = await Promise.all([
-        startApacheStandalone({ config, jvm: [...properties, '-Dfile.encoding=UTF-8'] }),
-        startEmbeddedStandalone({ config, jvm: properties }),
+        startApacheStandalone({ config: withLongSessions, jvm: [...properties, '-Dfile.encoding=UTF-8'] }),
+        startEmbeddedStandalone({ config: withLongSessions, jvm: properties }),
       ]);
     });
     afterAll(() => Promise.all(running.map((group) => group.stopAll())));

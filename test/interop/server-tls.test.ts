@@ -65,7 +65,8 @@ describeWith(['java', 'zookeeper', 'openssl'], 'TLS with Apache ZooKeeper and wi
         // What 3.8.0 speaks by itself. 3.9.5 speaks 1.3 alone, and a test takes up a session of 1.2.
         ...(name === 'apache' ? { 'ssl.enabledProtocols': 'TLSv1.2' } : {}),
       }),
-      config: { ...pemStores(authority, own), 'X509AuthenticationProvider.superUser': SUPER_USER },
+      // `stat` reports the zxid, so the sessions that earlier tests abandon must not expire during the run.
+      config: { tickTime: '600000', ...pemStores(authority, own), 'X509AuthenticationProvider.superUser': SUPER_USER },
       jvm: ['-Dfile.encoding=UTF-8'],
     });
   }, 60_000);
