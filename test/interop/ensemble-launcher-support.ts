@@ -5,6 +5,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
+import { quickJava } from '../support/apache.ts';
 import { guardProcess } from '../support/process-guard.ts';
 import { runKazoo, startKazoo } from '../support/kazoo.ts';
 import { fourLetterWord } from '../support/raw-client.ts';
@@ -57,7 +58,10 @@ export function launch(args: readonly string[], { env = {}, before }: LaunchOpti
   const line = [process.execPath, CLI, 'ensemble', ...args];
   const [command = '', ...rest] =
     before === undefined ? line : ['/bin/bash', '-c', `${before}; exec "$0" "$@"`, ...line];
-  const child = spawn(command, rest, { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(command, rest, {
+    env: { ...process.env, JVMFLAGS: quickJava().join(' '), ...env },
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   guardProcess(child);
   let out = '';
   let err = '';
