@@ -1,10 +1,6 @@
-/** The made-up clients of the fake backend: a broker, a worker whose connection is lost, one that nothing names. */
+/** Sample client sessions for unit tests: a broker, a disconnected worker and an unidentified client. */
 
-import type { CommandName } from '../../src/contract/contract.ts';
-import type { ClientSession, SessionsReport } from '../../src/contract/sessions.ts';
-import type { Handlers } from './fake-backend.ts';
-
-type SessionHandlers = Pick<Handlers, Extract<CommandName, `sessions.${string}`>>;
+import type { ClientSession } from '../../src/contract/sessions.ts';
 
 const nowMs = (): number => Date.now();
 
@@ -54,46 +50,3 @@ export const fakeClients = (): ClientSession[] => [
   }),
   client(0x1000a1f3c5e0007n, { address: '10.0.9.4:60218', own: true }),
 ];
-
-export function fakeSessions(): SessionHandlers {
-  const report = (connectionId: string): SessionsReport => ({
-    connectionId,
-    atMs: nowMs(),
-    servers: [{ server: 'zk1:2181', connections: 3, watches: 12, toldBy: 'cons', refused: [] }],
-    sessions: fakeClients(),
-    more: 0,
-    nodesBy: 'servers',
-    looked: [],
-    dumpLeft: false,
-    watchesAtMs: null,
-    setting: null,
-  });
-  return {
-    'sessions.list': ({ connectionId }) => report(connectionId),
-    'sessions.watches': () => ({ atMs: nowMs(), watches: 12 }),
-    'sessions.belongings': ({ session }) => ({
-      nodes: fakeClients().find((each) => each.session === session)?.nodes ?? [],
-      watched: null,
-    }),
-    'sessions.remembered': () => null,
-    'sessions.who': ({ path }) => ({
-      path,
-      owner: null,
-      watchers: null,
-      setting: null,
-      stat: {
-        czxid: 1n,
-        mzxid: 1n,
-        pzxid: 1n,
-        ctime: 0n,
-        mtime: 0n,
-        version: 0,
-        cversion: 0,
-        aversion: 0,
-        ephemeralOwner: 0n,
-        dataLength: 0,
-        numChildren: 0,
-      },
-    }),
-  };
-}

@@ -1,15 +1,7 @@
-/** Jobs and history in memory, for the view's harness and its tests: a running job, ended ones, a preview, an undo. */
+/** Sample transfer jobs and their items, for unit tests. */
 
-import type { HistoryEntry, HistoryOperation } from '../../src/contract/history.ts';
-import type {
-  AnyTransferWork,
-  TransferAction,
-  TransferItem,
-  TransferJob,
-  TransferNode,
-} from '../../src/contract/transfer.ts';
+import type { AnyTransferWork, TransferAction, TransferItem, TransferJob } from '../../src/contract/transfer.ts';
 
-const text = (value: string): Uint8Array<ArrayBuffer> => new TextEncoder().encode(value) as Uint8Array<ArrayBuffer>;
 const taking = { ephemerals: false, acl: true };
 
 /** A job in the middle of its work. */
@@ -167,81 +159,4 @@ export function fakeItems(job: TransferJob): TransferItem[] {
     item('services/big', 'fail', { reason: 'tooBig', dataLength: 1_400_000 }),
     item('tokens', 'fail', { reason: 'aclMasked' }),
   ];
-}
-
-/** Two sides that differ. */
-export function fakeDifference(): { a: TransferNode; b: TransferNode } {
-  const node = (data: string, hash: string): TransferNode => ({
-    data: text(data),
-    acl: [
-      { perms: 31, id: { scheme: 'digest', id: `ops:${hash}` } },
-      { perms: 1, id: { scheme: 'world', id: 'anyone' } },
-    ],
-    aclMasked: false,
-    kind: 'persistent',
-    ttlMs: null,
-    stat: null,
-  });
-  return {
-    a: node('{\n  "url": "jdbc:mysql://db1/orders",\n  "poolSize": 20,\n  "readOnly": false\n}\n', 'Zm9v='),
-    b: node('{\n  "url": "jdbc:mysql://db2/orders",\n  "poolSize": 40,\n  "readOnly": false\n}\n', 'YmFy='),
-  };
-}
-
-export function fakeOperations(): HistoryOperation[] {
-  const base = { ensemble: 'orders-prod', profileId: 'p1' } as const;
-  return [
-    {
-      ...base,
-      operationId: 'o1',
-      atMs: Date.now() - 3_600_000,
-      kind: 'transfer',
-      path: '/config',
-      nodes: 44,
-      bytes: 18_300,
-      state: 'done',
-    },
-    {
-      ...base,
-      operationId: 'o2',
-      atMs: Date.now() - 7_200_000,
-      kind: 'delete',
-      path: '/services/catalog/old',
-      nodes: 1_000,
-      bytes: 410_000,
-      state: 'undone',
-    },
-    {
-      ...base,
-      operationId: 'o3',
-      atMs: Date.now() - 9_000_000,
-      kind: 'setData',
-      path: '/config/database',
-      nodes: 1,
-      bytes: 92,
-      state: 'done',
-    },
-    {
-      ...base,
-      operationId: 'o4',
-      atMs: Date.now() - 90_000_000,
-      kind: 'setAcl',
-      path: '/config/limits',
-      nodes: 1,
-      bytes: 0,
-      state: 'kept',
-    },
-  ];
-}
-
-export function fakeEntries(operation: HistoryOperation): HistoryEntry[] {
-  const action = operation.kind === 'delete' ? 'delete' : operation.kind === 'setAcl' ? 'setAcl' : 'setData';
-  return Array.from({ length: operation.nodes }, (_, index) => ({
-    index,
-    path: index === 0 ? operation.path : `${operation.path}/node-${index}`,
-    action,
-    dataLength: 92,
-    kind: 'persistent',
-    undone: operation.state === 'undone',
-  }));
 }

@@ -1,4 +1,4 @@
-/** A tree of nodes in memory with a small sample in it, for the fake backend: plain, exact enough to look at. */
+/** An in-memory tree of znodes for unit tests of the view. */
 
 import type { RowStat } from '../../src/contract/nodes.ts';
 import type { InferOutput } from 'valibot';
@@ -13,8 +13,6 @@ export interface FakeNode {
   readonly children: Map<string, FakeNode>;
   /** This session may not read it. */
   locked: boolean;
-  /** Listing it takes this long, ms. */
-  slowMs: number;
   /** Listing it fails with this code. */
   failsWith: string | null;
 }
@@ -46,7 +44,7 @@ export class FakeTree {
       dataLength: data?.length ?? 0,
       numChildren: 0,
     };
-    return { data, acl: OPEN, stat, children: new Map(), locked: false, slowMs: 0, failsWith: null };
+    return { data, acl: OPEN, stat, children: new Map(), locked: false, failsWith: null };
   }
 
   find(path: string): FakeNode | undefined {
@@ -121,62 +119,4 @@ export class FakeTree {
     }
     return out;
   }
-}
-
-const SESSION = 0x1000_0a3b_5c70_0004n;
-
-/** The tree that the screens are looked at with. */
-export function sampleTree(): FakeTree {
-  const tree = new FakeTree();
-  tree.put('/zookeeper/config', 'server.1=zk1:2888:3888:participant;0.0.0.0:2181\nversion=100000000');
-  tree.put('/zookeeper/quota');
-  tree.put(
-    '/config/app',
-    JSON.stringify(
-      { name: 'orders', replicas: 3, features: { search: true, beta: false }, hosts: ['a', 'b'] },
-      null,
-      2,
-    ),
-  );
-  tree.put('/config/feature-flags', '{"checkout":"on","recommendations":"canary"}');
-  tree.put(
-    '/config/log4j.properties',
-    'log4j.rootLogger=INFO, stdout\nlog4j.appender.stdout=org.apache.log4j.ConsoleAppender\n',
-  );
-  tree.put('/config/service.yaml', 'service:\n  name: orders\n  port: 8080\n');
-  for (const id of [1, 2, 3]) {
-    tree.put(
-      `/kafka/brokers/ids/${id}`,
-      JSON.stringify({ host: `broker-${id}.internal`, port: 9092, version: 5 }),
-      SESSION + BigInt(id),
-    );
-  }
-  for (const topic of ['__consumer_offsets', 'orders', 'payments', 'shipments']) {
-    for (let partition = 0; partition < 12; partition++)
-      tree.put(`/kafka/brokers/topics/${topic}/partitions/${partition}/state`, '{"leader":1}');
-  }
-  tree.put('/kafka/controller', '{"version":2,"brokerid":1,"timestamp":"1790000123456"}', SESSION);
-  tree.put('/kafka/controller_epoch', '17');
-  for (let i = 0; i < 14; i++)
-    tree.put(`/locks/checkout/lock-${String(4_210 + i).padStart(10, '0')}`, null, SESSION + BigInt(i));
-  for (let i = 0; i < 300; i++) tree.put(`/queue/qn-${String(i).padStart(10, '0')}`, `job ${i}`);
-  for (let i = 0; i < 100_000; i++) tree.put(`/many/item-${String(i).padStart(8, '0')}`, null);
-  tree.put('/secrets/database', 'hunter2').locked = true;
-  const secrets = tree.find('/secrets');
-  if (secrets !== undefined) {
-    secrets.locked = true;
-    secrets.failsWith = 'NoAuth';
-  }
-  tree.put('/slow').slowMs = 4_000;
-  tree.put('/slow/child');
-  tree.put('/unsteady').failsWith = 'ConnectionLoss';
-  tree.put('/empty', '');
-  tree.put(
-    '/blob',
-    Uint8Array.from({ length: 3_000 }, (_, i) => (i * 31) & 255),
-  );
-  tree.put('/订单服务/配置', '{"语言":"中文"}');
-  tree.put('/services/a-very-long-service-name-that-does-not-fit-in-a-narrow-pane-at-all/providers', null);
-  for (let depth = 1; depth <= 12; depth++) tree.put(`/deep${'/level'.repeat(depth)}`);
-  return tree;
 }
