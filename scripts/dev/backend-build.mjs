@@ -1,0 +1,66 @@
+/** Builds the backend for the dev server, and builds it again whenever one of its source files changes. */
+import { cpSync, mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'vite';
+
+/**
+ * Starts the watcher. It runs until this process exits.
+ *
+ * @param {object} options
+ * @param {string} options.root the repository
+ * @param {string} options.appDirectory receives the build
+ * @param {import('vite').UserConfig} options.mainConfig the `main` section of the production build
+ * @param {() => void} options.onBuilt
+ * @param {(message: string) => void} options.onError
+ */
+export async function watchBackend({ root, appDirectory, mainConfig, onBuilt, onError }) {
+  createAppDirectory(root, appDirectory);
+  const result = await build({
+    root,
+    configFile: false,
+    logLevel: 'silent',
+    publicDir: false,
+    ssr: { noExternal: true },
+    build: {
+      ssr: true,
+      outDir: join(appDirectory, 'out', 'main'),
+      // The previous build has to stay usable when the next one fails.
+      emptyOutDir: false,
+      target: mainConfig.build?.target ?? false,
+      sourcemap: true,
+      minify: false,
+      watch: { buildDelay: 50 },
+      rolldownOptions: {
+        input: {
+          cli: join(root, 'src/hosts/cli/main.ts'),
+          server: join(root, 'src/hosts/server/main.ts'),
+          kerberos: join(root, 'src/platform/kerberos/gss-main.ts'),
+        },
+        external: mainConfig.build?.rolldownOptions?.external ?? [],
+        // Chunk names have no hash, so a rebuild overwrites the old files instead of adding to them.
+        output: { format: 'es', entryFileNames: '[name].js', chunkFileNames: 'chunks/[name].js' },
+      },
+    },
+  });
+  const watcher = /** @type {import('vite').Rolldown.RolldownWatcher} */ (result);
+  watcher.on('event', (event) => {
+    if (event.code === 'BUNDLE_END') onBuilt();
+    else if (event.code === 'ERROR') onError(event.error.message);
+  });
+}
+
+/**
+ * Creates the layout of an installed package. The backend looks for its files next to the nearest package.json
+ * (src/hosts/app-files.ts), so it starts its servers from this build and never touches the production build.
+ *
+ * @param {string} root
+ * @param {string} appDirectory
+ */
+function createAppDirectory(root, appDirectory) {
+  rmSync(appDirectory, { recursive: true, force: true });
+  // The web host needs this folder, but it stays empty because Vite serves the view.
+  mkdirSync(join(appDirectory, 'out', 'renderer'), { recursive: true });
+  for (const name of ['package.json', 'resources']) {
+    cpSync(join(root, name), join(appDirectory, name), { recursive: true });
+  }
+}
