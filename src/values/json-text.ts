@@ -16,7 +16,8 @@ export interface TextProblem<Fault extends string> {
 export type JsonProblem = TextProblem<JsonFault>;
 
 const DEPTH_MAX = 10_000;
-const STRING = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y;
+/** The repetition is bounded because an unbounded one overflows the regex stack on a string of about 10 MB. */
+const STRING_CHUNK = /(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})){1,10000}/y;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.+-])/y;
 const WORD = /(?:true|false|null)(?![\w.+-])/y;
 
@@ -157,6 +158,7 @@ function misplaced(kind: Token['kind'], expect: Expected, inside: '{' | '[' | un
   }
 }
 
+/** jsonc-parser's scanner is not used here: it is about twice as slow, and far slower on strings with many escapes. */
 function nextToken(text: string, from: number): Token | { fault: JsonFault; at: number } {
   let start = from;
   while (start < text.length && isSpace(text.charCodeAt(start))) start++;
@@ -165,12 +167,19 @@ function nextToken(text: string, from: number): Token | { fault: JsonFault; at: 
   if (char === ',' || char === ':' || char === '{' || char === '}' || char === '[' || char === ']')
     return { kind: char, start, end: start + 1 };
   if (char === '"') {
-    const end = matchEnd(STRING, text, start);
+    const end = findStringEnd(text, start);
     return end === -1 ? { fault: 'string', at: start } : { kind: 'string', start, end };
   }
   const isNumber = char === '-' || (char >= '0' && char <= '9');
   const end = matchEnd(isNumber ? NUMBER : WORD, text, start);
   return end === -1 ? { fault: isNumber ? 'number' : 'value', at: start } : { kind: 'scalar', start, end };
+}
+
+/** Returns the offset after the closing quote, or -1 if the string is invalid. */
+function findStringEnd(text: string, start: number): number {
+  let at = start + 1;
+  while (at !== -1 && text.charAt(at) !== '"') at = matchEnd(STRING_CHUNK, text, at);
+  return at === -1 ? -1 : at + 1;
 }
 
 const isSpace = (unit: number): boolean => unit === 0x20 || unit === 0x0a || unit === 0x0d || unit === 0x09;

@@ -85,6 +85,12 @@ describe('JSON', () => {
     expect(formatJson('{"a":1}', '\r\n')).toBe('{\r\n  "a": 1\r\n}');
   });
 
+  it('accepts a string of 10 MB, and rejects it without its closing quote', () => {
+    const text = JSON.stringify('x'.repeat(10_000_000));
+    expect(jsonProblem(text)).toBeNull();
+    expect(jsonProblem(text.slice(0, -1))).toMatchObject({ fault: 'string', at: 0 });
+  });
+
   it('survives deep nesting and 800 kB in one line, quickly', () => {
     expect(jsonProblem('['.repeat(20_000))).toMatchObject({ fault: 'deep' });
     const line = JSON.stringify(
