@@ -123,7 +123,7 @@ const widgetPackages = ['@lucide/vue', 'pinia', 'reka-ui', 'vue', 'vue-i18n'];
 /** @type {readonly Zone[]} */
 export const zones = [
   pure('base', 'src/base/', []),
-  pure('model', 'src/model/', values('base')),
+  pure('model', 'src/model/', values('base'), ['diff']),
   pure('values', 'src/values/', values('base'), ['pako']),
   pure('filter', 'src/filter/', values('base', 'model', 'values'), ['jsonc-parser', 're2js']),
   pure('wire', 'src/wire/', values('base', 'model')),

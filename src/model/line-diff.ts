@@ -1,49 +1,56 @@
-/** Which lines of two short texts differ: those outside their longest common subsequence. Pure. */
+/** Finds the lines in which two texts differ: those outside their longest common subsequence. Pure. */
 
-/** Beyond this many pairs of lines everything between the common ends is called changed. */
-const PAIRS_MAX = 250_000;
+import { diffArrays, type ArrayChange } from 'diff';
 
+/** Texts with at most this many pairs of lines are always compared exactly. */
+const MAX_EXACT_PAIRS = 250_000;
+/** The Myers algorithm takes up to lines × edits steps, so larger texts have a limit on both edits and steps. */
+const MAX_EDITS = 1_000;
+const MAX_STEPS = 20_000_000;
+
+/** Zero-based line numbers, in ascending order. */
 export interface ChangedLines {
   readonly before: ReadonlySet<number>;
   readonly after: ReadonlySet<number>;
 }
 
+/** If two large texts differ too much, all lines between their common prefix and suffix count as changed. */
 export function changedLines(before: readonly string[], after: readonly string[]): ChangedLines {
   let start = 0;
   while (start < before.length && start < after.length && before[start] === after[start]) start++;
-  let endA = before.length;
-  let endB = after.length;
-  while (endA > start && endB > start && before[endA - 1] === after[endB - 1]) {
-    endA--;
-    endB--;
+  let beforeEnd = before.length;
+  let afterEnd = after.length;
+  while (beforeEnd > start && afterEnd > start && before[beforeEnd - 1] === after[afterEnd - 1]) {
+    beforeEnd--;
+    afterEnd--;
   }
-  const kept = keptPairs(before.slice(start, endA), after.slice(start, endB));
-  const rest = (from: number, to: number, same: ReadonlySet<number>): Set<number> => {
-    const out = new Set<number>();
-    for (let at = from; at < to; at++) if (!same.has(at - from)) out.add(at);
-    return out;
-  };
-  return { before: rest(start, endA, kept.a), after: rest(start, endB, kept.b) };
+  const changes = diffWithinLimits(before.slice(start, beforeEnd), after.slice(start, afterEnd));
+  const removals = changes.filter(({ added }) => !added);
+  const additions = changes.filter(({ removed }) => !removed);
+  return { before: collectLineNumbers(removals, start), after: collectLineNumbers(additions, start) };
 }
 
-function keptPairs(a: readonly string[], b: readonly string[]): { a: Set<number>; b: Set<number> } {
-  const kept = { a: new Set<number>(), b: new Set<number>() };
-  if (a.length * b.length > PAIRS_MAX) return kept;
-  // lengths[i][j]: the longest common subsequence of a from i and b from j, in one flat table.
-  const width = b.length + 1;
-  const lengths = new Uint32Array((a.length + 1) * width);
-  const at = (i: number, j: number): number => lengths[i * width + j] as number;
-  for (let i = a.length - 1; i >= 0; i--) {
-    for (let j = b.length - 1; j >= 0; j--) {
-      lengths[i * width + j] = a[i] === b[j] ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
-    }
+type Change = Pick<ArrayChange<string>, 'added' | 'removed' | 'count'>;
+
+function diffWithinLimits(before: string[], after: string[]): readonly Change[] {
+  const lines = before.length + after.length;
+  const isSmall = before.length * after.length <= MAX_EXACT_PAIRS;
+  const maxEditLength = isSmall ? lines : Math.min(MAX_EDITS, Math.floor(MAX_STEPS / lines));
+  return (
+    diffArrays(before, after, { maxEditLength }) ?? [
+      { added: false, removed: true, count: before.length },
+      { added: true, removed: false, count: after.length },
+    ]
+  );
+}
+
+/** @param changes the unchanged and changed runs of one text, beginning at line `start` */
+function collectLineNumbers(changes: readonly Change[], start: number): Set<number> {
+  const numbers = new Set<number>();
+  let line = start;
+  for (const { added, removed, count } of changes) {
+    if (added || removed) for (let offset = 0; offset < count; offset++) numbers.add(line + offset);
+    line += count;
   }
-  for (let i = 0, j = 0; i < a.length && j < b.length;) {
-    if (a[i] === b[j]) {
-      kept.a.add(i++);
-      kept.b.add(j++);
-    } else if (at(i + 1, j) >= at(i, j + 1)) i++;
-    else j++;
-  }
-  return kept;
+  return numbers;
 }
