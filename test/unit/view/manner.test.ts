@@ -32,14 +32,15 @@ describe('words', () => {
 });
 
 describe('parts', () => {
+  // Prettier may break a line inside any of these constructs, so the patterns allow whitespace there.
   test.each([
-    ['the clipboard', /clipboard\.write/, ['app.ts', 'use-copy.ts']],
-    ['chance', /Math\.random|crypto\.(randomUUID|getRandomValues)/, ['random-id.ts']],
+    ['the clipboard', /clipboard\s*\.write/, ['app.ts', 'use-copy.ts']],
+    ['chance', /Math\.random|crypto\s*\.(randomUUID|getRandomValues)/, ['random-id.ts']],
     ['a filter', /\stype="search"/, ['FilterField.vue']],
-    ['the arrow of a sorted column', /\? Arrow(Up|Down) :/, ['SortButton.vue']],
-    ['a path that is made visible twice', /\b(t|count)\([^\n]*[{,] path: visible\(/, []],
+    ['the arrow of a sorted column', /\?\s+Arrow(Up|Down)\s+:/, ['SortButton.vue']],
+    ['a path that is made visible twice', /\b(t|count)\([^;]*[{,]\s+path:\s+visible\(/, []],
     ['a format beside useFormat', /\.toLocale(Date|Time)?String\(/, []],
-    ['type or colour beside the tokens', /font-(size|weight): \d|: #[\da-f]{3,8};|\b(rgba?|oklch)\(/, []],
+    ['type or colour beside the tokens', /font-(size|weight): \d|:\s+#[\da-f]{3,8};|\b(rgba?|oklch)\(/, []],
   ])('%s', (_what, sign, owners) => {
     expect(
       sources
@@ -51,9 +52,14 @@ describe('parts', () => {
 
   test('the button that acts is the last of a dialog', () => {
     const acts = /variant="[^"]*(primary|danger)/;
-    const footers = sources
-      .map(({ name, text }) => ({ name, footer: /#footer>(.*)<\/Dialog>/s.exec(text)?.[1] ?? '' }))
-      .filter(({ footer }) => acts.test(footer));
+    const allFooters = sources
+      .filter(({ text }) => text.includes('#footer') && /<Dialog\b/.test(text))
+      .map(({ name, text }) => ({ name, footer: /#footer\s*>(.*)<\/Dialog\s*>/s.exec(text)?.[1] ?? '' }));
+    expect(
+      allFooters.filter(({ footer }) => footer === ''),
+      'footers that the pattern does not find',
+    ).toEqual([]);
+    const footers = allFooters.filter(({ footer }) => acts.test(footer));
     expect(footers.length).toBeGreaterThan(20);
     expect(footers.filter(({ footer }) => !acts.test(footer.slice(footer.lastIndexOf('<Button'))))).toEqual([]);
   });

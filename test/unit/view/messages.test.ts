@@ -81,7 +81,7 @@ describe('messages', () => {
 
   test('every row of the live feed has a word', () => {
     const told = sourcesOf('services').flatMap((text) => [
-      ...text.matchAll(/feed\.add(Write\(|\(\{ kind: 'session', type: )'(\w+)'/g),
+      ...text.matchAll(/feed\s*\.add(Write\(|\(\{\s*kind: 'session',\s*type:)\s*'(\w+)'/g),
     ]);
     expect(told.length).toBeGreaterThan(5);
     for (const [, how, type] of told)
