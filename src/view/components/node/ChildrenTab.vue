@@ -3,27 +3,21 @@
  * The children of a node as a table: what each holds in a line, how large, when changed. A click opens one; with a key
  * held, or on its box, it chooses rows to do something to all of them.
  */
-import { Lock, Zap } from '@lucide/vue';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { joinPath } from '../../../model/zpath.ts';
-import { visible, visibleValue } from '../../../model/visible-text.ts';
-import { isSecret } from '../../../values/secrets.ts';
 import { canDo, type NodeCommandId } from '../../base/commands.ts';
 import { commandFor } from '../../base/key-bindings.ts';
-import { decodedName } from '../../../model/zpath.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { SORTED_MAX, SORTINGS, useChildrenTable, type Brief, type Sorting } from '../../stores/children.ts';
+import { SORTED_MAX, SORTINGS, useChildrenTable, type Sorting } from '../../stores/children.ts';
 import { isMac } from '../../stores/commands.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import Badge from '../base/Badge.vue';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import RowList from '../base/RowList.vue';
-import NodeName from '../base/NodeName.vue';
 import { useOnScreen } from '../base/use-on-screen.ts';
 import Waiting from '../base/Waiting.vue';
 import ChoiceBox from '../view/ChoiceBox.vue';
@@ -32,6 +26,8 @@ import ChosenBar from '../view/ChosenBar.vue';
 import FilterField from '../view/FilterField.vue';
 import SortButton from '../view/SortButton.vue';
 import { pressOnChosen, useChosenRows } from '../view/use-chosen-rows.ts';
+import ChildNameCell from './ChildNameCell.vue';
+import ChildValueCell from './ChildValueCell.vue';
 import { useManyCommands } from './use-many-commands.ts';
 import { useNodeAccess } from './use-node-access.ts';
 import { NODE_COMMANDS, useNodeCommands } from './use-node-commands.ts';
@@ -104,19 +100,6 @@ function sort(by: Sorting): void {
 
 const sorted = (by: Sorting): 'ascending' | 'descending' | undefined =>
   order.value.by === by ? (order.value.descending ? 'descending' : 'ascending') : undefined;
-
-const isHidden = (name: string): boolean => app.settings.hideSecrets && isSecret(joinPath(path, name));
-
-function valueOf(brief: Brief | undefined, hidden: boolean): string {
-  const { value, stat } = brief ?? {};
-  if (value === undefined) return '';
-  if (value.kind === 'none')
-    return (stat?.numChildren ?? 0) > 0 ? count('node.children.wide', stat?.numChildren ?? 0) : '';
-  if (value.kind !== 'text') return t(`node.children.${value.kind}`);
-  return hidden
-    ? t('value.secrets.brief')
-    : visibleValue(app.settings.hideSecrets ? (value.masked ?? value.text) : value.text);
-}
 
 function open(name: string | undefined, keep: boolean): void {
   if (name === undefined) return;
@@ -227,25 +210,8 @@ watch(
             @dblclick.stop
             ><ChoiceBox :state="chosen.stateOf([item])"
           /></span>
-          <span class="name named mono" :title="visible(item)">
-            <NodeName :name="item" />
-            <span v-if="decodedName(item) !== null" class="decoded truncate">{{
-              visible(decodedName(item) ?? '')
-            }}</span>
-            <Zap
-              v-if="(table.briefOf(item)?.stat?.ephemeralOwner ?? 0n) !== 0n"
-              class="sign"
-              :size="12"
-              role="img"
-              :aria-label="t('node.delete.ephemeral')"
-            />
-            <Lock v-if="table.briefOf(item)?.locked" class="sign" :size="12" aria-hidden="true" />
-          </span>
-          <span class="value mono truncate" :class="isHidden(item) ? 'none' : table.briefOf(item)?.value.kind">
-            <Badge v-if="table.briefOf(item)?.layers" class="layers">{{ table.briefOf(item)?.layers }}</Badge>{{
-              valueOf(table.briefOf(item), isHidden(item))
-            }}
-          </span>
+          <ChildNameCell class="name" :name="item" :brief="table.briefOf(item)" />
+          <ChildValueCell class="value" :path="joinPath(path, item)" :brief="table.briefOf(item)" />
           <span class="size numeric">{{
             table.briefOf(item)?.stat?.dataLength ? bytes(table.briefOf(item)?.stat?.dataLength ?? 0) : ''
           }}</span>
@@ -332,19 +298,6 @@ watch(
   grid-column: 2;
 }
 
-.named {
-  display: flex;
-  align-items: center;
-  gap: var(--s-2);
-  min-width: 0;
-}
-
-.decoded {
-  flex: none;
-  max-width: 70%;
-  color: var(--text-muted);
-}
-
 .value {
   grid-column: 3;
 }
@@ -382,27 +335,6 @@ watch(
 .size,
 .changed {
   color: var(--text-muted);
-}
-
-.layers {
-  font-family: var(--font-ui);
-  margin-right: var(--s-2);
-}
-
-/* Not what the node holds, but what it is. */
-.none,
-.long,
-.binary,
-.denied {
-  color: var(--text-faint);
-  font-family: var(--font-ui);
-}
-
-.sign {
-  display: inline-block;
-  margin-inline-start: 4px;
-  color: var(--text-faint);
-  vertical-align: -1px;
 }
 
 @container (max-width: 520px) {

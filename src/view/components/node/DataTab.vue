@@ -5,19 +5,16 @@ import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue'
 import { settleEdits } from '../../base/pending-edits.ts';
 import HexEditor from '../../editor/HexEditor.vue';
 import type { KeyboardState } from '../../editor/tab-leaves.ts';
-import { minifyJson } from '../../../values/json-text.ts';
 import { LAYERS } from '../../../values/layers.ts';
 import { READERS } from '../../../values/readers.ts';
 import { isEncoding, namesOf } from '../../editor/value/layered-value.ts';
-import { VIEW_MODES, languageOf, type ViewMode } from '../../editor/value/view-mode.ts';
-import { minifyXml } from '../../editor/value/xml-layout.ts';
+import { languageOf } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { visible } from '../../../model/visible-text.ts';
-import { nodeName } from '../../../model/zpath.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import { dataOf, isDirty, useNodeStore, type NodeData, type NodeDoc } from '../../stores/node.ts';
+import { dataOf, isDirty, useNodeStore, type NodeDoc } from '../../stores/node.ts';
 import { unwritableOf } from '../../stores/node-doc.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Badge from '../base/Badge.vue';
@@ -25,10 +22,7 @@ import Button from '../base/Button.vue';
 import AllowWrites from '../connection/AllowWrites.vue';
 import IconButton from '../base/IconButton.vue';
 import Menu from '../base/Menu.vue';
-import type { MenuItem } from '../base/menu-item.ts';
-import Select from '../base/Select.vue';
 import { useCommand } from '../base/use-command.ts';
-import { useUndoAction } from '../history/use-undo-action.ts';
 import LayerBar from '../value/LayerBar.vue';
 import LayerNotes from '../value/LayerNotes.vue';
 import SecretsNote from '../value/SecretsNote.vue';
@@ -37,15 +31,16 @@ import { useReading } from '../value/use-reading.ts';
 import { useViewChoice } from '../value/use-view-choice.ts';
 import DataNotes from './DataNotes.vue';
 import DataStatus from './DataStatus.vue';
-import { chooseFile, saveAsFile } from './files.ts';
 import LookSwitch from './LookSwitch.vue';
 import NoteBar from './NoteBar.vue';
 import PartTools from './PartTools.vue';
 import ReadInfo from './ReadInfo.vue';
 import SaveReview from './SaveReview.vue';
+import { useDataMenu } from './use-data-menu.ts';
 import type { NodeAccess } from './use-node-access.ts';
-import { layoutOf } from './use-look.ts';
+import { useSaveValue } from './use-save-value.ts';
 import { useValueView } from './use-value-view.ts';
+import ViewModeSelect from './ViewModeSelect.vue';
 
 const MonacoEditor = defineAsyncComponent(() => import('../../editor/MonacoEditor.vue'));
 const ValueTable = defineAsyncComponent(() => import('../value/ValueTable.vue'));
@@ -59,7 +54,6 @@ const { bytes } = useFormat();
 const nodes = useNodeStore();
 const toasts = useToastsStore();
 const dialogs = useDialogsStore();
-const undoAction = useUndoAction();
 type Editor = InstanceType<(typeof import('../../editor/MonacoEditor.vue'))['default']>;
 const storedEditor = useTemplateRef<Editor>('storedEditor');
 const readingEditor = useTemplateRef<Editor>('readingEditor');
@@ -120,35 +114,8 @@ const dirty = computed(() => isDirty(latest.value));
 const size = computed(() => data.value?.length ?? 0);
 const tooLarge = computed(() => size.value > access.dataBytesMax);
 const textReadOnly = computed(() => access.readOnly || shown.value.textLocked);
-const canSave = computed(
-  () =>
-    dirty.value &&
-    !tooLarge.value &&
-    unwritable.value === null &&
-    access.canWrite &&
-    latest.value.busy !== 'saving' &&
-    !latest.value.gone,
-);
 const inEditor = computed(() => fixedText.value === null && look.value !== 'table');
 const isHex = computed(() => inEditor.value && shown.value.mode === 'hex');
-const layout = computed(() => layoutOf(shown.value.mode));
-
-const modeOptions = computed(() =>
-  VIEW_MODES.map((value) => ({
-    value,
-    label:
-      value === 'auto'
-        ? t('node.data.autoAs', { mode: t(`node.data.modes.${autoMode.value}`) })
-        : t(`node.data.modes.${value}`),
-  })),
-);
-/** What Auto shows, or would while another mode is chosen. */
-const autoMode = computed<ViewMode>(() => {
-  if (mode.value === 'auto') return reading.value === null ? shown.value.mode : 'json';
-  const { kind } = view.detected.value;
-  if (kind === 'null' || kind === 'empty') return 'text';
-  return kind === 'binary' ? 'hex' : kind;
-});
 
 const problem = computed(() => {
   const found = view.problem.value;
@@ -162,129 +129,22 @@ const problem = computed(() => {
   return { line, column, text: t('node.data.problemAt', { line, column, what }) };
 });
 
-/** A save was asked for while another one ran: what was typed since is saved behind it. */
-let again = false;
-
-/** What would be saved is on screen, to be said yes to. */
-const reviewing = ref<boolean>(false);
-
-/** Saves, or asks first: on production, and before JSON or XML is broken. What somebody changed meanwhile needs no question: the save is refused, and shows it. */
-async function save(): Promise<void> {
-  settleEdits();
-  if (reviewing.value) return;
-  view.checkNow();
-  if ((access.production || problem.value !== null) && canSave.value && latest.value.theirs === null)
-    reviewing.value = true;
-  else await write();
-}
-
-async function write(): Promise<void> {
-  reviewing.value = false;
-  again = latest.value.busy === 'saving';
-  if (!canSave.value) return;
-  if (await nodes.save(doc.connectionId, doc.path)) {
-    // JSON that was saved with a slip stays in its editor, to be mended and packed again.
-    if (!packs.value && problem.value === null) view.detectAgain();
-    const version = nodes.doc(doc.connectionId, doc.path)?.base?.stat.version ?? '';
-    toasts.say(
-      t('node.data.saved', { path: doc.path, version }),
-      'success',
-      undoAction(doc.connectionId, doc.path),
-      doc.connectionId,
-    );
-  }
-  if (again) await save();
-}
-
-/** Changes the value itself, as an edit. */
-function reshape(how: ((text: string, lineBreak?: string) => string | null) | null): void {
-  settleEdits();
-  const next = how?.(text.value, text.value.includes('\r\n') ? '\r\n' : '\n') ?? null;
-  if (next === null)
-    return toasts.say(t('node.data.notLaidOut', { mode: t(`node.data.modes.${shown.value.mode}`) }), 'info');
-  view.typed(next);
-}
-
-async function load(put: (bytes: NodeData) => void): Promise<void> {
-  try {
-    const file = await chooseFile();
-    if (file === null) return;
-    put(file.bytes);
-    toasts.say(
-      t('node.data.loaded', { name: file.name, size: bytes(file.bytes.length) }),
-      'info',
-      undefined,
-      doc.connectionId,
-    );
-  } catch (thrown) {
-    toasts.fail(t('node.data.loadFailed'), thrown);
-  }
-}
-
-function setLineEnding(ending: 'lf' | 'crlf'): void {
-  settleEdits();
-  view.setLineEnding(ending);
-}
-
-function download(what: typeof data): void {
-  settleEdits();
-  saveAsFile(nodeName(doc.path) || 'root', what.value ?? new Uint8Array(0));
-}
-
-const menu = computed<MenuItem[]>(() => [
-  ...(layout.value === null || access.readOnly
-    ? []
-    : [
-        { id: 'format', label: t('node.data.format'), disabled: textReadOnly.value, run: () => reshape(layout.value) },
-        {
-          id: 'minify',
-          label: t('node.data.minify'),
-          disabled: textReadOnly.value,
-          run: () => reshape(shown.value.mode === 'json' ? (value) => minifyJson(value) : minifyXml),
-        },
-        { kind: 'separator' as const, id: 's0' },
-      ]),
-  {
-    id: 'null',
-    label: t('node.data.setNull'),
-    disabled: access.readOnly || data.value === null,
-    run: () => view.put(null),
-  },
-  {
-    id: 'empty',
-    label: t('node.data.setEmpty'),
-    disabled: access.readOnly || data.value?.length === 0,
-    run: () => layers.replace(new Uint8Array(0)),
-  },
-  { kind: 'separator', id: 's1' },
-  {
-    id: 'layers',
-    label: t('value.showLayers'),
-    disabled: hasLayers.value || layersAsked.value,
-    run: () => (layersAsked.value = true),
-  },
-  {
-    id: 'lf',
-    label: t('node.data.useLf'),
-    disabled: textReadOnly.value || isHex.value || view.lineEnding.value !== 'crlf',
-    run: () => setLineEnding('lf'),
-  },
-  {
-    id: 'crlf',
-    label: t('node.data.useCrlf'),
-    disabled: textReadOnly.value || isHex.value || view.lineEnding.value !== 'lf',
-    run: () => setLineEnding('crlf'),
-  },
-  { kind: 'separator', id: 's2' },
-  { id: 'load', label: t('node.data.loadFile'), disabled: access.readOnly, run: () => void load(layers.replace) },
-  { id: 'download', label: t('node.data.saveFile'), disabled: data.value === null, run: () => download(data) },
-  ...(opened.value.layers.length === 0
-    ? []
-    : [
-        { id: 'loadContent', label: t('value.loadContent'), disabled: access.readOnly, run: () => void load(view.put) },
-        { id: 'saveContent', label: t('value.saveContent'), run: () => download(content) },
-      ]),
-]);
+const { canSave, reviewing, save, write } = useSaveValue({
+  doc: latest,
+  access: () => access,
+  view,
+  tooLarge,
+  problem,
+});
+const menu = useDataMenu({
+  doc: latest,
+  data,
+  view,
+  layers,
+  readOnly: () => access.readOnly,
+  isHex,
+  layerBar: { isVisible: () => hasLayers.value || layersAsked.value, show: () => (layersAsked.value = true) },
+});
 
 function focus(): void {
   if (isHex.value) hexEditor.value?.focus();
@@ -302,15 +162,7 @@ const saveKeys = useCommandsStore().keysShown('save');
 <template>
   <div class="data-tab">
     <PartTools>
-      <Select
-        v-model="mode"
-        class="mode"
-        hide-label
-        size="small"
-        :label="t('node.data.mode')"
-        :options="modeOptions"
-        :disabled="unwritable !== null"
-      />
+      <ViewModeSelect v-model="mode" :view="view" :has-reading="reading !== null" :disabled="unwritable !== null" />
       <LookSwitch v-if="looks.length > 1" v-model="look" :looks="looks" />
       <template v-if="!isHex && look !== 'table'">
         <IconButton
@@ -482,10 +334,6 @@ const saveKeys = useCommandsStore().keysShown('save');
   flex-direction: column;
   height: 100%;
   min-height: 0;
-}
-
-.mode {
-  width: 140px;
 }
 
 .edited {

@@ -6,30 +6,13 @@
 import { ArrowLeft, ArrowRight, ChevronDown, ChevronRight, RefreshCw, X } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { visible } from '../../../model/visible-text.ts';
-import type { Failure } from '../../../contract/shapes.ts';
-import {
-  chosenNodes,
-  hasTickAbove,
-  isTicked,
-  nodesOfDifference,
-  type ChosenNode,
-} from '../../base/difference-choice.ts';
+import { hasTickAbove, isTicked } from '../../base/difference-choice.ts';
 import { differenceRows, type DifferenceRow } from '../../base/difference-tree.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
-import { failureOf } from '../../stores/backend.ts';
-import { useConnectionsStore } from '../../stores/connections.ts';
-import { useDialogsStore } from '../../stores/dialogs.ts';
-import { toWriteWork } from '../../stores/difference-work.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import {
-  useTransfersStore,
-  type TransferAction,
-  type TransferItem,
-  type TransferJob,
-  type TransferSide,
-} from '../../stores/transfers.ts';
+import { useTransfersStore, type TransferItem, type TransferJob } from '../../stores/transfers.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import EmptyState from '../base/EmptyState.vue';
@@ -40,77 +23,35 @@ import JobCounts from './JobCounts.vue';
 import JobDifference from './JobDifference.vue';
 import { useItemWhat } from './item-what.ts';
 import { placeOf } from './job-words.ts';
+import { useApplyDifferences } from './use-apply-differences.ts';
+import { useDifferences } from './use-differences.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const emit = defineEmits<{ open: [item: TransferItem] }>();
-const { t, count } = useText();
+const { t } = useText();
 const { number } = useFormat();
 const transfers = useTransfersStore();
-const connections = useConnectionsStore();
-const dialogs = useDialogsStore();
 const activity = useActivityStore();
 const toasts = useToastsStore();
 const what = useItemWhat();
 
-const TREE_MAX = 20_000;
-const PAGE = 1_000;
-const DEFAULT: readonly TransferAction[] = ['create', 'change', 'remove', 'leave', 'fail'];
-
-const items = shallowRef<readonly TransferItem[]>([]);
-const total = ref<number | null>(null);
-const failure = shallowRef<Failure | null>(null);
-const filter = ref<TransferAction | null>(null);
+const differences = useDifferences(() => job.jobId);
+const { items, total, failure, filter, ticked, chosen, chosenItem } = differences;
 const closed = shallowRef<ReadonlySet<string>>(new Set());
-const ticked = shallowRef<ReadonlySet<string>>(new Set());
-const chosen = ref<string | null>(null);
 const active = ref<number>(0);
 
 const work = computed(() => (job.work.kind === 'compare' ? job.work : null));
-const all = computed(() => filter.value !== null || total.value === items.value.length);
+const { writable, whyNot, applyLabel, applyTicked, applyOne } = useApplyDifferences(work, differences);
 const rows = computed(() => differenceRows(items.value, closed.value, t('transfer.items.root')));
-const one = computed(() => items.value.find(({ path }) => path === chosen.value) ?? null);
-const checkedNodes = computed(() => ({
-  a: chosenNodes(items.value, ticked.value, missing('a'), all.value),
-  b: chosenNodes(items.value, ticked.value, missing('b'), all.value),
-}));
 const labels = computed(() => ({
   a: `${t('transfer.compare.a')} ${work.value === null ? '' : placeOf(work.value.a)}`,
   b: `${t('transfer.compare.b')} ${work.value === null ? '' : placeOf(work.value.b)}`,
 }));
 
-/** All of them up to a bound, or all of the kind that is looked for: the rest is asked for by narrowing. */
-async function load(): Promise<void> {
-  failure.value = null;
-  items.value = [];
-  total.value = null;
-  ticked.value = new Set();
-  const { jobId } = job;
-  const wanted = filter.value;
-  try {
-    const found: TransferItem[] = [];
-    for (let from = 0; from < TREE_MAX; from += PAGE) {
-      const page = await transfers.items(jobId, wanted === null ? DEFAULT : [wanted], from, PAGE);
-      if (jobId !== job.jobId || wanted !== filter.value) return;
-      found.push(...page.items);
-      total.value = page.total;
-      if (found.length >= page.total) break;
-    }
-    items.value = found;
-    chosen.value = found.find(({ action }) => action === 'change')?.path ?? found[0]?.path ?? null;
-  } catch (thrown) {
-    failure.value = failureOf(thrown);
-  }
-}
 watch(
   () => job.jobId,
-  () => {
-    closed.value = new Set();
-    filter.value = null;
-    void load();
-  },
-  { immediate: true },
+  () => (closed.value = new Set()),
 );
-watch(filter, () => void load());
 
 /** What differs; for a branch that does not differ itself, how many below it do. */
 function whatOf({ item, below }: DifferenceRow<TransferItem>): string {
@@ -161,66 +102,6 @@ function onKey(event: KeyboardEvent): void {
   else if ((event.key === 'ArrowLeft' && row.open) || (event.key === 'ArrowRight' && !row.open)) toggle(row);
   else return;
   event.preventDefault();
-}
-
-const writable = (side: TransferSide | undefined): boolean =>
-  side?.kind === 'live' && connections.byId.get(side.connectionId)?.readOnly === false;
-
-const whyNot = (side: TransferSide | undefined): string | undefined =>
-  writable(side) ? undefined : t('transfer.compare.cannotWrite');
-
-const missing = (to: 'a' | 'b'): 'create' | 'remove' => (to === 'a' ? 'create' : 'remove');
-const applyTicked = (to: 'a' | 'b'): void => void preview(to, checkedNodes.value[to]);
-
-/** While some differences are not listed, a checked row stands for its whole subtree. */
-function applyLabel(to: 'a' | 'b'): string {
-  const side = { side: t(`transfer.compare.${to}`) };
-  const nodes = checkedNodes.value[to];
-  if (all.value) return count('many.compare.apply', nodes.length, side);
-  return count('many.compare.applySubtrees', nodes.filter(({ below }) => below).length, side);
-}
-
-/** Applies the highlighted difference. It is offered only while no row is checked. */
-async function applyOne(to: 'a' | 'b'): Promise<void> {
-  const item = one.value;
-  if (item === null) return;
-  const only = nodesOfDifference(items.value, item, missing(to));
-  // Both sides of a single node are on screen: that is its preview.
-  if (only.length > 1 || production(to)) preview(to, only);
-  else await write(to, only);
-}
-
-const production = (to: 'a' | 'b'): boolean => {
-  const side = work.value?.[to];
-  return side?.kind === 'live' && connections.byId.get(side.connectionId)?.environment === 'production';
-};
-
-function preview(to: 'a' | 'b', only: ChosenNode[]): void {
-  const ready = toWriteWork(work.value, to, only);
-  if (ready !== null)
-    dialogs.open({ kind: 'transfer', what: 'copy', connectionId: ready.connectionId, path: ready.path, ready });
-}
-
-/** Writes one node, and says what became of it. */
-async function write(to: 'a' | 'b', only: ChosenNode[]): Promise<void> {
-  const ready = toWriteWork(work.value, to, only);
-  if (ready === null) return;
-  try {
-    const { jobId } = await transfers.write(ready, null, null);
-    const show = { label: t('transfer.compare.showJob'), run: (): void => activity.showJob(jobId) };
-    const end = await transfers.ended(jobId);
-    const left = end === undefined ? 0 : end.counts.leave + end.counts.fail;
-    if (end?.state === 'done' && left === 0) {
-      toasts.say(t('transfer.compare.applied'), 'success', show);
-      return;
-    }
-    const [item] = left === 0 ? [] : (await transfers.items(jobId, ['leave', 'fail'], 0, 1)).items;
-    const why =
-      item === undefined ? (end?.failure?.message ?? t(`transfer.job.states.${end?.state ?? 'stopped'}`)) : what(item);
-    toasts.say(t('transfer.compare.notApplied', { why }), 'info', show);
-  } catch (thrown) {
-    toasts.fail(t('transfer.form.failed'), thrown);
-  }
 }
 
 async function again(): Promise<void> {
@@ -299,8 +180,8 @@ async function again(): Promise<void> {
         </RowList>
       </div>
       <div class="sides">
-        <div v-if="one" class="one">
-          <span class="mono truncate selectable path">{{ visible(one.path) || t('transfer.items.root') }}</span>
+        <div v-if="chosenItem" class="one">
+          <span class="mono truncate selectable path">{{ visible(chosenItem.path) || t('transfer.items.root') }}</span>
           <Button
             v-if="ticked.size === 0"
             size="small"

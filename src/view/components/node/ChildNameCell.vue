@@ -1,0 +1,55 @@
+<script setup lang="ts">
+/** The name cell of the children table: the name, its decoded form, and icons for ephemeral and locked znodes. */
+import { Lock, Zap } from '@lucide/vue';
+import { computed } from 'vue';
+import { visible } from '../../../model/visible-text.ts';
+import { decodedName } from '../../../model/zpath.ts';
+import { useText } from '../../i18n/use-text.ts';
+import type { Brief } from '../../stores/children.ts';
+import NodeName from '../base/NodeName.vue';
+
+const { name } = defineProps<{
+  name: string;
+  /** Undefined until the child has been read. */
+  brief: Brief | undefined;
+}>();
+const { t } = useText();
+const decoded = computed(() => decodedName(name));
+</script>
+
+<template>
+  <span class="named mono" :title="visible(name)">
+    <NodeName :name="name" />
+    <span v-if="decoded !== null" class="decoded truncate">{{ visible(decoded) }}</span>
+    <Zap
+      v-if="(brief?.stat?.ephemeralOwner ?? 0n) !== 0n"
+      class="sign"
+      :size="12"
+      role="img"
+      :aria-label="t('node.delete.ephemeral')"
+    />
+    <Lock v-if="brief?.locked" class="sign" :size="12" aria-hidden="true" />
+  </span>
+</template>
+
+<style scoped>
+.named {
+  display: flex;
+  align-items: center;
+  gap: var(--s-2);
+  min-width: 0;
+}
+
+.decoded {
+  flex: none;
+  max-width: 70%;
+  color: var(--text-muted);
+}
+
+.sign {
+  display: inline-block;
+  margin-inline-start: 4px;
+  color: var(--text-faint);
+  vertical-align: -1px;
+}
+</style>

@@ -1,0 +1,49 @@
+<script setup lang="ts">
+/** The value cell of the children table: a one-line preview with secrets masked, or a description of the value. */
+import { computed } from 'vue';
+import { visibleValue } from '../../../model/visible-text.ts';
+import { isSecret } from '../../../values/secrets.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { useAppStore } from '../../stores/app.ts';
+import type { Brief } from '../../stores/children.ts';
+import Badge from '../base/Badge.vue';
+
+const { path, brief } = defineProps<{
+  path: string;
+  /** Undefined until the child has been read. */
+  brief: Brief | undefined;
+}>();
+const { t, count } = useText();
+const app = useAppStore();
+
+const isHidden = computed(() => app.settings.hideSecrets && isSecret(path));
+const preview = computed(() => {
+  if (brief === undefined) return '';
+  const { value, stat } = brief;
+  if (value.kind === 'none')
+    return (stat?.numChildren ?? 0) > 0 ? count('node.children.wide', stat?.numChildren ?? 0) : '';
+  if (value.kind !== 'text') return t(`node.children.${value.kind}`);
+  return isHidden.value
+    ? t('value.secrets.brief')
+    : visibleValue(app.settings.hideSecrets ? (value.masked ?? value.text) : value.text);
+});
+</script>
+
+<template>
+  <span class="value-cell mono truncate" :class="isHidden ? 'none' : brief?.value.kind">
+    <Badge v-if="brief?.layers" class="layers">{{ brief.layers }}</Badge>{{ preview }}
+  </span>
+</template>
+
+<style scoped>
+.layers {
+  font-family: var(--font-ui);
+  margin-right: var(--s-2);
+}
+
+/* These kinds show a description instead of the value. The second class overrides the table's column colour. */
+.value-cell:is(.none, .long, .binary, .denied) {
+  color: var(--text-faint);
+  font-family: var(--font-ui);
+}
+</style>

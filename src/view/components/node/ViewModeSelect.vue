@@ -1,0 +1,52 @@
+<script setup lang="ts">
+/** Selects how a value is displayed. The Auto option names the mode that it resolves to. */
+import { computed } from 'vue';
+import { VIEW_MODES, type ViewMode } from '../../editor/value/view-mode.ts';
+import { useText } from '../../i18n/use-text.ts';
+import Select from '../base/Select.vue';
+import type { ValueView } from './use-value-view.ts';
+
+const { view, hasReading } = defineProps<{
+  view: ValueView;
+  /** Whether the value is in a binary format that is displayed as JSON. */
+  hasReading: boolean;
+  disabled: boolean;
+}>();
+const mode = defineModel<ViewMode>({ required: true });
+const { t } = useText();
+
+/** What Auto shows, or would while another mode is chosen. */
+const autoMode = computed<ViewMode>(() => {
+  if (mode.value === 'auto') return hasReading ? 'json' : view.shown.value.mode;
+  const { kind } = view.detected.value;
+  if (kind === 'null' || kind === 'empty') return 'text';
+  return kind === 'binary' ? 'hex' : kind;
+});
+const options = computed(() =>
+  VIEW_MODES.map((value) => ({
+    value,
+    label:
+      value === 'auto'
+        ? t('node.data.autoAs', { mode: t(`node.data.modes.${autoMode.value}`) })
+        : t(`node.data.modes.${value}`),
+  })),
+);
+</script>
+
+<template>
+  <Select
+    v-model="mode"
+    class="mode"
+    hide-label
+    size="small"
+    :label="t('node.data.mode')"
+    :options="options"
+    :disabled="disabled"
+  />
+</template>
+
+<style scoped>
+.mode {
+  width: 140px;
+}
+</style>

@@ -1,0 +1,154 @@
+/** The menu of the Data tab: reformatting, replacing the whole value, line endings, and loading and saving files. */
+
+import { computed, type ComputedRef, type Ref } from 'vue';
+import { nodeName } from '../../../model/zpath.ts';
+import { minifyJson } from '../../../values/json-text.ts';
+import { settleEdits } from '../../base/pending-edits.ts';
+import { minifyXml } from '../../editor/value/xml-layout.ts';
+import { useFormat } from '../../i18n/use-format.ts';
+import { useText } from '../../i18n/use-text.ts';
+import type { NodeData, NodeDoc } from '../../stores/node.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import type { MenuItem } from '../base/menu-item.ts';
+import type { Layers } from '../value/use-layers.ts';
+import { chooseFile, saveAsFile } from './files.ts';
+import { layoutOf } from './use-look.ts';
+import type { ValueView } from './use-value-view.ts';
+
+interface DataMenuOptions {
+  readonly doc: Readonly<Ref<NodeDoc>>;
+  /** The bytes that would be saved. */
+  readonly data: Readonly<Ref<NodeData>>;
+  readonly view: ValueView;
+  readonly layers: Layers;
+  readonly readOnly: () => boolean;
+  readonly isHex: Readonly<Ref<boolean>>;
+  readonly layerBar: { readonly isVisible: () => boolean; readonly show: () => void };
+}
+
+export function useDataMenu(options: DataMenuOptions): ComputedRef<MenuItem[]> {
+  const { t } = useText();
+  const { layerBar } = options;
+  return computed<MenuItem[]>(() => [
+    ...createFormatItems(options),
+    ...createClearItems(options),
+    { kind: 'separator', id: 's1' },
+    { id: 'layers', label: t('value.showLayers'), disabled: layerBar.isVisible(), run: layerBar.show },
+    ...createLineEndingItems(options),
+    { kind: 'separator', id: 's2' },
+    ...createFileItems(options),
+  ]);
+}
+
+function createFormatItems({ view, readOnly }: DataMenuOptions): MenuItem[] {
+  const { t } = useText();
+  const { shown, text } = view;
+  const layout = layoutOf(shown.value.mode);
+  if (layout === null || readOnly()) return [];
+
+  /** Changes the value itself, as an edit. */
+  function reshape(how: (text: string, lineBreak?: string) => string | null): void {
+    settleEdits();
+    const next = how(text.value, text.value.includes('\r\n') ? '\r\n' : '\n');
+    if (next === null)
+      return useToastsStore().say(
+        t('node.data.notLaidOut', { mode: t(`node.data.modes.${shown.value.mode}`) }),
+        'info',
+      );
+    view.typed(next);
+  }
+
+  const disabled = shown.value.textLocked;
+  return [
+    { id: 'format', label: t('node.data.format'), disabled, run: () => reshape(layout) },
+    {
+      id: 'minify',
+      label: t('node.data.minify'),
+      disabled,
+      run: () => reshape(shown.value.mode === 'json' ? (value) => minifyJson(value) : minifyXml),
+    },
+    { kind: 'separator', id: 's0' },
+  ];
+}
+
+function createClearItems({ data, view, layers, readOnly }: DataMenuOptions): MenuItem[] {
+  const { t } = useText();
+  return [
+    {
+      id: 'null',
+      label: t('node.data.setNull'),
+      disabled: readOnly() || data.value === null,
+      run: () => view.put(null),
+    },
+    {
+      id: 'empty',
+      label: t('node.data.setEmpty'),
+      disabled: readOnly() || data.value?.length === 0,
+      run: () => layers.replace(new Uint8Array(0)),
+    },
+  ];
+}
+
+function createLineEndingItems({ view, readOnly, isHex }: DataMenuOptions): MenuItem[] {
+  const { t } = useText();
+  const locked = readOnly() || view.shown.value.textLocked || isHex.value;
+
+  function setLineEnding(ending: 'lf' | 'crlf'): void {
+    settleEdits();
+    view.setLineEnding(ending);
+  }
+
+  return [
+    {
+      id: 'lf',
+      label: t('node.data.useLf'),
+      disabled: locked || view.lineEnding.value !== 'crlf',
+      run: () => setLineEnding('lf'),
+    },
+    {
+      id: 'crlf',
+      label: t('node.data.useCrlf'),
+      disabled: locked || view.lineEnding.value !== 'lf',
+      run: () => setLineEnding('crlf'),
+    },
+  ];
+}
+
+/** Loads and saves the stored bytes. A value with layers also gets items for its decoded content. */
+function createFileItems({ doc, data, view, layers, readOnly }: DataMenuOptions): MenuItem[] {
+  const { t } = useText();
+  const { bytes } = useFormat();
+
+  async function load(put: (bytes: NodeData) => void): Promise<void> {
+    const toasts = useToastsStore();
+    try {
+      const file = await chooseFile();
+      if (file === null) return;
+      put(file.bytes);
+      toasts.say(
+        t('node.data.loaded', { name: file.name, size: bytes(file.bytes.length) }),
+        'info',
+        undefined,
+        doc.value.connectionId,
+      );
+    } catch (thrown) {
+      toasts.fail(t('node.data.loadFailed'), thrown);
+    }
+  }
+
+  function download(source: Readonly<Ref<NodeData>>): void {
+    settleEdits();
+    saveAsFile(nodeName(doc.value.path) || 'root', source.value ?? new Uint8Array(0));
+  }
+
+  const storedItems: MenuItem[] = [
+    { id: 'load', label: t('node.data.loadFile'), disabled: readOnly(), run: () => void load(layers.replace) },
+    { id: 'download', label: t('node.data.saveFile'), disabled: data.value === null, run: () => download(data) },
+  ];
+  if (layers.opened.value.layers.length === 0) return storedItems;
+  return [
+    ...storedItems,
+    { id: 'loadContent', label: t('value.loadContent'), disabled: readOnly(), run: () => void load(view.put) },
+    { id: 'saveContent', label: t('value.saveContent'), run: () => download(layers.content) },
+  ];
+}

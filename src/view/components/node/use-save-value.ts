@@ -1,0 +1,70 @@
+/** Saves the edited value of a znode, after a review where one is required. */
+
+import { computed, ref, type Ref } from 'vue';
+import { settleEdits } from '../../base/pending-edits.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { isDirty, useNodeStore, type NodeDoc } from '../../stores/node.ts';
+import { unwritableOf } from '../../stores/node-doc.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+import { useUndoAction } from '../history/use-undo-action.ts';
+import type { NodeAccess } from './use-node-access.ts';
+import type { ShownProblem, ValueView } from './use-value-view.ts';
+
+interface SaveValueOptions {
+  /** The document as the store has it now. A prop would lag behind until the next render. */
+  readonly doc: Readonly<Ref<NodeDoc>>;
+  readonly access: () => NodeAccess;
+  readonly view: ValueView;
+  readonly tooLarge: Readonly<Ref<boolean>>;
+  /** The syntax error that the editor shows, if any. */
+  readonly problem: Readonly<Ref<ShownProblem | null>>;
+}
+
+export function useSaveValue({ doc, access, view, tooLarge, problem }: SaveValueOptions) {
+  const { t } = useText();
+  const nodes = useNodeStore();
+  const toasts = useToastsStore();
+  const undoAction = useUndoAction();
+
+  const canSave = computed(
+    () =>
+      isDirty(doc.value) &&
+      !tooLarge.value &&
+      unwritableOf(doc.value) === null &&
+      access().canWrite &&
+      doc.value.busy !== 'saving' &&
+      !doc.value.gone,
+  );
+
+  /** A save was asked for while another one ran: what was typed since is saved behind it. */
+  let again = false;
+
+  /** What would be saved is on screen, to be said yes to. */
+  const reviewing = ref<boolean>(false);
+
+  /** Saves, or asks first: on production, and before JSON or XML is broken. What somebody changed meanwhile needs no question: the save is refused, and shows it. */
+  async function save(): Promise<void> {
+    settleEdits();
+    if (reviewing.value) return;
+    view.checkNow();
+    if ((access().production || problem.value !== null) && canSave.value && doc.value.theirs === null)
+      reviewing.value = true;
+    else await write();
+  }
+
+  async function write(): Promise<void> {
+    reviewing.value = false;
+    again = doc.value.busy === 'saving';
+    if (!canSave.value) return;
+    const { connectionId, path } = doc.value;
+    if (await nodes.save(connectionId, path)) {
+      // JSON that was saved with a slip stays in its editor, to be mended and packed again.
+      if (!view.packs.value && problem.value === null) view.detectAgain();
+      const version = nodes.doc(connectionId, path)?.base?.stat.version ?? '';
+      toasts.say(t('node.data.saved', { path, version }), 'success', undoAction(connectionId, path), connectionId);
+    }
+    if (again) await save();
+  }
+
+  return { canSave, reviewing, save, write };
+}
