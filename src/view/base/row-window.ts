@@ -103,18 +103,12 @@ function useHeight(element: Readonly<Ref<HTMLElement | null>>): Readonly<Ref<num
   return height;
 }
 
-export function useRowWindow(scroller: Readonly<Ref<HTMLElement | null>>, rows: Rows): RowWindow {
-  const viewport = useHeight(scroller);
+/** Keeps the offset into the rows and the element's scroll bar in sync. The two differ when `map` scales. */
+function useScrollPosition(scroller: Readonly<Ref<HTMLElement | null>>, map: ComputedRef<ScrollMap>) {
   const offset = shallowRef<number>(0);
   /** Where the scroll bar is, in the scrolled element's pixels. */
   const bar = shallowRef<number>(0);
   let settling: ReturnType<typeof setTimeout> | undefined;
-  const places = usePlaces(rows);
-  const map = computed(() => new ScrollMap(places.startOf(rows.count()), viewport.value));
-  const onScreen = computed(() => ({
-    first: places.at(offset.value),
-    last: places.at(Math.max(0, offset.value + viewport.value - 1)),
-  }));
 
   function scrollTo(next: number): void {
     offset.value = map.value.clamp(next);
@@ -143,13 +137,6 @@ export function useRowWindow(scroller: Readonly<Ref<HTMLElement | null>>, rows: 
       settling = setTimeout(() => scrollTo(offset.value), SETTLE_MS);
   }
 
-  function reveal(at: number): void {
-    const start = places.startOf(at);
-    const end = places.startOf(at + 1);
-    if (start < offset.value) scrollTo(start);
-    else if (end > offset.value + viewport.value) scrollTo(end - viewport.value);
-  }
-
   watch(map, (now) => {
     if (offset.value > now.clamp(offset.value)) scrollTo(offset.value);
   });
@@ -158,6 +145,26 @@ export function useRowWindow(scroller: Readonly<Ref<HTMLElement | null>>, rows: 
     if (scroller.value !== null) scroller.value.scrollTop = bar.value;
   });
   onBeforeUnmount(() => clearTimeout(settling));
+
+  return { offset, bar, scrollTo, shift, onScroll };
+}
+
+export function useRowWindow(scroller: Readonly<Ref<HTMLElement | null>>, rows: Rows): RowWindow {
+  const viewport = useHeight(scroller);
+  const places = usePlaces(rows);
+  const map = computed(() => new ScrollMap(places.startOf(rows.count()), viewport.value));
+  const { offset, bar, scrollTo, shift, onScroll } = useScrollPosition(scroller, map);
+  const onScreen = computed(() => ({
+    first: places.at(offset.value),
+    last: places.at(Math.max(0, offset.value + viewport.value - 1)),
+  }));
+
+  function reveal(at: number): void {
+    const start = places.startOf(at);
+    const end = places.startOf(at + 1);
+    if (start < offset.value) scrollTo(start);
+    else if (end > offset.value + viewport.value) scrollTo(end - viewport.value);
+  }
 
   return {
     range: computed(() => ({

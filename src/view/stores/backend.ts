@@ -24,6 +24,16 @@ export function backend(): Api {
   return current;
 }
 
+/** Calls `listener` each time the link to the host opens again, because events may have been missed meanwhile. */
+export function onReconnect(listener: () => void): void {
+  const api = backend();
+  let { opened } = api.linkState;
+  api.onLinkState((link) => {
+    if (link.kind === 'open' && opened > 0 && link.opened > opened) listener();
+    opened = Math.max(opened, link.opened);
+  });
+}
+
 /** What any thrown thing means to a person. What is no ApiError is a bug of ours, and says so. */
 export function failureOf(thrown: unknown): Failure {
   if (thrown instanceof ApiError) return thrown.failure;

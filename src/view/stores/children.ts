@@ -117,26 +117,14 @@ function useChanges(
   });
 }
 
-/** To be called in the setup of a component, with which it ends. @param isShown whether that is on screen */
-export function useChildrenTable(connectionId: string, path: string, isShown: Readonly<Ref<boolean>>): ChildrenTable {
-  const app = useAppStore();
-  const listed = shallowRef<Names | null>(null);
+/** Caches the stat and value preview of each child. An invalidated entry stays visible until it is loaded again. */
+function createBriefCache(connectionId: string, path: string, onError: (thrown: unknown) => void) {
   const briefs = shallowRef<ReadonlyMap<string, Brief>>(new Map());
-  const order = shallowRef<Order>({ by: 'name', descending: false });
-  const filter = shallowRef('');
-  const count = shallowRef(0);
-  const isWide = shallowRef(false);
-  const failure = shallowRef<Failure | null>(null);
-  const asked = new Set<string>();
-  const sorting = new NewestWork();
-  onScopeDispose(() => sorting.stop());
-  const filtered = useFiltered(listed, filter);
-  const briefOf = (name: string): Brief | undefined => briefs.value.get(name);
-  const names = computed(() => (filtered.value === null ? null : arranged(filtered.value, order.value, briefOf)));
+  const requested = new Set<string>();
 
-  async function ask(wanted: Names): Promise<void> {
-    const fresh = [...wanted].filter((name) => !asked.has(name));
-    for (const name of fresh) asked.add(name);
+  async function load(wanted: Names): Promise<void> {
+    const fresh = [...wanted].filter((name) => !requested.has(name));
+    for (const name of fresh) requested.add(name);
     for (let at = 0; at < fresh.length; at += AT_ONCE) {
       const some = fresh.slice(at, at + AT_ONCE);
       try {
@@ -146,12 +134,43 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
         });
         briefs.value = new Map([...briefs.value, ...some.map((name, index) => [name, found[index] as Brief] as const)]);
       } catch (thrown) {
-        for (const name of some) asked.delete(name);
-        if (!isCancelled(thrown)) failure.value = failureOf(thrown);
+        for (const name of some) requested.delete(name);
+        if (!isCancelled(thrown)) onError(thrown);
         return;
       }
     }
   }
+
+  return {
+    load,
+    get: (name: string): Brief | undefined => briefs.value.get(name),
+    /** Called when a watch on a child fires. The tree sets such a watch, and so does the child's own tab. */
+    reload: (name: string): void => {
+      if (requested.delete(name)) void load([name]);
+    },
+    invalidateAll: (): void => requested.clear(),
+    /** Invalidates the entries of children that are no longer in the sorted list. */
+    invalidateMissing: (sorted: Names): void => {
+      for (const name of requested) if (findName(sorted, name, NATURAL) === -1) requested.delete(name);
+    },
+  };
+}
+
+/** To be called in the setup of a component, with which it ends. @param isShown whether that is on screen */
+export function useChildrenTable(connectionId: string, path: string, isShown: Readonly<Ref<boolean>>): ChildrenTable {
+  const app = useAppStore();
+  const listed = shallowRef<Names | null>(null);
+  const order = shallowRef<Order>({ by: 'name', descending: false });
+  const filter = shallowRef('');
+  const count = shallowRef(0);
+  const isWide = shallowRef(false);
+  const failure = shallowRef<Failure | null>(null);
+  const briefs = createBriefCache(connectionId, path, (thrown) => (failure.value = failureOf(thrown)));
+  const sorting = new NewestWork();
+  onScopeDispose(() => sorting.stop());
+  const filtered = useFiltered(listed, filter);
+  const briefOf = briefs.get;
+  const names = computed(() => (filtered.value === null ? null : arranged(filtered.value, order.value, briefOf)));
 
   /** @param anew what is known of them is read again, too; else only what has come since */
   async function read(all: boolean, anew: boolean): Promise<void> {
@@ -168,28 +187,24 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
       if (found.count > SORTED_MAX && order.value.by !== 'name') order.value = { by: 'name', descending: false };
       failure.value = null;
       if (found.kind !== 'listed') return;
-      if (anew) asked.clear();
+      if (anew) briefs.invalidateAll();
       await sorting.run(sortVector(found.names, NATURAL), (sorted) => {
         listed.value = sorted;
-        for (const name of asked) if (findName(sorted, name, NATURAL) === -1) asked.delete(name);
+        briefs.invalidateMissing(sorted);
         // In an order of their own all are needed; else those on screen are asked for by whoever shows them.
-        if (order.value.by !== 'name') void ask(sorted);
+        if (order.value.by !== 'name') void briefs.load(sorted);
       });
     } catch (thrown) {
       if (!isCancelled(thrown)) failure.value = failureOf(thrown);
     }
   }
 
-  /** Told by whoever watches a child: the tree, where it is open there, or its own tab. */
-  const reread = (name: string): void => {
-    if (asked.delete(name)) void ask([name]);
-  };
-  useChanges(connectionId, path, isShown, () => void read(false, false), reread);
+  useChanges(connectionId, path, isShown, () => void read(false, false), briefs.reload);
   // Nobody watches what a child has below it: whoever comes back sees it as it is.
   watch(isShown, (shown) => {
     if (shown && listed.value !== null) void read(isWide.value, true);
   });
   const list = (all = false): Promise<void> => read(all, true);
   void list();
-  return { names, order, filter, count, isWide, failure, list, briefOf, show: (shown) => void ask(shown) };
+  return { names, order, filter, count, isWide, failure, list, briefOf, show: (shown) => void briefs.load(shown) };
 }

@@ -4,7 +4,7 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch, type Ref } from 'vue';
 import type { ConnectionState, SessionEnding } from '../../contract/connections.ts';
 import { ENSEMBLE_ABILITIES, type SourceAbilities } from '../../contract/sources.ts';
-import { backend } from './backend.ts';
+import { backend, onReconnect } from './backend.ts';
 
 export { WRITE_PERMIT_MINUTES } from '../../contract/connections.ts';
 
@@ -71,10 +71,9 @@ async function readFile(
 /** What would end with the session. @throws ApiError */
 const ending = (connectionId: string): Promise<SessionEnding> => backend().call('connections.ending', { connectionId });
 
-export const useConnectionsStore = defineStore('connections', () => {
+/** Mirrors the backend's list of open connections. */
+function createConnectionRegistry() {
   const byId = shallowRef<ReadonlyMap<string, ConnectionState>>(new Map());
-  const list = computed(() => [...byId.value.values()]);
-  const standing = computed<ReadonlyMap<string, bigint>>((before) => standingOf(list.value, before));
   const closedListeners = new Set<(connectionId: string) => void>();
 
   function take(state: ConnectionState): ConnectionState {
@@ -94,12 +93,7 @@ export const useConnectionsStore = defineStore('connections', () => {
     const api = backend();
     api.on('connections.changed', take);
     api.on('connections.closed', ({ connectionId }) => drop(connectionId));
-    let opened = 0;
-    api.onLinkState((link) => {
-      if (link.kind === 'open' && opened > 0 && link.opened > opened) void reload().catch(() => undefined);
-      opened = Math.max(opened, link.opened);
-    });
-    opened = api.linkState.opened;
+    onReconnect(() => void reload().catch(() => undefined));
     await reload();
   }
 
@@ -109,6 +103,20 @@ export const useConnectionsStore = defineStore('connections', () => {
     for (const id of byId.value.keys()) if (!ids.has(id)) drop(id);
     for (const state of open) take(state);
   }
+
+  /** Calls `listener` with the id of each connection that is gone; @returns stops */
+  function onClosed(listener: (connectionId: string) => void): () => void {
+    closedListeners.add(listener);
+    return () => closedListeners.delete(listener);
+  }
+
+  return { byId, take, drop, start, onClosed };
+}
+
+export const useConnectionsStore = defineStore('connections', () => {
+  const { byId, take, drop, start, onClosed } = createConnectionRegistry();
+  const list = computed(() => [...byId.value.values()]);
+  const standing = computed<ReadonlyMap<string, bigint>>((before) => standingOf(list.value, before));
 
   /** @throws ApiError */
   async function open(profileId: string): Promise<ConnectionState> {
@@ -136,12 +144,6 @@ export const useConnectionsStore = defineStore('connections', () => {
   /** For some minutes, on a read-only connection. @throws ApiError */
   const allowWrites = async (connectionId: string, allowed: boolean): Promise<void> =>
     void take(await backend().call('connections.allowWrites', { connectionId, allowed }));
-
-  /** Calls `listener` with the id of each connection that is gone; @returns stops */
-  function onClosed(listener: (connectionId: string) => void): () => void {
-    closedListeners.add(listener);
-    return () => closedListeners.delete(listener);
-  }
 
   return {
     byId,

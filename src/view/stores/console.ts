@@ -60,6 +60,52 @@ function withoutPassword(text: string): string {
   return withoutAuth.replace(/(?<=\bconnect\s+)\S+|\bzk:\/\/\S+/gi, maskLogins);
 }
 
+/** Creates an empty console and loads its command history in the background. */
+function createConsoleState(connectionId: string): ConsoleState {
+  const state = shallowReactive<ConsoleState>({
+    consoleId: randomId(),
+    lines: [],
+    dropped: 0,
+    directory: '/',
+    draft: '',
+    typed: [],
+    running: null,
+    progress: null,
+    question: null,
+    failure: null,
+  });
+  backend()
+    .call('console.history', { connectionId, consoleId: state.consoleId })
+    .then(
+      (typed) => Object.assign(state, { typed: [...typed, ...state.typed] }),
+      (thrown: unknown) => Object.assign(state, { failure: failureOf(thrown) }),
+    );
+  return state;
+}
+
+/** Echoes a command and runs it. Its output arrives as `console.output` events. */
+async function runCommand(connectionId: string, state: ConsoleState, text: string): Promise<void> {
+  const running = new AbortController();
+  Object.assign(state, { running, failure: null, typed: [...state.typed.filter((each) => each !== text), text] });
+  print(state, [
+    { kind: 'typed', parts: [{ text: `${visible(state.directory)}> ` }, { text: harmless(withoutPassword(text)) }] },
+  ]);
+  try {
+    Object.assign(
+      state,
+      await backend().call(
+        'console.run',
+        { connectionId, consoleId: state.consoleId, text, language: useText().language.value },
+        { signal: running.signal },
+      ),
+    );
+  } catch (thrown) {
+    if (!isCancelled(thrown)) state.failure = failureOf(thrown);
+  } finally {
+    Object.assign(state, { running: null, progress: null, question: null });
+  }
+}
+
 export const useConsoleStore = defineStore('console', () => {
   const consoles = new Map<string, ConsoleState>();
 
@@ -75,52 +121,14 @@ export const useConsoleStore = defineStore('console', () => {
   function of(connectionId: string): ConsoleState {
     const present = consoles.get(connectionId);
     if (present !== undefined) return present;
-    const state = shallowReactive<ConsoleState>({
-      consoleId: randomId(),
-      lines: [],
-      dropped: 0,
-      directory: '/',
-      draft: '',
-      typed: [],
-      running: null,
-      progress: null,
-      question: null,
-      failure: null,
-    });
+    const state = createConsoleState(connectionId);
     consoles.set(connectionId, state);
-    backend()
-      .call('console.history', idsOf(connectionId))
-      .then(
-        (typed) => Object.assign(state, { typed: [...typed, ...state.typed] }),
-        (thrown: unknown) => Object.assign(state, { failure: failureOf(thrown) }),
-      );
     return state;
   }
 
   const idsOf = (connectionId: string) => ({ connectionId, consoleId: of(connectionId).consoleId });
 
-  async function run(connectionId: string, text: string): Promise<void> {
-    const state = of(connectionId);
-    const running = new AbortController();
-    Object.assign(state, { running, failure: null, typed: [...state.typed.filter((each) => each !== text), text] });
-    print(state, [
-      { kind: 'typed', parts: [{ text: `${visible(state.directory)}> ` }, { text: harmless(withoutPassword(text)) }] },
-    ]);
-    try {
-      Object.assign(
-        state,
-        await backend().call(
-          'console.run',
-          { ...idsOf(connectionId), text, language: useText().language.value },
-          { signal: running.signal },
-        ),
-      );
-    } catch (thrown) {
-      if (!isCancelled(thrown)) state.failure = failureOf(thrown);
-    } finally {
-      Object.assign(state, { running: null, progress: null, question: null });
-    }
-  }
+  const run = (connectionId: string, text: string): Promise<void> => runCommand(connectionId, of(connectionId), text);
 
   /** Sends what is typed: an answer where a question stands, else a command once the last one has ended. */
   function enter(connectionId: string): void {

@@ -40,7 +40,6 @@ const REST_LOCAL_MS = 20;
 export const useCoordinationStore = defineStore('coordination', () => {
   const connections = useConnectionsStore();
   const byConnection = shallowRef<ReadonlyMap<string, CoordinationFacts>>(new Map());
-  const searches = new Map<string, { readonly searchId: string; readonly abort: AbortController }>();
 
   const of = (connectionId: string): CoordinationFacts => byConnection.value.get(connectionId) ?? NOTHING;
   const put = (connectionId: string, part: Partial<CoordinationFacts>): void => {
@@ -48,15 +47,9 @@ export const useCoordinationStore = defineStore('coordination', () => {
   };
 
   connections.onClosed((connectionId) => {
-    searches.get(connectionId)?.abort.abort();
+    stopSearch(connectionId);
     rounds.end(connectionId);
     byConnection.value = new Map([...byConnection.value].filter(([id]) => id !== connectionId));
-  });
-  backend().on('coordination.progress', ({ searchId, nodes, found }) => {
-    for (const [connectionId, each] of searches) {
-      const { search } = of(connectionId);
-      if (each.searchId === searchId && search !== null) put(connectionId, { search: { ...search, nodes, found } });
-    }
   });
 
   async function refresh(connectionId: string): Promise<void> {
@@ -83,6 +76,32 @@ export const useCoordinationStore = defineStore('coordination', () => {
   const costOf = async (connectionId: string, path: string): Promise<number | null> =>
     (await backend().call('walk.cost', { connectionId, path })).nodes;
 
+  const { search, stopSearch } = createSubtreeSearches(of, put, refresh);
+
+  /** Leaves what was searched, for the well-known paths. */
+  function leaveSearch(connectionId: string): void {
+    put(connectionId, { searched: null });
+    void refresh(connectionId);
+  }
+
+  return { of, put, look: rounds.look, leave: rounds.leave, refresh, costOf, search, stopSearch, leaveSearch };
+});
+
+/** Runs at most one subtree search per connection, and stores its progress and result through `put`. */
+function createSubtreeSearches(
+  of: (connectionId: string) => CoordinationFacts,
+  put: (connectionId: string, part: Partial<CoordinationFacts>) => void,
+  refresh: (connectionId: string) => Promise<void>,
+) {
+  const searches = new Map<string, { readonly searchId: string; readonly abort: AbortController }>();
+
+  backend().on('coordination.progress', ({ searchId, nodes, found }) => {
+    for (const [connectionId, each] of searches) {
+      const { search } = of(connectionId);
+      if (each.searchId === searchId && search !== null) put(connectionId, { search: { ...search, nodes, found } });
+    }
+  });
+
   /** Goes through everything below a path. */
   async function search(connectionId: string, path: string, nodesPerSecondMax: number | null): Promise<void> {
     searches.get(connectionId)?.abort.abort();
@@ -107,14 +126,8 @@ export const useCoordinationStore = defineStore('coordination', () => {
 
   const stopSearch = (connectionId: string): void => searches.get(connectionId)?.abort.abort();
 
-  /** Leaves what was searched, for the well-known paths. */
-  function leaveSearch(connectionId: string): void {
-    put(connectionId, { searched: null });
-    void refresh(connectionId);
-  }
-
-  return { of, put, look: rounds.look, leave: rounds.leave, refresh, costOf, search, stopSearch, leaveSearch };
-});
+  return { search, stopSearch };
+}
 
 /** What may be said where nothing was found: only a search can tell that there is none. */
 export const whyNone = ({ search, searched }: CoordinationFacts): 'reading' | 'none' | 'noneUsual' =>

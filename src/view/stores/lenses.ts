@@ -94,8 +94,8 @@ function createProducts() {
   return { all, names, of, add, drop, find, glance };
 }
 
-export const useLensesStore = defineStore('lenses', () => {
-  const { all: byConnection, names, of, add, drop, find, glance } = createProducts();
+/** Holds the latest report of each product. A read also updates the product list: it adds or drops the product. */
+function createReadings({ add, drop }: Pick<ReturnType<typeof createProducts>, 'add' | 'drop'>) {
   const readings = shallowReactive(new Map<string, ProductReading>());
   const keyOf = (connectionId: string, place: Place): string => `${connectionId} ${subjectOf(place)}`;
   const readingOf = (connectionId: string, place: Place): ProductReading =>
@@ -110,10 +110,6 @@ export const useLensesStore = defineStore('lenses', () => {
     }
   }
   backend().on('lenses.progress', ({ connectionId, requests, ...place }) => put(connectionId, place, { requests }));
-  useConnectionsStore().onClosed((connectionId) => {
-    forgetReadings(connectionId);
-    byConnection.delete(connectionId);
-  });
 
   /** The report before stays until there is a new one. */
   async function read(connectionId: string, place: Place, all = readingOf(connectionId, place).all): Promise<void> {
@@ -131,6 +127,18 @@ export const useLensesStore = defineStore('lenses', () => {
     if (outcome.report === null) drop(connectionId, [place]);
     if (outcome.report) add(connectionId, [outcome.report.product]);
   }
+
+  return { readingOf, read, forgetReadings };
+}
+
+export const useLensesStore = defineStore('lenses', () => {
+  const { all: byConnection, names, of, add, drop, find, glance } = createProducts();
+  const { readingOf, read, forgetReadings } = createReadings({ add, drop });
+
+  useConnectionsStore().onClosed((connectionId) => {
+    forgetReadings(connectionId);
+    byConnection.delete(connectionId);
+  });
 
   /** Nodes that were opened, and that their lens calls secret. */
   const secrets = shallowReactive(new Set<string>());

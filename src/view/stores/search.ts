@@ -28,36 +28,47 @@ export interface SpaceState {
   report: SpaceReport | null;
 }
 
+/** The state of the Search and Space views of one connection. */
+interface ViewStates {
+  readonly search: SearchState;
+  readonly space: SpaceState;
+}
+
+function createViewStates(connectionId: string, isProduction: boolean): ViewStates {
+  const walk = (): Walk => markRaw(new Walk(connectionId, isProduction ? 'gentle' : 'quick'));
+  return {
+    search: shallowReactive<SearchState>({ walk: walk(), typed: '', ran: '', hits: [], wish: null }),
+    space: shallowReactive<SpaceState>({ walk: walk(), path: '/', report: null }),
+  };
+}
+
+/** Stops the walk of a view when its tab closes. @returns a function that removes the watchers */
+function stopWalksOnTabClose(states: ViewStates, isTabOpen: (view: keyof ViewStates) => boolean): () => void {
+  // The scope is detached so that it outlives the component that first asked for the state.
+  const scope = effectScope(true);
+  for (const view of ['search', 'space'] as const) {
+    scope.run(() =>
+      watch(
+        () => isTabOpen(view),
+        (open) => open || states[view].walk.stop(),
+        { flush: 'sync' },
+      ),
+    );
+  }
+  return () => scope.stop();
+}
+
 export const useSearchStore = defineStore('search', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
-  const states = new Map<
-    string,
-    { readonly search: SearchState; readonly space: SpaceState; readonly end: () => void }
-  >();
+  const states = new Map<string, ViewStates & { readonly end: () => void }>();
 
-  function of(connectionId: string): { readonly search: SearchState; readonly space: SpaceState } {
+  function of(connectionId: string): ViewStates {
     const present = states.get(connectionId);
     if (present !== undefined) return present;
-    const walk = (): Walk =>
-      markRaw(
-        new Walk(connectionId, connections.byId.get(connectionId)?.environment === 'production' ? 'gentle' : 'quick'),
-      );
-    const own = {
-      search: shallowReactive<SearchState>({ walk: walk(), typed: '', ran: '', hits: [], wish: null }),
-      space: shallowReactive<SpaceState>({ walk: walk(), path: '/', report: null }),
-    };
-    const scope = effectScope(true);
-    for (const view of ['search', 'space'] as const) {
-      scope.run(() =>
-        watch(
-          () => workbench.tabsOf(connectionId).some(({ path }) => path === view),
-          (open) => open || own[view].walk.stop(),
-          { flush: 'sync' },
-        ),
-      );
-    }
-    states.set(connectionId, { ...own, end: () => scope.stop() });
+    const own = createViewStates(connectionId, connections.byId.get(connectionId)?.environment === 'production');
+    const end = stopWalksOnTabClose(own, (view) => workbench.tabsOf(connectionId).some(({ path }) => path === view));
+    states.set(connectionId, { ...own, end });
     return own;
   }
 

@@ -48,11 +48,27 @@ async function readOne(
   return { belongings: null, last: await backend().call('sessions.remembered', params) };
 }
 
+/** Refreshes a connection from `start` until `stop`. It skips a refresh while the window is hidden. */
+function createPoller(refresh: (connectionId: string) => Promise<void>) {
+  const timers = new Map<string, ReturnType<typeof setInterval>>();
+  const stop = (connectionId: string): void => clearInterval(timers.get(connectionId));
+
+  function start(connectionId: string): void {
+    stop(connectionId);
+    timers.set(
+      connectionId,
+      setInterval(() => windowShown.value && void refresh(connectionId), AGAIN_MS),
+    );
+    void refresh(connectionId);
+  }
+
+  return { start, stop };
+}
+
 export const useSessionsStore = defineStore('sessions', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
   const byConnection = shallowRef<ReadonlyMap<string, SessionsFacts>>(new Map());
-  const timers = new Map<string, ReturnType<typeof setInterval>>();
   const asking = new Set<string>();
 
   const of = (connectionId: string): SessionsFacts => byConnection.value.get(connectionId) ?? NOTHING;
@@ -61,7 +77,7 @@ export const useSessionsStore = defineStore('sessions', () => {
       byConnection.value = new Map(byConnection.value).set(connectionId, { ...of(connectionId), ...part });
   };
 
-  const leave = (connectionId: string): void => clearInterval(timers.get(connectionId));
+  const { start: look, stop: leave } = createPoller(refresh);
   connections.onClosed((connectionId) => {
     leave(connectionId);
     byConnection.value = new Map([...byConnection.value].filter(([id]) => id !== connectionId));
@@ -89,16 +105,6 @@ export const useSessionsStore = defineStore('sessions', () => {
     if (selected === null) return;
     const part = await readOne(connectionId, selected, report);
     if (of(connectionId).selected === selected) put(connectionId, part);
-  }
-
-  /** Keeps it current until `leave`, while the window can be seen. */
-  function look(connectionId: string): void {
-    leave(connectionId);
-    timers.set(
-      connectionId,
-      setInterval(() => windowShown.value && void refresh(connectionId), AGAIN_MS),
-    );
-    void refresh(connectionId);
   }
 
   async function select(connectionId: string, session: bigint | null): Promise<void> {

@@ -106,13 +106,44 @@ async function play(shown: StageShown, run: (script: string) => Promise<boolean>
         : 'failed';
 }
 
-function createStage(labId: string) {
-  const shown = shallowReactive({ ...AT_FIRST });
+/** Runs the user's manual actions one at a time and records them in the script. */
+function createManualActions(shown: StageShown, run: (script: string) => Promise<boolean>) {
   const recorder = new Recorder();
-  let abort = new AbortController();
   let switchedMs: number | null = null;
   let brokenByHand = false;
   let lastSwitch = Promise.resolve();
+
+  /** Runs lines, chosen by the stage as the last switch left it, and writes them into the script, with the time since then. */
+  function enqueue(linesFor: (state: StageState) => string, signal: AbortSignal): Promise<void> {
+    lastSwitch = lastSwitch.then(async () => {
+      if (shown.state === null || signal.aborted) return;
+      const seconds = Math.min(30, Math.round((Date.now() - (switchedMs ?? Date.now())) / 1_000));
+      const before = shown.state;
+      const lines = linesFor(shown.state);
+      shown.tried = null;
+      if (!(await run(lines))) return;
+      switchedMs = Date.now();
+      brokenByHand = true;
+      shown.script = recorder.add(shown.script, lines, [before, shown.state ?? before], seconds);
+    });
+    return lastSwitch;
+  }
+
+  /** Records the lines that undo the manual faults. Call it before the stage is reset. */
+  function recordRepair(): void {
+    // Or the script would kill a server again that it has never started.
+    const mending = shown.state === null || !brokenByHand ? '' : mendingScript(shown.state);
+    if (shown.state !== null && mending !== '')
+      shown.script = recorder.add(shown.script, mending, [shown.state, shown.state]);
+    brokenByHand = false;
+  }
+
+  return { enqueue, recordRepair, idle: (): Promise<void> => lastSwitch };
+}
+
+function createStage(labId: string) {
+  const shown = shallowReactive({ ...AT_FIRST });
+  let abort = new AbortController();
   /** @returns whether it went well; else its failure is shown */
   async function attempt(call: Promise<null>): Promise<boolean> {
     shown.busy++;
@@ -130,32 +161,13 @@ function createStage(labId: string) {
   }
   const run = (script: string): Promise<boolean> =>
     attempt(backend().call('stage.run', { labId, script }, { signal: abort.signal }));
+  const manual = createManualActions(shown, run);
   async function reset(walkthrough: boolean): Promise<boolean> {
-    await lastSwitch;
-    // Or the script would kill a server again that it has never started.
-    const mending = shown.state === null || !brokenByHand ? '' : mendingScript(shown.state);
-    if (shown.state !== null && mending !== '')
-      shown.script = recorder.add(shown.script, mending, [shown.state, shown.state]);
-    brokenByHand = false;
+    await manual.idle();
+    manual.recordRepair();
     const ok = await attempt(backend().call('stage.reset', { labId, walkthrough }, { signal: abort.signal }));
     Object.assign(shown, { sceneAfter: shown.events.at(-1)?.seq ?? 0, tried: null });
     return ok;
-  }
-  /** Runs lines, chosen by the stage as the last switch left it, and writes them into the script, with the time since then. */
-  function inTurn(linesFor: (state: StageState) => string): Promise<void> {
-    const { signal } = abort;
-    lastSwitch = lastSwitch.then(async () => {
-      if (shown.state === null || signal.aborted) return;
-      const seconds = Math.min(30, Math.round((Date.now() - (switchedMs ?? Date.now())) / 1_000));
-      const before = shown.state;
-      const lines = linesFor(shown.state);
-      shown.tried = null;
-      if (!(await run(lines))) return;
-      switchedMs = Date.now();
-      brokenByHand = true;
-      shown.script = recorder.add(shown.script, lines, [before, shown.state ?? before], seconds);
-    });
-    return lastSwitch;
   }
   function cancel(): void {
     abort.abort();
@@ -179,8 +191,8 @@ function createStage(labId: string) {
       })),
     openScript: (file: File | null) =>
       takeFile(shown, file, SCRIPT_BYTES_MAX, 'failure', (bytes) => ({ script: scriptText(bytes) })),
-    byHand: (line: string) => inTurn((state) => switchScript(state, line)),
-    write: (id: number) => inTurn((state) => writeScript(state, id, shown.events)),
+    byHand: (line: string) => manual.enqueue((state) => switchScript(state, line), abort.signal),
+    write: (id: number) => manual.enqueue((state) => writeScript(state, id, shown.events), abort.signal),
     leaveWalkthrough(): Promise<boolean> {
       shown.walk = null;
       cancel();

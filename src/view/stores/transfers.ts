@@ -12,7 +12,7 @@ import type {
   TransferWork,
 } from '../../contract/transfer.ts';
 import { downloadFile, uploadFile } from '../api/host-files.ts';
-import { backend } from './backend.ts';
+import { backend, onReconnect } from './backend.ts';
 
 export type {
   TransferAction,
@@ -71,15 +71,9 @@ const fileInfo = (file: string): Promise<ExportFileInfo> => backend().call('tran
 const chooseFile = async (mode: 'open' | 'folder' | 'save', suggested: string | null): Promise<string | null> =>
   (await backend().call('transfer.chooseFile', { mode, suggested })).file;
 
-export const useTransfersStore = defineStore('transfers', () => {
+/** Mirrors the backend's list of jobs. */
+function createJobRegistry() {
   const byId = shallowRef<ReadonlyMap<string, TransferJob>>(new Map());
-  /** Running ones first, then the newest. Previews are part of their dialogs. */
-  const list = computed(() =>
-    [...byId.value.values()]
-      .filter(({ dryRun }) => !dryRun)
-      .sort((a, b) => Number(isRunning(b)) - Number(isRunning(a)) || b.startedAtMs - a.startedAtMs),
-  );
-  const running = computed(() => list.value.filter(isRunning).length);
 
   function take(job: TransferJob): TransferJob {
     byId.value = new Map(byId.value).set(job.jobId, job);
@@ -97,33 +91,12 @@ export const useTransfersStore = defineStore('transfers', () => {
     const api = backend();
     api.on('transfer.job', take);
     api.on('transfer.forgotten', ({ jobId }) => drop(jobId));
-    let opened = api.linkState.opened;
-    api.onLinkState((link) => {
-      if (link.kind === 'open' && opened > 0 && link.opened > opened) void reload().catch(() => undefined);
-      opened = Math.max(opened, link.opened);
-    });
+    onReconnect(() => void reload().catch(() => undefined));
     await reload();
   }
 
   async function reload(): Promise<void> {
     byId.value = new Map((await backend().call('transfer.list', {})).map((job) => [job.jobId, job]));
-  }
-
-  /** Starts an export, a comparison, or a preview of anything. @throws ApiError */
-  const read = async (
-    work: TransferWork,
-    dryRun: boolean,
-    nodesPerSecondMax: number | null = null,
-  ): Promise<TransferJob> => known(await backend().call('transfer.read', { work, dryRun, nodesPerSecondMax }));
-
-  /** Starts a job that writes. @throws ApiError */
-  async function write(
-    work: Exclude<TransferWork, { kind: 'export' | 'compare' }>,
-    previewId: string | null,
-    nodesPerSecondMax: number | null,
-  ): Promise<TransferJob> {
-    const { connectionId } = work;
-    return known(await backend().call('transfer.write', { connectionId, work, previewId, nodesPerSecondMax }));
   }
 
   /** Resolves when a job has come to an end, or to a stop; with undefined when it was forgotten. */
@@ -144,6 +117,36 @@ export const useTransfersStore = defineStore('transfers', () => {
 
   /** An event may have told a newer state meanwhile. */
   const known = (job: TransferJob): TransferJob => byId.value.get(job.jobId) ?? take(job);
+
+  return { byId, start, ended, known };
+}
+
+export const useTransfersStore = defineStore('transfers', () => {
+  const { byId, start, ended, known } = createJobRegistry();
+  /** Running ones first, then the newest. Previews are part of their dialogs. */
+  const list = computed(() =>
+    [...byId.value.values()]
+      .filter(({ dryRun }) => !dryRun)
+      .sort((a, b) => Number(isRunning(b)) - Number(isRunning(a)) || b.startedAtMs - a.startedAtMs),
+  );
+  const running = computed(() => list.value.filter(isRunning).length);
+
+  /** Starts an export, a comparison, or a preview of anything. @throws ApiError */
+  const read = async (
+    work: TransferWork,
+    dryRun: boolean,
+    nodesPerSecondMax: number | null = null,
+  ): Promise<TransferJob> => known(await backend().call('transfer.read', { work, dryRun, nodesPerSecondMax }));
+
+  /** Starts a job that writes. @throws ApiError */
+  async function write(
+    work: Exclude<TransferWork, { kind: 'export' | 'compare' }>,
+    previewId: string | null,
+    nodesPerSecondMax: number | null,
+  ): Promise<TransferJob> {
+    const { connectionId } = work;
+    return known(await backend().call('transfer.write', { connectionId, work, previewId, nodesPerSecondMax }));
+  }
 
   return {
     byId,

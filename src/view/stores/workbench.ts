@@ -56,6 +56,45 @@ function keep({ connectionId: _connectionId, profileId, set, ...kept }: Desk): v
   saveLayout(profileId, { tabs, active: set.active, ...kept });
 }
 
+/** Saves the layout of a connection shortly after each change. */
+function createLayoutAutosave() {
+  const scopes = new Map<string, EffectScope>();
+  /** What is kept with a delay, by connection: at once when the page goes. */
+  const unkept = new Map<string, () => void>();
+  globalThis.addEventListener?.('pagehide', () => {
+    for (const keepNow of unkept.values()) keepNow();
+  });
+
+  function start(own: Desk): void {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    // Not of the component that happened to ask: it lasts until the connection is closed.
+    const scope = effectScope(true);
+    scopes.set(own.connectionId, scope);
+    scope.run(() =>
+      watch(
+        () => ({ ...own }),
+        () => {
+          clearTimeout(timer);
+          const keepNow = (): void => {
+            clearTimeout(timer);
+            unkept.delete(own.connectionId);
+            keep(own);
+          };
+          unkept.set(own.connectionId, keepNow);
+          timer = setTimeout(keepNow, SAVE_AFTER_MS);
+        },
+      ),
+    );
+  }
+
+  function stop(connectionId: string): void {
+    scopes.get(connectionId)?.stop();
+    scopes.delete(connectionId);
+  }
+
+  return { start, stop };
+}
+
 /** What can be done with the tabs of a desk. */
 function tabActions(desk: (connectionId: string) => Desk | undefined) {
   const change = (connectionId: string, step: (set: TabSet) => TabSet): void => {
@@ -107,12 +146,7 @@ function tabActions(desk: (connectionId: string) => Desk | undefined) {
 export const useWorkbenchStore = defineStore('workbench', () => {
   const connections = useConnectionsStore();
   const desks = reactive(new Map<string, Desk>());
-  const scopes = new Map<string, EffectScope>();
-  /** What is kept with a delay, by connection: at once when the page goes. */
-  const unkept = new Map<string, () => void>();
-  globalThis.addEventListener?.('pagehide', () => {
-    for (const keepNow of unkept.values()) keepNow();
-  });
+  const autosave = createLayoutAutosave();
   /** The connection on screen; null is the start page. */
   const shownId = ref<string | null>(null);
   const shown = computed(() => (shownId.value === null ? undefined : connections.byId.get(shownId.value)));
@@ -122,26 +156,8 @@ export const useWorkbenchStore = defineStore('workbench', () => {
   function adopt(state: ConnectionState): void {
     if (desks.has(state.connectionId)) return;
     desks.set(state.connectionId, deskOf(state));
-    const own = desks.get(state.connectionId) as Desk;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    // Not of the component that happened to ask: it lasts until the connection is closed.
-    const scope = effectScope(true);
-    scopes.set(state.connectionId, scope);
-    scope.run(() =>
-      watch(
-        () => ({ ...own }),
-        () => {
-          clearTimeout(timer);
-          const keepNow = (): void => {
-            clearTimeout(timer);
-            unkept.delete(state.connectionId);
-            keep(own);
-          };
-          unkept.set(state.connectionId, keepNow);
-          timer = setTimeout(keepNow, SAVE_AFTER_MS);
-        },
-      ),
-    );
+    // The map returns the reactive proxy, which is the object that must be watched.
+    autosave.start(desks.get(state.connectionId) as Desk);
   }
 
   /** Shows a connection, or the start page. */
@@ -168,8 +184,7 @@ export const useWorkbenchStore = defineStore('workbench', () => {
 
   connections.onClosed((connectionId) => {
     desks.delete(connectionId);
-    scopes.get(connectionId)?.stop();
-    scopes.delete(connectionId);
+    autosave.stop(connectionId);
     if (shownId.value === connectionId) show(connections.list.at(-1)?.connectionId ?? null);
   });
 

@@ -29,18 +29,7 @@ export function usePasted(form: DraftForm) {
     const { connectString, access, sessionTimeoutMs, juteMaxBuffer } = form;
     const wasSuggested = suggested;
     const before: Touched = { connectString, access: structuredClone(plain(access)), sessionTimeoutMs, juteMaxBuffer };
-    if (pasted.connectString !== null) form.connectString = pasted.connectString;
-    if (pasted.tls !== null) access.encryption = pasted.tls ? 'tls' : 'none';
-    for (const name of ['trustFile', 'certificateFile', 'keyFile'] as const)
-      access[name] = pasted[name] ?? access[name];
-    if (pasted.sasl !== null) Object.assign(access, { login: 'sasl', saslUser: pasted.sasl.user });
-    if (pasted.kerberos !== null) {
-      access.login = 'kerberos';
-      Object.assign(access.kerberos, pasted.kerberos);
-    }
-    Object.assign(access.passwords, pasted.secrets);
-    if (pasted.sessionTimeoutMs !== null) form.sessionTimeoutMs = String(pasted.sessionTimeoutMs);
-    if (pasted.juteMaxBuffer !== null) form.juteMaxBuffer = String(pasted.juteMaxBuffer);
+    applyPasted(form, pasted);
     taken.value = { pasted, before, wasSuggested };
     return true;
   }
@@ -80,6 +69,22 @@ export function usePasted(form: DraftForm) {
   const note = computed(() => (taken.value === null ? null : noteOn(taken.value.pasted)));
 
   return { note, onPaste, onLeave, undo };
+}
+
+/** Copies the settings found in the pasted text into the form. Other fields keep their values. */
+function applyPasted(form: DraftForm, pasted: Pasted): void {
+  const { access } = form;
+  if (pasted.connectString !== null) form.connectString = pasted.connectString;
+  if (pasted.tls !== null) access.encryption = pasted.tls ? 'tls' : 'none';
+  for (const name of ['trustFile', 'certificateFile', 'keyFile'] as const) access[name] = pasted[name] ?? access[name];
+  if (pasted.sasl !== null) Object.assign(access, { login: 'sasl', saslUser: pasted.sasl.user });
+  if (pasted.kerberos !== null) {
+    access.login = 'kerberos';
+    Object.assign(access.kerberos, pasted.kerberos);
+  }
+  Object.assign(access.passwords, pasted.secrets);
+  if (pasted.sessionTimeoutMs !== null) form.sessionTimeoutMs = String(pasted.sessionTimeoutMs);
+  if (pasted.juteMaxBuffer !== null) form.juteMaxBuffer = String(pasted.juteMaxBuffer);
 }
 
 /** What was taken from a text, and how much was left, in sentences. */

@@ -9,6 +9,71 @@ import { isSaidInList, useLocalEnsemblesStore, type ServerAction } from '../../s
 import { useToastsStore } from '../../stores/toasts.ts';
 import type { MenuItem } from '../base/menu-item.ts';
 
+/** Creates the handler of a menu item. `failureTitle` is shown when the action fails. */
+type HandlerFactory = (action: ServerAction, failureTitle: string) => () => void;
+
+const isAlive = (state: LabServer['state']): boolean => state === 'running' || state === 'paused';
+
+/** The items that start and stop the server in an orderly way. */
+function createLifecycleItems(state: LabServer['state'], run: HandlerFactory): MenuItem[] {
+  const { t } = useText();
+  return [
+    {
+      id: 'start',
+      label: t('lab.startServerAction'),
+      icon: Play,
+      disabled: isAlive(state) || state === 'starting',
+      run: run('startServer', t('lab.startFailed')),
+    },
+    {
+      id: 'stop',
+      label: t('lab.stopServerAction'),
+      icon: Square,
+      disabled: !isAlive(state),
+      run: run('stopServer', t('lab.stopFailed')),
+    },
+    {
+      id: 'restart',
+      label: t('lab.restartServerAction'),
+      icon: RotateCw,
+      disabled: !isAlive(state),
+      run: run('restartServer', t('lab.startFailed')),
+    },
+  ];
+}
+
+/** The items that send a signal to the server's process. */
+function createSignalItems(state: LabServer['state'], run: HandlerFactory, isWindows: boolean): MenuItem[] {
+  const { t } = useText();
+  const pause: MenuItem =
+    state === 'paused'
+      ? {
+          id: 'resume',
+          label: t('lab.resumeServerAction'),
+          icon: Play,
+          run: run('resumeServer', t('lab.resumeFailed')),
+        }
+      : {
+          id: 'pause',
+          label: t('lab.pauseServerAction'),
+          icon: Pause,
+          disabled: !isAlive(state),
+          run: run('pauseServer', t('lab.pauseFailed')),
+        };
+  return [
+    // Windows has no such signal.
+    ...(isWindows ? [] : [pause]),
+    {
+      id: 'kill',
+      label: t('lab.killServerAction'),
+      icon: OctagonX,
+      danger: true,
+      disabled: !isAlive(state),
+      run: run('killServer', t('lab.killFailed')),
+    },
+  ];
+}
+
 /**
  * @param shown whether the page shows what becomes of the server, and why: a failure is then not said twice
  * @returns the menu of a server
@@ -20,60 +85,15 @@ export function useServerMenu(shown: boolean): (lab: Lab, server: LabServer) => 
   const dialogs = useDialogsStore();
   const toasts = useToastsStore();
   return ({ labId }, { id, state }) => {
-    const run = (action: ServerAction, doing: string) => (): void => {
+    const run: HandlerFactory = (action, doing) => () => {
       store.serverDo(action, labId, id).catch((thrown: unknown) => {
         if (!shown || !isSaidInList(thrown)) toasts.fail(doing, thrown);
       });
     };
-    const paused = state === 'paused';
-    const runs = state === 'running' || paused;
-    const pause: MenuItem = paused
-      ? {
-          id: 'resume',
-          label: t('lab.resumeServerAction'),
-          icon: Play,
-          run: run('resumeServer', t('lab.resumeFailed')),
-        }
-      : {
-          id: 'pause',
-          label: t('lab.pauseServerAction'),
-          icon: Pause,
-          disabled: !runs,
-          run: run('pauseServer', t('lab.pauseFailed')),
-        };
     return [
-      {
-        id: 'start',
-        label: t('lab.startServerAction'),
-        icon: Play,
-        disabled: runs || state === 'starting',
-        run: run('startServer', t('lab.startFailed')),
-      },
-      {
-        id: 'stop',
-        label: t('lab.stopServerAction'),
-        icon: Square,
-        disabled: !runs,
-        run: run('stopServer', t('lab.stopFailed')),
-      },
-      {
-        id: 'restart',
-        label: t('lab.restartServerAction'),
-        icon: RotateCw,
-        disabled: !runs,
-        run: run('restartServer', t('lab.startFailed')),
-      },
+      ...createLifecycleItems(state, run),
       { kind: 'separator', id: 's1' },
-      // Windows has no such signal.
-      ...(app.info?.platform === 'win32' ? [] : [pause]),
-      {
-        id: 'kill',
-        label: t('lab.killServerAction'),
-        icon: OctagonX,
-        danger: true,
-        disabled: !runs,
-        run: run('killServer', t('lab.killFailed')),
-      },
+      ...createSignalItems(state, run, app.info?.platform === 'win32'),
       { kind: 'separator', id: 's2' },
       {
         id: 'files',

@@ -38,13 +38,13 @@ export interface NodeCommands {
   readonly menu: (node: Node, readOnly: boolean, tree: boolean) => MenuItem[];
 }
 
-export function useNodeCommands(): NodeCommands {
-  const { t, any } = useText();
+/** The handler of each node command. */
+function useNodeCommandHandlers(): Readonly<Record<NodeCommandId, (node: Node) => void>> {
+  const { t } = useText();
   const copy = useCopy();
   const connections = useConnectionsStore();
   const dialogs = useDialogsStore();
   const activity = useActivityStore();
-  const commands = useCommandsStore();
   const toasts = useToastsStore();
   const trees = useTreeStore();
   const workbench = useWorkbenchStore();
@@ -70,7 +70,7 @@ export function useNodeCommands(): NodeCommands {
       connectionId,
     );
   }
-  const does: Readonly<Record<NodeCommandId, (node: Node) => void>> = {
+  return {
     refreshBranch: ({ connectionId, path }) => void trees.of(connectionId).refresh(path),
     readNewest: ({ connectionId, path }) => void readNewest(connectionId, path),
     createChild: ({ connectionId, path }) => dialogs.open({ kind: 'createNode', connectionId, parent: path }),
@@ -96,6 +96,13 @@ export function useNodeCommands(): NodeCommands {
     copyName: ({ path }) => void copy(nodeName(path)),
     collapseAll: ({ connectionId }) => trees.of(connectionId).collapseAll(),
   };
+}
+
+export function useNodeCommands(): NodeCommands {
+  const { t, any } = useText();
+  const connections = useConnectionsStore();
+  const commands = useCommandsStore();
+  const handlers = useNodeCommandHandlers();
 
   function item(id: NodeCommandId, node: Node, readOnly: boolean, tree: boolean): MenuItem {
     const { icon, danger, keys, treeKeys } = commandRow(id) ?? {};
@@ -106,12 +113,12 @@ export function useNodeCommands(): NodeCommands {
       label: any(`tree.menu.${id}`) ?? t(`command.${id}`),
       keys: (tree ? treeKeys : keys) ? commands.keysShown(id) : undefined,
       disabled: !canDo(id, { path: node.path, readOnly }),
-      run: () => does[id](node),
+      run: () => handlers[id](node),
     };
   }
 
   return {
-    run: (id, node) => does[id](node),
+    run: (id, node) => handlers[id](node),
     menu(node, readOnly, tree) {
       const state = connections.byId.get(node.connectionId);
       const groups = menuGroups('node') as readonly (readonly NodeCommandId[])[];

@@ -63,6 +63,46 @@ function problemOf(text: string, mode: ShownMode): ValueProblem | null {
   return problem === null ? null : { kind: 'xml', problem };
 }
 
+/** Checks the syntax of JSON and XML, either immediately or after a pause in the typing. */
+function useSyntaxCheck(text: Readonly<Ref<string>>, mode: () => ShownMode) {
+  const problem = shallowRef<ValueProblem | null>(null);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  function checkNow(): void {
+    problem.value = problemOf(text.value, mode());
+  }
+
+  function checkSoon(): void {
+    clearTimeout(timer);
+    timer = setTimeout(checkNow, CHECK_AFTER_MS);
+  }
+
+  return { problem, checkNow, checkSoon };
+}
+
+/** Holds the detected kind of a value and its text. `decode` replaces them with those of other bytes. */
+function useDecodedValue(initial: NodeData, mode: Readonly<Ref<ViewMode>>) {
+  const detected = shallowRef<Detected>(detect(initial));
+  const text = ref(detected.value.form?.text ?? '');
+  const bom = ref(detected.value.form?.bom ?? false);
+  const longLine = ref(false);
+
+  // By the length at the time of detection: a value must not change its view while it is typed into.
+  const detectedLength = ref(initial?.length ?? 0);
+  const shown = computed(() => shownMode(mode.value, detected.value, detectedLength.value));
+  const lineEnding = computed(() => lineEndingOf(text.value));
+
+  function decode(next: NodeData, found: Detected): void {
+    detected.value = found;
+    detectedLength.value = next?.length ?? 0;
+    text.value = found.form?.text ?? '';
+    bom.value = found.form?.bom ?? false;
+    longLine.value = !editorGuards(text.value).wrap;
+  }
+
+  return { detected, shown, text, bom, lineEnding, longLine, decode };
+}
+
 /** @param change hands new bytes to the store */
 export function useValueView(
   data: () => NodeData,
@@ -70,35 +110,16 @@ export function useValueView(
   { choice, choose }: Choosing,
 ): ValueView {
   const mode = computed(() => choice.value.mode ?? 'auto');
-  const detected = shallowRef<Detected>(detect(data()));
-  const text = ref(detected.value.form?.text ?? '');
-  const bom = ref(detected.value.form?.bom ?? false);
-  const longLine = ref(false);
-  const problem = shallowRef<ValueProblem | null>(null);
+  const { decode, ...decoded } = useDecodedValue(data(), mode);
+  const { detected, shown, text, bom } = decoded;
+  const { problem, checkNow, checkSoon } = useSyntaxCheck(text, () => shown.value.mode);
   /** The bytes that this view made last: when they come back from the store, there is nothing to do. */
   let own: NodeData | undefined;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-
-  // By the length at the time of detection: a value must not change its view while it is typed into.
-  const detectedLength = ref(data()?.length ?? 0);
-  const shown = computed(() => shownMode(mode.value, detected.value, detectedLength.value));
-  const lineEnding = computed(() => lineEndingOf(text.value));
 
   function adopt(next: NodeData, found = detect(next)): void {
     own = next;
-    detected.value = found;
-    detectedLength.value = next?.length ?? 0;
-    text.value = detected.value.form?.text ?? '';
-    bom.value = detected.value.form?.bom ?? false;
-    longLine.value = !editorGuards(text.value).wrap;
+    decode(next, found);
     checkSoon();
-  }
-
-  function checkSoon(): void {
-    clearTimeout(timer);
-    timer = setTimeout(() => {
-      problem.value = problemOf(text.value, shown.value.mode);
-    }, CHECK_AFTER_MS);
   }
 
   function typed(next: string): void {
@@ -135,22 +156,5 @@ export function useValueView(
   adopt(data(), detected.value);
 
   const looking = useLook(text, () => shown.value.mode, typed, choice.value.look && choice.value.look !== 'stored');
-  const checkNow = (): void => void (problem.value = problemOf(text.value, shown.value.mode));
-  return {
-    ...looking,
-    mode,
-    detected,
-    shown,
-    text,
-    bom,
-    lineEnding,
-    longLine,
-    problem,
-    checkNow,
-    hexEdited,
-    put,
-    show,
-    detectAgain,
-    setLineEnding,
-  };
+  return { ...looking, ...decoded, mode, problem, checkNow, hexEdited, put, show, detectAgain, setLineEnding };
 }

@@ -19,79 +19,84 @@ const most =
   (one: ClientSession, other: ClientSession): number =>
     (of(other) ?? -1) - (of(one) ?? -1);
 
-export function useSessionColumns(report: () => SessionsReport | null): ComputedRef<readonly SessionColumn[]> {
+/** Formats a count for a cell. Zero and unknown counts leave the cell empty. */
+const formatCount = (value: number | null): string => (value === null || value === 0 ? '' : useFormat().number(value));
+
+const createClientColumn = (): SessionColumn => ({
+  key: 'who',
+  label: useText().t('sessions.column.who'),
+  width: 'minmax(110px, 1.4fr)',
+  compare: byText((row) => row.who),
+});
+
+const createEphemeralsColumn = (): SessionColumn => ({
+  key: 'ephemerals',
+  label: useText().t('sessions.column.ephemerals'),
+  width: '84px',
+  numeric: true,
+  spare: true,
+  text: (row) => formatCount(row.ephemerals),
+  compare: most((row) => row.ephemerals),
+});
+
+/** The columns for an ensemble in which at least one server lists its clients. */
+function createFullColumns(all: SessionsReport): SessionColumn[] {
   const { t } = useText();
-  const { number } = useFormat();
-  const figure = (value: number | null): string => (value === null || value === 0 ? '' : number(value));
-  const who: SessionColumn = {
-    key: 'who',
-    label: '',
-    width: 'minmax(110px, 1.4fr)',
-    compare: byText((row) => row.who),
-  };
-  const ephemerals: SessionColumn = {
-    key: 'ephemerals',
-    label: '',
-    width: '84px',
-    numeric: true,
-    spare: true,
-    text: (row) => figure(row.ephemerals),
-    compare: most((row) => row.ephemerals),
-  };
+  const rates = all.sessions.some(({ perSecond }) => perSecond !== null);
+  return [
+    createClientColumn(),
+    {
+      key: 'machine',
+      label: t('sessions.column.machine'),
+      width: 'minmax(130px, 1fr)',
+      mono: true,
+      compare: byText((row) => row.address),
+    },
+    {
+      key: 'server',
+      label: t('sessions.column.server'),
+      width: 'minmax(90px, .9fr)',
+      mono: true,
+      spare: true,
+      text: ({ server, beganOn }) => server ?? beganOn ?? '',
+      compare: byText((row) => row.server),
+    },
+    {
+      key: 'since',
+      label: t('sessions.column.since'),
+      width: '100px',
+      numeric: true,
+      compare: (one, other) => (one.sinceMs ?? 0) - (other.sinceMs ?? 0),
+    },
+    {
+      key: 'load',
+      label: t(rates ? 'sessions.column.load' : 'sessions.column.total'),
+      width: '116px',
+      numeric: true,
+      compare: most(loadOf),
+    },
+    createEphemeralsColumn(),
+    ...(all.watchesAtMs === null
+      ? []
+      : [
+          {
+            key: 'watches',
+            label: t('sessions.column.watches'),
+            width: '64px',
+            numeric: true,
+            spare: true,
+            text: ({ watches }: ClientSession) => formatCount(watches),
+            compare: most((row) => row.watches),
+          },
+        ]),
+  ];
+}
 
-  function whole(all: SessionsReport): SessionColumn[] {
-    const rates = all.sessions.some(({ perSecond }) => perSecond !== null);
-    return [
-      who,
-      {
-        key: 'machine',
-        label: t('sessions.column.machine'),
-        width: 'minmax(130px, 1fr)',
-        mono: true,
-        compare: byText((row) => row.address),
-      },
-      {
-        key: 'server',
-        label: t('sessions.column.server'),
-        width: 'minmax(90px, .9fr)',
-        mono: true,
-        spare: true,
-        text: ({ server, beganOn }) => server ?? beganOn ?? '',
-        compare: byText((row) => row.server),
-      },
-      {
-        key: 'since',
-        label: t('sessions.column.since'),
-        width: '100px',
-        numeric: true,
-        compare: (one, other) => (one.sinceMs ?? 0) - (other.sinceMs ?? 0),
-      },
-      {
-        key: 'load',
-        label: t(rates ? 'sessions.column.load' : 'sessions.column.total'),
-        width: '116px',
-        numeric: true,
-        compare: most(loadOf),
-      },
-      { ...ephemerals, label: t('sessions.column.ephemerals') },
-      ...(all.watchesAtMs === null
-        ? []
-        : [
-            {
-              key: 'watches',
-              label: t('sessions.column.watches'),
-              width: '64px',
-              numeric: true,
-              spare: true,
-              text: ({ watches }: ClientSession) => figure(watches),
-              compare: most((row) => row.watches),
-            },
-          ]),
-    ];
-  }
-
-  const partly = (): SessionColumn[] => [
-    who,
+/** The columns for an ensemble in which no server lists its clients, so sessions are known only by their znodes. */
+function createLimitedColumns(): SessionColumn[] {
+  const { t } = useText();
+  return [
+    createClientColumn(),
     {
       key: 'machine',
       label: t('sessions.column.says'),
@@ -115,7 +120,7 @@ export function useSessionColumns(report: () => SessionsReport | null): Computed
       spare: true,
       text: ({ session }) => formatId(session),
     },
-    { ...ephemerals, label: t('sessions.column.ephemerals') },
+    createEphemeralsColumn(),
     {
       key: 'among',
       label: t('sessions.column.among'),
@@ -124,11 +129,12 @@ export function useSessionColumns(report: () => SessionsReport | null): Computed
       text: ({ nodes }) => visible(nodes[0] ?? ''),
     },
   ];
+}
 
+export function useSessionColumns(report: () => SessionsReport | null): ComputedRef<readonly SessionColumn[]> {
   return computed(() => {
     const all = report();
     if (all === null) return [];
-    const columns = all.servers.some(({ toldBy }) => toldBy !== null) ? whole(all) : partly();
-    return columns.map((column) => (column.key === 'who' ? { ...column, label: t('sessions.column.who') } : column));
+    return all.servers.some(({ toldBy }) => toldBy !== null) ? createFullColumns(all) : createLimitedColumns();
   });
 }

@@ -58,12 +58,15 @@ function useWaiting(tell: (content: Uint8Array) => void) {
   return { waiting, wait };
 }
 
-/** @param doc as the store has it now */
-export function useLayers(doc: () => NodeDoc, { choice, choose }: Choosing): Layers {
-  const nodes = useNodeStore();
-  const edit = (next: NodeData, how?: LayeredEdit): void => nodes.edit(doc().connectionId, doc().path, next, how);
-  const data = computed(() => dataOf(doc()));
-  const within = computed(() => doc().draft?.within);
+/**
+ * Decodes the stored bytes through their layers: those of the current edit if there is one, otherwise the selected or
+ * detected ones.
+ */
+function useOpenedValue(
+  data: ComputedRef<NodeData>,
+  within: ComputedRef<LayeredEdit | undefined>,
+  choice: Choosing['choice'],
+) {
   const preferred = computed(() => choice.value.layers);
   /** The bytes that the layers were chosen for: there they hold whatever comes out. */
   const chosenFor = shallowRef<NodeData>(null);
@@ -84,6 +87,17 @@ export function useLayers(doc: () => NodeDoc, { choice, choose }: Choosing): Lay
       ? openValue(data.value ?? NO_BYTES, { layers: names.slice(0, -1) })
       : found.value;
   });
+
+  return { opened, chosenFor };
+}
+
+/** @param doc as the store has it now */
+export function useLayers(doc: () => NodeDoc, { choice, choose }: Choosing): Layers {
+  const nodes = useNodeStore();
+  const edit = (next: NodeData, how?: LayeredEdit): void => nodes.edit(doc().connectionId, doc().path, next, how);
+  const data = computed(() => dataOf(doc()));
+  const within = computed(() => doc().draft?.within);
+  const { opened, chosenFor } = useOpenedValue(data, within, choice);
 
   function pack(content: Uint8Array): void {
     const packed = editedWithin(opened.value, content);
