@@ -1,11 +1,11 @@
 /** Settings kept as nodes, in the browser: several edited in one table, one changed by somebody else meanwhile, written as one, undone as one. */
 
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { closePages, gallery, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import { eventually, isConnected, jobDone, row, rowMenu, statusLine, toast } from './support/workbench.ts';
 
 const VALUES = {
@@ -18,14 +18,13 @@ const VALUES = {
 
 describeWith(['chromium', 'kazoo'], 'configuration on the embedded server', () => {
   let app: WebApp;
-  let browser: Browser;
   let open: OpenPage;
   let other: KazooClient;
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
-    [app, browser] = await Promise.all([startApp(null), launchBrowser()]);
-    open = await openPage(browser, app.url);
+    app = await startApp(null);
+    open = await openPage(app.url);
     await isConnected(open.page);
     other = await startKazoo(
       (await statusLine(open.page)
@@ -37,7 +36,7 @@ describeWith(['chromium', 'kazoo'], 'configuration on the embedded server', () =
   });
   afterAll(async () => {
     await other?.close();
-    await browser?.close();
+    await closePages();
     await app?.stop();
   });
 

@@ -2,12 +2,12 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser, Locator } from 'playwright-core';
+import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { closePages, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import {
   choose,
   eventually,
@@ -26,18 +26,17 @@ import {
 
 describeWith(['chromium', 'kazoo'], 'the first run on the embedded ensemble', () => {
   let app: WebApp;
-  let browser: Browser;
   let open: OpenPage;
   let other: KazooClient;
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
-    [app, browser] = await Promise.all([startApp(null), launchBrowser()]);
-    open = await openPage(browser, app.url);
+    app = await startApp(null);
+    open = await openPage(app.url);
   });
   afterAll(async () => {
     await other?.close();
-    await browser?.close();
+    await closePages();
     await app?.stop();
   });
 

@@ -9,7 +9,7 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { describeWith } from '../support/requirements.ts';
 import { axeFindings } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage } from './support/browser.ts';
+import { closePages, gallery, openPage } from './support/browser.ts';
 import { eventually, isConnected } from './support/workbench.ts';
 
 /** A window that is not in front, on a desktop that notes what it is told. */
@@ -34,15 +34,12 @@ async function storeYesterday(app: WebApp, server: string): Promise<void> {
 
 describeWith(['java', 'zookeeper', 'chromium'], 'the view of health', () => {
   test('shows what default servers tell, checks them up, and raises the alarm of a path rule', async () => {
-    const [group, browser] = await Promise.all([
-      startApacheStandalone({ config: { '4lw.commands.whitelist': 'srvr' } }),
-      launchBrowser(),
-    ]);
+    const group = await startApacheStandalone({ config: { '4lw.commands.whitelist': 'srvr' } });
     onTestFinished(() => group.stopAll());
     const app = await startApp(group.connectString, { name: 'orders' });
-    onTestFinished(() => browser.close().then(async () => void (await app.stop())));
+    onTestFinished(() => closePages().then(async () => void (await app.stop())));
     await storeYesterday(app, group.connectString);
-    const { page, complaints } = await openPage(browser, app.url, { width: 1440, height: 900 });
+    const { page, complaints } = await openPage(app.url, { width: 1440, height: 900 });
     const click = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).first().click();
     const saved = async (menu: string, item: string): Promise<Buffer> => {
       await click(menu);

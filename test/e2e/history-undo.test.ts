@@ -1,11 +1,11 @@
 /** What was overwritten is kept and put back, in the browser, on the embedded server: a save, a conflict, an ACL, one of many. */
 
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { closePages, gallery, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import {
   choose,
   editor,
@@ -25,14 +25,13 @@ import {
 
 describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
   let app: WebApp;
-  let browser: Browser;
   let open: OpenPage;
   let other: KazooClient;
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
-    [app, browser] = await Promise.all([startApp(null), launchBrowser()]);
-    open = await openPage(browser, app.url);
+    app = await startApp(null);
+    open = await openPage(app.url);
     await isConnected(open.page);
     other = await startKazoo(
       (await statusLine(open.page)
@@ -42,7 +41,7 @@ describeWith(['chromium', 'kazoo'], 'history on the embedded server', () => {
   });
   afterAll(async () => {
     await other?.close();
-    await browser?.close();
+    await closePages();
     await app?.stop();
   });
 

@@ -2,7 +2,7 @@
 
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { startKubeApi, type KubeApi } from '../support/kube-api.ts';
 import { REALM, shiftedClock, startKerberosServer, startRealm, type Realm } from '../support/realm.ts';
@@ -11,7 +11,7 @@ import type { ServersHandle } from '../support/server-group.ts';
 import { zooscope } from './hosts-support.ts';
 import { axeFindings } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage, shotWhenFailed } from './support/browser.ts';
+import { closePages, gallery, openPage, shotWhenFailed } from './support/browser.ts';
 import { isConnected } from './support/workbench.ts';
 
 const SAMPLES = join(import.meta.dirname, '../vectors/connection-files');
@@ -24,7 +24,6 @@ describeWith(
     let server: ServersHandle;
     let ahead: ServersHandle;
     let kube: KubeApi;
-    let browser: Browser;
     let app: WebApp;
     let page: Page;
     const portOf = ({ connectString }: ServersHandle): number => Number(connectString.split(':')[1]);
@@ -32,10 +31,9 @@ describeWith(
     beforeAll(async () => {
       realm = await startRealm();
       realm.kinit('tickets', '2s');
-      [server, ahead, browser] = await Promise.all([
+      [server, ahead] = await Promise.all([
         startKerberosServer(realm),
         startKerberosServer(realm, {}, shiftedClock('+20m')),
-        launchBrowser(),
       ]);
       kube = await startKubeApi([portOf(server), portOf(server)]);
       cpSync(join(SAMPLES, 'prettyZoo.cfg'), realm.file('user/.prettyZoo/prettyZoo.cfg'));
@@ -54,10 +52,10 @@ describeWith(
       const api = await app.api();
       const { untilMs } = await api.call('access.kerberosIdentity', kerberos);
       await vi.waitFor(() => expect(untilMs).toBeLessThan(Date.now() - 1_000), { timeout: 10_000 });
-      ({ page } = await openPage(browser, app.url, { height: 900 }));
+      ({ page } = await openPage(app.url, { height: 900 }));
     }, 120_000);
     afterAll(async () => {
-      await browser?.close();
+      await closePages();
       await app?.stop();
       kube?.stop();
       await Promise.all([server?.stopAll(), ahead?.stopAll(), realm?.stop()]);

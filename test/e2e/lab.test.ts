@@ -1,17 +1,16 @@
-/** The lab in a browser, on three real servers: every switch, and every walkthrough from its first step to its last. */
+/** The lab's controls in a browser, on three real servers. The lab-walkthroughs files run the walkthroughs. */
 
 import { readFileSync } from 'node:fs';
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { WALKTHROUGHS } from '../../src/lab/walkthroughs/walkthroughs.ts';
 import { describeWith } from '../support/requirements.ts';
 import { axeFindings } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage, shotWhenFailed } from './support/browser.ts';
+import { closePages, gallery, openPage, shotWhenFailed } from './support/browser.ts';
 
 const TEST_MS = 180_000;
+const POLL = { timeout: 15_000 };
 let app: WebApp;
-let browser: Browser;
 let page: Page;
 
 const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -42,50 +41,17 @@ async function inviteObserver(): Promise<void> {
 describeWith(['chromium'], 'the lab', () => {
   shotWhenFailed(() => page);
   beforeAll(async () => {
-    [app, browser] = await Promise.all([startApp(null), launchBrowser()]);
-    ({ page } = await openPage(browser, app.url));
+    app = await startApp(null);
+    ({ page } = await openPage(app.url));
     page.setDefaultTimeout(45_000);
-    await page.setViewportSize({ width: 1280, height: 800 });
     await press('Learn how it works');
     await press('Open the lab');
     await serving('3 of 3');
   }, TEST_MS);
   afterAll(async () => {
-    await browser?.close();
+    await closePages();
     await app?.stop();
   });
-
-  test.each(WALKTHROUGHS.map(({ title, steps }) => [title.en, steps.length] as const))(
-    'walkthrough: %s',
-    async (title, steps) => {
-      const pane = page.getByRole('complementary', { name: 'Walkthroughs' });
-      await press(title);
-      try {
-        for (let step = 0; step < steps; step++) {
-          await pane.getByRole('radio').first().check();
-          if (title.startsWith('A write') && step === 1) await gallery(app, page, 'lab-walkthrough');
-          await press('Try it');
-          await pane.locator('.verdict').nth(step).or(pane.getByText('Begin again')).first().waitFor();
-          expect(await page.locator('.page .error-note').allInnerTexts()).toEqual([]);
-        }
-        if (title.includes('fair lock')) {
-          await inShort('C: ls /walkthrough/fair: [lock-0000000002]');
-          const watches = await page
-            .getByRole('list', { name: 'What happened' })
-            .getByText(/fires a watch.*fair/)
-            .allInnerTexts();
-          expect(watches.map((text) => /of (\w+)/.exec(text)?.[1])).toEqual(['C', 'B']);
-          const lane = await page.locator('.names').getByText('C', { exact: true }).boundingBox();
-          expect(lane!.y + lane!.height).toBeLessThan(720);
-        }
-        expect(await pane.innerText()).not.toContain('Server ?');
-        if (title.includes('comes back')) await told('It throws away: setData /walkthrough/x');
-      } finally {
-        await pane.getByRole('button', { name: 'Leave' }).click();
-      }
-    },
-    TEST_MS,
-  );
 
   test(
     'a walkthrough that is left early takes its observer along; a crash is told',
@@ -121,7 +87,7 @@ describeWith(['chromium'], 'the lab', () => {
         [...chart.querySelectorAll('text')]
           .map((text) => text.getBoundingClientRect())
           .filter(({ left }) => left < chart.getBoundingClientRect().left);
-      await expect.poll(() => page.locator('.chart .scroller').evaluate(halfWords)).toEqual([]);
+      await expect.poll(() => page.locator('.chart .scroller').evaluate(halfWords), POLL).toEqual([]);
       expect(await page.locator('.legend').innerText()).toMatch(/other message[^]*◆ event/);
       await onCard(1, 'Pause');
       await card(1).getByText('paused').waitFor();
@@ -198,7 +164,7 @@ describeWith(['chromium'], 'the lab', () => {
         await press('Script…');
       }
       await choose('Open…', 'notepad.lab', Buffer.from('\ufeffkill nobody', 'utf16le'));
-      await expect.poll(() => script.inputValue()).toBe('kill nobody');
+      await expect.poll(() => script.inputValue(), POLL).toBe('kill nobody');
       await press('Run');
       await page.getByRole('dialog').getByText('nobody is called nobody').waitFor();
       await gallery(app, page, 'lab-script');
@@ -219,10 +185,12 @@ describeWith(['chromium'], 'the lab', () => {
       const refusal = page.getByRole('alert').filter({ hasText: 'no line of it is an event' });
       expect(await refusal.innerText()).toMatch(/^This file cannot be shown as lanes\s+no line/);
       await expect
-        .poll(() =>
-          refusal.evaluate(
-            (note) => note.getBoundingClientRect().top > 100 && note.getBoundingClientRect().bottom < innerHeight,
-          ),
+        .poll(
+          () =>
+            refusal.evaluate(
+              (note) => note.getBoundingClientRect().top > 100 && note.getBoundingClientRect().bottom < innerHeight,
+            ),
+          POLL,
         )
         .toBe(true);
       await choose('Open saved lanes…', 'kept.ndjson', readFileSync(await download.path()));
@@ -248,8 +216,9 @@ describeWith(['chromium'], 'the lab', () => {
       await card(5).getByText('observer').waitFor();
       expect(await card(1).count()).toBe(0);
       const addresses = (await servers()).map(({ clientPort }) => `127.0.0.1:${clientPort}`);
+      const api = await app.api();
       await expect
-        .poll(async () => (await app.api()).call('connections.list', {}), { timeout: 10_000 })
+        .poll(() => api.call('connections.list', {}), { timeout: 10_000 })
         .toMatchObject([{ servers: addresses, outdated: false }]);
       expect(await page.locator('.board').evaluate((board) => board.scrollWidth - board.clientWidth)).toBe(0);
       await told('Server 5 has no data yet');

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { en } from '../../src/view/i18n/en/index.ts';
 import { zhCn } from '../../src/view/i18n/zh-cn/index.ts';
 import { describeWith } from '../support/requirements.ts';
+import { isSoak } from '../support/soak.ts';
 import { faintTexts, axeFindings, unseenFocus } from './support/accessible.ts';
 import { shot } from './support/browser.ts';
 import { useSuite } from './support/suite.ts';
@@ -102,7 +103,8 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
     await suite.other.create(path, '{"limit": 10}');
     const { page } = await suite.open(undefined, {}, { theme });
     const check = async (where: string): Promise<void> => {
-      expect(await axeFindings(page), where).toEqual([]);
+      // Only contrast depends on the theme, and `faintTexts` checks it at a fraction of axe's cost.
+      if (theme === 'light' || isSoak) expect(await axeFindings(page), where).toEqual([]);
       expect(await faintTexts(page), where).toEqual([]);
     };
     await goTo(page, path);

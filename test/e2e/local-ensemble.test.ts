@@ -2,12 +2,12 @@
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWith } from '../support/requirements.ts';
 import { faintTexts, axeFindings } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { closePages, gallery, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import {
   eventually,
   goTo,
@@ -26,19 +26,18 @@ import {
 
 describeWith(['chromium'], 'a local ensemble', () => {
   let app: WebApp;
-  let browser: Browser;
   let open: OpenPage;
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
     // Nothing listens there: this is only a start page without a local server on it.
-    [app, browser] = await Promise.all([startApp('127.0.0.1:1'), launchBrowser()]);
-    open = await openPage(browser, app.url);
+    app = await startApp('127.0.0.1:1');
+    open = await openPage(app.url);
     await open.page.getByRole('tab', { name: '127.0.0.1:1', selected: true }).waitFor();
     await toStart(open.page);
   });
   afterAll(async () => {
-    await browser?.close();
+    await closePages();
     await app?.stop();
   });
 
@@ -352,7 +351,7 @@ describeWith(['chromium'], 'a local ensemble', () => {
     const left = serverPids(app.home);
     const earlier = app;
     app = await startApp('127.0.0.1:1', {}, earlier.home);
-    open = await openPage(browser, app.url);
+    open = await openPage(app.url);
     const { page } = open;
     await page.getByRole('tab', { name: '127.0.0.1:1', selected: true }).waitFor();
     await toStart(page);

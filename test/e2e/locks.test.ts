@@ -1,6 +1,5 @@
 /** Somebody is woken because a job does not run: who has the lock, is that client alive, who waits; and breaking it. */
 
-import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
@@ -8,7 +7,7 @@ import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import { axeFindings, faintTexts } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { closePages, gallery, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import {
   connect,
   eventually,
@@ -56,13 +55,12 @@ threading.Thread(target=zk.Election('/election/scheduler', 'scheduler-a').run, a
 describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', () => {
   let group: ServersHandle;
   let app: WebApp;
-  let browser: Browser;
   let open: OpenPage;
   let kazoo: KazooClient;
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
-    [group, browser] = await Promise.all([startApacheStandalone(), launchBrowser()]);
+    group = await startApacheStandalone();
     const victim = await startKazoo(group.connectString, { timeoutSeconds: 10 });
     await victim.run("lock = zk.Lock('/locks/nightly-report', 'worker-7'); lock.acquire()");
     kazoo = await startKazoo(group.connectString);
@@ -76,13 +74,13 @@ describeWith(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', ()
       services: services.map(([name, id, port, lives]) => ({ name, id, lives, value: INSTANCE(name, id, port) })),
     });
     app = await startApp(group.connectString);
-    open = await openPage(browser, app.url, { width: 1440, height: 900 });
+    open = await openPage(app.url, { width: 1440, height: 900 });
     await isConnected(open.page);
     await victim.kill();
   });
   afterAll(async () => {
     await kazoo?.kill();
-    await browser?.close();
+    await closePages();
     await app?.stop();
     await group?.stopAll();
   });

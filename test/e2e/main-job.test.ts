@@ -1,6 +1,5 @@
 /** The main job on a real ensemble: connect, look, edit, see others' changes, and see a leader fall. */
 
-import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheEnsemble } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
@@ -8,7 +7,7 @@ import { describeWith } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { closePages, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import {
   edited,
   editor,
@@ -33,24 +32,19 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three 
   let ensemble: ServersHandle;
   let other: KazooClient;
   let app: WebApp;
-  let browser: Browser;
   let open: OpenPage;
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
-    [ensemble, app, browser] = await Promise.all([
-      startApacheEnsemble({ servers: 3 }),
-      startApp(null),
-      launchBrowser(),
-    ]);
+    [ensemble, app] = await Promise.all([startApacheEnsemble({ servers: 3 }), startApp(null)]);
     other = await startKazoo(ensemble.connectString);
     await other.create('/a', '');
     await other.create('/a/b', '{"limit": 10, "on": true}');
     await other.create('/a/c', 'plain');
-    open = await openPage(browser, app.url);
+    open = await openPage(app.url);
   });
   afterAll(async () => {
-    await browser?.close();
+    await closePages();
     await other?.close();
     await app?.stop();
     await ensemble?.stopAll();

@@ -3,14 +3,14 @@
  * servers, and it loses its quorum. What the app says of it, and the ways that it offers.
  */
 
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Profile } from '../../src/contract/connections.ts';
 import { prepareReconfigurable, reconfig, type Reconfigurable } from '../support/reconfigurable.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { gallery, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import { eventually, isConnected, panel, toast } from './support/workbench.ts';
 
 /** Never to be found, wherever the test runs (RFC 2606). */
@@ -18,7 +18,6 @@ const nameOf = (id: number): string => `zk-${id}.invalid`;
 
 describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemble of containers', () => {
   let group: Reconfigurable;
-  let browser: Browser;
   let app: WebApp;
   let open: OpenPage;
   /** The server that the app is on, and the other one, after one has left. */
@@ -32,14 +31,13 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemble of contain
       jvm: ['-Dreadonlymode.enabled=true'],
       config: { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' },
     });
-    [browser] = await Promise.all([launchBrowser(), ...group.servers.map((server) => server.start())]);
+    await Promise.all(group.servers.map((server) => server.start()));
     app = await startApp(connectString(1, 2, 3), { name: 'orders', canBeReadOnly: true });
-    open = await openPage(browser, app.url, { height: 900 });
+    open = await openPage(app.url, { height: 900 });
   }, 120_000);
   afterAll(async () => {
     await open?.close();
     await app?.stop();
-    await browser?.close();
     await group?.[Symbol.asyncDispose]();
   });
   shotWhenFailed(() => open.page);

@@ -3,12 +3,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWith } from '../support/requirements.ts';
 import { faintTexts, axeFindings } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { closePages, gallery, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import {
   choose,
   eventually,
@@ -25,14 +25,13 @@ import {
 
 describeWith(['chromium'], 'an opened file', () => {
   let app: WebApp;
-  let browser: Browser;
   let open: OpenPage;
   let file: string;
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
-    [app, browser] = await Promise.all([startApp(null), launchBrowser()]);
-    open = await openPage(browser, app.url);
+    app = await startApp(null);
+    open = await openPage(app.url);
     await isConnected(open.page);
     file = join(app.home, 'sample.jsonl.gz');
     const api = await app.api();
@@ -72,7 +71,7 @@ describeWith(['chromium'], 'an opened file', () => {
     );
   });
   afterAll(async () => {
-    await browser?.close();
+    await closePages();
     await app?.stop();
   });
 

@@ -6,14 +6,14 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { plant } from '../support/products/scene.ts';
 import { BROKEN } from '../support/products/trees.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { launchBrowser, openPage, shotWhenFailed } from './support/browser.ts';
+import { closePages, openPage, shotWhenFailed } from './support/browser.ts';
 import { goTo, isConnected, statusLine, waitForText } from './support/workbench.ts';
 
 const FOLDER = process.env['ZOOSCOPE_PICTURES'];
@@ -29,7 +29,6 @@ const SHARDS = {
   })),
 };
 let app: WebApp;
-let browser: Browser;
 let page: Page;
 let complaints: readonly string[];
 let kafka: KazooClient | undefined;
@@ -69,13 +68,13 @@ const told = (text: RegExp): Promise<void> =>
 describeWith(['chromium', 'kazoo'], 'the pictures of the README', () => {
   shotWhenFailed(() => page);
   beforeAll(async () => {
-    [app, browser] = await Promise.all([startApp(null), launchBrowser()]);
-    ({ page, complaints } = await openPage(browser, app.url));
+    app = await startApp(null);
+    ({ page, complaints } = await openPage(app.url));
     page.setDefaultTimeout(45_000);
   });
   afterAll(async () => {
     await kafka?.close();
-    await browser?.close();
+    await closePages();
     await app?.stop();
   });
 

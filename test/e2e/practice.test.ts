@@ -1,32 +1,27 @@
 /** Somebody who wants to know what a lock does takes one, lets a second client wait for it, and crashes. */
 
-import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
 import { describeWith } from '../support/requirements.ts';
 import { axeFindings, faintTexts } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { closePages, gallery, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import { isConnected } from './support/workbench.ts';
 
 describeWith(['chromium'], 'trying a lock', () => {
   let servers: ServersHandle;
   let app: WebApp;
-  let browser: Browser;
   let open: OpenPage;
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
     // A crashed client is given up soon, and not before it was looked at.
-    [servers, browser] = await Promise.all([
-      startEmbeddedStandalone({ config: { maxSessionTimeout: '4000' } }),
-      launchBrowser(),
-    ]);
+    servers = await startEmbeddedStandalone({ config: { maxSessionTimeout: '4000' } });
     app = await startApp(servers.connectString);
-    open = await openPage(browser, app.url, { width: 1280, height: 720 });
+    open = await openPage(app.url, { width: 1280, height: 720 });
   });
   afterAll(async () => {
-    await browser?.close();
+    await closePages();
     await app?.stop();
     await servers?.stopAll();
   });

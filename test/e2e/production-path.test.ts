@@ -6,7 +6,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { NETTY, pemStores, portOpens } from '../interop/tls-support.ts';
 import { startApacheStandalone } from '../support/apache.ts';
@@ -18,7 +18,7 @@ import { temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { gallery, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import { isConnected } from './support/workbench.ts';
 
 const NAME = 'zk-1.orders.internal';
@@ -30,7 +30,6 @@ const VAULT = 'of all the others';
 describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production ensemble behind a bastion', () => {
   let bastion: BastionServer;
   let servers: ServersHandle;
-  let browser: Browser;
   let app: WebApp;
   let open: OpenPage;
   let authority: Authority;
@@ -56,13 +55,12 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
       'ssl.clientAuth': 'none',
       'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
     };
-    [bastion, servers, browser] = await Promise.all([
+    [bastion, servers] = await Promise.all([
       startBastion(),
       startApacheStandalone({
         config,
         jvm: [`-Djava.security.auth.login.config=${jaas}`, '-Dzookeeper.sessionRequireClientSASLAuth=true'],
       }),
-      launchBrowser(),
     ]);
     await portOpens('127.0.0.1', securePort);
     bastion.host('bastion', { key: 'locked', known: 'nothing' });
@@ -70,7 +68,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
     process.env['ZOOSCOPE_PASSPHRASE'] = VAULT;
     processes = watchProcesses(/zooscope\.js serve/);
     app = await startApp(null);
-    open = await openPage(browser, app.url, { height: 900 });
+    open = await openPage(app.url, { height: 900 });
     const note = (where: string, text: string | Buffer): void => void sent.push({ where, bytes: Buffer.from(text) });
     open.page.on('request', (request) => note('an address', request.url()));
     open.page.on('websocket', (socket) =>
@@ -85,7 +83,6 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
     delete process.env['ZOOSCOPE_PASSPHRASE'];
     await open?.close();
     await app?.stop();
-    await browser?.close();
     await servers?.stopAll();
     await bastion?.stop();
   });
@@ -240,7 +237,9 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
       dryRun: false,
     });
     await expect
-      .poll(async () => (await api.call('transfer.list', {})).find((job) => job.jobId === jobId)?.state)
+      .poll(async () => (await api.call('transfer.list', {})).find((job) => job.jobId === jobId)?.state, {
+        timeout: 15_000,
+      })
       .toBe('done');
     const requests = await api.call('requests.history', { connectionId, afterSeq: 0 });
     expect(requests.length).toBeGreaterThan(3);

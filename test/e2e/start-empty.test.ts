@@ -1,26 +1,24 @@
 /** The first page when there is nothing on it any more: everything that can be made is offered there, also with options. */
 
-import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWith } from '../support/requirements.ts';
 import { faintTexts, axeFindings } from './support/accessible.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { closePages, gallery, openPage, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import { isConnected } from './support/workbench.ts';
 
 describeWith(['chromium'], 'a first page with nothing on it', () => {
   let app: WebApp;
-  let browser: Browser;
   let open: OpenPage;
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
-    [app, browser] = await Promise.all([startApp(null), launchBrowser()]);
-    open = await openPage(browser, app.url);
+    app = await startApp(null);
+    open = await openPage(app.url);
     await isConnected(open.page);
   });
   afterAll(async () => {
-    await browser?.close();
+    await closePages();
     await app?.stop();
   });
 

@@ -1,6 +1,6 @@
 /** On three real servers: the app is killed in the middle of a copy and goes on with it when it is started again; one node is made like another. */
 
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheEnsemble } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
@@ -8,26 +8,25 @@ import { removeTemporaryDirectory, temporaryDirectory } from '../support/process
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import { addressIn, zooscope, type Run } from './hosts-support.ts';
-import { launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { closePages, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import { eventually, isConnected, row, rowMenu, toast } from './support/workbench.ts';
 
 describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a transfer that is cut off, on three Apache servers', () => {
   let ensemble: ServersHandle;
   let other: KazooClient;
-  let browser: Browser;
   let open: OpenPage | undefined;
   const home = temporaryDirectory();
   const runs: Run[] = [];
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
-    [ensemble, browser] = await Promise.all([startApacheEnsemble({ servers: 3 }), launchBrowser()]);
+    ensemble = await startApacheEnsemble({ servers: 3 });
     other = await startKazoo(ensemble.connectString);
     await other.create('/from', 'top');
     for (let i = 0; i < 60; i++) await other.create(`/from/n-${i}`, `value ${i}`);
   });
   afterAll(async () => {
-    await browser?.close();
+    await closePages();
     await other?.close();
     for (const run of runs) run.child.kill('SIGKILL');
     await Promise.all(runs.map(({ ended }) => ended));
@@ -45,7 +44,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a transfer that is cut
       return address as string;
     }, 60_000);
     await open?.close();
-    open = await openPage(browser, url);
+    open = await openPage(url);
     await isConnected(open.page);
     return { page: open.page, run };
   }

@@ -25,7 +25,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords that were lo
     before = await startApp(connectString, { name: 'orders', environment: 'production', auth });
     await before.end();
     app = await startApp(connectString, {}, before.home);
-    open = await openPage(suite.browser, app.url);
+    open = await openPage(app.url);
   });
   afterEach(async () => {
     const { complaints } = open;
@@ -73,7 +73,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords that were lo
     delete process.env['ZOOSCOPE_PASSPHRASE'];
     await first.end();
     const locked = await startApp(connectString, {}, first.home);
-    const window = await openPage(suite.browser, locked.url);
+    const window = await openPage(locked.url);
     const { page } = window;
     await page.getByRole('button', { name: 'Not now' }).click();
     await question(page).getByText('The saved passwords are locked.').waitFor();

@@ -168,8 +168,11 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'a failing network and 
     await shot(page, 'trouble-connecting');
     await middle.getByRole('button', { name: 'Edit the connection…' }).click();
     await page.getByRole('dialog', { name: 'Edit connection' }).getByRole('button', { name: 'Cancel' }).click();
+    const tryNow = middle.getByRole('button', { name: 'Try now' });
+    await tryNow.click({ trial: true });
     await network.heal();
-    await middle.getByRole('button', { name: 'Try now' }).click();
+    // An automatic retry may connect first and remove the button, so the click must not wait for it.
+    await tryNow.evaluateAll((buttons) => buttons.forEach((button) => (button as HTMLElement).click()));
     await isConnected(page);
     await row(page, '/zookeeper').waitFor();
   });

@@ -1,10 +1,9 @@
 /** What stands around an open node: start page, commands, paths, languages, themes, and what is kept. */
 
-import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { closePages, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import {
   choose,
   eventually,
@@ -19,17 +18,16 @@ import {
 
 describeWith(['chromium'], 'the shell', () => {
   let app: WebApp;
-  let browser: Browser;
   let open: OpenPage;
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
-    [app, browser] = await Promise.all([startApp(null), launchBrowser()]);
-    open = await openPage(browser, app.url);
+    app = await startApp(null);
+    open = await openPage(app.url);
     await isConnected(open.page);
   });
   afterAll(async () => {
-    await browser?.close();
+    await closePages();
     await app?.stop();
   });
 

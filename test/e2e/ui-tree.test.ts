@@ -1,11 +1,11 @@
 /** The tree in a real browser: an ARIA tree, worked by keyboard, at any width, kept current. */
 
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Api } from '../../src/view/api/api-client.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
-import { gallery, launchBrowser, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
+import { closePages, gallery, openPage, shot, shotWhenFailed, type OpenPage } from './support/browser.ts';
 import { eventually, expand, goTo, isConnected, node, noteBelow, row, rowMenu, tree } from './support/workbench.ts';
 
 const WIDE = 3_000;
@@ -15,7 +15,6 @@ describeWith(['chromium'], 'the tree', () => {
   let app: WebApp;
   let api: Api;
   let connectionId: string;
-  let browser: Browser;
   let open: OpenPage;
 
   const create = async (path: string): Promise<void> => {
@@ -32,9 +31,9 @@ describeWith(['chromium'], 'the tree', () => {
 
   shotWhenFailed(() => open?.page);
   beforeAll(async () => {
-    [app, browser] = await Promise.all([startApp(null), launchBrowser()]);
+    app = await startApp(null);
     api = await app.api();
-    open = await openPage(browser, app.url, { width: 1280, height: 720 });
+    open = await openPage(app.url, { width: 1280, height: 720 });
     await isConnected(open.page);
     connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
     for (const path of ['/keys/alpha/one', '/keys/alpha/two', '/keys/beta/three', '/keys/bravo', '/wide'])
@@ -46,7 +45,7 @@ describeWith(['chromium'], 'the tree', () => {
     await row(open.page, '/wide').waitFor();
   });
   afterAll(async () => {
-    await browser?.close();
+    await closePages();
     await app?.stop();
   });
 

@@ -7,11 +7,10 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Api } from '../../src/view/api/api-client.ts';
 import { startApp, type WebApp } from '../e2e/support/app.ts';
-import { launchBrowser, openPage, type OpenPage } from '../e2e/support/browser.ts';
+import { closePages, openPage, type OpenPage } from '../e2e/support/browser.ts';
 import { isConnected } from '../e2e/support/workbench.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
@@ -48,7 +47,6 @@ const IDLE_BY_TIMER = `window.cancelIdleCallback = (id) => clearTimeout(id);
 
 let app: WebApp;
 let api: Api;
-let browser: Browser;
 let bare: ServersHandle;
 let kazoo: KazooClient;
 let open: OpenPage;
@@ -77,8 +75,8 @@ function sheet(): string {
 beforeAll(async () => {
   mkdirSync(FOLDER, { recursive: true });
   bare = await startApacheStandalone({ config: { '4lw.commands.whitelist': 'srvr' } });
-  [app, browser] = await Promise.all([startApp(null), launchBrowser()]);
-  [api, open] = await Promise.all([app.api(), openPage(browser, app.url, USUAL.size)]);
+  app = await startApp(null);
+  [api, open] = await Promise.all([app.api(), openPage(app.url, USUAL.size)]);
   open.page.setDefaultTimeout(45_000);
   await isConnected(open.page);
   kazoo = await startKazoo((await api.call('profiles.list', {}))[0]!.connectString);
@@ -95,7 +93,7 @@ beforeAll(async () => {
 afterAll(async () => {
   writeFileSync(join(FOLDER, 'index.html'), sheet());
   await kazoo?.close();
-  await browser?.close();
+  await closePages();
   await app?.stop();
   await bare?.stopAll();
 });

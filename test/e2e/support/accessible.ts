@@ -3,9 +3,12 @@
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 
+/** JPEG is much cheaper to encode than PNG, and equal pixels still give equal bytes. */
+const SCREENSHOT = { animations: 'disabled', type: 'jpeg', quality: 90 } as const;
+
 /** What axe finds wrong on the page, as short descriptions. The editor is Monaco's own. */
 export async function axeFindings(page: Page): Promise<string[]> {
-  await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe.source);
   return page.evaluate(async () => {
     const { violations } = await (globalThis as unknown as { axe: { run: typeof axe.run } }).axe.run(
       { exclude: ['.monaco-editor'] },
@@ -91,14 +94,14 @@ export async function unseenFocus(page: Page, stops: number): Promise<{ seen: nu
     // Round the end of the page the focus is with the browser.
     if (what === '' || visited.has(what)) continue;
     visited.add(what);
-    const withFocus = await page.screenshot({ animations: 'disabled' });
+    const withFocus = await page.screenshot(SCREENSHOT);
     await page.evaluate(() => {
       const active = document.activeElement;
       if (!(active instanceof HTMLElement)) return;
       Reflect.set(globalThis, 'wasActive', active);
       active.blur();
     });
-    const without = await page.screenshot({ animations: 'disabled' });
+    const without = await page.screenshot(SCREENSHOT);
     await page.evaluate(() =>
       (Reflect.get(globalThis, 'wasActive') as HTMLElement | undefined)?.focus({ preventScroll: true }),
     );

@@ -3,10 +3,12 @@
  * Needs a build. Must hold: the process and what it started end with the test.
  */
 
+import { createServer } from 'node:net';
 import { expect, vi } from 'vitest';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/contract/connections.ts';
 import { createApi, type Api } from '../../../src/view/api/api-client.ts';
 import { webSocketLink } from '../../../src/view/api/websocket-link.ts';
+import { freePort } from '../../support/ports.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
 import { enterWeb, linkOptions } from '../../support/web-page.ts';
 import { addressIn, zooscope } from '../hosts-support.ts';
@@ -28,6 +30,21 @@ export interface WebApp {
   stop(): Promise<void>;
 }
 
+/** The ports of apps that have ended. An app on the same port lets `openPage` reuse a page with compiled scripts. */
+const releasedPorts: number[] = [];
+
+async function pickPort(): Promise<number> {
+  const port = releasedPorts.pop();
+  return port !== undefined && (await isPortFree(port)) ? port : freePort();
+}
+
+function isPortFree(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const server = createServer().once('error', () => resolve(false));
+    server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
+  });
+}
+
 /**
  * Starts the app.
  *
@@ -41,7 +58,9 @@ export async function startApp(
   earlierHome?: string,
 ): Promise<WebApp> {
   const home = earlierHome ?? temporaryDirectory();
-  const run = zooscope(home, ['serve', '--port', '0', ...(connect === null ? [] : ['--connect', connect])]);
+  const port = await pickPort();
+  const run = zooscope(home, ['serve', '--port', String(port), ...(connect === null ? [] : ['--connect', connect])]);
+  void run.ended.then(() => releasedPorts.push(port));
   const apis: Api[] = [];
   const end = async (): Promise<number | string> => {
     for (const api of apis.splice(0)) api.close();
@@ -54,7 +73,7 @@ export async function startApp(
       expect(address, run.err()).toBeDefined();
       return address as string;
     },
-    { timeout: 60_000, interval: 50 },
+    { timeout: 60_000, interval: 20 },
   );
   if (connect === null) {
     // It is answered when the servers of a first start are ready.

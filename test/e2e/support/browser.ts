@@ -1,11 +1,13 @@
 /** Chromium without a window, and pages of the app in it. */
 
 import { mkdirSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Browser, type Page } from 'playwright-core';
 import { afterEach } from 'vitest';
 import type { Api } from '../../../src/view/api/api-client.ts';
+import { temporaryDirectory } from '../../support/process-guard.ts';
 import { requireParts } from '../../support/requirements.ts';
 
 const FEATURES_OFF = [
@@ -29,9 +31,20 @@ const FEATURES_OFF = [
   'AimEnabled',
   'PreconnectToSearch',
 ];
+/** A test page lives for seconds, so the top optimizing compiler and frequent garbage collections cost more than they save. */
+const V8_FLAGS = [
+  '--no-opt',
+  '--no-flush-bytecode',
+  '--single-threaded-gc',
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=256',
+];
 const ARGS = [
   '--no-sandbox',
   '--disable-gpu',
+  '--disable-software-rasterizer',
+  `--js-flags=${V8_FLAGS.join(' ')}`,
   '--disable-quic',
   '--no-first-run',
   '--disable-background-networking',
@@ -39,6 +52,10 @@ const ARGS = [
   '--disable-sync',
   `--disable-features=${FEATURES_OFF.join()}`,
 ];
+/** The page events that tests listen to. Their listeners are removed before a page is reused. */
+const TEST_EVENTS = ['console', 'pageerror', 'request', 'websocket'];
+/** The environment before any test has changed it, because the browser may outlive that test. */
+const ENV = { ...process.env };
 const SHOTS = fileURLToPath(new URL('../../../out/screenshots', import.meta.url));
 
 export interface PageOptions {
@@ -54,29 +71,98 @@ export interface OpenPage {
   close(): Promise<void>;
 }
 
-/** Starts the browser; close it after the suite. */
+/** Starts a separate browser for a test that manages contexts itself. The caller closes it. */
 export function launchBrowser(): Promise<Browser> {
-  return chromium.launch({ executablePath: requireParts('chromium').chromium.executable, args: ARGS });
+  return chromium.launch({ executablePath: requireParts('chromium').chromium.executable, args: ARGS, env: ENV });
 }
 
-/** Opens the app in a window of its own, in English unless its settings say otherwise, with a clipboard. */
-export async function openPage(browser: Browser, url: string, options: PageOptions = {}): Promise<OpenPage> {
-  const context = await browser.newContext({
-    viewport: { width: options.width ?? 1280, height: options.height ?? 800 },
-    colorScheme: options.theme ?? 'light',
-    locale: 'en-US',
-    reducedMotion: 'reduce',
-  });
-  await context.grantPermissions(['clipboard-read', 'clipboard-write'], { origin: new URL(url).origin });
-  context.setDefaultTimeout(15_000);
-  const page = await context.newPage();
+let sharedBrowser: Browser | undefined;
+/**
+ * The most recently closed page. Its renderer process still holds the compiled view and editor, which makes the next
+ * load from the same origin three times cheaper. `startApp` reuses its port for this reason.
+ */
+let idlePage: Page | undefined;
+const openPages = new Set<OpenPage>();
+
+/** The browser behind `openPage`. It exits with the test process, when its pipe closes. */
+async function getSharedBrowser(): Promise<Browser> {
+  if (sharedBrowser?.isConnected() === true) return sharedBrowser;
+  // Vitest kills its workers before Playwright can remove the profile, so the profile goes into a guarded directory.
+  const systemDirectory = tmpdir();
+  process.env['TMPDIR'] = temporaryDirectory();
+  try {
+    sharedBrowser = await launchBrowser();
+  } finally {
+    process.env['TMPDIR'] = systemDirectory;
+  }
+  return sharedBrowser;
+}
+
+async function acquirePage(origin: string): Promise<Page> {
+  const idle = idlePage;
+  if (idle !== undefined && !idle.isClosed() && new URL(idle.url()).origin === origin) {
+    idlePage = undefined;
+    return idle;
+  }
+  const browser = await getSharedBrowser();
+  const context = await browser.newContext({ locale: 'en-US', reducedMotion: 'reduce' });
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'], { origin });
+  return context.newPage();
+}
+
+/** Unloads the app and clears its state, so that the next test starts as in a new browser profile. */
+async function releasePage(page: Page, origin: string): Promise<void> {
+  let pageToClose: Page | undefined = page;
+  try {
+    // The app answers with its static 404 page. Going to `about:blank` would end the renderer process.
+    await page.goto(`${origin}/idle`, { timeout: 5_000 });
+    await page.evaluate(() => {
+      localStorage.clear();
+      sessionStorage.clear();
+      return navigator.clipboard.writeText('');
+    });
+    await page.context().clearCookies();
+    await page.mouse.move(-1, -1);
+    pageToClose = idlePage;
+    idlePage = page;
+  } catch {
+    // The test has stopped the app or closed the page, so the page cannot be reused.
+  }
+  await pageToClose?.context().close();
+}
+
+/**
+ * Opens the app with empty storage and clipboard access, in English unless its settings say otherwise.
+ * Close the page before stopping the app, so that it can be reused.
+ */
+export async function openPage(url: string, options: PageOptions = {}): Promise<OpenPage> {
+  const { origin } = new URL(url);
+  const page = await acquirePage(origin);
+  await page.setViewportSize({ width: options.width ?? 1280, height: options.height ?? 800 });
+  await page.emulateMedia({ colorScheme: options.theme ?? 'light' });
+  page.setDefaultTimeout(15_000);
   const complaints: string[] = [];
   page.on('console', (message) => {
     if (message.type() === 'error' || message.type() === 'warning') complaints.push(message.text());
   });
   page.on('pageerror', (error) => complaints.push(error.stack ?? error.message));
+  const opened: OpenPage = {
+    page,
+    complaints,
+    async close() {
+      if (!openPages.delete(opened)) return;
+      for (const event of TEST_EVENTS) page.removeAllListeners(event);
+      await releasePage(page, origin);
+    },
+  };
+  openPages.add(opened);
   await page.goto(url);
-  return { page, complaints, close: () => context.close() };
+  return opened;
+}
+
+/** Closes every page that `openPage` has returned. */
+export async function closePages(): Promise<void> {
+  for (const opened of openPages) await opened.close();
 }
 
 /** Keeps a picture of the page below out/screenshots, when ZOOSCOPE_SHOTS asks for it. */

@@ -1,6 +1,6 @@
 /** What the suites of troubles share: one Apache server with a witness beside the app, and for each test its own app. */
 
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import type { ProfileDraft } from '../../../src/contract/connections.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
@@ -8,13 +8,12 @@ import { startKazoo, type KazooClient } from '../../support/kazoo.ts';
 import type { ServerHandle } from '../../support/server-process.ts';
 import type { ServersHandle } from '../../support/server-group.ts';
 import { startApp, type WebApp } from './app.ts';
-import { launchBrowser, openPage, shotWhenFailed, type OpenPage, type PageOptions } from './browser.ts';
+import { openPage, shotWhenFailed, type OpenPage, type PageOptions } from './browser.ts';
 
 export interface Suite {
   readonly server: ServerHandle;
   /** Another client on the same server. */
   readonly other: KazooClient;
-  readonly browser: Browser;
   /** Opens the app on the server, or on what stands before it; ends with the test. */
   open(
     connect?: string,
@@ -27,16 +26,14 @@ export interface Suite {
 export function useSuite(): Suite {
   let servers: ServersHandle;
   let other: KazooClient;
-  let browser: Browser;
   const apps: WebApp[] = [];
   const pages: OpenPage[] = [];
 
   beforeAll(async () => {
-    [servers, browser] = await Promise.all([startApacheStandalone(), launchBrowser()]);
+    servers = await startApacheStandalone();
     other = await startKazoo(servers.connectString, { auth: [['digest', 'keeper:of-keys']] });
   });
   afterAll(async () => {
-    await browser?.close();
     await other?.close();
     await servers?.stopAll();
   });
@@ -58,13 +55,10 @@ export function useSuite(): Suite {
     get other() {
       return other;
     },
-    get browser() {
-      return browser;
-    },
     async open(connect = servers.connectString, profile = {}, options = {}) {
       const app = await startApp(connect, { name: 'orders', ...profile });
       apps.push(app);
-      const opened = await openPage(browser, app.url, options);
+      const opened = await openPage(app.url, options);
       pages.push(opened);
       return { page: opened.page, app };
     },

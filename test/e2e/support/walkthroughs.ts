@@ -1,0 +1,66 @@
+/** Runs walkthroughs of the lab in a browser, from the first step to the last, on three real servers. */
+
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Walkthrough } from '../../../src/lab/walkthroughs/walkthrough.ts';
+import { startApp, type WebApp } from './app.ts';
+import { closePages, gallery, openPage, shotWhenFailed } from './browser.ts';
+
+const TEST_MS = 180_000;
+/** The walkthroughs before this index are about replication. Two files share the list, so that they run in parallel. */
+export const FIRST_RECIPE_INDEX = 6;
+
+/** Registers one test per walkthrough. Call it inside a `describe`. */
+export function testWalkthroughs(walkthroughs: readonly Walkthrough[]): void {
+  let app: WebApp;
+  let page: Page;
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const waitForItem = (list: string, text: string) =>
+    page.getByRole('list', { name: list }).getByText(text).first().waitFor();
+
+  shotWhenFailed(() => page);
+  beforeAll(async () => {
+    app = await startApp(null);
+    ({ page } = await openPage(app.url));
+    page.setDefaultTimeout(45_000);
+    await press('Learn how it works');
+    await press('Open the lab');
+    await page.getByRole('heading', { name: '3 of 3 servers serve' }).waitFor();
+  }, TEST_MS);
+  afterAll(async () => {
+    await closePages();
+    await app?.stop();
+  });
+
+  test.each(walkthroughs.map(({ title, steps }) => [title.en, steps.length] as const))(
+    'walkthrough: %s',
+    async (title, steps) => {
+      const pane = page.getByRole('complementary', { name: 'Walkthroughs' });
+      await press(title);
+      try {
+        for (let step = 0; step < steps; step++) {
+          await pane.getByRole('radio').first().check();
+          if (title.startsWith('A write') && step === 1) await gallery(app, page, 'lab-walkthrough');
+          await press('Try it');
+          await pane.locator('.verdict').nth(step).or(pane.getByText('Begin again')).first().waitFor();
+          expect(await page.locator('.page .error-note').allInnerTexts()).toEqual([]);
+        }
+        if (title.includes('fair lock')) {
+          await waitForItem('In short', 'C: ls /walkthrough/fair: [lock-0000000002]');
+          const watches = await page
+            .getByRole('list', { name: 'What happened' })
+            .getByText(/fires a watch.*fair/)
+            .allInnerTexts();
+          expect(watches.map((text) => /of (\w+)/.exec(text)?.[1])).toEqual(['C', 'B']);
+          const lane = await page.locator('.names').getByText('C', { exact: true }).boundingBox();
+          expect(lane!.y + lane!.height).toBeLessThan(720);
+        }
+        expect(await pane.innerText()).not.toContain('Server ?');
+        if (title.includes('comes back')) await waitForItem('What happened', 'It throws away: setData /walkthrough/x');
+      } finally {
+        await pane.getByRole('button', { name: 'Leave' }).click();
+      }
+    },
+    TEST_MS,
+  );
+}
