@@ -266,6 +266,7 @@ export const zones = [
   inBrowser('view/theme', 'src/view/theme/', values('view/base'), ['vue']),
   inBrowser('view/i18n', 'src/view/i18n/', values('model', 'monitoring', 'view/base'), ['vue', 'vue-i18n']),
   inBrowser('view/editor', 'src/view/editor/', values('model', 'values', 'filter', ...part('base', 'i18n', 'theme')), [
+    '@rgrove/parse-xml',
     'monaco-editor',
     'vue',
   ]),
