@@ -20,6 +20,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { zooscope, type Run } from '../e2e/hosts-support.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
+import { restoreExtraCaCertificates } from '../support/registry.ts';
 import { describeWith } from '../support/requirements.ts';
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
@@ -28,6 +29,8 @@ const { version } = JSON.parse(readFileSync(join(REPOSITORY, 'package.json'), 'u
 /** Stands before the fuses in Electron's program, followed by their version and number; from @electron/fuses. */
 const FUSES_BEGIN = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX';
 const MOST_ARCHIVE_BYTES = 13_000_000;
+
+restoreExtraCaCertificates();
 
 describeWith(['registry'], 'a desktop package', () => {
   let folder: string;
