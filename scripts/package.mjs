@@ -67,7 +67,8 @@ function repairGlobalInstall() {
 /** What `zooscope/client` gives, for TypeScript. Only packages need it, and so a build does not make it. */
 function writeClientTypes() {
   const compiler = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
-  const { status } = spawnSync(execPath, [compiler, '-p', join(root, 'src', 'hosts', 'library')], {
+  // `npm run typecheck` checks these sources. Skipping the check here gives the same declarations much sooner.
+  const { status } = spawnSync(execPath, [compiler, '--noCheck', '-p', join(root, 'src', 'hosts', 'library')], {
     cwd: root,
     stdio: 'inherit',
   });
