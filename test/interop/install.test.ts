@@ -1,6 +1,7 @@
 /**
- * Zooscope as npm installs it, in an empty folder: from the packed file and from a git address, by the npm that is here and
- * by npm 12, which runs no install script unasked and wants a newer Node. Then it is used.
+ * Packs Zooscope, installs the tarball into an empty directory, and uses it. A soak run also installs from a git URL,
+ * which builds the app each time, and repeats both with npm 12, which needs a newer Node and runs no install scripts
+ * by default.
  */
 
 import { execFileSync } from 'node:child_process';
@@ -12,7 +13,9 @@ import { appFiles } from '../../src/hosts/app-files.ts';
 import { addressIn, zooscope } from '../e2e/hosts-support.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { enterWeb } from '../support/web-page.ts';
+import { restoreExtraCaCertificates } from '../support/registry.ts';
 import { describeWith } from '../support/requirements.ts';
+import { bySuite, isSoak } from '../support/soak.ts';
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 const NODE_22 = '22.24.0';
@@ -25,6 +28,13 @@ const NO_COMPILER = {
   npm_config_nodedir: dirname(dirname(process.execPath)),
   CXX: 'false',
 };
+
+/** These requests to the registry have no bearing on what is installed. */
+const QUIET_NPM = { npm_config_audit: 'false', npm_config_fund: 'false', npm_config_update_notifier: 'false' };
+/** An install from a git URL runs `npm ci`, the build and the TypeScript compiler, which takes minutes on a busy machine. */
+const GIT_INSTALL_TIMEOUT_MS = 900_000;
+
+restoreExtraCaCertificates();
 
 describeWith(['registry'], 'installed by npm', () => {
   let folder: string;
@@ -42,7 +52,7 @@ describeWith(['registry'], 'installed by npm', () => {
     execFileSync(command, args, {
       cwd,
       encoding: 'utf8',
-      env: { ...process.env, ...NO_COMPILER, ...env },
+      env: { ...process.env, ...NO_COMPILER, ...QUIET_NPM, ...env },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
   const empty = (name: string): string => {
@@ -68,18 +78,20 @@ describeWith(['registry'], 'installed by npm', () => {
     symlinkSync(join(REPOSITORY, 'node_modules'), join(checkout, 'node_modules'));
     const [{ filename }] = JSON.parse(run('npm', ['pack', '--json', '--silent'], checkout)) as [{ filename: string }];
     packed = join(checkout, filename);
+    if (isSoak) newerPath = installNpm12();
+  });
+  afterAll(() => removeTemporaryDirectory(folder));
 
+  /** Returns a PATH that finds npm 12 and the Node that it needs. */
+  function installNpm12(): string {
     const newer = empty('newer');
     writeFileSync(join(newer, 'package.json'), '{}');
     const node = `node-${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`;
     run('npm', ['install', '--silent', '--ignore-scripts', `${node}@${NODE_22}`, 'npm@12'], newer);
-    newerPath = [
-      join(newer, 'node_modules', node, 'bin'),
-      join(newer, 'node_modules', '.bin'),
-      process.env['PATH'],
-    ].join(delimiter);
-  }, 120_000);
-  afterAll(() => removeTemporaryDirectory(folder));
+    return [join(newer, 'node_modules', node, 'bin'), join(newer, 'node_modules', '.bin'), process.env['PATH']].join(
+      delimiter,
+    );
+  }
 
   const homeOf = (prefix: string): string => join(prefix, 'lib', 'node_modules', 'zooscope');
 
@@ -105,7 +117,7 @@ describeWith(['registry'], 'installed by npm', () => {
     expect(run('git', ['status', '--porcelain', 'package.json'], checkout)).toBe('');
   });
 
-  test.each(['11', '12'])(
+  test.each(bySuite({ regular: ['11'], soak: ['11', '12'] }))(
     'from the packed file, by npm %s: it serves, has an ensemble, and exports from it',
     async (npm) => {
       const prefix = empty(`packed-${npm}`);
@@ -138,7 +150,7 @@ describeWith(['registry'], 'installed by npm', () => {
 
       const ensemble = zooscope(
         home,
-        ['ensemble', '--servers', '1', '--dir', join(home, 'ensemble'), '--json'],
+        ['ensemble', '--servers', '1', '--client-port', '0', '--dir', join(home, 'ensemble'), '--json'],
         cli,
         program,
       );
@@ -155,8 +167,9 @@ describeWith(['registry'], 'installed by npm', () => {
       ensemble.child.kill('SIGTERM');
       expect(await ensemble.ended).toBe(0);
     },
-    120_000,
   );
+
+  if (!isSoak) return;
 
   test.each([
     ['11', []],
@@ -171,6 +184,6 @@ describeWith(['registry'], 'installed by npm', () => {
       expect(run(process.execPath, [program, '--version'], dirname(program))).toBe(`${appFiles(REPOSITORY).version}\n`);
       expect(existsSync(join(homeOf(prefix), 'out', 'renderer', 'index.html'))).toBe(true);
     },
-    240_000,
+    GIT_INSTALL_TIMEOUT_MS,
   );
 });
