@@ -5,18 +5,18 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { direct } from '../../src/contract/access.ts';
 import type { ProfileDraft } from '../../src/contract/connections.ts';
 import type { Question } from '../../src/contract/questions.ts';
 import { PASSPHRASE, startBastion, type BastionServer, type HostEntry } from '../support/bastion.ts';
 import { startPasswordBastion } from '../support/password-bastion.ts';
 import { startApacheStandalone } from '../support/apache.ts';
+import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
@@ -28,17 +28,21 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
   let bastion: BastionServer;
   let servers: ServersHandle;
   let app: RealApp;
-  const before = new Set<string>();
-  const folders = (): string[] =>
-    readdirSync(tmpdir()).filter((name) => /^zooscope-\w{6}$/.test(name) && !before.has(name));
+  /** The temporary directory of this file's tunnels. Other test files open tunnels at the same time. */
+  let tunnelDirectory: string;
+  const folders = (): string[] => readdirSync(tunnelDirectory).filter((name) => /^zooscope-\w{6}$/.test(name));
 
   beforeAll(async () => {
-    for (const name of folders()) before.add(name);
+    // The prefix is short because the path of a Unix socket is limited to about 100 bytes.
+    tunnelDirectory = temporaryDirectory('ssh-');
     [bastion, servers] = await Promise.all([startBastion(), startApacheStandalone()]);
+    vi.stubEnv('TMPDIR', tunnelDirectory);
   }, 60_000);
   afterAll(async () => {
+    vi.unstubAllEnvs();
     await servers?.stopAll();
     await bastion?.stop();
+    removeTemporaryDirectory(tunnelDirectory);
   });
   afterEach(async () => {
     await app?.close();
@@ -47,9 +51,9 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
 
   /** Whatever runs with the bastion's configuration, or through a socket of ours. */
   const processes = (): string[] =>
-    execFileSync('ps', ['-eo', 'pid,args'], { encoding: 'utf8' })
+    execFileSync('ps', ['-wweo', 'pid,args'], { encoding: 'utf8' })
       .split('\n')
-      .filter((line) => line.includes(bastion.configFile) || /ControlPath=\S*zooscope-|zooscope-tunnel/.test(line));
+      .filter((line) => line.includes(bastion.configFile) || line.includes(`${tunnelDirectory}/zooscope-`));
 
   const begin = (shares = true): void => {
     const openTunnel = sshTunnels({
