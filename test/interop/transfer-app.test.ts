@@ -18,7 +18,10 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', (
   beforeAll(async () => {
     // As the hosts do: one call may have many requests under way.
     setMaxListeners(1_000);
-    apache = await startApacheStandalone({ jvm: ['-Dzookeeper.extendedTypesEnabled=true'] });
+    apache = await startApacheStandalone({
+      jvm: ['-Dzookeeper.extendedTypesEnabled=true'],
+      config: { forceSync: 'no' },
+    });
     other = await startKazoo(apache.connectString);
   });
   afterAll(async () => {
@@ -35,10 +38,17 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', (
   async function makeTree(app: RealApp, connectionId: string, top: string, children: number): Promise<void> {
     const plain = { connectionId, kind: 'persistent', acl: null, ttlMs: null, parents: true } as const;
     await app.call('node.create', { ...plain, path: top, data: text('top') });
-    await Promise.all(
-      Array.from({ length: children }, (_, i) =>
-        app.call('node.create', { ...plain, path: `${top}/n${i % 10}/leaf-${i}`, data: text(`value ${i}`) }),
-      ),
+    // One transaction is much cheaper than a journaled call per znode, and creating the tree is not under test.
+    await other.run(
+      `
+top, count = args
+transaction = zk.transaction()
+for i in range(10):
+    transaction.create('%s/n%d' % (top, i))
+for i in range(count):
+    transaction.create('%s/n%d/leaf-%d' % (top, i % 10, i), b'value %d' % i)
+assert not any(isinstance(each, Exception) for each in transaction.commit())`,
+      [top, children],
     );
   }
 
@@ -51,11 +61,12 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', (
       jobId: 'count',
     });
     expect(token).not.toBe('');
-    const out: string[] = [];
-    for (const { path } of sample) {
-      const { data } = await app.call('node.read', { connectionId, path, watch: false });
-      out.push(`${path}=${data === null ? 'null' : new TextDecoder().decode(data)}`);
-    }
+    const out = await Promise.all(
+      sample.map(async ({ path }) => {
+        const { data } = await app.call('node.read', { connectionId, path, watch: false });
+        return `${path}=${data === null ? 'null' : new TextDecoder().decode(data)}`;
+      }),
+    );
     return out.sort();
   }
 
@@ -280,7 +291,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', (
       connectionId,
       work,
       previewId: null,
-      nodesPerSecondMax: 200,
+      nodesPerSecondMax: 100,
     });
     await until('some are copied', () =>
       first.told('transfer.job').find((job) => job.jobId === jobId && job.nodes > 20),

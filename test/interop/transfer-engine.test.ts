@@ -17,6 +17,7 @@ import type { KindTeller } from '../../src/transfer/source.ts';
 import { ALONE_FIRST } from '../../src/transfer/write/create-groups.ts';
 import { topologies, type ServersHandle } from '../support/embedded.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
+import { bySuite } from '../support/soak.ts';
 import { itemsAt, liveAt, MemoryLog, runJob, startJob } from '../unit/transfer/engine-support.ts';
 import { describeTopology, nodeClock, nodeRandom, readyClient, transport, until } from './client-support.ts';
 
@@ -64,14 +65,14 @@ function sourceOf(
 async function dump(client: ZooKeeper, root: string): Promise<Map<string, string>> {
   const out = new Map<string, string>();
   const visit = async (path: string): Promise<void> => {
-    const { data } = await client.getData(path);
-    const { acl } = await client.getACL(path);
-    const { children } = await client.getChildren(path);
+    const [{ data, stat }, { acl }] = await Promise.all([client.getData(path), client.getACL(path)]);
     out.set(
       path.slice(root.length),
       `${data === null ? 'null' : Buffer.from(data).toString('base64')} ${JSON.stringify(acl)}`,
     );
-    for (const name of children) await visit(`${path}/${name}`);
+    if (stat.numChildren === 0) return;
+    const { children } = await client.getChildren(path);
+    await Promise.all(children.map((name) => visit(`${path}/${name}`)));
   };
   await visit(root);
   return out;
@@ -126,24 +127,33 @@ async function uglyTree(client: ZooKeeper, root: string): Promise<void> {
   }
   let deep = `${root}/deep`;
   for (let i = 0; i < 60; i++, deep += '/d') making.push(client.create(deep, encodeUtf8(String(i))));
-  for (let i = 0; i < 3; i++) making.push(client.create(`${root}/big-${i}`, new Uint8Array(1_048_000 - i).fill(i + 1)));
+  for (let i = 0; i < bySuite({ regular: 1, soak: 3 }); i++)
+    making.push(client.create(`${root}/big-${i}`, new Uint8Array(1_048_000 - i).fill(i + 1)));
   await Promise.all(making);
 }
 
 const CUTS = 6;
 const write = { policy: 'skip', removeExtra: false, only: null } as const;
 
-for (const topology of topologies.filter(({ name }) => name !== 'Apache standalone')) {
+/** The regular suite has transfers on an Apache ensemble in transfer-roundtrip.test.ts. */
+const APACHE = bySuite({ regular: 'Apache standalone', soak: 'Apache 3 nodes' });
+
+for (const topology of topologies.filter(({ name, kind }) => kind === 'embedded' || name === APACHE)) {
   describeTopology(topology, () => {
     let servers: ServersHandle;
     let folder: string;
     let client: ZooKeeper;
+    /** The contents of /ugly. The first test restores them, and only the last one moves them away. */
+    let before: Map<string, string>;
     const mine = (): EndpointSource => sourceOf(servers.connectString, { identities: [USER] });
     const connect = async (): Promise<ZooKeeper> => readyClient(servers.connectString, { auth: [SECRET] });
 
     beforeAll(async () => {
-      servers = await topology.start({ jvm: JVM });
+      servers = await topology.start({ jvm: JVM, config: { forceSync: 'no' } });
       folder = await mkdtemp(join(tmpdir(), 'transfer-engine-'));
+      client = await connect();
+      await uglyTree(client, '/ugly');
+      before = await dump(client, '/ugly');
     });
     afterAll(async () => {
       await servers?.stopAll();
@@ -152,8 +162,6 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
 
     test('export, delete, import: every byte and ACL is back', async () => {
       client = await connect();
-      await uglyTree(client, '/ugly');
-      const before = await dump(client, '/ugly');
       const file = join(folder, 'ugly.jsonl.gz');
       const to = fileExportOutput({ file, compression: 'gzip', overwrite: false });
       const exported = await runJob({ kind: 'export', from: liveAt(mine(), '/ugly'), to });
@@ -248,7 +256,6 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
       client = await connect();
       const port = servers.servers[0]?.clientPort as number;
       await using proxy = await startFaultProxy({ port });
-      const before = await dump(client, '/ugly');
       const through = (): EndpointSource => sourceOf(proxy.connectString, { identities: [USER] });
       // Each job meets a row of cuts, quicker than it gets through: without an end to them it takes minutes.
       let cutsLeft = CUTS;
@@ -277,7 +284,6 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
       client = await connect();
       const port = servers.servers[0]?.clientPort as number;
       await using proxy = await startFaultProxy({ port });
-      const before = await dump(client, '/ugly');
       const through = sourceOf(proxy.connectString, { identities: [USER], sessionTimeoutMs: 1_000 });
       const marker = '/alive-while-the-session-is';
       const opened: ZooKeeper[] = [];
@@ -287,7 +293,7 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
       };
       const { job } = startJob(
         { kind: 'write', from: liveAt(watched, '/ugly'), to: liveAt(watched, '/expired'), ...write },
-        { nodesPerSecondMax: 500 },
+        { nodesPerSecondMax: 100 },
       );
       const running = job.run();
       await until('it is on its way', () => job.progress.nodes > 50);
@@ -309,7 +315,6 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
 
     test('two jobs on one subtree: both end, and what is there is what both wanted', async () => {
       client = await connect();
-      const before = await dump(client, '/ugly');
       const work = () =>
         ({ kind: 'write', from: liveAt(mine(), '/ugly'), to: liveAt(mine(), '/twice'), ...write }) as const;
       const [one, two] = await Promise.all([runJob(work()), runJob(work())]);
@@ -360,7 +365,6 @@ for (const topology of topologies.filter(({ name }) => name !== 'Apache standalo
 
     test('a move arrives whole before its source goes', async () => {
       client = await connect();
-      const before = await dump(client, '/ugly');
       const { end } = await runJob({
         kind: 'move',
         from: liveAt(mine(), '/ugly'),
