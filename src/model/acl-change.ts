@@ -1,7 +1,7 @@
 /** Computes the ACL that a change produces, and its consequences for other clients and for the current session. */
 
 import { compareAcls, type AclComparison } from './acl-comparison.ts';
-import { rightsOf, type SessionIdentities } from './acl-rights.ts';
+import { listLogins, rightsOf, type SessionIdentities } from './acl-rights.ts';
 import { Perms, type Acl, type Id } from './acl.ts';
 
 export const ACL_CHANGE_MODES = ['replace', 'add', 'remove'] as const;
@@ -14,9 +14,6 @@ export interface AclAssessment extends AclComparison {
   readonly adminLoss: PermissionLoss;
   readonly readLoss: PermissionLoss;
 }
-
-/** Schemes that an `auth` entry never stands for (AuthenticationProvider.isAuthenticated). */
-const UNAUTHENTICATED_SCHEMES: ReadonlySet<string> = new Set(['world', 'ip', 'super']);
 
 /** Returns a key that is equal for ACLs with the same entries, regardless of order and duplicates. */
 export function aclKey(acl: readonly Acl[]): string {
@@ -47,11 +44,7 @@ export function applyAclChange(
  * (PrepRequestProcessor.fixupACL). The entry stays if no such identity is known.
  */
 export function resolveAuthEntries(acl: readonly Acl[], identities: SessionIdentities): readonly Acl[] {
-  // whoAmI omits digest hashes, so digest identities come from the session's own credentials.
-  const reported = (identities.reported ?? []).filter(
-    ({ scheme }) => scheme !== 'digest' && !UNAUTHENTICATED_SCHEMES.has(scheme),
-  );
-  const ids = [...identities.own, ...reported];
+  const ids = listLogins(identities);
   if (ids.length === 0) return acl;
   return acl.flatMap((entry) => (entry.id.scheme === 'auth' ? ids.map((id) => ({ perms: entry.perms, id })) : entry));
 }

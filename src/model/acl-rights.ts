@@ -14,6 +14,21 @@ export interface SessionIdentities {
   readonly reported: readonly Id[] | null;
 }
 
+/** The identities that a session certainly has. Reported digests are omitted, because whoAmI hides their hashes. */
+export function listCertainIdentities({ own, reported }: SessionIdentities): Id[] {
+  return [...own, ...(reported ?? []).filter(({ scheme }) => scheme !== 'digest')];
+}
+
+/** Whether an `auth` entry stands for this identity (AuthenticationProvider.isAuthenticated). */
+export function isLogin({ scheme }: Id): boolean {
+  return scheme !== 'world' && scheme !== 'ip' && scheme !== 'super';
+}
+
+/** The identities that the session has proven with credentials. */
+export function listLogins(session: SessionIdentities): Id[] {
+  return listCertainIdentities(session).filter(isLogin);
+}
+
 export interface Rights {
   readonly read: boolean | null;
   readonly write: boolean | null;

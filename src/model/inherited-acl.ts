@@ -1,8 +1,10 @@
 /** Decides which ACL a new znode and its missing parents inherit from their nearest existing ancestor. */
 
 import { grantedPerms, widensAccess } from './acl-comparison.ts';
-import type { SessionIdentities } from './acl-rights.ts';
+import { isLogin } from './acl-rights.ts';
 import { ANYONE, OPEN_ACL, Perms, equalIds, isMasked, type Acl, type Id } from './acl.ts';
+
+export { listCertainIdentities } from './acl-rights.ts';
 
 /**
  * An ACL that is safe to write, or the reason why there is none.
@@ -13,11 +15,6 @@ import { ANYONE, OPEN_ACL, Perms, equalIds, isMasked, type Acl, type Id } from '
 export type InheritedAcl =
   | { readonly kind: 'known'; readonly acl: readonly Acl[] }
   | { readonly kind: 'masked' | 'unreadable'; readonly fallback: readonly Acl[] | null };
-
-/** The identities that a session certainly has. Reported digests are omitted, because whoAmI hides their hashes. */
-export function listCertainIdentities({ own, reported }: SessionIdentities): Id[] {
-  return [...own, ...(reported ?? []).filter(({ scheme }) => scheme !== 'digest')];
-}
 
 /**
  * The ACL of missing parents, and the default ACL of a new znode: that of the nearest existing ancestor.
@@ -141,11 +138,6 @@ function suggestAcl(acl: readonly Acl[], identities: readonly Id[]): readonly Ac
 /** The permissions that the session certainly has. An empty list grants nothing here. */
 function sessionPerms(acl: readonly Acl[], identities: readonly Id[]): number {
   return acl.length === 0 ? 0 : [ANYONE, ...identities].reduce((perms, id) => perms | grantedPerms(acl, id), 0);
-}
-
-/** Whether an `auth` entry stands for this identity (AuthenticationProvider.isAuthenticated). */
-function isLogin(id: Id): boolean {
-  return !['world', 'ip', 'super'].includes(id.scheme);
 }
 
 /** The distinct digests of the session that have the user name of `id`. */

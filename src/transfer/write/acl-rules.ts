@@ -5,7 +5,7 @@
 
 import { resolveAuthEntries } from '../../model/acl-change.ts';
 import { compareAcls, grantedPerms } from '../../model/acl-comparison.ts';
-import { rightsOf, type Rights, type SessionIdentities } from '../../model/acl-rights.ts';
+import { isLogin, listLogins, rightsOf, type Rights, type SessionIdentities } from '../../model/acl-rights.ts';
 import { ANYONE, equalIds, Perms, type Acl, type Id } from '../../model/acl.ts';
 import { maskAcl, sameAcls, withoutRepeats, type NodeRecord } from '../record.ts';
 
@@ -110,19 +110,9 @@ export function matchesWrittenAcl(now: Pick<NodeRecord, 'acl' | 'aclMasked'>, wr
   );
 }
 
-/** The identities that the session has proven with credentials. */
-export function listLogins({ own, reported }: SessionIdentities): Id[] {
-  // whoAmI omits digest hashes, so digests come from the session's own credentials.
-  return [...own, ...(reported ?? []).filter(({ scheme }) => scheme !== 'digest')].filter(isLogin);
-}
-
 /** The session's address as the server sees it. Many servers reject IPv6 addresses in an ACL. */
 function listAddresses({ reported }: SessionIdentities): Id[] {
   return (reported ?? []).filter(({ scheme, id }) => scheme === 'ip' && !id.includes(':'));
-}
-
-function isLogin({ scheme }: Id): boolean {
-  return scheme !== 'world' && scheme !== 'ip' && scheme !== 'super';
 }
 
 function hasAuthEntry(acl: readonly Acl[]): boolean {

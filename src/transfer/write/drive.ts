@@ -1,5 +1,6 @@
 /** Carries a plan out, and tells of it. */
 
+import { listLogins } from '../../model/acl-rights.ts';
 import { statIfShown } from '../../client/presence.ts';
 import type { LiveSide } from '../api.ts';
 import type { Checkpoint } from '../job-log.ts';
@@ -7,7 +8,6 @@ import { ahead, isOwnCancel, type JobRun } from '../run.ts';
 import type { SourceEntry } from '../source.ts';
 import { leftHead, NodeReader, type Head } from '../walk/node-reader.ts';
 import type { Pair } from '../walk/pairs.ts';
-import { listLogins } from './acl-rules.ts';
 import { AncestorAcls } from './ancestor-acls.ts';
 import { CreateGroups } from './create-groups.ts';
 import { CreatedJournal } from './created-journal.ts';
