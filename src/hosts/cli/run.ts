@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
+import type { Logger } from '../../base/logger.ts';
 import { isSystemError } from '../../base/thrown.ts';
 import { oneLine } from '../../model/visible-text.ts';
 import { UsageError } from '../../model/errors.ts';
@@ -16,6 +17,16 @@ import { createArgumentMask } from './mask-arguments.ts';
 import { printer, processTerminal } from './terminal.ts';
 
 const EXIT_FAILED = 1;
+
+/** The commands that connect to an ensemble as a client. */
+type ClientCommand = Extract<CliCommand, { kind: 'sh' | 'transfer' | 'look' | 'monitoring' | 'lens' | 'search' }>;
+
+interface CommandDeps {
+  readonly dataDirectory: string;
+  readonly logger: Logger;
+  readonly stdout: (text: string) => void;
+  readonly stderr: (text: string) => void;
+}
 
 const streams = {
   stdout: (text: string): void => void process.stdout.write(text),
@@ -55,41 +66,20 @@ async function runVerb(
   files: AppFiles,
   env: Environment,
 ): Promise<number> {
-  const home = dataDirectory({ env: process.env, platform: process.platform, home: homedir() });
-  const parts = {
-    dataDirectory: home,
+  const parts: CommandDeps = {
+    dataDirectory: dataDirectory({ env: process.env, platform: process.platform, home: homedir() }),
     logger: streamLogger(stderr, logLevelOf(process.env['ZOOSCOPE_LOG'])),
     stdout,
     stderr,
   };
-  const reaching = () => ({ ...parts, env, terminal: processTerminal() });
   switch (command.kind) {
     case 'sh':
-      return (await import('./sh/run-sh.ts')).runSh({ ...reaching(), command, version: files.version });
-    case 'transfer': {
-      // The JSON report contains error messages. Exported data does not pass through this function.
-      const mask = createArgumentMask(process.argv.slice(2));
-      const report = { ...streams, stdout: (text: string) => streams.stdout(mask(text)) };
-      return (await import('./transfer/from-here.ts')).transferFromHere({ ...parts, ...report, command, env });
-    }
+    case 'transfer':
     case 'look':
-      return (await import('./look/run-look.ts')).runLook({ ...reaching(), command, signal: endSignal() });
     case 'monitoring':
-      return (await import('./monitoring/run-monitoring.ts')).runMonitoring({
-        ...reaching(),
-        command,
-        stdout: process.stdout,
-        signal: endSignal(),
-      });
     case 'lens':
-      return (await import('./lens/run-lens.ts')).runLens({ ...reaching(), command, signal: endSignal() });
     case 'search':
-      return (await import('./search/run-search.ts')).runSearch({
-        ...reaching(),
-        command,
-        stdout: process.stdout,
-        signal: endSignal(),
-      });
+      return runClientCommand(command, parts, files, env);
     case 'dataDir':
       return (await import('./data-dir/run-data-dir.ts')).runDataDir({
         ...parts,
@@ -123,6 +113,43 @@ async function runVerb(
         signal: endSignal(),
         machine: thisMachine(),
         ...fileOf(command.file),
+      });
+  }
+}
+
+async function runClientCommand(
+  command: ClientCommand,
+  parts: CommandDeps,
+  files: AppFiles,
+  env: Environment,
+): Promise<number> {
+  const reaching = () => ({ ...parts, env, terminal: processTerminal() });
+  switch (command.kind) {
+    case 'sh':
+      return (await import('./sh/run-sh.ts')).runSh({ ...reaching(), command, version: files.version });
+    case 'transfer': {
+      // The JSON report contains error messages. Exported data does not pass through this function.
+      const mask = createArgumentMask(process.argv.slice(2));
+      const report = { ...streams, stdout: (text: string) => streams.stdout(mask(text)) };
+      return (await import('./transfer/from-here.ts')).transferFromHere({ ...parts, ...report, command, env });
+    }
+    case 'look':
+      return (await import('./look/run-look.ts')).runLook({ ...reaching(), command, signal: endSignal() });
+    case 'monitoring':
+      return (await import('./monitoring/run-monitoring.ts')).runMonitoring({
+        ...reaching(),
+        command,
+        stdout: process.stdout,
+        signal: endSignal(),
+      });
+    case 'lens':
+      return (await import('./lens/run-lens.ts')).runLens({ ...reaching(), command, signal: endSignal() });
+    case 'search':
+      return (await import('./search/run-search.ts')).runSearch({
+        ...reaching(),
+        command,
+        stdout: process.stdout,
+        signal: endSignal(),
       });
   }
 }

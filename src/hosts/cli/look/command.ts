@@ -72,39 +72,7 @@ export function addLookCommands(
   env: Environment,
   choose: (command: LookCommand) => void,
 ): void {
-  const add = (
-    verb: string,
-    words: readonly string[],
-    what: string,
-    own: readonly Option[],
-    task: (word: string, options: Options) => LookTask,
-  ): void => {
-    const saved = namesConnection(argv);
-    const usage = (saved ? words.slice(1) : words)
-      .map((word) => (word.endsWith('?') ? `[${word.slice(0, -1)}]` : `<${word}>`))
-      .join(' ');
-    const command = program
-      .command(`${verb} ${usage}`.trim())
-      .description(what)
-      .allowExcessArguments(false)
-      .addHelpText('after', `${MORE}${verb === 'locks' ? 'locks' : 'sessions'}.md.\n`);
-    for (const option of [...own, ...sharedOptions()])
-      if (verb === 'locks' || option.long !== '--at') command.addOption(option);
-    command.action((...given: unknown[]) => {
-      // A word that may be left out is there all the same, and undefined.
-      const typed = given.slice(0, -2).map((word) => (typeof word === 'string' ? word : ''));
-      const options = command.opts<Options>();
-      const [connect = '', word = ''] = saved ? [SAVED, ...typed] : typed;
-      try {
-        if (verb !== 'locks' && namesFiles(connect))
-          throw new InvalidArgumentError(`${verb} asks running servers; of files, zooscope log tells who did what.`);
-        choose({ kind: 'look', task: task(word, options), at: lookTextOf(connect, options, env) });
-      } catch (error) {
-        if (error instanceof InvalidArgumentError) command.error(`error: ${error.message}`);
-        throw error;
-      }
-    });
-  };
+  const context = { program, saved: namesConnection(argv), env, choose };
   const everything = new Option(
     '--everything',
     'ask for all ephemeral nodes although there are very many: the leader feels it',
@@ -113,7 +81,8 @@ export function addLookCommands(
     '--further',
     'where servers do not tell who owns what: read a few thousand nodes for it, not only well-known paths',
   );
-  add(
+  addLookCommand(
+    context,
     'sessions',
     ['connect'],
     'list the clients of all servers: who, from where, since when, what is theirs',
@@ -125,7 +94,8 @@ export function addLookCommands(
       further: options.further === true,
     }),
   );
-  add(
+  addLookCommand(
+    context,
     'who',
     ['connect', 'path-or-session'],
     'tell whose a node is, or who a session is: machine, server, what else it has',
@@ -133,13 +103,57 @@ export function addLookCommands(
     (word, { watches }) => ({ verb: 'who', of: subjectOf(word), watches: watches === true }),
   );
   const rate = new Option('--rate <nodes>', 'with a path: nodes a second at most').argParser(readRate);
-  add(
+  addLookCommand(
+    context,
     'locks',
     ['connect', 'path?'],
     'tell who holds each lock, election, queue and service, and who waits; with a path, everything below it',
     [rate],
     (word, options) => ({ verb: 'locks', path: word === '' ? null : readPath(word), rate: options.rate ?? null }),
   );
+}
+
+interface CommandContext {
+  readonly program: Command;
+  /** Whether a saved connection replaces the `<connect>` argument. */
+  readonly saved: boolean;
+  readonly env: Environment;
+  readonly choose: (command: LookCommand) => void;
+}
+
+/** @param words the names of the positional arguments; a trailing `?` marks an optional one */
+function addLookCommand(
+  { program, saved, env, choose }: CommandContext,
+  verb: string,
+  words: readonly string[],
+  what: string,
+  own: readonly Option[],
+  task: (word: string, options: Options) => LookTask,
+): void {
+  const usage = (saved ? words.slice(1) : words)
+    .map((word) => (word.endsWith('?') ? `[${word.slice(0, -1)}]` : `<${word}>`))
+    .join(' ');
+  const command = program
+    .command(`${verb} ${usage}`.trim())
+    .description(what)
+    .allowExcessArguments(false)
+    .addHelpText('after', `${MORE}${verb === 'locks' ? 'locks' : 'sessions'}.md.\n`);
+  for (const option of [...own, ...sharedOptions()])
+    if (verb === 'locks' || option.long !== '--at') command.addOption(option);
+  command.action((...given: unknown[]) => {
+    // A word that may be left out is there all the same, and undefined.
+    const typed = given.slice(0, -2).map((word) => (typeof word === 'string' ? word : ''));
+    const options = command.opts<Options>();
+    const [connect = '', word = ''] = saved ? [SAVED, ...typed] : typed;
+    try {
+      if (verb !== 'locks' && namesFiles(connect))
+        throw new InvalidArgumentError(`${verb} asks running servers; of files, zooscope log tells who did what.`);
+      choose({ kind: 'look', task: task(word, options), at: lookTextOf(connect, options, env) });
+    } catch (error) {
+      if (error instanceof InvalidArgumentError) command.error(`error: ${error.message}`);
+      throw error;
+    }
+  });
 }
 
 const watchesOption = (): Option =>

@@ -33,7 +33,7 @@ import { tellWaiting } from '../access/waiting.ts';
 import type { FilesParts } from '../data-dir/open-files.ts';
 import { isFiles } from '../data-dir/words.ts';
 import type { Terminal } from '../terminal.ts';
-import { ensembleSource } from '../transfer/ensemble.ts';
+import { ensembleSource, type EnsembleOptions } from '../transfer/ensemble.ts';
 import { terminalAsker } from '../way-questions.ts';
 import type { LookText } from './command.ts';
 
@@ -109,32 +109,11 @@ export async function openEnsemble(at: LookText, parts: OpenParts): Promise<OneE
 }
 
 /** Sends no request, since a console may begin with `addauth`. @throws UsageError for what cannot be opened as it was said; CancelledError */
-export async function connectEnsemble(
-  at: LookText,
-  { dataDirectory, env, terminal, logger, stderr, signal }: OpenParts,
-): Promise<OneEnsemble> {
+export async function connectEnsemble(at: LookText, parts: OpenParts): Promise<OneEnsemble> {
+  const { dataDirectory, logger, stderr, signal } = parts;
   if (isFiles(at.connect)) return openFiles(at, { dataDirectory, stderr, signal });
-  const side =
-    at.access === null
-      ? null
-      : await openAccess(at.access, at.connect, {
-          store: nodeStore(join(dataDirectory, 'profiles.json')),
-          secrets: openedAt(terminal, openAppSecrets({ dataDirectory, logger })),
-          passwords: passwordsOf(env, terminal)('FROM'),
-          hasAuth: at.auth.length > 0,
-        });
-  const connect = side?.profile?.connectString ?? at.connect;
-  const ask = terminalAsker(terminal);
-  const settings = {
-    ...(side?.way ?? { name: connect, access: direct(), secrets: {} }),
-    ...(ask === undefined ? {} : { ask }),
-  };
-  const way = nodeWays({ random: nodeRandom, openTunnel: sshTunnels(sshHost(dataDirectory)) })(settings);
-  const limits = {
-    sessionTimeoutMs: SESSION_TIMEOUT_MS,
-    requestBytesMax: side?.profile?.juteMaxBuffer ?? JUTE_MAX_BUFFER_DEFAULT,
-  };
-  const options = { auth: [...(side?.auth ?? []), ...at.auth], ...limits, way, settings, typed: side?.profile == null };
+  const { connect, profile, options } = await resolveTarget(at, parts);
+  const { way, settings, requestBytesMax } = options;
   const source = await ensembleSource({ ...options, connect }, logger);
   const openSession = async (to: string): Promise<ZooKeeper> =>
     (await ensembleSource({ ...options, connect: to }, logger)).open();
@@ -171,11 +150,11 @@ export async function connectEnsemble(
         : null;
     return {
       connect,
-      profile: side?.profile ?? undefined,
+      profile,
       access: settings.access,
       client,
       stands,
-      requestBytesMax: limits.requestBytesMax,
+      requestBytesMax,
       asking: askingBy(way.transport, connect, client, stands),
       trouble: () => source.misfit() ?? refusal ?? client.failure?.message ?? withLikelyCause(source.trouble()),
       openSession,
@@ -185,6 +164,38 @@ export async function connectEnsemble(
     await close();
     throw error;
   }
+}
+
+interface Target {
+  readonly connect: string;
+  readonly profile: Profile | undefined;
+  readonly options: Omit<EnsembleOptions, 'connect'>;
+}
+
+/** Combines the command's options with the saved connection, if any. The caller must close `options.way`. */
+async function resolveTarget(at: LookText, { dataDirectory, env, terminal, logger }: OpenParts): Promise<Target> {
+  const side =
+    at.access === null
+      ? null
+      : await openAccess(at.access, at.connect, {
+          store: nodeStore(join(dataDirectory, 'profiles.json')),
+          secrets: openedAt(terminal, openAppSecrets({ dataDirectory, logger })),
+          passwords: passwordsOf(env, terminal)('FROM'),
+          hasAuth: at.auth.length > 0,
+        });
+  const connect = side?.profile?.connectString ?? at.connect;
+  const ask = terminalAsker(terminal);
+  const settings = {
+    ...(side?.way ?? { name: connect, access: direct(), secrets: {} }),
+    ...(ask === undefined ? {} : { ask }),
+  };
+  const way = nodeWays({ random: nodeRandom, openTunnel: sshTunnels(sshHost(dataDirectory)) })(settings);
+  const limits = {
+    sessionTimeoutMs: SESSION_TIMEOUT_MS,
+    requestBytesMax: side?.profile?.juteMaxBuffer ?? JUTE_MAX_BUFFER_DEFAULT,
+  };
+  const options = { auth: [...(side?.auth ?? []), ...at.auth], ...limits, way, settings, typed: side?.profile == null };
+  return { connect, profile: side?.profile ?? undefined, options };
 }
 
 const withLikelyCause = (trouble: string | null): string | null =>

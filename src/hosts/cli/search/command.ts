@@ -58,7 +58,7 @@ export function addSearchCommands(
   choose: (command: SearchCommand) => void,
 ): void {
   const named = namesConnection(argv) || argv.some((word) => /^--file(?:=|$)/.test(word));
-  const finish = (command: Command, taskOf: (words: readonly string[]) => SearchCommand['task']): void => {
+  const finish: FinishCommand = (command, taskOf) => {
     command
       .allowExcessArguments(false)
       .addHelpText('after', MORE)
@@ -93,7 +93,14 @@ export function addSearchCommands(
     });
   };
   const where = named ? '[path]' : '<connect> [path]';
+  addFind(program, where, finish);
+  addDu(program, where, finish);
+}
 
+/** Adds the options and the action that `find` and `du` share. */
+type FinishCommand = (command: Command, taskOf: (words: readonly string[]) => SearchCommand['task']) => void;
+
+function addFind(program: Command, where: string, finish: FinishCommand): void {
   const filters: string[] = [];
   const find = program
     .command(`find ${where} [filter...]`)
@@ -110,7 +117,9 @@ export function addSearchCommands(
     filters: [...filters, joinFilter(words)],
     limit: find.opts<{ limit?: number }>().limit ?? Infinity,
   }));
+}
 
+function addDu(program: Command, where: string, finish: FinishCommand): void {
   const du = program
     .command(`du ${where}`)
     .description('tell what fills the tree: the largest subtrees, and what is near jute.maxbuffer')

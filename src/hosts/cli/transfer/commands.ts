@@ -103,6 +103,7 @@ export function addTransferCommands(program: Command, argv: readonly string[], e
   };
   addReading(add);
   addWriting(add);
+  addDelete(add);
 }
 
 interface Spec {
@@ -235,6 +236,9 @@ function addWriting(add: Add): void {
       policy: conflicts(options).policy,
     }),
   );
+}
+
+function addDelete(add: Add): void {
   add(
     {
       usage: 'delete <connect> <path>',

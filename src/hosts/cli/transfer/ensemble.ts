@@ -65,6 +65,16 @@ export async function ensembleSource(options: EnsembleOptions, logger: Logger): 
     settings,
   );
   const packets: AuthInfo[] = auth.map(({ scheme, credentials }) => ({ scheme, auth: encodeUtf8(credentials) }));
+  const clientOptions = {
+    connectString: connect,
+    sessionTimeoutMs,
+    auth: packets,
+    sasl,
+    transport,
+    clock: nodeClock,
+    random: nodeRandom,
+    logger,
+  };
   // An unknown operation ends the connection, so the version decides. A server that hides it is treated as an old one.
   const hasVersion = async ({ server }: ZooKeeper, minor: number): Promise<boolean> => {
     if (server === null) return false;
@@ -81,18 +91,7 @@ export async function ensembleSource(options: EnsembleOptions, logger: Logger): 
     misfit: () => misfit,
     async open() {
       if (misfit !== null) throw new UsageError('Unreachable', misfit);
-      const client = connectZooKeeper({
-        connectString: connect,
-        sessionTimeoutMs,
-        requestBytesMax,
-        inFlightMax: IN_FLIGHT_MAX,
-        auth: packets,
-        sasl,
-        transport,
-        clock: nodeClock,
-        random: nodeRandom,
-        logger,
-      });
+      const client = connectZooKeeper({ ...clientOptions, requestBytesMax, inFlightMax: IN_FLIGHT_MAX });
       // Waiting helps against weather, not against an option that is missing: then the next call refuses.
       void first.misfit.then(async (found) => {
         misfit = found;
@@ -103,32 +102,26 @@ export async function ensembleSource(options: EnsembleOptions, logger: Logger): 
       return client;
     },
     close: (client) => client.close(),
-    async missingChroot() {
-      const { chroot } = parseConnectString(connect);
-      if (chroot === '') return null;
-      const client = connectZooKeeper({
-        connectString: connect,
-        sessionTimeoutMs,
-        auth: packets,
-        sasl,
-        transport,
-        clock: nodeClock,
-        random: nodeRandom,
-        logger,
-      });
-      const looked = withTimeout(
-        nodeClock,
-        CHROOT_TIMEOUT_MS,
-        undefined,
-        (signal) => isThere(client, '/', { signal }),
-        true,
-      );
-      const there = await looked.catch(() => true).finally(() => client.close());
-      return there ? null : chroot;
-    },
+    missingChroot: () => findMissingChroot(clientOptions),
     multiRead: (client) => hasVersion(client, 6),
     supportsWhoAmI: (client) => hasVersion(client, 7),
   };
+}
+
+/** Returns the chroot if that znode does not exist. An error or a timeout counts as present. */
+async function findMissingChroot(options: Parameters<typeof connectZooKeeper>[0]): Promise<string | null> {
+  const { chroot } = parseConnectString(options.connectString);
+  if (chroot === '') return null;
+  const client = connectZooKeeper(options);
+  const probe = withTimeout(
+    nodeClock,
+    CHROOT_TIMEOUT_MS,
+    undefined,
+    (signal) => isThere(client, '/', { signal }),
+    true,
+  );
+  const exists = await probe.catch(() => true).finally(() => client.close());
+  return exists ? null : chroot;
 }
 
 /** Those that follow from the credentials; what a server adds (an address, a certificate) is not known here. */
