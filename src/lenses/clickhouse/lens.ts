@@ -131,7 +131,12 @@ async function hasTable(tree: Tree): Promise<boolean> {
 }
 
 function findingsOf(tables: readonly Table[], copies: readonly Copy[], tasks: readonly Task[]): LensFinding[] {
-  const ofTable = ({ database, table, path }: Table) => ({ database, table, zkPath: path });
+  return [...findReplicationProblems(tables, copies), ...findQueryProblems(tables, tasks)];
+}
+
+const ofTable = ({ database, table, path }: Table) => ({ database, table, zkPath: path });
+
+function findReplicationProblems(tables: readonly Table[], copies: readonly Copy[]): LensFinding[] {
   const ofCopy = (copy: ReturnType<typeof called>) => ({
     ...ofTable(copy.of),
     replica: copy.replica,
@@ -140,7 +145,6 @@ function findingsOf(tables: readonly Table[], copies: readonly Copy[], tasks: re
   });
   const named = copies.map(called);
   const away = named.filter(({ active, isLost, of }) => active === null && !isLost && !of.isAbandoned);
-  const mutations = tables.flatMap((of) => of.mutations.map((mutation) => ({ ...mutation, of })));
   return [
     ...finding(
       'metadataMissing',
@@ -187,6 +191,13 @@ function findingsOf(tables: readonly Table[], copies: readonly Copy[], tasks: re
       tables.filter(({ partitions = 0 }) => partitions > PARTITIONS_MANY),
       ({ partitions = 0 }) => ({ partitions }),
     ),
+  ];
+}
+
+/** Finds mutations and ON CLUSTER queries that are stuck or have failed. */
+function findQueryProblems(tables: readonly Table[], tasks: readonly Task[]): LensFinding[] {
+  const mutations = tables.flatMap((of) => of.mutations.map((mutation) => ({ ...mutation, of })));
+  return [
     ...finding(
       'oldMutation',
       mutations.filter(({ ageMs }) => (ageMs ?? 0) > DAY_MS),

@@ -85,16 +85,8 @@ export function tlsDoor(
       server.emit('connection', socket);
       return;
     }
-    const tooLate = setTimeout(() => {
-      visitor.reason ??= 'nothing came in time';
-      socket.destroy();
-    }, settings.detectionTimeoutMs);
-    socket.once('close', () => clearTimeout(tooLate));
-    socket.once('data', (chunk: Buffer) => {
-      clearTimeout(tooLate);
-      socket.pause();
-      socket.unshift(chunk);
-      if (chunk[0] === HANDSHAKE_RECORD) {
+    peekFirstByte(visitor, settings.detectionTimeoutMs, (byte) => {
+      if (byte === HANDSHAKE_RECORD) {
         server.emit('connection', socket);
         return;
       }
@@ -113,6 +105,22 @@ export function tlsDoor(
       for (const { socket } of [...visitors.values()]) socket.destroy();
     },
   };
+}
+
+/** Reports the first byte without consuming it, and leaves the socket paused. Closes the socket if nothing arrives. */
+function peekFirstByte(visitor: Visitor, timeoutMs: number, onByte: (byte: number | undefined) => void): void {
+  const { socket } = visitor;
+  const timer = setTimeout(() => {
+    visitor.reason ??= 'nothing came in time';
+    socket.destroy();
+  }, timeoutMs);
+  socket.once('close', () => clearTimeout(timer));
+  socket.once('data', (chunk: Buffer) => {
+    clearTimeout(timer);
+    socket.pause();
+    socket.unshift(chunk);
+    onByte(chunk[0]);
+  });
 }
 
 /** Says what is wrong with somebody: what is known already, or what a closer look shows. */

@@ -9,11 +9,10 @@ import type { RequestRecord, StateChange, WatchedEvent, ZooKeeper } from '../../
 import type { ConnectionState, Profile } from '../../contract/connections.ts';
 import type { FeedEntry, RequestEntry } from '../../contract/watches.ts';
 import { UsageError } from '../../model/errors.ts';
-import { EventType, eventName } from '../../model/watch.ts';
+import { EventType } from '../../model/watch.ts';
 import type { Tell } from '../context.ts';
 import type { Ports, Way, WaySettings } from '../ports.ts';
 import { sameUser, type Credentials } from '../profiles/credentials.ts';
-import { plainData } from '../util/plain-bytes.ts';
 import { createThrottle, type Throttle } from '../../tasks/throttle.ts';
 import { PersonsWatches } from '../watches/persons-watches.ts';
 import { showsMissing } from './chroot.ts';
@@ -26,9 +25,11 @@ import { ProductionAlias } from './production-alias.ts';
 import { Renewal } from './renewal.ts';
 import { needsPerson } from './way.ts';
 import { RequestLog } from './request-log.ts';
+import { SessionFeed } from './session-feed.ts';
 import { StaleTeller } from './stale.ts';
 import { formatServer, parseConnectString } from '../../client/connect-string.ts';
 import type { ServerAddress, Transport, WayFailure } from '../../client/transport.ts';
+import { recordWatchEvent } from './watch-feed.ts';
 import { WritePermit } from './write-permit.ts';
 
 /** States are told at most four times a second. */
@@ -63,6 +64,7 @@ export class OpenConnection {
   readonly writePermit: WritePermit;
   readonly #parts: ConnectionParts;
   readonly #stateThrottle: Throttle;
+  readonly #sessionFeed: SessionFeed;
   readonly #feedSender: EntrySender<FeedEntry>;
   readonly #requestSender: EntrySender<RequestEntry>;
   /** As the session was opened with it, and what may change meanwhile. */
@@ -79,8 +81,6 @@ export class OpenConnection {
   #unsubscribes: Unsubscribe[] = [];
   #reason: string | null = null;
   #sinceMs: number;
-  /** When the connection of this session was lost; null while it stands, or never stood. */
-  #lostAtMs: number | null = null;
   #closed = false;
   /** The saved settings are others than those of this session. */
   #outdated = false;
@@ -104,6 +104,7 @@ export class OpenConnection {
     this.#way = parts.openWay(way, this.#onWayFailure);
     this.#sinceMs = clock.wallMs();
     this.feed = new Feed(id, clock, () => this.#feedSender.wake());
+    this.#sessionFeed = new SessionFeed(this.feed);
     this.requests = new RequestLog(id);
     this.watches = new PersonsWatches(id, clock, (watches) => tell('watches.changed', { connectionId: id, watches }));
     this.stale = new StaleTeller(id, this.watches, clock, tell);
@@ -294,7 +295,7 @@ export class OpenConnection {
     this.watches.endAll();
     this.stale.forgetAll();
     this.notes.forgetAll();
-    this.#lostAtMs = null;
+    this.#sessionFeed.reset();
   }
 
   #openSession(): ZooKeeper {
@@ -340,24 +341,7 @@ export class OpenConnection {
       this.notes.forgetServers();
       this.#ensemble.stands();
     }
-    if (stands && this.#lostAtMs !== null) {
-      const awayMs = Math.max(0, change.atMs - this.#lostAtMs);
-      this.feed.add({
-        kind: 'gap',
-        type: 'disconnected',
-        atMs: change.atMs,
-        detail: `${awayMs} ms without a connection`,
-      });
-      this.#lostAtMs = null;
-    }
-    if (change.state === 'connecting' && change.previous !== 'connecting') this.#lostAtMs = change.atMs;
-    this.feed.add({
-      kind: 'session',
-      type: change.state,
-      atMs: change.atMs,
-      server: change.server === null ? null : formatServer(change.server),
-      detail: change.reason,
-    });
+    this.#sessionFeed.record(change);
     if (change.state === 'expired') this.#onExpired();
     this.#stateThrottle.request();
   }
@@ -375,41 +359,6 @@ export class OpenConnection {
     // Outside of the chroot the path is that of another node.
     if (this.#ensemble.isOwn(event) && this.#client.chroot !== '') return;
     this.stale.onEvent(event);
-    const { server } = this.#client;
-    const watch = this.watches.takeFired(event);
-    const entry = {
-      kind: 'watch' as const,
-      type: eventName(event.type),
-      path,
-      zxid: event.zxid,
-      server: server === null ? null : formatServer(server),
-      watchId: watch?.watchId ?? null,
-      ...(watch === null ? {} : { watchKind: watch.kind }),
-    };
-    if (watch !== null && event.type === EventType.NodeDataChanged) this.#addDataChange(path, entry);
-    else this.feed.add(entry);
-    if (event.type === EventType.NodeDeleted) this.notes.deleted(path);
-  }
-
-  #addDataChange(path: string, entry: Parameters<Feed['addHeld']>[0]): void {
-    const read = this.watches.readValue(this.#client, path);
-    if (read === null) {
-      this.feed.add(entry);
-      return;
-    }
-    const added = this.feed.addHeld(entry);
-    const before = this.notes.values.get(path);
-    void read.then((value) => {
-      if (value === null || value === 'refused') {
-        this.feed.complete(added);
-        return;
-      }
-      this.notes.values.set(path, value);
-      this.feed.complete({
-        ...added,
-        after: plainData(value.data),
-        ...(before === undefined ? {} : { before: plainData(before.data) }),
-      });
-    });
+    recordWatchEvent(this, event, path);
   }
 }

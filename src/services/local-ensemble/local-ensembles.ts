@@ -4,51 +4,34 @@
  * that ends by itself turns to `failed`.
  */
 
-import * as v from 'valibot';
 import { Emitter, type Event } from '../../base/emitter.ts';
 import { onCancel, type CancelSignal } from '../../base/signal.ts';
-import {
-  LAB_ENGINES,
-  type ApacheFound,
-  type EngineName,
-  type Lab,
-  type LabFiles,
-  type LabOptions,
-} from '../../contract/local-ensemble.ts';
+import type { ApacheFound, EngineName, Lab, LabFiles, LabOptions } from '../../contract/local-ensemble.ts';
 import { UsageError } from '../../model/errors.ts';
-import { openDocument, type StoredDocument } from '../app/documents.ts';
 import type { Notices } from '../app/notices.ts';
 import type { Caller, Tell } from '../context.ts';
-import type { AskServer, LocalServerStart, Ports } from '../ports.ts';
+import type { AskServer, Ports } from '../ports.ts';
 import type { ProfilesService } from '../profiles/profiles-service.ts';
 import { newId } from '../util/ids.ts';
-import { localClient, localConnectString, type ClientParts } from './first-write.ts';
+import { localClient, type ClientParts } from './first-write.ts';
 import { SampleLife } from './sample-life.ts';
 import { keepProfile } from './local-profile.ts';
 import { EnsembleRun, type Fill } from './ensemble-run.ts';
 import { createRolePoll, type RolePoll } from './role-poll.ts';
 import { plantSampleTree } from './sample-tree.ts';
+import {
+  checkEnsembleLimit,
+  findFreeName,
+  openEnsembleDocument,
+  saveNewEnsemble,
+  toStartOptions,
+  type EnsembleDocument,
+  type StoredEnsemble,
+} from './stored-ensembles.ts';
 import type { StageParts } from '../lab/stage.ts';
 import { Stages, type StageHandlers } from '../lab/stages.ts';
 
-const LAB_VERSION = 1;
-export const LABS_MAX = 32;
-
-const StoredEnsemble = v.object({
-  labId: v.string(),
-  name: v.string(),
-  dir: v.string(),
-  profileId: v.string(),
-  engine: v.optional(v.picklist(LAB_ENGINES), 'embedded'),
-  zookeeper: v.optional(v.nullable(v.string()), null),
-  stays: v.optional(v.boolean(), false),
-  /** A person chose the client ports: they are not moved. */
-  ownPorts: v.optional(v.boolean(), false),
-  /** It was made with the sample tree, in which small clients live. */
-  clients: v.optional(v.boolean(), false),
-});
-const StoredLabs = v.object({ servers: v.array(StoredEnsemble) });
-type StoredEnsemble = v.InferOutput<typeof StoredEnsemble>;
+export { LABS_MAX } from './stored-ensembles.ts';
 
 /** As the methods of EnsembleRun are called. */
 export type ServerAction =
@@ -105,7 +88,7 @@ interface Held {
 
 class Labs implements LocalEnsembles {
   readonly #parts: LabParts;
-  readonly #document: StoredDocument<v.InferOutput<typeof StoredLabs>>;
+  readonly #document: EnsembleDocument;
   readonly #held = new Map<string, Promise<Held>>();
   /** Those that have been read. */
   readonly #known = new Set<Held>();
@@ -124,12 +107,7 @@ class Labs implements LocalEnsembles {
 
   constructor(parts: LabParts) {
     this.#parts = parts;
-    this.#document = openDocument(parts.ports.openStore('lab'), parts.notices, {
-      title: 'local servers',
-      version: LAB_VERSION,
-      schema: StoredLabs,
-      empty: { servers: [] },
-    });
+    this.#document = openEnsembleDocument(parts.ports, parts.notices);
     this.#poll = createRolePoll(parts.ports.clock, () => [...this.#known].map(({ run }) => run));
   }
 
@@ -145,7 +123,7 @@ class Labs implements LocalEnsembles {
     if (voters === 1 && observers > 0)
       throw new UsageError('BadOptions', 'observers need at least two servers to observe');
     const { servers } = await this.#document.get();
-    checkRoom(servers);
+    checkEnsembleLimit(servers);
     const zookeeper = await this.#checkedEngine(engine, options.zookeeper);
     const labId = newId(ports.random);
     const { dir } = await ports.localServers.create(labId, { servers: voters, observers, clientPort });
@@ -153,9 +131,9 @@ class Labs implements LocalEnsembles {
       await ports.localServers.remove(dir);
       throw error;
     });
-    const stored = await this.#keep({
+    const stored = await saveNewEnsemble(this.#parts, this.#document, {
       labId,
-      name: name ?? freeName(servers, voters),
+      name: name ?? findFreeName(servers, voters),
       dir,
       profileId: '',
       engine,
@@ -166,34 +144,6 @@ class Labs implements LocalEnsembles {
     });
     const held = await this.#hold(stored);
     return this.#start(held, sampleTree ? (signal) => this.#fillIn(held.run, signal) : null);
-  }
-
-  /** Writes down what was made; when that cannot be, nothing of it is left. @returns with its profile @throws UsageError StoreFailed, TooManyLabs */
-  async #keep(made: StoredEnsemble): Promise<StoredEnsemble> {
-    const {
-      ports: { localServers },
-      profiles,
-    } = this.#parts;
-    let stored = made;
-    try {
-      const places = await localServers.read(made.dir);
-      stored = {
-        ...made,
-        profileId: await keepProfile(profiles, made, localConnectString(places.map(({ clientPort }) => clientPort))),
-      };
-      await this.#document.update(({ servers }) => {
-        // Others may have been made meanwhile.
-        checkRoom(servers);
-        return { servers: [...servers, stored] };
-      });
-      return stored;
-    } catch (error) {
-      await Promise.allSettled([
-        localServers.remove(made.dir),
-        ...(stored.profileId === '' ? [] : [profiles.remove(stored.profileId)]),
-      ]);
-      throw error;
-    }
   }
 
   findApache(zookeeper: string | null): Promise<ApacheFound> {
@@ -326,7 +276,7 @@ class Labs implements LocalEnsembles {
       askServer,
       dir: stored.dir,
       changed: (moved) => this.#changed(held, moved),
-      how: () => ({ ...howOf(held.stored), ...this.#stages.how(stored.labId) }),
+      how: () => ({ ...toStartOptions(held.stored), ...this.#stages.how(stored.labId) }),
     });
     const held: Held = { stored, run, clients: new SampleLife(ports.startSampleClients) };
     const loaded = run.load().then(() => {
@@ -420,25 +370,4 @@ class Labs implements LocalEnsembles {
 
 function shown({ stored: { labId, name, dir, profileId, engine, zookeeper, stays, clients }, run }: Held): Lab {
   return { labId, name, engine, zookeeper, stays, clients, dataDir: dir, profileId, ...run.shown() };
-}
-
-function howOf({ engine, zookeeper, stays, ownPorts }: StoredEnsemble): LocalServerStart {
-  return { engine, zookeeper, stays, movesPort: !ownPorts };
-}
-
-function freeName(labs: readonly StoredEnsemble[], voters: number): string {
-  const taken = new Set(labs.map(({ name }) => name));
-  const base = voters === 1 ? 'Local server' : 'Local ensemble';
-  for (let number = 1; ; number++) {
-    const name = number === 1 ? base : `${base} ${number}`;
-    if (!taken.has(name)) return name;
-  }
-}
-
-function checkRoom(servers: readonly StoredEnsemble[]): void {
-  if (servers.length < LABS_MAX) return;
-  throw new UsageError('TooManyLabs', `there are ${servers.length} local ensembles already: delete one of them`, {
-    key: 'reason.limit.ensembles',
-    params: { most: LABS_MAX },
-  });
 }

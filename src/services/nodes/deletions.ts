@@ -15,25 +15,13 @@ import type { Ports } from '../ports.ts';
 import { newId } from '../util/ids.ts';
 import { createThrottle } from '../../tasks/throttle.ts';
 import { planDeletion, type DeletePlan } from './delete-plan.ts';
+import { DeletePreviewCache } from './delete-preview-cache.ts';
 import { walkSubtree } from './delete-preview.ts';
 import { deletePlanned } from './delete-run.ts';
 import { summarizePlan } from './delete-summary.ts';
 import { SYSTEM_PATHS } from './system-paths.ts';
 
-const PREVIEWS_MAX = 8;
-const PREVIEW_LIFE_MS = 10 * 60_000;
 const PROGRESS_INTERVAL_MS = 250;
-
-interface Preview {
-  readonly token: string;
-  readonly connectionId: string;
-  readonly path: string;
-  /** What goes below the node at `path`, which stays; null: the node itself. */
-  readonly only: readonly string[] | null;
-  readonly plan: DeletePlan;
-  /** Monotonic, ms. */
-  readonly expiresMs: number;
-}
 
 export interface Deletions {
   preview(params: Params<'node.deletePreview'>, signal: CancelSignal): Promise<Result<'node.deletePreview'>>;
@@ -48,21 +36,8 @@ export function createDeletions(
   tell: Tell,
 ): Deletions {
   const { clock, random } = ports;
-  let previews: Preview[] = [];
-
-  connections.onClosed((connectionId) => {
-    previews = previews.filter((preview) => preview.connectionId !== connectionId);
-  });
-  const take = ({ token, connectionId, path }: Params<'node.delete'>): Preview => {
-    const nowMs = clock.monotonicMs();
-    previews = previews.filter((preview) => preview.expiresMs > nowMs);
-    const found = previews.find((preview) => preview.token === token);
-    if (found === undefined || found.connectionId !== connectionId || found.path !== path) {
-      throw new UsageError('PreviewUnknown', `there is no preview of deleting ${path} any more: make a new one`);
-    }
-    previews = previews.filter((preview) => preview !== found);
-    return found;
-  };
+  const previews = new DeletePreviewCache(clock);
+  connections.onClosed((connectionId) => previews.removeConnection(connectionId));
 
   return {
     async preview({ connectionId, path, only = null, descendants = true, expected = [], limit, jobId }, signal) {
@@ -79,14 +54,12 @@ export function createDeletions(
       const walk = await walkSubtree(connection, tops, limit, signal, onProgress, options).finally(progress.end);
       const plan = planDeletion(walk, { paths, expected }, descendants);
       const token = walk.truncated ? '' : newId(random);
-      const expiresMs = clock.monotonicMs() + PREVIEW_LIFE_MS;
-      if (!walk.truncated)
-        previews = [...previews, { token, connectionId, path, only, plan, expiresMs }].slice(-PREVIEWS_MAX);
+      if (!walk.truncated) previews.add({ token, connectionId, path, only, plan });
       return { path, token, ...summarizePlan(plan, walk), ...(only !== null && { only, selection: plan.summary }) };
     },
     async run(params, signal) {
       const connection = connections.get(params.connectionId);
-      const { plan, path, only } = take(params);
+      const { plan, path, only } = previews.take(params);
       const total = plan.nodes.length;
       const progress = reportProgress(clock, tell, params.jobId, () => total);
       const { profile } = connection;

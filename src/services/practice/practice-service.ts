@@ -82,35 +82,47 @@ export function createPractice(parts: PracticeParts): PracticeService {
   connections.onClosed((connectionId) => void leave(connectionId));
 
   return {
-    handlers: {
-      'practice.list': ({ connectionId }) => clientsOf(connectionId),
-      'practice.begin'({ connectionId, recipe, who, path, name }) {
-        enter(connectionId, { recipe, who }, path).begin(recipe, path, name);
-        return null;
-      },
-      async 'practice.end'({ connectionId, ...one }) {
-        await find(connectionId, one)?.end();
-        return null;
-      },
-      'practice.crash'({ connectionId, ...one }) {
-        find(connectionId, one)?.crash();
-        return null;
-      },
-      async 'practice.put'({ connectionId, who, path, text }) {
-        await enter(connectionId, { recipe: 'queue', who }, path).errand(path, async (own, signal) => {
-          await openQueue(own, path).put(encodeUtf8(text), { signal });
-          return {};
-        });
-        return null;
-      },
-      async 'practice.count'({ connectionId, who, path }) {
-        await enter(connectionId, { recipe: 'counter', who }, path).errand(path, async (own, signal) => ({
-          number: await count(own, path, 1n, { signal }),
-        }));
-        return null;
-      },
-    },
+    handlers: createHandlers({ list: clientsOf, find, enter }),
     close: async () => void (await Promise.all([...groups.keys()].map(leave))),
+  };
+}
+
+/** The participants of all connections, as the handlers use them. */
+interface ParticipantRegistry {
+  readonly list: (connectionId: string) => PracticeClient[];
+  readonly find: (connectionId: string, who: Who) => Participant | undefined;
+  /** Returns the participant, and creates it first if necessary. */
+  readonly enter: (connectionId: string, who: Who, path: string) => Participant;
+}
+
+function createHandlers({ list, find, enter }: ParticipantRegistry): HandlersOf<Names> {
+  return {
+    'practice.list': ({ connectionId }) => list(connectionId),
+    'practice.begin'({ connectionId, recipe, who, path, name }) {
+      enter(connectionId, { recipe, who }, path).begin(recipe, path, name);
+      return null;
+    },
+    async 'practice.end'({ connectionId, ...one }) {
+      await find(connectionId, one)?.end();
+      return null;
+    },
+    'practice.crash'({ connectionId, ...one }) {
+      find(connectionId, one)?.crash();
+      return null;
+    },
+    async 'practice.put'({ connectionId, who, path, text }) {
+      await enter(connectionId, { recipe: 'queue', who }, path).errand(path, async (own, signal) => {
+        await openQueue(own, path).put(encodeUtf8(text), { signal });
+        return {};
+      });
+      return null;
+    },
+    async 'practice.count'({ connectionId, who, path }) {
+      await enter(connectionId, { recipe: 'counter', who }, path).errand(path, async (own, signal) => ({
+        number: await count(own, path, 1n, { signal }),
+      }));
+      return null;
+    },
   };
 }
 

@@ -4,39 +4,29 @@
  * each is in a state from which it can go on.
  */
 
-import {
-  kindOfWork,
-  type AnyTransferWork,
-  type TransferAction,
-  type TransferItem,
-  type TransferJob,
-  type TransferWork,
+import type {
+  AnyTransferWork,
+  TransferAction,
+  TransferItem,
+  TransferJob,
+  TransferWork,
 } from '../../contract/transfer.ts';
 import { UsageError, ZooError } from '../../model/errors.ts';
-import { topOf } from '../../model/zpath.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { Tell } from '../context.ts';
 import { toFailure } from '../failure.ts';
 import type { Journal, OpenOperation } from '../history/journal.ts';
 import type { Ports } from '../ports.ts';
-import { newId } from '../util/ids.ts';
 import type { Notices } from '../app/notices.ts';
 import type { CreateJob, Job, JobEnd, JobItem, JobProgress } from '../../transfer/api.ts';
+import { describeJob, mapProfileIds, reconnectWork, refuseReadOnly } from './job-connections.ts';
 import { feedEntriesOf } from './job-feed.ts';
 import { JobItems } from './job-items.ts';
+import { beginJournalOperation } from './job-journal.ts';
 import { newRecord, withEnd, withProgress, type JobFacts } from './job-record.ts';
 import { JobStore, TROUBLES_MAX } from './job-store.ts';
 import type { SessionParts } from './job-sessions.ts';
-import { splitOperation } from './split-operation.ts';
-import {
-  connectionsOf,
-  engineWork,
-  filesOf,
-  jobOptionsOf,
-  withConnections,
-  writtenBy,
-  type WorkParts,
-} from './works.ts';
+import { engineWork, jobOptionsOf, type WorkParts } from './works.ts';
 
 /** Each has up to two sessions and its own share of the servers. */
 export const RUNNING_MAX = 4;
@@ -108,8 +98,8 @@ export class TransferService {
    */
   async start(work: TransferWork, dryRun: boolean, nodesPerSecondMax: number | null): Promise<TransferJob> {
     await this.#load();
-    if (!dryRun) this.#refuseReadOnly(work);
-    const entry = this.#newEntry(this.#factsOf(work, dryRun, nodesPerSecondMax));
+    if (!dryRun) refuseReadOnly(this.#parts.connections, work);
+    const entry = this.#newEntry(describeJob(this.#parts, work, dryRun, nodesPerSecondMax));
     await this.#beginning(() => this.#launch(entry, work, false));
     return entry.record;
   }
@@ -117,7 +107,7 @@ export class TransferService {
   /** Starts a job that is not the engine's. @throws UsageError TooManyJobs, FileFailed */
   async startOwn(work: AnyTransferWork, make: MakeJob): Promise<TransferJob> {
     await this.#load();
-    const entry = this.#newEntry(this.#factsOf(work, false, null));
+    const entry = this.#newEntry(describeJob(this.#parts, work, false, null));
     await this.#beginning(() => {
       const { job, operation } = make(this.#listeners(entry));
       entry.operation = operation;
@@ -199,7 +189,7 @@ export class TransferService {
     const { ports, createJob } = this.#parts;
     const { record } = entry;
     const engine = await engineWork(this.#workParts, work, goesOn);
-    const operation = record.dryRun ? null : await this.#operationOf(work);
+    const operation = record.dryRun ? null : await beginJournalOperation(this.#parts, work);
     entry.operation = operation;
     const kept = isKept(record);
     return createJob(engine, jobOptionsOf(work, record.dryRun, record.nodesPerSecondMax), {
@@ -285,25 +275,14 @@ export class TransferService {
   }
 
   async #relaunch(entry: Entry, former: TransferWork): Promise<void> {
-    const work = await this.#reconnected(entry, former);
-    this.#refuseReadOnly(work);
+    const work = await reconnectWork(this.#parts.connections, entry.profiles, former);
+    refuseReadOnly(this.#parts.connections, work);
     entry.record = { ...entry.record, work };
-    entry.profiles = this.#profilesOf(work);
+    entry.profiles = mapProfileIds(this.#parts.connections, work);
     const job = await this.#made(entry, work, true);
     entry.items.clear();
     entry.itemsOnDisk = false;
     await this.#begin(entry, job);
-  }
-
-  /** Opens what a job was connected to, as far as it is not open. */
-  async #reconnected(entry: Entry, work: TransferWork): Promise<TransferWork> {
-    const { connections } = this.#parts;
-    const renamed: Record<string, string> = {};
-    for (const [connectionId, profileId] of Object.entries(entry.profiles)) {
-      if (connections.find(connectionId)?.profile.id === profileId) continue;
-      renamed[connectionId] = (await connections.open(profileId)).connectionId;
-    }
-    return withConnections(work, renamed);
   }
 
   #listeners(entry: Entry): Parameters<MakeJob>[0] {
@@ -322,68 +301,16 @@ export class TransferService {
     if (!this.#closed) this.#parts.tell('transfer.job', record);
   }
 
-  async #operationOf(work: TransferWork): Promise<OpenOperation | null> {
-    if (work.kind === 'export' || work.kind === 'compare') return null;
-    const begin = ({
-      connectionId,
-      path,
-    }: {
-      readonly connectionId: string;
-      readonly path: string;
-    }): Promise<OpenOperation> => {
-      const { profile } = this.#parts.connections.get(connectionId);
-      const what =
-        work.kind === 'delete' ? { kind: 'delete' as const } : { kind: 'transfer' as const, job: kindOfWork(work) };
-      return this.#parts.journal.begin({ ensemble: profile.name, profileId: profile.id, ...what, path });
-    };
-    if (work.kind !== 'move') return begin(work);
-    const profiles = new Set(Object.values(this.#profilesOf(work)));
-    if (profiles.size === 1) return begin({ ...work, path: topOf([work.from.path, work.path]) });
-    return splitOperation(await begin(work.from), await begin(work));
-  }
-
   #newEntry(facts: JobFacts): Entry {
     return {
       record: newRecord(facts),
-      profiles: this.#profilesOf(facts.work),
+      profiles: mapProfileIds(this.#parts.connections, facts.work),
       items: new JobItems(),
       itemsOnDisk: false,
       job: null,
       over: Promise.resolve(),
       operation: null,
     };
-  }
-
-  #factsOf(work: AnyTransferWork, dryRun: boolean, nodesPerSecondMax: number | null): JobFacts {
-    const { ports, connections } = this.#parts;
-    const ids = connectionsOf(work);
-    const files = filesOf(work);
-    const nameOf = (id: string | null, file: string | null): string | null =>
-      id === null ? file : connections.get(id).profile.name;
-    return {
-      jobId: newId(ports.random),
-      work,
-      dryRun,
-      nodesPerSecondMax,
-      fromName: nameOf(ids.from, files.from),
-      toName: nameOf(ids.to, files.to),
-      startedAtMs: ports.clock.wallMs(),
-    };
-  }
-
-  #profilesOf(work: AnyTransferWork): Record<string, string> {
-    const { connections } = this.#parts;
-    const { from, to } = connectionsOf(work);
-    const ids = [from, to].filter((id) => id !== null);
-    return Object.fromEntries(ids.map((id) => [id, connections.get(id).profile.id]));
-  }
-
-  #refuseReadOnly(work: AnyTransferWork): void {
-    for (const connectionId of writtenBy(work)) {
-      const { readOnly, profile } = this.#parts.connections.get(connectionId);
-      if (readOnly)
-        throw new UsageError('ReadOnlyConnection', `${profile.name} is read-only: nothing is written there`);
-    }
   }
 
   async #entry(jobId: string): Promise<Entry> {

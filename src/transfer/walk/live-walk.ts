@@ -3,28 +3,22 @@
  * bounded by the look-ahead and, for each node with children that is open, its list of names as the server sent it.
  */
 
-import { NO_ZXID } from '../../model/zxid.ts';
-import type { Stat } from '../../model/stat.ts';
 import { joinPath } from '../../model/zpath.ts';
 import type { Endpoint } from '../endpoint.ts';
 import { compareRelative, isAtOrBelow } from '../order.ts';
-import type { KindInfo, NodeRecord } from '../record.ts';
 import { isSystemPath } from '../rules.ts';
-import type { KindTeller, LeftReason, RecordSource, SourceEntry } from '../source.ts';
-import type { Names } from './name-list.ts';
+import type { LeftReason, RecordSource, SourceEntry } from '../source.ts';
 import { leftHead, NodeReader, ReadBatch, type Absent, type Data, type Head, type Listing } from './node-reader.ts';
-import { Marker, Slot, SlotList } from './slots.ts';
+import { classifyNode, toNodeRecord, type RecordOptions } from './slot-record.ts';
+import { findResumeIndex, Marker, Slot, SlotList } from './slots.ts';
 
-export interface WalkOptions {
+export interface WalkOptions extends RecordOptions {
   readonly ephemerals: boolean;
   readonly acl: boolean;
   /** False, for all nodes or for one: only what Stat and ACL say is read, and the record's data is null. */
   readonly data: boolean | ((path: string, head: Head) => boolean);
   /** Whether a node, or anything below it, is of interest; null: all are. The rest is not even looked at. */
   readonly within: ((relative: string) => boolean) | null;
-  readonly kinds: KindTeller | null;
-  /** Nodes that changed after this transaction are marked; null: only those that changed between two replies. */
-  readonly since: bigint | null;
 }
 
 /** Nodes that are read ahead. */
@@ -121,40 +115,10 @@ export class LiveWalk implements RecordSource {
         out.push(entry.left);
         continue;
       }
-      out.push(this.#record(entry));
+      out.push(toNodeRecord(entry, this.#options, this.#chroot));
       bytes += entry.data?.length ?? 0;
     }
     return out;
-  }
-
-  /**
-   * Its children are listed in a reply of their own, which a Stat from before says nothing of. One that came meanwhile
-   * is marked itself; one that went shows in their number.
-   */
-  #record(slot: Slot): NodeRecord {
-    const { stat, acl, masked } = slot.head as Head;
-    const { kind, ttlMs } = this.#kindOf(slot.path, stat);
-    return {
-      path: slot.relative,
-      kind,
-      ttlMs,
-      data: slot.data,
-      acl,
-      aclMasked: masked,
-      stat,
-      changed: slot.changed || slot.listed !== stat.numChildren || this.#isLate(stat),
-    };
-  }
-
-  /** Stat tells ephemerals only: the owner of containers and TTL nodes is hidden from clients (DataNode.copyStat). */
-  #kindOf(path: string, stat: Stat): KindInfo {
-    if (stat.ephemeralOwner !== 0n) return { kind: 'ephemeral', ttlMs: null };
-    return this.#options.kinds?.kindOf(`${this.#chroot}${path}`, stat.czxid) ?? PERSISTENT;
-  }
-
-  #isLate({ mzxid, pzxid }: Stat): boolean {
-    const since = this.#options.since ?? NO_ZXID;
-    return since !== NO_ZXID && (mzxid > since || pzxid > since);
   }
 
   #planSoon(): void {
@@ -240,7 +204,8 @@ export class LiveWalk implements RecordSource {
     slot.wantsData = false;
     slot.data = null;
     this.#dropBelow(slot);
-    const kind = slot.head === null ? 'persistent' : this.#kindOf(slot.path, slot.head.stat).kind;
+    const kind =
+      slot.head === null ? 'persistent' : classifyNode(this.#options, this.#chroot, slot.path, slot.head.stat).kind;
     slot.left = { path: slot.relative, left, kind, message, ...leftHead(slot.head) };
     this.#planSoon();
   }
@@ -346,18 +311,9 @@ export class LiveWalk implements RecordSource {
     slot.namesPart = 'have';
     const { names, bytes } = result;
     slot.listed = names.count;
-    slot.marker = new Marker(slot, names, bytes, this.#firstIndex(slot, names));
+    slot.marker = new Marker(slot, names, bytes, findResumeIndex(this.#after, slot, names));
     this.#list.insertBehind(slot.marker, slot);
     this.#planSoon();
-  }
-
-  /** Where the children begin that the walk goes to. */
-  #firstIndex(slot: Slot, names: Names): number {
-    const after = this.#after;
-    if (after === null || after === slot.relative || !isAtOrBelow(after, slot.relative)) return 0;
-    const rest = slot.relative === '' ? after : after.slice(slot.relative.length + 1);
-    const slash = rest.indexOf('/');
-    return names.firstFrom(slash < 0 ? rest : rest.slice(0, slash));
   }
 
   /** Nothing below a node comes without it. */
@@ -400,5 +356,3 @@ export class LiveWalk implements RecordSource {
     }
   }
 }
-
-const PERSISTENT: KindInfo = { kind: 'persistent', ttlMs: null };

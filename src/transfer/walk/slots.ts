@@ -3,6 +3,7 @@
  * its record, and of markers, each the place where the further children of a listed node go.
  */
 
+import { isAtOrBelow } from '../order.ts';
 import type { LeftNode } from '../source.ts';
 import type { Head } from './node-reader.ts';
 import type { Names } from './name-list.ts';
@@ -76,6 +77,14 @@ export class Slot {
   get dataBytes(): number {
     return this.wantsData ? (this.head?.stat.dataLength ?? 0) : 0;
   }
+}
+
+/** Returns the index of the first child to visit in a walk that resumes after the relative path `after`. */
+export function findResumeIndex(after: string | null, slot: Slot, names: Names): number {
+  if (after === null || after === slot.relative || !isAtOrBelow(after, slot.relative)) return 0;
+  const rest = slot.relative === '' ? after : after.slice(slot.relative.length + 1);
+  const slash = rest.indexOf('/');
+  return names.firstFrom(slash < 0 ? rest : rest.slice(0, slash));
 }
 
 export type Entry = Slot | Marker;

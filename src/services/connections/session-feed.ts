@@ -1,0 +1,36 @@
+/** Records a session's state changes in the feed, and the length of each outage when the session reconnects. */
+
+import type { StateChange } from '../../client/api.ts';
+import { formatServer } from '../../client/connect-string.ts';
+import type { Feed } from './feed.ts';
+
+export class SessionFeed {
+  readonly #feed: Feed;
+  /** When the session lost its connection. Null while it is connected, and before it first connects. */
+  #lostAtMs: number | null = null;
+
+  constructor(feed: Feed) {
+    this.#feed = feed;
+  }
+
+  record({ state, previous, atMs, server, reason }: StateChange): void {
+    if ((state === 'connected' || state === 'connectedReadOnly') && this.#lostAtMs !== null) {
+      const outageMs = Math.max(0, atMs - this.#lostAtMs);
+      this.#feed.add({ kind: 'gap', type: 'disconnected', atMs, detail: `${outageMs} ms without a connection` });
+      this.#lostAtMs = null;
+    }
+    if (state === 'connecting' && previous !== 'connecting') this.#lostAtMs = atMs;
+    this.#feed.add({
+      kind: 'session',
+      type: state,
+      atMs,
+      server: server === null ? null : formatServer(server),
+      detail: reason,
+    });
+  }
+
+  /** Forgets the current outage, so that it is not attributed to the next session. */
+  reset(): void {
+    this.#lostAtMs = null;
+  }
+}

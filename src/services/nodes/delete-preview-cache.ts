@@ -1,0 +1,49 @@
+/** Holds the newest deletion previews in memory. Each can be taken once, by its token, within ten minutes. */
+
+import type { Clock } from '../../base/clock.ts';
+import { UsageError } from '../../model/errors.ts';
+import type { DeletePlan } from './delete-plan.ts';
+
+const PREVIEWS_MAX = 8;
+const PREVIEW_LIFE_MS = 10 * 60_000;
+
+interface Preview {
+  readonly token: string;
+  readonly connectionId: string;
+  readonly path: string;
+  /** What goes below the node at `path`, which stays; null: the node itself. */
+  readonly only: readonly string[] | null;
+  readonly plan: DeletePlan;
+  /** Monotonic, ms. */
+  readonly expiresMs: number;
+}
+
+export class DeletePreviewCache {
+  readonly #clock: Clock;
+  #previews: Preview[] = [];
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  add(preview: Omit<Preview, 'expiresMs'>): void {
+    const expiresMs = this.#clock.monotonicMs() + PREVIEW_LIFE_MS;
+    this.#previews = [...this.#previews, { ...preview, expiresMs }].slice(-PREVIEWS_MAX);
+  }
+
+  /** @throws UsageError PreviewUnknown if the preview has expired, was already taken or is for another path */
+  take({ token, connectionId, path }: Pick<Preview, 'token' | 'connectionId' | 'path'>): Preview {
+    const nowMs = this.#clock.monotonicMs();
+    this.#previews = this.#previews.filter((preview) => preview.expiresMs > nowMs);
+    const found = this.#previews.find((preview) => preview.token === token);
+    if (found === undefined || found.connectionId !== connectionId || found.path !== path) {
+      throw new UsageError('PreviewUnknown', `there is no preview of deleting ${path} any more: make a new one`);
+    }
+    this.#previews = this.#previews.filter((preview) => preview !== found);
+    return found;
+  }
+
+  removeConnection(connectionId: string): void {
+    this.#previews = this.#previews.filter((preview) => preview.connectionId !== connectionId);
+  }
+}

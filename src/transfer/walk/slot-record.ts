@@ -1,0 +1,45 @@
+/** Converts a znode that a walk has read completely into its record. */
+
+import type { Stat } from '../../model/stat.ts';
+import { NO_ZXID } from '../../model/zxid.ts';
+import type { KindInfo, NodeRecord } from '../record.ts';
+import type { KindTeller } from '../source.ts';
+import type { Head } from './node-reader.ts';
+import type { Slot } from './slots.ts';
+
+export interface RecordOptions {
+  readonly kinds: KindTeller | null;
+  /** Nodes that changed after this transaction are marked; null: only those that changed between two replies. */
+  readonly since: bigint | null;
+}
+
+const PERSISTENT: KindInfo = { kind: 'persistent', ttlMs: null };
+
+/**
+ * A znode's children are listed in a later reply than its Stat. A child that was created in between is marked as changed
+ * itself, and one that was deleted shows as a different child count.
+ */
+export function toNodeRecord(slot: Slot, options: RecordOptions, chroot: string): NodeRecord {
+  const { stat, acl, masked } = slot.head as Head;
+  const { kind, ttlMs } = classifyNode(options, chroot, slot.path, stat);
+  return {
+    path: slot.relative,
+    kind,
+    ttlMs,
+    data: slot.data,
+    acl,
+    aclMasked: masked,
+    stat,
+    changed: slot.changed || slot.listed !== stat.numChildren || changedSince(stat, options.since ?? NO_ZXID),
+  };
+}
+
+/** Stat tells ephemerals only: the owner of containers and TTL nodes is hidden from clients (DataNode.copyStat). */
+export function classifyNode(options: RecordOptions, chroot: string, path: string, stat: Stat): KindInfo {
+  if (stat.ephemeralOwner !== 0n) return { kind: 'ephemeral', ttlMs: null };
+  return options.kinds?.kindOf(`${chroot}${path}`, stat.czxid) ?? PERSISTENT;
+}
+
+function changedSince({ mzxid, pzxid }: Stat, since: bigint): boolean {
+  return since !== NO_ZXID && (mzxid > since || pzxid > since);
+}
