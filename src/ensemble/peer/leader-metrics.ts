@@ -37,7 +37,8 @@ export class LeaderMetrics {
     const followers = serving.filter(({ observer }) => !observer);
     return {
       learners: learners.length,
-      syncedFollowers: followers.filter(({ sid }) => verifier.isVoter(sid)).length,
+      // Apache counts non-voting followers here as well (Leader.getForwardingFollowers).
+      syncedFollowers: followers.length,
       syncedNonVoting: followers.filter(({ sid }) => !verifier.isVoter(sid)).length,
       syncedObservers: serving.length - followers.length,
       pendingSyncs,
