@@ -1,8 +1,9 @@
 /**
- * Whether a text is well-formed XML, as far as a person editing configuration needs to know: tags match, attributes
- * are quoted and not doubled, references are known or numeric, there is one root. Document types are skipped, not read.
+ * Checks whether a text is well-formed XML 1.0. The parser skips the content of a DTD, so it never expands a declared
+ * entity and never fetches anything.
  */
 
+import { parseXml, XmlError } from '@rgrove/parse-xml';
 import { lineAndColumn, type TextProblem } from '../../../values/json-text.ts';
 
 export type XmlFault =
@@ -16,90 +17,58 @@ export type XmlFault =
   | 'reference'
   | 'comment'
   | 'roots'
-  | 'declaration';
+  | 'declaration'
+  | 'character'
+  | 'deep';
 export type XmlProblem = TextProblem<XmlFault>;
 
-const NAME = '[A-Za-z_:\\u00c0-\\uffff][\\w:.\\-\\u00b7-\\uffff]*';
-const OPEN = new RegExp(`<(${NAME})((?:\\s+${NAME}\\s*=\\s*(?:"[^<"]*"|'[^<']*'))*)\\s*(/?)>`, 'y');
-const CLOSE = new RegExp(`</(${NAME})\\s*>`, 'y');
-const ATTRIBUTE = new RegExp(`(${NAME})\\s*=\\s*(?:"[^"]*"|'[^']*')`, 'g');
-const REFERENCE = new RegExp(`&(?!(?:${NAME}|#\\d+|#x[0-9a-fA-F]+);)`);
-const PLAIN_NAME = new RegExp(`^<${NAME}`);
+/** The parser has no error codes, only English messages. The first match wins. */
+const FAULTS_BY_MESSAGE: readonly (readonly [RegExp, XmlFault])[] = [
+  [/^Duplicate attribute/, 'doubled'],
+  [/^(Attribute value|Unclosed (attribute|start tag)|Unescaped `<`|Value of the `xml:space`)/, 'attribute'],
+  [/^Unclosed end tag/, 'tag'],
+  [/^(Unterminated reference|Invalid character reference|Character reference|Named entity)/, 'reference'],
+  [/^Unclosed (comment|CDATA)/, 'comment'],
+  [/^(Invalid character \(|The string `--`|Element content may not)/, 'character'],
+];
+/** These messages only mean that the parser could not continue. The text at that position shows why. */
+const UNEXPECTED_CONTENT = /^(Missing end tag|Root element is missing|Extra content)/;
 
-type Fault = { readonly fault: XmlFault; readonly at: number };
-
-/** Why a text is no well-formed XML, or null when it is. */
+/** Returns the first reason why a text is not well-formed XML, or null if it is well-formed. */
 export function xmlProblem(text: string): XmlProblem | null {
-  const fault = check(text);
-  return fault === null ? null : { ...fault, ...lineAndColumn(text, fault.at) };
-}
-
-function check(text: string): Fault | null {
-  const open: { name: string; at: number }[] = [];
-  let roots = 0;
-  let at = 0;
-  while (at < text.length) {
-    const tag = text.indexOf('<', at);
-    const end = tag === -1 ? text.length : tag;
-    const between = textFault(text, at, end, open.length === 0);
-    if (between !== null) return between;
-    if (tag === -1) break;
-    const skipped = skipSpecial(text, tag);
-    if (typeof skipped === 'object' && skipped !== null) return skipped;
-    if (typeof skipped === 'number') {
-      at = skipped;
-      continue;
-    }
-    const closing = matchAt(CLOSE, text, tag);
-    if (closing !== null) {
-      const top = open.pop();
-      if (top?.name !== closing[1]) return { fault: 'mismatch', at: tag };
-      at = CLOSE.lastIndex;
-      continue;
-    }
-    const opening = matchAt(OPEN, text, tag);
-    if (opening === null) return { fault: PLAIN_NAME.test(text.slice(tag, tag + 200)) ? 'attribute' : 'tag', at: tag };
-    if (hasDoubled(opening[2] ?? '')) return { fault: 'doubled', at: tag };
-    if (open.length === 0 && ++roots > 1) return { fault: 'roots', at: tag };
-    if (opening[3] === '') open.push({ name: opening[1] as string, at: tag });
-    at = OPEN.lastIndex;
+  try {
+    // The parser takes quadratic time to normalize CRLF. A space is valid wherever CR is, and keeps all offsets.
+    parseXml(text.replaceAll('\r', ' '), { resolveUndefinedEntity: acceptEntityName });
+    return null;
+  } catch (error) {
+    // The parser is recursive, so any other error is a stack overflow. Its class differs between browsers.
+    if (!(error instanceof XmlError)) return { fault: 'deep', at: 0, line: 1, column: 1 };
+    const at = toUtf16Offset(text, error.pos);
+    return { fault: classifyError(error.message, text.slice(at)), at, ...lineAndColumn(text, at) };
   }
-  const left = open.at(-1);
-  if (left !== undefined) return { fault: 'unclosed', at: left.at };
-  return roots === 0 ? { fault: 'empty', at: 0 } : null;
 }
 
-/** Passes a comment, CDATA, instruction or document type: where it ends, what is wrong with it, or null when it is none. */
-function skipSpecial(text: string, at: number): number | Fault | null {
-  const past = (mark: string, from: number, fault: XmlFault): number | Fault => {
-    const end = text.indexOf(mark, from);
-    return end === -1 ? { fault, at } : end + mark.length;
-  };
-  if (text.startsWith('<!--', at)) return past('-->', at + 4, 'comment');
-  if (text.startsWith('<![CDATA[', at)) return past(']]>', at + 9, 'comment');
-  if (text.startsWith('<?xml ', at) && text.slice(0, at).trim() !== '') return { fault: 'declaration', at };
-  if (text.startsWith('<?', at)) return past('?>', at + 2, 'declaration');
-  if (!text.startsWith('<!DOCTYPE', at)) return null;
-  const inner = text.indexOf('[', at);
-  const end = text.indexOf('>', at);
-  return inner !== -1 && inner < end
-    ? past('>', text.indexOf(']', inner), 'declaration')
-    : past('>', at, 'declaration');
+/** A DTD may declare any entity, so every reference with a valid name is accepted and left as it is. */
+const acceptEntityName = (reference: string): string | null => (/^&[^\d.;-]/.test(reference) ? reference : null);
+
+/** @param rest the text from the position of the error */
+function classifyError(message: string, rest: string): XmlFault {
+  if (!UNEXPECTED_CONTENT.test(message)) {
+    return FAULTS_BY_MESSAGE.find(([pattern]) => pattern.test(message))?.[1] ?? 'declaration';
+  }
+  if (rest.startsWith(']]>')) return 'character';
+  if (!rest.startsWith('<')) {
+    if (message.startsWith('Missing end tag')) return 'unclosed';
+    return rest === '' ? 'empty' : 'text';
+  }
+  if (rest.startsWith('</')) return 'mismatch';
+  if (rest.startsWith('<!DOCTYPE')) return 'declaration';
+  return message.startsWith('Extra content') && /^<[\p{L}_:]/u.test(rest) ? 'roots' : 'tag';
 }
 
-function textFault(text: string, from: number, to: number, outside: boolean): Fault | null {
-  const part = text.slice(from, to);
-  if (outside && part.trim() !== '') return { fault: 'text', at: from + part.search(/\S/) };
-  const reference = REFERENCE.exec(part);
-  return reference === null ? null : { fault: 'reference', at: from + reference.index };
-}
-
-function hasDoubled(attributes: string): boolean {
-  const names = [...attributes.matchAll(ATTRIBUTE)].map((match) => match[1]);
-  return new Set(names).size !== names.length;
-}
-
-function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
-  pattern.lastIndex = at;
-  return pattern.exec(text);
+/** The parser counts code points, but the editor counts UTF-16 units. */
+function toUtf16Offset(text: string, codePoints: number): number {
+  let offset = 0;
+  for (let count = 0; count < codePoints; count++) offset += (text.codePointAt(offset) ?? 0) > 0xffff ? 2 : 1;
+  return offset;
 }
