@@ -2,14 +2,13 @@
 
 import type { CreatePlan } from '../../../contract/nodes.ts';
 import { compareAcls } from '../../../model/acl-comparison.ts';
-import { rightsOf } from '../../../model/acl-rights.ts';
+import { listCertainIdentities, rightsOf } from '../../../model/acl-rights.ts';
 import { Perms, isMasked, type Acl } from '../../../model/acl.ts';
 import {
   expandAuthEntries,
   findParentAclRisks,
   inheritAcl,
   letsEveryoneDelete,
-  listCertainIdentities,
   restoreParentAcls,
   unmaskAcl,
   type ParentAcl,

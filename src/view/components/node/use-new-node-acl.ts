@@ -3,7 +3,8 @@
 import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { isMasked, type Acl } from '../../../model/acl.ts';
-import { inheritAcl, listCertainIdentities } from '../../../model/inherited-acl.ts';
+import { listCertainIdentities } from '../../../model/acl-rights.ts';
+import { inheritAcl } from '../../../model/inherited-acl.ts';
 import type { Stat } from '../../../model/stat.ts';
 import { isBlocked } from '../../stores/acl.ts';
 import { failureOf } from '../../stores/backend.ts';
