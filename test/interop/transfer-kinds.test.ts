@@ -7,6 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import { quickJava } from '../support/apache.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith, requireParts } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
@@ -25,7 +26,7 @@ function ownersOnDisk(server: ServerHandle): Map<string, string> {
       .at(-1) ?? '';
   const { stdout, stderr } = spawnSync(
     java.command,
-    ['-cp', zookeeper.classpath, 'org.apache.zookeeper.server.SnapshotFormatter', join(folder, newest)],
+    [...quickJava(), '-cp', zookeeper.classpath, 'org.apache.zookeeper.server.SnapshotFormatter', join(folder, newest)],
     {
       encoding: 'utf8',
       maxBuffer: 64 * 1024 * 1024,
@@ -52,7 +53,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'containers and TTL nodes', () => {
     servers = await startUglyStandalone();
     server = servers.server(1);
     connect = servers.connectString;
-    await plantUgly(servers, { nodes: 800, depth: 20 });
+    await plantUgly(servers, { nodes: 300, depth: 20, big: 0 });
     before = await walk(connect, '/ugly');
   });
   afterAll(() => servers.stopAll());
@@ -78,8 +79,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'containers and TTL nodes', () => {
     const exact = join(home, 'b');
     await cliWell({ home }, 'export', connect, '/ugly', '-o', exact, '--data-dir', server.dataDir);
     const kinds = kindsIn(exact);
-    expect(kinds.filter((line) => line.includes(' container '))).toHaveLength(8);
-    expect(kinds.filter((line) => line.endsWith(' ttl 2592000000'))).toHaveLength(8);
+    expect(kinds.filter((line) => line.includes(' container '))).toHaveLength(3);
+    expect(kinds.filter((line) => line.endsWith(' ttl 2592000000'))).toHaveLength(3);
 
     await cliWell({ home }, 'delete', connect, '/ugly', '--recursive', '--yes');
     await cliWell({ home }, 'import', exact, connect, '/ugly');

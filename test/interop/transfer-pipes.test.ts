@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
@@ -25,17 +25,15 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'an export', () => {
     await zk.run(`
 for path, data in (('/app/db', b'host=db-7\\n'), ('/app/bytes', bytes(range(256))), ('/app/\u00fc', b'')):
     zk.create(path, data, makepath=True)`);
-  });
-  afterAll(async () => {
-    await zk?.close();
-    await servers?.stopAll();
-  });
-  beforeEach(async () => {
     home = temporaryDirectory();
     file = join(home, 'app.jsonl');
     await cliWell({ home }, 'export', connect, '/app', '-o', file);
   });
-  afterEach(() => removeTemporaryDirectory(home));
+  afterAll(async () => {
+    await zk?.close();
+    await servers?.stopAll();
+    removeTemporaryDirectory(home);
+  });
 
   /** In it `$0 $1` is the command, `$2` the server, `$3` a folder. */
   const shell = (line: string): { readonly status: number | null; readonly stdout: string; readonly stderr: string } =>

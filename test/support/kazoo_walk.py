@@ -1,8 +1,8 @@
 """Every node of a subtree as another client sees it: one JSON line each, sorted by path.
 
 In: hosts, root, then credentials as scheme:credential. Out: path relative to the root, length and SHA-256 of the
-data (null for null), ACL, whether it is ephemeral, number of children. Pipelined: get, get_acls and get_children of a
-window of nodes are under way at a time.
+data (null for null), ACL, whether it is ephemeral, number of children. Requests are pipelined for a window of nodes.
+Children are listed only for nodes that have some.
 """
 
 import hashlib
@@ -36,12 +36,12 @@ def main(hosts, root, *auth):
     while waiting or asked:
         while waiting and len(asked) < WINDOW:
             path = waiting.popleft()
-            asked.append((path, zk.get_async(path), zk.get_acls_async(path), zk.get_children_async(path)))
-        path, got, acls, children = asked.popleft()
+            asked.append((path, zk.get_async(path), zk.get_acls_async(path)))
+        path, got, acls = asked.popleft()
         data, stat = got.get()
         out.append(line_of(root, path, data, stat, acls.get()[0]))
         if stat.numChildren > 0:
-            waiting.extend("%s/%s" % ("" if path == "/" else path, name) for name in children.get()
+            waiting.extend("%s/%s" % ("" if path == "/" else path, name) for name in zk.get_children(path)
                            if not (path == "/" and name == "zookeeper"))
     zk.stop()
     zk.close()
