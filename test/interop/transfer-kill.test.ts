@@ -1,15 +1,17 @@
 /** `kill -9` in the middle, then `--resume`: the end is the same as without. */
 
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
+import { bySuite } from '../support/soak.ts';
 import {
   cliWell,
   differences,
   endOf,
+  FAULT_TREE_SHAPE,
   killAt,
   plantUgly,
   startUglyStandalone,
@@ -17,43 +19,67 @@ import {
   type CliOptions,
 } from './transfer-support.ts';
 
-const NODES = 4_000;
-/** So slow that a run can be killed where it is wanted. */
-const RATE = ['--rate', '1200'];
-const KILLS = [1, 1_500, 2_500];
+interface KillPlan {
+  /** The size of the tree. */
+  readonly nodes: number;
+  /** Znodes per second. It leaves at least a second between a kill point and the end of the job. */
+  readonly rate: number;
+  /** The command is killed when it reports that this many znodes are done. */
+  readonly killPoints: readonly number[];
+}
+
+const SOAK: KillPlan = { nodes: 4_000, rate: 1_200, killPoints: [1, 1_500, 2_500] };
+/** Kills a resumed run too. An export writes its first checkpoint after 1,000 znodes, where an import starts batching. */
+const LARGE = bySuite<KillPlan>({ regular: { nodes: 1_800, rate: 300, killPoints: [550, 1_100] }, soak: SOAK });
+/** A job that changes znodes writes a checkpoint every 500 of them. */
+const SMALL = bySuite<KillPlan>({ regular: { nodes: 800, rate: 100, killPoints: [530] }, soak: SOAK });
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'a command that is killed', () => {
   let servers: ServersHandle;
   let connect: string;
-  let home: string;
+  let folder: string;
   let before: string[];
+  let small: string[];
+  /** An uninterrupted export of /ugly, which no test changes. */
+  let whole: string;
   beforeAll(async () => {
+    folder = temporaryDirectory();
     servers = await startUglyStandalone();
     connect = servers.connectString;
-    await plantUgly(servers, { nodes: NODES });
+    await plantUgly(servers, { nodes: LARGE.nodes, ...FAULT_TREE_SHAPE });
+    await plantUgly(servers, { nodes: SMALL.nodes, ...FAULT_TREE_SHAPE, root: '/small' });
     before = await walk(connect, '/ugly');
+    small = await walk(connect, '/small');
+    whole = join(folder, 'whole');
+    await cliWell({ home: folder }, 'export', connect, '/ugly', '-o', whole);
   });
-  afterAll(() => servers.stopAll());
-  beforeEach(() => {
-    home = temporaryDirectory();
+  afterAll(async () => {
+    await servers?.stopAll();
+    removeTemporaryDirectory(folder);
   });
-  afterEach(() => removeTemporaryDirectory(home));
 
-  /** Kills it again and again, each time later, then lets it come to its end. */
-  async function killedAndResumed(options: CliOptions, ...args: readonly string[]): Promise<void> {
+  const createHome = (): string => mkdtempSync(join(folder, 'home-'));
+
+  /** Kills the command at each kill point and resumes it, then lets it finish. */
+  async function killedAndResumed(
+    { rate, killPoints }: KillPlan,
+    options: CliOptions,
+    ...args: readonly string[]
+  ): Promise<void> {
     let kills = 0;
-    while (kills < KILLS.length && (await killAt(KILLS[kills] as number, options, ...args, ...RATE, '--resume')))
+    for (const point of killPoints) {
+      if (!(await killAt(point, options, ...args, '--rate', String(rate), '--resume'))) break;
       kills++;
-    expect(kills).toBeGreaterThanOrEqual(2);
-    // A slow machine may have let it come to its end before the last kill.
-    if (kills === KILLS.length) await cliWell(options, ...args, '--resume');
+    }
+    expect(kills).toBeGreaterThanOrEqual(Math.min(2, killPoints.length));
+    // In a soak run, the command may finish before the third kill point.
+    if (kills === killPoints.length) await cliWell(options, ...args, '--resume');
   }
 
-  test.each([[''], ['.gz']])('export%s', async (ending) => {
+  test.concurrent.each([[''], ['.gz']])('export%s', async (ending) => {
+    const home = createHome();
     const file = join(home, `killed${ending}`);
-    await killedAndResumed({ home }, 'export', connect, '/ugly', '-o', file);
-    const whole = join(home, `whole${ending}`);
-    await cliWell({ home }, 'export', connect, '/ugly', '-o', whole);
+    await killedAndResumed(LARGE, { home }, 'export', connect, '/ugly', '-o', file);
     const diff = endOf(await cliWell({ home }, 'diff', file, whole, '--json'));
     expect(diff.progress.counts).toMatchObject({ same: before.length });
     if (ending !== '') return;
@@ -61,37 +87,50 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a command that is killed', () => {
     expect(nodesOf(file)).toStrictEqual(nodesOf(whole));
   });
 
-  test('import', async () => {
-    const file = join(home, 'file');
-    await cliWell({ home }, 'export', connect, '/ugly', '-o', file);
-    await killedAndResumed({ home }, 'import', file, connect, '/imported');
+  test.concurrent('import', async () => {
+    const home = createHome();
+    await killedAndResumed(LARGE, { home }, 'import', whole, connect, '/imported');
     expect(differences(before, await walk(connect, '/imported'))).toStrictEqual([]);
   });
 
-  test('copy', async () => {
-    await killedAndResumed({ home }, 'copy', connect, '/ugly', connect, '/copied');
-    expect(differences(before, await walk(connect, '/copied'))).toStrictEqual([]);
+  test.concurrent('copy', async () => {
+    const home = createHome();
+    await killedAndResumed(SMALL, { home }, 'copy', connect, '/small', connect, '/copied');
+    expect(differences(small, await walk(connect, '/copied'))).toStrictEqual([]);
   });
 
-  test('move', async () => {
-    await cliWell({ home }, 'copy', connect, '/ugly', connect, '/source');
-    await killedAndResumed({ home }, 'move', connect, '/source', connect, '/moved');
-    expect(differences(before, await walk(connect, '/moved'))).toStrictEqual([]);
+  test.concurrent('move', async () => {
+    const home = createHome();
+    await cliWell({ home }, 'copy', connect, '/small', connect, '/source');
+    await killedAndResumed(SMALL, { home }, 'move', connect, '/source', connect, '/moved');
+    expect(differences(small, await walk(connect, '/moved'))).toStrictEqual([]);
     await expect(walk(connect, '/source')).rejects.toThrow(/NoNode/);
   });
 
-  test('delete', async () => {
-    await cliWell({ home }, 'copy', connect, '/ugly', connect, '/doomed');
-    await killedAndResumed({ home }, 'delete', connect, '/doomed', '--recursive', '--yes');
+  test.concurrent('delete', async () => {
+    const home = createHome();
+    await cliWell({ home }, 'copy', connect, '/small', connect, '/doomed');
+    await killedAndResumed(SMALL, { home }, 'delete', connect, '/doomed', '--recursive', '--yes');
     await expect(walk(connect, '/doomed')).rejects.toThrow(/NoNode/);
-    expect(differences(before, await walk(connect, '/ugly'))).toStrictEqual([]);
+    expect(differences(small, await walk(connect, '/small'))).toStrictEqual([]);
   });
 
-  test('an import over other nodes', async () => {
+  test.concurrent('an import over other nodes', async () => {
+    const home = createHome();
     const file = join(home, 'file');
-    await cliWell({ home }, 'export', connect, '/ugly', '-o', file);
-    await plantUgly(servers, { nodes: NODES, root: '/mixed', seed: 2 });
-    await killedAndResumed({ home }, 'import', file, connect, '/mixed', '--policy', 'overwrite', '--remove-extra');
-    expect(differences(before, await walk(connect, '/mixed'))).toStrictEqual([]);
+    await cliWell({ home }, 'export', connect, '/small', '-o', file);
+    await plantUgly(servers, { nodes: SMALL.nodes, ...FAULT_TREE_SHAPE, root: '/mixed', seed: 2 });
+    await killedAndResumed(
+      SMALL,
+      { home },
+      'import',
+      file,
+      connect,
+      '/mixed',
+      '--policy',
+      'overwrite',
+      '--remove-extra',
+    );
+    expect(differences(small, await walk(connect, '/mixed'))).toStrictEqual([]);
   });
 });

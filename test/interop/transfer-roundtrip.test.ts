@@ -1,6 +1,6 @@
 /**
- * A subtree of everything that can stand in one goes to a file and comes back; kazoo says whether it is the same. CI
- * plants a small tree; ZOOSCOPE_UGLY_NODES=100000 plants the one of the issue.
+ * A subtree of everything that can stand in one goes to a file and comes back; kazoo says whether it is the same. The
+ * tree is small by default; ZOOSCOPE_UGLY_NODES=100000 plants a large one.
  */
 
 import { createHash } from 'node:crypto';
@@ -12,9 +12,20 @@ import { startKazoo } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
-import { cli, cliWell, differences, endOf, plantUgly, startUglyEnsemble, walk } from './transfer-support.ts';
+import { bySuite } from '../support/soak.ts';
+import {
+  cli,
+  cliWell,
+  differences,
+  endOf,
+  plantUgly,
+  startUglyEnsemble,
+  startUglyStandalone,
+  walk,
+} from './transfer-support.ts';
 
-const NODES = Number(process.env['ZOOSCOPE_UGLY_NODES'] ?? 3_000);
+const NODES = Number(process.env['ZOOSCOPE_UGLY_NODES'] ?? bySuite({ regular: 700, soak: 3_000 }));
+const BIG_VALUES = NODES >= 100_000 ? 20 : bySuite({ regular: 2, soak: 4 });
 const MINUTES = 60_000;
 const TIME = 3 * MINUTES + (NODES / 1000) * 6_000;
 
@@ -31,16 +42,19 @@ function nodesIn(file: string): { readonly count: number; readonly kinds: number
   };
 }
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache servers', () => {
+describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an Apache ensemble', () => {
   let servers: ServersHandle;
   let connect: string;
+  /** One server. When kazoo and the command both use it, kazoo cannot read from a follower that lags behind. */
+  let member: string;
   let home: string;
   let before: string[];
 
   beforeAll(async () => {
-    servers = await startUglyEnsemble();
+    servers = await startUglyEnsemble(bySuite({ regular: 2, soak: 3 }));
     connect = servers.connectString;
-    await plantUgly(servers, { nodes: NODES, big: NODES >= 100_000 ? 20 : 4 });
+    member = servers.server(1).connectString;
+    await plantUgly(servers, { nodes: NODES, big: BIG_VALUES });
     before = await walk(connect, '/ugly');
     expect(before.length).toBeGreaterThanOrEqual(NODES);
   }, TIME);
@@ -103,7 +117,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache serv
     async () => {
       await cliWell({ home }, 'copy', connect, '/ugly', connect, '/copy');
       expect(differences(before, await walk(connect, '/copy'))).toStrictEqual([]);
-      const other = await startUglyEnsemble();
+      const other = await bySuite({ regular: startUglyStandalone, soak: startUglyEnsemble })();
       try {
         await cliWell({ home }, 'move', connect, '/copy', other.connectString, '/moved');
         expect(differences(before, await walk(other.connectString, '/moved'))).toStrictEqual([]);
@@ -140,13 +154,13 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache serv
     });
 
     test('policies, extra nodes and differences', async () => {
-      await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });
+      await using zk = await startKazoo(member, { auth: [['digest', 'super:secret']] });
       await zk.create('/small', 'root');
       await zk.create('/small/a', 'one');
       await zk.create('/small/b', Buffer.alloc(0));
       const file = join(home, 'small.jsonl');
-      await cliWell({ home }, 'export', connect, '/small', '-o', file);
-      await expect(cli({ home }, 'export', connect, '/small', '-o', file)).resolves.toMatchObject({
+      await cliWell({ home }, 'export', member, '/small', '-o', file);
+      await expect(cli({ home }, 'export', member, '/small', '-o', file)).resolves.toMatchObject({
         code: 2,
         err: expect.stringContaining('there already'),
       });
@@ -154,50 +168,50 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache serv
       await zk.create('/small/extra', 'x');
       await zk.delete('/small/b');
 
-      const diff = await cli({ home }, 'diff', file, connect, '/small');
+      const diff = await cli({ home }, 'diff', file, member, '/small');
       expect(diff).toMatchObject({
         code: 1,
         out: expect.stringContaining('differs    /a  data\nonly in A  /b\nonly in B  /extra\n'),
       });
-      await expect(cli({ home }, 'import', file, connect, '/small')).resolves.toMatchObject({
+      await expect(cli({ home }, 'import', file, member, '/small')).resolves.toMatchObject({
         code: 3,
         out: expect.stringContaining('failed   /small/a'),
       });
       expect((await zk.get('/small/a')).data.toString()).toBe('two');
-      await cliWell({ home }, 'import', file, connect, '/small', '--policy', 'skip');
+      await cliWell({ home }, 'import', file, member, '/small', '--policy', 'skip');
       expect((await zk.get('/small/a')).data.toString()).toBe('two');
       expect((await zk.get('/small/b')).data).toHaveLength(0);
-      await expect(cli({ home }, 'import', file, connect, '/small', '--policy', 'unchanged')).resolves.toMatchObject({
+      await expect(cli({ home }, 'import', file, member, '/small', '--policy', 'unchanged')).resolves.toMatchObject({
         code: 1,
         out: expect.stringContaining('left     /small/a  changed'),
       });
-      await cliWell({ home }, 'import', file, connect, '/small', '--policy', 'overwrite', '--remove-extra');
+      await cliWell({ home }, 'import', file, member, '/small', '--policy', 'overwrite', '--remove-extra');
       expect((await zk.get('/small/a')).data.toString()).toBe('one');
       expect(await zk.children('/small')).toStrictEqual(['a', 'b']);
-      await cliWell({ home }, 'diff', connect, '/small', file);
+      await cliWell({ home }, 'diff', member, '/small', file);
     });
 
     test('ephemerals and /zookeeper are left out, and the report says so', async () => {
-      await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });
+      await using zk = await startKazoo(member, { auth: [['digest', 'super:secret']] });
       await zk.create('/eph', 'x');
       await zk.create('/eph/mine', 'y', { ephemeral: true });
       const file = join(home, 'eph.jsonl');
-      const exported = endOf(await cliWell({ home }, 'export', connect, '/eph', '-o', file, '--json'));
+      const exported = endOf(await cliWell({ home }, 'export', member, '/eph', '-o', file, '--json'));
       expect(exported.progress.leftOut).toMatchObject({ ephemeral: 1 });
-      const { code, out } = await cli({ home }, 'delete', connect, '/eph', '--recursive', '--yes');
+      const { code, out } = await cli({ home }, 'delete', member, '/eph', '--recursive', '--yes');
       expect(code, out).toBe(1);
       expect(await zk.exists('/eph/mine')).not.toBeNull();
     });
 
     test("zk_shell's and zkui's exports", async () => {
-      await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });
+      await using zk = await startKazoo(member, { auth: [['digest', 'super:secret']] });
       await zk.create('/foreign', 'kept');
       const zkui = join(home, 'zkui.txt');
       writeFileSync(
         zkui,
         '#App Config Dashboard (ACD) dump created on :Mon\n/foreign/app=url=jdbc:a=b\n/foreign/app=two=1\\n2\n',
       );
-      await cliWell({ home }, 'import', zkui, connect, '/');
+      await cliWell({ home }, 'import', zkui, member, '/');
       expect((await zk.get('/foreign')).data.toString()).toBe('kept');
       expect((await zk.get('/foreign/app/url')).data.toString()).toBe('jdbc:a=b');
       expect((await zk.get('/foreign/app/two')).data.toString()).toBe('1\n2');
@@ -213,7 +227,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the ugly tree on three Apache serv
           4,
         ),
       );
-      await cliWell({ home }, 'import', zkShell, connect, '/foreign/shell', '--part', '/foreign');
+      await cliWell({ home }, 'import', zkShell, member, '/foreign/shell', '--part', '/foreign');
       expect((await zk.get('/foreign/shell/b')).data).toStrictEqual(Buffer.of(0, 1));
       expect((await zk.getAcl('/foreign/shell/b')).acl).toStrictEqual([{ perms: 1, scheme: 'world', id: 'anyone' }]);
       expect(await zk.exists('/foreign/shell/b/c d')).not.toBeNull();

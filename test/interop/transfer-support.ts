@@ -11,6 +11,7 @@ import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts
 import { guardProcess } from '../support/process-guard.ts';
 import { requireParts } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
+import { bySuite } from '../support/soak.ts';
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const CLI = process.env['ZOOSCOPE_CLI'] ?? at('../../bin/zooscope.js');
@@ -26,8 +27,13 @@ export const uglyServer = (password = 'secret'): string[] => [
   '-Dzookeeper.authProvider.2=org.apache.zookeeper.server.auth.X509AuthenticationProvider',
 ];
 
-export const startUglyEnsemble = (): Promise<ServersHandle> => startApacheEnsemble({ servers: 3, jvm: uglyServer() });
-export const startUglyStandalone = (): Promise<ServersHandle> => startApacheStandalone({ jvm: uglyServer() });
+/** No test cuts the power, so the servers need not wait for fsync. */
+export const NO_FSYNC = { forceSync: 'no' };
+
+export const startUglyEnsemble = (servers = 3): Promise<ServersHandle> =>
+  startApacheEnsemble({ servers, jvm: uglyServer(), config: NO_FSYNC });
+export const startUglyStandalone = (): Promise<ServersHandle> =>
+  startApacheStandalone({ jvm: uglyServer(), config: NO_FSYNC });
 
 /** How a program ended. */
 export interface Ended {
@@ -113,6 +119,12 @@ export interface TreeShape {
   readonly ttl?: boolean;
 }
 
+/**
+ * The deep chain and the 1 MB values make up half the cost of a transfer. transfer-roundtrip.test.ts always has them,
+ * while the tests of faults have them only in a soak run.
+ */
+export const FAULT_TREE_SHAPE = bySuite({ regular: { depth: 20, big: 0 }, soak: { depth: 200, big: 2 } });
+
 /** Plants the ugly tree. */
 export async function plantUgly(
   { servers }: ServersHandle,
@@ -161,9 +173,7 @@ export function differences(before: readonly string[], after: readonly string[])
 }
 
 /** The last line of a JSON report. */
-export function endOf({
-  out,
-}: Ended): Record<string, unknown> & {
+export function endOf({ out }: Ended): Record<string, unknown> & {
   readonly progress: {
     readonly counts: Record<string, number>;
     readonly leftOut: Record<string, number>;

@@ -8,16 +8,20 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { startKazoo } from '../support/kazoo.ts';
+import { pauseProcess } from '../support/paused.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { fourLetterWord } from '../support/raw-client.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
+import { bySuite } from '../support/soak.ts';
 import {
   cli,
   cliWell,
   differences,
   endOf,
+  FAULT_TREE_SHAPE,
+  NO_FSYNC,
   plantUgly,
   start,
   startUglyEnsemble,
@@ -28,9 +32,12 @@ import {
   type Ended,
 } from './transfer-support.ts';
 
-const NODES = 3_000;
-/** So slow that something can happen meanwhile. */
-const RATE = ['--rate', '1500'];
+const NODES = bySuite({ regular: 1_000, soak: 3_000 });
+/**
+ * A throttled job takes five seconds, and reports its progress about once a second. A fault that is due at 50% or
+ * earlier therefore has at least a second to arrive before the job ends.
+ */
+const RATE = ['--rate', String(NODES / 5)];
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
   let servers: ServersHandle;
@@ -45,7 +52,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
     servers = await startUglyStandalone();
     connect = servers.connectString;
     port = servers.servers[0]?.clientPort ?? 0;
-    await plantUgly(servers, { nodes: NODES });
+    await plantUgly(servers, { nodes: NODES, ...FAULT_TREE_SHAPE });
     before = await walk(connect, '/ugly');
   });
   afterAll(() => servers.stopAll());
@@ -88,16 +95,15 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
   }
 
   test('the connection is cut, again and again', async () => {
-    const slowly = ['--rate', '800'];
-    const cuts = [1, 1_000, 2_000].map((nodes) => [nodes, () => proxy.cut()] as const);
-    const read = await meanwhile({ home }, ['export', proxy.connectString, '/ugly', '-o', file, ...slowly], cuts);
+    const cuts = [1, NODES * 0.4].map((nodes) => [nodes, () => proxy.cut()] as const);
+    const read = await meanwhile({ home }, ['export', proxy.connectString, '/ugly', '-o', file, ...RATE], cuts);
     expect(read, read.err).toMatchObject({ code: 0 });
-    const written = await meanwhile({ home }, ['import', file, proxy.connectString, '/cut', ...slowly], cuts);
+    const written = await meanwhile({ home }, ['import', file, proxy.connectString, '/cut', ...RATE], cuts);
     expect(written, written.err).toMatchObject({ code: 0 });
     expect(differences(before, await walk(connect, '/cut'))).toStrictEqual([]);
     const deleted = await meanwhile(
       { home },
-      ['delete', proxy.connectString, '/cut', '--recursive', '--yes', ...slowly],
+      ['delete', proxy.connectString, '/cut', '--recursive', '--yes', ...RATE],
       cuts,
     );
     expect(deleted, deleted.err).toMatchObject({ code: 0 });
@@ -112,11 +118,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
       killed = await ensemble.leader();
       await killed.kill();
     };
-    const ended = await meanwhile(
-      { home },
-      ['import', file, ensemble.connectString, '/led', '--rate', '800'],
-      [[800, kill]],
-    );
+    const ended = await meanwhile({ home }, ['import', file, ensemble.connectString, '/led', ...RATE], [[1, kill]]);
     expect(ended, ended.err).toMatchObject({ code: 0 });
     expect(killed).not.toBeNull();
     expect(differences(before, await walk(ensemble.connectString, '/led'))).toStrictEqual([]);
@@ -137,7 +139,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
     const ended = await meanwhile(
       { home },
       ['import', file, proxy.connectString, '/expired', '--timeout', '2', ...RATE],
-      [[500, expire]],
+      [[1, expire]],
     );
     expect(ended, ended.err).toMatchObject({ code: 0 });
     expect(endOf(ended).progress.sessionsLost).toBeGreaterThanOrEqual(1);
@@ -145,8 +147,13 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
   });
 
   describe('the disk is full', () => {
+    // Two of the three large values are random bytes, so that a compressed export also exceeds the limits below.
+    beforeAll(() =>
+      plantUgly(servers, { root: '/large', nodes: bySuite({ regular: 100, soak: NODES }), depth: 20, big: 3 }),
+    );
+
     async function untilFull(options: CliOptions, target: string, gzip: readonly string[]): Promise<void> {
-      const full = await cli(options, 'export', connect, '/ugly', '-o', target, ...gzip);
+      const full = await cli(options, 'export', connect, '/large', '-o', target, ...gzip);
       expect(full.code, full.out).toBe(3);
       expect(full.err).toMatch(/the disk is full \(ENOSPC\)|longer than a file may be here \(EFBIG\)/);
       expect(full.err).toContain('.part holds what was written so far');
@@ -157,8 +164,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
     test.each([[''], ['.gz']])('export%s stops, and goes on when there is room', async (ending) => {
       const target = `${file}${ending}`;
       await untilFull({ home, fileKbMax: 1_100 }, target, []);
-      await cliWell({ home }, 'export', connect, '/ugly', '-o', target, '--resume');
-      await cliWell({ home }, 'diff', target, connect, '/ugly');
+      await cliWell({ home }, 'export', connect, '/large', '-o', target, '--resume');
+      await cliWell({ home }, 'diff', target, connect, '/large');
     });
 
     test('a small file system', async (context) => {
@@ -169,8 +176,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
       try {
         await untilFull({ home }, join(small, 'x'), []);
         expect(spawnSync('mount', ['-o', 'remount,size=64m', small]).status).toBe(0);
-        await cliWell({ home }, 'export', connect, '/ugly', '-o', join(small, 'x'), '--resume');
-        await cliWell({ home }, 'diff', join(small, 'x'), connect, '/ugly');
+        await cliWell({ home }, 'export', connect, '/large', '-o', join(small, 'x'), '--resume');
+        await cliWell({ home }, 'diff', join(small, 'x'), connect, '/large');
       } finally {
         spawnSync('umount', [small]);
       }
@@ -232,12 +239,14 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
       });
       await zk.create('/shared', 'x');
       const revoke = async (): Promise<void> => {
+        // The second half of the tree is below this znode.
+        await vi.waitUntil(() => zk.exists('/shared/ugly/wide'), { timeout: 60_000 });
         await zk.setAcl('/shared/ugly/wide', [{ perms: 1, scheme: 'world', id: 'anyone' }]);
       };
       const half = await meanwhile(
         { home, auth: null },
-        ['import', file, connect, '/shared/ugly', '--rate', '700'],
-        [[1_600, revoke]],
+        ['import', file, connect, '/shared/ugly', ...RATE],
+        [[1, revoke]],
       );
       expect(half.code, half.err).toBe(1);
       expect(half.out).toContain('"reason":"NoAuth"');
@@ -251,7 +260,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
     await exported();
     const dataDir = temporaryDirectory();
     const begin = (password: string): Promise<ServersHandle> =>
-      startApacheStandalone({ dataDir, jvm: uglyServer(password) });
+      startApacheStandalone({ dataDir, jvm: uglyServer(password), config: NO_FSYNC });
     let now = await begin('secret');
     const way = await startFaultProxy({ port: now.servers[0]?.clientPort ?? 0 });
     try {
@@ -261,12 +270,12 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
         way.setUpstream('127.0.0.1', now.servers[0]?.clientPort ?? 0);
       };
       // Over other nodes: what the job makes itself it keeps its own way into, until all of it is there.
-      await plantUgly(now, { nodes: NODES, seed: 2 });
+      await plantUgly(now, { nodes: NODES, ...FAULT_TREE_SHAPE, seed: 2 });
       const over = ['--policy', 'overwrite', '--remove-extra'];
       const half = await meanwhile(
         { home },
-        ['import', file, way.connectString, '/ugly', ...over, '--rate', '500'],
-        [[300, change]],
+        ['import', file, way.connectString, '/ugly', ...over, ...RATE],
+        [[1, change]],
       );
       expect(half.code, half.err).toBe(1);
       expect(half.out).toContain('"reason":"NoAuth"');
@@ -322,18 +331,19 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
 
     test('the same command twice on one machine is refused', async () => {
       await exported();
-      const first = start({ home }, 'import', file, connect, '/once', '--rate', '500', '--json');
+      const first = start({ home }, 'import', file, connect, '/once', '--rate', '150', '--json');
       // A run is resumable from its first checkpoint, which follows the 500th znode.
       await new Promise<void>((resolve) => {
         first.child.stdout?.on('data', (chunk: Buffer) => {
-          if (Number(/"phase":"running","nodes":(\d+)/.exec(String(chunk))?.[1]) > 600) resolve();
+          if (Number(/"phase":"running","nodes":(\d+)/.exec(String(chunk))?.[1]) > 550) resolve();
         });
       });
-      expect(await cli({ home }, 'import', file, connect, '/once')).toMatchObject({
-        code: 2,
-        err: expect.stringContaining('running already'),
-      });
+      // The first command is paused so that it cannot finish while the second one starts.
+      await pauseProcess(first.child.pid!);
+      const second = await cli({ home }, 'import', file, connect, '/once');
       first.child.kill('SIGINT');
+      first.child.kill('SIGCONT');
+      expect(second).toMatchObject({ code: 2, err: expect.stringContaining('running already') });
       const interrupted = await first.ended;
       expect(interrupted).toMatchObject({ code: 130 });
       expect(endOf(interrupted)).toMatchObject({ state: 'cancelled', resumable: true });
