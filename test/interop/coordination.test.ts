@@ -28,6 +28,11 @@ def client(name):
     return clients[name]
 def later(work):
     threading.Thread(target=work, daemon=True).start()
+def wait_for_children(path, count):
+    deadline = time.time() + 20
+    while not (zk.exists(path) and len(zk.get_children(path)) == count):
+        assert time.time() < deadline, '%s does not have %d children' % (path, count)
+        time.sleep(0.02)
 for name in args['names']:
     client(name)
 `;
@@ -116,7 +121,7 @@ election = a.Election('/election/main', 'a'); later(lambda: election.run(lambda:
 party = a.Party('/groups/workers', 'a'); party.join()
 queue = a.LockingQueue('/queue'); queue.put_all([b'one', b'two']); queue.get()
 lease = a.NonBlockingLease('/leases', datetime.timedelta(minutes=5), 'a')
-time.sleep(0.5)
+wait_for_children(keep[2].lock_path, 1); wait_for_children('/locks/rw', 3); wait_for_children('/election/main', 1)
 `);
     const { found, findings } = await app.call('coordination.find', { connectionId, path: null });
     const told = Object.fromEntries(found.map((one) => [one.path, [one.kind, ...(line(one) as unknown[]), one.limit]]));
@@ -141,7 +146,7 @@ time.sleep(0.5)
 first, second = clients['a'].Lock('/jobs/orders/1', 'a'), clients['b'].Lock('/jobs/stock/1', 'b')
 first.acquire(); second.acquire()
 later(clients['a'].Lock('/jobs/stock/1', 'a').acquire); later(clients['b'].Lock('/jobs/orders/1', 'b').acquire)
-time.sleep(0.5)
+wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
 `);
     expect((await app.call('walk.cost', { connectionId, path: '/jobs' })).nodes).toBe(9);
     const { found, findings } = await app.call('coordination.search', {
@@ -215,13 +220,16 @@ time.sleep(0.5)
     await kazoo.create(`/locks/report/${guarded(1, 'lock-')}`, 'worker-4', ephemeral);
     expect(line(await read('/locks/report'))).toStrictEqual([['worker-7'], ['worker-4']]);
     await victim.kill();
-    const report = await vi.waitFor(async () => {
-      const now = await app.call('coordination.read', { connectionId, path: '/locks/report', watch: false });
-      expect(now?.findings).toMatchObject([
-        { code: 'holderGone', facts: { who: 'worker-7', next: 'worker-4', waiting: 1 } },
-      ]);
-      return now;
-    });
+    const report = await vi.waitFor(
+      async () => {
+        const now = await app.call('coordination.read', { connectionId, path: '/locks/report', watch: false });
+        expect(now?.findings).toMatchObject([
+          { code: 'holderGone', facts: { who: 'worker-7', next: 'worker-4', waiting: 1 } },
+        ]);
+        return now;
+      },
+      { timeout: 15_000 },
+    );
     const endsInMs = Number(report?.findings[0]?.facts['expiresAtMs']) - Date.now();
     expect(endsInMs).toBeGreaterThan(-1_500);
     expect(endsInMs).toBeLessThan(6_000);

@@ -166,6 +166,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitoring without a w
     );
     const front = await listening(swallowing(mute?.clientPort ?? 0));
     mkdirSync(join(home, 'alarm-commands'));
+    file('paged', '');
     file('alarm-commands/page', '#!/bin/sh\necho "$ZOOSCOPE_ALARM_TITLE" >> "$ZOOSCOPE_HOME/paged"\n');
     const rules = file(
       'quick.rules',

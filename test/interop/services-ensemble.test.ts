@@ -13,7 +13,10 @@ describeWith(['java', 'zookeeper'], 'services on three Apache servers', () => {
 
   beforeAll(async () => {
     // srvr alone is what servers allow by default.
-    apache = await startApacheEnsemble({ servers: 3, config: { '4lw.commands.whitelist': 'srvr' } });
+    apache = await startApacheEnsemble({
+      servers: 3,
+      config: { '4lw.commands.whitelist': 'srvr', maxSessionTimeout: '60000' },
+    });
     app = startApp();
   });
   afterAll(async () => {
@@ -105,7 +108,8 @@ describeWith(['java', 'zookeeper'], 'services on three Apache servers', () => {
   }, 180_000);
 
   test('without a quorum the rest says so; requests wait, and the session goes on when the quorum is back', async () => {
-    const connectionId = await app.open(apache.connectString);
+    // A request waits only as long as the session timeout, which must therefore cover the restart of two JVMs.
+    const connectionId = await app.open(apache.connectString, { sessionTimeoutMs: 60_000 });
     const leader = await apache.leader();
     const [survivor, ...others] = apache.servers.filter((server) => server !== leader);
     await Promise.all([leader, ...others].map((server) => server.kill()));
