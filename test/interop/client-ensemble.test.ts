@@ -73,79 +73,74 @@ for (const topology of topologies) {
       );
       expect(reason).toMatch(/^no-such-host\.invalid:2181: the name/);
     });
+
+    if (topology.serverCount === 1) return;
+
+    const victims = { 'the server it is on': 'own', 'the leader': 'leader' } as const;
+
+    test.each(Object.keys(victims) as (keyof typeof victims)[])('a session survives the loss of %s', async (victim) => {
+      const zk = await readyClient(servers.connectString, { sessionTimeoutMs: 10_000 });
+      const base = (await zk.create('/killed-', bytes('before'), { mode: CreateMode.PERSISTENT_SEQUENTIAL })).path;
+      await zk.create(`${base}/mine`, null, { mode: CreateMode.EPHEMERAL });
+      const id = zk.sessionId;
+      const data = recorder();
+      const child = recorder();
+      const recursive = recorder();
+      await zk.getData(base, { watch: data.watcher });
+      await zk.getChildren(base, { watch: child.watcher });
+      // Up to 3.8 a recursive watch takes the place of a child watch on the very same path: it stands beside.
+      await zk.create(`${base}/wide`, null);
+      expect(child.lines.splice(0)).toHaveLength(1);
+      await zk.getChildren(base, { watch: child.watcher });
+      await zk.addWatch(`${base}/wide`, AddWatchMode.PERSISTENT_RECURSIVE, recursive.watcher);
+      const states: string[] = [];
+      zk.stateChanges.on((change) => states.push(change.state));
+
+      const own = servers.servers.find((each) => each.clientPort === zk.server?.port)!;
+      const killed = victims[victim] === 'own' ? own : await servers.leader();
+      await killed.kill();
+      onTestFinished(() => killed.start());
+      // Writes go on as soon as there is a quorum and a connection; until then each failure says whether it was sent.
+      const writer = await readyClient(
+        servers.servers
+          .filter((each) => each !== killed)
+          .map((each) => each.connectString)
+          .join(),
+      );
+      await until(
+        'a write goes through',
+        async () => (await codeOf(writer.setData(base, bytes('after'), -1))) === 'fulfilled',
+      );
+      await until('the session is connected', () => zk.state === 'connected');
+      await until('the change is seen', () => data.lines.length > 0);
+
+      expect(zk.sessionId).toBe(id);
+      expect(states).not.toContain('expired');
+      expect(text((await zk.getData(base)).data)).toBe('after');
+      expect((await zk.exists(`${base}/mine`)).stat?.ephemeralOwner).toBe(id);
+      await writer.create(`${base}/new`, null);
+      await writer.create(`${base}/wide/new`, null);
+      await until('the recursive watch lives', () => recursive.lines.includes(`NodeCreated ${base}/wide/new`));
+      await zk.sync(base);
+      expect(data.lines).toEqual([`NodeDataChanged ${base}`]);
+      expect(child.lines).toEqual([`NodeChildrenChanged ${base}`]);
+    });
+
+    test('a client never goes back in time: servers behind what it saw are passed over', async () => {
+      const zk = await readyClient(servers.connectString);
+      const seen: bigint[] = [];
+      const path = (await zk.create('/time-', null, { mode: CreateMode.PERSISTENT_SEQUENTIAL })).path;
+      for (let i = 0; i < 50; i++) seen.push((await zk.setData(path, bytes(String(i)), i)).stat.mzxid);
+      expect([...seen].sort((a, b) => (a < b ? -1 : 1))).toEqual(seen);
+      expect(zk.lastZxid).toBe(seen.at(-1));
+    });
   });
 }
 
-describeWith(['java', 'zookeeper'], 'Apache 3 nodes, servers killed', () => {
-  let servers: ServersHandle;
-
-  beforeAll(async () => {
-    servers = await startApacheEnsemble({ servers: 3 });
-  }, 120_000);
-  afterAll(() => servers?.stopAll());
-
-  const victims = { 'the server it is on': 'own', 'the leader': 'leader' } as const;
-
-  test.each(Object.keys(victims) as (keyof typeof victims)[])('a session survives the loss of %s', async (victim) => {
-    const zk = await readyClient(servers.connectString, { sessionTimeoutMs: 10_000 });
-    const base = (await zk.create('/killed-', bytes('before'), { mode: CreateMode.PERSISTENT_SEQUENTIAL })).path;
-    await zk.create(`${base}/mine`, null, { mode: CreateMode.EPHEMERAL });
-    const id = zk.sessionId;
-    const data = recorder();
-    const child = recorder();
-    const recursive = recorder();
-    await zk.getData(base, { watch: data.watcher });
-    await zk.getChildren(base, { watch: child.watcher });
-    // Up to 3.8 a recursive watch takes the place of a child watch on the very same path: it stands beside.
-    await zk.create(`${base}/wide`, null);
-    expect(child.lines.splice(0)).toHaveLength(1);
-    await zk.getChildren(base, { watch: child.watcher });
-    await zk.addWatch(`${base}/wide`, AddWatchMode.PERSISTENT_RECURSIVE, recursive.watcher);
-    const states: string[] = [];
-    zk.stateChanges.on((change) => states.push(change.state));
-
-    const own = servers.servers.find((each) => each.clientPort === zk.server?.port)!;
-    const killed = victims[victim] === 'own' ? own : await servers.leader();
-    await killed.kill();
-    onTestFinished(() => killed.start());
-    // Writes go on as soon as there is a quorum and a connection; until then each failure says whether it was sent.
-    const writer = await readyClient(
-      servers.servers
-        .filter((each) => each !== killed)
-        .map((each) => each.connectString)
-        .join(),
-    );
-    await until(
-      'a write goes through',
-      async () => (await codeOf(writer.setData(base, bytes('after'), -1))) === 'fulfilled',
-    );
-    await until('the session is connected', () => zk.state === 'connected');
-    await until('the change is seen', () => data.lines.length > 0);
-
-    expect(zk.sessionId).toBe(id);
-    expect(states).not.toContain('expired');
-    expect(text((await zk.getData(base)).data)).toBe('after');
-    expect((await zk.exists(`${base}/mine`)).stat?.ephemeralOwner).toBe(id);
-    await writer.create(`${base}/new`, null);
-    await writer.create(`${base}/wide/new`, null);
-    await until('the recursive watch lives', () => recursive.lines.includes(`NodeCreated ${base}/wide/new`));
-    await zk.sync(base);
-    expect(data.lines).toEqual([`NodeDataChanged ${base}`]);
-    expect(child.lines).toEqual([`NodeChildrenChanged ${base}`]);
-  });
-
-  test('a client never goes back in time: servers behind what it saw are passed over', async () => {
-    const zk = await readyClient(servers.connectString);
-    const seen: bigint[] = [];
-    const path = (await zk.create('/time-', null, { mode: CreateMode.PERSISTENT_SEQUENTIAL })).path;
-    for (let i = 0; i < 50; i++) seen.push((await zk.setData(path, bytes(String(i)), i)).stat.mzxid);
-    expect([...seen].sort((a, b) => (a < b ? -1 : 1))).toEqual(seen);
-    expect(zk.lastZxid).toBe(seen.at(-1));
-  });
-
+describeWith(['java', 'zookeeper'], 'two Apache servers, one of them killed', () => {
   test('without a quorum: a read-only server will do for who asks for one', { timeout: 120_000 }, async () => {
     const group = await startApacheEnsemble({
-      servers: 3,
+      servers: 2,
       jvm: ['-Dreadonlymode.enabled=true'],
       // Without them a read-only server refuses every session.
       config: { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' },
@@ -156,8 +151,7 @@ describeWith(['java', 'zookeeper'], 'Apache 3 nodes, servers killed', () => {
       const events: WatchedEvent[] = [];
       await plain.close();
       await group.server(1).kill();
-      await group.server(2).kill();
-      await until('the last one is read-only', async () => (await group.server(3).mode()) === 'read-only');
+      await until('the last one is read-only', async () => (await group.server(2).mode()) === 'read-only');
 
       const zk = openClient(group.connectString, { canBeReadOnly: true, sessionTimeoutMs: 10_000 });
       await zk.ready();
@@ -166,7 +160,7 @@ describeWith(['java', 'zookeeper'], 'Apache 3 nodes, servers killed', () => {
       expect(await codeOf(zk.setData('/ro', null, -1))).toBe('NotReadOnly');
       const borrowed = zk.sessionId;
 
-      await Promise.all([group.server(1).start({ waitServing: false }), group.server(2).start({ waitServing: false })]);
+      await group.server(1).start({ waitServing: false });
       await until('a server that takes writes is found', () => zk.state === 'connected', 60_000);
       expect(zk.sessionId).not.toBe(borrowed);
       await zk.setData('/ro', bytes('new'), 0);

@@ -16,9 +16,16 @@ import { MultiError } from '../../src/client/multi-error.ts';
 import type { MultiOp, RequestRecord, StateChange } from '../../src/client/api.ts';
 import { topologies, type ServersHandle } from '../support/embedded.ts';
 import { apacheHas } from '../support/apache-releases.ts';
+import { bySuite } from '../support/soak.ts';
 import { bytes, codeOf, describeTopology, openClient, readyClient, recorder, text, until } from './client-support.ts';
 
 const digestOf = (pair: string): string => `${pair.split(':')[0]}:${createHash('sha1').update(pair).digest('base64')}`;
+
+/** Both sizes make a reply of more than 2 MB, which is twice jute.maxbuffer. */
+const WIDE = bySuite({
+  regular: { count: 10_000, prefix: 'long-name-'.repeat(20) },
+  soak: { count: 100_000, prefix: 'child-with-a-long-name-' },
+});
 
 for (const topology of topologies) {
   describeTopology(topology, () => {
@@ -27,7 +34,7 @@ for (const topology of topologies) {
     let next = 0;
 
     beforeAll(async () => {
-      servers = await topology.start({ jvm: ['-Dzookeeper.extendedTypesEnabled=true'] });
+      servers = await topology.start({ jvm: ['-Dzookeeper.extendedTypesEnabled=true'], config: { forceSync: 'no' } });
       at = servers.connectString;
       const root = openClient(at);
       await root.create('/t', null);
@@ -438,17 +445,17 @@ for (const topology of topologies) {
         expect(zk.state).toBe('connected');
       });
 
-      test('100,000 children are listed at once', { timeout: 120_000 }, async () => {
+      test(`${WIDE.count} children are listed in one reply`, { timeout: 120_000 }, async () => {
         const zk = await readyClient(at);
         const path = fresh();
         await zk.create(path, null);
-        const count = 100_000;
+        const { count, prefix } = WIDE;
         for (let start = 0; start < count; start += 2_500) {
           await zk.multi(
             Array.from({ length: 2_500 }, (_, i) => ({
               type: 1 as const,
               request: {
-                path: `${path}/child-with-a-long-name-${start + i}`,
+                path: `${path}/${prefix}${start + i}`,
                 data: null,
                 acl: OPEN_ACL as Acl[],
                 flags: 0,

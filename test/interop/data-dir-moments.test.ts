@@ -18,16 +18,17 @@ import { formatId } from '../../src/model/zxid.ts';
 import { findChanges } from '../../src/offline/changes.ts';
 import { DataDir } from '../../src/offline/data-dir.ts';
 import { treeAt } from '../../src/offline/moments.ts';
-import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
+import { quickJava, startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { describeWith, requireParts } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
+import { bySuite } from '../support/soak.ts';
 import { bytes, readyClient, until } from './client-support.ts';
 import { allNodeKinds } from './disk-support.ts';
 
-const MOMENTS = Number(process.env['ZOOSCOPE_MOMENTS'] ?? 40);
+const MOMENTS = Number(process.env['ZOOSCOPE_MOMENTS'] ?? bySuite({ regular: 10, soak: 40 }));
 const IS_LONG = MOMENTS > 40;
-const WRITES_PER_LIFE = 2_000;
+const WRITES_PER_LIFE = IS_LONG ? 2_000 : bySuite({ regular: 1_000, soak: 2_000 });
 const watch = { signal: new AbortController().signal };
 
 let state = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
@@ -127,15 +128,7 @@ describeWith(['java', 'zookeeper'], 'the tree of a moment', () => {
         const program = fileURLToPath(new URL('../support/TreesAt.java', import.meta.url));
         const { stdout } = await promisify(execFile)(
           java.command,
-          [
-            '-XX:TieredStopAtLevel=1',
-            ...allNodeKinds,
-            '-cp',
-            zookeeper.classpath,
-            program,
-            folder,
-            ...[...zxids].map(String),
-          ],
+          [...quickJava(), ...allNodeKinds, '-cp', zookeeper.classpath, program, folder, ...[...zxids].map(String)],
           { maxBuffer: 1e8 },
         );
         const wrong: string[] = [];

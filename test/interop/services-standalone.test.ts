@@ -14,6 +14,7 @@ import { freePort } from '../support/ports.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
+import { bySuite } from '../support/soak.ts';
 import { text } from '../unit/services/harness.ts';
 import { draftFor, startApp, until, type RealApp } from './services-app.ts';
 
@@ -27,7 +28,10 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
   };
 
   beforeAll(async () => {
-    apache = await startApacheStandalone({ jvm: ['-Dzookeeper.extendedTypesEnabled=true'] });
+    apache = await startApacheStandalone({
+      jvm: ['-Dzookeeper.extendedTypesEnabled=true'],
+      config: { forceSync: 'no' },
+    });
     other = await startKazoo(apache.connectString);
     app = startApp();
   });
@@ -267,7 +271,9 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
     for (const each of [connectionId, owner]) await app.call('connections.close', { connectionId: each });
   });
 
-  test('100,000 children: one listing beside an exists, and 5,000 of them deleted with a bounded pipeline', async () => {
+  test('a wide znode is listed only on request, and 5,000 znodes are deleted with a bounded pipeline', async () => {
+    // Both sizes make a listing that is longer than jute.maxbuffer.
+    const wide = bySuite({ regular: { count: 21_000, digits: 48 }, soak: { count: 100_000, digits: 8 } });
     const { transport, clock } = app.ports;
     const maker = connectZooKeeper({
       connectString: apache.connectString,
@@ -285,20 +291,20 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', ()
       Array.from({ length: count / 1_000 }, (_, batch) =>
         maker.multi(
           Array.from({ length: 1_000 }, (_, n) =>
-            create(`${parent}/child-${String(batch * 1_000 + n).padStart(8, '0')}`),
+            create(`${parent}/child-${String(batch * 1_000 + n).padStart(wide.digits, '0')}`),
           ),
         ),
       );
-    await Promise.all([...batches('/wide', 100_000), ...batches('/narrow', 5_000)]);
+    await Promise.all([...batches('/wide', wide.count), ...batches('/narrow', 5_000)]);
     await maker.close();
 
     const connectionId = await app.open(apache.connectString);
     expect(
       await app.call('tree.children', { connectionId, path: '/wide', wideAbove: 20_000, watch: false }),
-    ).toMatchObject({ kind: 'wide', count: 100_000 });
+    ).toMatchObject({ kind: 'wide', count: wide.count });
     expect(await app.operations(connectionId)).toEqual(['exists']);
     const listed = await app.call('tree.children', { connectionId, path: '/wide', wideAbove: 200_000, watch: true });
-    expect(listed).toMatchObject({ kind: 'listed', count: 100_000 });
+    expect(listed).toMatchObject({ kind: 'listed', count: wide.count });
     // The answer of Apache's server is over its own jute.maxbuffer, which its own clients refuse.
     expect((listed as { names: Uint8Array }).names.length).toBeGreaterThan(1_048_575);
     expect((await app.operations(connectionId)).length).toBe(2);

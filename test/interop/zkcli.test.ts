@@ -5,6 +5,7 @@ import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts
 import { apacheHas } from '../support/apache-releases.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
 import { describeWith } from '../support/requirements.ts';
+import { bySuite } from '../support/soak.ts';
 import { letLead } from './ensemble-places.ts';
 import { cliOneShots, cliScripts } from './zkcli-scripts.ts';
 import { runCliOnce, runCliScript, type CliReport } from './zkcli.ts';
@@ -12,11 +13,15 @@ import { runCliOnce, runCliScript, type CliReport } from './zkcli.ts';
 /** Debian's 3.8.0 has not yet the later rule for exists. */
 const asApache = [`-Dzookeeper.zooscope.existsNeedsRead=${apacheHas('existsNeedsRead')}`];
 
+/** Each one-shot command starts a JVM, and none of them behaves differently on an ensemble. */
+const oneShotsFor = (members: number): typeof cliOneShots =>
+  members === 1 ? cliOneShots : bySuite({ regular: [], soak: cliOneShots });
+
 /** Gives the scripts to one server, one after the other. */
-async function runScripts(server: string): Promise<Map<string, CliReport>> {
+async function runScripts(server: string, oneShots: typeof cliOneShots): Promise<Map<string, CliReport>> {
   const reports = new Map<string, CliReport>();
   for (const { name, commands } of cliScripts) reports.set(name, await runCliScript(server, commands));
-  for (const command of cliOneShots) reports.set(command.join(' '), await runCliOnce(server, command));
+  for (const command of oneShots) reports.set(command.join(' '), await runCliOnce(server, command));
   return reports;
 }
 
@@ -31,6 +36,7 @@ function withoutPorts(outputs: CliReport['outputs'] | undefined): CliReport['out
 
 describe.each([1, 3])('zkCli with %d of Apache’s servers, and with as many of ours:', (members) =>
   describeWith(['java', 'zookeeper'], 'the same is printed', () => {
+    const oneShots = oneShotsFor(members);
     let running: ServersHandle[] = [];
     let apache = new Map<string, CliReport>();
     let embedded = new Map<string, CliReport>();
@@ -52,7 +58,10 @@ describe.each([1, 3])('zkCli with %d of Apache’s servers, and with as many of 
       // A script changes the address of server 2, which must not be the one that leads.
       if (members > 1) for (const group of running) await letLead(group, 3);
       const servers = running.map((group) => group.server(1).connectString);
-      [apache, embedded] = (await Promise.all(servers.map(runScripts))) as [typeof apache, typeof embedded];
+      [apache, embedded] = (await Promise.all(servers.map((server) => runScripts(server, oneShots)))) as [
+        typeof apache,
+        typeof embedded,
+      ];
     });
     afterAll(() => Promise.all(running.map((group) => group.stopAll())));
 
@@ -63,7 +72,7 @@ describe.each([1, 3])('zkCli with %d of Apache’s servers, and with as many of 
       expect(embedded.get(name)?.events).toEqual(theirs?.events);
     });
 
-    test.each(cliOneShots.map((command) => command.join(' ')))('as arguments: %s', (name) => {
+    test.each(oneShots.map((command) => command.join(' ')))('as arguments: %s', (name) => {
       expect(apache.get(name)?.exitCode).not.toBeNull();
       expect(embedded.get(name)).toEqual(apache.get(name));
     });
