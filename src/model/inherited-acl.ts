@@ -4,8 +4,6 @@ import { grantedPerms, widensAccess } from './acl-comparison.ts';
 import { isLogin } from './acl-rights.ts';
 import { ANYONE, OPEN_ACL, Perms, equalIds, isMasked, type Acl, type Id } from './acl.ts';
 
-export { listCertainIdentities } from './acl-rights.ts';
-
 /**
  * An ACL that is safe to write, or the reason why there is none.
  *
