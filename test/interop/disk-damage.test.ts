@@ -18,7 +18,10 @@ import { ask } from './server-conversation.ts';
 /** What a server makes of a directory: the zxid it starts at, or that it does not. */
 type Outcome = string;
 const REFUSED: Outcome = 'refused';
-const TXNS = 95;
+const LOGS = 3;
+const CREATES_PER_LOG = 30;
+/** Sessions in the log must not expire, because that would add a transaction. */
+const config = { tickTime: '600000' };
 
 let base = '';
 let all = '';
@@ -78,11 +81,13 @@ class Patient {
 }
 
 async function apacheOutcome(dataDir: string): Promise<Outcome> {
-  await using apache = await startApacheStandalone({ dataDir, waitServing: false });
+  await using apache = await startApacheStandalone({ dataDir, config, waitServing: false });
   const server = apache.server(1);
   try {
     await server.waitServing();
-  } catch {
+  } catch (error) {
+    // A server that is only slow has not refused the directory.
+    if (server.running) throw error;
     return REFUSED;
   }
   return /^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? '';
@@ -247,18 +252,26 @@ const cases: readonly Case[] = [
 describeWith(['java', 'zookeeper'], 'a damaged directory', () => {
   beforeAll(async () => {
     base = temporaryDirectory();
-    await using apache = await startApacheStandalone({
-      dataDir: base,
-      jvm: ['-Dzookeeper.snapCount=60', '-Dzookeeper.preAllocSize=64'],
-    });
-    const server = apache.server(1);
-    const client = await connectRaw(server.host, server.clientPort);
-    await client.connectSession({ timeoutMs: 10_000 });
-    for (let i = 0; i < TXNS; i++)
-      expect((await client.request(1, ask.create('/n-', `data of node ${i}`, 2))).err).toBe(0);
-    all = /^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? '';
-    client.destroy();
-    await server.kill();
+    // Apache writes a snapshot and starts a new log at every start, so restarts give the same layout on every run.
+    // With snapCount it picks the position at random, and the last log can be too short to have a middle.
+    for (let log = 0; log < LOGS; log++) {
+      await using apache = await startApacheStandalone({ dataDir: base, config, jvm: ['-Dzookeeper.preAllocSize=64'] });
+      const server = apache.server(1);
+      const client = await connectRaw(server.host, server.clientPort);
+      await client.connectSession();
+      for (let i = 0; i < CREATES_PER_LOG; i++)
+        expect((await client.request(1, ask.create('/n-', `data of node ${i}`, 2))).err).toBe(0);
+      all = /^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? '';
+      client.destroy();
+    }
+    expect(readdirSync(join(base, 'version-2')).sort()).toEqual([
+      'log.1',
+      'log.20',
+      'log.3f',
+      'snapshot.0',
+      'snapshot.1f',
+      'snapshot.3e',
+    ]);
   });
 
   test.each(cases)('$name: ours $ours, Apache $apache', async ({ spoil, ours, apache, says }) => {
