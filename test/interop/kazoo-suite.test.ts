@@ -1,11 +1,13 @@
 /**
  * kazoo's own test suite with Apache's servers and with ours, one and three: no test that passes there fails here.
  *
- * kazoo-suite-<servers>.expected.json has the list, with what became of each test with as many of Apache 3.8.0; it
- * divides the work, and stands in where Apache's servers are not asked: where there is no Java, and for three servers,
- * whose nine and more Java processes at once are too much for every run. ZOOSCOPE_KAZOO_SERVERS=3 asks three of
- * Apache's as well, and leaves out the run with one; ZOOSCOPE_KAZOO_RECORD=1 writes the lists anew, with
- * ZOOSCOPE_KAZOO_SERVERS only that one; ZOOSCOPE_KAZOO_ONLY=<text> runs only the tests whose id contains the text.
+ * kazoo-suite-<servers>.expected.json records each test's outcome and duration with Apache 3.8.0. Our server must pass
+ * every test recorded as passed. The remaining tests run on a standalone Apache server, and our server must also pass
+ * those that pass there. Each test runs once.
+ *
+ * - ZOOSCOPE_KAZOO_SERVERS=3 runs only the ensemble, and runs the remaining tests on an Apache ensemble.
+ * - ZOOSCOPE_KAZOO_RECORD=1 rewrites the records (only one, if ZOOSCOPE_KAZOO_SERVERS is set). Use an idle machine.
+ * - ZOOSCOPE_KAZOO_ONLY=<text> runs only the tests whose id contains the text.
  */
 
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -14,6 +16,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone } from '../support/embedded.ts';
 import { describeWith, findPart, has } from '../support/requirements.ts';
+import { isSoak } from '../support/soak.ts';
 import { listKazooTests, runKazooTests, type ClusterStarter, type Outcome } from './kazoo-suite.ts';
 
 interface Expected {
@@ -27,9 +30,29 @@ const recording = process.env['ZOOSCOPE_KAZOO_RECORD'] === '1';
 const only = process.env['ZOOSCOPE_KAZOO_ONLY'] ?? '';
 const asked = process.env['ZOOSCOPE_KAZOO_SERVERS'];
 /** Clusters at once; most of their time is spent waiting. */
-const width = { apache: { 1: 6, 3: 3 }, embedded: { 1: 6, 3: 5 } } as const;
-/** A test that fails while others keep the machine busy is tried again with less going on. */
-const secondTryWidth = 2;
+const width = { apache: { 1: recording ? 6 : 1, 3: 3 }, embedded: { 1: 4, 3: 4 } } as const;
+
+/** These modules repeat test_client and test_lock with other Python event loops. The server sees the same requests. */
+const REPEATED_MODULES = ['test_eventlet_handler', 'test_gevent_handler'];
+
+/**
+ * These tests allow a fixed 0.1 to 0.5 s for several round trips and then assert the result, so they can fail with any
+ * server on a busy machine.
+ */
+const TIMING_DEPENDENT_TESTS = [
+  'test_partitioner.KazooPartitionerTests.test_connection_loss',
+  'test_partitioner.KazooPartitionerTests.test_more_members_than_set_items',
+  'test_partitioner.KazooPartitionerTests.test_party_expansion',
+  'test_partitioner.KazooPartitionerTests.test_party_of_two',
+  'test_queue.KazooLockingQueueTests.test_concurrent_execution',
+  'test_watchers.KazooPatientChildrenWatcherTests.test_watch_iterations',
+];
+
+/** Only the soak run includes the repeated modules and the timing-dependent tests. */
+function isSelected(id: string): boolean {
+  if (!id.includes(only)) return false;
+  return isSoak || !(REPEATED_MODULES.includes(moduleOf(id)) || TIMING_DEPENDENT_TESTS.includes(id));
+}
 
 type Size = 1 | 3;
 type Kind = keyof typeof width;
@@ -59,16 +82,9 @@ interface Run {
   readonly known: Expected;
 }
 
-/** Runs the tests, and those that fail though they should pass once more with less going on. */
-async function runAll(
-  { kind, servers, tests, known }: Run,
-  shouldPass: (id: string) => boolean,
-): Promise<Map<string, Outcome>> {
+function runAll({ kind, servers, tests, known }: Run): Promise<Map<string, Outcome>> {
   const seconds = (id: string): number => (known.tests[id]?.[1] ?? 1) + 0.05;
-  const start = starter(kind, servers);
-  const outcomes = await runKazooTests(start, tests, width[kind][servers], seconds);
-  const again = tests.filter((id) => outcomes.get(id)?.outcome === 'failed' && shouldPass(id));
-  return new Map([...outcomes, ...(await runKazooTests(start, again, secondTryWidth, seconds))]);
+  return runKazooTests(starter(kind, servers), tests, width[kind][servers], seconds);
 }
 
 function whatFailed(ids: readonly string[], outcomes: ReadonlyMap<string, Outcome>): string[] {
@@ -84,7 +100,7 @@ const readExpected = (servers: Size): Expected => JSON.parse(readFileSync(expect
 
 async function record(servers: Size): Promise<void> {
   const { version, tests } = await listKazooTests();
-  const outcomes = await runAll({ kind: 'apache', servers, tests, known: nothingKnown }, () => true);
+  const outcomes = await runAll({ kind: 'apache', servers, tests, known: nothingKnown });
   const lines = [...outcomes.values()]
     .sort((a, b) => (a.test < b.test ? -1 : 1))
     .map(({ test: id, outcome, seconds }) => `    ${JSON.stringify(id)}: ["${outcome}", ${seconds}]`);
@@ -111,18 +127,20 @@ describe.each(recording ? [] : sizes)("kazoo's test suite with %d of our servers
   describeWith(['kazoo'], 'has what it has with Apache’s', () => {
     const known = readExpected(servers);
     const recorded = Object.entries(known.tests).flatMap(([id, [outcome]]) =>
-      outcome === 'passed' && id.includes(only) ? [id] : [],
+      outcome === 'passed' && isSelected(id) ? [id] : [],
     );
     const passing = new Set(recorded);
     let outcomes = new Map<string, Outcome>();
 
     beforeAll(async () => {
-      const tests = (await listKazooTests()).tests.filter((id) => id.includes(only));
+      const tests = (await listKazooTests()).tests.filter(isSelected);
       if ((servers === 1 || asked === '3') && has('java', 'zookeeper')) {
-        const apache = await runAll({ kind: 'apache', servers, tests, known }, () => false);
+        // A test that the record lists as passed is required of our server whatever Apache does with it today.
+        const others = tests.filter((id) => !passing.has(id));
+        const apache = await runAll({ kind: 'apache', servers, tests: others, known });
         for (const { test: id, outcome } of apache.values()) if (outcome === 'passed') passing.add(id);
       }
-      outcomes = await runAll({ kind: 'embedded', servers, tests, known }, (id) => passing.has(id));
+      outcomes = await runAll({ kind: 'embedded', servers, tests: tests.filter((id) => passing.has(id)), known });
     }, 900_000);
 
     test.each([...new Set(recorded.map(moduleOf))])('%s', (module) => {
