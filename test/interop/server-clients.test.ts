@@ -230,9 +230,9 @@ describe('sessions', () => {
     const server = group.server(1);
     const silent = await connectRaw(server.host, server.clientPort);
     const watcher = await connectRaw(server.host, server.clientPort);
+    await watcher.connectSession({ timeoutMs: 4_000 });
     const { timeoutMs } = await silent.connectSession({ timeoutMs: 600 });
     expect(timeoutMs).toBe(600);
-    await watcher.connectSession({ timeoutMs: 4_000 });
     expect((await silent.request(1, ask.create('/mine', '', 1))).err).toBe(0);
     const lastWord = performance.now();
     await watcher.request(3, ask.read('/mine', true));

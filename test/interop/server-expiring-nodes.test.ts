@@ -7,7 +7,8 @@ import { describeWith } from '../support/requirements.ts';
 import { ask, Room, type Talker } from './server-conversation.ts';
 
 const jvm = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=100'];
-const config = { tickTime: '300' };
+/** Only the session that is meant to expire may do so; the watcher sends no pings. */
+const config = { tickTime: '300', minSessionTimeout: '600', maxSessionTimeout: '240000' };
 const RECURSIVE = 1;
 
 /** Events of the server's own making come when they come: each is waited for. */
@@ -16,8 +17,8 @@ async function heard(watcher: Talker, events: number): Promise<void> {
 }
 
 async function act(room: Room): Promise<void> {
-  const a = await room.join('a');
-  const b = await room.join('b');
+  const a = await room.join('a', { timeoutMs: 240_000 });
+  const b = await room.join('b', { timeoutMs: 240_000 });
   await a.do(1, ask.create('/e', 'x'));
   await b.do(106, ask.pathInt('/e', RECURSIVE));
   await a.do(19, ask.create('/e/never-used', 'x', 4));
@@ -31,8 +32,8 @@ async function act(room: Room): Promise<void> {
   await heard(b, 2);
   await a.do(21, ask.createTtl('/e/t', 100n));
   await heard(b, 2);
-  await a.do(21, ask.createTtl('/e/parent', 1000n));
-  await a.do(1, ask.create('/e/parent/c', 'x'));
+  // One transaction creates both, so the TTL cannot run out before the child exists.
+  await a.do(14, ask.multi([21, ask.createTtl('/e/parent', 1000n)], [1, ask.create('/e/parent/c', 'x')]));
   await heard(b, 2);
   await a.do(21, ask.createTtl('/e/s-', 1n, 6));
   await heard(b, 2);
@@ -40,11 +41,13 @@ async function act(room: Room): Promise<void> {
   await heard(b, 2);
   await a.do(12, ask.read('/e'));
   // A client that is lost: its ephemeral, and a container that is used no longer, go with its session.
-  const c = await room.enter('c');
-  await c.connect({ timeoutMs: 600 });
+  const c = await room.join('c');
   await a.do(19, ask.create('/e/of-c', 'x', 4));
   await c.do(1, ask.create('/e/of-c/e', 'x', 1));
+  // The timeout is shortened only now, by reconnecting, so the session cannot expire before it owns the node.
+  const lost = await room.join('c', { sessionId: c.sessionId, password: c.password, timeoutMs: 600 });
   c.raw.destroy();
+  lost.raw.destroy();
   await heard(b, 4);
   await a.do(12, ask.read('/e'));
 }

@@ -144,7 +144,7 @@ async function writeAndKill(server: ServerHandle, ledgers: readonly Ledger[], ra
   const ends = Promise.all(writers.map(({ done }) => done)).then(() => true);
   const enough = 100 + below(random, 2000);
   while (ledgers.reduce((sum, ledger) => sum + ledger.value, 0) - before < enough) {
-    const ended = await Promise.race([ends, new Promise<false>((resolve) => setImmediate(() => resolve(false)))]);
+    const ended = await Promise.race([ends, new Promise<false>((resolve) => setTimeout(() => resolve(false), 1))]);
     if (ended) throw new Error(`the writers ended before the server was killed:\n${server.log()}`);
   }
   await server.kill();

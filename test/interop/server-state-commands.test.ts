@@ -29,11 +29,13 @@ async function start(config: Record<string, string> = {}): Promise<Administered>
       'admin.serverPort': String(port),
       'admin.serverAddress': '127.0.0.1',
       'admin.rateLimiterIntervalInMS': '0',
-      tickTime: '2000',
+      tickTime: '6000',
       ...config,
     },
   });
-  return { servers, kazoo: await startKazoo(servers.connectString), url: `http://127.0.0.1:${port}/commands` };
+  // Snapshots carry this session to servers where nothing renews it, and its ephemeral node must outlast the test.
+  const kazoo = await startKazoo(servers.connectString, { timeoutSeconds: 120 });
+  return { servers, kazoo, url: `http://127.0.0.1:${port}/commands` };
 }
 
 async function stop({ kazoo, servers }: Administered): Promise<void> {
