@@ -11,6 +11,7 @@ import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { connectRaw } from '../support/raw-client.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
+import { bySuite } from '../support/soak.ts';
 import { allNodeKinds, metricsOf, recoverDirectory, walkDatabase, walkWithKazoo } from './disk-support.ts';
 
 const auth = [['digest', 'bob:bobsecret']] as const;
@@ -79,7 +80,7 @@ result = len(paths)
 `;
 
 async function everyKindOfNode(apache: ServersHandle, kazoo: KazooClient): Promise<void> {
-  await kazoo.run(workload, { seed: 7, steps: 1500 });
+  await kazoo.run(workload, { seed: 7, steps: bySuite({ regular: 800, soak: 1500 }) });
   const [server] = apache.servers;
   if (server === undefined) throw new Error('no server');
   const raw = await connectRaw(server.host, server.clientPort);
@@ -94,7 +95,9 @@ async function everyKindOfNode(apache: ServersHandle, kazoo: KazooClient): Promi
 }
 
 describeWith(['java', 'zookeeper', 'kazoo'], "Apache's data directory, recovered by our code", () => {
-  test.each(['stopped', 'killed', 'killed, after a restart'])('%s', async (how) => {
+  // Apache's server writes nothing on SIGTERM, so a stop leaves the same files as a kill.
+  const kills = ['killed', 'killed, after a restart'];
+  test.each(bySuite({ regular: kills, soak: ['stopped', ...kills] }))('%s', async (how) => {
     await using apache = await startApacheStandalone({ jvm: allNodeKinds });
     const server = apache.server(1);
     // It may wait for two thirds of its session when it meets a server that is not ready yet.

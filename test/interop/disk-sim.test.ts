@@ -7,10 +7,11 @@ import { simulate } from '../sim/world.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
+import { bySuite } from '../support/soak.ts';
 import { metricsOf, recoverDirectory } from './disk-support.ts';
 
 describeWith(['java', 'zookeeper'], 'a directory that went through crashes', () => {
-  test.each([11, 22, 33, 44, 55, 66])('seed %i', async (seed) => {
+  test.each(bySuite({ regular: [11, 22], soak: [11, 22, 33, 44, 55, 66] }))('seed %i', async (seed) => {
     const { disk, transactions, crashes } = await simulate({ seed, steps: 1500 });
     expect(crashes).toBeGreaterThan(3);
     const dataDir = temporaryDirectory();

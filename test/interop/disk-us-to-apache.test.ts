@@ -12,6 +12,7 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
+import { bySuite } from '../support/soak.ts';
 import { TxnMaker } from '../unit/ensemble/tree/txn-maker.ts';
 import {
   allNodeKinds,
@@ -67,11 +68,16 @@ async function writeDirectory(dataDir: string, seed: number, compression: Compre
 }
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'our data directory, served by Apache', () => {
-  test.each([
-    [1, 'none'],
-    [2, 'gz'],
-    [3, 'snappy'],
-  ] as const)('seed %i, compression: %s', async (seed, compression) => {
+  // In the regular suite, disk-compression.test.ts has Apache read our compressed snapshots.
+  const variants = bySuite<[number, Compression][]>({
+    regular: [[1, 'none']],
+    soak: [
+      [1, 'none'],
+      [2, 'gz'],
+      [3, 'snappy'],
+    ],
+  });
+  test.each(variants)('seed %i, compression: %s', async (seed, compression) => {
     const dataDir = temporaryDirectory();
     const database = await writeDirectory(dataDir, seed, compression);
     const again = await recoverDirectory(dataDir);

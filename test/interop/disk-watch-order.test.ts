@@ -12,6 +12,7 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { connectRaw, jute, parseReply, type RawClient } from '../support/raw-client.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
+import { bySuite } from '../support/soak.ts';
 import { newDatabase, storageOf } from './disk-support.ts';
 
 const paths = ['/w', '/w/a', '/w/a/x', '/w/a/y', '/w/b', '/w/b/x'];
@@ -74,7 +75,7 @@ function multiOf(path: string): Buffer {
 }
 
 describeWith(['java', 'zookeeper'], 'the order of notifications', () => {
-  test.each([1, 2, 3])('is Apache’s, seed %i', async (seed) => {
+  test.each(bySuite({ regular: [1], soak: [1, 2, 3] }))('is Apache’s, seed %i', async (seed) => {
     const random = seededRandom(seed);
     await using apache = await startApacheStandalone();
     const server = apache.server(1);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith, requireParts } from '../support/requirements.ts';
+import { bySuite } from '../support/soak.ts';
 import {
   equalTree,
   isRunning,
@@ -20,17 +21,30 @@ import { until } from './ensemble-support.ts';
 const start = (dir: string, engine: 'embedded' | 'apache', ...more: string[]): Launcher =>
   launch(['--dir', dir, '--engine', engine, '--json', ...more]);
 
+type Round = readonly [engine: 'embedded' | 'apache', prefix: string];
+
+/** The engines in turn. Servers are killed after writing under a `/killed` prefix, and stopped otherwise. */
+const ROUNDS = bySuite<readonly Round[]>({
+  regular: [
+    ['apache', '/from-apache'],
+    ['embedded', '/killed-us'],
+    ['apache', '/killed-apache'],
+    ['embedded', '/at-last'],
+  ],
+  soak: [
+    ['apache', '/from-apache'],
+    ['embedded', '/from-us'],
+    ['apache', '/killed-apache'],
+    ['embedded', '/killed-us'],
+    ['apache', '/at-last'],
+  ],
+});
+
 describeWith(['java', 'zookeeper', 'kazoo'], "zooscope ensemble with Apache's servers", () => {
   test('what grew under one engine goes on under the other, and back, with equal trees on all servers', async () => {
     const dir = temporaryDirectory();
     let tree: Tree | null = null;
-    for (const [engine, prefix] of [
-      ['apache', '/from-apache'],
-      ['embedded', '/from-us'],
-      ['apache', '/killed-apache'],
-      ['embedded', '/killed-us'],
-      ['apache', '/at-last'],
-    ] as const) {
+    for (const [engine, prefix] of ROUNDS) {
       await using launcher = start(dir, engine, ...(tree === null ? ['--client-port', '0', '--observers', '1'] : []));
       const ready = await launcher.ready();
       expect(ready.servers.map((server) => server.engine)).toEqual([engine, engine, engine, engine]);
@@ -46,9 +60,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], "zooscope ensemble with Apache's se
       }
       expect(processesOf(dir)).toEqual([]);
     }
-    expect(Object.keys(tree ?? {})).toEqual(
-      expect.arrayContaining(['/from-apache/n00039', '/from-us/n00039', '/killed-apache/n00039', '/killed-us/n00039']),
-    );
+    expect(Object.keys(tree ?? {})).toEqual(expect.arrayContaining(ROUNDS.map(([, prefix]) => `${prefix}/n00039`)));
   });
 
   test.each([
@@ -118,7 +130,11 @@ describeWith(['java', 'zookeeper', 'kazoo'], "zooscope ensemble with Apache's se
           symlinkSync(join(folder, name), join(home, 'lib', name));
     }
     const dir = temporaryDirectory();
-    await using launcher = start(dir, 'apache', '--servers', '1', '--client-port', '0', '--zookeeper', home);
+    // The other tests pass JVMFLAGS for a faster start. This one runs Java with the launcher's own options only.
+    await using launcher = launch(
+      ['--dir', dir, '--engine', 'apache', '--json', '--servers', '1', '--client-port', '0', '--zookeeper', home],
+      { env: { JVMFLAGS: '' } },
+    );
     const ready = await launcher.ready();
     expect(ready.servers).toHaveLength(1);
     await write(ready.connect, '/x');

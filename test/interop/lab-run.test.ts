@@ -7,6 +7,7 @@ import { afterAll, expect, test } from 'vitest';
 import type { LabReport } from '../../src/hosts/cli/lab/report.ts';
 import { readRecording } from '../../src/lab/lanes/events-file.ts';
 import { zooscope } from '../e2e/hosts-support.ts';
+import { quickJava } from '../support/apache.ts';
 import { describeWith } from '../support/requirements.ts';
 
 const TEST_MS = 150_000;
@@ -121,7 +122,7 @@ describeWith(['java', 'zookeeper'], 'on Apache’s servers', () => {
         'expect old is observer within 0s',
       ];
       writeFileSync(file, lines.join('\n'));
-      const run = zooscope(home, ['lab', 'run', file, '--json', '--junit', junit]);
+      const run = zooscope(home, ['lab', 'run', file, '--json', '--junit', junit], { JVMFLAGS: quickJava().join(' ') });
       expect(await run.ended, run.err()).toBe(1);
       expect(JSON.parse(run.out()), run.out()).toMatchObject({ ok: false, engine: 'apache', notRun: 0 });
       expect(readFileSync(junit, 'utf8')).toMatch(/<failure message=".*cut.lab:8: failed/);

@@ -7,12 +7,13 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import type { Lab, LabOptions } from '../../src/contract/local-ensemble.ts';
 import { processFacts } from '../../src/platform/processes/process-facts.ts';
 import type { Api } from '../../src/view/api/api-client.ts';
 import { startApp, type WebApp } from '../e2e/support/app.ts';
 import { zooscope } from '../e2e/hosts-support.ts';
+import { quickJava } from '../support/apache.ts';
 import { labOptions } from '../support/lab-options.ts';
 import { guardPid, guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
@@ -25,6 +26,7 @@ const untie: (() => void)[] = [];
 
 beforeAll(() => {
   home = temporaryDirectory();
+  vi.stubEnv('JVMFLAGS', quickJava().join(' '));
 });
 afterEach(async () => {
   // Nothing of one test is left for the next.
