@@ -112,6 +112,9 @@ describe('XML', () => {
     '<n:a xmlns:n="u"><n:b/></n:a>',
     '<a\n  b="1"\n/>',
     '<配置/>',
+    '<?xml version="1.0"?>\r\n<a\r\n  b="1">\r\n</a>\r\n',
+    '<!DOCTYPE a [<!ENTITY e "<unclosed>">]><a>&e;</a>',
+    '<!DOCTYPE a SYSTEM "missing.dtd"><a>&declaredThere;</a>',
   ])('%s is well-formed', (text) => expect(xmlProblem(text)).toBeNull());
 
   it.each([
@@ -127,6 +130,18 @@ describe('XML', () => {
     ['<a><!-- x</a>', 'comment'],
     ['<a/>\n<?xml version="1.0"?>', 'declaration'],
     ['<1/>', 'tag'],
+    ['<a>text', 'unclosed'],
+    ['<a>1 < 2</a>', 'tag'],
+    ['<a/>text', 'text'],
+    ['<a b="x & y"/>', 'reference'],
+    ['<a b="<"/>', 'attribute'],
+    ['<a>&#0;</a>', 'reference'],
+    ['<a>&;</a>', 'reference'],
+    ['<a>\u0001</a>', 'character'],
+    ['<a>]]></a>', 'character'],
+    ['<a><!-- x -- y --></a>', 'character'],
+    ['<a><![CDATA[x</a>', 'comment'],
+    ['<?xml encoding="UTF-8"?><a/>', 'declaration'],
   ])('%s: %s', (text, fault) => expect(xmlProblem(text)?.fault).toBe(fault));
 
   it('is laid out by elements alone: what an element says stays as it is', () => {
@@ -150,6 +165,18 @@ describe('XML', () => {
     expect(formatXml(laidOut, '\r\n')).toBe(laidOut.replaceAll('\n', '\r\n'));
     expect(formatXml('<a><![CDATA[<x>]]><b/></a>')).toBe('<a><![CDATA[<x>]]><b/></a>');
     expect(formatXml('<a><b></a>')).toBeNull();
+  });
+
+  it('counts columns in UTF-16 units and CRLF as one line break', () => {
+    expect(xmlProblem('<a>😀\r\n😀</b>')).toEqual({ fault: 'mismatch', at: 9, line: 2, column: 3 });
+  });
+
+  it('checks 300,000 lines with CRLF within the test timeout', () => {
+    expect(xmlProblem(`<a>${'x\r\n'.repeat(300_000)}</a>`)).toBeNull();
+  });
+
+  it('reports nesting that is too deep for the parser instead of throwing', () => {
+    expect(xmlProblem('<a>'.repeat(200_000))?.fault).toBe('deep');
   });
 
   it('says where', () => expect(xmlProblem('<a>\n <b>\n </c>\n</a>')).toMatchObject({ line: 3, column: 2 }));
