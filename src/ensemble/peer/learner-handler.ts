@@ -12,9 +12,26 @@ import type { ZkDatabase } from '../tree/zk-database.ts';
 import type { LearnerSyncStats, SyncWay } from './learner-sync-stats.ts';
 import { leaderBytes, readLearnerMessage, signatureBytes } from './quorum-packet-codec.ts';
 
-/** So much of a tree is put in line at one go, at one moment of the tree; a larger one is sent while it changes. */
-const AT_ONCE_BYTES = 64 * 1024 * 1024;
-const BUFFERED_BYTES_MAX = 4 * 1024 * 1024;
+/** This much of a tree is serialized in one step, at one zxid. The rest of a larger tree is read while it changes. */
+const READ_AHEAD_BYTES = 64 * 1024 * 1024;
+/**
+ * The socket receives a tree in batches of this size. It reports progress only when a whole batch has been sent, and
+ * the leader drops a learner that shows no progress for initLimit + syncLimit ticks.
+ */
+const BATCH_BYTES = 4 * 1024 * 1024;
+
+/** Yields all chunks, after taking the first `bytesMax` bytes from the source in one step. */
+function* readAhead(chunks: IterableIterator<Uint8Array>, bytesMax: number): Iterator<Uint8Array> {
+  const ready: Uint8Array[] = [];
+  for (let bytes = 0; bytes < bytesMax;) {
+    const { done, value } = chunks.next();
+    if (done === true) break;
+    ready.push(value);
+    bytes += value.length;
+  }
+  for (let chunk = ready.shift(); chunk !== undefined; chunk = ready.shift()) yield chunk;
+  yield* chunks;
+}
 
 /** What went over a connection, as administration shows it. */
 export interface LinkCounts {
@@ -134,7 +151,7 @@ export class LearnerHandler implements SocketHandler {
 
   onDrain(): void {
     this.#drained = true;
-    this.#pump(BUFFERED_BYTES_MAX);
+    this.#pump();
   }
 
   onClose(): void {
@@ -158,18 +175,14 @@ export class LearnerHandler implements SocketHandler {
 
   #sendTree(): void {
     const source = this.#database().snapshot();
-    this.#tree = contentChunks(source);
+    this.#tree = readAhead(contentChunks(source), READ_AHEAD_BYTES);
     this.#release = () => source.release();
-    this.#pump(AT_ONCE_BYTES);
+    this.#pump();
   }
 
-  #pump(bytesMax: number): void {
+  #pump(): void {
     let bytes = 0;
-    while (
-      this.#tree !== null &&
-      !this.#closed &&
-      (bytes < bytesMax || this.#socket.bufferedBytes < BUFFERED_BYTES_MAX)
-    ) {
+    while (this.#tree !== null && !this.#closed && (bytes < BATCH_BYTES || this.#socket.bufferedBytes < BATCH_BYTES)) {
       const { done, value } = this.#tree.next();
       if (done === true) {
         this.#endTree();

@@ -1,0 +1,71 @@
+/** How the leader sends a snapshot to a learner over a slow connection. */
+
+import { expect, test } from 'vitest';
+import { concatBytes } from '../../../../src/base/bytes.ts';
+import { contentChunks } from '../../../../src/ensemble/log/snapshot-writer.ts';
+import { LearnerHandler } from '../../../../src/ensemble/peer/learner-handler.ts';
+import { LearnerSyncStats } from '../../../../src/ensemble/peer/learner-sync-stats.ts';
+import { leaderBytes, signatureBytes } from '../../../../src/ensemble/peer/quorum-packet-codec.ts';
+import { ServerStats } from '../../../../src/ensemble/processors/stats.ts';
+import { ZkDatabase } from '../../../../src/ensemble/tree/zk-database.ts';
+import type { TxnBody } from '../../../../src/ensemble/txn/transaction.ts';
+import { OPEN_ACL } from '../../../../src/model/acl.ts';
+import { TestClient } from '../server/harness.ts';
+
+const NODES = 14;
+const NODE_BYTES = 1_000_000;
+
+/** Like a Node.js socket, it counts a batch as buffered until all of it has been sent. */
+class SlowSocket extends TestClient {
+  readonly written: Uint8Array[] = [];
+
+  override write(bytes: Uint8Array): void {
+    this.written.push(bytes.slice());
+    this.bufferedBytes += bytes.length;
+  }
+}
+
+test('a snapshot is written in batches that each count as progress, and holds the tree as it was at the start', () => {
+  const database = new ZkDatabase({ extendedTypes: true, digestEnabled: true, hashSeed: 1 });
+  let zxid = 0n;
+  const apply = (body: TxnBody): void => {
+    database.apply({
+      header: { sessionId: 1n, cxid: 0, zxid: ++zxid, timeMs: 0n, type: body.type },
+      body,
+      digest: null,
+    });
+  };
+  for (let index = 1; index <= NODES; index++) {
+    const data = new Uint8Array(NODE_BYTES);
+    apply({ type: 1, path: `/n${index}`, data, acl: OPEN_ACL, ephemeral: false, parentCVersion: index });
+  }
+  const snap = { kind: 'snap', zxid } as const;
+  const upToDate = { kind: 'upToDate' } as const;
+  const source = database.snapshot();
+  const expected = concatBytes([
+    leaderBytes(snap).slice(),
+    ...contentChunks(source),
+    signatureBytes().slice(),
+    leaderBytes(upToDate).slice(),
+  ]);
+  source.release();
+
+  const socket = new SlowSocket('127.0.0.1');
+  const handler = new LearnerHandler(
+    socket,
+    () => database,
+    { bufferMax: 1000, establishedMs: 0, syncStats: new LearnerSyncStats(new ServerStats()) },
+    { onMessage: () => undefined, onClosed: () => undefined },
+  );
+  handler.send(snap);
+  handler.send(upToDate);
+  for (let index = 1; index <= NODES; index++) apply({ type: 5, path: `/n${index}`, data: null, version: 1 });
+  while (socket.bufferedBytes > 0) {
+    expect(socket.bufferedBytes).toBeLessThan(6 * NODE_BYTES);
+    expect(handler.hasMoved()).toBe(false);
+    socket.bufferedBytes = 0;
+    handler.onDrain();
+    expect(handler.hasMoved()).toBe(true);
+  }
+  expect(Buffer.concat(socket.written).equals(expected)).toBe(true);
+});
