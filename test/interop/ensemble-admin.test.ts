@@ -1,18 +1,22 @@
 /** What members of an ensemble tell of themselves, on each role, beside Apache's: the AdminServer's commands and the four-letter words. */
 
 import { readFileSync } from 'node:fs';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { apacheLauncher } from '../support/apache.ts';
-import { embeddedLauncher } from '../support/embedded.ts';
-import { startKazoo, type KazooClient } from '../support/kazoo.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { freePorts } from '../support/ports.ts';
 import { describeWith } from '../support/requirements.ts';
-import { startServers, type ServersHandle } from '../support/server-group.ts';
+import type { ServersHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { letLead, Places, type Role } from './ensemble-places.ts';
+import { Places, type Role } from './ensemble-places.ts';
+import { startWithLeader3 } from './quorum-support.ts';
+import { ask } from './server-conversation.ts';
 
 const ROLES: readonly Role[] = ['leader', 'first', 'second', 'observer'];
 const SERVERS = 4;
+const CREATE = 1;
+const GET_DATA = 4;
+const EPHEMERAL = 1;
+/** The clients send no pings, so that the servers are idle. Their sessions must outlast all tests. */
+const SESSION_MS = 600_000;
 
 const COMMANDS = [
   'configuration',
@@ -55,7 +59,6 @@ class Side {
   readonly name: string;
   readonly group: ServersHandle;
   readonly adminPorts: readonly number[];
-  readonly clients: KazooClient[] = [];
   places: Places | null = null;
   /** What stands for each port and session of this side. */
   readonly #names = new Map<string, string>();
@@ -68,22 +71,19 @@ class Side {
 
   static async start(kind: 'apache' | 'embedded'): Promise<Side> {
     const adminPorts = await freePorts(SERVERS);
-    const launcher = kind === 'apache' ? apacheLauncher : embeddedLauncher;
-    const group = await startServers({
-      name: kind,
-      quorum: true,
+    const members = adminPorts.map((port, at) => ({
+      kind,
+      observer: at === SERVERS - 1,
+      config: { 'admin.serverPort': String(port) },
+    }));
+    const group = await startWithLeader3(members, {
       config: {
         'admin.enableServer': 'true',
         'admin.serverAddress': '127.0.0.1',
         tickTime: '2000',
         maxClientCnxns: '60',
+        maxSessionTimeout: String(SESSION_MS),
       },
-      members: adminPorts.map((port, at) => ({
-        kind,
-        launcher,
-        observer: at === SERVERS - 1,
-        config: { 'admin.serverPort': String(port) },
-      })),
     });
     const side = new Side(kind, group, adminPorts);
     await side.#prepare();
@@ -92,7 +92,6 @@ class Side {
 
   /** Each server has a client with an ephemeral node and a watch. */
   async #prepare(): Promise<void> {
-    await letLead(this.group, 3);
     this.places = await Places.of(this.group);
     const [any] = this.group.servers;
     for (const [, sid = '', quorum = '', election = ''] of readFileSync(any?.configFile ?? '', 'utf8').matchAll(
@@ -102,10 +101,9 @@ class Side {
     }
     for (const { id, clientPort } of this.group.servers) this.#names.set(String(clientPort), `CLIENT-${id}`);
     for (const role of ROLES) {
-      const client = await startKazoo(this.at(role).connectString);
-      this.clients.push(client);
-      await client.create(`/of-${role}`, 'x', { ephemeral: true });
-      await client.watch(`/of-${role}`, 'data');
+      const client = await this.places.join(role, role, { timeoutMs: SESSION_MS });
+      await client.do(CREATE, ask.create(`/of-${role}`, 'x', EPHEMERAL));
+      await client.do(GET_DATA, ask.read(`/of-${role}`, true));
       const { sessionId } = client;
       this.#names
         .set(BigInt(sessionId).toString(), `SESSION-${role}`)
@@ -132,7 +130,6 @@ class Side {
   }
 
   async stop(): Promise<void> {
-    for (const client of this.clients) await client.close();
     await this.group.stopAll();
   }
 }
@@ -176,13 +173,7 @@ const inOrder = (text: string): string =>
     .sort()
     .join('\n');
 
-/**
- * What is told is of one moment: a ping on its way, a connection that is not read just then. So it is asked until both
- * are at rest.
- */
-const eventually = (both: () => Promise<void>): Promise<void> => vi.waitFor(both, { timeout: 15_000, interval: 200 });
-
-describeWith(['java', 'zookeeper', 'kazoo'], 'what members tell of themselves, beside Apache’s', () => {
+describeWith(['java', 'zookeeper'], 'what members tell of themselves, beside Apache’s', () => {
   let apache: Side;
   let ours: Side;
 
@@ -197,15 +188,11 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'what members tell of themselves, b
 
   for (const role of ROLES) {
     test.each(COMMANDS)(`${role}: the command %s`, async (command) => {
-      await eventually(async () =>
-        expect(inOrder(await ours.command(role, command))).toBe(inOrder(await apache.command(role, command))),
-      );
+      expect(inOrder(await ours.command(role, command))).toBe(inOrder(await apache.command(role, command)));
     });
 
     test.each(WORDS)(`${role}: the word %s`, async (word) => {
-      await eventually(async () =>
-        expect(inOrder(await ours.word(role, word))).toBe(inOrder(await apache.word(role, word))),
-      );
+      expect(inOrder(await ours.word(role, word))).toBe(inOrder(await apache.word(role, word)));
     });
 
     test(`${role}: the word mntr`, async () => {

@@ -11,7 +11,7 @@ import { startKazoo } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startServers, type ServersHandle } from '../support/server-group.ts';
 import type { Launcher } from '../support/server-process.ts';
-import { expectEqualTrees, until, writeSome } from './ensemble-support.ts';
+import { expectEqualTrees, until, waitForSameZxid, writeSome } from './ensemble-support.ts';
 
 /** So much room is left in the largest file. */
 const ROOM_KB = 300;
@@ -146,6 +146,7 @@ describeWith(['kazoo'], 'a member of three', () => {
 
   async function follower(): Promise<ServerHandle> {
     await until('there are two followers', async () => (await servers.followers()).length === 2);
+    await waitForSameZxid(servers.servers);
     return (await servers.followers())[0] as ServerHandle;
   }
 
@@ -178,6 +179,7 @@ describeWith(['kazoo'], 'a member of three', () => {
   test('a log that ends within an entry, as a crash leaves it: it starts, and what is missing comes from the leader', async () => {
     const victim = await follower();
     await goOn();
+    await waitForSameZxid(servers.servers);
     await victim.kill();
     const { file, at } = placeOf(victim, `/meanwhile${written}/n00019`);
     // Of the last entry some bytes were never written.

@@ -6,13 +6,14 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { apacheLauncher, startApacheStandalone } from '../support/apache.ts';
-import { embeddedLauncher, startEmbeddedStandalone } from '../support/embedded.ts';
+import { startApacheStandalone } from '../support/apache.ts';
+import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { describeWith } from '../support/requirements.ts';
-import { startServers, type ServersHandle } from '../support/server-group.ts';
+import type { ServersHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { letLead, Places, type Role } from './ensemble-places.ts';
+import { Places, type Role } from './ensemble-places.ts';
 import { figure, until } from './ensemble-support.ts';
+import { startWithLeader3, votersAndObserver } from './quorum-support.ts';
 import { ask } from './server-conversation.ts';
 
 const ROLES: readonly Role[] = ['leader', 'first', 'second', 'observer'];
@@ -136,14 +137,7 @@ class Side {
 
   /** Only what is in memory is sent by DIFF: how much of the log is worth it is for each kind to say. */
   static async start(kind: 'apache' | 'embedded'): Promise<Side> {
-    const launcher = kind === 'apache' ? apacheLauncher : embeddedLauncher;
-    const group = await startServers({
-      name: kind,
-      quorum: true,
-      jvm: ['-Dzookeeper.snapshotSizeFactor=-1'],
-      members: Array.from({ length: SERVERS }, (_, at) => ({ kind, launcher, observer: at === SERVERS - 1 })),
-    });
-    await letLead(group, 3);
+    const group = await startWithLeader3(votersAndObserver(kind), { jvm: ['-Dzookeeper.snapshotSizeFactor=-1'] });
     return new Side(group, await Places.of(group));
   }
 

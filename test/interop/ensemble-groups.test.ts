@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { startMixedEnsemble } from '../support/embedded.ts';
-import { startKazoo } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
-import { expectEqualTrees, until } from './ensemble-support.ts';
+import { bySuite } from '../support/soak.ts';
+import { expectEqualTrees, until, writeSome } from './ensemble-support.ts';
 
 type Kinds = readonly ('apache' | 'embedded')[];
 
@@ -14,18 +14,24 @@ const GROUPS = { 'group.1': '1:2:3', 'group.2': '4' };
 /** Server 3 alone is a quorum, and so is no set without it; server 2 may not lead. */
 const WEIGHTS = { 'group.1': '1:2:3', 'weight.1': '1', 'weight.2': '0', 'weight.3': '2' };
 
-const FOUR: readonly Kinds[] = [
-  ['apache', 'apache', 'apache', 'apache'],
-  ['embedded', 'embedded', 'embedded', 'embedded'],
-  ['apache', 'embedded', 'embedded', 'apache'],
-  ['embedded', 'apache', 'apache', 'embedded'],
-];
-const THREE: readonly Kinds[] = [
-  ['apache', 'apache', 'apache'],
-  ['embedded', 'embedded', 'embedded'],
-  ['apache', 'embedded', 'apache'],
-  ['embedded', 'apache', 'embedded'],
-];
+const FOUR = bySuite<readonly Kinds[]>({
+  regular: [['embedded', 'apache', 'apache', 'embedded']],
+  soak: [
+    ['apache', 'apache', 'apache', 'apache'],
+    ['embedded', 'embedded', 'embedded', 'embedded'],
+    ['apache', 'embedded', 'embedded', 'apache'],
+    ['embedded', 'apache', 'apache', 'embedded'],
+  ],
+});
+const THREE = bySuite<readonly Kinds[]>({
+  regular: [['embedded', 'apache', 'embedded']],
+  soak: [
+    ['apache', 'apache', 'apache'],
+    ['embedded', 'embedded', 'embedded'],
+    ['apache', 'embedded', 'apache'],
+    ['embedded', 'apache', 'embedded'],
+  ],
+});
 
 const named = (all: readonly Kinds[]): [string, Kinds][] => all.map((kinds) => [kinds.join(', '), kinds]);
 
@@ -34,10 +40,7 @@ const modes = (servers: ServersHandle, ids: readonly number[]): Promise<(string 
 
 /** A write through one server is committed. */
 async function writes(servers: ServersHandle, id: number, path: string): Promise<void> {
-  await servers.server(id).waitServing();
-  const kazoo = await startKazoo(servers.server(id).connectString);
-  await kazoo.create(path, 'x');
-  await kazoo.close();
+  await writeSome(servers.server(id), path, 1);
 }
 
 async function nobodyServes(servers: ServersHandle, ids: readonly number[]): Promise<void> {
@@ -46,7 +49,7 @@ async function nobodyServes(servers: ServersHandle, ids: readonly number[]): Pro
   );
 }
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'a quorum of groups', () => {
+describeWith(['java', 'zookeeper'], 'a quorum of groups', () => {
   test.each(named(FOUR))('%s: most of each group', async (_name, kinds) => {
     await using servers = await startMixedEnsemble(kinds, { config: GROUPS });
     await writes(servers, 1, '/all');

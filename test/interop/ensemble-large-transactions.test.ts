@@ -4,10 +4,14 @@ import { expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
+import { bySuite } from '../support/soak.ts';
 import { expectEqualTrees, expectNoMismatch, figure, until } from './ensemble-support.ts';
-import { leaderOfKind, startMembers, type Kind } from './quorum-support.ts';
+import { startWithLeader3, type Kind } from './quorum-support.ts';
 
-const SESSION_NODES = 40_000;
+/** Either way the paths add up to 3 MB, three times jute.maxbuffer. */
+const SESSION_NODES = bySuite({ regular: 4_000, soak: 40_000 });
+const NAME_LENGTH = 2_800_000 / SESSION_NODES;
+const NODES_PER_MULTI = SESSION_NODES / 40;
 
 /** Many ephemerals with long names, made through a follower. The session is closed when this resolves. */
 async function comeAndGo(servers: ServersHandle, leaderId: number): Promise<void> {
@@ -15,10 +19,10 @@ async function comeAndGo(servers: ServersHandle, leaderId: number): Promise<void
   const kazoo = await startKazoo(follower?.connectString ?? '');
   await kazoo.create('/e', 'x');
   await kazoo.run(`
-for part in range(${SESSION_NODES / 1000}):
+for part in range(${SESSION_NODES / NODES_PER_MULTI}):
     t = zk.transaction()
-    for i in range(1000):
-        t.create('/e/%s-%05d' % ('n' * 70, part * 1000 + i), b'', ephemeral=True)
+    for i in range(${NODES_PER_MULTI}):
+        t.create('/e/%s-%05d' % ('n' * ${NAME_LENGTH}, part * ${NODES_PER_MULTI} + i), b'', ephemeral=True)
     t.commit()
 `);
   const leader = await servers.leader();
@@ -32,13 +36,12 @@ const epochOf = async (servers: ServersHandle): Promise<string> =>
 describeWith(['java', 'zookeeper', 'kazoo'], 'a session with more ephemerals than a transaction can name', () => {
   test.each([
     ['ours', ['embedded', 'embedded', 'embedded']],
-    // Of equals the one with the highest id leads.
     ['two of Apache’s that follow ours', ['apache', 'apache', 'embedded']],
   ] as const)(
     'is closed, and nobody elects anew: %s',
     async (_who, kinds: readonly Kind[]) => {
-      await using servers = await startMembers(kinds.map((kind) => ({ kind })));
-      const leader = await leaderOfKind(servers, 'embedded');
+      await using servers = await startWithLeader3(kinds);
+      const leader = await servers.leader();
       const epoch = await epochOf(servers);
       await comeAndGo(servers, leader.id);
       await until('they are gone everywhere', async () =>

@@ -5,32 +5,40 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { embeddedLauncher } from '../support/embedded.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
-import { expectEqualTrees } from './ensemble-support.ts';
+import { bySuite } from '../support/soak.ts';
+import { expectEqualTrees, figure, until } from './ensemble-support.ts';
 
-const NODES = 110;
+const NODES = bySuite({ regular: 90, soak: 110 });
 const NODE_BYTES = 1_000_000;
 /** What the leader puts in line at once. */
 const AT_ONCE_BYTES = 64 * 1024 * 1024;
-/** A piece at a time, and a pause after it. */
-const SLOW = { bytes: 64 * 1024, pauseMs: 3 };
+/** At this rate less than 64 MB pass within SLOW_MS, however fast the machine is. */
+const SLOW = { bytes: 64 * 1024, pauseMs: 30 };
+/**
+ * How long the connection is slow. It is fast again for the end of the tree, because the leader cannot see the progress
+ * of bytes that wait in the proxy and in the kernel.
+ */
+const SLOW_MS = 22_000;
 
 describeWith(['kazoo'], 'a tree of more than 64 MB', () => {
   test('is sent while it changes', async () => {
-    const proxies: { readonly to: number; readonly proxy: FaultProxy }[] = [];
-    const between = async (_from: number, to: number, port: number): Promise<number> => {
+    const proxies: { readonly from: number; readonly to: number; readonly proxy: FaultProxy }[] = [];
+    const between = async (from: number, to: number, port: number): Promise<number> => {
       const proxy = await startFaultProxy({ port });
-      proxies.push({ to, proxy });
+      proxies.push({ from, to, proxy });
       return proxy.port;
     };
     const member = { kind: 'embedded', launcher: embeddedLauncher } as const;
-    // Together less than the tree takes.
-    const config = { tickTime: '100', initLimit: '20', syncLimit: '20', maxSessionTimeout: '60000' };
+    // The two limits add up to 20 s, so the learner is dropped unless the leader sees its progress. They cannot be much
+    // shorter: the leader is silent while it serializes 64 MB, which takes seconds on a busy machine.
+    const config = { tickTime: '100', initLimit: '100', syncLimit: '100', maxSessionTimeout: '60000' };
     await using servers = await startServers({
       name: 'three of ours',
       members: [member, member, member],
@@ -42,7 +50,7 @@ describeWith(['kazoo'], 'a tree of more than 64 MB', () => {
     const leader = await servers.leader();
     if (victim === undefined) throw new Error('nobody follows');
     await victim.kill();
-    const kazoo = await startKazoo(leader.connectString, { timeoutSeconds: 60 });
+    await using kazoo = await startKazoo(leader.connectString, { timeoutSeconds: 60 });
     await kazoo.run(
       `
 zk.ensure_path('/large')
@@ -52,7 +60,10 @@ for i in range(args['nodes']):
       { nodes: NODES, bytes: NODE_BYTES },
     );
     rmSync(join(victim.dataDir, 'version-2'), { recursive: true });
-    for (const { to, proxy } of proxies) if (to === leader.id) proxy.setChunking(SLOW);
+    for (const { from, to, proxy } of proxies) if (from === victim.id && to === leader.id) proxy.setChunking(SLOW);
+    const snapshotsBefore = await figure(leader, 'zk_snap_count');
+    const bytesSent = (): number =>
+      proxies.reduce((sum, { from, proxy }) => sum + (from === victim.id ? proxy.counters().bytesToClient : 0), 0);
     await victim.start({ waitServing: false });
     await kazoo.run(
       `
@@ -65,22 +76,23 @@ def change():
         if state['count'] % 3 == 0: zk.create('/large/n%03d/more' % i, b'')
         if state['count'] % 3 == 1: zk.delete('/large/n%03d/more' % ((i - 37) % args['nodes']))
         state['count'] += 1
+        time.sleep(0.05)
 thread = threading.Thread(target=change)
 thread.start()`,
       { nodes: NODES },
     );
+    await until('the leader sends its tree', () => bytesSent() > NODE_BYTES);
+    await delay(SLOW_MS);
+    for (const { proxy } of proxies) proxy.setChunking(undefined);
     await victim.waitServing();
     const changes = await kazoo.run(`
 state['stop'] = True
 thread.join()
 result = state['count']`);
-    for (const { proxy } of proxies) proxy.setChunking(undefined);
     expect(changes).toBeGreaterThan(50);
-    expect(Math.max(...proxies.map(({ proxy }) => proxy.counters().bytesToClient))).toBeGreaterThan(
-      AT_ONCE_BYTES * 1.3,
-    );
+    expect(bytesSent()).toBeGreaterThan(AT_ONCE_BYTES * 1.3);
+    expect(await figure(leader, 'zk_snap_count'), 'the first transfer succeeds').toBe(snapshotsBefore + 1);
     await expectEqualTrees(servers);
-    await kazoo.close();
     await Promise.all(proxies.map(({ proxy }) => proxy.close()));
   });
 });

@@ -6,15 +6,15 @@ import { startKazoo } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
+import { isSoak } from '../support/soak.ts';
 import { until } from './ensemble-support.ts';
 import { Room } from './server-conversation.ts';
 
-const KINDS: readonly (readonly ('apache' | 'embedded')[])[] = [
-  ['apache', 'apache', 'apache'],
-  ['embedded', 'embedded', 'embedded'],
+const KINDS: (readonly ('apache' | 'embedded')[])[] = [
   ['apache', 'embedded', 'embedded'],
   ['embedded', 'apache', 'apache'],
 ];
+if (isSoak) KINDS.push(['apache', 'apache', 'apache'], ['embedded', 'embedded', 'embedded']);
 
 /** Waits until all but one of the running servers serve. @returns that one */
 async function silentLeader(servers: ServersHandle): Promise<ServerHandle> {

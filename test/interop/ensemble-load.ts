@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
 import type { ServersHandle } from '../support/server-group.ts';
+import { bySuite } from '../support/soak.ts';
 import { expectEqualDigests, expectEqualTrees, until } from './ensemble-support.ts';
 
 /** What became of the load. */
@@ -35,11 +36,16 @@ export interface EnsembleLoad extends AsyncDisposable {
 }
 
 const PYTHON = readFileSync(new URL('ensemble_load.py', import.meta.url), 'utf8');
+const PAUSE_SECONDS = bySuite({ regular: 0.05, soak: 0.004 });
 
 /** Begins the load. Sessions last as long as the ensemble allows, 20 s at most. */
 export async function startLoad(connectString: string, clients = 4): Promise<EnsembleLoad> {
   const kazoo = await startKazoo(connectString);
-  await kazoo.run(`${PYTHON}\nload = Load(args['hosts'], args['clients'], 20.0)`, { hosts: connectString, clients });
+  await kazoo.run(`${PYTHON}\nload = Load(args['hosts'], args['clients'], 20.0, args['pause'])`, {
+    hosts: connectString,
+    clients,
+    pause: PAUSE_SECONDS,
+  });
   const answered = async (): Promise<number[]> => {
     expect(await kazoo.run('result = load.found()')).toEqual([]);
     return (await kazoo.run('result = load.answered()')) as number[];

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { startObservedEnsemble, type ServerHandle } from '../support/embedded.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { describeWith } from '../support/requirements.ts';
+import { bySuite } from '../support/soak.ts';
 import { startLoad } from './ensemble-load.ts';
 import { expectNoMismatch, until, writeSome } from './ensemble-support.ts';
 
@@ -27,7 +28,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
 
       await using elsewhere = await startKazoo((await servers.leader()).connectString);
       await elsewhere.create('/watched', '1');
-      await using here = await startKazoo(observer.connectString, { timeoutSeconds: 20 });
+      await using here = await startKazoo(observer.connectString, { timeoutSeconds: 40 });
       await here.run("zk.sync('/watched')");
       await here.watch('/watched', 'data');
       await elsewhere.set('/watched', '2');
@@ -46,7 +47,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
       await observer.restart();
       await load.goesOn();
       await observer.kill();
-      await writeSome(await servers.leader(), '/missed', 1_500);
+      await writeSome(await servers.leader(), '/missed', bySuite({ regular: 600, soak: 1_500 }));
       await observer.start();
       expect(await observer.mode()).toBe('observer');
       await load.goesOn();

@@ -4,13 +4,11 @@
  */
 
 import { expect, test } from 'vitest';
-import { apacheLauncher } from '../support/apache.ts';
-import { embeddedLauncher } from '../support/embedded.ts';
 import { connectRaw, jute } from '../support/raw-client.ts';
 import { describeWith } from '../support/requirements.ts';
-import { startServers } from '../support/server-group.ts';
-import { letLead, Places, type Role } from './ensemble-places.ts';
+import { Places, type Role } from './ensemble-places.ts';
 import { figure, until } from './ensemble-support.ts';
+import { startWithLeader3, votersAndObserver } from './quorum-support.ts';
 import { ask } from './server-conversation.ts';
 
 const LIMIT = 60;
@@ -26,17 +24,12 @@ const ROLES: readonly (readonly [Role, number])[] = [
 
 /** How many requests of one client each server takes in while the others are stopped. */
 async function takenIn(kind: 'apache' | 'embedded'): Promise<ReadonlyMap<Role, number>> {
-  const launcher = kind === 'apache' ? apacheLauncher : embeddedLauncher;
   const taken = new Map<Role, number>();
-  const group = await startServers({
-    name: kind,
-    quorum: true,
+  const group = await startWithLeader3(votersAndObserver(kind), {
     // Nobody is to be given up while it is stopped.
     config: { tickTime: '2000', syncLimit: '30', globalOutstandingLimit: String(LIMIT) },
-    members: [0, 1, 2, 3].map((at) => ({ kind, launcher, observer: at === 3 })),
   });
   try {
-    await letLead(group, 3);
     const places = await Places.of(group);
     for (const [role, limit] of ROLES) {
       const server = places.at(role);

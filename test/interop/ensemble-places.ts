@@ -7,12 +7,16 @@ import { connectRaw, type RawConnectOptions } from '../support/raw-client.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { ask, Talker } from './server-conversation.ts';
-import { figure, until } from './ensemble-support.ts';
+import { figure, until, waitForSameZxid } from './ensemble-support.ts';
 
 export type Role = 'leader' | 'first' | 'second' | 'observer';
 
-/** A session's end is noticed within its timeout and two ticks. */
-const FIGURE_MS = 3_000;
+/**
+ * The timeout of a global session that a conversation uses and then lets expire. It leaves a busy machine time for the
+ * requests in between. Reconnecting with a shorter timeout is no alternative: every Apache learner reports the timeout
+ * of a new session to the leader with its next ping (LearnerSessionTracker.commitSession), which may undo the change.
+ */
+export const EXPIRING_TIMEOUT_MS = 3_000;
 /** The connection that is left goes on counting as well. */
 const XIDS_BETWEEN = 100;
 const CREATE = 1;
@@ -27,7 +31,7 @@ export class Places {
   /** Where the history stood when a conversation began. */
   #base = 0n;
   readonly #servers: ReadonlyMap<Role, ServerHandle>;
-  readonly #talkers: Talker[] = [];
+  readonly #talkers = new Map<Talker, Role>();
 
   constructor(servers: ReadonlyMap<Role, ServerHandle>) {
     this.#servers = servers;
@@ -67,16 +71,15 @@ export class Places {
 
   /** From here on zxids are written down as counted from where the history stands. */
   async begin(): Promise<void> {
-    await this.settle();
+    this.#base = (await waitForSameZxid([...this.#servers.values()])) & COUNTER;
     this.lines.length = 0;
-    this.#base = (await zxidOf(this.at('leader'))) & COUNTER;
   }
 
   /** A connection with a session, at a server that has seen everything so far. */
   async join(name: string, role: Role, options: RawConnectOptions = {}): Promise<Talker> {
     const { host, clientPort } = this.at(role);
     const talker = new Talker(`${name}@${role}`, await connectRaw(host, clientPort), this.lines);
-    this.#talkers.push(talker);
+    this.#talkers.set(talker, role);
     await talker.connect(options);
     if (talker.sessionId !== 0n && options.sessionId === undefined)
       this.note(`${talker.name}: its id is of the ${this.#ownerOf(talker.sessionId)}`);
@@ -102,39 +105,30 @@ export class Places {
 
   /** Waits until everything that was decided is known everywhere. */
   async settle(): Promise<void> {
-    await until('everybody has the same', async () => {
-      const zxids = await Promise.all([...this.#servers.values()].map((server) => zxidOf(server)));
-      return new Set(zxids).size === 1;
-    });
+    await waitForSameZxid([...this.#servers.values()]);
   }
 
   /** Waits for a figure of `mntr`, and writes it down. */
   async expectFigure(role: Role, name: string, value: number): Promise<void> {
-    const seen = async (): Promise<number> => figure(this.at(role), name);
-    await until(`${name} is ${value} at the ${role}`, async () => (await seen()) === value, FIGURE_MS).catch(
-      async () => undefined,
-    );
-    this.note(`${role}: ${name} ${await seen()}`);
+    await until(`${name} is ${value} at the ${role}`, async () => (await figure(this.at(role), name)) === value);
+    this.note(`${role}: ${name} ${value}`);
   }
 
   /** Ends what is left, and gives what was said since it began. */
   async leave(): Promise<string[]> {
     const said = this.lines.splice(0);
-    const ended = new Set([0n]);
-    for (const talker of this.#talkers.splice(0)) {
-      // Each once: a second end of a session would be a transaction as well.
-      if (!talker.raw.socket.destroyed && !ended.has(talker.sessionId)) {
-        await talker.do(CLOSE);
-        ended.add(talker.sessionId);
-      }
-      talker.raw.destroy();
+    // Only the latest connection of a session may close it. A second close would be a transaction as well.
+    const latest = new Map([...this.#talkers.keys()].map((talker) => [talker.sessionId, talker]));
+    latest.delete(0n);
+    for (const talker of latest.values()) {
+      // A session that outlived its connection would expire during a later conversation and change its zxids.
+      const owner = talker.raw.socket.destroyed ? await this.rejoin(talker, this.#talkers.get(talker) as Role) : talker;
+      if (owner.sessionId !== 0n) await owner.do(CLOSE);
     }
+    for (const talker of this.#talkers.keys()) talker.raw.destroy();
+    this.#talkers.clear();
     return said.map((line) => fromBase(line, this.#base));
   }
-}
-
-async function zxidOf(server: ServerHandle): Promise<bigint> {
-  return BigInt(/^Zxid: (\S+)$/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? -1);
 }
 
 /** Zxids as `zxid n` and in stats, counted from a base. */

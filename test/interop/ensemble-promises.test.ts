@@ -6,22 +6,23 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { startMixedEnsemble, type ServerHandle } from '../support/embedded.ts';
+import type { ServerHandle } from '../support/embedded.ts';
 import { describeWith } from '../support/requirements.ts';
-import { expectEqualTrees, until, writeSome } from './ensemble-support.ts';
+import { isSoak } from '../support/soak.ts';
+import { expectEqualTrees, writeSome } from './ensemble-support.ts';
+import { startWithLeader3, type Kind } from './quorum-support.ts';
 
 const acceptedEpochOf = ({ dataDir }: ServerHandle): string => join(dataDir, 'version-2', 'acceptedEpoch');
 /** So far ahead is it. */
 const AHEAD = 6;
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'a voter with a later promise', () => {
-  test.each([
-    ['embedded', 'embedded', 'embedded'],
-    ['apache', 'apache', 'embedded'],
-  ] as const)('%s, %s, %s: is a member again', async (...kinds) => {
-    await using servers = await startMixedEnsemble(kinds);
+const ENSEMBLES: [Kind, Kind, Kind][] = [['apache', 'embedded', 'embedded']];
+if (isSoak) ENSEMBLES.push(['embedded', 'embedded', 'embedded'], ['apache', 'apache', 'embedded']);
+
+describeWith(['java', 'zookeeper'], 'a voter with a later promise', () => {
+  test.each(ENSEMBLES)('%s, %s, %s: is a member again', async (...kinds) => {
+    await using servers = await startWithLeader3(kinds);
     const [ahead] = servers.servers as [ServerHandle];
-    await until('the last one, of ours, leads', async () => (await servers.leader()).id === 3);
     await writeSome(await servers.leader(), '/before', 20);
     await ahead.stop();
     const promised = Number(readFileSync(acceptedEpochOf(ahead), 'utf8')) + AHEAD;

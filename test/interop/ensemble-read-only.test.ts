@@ -12,7 +12,7 @@ import { connectRaw, connectRequestPayload } from '../support/raw-client.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startServers, type ServersHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { figure, until } from './ensemble-support.ts';
+import { figure, mergeExpiryBuckets, until } from './ensemble-support.ts';
 import { askEverything, comeBack, goneWithQuorum, knock } from './read-only-talk.ts';
 import { ask, Room, type Talker } from './server-conversation.ts';
 import { runCliOnce } from './zkcli.ts';
@@ -45,19 +45,24 @@ async function startFive(localSessions: boolean, adminPorts: readonly number[] =
 
 /** The same words of both, but for what is a server's own. */
 function masked(text: string): string[] {
-  // Apache's server keeps groups of sessions that nobody is left in.
-  const lines = text.split('\n').filter((line) => !line.startsWith('0 expire at'));
-  return lines.map((line) =>
-    line
-      .replace(/Sets \(\d+\)/, 'Sets (n)')
-      .replace(/^Zookeeper version: .*/, 'Zookeeper version: (version)')
-      .replace(/^(Latency .*): .*/, '$1: (ms)')
-      // Apache's server never forgets a request that it refused, and counts in its requests of before.
-      .replace(/^(Received|Sent|Outstanding): \d+/, '$1: (n)')
-      .replace(/^(clientPort|dataDir|dataDirSize|dataLogDir|dataLogSize|serverId|electionPort|quorumPort)=.*/, '$1=')
-      .replace(/expire at .*:/, 'expire at (time):')
-      .replace(/0x[0-9a-f]{10,}/, '(session)')
-      .replace(/\/127\.0\.0\.1:\d+(\[\d\]\(.*\))?/, '(connection)'),
+  return mergeExpiryBuckets(text)
+    .split('\n')
+    .map((line) =>
+      line
+        .replace(/^Zookeeper version: .*/, 'Zookeeper version: (version)')
+        .replace(/^(Latency .*): .*/, '$1: (ms)')
+        // Apache's server never forgets a request that it refused, and counts in its requests of before.
+        .replace(/^(Received|Sent|Outstanding): \d+/, '$1: (n)')
+        .replace(/^(clientPort|dataDir|dataDirSize|dataLogDir|dataLogSize|serverId|electionPort|quorumPort)=.*/, '$1=')
+        .replace(/0x[0-9a-f]{10,}/, '(session)')
+        .replace(/\/127\.0\.0\.1:\d+(\[\d\]\(.*\))?/, '(connection)'),
+    );
+}
+
+/** Waits until the server has dropped the connections of earlier tests. The one that remains is the query itself. */
+async function waitUntilIdle(server: ServerHandle): Promise<void> {
+  await until(`server ${server.id} has no other connection`, async () =>
+    /^Connections Sets \(\d+\)\/\(1\):$/m.test(await server.fourLetterWord('dump')),
   );
 }
 
@@ -137,6 +142,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a minority in read-only mode', () 
   test.each(['stat', 'srvr', 'conf', 'isro', 'ruok', 'wchs', 'dump'])('says the same to %s', async (word) => {
     const said: string[][] = [];
     for (const server of [apache, ours]) {
+      await waitUntilIdle(server);
       const room = new Room(server.host, server.clientPort);
       await room.join('reader', { readOnly: true });
       const lines = masked(await server.fourLetterWord(word));
@@ -158,6 +164,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a minority in read-only mode', () 
     ];
     const said: unknown[] = [];
     for (const server of [apache, ours]) {
+      await waitUntilIdle(server);
       const room = new Room(server.host, server.clientPort);
       await room.join('reader', { readOnly: true });
       const text = await server.fourLetterWord('mntr');

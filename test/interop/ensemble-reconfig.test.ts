@@ -1,21 +1,32 @@
 /** Reconfiguration of a running ensemble, by zkCli's words, of our servers and in a mixture with Apache's. */
 
 import { expect, test } from 'vitest';
-import { startKazoo } from '../support/kazoo.ts';
+import { KazooError, startKazoo } from '../support/kazoo.ts';
+import { PlainSession } from '../support/plain-session.ts';
 import { prepareReconfigurable, reconfig, type Kind } from '../support/reconfigurable.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
+import { isSoak } from '../support/soak.ts';
 import { figure, treeOf, until, writeSome } from './ensemble-support.ts';
 import { startApp } from './services-app.ts';
 
 async function configOf(server: ServerHandle): Promise<string> {
-  const kazoo = await startKazoo(server.connectString);
-  try {
-    await kazoo.run("zk.sync('/zookeeper/config')");
-    return (await kazoo.get('/zookeeper/config')).data.toString();
-  } finally {
-    await kazoo.close();
-  }
+  await using session = await PlainSession.open(server);
+  await session.sync();
+  return (await session.getData('/zookeeper/config')).data.toString();
+}
+
+/**
+ * Removes a server through another one, and waits until one of the remaining voters (at most two) leads. If the
+ * leader leaves, every client connection closes, and may do so just before or just after the reply. A session that is
+ * opened before the handover is complete would lose its connection as well.
+ */
+async function remove(leaving: ServerHandle, at: ServerHandle, remaining: readonly ServerHandle[]): Promise<void> {
+  await reconfig(at, '', String(leaving.id)).catch((error: unknown) => {
+    if (!(error instanceof KazooError && error.kazooType === 'ConnectionLoss')) throw error;
+  });
+  await leaderOf(remaining);
+  for (const server of remaining) expect(await configOf(server)).not.toContain(`server.${leaving.id}=`);
 }
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'the app on an ensemble that is reconfigured', () => {
@@ -46,11 +57,15 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'the app on an ensemble that is rec
   });
 });
 
-const CASES: readonly (readonly [string, readonly Kind[]])[] = [
-  ['four of ours', ['embedded', 'embedded', 'embedded', 'embedded']],
-  ['two of each', ['embedded', 'apache', 'embedded', 'apache']],
-  ['two of each, the other way round', ['apache', 'embedded', 'apache', 'embedded']],
-];
+type Case = readonly [string, readonly Kind[]];
+
+const CASES: Case[] = [['two of each', ['embedded', 'apache', 'embedded', 'apache']]];
+if (isSoak) {
+  CASES.push(
+    ['four of ours', ['embedded', 'embedded', 'embedded', 'embedded']],
+    ['two of each, the other way round', ['apache', 'embedded', 'apache', 'embedded']],
+  );
+}
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'a reconfiguration', () => {
   test.each(CASES)('%s: one joins, another leaves, the leader leaves', async (_name, kinds) => {
@@ -82,12 +97,8 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a reconfiguration', () => {
     await writeSome(leader, '/with-three', 20);
 
     const successor = rest.find((server) => server !== leader) as ServerHandle;
-    await reconfig(successor, '', String(leader.id)).catch(() => 'the connection may be gone with the change');
     const two = rest.filter((server) => server !== leader);
-    await until('another leads', async () =>
-      (await Promise.all(two.map((server) => server.mode()))).includes('leader'),
-    );
-    for (const server of two) expect(await configOf(server)).not.toContain(`server.${leader.id}=`);
+    await remove(leader, successor, two);
     await leader.kill();
     await writeSome(successor, '/with-two', 20);
     for (const server of two) await server.restart({ waitServing: false });
@@ -120,8 +131,11 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a server that begins alone, as ope
       await expectSameTree(servers);
       const last = others[1] as ServerHandle;
       for (const server of [first, others[0] as ServerHandle]) {
-        await reconfig(last, '', String(server.id)).catch(() => 'the connection may be gone with the change');
-        await until('who stays knows it', async () => !(await configOf(last)).includes(`server.${server.id}=`));
+        await remove(
+          server,
+          last,
+          servers.filter(({ id }) => id > server.id),
+        );
         await server.kill();
         await writeSome(last, `/without-${server.id}`, 20);
       }
@@ -131,11 +145,18 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a server that begins alone, as ope
 });
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'a follower', () => {
-  test.each([
-    ['of ours', ['embedded', 'embedded', 'embedded', 'embedded']],
-    ['of Apache’s', ['apache', 'apache', 'apache', 'apache']],
-    ['of ours among Apache’s', ['apache', 'apache', 'apache', 'embedded']],
-  ] as const)('%s keeps its clients when it gets a vote and when it loses it', async (_name, kinds) => {
+  const cases: Case[] = [
+    ['of Apache’s among ours', ['embedded', 'embedded', 'embedded', 'apache']],
+    ['of ours among both', ['embedded', 'apache', 'embedded', 'embedded']],
+  ];
+  if (isSoak) {
+    cases.push(
+      ['of ours', ['embedded', 'embedded', 'embedded', 'embedded']],
+      ['of Apache’s', ['apache', 'apache', 'apache', 'apache']],
+      ['of ours among Apache’s', ['apache', 'apache', 'apache', 'embedded']],
+    );
+  }
+  test.each(cases)('%s keeps its clients when it gets a vote and when it loses it', async (_name, kinds) => {
     await using group = await prepareReconfigurable({ kinds, members: 3 });
     const { servers, line } = group;
     const fourth = servers[3] as ServerHandle;
@@ -144,6 +165,9 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a follower', () => {
     const leader = await leaderOf(voters);
     await fourth.start({ waitServing: false });
     await until('the newcomer is in step', async () => (await fourth.mode()) === 'follower');
+    // zk_synced_followers includes followers without a vote.
+    expect(await figure(leader, 'zk_synced_non_voting_followers')).toBe(1);
+    expect(await figure(leader, 'zk_synced_followers')).toBe(3);
     await using session = await startKazoo(fourth.connectString);
     await session.run('states = []\nzk.add_listener(lambda state: states.append(str(state)) and None)');
     for (const [joining, leaving] of [
@@ -160,14 +184,20 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a follower', () => {
 });
 
 describeWith(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
-  test.each([
-    ['ours among Apache’s', ['apache', 'apache', 'apache', 'embedded']],
+  const cases: Case[] = [
     ['Apache’s among ours', ['embedded', 'embedded', 'embedded', 'apache']],
     ['ours among both', ['embedded', 'apache', 'apache', 'embedded']],
-  ] as const)(
+  ];
+  if (isSoak) cases.push(['ours among Apache’s', ['apache', 'apache', 'apache', 'embedded']]);
+  test.each(cases)(
     '%s: joins, becomes a voter that counts, and an observer again, with a session on it',
     async (_name, kinds) => {
-      await using group = await prepareReconfigurable({ kinds, members: 3, newcomer: 'observer' });
+      await using group = await prepareReconfigurable({
+        kinds,
+        members: 3,
+        newcomer: 'observer',
+        config: { maxSessionTimeout: '60000' },
+      });
       const { servers, line } = group;
       const fourth = servers[3] as ServerHandle;
       const voters = servers.slice(0, 3);
@@ -177,7 +207,7 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
       await fourth.start();
       expect(await reconfig(leader, line(4, 'observer'), '')).toContain(line(4, 'observer'));
       await until('it observes', async () => (await fourth.mode()) === 'observer');
-      await using session = await startKazoo(fourth.connectString);
+      await using session = await startKazoo(fourth.connectString, { timeoutSeconds: 60 });
       await session.create('/mine', '', { ephemeral: true });
 
       expect(await reconfig(leader, line(4), '')).toContain(line(4));
@@ -207,10 +237,11 @@ async function expectSameTree(servers: readonly ServerHandle[]): Promise<void> {
 }
 
 async function leaderOf(servers: readonly ServerHandle[]): Promise<ServerHandle> {
-  for (;;) {
+  let leader: ServerHandle | undefined;
+  await until('one of the servers leads', async () => {
     const modes = await Promise.all(servers.map((server) => server.mode()));
-    const found = servers[modes.indexOf('leader')];
-    if (found !== undefined) return found;
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
+    leader = servers[modes.indexOf('leader')];
+    return leader !== undefined;
+  });
+  return leader as ServerHandle;
 }

@@ -6,6 +6,7 @@
 import { expect, test } from 'vitest';
 import { engines, startMixedEnsemble, type ServersHandle, type ServerHandle } from '../support/embedded.ts';
 import { describeWith } from '../support/requirements.ts';
+import { bySuite } from '../support/soak.ts';
 import { startLoad, type EnsembleLoad } from './ensemble-load.ts';
 import { expectNoMismatch, wroteTwice } from './ensemble-support.ts';
 
@@ -17,11 +18,14 @@ type Order = (left: readonly ServerHandle[], leader: ServerHandle) => ServerHand
 const byId: Order = (left) => left[0];
 const leaderFirst: Order = (left, leader) => left.find(({ id }) => id === leader.id) ?? left.at(-1);
 
+type Case = readonly [string, Order, Readonly<Record<string, string>>];
+
 /** Members may keep their configuration in a file of its own, which they write themselves when it may change. */
-const CASES: readonly (readonly [string, Order, Readonly<Record<string, string>>])[] = [
-  ['one after the other', byId, {}],
-  ['the leader first, each time', leaderFirst, { reconfigEnabled: 'true' }],
-];
+const LEADER_FIRST: Case = ['the leader first, each time', leaderFirst, { reconfigEnabled: 'true' }];
+const CASES = bySuite<readonly Case[]>({
+  regular: [LEADER_FIRST],
+  soak: [['one after the other', byId, {}], LEADER_FIRST],
+});
 
 async function replaceAll(servers: ServersHandle, kind: Kind, order: Order, load: EnsembleLoad): Promise<void> {
   const left = [...servers.servers];

@@ -1,8 +1,7 @@
 /** `zooscope ensemble` in scripts: for one command, and in the background. */
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { readFileSync, readdirSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
@@ -11,15 +10,14 @@ import { describeWith } from '../support/requirements.ts';
 import { CLI, launch, launchToEnd, processesOf, type Ready } from './ensemble-launcher-support.ts';
 import { until } from './ensemble-support.ts';
 
-const leftInTemporary = (): string[] => readdirSync(tmpdir()).filter((name) => name.startsWith('zooscope-ensemble-'));
-
 describeWith(['kazoo'], 'zooscope ensemble in a script', () => {
   test('a command finds the ensemble in its environment; its exit code is kept, and nothing else', async () => {
-    const before = leftInTemporary();
+    // Other test files create ensembles in the shared temporary directory at the same time.
+    const temporary = temporaryDirectory();
     const command = 'echo "$ZOOKEEPER_CONNECT"; exit 7';
-    const ended = await launchToEnd(['--servers', '1', '--exec', command]);
+    const ended = await launchToEnd(['--servers', '1', '--exec', command], { env: { TMPDIR: temporary } });
     expect(ended).toMatchObject({ code: 7, out: expect.stringMatching(/^127\.0\.0\.1:\d+\n$/) });
-    expect(leftInTemporary()).toEqual(before);
+    expect(readdirSync(temporary).filter((name) => name.startsWith('zooscope-ensemble-'))).toEqual([]);
     expect(await launchToEnd(['--servers', '1', '--exec', 'kill -KILL $$'])).toMatchObject({ code: 137 });
   });
 
@@ -50,8 +48,9 @@ describeWith(['kazoo'], 'zooscope ensemble in a script', () => {
       await using kazoo = await startKazoo(ready.connect);
       await kazoo.create('/there', 'x');
       process.kill(ready.servers[2]?.pid ?? 0, 'SIGKILL');
-      await until('it is written down', () => readdirSync(dir).includes('launcher.log'));
-      expect(readFileSync(join(dir, 'launcher.log'), 'utf8')).toContain('server 3 (pid');
+      const log = join(dir, 'launcher.log');
+      await until('it is written down', () => existsSync(log) && readFileSync(log, 'utf8').endsWith('\n'));
+      expect(readFileSync(log, 'utf8')).toContain('server 3 (pid');
       const second = await launchToEnd(['--detach', '--dir', dir]);
       expect(second).toMatchObject({ code: 2, out: '', err: expect.stringContaining('end that one with --stop') });
       // As docs/ensemble.md says: it is not the launcher's, and ends with the rest all the same.

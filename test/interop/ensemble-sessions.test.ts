@@ -1,14 +1,12 @@
-/** Sessions across servers, and what members refuse before the leader hears of it: beside Apache's, and in mixtures. */
+/** Sessions that move between servers, compared with an Apache ensemble. */
 
-import { EAGER_TALKS } from './eager-acl-talks.ts';
-import { holdEverywhere } from './ensemble-talks.ts';
+import { bySuite } from '../support/soak.ts';
+import { ALL_MIXTURES, holdEverywhere, SMALL_MIXTURES } from './ensemble-talks.ts';
 import { MOVE_TALKS } from './session-move-talks.ts';
 
-holdEverywhere('members', [
-  {
-    name: 'the eager check of ACLs',
-    options: { jvm: ['-Dzookeeper.enableEagerACLCheck=true'], config: { extendedTypesEnabled: 'true' } },
-    talks: EAGER_TALKS,
-  },
-  { name: 'sessions that move', options: {}, talks: MOVE_TALKS },
-]);
+holdEverywhere('members', {
+  name: 'sessions that move',
+  options: {},
+  talks: MOVE_TALKS,
+  mixtures: bySuite({ regular: SMALL_MIXTURES, soak: ALL_MIXTURES }),
+});

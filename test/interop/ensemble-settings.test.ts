@@ -38,7 +38,7 @@ function snapshotsTaken(
   };
 }
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'settings of members', () => {
+describeWith(['java', 'zookeeper'], 'settings of members', () => {
   test.each([
     ['by default', {}, false, { snapshots: 0, diffs: 1 }],
     [

@@ -3,35 +3,13 @@
 import { expect } from 'vitest';
 import type { ServersHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { startKazoo } from '../support/kazoo.ts';
-
-const WALK = `
-import hashlib
-def walk(client, root, out):
-    keys = ['czxid', 'mzxid', 'ctime', 'mtime', 'version', 'cversion', 'aversion', 'ephemeralOwner', 'pzxid']
-    waiting = [root]
-    while waiting:
-        paths, waiting = waiting[:30], waiting[30:]
-        asked = [(path, client.get_async(path), client.get_acls_async(path) if path != '/zookeeper/config' else None, client.get_children_async(path)) for path in paths]
-        for path, got, acls, children in asked:
-            data, stat = got.get()
-            acl = [] if acls is None else acls.get()[0]
-            out[path] = [hashlib.sha1(data or b'').hexdigest(), [str(getattr(stat, key)) for key in keys], sorted(str(a) for a in acl)]
-            waiting.extend(path.rstrip('/') + '/' + child for child in sorted(children.get()))
-`;
+import { PlainSession, type ZnodeSummary } from '../support/plain-session.ts';
 
 /** Everything below `/`, but for the node of the configuration, which each member writes for itself. */
-export async function treeOf(server: ServerHandle): Promise<unknown> {
-  const kazoo = await startKazoo(server.connectString);
-  try {
-    return await kazoo.run(`${WALK}
-zk.sync('/')
-result = {}
-walk(zk, '/', result)
-result.pop('/zookeeper/config', None)`);
-  } finally {
-    await kazoo.close();
-  }
+export async function treeOf(server: ServerHandle): Promise<Record<string, ZnodeSummary>> {
+  await using session = await PlainSession.open(server);
+  await session.sync();
+  return await session.readTree();
 }
 
 /** All servers serve, have the same tree, and none saw a digest that was not its own. */
@@ -103,32 +81,57 @@ export async function figure(server: ServerHandle, name: string): Promise<number
   return Number(new RegExp(`^${name}\\t(\\S+)$`, 'm').exec(text)?.[1] ?? Number.NaN);
 }
 
+/**
+ * Rewrites the output of `dump` as if each expiry queue had one bucket. Whether two entries share a bucket depends on
+ * whether a tick ended between them, and Apache's server also lists empty buckets.
+ */
+export function mergeExpiryBuckets(dump: string): string {
+  return dump.replace(
+    /Sets \(\d+\)(\/\(\d+\):\n)((?:\d+ expire at .*\n|\t.*\n)*)/g,
+    (_, total: string, body: string) => {
+      const lines = body.split('\n');
+      const count = lines.reduce((sum, line) => sum + Number(/^(\d+) expire at .*:$/.exec(line)?.[1] ?? 0), 0);
+      const entries = lines.filter((line) => line.startsWith('\t')).sort();
+      return `Sets (n)${total}${[`${count} expire:`, ...entries].join('\n')}\n`;
+    },
+  );
+}
+
 export async function until(
   what: string,
   condition: () => boolean | Promise<boolean>,
   timeoutMs = 30_000,
 ): Promise<void> {
   const deadline = Date.now() + timeoutMs;
-  while (!(await condition())) {
+  // Most conditions query servers, which costs them CPU time, so a long wait polls less often.
+  for (let pauseMs = 10; !(await condition()); pauseMs = Math.min(pauseMs * 1.5, 150)) {
     if (Date.now() > deadline) throw new Error(`not within ${timeoutMs} ms: ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 25));
+    await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
 }
 
 /** Creates nodes through one server, pipelined. */
 export async function writeSome(at: ServerHandle, prefix: string, count: number): Promise<void> {
-  await at.waitServing();
-  const kazoo = await startKazoo(at.connectString);
-  try {
-    await kazoo.run(
-      `
-zk.ensure_path(args['prefix'])
-handles = [zk.create_async('%s/n%05d' % (args['prefix'], i), b'x' * (i % 300)) for i in range(args['count'])]
-for handle in handles: handle.get(30)
-result = len(handles)`,
-      { prefix, count },
-    );
-  } finally {
-    await kazoo.close();
-  }
+  await using session = await PlainSession.open(at);
+  await session.ensurePath(prefix);
+  await Promise.all(
+    Array.from({ length: count }, (_, index) =>
+      session.create(`${prefix}/n${String(index).padStart(5, '0')}`, 'x'.repeat(index % 300)),
+    ),
+  );
+}
+
+/** Waits until all these servers have applied the same transactions, and returns their last zxid. */
+export async function waitForSameZxid(servers: readonly ServerHandle[]): Promise<bigint> {
+  let zxids: bigint[] = [];
+  await until('all servers have the same zxid', async () => {
+    zxids = await Promise.all(servers.map((server) => zxidOf(server)));
+    return !zxids.includes(-1n) && new Set(zxids).size === 1;
+  });
+  return zxids[0] as bigint;
+}
+
+/** The last zxid that a server has applied, or -1 if it is not serving. */
+export async function zxidOf(server: ServerHandle): Promise<bigint> {
+  return BigInt(/^Zxid: (\S+)$/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? -1);
 }

@@ -3,31 +3,26 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { startMixedEnsemble } from '../support/embedded.ts';
-import { startKazoo } from '../support/kazoo.ts';
+import { PlainSession } from '../support/plain-session.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import type { ServersHandle } from '../support/server-group.ts';
+import { bySuite } from '../support/soak.ts';
 import { writeSnapshot } from '../../src/ensemble/log/snapshot-writer.ts';
 import { codecs, recoverDirectory, storageOf } from './disk-support.ts';
-import { expectEqualTrees, until, writeSome } from './ensemble-support.ts';
+import { expectEqualTrees, treeOf, until, waitForSameZxid, writeSome } from './ensemble-support.ts';
+import { startWithLeader3 } from './quorum-support.ts';
 
 type Kinds = readonly ('apache' | 'embedded')[];
 
-/** Lets server 3 lead: of servers that have the same, the greatest id wins. */
-async function thirdLeads(servers: ServersHandle): Promise<ServerHandle> {
-  for (;;) {
-    const leader = await servers.leader();
-    if (leader.id === 3) {
-      // Now all have the same, so that server 2 is next.
-      await writeSome(leader, '/begun', 1);
-      await expectEqualTrees(servers);
-      return leader;
-    }
-    await leader.stop();
-    await servers.leader();
-    await leader.start();
-  }
+/** Starts an ensemble that server 3 leads. All servers have the same zxid, so server 2 wins the next election. */
+async function start(kinds: Kinds): Promise<ServersHandle> {
+  // Small log files are cheap to search. An expiring session would add a transaction and turn a TRUNC into a SNAP.
+  const config = { preAllocSize: '64', minSessionTimeout: '200000', maxSessionTimeout: '200000' };
+  const servers = await startWithLeader3(kinds, { jvm, config });
+  await writeSome(servers.server(3), '/before', 20);
+  await waitForSameZxid(servers.servers);
+  return servers;
 }
 
 /**
@@ -36,15 +31,16 @@ async function thirdLeads(servers: ServersHandle): Promise<ServerHandle> {
  */
 async function leaveUncommitted(servers: ServersHandle, leader: ServerHandle): Promise<void> {
   const others = servers.servers.filter((server) => server !== leader);
-  const kazoo = await startKazoo(leader.connectString);
-  await kazoo.create('/committed', 'x');
-  await until('all have the same', async () => new Set(await Promise.all(servers.servers.map(lastZxid))).size === 1);
-  const logged = logBytes(leader);
+  await using session = await PlainSession.open(leader);
+  await session.create('/committed', 'x');
+  await until('all servers have logged /committed', () =>
+    servers.servers.every((server) => hasLogged(server, '/committed')),
+  );
   await Promise.all(others.map((other) => other.pause()));
-  await kazoo.run("handles = [zk.create_async('/lost%d' % i, b'x') for i in range(5)]");
-  await until('the leader has them in its log', () => logBytes(leader) > logged + 5 * ENTRY_BYTES_MIN);
+  const unanswered = Promise.allSettled(LOST_PATHS.map((path) => session.create(path, 'x')));
+  await until('the leader has logged the proposals', () => LOST_PATHS.every((path) => hasLogged(leader, path)));
   await leader.kill();
-  await kazoo.kill();
+  await unanswered;
   await Promise.all(
     others.map(async (other) => {
       await other.kill();
@@ -53,27 +49,14 @@ async function leaveUncommitted(servers: ServersHandle, leader: ServerHandle): P
   );
 }
 
-const ENTRY_BYTES_MIN = 60;
-/** A log ends with 64 MiB of them. */
-const ZEROS = Buffer.alloc(64 * 1024);
+const LOST_PATHS = ['/lost0', '/lost1', '/lost2', '/lost3', '/lost4'];
 
-async function lastZxid(server: ServerHandle): Promise<string | undefined> {
-  return /^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1];
-}
-
-/** Bytes of transactions in a server's newest log, without the zeros behind them. */
-function logBytes({ dataDir }: ServerHandle): number {
+/** Whether one of the server's transaction logs contains this path. */
+function hasLogged({ dataDir }: ServerHandle, path: string): boolean {
   const directory = join(dataDir, 'version-2');
-  const newest = readdirSync(directory)
-    .filter((name) => name.startsWith('log.'))
-    .sort((a, b) => a.length - b.length || (a < b ? -1 : 1))
-    .at(-1);
-  if (newest === undefined) return 0;
-  const bytes = readFileSync(join(directory, newest));
-  let end = bytes.length;
-  while (end >= ZEROS.length && ZEROS.equals(bytes.subarray(end - ZEROS.length, end))) end -= ZEROS.length;
-  while (end > 0 && bytes[end - 1] === 0) end--;
-  return end;
+  return readdirSync(directory).some(
+    (name) => name.startsWith('log.') && readFileSync(join(directory, name)).includes(path),
+  );
 }
 
 /** Apache's leader tells of a TRUNC at this level. */
@@ -100,12 +83,16 @@ async function comeBack(servers: ServersHandle): Promise<readonly string[]> {
   return WORDS.filter(([, words]) => said.match(words) !== null).map(([way]) => way);
 }
 
-/** Server 2 will lead server 3. */
-const CASES: readonly (readonly [string, Kinds])[] = [
-  ['ours leads ours', ['embedded', 'embedded', 'embedded']],
-  ['ours leads Apache’s', ['apache', 'embedded', 'apache']],
-  ['Apache’s leads ours', ['embedded', 'apache', 'embedded']],
+type Case = readonly [string, Kinds];
+
+/** In each case, server 2 will lead server 3. Server 1 only completes the quorum. */
+const OURS: Case = ['ours leads ours', ['embedded', 'embedded', 'embedded']];
+const OURS_LEADS: Case = [
+  'ours leads Apache’s',
+  [bySuite<Kinds[number]>({ regular: 'embedded', soak: 'apache' }), 'embedded', 'apache'],
 ];
+const APACHE_LEADS: Case = ['Apache’s leads ours', ['embedded', 'apache', 'embedded']];
+const CASES = bySuite({ regular: [OURS_LEADS, APACHE_LEADS], soak: [OURS, OURS_LEADS, APACHE_LEADS] });
 
 const said = (kinds: Kinds, way: string): readonly string[] => (kinds.slice(1).includes('apache') ? [way] : []);
 
@@ -113,15 +100,14 @@ const said = (kinds: Kinds, way: string): readonly string[] => (kinds.slice(1).i
 const LARGE_BYTES = 1_000_000;
 
 async function writeOne(at: ServerHandle, bytes: number): Promise<void> {
-  const kazoo = await startKazoo(at.connectString);
-  await kazoo.create('/large', 'x'.repeat(bytes));
-  await kazoo.close();
+  await using session = await PlainSession.open(at);
+  await session.create('/large', 'x'.repeat(bytes));
 }
 
-describeWith(['java', 'zookeeper', 'kazoo'], 'a member that was away', () => {
+describeWith(['java', 'zookeeper'], 'a member that was away', () => {
   test.each(CASES)('%s: everything, a few transactions, and many', async (_name, kinds) => {
-    await using servers = await startMixedEnsemble(kinds, { jvm });
-    const away = await thirdLeads(servers);
+    await using servers = await start(kinds);
+    const away = servers.server(3);
     await away.kill();
     const leader = await servers.leader();
     expect(leader.id).toBe(2);
@@ -135,46 +121,41 @@ describeWith(['java', 'zookeeper', 'kazoo'], 'a member that was away', () => {
     expect(await comeBack(servers)).toEqual(said(kinds, 'DIFF'));
 
     await away.kill();
-    // More than the leader has in memory: from its log.
-    await writeSome(leader, '/many', 1500);
+    // The leader keeps 500 transactions in memory, so it must read these from its log.
+    await writeSome(leader, '/many', bySuite({ regular: 600, soak: 1500 }));
     expect(await comeBack(servers)).toEqual(said(kinds, 'DIFF'));
 
     expect(await comeBack(servers)).toEqual(said(kinds, 'DIFF'));
     expect((await servers.leader()).id).toBe(2);
   });
 
-  test.each(
-    CASES.flatMap(
-      ([name, kinds]) =>
-        [
-          [`${name}: what only a lost leader had is cut off`, kinds, false],
-          [`${name}: what only a lost leader had gives way to what came after`, kinds, true],
-        ] as const,
+  test.each([
+    ...CASES.map(([name, kinds]) => [`${name}: what only a lost leader had is cut off`, kinds, false] as const),
+    // The leader chooses between TRUNC and SNAP. For a learner, this is a SNAP like the one in the test above.
+    ...bySuite({ regular: [OURS_LEADS], soak: CASES }).map(
+      ([name, kinds]) => [`${name}: what only a lost leader had gives way to what came after`, kinds, true] as const,
     ),
-  )('%s', async (_name, kinds, meanwhile) => {
-    await using servers = await startMixedEnsemble(kinds, { jvm });
-    const lost = await thirdLeads(servers);
-    await writeSome(lost, '/before', 20);
+  ])('%s', async (_name, kinds, meanwhile) => {
+    await using servers = await start(kinds);
+    const lost = servers.server(3);
     await leaveUncommitted(servers, lost);
     const leader = await servers.leader();
     expect(leader.id).toBe(2);
     if (meanwhile) await writeSome(leader, '/meanwhile', 20);
     // A log is not cut back over the beginning of an epoch (LearnerHandler.queueCommittedProposals).
     expect(await comeBack(servers)).toEqual(said(kinds, meanwhile ? 'SNAP' : 'TRUNC'));
-    const kazoo = await startKazoo(lost.connectString);
-    expect(await kazoo.exists('/committed')).not.toBeNull();
-    for (let i = 0; i < 5; i++) expect(await kazoo.exists(`/lost${i}`)).toBeNull();
-    await kazoo.close();
+    const paths = Object.keys(await treeOf(lost));
+    expect(paths).toContain('/committed');
+    expect(paths.filter((path) => LOST_PATHS.includes(path))).toEqual([]);
     await writeSome(lost, '/after', 20);
     expect(await comeBack(servers)).toEqual(said(kinds, 'DIFF'));
   });
 
-  test.each(CASES.filter(([, kinds]) => kinds[2] === 'embedded'))(
+  test.each(bySuite({ regular: [APACHE_LEADS], soak: [OURS, APACHE_LEADS] }))(
     '%s: when every snapshot of ours has what must be cut off, it takes the leader’s tree',
     async (_name, kinds) => {
-      await using servers = await startMixedEnsemble(kinds);
-      const lost = await thirdLeads(servers);
-      await writeSome(lost, '/before', 20);
+      await using servers = await start(kinds);
+      const lost = servers.server(3);
       await leaveUncommitted(servers, lost);
       expect((await servers.leader()).id).toBe(2);
       await onlyNewSnapshots(lost);

@@ -1,11 +1,10 @@
 /** The same conversations with ensembles of Apache's servers, of ours and of both: what is said must be equal, line by line. */
 
-import { expect, test } from 'vitest';
-import { startApacheEnsemble } from '../support/apache.ts';
-import { startEmbeddedEnsemble, startMixedEnsemble } from '../support/embedded.ts';
+import { test } from 'vitest';
 import { describeWith } from '../support/requirements.ts';
-import type { ServersHandle } from '../support/server-group.ts';
-import { letLead, Places, type Role } from './ensemble-places.ts';
+import { isSoak } from '../support/soak.ts';
+import { Places, type Role } from './ensemble-places.ts';
+import { startWithLeader3, votersAndObserver, type Kind, type MemberOf } from './quorum-support.ts';
 
 export interface Talk {
   readonly name: string;
@@ -18,84 +17,67 @@ export interface Way {
   readonly name: string;
   readonly options: { readonly config?: Readonly<Record<string, string>>; readonly jvm?: readonly string[] };
   readonly talks: readonly Talk[];
+  /** The mixed ensembles to compare with Apache's, in addition to an ensemble of our servers. */
+  readonly mixtures: readonly Ensemble[];
 }
 
 /** Where each conversation is held, and who else takes part. */
-const PAIRS: readonly (readonly [Role, Role])[] = [
+const PAIRS: (readonly [Role, Role])[] = [
   ['leader', 'first'],
   ['first', 'leader'],
-  ['second', 'first'],
   ['observer', 'second'],
 ];
+// The observer's pair already covers two learners.
+if (isSoak) PAIRS.push(['second', 'first']);
 
-type Said = ReadonlyMap<string, readonly string[]>;
+/** The lines of each conversation, by `role: name`. */
+type Transcripts = Readonly<Record<string, readonly string[]>>;
 
-const SIDES: readonly (readonly [string, (options: Way['options']) => Promise<ServersHandle>])[] = [
-  ['three of ours and an observer', (options) => startEmbeddedEnsemble({ servers: 3, observers: 1, ...options })],
-  ['ours leads two of Apache’s', (options) => startMixedEnsemble(['apache', 'apache', 'embedded'], options)],
-  ['Apache’s leads ours and Apache’s', (options) => startMixedEnsemble(['embedded', 'apache', 'apache'], options)],
+/** A name and the members in id order. Server 3 is the leader. */
+export type Ensemble = readonly [string, readonly (MemberOf | Kind)[]];
+
+/** Each implementation leads the other one, with a single JVM in each ensemble. */
+export const SMALL_MIXTURES: readonly Ensemble[] = [
+  ['ours leads Apache’s and ours', ['apache', 'embedded', 'embedded']],
+  ['Apache’s leads two of ours', ['embedded', 'embedded', 'apache']],
 ];
 
-const PLENTY_MS = 240_000;
-/** Apache's servers do not always say the same when a session expires or a server is late: those are held once more. */
-const AGAIN_MAX = 2;
+export const ALL_MIXTURES: readonly Ensemble[] = [
+  ...SMALL_MIXTURES,
+  ['ours leads two of Apache’s', ['apache', 'apache', 'embedded']],
+  ['Apache’s leads ours and Apache’s', ['embedded', 'apache', 'apache']],
+];
 
-/** Tests that hold each way's conversations everywhere. */
-export function holdEverywhere(title: string, ways: readonly Way[]): void {
+const OURS: Ensemble = ['three of ours and an observer', votersAndObserver('embedded')];
+
+/** No session and no follower may time out just because the machine is busy. */
+const CONFIG = { maxSessionTimeout: '60000', syncLimit: '60' };
+
+/** Registers tests that compare each ensemble with Apache's. They mostly wait, so they run concurrently. */
+export function holdEverywhere(title: string, way: Way): void {
   describeWith(['java', 'zookeeper'], title, () => {
-    for (const { name: way, options, talks } of ways) {
-      let apache: Said = new Map();
-      const startApache = (): Promise<ServersHandle> => startApacheEnsemble({ servers: 3, observers: 1, ...options });
-
-      test(
-        `${way}: Apache’s`,
-        async () => {
-          await using group = await startApache();
-          apache = await holdTalks(group, talks);
-          expect(apache.size).toBe(PAIRS.length * talks.length);
-        },
-        PLENTY_MS,
-      );
-
-      test.each(SIDES)(
-        `${way}: %s`,
-        async (_name, start) => {
-          await using group = await start(options);
-          const ours = new Map(await holdTalks(group, talks));
-          expect(ours.size).toBeGreaterThanOrEqual(3 * talks.length);
-          const theirs = new Map([...apache].filter(([key]) => ours.has(key)));
-          for (let again = 0; again < AGAIN_MAX && different(ours, theirs).size > 0; again++) {
-            // Both anew: the numbers of sequential nodes count what was before.
-            await using others = await startApache();
-            await using mine = await start(options);
-            const wanted = different(ours, theirs);
-            for (const [key, lines] of await holdTalks(others, talks, wanted)) theirs.set(key, lines);
-            for (const [key, lines] of await holdTalks(mine, talks, wanted)) ours.set(key, lines);
-          }
-          expect(Object.fromEntries(ours)).toEqual(Object.fromEntries(theirs));
-        },
-        PLENTY_MS,
-      );
-    }
+    let reference: Promise<Transcripts> | undefined;
+    test.concurrent.for([OURS, ...way.mixtures])(`${way.name}: %s`, async ([, members], { expect }) => {
+      reference ??= holdTalks(votersAndObserver('apache'), way);
+      const [apache, actual] = await Promise.all([reference, holdTalks(members, way)]);
+      expect(Object.keys(apache)).toHaveLength(PAIRS.length * way.talks.length);
+      // An ensemble without an observer holds no conversations there.
+      const expected = Object.entries(apache).filter(([key]) => members.length > 3 || !key.startsWith('observer:'));
+      expect(actual).toEqual(Object.fromEntries(expected));
+    });
   });
 }
 
-function different(ours: Said, theirs: Said): Set<string> {
-  return new Set([...ours.keys()].filter((key) => ours.get(key)?.join('\n') !== theirs.get(key)?.join('\n')));
-}
-
-/** @param only `role: name` of those to be held; all when absent */
-async function holdTalks(group: ServersHandle, talks: readonly Talk[], only?: ReadonlySet<string>): Promise<Said> {
-  await letLead(group, 3);
+async function holdTalks(members: Ensemble[1], { options, talks }: Way): Promise<Transcripts> {
+  await using group = await startWithLeader3(members, { ...options, config: { ...CONFIG, ...options.config } });
   const places = await Places.of(group);
-  const said = new Map<string, readonly string[]>();
+  const transcripts: Record<string, readonly string[]> = {};
   for (const [role, other] of PAIRS.filter((pair) => pair.every((one) => places.roles.includes(one)))) {
     for (const { name, hold } of talks) {
-      if (only?.has(`${role}: ${name}`) === false) continue;
       await places.begin();
       await hold(places, role, other);
-      said.set(`${role}: ${name}`, await places.leave());
+      transcripts[`${role}: ${name}`] = await places.leave();
     }
   }
-  return said;
+  return transcripts;
 }

@@ -20,8 +20,6 @@ from kazoo.handlers.threading import KazooTimeoutError
 NO_ANSWER = (ConnectionLoss, ConnectionClosedError, OperationTimeoutError, SessionExpiredError, KazooTimeoutError)
 ANSWER_SECONDS = 30
 ROOT = '/load'
-# A breath, so that members which restart on a busy machine get their turn.
-PAUSE_SECONDS = 0.004
 
 
 class Worker(object):
@@ -44,7 +42,9 @@ class Worker(object):
         self.watched, self.newest = 0, -1
         self.problems = []
         self.pair = {b'0'}
-        self.client = KazooClient(hosts=hosts, timeout=timeout, randomize_hosts=True)
+        # By default kazoo doubles its delay up to a minute, and may sleep through the session timeout after an outage.
+        reconnect = {'max_tries': -1, 'max_delay': 0.5}
+        self.client = KazooClient(hosts=hosts, timeout=timeout, randomize_hosts=True, connection_retry=reconnect)
         self.client.add_listener(self.on_state)
         self.client.start(60)
         self.thread = threading.Thread(target=self.work)
@@ -73,7 +73,7 @@ class Worker(object):
             while not self.load.over:
                 turn += 1
                 self.one_turn(turn)
-                time.sleep(PAUSE_SECONDS)
+                time.sleep(self.load.pause)
         except Exception:  # a thread has nobody else to tell
             if not self.load.over:
                 self.problems.append('client %d stopped: %s' % (self.number, traceback.format_exc()))
@@ -227,7 +227,9 @@ class Worker(object):
 class Load(object):
     """Several clients at once."""
 
-    def __init__(self, hosts, size=4, timeout=30.0):
+    def __init__(self, hosts, size, timeout, pause):
+        """Each client sleeps for `pause` seconds between rounds, which leaves CPU time for servers that restart."""
+        self.pause = pause
         self.size, self.over, self.hosts = size, False, hosts
         client = KazooClient(hosts=hosts)
         client.start(60)

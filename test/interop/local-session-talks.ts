@@ -2,7 +2,8 @@
 
 import { apacheHas } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
-import type { Places, Role } from './ensemble-places.ts';
+import { EXPIRING_TIMEOUT_MS, type Places, type Role } from './ensemble-places.ts';
+import { mergeExpiryBuckets } from './ensemble-support.ts';
 import type { Talk } from './ensemble-talks.ts';
 import { ask, open, type Talker } from './server-conversation.ts';
 
@@ -108,7 +109,6 @@ const asking = ([name, type, body]: (typeof ASKED)[number]): Talk => ({
     await catchUp(places, seer);
     await seer.do(EXISTS, ask.read('/e'));
     const global = /zk_global_sessions (\d)/;
-    await places.settle();
     places.note(`${role}: ${global.exec((await places.at(role).fourLetterWord('mntr')).replaceAll('\t', ' '))?.[0]}`);
     await talker.do(CLOSE);
     await talker.closed();
@@ -187,11 +187,13 @@ async function wrongPassword(places: Places, role: Role): Promise<void> {
 
 /** Its own server lets it expire; nothing of that is in the history. */
 async function expires(places: Places, role: Role, other: Role): Promise<void> {
-  const lost = await places.join('lost', role, { timeoutMs: SHORT_MS });
+  const lost = await places.join('lost', role);
   const kept = await places.join('kept', role);
   await kept.do(GET, ask.read('/', true));
   lost.raw.destroy();
   await counts(places, role, 2, 0);
+  // The session gets its short timeout only now, so that it cannot expire before it has been counted.
+  (await places.rejoin(lost, role, { timeoutMs: SHORT_MS })).raw.destroy();
   await places.expectFigure(role, 'zk_local_sessions', 1);
   await places.settle();
   const back = await places.rejoin(lost, role);
@@ -202,7 +204,7 @@ async function expires(places: Places, role: Role, other: Role): Promise<void> {
 
 /** Once it is the ensemble's, the leader lets it expire, and its nodes go with it. */
 async function upgradedExpires(places: Places, role: Role, other: Role): Promise<void> {
-  const lost = await places.join('lost', role, { timeoutMs: SHORT_MS });
+  const lost = await places.join('lost', role, { timeoutMs: EXPIRING_TIMEOUT_MS });
   await lost.do(CREATE, ask.create('/e', 'x', EPHEMERAL));
   await counts(places, role, 0, 1);
   lost.raw.destroy();
@@ -227,19 +229,12 @@ async function dumped(places: Places, role: Role): Promise<void> {
     [global.sessionId, 'global'],
   ]);
   const [sessions = ''] = text.split('Connections dump:');
-  const shown = sessions
-    .replace(/0x([0-9a-f]{5,})/g, (_, id: string) => names.get(BigInt.asIntN(64, BigInt(`0x${id}`))) ?? 'another')
-    .replace(/^0 expire at .*\n/gm, '')
-    .replace(
-      /^(\d+ expire at ).*:\n((?:\t.*\n)*)/gm,
-      (_, head: string, ids: string) =>
-        `${head}#: ${ids
-          .split('\n')
-          .map((id) => id.trim())
-          .sort()
-          .join(' ')}\n`,
-    )
-    .replace(/Sets \(\d+\)/g, 'Sets (#)');
+  const shown = mergeExpiryBuckets(
+    sessions.replace(
+      /0x([0-9a-f]{5,})/g,
+      (_, id: string) => names.get(BigInt.asIntN(64, BigInt(`0x${id}`))) ?? 'another',
+    ),
+  );
   for (const line of shown.trimEnd().split('\n')) places.note(line);
 }
 

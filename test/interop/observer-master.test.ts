@@ -7,8 +7,9 @@ import { freePort } from '../support/ports.ts';
 import { describeWith } from '../support/requirements.ts';
 import type { ServersHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
+import { bySuite, isSoak } from '../support/soak.ts';
 import { expectEqualTrees, figure, treeOf, until, writeSome } from './ensemble-support.ts';
-import { leaderOfKind, quorumStores, startMembers, type Keys, type Kind } from './quorum-support.ts';
+import { quorumStores, startWithLeader3, type Keys, type Kind } from './quorum-support.ts';
 
 describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers of followers', () => {
   let authority: Authority;
@@ -20,28 +21,30 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers of followers'
   /** Three voters and observers, each on an address of its own, with one port for all followers that take observers. */
   async function start(voters: readonly Kind[], observers: readonly Kind[], config: Keys = {}): Promise<ServersHandle> {
     const port = await freePort();
-    return startMembers(
+    return startWithLeader3(
       [...voters, ...observers].map((kind, index) => ({
         kind,
         observer: index >= voters.length,
         quorumHost: `127.0.0.${index + 1}`,
       })),
-      { config: { observerMasterPort: String(port), ...config } },
+      { config: { observerMasterPort: String(port), maxSessionTimeout: '40000', ...config } },
     );
   }
 
   /** Through which server an observer goes. */
   const masterOf = (observer: ServerHandle): Promise<number> => figure(observer, 'zk_observer_master_id');
 
-  test.each<[string, readonly Kind[], Kind, Kind]>([
-    ['ours at ours', ['embedded', 'embedded', 'embedded'], 'embedded', 'embedded'],
+  const failovers: [string, readonly Kind[], Kind, Kind][] = [
     ["Apache's at ours, which follow Apache's", ['embedded', 'embedded', 'apache'], 'apache', 'apache'],
     ["ours at Apache's, which follow ours", ['apache', 'apache', 'embedded'], 'embedded', 'embedded'],
-  ])(
+  ];
+  if (isSoak) failovers.push(['ours at ours', ['embedded', 'embedded', 'embedded'], 'embedded', 'embedded']);
+  test.each(failovers)(
     '%s: writes, syncs, sessions, ephemerals, and the next server when one is lost',
     async (_name, voters, leads, watches) => {
       await using servers = await start(voters, [watches]);
-      const leader = await leaderOfKind(servers, leads);
+      const leader = await servers.leader();
+      expect(leader.kind).toBe(leads);
       const observer = servers.server(4);
       await observer.waitServing();
       const master = servers.server(await masterOf(observer));
@@ -51,7 +54,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers of followers'
       await writeSome(observer, '/by-observer', 100);
       await expectEqualTrees(servers);
 
-      const session = await startKazoo(observer.connectString, { timeoutSeconds: 10 });
+      const session = await startKazoo(observer.connectString, { timeoutSeconds: 40 });
       try {
         await session.create('/mine', 'x', { ephemeral: true });
         await session.run("zk.sync('/mine')\nresult = True");
@@ -70,7 +73,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers of followers'
       await master.start();
       await expectEqualTrees(servers);
       await until('the ephemeral is gone everywhere', async () => {
-        const trees = (await Promise.all(servers.servers.map((server) => treeOf(server)))) as Record<string, unknown>[];
+        const trees = await Promise.all(servers.servers.map((server) => treeOf(server)));
         return trees.every((tree) => !('/mine' in tree));
       });
     },
@@ -84,7 +87,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers of followers'
     async (_name, voters, kind) => {
       await using servers = await start(voters, [kind]);
       const observer = servers.server(4);
-      for (const count of [20, 200, 2000]) {
+      for (const count of bySuite({ regular: [20, 600], soak: [20, 200, 2000] })) {
         await observer.kill();
         await writeSome(await servers.leader(), `/away-${count}`, count);
         await observer.start();

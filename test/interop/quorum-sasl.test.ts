@@ -6,12 +6,13 @@ import { writeFileSync } from 'node:fs';
 import { Authority } from '../support/certificates.ts';
 import { temporaryDirectory } from '../support/process-guard.ts';
 import { describeWith } from '../support/requirements.ts';
+import { isSoak } from '../support/soak.ts';
 import { expectEqualTrees, until, writeSome } from './ensemble-support.ts';
 import {
-  leaderOfKind,
   quorumStores,
   setKeys,
   startMembers,
+  startWithLeader3,
   type Keys,
   type Kind,
   type MemberOf,
@@ -27,7 +28,7 @@ const DEMANDED = { ...PROVING, 'quorum.auth.serverRequireSasl': 'true' };
 
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
 
-describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'SASL between members', () => {
+describeWith(['java', 'zookeeper', 'openssl'], 'SASL between members', () => {
   let directory: string;
   const jaas = (name: string, user: string, password: string): string[] => {
     const file = join(directory, `${name}.jaas`);
@@ -54,13 +55,18 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'SASL between members', 
     right = jaas('right', 'member', 'se\\"cret');
   });
 
-  test.each<[Kind, readonly Kind[]]>([
-    ['embedded', ['embedded', 'embedded', 'embedded']],
-    ['embedded', ['apache', 'apache', 'embedded']],
-    ['apache', ['embedded', 'embedded', 'apache']],
-  ])('%s leads %j, everybody proves who it is', async (kind, kinds) => {
-    await using servers = await startMembers(kinds.map((own) => member(own, DEMANDED)));
-    const leader = await leaderOfKind(servers, kind);
+  // Our server leads Apache's in the tests below.
+  const mixtures: [Kind, readonly Kind[]][] = [['apache', ['embedded', 'embedded', 'apache']]];
+  if (isSoak)
+    mixtures.push(
+      ['embedded', ['apache', 'embedded', 'embedded']],
+      ['embedded', ['embedded', 'embedded', 'embedded']],
+      ['embedded', ['apache', 'apache', 'embedded']],
+    );
+  test.each(mixtures)('%s leads %j, everybody proves who it is', async (kind, kinds) => {
+    await using servers = await startWithLeader3(kinds.map((own) => member(own, DEMANDED)));
+    const leader = await servers.leader();
+    expect(leader.kind).toBe(kind);
     for (const server of servers.servers) await writeSome(server, `/through/${server.id}`, 50);
     await expectEqualTrees(servers);
     expect((await servers.leader()).id).toBe(leader.id);
@@ -68,7 +74,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'SASL between members', 
 
   test('over TLS as well', async () => {
     const authority = new Authority();
-    await using servers = await startMembers(
+    await using servers = await startWithLeader3(
       (['embedded', 'apache', 'embedded'] as const).map((kind) =>
         member(kind, { ...DEMANDED, sslQuorum: 'true', ...quorumStores(authority) }),
       ),
@@ -192,6 +198,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'SASL between members', 
       [member('embedded', config, jvm ?? right), member('embedded', config, jvm ?? right)],
       { waitServing: false },
     );
+    await servers.server(2).kill();
     await until('it says it and ends', () => line.test(servers.server(1).log()) && !servers.server(1).running);
   });
 });

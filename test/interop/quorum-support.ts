@@ -1,6 +1,7 @@
 /** Ensembles whose members are told different things, and what is done to them one after the other. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
+import { expect } from 'vitest';
 import { apacheLauncher } from '../support/apache.ts';
 import type { Authority } from '../support/certificates.ts';
 import { embeddedLauncher } from '../support/embedded.ts';
@@ -18,20 +19,54 @@ export interface MemberOf {
   readonly jvm?: readonly string[];
 }
 
+export interface MembersOptions {
+  readonly config?: Keys;
+  readonly jvm?: readonly string[];
+  readonly waitServing?: boolean;
+}
+
 /** An ensemble, its members in id order. */
 export function startMembers(
-  members: readonly MemberOf[],
-  options: { readonly config?: Keys; readonly waitServing?: boolean } = {},
+  members: readonly (MemberOf | Kind)[],
+  options: MembersOptions = {},
 ): Promise<ServersHandle> {
+  const specs = members.map((member) => (typeof member === 'string' ? { kind: member } : member));
   return startServers({
-    name: members.map(({ kind }) => kind).join(', '),
+    name: specs.map(({ kind }) => kind).join(', '),
     quorum: true,
     ...options,
-    members: members.map((member) => ({
+    members: specs.map((member) => ({
       ...member,
       launcher: member.kind === 'apache' ? apacheLauncher : embeddedLauncher,
     })),
   });
+}
+
+/**
+ * Starts an ensemble of three voters, plus any observers, in which server 3 is the leader. Server 2 is paused until
+ * the election is over. Servers 1 and 3 are then the only quorum, and the higher id wins however slowly they start.
+ */
+export async function startWithLeader3(
+  members: readonly (MemberOf | Kind)[],
+  options: Omit<MembersOptions, 'waitServing'> = {},
+): Promise<ServersHandle> {
+  const servers = await startMembers(members, { ...options, waitServing: false });
+  try {
+    await servers.server(2).pause();
+    await servers.server(3).waitServing();
+    servers.server(2).resume();
+    for (const server of servers.servers) await server.waitServing();
+    expect((await servers.leader()).id).toBe(3);
+    return servers;
+  } catch (error) {
+    await servers.stopAll();
+    throw error;
+  }
+}
+
+/** Three voters and an observer, all of one kind. */
+export function votersAndObserver(kind: Kind): MemberOf[] {
+  return [{ kind }, { kind }, { kind }, { kind, observer: true }];
 }
 
 /** Writes keys into a server's zoo.cfg, over those that are there; it reads them when it starts the next time. */
@@ -41,18 +76,6 @@ export function setKeys(server: ServerHandle, keys: Keys): void {
     .split('\n')
     .filter((line) => line !== '' && !names.some((name) => line.startsWith(`${name}=`)));
   writeFileSync(server.configFile, [...kept, ...names.map((name) => `${name}=${keys[name]}`), ''].join('\n'));
-}
-
-/** Kills leaders, and starts them again, until one of this kind leads. */
-export async function leaderOfKind(servers: ServersHandle, kind: Kind): Promise<ServerHandle> {
-  for (let attempt = 0; attempt < 6; attempt++) {
-    const leader = await servers.leader();
-    if (leader.kind === kind) return leader;
-    await leader.kill();
-    await servers.leader();
-    await leader.start();
-  }
-  throw new Error(`no leader of kind ${kind} after six elections`);
 }
 
 /** Keys of TLS between members: a certificate for 127.0.0.1 that the authority signs, in PEM files. */

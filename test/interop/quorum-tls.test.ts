@@ -4,38 +4,43 @@ import { copyFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { Authority } from '../support/certificates.ts';
 import { describeWith } from '../support/requirements.ts';
+import { isSoak } from '../support/soak.ts';
 import { expectEqualTrees, until, writeSome } from './ensemble-support.ts';
-import { leaderOfKind, quorumStores, setKeys, startMembers, type Kind } from './quorum-support.ts';
+import { quorumStores, setKeys, startMembers, startWithLeader3, type Kind } from './quorum-support.ts';
 
 const ON = { sslQuorum: 'true' };
 
-describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'TLS between members', () => {
+describeWith(['java', 'zookeeper', 'openssl'], 'TLS between members', () => {
   let authority: Authority;
 
   beforeAll(() => {
     authority = new Authority();
   });
 
-  test.each<[Kind, readonly Kind[]]>([
-    ['embedded', ['embedded', 'embedded', 'embedded']],
-    ['embedded', ['apache', 'embedded', 'embedded']],
-    ['embedded', ['apache', 'apache', 'embedded']],
-    ['apache', ['embedded', 'apache', 'apache']],
-    ['apache', ['embedded', 'embedded', 'apache']],
-  ])('%s leads %j over TLS alone', async (kind, kinds) => {
-    await using servers = await startMembers(
+  // Our server leads Apache's in the tests below.
+  const mixtures: [Kind, readonly Kind[]][] = [['apache', ['embedded', 'embedded', 'apache']]];
+  if (isSoak) {
+    mixtures.push(
+      ['embedded', ['apache', 'embedded', 'embedded']],
+      ['embedded', ['embedded', 'embedded', 'embedded']],
+      ['embedded', ['apache', 'apache', 'embedded']],
+      ['apache', ['embedded', 'apache', 'apache']],
+    );
+  }
+  test.each(mixtures)('%s leads %j over TLS alone', async (kind, kinds) => {
+    await using servers = await startWithLeader3(
       kinds.map((own) => ({ kind: own, config: { ...ON, ...quorumStores(authority) } })),
     );
-    const leader = await leaderOfKind(servers, kind);
+    const leader = await servers.leader();
+    expect(leader.kind).toBe(kind);
     for (const server of servers.servers) await writeSome(server, `/through/${server.id}`, 50);
     await expectEqualTrees(servers);
     expect((await servers.leader()).id).toBe(leader.id);
   });
 
-  test.each<[string, readonly Kind[]]>([
-    ['of ours', ['embedded', 'embedded', 'embedded']],
-    ['of both', ['embedded', 'apache', 'embedded']],
-  ])(
+  const upgraded: [string, readonly Kind[]][] = [['of both', ['embedded', 'apache', 'embedded']]];
+  if (isSoak) upgraded.push(['of ours', ['embedded', 'embedded', 'embedded']]);
+  test.each(upgraded)(
     'an ensemble %s goes from the clear to TLS alone, one server after the other, and serves all the time',
     async (_name, kinds) => {
       await using servers = await startMembers(kinds.map((kind) => ({ kind })));
@@ -144,19 +149,13 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'TLS between members', (
         /not trusted.*EXPIRED/,
       ],
     ];
+    await using servers = await startMembers(['embedded', 'embedded', 'embedded'], { config: good });
+    const rejected = servers.server(3);
     for (const [what, config, line] of bad) {
-      await using servers = await startMembers(
-        [
-          { kind: 'embedded', config: good },
-          { kind: 'embedded', config: good },
-          { kind: 'embedded', config },
-        ],
-        { waitServing: false },
-      );
-      await until(
-        'two have a leader',
-        async () => (await servers.server(1).mode()) !== undefined && (await servers.server(2).mode()) !== undefined,
-      );
+      await rejected.stop();
+      for (const id of [1, 2]) await servers.server(id).waitServing();
+      setKeys(rejected, config);
+      await rejected.start({ waitServing: false });
       await until(`${what}: said`, () => line.test(servers.server(1).log() + servers.server(2).log()));
       expect(await servers.server(3).mode(), what).toBeUndefined();
     }
@@ -178,7 +177,7 @@ describeWith(['java', 'zookeeper', 'kazoo', 'openssl'], 'TLS between members', (
       'ssl.quorum.hostnameVerification': 'false',
     };
     for (const config of [p12, nameless]) {
-      await using servers = await startMembers([
+      await using servers = await startWithLeader3([
         { kind: 'embedded', config },
         { kind: 'apache', config },
         { kind: 'embedded', config },

@@ -1,6 +1,6 @@
 /** Conversations about sessions that go from server to server: taken over, come back, lost, closed, expired. */
 
-import type { Places, Role } from './ensemble-places.ts';
+import { EXPIRING_TIMEOUT_MS, type Places, type Role } from './ensemble-places.ts';
 import type { Talk } from './ensemble-talks.ts';
 import { ask, open, type Talker } from './server-conversation.ts';
 
@@ -18,8 +18,9 @@ const SET_WATCHES = 101;
 const CLOSE = -11;
 const PING = 11;
 const EPHEMERAL = 1;
-/** The shortest timeout that two of the tests' ticks allow. */
-const SHORT_MS = 1000;
+const PING_INTERVAL_MS = 200;
+/** Without pings the session would expire within its timeout plus one tick. */
+const PINGING_MS = EXPIRING_TIMEOUT_MS + 1_000;
 
 /** Sees what others did. A leader answers a sync of its own clients before it has applied what its followers have. */
 async function catchUp(places: Places, talker: Talker): Promise<void> {
@@ -130,7 +131,7 @@ async function badPassword(places: Places, role: Role, other: Role): Promise<voi
 /** The leader alone decides when: a client that is connected and silent hears nothing, and is cut off. */
 async function silent(places: Places, role: Role, other: Role): Promise<void> {
   const watcher = await places.join('watcher', other);
-  const quiet = await places.join('quiet', role, { timeoutMs: SHORT_MS });
+  const quiet = await places.join('quiet', role, { timeoutMs: EXPIRING_TIMEOUT_MS });
   await quiet.do(CREATE, ask.create('/e', 'x', EPHEMERAL));
   await quiet.do(CREATE, ask.create('/f', 'x', EPHEMERAL));
   await catchUp(places, watcher);
@@ -145,30 +146,30 @@ async function silent(places: Places, role: Role, other: Role): Promise<void> {
 
 /** Kept alive by pings through a server that has a leader, for longer than its timeout. */
 async function pinging(places: Places, role: Role, other: Role): Promise<void> {
-  const talker = await places.join('a', role, { timeoutMs: SHORT_MS });
+  const seer = await places.join('b', other);
+  const talker = await places.join('a', role, { timeoutMs: EXPIRING_TIMEOUT_MS });
   await talker.do(CREATE, ask.create('/e', 'x', EPHEMERAL));
   const from = Date.now();
-  while (Date.now() - from < 3 * SHORT_MS) {
+  while (Date.now() - from < PINGING_MS) {
     talker.send(PING, Buffer.alloc(0), -2);
     await talker.raw.readFrame();
-    await new Promise((resolve) => setTimeout(resolve, SHORT_MS / 5));
+    await new Promise((resolve) => setTimeout(resolve, PING_INTERVAL_MS));
   }
-  const seer = await places.join('b', other);
-  await catchUp(places, seer);
+  await seer.do(SYNC, ask.path('/'));
   await seer.do(EXISTS, ask.read('/e'));
 }
 
 /** The server dies; its client comes back elsewhere with what it had, and later stays away. */
 async function serverDies(places: Places, role: Role, other: Role): Promise<void> {
   if (role === 'leader') return;
-  const first = await places.join('a', role, { timeoutMs: 4000 });
+  const first = await places.join('a', role, { timeoutMs: 2 * EXPIRING_TIMEOUT_MS });
   await first.do(CREATE, ask.create('/e', 'x', EPHEMERAL));
   await first.do(GET, ask.read('/e', true));
   const watcher = await places.join('watcher', other);
   await catchUp(places, watcher);
   await places.at(role).kill();
   await first.raw.closed;
-  const back = await places.rejoin(first, other, { timeoutMs: SHORT_MS });
+  const back = await places.rejoin(first, other, { timeoutMs: EXPIRING_TIMEOUT_MS });
   await back.do(SET_WATCHES, ask.setWatches(first.lastZxid, ['/e'], [], []));
   await watcher.do(SET, ask.setData('/e', 'y'));
   await back.hear(-1);
@@ -188,7 +189,7 @@ async function serverDies(places: Places, role: Role, other: Role): Promise<void
 async function newTimeout(places: Places, role: Role, other: Role): Promise<void> {
   const first = await places.join('a', role);
   await places.settle();
-  const moved = await places.rejoin(first, other, { timeoutMs: SHORT_MS });
+  const moved = await places.rejoin(first, other, { timeoutMs: 20_000 });
   await moved.do(EXISTS, ask.read('/'));
   const longer = await places.rejoin(moved, role, { timeoutMs: 1_000_000 });
   await longer.do(EXISTS, ask.read('/'));
