@@ -1,5 +1,5 @@
 /**
- * `npm run pictures`: makes the film and the pictures of the README anew. In: what test/e2e/pictures.test.ts sees; needs ffmpeg.
+ * `npm run pictures`: makes the film and the pictures of the README anew. In: what test/e2e/pictures.soak.test.ts sees; needs ffmpeg.
  * Out: resources/pictures, which is left alone when that test fails; the single frames stay in out/pictures.
  */
 import { spawnSync } from 'node:child_process';
@@ -20,7 +20,7 @@ function run(command, args) {
   const { status, error } = spawnSync(command, args, {
     cwd: root,
     stdio: 'inherit',
-    env: { ...process.env, CI: 'true', ZOOSCOPE_PICTURES: taken },
+    env: { ...process.env, CI: 'true', ZOOSCOPE_SOAK: '1', ZOOSCOPE_PICTURES: taken },
   });
   if (status === 0) return;
   console.error(`pictures: ${command} ${error === undefined ? 'failed' : 'is not installed'}`);
@@ -32,7 +32,7 @@ const ffmpeg = (...args) => run('ffmpeg', ['-y', '-loglevel', 'error', ...args])
 
 await buildWhereStale();
 rmSync(taken, { recursive: true, force: true });
-run('npx', ['vitest', 'run', '--project', 'e2e', '--bail=1', 'test/e2e/pictures.test.ts']);
+run('npx', ['vitest', 'run', '--project', 'e2e', '--bail=1', 'test/e2e/pictures.soak.test.ts']);
 mkdirSync(packed, { recursive: true });
 ffmpeg(
   '-f',
