@@ -257,10 +257,14 @@ describeWith(['chromium', 'java', 'zookeeper', 'openssl', 'sshd'], 'a production
         expect.stringMatching(/^.history/),
       ]),
     );
+    const processTraces = processes.seen();
+    expect(processTraces.map(({ where }) => where)).toContainEqual(
+      expect.stringMatching(/^the environment of \S*ssh /),
+    );
     const everything = [
       ...files,
       ...sent,
-      ...processes.seen(),
+      ...processTraces,
       { where: 'the page', bytes: Buffer.from(shown) },
       { where: 'what was printed', bytes: Buffer.from(app.printed()) },
     ];

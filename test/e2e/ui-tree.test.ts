@@ -2,6 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { connect, Op } from '../../src/hosts/library/client.ts';
 import type { Api } from '../../src/view/api/api-client.ts';
 import { describeWith } from '../support/requirements.ts';
 import { startApp, type WebApp } from './support/app.ts';
@@ -10,6 +11,18 @@ import { eventually, expand, goTo, isConnected, node, noteBelow, row, rowMenu, t
 
 const WIDE = 3_000;
 const ASK_ABOVE = 1_000;
+
+/** Fills /wide in one transaction. Creating the children through the app would journal and render each one. */
+async function createWideChildren(connectString: string): Promise<void> {
+  const client = await connect(connectString);
+  try {
+    await client.multi(
+      Array.from({ length: WIDE }, (_, n) => Op.create(`/wide/item-${String(n).padStart(5, '0')}`, null)),
+    );
+  } finally {
+    await client.close();
+  }
+}
 
 describeWith(['chromium'], 'the tree', () => {
   let app: WebApp;
@@ -35,12 +48,11 @@ describeWith(['chromium'], 'the tree', () => {
     api = await app.api();
     open = await openPage(app.url, { width: 1280, height: 720 });
     await isConnected(open.page);
-    connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
+    const [connection] = await api.call('connections.list', {});
+    connectionId = connection?.connectionId ?? '';
     for (const path of ['/keys/alpha/one', '/keys/alpha/two', '/keys/beta/three', '/keys/bravo', '/wide'])
       await create(path);
-    for (let i = 0; i < WIDE; i += 200) {
-      await Promise.all(Array.from({ length: 200 }, (_, n) => create(`/wide/item-${String(i + n).padStart(5, '0')}`)));
-    }
+    await createWideChildren(connection?.servers.join() ?? '');
     await api.call('settings.set', { wideNodeChildren: ASK_ABOVE });
     await row(open.page, '/wide').waitFor();
   });

@@ -1,6 +1,6 @@
 /** Looks for planted passwords in whatever a program writes, sends and shows, in the forms in which text travels. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 
@@ -55,21 +55,26 @@ export function filesBelow(folder: string): Trace[] {
 }
 
 /**
- * Looks at the list of processes again and again: command lines, and with what environment each was started.
+ * Polls the command lines and environments of this process and its descendants. Other processes cannot hold the test's
+ * secrets, and reading all of them would cost more CPU than the test itself.
  *
  * @param given those whose environment the test itself has made, by a part of their command line
  */
 export function watchProcesses(given: RegExp): { seen(): Trace[] } {
   const seen = new Map<string, Buffer>();
+  // A descendant stays in this set after its parent has exited.
+  const pids = new Set([String(process.pid)]);
   const look = (): void => {
-    for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
+    for (const pid of pids) {
       try {
+        for (const child of listChildren(pid)) pids.add(child);
         const line = readFileSync(`/proc/${pid}/cmdline`);
         const where = line.toString().replaceAll('\0', ' ').slice(0, 200);
         seen.set(`the list of processes: ${where}`, line);
         if (!given.test(where)) seen.set(`the environment of ${where}`, readFileSync(`/proc/${pid}/environ`));
       } catch {
-        // It has ended meanwhile.
+        // The process has exited meanwhile, or its environment is not readable.
+        if (!existsSync(`/proc/${pid}`)) pids.delete(pid);
       }
     }
   };
@@ -81,4 +86,9 @@ export function watchProcesses(given: RegExp): { seen(): Trace[] } {
       return [...seen].map(([where, bytes]) => ({ where, bytes }));
     },
   };
+}
+
+/** Node and OpenSSH start child processes from their main thread, so only that thread's list is read. */
+function listChildren(pid: string): string[] {
+  return readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? [];
 }
