@@ -1,12 +1,17 @@
-/** For planted faults: runs until one of them breaks a promise. */
+/** Runs the simulation of a standalone server with a planted fault, to show that the simulation detects it. */
 
 import { BrokenPromise } from './oracle.ts';
 import { simulate, type WorldOptions } from './world.ts';
 
-/** What was broken in each of the first seeds, by seed; a run that ends well is not in it. */
+/**
+ * Returns the violation of each seed that has one.
+ *
+ * @param stopAt ends the search at the first violation that matches
+ */
 export async function brokenPromises(
   seeds: number,
   options: Omit<WorldOptions, 'seed' | 'steps'>,
+  stopAt?: RegExp,
 ): Promise<Map<number, string>> {
   const broken = new Map<number, string>();
   for (let seed = 1; seed <= seeds; seed++) {
@@ -15,7 +20,10 @@ export async function brokenPromises(
     } catch (error) {
       if (!(error instanceof BrokenPromise)) throw error;
       broken.set(seed, error.message);
+      if (stopAt?.test(error.message)) break;
     }
   }
   return broken;
 }
+
+export const ANY_VIOLATION = /./;

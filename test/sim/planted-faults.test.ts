@@ -1,21 +1,21 @@
 /** A proof that finds nothing when something is wrong proves nothing: each of these faults must be found. */
 
 import { describe, expect, test } from 'vitest';
-import { brokenPromises } from './first-broken.ts';
+import { ANY_VIOLATION, brokenPromises } from './first-broken.ts';
 import { simulate } from './world.ts';
 
 describe('a planted fault is found', () => {
   test('a server that does not wait for the disk (forceSync=no)', async () => {
-    const broken = await brokenPromises(30, { config: { forceSync: 'no' } });
+    const broken = await brokenPromises(30, { config: { forceSync: 'no' } }, /a client was told of/);
     expect([...broken.values()].some((what) => what.includes('a client was told of'))).toBe(true);
   });
 
   test('a disk whose fsync does nothing', async () => {
-    expect((await brokenPromises(30, { faults: { lyingSync: true } })).size).toBeGreaterThan(0);
+    expect((await brokenPromises(30, { faults: { lyingSync: true } }, ANY_VIOLATION)).size).toBeGreaterThan(0);
   });
 
   test('a recovery that believes in what a failed fsync left in memory', async () => {
-    expect((await brokenPromises(600, { faults: { forgetsDoubt: true } })).size).toBeGreaterThan(0);
+    expect((await brokenPromises(600, { faults: { forgetsDoubt: true } }, ANY_VIOLATION)).size).toBeGreaterThan(0);
   });
 
   test('a log that somebody took away is refused, by name', async () => {

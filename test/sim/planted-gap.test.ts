@@ -9,6 +9,8 @@ vi.mock('../../src/ensemble/log/log-format.ts', async (original) => ({
 }));
 
 test('ignoring a gap is found', async () => {
-  const broken = [...(await brokenPromises(60, { faults: { losesLogs: true } })).values()];
+  const broken = [
+    ...(await brokenPromises(60, { faults: { losesLogs: true } }, /what came back is not the state/)).values(),
+  ];
   expect(broken.some((what) => what.includes('what came back is not the state'))).toBe(true);
 });

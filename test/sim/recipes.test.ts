@@ -12,12 +12,16 @@ import type { Held } from '../../src/recipes/client/place.ts';
 import { openQueue, type QueueEntry } from '../../src/recipes/client/queue.ts';
 import { register } from '../../src/recipes/client/registration.ts';
 import { reading } from '../../src/recipes/client/steady.ts';
+import { bySuite } from '../support/soak.ts';
 import { RecipesWorld, type Actor } from './recipes-world.ts';
 
 const only = process.env['ZOOSCOPE_SEED'];
 const seeds =
   only === undefined
-    ? Array.from({ length: Number(process.env['ZOOSCOPE_SEEDS'] ?? 40) }, (_, at) => at + 1)
+    ? Array.from(
+        { length: Number(process.env['ZOOSCOPE_SEEDS'] ?? bySuite({ regular: 2, soak: 40 })) },
+        (_, at) => at + 1,
+      )
     : [Number(only)];
 const STEPS = 6_000;
 
@@ -69,7 +73,9 @@ test.each([
       lost += world.sessionsLost;
     });
     if (only === undefined)
-      expect(Math.min(taken / seeds.length / 10, cuts / seeds.length / 10, lost / 10)).toBeGreaterThan(1);
+      expect(Math.min(taken / seeds.length / 10, cuts / seeds.length / 10, (lost / seeds.length) * 4)).toBeGreaterThan(
+        1,
+      );
   },
 );
 

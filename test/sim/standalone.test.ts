@@ -5,10 +5,11 @@
  */
 
 import { expect, test } from 'vitest';
+import { bySuite } from '../support/soak.ts';
 import { simulate } from './world.ts';
 
 const only = process.env['ZOOSCOPE_SEED'];
-const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? 1500);
+const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? bySuite({ regular: 24, soak: 1_500 }));
 const PARTS = 4;
 const STEPS = 400;
 

@@ -4,11 +4,12 @@
  */
 
 import { expect, test } from 'vitest';
+import { bySuite } from '../support/soak.ts';
 import { OPERATIONS } from './undo/operations.ts';
 import { runScenario } from './undo/scenario.ts';
 
 const only = process.env['ZOOSCOPE_SEED'];
-const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? 40);
+const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? bySuite({ regular: 40, soak: 600 }));
 const seeds = only === undefined ? Array.from({ length: count }, (_, index) => index + 1) : [Number(only)];
 
 test(

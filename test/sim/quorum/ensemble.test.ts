@@ -4,10 +4,12 @@
  */
 
 import { expect, test } from 'vitest';
+import { bySuite } from '../../support/soak.ts';
 import { OLD_MEMBER } from './planted.ts';
 import { runSimulator } from './sim-program.ts';
 
-const seeds = process.env['SIM_SEED'] === undefined ? Number(process.env['SIM_SEEDS'] ?? 700) : 1;
+const defaultSeeds = bySuite({ regular: 100, soak: 700 });
+const seeds = process.env['SIM_SEED'] === undefined ? Number(process.env['SIM_SEEDS'] ?? defaultSeeds) : 1;
 
 test(`every promise is kept, and all come to one state when the faults end, from ${seeds} seeds`, async () => {
   const { code, output } = await runSimulator(['--seeds', String(seeds)]);
@@ -26,13 +28,14 @@ test(`every promise is kept, and all come to one state when the faults end, from
 });
 
 test('a member that cannot read what the others have agreed on stands in nobody’s way, and all come to one state', async () => {
-  const { code, output } = await runSimulator(['--seeds', '60'], OLD_MEMBER, {
+  const count = bySuite({ regular: 15, soak: 60 });
+  const { code, output } = await runSimulator(['--seeds', String(count)], OLD_MEMBER, {
     SIM_OLD: '1',
     SIM_SEED: undefined,
     SIM_FAULTS: undefined,
   });
   expect(code, output).toBe(0);
-  expect(Number(/(\d+) reconfigurations/.exec(output.trim().split('\n').at(-1) ?? '')?.[1])).toBeGreaterThan(60);
+  expect(Number(/(\d+) reconfigurations/.exec(output.trim().split('\n').at(-1) ?? '')?.[1])).toBeGreaterThan(count);
 });
 
 test('the same seed gives the same run', async () => {

@@ -6,11 +6,15 @@ import { runSimulator } from './sim-program.ts';
 
 test.each(PLANTED.map((planted) => [planted.name, planted] as const))(
   '%s',
-  async (_name, { changes, finds, seeds }) => {
-    const { output } = await runSimulator(['--seeds', String(seeds), '--stop'], changes, {
-      SIM_SEED: undefined,
-      SIM_FAULTS: undefined,
-    });
+  async (_name, { changes, finds, seeds, firstSeed = 1 }) => {
+    const { output } = await runSimulator(
+      ['--from', String(firstSeed), '--seeds', String(seeds), '--jobs', '1', '--stop'],
+      changes,
+      {
+        SIM_SEED: undefined,
+        SIM_FAULTS: undefined,
+      },
+    );
     const found = output.split('\n').filter((line) => line.startsWith('seed '));
     expect(found.join('\n'), output).toMatch(finds);
   },

@@ -1,0 +1,14 @@
+/** A few seeds of the ensemble simulator for `npm test`. ensemble.test.ts runs many others. */
+
+import { expect, test } from 'vitest';
+import { runSimulator } from './sim-program.ts';
+
+test('a sample of simulated ensembles keeps every guarantee under faults', async () => {
+  // Seed 1005 grows an ensemble from one server and uses read-only mode. Seed 1007 uses local sessions.
+  const { code, output } = await runSimulator(['--from', '1005', '--seeds', '3', '--jobs', '1'], [], {
+    SIM_SEED: undefined,
+    SIM_FAULTS: undefined,
+  });
+  expect(code, output).toBe(0);
+  expect(output).toMatch(/^3 of 3 seeds .* 0 not clean/m);
+});

@@ -1,0 +1,62 @@
+/**
+ * Starts three empty servers at slightly different times, without faults. A server that is elected just as its voters
+ * switch to a later one must not wait for them until initLimit expires, which takes 20 s with the usual settings.
+ */
+
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { below, seededRandom } from '../../../src/base/random.ts';
+import { parseZooCfg } from '../../../src/ensemble/config/zoo-cfg.ts';
+import { bySuite } from '../../support/soak.ts';
+import { membershipOf } from './ensemble/member-network.ts';
+import { SimMember } from './ensemble/sim-member.ts';
+import { Scheduler } from './scheduler.ts';
+import { SimNetwork } from './sim-network.ts';
+
+const TICK_MS = 2_000;
+const INIT_LIMIT = 10;
+/** The simulated network delays some messages by 400 ms, and a start needs a dozen round trips. */
+const MAX_START_MS = 8_000;
+
+/** @returns the simulated time at which all three servers serve clients, and what happened until then */
+async function startEnsemble(seed: number): Promise<{ readonly elapsedMs: number; readonly trace: string[] }> {
+  const random = seededRandom(seed);
+  const scheduler = new Scheduler();
+  const trace: string[] = [];
+  const ignore = (): void => undefined;
+  const deps = {
+    scheduler,
+    random,
+    network: new SimNetwork(scheduler, random),
+    membership: membershipOf([1, 2, 3], 3),
+    standaloneEnabled: true,
+    initLimit: INIT_LIMIT,
+    syncLimit: 5,
+    onEnter: ignore,
+    onAppend: ignore,
+    onAccept: ignore,
+    onBroken: (problem: string) => expect.fail(`seed ${seed}: ${problem}`),
+    note: (text: string) => void trace.push(`${Math.round(scheduler.nowMs)} ${text}`),
+    withLogs: true,
+  };
+  const config = parseZooCfg(`tickTime=${TICK_MS}\ndataDir=/data\nclientPort=2181\n`);
+  const servers = [1n, 2n, 3n].map((sid) => new SimMember(sid, false, config, deps));
+  for (const server of servers) {
+    // Server 3 starts at about the time when the other two decide.
+    scheduler.after(server.sid === 3n ? 200 + below(random, 250) : below(random, 50), () => server.start());
+  }
+  const allServe = (): boolean => servers.every(({ mode }) => mode === 'leader' || mode === 'follower');
+  while (!allServe() && scheduler.runOne(2 * INIT_LIMIT * TICK_MS)) await yieldToEventLoop();
+  return { elapsedMs: scheduler.nowMs, trace };
+}
+
+test('every server of a new ensemble serves long before initLimit, whenever the last one starts', async () => {
+  const seeds = Number(process.env['SIM_SEEDS'] ?? bySuite({ regular: 200, soak: 5_000 }));
+  let abandonedElections = 0;
+  for (let seed = 1; seed <= seeds; seed++) {
+    const { elapsedMs, trace } = await startEnsemble(seed);
+    expect(elapsedMs, `seed ${seed}\n${trace.join('\n')}`).toBeLessThan(MAX_START_MS);
+    if (trace.some((line) => line.includes('has turned to another'))) abandonedElections++;
+  }
+  expect(abandonedElections, 'no seed produced the race that this test is about').toBeGreaterThan(0);
+});
