@@ -6,7 +6,8 @@
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { importsOf } from './lib/imports.mjs';
-import { report, rootFromArguments, scriptsOf, textOf } from './lib/sources.mjs';
+import { report, rootFromArguments } from './lib/check-command.mjs';
+import { scriptsOf, textOf } from './lib/sources.mjs';
 
 /** @type {Readonly<Record<string, readonly string[]>>} entry -> packages it may import */
 const entries = {

@@ -10,7 +10,8 @@ import { join, posix } from 'node:path';
 import ts from 'typescript';
 import { cyclesIn } from './lib/cycles.mjs';
 import { importsOf } from './lib/imports.mjs';
-import { filesBelow, isSource, report, rootFromArguments, scriptsOf, textOf } from './lib/sources.mjs';
+import { report, rootFromArguments } from './lib/check-command.mjs';
+import { filesBelow, isSource, scriptsOf, textOf } from './lib/sources.mjs';
 import { layerOf, layers, zoneOf, zones } from './layers.mjs';
 
 export { zones } from './layers.mjs';

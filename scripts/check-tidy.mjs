@@ -4,7 +4,8 @@
  * Must hold: an exception names a file or function that still needs it; one that no longer does fails too.
  */
 import ts from 'typescript';
-import { filesBelow, isSource, lineOf, report, rootFromArguments, scriptsOf, textOf, walk } from './lib/sources.mjs';
+import { report, rootFromArguments } from './lib/check-command.mjs';
+import { filesBelow, isSource, lineOf, scriptsOf, textOf, walk } from './lib/sources.mjs';
 import { zoneOf } from './layers.mjs';
 
 const FILE_LINES_MAX = 400;

@@ -3,9 +3,9 @@
  * Out: the text between the two markers rewritten; with `--check`, exit code 1 when it would change.
  * Must hold: nothing outside the markers is touched.
  */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { rootFromArguments, report, textOf } from './lib/sources.mjs';
+import { report, rootFromArguments } from './lib/check-command.mjs';
 import { zones } from './layers.mjs';
 
 const DOCUMENT = 'scripts/LAYERS.md';
@@ -56,7 +56,7 @@ function withTable(text) {
 /** @param {string} root @param {boolean} checkOnly @returns {string[]} */
 export function updateDocument(root, checkOnly) {
   if (!existsSync(join(root, DOCUMENT))) return [`${DOCUMENT}: missing`];
-  const text = textOf(root, DOCUMENT);
+  const text = readFileSync(join(root, DOCUMENT), 'utf8');
   const wanted = withTable(text);
   if (wanted === undefined) return [`${DOCUMENT}: the markers ${BEGIN} and ${END} are missing`];
   if (wanted === text) return [];

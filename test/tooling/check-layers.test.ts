@@ -1,14 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { judge, workspaceWith } from './workspace.ts';
 
-const layers = (files: Readonly<Record<string, string>>): { exitCode: number | null; output: string } =>
-  judge('check-layers.mjs', workspaceWith(files));
+type Files = Readonly<Record<string, string>>;
+
+// The scripts belong to another TypeScript project, so a static import would not compile.
+const script = new URL('../../scripts/check-layers.mjs', import.meta.url).href;
+const { checkLayers } = (await import(script)) as { checkLayers(root: string): { problems: string[] } };
+
+/** Calls the check directly, because each new process needs a second to load TypeScript. */
+const findProblems = (files: Files): string[] => checkLayers(workspaceWith(files)).problems;
+const runScript = (files: Files) => judge('check-layers.mjs', workspaceWith(files));
 
 const empty = 'export {};\n';
 
 describe('check-layers', () => {
   test('accepts imports that are on the list', () => {
-    const verdict = layers({
+    const verdict = runScript({
       'src/base/bytes.ts': 'export const size = 1;\n',
       'src/model/zxid.ts': "import { size } from '../base/bytes.ts';\nexport const zxid = size;\n",
       'src/ensemble/tree/changes.ts': 'export interface Change { readonly path: string }\n',
@@ -112,20 +119,18 @@ describe('check-layers', () => {
     ['something outside src', 'src/base/a.ts', "import '../../test/x.ts';", 'base may not import test/x.ts'],
   ])('refuses %s', (_what, file, text, complaint) => {
     const targets = ['base', 'wire', 'client', 'platform', 'ensemble/tree', 'view/api', 'view/pages'];
-    const verdict = layers({
+    const problems = findProblems({
       ...Object.fromEntries(targets.map((target) => [`src/${target}/x.ts`, empty])),
       'src/ensemble/server.ts': empty,
       'src/ensemble/config/other.ts': empty,
       'test/x.ts': empty,
       [file]: `${text}\n`,
     });
-    expect(verdict.output).toContain(complaint);
-    expect(verdict.output).toContain('layers: 1 problem\n');
-    expect(verdict.exitCode).toBe(1);
+    expect(problems).toEqual([expect.stringContaining(complaint)]);
   });
 
   test('reports the path of a cycle, through types and .vue files too', () => {
-    const verdict = layers({
+    const verdict = runScript({
       'src/view/pages/Home.vue': '<script setup lang="ts">\nimport { a } from \'./a.ts\';\na();\n</script>\n',
       'src/view/pages/a.ts': "import type { B } from './b.ts';\nexport const a = (): B => 1;\n",
       'src/view/pages/b.ts': "import Home from './Home.vue';\nexport type B = number;\nexport const b = Home;\n",
@@ -139,35 +144,33 @@ describe('check-layers', () => {
   });
 
   test('reports a file that imports itself, and every separate cycle once', () => {
-    const verdict = layers({
+    const problems = findProblems({
       'src/base/self.ts': "import './self.ts';\n",
       'src/base/one.ts': "import './two.ts';\n",
       'src/base/two.ts': "import './one.ts';\n",
     });
-    expect(verdict.output).toContain('import cycle: src/base/self.ts -> src/base/self.ts\n');
-    expect(verdict.output).toContain('import cycle: src/base/one.ts -> src/base/two.ts -> src/base/one.ts\n');
-    expect(verdict.output).toContain('layers: 2 problems\n');
+    expect(problems.join('\n')).toContain('import cycle: src/base/self.ts -> src/base/self.ts');
+    expect(problems.join('\n')).toContain('import cycle: src/base/one.ts -> src/base/two.ts -> src/base/one.ts');
+    expect(problems).toHaveLength(2);
   });
 
   test.each(['src/helpers/a.ts', 'src/view/helpers/a.ts', 'src/ensemble/helpers/a.ts', 'src/a.ts'])(
     'refuses %s, which no row covers',
     (file) => {
-      const verdict = layers({ [file]: empty });
-      expect(verdict.output).toContain(`${file}: no row of scripts/layers.mjs covers this file`);
-      expect(verdict.exitCode).toBe(1);
+      const problems = findProblems({ [file]: empty });
+      expect(problems.join('\n')).toContain(`${file}: no row of scripts/layers.mjs covers this file`);
     },
   );
 
   test('refuses references of a TypeScript project that differ from the table', () => {
-    const verdict = layers({
+    const problems = findProblems({
       'src/model/a.ts': empty,
       'src/model/tsconfig.json': '{ "references": [{ "path": "../base" }, { "path": "../wire" }] }',
     });
-    expect(verdict.output).toContain('src/model/tsconfig.json: references base, wire, the table says base');
-    expect(verdict.exitCode).toBe(1);
+    expect(problems.join('\n')).toContain('src/model/tsconfig.json: references base, wire, the table says base');
   });
 
   test('refuses a folder without sources, so that a wrong path cannot pass', () => {
-    expect(layers({ 'readme.txt': '' }).exitCode).toBe(1);
+    expect(findProblems({ 'readme.txt': '' })).toHaveLength(1);
   });
 });

@@ -1,14 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { judge, workspaceWith } from './workspace.ts';
 
-const tidy = (files: Readonly<Record<string, string>>): { exitCode: number | null; output: string } =>
-  judge('check-tidy.mjs', workspaceWith(files));
+type Files = Readonly<Record<string, string>>;
+
+// The scripts belong to another TypeScript project, so a static import would not compile.
+const script = new URL('../../scripts/check-tidy.mjs', import.meta.url).href;
+const { checkTidy } = (await import(script)) as { checkTidy(root: string): { problems: string[] } };
+
+/** Calls the check directly, because each new process needs a second to load TypeScript. */
+const findProblems = (files: Files): string[] => checkTidy(workspaceWith(files)).problems;
+const runScript = (files: Files) => judge('check-tidy.mjs', workspaceWith(files));
 
 const functionOf = (lines: number): string => `export function long(): void {\n${'  void 0;\n'.repeat(lines - 2)}}\n`;
 
 describe('check-tidy', () => {
   test('accepts what keeps the rules, at their limits', () => {
-    const verdict = tidy({
+    const verdict = runScript({
       'src/base/long-file.ts': `${functionOf(70)}${'export {};\n'.repeat(330)}`,
       'src/model/stat.ts':
         'export interface Stat { readonly Date: string }\nexport const at = (stat: Stat) => stat.Date;\n',
@@ -58,9 +65,14 @@ describe('check-tidy', () => {
       'Math.random: take a Random',
     ],
   ])('refuses %s', (_what, file, text, complaint) => {
-    const verdict = tidy({ [file]: text });
-    expect(verdict.output).toContain(complaint);
-    expect(verdict.output).toContain('tidy: 1 problem\n');
-    expect(verdict.exitCode).toBe(1);
+    expect(findProblems({ [file]: text })).toEqual([expect.stringContaining(complaint)]);
+  });
+
+  test('the script prints each problem and exits with 1', () => {
+    const verdict = runScript({ 'src/base/a.ts': functionOf(71) });
+    expect(verdict).toEqual({
+      exitCode: 1,
+      output: 'src/base/a.ts:1: function long has 71 lines, at most 70\ntidy: 1 problem\n',
+    });
   });
 });

@@ -13,7 +13,7 @@ describe('layers-doc', () => {
     const text = readFileSync(join(root, 'scripts/LAYERS.md'), 'utf8');
     expect(text.startsWith('# Architecture\n\n<!-- layers:begin -->\n')).toBe(true);
     expect(text.endsWith('\n<!-- layers:end -->\n\nAfter.\n')).toBe(true);
-    expect(text).toContain('| `src/model/` | base | - | yes |\n');
+    expect(text).toContain('| `src/tasks/` | base, model | - | yes |\n');
     expect(text).toContain('ensemble/tree (`changes.ts` only, types)');
     expect(text).not.toContain('old');
     expect(judge('layers-doc.mjs', root, '--check').exitCode).toBe(0);

@@ -1,5 +1,5 @@
 /**
- * Thousands of random lives of a session against a tiny model of an ensemble: requests, cancellations, changes by
+ * Random lives of a session against a tiny model of an ensemble: requests, cancellations, changes by
  * others, cuts in the middle of frames, refused connections, expiry, standing still. In every one of them:
  * each request is settled once; none is carried out twice; what says that it was not sent was not; answers come in
  * the order of asking; no more are in flight than allowed; a watch fires at most once, not without a change, before
@@ -17,6 +17,7 @@ import { EventType } from '../../../src/model/watch.ts';
 import { FakeClock, settle } from './fake-clock.ts';
 import { FakeNet } from './fake-net.ts';
 import { ModelServer } from './model-server.ts';
+import { bySuite } from '../../support/soak.ts';
 
 const PATHS = ['/a', '/b', '/c'];
 const IN_FLIGHT_MAX = 4;
@@ -207,9 +208,11 @@ async function live(seed: number): Promise<Life> {
   return life;
 }
 
-test('2,000 random lives of a session', { timeout: 120_000 }, async () => {
+const LIVES = bySuite({ regular: 400, soak: 2_000 });
+
+test('a session keeps its guarantees in random runs with faults', { timeout: 120_000 }, async () => {
   const only = process.env['ZOOSCOPE_SEED'];
-  const seeds = only === undefined ? Array.from({ length: 2_000 }, (_, i) => i + 1) : [Number(only)];
+  const seeds = only === undefined ? Array.from({ length: LIVES }, (_, i) => i + 1) : [Number(only)];
   const seen = { requests: 0, answered: 0, lost: 0, cancelled: 0, expired: 0, connections: 0, fired: 0 };
   for (const seed of seeds) {
     const life = await live(seed);
@@ -224,11 +227,11 @@ test('2,000 random lives of a session', { timeout: 120_000 }, async () => {
   }
   if (only !== undefined) return;
   // The lives must be eventful, or they prove nothing.
-  expect(seen.requests).toBeGreaterThan(40_000);
-  expect(seen.answered).toBeGreaterThan(10_000);
-  expect(seen.lost).toBeGreaterThan(3_000);
-  expect(seen.cancelled).toBeGreaterThan(300);
-  expect(seen.expired).toBeGreaterThan(100);
-  expect(seen.connections).toBeGreaterThan(6_000);
-  expect(seen.fired).toBeGreaterThan(3_000);
+  expect(seen.requests / LIVES).toBeGreaterThan(20);
+  expect(seen.answered / LIVES).toBeGreaterThan(5);
+  expect(seen.lost / LIVES).toBeGreaterThan(1.5);
+  expect(seen.cancelled / LIVES).toBeGreaterThan(0.15);
+  expect(seen.expired / LIVES).toBeGreaterThan(0.05);
+  expect(seen.connections / LIVES).toBeGreaterThan(3);
+  expect(seen.fired / LIVES).toBeGreaterThan(1.5);
 });

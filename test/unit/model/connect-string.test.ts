@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { below, seededRandom, type Random } from '../../../src/base/random.ts';
 import { CONNECT_STRING_MAX, connectProblem, readConnectString } from '../../../src/model/connect-string.ts';
+import { bySuite } from '../../support/soak.ts';
 
 const textOf = (typed: string): string => {
   const reading = readConnectString(typed);
@@ -120,7 +121,8 @@ test('whatever the text: it is refused for a reason, or its plain form means the
     '\u0000',
   ];
   let read = 0;
-  for (let round = 0; round < 20_000; round++) {
+  const rounds = bySuite({ regular: 5_000, soak: 20_000 });
+  for (let round = 0; round < rounds; round++) {
     const typed = listOf(random, 9, () => pick(random, parts)).join('');
     const first = readConnectString(typed);
     if (!first.ok) {
@@ -130,7 +132,7 @@ test('whatever the text: it is refused for a reason, or its plain form means the
     read++;
     expect(readConnectString(first.text), JSON.stringify(typed)).toEqual(first);
   }
-  expect(read).toBeGreaterThan(500);
+  expect(read).toBeGreaterThan(rounds / 40);
 });
 
 test('a port that stands where a server belongs is no server', () => {

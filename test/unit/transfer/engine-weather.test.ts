@@ -17,6 +17,7 @@ import {
   runJob,
   startJob,
 } from './engine-support.ts';
+import { bySuite } from '../../support/soak.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
 const OTHER_ACL: readonly Acl[] = [{ perms: 31, id: ALICE }];
@@ -164,50 +165,56 @@ describe.each(Object.keys(SCENES))('%s', (name) => {
     if (name === 'export') expect(end.progress.counts.create).toBe(expected?.size);
   });
 
-  test.each([1, 2, 3])('seed %i: with connections cut and sessions expired', async (seed) => {
-    const expected = await calm(name, seed);
-    const scene = await (SCENES[name] as (typeof SCENES)[string])(seed);
-    const chance = seededRandom(seed * 31);
-    let faults = 0;
-    scene.keeper.fault = () => {
-      const number = below(chance, 400);
-      if (number > 1) return null;
-      faults++;
-      return number === 0 ? 'cut' : 'expire';
-    };
-    const { end } = await runJob(scene.work, {}, { log: new MemoryLog() });
-    expect(faults).toBeGreaterThan(0);
-    expect(traces(scene)).toEqual(expected.traces);
-    expect(outcome(end)).toEqual(expected.outcome);
-  });
+  test.each(bySuite({ regular: [1], soak: [1, 2, 3] }))(
+    'seed %i: with connections cut and sessions expired',
+    async (seed) => {
+      const expected = await calm(name, seed);
+      const scene = await (SCENES[name] as (typeof SCENES)[string])(seed);
+      const chance = seededRandom(seed * 31);
+      let faults = 0;
+      scene.keeper.fault = () => {
+        const number = below(chance, 400);
+        if (number > 1) return null;
+        faults++;
+        return number === 0 ? 'cut' : 'expire';
+      };
+      const { end } = await runJob(scene.work, {}, { log: new MemoryLog() });
+      expect(faults).toBeGreaterThan(0);
+      expect(traces(scene)).toEqual(expected.traces);
+      expect(outcome(end)).toEqual(expected.outcome);
+    },
+  );
 
-  test.each([1, 2, 3, 4, 5, 6])('killed at log append %i, and gone on with', async (killAt) => {
-    const seed = 20;
-    const expected = await calm(name, seed);
-    const scene = await (SCENES[name] as (typeof SCENES)[string])(seed);
-    const random = seededRandom(seed);
-    let killed = false;
-    let lines: readonly string[] = [];
-    await new Promise<void>((resolve) => {
-      const log = new MemoryLog([], killAt, () => {
-        killed = true;
-        for (const session of scene.keeper.sessions) session.abandon();
-        if (scene.work.kind === 'export') scene.file.kill(random);
-        lines = log.lines;
-        resolve();
+  test.each(bySuite({ regular: [3], soak: [1, 2, 3, 4, 5, 6] }))(
+    'killed at log append %i, and gone on with',
+    async (killAt) => {
+      const seed = 20;
+      const expected = await calm(name, seed);
+      const scene = await (SCENES[name] as (typeof SCENES)[string])(seed);
+      const random = seededRandom(seed);
+      let killed = false;
+      let lines: readonly string[] = [];
+      await new Promise<void>((resolve) => {
+        const log = new MemoryLog([], killAt, () => {
+          killed = true;
+          for (const session of scene.keeper.sessions) session.abandon();
+          if (scene.work.kind === 'export') scene.file.kill(random);
+          lines = log.lines;
+          resolve();
+        });
+        const { job } = startJob(scene.work, {}, { log, clock: quickClock });
+        void job.run().then(() => resolve());
       });
-      const { job } = startJob(scene.work, {}, { log, clock: quickClock });
-      void job.run().then(() => resolve());
-    });
-    // Every job writes down at least what it is, and how far it is.
-    expect(killed || killAt > 2).toBe(true);
-    if (!killed) return;
-    const file = new MemoryFile(scene.file.bytes);
-    const work = scene.work.kind === 'export' ? { ...scene.work, to: file } : scene.work;
-    if (scene.work.kind !== 'export') scene.file.dead = false;
-    const { end } = await runJob(work, {}, { log: new MemoryLog(lines) });
-    expect(end.failure).toBeNull();
-    expect(traces({ ...scene, file: scene.work.kind === 'export' ? file : scene.file })).toEqual(expected.traces);
-    expect(end.state).toBe('done');
-  });
+      // Every job writes down at least what it is, and how far it is.
+      expect(killed || killAt > 2).toBe(true);
+      if (!killed) return;
+      const file = new MemoryFile(scene.file.bytes);
+      const work = scene.work.kind === 'export' ? { ...scene.work, to: file } : scene.work;
+      if (scene.work.kind !== 'export') scene.file.dead = false;
+      const { end } = await runJob(work, {}, { log: new MemoryLog(lines) });
+      expect(end.failure).toBeNull();
+      expect(traces({ ...scene, file: scene.work.kind === 'export' ? file : scene.file })).toEqual(expected.traces);
+      expect(end.state).toBe('done');
+    },
+  );
 });

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse as parseVue } from 'vue/compiler-sfc';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { HINTS } from '../../../src/contract/hints.ts';
 import { REASONS } from '../../../src/contract/reasons.ts';
 import { ErrorCode, errorText } from '../../../src/model/error-code.ts';
@@ -32,6 +32,7 @@ describe('messages', () => {
   });
 
   test('none is empty in one language only, and every one can be read by the message format', () => {
+    onTestFinished(() => void (i18n.global.locale.value = 'en'));
     for (const [language, texts] of [
       ['en', english],
       ['zh-CN', chinese],

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { seededRandom, below } from '../../../src/base/random.ts';
 import { readConnectString } from '../../../src/view/base/connect-string.ts';
 import { readPasted } from '../../../src/view/base/paste/read-pasted.ts';
+import { bySuite } from '../../support/soak.ts';
 
 const three = 'zk1.example:2181,zk2.example:2181,zk3.example:2181';
 
@@ -218,14 +219,15 @@ test('what it takes for servers is always a connect string, whatever the text', 
     '\\',
   ];
   let taken = 0;
-  for (let round = 0; round < 20_000; round++) {
+  const rounds = bySuite({ regular: 4_000, soak: 20_000 });
+  for (let round = 0; round < rounds; round++) {
     const text = Array.from({ length: 1 + below(random, 12) }, () => parts[below(random, parts.length)]).join('');
     const connectString = readPasted(text)?.connectString ?? null;
     if (connectString === null) continue;
     taken++;
     expect(readConnectString(connectString), text).toMatchObject({ ok: true });
   }
-  expect(taken).toBeGreaterThan(500);
+  expect(taken).toBeGreaterThan(rounds / 40);
 });
 
 test('a long file takes no longer than its length', () => {

@@ -5,8 +5,9 @@ import { below, seededRandom } from '../../../src/base/random.ts';
 import { WireError } from '../../../src/model/errors.ts';
 import { mutate } from '../../support/mutate.ts';
 import { bytesOf, codecsOf, loadVectors, readAll } from './vectors.ts';
+import { bySuite } from '../../support/soak.ts';
 
-const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? 150_000);
+const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? bySuite({ regular: 30_000, soak: 150_000 }));
 
 test.each([1, 2])('spoiled frames, seed %i', (seed) => {
   const random = seededRandom(seed);

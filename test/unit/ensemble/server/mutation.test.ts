@@ -10,8 +10,9 @@ import { framed, mutate } from '../../../support/mutate.ts';
 import { connectRequestPayload } from '../../../support/raw-client.ts';
 import { bytesOf, loadVectors } from '../../wire/vectors.ts';
 import { Harness, settle } from './harness.ts';
+import { bySuite } from '../../../support/soak.ts';
 
-const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? 60_000);
+const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? bySuite({ regular: 6_000, soak: 60_000 }));
 const PER_CONNECTION = 60;
 const BYTES_KEPT_MAX = 60 * 1024 * 1024;
 

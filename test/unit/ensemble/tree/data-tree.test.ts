@@ -10,6 +10,7 @@ import { JuteReader } from '../../../../src/wire/jute/jute-reader.ts';
 import { SimpleTree } from './simple-tree.ts';
 import { TxnMaker } from './txn-maker.ts';
 import { walkTree } from './walk.ts';
+import { bySuite } from '../../../support/soak.ts';
 
 const newTree = (): DataTree => new DataTree({ extendedTypes: true, digestEnabled: true, hashSeed: 5 });
 
@@ -37,7 +38,7 @@ const create = (path: string, more: CreateMore = {}): TxnBody => ({
 });
 
 describe('against the simple tree', () => {
-  test.each([1, 2, 3, 4, 5, 6])('seed %i', (seed) => {
+  test.each(bySuite({ regular: [2], soak: [1, 2, 3, 4, 5, 6] }))('seed %i', (seed) => {
     const tree = newTree();
     const simple = new SimpleTree();
     const maker = new TxnMaker(seededRandom(seed), tree, { nodesMax: seed * 60, oldForms: true });

@@ -4,12 +4,12 @@ import { copyFileSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { connect, createServer } from 'node:tls';
 import { beforeAll, expect, test } from 'vitest';
-import { readTlsSettings } from '../../../../src/ensemble/config/tls-settings.ts';
-import { Unreadable } from '../../../../src/platform/key-files/contents.ts';
-import { readPkcs12 } from '../../../../src/platform/key-files/pkcs12.ts';
-import { loadSecureOptions } from '../../../../src/platform/tls/stores.ts';
-import { Authority, type Certificate } from '../../../support/certificates.ts';
-import { describeWith } from '../../../support/requirements.ts';
+import { readTlsSettings } from '../../src/ensemble/config/tls-settings.ts';
+import { Unreadable } from '../../src/platform/key-files/contents.ts';
+import { readPkcs12 } from '../../src/platform/key-files/pkcs12.ts';
+import { loadSecureOptions } from '../../src/platform/tls/stores.ts';
+import { Authority, type Certificate } from '../support/certificates.ts';
+import { describeWith } from '../support/requirements.ts';
 
 describeWith(['openssl'], 'stores of keys and certificates', () => {
   let authority: Authority;

@@ -3,9 +3,9 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { identityOf, readKeyFile } from '../../../src/platform/key-files/key-file.ts';
-import { Authority, type Certificate } from '../../support/certificates.ts';
-import { describeWith } from '../../support/requirements.ts';
+import { identityOf, readKeyFile } from '../../src/platform/key-files/key-file.ts';
+import { Authority, type Certificate } from '../support/certificates.ts';
+import { describeWith } from '../support/requirements.ts';
 
 const PASSWORD = 'open sesame';
 const BEGIN = /-----BEGIN/g;
@@ -23,7 +23,7 @@ function read(
 
 /** Made by keytool once: it takes seconds. */
 const stored = (name: string): Uint8Array =>
-  new Uint8Array(readFileSync(new URL(`../../vectors/key-files/${name}`, import.meta.url)));
+  new Uint8Array(readFileSync(new URL(`../vectors/key-files/${name}`, import.meta.url)));
 
 const utf16 = (text: string): Uint8Array =>
   Uint8Array.from([0xff, 0xfe, ...new Uint8Array(Buffer.from(text, 'utf16le'))]);

@@ -5,14 +5,14 @@ import { readFileSync } from 'node:fs';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { connect as connectTls, type ConnectionOptions, type TLSSocket } from 'node:tls';
 import { afterEach, beforeAll, expect, test } from 'vitest';
-import { seededRandom } from '../../../../src/base/random.ts';
-import { readTlsSettings } from '../../../../src/ensemble/config/tls-settings.ts';
-import type { HandshakeGate, Listener, TlsListening } from '../../../../src/ensemble/clients/listener.ts';
-import { certificateOwner } from '../../../../src/ensemble/processors/auth/x509/principal-name.ts';
-import { nodeListen } from '../../../../src/platform/server/node-listener.ts';
-import { tlsDoor } from '../../../../src/platform/tls/tls-door.ts';
-import { Authority, type Certificate } from '../../../support/certificates.ts';
-import { describeWith } from '../../../support/requirements.ts';
+import { seededRandom } from '../../src/base/random.ts';
+import { readTlsSettings } from '../../src/ensemble/config/tls-settings.ts';
+import type { HandshakeGate, Listener, TlsListening } from '../../src/ensemble/clients/listener.ts';
+import { certificateOwner } from '../../src/ensemble/processors/auth/x509/principal-name.ts';
+import { nodeListen } from '../../src/platform/server/node-listener.ts';
+import { tlsDoor } from '../../src/platform/tls/tls-door.ts';
+import { Authority, type Certificate } from '../support/certificates.ts';
+import { describeWith } from '../support/requirements.ts';
 
 describeWith(['openssl'], 'the door of a port for TLS', () => {
   let authority: Authority;
