@@ -1,86 +1,88 @@
-/**
- * The test suites. `npx vitest run --project unit` runs one; its JSON report goes to out/test-results/<project>.json,
- * which is what scripts/test.mjs adds up.
- */
+/** The test suites. CONTRIBUTING.md says which command runs which of them. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, sep } from 'node:path';
 import vue from '@vitejs/plugin-vue';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import { addToolsToPath } from './scripts/testing/tools.mjs';
 
-/** The name after `--project`, or `all` when several or none are chosen. */
-function chosenProject(argv: readonly string[]): string {
-  const names = argv.flatMap((argument, index) => {
-    if (argument.startsWith('--project=')) return [argument.slice('--project='.length)];
-    return argument === '--project' ? [argv[index + 1] ?? 'all'] : [];
-  });
-  const only = names.length === 1 ? names[0] : undefined;
-  return only !== undefined && /^[a-z0-9-]+$/.test(only) ? only : 'all';
-}
-
-const soakFiles = process.env['ZOOSCOPE_SOAK'] === '1' ? [] : ['**/*.soak.test.ts'];
+addToolsToPath();
 
 const seconds = (count: number): number => count * 1000;
 
+const soakFiles = process.env['ZOOSCOPE_SOAK'] === '1' ? [] : ['**/*.soak.test.ts'];
+
+const UNIT_FOLDERS = ['test/unit', 'test/tooling', 'test/contract'];
+/** Unit tests share processes, so that each module is loaded once. A file that uses one of these gets its own. */
+const NEEDS_OWN_PROCESS = /\bvi\.(mock|doMock|resetModules|stubGlobal)\b|memoryUsage|electron-stand-in|carriers\.ts/;
+const isolatedUnitFiles = UNIT_FOLDERS.flatMap((folder) =>
+  readdirSync(join(import.meta.dirname, folder), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.test.ts'))
+    .map((file) => `${folder}/${file.replaceAll(sep, '/')}`)
+    .filter((file) => NEEDS_OWN_PROCESS.test(readFileSync(join(import.meta.dirname, file), 'utf8'))),
+);
+
+/** These need only Node, but take too long for `npm test`: long simulations, and the tests of the static checks. */
+const extendedFiles = [
+  'test/sim/**/planted*.test.ts',
+  'test/sim/{week,undo}.test.ts',
+  'test/sim/quorum/{ensemble,first-start}.test.ts',
+  'test/tooling/{check-*,layers-doc}.test.ts',
+];
+
+const unitOptions = { testTimeout: seconds(20), hookTimeout: seconds(30), unstubEnvs: true };
+/** Simulations run on simulated time, so this limit only ends one that hangs. */
+const simOptions = { testTimeout: seconds(3_600), hookTimeout: seconds(3_600) };
+/** A larger young generation makes these allocation-heavy tests spend less time in garbage collection. */
+const sharedProcess = { isolate: false, execArgv: ['--max-semi-space-size=64', '--single-threaded-gc'] };
+const javaSetup = ['test/support/java-classes.ts'];
+
+type SuiteOptions = NonNullable<TestProjectInlineConfiguration['test']>;
+
+function defineSuite(name: string, include: string[], options: SuiteOptions): TestProjectInlineConfiguration {
+  return { extends: true, test: { ...options, name, include, exclude: [...(options.exclude ?? []), ...soakFiles] } };
+}
+
 export default defineConfig({
+  plugins: [vue()],
   test: {
-    // On two processors. Tests on real servers mostly wait for ticks and timeouts.
-    maxWorkers: chosenProject(process.argv) === 'interop' ? 3 : 2,
-    // No test writes to the keychain of whoever runs it.
-    env: { ZOOSCOPE_KEYCHAIN: 'no' },
-    reporters: ['default', 'json'],
-    outputFile: { json: `out/test-results/${chosenProject(process.argv)}.json` },
+    maxWorkers: '100%',
+    env: {
+      // No test may write to the contributor's keychain.
+      ZOOSCOPE_KEYCHAIN: 'no',
+      // Extra CA certificates triple the start time of Node. Tests that use the npm registry restore the setting.
+      NODE_EXTRA_CA_CERTS: '',
+      ZOOSCOPE_EXTRA_CA_CERTS: process.env['NODE_EXTRA_CA_CERTS'] ?? '',
+    },
+    coverage: {
+      include: ['src/**/*.{ts,vue}'],
+      reporter: ['text-summary', 'html', 'lcovonly'],
+      reportsDirectory: 'out/coverage',
+      reportOnFailure: true,
+    },
     projects: [
-      {
-        plugins: [vue()],
-        test: {
-          name: 'unit',
-          include: ['test/unit/**/*.test.ts', 'test/tooling/**/*.test.ts', 'test/contract/**/*.test.ts'],
-          testTimeout: seconds(20),
-          hookTimeout: seconds(30),
-        },
-      },
-      {
-        test: {
-          name: 'interop',
-          include: ['test/interop/**/*.test.ts'],
-          exclude: soakFiles,
-          globalSetup: ['test/support/java-classes.ts'],
-          testTimeout: seconds(240),
-          hookTimeout: seconds(300),
-        },
-      },
-      {
-        test: {
-          name: 'e2e',
-          include: ['test/e2e/**/*.test.ts'],
-          exclude: soakFiles,
-          globalSetup: ['test/support/java-classes.ts'],
-          testTimeout: seconds(120),
-          hookTimeout: seconds(150),
-        },
-      },
-      {
-        test: {
-          name: 'desktop',
-          include: ['test/desktop/**/*.test.ts'],
-          testTimeout: seconds(180),
-        },
-      },
-      {
-        test: {
-          name: 'sheet',
-          include: ['test/sheet/*.test.ts'],
-          testTimeout: seconds(180),
-          hookTimeout: seconds(180),
-        },
-      },
-      {
-        test: {
-          name: 'sim',
-          include: ['test/sim/**/*.test.ts'],
-          // Their time is simulated, and `npm test` lets all others go first: these only end what hangs.
-          testTimeout: seconds(3_600),
-          hookTimeout: seconds(3_600),
-        },
-      },
+      defineSuite(
+        'unit',
+        UNIT_FOLDERS.map((folder) => `${folder}/**/*.test.ts`),
+        { ...unitOptions, ...sharedProcess, exclude: [...isolatedUnitFiles, ...extendedFiles] },
+      ),
+      defineSuite('unit-isolated', isolatedUnitFiles, unitOptions),
+      defineSuite('sim', ['test/sim/**/*.test.ts'], { ...simOptions, ...sharedProcess, exclude: extendedFiles }),
+      defineSuite('extended', extendedFiles, simOptions),
+      defineSuite('smoke', ['test/smoke/*.test.ts'], { testTimeout: seconds(120), hookTimeout: seconds(150) }),
+      defineSuite('interop', ['test/interop/**/*.test.ts'], {
+        globalSetup: javaSetup,
+        testTimeout: seconds(240),
+        hookTimeout: seconds(300),
+      }),
+      // Browser test files share processes, so that each worker keeps its browser and the page's compiled scripts.
+      defineSuite('e2e', ['test/e2e/**/*.test.ts'], {
+        isolate: false,
+        globalSetup: javaSetup,
+        testTimeout: seconds(120),
+        hookTimeout: seconds(150),
+      }),
+      defineSuite('desktop', ['test/desktop/**/*.test.ts'], { testTimeout: seconds(180) }),
+      defineSuite('sheet', ['test/sheet/*.test.ts'], { testTimeout: seconds(180), hookTimeout: seconds(180) }),
     ],
   },
 });

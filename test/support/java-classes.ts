@@ -10,6 +10,8 @@ import { has, partsAreMandatory } from './requirements.ts';
 import { startServers } from './server-group.ts';
 
 export async function setup(): Promise<void> {
+  // Two suites of one run share the archive.
+  if (process.env['ZOOSCOPE_JAVA_CLASSES'] !== undefined) return;
   if (!partsAreMandatory() || !has('java', 'zookeeper')) return;
   const archive = join(temporaryDirectory(), 'zookeeper.jsa');
   const member = { kind: 'apache', launcher: apacheLauncher } as const;

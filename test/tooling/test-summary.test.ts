@@ -1,34 +1,101 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 
-interface TestSummary {
-  findFlakyTests(root: string, firstRun: object[], retry: object[]): string[];
-  formatTimings(root: string, stageMs: Map<string, number>, files: object[]): string[];
+interface Run {
+  files: object[];
+  errors: string[];
+}
+interface Merged {
+  run: Run;
+  flaky: object[];
+}
+interface Summary {
+  selectFilesToRetry(run: Run): string[];
+  mergeRetry(first: Run, retry: Run): Merged;
+  summarize(results: Merged & { stageMs: Map<string, number>; failedStages: string[] }): {
+    text: string;
+    passed: boolean;
+  };
 }
 
 // The scripts belong to another TypeScript project, so a static import would not compile.
-const script = new URL('../../scripts/lib/test-summary.mjs', import.meta.url).href;
-const { findFlakyTests, formatTimings } = (await import(script)) as TestSummary;
+const script = new URL('../../scripts/testing/summary.mjs', import.meta.url).href;
+const { selectFilesToRetry, mergeRetry, summarize } = (await import(script)) as Summary;
 
-function file(name: string, status: string, tests: Record<string, string>, endTime = 0) {
-  const assertionResults = Object.entries(tests).map(([fullName, result]) => ({ fullName, status: result }));
-  return { name: `/repo/${name}`, status, startTime: 0, endTime, assertionResults };
+function file(path: string, states: Record<string, string>, overrides: object = {}): object {
+  const tests = Object.entries(states).map(([name, state]) => ({ name, state, errors: [] }));
+  return { path, suite: 'interop', durationMs: 0, tests, errors: [], ...overrides };
 }
 
-test('only a test that failed first and passed on retry is flaky', () => {
-  const first = [
-    file('a', 'failed', { stable: 'passed', flaky: 'failed', broken: 'failed' }),
-    file('setup', 'failed', { any: 'skipped' }),
-  ];
-  const retry = [
-    file('a', 'failed', { stable: 'passed', flaky: 'passed', broken: 'failed' }),
-    file('setup', 'passed', { any: 'passed' }),
-  ];
-  expect(findFlakyTests('/repo', first, retry)).toEqual(['a > flaky', 'setup']);
+const runOf = (...files: object[]): Run => ({ files, errors: [] });
+
+function report({ run, flaky = [] }: { run: Run; flaky?: object[] }, failedStages: string[] = []) {
+  const { text, passed } = summarize({ run, flaky, stageMs: new Map([['build', 61_400]]), failedStages });
+  const lines = text.split('\n').map((line) => line.trim());
+  return { lines, passed, flaky: lines.filter((line) => line.startsWith('flaky')), last: lines.at(-1) };
+}
+
+describe('retries', () => {
+  test('only failed server and browser files are retried', () => {
+    const suites = ['unit', 'unit-isolated', 'sim', 'extended', 'smoke', 'interop', 'e2e'];
+    const files = suites.map((suite) => file(suite, { one: 'failed' }, { suite }));
+    expect(selectFilesToRetry(runOf(...files, file('fine', { one: 'passed' })))).toEqual(['interop', 'e2e']);
+  });
+
+  test('nothing is retried when more than eight files fail', () => {
+    const files = Array.from({ length: 9 }, (_, index) => file(`f${index}`, { one: 'failed' }));
+    expect(selectFilesToRetry(runOf(...files))).toEqual([]);
+  });
+
+  test('what passes only on retry is listed as flaky directly above the last line', () => {
+    const first = runOf(
+      file('a', { stable: 'passed', racy: 'failed' }),
+      file('hook', { any: 'skipped' }, { errors: ['no server'] }),
+    );
+    const retry = runOf(file('a', { stable: 'passed', racy: 'passed' }), file('hook', { any: 'passed' }));
+    const { lines, passed } = report(mergeRetry(first, retry));
+    expect(lines.slice(-3)).toEqual([
+      'flaky (passed on retry): a > racy',
+      'flaky (passed on retry): hook',
+      'tests: 3 passed, 0 failed, 0 skipped',
+    ]);
+    expect(lines).toContain('no server');
+    expect(passed).toBe(true);
+  });
+
+  test.each([
+    ['fails again', [file('a', { one: 'failed' })]],
+    ['is skipped because a hook fails', [file('a', { one: 'skipped' }, { errors: ['no server'] })]],
+    ['is missing from the retry', []],
+  ])('a test that %s fails the run and is not called flaky', (_case, retried) => {
+    const merged = mergeRetry(runOf(file('a', { one: 'failed' })), runOf(...retried));
+    expect(report(merged)).toMatchObject({ passed: false, flaky: [] });
+  });
+
+  test('a successful retry does not hide an error that belongs to no file', () => {
+    const first = { files: [file('a', { one: 'failed' })], errors: ['a worker crashed'] };
+    const merged = mergeRetry(first, runOf(file('a', { one: 'passed' })));
+    expect(report(merged)).toMatchObject({ passed: false, last: 'tests: 1 passed, 1 failed, 0 skipped' });
+  });
 });
 
-test('the timings list each stage and the ten slowest files, slowest first', () => {
-  const files = Array.from({ length: 12 }, (_, index) => file(`f${index}`, 'passed', {}, index * 1000));
-  const lines = formatTimings('/repo', new Map([['unit', 61_400]]), files).map((line) => line.trim());
-  expect(lines.slice(1, 4)).toEqual(['61 s  unit', 'slowest files:', '11 s  f11']);
-  expect(lines.at(-1)).toBe('2 s  f2');
+describe('the summary', () => {
+  test('a failed check counts as a failure', () => {
+    expect(report({ run: runOf(file('a', { one: 'passed', two: 'skipped' })) }, ['lint'])).toMatchObject({
+      passed: false,
+      last: 'tests: 1 passed, 1 failed, 1 skipped',
+    });
+  });
+
+  test('a run without tests fails', () => {
+    expect(report({ run: runOf() })).toMatchObject({ passed: false, last: 'tests: 0 passed, 1 failed, 0 skipped' });
+  });
+
+  test('it lists each stage, each suite and the ten slowest files', () => {
+    const files = Array.from({ length: 12 }, (_, i) => file(`f${i}`, { one: 'passed' }, { durationMs: i * 1000 }));
+    const { lines } = report({ run: runOf(...files) });
+    expect(lines).toContain('61 s  build');
+    expect(lines).toContain('66 s  interop: 12 passed, 0 failed, 0 skipped');
+    const slowest = lines.filter((line) => / s {2}f\d+$/.test(line));
+    expect([slowest.length, slowest[0], slowest.at(-1)]).toEqual([10, '11 s  f11', '2 s  f2']);
+  });
 });

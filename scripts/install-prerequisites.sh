@@ -1,0 +1,72 @@
+#!/usr/bin/env bash
+# Installs what `npm run test:all` and `npm run test:soak` need on Debian or Ubuntu, then runs `npm ci`.
+# It uses sudo if it is not run as root. `npm test` needs none of this.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+has() { command -v "$1" >/dev/null; }
+as_root() { if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi; }
+
+for program in apt-get node npm; do
+  has "$program" || { echo "$0: $program was not found. This script needs Debian or Ubuntu, and Node 20.19 or newer." >&2; exit 1; }
+done
+
+# Apache ZooKeeper and its clients. Some tests run Java source files, which needs the JDK.
+packages=(zookeeper python3-kazoo libcurator-recipes-java libcurator-discovery-java)
+has javac || packages+=(default-jdk-headless)
+# The codecs with which Java programs write their values.
+packages+=(libzstd-jni-java liblz4-java libsnappy-java libmsgpack-java libprotobuf-java)
+# A browser, a display and fonts for the Chinese screens.
+has chromium || has chromium-browser || has google-chrome || packages+=(chromium)
+packages+=(xvfb fonts-noto-cjk)
+# The headless shell runs the browser tests faster. Ubuntu does not package it.
+grep -qx 'ID=debian' /etc/os-release && packages+=(chromium-headless-shell)
+# TLS, SSH, a Kerberos realm with a skewed clock, and the compiler for the npm package kerberos.
+packages+=(openssl openssh-client openssh-server krb5-kdc krb5-admin-server krb5-user libfaketime libkrb5-dev g++ make)
+# The manual's examples, promtool, and the locks that the soak run compares with ours.
+packages+=(git jq curl prometheus sqlite3 redis-server)
+
+missing=()
+for package in "${packages[@]}"; do
+  [ "$(dpkg-query -W -f='${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing+=("$package")
+done
+
+# The tests start their own servers on free ports. This file stops the packages from starting their services now.
+policy=/usr/sbin/policy-rc.d
+install_packages() (
+  if [ ! -e "$policy" ]; then
+    trap 'as_root rm -f "$policy"' EXIT
+    printf '#!/bin/sh\nexit 101\n' | as_root tee "$policy" >/dev/null
+    as_root chmod 755 "$policy"
+  fi
+  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@"
+)
+
+if [ "${#missing[@]}" -gt 0 ]; then
+  as_root apt-get update
+  install_packages "${missing[@]}"
+  # The packages also enable their services for the next boot. Undo that for those that this script installed.
+  if [ -d /run/systemd/system ]; then
+    for package in "${missing[@]}"; do
+      case $package in
+        openssh-server) as_root systemctl disable ssh.service ssh.socket || true ;;
+        krb5-kdc | krb5-admin-server | prometheus | redis-server) as_root systemctl disable "$package" || true ;;
+      esac
+    done
+  fi
+fi
+
+# Debian's kubectl is old, and neither distribution packages actionlint. scripts/testing/tools.mjs finds this folder.
+tools=${XDG_CACHE_HOME:-$HOME/.cache}/zooscope-tools
+if has micromamba; then
+  if [ ! -x "$tools/bin/kubectl" ] || [ ! -x "$tools/bin/actionlint" ]; then
+    micromamba create -q -y -p "$tools/env" -c conda-forge 'kubernetes-client=1.34' actionlint
+    mkdir -p "$tools/bin"
+    ln -sf "$tools/env/bin/kubectl" "$tools/env/bin/actionlint" "$tools/bin/"
+  fi
+elif ! has kubectl && ! install_packages kubernetes-client; then
+  echo "$0: kubectl is not packaged for this system. Install it yourself, or the Kubernetes tests are skipped." >&2
+fi
+
+# Compile kerberos against the headers that come with Node, so that the install needs only the npm registry.
+npm_config_build_from_source=true npm_config_nodedir=$(node -p 'path.resolve(process.execPath, "../..")') npm ci

@@ -1,0 +1,128 @@
+/** Decides which test files may be retried, counts the results and formats the summary of scripts/test.mjs. */
+
+/** @typedef {{ name: string, state: string, errors: string[] }} TestResult */
+/**
+ * @typedef {object} FileResult
+ * @property {string} path relative to the repository, with forward slashes
+ * @property {string} suite the Vitest project
+ * @property {number} durationMs
+ * @property {TestResult[]} tests
+ * @property {string[]} errors errors outside a test: imports, hooks and unhandled rejections
+ */
+/**
+ * @typedef {object} RunResult
+ * @property {FileResult[]} files
+ * @property {string[]} errors errors that belong to no file
+ */
+
+/** These suites depend on real processes and real time. A failure in any other suite is a defect. */
+const RETRIABLE_SUITES = ['interop', 'e2e'];
+/** More failed files than this have a common cause, and a retry would only waste time. */
+const MAX_RETRIED_FILES = 8;
+const SLOWEST_FILES = 10;
+const MAX_LISTED_FAILURES = 10;
+const MAX_FAILURE_LENGTH = 3_000;
+
+/** @param {FileResult} file */
+function listFailures({ path, tests, errors }) {
+  const failedTests = tests.filter(({ state }) => state === 'failed');
+  return [
+    ...failedTests.map((test) => ({ name: `${path} > ${test.name}`, errors: test.errors })),
+    ...(errors.length > 0 ? [{ name: path, errors }] : []),
+  ];
+}
+
+/** @param {RunResult} run @returns {string[]} the paths of the files that get their one retry */
+export function selectFilesToRetry({ files }) {
+  const failed = files.filter((file) => RETRIABLE_SUITES.includes(file.suite) && listFailures(file).length > 0);
+  return failed.length > MAX_RETRIED_FILES ? [] : failed.map(({ path }) => path);
+}
+
+/**
+ * Replaces the results of the retried files, and lists as flaky what failed only the first time.
+ * @param {RunResult} first
+ * @param {RunResult} retry
+ */
+export function mergeRetry(first, retry) {
+  /** @param {FileResult} file */
+  const latest = (file) => retry.files.find(({ path }) => path === file.path) ?? file;
+  const files = first.files.map((file) => ({ ...latest(file), durationMs: file.durationMs }));
+  const stillFailing = new Set(files.flatMap(listFailures).map(({ name }) => name));
+  // A test that the retry skipped because a hook failed has not passed.
+  const flaky = first.files
+    .filter((file) => latest(file).errors.length === 0)
+    .flatMap(listFailures)
+    .filter(({ name }) => !stillFailing.has(name));
+  return { run: { files, errors: [...first.errors, ...retry.errors] }, flaky };
+}
+
+/** @param {readonly FileResult[]} files */
+function countTests(files) {
+  const states = files.flatMap(({ tests }) => tests.map(({ state }) => state));
+  return {
+    passed: states.filter((state) => state === 'passed').length,
+    failed: files.flatMap(listFailures).length,
+    skipped: states.filter((state) => state !== 'passed' && state !== 'failed').length,
+  };
+}
+
+/** @param {ReturnType<typeof countTests>} count */
+const formatCount = ({ passed, failed, skipped }) => `${passed} passed, ${failed} failed, ${skipped} skipped`;
+
+/** @param {number} ms @param {string} label */
+const formatRow = (ms, label) => `${(ms / 1000).toFixed(0).padStart(6)} s  ${label}`;
+
+/** @param {readonly FileResult[]} files @param {ReadonlyMap<string, number>} stageMs */
+function formatTimings(files, stageMs) {
+  const suites = [...new Set(files.map(({ suite }) => suite))].sort().map((suite) => {
+    const own = files.filter((file) => file.suite === suite);
+    const totalMs = own.reduce((sum, { durationMs }) => sum + durationMs, 0);
+    return formatRow(totalMs, `${suite}: ${formatCount(countTests(own))}`);
+  });
+  const slowest = [...files].sort((a, b) => b.durationMs - a.durationMs).slice(0, SLOWEST_FILES);
+  return [
+    'elapsed time per stage (stages overlap):',
+    ...[...stageMs].map(([stage, ms]) => formatRow(ms, stage)),
+    'time per suite (the sum of its files, which run in parallel):',
+    ...suites,
+    'slowest files:',
+    ...slowest.map(({ path, durationMs }) => formatRow(durationMs, path)),
+  ];
+}
+
+/** @param {string} label @param {ReturnType<typeof listFailures>} failures */
+const formatDetails = (label, failures) =>
+  failures
+    .slice(0, MAX_LISTED_FAILURES)
+    .map(({ name, errors }) => `\n${label}: ${name}\n${errors.join('\n').slice(0, MAX_FAILURE_LENGTH)}`);
+
+/**
+ * Builds the end of the log. It repeats the failures, because a long log is often read only from its end.
+ * @param {object} results
+ * @param {RunResult} results.run
+ * @param {ReturnType<typeof listFailures>} results.flaky
+ * @param {ReadonlyMap<string, number>} results.stageMs
+ * @param {readonly string[]} results.failedStages checks and builds that failed; each counts as one failure
+ * @returns {{ text: string, passed: boolean }}
+ */
+export function summarize({ run, flaky, stageMs, failedStages }) {
+  const count = countTests(run.files);
+  const errors = [...run.errors];
+  if (count.passed + count.failed + errors.length + failedStages.length === 0) errors.push('No test was run.');
+  const failures = [
+    ...failedStages.map((name) => ({ name, errors: [`The output is above, under "--- ${name}".`] })),
+    ...errors.map((error) => ({ name: 'the test run', errors: [error] })),
+    ...run.files.flatMap(listFailures),
+  ];
+  const unlisted = failures.length - MAX_LISTED_FAILURES;
+  const lines = [
+    ...formatTimings(run.files, stageMs),
+    ...formatDetails('first attempt failed', flaky),
+    ...formatDetails('failed', failures),
+    ...(unlisted > 0 ? [`\n${unlisted} more failures are listed above.`] : []),
+    '',
+    ...flaky.map(({ name }) => `flaky (passed on retry): ${name}`),
+    `tests: ${formatCount({ ...count, failed: failures.length })}`,
+  ];
+  return { text: lines.join('\n'), passed: failures.length === 0 };
+}
