@@ -1,6 +1,7 @@
 /**
  * Lint rules by layer. Directions between layers are held by scripts/check-layers.mjs, sizes and names by
- * scripts/check-tidy.mjs, types by the compiler: here is what none of those sees.
+ * scripts/check-tidy.mjs, types by the compiler: here is what none of those sees. The rules that need
+ * type information are in .oxlintrc.json, because Oxlint runs them many times faster.
  */
 import tseslint from 'typescript-eslint';
 import vue from 'eslint-plugin-vue';
@@ -132,21 +133,6 @@ const inTypeScript = {
   '@typescript-eslint/no-wrapper-object-types': 'error',
 };
 
-/** Rules that need types: what is forgotten here costs a hung session later. */
-const withTypes = {
-  '@typescript-eslint/await-thenable': 'error',
-  '@typescript-eslint/no-array-delete': 'error',
-  '@typescript-eslint/no-base-to-string': 'error',
-  '@typescript-eslint/no-floating-promises': 'error',
-  '@typescript-eslint/no-for-in-array': 'error',
-  '@typescript-eslint/no-misused-promises': 'error',
-  '@typescript-eslint/only-throw-error': 'error',
-  '@typescript-eslint/prefer-promise-reject-errors': 'error',
-  '@typescript-eslint/return-await': ['error', 'error-handling-correctness-only'],
-  '@typescript-eslint/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],
-  '@typescript-eslint/unbound-method': 'error',
-};
-
 export default tseslint.config(
   { ignores: ['out/**', 'dist/**', '**/node_modules/**'] },
   { linterOptions: { reportUnusedDisableDirectives: 'error' } },
@@ -155,11 +141,6 @@ export default tseslint.config(
     plugins: { '@typescript-eslint': tseslint.plugin },
     languageOptions: { parser: tseslint.parser, ecmaVersion: 2023, sourceType: 'module' },
     rules: { ...everywhere, ...inTypeScript },
-  },
-  {
-    files: ['src/**/*.ts', 'test/**/*.ts'],
-    languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
-    rules: withTypes,
   },
   {
     files: ['src/**/*.ts', 'src/**/*.vue'],
@@ -186,7 +167,7 @@ export default tseslint.config(
   },
   {
     files: ['test/**/*.ts'],
-    rules: { '@typescript-eslint/no-non-null-assertion': 'off', '@typescript-eslint/unbound-method': 'off' },
+    rules: { '@typescript-eslint/no-non-null-assertion': 'off' },
   },
   ...vue.configs['flat/essential'].map((config) => ({ ...config, files: ['src/**/*.vue'] })),
   {

@@ -9,7 +9,7 @@ import { direct, type Access } from '../contract/access.ts';
 import { PROFILE_DEFAULTS, type ProfileEnvironment } from '../contract/connections.ts';
 import type { LabOptions } from '../contract/local-ensemble.ts';
 import type { StartChoice } from './app/app-service.ts';
-import { type WindowDesk } from './app/window-desk.ts';
+import type { WindowDesk } from './app/window-desk.ts';
 import type { Handlers, ServiceEvent } from './context.ts';
 import { allHandlers } from './handlers.ts';
 import type { AccessSecrets, Ports } from './ports.ts';

@@ -23,7 +23,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** Ends the reading of a line. */
 function refuse(reason: string): never {
-  // eslint-disable-next-line @typescript-eslint/only-throw-error -- never leaves this folder
+  // oxlint-disable-next-line typescript/only-throw-error -- never leaves this folder
   throw new LineProblem(reason);
 }
 
