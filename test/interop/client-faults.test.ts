@@ -58,14 +58,20 @@ for (const topology of topologies.filter((each) => each.serverCount === 1)) {
       expect(seen.lines).toEqual([`NodeDataChanged ${path}`]);
     });
 
-    test('4 ms of round trip: 2,000 reads are pipelined', async () => {
+    test('reads are pipelined: many are sent before the first reply arrives', async () => {
       await using proxy = await proxyTo();
-      proxy.setLatency(2);
       const zk = await readyClient(proxy.connectString);
-      const start = performance.now();
-      await Promise.all(Array.from({ length: 2_000 }, () => zk.exists('/f')));
-      // One after the other it would take 8 s at the very least.
-      expect(performance.now() - start).toBeLessThan(4_000);
+      proxy.blackhole('toClient');
+      const bytesBefore = proxy.counters().bytesToServer;
+      const reads = Promise.all(Array.from({ length: 2_000 }, () => zk.exists('/f')));
+      // A request has a length, an xid, an opcode, the path with its length, and the watch flag.
+      const requestBytes = 4 + 4 + 4 + (4 + '/f'.length) + 1;
+      await until(
+        '100 requests reach the server',
+        () => proxy.counters().bytesToServer - bytesBefore >= 100 * requestBytes,
+      );
+      await proxy.heal();
+      expect(await reads).toHaveLength(2_000);
     });
 
     test('a cut: what was sent is lost, the session and its ephemerals live on, watches fire once', async () => {
