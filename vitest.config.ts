@@ -1,5 +1,6 @@
 /** The test suites. CONTRIBUTING.md says which command runs which of them. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join, sep } from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
@@ -11,7 +12,7 @@ const seconds = (count: number): number => count * 1000;
 
 const soakFiles = process.env['ZOOSCOPE_SOAK'] === '1' ? [] : ['**/*.soak.test.ts'];
 
-const UNIT_FOLDERS = ['test/unit', 'test/tooling', 'test/contract'];
+const UNIT_FOLDERS = ['test/unit', 'test/tooling', 'test/contract', 'test/sim'];
 /** Unit tests share processes, so that each module is loaded once. A file that uses one of these gets its own. */
 const NEEDS_OWN_PROCESS = /\bvi\.(mock|doMock|resetModules|stubGlobal)\b|memoryUsage|electron-stand-in|carriers\.ts/;
 const isolatedUnitFiles = UNIT_FOLDERS.flatMap((folder) =>
@@ -26,6 +27,7 @@ const extendedFiles = [
   'test/sim/**/planted*.test.ts',
   'test/sim/{week,undo}.test.ts',
   'test/sim/quorum/{ensemble,first-start}.test.ts',
+  'test/unit/transfer/engine-weather.test.ts',
   'test/tooling/{check-*,layers-doc}.test.ts',
 ];
 
@@ -45,7 +47,8 @@ function defineSuite(name: string, include: string[], options: SuiteOptions): Te
 export default defineConfig({
   plugins: [vue()],
   test: {
-    maxWorkers: '100%',
+    // Some unit tests wait for timers or child processes, so one extra worker keeps the cores busy.
+    maxWorkers: Math.min(availableParallelism() + 1, 8),
     env: {
       // No test may write to the contributor's keychain.
       ZOOSCOPE_KEYCHAIN: 'no',
@@ -65,8 +68,7 @@ export default defineConfig({
         UNIT_FOLDERS.map((folder) => `${folder}/**/*.test.ts`),
         { ...unitOptions, ...sharedProcess, exclude: [...isolatedUnitFiles, ...extendedFiles] },
       ),
-      defineSuite('unit-isolated', isolatedUnitFiles, unitOptions),
-      defineSuite('sim', ['test/sim/**/*.test.ts'], { ...simOptions, ...sharedProcess, exclude: extendedFiles }),
+      defineSuite('unit-isolated', isolatedUnitFiles, { ...unitOptions, exclude: extendedFiles }),
       defineSuite('extended', extendedFiles, simOptions),
       defineSuite('smoke', ['test/smoke/*.test.ts'], { testTimeout: seconds(120), hookTimeout: seconds(150) }),
       defineSuite('interop', ['test/interop/**/*.test.ts'], {

@@ -43,15 +43,9 @@ async function runSuites(name, suites, { flags = [], files = [] } = {}) {
   results.run.errors.push(...run.errors);
 }
 
-/** The launcher builds the app if a source file is newer than the build. */
-const buildIfStale = () => runStage('build', [process.execPath, 'bin/zooscope.js', '--version']);
+const build = () => runStage('build', 'npm run --silent build');
 
-const NODE_ONLY_SUITES = ['unit', 'unit-isolated', 'sim'];
-
-async function runQuickTests() {
-  const [built] = await Promise.all([buildIfStale(), runSuites('unit and simulation', NODE_ONLY_SUITES)]);
-  if (built) await runSuites('smoke', ['smoke']);
-}
+const UNIT_SUITES = ['unit', 'unit-isolated'];
 
 async function runStaticChecks() {
   /** @param {string[]} scripts */
@@ -64,7 +58,7 @@ async function runStaticChecks() {
 }
 
 async function runSystemTests() {
-  if (!(await runStage('build', 'npm run --silent build'))) return;
+  if (!(await build())) return;
   // Server tests mostly wait for ticks and timeouts, which leaves CPU time for the browsers beside them.
   await Promise.all([
     runSuites('interop', ['interop'], { flags: ['--maxWorkers=3'] }),
@@ -87,15 +81,15 @@ async function runSoakTests(filters) {
     return;
   }
   process.env['ZOOSCOPE_SOAK'] = '1';
-  if (await buildIfStale()) await runSuites('soak', [], { files, flags: ['--maxWorkers=2'] });
+  if (await build()) await runSuites('soak', [], { files, flags: ['--maxWorkers=2'] });
 }
 
 /** @type {Readonly<Record<string, (args: string[]) => Promise<unknown>>>} */
 const modes = {
-  quick: runQuickTests,
+  quick: () => runSuites('unit and smoke', [...UNIT_SUITES, 'smoke']),
   all: () => Promise.all([runStaticChecks(), runSystemTests()]),
   soak: runSoakTests,
-  coverage: () => runSuites('coverage', NODE_ONLY_SUITES, { flags: ['--coverage'] }),
+  coverage: () => runSuites('coverage', UNIT_SUITES, { flags: ['--coverage'] }),
 };
 
 const [mode = 'quick', ...args] = process.argv.slice(2);

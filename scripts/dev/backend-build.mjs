@@ -1,21 +1,18 @@
-/** Builds the backend for the dev server, and builds it again whenever one of its source files changes. */
+/** Builds only the backend, for the dev server and the smoke test. This is much quicker than the production build. */
 import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
 
 /**
- * Starts the watcher. It runs until this process exits.
- *
  * @param {object} options
  * @param {string} options.root the repository
  * @param {string} options.appDirectory receives the build
  * @param {import('vite').UserConfig} options.mainConfig the `main` section of the production build
- * @param {() => void} options.onBuilt
- * @param {(message: string) => void} options.onError
+ * @param {import('vite').Rolldown.WatcherOptions | null} [options.watch]
  */
-export async function watchBackend({ root, appDirectory, mainConfig, onBuilt, onError }) {
+export function buildBackend({ root, appDirectory, mainConfig, watch = null }) {
   createAppDirectory(root, appDirectory);
-  const result = await build({
+  return build({
     root,
     configFile: false,
     logLevel: 'silent',
@@ -29,7 +26,7 @@ export async function watchBackend({ root, appDirectory, mainConfig, onBuilt, on
       target: mainConfig.build?.target ?? false,
       sourcemap: true,
       minify: false,
-      watch: { buildDelay: 50 },
+      watch,
       rolldownOptions: {
         input: {
           cli: join(root, 'src/hosts/cli/main.ts'),
@@ -42,6 +39,20 @@ export async function watchBackend({ root, appDirectory, mainConfig, onBuilt, on
       },
     },
   });
+}
+
+/**
+ * Builds the backend, and builds it again whenever one of its source files changes, until this process exits.
+ *
+ * @param {object} options
+ * @param {string} options.root the repository
+ * @param {string} options.appDirectory receives the build
+ * @param {import('vite').UserConfig} options.mainConfig the `main` section of the production build
+ * @param {() => void} options.onBuilt
+ * @param {(message: string) => void} options.onError
+ */
+export async function watchBackend({ root, appDirectory, mainConfig, onBuilt, onError }) {
+  const result = await buildBackend({ root, appDirectory, mainConfig, watch: { buildDelay: 50 } });
   const watcher = /** @type {import('vite').Rolldown.RolldownWatcher} */ (result);
   watcher.on('event', (event) => {
     if (event.code === 'BUNDLE_END') onBuilt();

@@ -1,7 +1,6 @@
 /** Starts the checks and Vitest for scripts/test.mjs. */
 import { spawn } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
-import { constants, getPriority, setPriority } from 'node:os';
 import { join } from 'node:path';
 
 export const root = join(import.meta.dirname, '..', '..');
@@ -48,11 +47,9 @@ function waitForExit(child) {
 export async function runCommand(name, command, { lowPriority = false } = {}) {
   const logFile = prepareOutputFile(`${name}.log`);
   const log = openSync(logFile, 'w');
-  const child = start(command, { stdio: ['ignore', log, log] });
+  const canLower = lowPriority && typeof command === 'string' && process.platform !== 'win32';
+  const child = start(canLower ? `nice ${command}` : command, { stdio: ['ignore', log, log] });
   closeSync(log);
-  if (lowPriority && child.pid !== undefined) {
-    setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
-  }
   const succeeded = await waitForExit(child);
   console.log(`\n--- ${name}: ${succeeded ? 'passed' : 'failed'}\n${readFileSync(logFile, 'utf8')}`.trimEnd());
   return succeeded;

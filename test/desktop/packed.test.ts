@@ -1,6 +1,6 @@
 /**
  * The app in the real Electron, from the folder that `npm run package` leaves in dist/ on its way to a package. No suite
- * of `npm test` has this, since Electron's program cannot be fetched everywhere: the release workflow runs it on three
+ * of `.ci/run` has this, since Electron's program cannot be fetched everywhere: the release workflow runs it on three
  * systems. `npx vitest run --project desktop` does it here.
  */
 

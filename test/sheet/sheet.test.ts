@@ -1,6 +1,6 @@
 /**
  * `npm run sheet`: every screen as a picture, in both themes and languages and at two widths, on the page
- * out/sheet/index.html. It is there to be looked at and is no part of `npm test`; it fails where a screen is not reached.
+ * out/sheet/index.html. It is there to be looked at and is no part of `.ci/run`; it fails where a screen is not reached.
  * `-- -t NAME` takes some groups of screens, `ZOOSCOPE_LOOKS=en.light.1280,zh-CN.dark.2560` some looks.
  */
 

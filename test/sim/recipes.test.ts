@@ -3,7 +3,7 @@
  * ZOOSCOPE_SEEDS: how many runs. ZOOSCOPE_SEED: one of them.
  */
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { below } from '../../src/base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '../../src/base/text.ts';
 import { count } from '../../src/recipes/client/counter.ts';
@@ -14,6 +14,9 @@ import { register } from '../../src/recipes/client/registration.ts';
 import { reading } from '../../src/recipes/client/steady.ts';
 import { bySuite } from '../support/soak.ts';
 import { RecipesWorld, type Actor } from './recipes-world.ts';
+
+// The number of seeds decides how long a simulation takes. This limit only ends one that hangs.
+vi.setConfig({ testTimeout: 3_600_000 });
 
 const only = process.env['ZOOSCOPE_SEED'];
 const seeds =

@@ -4,9 +4,12 @@
  * ZOOSCOPE_SEEDS: how many runs. ZOOSCOPE_SEED: one of them.
  */
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { bySuite } from '../support/soak.ts';
 import { simulate } from './world.ts';
+
+// The number of seeds decides how long a simulation takes. This limit only ends one that hangs.
+vi.setConfig({ testTimeout: 3_600_000 });
 
 const only = process.env['ZOOSCOPE_SEED'];
 const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? bySuite({ regular: 24, soak: 1_500 }));

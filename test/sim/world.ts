@@ -259,7 +259,7 @@ export async function simulate(options: WorldOptions): Promise<RunReport> {
     return await new World(options).run();
   } catch (error) {
     const what = error instanceof Error ? error.message : String(error);
-    const again = `seed ${options.seed} (again: ZOOSCOPE_SEED=${options.seed} npx vitest run --project sim): ${what}`;
+    const again = `seed ${options.seed} (again: ZOOSCOPE_SEED=${options.seed} npx vitest run test/sim/standalone.test.ts): ${what}`;
     throw error instanceof BrokenPromise ? new BrokenPromise(again) : new Error(again, { cause: error });
   }
 }

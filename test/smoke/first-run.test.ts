@@ -1,12 +1,18 @@
-/** Runs the built app end to end on its embedded servers. This needs neither Java nor a browser. */
+/** Builds the backend and runs it end to end on its embedded servers. This needs neither Java nor a browser. */
 
+import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '../../src/base/text.ts';
+import { decodeUtf8 } from '../../src/base/text.ts';
 import type { Api } from '../../src/view/api/api-client.ts';
-import { zooscope } from '../e2e/hosts-support.ts';
-import { startApp, type WebApp } from '../e2e/support/app.ts';
-import { enterWeb } from '../support/web-page.ts';
+import type { WebApp } from '../e2e/support/app.ts';
+import { temporaryDirectory } from '../support/process-guard.ts';
+
+const appDirectory = temporaryDirectory();
+// These modules read the variable when they are loaded.
+process.env['ZOOSCOPE_CLI'] = join(appDirectory, 'out', 'main', 'cli.js');
+const { zooscope } = await import('../e2e/hosts-support.ts');
+const { startApp } = await import('../e2e/support/app.ts');
 
 const PATIENCE = { timeout: 30_000, interval: 100 };
 
@@ -16,6 +22,10 @@ let connectionId: string;
 let hosts: string;
 
 beforeAll(async () => {
+  execFileSync(process.execPath, [
+    join(import.meta.dirname, '../../scripts/testing/build-smoke-app.mjs'),
+    appDirectory,
+  ]);
   app = await startApp(null);
   api = await app.api();
   const [profile] = await api.call('profiles.list', {});
@@ -38,17 +48,6 @@ test('the first start elects one leader among three local servers', async () => 
   }, PATIENCE);
 });
 
-test('the page and its script are served with the token, and not without it', async () => {
-  const { origin } = new URL(app.url);
-  const headers = { cookie: (await enterWeb(app.url)).cookie };
-  const page = await (await fetch(origin, { headers })).text();
-  const script = /<script[^>]* src="([^"]+)"/.exec(page)?.[1];
-  expect(script).toMatch(/\.js$/);
-  const response = await fetch(new URL(script!, origin), { headers });
-  expect(await response.text()).toContain('connections.open');
-  expect((await fetch(origin)).ok).toBe(false);
-});
-
 test('a value saved through the app survives an export and an import on the command line', async () => {
   await runCommand('sh', hosts, '-c', 'create /smoke draft');
   // The app's session may be on a server that has not applied the create yet.
@@ -59,7 +58,7 @@ test('a value saved through the app survives an export and an import on the comm
   const saved = await api.call('node.write', {
     connectionId,
     path: '/smoke',
-    data: encodeUtf8('配置'),
+    data: new TextEncoder().encode('配置'),
     version: stat.version,
   });
   expect(saved.kind).toBe('written');

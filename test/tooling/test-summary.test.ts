@@ -36,7 +36,7 @@ function report({ run, flaky = [] }: { run: Run; flaky?: object[] }, failedStage
 
 describe('retries', () => {
   test('only failed server and browser files are retried', () => {
-    const suites = ['unit', 'unit-isolated', 'sim', 'extended', 'smoke', 'interop', 'e2e'];
+    const suites = ['unit', 'unit-isolated', 'extended', 'smoke', 'interop', 'e2e'];
     const files = suites.map((suite) => file(suite, { one: 'failed' }, { suite }));
     expect(selectFilesToRetry(runOf(...files, file('fine', { one: 'passed' })))).toEqual(['interop', 'e2e']);
   });

@@ -3,9 +3,12 @@
  * and `SIM_FAULTS=0,3,5` keeps only those faults of its plan, to make it smaller by hand. `SIM_SEEDS=n` runs more.
  */
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { bySuite } from '../../support/soak.ts';
 import { ElectionWorld, type WorldOptions } from './election-world.ts';
+
+// The number of seeds decides how long a simulation takes. This limit only ends one that hangs.
+vi.setConfig({ testTimeout: 3_600_000 });
 
 const only = process.env['SIM_SEED'];
 const faults = process.env['SIM_FAULTS'];

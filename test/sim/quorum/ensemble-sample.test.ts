@@ -1,7 +1,10 @@
 /** A few seeds of the ensemble simulator for `npm test`. ensemble.test.ts runs many others. */
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { runSimulator } from './sim-program.ts';
+
+// The number of seeds decides how long a simulation takes. This limit only ends one that hangs.
+vi.setConfig({ testTimeout: 3_600_000 });
 
 test('a sample of simulated ensembles keeps every guarantee under faults', async () => {
   // Seed 1005 grows an ensemble from one server and uses read-only mode. Seed 1007 uses local sessions.

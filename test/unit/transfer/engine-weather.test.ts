@@ -185,36 +185,33 @@ describe.each(Object.keys(SCENES))('%s', (name) => {
     },
   );
 
-  test.each(bySuite({ regular: [3], soak: [1, 2, 3, 4, 5, 6] }))(
-    'killed at log append %i, and gone on with',
-    async (killAt) => {
-      const seed = 20;
-      const expected = await calm(name, seed);
-      const scene = await (SCENES[name] as (typeof SCENES)[string])(seed);
-      const random = seededRandom(seed);
-      let killed = false;
-      let lines: readonly string[] = [];
-      await new Promise<void>((resolve) => {
-        const log = new MemoryLog([], killAt, () => {
-          killed = true;
-          for (const session of scene.keeper.sessions) session.abandon();
-          if (scene.work.kind === 'export') scene.file.kill(random);
-          lines = log.lines;
-          resolve();
-        });
-        const { job } = startJob(scene.work, {}, { log, clock: quickClock });
-        void job.run().then(() => resolve());
+  test.each([1, 2, 3, 4, 5, 6])('killed at log append %i, and gone on with', async (killAt) => {
+    const seed = 20;
+    const expected = await calm(name, seed);
+    const scene = await (SCENES[name] as (typeof SCENES)[string])(seed);
+    const random = seededRandom(seed);
+    let killed = false;
+    let lines: readonly string[] = [];
+    await new Promise<void>((resolve) => {
+      const log = new MemoryLog([], killAt, () => {
+        killed = true;
+        for (const session of scene.keeper.sessions) session.abandon();
+        if (scene.work.kind === 'export') scene.file.kill(random);
+        lines = log.lines;
+        resolve();
       });
-      // Every job writes down at least what it is, and how far it is.
-      expect(killed || killAt > 2).toBe(true);
-      if (!killed) return;
-      const file = new MemoryFile(scene.file.bytes);
-      const work = scene.work.kind === 'export' ? { ...scene.work, to: file } : scene.work;
-      if (scene.work.kind !== 'export') scene.file.dead = false;
-      const { end } = await runJob(work, {}, { log: new MemoryLog(lines) });
-      expect(end.failure).toBeNull();
-      expect(traces({ ...scene, file: scene.work.kind === 'export' ? file : scene.file })).toEqual(expected.traces);
-      expect(end.state).toBe('done');
-    },
-  );
+      const { job } = startJob(scene.work, {}, { log, clock: quickClock });
+      void job.run().then(() => resolve());
+    });
+    // Every job writes down at least what it is, and how far it is.
+    expect(killed || killAt > 2).toBe(true);
+    if (!killed) return;
+    const file = new MemoryFile(scene.file.bytes);
+    const work = scene.work.kind === 'export' ? { ...scene.work, to: file } : scene.work;
+    if (scene.work.kind !== 'export') scene.file.dead = false;
+    const { end } = await runJob(work, {}, { log: new MemoryLog(lines) });
+    expect(end.failure).toBeNull();
+    expect(traces({ ...scene, file: scene.work.kind === 'export' ? file : scene.file })).toEqual(expected.traces);
+    expect(end.state).toBe('done');
+  });
 });
