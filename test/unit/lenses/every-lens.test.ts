@@ -176,7 +176,7 @@ test('a reading ends when it is cancelled', async () => {
   });
 });
 
-test('a name in a command stays one word', () => {
+test.skipIf(process.platform === 'win32')('a name in a command stays one word', () => {
   for (const name of ["it's", 'a b', '$(echo x)', '{name}', '*', ''])
     expect(execFileSync('sh', ['-c', commandOf('printf [%s] {name}', { name })]).toString()).toBe(`[${name}]`);
   expect(commandOf('{a:id} {a:string}', { a: "x`'\\" })).toBe("`x\\`'\\\\` 'x`\\'\\\\'");

@@ -140,9 +140,12 @@ test('a glob made of a displayed name matches only that name', () => {
   }
 });
 
-test.each(['/a b', '/a$HOME', "/it's `x`", String.raw`/a\u0020b`])('Bash reads the printed file name %s', (name) => {
-  expect(execFileSync('bash', ['-c', `printf %s ${quoteFileName(name)}`], { encoding: 'utf8' })).toBe(name);
-});
+test.skipIf(process.platform === 'win32').each(['/a b', '/a$HOME', "/it's `x`", String.raw`/a\u0020b`])(
+  'Bash reads the printed file name %s',
+  (name) => {
+    expect(execFileSync('bash', ['-c', `printf %s ${quoteFileName(name)}`], { encoding: 'utf8' })).toBe(name);
+  },
+);
 
 test('a job is not offered as a command that would change other znodes', () => {
   const common = { connectionId: 'a', path: '/z', ephemerals: false };

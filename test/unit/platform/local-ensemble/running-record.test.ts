@@ -146,7 +146,7 @@ describe('another process with its number', () => {
   });
 });
 
-describe('what the system says of a process', () => {
+describe.skipIf(process.platform === 'win32')('what the system says of a process', () => {
   test.each(['linux', 'darwin'])(
     'asked as on %s: the same time of start through its life, its command, whether it is paused',
     async (platform) => {
