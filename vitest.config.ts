@@ -25,7 +25,7 @@ const isolatedUnitFiles = UNIT_FOLDERS.flatMap((folder) =>
 /** These need only Node, but take too long for `npm test`: long simulations, and the tests of the static checks. */
 const extendedFiles = [
   'test/sim/**/planted*.test.ts',
-  'test/sim/{week,undo}.test.ts',
+  'test/sim/{recipes,week,undo}.test.ts',
   'test/sim/quorum/{ensemble,first-start}.test.ts',
   'test/unit/transfer/engine-weather.test.ts',
   'test/tooling/{check-*,layers-doc}.test.ts',
@@ -35,8 +35,11 @@ const unitOptions = { testTimeout: seconds(20), hookTimeout: seconds(30), unstub
 /** Simulations run on simulated time, so this limit only ends one that hangs. */
 const simOptions = { testTimeout: seconds(3_600), hookTimeout: seconds(3_600) };
 /** A larger young generation makes these allocation-heavy tests spend less time in garbage collection. */
-const sharedProcess = { isolate: false, execArgv: ['--max-semi-space-size=64', '--single-threaded-gc'] };
-const javaSetup = ['test/support/java-classes.ts'];
+const garbageCollectorFlags = ['--max-semi-space-size=64', '--single-threaded-gc'];
+/** Most test code runs too briefly to repay its optimisation. Later versions of V8 no longer have this flag. */
+const compilerFlags = process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : [];
+const sharedProcess = { isolate: false, execArgv: [...garbageCollectorFlags, ...compilerFlags] };
+const systemSetup = ['test/support/build-app.ts', 'test/support/java-classes.ts'];
 
 type SuiteOptions = NonNullable<TestProjectInlineConfiguration['test']>;
 
@@ -72,14 +75,15 @@ export default defineConfig({
       defineSuite('extended', extendedFiles, simOptions),
       defineSuite('smoke', ['test/smoke/*.test.ts'], { testTimeout: seconds(120), hookTimeout: seconds(150) }),
       defineSuite('interop', ['test/interop/**/*.test.ts'], {
-        globalSetup: javaSetup,
+        isolate: false,
+        globalSetup: systemSetup,
         testTimeout: seconds(240),
         hookTimeout: seconds(300),
       }),
       // Browser test files share processes, so that each worker keeps its browser and the page's compiled scripts.
       defineSuite('e2e', ['test/e2e/**/*.test.ts'], {
         isolate: false,
-        globalSetup: javaSetup,
+        globalSetup: systemSetup,
         testTimeout: seconds(120),
         hookTimeout: seconds(150),
       }),

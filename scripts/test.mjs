@@ -77,8 +77,8 @@ function findSoakFiles() {
 async function runSoakTests(filters) {
   const files = findSoakFiles().filter((file) => filters.length === 0 || filters.some((part) => file.includes(part)));
   if (files.length === 0) {
-    results.run.errors.push(`No soak test has a path that contains: ${filters.join(', ')}`);
-    return;
+    console.error(`No soak test has a path that contains: ${filters.join(', ')}`);
+    process.exit(2);
   }
   process.env['ZOOSCOPE_SOAK'] = '1';
   if (await build()) await runSuites('soak', [], { files, flags: ['--maxWorkers=2'] });

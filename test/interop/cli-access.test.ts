@@ -122,7 +122,8 @@ describeWith(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'commands on a p
   /** The exit code and the words of one that does not begin. */
   const refused = async (argv: readonly string[], env: Record<string, string> = {}): Promise<string> => {
     const { code, err } = await run(argv, env);
-    return `${code} ${err}`;
+    // A command that takes more than a moment also prints progress lines, which depend on the machine's speed.
+    return `${code} ${err.replace(/^zooscope: \d+ nodes, .*\n/gm, '')}`;
   };
 
   test('options lead there, with passwords of the environment and of a file', async () => {

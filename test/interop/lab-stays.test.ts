@@ -38,7 +38,10 @@ afterEach(async () => {
   app = null;
   for (const each of untie.splice(0)) each();
 }, 60_000);
-afterAll(() => removeTemporaryDirectory(home));
+afterAll(() => {
+  vi.unstubAllEnvs();
+  removeTemporaryDirectory(home);
+});
 
 /** An app on the same home; nothing listens where it connects to. */
 async function begin(): Promise<Api> {

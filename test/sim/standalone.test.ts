@@ -12,7 +12,7 @@ import { simulate } from './world.ts';
 vi.setConfig({ testTimeout: 3_600_000 });
 
 const only = process.env['ZOOSCOPE_SEED'];
-const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? bySuite({ regular: 24, soak: 1_500 }));
+const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? bySuite({ regular: 12, soak: 1_500 }));
 const PARTS = 4;
 const STEPS = 400;
 

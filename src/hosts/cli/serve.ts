@@ -43,7 +43,7 @@ export interface ServeOptions {
 export const USUAL_PORT = 7181;
 
 const FIRST_RUN =
-  'zooscope: this is the first start: three servers with a sample tree are started, to look around in. They end with Zooscope, and later start only when you open them\n';
+  'zooscope: this is the first start: three servers with a sample tree are started, for you to explore. They stop with Zooscope, and later start only when you open them\n';
 
 const WHY_NOT: Readonly<Record<string, string>> = {
   EADDRINUSE: 'the port is taken',

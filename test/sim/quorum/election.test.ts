@@ -12,7 +12,7 @@ vi.setConfig({ testTimeout: 3_600_000 });
 
 const only = process.env['SIM_SEED'];
 const faults = process.env['SIM_FAULTS'];
-const seeds = Number(process.env['SIM_SEEDS'] ?? bySuite({ regular: 40, soak: 2_000 }));
+const seeds = Number(process.env['SIM_SEEDS'] ?? bySuite({ regular: 20, soak: 2_000 }));
 
 function runSeed(options: WorldOptions): ElectionWorld {
   const world = new ElectionWorld(options);

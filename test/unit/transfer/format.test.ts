@@ -10,6 +10,7 @@ import { checkExport, ExportReader, readExport } from '../../../src/transfer/for
 import { headerLine, nodeLine } from '../../../src/transfer/format/write.ts';
 import type { NodeRecord } from '../../../src/transfer/record.ts';
 import { exportOf, HEADER, inputOf, randomTree, record } from './memory-export.ts';
+import { bySuite } from '../../support/soak.ts';
 
 async function readAll(bytes: Uint8Array, chunkBytes?: number): Promise<NodeRecord[]> {
   const nodes: NodeRecord[] = [];
@@ -194,9 +195,11 @@ describe('what is not as it was written is refused, with the line', () => {
   const { text } = exportOf(records);
   const bytes = encodeUtf8(text);
 
-  test('truncated at every byte', async () => {
+  const step = bySuite({ regular: 5, soak: 1 });
+
+  test('truncated at any byte', async () => {
     // Without its last line end alone it is whole: editors take that away.
-    for (let length = 0; length < bytes.length - 1; length++) {
+    for (let length = 0; length < bytes.length - 1; length += step) {
       const cut = bytes.slice(0, length);
       const lines = cut.filter((byte) => byte === 0x0a).length;
       const expected = length === 0 ? refused(0, /empty/) : refused(lines + 1, /truncated/);
@@ -206,7 +209,7 @@ describe('what is not as it was written is refused, with the line', () => {
 
   test('any byte edited', async () => {
     const random = seededRandom(11);
-    for (let at = 0; at < bytes.length; at++) {
+    for (let at = 0; at < bytes.length; at += step) {
       const edited = bytes.slice();
       const mask = 1 + (random.uint32() % 255);
       edited[at] = (edited[at] as number) ^ mask;

@@ -1,0 +1,12 @@
+/** Builds the app before a suite that runs it, unless the build is newer than every source file. */
+
+import { execFileSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+
+export function setup(): void {
+  // In a checkout, the launcher builds what is out of date before it runs any command.
+  const launcher = fileURLToPath(new URL('../../bin/zooscope.js', import.meta.url));
+  // Vitest sets NODE_ENV to "test", which would produce a development build of the UI.
+  const env = { ...process.env, NODE_ENV: 'production' };
+  execFileSync(process.execPath, [launcher, '--version'], { env, stdio: ['ignore', 'ignore', 'inherit'] });
+}
