@@ -30,17 +30,17 @@ async function runStage(name, command, options) {
 /** @param {string} name @param {string[]} suites @param {{ flags?: string[], files?: string[] }} [options] */
 async function runSuites(name, suites, { flags = [], files = [] } = {}) {
   const projects = suites.map((suite) => `--project=${suite}`);
-  let run = await timeStage(name, () => runVitest(name, [...projects, ...flags, ...files]));
-  const failedFiles = selectFilesToRetry(run);
-  if (failedFiles.length > 0) {
-    const stage = `retry of ${name}`;
-    const retry = await timeStage(stage, () => runVitest(stage, [...projects, '--maxWorkers=2', ...failedFiles]));
-    const merged = mergeRetry(run, retry);
-    run = merged.run;
-    results.flaky.push(...merged.flaky);
-  }
+  const run = await timeStage(name, () => runVitest(name, [...projects, ...flags, ...files]));
   results.run.files.push(...run.files);
   results.run.errors.push(...run.errors);
+}
+
+/** Runs last, so that the retried files do not compete with other stages for the CPU. */
+async function retryFailedFiles() {
+  const files = selectFilesToRetry(results.run);
+  if (files.length === 0) return;
+  const retry = await timeStage('retry', () => runVitest('retry', ['--maxWorkers=1', ...files]));
+  Object.assign(results, mergeRetry(results.run, retry));
 }
 
 const build = () => runStage('build', 'npm run --silent build');
@@ -102,7 +102,7 @@ if (!existsSync(join(root, 'node_modules', 'vitest'))) {
   results.run.errors.push('The dependencies are not installed. Run `npm ci` first.');
 } else {
   addToolsToPath();
-  await timeStage('total', () => runMode(args));
+  await timeStage('total', () => runMode(args).then(retryFailedFiles));
 }
 const { text, passed } = summarize(results);
 console.log(`\n${text}`);
