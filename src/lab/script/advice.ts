@@ -67,28 +67,24 @@ export function meantStep(words: readonly CommandWord[], { line, text }: Place):
   const begin = words[0]?.start ?? 0;
   const verb = words[0]?.text.toLowerCase() ?? '';
   const first = [...words.slice(0, WORDS_LOOKED_AT).entries()];
-  const changes = first
-    .slice(VERBS.has(verb) ? 1 : 0)
-    .flatMap(([at, word]) =>
-      nearTo(word.text, KEYWORDS).map((put) => ({
-        at,
-        gone: 1,
-        put,
-        text: text.slice(0, word.start - begin) + put + text.slice(word.end - begin),
-      })),
-    );
+  const changes = first.slice(VERBS.has(verb) ? 1 : 0).flatMap(([at, word]) =>
+    nearTo(word.text, KEYWORDS).map((put) => ({
+      at,
+      gone: 1,
+      put,
+      text: text.slice(0, word.start - begin) + put + text.slice(word.end - begin),
+    })),
+  );
   const lacksWord =
     verb === 'expect' && !first.slice(2).some(([, word]) => nearTo(word.text, ['says', 'said']).length > 0);
-  const additions = first
-    .slice(1, lacksWord ? 3 : 1)
-    .flatMap(([at, { start }]) =>
-      EXPECT_WORDS.map((put) => ({
-        at,
-        gone: 0,
-        put,
-        text: `${text.slice(0, start - begin)}${put} ${text.slice(start - begin)}`,
-      })),
-    );
+  const additions = first.slice(1, lacksWord ? 3 : 1).flatMap(([at, { start }]) =>
+    EXPECT_WORDS.map((put) => ({
+      at,
+      gone: 0,
+      put,
+      text: `${text.slice(0, start - begin)}${put} ${text.slice(start - begin)}`,
+    })),
+  );
   for (const { at, gone, put, text: mended } of [...changes, ...additions]) {
     const step = matchStep([...words.slice(0, at), { text: put, plain: true }, ...words.slice(at + gone)], {
       line,

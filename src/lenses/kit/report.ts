@@ -78,15 +78,13 @@ export function tableOf<Item, Column extends string, Subset extends string = nev
 ): LensTable {
   const keys = Object.keys(texts.columns) as Column[];
   const subsets = Object.entries<Words>(texts.subsets ?? {}) as [Subset, Words][];
-  const rows = items
-    .map(rowOf)
-    .map(({ path, session = null, cells, is, fields = [] }) => ({
-      path,
-      session,
-      fields,
-      cells: keys.map((key) => cells[key] ?? null),
-      subsets: subsets.map(([key]) => key).filter((key) => is?.[key]),
-    }));
+  const rows = items.map(rowOf).map(({ path, session = null, cells, is, fields = [] }) => ({
+    path,
+    session,
+    fields,
+    cells: keys.map((key) => cells[key] ?? null),
+    subsets: subsets.map(([key]) => key).filter((key) => is?.[key]),
+  }));
   const rank = ({ subsets: [worst] }: (typeof rows)[number]): number =>
     worst === undefined ? subsets.length : subsets.findIndex(([key]) => key === worst);
   return {

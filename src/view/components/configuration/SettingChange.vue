@@ -68,8 +68,7 @@ const sides = computed(() => {
         :aria-label="t(`configuration.change.${side}`)"
       >
         <div v-for="(line, at) in lines.slice(0, LINES_SHOWN)" :key="at">
-          <span aria-hidden="true">{{ `${sign} ` }}</span
-          >{{ line }}
+          <span aria-hidden="true">{{ `${sign} ` }}</span>{{ line }}
         </div>
         <div v-if="lines.length > LINES_SHOWN" class="muted">
           {{ count('configuration.change.lines', lines.length - LINES_SHOWN) }}

@@ -80,8 +80,7 @@ onMounted(() => {
       <span v-else class="directory">{{ `${visible(state.directory)}>` }}</span>
       <div class="field">
         <div class="mirror" aria-hidden="true">
-          <span class="draft">{{ state.draft }}</span
-          >{{ `${ghost} ` }}
+          <span class="draft">{{ state.draft }}</span>{{ `${ghost} ` }}
         </div>
         <textarea
           ref="input"

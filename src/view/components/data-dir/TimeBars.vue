@@ -39,12 +39,10 @@ const marks = computed(() => timeMarks(summary, bars.value, range.value));
 const ticks = computed(() => timeTicks(range.value, -new Date(atMs).getTimezoneOffset() * 60_000));
 const percent = (ms: number): number => 100 * Math.min(1, Math.max(0, placeOfTime(ms, range.value)));
 const holes = computed(() =>
-  summary.spans
-    .slice(1)
-    .map(({ firstMs }, at) => ({
-      left: `${percent(summary.spans[at]?.lastMs ?? 0)}%`,
-      right: `${100 - percent(firstMs)}%`,
-    })),
+  summary.spans.slice(1).map(({ firstMs }, at) => ({
+    left: `${percent(summary.spans[at]?.lastMs ?? 0)}%`,
+    right: `${100 - percent(firstMs)}%`,
+  })),
 );
 const pointedMs = ref<number | null>(null);
 const heldMs = ref<number | null>(null);

@@ -136,8 +136,7 @@ function remove(): void {
       >
         <div class="card" :class="[server.role, { apart: isCutOff(state, server.id) }]">
           <p>
-            <strong>{{ t('stage.server', { id: server.id }) }}</strong
-            ><span class="role">{{ roleOf(server) }}</span>
+            <strong>{{ t('stage.server', { id: server.id }) }}</strong><span class="role">{{ roleOf(server) }}</span>
           </p>
           <p class="facts">
             <span class="mono selectable">{{ addressOf(server) }}</span>

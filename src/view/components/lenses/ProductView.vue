@@ -139,8 +139,14 @@ watch(
         <template v-for="({ question, answer, path }, at) in report.answers" :key="at">
           <dt>{{ worded(question) }}</dt>
           <dd>
-            <span class="selectable">{{ worded(answer) }}</span
-            ><button v-if="path" type="button" class="link" @click="open(path)">{{ t('lens.node') }}</button>
+            <span class="selectable">{{ worded(answer) }}</span><button
+              v-if="path"
+              type="button"
+              class="link"
+              @click="open(path)"
+            >
+              {{ t('lens.node') }}
+            </button>
           </dd>
         </template>
       </dl>

@@ -56,8 +56,9 @@ function sayingOf(one: Participant, at: number, holds: boolean): string {
         </p>
         <p v-else class="mono where">{{ whereOf(one) }}</p>
         <p v-if="one.connected === false" class="gone">
-          <span>{{ t('locks.detail.noConnection') }}</span
-          ><strong v-if="left(one)">{{ t('locks.detail.endsIn', { time: left(one) ?? '' }) }}</strong>
+          <span>{{ t('locks.detail.noConnection') }}</span><strong v-if="left(one)">{{
+            t('locks.detail.endsIn', { time: left(one) ?? '' })
+          }}</strong>
         </p>
         <p v-else-if="one.lasting && lock.kind !== 'queue' && lock.kind !== 'lease'" class="gone">
           {{ t('locks.detail.lasting') }}

@@ -81,8 +81,9 @@ const putEntry = (): Promise<void> =>
 <template>
   <section class="card" :class="[state, { counts: recipe === 'counter' }]" :aria-label="t(`practice.who.${who}`)">
     <p class="head">
-      <span class="name">{{ t(`practice.who.${who}`) }}</span
-      ><span v-if="session" class="mono selectable session">{{ session }}</span>
+      <span class="name">{{ t(`practice.who.${who}`) }}</span><span v-if="session" class="mono selectable session">{{
+        session
+      }}</span>
     </p>
     <p class="state" role="status">{{ sentence }}</p>
     <p v-if="nodeName || fence" class="facts">

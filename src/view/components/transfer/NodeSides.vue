@@ -80,8 +80,7 @@ const modified = computed({ get: () => show(texts.value[1]), set: () => undefine
     <p v-if="cut" class="note">{{ t('transfer.compare.hexCut', { size: bytes(HEX_BYTES_MAX) }) }}</p>
     <SecretsNote :secrets="secrets" />
     <p v-if="original === '' && modified === ''" class="valueless">
-      <span>{{ labels.a }}</span
-      ><span>{{ labels.b }}</span>
+      <span>{{ labels.a }}</span><span>{{ labels.b }}</span>
     </p>
     <div v-else class="frame">
       <MonacoDiff

@@ -14,8 +14,7 @@ const {
 <template>
   <section>
     <h4 v-if="title" class="part-title">
-      <span>{{ title }}</span
-      ><span v-if="note" class="note numeric">{{ note }}</span>
+      <span>{{ title }}</span><span v-if="note" class="note numeric">{{ note }}</span>
     </h4>
     <dl v-if="facts.length > 0">
       <template v-for="fact in facts" :key="fact.label">

@@ -11,9 +11,7 @@ import { CommittedLog } from '../../../../src/ensemble/replication/leader/commit
 import { parseMembershipText } from '../../../../src/ensemble/replication/quorum/membership.ts';
 import { settle, TestClock } from '../server/harness.ts';
 
-async function waitingLeader(
-  epochWaitMs: number,
-): Promise<{
+async function waitingLeader(epochWaitMs: number): Promise<{
   readonly term: LeaderEpoch;
   readonly clock: TestClock;
   readonly ended: string[];
