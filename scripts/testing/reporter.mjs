@@ -8,8 +8,9 @@ import { relative, sep } from 'node:path';
 /** @typedef {{ message?: string, stack?: string | undefined, diff?: unknown }} ReportedError */
 
 /** @param {ReportedError} error */
-function describeError({ message, stack, diff }) {
-  const lines = (stack || message || 'An error without a message').split('\n');
+function describeError({ message = 'An error without a message', stack = '', diff }) {
+  // The stack of a timeout does not contain its message.
+  const lines = (stack.includes(message) ? stack : `${message}\n${stack}`).split('\n');
   const ownFrames = lines.filter((line) => !/^\s+at .*(node_modules|<anonymous>\)$)/.test(line));
   return [...ownFrames, ...(typeof diff === 'string' ? [diff] : [])].join('\n');
 }
