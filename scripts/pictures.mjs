@@ -1,5 +1,6 @@
 /**
- * `npm run pictures`: makes the film and the pictures of the README anew. In: what test/e2e/pictures.soak.test.ts sees; needs ffmpeg.
+ * `npm run pictures`: regenerates the README's animation and screenshots from test/e2e/pictures.soak.test.ts.
+ * It needs ffmpeg.
  * Out: resources/pictures, which is left alone when that test fails; the single frames stay in out/pictures.
  */
 import { spawnSync } from 'node:child_process';

@@ -57,7 +57,7 @@ function tryLock(port: number): Promise<boolean> {
   });
 }
 
-function canListen(port: number): Promise<boolean> {
+export function canListen(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     // Without a host it listens on every address, which is what Apache's quorum ports may do.
     const server = createServer();

@@ -3,12 +3,11 @@
  * Needs a build. Must hold: the process and what it started end with the test.
  */
 
-import { createServer } from 'node:net';
 import { expect, vi } from 'vitest';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/contract/connections.ts';
 import { createApi, type Api } from '../../../src/view/api/api-client.ts';
 import { webSocketLink } from '../../../src/view/api/websocket-link.ts';
-import { freePort } from '../../support/ports.ts';
+import { canListen, freePort } from '../../support/ports.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
 import { enterWeb, linkOptions } from '../../support/web-page.ts';
 import { addressIn, zooscope } from '../hosts-support.ts';
@@ -35,14 +34,7 @@ const releasedPorts: number[] = [];
 
 async function pickPort(): Promise<number> {
   const port = releasedPorts.pop();
-  return port !== undefined && (await isPortFree(port)) ? port : freePort();
-}
-
-function isPortFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer().once('error', () => resolve(false));
-    server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
-  });
+  return port !== undefined && (await canListen(port)) ? port : freePort();
 }
 
 /**
