@@ -93,7 +93,11 @@ export default defineConfig({
         testTimeout: seconds(900),
         hookTimeout: seconds(1_200),
       }),
-      defineSuite('desktop', ['test/desktop/**/*.test.ts'], { testTimeout: seconds(180) }),
+      defineSuite('desktop', ['test/desktop/**/*.test.ts'], {
+        globalSetup: systemSetup,
+        testTimeout: seconds(180),
+        hookTimeout: seconds(180),
+      }),
       defineSuite('sheet', ['test/sheet/*.test.ts'], { testTimeout: seconds(180), hookTimeout: seconds(180) }),
     ],
   },

@@ -23,6 +23,10 @@ has chromium || has chromium-browser || has google-chrome || packages+=(chromium
 packages+=(xvfb fonts-noto-cjk)
 # The headless shell runs the browser tests faster. Ubuntu does not package it.
 grep -qx 'ID=debian' /etc/os-release && packages+=(chromium-headless-shell)
+# Electron's libraries, and a desktop to test it in: a window manager, input, a keychain and notifications.
+packages+=(libgtk-3-0 libnss3 libasound2 libgbm1 libnotify4 libsecret-1-0)
+packages+=(openbox xdotool wmctrl x11-utils xclip imagemagick dbus gnome-keyring dunst)
+packages+=(desktop-file-utils shared-mime-info xdg-utils libglib2.0-bin)
 # TLS, SSH, a Kerberos realm with a skewed clock, and the compiler for the npm package kerberos.
 packages+=(openssl openssh-client openssh-server krb5-kdc krb5-admin-server krb5-user libfaketime libkrb5-dev g++ make)
 # The manual's examples, promtool, and the locks that the soak run compares with ours.
@@ -72,3 +76,5 @@ fi
 
 # Compile kerberos against the headers that come with Node, so that the install needs only the npm registry.
 npm_config_build_from_source=true npm_config_nodedir=$(node -p 'path.resolve(process.execPath, "../..")') npm ci
+
+scripts/install-electron.sh

@@ -8,12 +8,15 @@ import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, test } from 'vitest';
+import { findElectron, type ElectronRelease } from './electron.ts';
 
 export type PartName =
   | 'java'
   | 'maven'
   | 'zookeeper'
   | 'chromium'
+  | 'electron'
+  | 'desktop'
   | 'kazoo'
   | 'curator'
   | 'codecs'
@@ -61,6 +64,10 @@ export interface Parts {
   readonly maven: object;
   readonly zookeeper: ZooKeeperPart;
   readonly chromium: ChromiumPart;
+  /** An unpacked Electron release for Linux. */
+  readonly electron: ElectronRelease;
+  /** An X server, a window manager and the tools that drive them. */
+  readonly desktop: object;
   readonly kazoo: KazooPart;
   /** Its jars, without ZooKeeper's. */
   readonly curator: { readonly classpath: string };
@@ -88,6 +95,8 @@ const hints: Readonly<Record<PartName, string>> = {
   codecs:
     'Java’s codecs not found (on Debian: apt install libzstd-jni-java liblz4-java libsnappy-java libmsgpack-java libprotobuf-java)',
   chromium: 'Chromium not found (set CHROMIUM_PATH or put chromium or google-chrome on PATH)',
+  electron: 'Electron for Linux not found (run scripts/install-electron.sh, or set ELECTRON_OVERRIDE_DIST_PATH)',
+  desktop: 'Xvfb, openbox, xdotool, wmctrl or dbus-daemon not found (run scripts/install-prerequisites.sh)',
   sqlite: 'sqlite3 not found (on Debian: apt install sqlite3)',
   redis: 'redis-server not found (on Debian: apt install redis-server)',
   shell: 'bash, jq, curl or sha256sum not found (on Debian: apt install jq curl)',
@@ -107,6 +116,9 @@ const finders: { readonly [Name in PartName]: () => Parts[Name] | undefined } = 
   maven: () => (onPath('mvn').length > 0 ? {} : undefined),
   zookeeper: findZooKeeper,
   chromium: findChromium,
+  electron: findElectron,
+  desktop: () =>
+    ['Xvfb', 'openbox', 'xdotool', 'wmctrl', 'dbus-daemon'].every((name) => onPath(name).length > 0) ? {} : undefined,
   kazoo: findKazoo,
   curator: findCurator,
   codecs: () => findJars(['zstd-jni', 'lz4-java', 'snappy-java', 'msgpack-core', 'protobuf']),

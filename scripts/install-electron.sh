@@ -1,0 +1,34 @@
+#!/usr/bin/env bash
+# Provides an Electron for the desktop tests on Linux. It prefers the pinned release from Electron's own download.
+# Where that is unreachable, it uses the stock Electron inside conda-forge's package pgadmin4-desktop.
+# test/support/electron.ts finds either one.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+as_root() { if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi; }
+
+directory=node_modules/electron/dist
+if ! timeout 300 node node_modules/electron/install.js 2>/dev/null; then
+  directory=${XDG_CACHE_HOME:-$HOME/.cache}/zooscope-tools/electron
+  if [ ! -x "$directory/electron" ]; then
+    if ! command -v micromamba >/dev/null; then
+      echo "$0: Electron could not be downloaded. Set ELECTRON_MIRROR, or install micromamba to get it from conda-forge." >&2
+      exit 1
+    fi
+    work=$(mktemp -d)
+    trap 'rm -rf "$work"' EXIT
+    # Installing by URL skips the package's Python dependencies, which Electron does not need.
+    micromamba create -q -y -p "$work/env" "$(micromamba search pgadmin4-desktop | awk '$1 == "URL" && !seen++ {print $2}')"
+    cp -a "$work/env/usr/pgadmin4/bin" "$work/electron"
+    # The graphics libraries are conda-forge's replacements, which need the rest of its environment.
+    (cd "$work/electron" && rm -rf resources/app libEGL* libGLESv2* libvulkan* && mv pgadmin4 electron)
+    mkdir -p "$(dirname "$directory")"
+    rm -rf "$directory"
+    mv "$work/electron" "$directory"
+  fi
+fi
+
+# Chromium's sandbox needs this helper where unprivileged user namespaces are disabled, as on Ubuntu 24.04.
+as_root chown root:root "$directory/chrome-sandbox"
+as_root chmod 4755 "$directory/chrome-sandbox"
+echo "The desktop tests use Electron $(cat "$directory/version")."

@@ -1,0 +1,126 @@
+/** Starts the built app in real Electron, with the sandbox on, and attaches Playwright to its window. */
+
+import { execFileSync, spawnSync, type ChildProcess } from 'node:child_process';
+import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { chromium, type Locator, type Page } from 'playwright-core';
+import { PROFILE_DEFAULTS } from '../../../src/contract/connections.ts';
+import { eventually } from '../../e2e/support/workbench.ts';
+import { freePort } from '../../support/ports.ts';
+import { temporaryDirectory } from '../../support/process-guard.ts';
+import { requireParts } from '../../support/requirements.ts';
+import type { DesktopSession } from './session.ts';
+
+const REPOSITORY = join(import.meta.dirname, '../../..');
+const APP_FILES = ['package.json', 'bin', 'resources', 'out/main', 'out/preload', 'out/renderer'];
+const OPTIONAL_PACKAGES = ['node_modules/@napi-rs', 'node_modules/kerberos'];
+/** These keep Chromium off the network, and off a GPU that the test machine does not have. */
+export const CHROMIUM_FLAGS = ['--disable-background-networking', '--disable-gpu'];
+
+let stagedCommand: readonly string[] | undefined;
+
+/**
+ * Returns the command that runs the built app. The files are linked into a temporary directory, because the desktop
+ * user may not be able to read the checkout or the home directory of whoever runs the tests.
+ */
+export function stageApp(): readonly string[] {
+  if (stagedCommand !== undefined) return stagedCommand;
+  const directory = temporaryDirectory('zooscope-staged-');
+  chmodSync(directory, 0o755);
+  const link = (source: string, target: string): void => {
+    mkdirSync(dirname(target), { recursive: true });
+    // Hard links fail across file systems.
+    if (spawnSync('cp', ['-alT', source, target]).status !== 0) execFileSync('cp', ['-aT', source, target]);
+  };
+  link(requireParts('electron').electron.directory, join(directory, 'electron'));
+  for (const file of [...APP_FILES, ...OPTIONAL_PACKAGES].filter((one) => existsSync(join(REPOSITORY, one))))
+    link(join(REPOSITORY, file), join(directory, 'app', file));
+  stagedCommand = [join(directory, 'electron/electron'), join(directory, 'app')];
+  return stagedCommand;
+}
+
+/** Creates a data directory with one saved connection, "orders". With none, the first start creates three servers. */
+export function createDataDirectory(session: DesktopSession, connectString: string): string {
+  const directory = session.createDirectory('data');
+  const profile = { ...PROFILE_DEFAULTS, id: 'orders', name: 'orders', connectString };
+  const profiles = [{ ...profile, keptSecrets: [], labId: null, lastOpenedMs: null }];
+  writeFileSync(join(directory, 'profiles.json'), JSON.stringify({ schema: 2, profiles }));
+  session.giveToUser(join(directory, 'profiles.json'));
+  return directory;
+}
+
+export interface LaunchOptions {
+  /** The value of ZOOSCOPE_HOME. */
+  readonly dataDirectory: string;
+  /** Another program to start, such as an installed package. */
+  readonly command?: readonly string[];
+  readonly args?: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+export interface DesktopApp {
+  readonly process: ChildProcess;
+  readonly page: Page;
+  /** The remote debugging port, for `attachToWindow`. */
+  readonly port: number;
+  /** Resolves with the exit code, or with the signal that ended the main process. */
+  readonly exited: Promise<number | string>;
+  readonly stderr: () => string;
+  /** Kills the app, whatever state it is in. */
+  stop(): Promise<void>;
+}
+
+/** Starts the app without waiting for a window, as a second instance needs. */
+export function spawnApp(session: DesktopSession, options: LaunchOptions): ChildProcess {
+  const [program = '', ...args] = options.command ?? stageApp();
+  return session.spawn(program, [...args, ...CHROMIUM_FLAGS, ...(options.args ?? [])], {
+    env: { ZOOSCOPE_HOME: options.dataDirectory, ...options.env },
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
+}
+
+/** Attaches to the page of an app that was started with `--remote-debugging-port`. */
+export function attachToWindow(port: number): Promise<Page> {
+  return eventually(async () => {
+    // Without noDefaults, Playwright would emulate focus and a light theme, and would intercept downloads.
+    const browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: true });
+    const page = await eventually(() => {
+      const match = browser.contexts()[0]?.pages()[0];
+      if (match?.url().startsWith('app:') !== true) throw new Error('The app has not loaded its page.');
+      return match;
+    }, 60_000);
+    // Without a listener, Playwright answers beforeunload dialogs, which belong to the main process here.
+    page.on('dialog', () => undefined);
+    return page;
+  }, 90_000);
+}
+
+/** Starts the app and waits until its window is on the screen. */
+export async function launchApp(session: DesktopSession, options: LaunchOptions): Promise<DesktopApp> {
+  const port = await freePort();
+  const child = spawnApp(session, { ...options, args: [`--remote-debugging-port=${port}`, ...(options.args ?? [])] });
+  let stderr = '';
+  child.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text));
+  const exited = new Promise<number | string>((resolve) => {
+    child.once('exit', (code, signal) => resolve(code ?? signal ?? 'unknown'));
+  });
+  const page = await attachToWindow(port).catch((cause: unknown) => {
+    throw new Error(`The app did not open its window.\n${stderr}`, { cause });
+  });
+  await session.waitForWindow(/Zooscope/);
+  const stop = async (): Promise<void> => {
+    child.kill('SIGKILL');
+    await exited;
+  };
+  return { process: child, page, port, exited, stderr: () => stderr, stop };
+}
+
+/** Clicks an element with a real mouse event. Button 3 is the right one. The page must not be zoomed. */
+export async function clickWithMouse(session: DesktopSession, target: Locator, button = 1): Promise<void> {
+  const { x, y } = await target.evaluate((element) => {
+    const box = element.getBoundingClientRect();
+    const menuBarHeight = window.outerHeight - window.innerHeight;
+    return { x: window.screenX + box.x + box.width / 2, y: window.screenY + menuBarHeight + box.y + box.height / 2 };
+  });
+  await session.clickAt(x, y, button);
+}

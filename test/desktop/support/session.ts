@@ -1,0 +1,130 @@
+/**
+ * A private Linux desktop session: an X server, a session bus and a window manager. Its programs never run as root,
+ * because Chromium would then need --no-sandbox.
+ */
+
+import { execFile, spawn, type ChildProcess, type SpawnOptions } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, chownSync, mkdirSync, mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { promisify } from 'node:util';
+import { eventually } from '../../e2e/support/workbench.ts';
+import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
+
+const NOBODY = 65_534;
+/** The account that runs the session's programs. It is empty when the tests themselves do not run as root. */
+const account = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {};
+
+export class DesktopSession {
+  /** The desktop user's home directory. */
+  readonly home = temporaryDirectory('zooscope-desktop-');
+  /** The whole environment of the session's programs. Nothing else is inherited from the test run. */
+  readonly env: Record<string, string> = {
+    PATH: '/usr/local/bin:/usr/bin:/bin',
+    HOME: this.home,
+    LANG: 'C.UTF-8',
+    XDG_RUNTIME_DIR: this.home,
+    XDG_SESSION_TYPE: 'x11',
+    NO_AT_BRIDGE: '1',
+  };
+  readonly #children: ChildProcess[] = [];
+
+  static async start(): Promise<DesktopSession> {
+    const session = new DesktopSession();
+    session.giveToUser(session.home);
+    const display = await session.#startAndReadLine('Xvfb', ['-displayfd', '1', '-screen', '0', '1600x1000x24']);
+    session.env['DISPLAY'] = `:${display}`;
+    const busFlags = ['--session', '--nofork', '--print-address'];
+    session.env['DBUS_SESSION_BUS_ADDRESS'] = await session.#startAndReadLine('dbus-daemon', busFlags);
+    session.spawn('openbox', []);
+    await eventually(() => session.run('wmctrl', ['-m']), 60_000);
+    return session;
+  }
+
+  /** Starts a program as the desktop user. It is killed when the session stops. */
+  spawn(command: string, args: readonly string[], options: SpawnOptions = {}): ChildProcess {
+    const env = { ...this.env, ...options.env };
+    const child = spawn(command, args, { stdio: 'ignore', cwd: this.home, ...options, ...account, env });
+    guardProcess(child);
+    this.#children.push(child);
+    return child;
+  }
+
+  /** Runs a program as the desktop user and returns its output. Rejects if it fails. */
+  async run(command: string, args: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<string> {
+    const options = { ...account, cwd: this.home, env: { ...this.env, ...env }, timeout: 120_000 };
+    return (await promisify(execFile)(command, args, options)).stdout;
+  }
+
+  /** Makes the desktop user the owner of a file that the test created. */
+  giveToUser(path: string): void {
+    if (account.uid !== undefined) chownSync(path, account.uid, account.gid);
+  }
+
+  /** Creates an empty directory that the desktop user can write to. */
+  createDirectory(prefix: string): string {
+    const directory = mkdtempSync(join(this.home, `${prefix}-`));
+    this.giveToUser(directory);
+    chmodSync(directory, 0o755);
+    return directory;
+  }
+
+  /** Sends real key events to the focused window, such as `ctrl+z` or `alt+f`. */
+  async pressKeys(...keys: readonly string[]): Promise<void> {
+    await this.run('xdotool', ['key', '--delay', '80', ...keys]);
+  }
+
+  async typeText(text: string): Promise<void> {
+    await this.run('xdotool', ['type', '--delay', '15', '--', text]);
+  }
+
+  /** Clicks at screen coordinates. Button 3 is the right one. */
+  async clickAt(x: number, y: number, button = 1): Promise<void> {
+    await this.run('xdotool', ['mousemove', String(Math.round(x)), String(Math.round(y)), 'click', String(button)]);
+  }
+
+  /** Lists the windows that the window manager manages, which include native dialogs but not menus. */
+  async listWindows(): Promise<{ id: string; title: string }[]> {
+    const lines = (await this.run('wmctrl', ['-l'])).matchAll(/^(\S+)\s+\S+\s+\S+ ?(.*)$/gm);
+    return [...lines].map(([, id = '', title = '']) => ({ id, title }));
+  }
+
+  /** Waits for a window with this title and returns its id. */
+  waitForWindow(title: RegExp): Promise<string> {
+    return eventually(async () => {
+      const windows = await this.listWindows();
+      const match = windows.find((window) => title.test(window.title));
+      if (match === undefined) throw new Error(`No window matches ${title}. The windows: ${JSON.stringify(windows)}`);
+      return match.id;
+    }, 30_000);
+  }
+
+  /** Saves the whole screen in out/screenshots if ZOOSCOPE_SHOTS is 1. */
+  async screenshot(name: string): Promise<void> {
+    if (process.env['ZOOSCOPE_SHOTS'] !== '1') return;
+    const directory = join(import.meta.dirname, '../../../out/screenshots');
+    mkdirSync(directory, { recursive: true });
+    await promisify(execFile)('import', ['-window', 'root', join(directory, `desktop-${name}.png`)], { env: this.env });
+  }
+
+  /** Stops the programs in reverse order, so that the X server is last and can remove its socket. */
+  async stop(): Promise<void> {
+    for (const [index, child] of [...this.#children.entries()].reverse()) {
+      if (child.exitCode !== null || child.signalCode !== null) continue;
+      child.kill(index < 2 ? 'SIGTERM' : 'SIGKILL');
+      await once(child, 'exit');
+    }
+    removeTemporaryDirectory(this.home);
+  }
+
+  async #startAndReadLine(command: string, args: readonly string[]): Promise<string> {
+    const child = this.spawn(command, args, { stdio: ['ignore', 'pipe', 'ignore'] });
+    let output = '';
+    (child.stdout as Readable).setEncoding('utf8').on('data', (text: string) => (output += text));
+    return eventually(() => {
+      if (!output.includes('\n')) throw new Error(`${command} did not start.`);
+      return output.trim();
+    }, 60_000);
+  }
+}
