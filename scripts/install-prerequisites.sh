@@ -31,6 +31,8 @@ packages+=(desktop-file-utils shared-mime-info xdg-utils libglib2.0-bin)
 packages+=(openssl openssh-client openssh-server krb5-kdc krb5-admin-server krb5-user libfaketime libkrb5-dev g++ make)
 # The manual's examples, promtool, and the locks that the soak run compares with ours.
 packages+=(git jq curl prometheus sqlite3 redis-server)
+# Wine runs the smoke tests on Node for Windows.
+[ "$(uname -m)" = x86_64 ] && packages+=(wine wine64)
 
 missing=()
 for package in "${packages[@]}"; do
@@ -72,6 +74,15 @@ if has micromamba; then
   fi
 elif ! has kubectl && ! install_packages kubernetes-client; then
   echo "$0: kubectl is not packaged for this system. Install it yourself, or the Kubernetes tests are skipped." >&2
+fi
+
+# test/support/find-wine.ts finds this folder.
+if has wine && [ ! -f "${ZOOSCOPE_WINDOWS_NODE:-$tools/node-windows}/node.exe" ]; then
+  if has micromamba; then
+    micromamba create -q -y --platform win-64 -p "$tools/node-windows" -c conda-forge nodejs=22
+  else
+    echo "$0: the Windows tests need Node for Windows. Install micromamba, or set ZOOSCOPE_WINDOWS_NODE to the folder of node.exe." >&2
+  fi
 fi
 
 # Compile kerberos against the headers that come with Node, so that the install needs only the npm registry.

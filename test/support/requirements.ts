@@ -9,6 +9,7 @@ import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, test } from 'vitest';
 import { findElectron, type ElectronRelease } from './electron.ts';
+import { findWine, type WineInstallation } from './find-wine.ts';
 
 export type PartName =
   | 'java'
@@ -17,6 +18,7 @@ export type PartName =
   | 'chromium'
   | 'electron'
   | 'desktop'
+  | 'wine'
   | 'kazoo'
   | 'curator'
   | 'codecs'
@@ -68,6 +70,7 @@ export interface Parts {
   readonly electron: ElectronRelease;
   /** An X server, a window manager and the tools that drive them. */
   readonly desktop: object;
+  readonly wine: WineInstallation;
   readonly kazoo: KazooPart;
   /** Its jars, without ZooKeeper's. */
   readonly curator: { readonly classpath: string };
@@ -97,6 +100,7 @@ const hints: Readonly<Record<PartName, string>> = {
   chromium: 'Chromium not found (set CHROMIUM_PATH or put chromium or google-chrome on PATH)',
   electron: 'Electron for Linux not found (run scripts/install-electron.sh, or set ELECTRON_OVERRIDE_DIST_PATH)',
   desktop: 'Xvfb, openbox, xdotool, wmctrl or dbus-daemon not found (run scripts/install-prerequisites.sh)',
+  wine: 'Wine or Node for Windows not found (run scripts/install-prerequisites.sh with micromamba installed, or set ZOOSCOPE_WINDOWS_NODE to the folder of node.exe)',
   sqlite: 'sqlite3 not found (on Debian: apt install sqlite3)',
   redis: 'redis-server not found (on Debian: apt install redis-server)',
   shell: 'bash, jq, curl or sha256sum not found (on Debian: apt install jq curl)',
@@ -119,6 +123,7 @@ const finders: { readonly [Name in PartName]: () => Parts[Name] | undefined } = 
   electron: findElectron,
   desktop: () =>
     ['Xvfb', 'openbox', 'xdotool', 'wmctrl', 'dbus-daemon'].every((name) => onPath(name).length > 0) ? {} : undefined,
+  wine: findWine,
   kazoo: findKazoo,
   curator: findCurator,
   codecs: () => findJars(['zstd-jni', 'lz4-java', 'snappy-java', 'msgpack-core', 'protobuf']),

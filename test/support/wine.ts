@@ -1,0 +1,186 @@
+/**
+ * Runs the built app on Node for Windows under Wine, in a prefix of its own.
+ * Wine's limits: programs cannot write to Unix pipes, so output goes through files; there is no PowerShell; its
+ * cmd.exe cannot run npm.cmd; and named pipes are not exclusive.
+ */
+
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import * as fs from 'node:fs';
+import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
+import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from './process-guard.ts';
+import { requireParts } from './requirements.ts';
+
+const execute = promisify(execFile);
+const REPOSITORY = join(import.meta.dirname, '../..');
+const APP_FILES = ['package.json', 'bin', 'resources', 'out/main', 'out/renderer'];
+
+export const WINDOWS_NODE = 'C:\\nodejs\\node.exe';
+/** The space and the Chinese characters are deliberate: they break code that quotes or decodes paths wrongly. */
+export const WINDOWS_APP = 'C:\\应用 程序\\zooscope';
+export const WINDOWS_LAUNCHER = `${WINDOWS_APP}\\bin\\zooscope.js`;
+/** The default working directory. The app's data folder is `home` inside it. */
+export const WINDOWS_WORK = 'C:\\我的 文件';
+
+export interface WineOptions {
+  readonly env?: Readonly<Record<string, string>>;
+  readonly input?: string | Uint8Array;
+  /** A Windows path. */
+  readonly cwd?: string;
+}
+
+export interface WineResult {
+  readonly code: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+export interface WineProcess {
+  /** The output so far. */
+  stdout(): string;
+  stderr(): string;
+  readonly exited: Promise<WineResult>;
+  /** Ends the process as a crash would, and waits for it. */
+  kill(): Promise<WineResult>;
+}
+
+export interface Wine {
+  /** Where a path on drive C: is on this machine. */
+  hostPath(windowsPath: string): string;
+  /** Starts a Windows program. */
+  start(command: readonly string[], options?: WineOptions): WineProcess;
+  /** Runs `node ARGS` to its end. */
+  node(args: readonly string[], options?: WineOptions): Promise<WineResult>;
+  /** Runs `zooscope ARGS` to its end. */
+  zooscope(args: readonly string[], options?: WineOptions): Promise<WineResult>;
+  /** Ends every process of the prefix and deletes it. Call it in `afterAll`. */
+  stop(): Promise<void>;
+}
+
+export async function startWine(): Promise<Wine> {
+  const { nodeDirectory, templateDirectory } = requireParts('wine').wine;
+  if (!fs.existsSync(templateDirectory)) await createTemplate(templateDirectory);
+  const prefix = temporaryDirectory('zooscope-wine-');
+  const hostPath = (path: string): string => join(prefix, 'drive_c', ...path.split('\\').slice(1));
+  copyTemplate(templateDirectory, prefix);
+  fs.symlinkSync(nodeDirectory, dirname(hostPath(WINDOWS_NODE)));
+  fs.mkdirSync(hostPath(WINDOWS_WORK));
+  for (const file of APP_FILES) {
+    const filter = (source: string): boolean => !source.endsWith('.map');
+    fs.cpSync(join(REPOSITORY, file), join(hostPath(WINDOWS_APP), file), { recursive: true, filter });
+  }
+  const stop = await startServer(prefix);
+
+  let count = 0;
+  const start: Wine['start'] = (command, options = {}) =>
+    startProgram(command, {
+      input: options.input ?? '',
+      streams: join(prefix, `process-${++count}`),
+      cwd: hostPath(options.cwd ?? WINDOWS_WORK),
+      env: { ...createEnvironment(prefix), ZOOSCOPE_HOME: `${WINDOWS_WORK}\\home`, ...options.env },
+    });
+  const node: Wine['node'] = (args, options) => start([WINDOWS_NODE, ...args], options).exited;
+  return {
+    hostPath,
+    start,
+    node,
+    zooscope: (args, options) => node([WINDOWS_LAUNCHER, ...args], options),
+    stop: async () => {
+      await stop();
+      removeTemporaryDirectory(prefix);
+    },
+  };
+}
+
+/** Nothing else is inherited, so that the Unix SHELL, EDITOR and DISPLAY do not reach Windows programs. */
+function createEnvironment(prefix: string): NodeJS.ProcessEnv {
+  return {
+    PATH: process.env['PATH'],
+    HOME: prefix,
+    LC_ALL: 'C.UTF-8',
+    WINEPREFIX: prefix,
+    WINEPATH: 'C:\\nodejs',
+    WINEDEBUG: '-all',
+    // Wine would otherwise offer to download Mono and Gecko, and write menu entries.
+    WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe=',
+    ZOOSCOPE_KEYCHAIN: 'no',
+  };
+}
+
+/** Starts a wineserver that stays between commands, which saves a boot for each. @returns a function that stops it */
+async function startServer(prefix: string): Promise<() => Promise<void>> {
+  const env = createEnvironment(prefix);
+  const server = spawn('wineserver', ['--foreground', '--persistent'], { env, stdio: 'ignore' });
+  guardProcess(server);
+  const exited = once(server, 'exit');
+  // Signal 0 succeeds once the server holds the prefix. A program that ran earlier would start a second server.
+  const isUp = (): Promise<boolean> =>
+    execute('wineserver', ['--kill=0'], { env }).then(
+      () => true,
+      () => false,
+    );
+  while (!(await isUp())) if (server.exitCode !== null) throw new Error(`wineserver exited with ${server.exitCode}`);
+  return async () => {
+    if (server.exitCode === null && server.signalCode === null) await execute('wineserver', ['--kill'], { env });
+    await exited;
+  };
+}
+
+/** Initialising a prefix takes many seconds, so it is done once per Wine version. */
+async function createTemplate(template: string): Promise<void> {
+  fs.mkdirSync(dirname(template), { recursive: true });
+  const prefix = fs.mkdtempSync(`${template}.new-`);
+  try {
+    const stop = await startServer(prefix);
+    try {
+      // Node needs Windows 10, and Wine 8 pretends to be Windows 7.
+      const options = { input: '', streams: join(prefix, 'setup'), cwd: prefix, env: createEnvironment(prefix) };
+      const { code, stderr } = await startProgram(['winecfg', '-v', 'win10'], options).exited;
+      if (code !== 0) throw new Error(`winecfg exited with ${code}: ${stderr}`);
+    } finally {
+      await stop();
+    }
+    // Another test file may have finished its template first.
+    await fs.promises.rename(prefix, template).catch((error: unknown) => {
+      if (!fs.existsSync(template)) throw error;
+    });
+  } finally {
+    fs.rmSync(prefix, { recursive: true, force: true });
+  }
+}
+
+/** Copies the registry, and links the large system folder. */
+function copyTemplate(template: string, prefix: string): void {
+  const system = join('drive_c', 'windows');
+  const filter = (source: string): boolean => source !== join(template, system);
+  fs.cpSync(template, prefix, { recursive: true, verbatimSymlinks: true, filter });
+  fs.symlinkSync(join(template, system), join(prefix, system));
+}
+
+interface ProgramOptions {
+  readonly input: string | Uint8Array;
+  /** The common start of the names of the three files that serve as standard streams. */
+  readonly streams: string;
+  readonly cwd: string;
+  readonly env: NodeJS.ProcessEnv;
+}
+
+function startProgram(command: readonly string[], { input, streams, cwd, env }: ProgramOptions): WineProcess {
+  fs.writeFileSync(`${streams}.in`, input);
+  const stdio = [
+    fs.openSync(`${streams}.in`, 'r'),
+    ...['out', 'err'].map((end) => fs.openSync(`${streams}.${end}`, 'w')),
+  ];
+  const child = spawn('wine', command, { cwd, env, stdio });
+  for (const descriptor of stdio) fs.closeSync(descriptor);
+  guardProcess(child);
+  const stdout = (): string => fs.readFileSync(`${streams}.out`, 'utf8');
+  const stderr = (): string => fs.readFileSync(`${streams}.err`, 'utf8');
+  const exited = once(child, 'exit').then(() => ({ code: child.exitCode, stdout: stdout(), stderr: stderr() }));
+  const kill = (): Promise<WineResult> => {
+    child.kill('SIGKILL');
+    return exited;
+  };
+  return { stdout, stderr, exited, kill };
+}
