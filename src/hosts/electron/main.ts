@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { app, protocol } from 'electron';
 import type { Logger } from '../../base/logger.ts';
 import { dataDirectory } from '../../platform/files/data-directory.ts';
+import { importLoginPath } from '../../platform/processes/login-path.ts';
 import { appFiles } from '../app-files.ts';
 import { logLevelOf, streamLogger } from '../stream-logger.ts';
 import { APP_SCHEME } from './app-scheme.ts';
@@ -38,6 +39,7 @@ if (app.requestSingleInstanceLock()) {
       toTerminal.log(...report);
     },
   };
+  importLoginPath({ platform, env, logger });
   const files = appFiles(import.meta.dirname);
   const arrivals = collectArrivals(app, arrivalsIn(process.argv.slice(1), process.cwd()));
   // Not awaited: the app becomes ready only after this module has been evaluated (electron/electron#40719).

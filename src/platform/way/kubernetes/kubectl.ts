@@ -6,6 +6,7 @@ import { onCancel, type CancelSignal } from '../../../base/signal.ts';
 import { CancelledError } from '../../../model/errors.ts';
 import type { KubernetesAccess } from '../../../services/access-ports.ts';
 import { homeFolder } from '../../files/home-folder.ts';
+import { waitForLoginPath } from '../../processes/login-path.ts';
 import type { DialError } from '../dial.ts';
 import { kubeError, kubectlFailure } from './kubectl-failures.ts';
 
@@ -75,6 +76,7 @@ export async function kubectlJson(
   words: readonly string[],
   signal: CancelSignal,
 ): Promise<unknown> {
+  await waitForLoginPath();
   const kubectl = startKubectl(access, [...words, '--output=json']);
   let output = '';
   kubectl.stdout.on('data', (text: string) => {

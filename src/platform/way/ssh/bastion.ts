@@ -5,6 +5,7 @@
 
 import type { ServerAddress, WayStep } from '../../../client/transport.ts';
 import { UsageError } from '../../../model/errors.ts';
+import { waitForLoginPath } from '../../processes/login-path.ts';
 import type { DialError } from '../dial.ts';
 import { Answers, type TunnelUser } from './answers.ts';
 import { ASKPASS_FILES } from './ask-door.ts';
@@ -55,6 +56,7 @@ export class Bastion {
   }
 
   async stream(server: ServerAddress, onStep: (step: WayStep) => void, end: () => void): Promise<StreamProgram> {
+    await waitForLoginPath();
     if (this.#users === 0) throw tunnelError(this.#to.destination, 'TunnelClosed', 'the connection was closed');
     if (this.#refusal !== null && performance.now() < this.#refusal.untilMs) throw this.#refusal.error;
     this.#tunnel ??= this.#open();

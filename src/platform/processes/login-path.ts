@@ -1,0 +1,95 @@
+/**
+ * An app that macOS starts from Finder or the Dock has only the system directories on its PATH. This adds the PATH of
+ * the user's login shell, so that programs from Homebrew, such as kubectl and SSH proxy commands, are found.
+ */
+
+import { spawn } from 'node:child_process';
+import { basename } from 'node:path';
+import type { Logger } from '../../base/logger.ts';
+import { errorMessage } from '../../base/thrown.ts';
+
+export interface LoginPathOptions {
+  readonly platform: string;
+  /** The environment whose PATH is changed. */
+  readonly env: Record<string, string | undefined>;
+  readonly logger: Logger;
+  readonly timeoutMs?: number;
+}
+
+const TIMEOUT_MS = 5_000;
+const MAX_OUTPUT_LENGTH = 65_536;
+/** Homebrew's directories on Apple and Intel processors. They are used if the shell does not report its PATH. */
+const FALLBACK_PATH = '/opt/homebrew/bin:/usr/local/bin';
+/** Startup files may print anything, so the PATH is the line after this one. */
+const MARKER = 'zooscope-login-path';
+const PATH_PATTERN = new RegExp(`${MARKER}\\n(.*)\\n`);
+
+let pending: Promise<void> = Promise.resolve();
+
+/** Starts to read the login shell's PATH in the background. It does nothing in a terminal or outside macOS. */
+export function importLoginPath({ platform, env, logger, timeoutMs = TIMEOUT_MS }: LoginPathOptions): void {
+  if (platform !== 'darwin' || env['TERM'] !== undefined) return;
+  const shell = env['SHELL'] || '/bin/zsh';
+  pending = readLoginPath(shell, env, timeoutMs).then(
+    (path) => {
+      env['PATH'] = mergePaths(path, env['PATH']);
+    },
+    (error: unknown) => {
+      env['PATH'] = mergePaths(env['PATH'], FALLBACK_PATH);
+      logger.log(
+        'warn',
+        `cannot read PATH from the login shell ${shell}: ${errorMessage(error)}; using ${env['PATH']}`,
+      );
+    },
+  );
+}
+
+/** Resolves when PATH is final. Code that starts a program which the user installed waits for this. Never rejects. */
+export function waitForLoginPath(): Promise<void> {
+  return pending;
+}
+
+/** Relative entries are dropped, because the app's working directory is not one that the user chose. */
+function mergePaths(...paths: readonly (string | undefined)[]): string {
+  const directories = paths.flatMap((path = '') => path.split(':')).filter((entry) => entry.startsWith('/'));
+  return [...new Set(directories)].join(':');
+}
+
+function readLoginPath(shell: string, env: LoginPathOptions['env'], timeoutMs: number): Promise<string> {
+  return new Promise((resolve, reject) => {
+    // Many users set PATH in .zshrc, which only an interactive shell reads. csh accepts -l only as its sole option.
+    const flags = basename(shell).endsWith('csh') ? ['-i'] : ['-i', '-l'];
+    const child = spawn(shell, [...flags, '-c', `echo ${MARKER}; /usr/bin/printenv PATH`], {
+      env,
+      stdio: ['ignore', 'pipe', 'ignore'],
+      detached: true,
+    });
+    const timer = setTimeout(() => {
+      reject(new Error(`no reply within ${timeoutMs} ms`));
+      child.stdout.destroy();
+      killProcessGroup(child.pid);
+    }, timeoutMs);
+    let output = '';
+    child.stdout.setEncoding('utf8').on('data', (text: string) => {
+      output = (output + text).slice(-MAX_OUTPUT_LENGTH);
+      const path = PATH_PATTERN.exec(output)?.[1];
+      if (path === undefined) return;
+      resolve(path);
+      // A daemon that a startup file started, such as ssh-agent, may keep the pipe open.
+      child.stdout.destroy();
+    });
+    child.once('error', reject);
+    child.once('close', (code) => {
+      clearTimeout(timer);
+      reject(new Error(`it exited with code ${code}`));
+    });
+  });
+}
+
+function killProcessGroup(pid: number | undefined): void {
+  try {
+    if (pid !== undefined) process.kill(-pid, 'SIGKILL');
+  } catch {
+    // The shell and its children have already exited.
+  }
+}

@@ -1,0 +1,99 @@
+/** The PATH of an app that is started from Finder. macOS is emulated; the login shell is a real bash. */
+
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import {
+  importLoginPath,
+  waitForLoginPath,
+  type LoginPathOptions,
+} from '../../../src/platform/processes/login-path.ts';
+import { kubectlJson } from '../../../src/platform/way/kubernetes/kubectl.ts';
+import { sshHost, sshTunnels } from '../../../src/platform/way/ssh/ssh-route.ts';
+import type { WaySettings } from '../../../src/services/ports.ts';
+import { removeTemporaryDirectory, temporaryDirectory } from '../../support/process-guard.ts';
+
+const FINDER_PATH = '/usr/bin:/bin:/usr/sbin:/sbin';
+const FALLBACK_PATH = `${FINDER_PATH}:/opt/homebrew/bin:/usr/local/bin`;
+
+describe.skipIf(process.platform === 'win32')('the PATH of the login shell', () => {
+  let home: string;
+  let env: LoginPathOptions['env'];
+  let warnings: string[];
+
+  beforeEach(() => {
+    home = temporaryDirectory();
+    env = { HOME: home, SHELL: '/bin/bash', PATH: FINDER_PATH };
+    warnings = [];
+  });
+  afterEach(() => removeTemporaryDirectory(home));
+
+  function start(profile: string, options: Partial<LoginPathOptions> = {}): Promise<void> {
+    writeFileSync(join(home, '.bash_profile'), profile);
+    const logger = { log: (_level: string, message: string) => void warnings.push(message) };
+    importLoginPath({ platform: 'darwin', env, logger, timeoutMs: 15_000, ...options });
+    return waitForLoginPath();
+  }
+
+  /** Installs a program that only the login shell's PATH leads to, and starts as the app does. */
+  function startWithProgram(name: string, script: string): void {
+    mkdirSync(join(home, 'brew'));
+    writeFileSync(join(home, 'brew', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    for (const [key, value] of Object.entries({ ...env, TERM: undefined })) vi.stubEnv(key, value);
+    for (const key of ['ZOOSCOPE_KUBECTL', 'ZOOSCOPE_SSH']) vi.stubEnv(key, undefined);
+    void start('PATH=$HOME/brew:$PATH', { env: process.env });
+  }
+
+  test('is read in the background, despite output from startup files, and without relative entries', async () => {
+    const done = start('printf "Welcome\\nno newline"; [[ $- == *i* ]] && PATH="/opt/my tools:.:/bin"');
+    expect(env['PATH']).toBe(FINDER_PATH);
+    await done;
+    expect(env['PATH']).toBe('/opt/my tools:/bin:/usr/bin:/usr/sbin:/sbin');
+    expect(warnings).toEqual([]);
+  });
+
+  test.each([
+    ['on Linux', 'linux', undefined],
+    ['on Windows', 'win32', undefined],
+    ['in a terminal on macOS', 'darwin', 'xterm'],
+  ])('is not read %s', async (_where, platform, terminal) => {
+    env['TERM'] = terminal;
+    await start('PATH=/opt/brew', { platform });
+    expect(env['PATH']).toBe(FINDER_PATH);
+  });
+
+  test('falls back to the directories of Homebrew if a startup file hangs', async () => {
+    await start('sleep 600', { timeoutMs: 200 });
+    expect(env['PATH']).toBe(FALLBACK_PATH);
+    expect(warnings).toEqual([expect.stringContaining('/bin/bash: no reply within 200 ms')]);
+  });
+
+  test.each([
+    ['exits early', '/bin/bash', 'exited with code 3'],
+    ['is missing', '/no/such/shell', 'ENOENT'],
+  ])('falls back to the directories of Homebrew if the shell %s', async (_what, shell, reason) => {
+    env['SHELL'] = shell;
+    await start('exit 3');
+    expect(env['PATH']).toBe(FALLBACK_PATH);
+    expect(warnings).toEqual([expect.stringContaining(reason)]);
+  });
+
+  test('is used by a kubectl that is started immediately', async () => {
+    startWithProgram('kubectl', `echo '"from Homebrew"'`);
+    const access = { context: null, namespace: null, kubeconfig: null };
+    expect(await kubectlJson(access, ['version'], new AbortController().signal)).toBe('from Homebrew');
+  });
+
+  test('is passed to an ssh that is started immediately', async () => {
+    const record = join(home, 'ssh-path');
+    startWithProgram('ssh', `echo "$PATH" >> '${record}'; exit 255`);
+    const settings = { name: 'test', access: { ssh: { destination: 'localhost', port: 1 } }, secrets: {} };
+    const route = sshTunnels(sshHost(home))(settings as WaySettings);
+    await new Promise((resolve) => {
+      route.dial({ host: 'localhost', port: 1 }, () => undefined).once('error', resolve);
+    });
+    route.close();
+    expect(existsSync(record)).toBe(true);
+    expect(readFileSync(record, 'utf8').split(':')[0]).toBe(join(home, 'brew'));
+  });
+});
