@@ -193,9 +193,7 @@ test('open shows the page in a browser where there is a display, by an address t
   const address = await untilServing(run);
   await vi.waitFor(() => expect(existsSync(opened)).toBe(true), { timeout: 10_000 });
   const [why, ...more] = run.err().split(/(?<=\n)/);
-  expect(why).toBe(
-    "zooscope: Electron's program is not here and could not be fetched: serving to the browser instead\n",
-  );
+  expect(why).toBe('zooscope: Electron is not installed: serving to the browser instead\n');
   expect(more.join('')).toMatch(FIRST_START);
   const [, url = ''] = /^--app=(\S+)\n$/.exec(readFileSync(opened, 'utf8')) ?? [];
   expect(new URL(url).origin).toBe(new URL(address).origin);

@@ -1,13 +1,14 @@
 /**
- * The desktop app, started from a checkout: Electron's binary is looked for, fetched when it is not there, and run.
- * Whatever does not work is a reason to go on in the browser, never an error.
+ * Starts the desktop app from the command line. A desktop package has its own Electron; a checkout downloads one.
+ * A failure is never an error, because the caller falls back to the browser.
  */
 
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { DESKTOP_FAILED } from '../exit-codes.ts';
 import type { AppFiles } from '../app-files.ts';
+import { downloadElectron, type DownloadLimits } from './electron-download.ts';
 import { hasDisplay, type Machine } from './machine.ts';
 
 export type DesktopEnd =
@@ -21,15 +22,14 @@ export interface DesktopOptions {
   /** Says what takes a while. */
   readonly tell: (line: string) => void;
   readonly signal: AbortSignal;
-  readonly fetchWithinMs?: number;
+  readonly downloadLimits?: DownloadLimits;
   /** An export to look into; absolute. */
   readonly file?: string | undefined;
 }
 
-/** About 120 MB, also over a slow line. */
-const FETCH_WITHIN_MS = 1_200_000;
 /** One that ends badly sooner than this never showed a window: no sandbox, a library that is missing. */
 const NEVER_RAN_MS = 8_000;
+const START_FAILED = 'Electron could not open a window';
 
 const missing = (what: string): DesktopEnd => ({ kind: 'missing', what });
 
@@ -38,18 +38,23 @@ export async function runDesktop(options: DesktopOptions): Promise<DesktopEnd> {
   const { machine, files, signal } = options;
   if (!hasDisplay(machine)) return missing('there is no display for a window');
   if (!existsSync(files.desktopEntry)) return missing('the desktop app is not built');
-  if (!existsSync(join(files.root, 'node_modules', 'electron')))
+  const isPackaged = basename(files.root) === 'app.asar';
+  if (!isPackaged && !existsSync(join(files.root, 'node_modules', 'electron')))
     return missing('the desktop app is not in this package (docs/install.md)');
-  const found = electronBinary(files, machine.env) ?? (await fetchElectron(options));
+  const found = isPackaged ? process.execPath : (electronBinary(files, machine.env) ?? (await fetchElectron(options)));
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
-  if (found === null) return missing("Electron's program is not here and could not be fetched");
-  // The file as an address: the app takes a plain name for an export by its ending only.
-  const args = [files.desktopEntry, ...(options.file === undefined ? [] : [pathToFileURL(options.file).href])];
+  if (found === null) return missing('Electron is not installed');
+  // The file is passed as a URL, because the app accepts a plain path only if it has the extension of an export.
+  const fileArgs = options.file === undefined ? [] : [pathToFileURL(options.file).href];
+  const args = isPackaged ? fileArgs : [files.desktopEntry, ...fileArgs];
+  // On Windows, the command of an installed app returns to the prompt immediately.
+  if (isPackaged && machine.platform === 'win32')
+    return (await machine.start(found, args)) ? { kind: 'ended', exitCode: 0 } : missing(START_FAILED);
   // Terminals inside of other Electron apps hand it on: then this would be a plain Node.
   const end = await machine.run(found, args, { output: 'shared', signal, without: ['ELECTRON_RUN_AS_NODE'] });
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
   const neverRan = end.code === DESKTOP_FAILED || (end.code !== 0 && end.ranMs < NEVER_RAN_MS);
-  return neverRan ? missing("Electron's program does not run here") : { kind: 'ended', exitCode: end.code ?? 1 };
+  return neverRan ? missing(START_FAILED) : { kind: 'ended', exitCode: end.code ?? 1 };
 }
 
 /**
@@ -79,18 +84,11 @@ function electronBinary({ root }: AppFiles, env: Machine['env']): string | null 
   }
 }
 
-/** Runs the package's own installer, which checks what it fetches against its list of checksums. */
-async function fetchElectron({
-  machine,
-  files,
-  tell,
-  signal,
-  fetchWithinMs = FETCH_WITHIN_MS,
-}: DesktopOptions): Promise<string | null> {
+/** Returns the path of the downloaded executable, or null if the download failed or is disabled. */
+async function fetchElectron({ machine, files, tell, signal, downloadLimits }: DesktopOptions): Promise<string | null> {
   const installer = join(files.root, 'node_modules', 'electron', 'install.js');
   const skipped = (machine.env['ELECTRON_SKIP_BINARY_DOWNLOAD'] ?? '') !== '';
   if (skipped || !existsSync(installer)) return null;
-  tell("fetching Electron's program, about 120 MB, once");
-  await machine.run(process.execPath, [installer], { output: 'quiet', withinMs: fetchWithinMs, signal });
+  await downloadElectron({ machine, installer, print: tell, signal, limits: downloadLimits });
   return electronBinary(files, machine.env);
 }

@@ -14,8 +14,10 @@ export interface ProgramEnd {
 export interface RunOptions {
   /** `quiet`: prints nothing. `shared`: prints where we print. */
   readonly output: 'quiet' | 'shared';
-  /** Killed when it takes longer, ms. */
-  readonly withinMs?: number;
+  /** Receives the standard error of a quiet program. */
+  readonly onStderr?: (text: string) => void;
+  /** Variables to add to its environment. */
+  readonly env?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal;
   /** Variables of our own that it is started without. */
   readonly without?: readonly string[];
@@ -63,27 +65,26 @@ function candidates(name: string, platform: string, env: Machine['env']): string
 function run(
   command: string,
   args: readonly string[],
-  { output, withinMs, signal, without = [] }: RunOptions,
+  { output, onStderr, env: addedEnv, signal, without = [] }: RunOptions,
 ): Promise<ProgramEnd> {
   return new Promise((resolve) => {
     const began = performance.now();
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !without.includes(name)));
     const child = spawn(command, args, {
-      env,
-      stdio: output === 'quiet' ? 'ignore' : 'inherit',
+      env: { ...env, ...addedEnv },
+      stdio: output === 'quiet' ? ['ignore', 'ignore', onStderr === undefined ? 'ignore' : 'pipe'] : 'inherit',
       windowsHide: output === 'quiet',
     });
     const stop = (): void => void child.kill('SIGTERM');
-    const timer = withinMs === undefined ? undefined : setTimeout(() => child.kill('SIGKILL'), withinMs);
+    child.stderr?.setEncoding('utf8').on('data', (text: string) => onStderr?.(text));
     const end = (code: number | null, name: string | null): void => {
-      clearTimeout(timer);
       signal?.removeEventListener('abort', stop);
       resolve({ code, signal: name, ranMs: performance.now() - began });
     };
     signal?.addEventListener('abort', stop);
     if (signal?.aborted) stop();
     child.once('error', () => end(null, null));
-    child.once('exit', end);
+    child.once('close', end);
   });
 }
 

@@ -1,10 +1,12 @@
 /** Runs a command as the whole of this process. */
 
+import { clearRunAsNode } from '../../platform/processes/run-as-node.ts';
 import { watchStandardOutput } from '../standard-output.ts';
 import { maskArgumentsOn } from './mask-arguments.ts';
 
 /** @param run gets the arguments, and gives the exit code; what it throws ends the process as any bug does */
 export function runProcess(run: (argv: readonly string[]) => Promise<number>): void {
+  clearRunAsNode();
   const argv = process.argv.slice(2);
   const finish = watchStandardOutput();
   maskArgumentsOn(process.stderr, argv);

@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { errorMessage, systemCode } from '../../base/thrown.ts';
+import { runAsNodeEnv } from '../../platform/processes/run-as-node.ts';
 import { aborted } from '../../tasks/cancel.ts';
 import { isLoopback } from '../web/access.ts';
 import { startWebHost, type WebHost } from '../web/web-host.ts';
@@ -66,6 +67,7 @@ export async function runServe(options: ServeOptions): Promise<number> {
     dataDirectory,
     secrets: openAppSecrets({ dataDirectory, logger }),
     logger,
+    serverEnv: runAsNodeEnv(),
   });
   try {
     const host = await listen(options, app);

@@ -5,10 +5,13 @@ import { UsageError } from '../../model/errors.ts';
 import { findJava } from '../../platform/apache/java.ts';
 import { findZooKeeper } from '../../platform/apache/zookeeper.ts';
 import { variable, type Surroundings } from '../../platform/apache/search.ts';
+import { runAsNodeEnv } from '../../platform/processes/run-as-node.ts';
 
 export interface Engine {
   readonly name: EngineName;
   readonly command: string;
+  /** Variables that the command needs. */
+  readonly env?: Readonly<Record<string, string>>;
   /** @param configFile absolute */
   argsFor(configFile: string): readonly string[];
   /** It begins only when it reads a line, so that it can be made known to the guard before. */
@@ -27,6 +30,7 @@ export function embeddedEngine(command: string, entry: string): Engine {
   return {
     name: 'embedded',
     command,
+    env: runAsNodeEnv(),
     argsFor: (configFile) => [entry, '--exit-with-parent', configFile],
     // It sees by itself when its parent is gone.
     waitsForLine: false,
@@ -40,7 +44,11 @@ export function lastingEngine(
   entry: string,
   options: readonly string[] = [],
 ): Engine {
-  return { name: 'embedded', ...afterLine(platform, command, (configFile) => [entry, ...options, configFile]) };
+  return {
+    name: 'embedded',
+    env: runAsNodeEnv(),
+    ...afterLine(platform, command, (configFile) => [entry, ...options, configFile]),
+  };
 }
 
 /**

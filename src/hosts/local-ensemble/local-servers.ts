@@ -238,7 +238,7 @@ class OwnServers implements LocalServers {
       listenWithinMs: LISTEN_WITHIN_MS[engine.name],
       ownGroup: true,
       outlives: true,
-      env: { ...logging, ...env },
+      env: { ...logging, ...engine.env, ...env },
     };
     const started = spawnServerProcess(command, (exit) => {
       this.#gone(configFile, started.pid);

@@ -8,6 +8,7 @@ import { spawn } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { harmless } from '../../../model/visible-text.ts';
+import { runAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 
 type Line = { readonly out: string } | { readonly err: string };
 
@@ -54,7 +55,7 @@ export function detach({ stdout, stderr }: Output, signal: AbortSignal): Promise
       detached: true,
       windowsHide: true,
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
-      env: { ...process.env, [MARK]: '1' },
+      env: { ...process.env, ...runAsNodeEnv(), [MARK]: '1' },
     });
     const stop = (): void => void child.kill('SIGTERM');
     signal.addEventListener('abort', stop, { once: true });

@@ -69,6 +69,7 @@ function start(
     {
       command: engine.command,
       args: engine.argsFor(place.configFile),
+      env: engine.env ?? {},
       cwd: place.directory,
       logFile: place.logFile,
       port: place.clientPort,

@@ -2,6 +2,7 @@
 
 import { invariant } from '../../../base/invariant.ts';
 import type { WaySettings } from '../../../services/ports.ts';
+import { runAsNodeEnv } from '../../processes/run-as-node.ts';
 import type { DialRoute } from '../dial.ts';
 import type { TunnelUser } from './answers.ts';
 import { Bastion } from './bastion.ts';
@@ -19,7 +20,7 @@ export type OpenTunnel = (settings: WaySettings) => DialRoute;
  * @param folder where private folders may be made if the system's temporary one will not do
  * @param nodeEnv what makes process.execPath a plain Node, where it is Electron
  */
-export function sshHost(folder: string, nodeEnv: Readonly<Record<string, string>> = {}): SshHost {
+export function sshHost(folder: string, nodeEnv: Readonly<Record<string, string>> = runAsNodeEnv()): SshHost {
   const { env, execPath, platform } = process;
   return {
     ssh: sshProgram(env),

@@ -113,6 +113,23 @@ describe('the desktop app', () => {
     ]);
   });
 
+  test.each([
+    ['linux', 'ran'],
+    ['darwin', 'ran'],
+    ['win32', 'started'],
+  ] as const)('in a package on %s, passes the file to its own executable', async (platform, list) => {
+    const machine = machineOf({ platform });
+    const end = await runDesktop({
+      machine,
+      files: { ...files, root: join(root, 'app.asar') },
+      signal: new AbortController().signal,
+      tell: () => undefined,
+      file: join(root, 'of today'),
+    });
+    expect(end).toStrictEqual({ kind: 'ended', exitCode: 0 });
+    expect(machine[list]).toStrictEqual([[process.execPath, `${pathToFileURL(root).href}/of%20today`]]);
+  });
+
   test('runs where its program is', async () => {
     installElectron();
     const machine = machineOf({ ends: () => ({ code: 3 }) });
@@ -131,7 +148,10 @@ describe('the desktop app', () => {
     });
     expect(await run(machine)).toStrictEqual({ kind: 'ended', exitCode: 0 });
     expect(machine.ran.map(([, script]) => script)).toStrictEqual([electronFile('install.js'), files.desktopEntry]);
-    expect(told).toHaveLength(1);
+    expect(told).toStrictEqual([
+      'downloading Electron (about 120 MB, only once)',
+      expect.stringContaining('set ELECTRON_MIRROR'),
+    ]);
   });
 
   test('runs as an app also in a terminal of another Electron app, whose programs are plain Node', async () => {
@@ -164,25 +184,25 @@ describe('the desktop app', () => {
     ['without its package', 'the desktop app is not in this package (docs/install.md)', {}, () => undefined],
     [
       'when it cannot be fetched',
-      "Electron's program is not here and could not be fetched",
+      'Electron is not installed',
       { ends: () => ({ code: 1 }) },
       () => touch(electronFile('install.js')),
     ],
     [
       'when its program dies at once',
-      "Electron's program does not run here",
+      'Electron could not open a window',
       { ends: () => ({ code: null, signal: 'SIGTRAP', ranMs: 300 }) },
       () => installElectron(),
     ],
     [
       'when its program cannot be started',
-      "Electron's program does not run here",
+      'Electron could not open a window',
       { ends: () => ({ code: null, ranMs: 1 }) },
       () => installElectron(),
     ],
     [
       'when it shows no window, however late',
-      "Electron's program does not run here",
+      'Electron could not open a window',
       { ends: () => ({ code: 69 }) },
       () => installElectron(),
     ],

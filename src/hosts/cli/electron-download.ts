@@ -1,0 +1,102 @@
+/** Downloads Electron in a checkout with the installer of the `electron` package, and reports the progress. */
+
+import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { runAsNodeEnv } from '../../platform/processes/run-as-node.ts';
+import type { Machine } from './machine.ts';
+
+export interface DownloadLimits {
+  readonly progressIntervalMs: number;
+  /** The download is abandoned when nothing was written for this long. */
+  readonly stallMs: number;
+  readonly totalMs: number;
+}
+
+export interface DownloadOptions {
+  readonly machine: Machine;
+  /** The path of node_modules/electron/install.js, which verifies the checksum of what it downloads. */
+  readonly installer: string;
+  readonly print: (line: string) => void;
+  readonly signal: AbortSignal;
+  readonly limits?: DownloadLimits | undefined;
+}
+
+const DEFAULT_LIMITS: DownloadLimits = { progressIntervalMs: 5_000, stallMs: 60_000, totalMs: 1_200_000 };
+
+const HINT =
+  'to download from a mirror, set ELECTRON_MIRROR (docs/install.md); to skip the download, set ELECTRON_SKIP_BINARY_DOWNLOAD=1';
+
+/** Runs the installer to its end. If it fails, the reason is printed. */
+export async function downloadElectron(options: DownloadOptions): Promise<void> {
+  const { machine, installer, print, signal, limits = DEFAULT_LIMITS } = options;
+  const mirror = machine.env['ELECTRON_MIRROR'] ?? '';
+  print(`downloading Electron (about 120 MB, only once)${mirror === '' ? '' : ' from ELECTRON_MIRROR'}`);
+  if (mirror === '') print(HINT);
+  // The installer has no progress callback, so it gets its own temporary directory, whose size is the progress.
+  const directory = mkdtempSync(join(tmpdir(), 'zooscope-electron-'));
+  const progress = watchProgress(directory, join(dirname(installer), 'dist'), limits, print);
+  let stderr = '';
+  try {
+    const { code } = await machine.run(process.execPath, [installer], {
+      output: 'quiet',
+      signal: AbortSignal.any([signal, progress.abandoned]),
+      onStderr: (text) => (stderr += text),
+      env: {
+        ...runAsNodeEnv(),
+        TMPDIR: directory,
+        TEMP: directory,
+        // The installer appends the version without a separator.
+        ...(mirror === '' ? {} : { ELECTRON_MIRROR: mirror.replace(/\/?$/, '/') }),
+      },
+    });
+    if (code === 0 || signal.aborted) return;
+    const reason = progress.abandoned.aborted ? String(progress.abandoned.reason) : describeFailure(stderr);
+    print(`the download of Electron failed: ${reason}`);
+    print(mirror === '' ? HINT : 'check ELECTRON_MIRROR (docs/install.md)');
+  } finally {
+    progress.stop();
+    rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
+  }
+}
+
+function watchProgress(
+  downloadDirectory: string,
+  installDirectory: string,
+  { progressIntervalMs, stallMs, totalMs }: DownloadLimits,
+  print: DownloadOptions['print'],
+): { readonly abandoned: AbortSignal; readonly stop: () => void } {
+  const abort = new AbortController();
+  const startMs = performance.now();
+  let last = { bytes: 0, atMs: startMs };
+  const timer = setInterval(() => {
+    const nowMs = performance.now();
+    const downloaded = measureDirectory(downloadDirectory);
+    // Unpacking counts as progress too.
+    const bytes = downloaded + measureDirectory(installDirectory);
+    if (bytes !== last.bytes) {
+      last = { bytes, atMs: nowMs };
+      if (downloaded > 0) print(`downloaded ${(downloaded / 1e6).toFixed(1)} MB`);
+    }
+    if (nowMs - last.atMs >= stallMs) abort.abort(`no data arrived for ${stallMs / 1_000} s`);
+    else if (nowMs - startMs >= totalMs) abort.abort(`it did not finish within ${totalMs / 1_000} s`);
+  }, progressIntervalMs);
+  return { abandoned: abort.signal, stop: () => clearInterval(timer) };
+}
+
+/** Returns the total size of the files below a directory, or 0 if the installer has just removed a part of it. */
+function measureDirectory(directory: string): number {
+  try {
+    return readdirSync(directory, { recursive: true, encoding: 'utf8' })
+      .map((name) => statSync(join(directory, name)))
+      .reduce((sum, stats) => sum + (stats.isFile() ? stats.size : 0), 0);
+  } catch {
+    return 0;
+  }
+}
+
+/** The installer prints a stack trace, whose first line has the message. */
+function describeFailure(stderr: string): string {
+  const message = /^\w*Error: (.+)/m.exec(stderr)?.[1] ?? 'the installer gave no reason';
+  return message === 'fetch failed' ? 'the server is unreachable' : message;
+}

@@ -1,0 +1,16 @@
+/**
+ * In a desktop package, process.execPath is Electron, which behaves as Node only with ELECTRON_RUN_AS_NODE=1.
+ * Only our own child processes may get that variable: it would turn a user's Electron app, such as an editor, into Node.
+ */
+
+const isElectron = (): boolean => process.versions['electron'] !== undefined;
+
+/** Returns the variables that a child process needs to run JavaScript with process.execPath. */
+export function runAsNodeEnv(): Readonly<Record<string, string>> {
+  return isElectron() ? { ELECTRON_RUN_AS_NODE: '1' } : {};
+}
+
+/** Removes the variable that the package's launcher set, so that no child process inherits it. */
+export function clearRunAsNode(): void {
+  if (isElectron()) delete process.env['ELECTRON_RUN_AS_NODE'];
+}
