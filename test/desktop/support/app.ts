@@ -12,7 +12,7 @@ import { requireParts } from '../../support/requirements.ts';
 import type { DesktopSession } from './session.ts';
 
 const REPOSITORY = join(import.meta.dirname, '../../..');
-const APP_FILES = ['package.json', 'bin', 'resources', 'out/main', 'out/preload', 'out/renderer'];
+const APP_FILES = ['package.json', 'bin', 'docs', 'resources', 'out/main', 'out/preload', 'out/renderer'];
 const OPTIONAL_PACKAGES = ['node_modules/@napi-rs', 'node_modules/kerberos'];
 /** These keep Chromium off the network, and off a GPU that the test machine does not have. */
 export const CHROMIUM_FLAGS = ['--disable-background-networking', '--disable-gpu'];

@@ -5,7 +5,7 @@
 
 import { execFile, spawn, type ChildProcess, type SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, chownSync, mkdirSync, mkdtempSync } from 'node:fs';
+import { chmodSync, chownSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { promisify } from 'node:util';
@@ -15,6 +15,29 @@ import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../.
 const NOBODY = 65_534;
 /** The account that runs the session's programs. It is empty when the tests themselves do not run as root. */
 const account = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {};
+
+/** This bus activates no services, so a keychain or notification daemon exists only if the test starts it. */
+const BUS_CONFIG = `<busconfig>
+  <type>session</type>
+  <listen>unix:tmpdir=/tmp</listen>
+  <auth>EXTERNAL</auth>
+  <policy context="default">
+    <allow send_destination="*" eavesdrop="true"/>
+    <allow eavesdrop="true"/>
+    <allow own="*"/>
+  </policy>
+</busconfig>
+`;
+
+/**
+ * Waits for the end of its input, then kills every process that inherited this session's unique HOME. That includes
+ * local servers that outlive the app. The input also ends when the test process is killed.
+ */
+const REAPER_SCRIPT = `read -r _
+for file in $(grep -lsxzF "HOME=$1" /proc/[0-9]*/environ); do
+  file=\${file#/proc/}
+  kill -9 "\${file%/environ}"
+done`;
 
 export class DesktopSession {
   /** The desktop user's home directory. */
@@ -29,14 +52,29 @@ export class DesktopSession {
     NO_AT_BRIDGE: '1',
   };
   readonly #children: ChildProcess[] = [];
+  readonly #reaper = spawn('/bin/sh', ['-c', REAPER_SCRIPT, 'reaper', this.home], {
+    ...account,
+    cwd: '/',
+    env: { PATH: '/usr/bin:/bin' },
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  });
+  readonly #reaperExited = once(this.#reaper, 'exit');
 
   static async start(): Promise<DesktopSession> {
     const session = new DesktopSession();
     session.giveToUser(session.home);
     const display = await session.#startAndReadLine('Xvfb', ['-displayfd', '1', '-screen', '0', '1600x1000x24']);
     session.env['DISPLAY'] = `:${display}`;
-    const busFlags = ['--session', '--nofork', '--print-address'];
-    session.env['DBUS_SESSION_BUS_ADDRESS'] = await session.#startAndReadLine('dbus-daemon', busFlags);
+    writeFileSync(join(session.home, 'bus.conf'), BUS_CONFIG);
+    const bus = await session.#startAndReadLine('dbus-daemon', [
+      '--config-file=bus.conf',
+      '--nofork',
+      '--print-address',
+    ]);
+    session.env['DBUS_SESSION_BUS_ADDRESS'] = bus;
+    // The same bus replaces the system bus, so that the app cannot reach the services of the test machine.
+    session.env['DBUS_SYSTEM_BUS_ADDRESS'] = bus;
     session.spawn('openbox', []);
     await eventually(() => session.run('wmctrl', ['-m']), 60_000);
     return session;
@@ -100,6 +138,22 @@ export class DesktopSession {
     }, 30_000);
   }
 
+  /** Reads the window manager's state of a window. */
+  async readWindowState(id: string): Promise<{ minimized: boolean; maximized: boolean; active: boolean }> {
+    const state = await this.run('xprop', ['-id', id, '_NET_WM_STATE']);
+    const activeId = /0x[\da-f]+/.exec(await this.run('xprop', ['-root', '_NET_ACTIVE_WINDOW']))?.[0];
+    return {
+      minimized: state.includes('_HIDDEN'),
+      maximized: state.includes('_MAXIMIZED_VERT'),
+      active: Number(activeId) === Number(id),
+    };
+  }
+
+  /** Waits until a program has registered this name on the bus. */
+  async waitForBusName(name: string): Promise<void> {
+    await this.run('gdbus', ['wait', '--session', '--timeout', '60', name]);
+  }
+
   /** Saves the whole screen in out/screenshots if ZOOSCOPE_SHOTS is 1. */
   async screenshot(name: string): Promise<void> {
     if (process.env['ZOOSCOPE_SHOTS'] !== '1') return;
@@ -115,6 +169,8 @@ export class DesktopSession {
       child.kill(index < 2 ? 'SIGTERM' : 'SIGKILL');
       await once(child, 'exit');
     }
+    this.#reaper.stdin?.end();
+    await this.#reaperExited;
     removeTemporaryDirectory(this.home);
   }
 

@@ -1,0 +1,36 @@
+/** Calls the backend from the page, through the preload's bridge and Electron's IPC. */
+
+import { randomUUID } from 'node:crypto';
+import type { Page } from 'playwright-core';
+import type { CommandName, Params, Result } from '../../../src/contract/contract.ts';
+import type { CallOutcome, ViewBridge } from '../../../src/contract/wire-api.ts';
+
+declare global {
+  /** Exists only in the page, in functions that are passed to `page.evaluate`. */
+  const zooscope: ViewBridge;
+}
+
+/** Returns the result of a command, and throws if the command fails. */
+export async function callBackend<Name extends CommandName>(
+  page: Page,
+  command: Name,
+  params: Params<Name>,
+): Promise<Result<Name>> {
+  const id = randomUUID();
+  const request: { i: string } & Record<string, unknown> = { t: 'q', m: 'call', a: [id, command, params], i: id };
+  const outcome = await page.evaluate(
+    (frame) =>
+      new Promise<CallOutcome>((resolve) => {
+        const stopListening = zooscope.onFrame((received) => {
+          const reply = received as { i?: string; r: CallOutcome };
+          if (reply.i !== frame.i) return;
+          stopListening();
+          resolve(reply.r);
+        });
+        zooscope.send(frame);
+      }),
+    request,
+  );
+  if (!outcome.ok) throw new Error(`${command} failed: ${outcome.failure.message}`);
+  return outcome.value as Result<Name>;
+}
