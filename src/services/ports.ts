@@ -274,6 +274,8 @@ export interface MonitoringPorts {
 
 /** The files and the time zone that the console sees. All that take a name throw UsageError FileFailed. */
 export interface ConsoleMachine {
+  /** process.platform, which decides what a backslash in a file name means. */
+  readonly platform: string;
   /** The absolute path of a file as it was typed. */
   locate(name: string): string;
   readFile(name: string, bytesMax: number): Promise<Uint8Array>;

@@ -58,6 +58,7 @@ export function nodeConsoleMachine(options: MachineOptions): ConsoleMachine {
     });
   };
   return {
+    platform: process.platform,
     locate,
     timeText: localClockWithZone,
     zoneMinutes,
