@@ -26,6 +26,8 @@ grep -qx 'ID=debian' /etc/os-release && packages+=(chromium-headless-shell)
 # Electron's libraries, and a desktop to test it in: a window manager, input, a keychain and notifications.
 packages+=(libgtk-3-0 libnss3 libasound2 libgbm1 libnotify4 libsecret-1-0)
 packages+=(openbox xdotool wmctrl x11-utils xclip imagemagick dbus gnome-keyring dunst)
+# The desktop tests mock logind and drag files with small Python programs.
+packages+=(python3-gi gir1.2-gtk-3.0)
 packages+=(desktop-file-utils shared-mime-info xdg-utils libglib2.0-bin)
 # TLS, SSH, a Kerberos realm with a skewed clock, and the compiler for the npm package kerberos.
 packages+=(openssl openssh-client openssh-server krb5-kdc krb5-admin-server krb5-user libfaketime libkrb5-dev g++ make)

@@ -1,4 +1,4 @@
-/** The three ways from a view to the host, each behind the same handle, so that one body of tests runs over all. */
+/** The transports from a view to the host, behind one interface for shared tests. test/desktop covers Electron's IPC. */
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -6,17 +6,13 @@ import { join } from 'node:path';
 import type { WebSocket } from 'ws';
 import type { Logger } from '../../src/base/logger.ts';
 import { silentLogger } from '../../src/base/logger.ts';
-import { FRAME } from '../../src/hosts/electron/channels.ts';
-import { openIpcDoor } from '../../src/hosts/electron/ipc-door.ts';
 import { encodeFrame } from '../../src/hosts/message-pack.ts';
 import { serveView, type OpenDoor } from '../../src/hosts/view-session.ts';
 import { startWebHost } from '../../src/hosts/web/web-host.ts';
-import { electronLink } from '../../src/view/api/electron-link.ts';
 import type { Link } from '../../src/view/api/link.ts';
 import { memoryPair } from '../../src/view/api/memory-link.ts';
 import { webSocketLink } from '../../src/view/api/websocket-link.ts';
 import { enterWeb, linkOptions } from '../support/web-page.ts';
-import { ElectronStandIn } from './electron-stand-in.ts';
 
 export interface View {
   readonly link: Link;
@@ -49,30 +45,6 @@ const memory: CarrierKind = {
       },
       close() {
         for (const link of links) link.close();
-        return Promise.resolve();
-      },
-    });
-  },
-};
-
-const electron: CarrierKind = {
-  name: 'Electron IPC (stand-in)',
-  start(openDoor, logger = silentLogger) {
-    const standIn = new ElectronStandIn();
-    const isOurPage = (url: string): boolean => url.startsWith('app://zooscope/');
-    const stop = openIpcDoor({ ipcMain: standIn.ipcMain, openDoor, logger, isOurPage });
-    return Promise.resolve({
-      async openView() {
-        const page = await standIn.openPage('app://zooscope/index.html');
-        return {
-          link: electronLink(page.bridge),
-          sendRaw: (frame) => page.sendRaw(FRAME, frame),
-          // The window closes; its page learns nothing any more, so the host's end is all that can be seen.
-          cut: () => page.bridge.open(),
-        };
-      },
-      close() {
-        stop();
         return Promise.resolve();
       },
     });
@@ -115,4 +87,4 @@ const webSocket: CarrierKind = {
   },
 };
 
-export const carriers: readonly CarrierKind[] = [memory, webSocket, electron];
+export const carriers: readonly CarrierKind[] = [memory, webSocket];

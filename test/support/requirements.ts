@@ -99,7 +99,7 @@ const hints: Readonly<Record<PartName, string>> = {
     'Java’s codecs not found (on Debian: apt install libzstd-jni-java liblz4-java libsnappy-java libmsgpack-java libprotobuf-java)',
   chromium: 'Chromium not found (set CHROMIUM_PATH or put chromium or google-chrome on PATH)',
   electron: 'Electron for Linux not found (run scripts/install-electron.sh, or set ELECTRON_OVERRIDE_DIST_PATH)',
-  desktop: 'Xvfb, openbox, xdotool, wmctrl or dbus-daemon not found (run scripts/install-prerequisites.sh)',
+  desktop: 'Xvfb, openbox, xdotool, dunst or another desktop program not found (run scripts/install-prerequisites.sh)',
   wine: 'Wine or Node for Windows not found (run scripts/install-prerequisites.sh with micromamba installed, or set ZOOSCOPE_WINDOWS_NODE to the folder of node.exe)',
   sqlite: 'sqlite3 not found (on Debian: apt install sqlite3)',
   redis: 'redis-server not found (on Debian: apt install redis-server)',
@@ -122,7 +122,11 @@ const finders: { readonly [Name in PartName]: () => Parts[Name] | undefined } = 
   chromium: findChromium,
   electron: findElectron,
   desktop: () =>
-    ['Xvfb', 'openbox', 'xdotool', 'wmctrl', 'dbus-daemon'].every((name) => onPath(name).length > 0) ? {} : undefined,
+    'Xvfb openbox xdotool wmctrl xprop xclip dbus-daemon gdbus dunst gnome-keyring-daemon'
+      .split(' ')
+      .every((name) => onPath(name).length > 0)
+      ? {}
+      : undefined,
   wine: findWine,
   kazoo: findKazoo,
   curator: findCurator,

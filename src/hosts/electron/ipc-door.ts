@@ -18,6 +18,7 @@ export interface IpcDoorOptions {
 }
 
 interface NavigationStart {
+  readonly url: string;
   readonly isMainFrame: boolean;
   readonly isSameDocument: boolean;
 }
@@ -43,7 +44,7 @@ export function openIpcDoor(options: IpcDoorOptions): () => void {
     if (!trusted(event)) return;
     const { sender } = event;
     served.get(sender.id)?.end();
-    const { view, channel } = windowChannel(sender, () => served.delete(sender.id));
+    const { view, channel } = windowChannel(sender, isOurPage, () => served.delete(sender.id));
     served.set(sender.id, view);
     serveView(channel, openDoor, logger);
   };
@@ -61,7 +62,11 @@ export function openIpcDoor(options: IpcDoorOptions): () => void {
 }
 
 /** A window as a channel. @param ended called once, when it is no longer served */
-function windowChannel(contents: WebContents, ended: () => void): { view: Served; channel: ViewChannel } {
+function windowChannel(
+  contents: WebContents,
+  isOurPage: (url: string) => boolean,
+  ended: () => void,
+): { view: Served; channel: ViewChannel } {
   let open = true;
   let receive: (frame: unknown) => void = () => undefined;
   let closed: () => void = () => undefined;
@@ -72,6 +77,7 @@ function windowChannel(contents: WebContents, ended: () => void): { view: Served
     contents.off('destroyed', end);
     contents.off('render-process-gone', end);
     contents.off('did-start-navigation', onNavigation);
+    contents.off('did-navigate', onNavigated);
     ended();
     closed();
   };
@@ -81,12 +87,17 @@ function windowChannel(contents: WebContents, ended: () => void): { view: Served
   };
   // Also a reload. At its start, since the next page may ask to be served before its end is told; and with a word,
   // since a navigation that comes to nothing leaves the page where it is.
-  const onNavigation = ({ isMainFrame, isSameDocument }: NavigationStart): void => {
-    if (isMainFrame && !isSameDocument) close('the page is being left');
+  const onNavigation = ({ url, isMainFrame, isSameDocument }: NavigationStart): void => {
+    if (isMainFrame && !isSameDocument && isOurPage(url)) close('the page is being left');
+  };
+  // A navigation to any other URL is blocked just after its start, so it ends the channel only if it really completes.
+  const onNavigated = (_event: unknown, url: string): void => {
+    if (!isOurPage(url)) end();
   };
   contents.on('destroyed', end);
   contents.on('render-process-gone', end);
   contents.on('did-start-navigation', onNavigation);
+  contents.on('did-navigate', onNavigated);
 
   const channel: ViewChannel = {
     send(frame) {

@@ -3,12 +3,12 @@
 import { EventEmitter } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { App, MenuItemConstructorOptions, SafeStorage, Session, Shell } from 'electron';
+import type { App, MenuItemConstructorOptions, SafeStorage, Shell } from 'electron';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/base/logger.ts';
 import { appSchemeHandler, isOurPage, START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
 import { argumentsAfter, arrivalsIn, collectArrivals } from '../../../../src/hosts/electron/arrivals.ts';
-import { lockDownPages, lockDownSession, mayOpenOutside } from '../../../../src/hosts/electron/lock-down.ts';
+import { lockDownPages, mayOpenOutside } from '../../../../src/hosts/electron/lock-down.ts';
 import type { PageMenu } from '../../../../src/contract/window.ts';
 import { menuTemplate } from '../../../../src/hosts/electron/menu.ts';
 import { formerDesktopSecrets, safeStorageKeychain } from '../../../../src/hosts/electron/secrets.ts';
@@ -19,7 +19,7 @@ import { listStaticFiles } from '../../../../src/hosts/static-files.ts';
 import { nodeStore } from '../../../../src/platform/files/node-store.ts';
 import { openVault } from '../../../../src/platform/secrets/vault.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../../../support/process-guard.ts';
-import { FakeContents, fakeEvent, FakeSafeStorage, resetElectron } from './electron-app.ts';
+import { FakeSafeStorage } from './fake-safe-storage.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -78,31 +78,35 @@ describe('the scheme', () => {
   });
 });
 
+// These are the cases that test/desktop/lock-down.test.ts cannot produce: other guards come first, or a browser would open.
 describe('pages', () => {
-  const openPage = (): { contents: FakeContents; opened: string[] } => {
+  type OpenHandler = (details: { url: string }) => unknown;
+  const openPage = (): { contents: EventEmitter; opened: string[]; openWindow: OpenHandler } => {
     const app = new EventEmitter();
     const opened: string[] = [];
     const shell = { openExternal: (url: string) => Promise.resolve(void opened.push(url)) };
     lockDownPages(app as unknown as App, shell as unknown as Shell, silentLogger);
-    const contents = new FakeContents();
+    let openWindow: OpenHandler = () => undefined;
+    const setWindowOpenHandler = (handler: OpenHandler): void => void (openWindow = handler);
+    const contents = Object.assign(new EventEmitter(), { setWindowOpenHandler });
     app.emit('web-contents-created', {}, contents);
-    return { contents, opened };
+    return { contents, opened, openWindow };
+  };
+  const isPrevented = (name: string, url = ''): boolean => {
+    const preventDefault = vi.fn();
+    openPage().contents.emit(name, { url, preventDefault });
+    return preventDefault.mock.calls.length > 0;
   };
 
   test.each(['will-navigate', 'will-redirect', 'will-frame-navigate'])('do not leave the app by %s', (name) => {
-    const { contents } = openPage();
     for (const url of ['https://evil.example/', 'file:///etc/passwd', 'app://other/', 'javascript:alert(1)']) {
-      const event = fakeEvent(url);
-      contents.emit(name, event);
-      expect(event.prevented, url).toBe(true);
+      expect(isPrevented(name, url), url).toBe(true);
     }
-    const reload = fakeEvent(START_URL);
-    contents.emit(name, reload);
-    expect(reload.prevented).toBe(false);
+    expect(isPrevented(name, START_URL)).toBe(false);
   });
 
   test('open no window; links of the list go to the browser', () => {
-    const { contents, opened } = openPage();
+    const { openWindow, opened } = openPage();
     for (const url of [
       'https://zookeeper.apache.org/doc/',
       'https://evil.example/',
@@ -110,15 +114,13 @@ describe('pages', () => {
       'file:///x',
       'app://zooscope/',
     ]) {
-      expect(contents.openHandler?.({ url })).toStrictEqual({ action: 'deny' });
+      expect(openWindow({ url })).toStrictEqual({ action: 'deny' });
     }
     expect(opened).toStrictEqual(['https://zookeeper.apache.org/doc/']);
   });
 
   test('embed no other page', () => {
-    const event = fakeEvent();
-    openPage().contents.emit('will-attach-webview', event);
-    expect(event.prevented).toBe(true);
+    expect(isPrevented('will-attach-webview')).toBe(true);
   });
 
   test.each([
@@ -130,43 +132,6 @@ describe('pages', () => {
   ])('do not get %j opened outside', (url) => {
     expect(mayOpenOutside(url)).toBe(false);
   });
-});
-
-test('a session grants nothing but the clipboard and notifications to our page, and reaches no network', () => {
-  const { defaultSession } = resetElectron().session;
-  lockDownSession(defaultSession as unknown as Session);
-  const ours = { getURL: () => START_URL };
-  const answer = (permission: string, contents = ours): unknown => {
-    let granted: unknown;
-    defaultSession.request?.(...([contents, permission, (value: boolean) => (granted = value)] as never[]));
-    return granted;
-  };
-  for (const permission of ['media', 'geolocation', 'openExternal', 'fullscreen']) {
-    expect(answer(permission), permission).toBe(false);
-    expect(defaultSession.check?.(...([null, permission, 'app://zooscope/'] as never[]))).toBe(false);
-  }
-  for (const permission of ['clipboard-sanitized-write', 'clipboard-read', 'notifications']) {
-    expect(answer(permission)).toBe(true);
-    expect(answer(permission, { getURL: () => 'https://evil.example/' })).toBe(false);
-  }
-  expect(defaultSession.device?.()).toBe(false);
-
-  const isCancelled = (url: string): unknown => {
-    let cancel: unknown;
-    defaultSession.beforeRequest?.(...([{ url }, (value: { cancel: boolean }) => (cancel = value.cancel)] as never[]));
-    return cancel;
-  };
-  for (const url of [
-    'https://evil.example/',
-    'http://127.0.0.1:2181/',
-    'ws://127.0.0.1/',
-    'file:///etc/passwd',
-    'nonsense',
-  ]) {
-    expect(isCancelled(url), url).toBe(true);
-  }
-  for (const url of [START_URL, 'blob:app://zooscope/1', 'data:font/ttf;base64,AA=='])
-    expect(isCancelled(url), url).toBe(false);
 });
 
 describe('passwords', () => {

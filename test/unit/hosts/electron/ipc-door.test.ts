@@ -1,0 +1,62 @@
+/** The IPC listener's checks against senders and navigations that the lock-down prevents in real Electron. */
+
+import { EventEmitter } from 'node:events';
+import type { IpcMain } from 'electron';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { silentLogger } from '../../../../src/base/logger.ts';
+import { isOurPage, START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
+import { FRAME, OPEN } from '../../../../src/hosts/electron/channels.ts';
+import { openIpcDoor } from '../../../../src/hosts/electron/ipc-door.ts';
+import { fakeDoors, type FakeDoors } from '../../../contract/fake-door.ts';
+
+const OTHER_URL = 'app://other/index.html';
+
+let ipcMain: EventEmitter;
+let sender: EventEmitter & { mainFrame: { url: string } };
+let backend: FakeDoors;
+let stop: () => void;
+
+beforeEach(() => {
+  ipcMain = new EventEmitter();
+  const members = { id: 1, mainFrame: { url: START_URL }, isDestroyed: () => false, send: () => undefined };
+  sender = Object.assign(new EventEmitter(), members);
+  backend = fakeDoors({});
+  stop = openIpcDoor({ ipcMain: ipcMain as IpcMain, openDoor: backend.open, logger: silentLogger, isOurPage });
+  ipcMain.emit(OPEN, { sender, senderFrame: sender.mainFrame });
+});
+afterEach(() => stop());
+
+async function reachesBackend(senderFrame: unknown = sender.mainFrame): Promise<boolean> {
+  const before = backend.commands.length;
+  ipcMain.emit(FRAME, { sender, senderFrame }, { t: 'q', m: 'call', a: [`c${before}`, 'echo', 1], i: `r${before}` });
+  await new Promise(setImmediate);
+  return backend.commands.length > before;
+}
+
+test('accepts calls only from the main frame of our own page', async () => {
+  expect(await reachesBackend()).toBe(true);
+  expect(await reachesBackend({ url: START_URL })).toBe(false);
+  expect(await reachesBackend(null)).toBe(false);
+  sender.mainFrame.url = OTHER_URL;
+  expect(await reachesBackend()).toBe(false);
+});
+
+test.each([
+  { url: START_URL, isMainFrame: true, isSameDocument: true },
+  { url: START_URL, isMainFrame: false, isSameDocument: false },
+  { url: OTHER_URL, isMainFrame: true, isSameDocument: false },
+])('keeps serving the page after the start of the navigation %j', async (navigation) => {
+  sender.emit('did-start-navigation', navigation);
+  expect(await reachesBackend()).toBe(true);
+});
+
+test.each<[string, unknown[]]>([
+  ['did-start-navigation', [{ url: START_URL, isMainFrame: true, isSameDocument: false }]],
+  ['did-navigate', [{}, OTHER_URL]],
+  ['render-process-gone', []],
+  ['destroyed', []],
+])('stops serving the page and removes its listeners after %s', async (event, args) => {
+  sender.emit(event, ...args);
+  expect(await reachesBackend()).toBe(false);
+  expect(sender.eventNames()).toEqual([]);
+});
