@@ -201,6 +201,7 @@ const ROWS_OF_REASONS: Readonly<Record<string, Row>> = {
   'reason.file.missing': row('request', 'hint.otherFile'),
   'reason.file.path': row('request', 'hint.otherFile'),
   'reason.file.folder': row('request', 'hint.otherFile'),
+  'reason.file.windowsName': row('request', 'hint.otherFile'),
   'reason.file.device': row('request', 'hint.otherFile'),
   'reason.file.right': row('request', 'hint.fileRights'),
   'reason.ancestorAclUnknown': row('permission', 'hint.chooseAcl'),

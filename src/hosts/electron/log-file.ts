@@ -16,11 +16,19 @@ export function logFile(file: string, now: () => Date, bytesMax = BYTES_MAX): (l
   return (line) => {
     try {
       mkdirSync(dirname(file), { recursive: true });
-      if (size() > bytesMax) renameSync(file, `${file}.old`);
+      if (size() > bytesMax) tryRotate(file);
       // At once: what was said last before a crash is what is looked for.
       appendFileSync(file, `${now().toISOString()} ${line}`, { mode: 0o600 });
     } catch {
       // Said on the terminal all the same.
     }
   };
+}
+
+function tryRotate(file: string): void {
+  try {
+    renameSync(file, `${file}.old`);
+  } catch {
+    // On Windows a viewer may have either file open. The log then grows until the viewer closes it.
+  }
 }

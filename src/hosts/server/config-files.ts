@@ -4,17 +4,7 @@
  * force, which zoo.cfg names from then on; the zoo.cfg before is kept as `.bak`.
  */
 
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { closeSync, existsSync, fsyncSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Logger } from '../../base/logger.ts';
 import { decodeTextFile, encodeTextFile } from '../../base/text-file.ts';
@@ -23,6 +13,7 @@ import { formatForFile } from '../../ensemble/replication/quorum/agreed.ts';
 import { formatMembership } from '../../ensemble/replication/quorum/membership.ts';
 import type { ServerSpec } from '../../ensemble/replication/quorum/server-spec.ts';
 import { propertyValue } from '../../platform/local-ensemble/layout.ts';
+import { renameWithRetrySync } from '../../platform/files/rename.ts';
 
 /** Lines of zoo.cfg that the dynamic file stands for. */
 const MEMBERSHIP_LINE = /^\s*(server\.|group|weight|dynamicConfigFile|peerType)/;
@@ -110,5 +101,5 @@ function writeWhole(file: string, content: string | Uint8Array, mode?: number): 
   } finally {
     closeSync(handle);
   }
-  renameSync(temporary, file);
+  renameWithRetrySync(temporary, file);
 }

@@ -6,13 +6,15 @@
  */
 
 import { createReadStream, createWriteStream } from 'node:fs';
-import { link, mkdir, realpath, rename, rm, stat, statfs } from 'node:fs/promises';
+import { link, mkdir, realpath, rm, stat, statfs } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { basename, join, relative, sep } from 'node:path';
+import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { systemCode } from '../../base/thrown.ts';
 import { UsageError } from '../../model/errors.ts';
 import { fileFailure } from '../../platform/files/file-failure.ts';
+import { renameWithRetry } from '../../platform/files/rename.ts';
+import { isDeviceName, isInsideFolder } from '../../platform/files/windows-names.ts';
 import { Tickets } from './tickets.ts';
 
 const NAMES_TRIED_MAX = 1_000;
@@ -49,8 +51,7 @@ export class FileDesk {
   async offer(file: string): Promise<string> {
     try {
       const [folder, real] = await Promise.all([realpath(this.#folder), realpath(file)]);
-      const way = relative(folder, real);
-      if (way === '' || way === '..' || way.startsWith(`..${sep}`) || !(await stat(real)).isFile()) {
+      if (!isInsideFolder(folder, real) || !(await stat(real)).isFile()) {
         throw new UsageError('FileFailed', `${file}: only exports in ${this.#folder} can be downloaded`);
       }
       return this.#taken.issue(real);
@@ -100,7 +101,7 @@ export class FileDesk {
           )
         )
           continue;
-        await rename(part, file);
+        await renameWithRetry(part, file);
         return file;
       }
     }
@@ -114,5 +115,5 @@ function plainName(name: string): string {
   const plain = last.replace(/[\p{C}:*?"<>|]+/gu, '-').replace(/^[.\s]+|[.\s]+$/g, '');
   let short = '';
   for (const character of plain) if (Buffer.byteLength(short + character) <= NAME_BYTES_MAX) short += character;
-  return short || 'export';
+  return isDeviceName(short) ? `_${short}` : short || 'export';
 }

@@ -1,6 +1,6 @@
 /** A log that several processes add to at once, as the scripts that call `zooscope sh` do. */
 
-import { open } from 'node:fs/promises';
+import { link, open, rm, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
 import type { LogFolder } from '../../services/ports.ts';
@@ -42,15 +42,33 @@ class SharedLog implements AppendLog {
   }
 
   /** Does nothing once others have written, whose lines these lack: the next process reads them all. */
-  replace(lines: readonly string[]): Promise<void> {
-    return this.#opened(async (old) => {
-      const { size } = await old.stat();
-      if (size !== this.#knownBytes) return;
-      await fileAppendLog(this.#file).replace(lines);
-      const late = await readAt(old, size, (await old.stat()).size - size);
-      if (late.length > 0) await this.append([decodeUtf8(late)]);
-      this.#knownBytes = lines.reduce((sum, line) => sum + encodeUtf8(line).length + 1, 0);
-    });
+  async replace(lines: readonly string[]): Promise<void> {
+    // Another process may append to the old file just before it is replaced, so that file is read once more.
+    // A second name keeps it readable. An open handle would too, but Windows cannot replace an open file.
+    const alias = `${this.#file}.old-${process.pid}`;
+    const isLinked = await link(this.#file, alias).then(
+      () => true,
+      () => false,
+    );
+    // Some file systems have no hard links.
+    if (!isLinked) return this.#opened((old) => this.#replaceIfUnchanged(lines, (work) => work(old)));
+    try {
+      await this.#replaceIfUnchanged(lines, (work) => this.#opened(work, alias));
+    } finally {
+      await rm(alias, { force: true }).catch(() => undefined);
+    }
+  }
+
+  async #replaceIfUnchanged(
+    lines: readonly string[],
+    useOldFile: <T>(work: (old: FileHandle) => Promise<T>) => Promise<T>,
+  ): Promise<void> {
+    const { size } = await useOldFile((old) => old.stat());
+    if (size !== this.#knownBytes) return;
+    await fileAppendLog(this.#file).replace(lines);
+    const late = await useOldFile(async (old) => readAt(old, size, (await old.stat()).size - size));
+    if (late.length > 0) await this.append([decodeUtf8(late)]);
+    this.#knownBytes = lines.reduce((sum, line) => sum + encodeUtf8(line).length + 1, 0);
   }
 
   size(): Promise<number> {
@@ -61,10 +79,10 @@ class SharedLog implements AppendLog {
     return Promise.resolve();
   }
 
-  async #opened<T>(work: (handle: Awaited<ReturnType<typeof open>>) => Promise<T>): Promise<T> {
+  async #opened<T>(work: (handle: FileHandle) => Promise<T>, file = this.#file): Promise<T> {
     try {
       await makeDirectory(dirname(this.#file), OWNER_ONLY_FOLDER);
-      const handle = await open(this.#file, 'a+', OWNER_ONLY);
+      const handle = await open(file, 'a+', OWNER_ONLY);
       return await work(handle).finally(() => handle.close());
     } catch (error) {
       throw fileFailure(this.#file, error);

@@ -34,7 +34,13 @@ export async function unpackingFolder(
 ): Promise<{ readonly folder: string; readonly remove: () => Promise<void> }> {
   await mkdir(cache, OWNER_ONLY);
   const folder = await mkdtemp(join(cache, `unpacked-${process.pid}-`));
-  const atExit = (): void => rmSync(folder, { recursive: true, force: true });
+  const atExit = (): void => {
+    try {
+      rmSync(folder, { recursive: true, force: true });
+    } catch {
+      // Windows may refuse to delete a folder with open files. The next `sweepCache` removes it.
+    }
+  };
   process.once('exit', atExit);
   return {
     folder,

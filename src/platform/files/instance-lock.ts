@@ -4,10 +4,11 @@
  */
 
 import { createHash } from 'node:crypto';
+import { realpathSync } from 'node:fs';
 import { lstat, mkdir, mkdtemp, rm, symlink, unlink } from 'node:fs/promises';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve as resolvePath } from 'node:path';
 import { UsageError } from '../../model/errors.ts';
 import { makeDirectory } from './make-directory.ts';
 
@@ -103,12 +104,22 @@ async function takeAt(path: string, onStop?: () => void): Promise<InstanceLock |
 
 /** Where the lock may be, the best place first: the same for every process that is given the same directory. */
 function lockPaths(directory: string): readonly [string] | readonly [string, string] {
-  const name = `zooscope-${createHash('sha256').update(directory).digest('hex').slice(0, 16)}`;
+  const key = process.platform === 'win32' ? canonicalizeWindowsPath(directory) : directory;
+  const name = `zooscope-${createHash('sha256').update(key).digest('hex').slice(0, 16)}`;
   if (process.platform === 'win32') return [`\\\\.\\pipe\\${name}`];
   return [
     join(directory, 'instance.sock'),
     join(tmpdir(), `zooscope-${process.getuid?.() ?? 'locks'}`, `${name}.sock`),
   ];
+}
+
+/** Case, slashes, short names and junctions give one directory many spellings, which must share one pipe. */
+function canonicalizeWindowsPath(directory: string): string {
+  try {
+    return realpathSync.native(directory).toLowerCase();
+  } catch {
+    return resolvePath(directory).toLowerCase();
+  }
 }
 
 const isShort = (path: string): boolean =>

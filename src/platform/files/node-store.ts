@@ -4,21 +4,18 @@
  * after the other; nobody else on the machine can read them.
  */
 
-import { open, readFile, rename, rm } from 'node:fs/promises';
+import { open, readFile, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { decodeTextFile } from '../../base/text-file.ts';
 import { errorMessage, systemCode } from '../../base/thrown.ts';
 import type { Store, Stored } from '../../services/ports.ts';
 import { syncFolder } from './file-bytes.ts';
 import { makeDirectory } from './make-directory.ts';
+import { renameWithRetry } from './rename.ts';
 
 const OWNER_ONLY = 0o600;
 const OWNER_ONLY_DIRECTORY = 0o700;
 const NAMES_TRIED_MAX = 10_000;
-/** On Windows a scanner may hold a file open for a moment. */
-const RENAME_TRIES = 6;
-const RENAME_PAUSE_MS = 25;
 
 /**
  * A store in one file, made with the first save.
@@ -86,25 +83,13 @@ export async function replaceFile(file: string, text: string | Uint8Array): Prom
     } finally {
       await handle.close();
     }
-    await renamePatiently(fresh, file);
+    await renameWithRetry(fresh, file);
   } catch (error) {
     // What went wrong first is what matters.
     await rm(fresh, { force: true }).catch(() => undefined);
     throw error;
   }
   await syncFolder(directory);
-}
-
-async function renamePatiently(from: string, to: string): Promise<void> {
-  for (let tries = 1; ; tries++) {
-    try {
-      await rename(from, to);
-      return;
-    } catch (error) {
-      if (tries >= RENAME_TRIES || !['EPERM', 'EACCES', 'EBUSY'].includes(systemCode(error))) throw error;
-      await delay(RENAME_PAUSE_MS * tries);
-    }
-  }
 }
 
 /** Moves the file to the first free name `<file>-<n>.bad`. */
@@ -120,7 +105,7 @@ async function setAside(file: string): Promise<string> {
       throw error;
     }
     try {
-      await renamePatiently(file, place);
+      await renameWithRetry(file, place);
     } catch (error) {
       await rm(place, { force: true });
       throw error;

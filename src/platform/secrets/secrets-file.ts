@@ -6,11 +6,12 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { copyFile, link, readdir, readFile, rename, rm } from 'node:fs/promises';
+import { copyFile, link, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorMessage, systemCode } from '../../base/thrown.ts';
 import { UsageError } from '../../model/errors.ts';
 import { replaceFile } from '../files/node-store.ts';
+import { renameWithRetry } from '../files/rename.ts';
 import { syncFolder } from '../files/file-bytes.ts';
 import type { PassphraseLock } from './sealing.ts';
 
@@ -170,7 +171,7 @@ async function takeName(fresh: string, file: string): Promise<boolean> {
     if (!NO_LINKS.includes(systemCode(error))) throw error;
     // Some file systems have no links: two processes at the very same moment are not told apart there.
     if ((await readFile(file).catch(absent(null))) !== null) return false;
-    await rename(fresh, file);
+    await renameWithRetry(fresh, file);
   }
   return true;
 }

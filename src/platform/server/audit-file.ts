@@ -3,7 +3,7 @@
  * that comes with Apache's server: `zookeeper_audit.log`, then `.1` to `.10`, the latter the oldest.
  */
 
-import { closeSync, fstatSync, openSync, renameSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, fstatSync, openSync, renameSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Logger } from '../../base/logger.ts';
 import type { AuditSink } from '../../ensemble/audit-trail.ts';
@@ -36,6 +36,7 @@ export function openAuditFile({ directory, logger, fileBytesMax = FILE_BYTES_MAX
   let bytes = fstatSync(file).size;
   let waiting: string[] = [];
   let refused = false;
+  let isRotationBlocked = false;
 
   const shut = (): void => {
     const open = file;
@@ -49,8 +50,14 @@ export function openAuditFile({ directory, logger, fileBytesMax = FILE_BYTES_MAX
   };
   const roll = (): number => {
     shut();
-    for (let age = OLDER_FILES - 1; age >= 0; age--)
-      moveIfThere(age === 0 ? path : `${path}.${age}`, `${path}.${age + 1}`);
+    try {
+      rotate(path);
+      isRotationBlocked = false;
+    } catch (error) {
+      if (!isRotationBlocked)
+        logger.log('warn', 'the audit log cannot be rotated, so it keeps growing', { path, reason: String(error) });
+      isRotationBlocked = true;
+    }
     return reopen();
   };
   const flush = (): void => {
@@ -79,6 +86,25 @@ export function openAuditFile({ directory, logger, fileBytesMax = FILE_BYTES_MAX
       shut();
     },
   };
+}
+
+/**
+ * On Windows, a file that a log collector has open cannot be renamed, and then every write tries again. So the current
+ * file moves first, and older ones move only up to the first gap: a failed attempt must not push out more of them.
+ */
+function rotate(path: string): void {
+  if (!existsSync(path)) return;
+  // A crash during the last rotation may have left its file under this name.
+  const isResumed = existsSync(`${path}.0`);
+  if (!isResumed) renameSync(path, `${path}.0`);
+  try {
+    let gap = 1;
+    while (gap < OLDER_FILES && existsSync(`${path}.${gap}`)) gap++;
+    for (let age = gap - 1; age >= 0; age--) moveIfThere(`${path}.${age}`, `${path}.${age + 1}`);
+  } catch (error) {
+    if (!isResumed) renameSync(`${path}.0`, path);
+    throw error;
+  }
 }
 
 function moveIfThere(from: string, to: string): void {

@@ -4,12 +4,13 @@
  */
 
 import { constants, writeSync } from 'node:fs';
-import { access, open, readdir, readFile, rename, rm, stat, type FileHandle } from 'node:fs/promises';
+import { access, open, readdir, readFile, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { UsageError } from '../../model/errors.ts';
 import type { Storage, StorageFile } from '../../ensemble/log/storage.ts';
 import { makeDirectory } from '../files/make-directory.ts';
 import { writeAt } from '../files/file-bytes.ts';
+import { renameWithRetry } from '../files/rename.ts';
 
 /** Before a file is whole. ZooKeeper reads a name up to its first dot, so this must not begin as a real one does. */
 const UNFINISHED = 'unfinished-';
@@ -119,7 +120,7 @@ class NodeStorage implements Storage {
       }
       await handle.sync();
       await handle.close();
-      await rename(unfinished, this.#path(name));
+      await renameWithRetry(unfinished, this.#path(name));
     } catch (error) {
       await handle.close().catch(() => undefined);
       await rm(unfinished, { force: true });

@@ -5,12 +5,13 @@
  * nothing of use.
  */
 
-import { link, open, rename, rm, stat, type FileHandle } from 'node:fs/promises';
+import { link, open, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { systemCode } from '../../base/thrown.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { ExportCompression, ExportOutput } from '../../transfer/ports.ts';
 import { makeDirectory } from '../files/make-directory.ts';
+import { renameWithRetry } from '../files/rename.ts';
 import { bodyOf, type Body } from './bodies.ts';
 import { syncFolder, writeAt } from '../files/file-bytes.ts';
 import { fileFailure } from '../files/file-failure.ts';
@@ -121,7 +122,7 @@ class FileExportOutput implements ExportOutput {
       await this.#handle?.close();
       this.#handle = null;
       // What stands there may be another thing by now.
-      if (this.#overwrite) await rename(this.#part, await writtenPlace(this.#file, this.name));
+      if (this.#overwrite) await renameWithRetry(this.#part, await writtenPlace(this.#file, this.name));
       else await this.#publishNew();
       await syncFolder(dirname(this.#file));
     });
@@ -203,7 +204,7 @@ class FileExportOutput implements ExportOutput {
         throw new UsageError('FileExists', `${this.name} has come to be meanwhile; the export is ${this.#part}`);
       if (!NO_LINKS.includes(systemCode(error))) throw error;
       await this.#refuseExisting();
-      await rename(this.#part, this.#file);
+      await renameWithRetry(this.#part, this.#file);
       return;
     }
     await rm(this.#part);

@@ -9,6 +9,7 @@ import { dirname, resolve } from 'node:path';
 import type { Stats } from 'node:fs';
 import { systemCode } from '../../base/thrown.ts';
 import { UsageError } from '../../model/errors.ts';
+import { findWindowsNameProblem } from '../files/windows-names.ts';
 
 /** As many links one behind the other as Linux follows. */
 const LINKS_MAX = 40;
@@ -33,6 +34,11 @@ export async function readRegular(file: string): Promise<Buffer> {
  * @throws UsageError FileFailed for what is there and is no file; the system's error
  */
 export async function writtenPlace(file: string, name: string): Promise<string> {
+  const problem = process.platform === 'win32' ? findWindowsNameProblem(file) : null;
+  if (problem !== null) {
+    const reason = { key: 'reason.file.windowsName', params: { file: name } };
+    throw new UsageError('FileFailed', `${name}: ${problem}. Choose another name.`, reason);
+  }
   const there = await stat(file).catch(absent);
   if (there !== null) {
     refuseOthers(name, there);

@@ -302,7 +302,13 @@ export class Journal {
       if (undone.size > 0) lines.push({ undone: { operationId, indexes: [...undone], whole: state === 'undone' } });
     }
     this.#indexLines = lines.length;
-    await this.#index.replace(lines.map((line) => JSON.stringify(line)));
+    try {
+      await this.#index.replace(lines.map((line) => JSON.stringify(line)));
+    } catch (error) {
+      if (!(error instanceof ZooError)) throw error;
+      // The long index is still complete, so the write that triggered the compaction must not fail.
+      this.#parts.logger.log('warn', 'the history index could not be compacted', { reason: error.message });
+    }
   }
 
   async #makeRoom(): Promise<void> {

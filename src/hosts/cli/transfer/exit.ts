@@ -43,7 +43,8 @@ export const endsAtOthers = ({ failure }: JobEnd): boolean => failure !== null &
 
 /** A pipe, a device or a folder stands where a file was named: no disk is to blame, and nothing changes with time. */
 const isNoFile = (failure: ZooError): boolean =>
-  failure instanceof UsageError && ['reason.file.device', 'reason.file.folder'].includes(failure.reason?.key ?? '');
+  failure instanceof UsageError &&
+  ['reason.file.device', 'reason.file.folder', 'reason.file.windowsName'].includes(failure.reason?.key ?? '');
 
 export interface EndFacts {
   readonly end: JobEnd;

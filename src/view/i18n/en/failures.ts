@@ -237,6 +237,7 @@ export const reason = {
     missing: 'There is no file {file}',
     path: 'A part of the path {file} is no folder',
     folder: '{file} is a folder',
+    windowsName: 'Windows does not allow the file name {file}',
     device: '{file} is a pipe or a device, not a file',
     right: 'This user has no right to {file}',
   },

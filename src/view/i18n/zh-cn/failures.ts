@@ -252,6 +252,7 @@ export const reason: Same<typeof enReason> = {
     missing: '没有文件 {file}',
     path: '路径 {file} 中有一部分不是文件夹',
     folder: '{file} 是文件夹',
+    windowsName: 'Windows 不允许使用文件名 {file}',
     device: '{file} 是管道或设备，不是文件',
     right: '当前用户无权访问 {file}',
   },

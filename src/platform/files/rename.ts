@@ -1,0 +1,36 @@
+/** Renames files. On Windows, a virus scanner, an indexer or another reader makes a rename fail for a moment. */
+
+import { renameSync } from 'node:fs';
+import { rename } from 'node:fs/promises';
+import { setTimeout as delay } from 'node:timers/promises';
+import { systemCode } from '../../base/thrown.ts';
+
+const RETRY_DELAYS_MS = [25, 50, 75, 100, 250, 500];
+
+const isInUse = (error: unknown): boolean => ['EPERM', 'EACCES', 'EBUSY'].includes(systemCode(error));
+
+/** @throws the system's error, after a second if the file stays in use */
+export async function renameWithRetry(from: string, to: string): Promise<void> {
+  for (const delayMs of RETRY_DELAYS_MS) {
+    try {
+      return await rename(from, to);
+    } catch (error) {
+      if (!isInUse(error)) throw error;
+    }
+    await delay(delayMs);
+  }
+  await rename(from, to);
+}
+
+/** Like `renameWithRetry`, but it blocks the thread, and so it retries only on Windows. */
+export function renameWithRetrySync(from: string, to: string, platform: string = process.platform): void {
+  for (const delayMs of platform === 'win32' ? RETRY_DELAYS_MS : []) {
+    try {
+      return renameSync(from, to);
+    } catch (error) {
+      if (!isInUse(error)) throw error;
+    }
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, delayMs);
+  }
+  renameSync(from, to);
+}
