@@ -163,8 +163,11 @@ class OwnServers implements LocalServers {
       release();
       onExit(exit);
     });
+    const handle = { ...this.#handle(server, found.clientPort), paused: found.paused };
+    // The guard kills by process id alone, so it must not learn of a process that may be another program.
+    if (found.unverified === true) return { ...handle, setStays: () => undefined };
     this.#guard.add(found.pid, stays);
-    return { ...this.#handle(server, found.clientPort), paused: found.paused };
+    return handle;
   }
 
   async files(dir: string, id: number): ReturnType<LocalServers['files']> {

@@ -17,6 +17,7 @@ const OWN_LINES = /^[ \t]*(dataDir|dataLogDir|clientPort|secureClientPort|peerTy
 const peerPortsOf = ({ peers }: Place): number[] => (peers === null ? [] : [peers.quorumPort, peers.electionPort]);
 
 export const stageMachine: StageMachine = {
+  canPause: process.platform !== 'win32',
   fineClock,
   openNetwork: () => new NodeStageNetwork(),
   peerPorts: async (dir) =>

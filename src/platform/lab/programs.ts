@@ -1,28 +1,22 @@
 /** The programs that a script of the lab starts: without a shell, each in a process group of its own. */
 
-import { spawn } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { UsageError } from '../../model/errors.ts';
 import type { Program, StartProgram } from '../../services/lab/stage-ports.ts';
+import { killChild, planSpawn } from '../processes/windows-command.ts';
 
 const SIGNALS = { kill: ['SIGKILL'], stop: ['SIGTERM', 'SIGCONT'], pause: ['SIGSTOP'], resume: ['SIGCONT'] } as const;
 const ON_WINDOWS = process.platform === 'win32';
 /** For the last lines of one that has ended, whose children may keep its output open. */
 const LAST_LINES_MS = 500;
 
-function send(pid: number, what: keyof typeof SIGNALS): void {
-  if (ON_WINDOWS) {
-    if (what === 'pause' || what === 'resume')
-      throw new UsageError('LabStepFailed', 'Windows cannot pause a process: cut its lines instead');
-    spawn('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore', windowsHide: true }).on(
-      'error',
-      () => undefined,
-    );
-    return;
-  }
+function send(child: ChildProcess, what: keyof typeof SIGNALS): void {
+  // The script's step has already refused to pause or resume a program on Windows.
+  if (ON_WINDOWS) return killChild(child, 'SIGKILL');
   try {
-    for (const signal of SIGNALS[what]) process.kill(-pid, signal);
+    for (const signal of SIGNALS[what]) process.kill(-(child.pid as number), signal);
   } catch {
     // It has ended in this moment.
   }
@@ -38,9 +32,11 @@ export function programStarter(
       word.replace(/\$ZOOKEEPER_CONNECT\b|\$\{ZOOKEEPER_CONNECT\}/g, connectString),
     );
     if (command === '') throw new UsageError('LabStepFailed', 'the program has no name');
-    const child = spawn(command, args, {
+    const env = { ...process.env, ZOOKEEPER_CONNECT: connectString };
+    const plan = planSpawn(command, args, { platform: process.platform, cwd, env });
+    const child = spawn(plan.command, plan.args, {
+      ...plan.options,
       cwd,
-      env: { ...process.env, ZOOKEEPER_CONNECT: connectString },
       detached: !ON_WINDOWS,
       windowsHide: true,
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -57,14 +53,14 @@ export function programStarter(
     let gone = false;
     const program = {
       exit: null as Program['exit'],
-      signal: (what: keyof typeof SIGNALS) => (gone ? undefined : send(pid, what)),
+      signal: (what: keyof typeof SIGNALS) => (gone ? undefined : send(child, what)),
     };
     child.once('exit', (code, signal) => {
       guard.remove(pid);
       setTimeout(() => (program.exit = code ?? signal), LAST_LINES_MS).unref();
     });
     child.once('close', (code, signal) => {
-      if (!ON_WINDOWS) send(pid, 'kill');
+      if (!ON_WINDOWS) send(child, 'kill');
       gone = true;
       program.exit = code ?? signal;
     });

@@ -70,13 +70,11 @@ async function takeLock(directory: string, ended: Promise<void>): Promise<Instan
   }
 }
 
-async function endAll(pids: ReadonlySet<number>): Promise<void> {
-  // On Windows every signal is a kill: there, servers get their time to see that their input ended.
-  if (process.platform !== 'win32') {
-    send(pids, 'SIGTERM');
-    // One that was paused hears it only when it goes on.
-    send(pids, 'SIGCONT');
-  }
+async function endAll(pids: Set<number>): Promise<void> {
+  // On Windows this already kills them, which loses no acknowledged write.
+  send(pids, 'SIGTERM');
+  // A paused process handles SIGTERM only after it resumes.
+  if (process.platform !== 'win32') send(pids, 'SIGCONT');
   if (await areGone(pids, STOP_WITHIN_MS)) return;
   send(pids, 'SIGKILL');
   await areGone(pids, KILL_WITHIN_MS);
@@ -86,13 +84,13 @@ function send(pids: ReadonlySet<number>, signal: NodeJS.Signals): void {
   for (const pid of pids) isSent(pid, signal);
 }
 
-async function areGone(pids: ReadonlySet<number>, withinMs: number): Promise<boolean> {
-  const deadline = performance.now() + withinMs;
-  while ([...pids].some((pid) => isSent(pid, 0))) {
+/** Removes each process from the set once it has ended, because its id may be reused. */
+async function areGone(pids: Set<number>, withinMs: number): Promise<boolean> {
+  for (const deadline = performance.now() + withinMs; ; await delay(POLL_MS)) {
+    for (const pid of pids) if (!isSent(pid, 0)) pids.delete(pid);
+    if (pids.size === 0) return true;
     if (performance.now() > deadline) return false;
-    await delay(POLL_MS);
   }
-  return true;
 }
 
 /** @param signal 0: only asks whether the process is there */

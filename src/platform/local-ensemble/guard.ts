@@ -63,13 +63,13 @@ class Guard implements ProcessGuard {
   start(): void {
     this.#starts++;
     const { command, args, env } = this.#command;
-    // A group of its own: what ends this process by its group must not end the guard as well.
+    // Detached, so that neither a signal to this process group nor, on Windows, the end of this process kills it.
     // What runs already stands in the command, so that there is no moment in which this guard does not know of it.
     const child = spawn(command, [...args, this.#directory, ...[...this.#pids].map(String)], {
       env: { ...process.env, ...env },
       stdio: ['pipe', 'pipe', 'ignore'],
       windowsHide: true,
-      detached: process.platform !== 'win32',
+      detached: true,
     });
     this.#child = child;
     let said = '';

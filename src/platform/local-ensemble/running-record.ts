@@ -7,11 +7,12 @@
 import { readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { replaceFile } from '../files/node-store.ts';
-import { processFacts, type ProcessFacts } from '../processes/process-facts.ts';
+import { accepts } from '../processes/node-processes.ts';
+import { processFacts, ProcessQueryError, type ProcessFacts } from '../processes/process-facts.ts';
 
 export interface RunningRecord {
   readonly pid: number;
-  /** As processFacts says. */
+  /** The start time from `processFacts`. On Windows it is when the record was written, in the same unit. */
   readonly started: string;
   /** That it was started to listen on. */
   readonly clientPort: number;
@@ -20,23 +21,47 @@ export interface RunningRecord {
 /** A server that runs, with what the system says of its process now. */
 export interface FoundServer extends RunningRecord {
   readonly paused: boolean;
+  /** The process exists and the port is open, but the system did not confirm that it is the server. Never signal it. */
+  readonly unverified?: true;
 }
 
 const NAME = 'running.json';
+/** Windows counts time in steps of 100 ns since 1601. */
+const TICKS_PER_MS = 10_000n;
+const MS_FROM_1601_TO_1970 = 11_644_473_600_000n;
+/** The clocks of Node and of the kernel advance in different steps. */
+const CLOCK_TOLERANCE_MS = 1_000n;
 
 /**
  * Writes down a process that was started a moment ago.
  *
  * @param configFile of the server, absolute
- * @returns false when the system does not tell enough to find it again
+ * @returns null if the process has already ended
  * @throws the system's error when it cannot be written
  */
-export async function writeRunning(configFile: string, pid: number, clientPort: number): Promise<RunningRecord | null> {
-  const facts = await processFacts(pid);
-  if (facts === null) return null;
-  const record: RunningRecord = { pid, started: facts.started, clientPort };
+export async function writeRunning(
+  configFile: string,
+  pid: number,
+  clientPort: number,
+  platform: string = process.platform,
+): Promise<RunningRecord | null> {
+  const started = await readStartTime(pid, platform);
+  if (started === undefined) return null;
+  const record: RunningRecord = { pid, started, clientPort };
   await replaceFile(fileOf(configFile), `${JSON.stringify(record)}\n`);
   return record;
+}
+
+/** @returns an empty string if it is unknown; the command line alone then identifies the server */
+async function readStartTime(pid: number, platform: string): Promise<string | undefined> {
+  // PowerShell would delay every start by seconds. A process that reuses the id starts later than now.
+  if (platform === 'win32') return String((BigInt(Date.now()) + MS_FROM_1601_TO_1970) * TICKS_PER_MS);
+  try {
+    return (await processFacts(pid, platform))?.started;
+  } catch (error) {
+    if (error instanceof ProcessQueryError) return '';
+    throw error;
+  }
 }
 
 /** Forgets a process that has ended; another one's record stays. */
@@ -45,21 +70,45 @@ export async function forgetRunning(configFile: string, pid: number): Promise<vo
 }
 
 /** The server of a configuration, if the process that was written down still is one. */
-export async function findRunning(configFile: string): Promise<FoundServer | null> {
+export async function findRunning(
+  configFile: string,
+  platform: string = process.platform,
+): Promise<FoundServer | null> {
   const record = await readRecord(configFile);
-  const facts = record === null ? null : await factsOf(configFile, record);
-  return record === null || facts === null ? null : { ...record, paused: facts.paused };
+  if (record === null) return null;
+  try {
+    const facts = await factsOf(configFile, record, platform);
+    return facts === null ? null : { ...record, paused: facts.paused };
+  } catch (error) {
+    if (!(error instanceof ProcessQueryError)) throw error;
+    return (await accepts(record.clientPort)) ? { ...record, paused: false, unverified: true } : null;
+  }
 }
 
-/** Whether the process of a record is still there, and still that server. */
-export async function isRunning(configFile: string, record: RunningRecord): Promise<boolean> {
-  return (await factsOf(configFile, record)) !== null;
+/** Whether the process of a record still exists and is still that server. @throws ProcessQueryError */
+export async function isRunning(
+  configFile: string,
+  record: RunningRecord,
+  platform: string = process.platform,
+): Promise<boolean> {
+  return (await factsOf(configFile, record, platform)) !== null;
 }
 
-async function factsOf(configFile: string, { pid, started }: RunningRecord): Promise<ProcessFacts | null> {
-  const facts = await processFacts(pid);
-  const isIt = facts?.started === started && (facts.command.includes(configFile) || facts.command === '');
-  return isIt ? facts : null;
+async function factsOf(configFile: string, record: RunningRecord, platform: string): Promise<ProcessFacts | null> {
+  const facts = await processFacts(record.pid, platform);
+  if (facts === null) return null;
+  if (platform === 'win32') return isSameOnWindows(configFile, record, facts) ? facts : null;
+  const namesConfig = facts.command.includes(configFile);
+  const isSame =
+    facts.started === record.started ? namesConfig || facts.command === '' : record.started === '' && namesConfig;
+  return isSame ? facts : null;
+}
+
+function isSameOnWindows(configFile: string, { pid, started }: RunningRecord, facts: ProcessFacts): boolean {
+  if (!/^\d+$/.test(started) || BigInt(facts.started) > BigInt(started) + CLOCK_TOLERANCE_MS * TICKS_PER_MS)
+    return false;
+  if (facts.command === '') throw new ProcessQueryError(`Windows hides the command line of process ${pid}`);
+  return facts.command.toLowerCase().includes(configFile.toLowerCase());
 }
 
 async function readRecord(configFile: string): Promise<RunningRecord | null> {

@@ -7,6 +7,7 @@ import { toBase64 } from '../../base/base64.ts';
 import { concatBytes } from '../../base/bytes.ts';
 import { encodeUtf8 } from '../../base/text.ts';
 import type { Messenger } from '../../services/ports.ts';
+import { killChild } from '../processes/windows-command.ts';
 
 const POST_TIMEOUT_MS = 10_000;
 const RUN_TIMEOUT_MS = 30_000;
@@ -77,7 +78,7 @@ export function runWithInput(
       else reject(new NotDelivered(problem));
     };
     const timer = setTimeout(() => {
-      child.kill('SIGKILL');
+      killChild(child, 'SIGKILL');
       end(`it did not end within ${RUN_TIMEOUT_MS / 1000} s`);
     }, RUN_TIMEOUT_MS);
     child.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-SAID_MAX)));

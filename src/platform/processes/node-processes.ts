@@ -177,8 +177,8 @@ function launch({ command, args, env, cwd, logFile, ownGroup, outlives }: Server
       env: { ...process.env, ...env },
       stdio: ['pipe', output, output],
       windowsHide: true,
-      // On Windows this would open a console window of its own.
-      detached: ownGroup === true && process.platform !== 'win32',
+      // Windows kills every child that is not detached when this process ends. A detached one has no console window.
+      detached: ownGroup === true || outlives === true,
     });
     child.stdin?.on('error', () => undefined);
     if (outlives === true) {
@@ -198,7 +198,8 @@ function killChildren(): void {
   for (const child of children) child.kill('SIGKILL');
 }
 
-function accepts(port: number): Promise<boolean> {
+/** Whether a port on 127.0.0.1 accepts connections. */
+export function accepts(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ host: LOOPBACK, port });
     socket.once('connect', () => {

@@ -5,6 +5,8 @@
 
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
+import { systemCode } from '../../base/thrown.ts';
+import { locateSystemProgram } from './windows-command.ts';
 
 export interface ProcessFacts {
   /** The same for the whole life of a process, also across exec, and never the same for another of this number. */
@@ -15,7 +17,13 @@ export interface ProcessFacts {
   readonly paused: boolean;
 }
 
-const ASK_WITHIN_MS = 5_000;
+/** The system did not say whether a process exists. This never means that the process has ended. */
+export class ProcessQueryError extends Error {
+  override readonly name = 'ProcessQueryError';
+}
+
+/** The first start of PowerShell after a boot can take many seconds. */
+const ASK_WITHIN_MS = 15_000;
 /** stat, the time of the start, the command. */
 const PS_LINE = /^\s*(\S+)\s+(\S+\s+\S+\s+\d+\s+[\d:]+\s+\d+)\s+(\S[^]*)$/;
 
@@ -23,14 +31,24 @@ const PS_LINE = /^\s*(\S+)\s+(\S+\s+\S+\s+\d+\s+[\d:]+\s+\d+)\s+(\S[^]*)$/;
  * Asks the system.
  *
  * @param platform process.platform
- * @returns null when there is no such process, when it has ended and only its parent has not heard of it yet, or when the
- *   system does not tell
+ * @returns null if there is no such process, or if it has ended and its parent has not collected it yet
+ * @throws ProcessQueryError
  */
 export async function processFacts(pid: number, platform: string = process.platform): Promise<ProcessFacts | null> {
   // 0 and below are whole groups to the system.
   if (!Number.isSafeInteger(pid) || pid < 2) return null;
   if (platform === 'linux') return fromProc(pid);
+  if (!processExists(pid)) return null;
   return platform === 'win32' ? fromPowerShell(pid) : fromPs(pid);
+}
+
+/** Whether any process has this id. Unlike `processFacts`, it starts no program, so it can be polled. */
+export function processExists(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return systemCode(error) === 'EPERM';
+  }
 }
 
 async function fromProc(pid: number): Promise<ProcessFacts | null> {
@@ -56,26 +74,42 @@ async function fromProc(pid: number): Promise<ProcessFacts | null> {
 }
 
 async function fromPs(pid: number): Promise<ProcessFacts | null> {
-  const [, state = '', started, command] =
-    PS_LINE.exec(await said('ps', ['-ww', '-o', 'stat=,lstart=,command=', '-p', String(pid)])) ?? [];
-  if (started === undefined || command === undefined || state.startsWith('Z')) return null;
+  // Dates must be in English, but in the plain C locale ps escapes every character that is not ASCII.
+  const env = { LC_ALL: '', LC_TIME: 'C', LC_CTYPE: process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8' };
+  const output = await readOutput('ps', ['-ww', '-o', 'stat=,lstart=,command=', '-p', String(pid)], env);
+  const [, state = '', started, command] = PS_LINE.exec(output) ?? [];
+  if (started === undefined || command === undefined) return confirmEnded(pid, 'ps');
+  if (state.startsWith('Z')) return null;
   return { started: started.replace(/\s+/g, ' '), command: command.trimEnd(), paused: state.startsWith('T') };
 }
 
+/**
+ * Prints the command line as UTF-16 code units, because PowerShell encodes text in the console's code page. It uses
+ * only what the constrained language mode of managed computers allows.
+ */
+export const createPowerShellQuery = (pid: number): string =>
+  `$p = Get-CimInstance Win32_Process -Filter 'ProcessId=${pid}'; ` +
+  `if ($p) { $p.CreationDate.ToFileTimeUtc(); [int[]][char[]]$p.CommandLine -join ',' }`;
+
 async function fromPowerShell(pid: number): Promise<ProcessFacts | null> {
-  const script = `$p = Get-CimInstance Win32_Process -Filter "ProcessId=${pid}"; if ($p) { $p.CreationDate.ToFileTimeUtc(); $p.CommandLine }`;
-  const [started, ...command] = (
-    await said('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', script])
-  ).split(/\r?\n/);
-  return started === undefined || !/^\d+$/.test(started)
-    ? null
-    : { started, command: command.join(' ').trim(), paused: false };
+  const program = locateSystemProgram('WindowsPowerShell\\v1.0\\powershell.exe', process.env);
+  const output = await readOutput(program, ['-NoProfile', '-NonInteractive', '-Command', createPowerShellQuery(pid)]);
+  const [, started, units] = /^(\d+)\r?\n([\d,]*)\s*$/.exec(output.replace(/^\uFEFF/, '')) ?? [];
+  if (started === undefined) return confirmEnded(pid, 'PowerShell');
+  const command = (units?.match(/\d+/g) ?? []).map((unit) => String.fromCharCode(Number(unit))).join('');
+  return { started, command, paused: false };
 }
 
-/** What it prints; nothing when it fails. */
-function said(command: string, args: readonly string[]): Promise<string> {
-  return new Promise((resolve) => {
-    const options = { env: { ...process.env, LC_ALL: 'C' }, timeout: ASK_WITHIN_MS, windowsHide: true };
+function confirmEnded(pid: number, program: string): null {
+  if (processExists(pid)) throw new ProcessQueryError(`${program} gave no information about process ${pid}`);
+  return null;
+}
+
+/** @returns an empty string if the program fails or times out */
+async function readOutput(command: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<string> {
+  const options = { env: { ...process.env, ...env }, timeout: ASK_WITHIN_MS, windowsHide: true };
+  return new Promise<string>((resolve) => {
+    // When a policy blocks the program, execFile throws instead of calling back.
     execFile(command, args, options, (error, stdout) => resolve(error === null ? stdout : ''));
-  });
+  }).catch(() => '');
 }

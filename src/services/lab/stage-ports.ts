@@ -37,6 +37,8 @@ export interface StageNetwork {
 
 /** Those that take a directory throw UsageError LocalServerFailed. */
 export interface StageMachine {
+  /** Windows has no signal that pauses a process. */
+  readonly canPause: boolean;
   /** The clock by which servers stamp their events. */
   fineClock(): () => number;
   openNetwork(): StageNetwork;

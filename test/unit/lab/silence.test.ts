@@ -20,7 +20,11 @@ async function lastStep(
     says.set(name, say);
     return Promise.resolve({ exit: null, signal: () => undefined });
   };
-  const machine = { fineClock: () => () => clock.monotonicMs(), openNetwork: () => ({ changed: () => undefined }) };
+  const machine = {
+    canPause: true,
+    fineClock: () => () => clock.monotonicMs(),
+    openNetwork: () => ({ changed: () => undefined }),
+  };
   const stage = new Stage({
     ports: { clock },
     machine,

@@ -1,6 +1,7 @@
 /** `zooscope ensemble --exec`: somebody's own command, such as their tests, on the ensemble that was started for it. */
 
 import { spawn } from 'node:child_process';
+import { killChild } from '../../../platform/processes/windows-command.ts';
 import { signalExitCode } from '../../exit-codes.ts';
 
 /** Where the command finds the ensemble. */
@@ -21,7 +22,7 @@ export function runCommand(line: string, connectString: string): Promise<number>
       env: { ...process.env, [CONNECT_VARIABLE]: connectString },
     });
     // A terminal tells SIGINT to the command as well; these two come to this process alone.
-    const passed = (['SIGTERM', 'SIGHUP'] as const).map((name) => [name, (): void => void child.kill(name)] as const);
+    const passed = (['SIGTERM', 'SIGHUP'] as const).map((name) => [name, (): void => killChild(child, name)] as const);
     for (const [name, pass] of passed) process.on(name, pass);
     const end = (code: number): void => {
       for (const [name, pass] of passed) process.off(name, pass);

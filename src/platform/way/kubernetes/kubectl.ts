@@ -7,6 +7,7 @@ import { CancelledError } from '../../../model/errors.ts';
 import type { KubernetesAccess } from '../../../services/access-ports.ts';
 import { homeFolder } from '../../files/home-folder.ts';
 import { waitForLoginPath } from '../../processes/login-path.ts';
+import { killChild, planSpawn } from '../../processes/windows-command.ts';
 import type { DialError } from '../dial.ts';
 import { kubeError, kubectlFailure } from './kubectl-failures.ts';
 
@@ -39,9 +40,10 @@ export function startKubectl({ context, namespace, kubeconfig }: KubernetesAcces
     kubeconfig: kubeconfig === null ? null : homeFolder.expand(kubeconfig),
   });
   const args = [...words, ...options.flatMap(([name, value]) => (value === null ? [] : `--${name}=${value}`))];
+  const plan = planSpawn(program, args, { platform: process.platform, cwd: process.cwd(), env: process.env });
   const child =
     process.platform === 'win32'
-      ? spawn(program, args, { windowsHide: true })
+      ? spawn(plan.command, plan.args, { ...plan.options, windowsHide: true })
       : spawn('/bin/sh', ['-c', WITH_PARENT, 'sh', program, ...args], { detached: true });
   let complaints = '';
   let stoppedFor: DialError | undefined;
@@ -61,7 +63,9 @@ export function startKubectl({ context, namespace, kubeconfig }: KubernetesAcces
     complaints: () => complaints,
     stop(why) {
       stoppedFor = why;
-      child.kill();
+      // Only a batch file needs its whole process tree ended.
+      if (plan.command === program) child.kill();
+      else killChild(child, 'SIGTERM');
     },
   };
 }

@@ -39,10 +39,27 @@ function announce(stage: Stage, { name }: Step, verb: string, parties: readonly 
   stage.seen.note({ kind: 'action', verb, parties, ...(amount === undefined ? {} : { amount }) }, server);
 }
 
+/** Refuses an impossible step before it is announced, because the timeline takes every announcement for a fact. */
+function checkProcessStep(stage: Stage, party: string, verb: ProcessVerb): void {
+  const actor = stage.actors.get(party);
+  const state = stage.seen.servers.find(({ id }) => String(id) === party)?.state ?? 'running';
+  if (verb === 'start' || verb === 'restart') {
+    if (actor === undefined) return;
+    throw stepFailed(`${party} is no server: begin it anew with ${actor.client === undefined ? 'spawn' : 'client'}`);
+  }
+  if (state !== 'running' && state !== 'paused' && state !== 'starting')
+    throw stepFailed(`server ${party} does not run`);
+  if (verb === 'kill' || verb === 'stop') return;
+  if (actor?.client !== undefined)
+    throw stepFailed(`a client of the lab has no process of its own: use cut ${party} and heal ${party}`);
+  if (!stage.parts.machine.canPause)
+    throw stepFailed(`Windows cannot pause a process: use cut ${party} and heal ${party}`);
+  if (verb === 'pause' && state === 'starting') throw stepFailed(`server ${party} is still starting: pause it later`);
+}
+
 async function signalActor(name: string, verb: ProcessVerb, { stage, signal }: StepContext): Promise<void> {
   const { client, program } = actorOf(stage, name);
-  if (verb === 'start' || verb === 'restart')
-    throw stepFailed(`${name} is no server: begin it anew with ${client === undefined ? 'spawn' : 'client'}`);
+  if (verb === 'start' || verb === 'restart') return;
   if (client === undefined) {
     program?.signal(verb);
     if (verb === 'kill' || verb === 'stop')
@@ -52,8 +69,7 @@ async function signalActor(name: string, verb: ProcessVerb, { stage, signal }: S
         signal,
       );
   } else if (verb === 'kill') client.session.abandon();
-  else if (verb === 'stop') await stage.goodbye(client.session);
-  else throw stepFailed(`a client of the lab has no process of its own: use cut ${name} and heal ${name}`);
+  else await stage.goodbye(client.session);
 }
 
 const changeLines =
@@ -112,9 +128,7 @@ export const FAULT_STEPS = {
     const { stage } = context;
     const verb = step.choice as ProcessVerb;
     const [party = ''] = await partiesOf(step.who, context);
-    const state = stage.seen.servers.find(({ id }) => String(id) === party)?.state ?? 'running';
-    if (!verb.endsWith('start') && state !== 'running' && state !== 'paused' && state !== 'starting')
-      throw stepFailed(`server ${party} does not run`);
+    checkProcessStep(stage, party, verb);
     const note = whom(stage, step, [party]);
     announce(stage, step, verb, [party]);
     await (stage.actors.has(party)

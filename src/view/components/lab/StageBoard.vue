@@ -8,6 +8,7 @@ import { awaitsFirstWrite, behindBy, isCutOff } from '../../../lab/standing.ts';
 import type { LabEvent } from '../../../model/server-events.ts';
 import { counterOf, epochOf, formatId } from '../../../model/zxid.ts';
 import { useText } from '../../i18n/use-text.ts';
+import { useAppStore } from '../../stores/app.ts';
 import Button from '../base/Button.vue';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
 import Menu from '../base/Menu.vue';
@@ -23,6 +24,7 @@ const { state, session, events } = defineProps<{
 }>();
 const emit = defineEmits<{ line: [line: string]; write: [id: number] }>();
 const { t } = useText();
+const app = useAppStore();
 const leaving = ref<number | null>(null);
 
 /** Arches over the cards, the shortest lowest. */
@@ -68,8 +70,12 @@ const arches = computed(() => {
 const roleOf = (server: StageServer): string =>
   isCutOff(state, server.id) ? t('stage.cutOff', { role: roleText(server) }) : roleText(server);
 const addressOf = ({ clientPort }: StageServer): string => `127.0.0.1:${clientPort}`;
-const verbsOf = (server: StageServer): ('kill' | 'pause' | 'resume' | 'start')[] =>
-  server.state === 'running' ? ['kill', 'pause'] : server.state === 'paused' ? ['kill', 'resume'] : ['start'];
+function verbsOf(server: StageServer): ('kill' | 'pause' | 'resume' | 'start')[] {
+  if (server.state === 'paused') return ['kill', 'resume'];
+  if (server.state !== 'running') return ['start'];
+  // Windows has no signal that pauses a process.
+  return app.info?.platform === 'win32' ? ['kill'] : ['kill', 'pause'];
+}
 
 /** Of one that is on its own, and has more in its log than in its tree. The others' differ for milliseconds. */
 function unapplied({ id, zxid, role, state: running }: StageServer): { applied: string; logged: string } | null {

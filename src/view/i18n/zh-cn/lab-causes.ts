@@ -51,6 +51,8 @@ const steps: Causes = {
   '{name} is no program': '{name} 不是程序',
   'a client of the lab has no process of its own: use cut {a} and heal {b}':
     '实验室的客户端没有自己的进程：请使用 cut {a} 和 heal {b}',
+  'Windows cannot pause a process: use cut {a} and heal {b}': 'Windows 无法暂停进程：请使用 cut {a} 和 heal {b}',
+  'server {id} is still starting: pause it later': '服务器 {id} 仍在启动：请稍后再暂停',
   'a line has two different ends': '线路的两端不能相同',
   'there is no line between two clients': '两个客户端之间没有线路',
   'the members can change only while the others run and no line is cut: start them and heal first':

@@ -1,0 +1,97 @@
+/** Starts programs on Windows that are batch files, such as npm.cmd. Node neither finds nor starts them. */
+
+import { execFile, type ChildProcess } from 'node:child_process';
+import { statSync } from 'node:fs';
+import { win32 } from 'node:path';
+import { UsageError } from '../../model/errors.ts';
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+export interface SpawnPlan {
+  readonly command: string;
+  readonly args: readonly string[];
+  readonly options: { readonly env: Environment; readonly windowsVerbatimArguments?: true };
+}
+
+export interface SpawnContext {
+  readonly platform: string;
+  readonly cwd: string;
+  readonly env: Environment;
+  readonly isFile?: (path: string) => boolean;
+}
+
+/** In the order in which cmd.exe tries them. */
+const EXTENSIONS = ['.com', '.exe', '.bat', '.cmd'];
+const LINE_VARIABLE = 'ZOOSCOPE_BATCH_COMMAND';
+
+/**
+ * What to pass to `spawn` so that the program receives exactly these arguments. Only a batch file on Windows needs
+ * any change.
+ *
+ * @throws UsageError BadArguments if an argument for a batch file contains a line break or a percent sign
+ */
+export function planSpawn(command: string, args: readonly string[], context: SpawnContext): SpawnPlan {
+  const { env, platform } = context;
+  const file = platform === 'win32' ? findProgram(command, context) : undefined;
+  if (file === undefined || !/\.(bat|cmd)$/i.test(file)) return { command, args, options: { env } };
+  // No quoting protects these: cmd.exe ends the command at a line break, and a batch file may expand %NAME% again.
+  if (args.some((arg) => /[%\r\n\0]/.test(arg))) {
+    throw new UsageError(
+      'BadArguments',
+      `${file} is a batch file, which cannot safely receive a line break or % in an argument. Remove it, or name an .exe file.`,
+    );
+  }
+  // The line is passed in a variable, so that cmd.exe does not expand a % in the file's own path.
+  const line = [`"${file}"`, ...args.map(quoteBatchArgument)].join(' ');
+  return {
+    command: locateSystemProgram('cmd.exe', env),
+    args: ['/d', '/v:off', '/s', '/c', `"%${LINE_VARIABLE}%"`],
+    options: { env: { ...env, [LINE_VARIABLE]: line }, windowsVerbatimArguments: true },
+  };
+}
+
+/** Ends a child. On Windows that includes its descendants, because killing cmd.exe leaves its program running. */
+export function killChild(child: ChildProcess, signal: NodeJS.Signals): void {
+  if (process.platform !== 'win32') return void child.kill(signal);
+  // Windows reuses the id of a process that has ended.
+  if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
+  const args = ['/pid', String(child.pid), '/t', '/f'];
+  execFile(locateSystemProgram('taskkill.exe', process.env), args, { windowsHide: true }, (error) => {
+    if (error !== null) child.kill('SIGKILL');
+  });
+}
+
+/** An absolute path, because Windows would otherwise prefer a file of that name in the working directory. */
+export function locateSystemProgram(name: string, env: Environment): string {
+  return win32.join(readVariable(env, 'SYSTEMROOT') ?? 'C:\\Windows', 'System32', name);
+}
+
+function findProgram(command: string, { cwd, env, isFile = isExistingFile }: SpawnContext): string | undefined {
+  const folders = /[\\/:]/.test(command)
+    ? [cwd]
+    : (readVariable(env, 'PATH') ?? '')
+        .split(';')
+        .map((folder) => folder.replaceAll('"', ''))
+        .filter((folder) => win32.isAbsolute(folder));
+  const extensions = EXTENSIONS.includes(win32.extname(command).toLowerCase()) ? [''] : EXTENSIONS;
+  return folders.flatMap((folder) => extensions.map((end) => win32.resolve(folder, command + end))).find(isFile);
+}
+
+/** A doubled quote keeps cmd.exe inside the quoted text, where it ignores & | < > and ^. */
+function quoteBatchArgument(arg: string): string {
+  if (/^[\w@+./:\\-]+$/.test(arg)) return arg;
+  return `"${arg.replace(/(\\+)(?="|$)/g, '$1$1').replaceAll('"', '""')}"`;
+}
+
+/** A copy of `process.env` is case-sensitive, and Windows spells these names `Path` and `SystemRoot`. */
+function readVariable(env: Environment, name: string): string | undefined {
+  return Object.entries(env).find(([key]) => key.toUpperCase() === name)?.[1];
+}
+
+function isExistingFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}
