@@ -55,8 +55,8 @@ const notices: Plugin = {
   },
 };
 
-/** @param minify false: traces and profiles have the names of the sources */
-async function buildOneFile(entryFileNames: string, source: string, minify: boolean): Promise<void> {
+/** @param minify `locals` keeps the function names that stack traces and profiles show */
+async function buildOneFile(entryFileNames: string, source: string, minify: boolean | 'locals'): Promise<void> {
   await build({
     configFile: false,
     logLevel: 'warn',
@@ -67,13 +67,14 @@ async function buildOneFile(entryFileNames: string, source: string, minify: bool
       outDir: at('out/main'),
       emptyOutDir: false,
       target: 'node20',
-      minify,
+      minify: minify === true,
       rolldownOptions: {
         external,
         output: {
           format: 'cjs',
           entryFileNames,
           comments,
+          ...(minify === 'locals' ? { minify: shortenLocals } : {}),
           strict: true,
           codeSplitting: false,
           dynamicImportInCjs: false,
@@ -98,7 +99,7 @@ const quickStarts: Plugin = {
   async closeBundle() {
     await buildOneFile('sh.cjs', 'cli/sh/main.ts', true);
     await buildOneFile('app.cjs', 'cli/main.ts', false);
-    await buildOneFile('server.cjs', 'server/main.ts', false);
+    await buildOneFile('server.cjs', 'server/main.ts', 'locals');
     for (const name of ['app.cjs', 'server.cjs']) compileAhead(at(`out/main/${name}`));
     await buildOneFile('app-start.cjs', 'cli/cached-start.ts', true);
     await buildOneFile('sh-start.cjs', 'cli/sh/cached-start.ts', true);

@@ -1,10 +1,9 @@
-# The desktop packages. `npm run package` calls electron-builder with this, after it has put together in dist/app what
-# belongs into them: what npm packs, the system's keychain and the updater. Nothing here has been signed, notarised or installed yet.
+# The configuration of the desktop packages. `npm run package` stages the app, adds its directory as directories.app,
+# and calls electron-builder. docs/install.md says which packages are tested.
 appId: example.zooscope.Zooscope
 productName: Zooscope
 copyright: Licensed under the Apache License 2.0
 directories:
-  app: dist/app
   output: dist
   buildResources: build
 # Of the packages for both processors only its own comes into each.
@@ -49,15 +48,58 @@ linux:
   synopsis: An admin client for Apache ZooKeeper
   maintainer: The Zooscope authors <authors@zooscope.example>
   icon: build/icons
-  mimeTypes: [application/jsonl, application/x-ndjson]
+  # build/linux/mime.xml defines the first type. Some systems report an export as one of the others.
+  mimeTypes: [application/x-zooscope-export, application/jsonl, application/x-ndjson]
   extraResources:
     - from: build/bin/zooscope
       to: bin/zooscope
-  target: [AppImage, deb, rpm]
+  target: [AppImage, deb, rpm, tar.gz]
 deb:
-  fpm: [build/linux/zooscope=/usr/bin/zooscope]
+  packageCategory: devel
+  # The libraries that the binaries link to; test/desktop/packed.test.ts checks the list. Debian 13 and Ubuntu 24.04
+  # use the t64 names. These come first, because the old name libasound2 is also provided by an incompatible package.
+  depends:
+    - libasound2t64 | libasound2
+    - libatk-bridge2.0-0t64 | libatk-bridge2.0-0
+    - libatk1.0-0t64 | libatk1.0-0
+    - libatspi2.0-0t64 | libatspi2.0-0
+    - libc6
+    - libcairo2
+    - libcups2t64 | libcups2
+    - libdbus-1-3
+    - libexpat1
+    - libgbm1
+    - libgcc-s1
+    - libglib2.0-0t64 | libglib2.0-0
+    - libgtk-3-0t64 | libgtk-3-0
+    - libnspr4
+    - libnss3
+    - libpango-1.0-0
+    - libstdc++6
+    - libudev1
+    - libx11-6
+    - libxcb1
+    - libxcomposite1
+    - libxdamage1
+    - libxext6
+    - libxfixes3
+    - libxkbcommon0
+    - libxrandr2
+    # Electron loads or runs these on demand.
+    - libnotify4
+    - libsecret-1-0
+    - xdg-utils
+  recommends: [openssh-client]
+  fpm:
+    - build/linux/zooscope=/usr/bin/zooscope
+    - build/linux/mime.xml=/usr/share/mime/packages/zooscope.xml
 rpm:
-  fpm: [build/linux/zooscope=/usr/bin/zooscope]
+  fpm:
+    # electron-builder's default dependencies lack these two libraries.
+    - --depends=libasound.so.2()(64bit)
+    - --depends=libgbm.so.1()(64bit)
+    - build/linux/zooscope=/usr/bin/zooscope
+    - build/linux/mime.xml=/usr/share/mime/packages/zooscope.xml
 mac:
   category: public.app-category.developer-tools
   icon: build/icon.icns

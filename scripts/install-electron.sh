@@ -8,7 +8,9 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 as_root() { if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi; }
 
 directory=node_modules/electron/dist
+echo 'Downloading Electron, unless it is installed. To use a mirror, set ELECTRON_MIRROR.'
 if ! timeout 300 node node_modules/electron/install.js 2>/dev/null; then
+  echo 'The download failed, so the Electron from conda-forge is used.'
   directory=${XDG_CACHE_HOME:-$HOME/.cache}/zooscope-tools/electron
   if [ ! -x "$directory/electron" ]; then
     if ! command -v micromamba >/dev/null; then

@@ -29,6 +29,8 @@ packages+=(openbox xdotool wmctrl x11-utils xclip imagemagick dbus gnome-keyring
 # The desktop tests mock logind and drag files with small Python programs.
 packages+=(python3-gi gir1.2-gtk-3.0)
 packages+=(desktop-file-utils shared-mime-info xdg-utils libglib2.0-bin)
+# The package test compresses the tar.gz with 7-Zip, and reads the libraries of the binaries with readelf.
+packages+=(p7zip-full binutils)
 # TLS, SSH, a Kerberos realm with a skewed clock, and the compiler for the npm package kerberos.
 packages+=(openssl openssh-client openssh-server krb5-kdc krb5-admin-server krb5-user libfaketime libkrb5-dev g++ make)
 # The manual's examples, promtool, and the locks that the soak run compares with ours.
@@ -54,6 +56,8 @@ install_packages() (
 
 if [ "${#missing[@]}" -gt 0 ]; then
   as_root apt-get update
+  # Since Debian 13 and Ubuntu 24.04, libasound2 is a virtual package with two providers, which apt-get rejects.
+  if apt-cache show libasound2t64 >/dev/null 2>&1; then missing=("${missing[@]/%libasound2/libasound2t64}"); fi
   install_packages "${missing[@]}"
   # The packages also enable their services for the next boot. Undo that for those that this script installed.
   if [ -d /run/systemd/system ]; then

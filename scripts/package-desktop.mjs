@@ -1,18 +1,23 @@
 /**
- * The desktop packages: `npm run package`, or `npm run package -- --check` for a test of what goes into them.
- * In: a checkout with its packages; electron-builder's own arguments, such as `--linux deb --arm64`. Out: dist/.
- * Without arguments it makes those of this system, for both processors.
- * Must hold: a package has what `npm pack` takes, the system's keychain, Kerberos and the updater; nothing of the checkout beside that.
+ * `npm run package` builds the desktop packages into dist/. It accepts electron-builder's arguments, such as
+ * `--linux deb --arm64`; the default is this system, for both architectures. `--check` only tests the app's archive.
+ * A package contains what `npm pack` includes, the keychain and Kerberos bindings, and the updater.
  */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { buildWhereStale } from './build-where-stale.mjs';
+import { findElectron } from './lib/find-electron.mjs';
 
-const { argv, env, execPath, platform } = process;
+const { arch, argv, env, execPath, platform } = process;
 const root = join(import.meta.dirname, '..');
 const tools = join(root, 'build');
-const app = join(root, 'dist', 'app');
+// Each run stages its files in its own directory, because two test suites may build packages concurrently.
+mkdirSync(join(root, 'dist'), { recursive: true });
+const staging = mkdtempSync(join(root, 'dist', 'staging-'));
+process.once('exit', () => rmSync(staging, { recursive: true, force: true }));
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
+const app = join(staging, 'app');
 
 const CHECK = 'test/interop/desktop-package.test.ts';
 const PROCESSORS = ['x64', 'arm64'];
@@ -42,13 +47,56 @@ function run(command, args, cwd = root) {
   process.exit(1);
 }
 
-/** electron-builder, by its own list of packages. Their install scripts prepare what is not used here. */
+/** Installs electron-builder from build/package-lock.json. The install scripts of its dependencies are not needed. */
 function installTools() {
   const lock = join(tools, 'package-lock.json');
-  const installed = join(tools, 'node_modules', 'installed.json');
-  if (existsSync(installed) && readFileSync(installed).equals(readFileSync(lock))) return;
-  run('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], tools);
-  cpSync(lock, installed);
+  const target = join(tools, 'node_modules');
+  const marker = join(target, 'installed.json');
+  const isInstalled = () => existsSync(marker) && readFileSync(marker).equals(readFileSync(lock));
+  if (isInstalled()) return;
+  const directory = join(staging, 'tools');
+  for (const file of ['package.json', 'package-lock.json']) cpSync(join(tools, file), join(directory, file));
+  run('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], directory);
+  cpSync(lock, join(directory, 'node_modules', 'installed.json'));
+  if (isInstalled()) return;
+  if (existsSync(target)) rmSync(target, { recursive: true });
+  try {
+    renameSync(join(directory, 'node_modules'), target);
+  } catch (error) {
+    // A concurrent run may have been faster.
+    if (!isInstalled()) throw error;
+  }
+}
+
+/** @param {readonly string[]} names @returns {string | undefined} the first of these programs that is on PATH */
+function findProgram(names) {
+  const directories = (env['PATH'] ?? '').split(delimiter);
+  return names.flatMap((name) => directories.map((directory) => join(directory, name))).find(existsSync);
+}
+
+/** Makes electron-builder use the system's dpkg-deb and 7-Zip instead of downloading fpm and its own 7-Zip. */
+function useSystemTools() {
+  if (findProgram(['dpkg-deb']) !== undefined) env['CUSTOM_FPM_PATH'] ??= join(root, 'scripts', 'fpm-adapter.mjs');
+  const sevenZip = findProgram(['7za', '7zz']);
+  if (sevenZip !== undefined) env['ELECTRON_BUILDER_7ZIP_PATH'] ??= sevenZip;
+}
+
+/**
+ * Selects the Electron that is already on this machine, if it suits every requested package.
+ * @param {readonly string[]} args @returns {readonly string[]} more arguments for electron-builder
+ */
+function selectElectron(args) {
+  if (args.some((arg) => arg.includes('.electronDist'))) return [];
+  const isNative = args.includes('--linux') && PROCESSORS.every((one) => args.includes(`--${one}`) === (one === arch));
+  const electron = isNative ? findElectron() : undefined;
+  if (electron === undefined) {
+    say('Electron is downloaded unless it is cached. To use a mirror, set ELECTRON_MIRROR (docs/install.md).');
+    return [];
+  }
+  const pinned = jsonOf(join(root, 'package.json')).devDependencies.electron;
+  const warning = electron.version === pinned ? '' : `, although package.json pins ${pinned}`;
+  say(`using Electron ${electron.version} from ${electron.directory}${warning}`);
+  return [`-c.electronDist=${electron.directory}`, `-c.electronVersion=${electron.version}`];
 }
 
 /** What `npm pack` would take. */
@@ -69,7 +117,6 @@ function packedFiles() {
 
 /** Puts the app together in a folder of its own. @param {string} system */
 function stageApp(system) {
-  rmSync(app, { recursive: true, force: true });
   for (const file of packedFiles()) cpSync(join(root, file), join(app, file));
   const { name, version, description, license, type, main, optionalDependencies } = jsonOf(join(root, 'package.json'));
   const keychain = '@napi-rs/keyring';
@@ -144,7 +191,7 @@ function signing(system) {
   if (keys.some((key) => env[key] !== undefined)) return [];
   say(
     system === 'linux'
-      ? 'packages for Linux are not signed: that is for the archive that has them'
+      ? 'Linux packages are not signed: sign the repository that distributes them'
       : `not signed: ${keys.join(' or ')} is not set (docs/install.md)`,
   );
   // Apple's processors run nothing without a signature, be it nobody's.
@@ -171,7 +218,8 @@ async function makePackages(given) {
   installTools();
   stageApp(system);
   stageKerberos(system === here);
-  const more = signing(system);
+  if (platform === 'linux') useSystemTools();
+  const more = [`-c.directories.app=${app}`, ...selectElectron(args), ...signing(system)];
   const builder = join(tools, 'node_modules', 'electron-builder', 'cli.js');
   run(execPath, [builder, '--config', join(tools, 'electron-builder.yml'), ...args, ...more]);
 }

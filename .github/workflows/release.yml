@@ -1,6 +1,5 @@
-# A release: what `git push origin v1.2.3` makes on GitHub. Every test, then the packages for three systems with a look at
-# each in the real Electron, then one release with all of them, or none.
-# It is written against the documentation of GitHub Actions and electron-builder and has never run.
+# Publishes a release when a version tag is pushed: it runs every test, builds and tests the packages for three systems,
+# and then uploads all of them or none. This workflow has never run on GitHub; actionlint checks it.
 name: release
 
 on:
@@ -9,6 +8,11 @@ on:
 
 permissions:
   contents: read
+
+# PowerShell, the default on Windows, would split arguments such as -c.publish.provider=github at the first dot.
+defaults:
+  run:
+    shell: bash
 
 jobs:
   test:
@@ -21,6 +25,12 @@ jobs:
           node-version: 22
       - name: The tag names the version
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
+      # scripts/install-prerequisites.sh installs Node for Windows, kubectl and actionlint with micromamba.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - name: Allow the user namespaces that Chromium's sandbox needs
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: bash .ci/run
       - run: npm pack
       - uses: actions/upload-artifact@v4
@@ -41,12 +51,16 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
-      - run: npm ci
+      - if: runner.os != 'Linux'
+        run: npm ci
       - if: runner.os == 'Linux'
-        run: sudo apt-get update && sudo apt-get install -y rpm xvfb
-      # Named here, the address of the releases goes into the packages: the app looks there for newer ones.
+        run: |
+          scripts/install-prerequisites.sh
+          sudo apt-get install -y rpm
+          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      # The publish settings go into the packages, and tell the app where to check for updates.
       - name: Package
-        run: npm run package -- --publish never -c.publish.provider=github -c.publish.owner=${{ github.repository_owner }} -c.publish.repo=${{ github.event.repository.name }}
+        run: npm run package -- --publish never -c.publish.provider=github "-c.publish.owner=$GITHUB_REPOSITORY_OWNER" "-c.publish.repo=${GITHUB_REPOSITORY#*/}"
         env:
           # Without them the packages are not signed, and the log says so. docs/install.md
           CSC_LINK: ${{ runner.os == 'macOS' && secrets.MAC_CERTIFICATE || '' }}
@@ -56,15 +70,10 @@ jobs:
           APPLE_TEAM_ID: ${{ runner.os == 'macOS' && secrets.APPLE_TEAM_ID || '' }}
           WIN_CSC_LINK: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE || '' }}
           WIN_CSC_KEY_PASSWORD: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE_PASSWORD || '' }}
-      - name: In the real Electron
-        if: runner.os != 'Linux'
-        run: npx vitest run --project desktop
-      - name: In the real Electron, with the sandbox as a deb package sets it up
-        if: runner.os == 'Linux'
-        run: |
-          sudo chown root:root dist/linux-unpacked/chrome-sandbox
-          sudo chmod 4755 dist/linux-unpacked/chrome-sandbox
-          xvfb-run --auto-servernum npx vitest run --project desktop
+      - name: Test the packages
+        run: npx vitest run --project desktop test/desktop/packed.test.ts
+        env:
+          ZOOSCOPE_PACKAGES: dist
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ runner.os }}
@@ -73,6 +82,7 @@ jobs:
             dist/*.AppImage
             dist/*.deb
             dist/*.rpm
+            dist/*.tar.gz
             dist/*.dmg
             dist/*.zip
             dist/*.exe

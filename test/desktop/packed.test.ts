@@ -1,90 +1,304 @@
 /**
- * The app in the real Electron, from the folder that `npm run package` leaves in dist/ on its way to a package. No suite
- * of `.ci/run` has this, since Electron's program cannot be fetched everywhere: the release workflow runs it on three
- * systems. `npx vitest run --project desktop` does it here.
+ * The desktop packages in real Electron. The first suite runs on Linux, macOS and Windows; the others need Linux.
+ * The packages are built once for this file, unless ZOOSCOPE_PACKAGES names a directory that has them.
  */
 
-import { execFileSync, spawn } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { copyFileSync, existsSync, lstatSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { chromium } from 'playwright-core';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { connect, editor, eventually, goTo, row, rowMenu, save, waitForText } from '../e2e/support/workbench.ts';
+import { startApacheStandalone } from '../support/apache.ts';
 import { freePort } from '../support/ports.ts';
-import { guardProcess, removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
+import { guardPid, guardProcess, temporaryDirectory } from '../support/process-guard.ts';
+import { restoreExtraCaCertificates } from '../support/registry.ts';
+import { describeWith, partsAreMandatory } from '../support/requirements.ts';
+import type { ServersHandle } from '../support/server-group.ts';
+import { attachToWindow, CHROMIUM_FLAGS, createDataDirectory } from './support/app.ts';
+import {
+  findInstallObstacle,
+  findLinkedLibraries,
+  installDeb,
+  listInstalledPaths,
+  purgeDeb,
+  readDependencies,
+} from './support/deb.ts';
+import { findPackage, listProcessTree, preparePackages, unpackApp, type UnpackedApp } from './support/packages.ts';
+import { DesktopSession } from './support/session.ts';
+import { closeWindow } from './support/window.ts';
 
-const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
-const { version } = JSON.parse(readFileSync(join(REPOSITORY, 'package.json'), 'utf8')) as { version: string };
-const { arch, env, platform } = process;
+const { version } = JSON.parse(readFileSync(join(import.meta.dirname, '../../package.json'), 'utf8')) as {
+  version: string;
+};
+const IS_LINUX = process.platform === 'linux';
+const IS_WINDOWS = process.platform === 'win32';
+const DESKTOP_ENTRY = '/usr/share/applications/zooscope.desktop';
+const BUILD_TIMEOUT_MS = 900_000;
 
-/** Where electron-builder puts the app, and in it the program and the resources. */
-function placeOf(): { readonly program: string; readonly command: string } {
-  const suffix = arch === 'x64' ? '' : `-${arch}`;
-  if (platform === 'darwin') {
-    const contents = join(REPOSITORY, `dist/mac${suffix}/Zooscope.app/Contents`);
-    return { program: join(contents, 'MacOS/Zooscope'), command: join(contents, 'Resources/bin/zooscope') };
-  }
-  const folder = join(REPOSITORY, 'dist', `${platform === 'win32' ? 'win' : 'linux'}${suffix}-unpacked`);
-  return platform === 'win32'
-    ? { program: join(folder, 'Zooscope.exe'), command: join(folder, 'resources/bin/zooscope.cmd') }
-    : { program: join(folder, 'zooscope-desktop'), command: join(folder, 'resources/bin/zooscope') };
+let packages: string;
+let unpacked: UnpackedApp;
+/** Only Linux has a private session. Elsewhere, the tests use the desktop of the current user. */
+let session: DesktopSession;
+
+interface RunningProgram {
+  readonly child: ChildProcess;
+  readonly output: () => string;
+  readonly exitCode: Promise<unknown>;
 }
 
-const { program, command } = placeOf();
-let home: string;
-beforeAll(() => {
-  expect(existsSync(program), `${program} is not there: npm run package`).toBe(true);
-  home = temporaryDirectory();
-});
-afterAll(() => removeTemporaryDirectory(home));
-
-const zooscope = (...args: readonly string[]): string =>
-  execFileSync(platform === 'win32' ? `"${command}"` : command, args, {
-    encoding: 'utf8',
-    env: { ...env, ZOOSCOPE_HOME: home },
-    shell: platform === 'win32',
-  });
-
-test('the command runs from the archive', () => {
-  expect(zooscope('--version').trim()).toBe(version);
-});
-
-test('so does a server, which takes a write before it is said to be there', () => {
-  expect(zooscope('ensemble', '--servers', '1', '--exec', 'echo it ran')).toContain('it ran');
-});
-
-test('the window shows the app, and the app ends with it', async () => {
-  const port = await freePort();
-  const child = spawn(program, [`--remote-debugging-port=${port}`], {
-    env: { ...env, ZOOSCOPE_HOME: home },
-    stdio: 'inherit',
-  });
+function start(program: string, args: readonly string[], env: Readonly<Record<string, string>> = {}): RunningProgram {
+  const stdio = ['ignore', 'pipe', 'pipe'] satisfies ('ignore' | 'pipe')[];
+  const options = { stdio, env: { ...process.env, ...env } };
+  let child: ChildProcess;
+  if (IS_LINUX) child = session.spawn(program, args, { stdio, env });
+  else if (program.endsWith('.cmd')) child = spawn(`"${[program, ...args].join('" "')}"`, { ...options, shell: true });
+  else child = spawn(program, args, options);
   guardProcess(child);
-  const ended = new Promise((resolve) => {
-    child.once('close', resolve);
+  let output = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream?.setEncoding('utf8').on('data', (text: string) => (output += text));
+  return { child, output: () => output, exitCode: once(child, 'close').then(([code]: unknown[]) => code) };
+}
+
+/** Runs a program, expects it to succeed, and returns its standard output and error. */
+async function run(...args: Parameters<typeof start>): Promise<string> {
+  const { exitCode, output } = start(...args);
+  expect(await exitCode, output()).toBe(0);
+  return output();
+}
+
+const createEnvironment = (): Record<string, string> => ({
+  ZOOSCOPE_HOME: IS_LINUX ? session.createDirectory('data') : temporaryDirectory(),
+  ZOOSCOPE_KEYCHAIN: 'no',
+});
+
+function testUnpackedApp(): void {
+  test('the command prints its version, and the help of open', async () => {
+    expect((await run(unpacked.command, ['--version'])).trim()).toBe(version);
+    expect(await run(unpacked.command, ['open', '--help'])).toContain('Usage: zooscope open');
   });
-  const address = `http://127.0.0.1:${port}`;
-  await expect
-    .poll(
-      () =>
-        fetch(`${address}/json/version`).then(
-          ({ status }) => status,
-          () => 0,
-        ),
-      { timeout: 60_000 },
-    )
-    .toBe(200);
-  const browser = await chromium.connectOverCDP(address);
-  const page = await vi.waitFor(
-    () => {
-      const [found] = browser.contexts().flatMap((context) => context.pages());
-      expect(found).toBeDefined();
-      return found!;
-    },
-    { timeout: 30_000 },
-  );
-  // The first start opens a sample tree, which takes the preload's bridge, the main process and servers.
-  await page.getByRole('treeitem').first().waitFor({ timeout: 60_000 });
-  await page.close();
-  expect(await ended).toBe(0);
+
+  test('ensemble --exec runs a server, and a command that does not inherit ELECTRON_RUN_AS_NODE', async () => {
+    const args = ['ensemble', '--servers', '1', '--exec', IS_WINDOWS ? 'set' : 'env'];
+    const output = await run(unpacked.command, args, createEnvironment());
+    expect(output).toContain('ZOOKEEPER_CONNECT=127.0.0.1:');
+    expect(output).not.toContain('ELECTRON_RUN_AS_NODE');
+  });
+
+  test('the window opens the sample tree on local servers, and the app exits with it', async () => {
+    const port = await freePort();
+    const app = start(unpacked.program, [...CHROMIUM_FLAGS, `--remote-debugging-port=${port}`], createEnvironment());
+    const page = await attachToWindow(port).catch((cause: unknown) => {
+      throw new Error(`The app did not open its window.\n${app.output()}`, { cause });
+    });
+    await page.getByRole('treeitem').nth(2).waitFor({ timeout: 90_000 });
+    await page.close();
+    expect(await app.exitCode).toBe(0);
+  });
+}
+
+function testLinuxCommand(): void {
+  test('runs through a relative symbolic link, and reports a missing file', async () => {
+    symlinkSync(unpacked.command, join(session.home, 'first'));
+    symlinkSync('first', join(session.home, 'second'));
+    const { exitCode, output } = start(join(session.home, 'second'), ['open', 'missing.jsonl'], createEnvironment());
+    expect(await exitCode).toBe(1);
+    expect(output()).toContain('missing.jsonl: there is no such file');
+  });
+
+  test('serves the app to a browser if there is no display', async () => {
+    const env = { ...createEnvironment(), ZOOSCOPE_HOME: createDataDirectory(session, '127.0.0.1:1'), DISPLAY: '' };
+    const { child, exitCode, output } = start(unpacked.command, [], env);
+    const url = await eventually(() => {
+      const address = /^Zooscope: (\S+)\n/m.exec(output())?.[1];
+      expect(address, output()).toBeDefined();
+      return new URL(address!);
+    }, 60_000);
+    expect(output()).toContain('there is no display');
+    const login = await fetch(url, { redirect: 'manual' });
+    const cookie = login.headers.getSetCookie().map((header) => header.split(';')[0]);
+    const page = await fetch(url.origin, { headers: { cookie: cookie.join('; ') } });
+    expect(await page.text()).toContain('<title>Zooscope</title>');
+    child.kill('SIGTERM');
+    expect(await exitCode).toBe(0);
+  });
+
+  test('runs a detached ensemble, and passes no ELECTRON_RUN_AS_NODE to ssh and kubectl', async () => {
+    const env = createEnvironment();
+    const directory = ['--dir', session.createDirectory('ensemble')];
+    const shape = ['--servers', '1', '--client-port', '0', '--json'];
+    const started = await session.run(unpacked.command, ['ensemble', '--detach', ...shape, ...directory], env);
+    onTestFinished(async () => void (await run(unpacked.command, ['ensemble', '--stop', ...directory], env)));
+    const { connect: servers } = JSON.parse(started) as { connect: string };
+    expect(await run(unpacked.command, ['sh', servers, 'ls', '/'], env)).toContain('zookeeper');
+
+    for (const [variable, flags] of [
+      ['ZOOSCOPE_SSH', ['--ssh', 'localhost']],
+      ['ZOOSCOPE_KUBECTL', ['--kube-context', 'test']],
+    ] as const) {
+      const spy = join(session.createDirectory('spy'), 'program');
+      writeFileSync(spy, '#!/bin/sh\nenv >> "$0.env"\nexit 127\n', { mode: 0o755 });
+      await start(unpacked.command, ['sh', ...flags, servers, 'ls', '/'], { ...env, [variable]: spy }).exitCode;
+      expect(readFileSync(`${spy}.env`, 'utf8'), variable).not.toContain('ELECTRON_RUN_AS_NODE');
+    }
+  });
+
+  test('runs a lab script, and passes no ELECTRON_RUN_AS_NODE to its programs', async () => {
+    const script = join(session.home, 'script.lab');
+    writeFileSync(script, "servers 2\nexec sh -c 'env > lab.env'\n");
+    await run(unpacked.command, ['lab', 'run', script], createEnvironment());
+    const variables = readFileSync(join(session.home, 'lab.env'), 'utf8');
+    expect(variables).toContain('ZOOKEEPER_CONNECT=');
+    expect(variables).not.toContain('ELECTRON_RUN_AS_NODE');
+  });
+}
+
+/** The tests build on each other: they follow one installation from its start to its removal. */
+function testInstalledDeb(): void {
+  let apache: ServersHandle;
+  let installedPaths: string[];
+  let page: Page;
+  let mainPid: number;
+  let rendererPid: number;
+  let releasePid = (): void => undefined;
+  let exportFile: string;
+
+  beforeAll(async () => {
+    apache = await startApacheStandalone();
+    installDeb(findPackage(packages, 'deb'));
+    installedPaths = listInstalledPaths();
+    Object.assign(session.env, createEnvironment(), { ZOOSCOPE_HOME: createDataDirectory(session, '127.0.0.1:1') });
+    exportFile = join(session.createDirectory('exports'), '配置 backup.jsonl');
+  });
+  afterAll(async () => {
+    purgeDeb();
+    await apache.stopAll();
+  });
+
+  test('depends on every library that its binaries link to', () => {
+    const dependencies = readDependencies(findPackage(packages, 'deb'));
+    const libraries = findLinkedLibraries('/opt/Zooscope');
+    expect([...libraries.keys()]).toEqual(expect.arrayContaining(['libasound.so.2', 'libgbm.so.1']));
+    expect([...libraries].filter(([, owners]) => !owners.some((name) => dependencies.includes(name)))).toEqual([]);
+  });
+
+  test('puts the zooscope command on PATH', async () => {
+    await run('zooscope', ['sh', apache.connectString, 'create', '/config', 'old']);
+    await run('zooscope', ['sh', apache.connectString, 'create', '/config/child', 'value']);
+  });
+
+  test('starts from its desktop entry, and edits a znode on an Apache server', async () => {
+    expect(execFileSync('desktop-file-validate', [DESKTOP_ENTRY], { encoding: 'utf8' })).toBe('');
+    // A desktop entry takes no flags, so the test launches a copy that adds them to the Exec line.
+    const port = await freePort();
+    const flags = [...CHROMIUM_FLAGS, `--remote-debugging-port=${port}`].join(' ');
+    const entry = join(session.home, 'zooscope.desktop');
+    writeFileSync(entry, readFileSync(DESKTOP_ENTRY, 'utf8').replace(' %U', ` ${flags} %U`));
+    session.spawn('gio', ['launch', entry]);
+    page = await attachToWindow(port);
+    const devtools = await page.context().browser()!.newBrowserCDPSession();
+    const { processInfo } = await devtools.send('SystemInfo.getProcessInfo');
+    mainPid = processInfo.find(({ type }) => type === 'browser')!.id;
+    rendererPid = processInfo.find(({ type }) => type === 'renderer')!.id;
+    releasePid = guardPid(mainPid);
+
+    await connect(page, { name: 'apache', connectString: apache.connectString, environment: 'Development' });
+    await goTo(page, '/config');
+    await waitForText(page, '/config', 'old');
+    await editor(page, '/config').focus();
+    await page.keyboard.press('Control+End');
+    await page.keyboard.insertText(' and new');
+    await save(page, '/config');
+    expect(await run('zooscope', ['sh', apache.connectString, 'get', '/config'])).toContain('old and new');
+  });
+
+  test('runs no process as root or with --no-sandbox, and confines the renderer', () => {
+    const processes = listProcessTree(mainPid);
+    expect(processes.filter(({ commandLine }) => commandLine.includes('--no-sandbox'))).toEqual([]);
+    expect(processes.filter(({ status }) => /^Uid:\t0\t/m.test(status))).toEqual([]);
+    const renderer = processes.find(({ pid }) => pid === rendererPid);
+    expect(renderer?.status).toMatch(/^NSpid:\t\d+\t\d+/m);
+    expect(renderer?.status).toMatch(/^Seccomp:\t2$/m);
+  });
+
+  test('exports a subtree', async () => {
+    await rowMenu(page, '/config', 'Export…');
+    const dialog = page.getByRole('dialog', { name: 'Export config' });
+    const field = dialog.getByLabel('File on this machine');
+    await eventually(async () => expect(await field.inputValue()).toContain('config-'));
+    await field.fill(exportFile);
+    await dialog.getByRole('button', { name: 'Export', exact: true }).click();
+    await eventually(() => expect(readFileSync(exportFile, 'utf8')).toContain('"end":true,"nodes":2'), 60_000);
+    expect(readFileSync(exportFile, 'utf8')).toContain('old and new');
+  });
+
+  test('opens an export through its MIME type, and does not claim other JSON Lines files', async () => {
+    await run('gio', ['open', exportFile]);
+    await page.getByRole('tab', { name: '配置 backup.jsonl', selected: true }).waitFor();
+    await row(page, '/child').waitFor();
+    const other = join(session.home, 'other.jsonl');
+    writeFileSync(other, '{"level":"info"}\n');
+    expect(await run('gio', ['info', '--attributes=standard::content-type', other])).not.toContain('x-zooscope');
+  });
+
+  test('opens the file of `zooscope open FILE`, whatever its extension', async () => {
+    copyFileSync(exportFile, join(session.home, 'a copy.bak'));
+    session.giveToUser(join(session.home, 'a copy.bak'));
+    // The terminal of VS Code may set this variable.
+    await run('zooscope', ['open', 'a copy.bak'], { ELECTRON_RUN_AS_NODE: '1' });
+    await page.getByRole('tab', { name: 'a copy.bak', selected: true }).waitFor();
+  });
+
+  test('fills in a new connection from a zk:// link', async () => {
+    await run('xdg-open', [`zk://${apache.connectString}/linked`]);
+    const servers = page.getByRole('dialog', { name: 'New connection' }).getByLabel('Servers', { exact: true });
+    await eventually(async () => expect(await servers.inputValue()).toBe(`${apache.connectString}/linked`), 60_000);
+    await page.keyboard.press('Escape');
+  });
+
+  test('leaves no process, file or association behind after its removal', async () => {
+    const pids = listProcessTree(mainPid).map(({ pid }) => pid);
+    await closeWindow(session);
+    await eventually(() => expect(pids.flatMap(listProcessTree)).toEqual([]), 60_000);
+    releasePid();
+    const generated = [
+      '/usr/bin/zooscope-desktop',
+      '/etc/alternatives/zooscope-desktop',
+      '/usr/share/mime/application/x-zooscope-export.xml',
+    ];
+    const isPresent = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
+    expect(generated.filter(isPresent)).toEqual(generated);
+    purgeDeb();
+    const ownPaths = installedPaths.filter((path) => /zooscope/i.test(path));
+    expect([...ownPaths, ...generated, '/etc/apparmor.d/zooscope-desktop'].filter(isPresent)).toEqual([]);
+    for (const cache of ['/usr/share/applications/mimeinfo.cache', '/usr/share/mime/types'].filter(existsSync))
+      expect(readFileSync(cache, 'utf8'), cache).not.toContain('zooscope');
+  });
+}
+
+function describeInstalledDeb(): void {
+  const title = 'the installed deb';
+  const obstacle = findInstallObstacle();
+  if (obstacle === undefined) return describeWith(['java', 'zookeeper'], title, testInstalledDeb);
+  if (partsAreMandatory()) return void test('the deb can be installed', () => expect.fail(obstacle));
+  process.stderr.write(`skipped: ${obstacle}\n`);
+  describe.skip(title, testInstalledDeb);
+}
+
+restoreExtraCaCertificates();
+
+describeWith(IS_LINUX ? ['electron', 'desktop', 'registry'] : ['registry'], 'the desktop packages', () => {
+  beforeAll(async () => {
+    packages = await preparePackages();
+    unpacked = await unpackApp(packages);
+    if (IS_LINUX) session = await DesktopSession.start();
+  }, BUILD_TIMEOUT_MS);
+
+  describe('the unpacked app', testUnpackedApp);
+  if (!IS_LINUX) return;
+  afterAll(() => session.stop());
+  describe('the command in the tar.gz', testLinuxCommand);
+  describeInstalledDeb();
 });

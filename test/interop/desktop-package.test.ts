@@ -1,34 +1,23 @@
 /**
- * What a desktop package would have inside: electron-builder makes the archive over a stand-in for Electron's program,
- * which is a script that runs this Node. Plain Node reads no archives, so that it is unpacked in its own place to be run.
+ * The contents of the app's archive in a desktop package. electron-builder packs it around a stand-in for the Electron
+ * binary, so that this needs no Electron. test/desktop/packed.test.ts runs the real packages.
  */
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import {
-  existsSync,
-  cpSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { zooscope, type Run } from '../e2e/hosts-support.ts';
 import { removeTemporaryDirectory, temporaryDirectory } from '../support/process-guard.ts';
 import { restoreExtraCaCertificates } from '../support/registry.ts';
 import { describeWith } from '../support/requirements.ts';
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
-const { version } = JSON.parse(readFileSync(join(REPOSITORY, 'package.json'), 'utf8')) as { version: string };
 
 /** Stands before the fuses in Electron's program, followed by their version and number; from @electron/fuses. */
 const FUSES_BEGIN = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX';
 const MOST_ARCHIVE_BYTES = 13_000_000;
+const HAS_DPKG = spawnSync('dpkg-deb', ['--version']).status === 0;
 
 restoreExtraCaCertificates();
 
@@ -44,8 +33,7 @@ describeWith(['registry'], 'a desktop package', () => {
     const dist = join(folder, 'electron');
     mkdirSync(join(dist, 'resources'), { recursive: true });
     const fuses = [Buffer.from(FUSES_BEGIN), Buffer.from([1, 8]), Buffer.from('00000000\n')];
-    const script = `#!/bin/sh\n[ "$ELECTRON_RUN_AS_NODE" = 1 ] || { echo "a window: $*"; exit; }\nexec '${process.execPath}' "$@"\n# `;
-    writeFileSync(join(dist, 'electron'), Buffer.concat([Buffer.from(script), ...fuses]), { mode: 0o755 });
+    writeFileSync(join(dist, 'electron'), Buffer.concat(fuses), { mode: 0o755 });
     // An archive without files: the sizes of its head, each in the head of the one around it.
     const files = '{"files":{}}';
     const sizes = Buffer.from(Uint32Array.of(4, files.length + 8, files.length + 4, files.length).buffer);
@@ -60,12 +48,14 @@ describeWith(['registry'], 'a desktop package', () => {
       [
         join(REPOSITORY, 'scripts/package-desktop.mjs'),
         '--linux',
-        'dir',
+        HAS_DPKG ? 'deb' : 'dir',
         '--x64',
         `-c.electronDist=${standIn()}`,
+        // These are the arguments of the release workflow. Nothing is uploaded.
+        ...'--publish never -c.publish.provider=github -c.publish.owner=example -c.publish.repo=zooscope'.split(' '),
         `-c.directories.output=${join(folder, 'dist')}`,
       ],
-      { encoding: 'utf8' },
+      { encoding: 'utf8', env: { ...process.env, ELECTRON_BUILDER_COMPRESSION_LEVEL: '1' } },
     );
     expect(made.status, made.stdout + made.stderr).toBe(0);
     installed = join(folder, 'dist', 'linux-unpacked');
@@ -150,68 +140,35 @@ describeWith(['registry'], 'a desktop package', () => {
     expect(program.slice(at, at + 8)).toBe('11001100');
   });
 
-  test('brings a command, which a link may point to, and which opens the window', () => {
-    const command = join(installed, 'resources/bin/zooscope');
-    const link = join(folder, 'zooscope');
-    symlinkSync(command, link);
-    expect(execFileSync(link, ['--version'], { encoding: 'utf8' })).toBe(`${version}\n`);
-    expect(execFileSync(command, { encoding: 'utf8' })).toBe('a window: \n');
+  test.runIf(HAS_DPKG)('is a compressed deb that names its update source', () => {
+    const deb = join(
+      folder,
+      'dist',
+      readdirSync(join(folder, 'dist')).find((name) => name.endsWith('.deb'))!,
+    );
+    expect(readFileSync(deb).includes('data.tar.xz')).toBe(true);
+    expect(execFileSync('dpkg-deb', ['--contents', deb], { encoding: 'utf8' })).toContain('resources/app-update.yml');
+    expect(readFileSync(join(installed, 'resources/app-update.yml'), 'utf8')).toContain('owner: example');
   });
 
-  test('has a server that serves a write', async () => {
-    const home = join(folder, 'home');
-    const run = (...args: readonly string[]): Run => zooscope(home, args, {}, join(archive, 'bin/zooscope.js'));
-    const server = run('ensemble', '--servers', '1', '--client-port', '0', '--dir', join(home, 'ensemble'), '--json');
-    await expect.poll(server.out, { timeout: 20_000 }).toContain('\n');
-    const { connect } = JSON.parse(server.out()) as { connect: string };
-    for (const args of [
-      ['export', connect, '/', '-o', join(home, 'all.jsonl')],
-      ['import', join(home, 'all.jsonl'), connect, '/written'],
-    ]) {
-      const done = run(...args, '--quiet');
-      expect(await done.ended, done.err()).toBe(0);
-    }
-    server.child.kill('SIGTERM');
-    expect(await server.ended).toBe(0);
-  });
-
-  test('starts its main process, which shows the view and ends cleanly', () => {
-    standInForElectron(archive);
-    const env = { ...process.env, ZOOSCOPE_HOME: join(folder, 'desktop') };
-    const { status, stdout, stderr } = spawnSync(process.execPath, [join(archive, 'out/main/main.js')], {
-      encoding: 'utf8',
-      timeout: 30_000,
+  test('is built by the real fpm if it is an rpm', () => {
+    writeFileSync(join(folder, 'fpm'), '#!/bin/sh\necho "fpm $*"\n', { mode: 0o755 });
+    const adapter = join(REPOSITORY, 'scripts/fpm-adapter.mjs');
+    const env = { PATH: folder, USE_SYSTEM_FPM: 'true', CUSTOM_FPM_PATH: adapter };
+    const output = execFileSync(process.execPath, [adapter, '-t', 'rpm', '--rpm-os', 'linux'], {
       env,
+      encoding: 'utf8',
     });
-    expect(stdout, stderr).toContain('<title>Zooscope</title>');
-    expect(status, stderr).toBe(0);
+    expect(output).toBe('fpm -t rpm --rpm-os linux\n');
   });
 
   test('has the updater, with all that it needs', () => {
-    standInForElectron(archive);
+    const electron = join(archive, 'node_modules/electron');
+    mkdirSync(electron);
+    writeFileSync(join(electron, 'index.js'), `exports.app = { getVersion: () => '1.0.0' };`);
     const script = `process.resourcesPath = '${installed}/resources'; const { default: { autoUpdater } } = await import('electron-updater'); console.log(typeof autoUpdater.checkForUpdates, typeof autoUpdater.downloadUpdate)`;
     expect(
       execFileSync(process.execPath, ['--input-type=module', '--eval', script], { cwd: archive, encoding: 'utf8' }),
     ).toBe('function function\n');
   });
 });
-
-/** Puts a module `electron` beside the app, with the names that the main process imports. */
-function standInForElectron(app: string): void {
-  const place = join(app, 'node_modules/electron');
-  const main = readFileSync(join(app, 'out/main/main.js'), 'utf8');
-  const names = [...main.matchAll(/import \{([^}]*)\} from "electron"/g)].flatMap(([, list = '']) =>
-    list.split(',').map((name) => name.trim().split(' ')[0]),
-  );
-  expect(names).toContain('BrowserWindow');
-  mkdirSync(place, { recursive: true });
-  cpSync(fileURLToPath(new URL('../support/electron-module.mjs', import.meta.url)), join(place, 'known.mjs'));
-  writeFileSync(join(place, 'package.json'), '{ "type": "module", "exports": "./index.js" }');
-  writeFileSync(
-    join(place, 'index.js'),
-    [
-      `import { valueOf } from './known.mjs';`,
-      ...names.map((name) => `export const ${name} = valueOf('${name}');`),
-    ].join('\n'),
-  );
-}

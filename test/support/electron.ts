@@ -1,8 +1,4 @@
-/** Finds the Electron release that scripts/install-electron.sh provides. */
-
-import { existsSync, readFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { join } from 'node:path';
+/** Finds the Electron release that scripts/install-electron.sh provides. `npm run package` uses the same one. */
 
 export interface ElectronRelease {
   readonly directory: string;
@@ -10,14 +6,6 @@ export interface ElectronRelease {
   readonly version: string;
 }
 
-export function findElectron(): ElectronRelease | undefined {
-  if (process.platform !== 'linux') return undefined;
-  const directory = [
-    process.env['ELECTRON_OVERRIDE_DIST_PATH'],
-    join(import.meta.dirname, '../../node_modules/electron/dist'),
-    join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'zooscope-tools/electron'),
-  ].find((candidate) => candidate !== undefined && existsSync(join(candidate, 'electron')));
-  if (directory === undefined) return undefined;
-  const version = readFileSync(join(directory, 'version'), 'utf8').trim().replace(/^v/, '');
-  return { directory, executable: join(directory, 'electron'), version };
-}
+const script = new URL('../../scripts/lib/find-electron.mjs', import.meta.url).href;
+
+export const { findElectron } = (await import(script)) as { findElectron: () => ElectronRelease | undefined };

@@ -1,0 +1,57 @@
+/** Inspects the deb package, and installs it into the system and removes it again. */
+
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { partsAreMandatory } from '../../support/requirements.ts';
+
+/** The Vendor field of the deb that the tests build. It distinguishes that package from a contributor's own. */
+export const TEST_VENDOR = 'Zooscope tests';
+
+function runAsRoot(command: string, ...args: readonly string[]): void {
+  if (process.getuid?.() === 0) execFileSync(command, args, { stdio: 'pipe' });
+  else execFileSync('sudo', ['--non-interactive', command, ...args], { stdio: 'pipe' });
+}
+
+const queryDpkg = (...args: readonly string[]): string => spawnSync('dpkg-query', args, { encoding: 'utf8' }).stdout;
+
+/** Returns why the deb must not be installed on this machine, or undefined if it may be. */
+export function findInstallObstacle(): string | undefined {
+  if (!partsAreMandatory() && process.env['ZOOSCOPE_INSTALL_DEB'] !== '1')
+    return 'installing the deb changes the system; set ZOOSCOPE_INSTALL_DEB=1 to allow it (needs root or sudo)';
+  if (!existsSync('/var/lib/dpkg/status')) return 'this system does not use dpkg';
+  // An interrupted run may have left its package behind, which the next installation replaces.
+  if (queryDpkg('--show', '--showformat=${Vendor}', 'zooscope') === TEST_VENDOR) return undefined;
+  const existing = ['/opt/Zooscope', '/usr/bin/zooscope', '/usr/bin/zooscope-desktop'].find(existsSync);
+  return existing === undefined ? undefined : `${existing} exists, and the test does not replace an installed Zooscope`;
+}
+
+export const installDeb = (file: string): void => runAsRoot('dpkg', '--install', file);
+export const purgeDeb = (): void => runAsRoot('dpkg', '--purge', 'zooscope');
+
+/** Lists the files and directories of the installed package. */
+export const listInstalledPaths = (): string[] => queryDpkg('--listfiles', 'zooscope').trim().split('\n');
+
+/** Returns the names in the Depends field, including every alternative. */
+export function readDependencies(file: string): string[] {
+  const field = execFileSync('dpkg-deb', ['--field', file, 'Depends'], { encoding: 'utf8' });
+  return field.split(/[,|]/).map((name) => name.trim());
+}
+
+/** Maps each system library that a binary below the directory links to, to the installed packages that contain it. */
+export function findLinkedLibraries(directory: string): Map<string, string[]> {
+  const files = readdirSync(directory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name));
+  // readelf reports an error for each file that is not a binary, and continues.
+  const { stdout } = spawnSync('readelf', ['--dynamic', ...files], { encoding: 'utf8' });
+  const needed = new Set([...stdout.matchAll(/\(NEEDED\).*\[(.+)\]/g)].map(([, name = '']) => name));
+  for (const file of files) needed.delete(basename(file));
+  const owners = [...queryDpkg('--search', ...[...needed].map((name) => `*/${name}`)).matchAll(/^([^:]+).* (\/.+)$/gm)];
+  return new Map(
+    [...needed].map((library) => [
+      library,
+      owners.filter(([, , path = '']) => basename(path) === library).map(([, name = '']) => name),
+    ]),
+  );
+}
