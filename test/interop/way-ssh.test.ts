@@ -272,6 +272,26 @@ describeWith(['java', 'zookeeper', 'sshd'], 'servers behind a bastion', () => {
     await app.close();
   });
 
+  test.each([
+    ['the passphrase of the key is not sent', PASSPHRASE, ['right']],
+    ['another secret is tried as the password', 'old', ['old', 'right']],
+  ])('when a host rejects the key and asks for a password, %s', async (_, secret, expected) => {
+    begin();
+    const host = await startPasswordBastion(join(bastion.folder, 'host'), 'right', null);
+    try {
+      const name = bastion.host(`rejects-key-${expected.length}`, { key: 'locked', port: host.port });
+      await openThrough(name, { accessSecrets: { ssh: secret } });
+      const question = await asked();
+      expect(question.kind).toBe('password');
+      await app.call('questions.answer', { id: question.id, answer: 'right', keep: false });
+      await connected();
+      expect(host.given).toEqual(expected);
+    } finally {
+      await app.close();
+      host.stop();
+    }
+  });
+
   test.each(MODES)('a saved password goes to the destination, never to a jump host: %s', async (_, shares) => {
     begin(shares);
     const hostKey = join(bastion.folder, 'host');

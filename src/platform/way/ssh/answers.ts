@@ -1,11 +1,12 @@
 /**
  * The answers to what ssh asks for one bastion. Must hold: what was taken once is not asked again while the tunnel is in
  * use; a kept password is tried once and never again after it was refused; only what was taken is kept. A saved password
- * belongs to the destination, and is never sent to a jump host.
+ * belongs to the destination, and is never sent to a jump host. A saved passphrase is never sent to any host.
  */
 
 import type { AskPerson, WayAnswer, WayQuestion, WaySettings } from '../../../services/ports.ts';
 import type { DialError } from '../dial.ts';
+import { formatSavedSecret, parseSavedSecret, type SavedSecret } from './saved-secret.ts';
 import type { Prompt } from './ssh-prompts.ts';
 import { tunnelError } from './ssh-report.ts';
 
@@ -48,11 +49,16 @@ const allowsSavedSecret = ({ kind, isDestination }: LocatedPrompt): boolean =>
 /** What is the same at the next login. Codes are not, and a PIN may only be wrong a few times. */
 const LASTING: readonly WayQuestion['kind'][] = ['password', 'passphrase'];
 
+const PASSPHRASE_WITHHELD =
+  'the host asks for a password, but the given secret is the passphrase of a key and was not sent: authorize the key on the host, or set PubkeyAuthentication no for the host if the secret is also its password';
+
 export class Answers {
   readonly #through: string;
   readonly #taken = new Map<string, string>();
   readonly #users = new Map<TunnelUser, AbortController>();
   readonly #refusedSecrets = new Set<string>();
+  /** For secrets that were saved without their kind: whether each is known to unlock a key. */
+  readonly #isPassphrase = new Map<string, boolean>();
 
   /** @param through the bastion, as the person calls it */
   constructor(through: string) {
@@ -75,6 +81,31 @@ export class Answers {
     return new LoginAnswers(this, this.#through, onGivenUp);
   }
 
+  get #savedSecrets(): SavedSecret[] {
+    return [...this.#users.keys()].flatMap(({ secret }) => (secret === undefined ? [] : [parseSavedSecret(secret)]));
+  }
+
+  /**
+   * Tests the secrets whose kind is unknown. Call it before a password prompt is answered: ssh does not ask for the
+   * passphrase of a key that the host rejects or the agent holds, so the prompts alone do not reveal the kind.
+   */
+  async findPassphrases(unlocksKey: (secret: string) => Promise<boolean>): Promise<void> {
+    for (const { text, kind } of this.#savedSecrets) {
+      if (kind !== null || this.#isPassphrase.has(text)) continue;
+      // A secret that cannot be tested is not sent.
+      this.#isPassphrase.set(text, await unlocksKey(text).catch(() => true));
+    }
+  }
+
+  #isKnownPassphrase({ text, kind }: SavedSecret): boolean {
+    return kind === null ? this.#isPassphrase.get(text) === true : kind === 'passphrase';
+  }
+
+  /** Whether a saved secret is withheld from password prompts. */
+  get hasSavedPassphrase(): boolean {
+    return this.#savedSecrets.some((secret) => this.#isKnownPassphrase(secret));
+  }
+
   /** An answer that needs no person. @param current the answers of this login that were not refused */
   known(prompt: LocatedPrompt, current: readonly Given[]): string | null {
     if (!LASTING.includes(prompt.kind)) return null;
@@ -83,8 +114,10 @@ export class Answers {
     const taken = earlier?.text ?? this.#taken.get(scope);
     if (taken !== undefined) return taken;
     if (!allowsSavedSecret(prompt)) return null;
-    for (const { secret } of this.#users.keys()) {
-      if (secret === undefined || this.#refusedSecrets.has(refusalKey(prompt, secret))) continue;
+    for (const saved of this.#savedSecrets) {
+      const secret = saved.text;
+      if (this.#refusedSecrets.has(refusalKey(prompt, secret))) continue;
+      if (prompt.kind === 'password' && this.#isKnownPassphrase(saved)) continue;
       // A secret that this login has used is not sent to a host: it was a passphrase, or has been sent already.
       if (prompt.kind === 'passphrase' || !current.some(({ text }) => text === secret)) return secret;
     }
@@ -105,7 +138,9 @@ export class Answers {
     if (!LASTING.includes(prompt.kind)) return;
     this.#taken.set(secretScope(prompt), text);
     this.#refusedSecrets.delete(refusalKey(prompt, text));
-    if (allowsSavedSecret(prompt)) saveFor?.keepSecret?.('ssh', text);
+    const kind = prompt.kind === 'passphrase' ? 'passphrase' : 'password';
+    if (kind === 'passphrase') this.#isPassphrase.set(text, true);
+    if (allowsSavedSecret(prompt)) saveFor?.keepSecret?.('ssh', formatSavedSecret(text, kind));
   }
 
   /** @returns null when the person gave up; `nobody` when there is none to ask */
@@ -158,16 +193,19 @@ export class LoginAnswers {
       canKeep: allowsSavedSecret(prompt),
     };
     const answer = await this.#all.ask(question, over);
-    if (answer === 'nobody')
-      this.#onGivenUp(
-        tunnelError(this.#through, 'NobodyToAsk', nobodyToAsk(prompt, this.#through, last !== undefined)),
-      );
+    if (answer === 'nobody') this.#onGivenUp(this.#explainMissingAnswer(prompt, last !== undefined));
     // A notice, and any question, may also end because ssh goes on.
     else if (answer === null && !over.aborted) this.#onGivenUp(givenUp(prompt, this.#through));
     if (answer === null || answer === 'nobody') return null;
     this.askedPerson = true;
     this.#last.set(key, { prompt, text: answer.text, saveFor: answer.keep ? answer.user : null });
     return answer.text;
+  }
+
+  #explainMissingAnswer(prompt: LocatedPrompt, refused: boolean): DialError {
+    const isWithheld = prompt.kind === 'password' && prompt.isDestination && this.#all.hasSavedPassphrase;
+    const why = isWithheld ? PASSPHRASE_WITHHELD : nobodyToAsk(prompt, this.#through, refused);
+    return tunnelError(this.#through, 'NobodyToAsk', why);
   }
 
   /** Forgets a wrong answer, also where an earlier hop was given it for the same key file. */

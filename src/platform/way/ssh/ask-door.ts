@@ -8,6 +8,7 @@ import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { encodeUtf8 } from '../../../base/text.ts';
+import { buildWin32AskpassEnv, type SshVariant } from './askpass-command.ts';
 import type { ScriptFile } from './private-folder.ts';
 
 /** How plain JavaScript is run: process.execPath, and what makes that a plain Node where it is Electron. */
@@ -20,7 +21,7 @@ export interface AskpassRequest {
   readonly prompt: string;
   /** SSH_ASKPASS_PROMPT. */
   readonly hint: string;
-  /** The ssh process that asks; each jump host has its own. It is 0 on Windows, where cmd.exe hides the process. */
+  /** The ssh process that asks; each jump host has its own. */
   readonly pid: number;
 }
 
@@ -39,21 +40,29 @@ const REQUEST_CHARACTERS_MAX = 100_000;
 
 const ASKPASS = `'use strict';
 const { ZOOSCOPE_ASK_SOCKET: path, ZOOSCOPE_ASK_SECRET: secret, SSH_ASKPASS_PROMPT: hint = '' } = process.env;
-const pid = process.platform === 'win32' ? 0 : process.ppid;
+const pid = Number(process.env.ZOOSCOPE_ASK_PID ?? process.ppid);
+const prompt = process.argv.slice(require.main === module ? 2 : 1).join(' ');
 let answer = '';
 const socket = require('node:net').connect(path, () => {
-  socket.write(JSON.stringify({ secret, hint, pid, prompt: process.argv.slice(2).join(' ') }) + '\\n');
+  socket.write(JSON.stringify({ secret, hint, pid, prompt }) + '\\n');
 });
 socket.setEncoding('utf8').on('data', (text) => { answer += text; }).on('error', () => process.exit(1));
 socket.on('end', () => (answer.endsWith('\\n') ? process.stdout.write(answer, () => process.exit(0)) : process.exit(1)));
 `;
 
 const PROGRAM: ScriptFile = { name: 'askpass.cjs', text: ASKPASS };
-/** ssh can be given a program, but no arguments. */
-const SCRIPT: ScriptFile =
-  process.platform === 'win32'
-    ? { name: 'askpass.cmd', text: '@"%ZOOSCOPE_ASK_NODE%" "%ZOOSCOPE_ASK_PROGRAM%" %*\r\n' }
-    : { name: 'askpass', text: '#!/bin/sh\nexec "$ZOOSCOPE_ASK_NODE" "$ZOOSCOPE_ASK_PROGRAM" "$@"\n' };
+/**
+ * A POSIX ssh can be given a program, but no arguments. Setting ELECTRON_RUN_AS_NODE here keeps it from a ProxyCommand.
+ * The other variables are for Git for Windows, where the shell stays between ssh and Node, and would rewrite
+ * arguments that look like paths.
+ */
+const SCRIPT: ScriptFile = {
+  name: 'askpass',
+  text: `#!/bin/sh
+export ELECTRON_RUN_AS_NODE=1 ZOOSCOPE_ASK_PID=$PPID MSYS2_ARG_CONV_EXCL='*'
+exec "$ZOOSCOPE_ASK_NODE" "$ZOOSCOPE_ASK_PROGRAM" "$@"
+`,
+};
 
 /** What has to stand in the private folder. */
 export const ASKPASS_FILES: readonly ScriptFile[] = [SCRIPT, PROGRAM];
@@ -65,7 +74,12 @@ export const ASKPASS_FILES: readonly ScriptFile[] = [SCRIPT, PROGRAM];
  *
  * @throws the system's error when the socket cannot be made
  */
-export async function openAskDoor(folder: string, node: NodeProgram, onAsked: OnAsked): Promise<AskDoor> {
+export async function openAskDoor(
+  folder: string,
+  node: NodeProgram,
+  variant: SshVariant,
+  onAsked: OnAsked,
+): Promise<AskDoor> {
   const secret = randomBytes(SECRET_BYTES).toString('hex');
   const own = randomBytes(NAME_BYTES).toString('hex');
   const name = process.platform === 'win32' ? `\\\\.\\pipe\\zooscope-${own}` : join(folder, `a${own}`);
@@ -79,8 +93,9 @@ export async function openAskDoor(folder: string, node: NodeProgram, onAsked: On
   server.unref();
   return {
     env: {
-      ...node.env,
-      SSH_ASKPASS: join(folder, SCRIPT.name),
+      ...(variant === 'win32'
+        ? { ...node.env, ...buildWin32AskpassEnv(node.command, process.env) }
+        : { SSH_ASKPASS: join(folder, SCRIPT.name) }),
       SSH_ASKPASS_REQUIRE: 'force',
       // Before 8.4 the program is only asked where there is a display, and no terminal.
       DISPLAY: process.env['DISPLAY'] ?? ':0',

@@ -3,6 +3,8 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { openAskDoor, type AskDoor } from './ask-door.ts';
 import type { LoginAnswers } from './answers.ts';
+import { detectSshVariant } from './askpass-command.ts';
+import { isKeyPassphrase } from './key-passphrase.ts';
 import type { DialError } from '../dial.ts';
 import { readEffectiveConfig, type EffectiveConfig } from './effective-config.ts';
 import { FOREGROUND_ARGS, howToGetSsh, PLAIN_WORDS } from './ssh-command.ts';
@@ -31,12 +33,21 @@ export class Login {
 
   /** @param end ends the ssh: what it needs to know will not come */
   static async open(parts: TunnelParts, end: () => void): Promise<Login> {
-    const login = new Login(parts, await readEffectiveConfig(parts.ssh, parts.to), end);
-    login.#askpassListener = await openAskDoor(parts.folder.path, parts.node, ({ prompt: text, hint, pid }, over) => {
-      const prompt = readPrompt(text, hint);
-      const asker = { pid, hop: login.report.hop, isDestination: login.#isFromDestination(prompt) };
-      return login.answers.answer(prompt, asker, over);
-    });
+    const { ssh, to, folder, node, answers } = parts;
+    const [config, variant] = await Promise.all([readEffectiveConfig(ssh, to), detectSshVariant(ssh.program)]);
+    const login = new Login(parts, config, end);
+    login.#askpassListener = await openAskDoor(
+      folder.path,
+      node,
+      variant,
+      async ({ prompt: text, hint, pid }, over) => {
+        const prompt = readPrompt(text, hint);
+        const asker = { pid, hop: login.report.hop, isDestination: login.#isFromDestination(prompt) };
+        if (prompt.kind === 'password' && asker.isDestination)
+          await answers.findPassphrases((secret) => isKeyPassphrase(parts, variant, config?.keyFiles ?? [], secret));
+        return login.answers.answer(prompt, asker, over);
+      },
+    );
     return login;
   }
 

@@ -41,6 +41,8 @@ const kerberos: Causes = {
     '服务器忽略了 Kerberos 票据：其 jaas.conf 没有 Server 段，或它拒绝了票据且启用了 allowSaslFailedClients',
   'the jump host {jump} asks for a password, and a saved password or ZOOSCOPE_SSH_PASSWORD is only sent to {host}: use a key for the jump host, or run the command in a terminal':
     '跳板机 {jump} 要求输入密码，而已保存的密码或 ZOOSCOPE_SSH_PASSWORD 只会发送给 {host}：请为跳板机使用密钥，或在终端中运行该命令',
+  'the host asks for a password, but the given secret is the passphrase of a key and was not sent: authorize the key on the host, or set PubkeyAuthentication no for the host if the secret is also its password':
+    '主机要求输入密码，但提供的是密钥的口令，因此未发送：请在主机上授权该密钥；如果该口令同时也是登录密码，请为该主机设置 PubkeyAuthentication no',
   'the server takes a user and a password (SASL DIGEST-MD5), not Kerberos':
     '服务器使用用户名和密码（SASL DIGEST-MD5），而不是 Kerberos',
   'the server refused a valid ticket for {server}: {cause}': '服务器拒绝了 {server} 的有效票据：{cause}',

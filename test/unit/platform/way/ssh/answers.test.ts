@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { Answers, type PromptOrigin } from '../../../../../src/platform/way/ssh/answers.ts';
+import { buildWin32AskpassEnv, parseSshVariant } from '../../../../../src/platform/way/ssh/askpass-command.ts';
 import { parseEffectiveConfig } from '../../../../../src/platform/way/ssh/effective-config.ts';
 import { readPrompt } from '../../../../../src/platform/way/ssh/ssh-prompts.ts';
 
@@ -9,14 +10,14 @@ const PASSPHRASE = "Enter passphrase for key '/k':";
 const PASSWORD = "ops@target's password:";
 
 /** A login with a saved secret, and without a user who could be asked. */
-function startLogin() {
+function startLogin(secret = 'saved') {
   const answers = new Answers('target');
-  answers.add({ ask: undefined, keepSecret: undefined, secret: 'saved' });
+  answers.add({ ask: undefined, keepSecret: undefined, secret });
   const errors: string[] = [];
   const login = answers.forLogin(({ message }) => errors.push(message));
   const answer = (text: string, origin: PromptOrigin): Promise<string | null> =>
     login.answer(readPrompt(text, ''), origin, new AbortController().signal);
-  return { answer, errors };
+  return { answers, login, answer, errors };
 }
 
 test('a jump host that asks for a password gets none, and the error says why', async () => {
@@ -37,6 +38,43 @@ test('a saved password that does not unlock the key of a jump host still reaches
   expect(await answer(PASSWORD, TARGET)).toBe('saved');
 });
 
+test('a secret that was saved as a passphrase is not sent when the password prompt comes first', async () => {
+  const { answer, errors } = startLogin('saved\npassphrase');
+  expect(await answer(PASSWORD, TARGET)).toBeNull();
+  expect(errors[0]).toContain('is the passphrase of a key and was not sent');
+  expect(await answer(PASSPHRASE, TARGET)).toBe('saved');
+});
+
+test('a secret that was saved as a password is sent even if it also unlocks a key', async () => {
+  const { answers, answer } = startLogin('saved\npassword');
+  await answers.findPassphrases(() => Promise.resolve(true));
+  expect(await answer(PASSWORD, TARGET)).toBe('saved');
+});
+
+test('a secret that unlocked a key in one login is not sent as a password in the next', async () => {
+  const { login, answer } = startLogin();
+  await answer(PASSPHRASE, JUMP);
+  login.accepted();
+  expect(await answer(PASSWORD, TARGET)).toBeNull();
+});
+
+test('the key files of ssh -G are expanded, and ignored if public keys are turned off', () => {
+  const output = 'user ops\nhostname b\nport 22\nidentityfile ~/.ssh/id_rsa\r\nidentityfile %d/%r@%h.pub\n';
+  expect(parseEffectiveConfig(output, '/h')?.keyFiles).toEqual(['/h/.ssh/id_rsa', '/h/ops@b']);
+  expect(parseEffectiveConfig(`${output}pubkeyauthentication false\n`)?.keyFiles).toEqual([]);
+});
+
+test("ssh -V distinguishes Microsoft's ssh from that of Git for Windows", () => {
+  const versions = ['OpenSSH_for_Windows_9.5p1, LibreSSL 3.8.2', 'OpenSSH_9.9p1, OpenSSL 3.2.3', ''];
+  expect(versions.map(parseSshVariant)).toEqual(['win32', 'posix', 'win32']);
+});
+
+test('on Windows, SSH_ASKPASS stays ASCII when the desktop app is in a Chinese user folder', () => {
+  const env = buildWin32AskpassEnv('C:\\Users\\张三\\Zooscope\\Zooscope.exe', { Path: 'C:\\Windows' });
+  expect(env['SSH_ASKPASS']).toMatch(/^"Zooscope\.exe" [ -~]+ --$/);
+  expect(env['Path']).toBe('C:\\Users\\张三\\Zooscope;C:\\Windows');
+});
+
 test('a refused password is not tried again with another authentication method', async () => {
   const { answer } = startLogin();
   expect([await answer('(ops@target) Password:', TARGET), await answer(PASSWORD, TARGET)]).toEqual(['saved', null]);
@@ -47,6 +85,7 @@ test('the output of ssh -G gives the destination, with its HostKeyAlias in promp
     hop: 'ops@10.0.0.1:22',
     promptName: 'ops@b',
     forksAfterAuthentication: false,
+    keyFiles: [],
   });
   expect(parseEffectiveConfig('usage: ssh')).toBeNull();
 });

@@ -1,0 +1,36 @@
+/**
+ * Opens one SSH tunnel to the mock of Microsoft's ssh, and prints the questions that the user was asked. It is bundled
+ * and run on Node for Windows. Its arguments are the mock's file and the Node executable that answers the prompts.
+ */
+
+import childProcess from 'node:child_process';
+import { once } from 'node:events';
+import { syncBuiltinESMExports } from 'node:module';
+import { direct } from '../../src/contract/access.ts';
+import { sshHost, sshTunnels } from '../../src/platform/way/ssh/ssh-route.ts';
+import type { WayQuestion } from '../../src/services/ports.ts';
+
+const [mock = '', askpassNode = ''] = process.argv.slice(2);
+
+// A Windows program must be an executable, so `ssh ARGS` is redirected to `node MOCK ARGS`.
+for (const name of ['spawn', 'execFile'] as const) {
+  const start = childProcess[name] as (program: string, args: string[], ...rest: unknown[]) => unknown;
+  const redirect: typeof start = (program, args, ...rest) =>
+    program === 'ssh' ? start(process.execPath, [mock, ...args], ...rest) : start(program, args, ...rest);
+  Object.assign(childProcess, { [name]: redirect });
+}
+syncBuiltinESMExports();
+
+const questions: WayQuestion[] = [];
+const route = sshTunnels({ ...sshHost(process.cwd()), node: { command: askpassNode } })({
+  name: 'target',
+  access: { ...direct(), ssh: { destination: 'target', port: null } },
+  secrets: { ssh: 'saved' },
+  ask: (question) => Promise.resolve({ text: `回答 ${questions.push(question)}`, keep: false }),
+});
+await once(
+  route.dial({ host: '127.0.0.1', port: 2181 }, () => undefined),
+  'connect',
+);
+route.close();
+process.stdout.write(JSON.stringify(questions));
