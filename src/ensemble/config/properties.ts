@@ -21,6 +21,11 @@ export function parseProperties(text: string): Map<string, string> {
   return out;
 }
 
+/** Reads properties text like `parseProperties`, but leaves the escapes in keys and values as they were written. */
+export function listRawProperties(text: string): Map<string, string> {
+  return new Map([...logicalLines(text)].map(splitEntry));
+}
+
 /** Lines without comments and blank ones, continuations joined, leading blanks gone. */
 function* logicalLines(text: string): Generator<string> {
   const lines = text.split(/\r\n|\n|\r/);

@@ -1,6 +1,7 @@
 /** What a server is started with: zoo.cfg with all that it names, read before anything else is done. */
 
 import { lookup } from 'node:dns/promises';
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeTextFile } from '../../base/text-file.ts';
@@ -8,6 +9,7 @@ import type { Logger } from '../../base/logger.ts';
 import { errorMessage } from '../../base/thrown.ts';
 import { ConfigError } from '../../ensemble/config/config-error.ts';
 import { checkJaas } from '../../ensemble/config/jaas-file.ts';
+import { findBackslashProblems } from '../../ensemble/config/path-backslashes.ts';
 import { parseProperties } from '../../ensemble/config/properties.ts';
 import { keysWithComments, withWordOnComments } from '../../ensemble/config/trailing-comments.ts';
 import { parseZooCfg, type ZooCfg } from '../../ensemble/config/zoo-cfg.ts';
@@ -45,6 +47,7 @@ export async function readConfiguration(
   });
   const { text } = decodeTextFile(bytes);
   try {
+    checkBackslashes(text, configFile, logger);
     const dynamic = await readDynamic(text);
     const ensemble = readEnsembleConfig(text, dynamic);
     const read = await withDataPlaces(
@@ -65,6 +68,20 @@ export async function readConfiguration(
     throw error instanceof ConfigError
       ? new UsageError('Config', `${configFile}: ${withWordOnComments(error.message)}`)
       : error;
+  }
+}
+
+const REQUIRED_PATHS = ['dataDir', 'dataLogDir', 'dynamicConfigFile'];
+
+/**
+ * Refuses to create `D:zkdata` for `dataDir=D:\zk\data`. If a server has already created it, or the setting may be
+ * unused, the configuration keeps working with a warning.
+ */
+function checkBackslashes(text: string, configFile: string, logger: Logger): void {
+  for (const { key, value, isAbsolute, message } of findBackslashProblems(text)) {
+    if (value === null || (isAbsolute && REQUIRED_PATHS.includes(key) && !existsSync(value)))
+      throw new ConfigError(message);
+    logger.log('warn', `${configFile}: ${message}`);
   }
 }
 

@@ -1,0 +1,38 @@
+/**
+ * Finds Windows paths that were written into zoo.cfg with single backslashes. A properties file treats a backslash as
+ * an escape, so `dataDir=D:\zk\data` means `D:zkdata`, in Apache's server too.
+ */
+
+import { listRawProperties, parseProperties } from './properties.ts';
+
+const PATH_KEY = /(?:^data(?:Log)?Dir|^dynamicConfigFile|\.location|Path|\.login\.config|\.dir)$/;
+/** The escapes that java.util.Properties writes itself. */
+const DELIBERATE_ESCAPE = /\\(?:[\\:=#! ]|u[\da-fA-F]{4})/g;
+const ABSOLUTE_WINDOWS_PATH = /^(?:[A-Za-z]\\?:[\\/]|\\\\)/;
+
+export interface BackslashProblem {
+  readonly key: string;
+  /** The value after its escapes are applied; null if one is malformed, as in `C:\users`. */
+  readonly value: string | null;
+  /** Whether it begins with a drive or is a UNC path. */
+  readonly isAbsolute: boolean;
+  readonly message: string;
+}
+
+/** Lists the path settings that lose a backslash. */
+export function findBackslashProblems(text: string): BackslashProblem[] {
+  return [...listRawProperties(text)].flatMap(([key, raw]) => {
+    const unexplained = raw.replace(DELIBERATE_ESCAPE, '');
+    if (!PATH_KEY.test(key) || !unexplained.includes('\\')) return [];
+    const value = unexplained.includes('\\u') ? null : (parseProperties(`value=${raw}`).get('value') ?? '').trim();
+    const result = value === null ? 'cannot be read' : `is read as ${JSON.stringify(value)}`;
+    const corrected = raw
+      .trim()
+      .replace(/^\\\\/, '//')
+      .replace(/\\+(?!:|u[\da-fA-F]{4})/g, '/');
+    const message =
+      `${key}=${raw.trim()} ${result}, because a backslash starts an escape in a properties file. ` +
+      `Double each backslash, or use forward slashes: ${key}=${corrected}`;
+    return [{ key, value, isAbsolute: ABSOLUTE_WINDOWS_PATH.test(raw), message }];
+  });
+}
