@@ -8,6 +8,8 @@ export interface CommandWord {
   readonly text: string;
   /** It begins without a quote, so that it may be a flag or name a file. */
   readonly plain: boolean;
+  /** The word as a Windows file name, if that differs from `text`. See windows-words.ts. */
+  readonly windowsText?: string;
   readonly start: number;
   readonly end: number;
 }
@@ -54,7 +56,16 @@ export function splitCommands(text: string): CommandWords {
       at++;
     } else {
       const word = readWord(text, at);
-      words.push({ text: word.text, plain: !/^(?:['"\\]|\$')/.test(text.slice(at, at + 2)), start: at, end: word.end });
+      const plain = !/^(?:['"\\]|\$')/.test(text.slice(at, at + 2));
+      const source = text.slice(at, word.end);
+      const windowsText = source.includes('\\') ? readWindowsWord(source) : word.text;
+      words.push({
+        text: word.text,
+        plain,
+        start: at,
+        end: word.end,
+        ...(windowsText !== word.text && { windowsText }),
+      });
       ({ open, end: at } = word);
     }
   }
@@ -77,6 +88,29 @@ function readWord(text: string, start: number): Piece {
     if (piece.open !== null) return { ...piece, text: word };
   }
   return { text: word, end: at, open: null };
+}
+
+/** What may precede a file name within a word: `@file`, `-o=file` or `file://file`. */
+const BEFORE_FILE_NAME = /^(?:@|[-\w.]+=|[a-z]+:\/\/)?$/;
+
+/**
+ * Reads a word with its backslashes as separators. A backslash still escapes a space, a quote and another backslash,
+ * so that names which were already escaped keep their meaning, except for the two that begin a UNC path.
+ */
+function readWindowsWord(source: string): string {
+  let word = '';
+  for (let at = 0; at < source.length;) {
+    const piece = readPiece(source, at);
+    const typed = source.slice(at, piece.end);
+    const isQuoted = typed.startsWith('"');
+    const inner = isQuoted ? typed.slice(1, -1) : typed;
+    if (isQuoted || typed.startsWith('\\')) {
+      const isUnc = BEFORE_FILE_NAME.test(word) && /^"?\\\\[^\\]/.test(source.slice(at, at + 4));
+      word += (isUnc ? '\\' : '') + inner.replace(isQuoted ? /\\(["\\])|\\\n/g : /\\([ '"\\])|\\\n/g, '$1');
+    } else word += piece.text;
+    at = piece.end;
+  }
+  return word;
 }
 
 /** Behind the bracket that closes the one at `start`, within its line; `start` where there are no such. */

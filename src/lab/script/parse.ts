@@ -3,6 +3,7 @@
 import { decodeTextFile, findGarbledLines } from '../../base/text-file.ts';
 import { splitCommands, type CommandWord } from '../../model/command-words.ts';
 import { UsageError } from '../../model/errors.ts';
+import { isWindowsPath, toFileName } from '../../model/windows-words.ts';
 import { advice, meantStep } from './advice.ts';
 import { HEAD_FORMS, type Step } from './forms.ts';
 import { matchStep, type Place } from './match.ts';
@@ -13,6 +14,14 @@ export const SCRIPT_CHARS_MAX = 1_000_000;
 export const SCRIPT_BYTES_MAX = 4 * SCRIPT_CHARS_MAX;
 export const MISTAKES_TOLD = 20;
 const LINE_CHARS_SHOWN = 120;
+
+/** An unquoted folder that ends with a backslash, followed by another path or an option: `D:\a\ D:\b`. */
+const MERGED_ARGUMENTS = /^[^'"]*\\ (?:[A-Za-z]:|[-/][-\w]|\\\\|\.\.?\\)/;
+
+interface ReadStep {
+  readonly step: Step | null;
+  readonly why: string | null;
+}
 
 /** A line that cannot be run as it stands. */
 export interface Mistake extends Place {
@@ -33,16 +42,25 @@ export function badScript(mistakes: readonly Mistake[]): UsageError {
   );
 }
 
+/** On Windows, the arguments of a program that look like paths keep their backslashes. */
+function withWindowsPaths(step: Step, words: readonly CommandWord[]): ReadStep {
+  const args = words.slice(words.length - step.command.length);
+  const command = args.map((word) => (isWindowsPath(word) ? toFileName(word, 'win32') : word.text));
+  const isMerged = args.some(({ start, end }) => {
+    const offset = words[0]?.start ?? 0;
+    return MERGED_ARGUMENTS.test(step.text.slice(start - offset, end - offset));
+  });
+  const why = 'a backslash before a space joins two arguments: remove the backslash at the end of the folder name';
+  return { step: { ...step, command }, why: isMerged ? why : null };
+}
+
 /** Of a wrong line, the step is the one that was probably meant. */
-function readStep(
-  words: readonly CommandWord[],
-  place: Place,
-): { readonly step: Step | null; readonly why: string | null } {
+function readStep(words: readonly CommandWord[], place: Place, platform: string): ReadStep {
   // Taken as letters, they would have `never said` pass whatever was said.
   if (words.some((word) => word.plain && /^[“”„‘’]/.test(word.text)))
     return { step: null, why: 'curly quotes do not quote: type straight ones, as in "a b"' };
   const step = matchStep(words, place);
-  if (step !== null) return { step, why: null };
+  if (step !== null) return platform === 'win32' ? withWindowsPaths(step, words) : { step, why: null };
   const meant = meantStep(words, place);
   return {
     step: meant,
@@ -70,11 +88,13 @@ export function scriptText(bytes: Uint8Array): string {
 /**
  * Reads on past mistakes, until there are more than are told. Where there is one, the steps are guesses and not to be run.
  *
+ * @param platform the `process.platform` on which the script's programs are started
  * @throws UsageError BadLabScript when it is too long
  */
 export function readLines(
   script: string,
   known: Iterable<string> = [],
+  platform = 'linux',
 ): { readonly steps: Step[]; readonly mistakes: Mistake[] } {
   if (script.length > SCRIPT_CHARS_MAX) throw scriptTooLong();
   const names = new Names([...known]);
@@ -94,7 +114,7 @@ export function readLines(
     for (const words of open === null ? commands.filter(({ length }) => length > 0) : []) {
       if (mistakes.length > MISTAKES_TOLD) return { steps, mistakes };
       const place = { line: index + 1, text: text.slice(words[0]?.start, words.at(-1)?.end) };
-      const { step, why: unread } = readStep(words, place);
+      const { step, why: unread } = readStep(words, place, platform);
       const late = step !== null && HEAD_FORMS.includes(step.form) && !HEAD_FORMS.includes((steps.at(-1) ?? step).form);
       const why =
         unread ?? (step === null ? null : names.amiss(step)) ?? (late ? 'it has to stand before the first step' : null);

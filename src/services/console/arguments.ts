@@ -1,6 +1,7 @@
 /** The words of a command, read by its line of usage: that line is the only place where its flags and words are named. */
 
 import type { CommandWord } from '../../model/command-words.ts';
+import { dropPrefix } from '../../model/windows-words.ts';
 import { misuse } from './console-error.ts';
 
 export interface Usage {
@@ -127,7 +128,7 @@ export class Arguments {
     const mayBeLabelled = word.plain && !next.required && !next.many && !FREE_TEXT.has(next.name);
     const labelled = mayBeLabelled ? this.#slots.find(({ name }) => word.text.startsWith(`${name}=`)) : undefined;
     const slot = labelled ?? next;
-    this.#add(slot.name, labelled === undefined ? word : { ...word, text: word.text.slice(slot.name.length + 1) });
+    this.#add(slot.name, labelled === undefined ? word : dropPrefix(word, slot.name.length + 1));
     if (!slot.many) this.#slots.splice(this.#slots.indexOf(slot), 1);
   }
 
@@ -135,7 +136,7 @@ export class Arguments {
   #flag(flags: Syntax['flags'], word: CommandWord, following: CommandWord | undefined): number {
     const [, flag = '', value] = /^([^=]+)(?:=([^]*))?$/.exec(word.text) ?? [];
     if (flags.get(flag) === true) {
-      const given = value === undefined ? following : { ...word, text: value };
+      const given = value === undefined ? following : dropPrefix(word, flag.length + 1);
       if (given === undefined) throw misuse('flagNeedsValue', { flag });
       this.#add(flag, given);
       return value === undefined ? 1 : 0;

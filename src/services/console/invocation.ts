@@ -8,6 +8,7 @@ import type { CommandWord } from '../../model/command-words.ts';
 import { jsonText } from '../../model/report-json.ts';
 import type { Stat } from '../../model/stat.ts';
 import { visible } from '../../model/visible-text.ts';
+import { toFileName } from '../../model/windows-words.ts';
 import type { Arguments, Usage } from './arguments.ts';
 import { statText } from './formats.ts';
 import { resolvePath, resolveTarget } from './paths.ts';
@@ -115,6 +116,12 @@ export class Invocation {
   /** The node that is written. */
   target(typed = this.args.text('path')): string {
     return resolveTarget(this.state.directory, this.#protectEscapes(typed));
+  }
+
+  /** An argument that names a local file. On Windows, its backslashes are separators and not escapes. */
+  fileName(name: string): string {
+    const word = this.args.word(name);
+    return word === undefined ? '' : toFileName(word, this.host.machine.platform);
   }
 
   /** zkCli has no `\uXXXX` escapes in paths, so with its rules those characters are part of the name. */

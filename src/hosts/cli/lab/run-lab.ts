@@ -38,7 +38,7 @@ export async function runLab(parts: LabRunParts): Promise<number> {
   } = parts;
   let engine = command.engine ?? (zookeeper === null ? undefined : 'apache');
   try {
-    const { steps: all, mistakes } = readLines(await readScript(file));
+    const { steps: all, mistakes } = readLines(await readScript(file), [], process.platform);
     engine ??= engineOf(all);
     const shape = shapeOf(all, mistakes);
     const steps = all.filter(({ form }) => !HEAD_FORMS.includes(form));

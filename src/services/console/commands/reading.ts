@@ -42,7 +42,7 @@ async function get(call: Invocation): Promise<void> {
   const { data: stored, stat } = await call.client.getData(path, call.reading);
   call.state.seen.set(path, stat);
   const data = stored !== null && args.on('--decode') ? decodedValue(stored, path) : stored;
-  if (args.has('-o')) await saveValue(call, args.text('-o'), data ?? NO_BYTES);
+  if (args.has('-o')) await saveValue(call, call.fileName('-o'), data ?? NO_BYTES);
   else if (call.scope.flags.json)
     call.result(null, {
       path,

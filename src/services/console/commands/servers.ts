@@ -149,12 +149,13 @@ async function config(call: Invocation): Promise<void> {
   call.printStat(stat);
 }
 
-async function typedChange({ args, host }: Invocation): Promise<ReconfigChange> {
+async function typedChange(call: Invocation): Promise<ReconfigChange> {
+  const { args, host } = call;
   const listed = (flag: string): string | undefined =>
     [...args.texts(`-${flag}`), ...(args.text('add|remove') === flag ? args.texts('members') : [])].join(',') ||
     undefined;
   const file = args.has('-file')
-    ? decodeTextFile(await host.machine.readFile(args.text('-file'), CONFIG_BYTES_MAX)).text
+    ? decodeTextFile(await host.machine.readFile(call.fileName('-file'), CONFIG_BYTES_MAX)).text
     : undefined;
   const inFile = file
     ?.split(/[\r\n]+/)

@@ -105,7 +105,10 @@ type End =
 /** Opens `src` and `dst` for the time of some work. */
 async function withEnds(call: Invocation, work: (from: End, to: End) => Promise<void>): Promise<void> {
   const opened: ConsoleSession[] = [];
-  const open = async (typed: string): Promise<End> => {
+  const open = async (name: 'src' | 'dst'): Promise<End> => {
+    const text = call.args.text(name);
+    // The `!` form of json:// ends with a znode path, which keeps the usual rules.
+    const typed = /^(?:file:\/\/|json:\/\/(?![^/]*!))/.test(text) ? call.fileName(name) : text;
     const [, scheme, first = '', rest = ''] = /^(zk|json|file):\/\/([^/]*)([^]*)$/.exec(typed) ?? [];
     if (scheme === undefined) return { kind: 'live', session: call.session, path: call.target(typed) };
     // `json://!tmp!a.json/app`: a part of a file whose slashes are written as `!`.
@@ -120,7 +123,7 @@ async function withEnds(call: Invocation, work: (from: End, to: End) => Promise<
     return { kind: 'live', session, path: call.target(rest || '/') };
   };
   try {
-    await work(await open(call.args.text('src')), await open(call.args.text('dst')));
+    await work(await open('src'), await open('dst'));
   } finally {
     await Promise.all(opened.map((session) => session.close()));
   }

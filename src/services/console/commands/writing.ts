@@ -34,8 +34,12 @@ export async function typedValue(call: Invocation): Promise<Uint8Array | null> {
   const isFile = word.plain && /^@./.test(word.text);
   // Text may be far longer than what is sent of it.
   const bytesMax = call.session.source.requestBytesMax * (call.args.on('-b', '--encode') ? 16 : 1);
-  const data = isFile ? await call.host.machine.readFile(word.text.slice(1), bytesMax) : encodeUtf8(word.text);
-  if (isFile && data.length === 0) call.note('emptyFile', { file: word.text });
+  const data = isFile
+    ? await call.host.machine.readFile(call.fileName('data').slice(1), bytesMax)
+    : encodeUtf8(word.text);
+  if (isFile && data.length === 0) call.note('emptyFile', { file: call.fileName('data') });
+  if (isFile && data[0] === 0xff && data[1] === 0xfe && call.host.machine.platform === 'win32' && !call.args.on('-b'))
+    call.warn('utf16File', { file: call.fileName('data') });
   if (!call.args.on('-b')) return data;
   const decoded = call.host.tools.base64.decode(decodeTextFile(data).text.replace(/\s+/g, ''));
   if (decoded === null) throw misuse('notBase64');

@@ -118,6 +118,8 @@ export const ENGLISH = {
   undoable: '"{command}" takes it back.',
   alreadyUndone: 'Operation {id} has been taken back already.',
   moreOperations: 'There are {count} earlier ones. "undo --list PATH" shows those of one node.',
+  utf16File:
+    '{file} is UTF-16, as Windows PowerShell writes files. It is stored unchanged; most applications expect UTF-8.',
   emptyFile: '{file} is empty, and so is the value.',
   noMatch: 'No value has a match.',
   unopened: 'Not searched inside {count:packed value}, damaged or too large; the first is {path}.',

@@ -110,6 +110,7 @@ export const CHINESE: Readonly<Record<keyof typeof ENGLISH, string>> = {
   undoable: '“{command}”可撤销。',
   alreadyUndone: '操作 {id} 已经撤销过了。',
   moreOperations: '还有 {count} 个更早的操作。“undo --list 路径”显示某个节点的操作。',
+  utf16File: '{file} 是 UTF-16 编码（Windows PowerShell 默认如此保存）。内容将原样写入，但多数应用需要 UTF-8。',
   emptyFile: '{file} 是空的，因此值也为空。',
   noMatch: '没有匹配的值。',
   unopened: '有 {count} 个打包的值已损坏或过大，未搜索其内容；第一个是 {path}。',
