@@ -6,6 +6,7 @@ import type { ExportOutput } from './ports.ts';
 export function anew(output: ExportOutput): ExportOutput {
   return {
     name: output.name,
+    prefersAscii: output.prefersAscii,
     kept: () => ({
       [Symbol.asyncIterator]: () => ({ next: () => Promise.resolve({ done: true as const, value: undefined }) }),
     }),

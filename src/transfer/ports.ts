@@ -43,6 +43,8 @@ export interface ExportInput {
 /** An export that is being written, under another name until it is whole. */
 export interface ExportOutput {
   readonly name: string;
+  /** The destination may convert the encoding, so JSON is written with escapes for everything but ASCII. */
+  readonly prefersAscii?: boolean | undefined;
   /**
    * What an earlier run left of it, whole lines or parts of them; empty when there is nothing or nothing of use.
    * Read before the first write.

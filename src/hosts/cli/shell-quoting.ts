@@ -1,8 +1,30 @@
 /** Quotes arguments of the commands that are printed for the user to paste into their own shell. */
 
 import { quoteWord } from '../../model/command-words.ts';
+import { visible } from '../../model/visible-text.ts';
 
 /** Double quotes work in every shell, but POSIX shells still expand `$`, backticks and `!` inside them. */
 export function quoteFileName(name: string, platform: string = process.platform): string {
-  return platform === 'win32' || !/[$`!"\\\p{C}]/u.test(name) ? `"${name}"` : quoteWord(name);
+  // A Windows program reads a backslash before the closing quote as an escape.
+  if (platform === 'win32') return `"${name.replace(/\\$/, '\\.')}"`;
+  return /[$`!"\\\p{C}]/u.test(name) ? quoteWord(name) : `"${name}"`;
 }
+
+/** Quotes a file name only if it needs quotes. */
+export function quoteFileArgument(name: string, platform: string = process.platform): string {
+  if (isPlain(name)) return name;
+  return platform !== 'win32' && visible(name) === name ? singleQuote(name) : quoteFileName(name, platform);
+}
+
+/**
+ * Quotes the path of a znode, whose name any client may have chosen. cmd and PowerShell share only double quotes, and
+ * no quoting of their special characters is safe in both, so such a path is left for the user to fill in.
+ */
+export function quoteZnodePath(path: string, platform: string = process.platform): string {
+  if (isPlain(path)) return path;
+  if (platform !== 'win32') return singleQuote(visible(path));
+  return /["$`%!^&|<>“”„]|\\$/.test(path) ? 'PATH' : `"${visible(path)}"`;
+}
+
+const isPlain = (text: string): boolean => /^[\w./-]+$/.test(text);
+const singleQuote = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;

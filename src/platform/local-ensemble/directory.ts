@@ -97,8 +97,9 @@ function ofOneServer(directory: string, names: readonly string[]): string {
   const file = [...names, join('conf', 'zoo.cfg')].find(
     (name) => name.endsWith('.cfg') && existsSync(join(directory, name)),
   );
+  const path = join(directory, file ?? '');
   if (file !== undefined)
-    return `. One server with its own configuration is started by: zooscope server ${join(directory, file)}`;
+    return `. One server with its own configuration is started by: zooscope server ${/[\s&()]/.test(path) ? `"${path}"` : path}`;
   return names.includes('version-2')
     ? `. The data of one server are served by: zooscope server zoo.cfg, with dataDir=${propertyValue(directory)} in zoo.cfg`
     : '';

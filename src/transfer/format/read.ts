@@ -5,11 +5,13 @@
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
+import { UsageError } from '../../model/errors.ts';
 import { exactText } from '../foreign/bytes.ts';
 import { compareRelative, isAtOrBelow, parentOf } from '../order.ts';
 import type { ExportInput, Sha256, TransferTools } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import { asWritten } from './as-written.ts';
+import { EncodingDamage } from './encoding-damage.ts';
 import {
   badExport,
   CHECKSUM_KEY,
@@ -64,6 +66,7 @@ export class ExportReader {
   readonly #edited: boolean;
   readonly #collect: Collect | null;
   readonly #lines = new LineSplitter();
+  readonly #damage = new EncodingDamage();
   #line = 0;
   #header: ExportHeader | null = null;
   #last: string | null = null;
@@ -148,14 +151,19 @@ export class ExportReader {
 
   #take(line: Uint8Array): ExportPart | { readonly kind: 'node'; readonly node: NodeRecord } {
     if (this.#ended) throw badExport(this.#line, 'something stands behind the trailer');
+    // Without the checksum nothing else tells that an editor has saved it in a code page.
+    const text = this.#edited ? exactText(line.subarray(0, -1), this.#line) : decodeUtf8(line, 0, line.length - 1);
+    this.#damage.observe(line, text, this.#line);
     try {
-      // Without the checksum nothing else tells that an editor has saved it in a code page.
-      const text = this.#edited ? exactText(line.subarray(0, -1), this.#line) : decodeUtf8(line, 0, line.length - 1);
       const taken = this.#parse(text, line);
       this.takenBytes += line.length;
       return taken;
     } catch (error) {
-      if (error instanceof LineProblem) throw badExport(this.#line, error.reason);
+      if (error instanceof LineProblem)
+        throw this.#damage.explainSyntaxError(text, this.#line) ?? badExport(this.#line, error.reason);
+      // Damaged names are out of order or equal. The trailer is explained where its counts are known.
+      if (error instanceof UsageError && !this.#ended && !this.#edited)
+        throw this.#damage.explainMismatch(null) ?? error;
       throw error;
     }
   }
@@ -197,23 +205,38 @@ export class ExportReader {
   #endWith(text: string): ExportTrailer {
     this.#ended = true;
     const { nodes, bytes, changed } = this;
-    if (this.#edited)
+    if (this.#edited) {
+      // A bare trailer, without a checksum, declares that text which looks garbled is meant.
+      const damage =
+        fieldsOf(text)['sha256'] === undefined || this.#hasValidChecksum(text)
+          ? null
+          : this.#damage.findCodePageDamage();
+      if (damage !== null) throw damage;
       return { nodes, bytes, changed, left: { ephemeral: 0, system: 0, unreadable: 0, vanished: 0 }, zxid: null };
-    const { sha256, ...trailer } = parseTrailer(fieldsOf(text));
-    const covered = text.slice(0, text.lastIndexOf(CHECKSUM_KEY) + CHECKSUM_KEY.length);
-    if (text !== `${covered}${sha256}"}`)
-      throw editedExport(this.#line, 'edited: the trailer does not end with its checksum');
-    for (const name of ['nodes', 'bytes', 'changed'] as const) {
-      if (trailer[name] === this[name]) continue;
-      throw editedExport(
-        this.#line,
-        `edited: the trailer says ${name}: ${trailer[name]}, what stands above amounts to ${this[name]}`,
-      );
     }
+    const { sha256, ...trailer } = parseTrailer(fieldsOf(text));
+    const mismatch = this.#findMismatch(text, trailer, sha256);
+    if (mismatch === null) return trailer;
+    // A conversion of the encoding neither adds nor removes znodes.
+    const damage =
+      trailer.nodes === nodes ? this.#damage.explainMismatch(trailer.bytes - bytes) : this.#damage.findCodePageDamage();
+    throw damage ?? editedExport(this.#line, `edited: ${mismatch}`);
+  }
+
+  #findMismatch(text: string, trailer: ExportTrailer, sha256: string): string | null {
+    if (!text.endsWith(`${CHECKSUM_KEY}${sha256}"}`)) return 'the trailer does not end with its checksum';
+    for (const name of ['nodes', 'bytes', 'changed'] as const) {
+      if (trailer[name] !== this[name])
+        return `the trailer says ${name}: ${trailer[name]}, what stands above amounts to ${this[name]}`;
+    }
+    return this.#hasValidChecksum(text) ? null : 'the checksum does not match what stands above';
+  }
+
+  /** Finishes the checksum, so it may be called only once. */
+  #hasValidChecksum(trailer: string): boolean {
+    const covered = trailer.slice(0, trailer.lastIndexOf(CHECKSUM_KEY) + CHECKSUM_KEY.length);
     this.#sum.update(encodeUtf8(covered));
-    if (this.#sum.hex() !== sha256)
-      throw editedExport(this.#line, 'edited: the checksum does not match what stands above');
-    return trailer;
+    return trailer === `${covered}${this.#sum.hex()}"}`;
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { encodeUtf8 } from '../../base/text.ts';
 import { UsageError } from '../../model/errors.ts';
+import { escapeNonAscii } from '../../model/report-json.ts';
 import type { LiveSide, Work } from '../api.ts';
 import type { Checkpoint } from '../job-log.ts';
 import { FORMAT_VERSION } from '../format/layout.ts';
@@ -170,7 +171,7 @@ class ExportWriter {
 
   async #write(text: string): Promise<void> {
     if (text === '') return;
-    const bytes = encodeUtf8(text);
+    const bytes = encodeUtf8(this.#to.prefersAscii === true ? escapeNonAscii(text) : text);
     this.#sum.update(bytes);
     this.#bytes += bytes.length;
     await this.#to.write(bytes);

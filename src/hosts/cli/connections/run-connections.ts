@@ -23,6 +23,7 @@ import { openedAt } from '../access/saved-passwords.ts';
 import { jsonLine } from '../look/json.ts';
 import { table } from '../look/text.ts';
 import type { Terminal } from '../terminal.ts';
+import { checkPipedInput } from '../windows-pipes.ts';
 import { writeOutputFile } from '../write-output-file.ts';
 import type { ConnectionsCommand, ExportTask, ImportTask } from './command.ts';
 
@@ -166,7 +167,7 @@ async function inputOf(file: string | null): Promise<InputFile[]> {
 async function readStandardInput(): Promise<Uint8Array> {
   const chunks: Buffer[] = [];
   let size = 0;
-  for await (const chunk of process.stdin as AsyncIterable<Buffer>) {
+  for await (const chunk of checkPipedInput(process.stdin, 'text')) {
     chunks.push(chunk);
     size += chunk.length;
     if (size > CONNECTION_FILE_BYTES_MAX) break;

@@ -5,7 +5,7 @@ import { visible } from '../../../model/visible-text.ts';
 import { formatId } from '../../../model/zxid.ts';
 import { localTime } from '../../../platform/runtime/local-time.ts';
 import { table } from '../look/text.ts';
-import { quoteFileName } from '../shell-quoting.ts';
+import { quoteFileArgument, quoteZnodePath } from '../shell-quoting.ts';
 import { countText, timeText } from '../transfer/text-format.ts';
 
 /** A zxid, with its time where one is known. */
@@ -47,21 +47,15 @@ export const deletionsTable = (runs: readonly (DeletionRun & Client & { readonly
 export const tallyText = (session: bigint, { kinds, more }: SessionTally): string =>
   `\nWhat ${formatId(session)} did${more ? ' last' : ''} (--session and --kind list it):\n${kinds.map(({ kind, count, path }) => `  ${countText(count)} ${kind} at or below ${visible(path)}\n`).join('')}`;
 
-const shellWord = (text: string): string =>
-  /^[\w./-]+$/.test(text) ? text : `'${visible(text).replaceAll("'", String.raw`'\''`)}'`;
-
-/** Unlike the path of a znode, a file name is not read with `\uXXXX` escapes. */
-const fileWord = (name: string): string => (visible(name) === name ? shellWord(name) : quoteFileName(name));
-
 /** The command that puts a deletion back. @param mayOverwrite whether to suggest the command that can lose data too */
 export function putBackHint(files: string, { path, firstZxid, session }: DeletionRun, mayOverwrite = true): string {
-  const words = `${fileWord(files)} ${shellWord(path)} HOST:PORT ${shellWord(path)} --undo-session ${formatId(session)} --at ${formatId(firstZxid - 1n)}`;
+  const words = `${quoteFileArgument(files)} ${quoteZnodePath(path)} HOST:PORT ${quoteZnodePath(path)} --undo-session ${formatId(session)} --at ${formatId(firstZxid - 1n)}`;
   const restore = `
 To see what putting the first back would do (without --dry-run it is done):
   zooscope copy ${words} --policy skip --dry-run
 `;
   if (!mayOverwrite) return restore;
   return `${restore}To undo all that the session did, also where others have written since:
-  zooscope copy ${fileWord(files)} / HOST:PORT / --undo-session ${formatId(session)} --policy overwrite --remove-extra --dry-run
+  zooscope copy ${quoteFileArgument(files)} / HOST:PORT / --undo-session ${formatId(session)} --policy overwrite --remove-extra --dry-run
 `;
 }

@@ -49,7 +49,7 @@ const OBSERVERS_MAX = 9;
 
 const MORE = `
 Runs in the foreground and prints the connect string when a write has succeeded; SIGINT and SIGTERM stop every server.
-With --exec 'npm test' it lives as long as that command, which finds the connect string in ZOOKEEPER_CONNECT.
+With --exec "npm test" it lives as long as that command, which finds the connect string in ZOOKEEPER_CONNECT.
 Started again on the same directory it goes on with what is there. docs/ensemble.md has the rest.
 `;
 

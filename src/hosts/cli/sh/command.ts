@@ -36,10 +36,11 @@ const OTHER_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
 
 const MORE = `
   zooscope sh zk-1:2181                       type commands; "help" lists them
-  zooscope sh zk-1:2181 get /a > a.bin        one command; results on standard output
-  zooscope sh zk-1:2181 -c 'set /a @-' < a.bin
-  zooscope sh zk-1:2181 < script.zk
-  zooscope sh zk-1:2181 --zkcli < script.zk   a script that was written for zkCli
+  zooscope sh zk-1:2181 get /a                one command; results on standard output
+  zooscope sh zk-1:2181 get -o a.bin /a       save a value to a file
+  zooscope sh zk-1:2181 -c "set /a @a.bin"    read a value from a file; @- is standard input
+  zooscope sh zk-1:2181 -f script.zk          run a script; without -f, from standard input
+  zooscope sh zk-1:2181 --zkcli -f script.zk  a script that was written for zkCli
 
 Exit codes: 0 done, 1 refused or not all done, 2 wrong use, 3 not reached, 130 interrupted. More in docs/console.md.
 `;

@@ -22,6 +22,7 @@ import { Shell } from '../../../services/console/shell.ts';
 import { HISTORY_INDEX, Journal } from '../../../services/history/journal.ts';
 import { EXIT_USAGE, signalExitCode } from '../../exit-codes.ts';
 import type { OpenParts } from '../look/one-ensemble.ts';
+import { checkPipedInput } from '../windows-pipes.ts';
 import { checkArgumentEncoding, hasReplacementCharacter, REPLACEMENT_WARNING } from './argument-encoding.ts';
 import type { ShCommand } from './command.ts';
 import { editorOf } from './editor.ts';
@@ -55,7 +56,7 @@ function hostOf(options: ShOptions, output: TerminalOutput, signal: AbortSignal)
   const readInput = (bytesMax: number): Promise<Uint8Array> =>
     (input ??= readsCommands(command)
       ? Promise.reject(new UsageError('FileFailed', 'standard input has the commands: for @- give them by -c or -f'))
-      : readBounded('standard input', addAbortSignal(signal, process.stdin), bytesMax));
+      : readBounded('standard input', checkPipedInput(addAbortSignal(signal, process.stdin), 'value'), bytesMax));
   const journal = new Journal({
     // Not the app's History, which only one process may write.
     folder: sharedLogFolder(join(dataDirectory, 'console', 'history'), (name) => name === HISTORY_INDEX),
@@ -165,7 +166,9 @@ async function runScript(
     try {
       yield* texts.length > 0
         ? [encodeUtf8(texts.join('\n'))]
-        : addAbortSignal(signal, name === file ? createReadStream(file) : process.stdin);
+        : name === file
+          ? addAbortSignal(signal, createReadStream(file))
+          : checkPipedInput(addAbortSignal(signal, process.stdin), 'text');
     } catch (error) {
       throw fileFailure(name, error);
     }

@@ -2,6 +2,7 @@
 
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { Readable } from 'node:stream';
 import { UsageError } from '../../../model/errors.ts';
 import { fileExportInput } from '../../../platform/transfer/export-input.ts';
 import { fileExportOutput } from '../../../platform/transfer/export-output.ts';
@@ -9,6 +10,7 @@ import { pipedExportInput, STANDARD_STREAM, streamExportOutput } from '../../../
 import { anew } from '../../../transfer/anew.ts';
 import type { FileSide, JobOptions, LiveSide, Side, Work } from '../../../transfer/api.ts';
 import type { FilesParts } from '../data-dir/open-files.ts';
+import { checkPipedInput, findPipePeer } from '../windows-pipes.ts';
 import type { PastSide } from './read-past.ts';
 import type { FileText, LiveText, SideText, TransferSettings } from './typed-command.ts';
 import type { ExportInput } from '../../../transfer/ports.ts';
@@ -42,7 +44,7 @@ export async function workOf(sides: Sides, goesOn: boolean, parts: FilesParts): 
       if (settings.dryRun && !task.overwriteFile && file !== STANDARD_STREAM) await refuseExistingFile(file);
       const output =
         file === STANDARD_STREAM
-          ? streamExportOutput(process.stdout, compression)
+          ? { ...streamExportOutput(process.stdout, compression), prefersAscii: findPipePeer(process.stdout) !== null }
           : fileExportOutput({ file, compression, overwrite: task.overwriteFile });
       return { kind: 'export', from: await from(task.from), to: goesOn ? output : anew(output), format: task.format };
     }
@@ -88,7 +90,7 @@ async function fileSide({ file, part, edited }: FileText): Promise<FileSide> {
 
 /** A shell may hand in a pipe by a name: `import <(ssh host cat app.jsonl)`. */
 async function inputOf(file: string): Promise<ExportInput> {
-  if (file === STANDARD_STREAM) return pipedExportInput(process.stdin);
+  if (file === STANDARD_STREAM) return pipedExportInput(Readable.from(checkPipedInput(process.stdin, 'text')));
   const found = await stat(file).catch(() => null);
   return found?.isFIFO() === true || found?.isCharacterDevice() === true
     ? pipedExportInput(createReadStream(file))

@@ -231,6 +231,13 @@ export const hint = {
 
 /** What a message says, where the app knows it in parts. */
 export const reason = {
+  exportEncoding: {
+    codePage:
+      'Line {line}: the text was garbled by a conversion to a Windows code page, as happens in a PowerShell pipe or redirection. Export again with -o FILE',
+    questionMarks:
+      'Line {line}: non-ASCII characters seem to have been replaced with question marks, as happens in a PowerShell pipe. Export again with -o FILE',
+    notUtf8: 'Line {line} is not UTF-8. Save the file as UTF-8, or export again',
+  },
   editedExport:
     'The file was changed since it was exported: its order, its counts or its checksum no longer fit (line {line})',
   file: {

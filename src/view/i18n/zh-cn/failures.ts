@@ -247,6 +247,12 @@ export const reason: Same<typeof enReason> = {
     restrictedWorldAcl: '{server} 会丢弃权限受限的 world:anyone 条目。需要 Keeper 25.7 或更高版本。',
     combinedOpenAcl: '{server} 会从含有其他条目的 ACL 中丢弃 world:anyone:cdrwa。请移除该条目或其他条目。',
   },
+  exportEncoding: {
+    codePage:
+      '第 {line} 行：文本因转换为 Windows 代码页而变成乱码，常见于 PowerShell 的管道或重定向。请使用 -o FILE 重新导出',
+    questionMarks: '第 {line} 行：非 ASCII 字符似乎已被替换为问号，常见于 PowerShell 的管道。请使用 -o FILE 重新导出',
+    notUtf8: '第 {line} 行不是 UTF-8。请将文件另存为 UTF-8，或重新导出',
+  },
   editedExport: '文件在导出后被修改过：第 {line} 行的顺序、计数或校验和不符',
   file: {
     missing: '没有文件 {file}',

@@ -1,0 +1,106 @@
+/**
+ * Protects standard input and output from PowerShell, which treats both as text. It decodes a program's output in the
+ * console's code page (before 7.4 even for `>`), and version 5.1 encodes a program's input as ASCII.
+ */
+
+import { isAscii } from 'node:buffer';
+import { Socket } from 'node:net';
+import { UsageError } from '../../model/errors.ts';
+import { escapeNonAscii } from '../../model/report-json.ts';
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** What is at the other end of a pipe on Windows. */
+export type PipePeer = 'powershell5' | 'powershell7' | 'unknown';
+
+const OVERRIDE = 'Set ZOOSCOPE_RAW_PIPES=1 if the pipe keeps bytes unchanged';
+const OUTPUT_WARNING =
+  'the output is not ASCII, and PowerShell may garble it. Write it to a file with -o FILE, use --json, or run the command in cmd';
+const LOST_CHARACTERS = 'Windows PowerShell replaces non-ASCII characters in a pipe with "?"';
+
+/**
+ * PowerShell adds the user's module folder to PSModulePath, which otherwise has only those of the system. Programs that
+ * it starts inherit the variable, so the result is a guess.
+ *
+ * @returns null where pipes keep bytes unchanged
+ */
+export function guessPipePeer(platform: string, env: Environment): PipePeer | null {
+  if (platform !== 'win32' || env['ZOOSCOPE_RAW_PIPES'] === '1') return null;
+  const folders = (env['PSModulePath'] ?? '').split(';').filter((folder) => !/\\Program Files/i.test(folder));
+  if (folders.some((folder) => /\\PowerShell\\Modules\\?$/i.test(folder))) return 'powershell7';
+  return folders.some((folder) => /\\WindowsPowerShell\\Modules\\?$/i.test(folder)) ? 'powershell5' : 'unknown';
+}
+
+/** @returns null unless the stream is a pipe on Windows; cmd's `<` and `>` pass the file itself */
+export function findPipePeer(stream: { readonly isTTY?: boolean }): PipePeer | null {
+  return stream.isTTY !== true && stream instanceof Socket ? guessPipePeer(process.platform, process.env) : null;
+}
+
+const printWarning = (text: string): void => void process.stderr.write(`zooscope: warning: ${text}. ${OVERRIDE}.\n`);
+
+function isJson(text: string): boolean {
+  try {
+    return typeof JSON.parse(text) === 'object';
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Creates a filter for each chunk of output. JSON reports become ASCII, which every code page preserves and every
+ * parser reads as the same data. Text and raw values cannot be escaped, so they cause one warning in PowerShell.
+ */
+export function createOutputFilter(peer: PipePeer, warn = printWarning): <T>(chunk: T) => T | string {
+  let shouldWarn = peer !== 'unknown';
+  return (chunk) => {
+    const isText = typeof chunk === 'string';
+    if (isAscii(isText ? Buffer.from(chunk) : (chunk as Uint8Array))) return chunk;
+    if (isText && (isJson(chunk) || chunk.trimEnd().split('\n').every(isJson))) return escapeNonAscii(chunk);
+    if (shouldWarn) warn(OUTPUT_WARNING);
+    shouldWarn = false;
+    return chunk;
+  };
+}
+
+/** Applies `createOutputFilter` to standard output if that is a pipe on Windows. */
+export function protectStandardOutput(): void {
+  const { stdout } = process;
+  const peer = findPipePeer(stdout);
+  if (peer === null) return;
+  const filter = createOutputFilter(peer);
+  const write = stdout.write.bind(stdout) as (...args: unknown[]) => boolean;
+  stdout.write = (chunk: string | Uint8Array, ...rest: unknown[]) => write(filter(chunk), ...rest);
+}
+
+/**
+ * Passes standard input on, and checks it for the changes that PowerShell makes.
+ *
+ * @param kind `value` if the bytes are stored as they are, so that an added line ending matters
+ * @throws UsageError FileFailed instead of passing on a chunk in which PowerShell 5.1 has probably lost characters
+ */
+export async function* checkPipedInput(
+  chunks: AsyncIterable<Buffer>,
+  kind: 'text' | 'value',
+  peer = findPipePeer(process.stdin),
+  warn = printWarning,
+): AsyncGenerator<Buffer> {
+  let mayBeLossy = peer === 'powershell5';
+  let shouldWarn = true;
+  let last: Buffer | undefined;
+  for await (const chunk of chunks) {
+    // A pipe that carries any other byte is not limited to ASCII.
+    mayBeLossy &&= isAscii(chunk);
+    if (mayBeLossy && chunk.includes('??')) {
+      const advice = `Pass the file by name instead. ${OVERRIDE}`;
+      throw new UsageError('FileFailed', `standard input contains "??", and ${LOST_CHARACTERS}. ${advice}`);
+    }
+    if (mayBeLossy && shouldWarn && chunk.includes('?')) {
+      warn(`standard input contains "?", and ${LOST_CHARACTERS}. Pass the file by name instead`);
+      shouldWarn = false;
+    }
+    last = chunk;
+    yield chunk;
+  }
+  if (kind === 'value' && peer !== null && peer !== 'unknown' && last?.subarray(-2).toString() === '\r\n')
+    warn('the value ends with CR LF, which PowerShell adds to piped text. Use @FILE to store exact bytes');
+}

@@ -1,0 +1,74 @@
+/** Recognises UTF-8 text that was decoded in a Windows code page, such as `涓枃` for `中文` in code page 936. */
+
+import { encodeUtf8 } from '../../base/text.ts';
+import { lenientText } from '../../values/charsets/unicode.ts';
+
+const HIGH_BYTES = Uint8Array.from({ length: 128 }, (_, index) => 0x80 + index);
+
+/** The characters of the bytes 0x80 to 0xFF. TextDecoder lacks 437 and 850, and some Node releases get 1252 wrong. */
+const SINGLE_BYTE: Readonly<Record<number, () => string>> = {
+  437: () =>
+    'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0',
+  850: () =>
+    'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0',
+  866: () => lenientText('ibm866', HIGH_BYTES),
+  1251: () => lenientText('windows-1251', HIGH_BYTES),
+  1252: () =>
+    `€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ${String.fromCharCode(...HIGH_BYTES.subarray(32))}`,
+};
+const DOUBLE_BYTE: Readonly<Record<number, string>> = { 936: 'gbk', 932: 'shift_jis', 949: 'euc-kr', 950: 'big5' };
+
+/** A double-byte code page loses the bytes that form none of its characters, so only most of the text is restored. */
+const DOUBLE_BYTE_SHARE_MIN = 0.7;
+
+type ByteTable = ReadonlyMap<string, readonly number[]>;
+
+/** The tables are built when a file first fails a check, because each has over 20,000 entries. */
+const tables = new Map<string, ByteTable>();
+
+function getTable(page: string, build: () => ByteTable): ByteTable {
+  const table = tables.get(page) ?? build();
+  tables.set(page, table);
+  return table;
+}
+
+function buildDoubleByteTable(label: string): ByteTable {
+  const codes = [...HIGH_BYTES].flatMap((lead) => [
+    [lead],
+    ...Array.from({ length: 0xff - 0x40 }, (_, index) => [lead, 0x40 + index]),
+  ]);
+  const characters = lenientText(label, Uint8Array.from(codes.flatMap((code) => [...code, 0x0a]))).split('\n');
+  return new Map(codes.map((code, index) => [characters[index] ?? '', code]));
+}
+
+/** Encodes the text with a table, and returns the non-ASCII UTF-8 characters in the result and their share of it. */
+function restore(text: string, table: ByteTable): { readonly characters: string[]; readonly share: number } {
+  const INVALID = [0xff];
+  const bytes = [...text].flatMap((char) =>
+    char < '\x80' ? [char.charCodeAt(0)] : ((char === '\ufffd' ? null : table.get(char)) ?? INVALID),
+  );
+  const characters = [...lenientText('utf-8', Uint8Array.from(bytes))].filter(
+    (char) => char >= '\x80' && char !== '\ufffd',
+  );
+  return { characters, share: encodeUtf8(characters.join('')).length / bytes.filter((byte) => byte >= 0x80).length };
+}
+
+/** @returns the code page that turned UTF-8 into this text; null if the text looks genuine */
+export function findWrongCodePage(text: string): number | null {
+  for (const [page, listCharacters] of Object.entries(SINGLE_BYTE)) {
+    const table = getTable(page, () => new Map([...listCharacters()].map((char, index) => [char, [0x80 + index]])));
+    if (restore(text, table).share === 1) return Number(page);
+  }
+  const candidates = Object.entries(DOUBLE_BYTE)
+    .map(([page, label]) => ({
+      page: Number(page),
+      ...restore(
+        text,
+        getTable(page, () => buildDoubleByteTable(label)),
+      ),
+    }))
+    // One genuine Chinese character in five is also a valid two-byte sequence of UTF-8.
+    .filter(({ characters }) => characters.length >= 3 || characters.some((char) => char >= '\u0800'))
+    .filter(({ share }) => share >= DOUBLE_BYTE_SHARE_MIN);
+  return candidates.sort((a, b) => b.share - a.share)[0]?.page ?? null;
+}
