@@ -69,7 +69,9 @@ test('each command is understood as it is printed, with its own hosts and moment
   const calls = COMMANDS.flatMap(({ line }) => line.match(/(?<=(^|\| |\()zooscope )('.*?'|[^|<>)\n])+/gm) ?? []);
   expect(calls.length).toBeGreaterThan(50);
   for (const call of calls)
-    expect.soft(answerTo(call.match(/'.*?'|\S+/g)!.map((word) => word.replaceAll("'", ''))).err, call).toBe('');
+    expect
+      .soft(answerTo(call.match(/'.*?'|".*?"|\S+/g)!.map((word) => word.replace(/^(['"])(.*)\1$/, '$2'))).err, call)
+      .toBe('');
 });
 
 test('commands in sentences, tables and synopses have the options that stand with them', () => {

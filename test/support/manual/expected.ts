@@ -31,11 +31,9 @@ const SERVERS = (count: number): RegExp => new RegExp(`^(127\\.0\\.0\\.1:\\d+,?)
 const KERBEROS: NotRun = { why: 'the embedded server has no Kerberos', by: 'test/interop/kerberos.test.ts' };
 
 export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
-  'npm ci && npm start': {
-    why: 'it replaces the packages under the tests, and fetches Electron',
-    by: 'test/e2e/hosts-cli.test.ts',
-  },
-  'npm ci && npm test': { why: 'it is this run', by: '.ci/run' },
+  'npm ci': { why: 'it replaces the packages under the tests', by: '.ci/run' },
+  'npm start': { why: 'it fetches Electron', by: 'test/e2e/hosts-cli.test.ts' },
+  'npm test': { why: 'it is this run', by: '.ci/run' },
   'npm pack': { why: 'it needs a checkout of its own', by: 'test/interop/install.test.ts' },
   'podman ': { why: 'the tests have no container engine, as the page says' },
   'docker exec zoonavigator': {
@@ -96,7 +94,7 @@ export const EXPECTED: Readonly<Record<string, Expected | NotRun>> = {
   'zooscope who zk1:2181': {},
 
   // One server alone is risky.
-  'zooscope check zk1,zk2,zk3': { exitCode: 1, says: /risky/i },
+  'zooscope check "zk1,zk2,zk3"': { exitCode: 1, says: /risky/i },
   'zooscope check zk1,zk2,zk3 --skip': { says: /risky/i },
   'zooscope watch zk1,zk2,zk3': { plus: '--count 1', says: /\/metrics/ },
   'zooscope rules >': { check: 'zooscope rules --rules orders.rules', says: /^down for 1 min/m },
