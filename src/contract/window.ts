@@ -47,6 +47,8 @@ export type PageMenu = v.InferOutput<typeof PageMenu>;
 export const windowCommands = {
   /** Takes what arrived, oldest first: each is given once. */
   'window.arrivals': command('admin', v.object({}), v.array(Arrival)),
+  /** Restores and focuses the desktop app's window. Other hosts ignore it. */
+  'window.activate': command('read', v.object({}), v.object({})),
   /** Answers `window.closing`. */
   'window.leave': command('admin', v.object({ answer: LeaveAnswer }), v.object({})),
   /** Shows the app's log file among the system's files. `shown` false: this host has none. */

@@ -43,10 +43,17 @@ export function argumentsAfter(own: readonly string[], arrived: readonly Arrival
   ];
 }
 
-/** Listens for macOS, which tells of them before the app is ready. @returns hands over what came, and what comes */
+/**
+ * Collects links and files from the start, because macOS or a second instance can send them before there is a window.
+ *
+ * @returns sets the receiver of those that were collected and of all later ones
+ */
 export function collectArrivals(app: App, first: readonly Arrival[]): (give: (arrival: Arrival) => void) => void {
   const early = [...first];
   let give = (arrival: Arrival): void => void early.push(arrival);
+  app.on('second-instance', (_event, args, folder) => {
+    for (const arrival of arrivalsIn(args.slice(1), folder)) give(arrival);
+  });
   app.on('open-url', (event, url) => {
     event.preventDefault();
     for (const arrival of arrivalsIn([url], '/')) give(arrival);

@@ -17,6 +17,8 @@ export interface ClosingOptions {
   /** Jobs that end with the app. */
   readonly jobs: () => number;
   readonly texts: () => Texts;
+  /** Restores and focuses the window, so that the user sees a dialog that is attached to it. */
+  readonly activate: () => void;
 }
 
 export interface Closing {
@@ -29,6 +31,7 @@ export function careForClosing(window: BrowserWindow, options: ClosingOptions): 
   const { app, powerMonitor, desk, jobs } = options;
   let allowed = false;
   let asking = false;
+  let signalled = false;
 
   const leave = (): void => {
     allowed = true;
@@ -42,8 +45,10 @@ export function careForClosing(window: BrowserWindow, options: ClosingOptions): 
     asking = true;
     const answer = await answered;
     const lost = answer === 'silent' && (desk.unsaved > 0 || jobs() > 0);
+    if (lost) options.activate();
     const leaves = lost ? await askInItsPlace(window, desk.unsaved, jobs(), options.texts()) : answer !== 'stay';
     asking = false;
+    signalled = false;
     if (!leaves) return;
     if (answer === 'silent') return leave();
     allowed = true;
@@ -64,15 +69,16 @@ export function careForClosing(window: BrowserWindow, options: ClosingOptions): 
     event.preventDefault();
     window.close();
   });
+  // On Linux, Electron takes no shutdown lock and emits no `shutdown` if that is the first event that gets a listener.
+  powerMonitor.on('resume', () => undefined);
   // Linux and macOS: with this they wait a moment, so that sessions can say goodbye.
   powerMonitor.on('shutdown', (event: { preventDefault(): void }) => {
     event.preventDefault();
     app.quit();
   });
-  let signalled = false;
   for (const name of ['SIGINT', 'SIGTERM'] as const) {
     process.on(name, () => {
-      // The first one quits, and so asks; whoever insists has been told by now.
+      // The first signal quits, which opens the prompt. A second one while the prompt is open closes the window.
       if (signalled) leave();
       signalled = true;
     });

@@ -28,6 +28,7 @@ import { composeApp, type App } from '../compose.ts';
 import { DESKTOP_FAILED } from '../exit-codes.ts';
 import { listStaticFiles } from '../static-files.ts';
 import type { CallDoor } from '../view-session.ts';
+import { createActivator } from './activation.ts';
 import { appSchemeHandler, isOurPage, SCHEME } from './app-scheme.ts';
 import { argumentsAfter, arrivalsIn } from './arrivals.ts';
 import { chooseFile } from './choose-file.ts';
@@ -76,9 +77,12 @@ async function show(options: DesktopOptions): Promise<void> {
 
   const composed = await compose(options);
   const closeDoor = openIpcDoor({ ipcMain, openDoor: composed.openDoor, logger, isOurPage });
+  const windowStore = nodeStore(join(dataDirectory, 'window.json'));
   endCleanly(async () => {
     closeDoor();
     await composed.close();
+    // A store runs its operations in order, so this waits until the window's position has been saved.
+    await windowStore.load();
   });
   const own = composed.openDoor();
   const texts = await speakAsTheApp(own, composed.window);
@@ -87,34 +91,51 @@ async function show(options: DesktopOptions): Promise<void> {
   const window = await makeWindow({
     preload: files.preload,
     icon: join(files.resources, 'icon.png'),
-    store: nodeStore(join(dataDirectory, 'window.json')),
+    store: windowStore,
     logger,
   });
-  careForWindow(window, composed, own, texts, logger);
+  const activate = createActivator(window);
+  careForWindow(window, composed, own, { texts, logger, activate });
   options.arrivals((arrival) => {
     composed.window.arrive(arrival);
-    bringToFront(window);
+    activate();
   });
   await showPage(window);
   void offerUpdate(window, { texts, logger });
 }
 
-function careForWindow(window: BrowserWindow, composed: App, own: CallDoor, texts: () => Texts, logger: Logger): void {
+interface WindowDeps {
+  readonly texts: () => Texts;
+  readonly logger: Logger;
+  readonly activate: () => void;
+}
+
+function careForWindow(window: BrowserWindow, composed: App, own: CallDoor, deps: WindowDeps): void {
+  const { texts, logger, activate } = deps;
   const desk = composed.window;
+  desk.onActivate(activate);
   const jobs = followJobs(
     own,
     showJobSigns(window, {
       texts,
       onChosen(jobId) {
         desk.arrive({ kind: 'job', jobId });
-        bringToFront(window);
+        activate();
       },
     }),
   );
-  const closing = careForClosing(window, { app, powerMonitor, desk, texts, jobs: () => underWay(jobs()).length });
+  const closing = careForClosing(window, {
+    app,
+    powerMonitor,
+    desk,
+    texts,
+    activate,
+    jobs: () => underWay(jobs()).length,
+  });
   careForPage(window, {
     texts,
     logger,
+    activate,
     onNeverShown(reason) {
       logger.log('error', `the window could not be shown: ${reason}`);
       void composed.close().finally(() => app.exit(DESKTOP_FAILED));
@@ -130,11 +151,9 @@ function careForWindow(window: BrowserWindow, composed: App, own: CallDoor, text
     if (items.length > 0) Menu.buildFromTemplate(items).popup({ window });
   });
   app.on('second-instance', (_event, args, folder) => {
-    const arrived = arrivalsIn(args.slice(1), folder);
-    // This one is on its way out, and the other has left already.
-    if (window.isDestroyed()) return app.relaunch({ args: argumentsAfter(process.argv.slice(1), arrived) });
-    for (const arrival of arrived) desk.arrive(arrival);
-    bringToFront(window);
+    if (!window.isDestroyed()) return activate();
+    // This instance is quitting and the second one has already exited, so a new one must open its links and files.
+    app.relaunch({ args: argumentsAfter(process.argv.slice(1), arrivalsIn(args.slice(1), folder)) });
   });
 }
 
@@ -195,10 +214,4 @@ function endCleanly(close: () => Promise<void>): void {
       app.quit();
     });
   });
-}
-
-function bringToFront(window: BrowserWindow): void {
-  if (window.isDestroyed() || !window.isVisible()) return;
-  if (window.isMinimized()) window.restore();
-  window.focus();
 }

@@ -3,6 +3,7 @@
  * process, so it is loaded again. Must hold: it is not loaded again and again without a person.
  */
 
+import { setImmediate } from 'node:timers/promises';
 import { dialog, type BrowserWindow } from 'electron';
 import type { Logger } from '../../base/logger.ts';
 import type { Texts } from './texts.ts';
@@ -19,6 +20,8 @@ export interface PageCareOptions {
   readonly onNeverShown: (reason: string) => void;
   /** The page is gone with what was typed into it; it is loaded again, or a person is asked. */
   readonly onCrashed: () => void;
+  /** Restores and focuses the window, so that the user sees a dialog that is attached to it. */
+  readonly activate: () => void;
   /** The person has had enough. */
   readonly quit: () => void;
 }
@@ -37,8 +40,12 @@ export function careForPage(window: BrowserWindow, options: PageCareOptions): vo
     logger.log('error', `the page failed: ${reason}`);
     const now = performance.now();
     failures = [...failures.filter((at) => now - at < WITHIN_MS), now];
+    // Chromium is still cleaning up the old renderer during the event. A reload from inside it crashes the main process.
+    await setImmediate();
+    if (window.isDestroyed()) return undefined;
     if (failures.length > LOADS_MAX) {
       failures = [];
+      options.activate();
       if (!(await askAfterCrashes(window, options.texts()))) return options.quit();
     }
     return loadAgain();

@@ -23,6 +23,8 @@ export interface WindowDesk {
   onMenus(listener: (menus: readonly PageMenu[]) => void): void;
   /** Does what was chosen in one of them. */
   choose(command: string): void;
+  /** Sets the one listener for the page's requests to bring the window to the front. */
+  onActivate(listener: () => void): void;
   /** The page has gone with what was typed into it. */
   pageLost(): void;
 }
@@ -32,7 +34,13 @@ const ANSWER_MS = 3_000;
 const KEPT_MAX = 100;
 
 type WindowHandlers = HandlersOf<
-  'window.arrivals' | 'window.leave' | 'window.unsaved' | 'window.menus' | 'window.showLogs' | 'window.details'
+  | 'window.activate'
+  | 'window.arrivals'
+  | 'window.leave'
+  | 'window.unsaved'
+  | 'window.menus'
+  | 'window.showLogs'
+  | 'window.details'
 >;
 
 /** @param host what the window's system can do; left out where there is no window */
@@ -41,8 +49,9 @@ export function createWindowDesk(
   tell: Tell,
   host?: HostWindow,
 ): WindowDesk & { readonly handlers: WindowHandlers } {
-  let arrivals: readonly Arrival[] = [];
+  let arrivals: Arrival[] = [];
   let unsaved = 0;
+  let activate: () => void = () => undefined;
   let waiting: readonly ((leave: Leave) => void)[] = [];
   let stopTimer: () => void = () => undefined;
   let showMenus: (menus: readonly PageMenu[]) => void = () => undefined;
@@ -70,20 +79,19 @@ export function createWindowDesk(
       tell('window.closing', {});
       return answer;
     },
-    onMenus(listener) {
-      showMenus = listener;
-    },
+    onMenus: (listener) => void (showMenus = listener),
     choose: (command) => tell('window.chosen', { command }),
+    onActivate: (listener) => void (activate = listener),
     pageLost() {
       unsaved = 0;
       settle('silent');
     },
     handlers: {
-      'window.arrivals': () => {
-        const taken = [...arrivals];
-        arrivals = [];
-        return taken;
+      'window.activate': () => {
+        activate();
+        return {};
       },
+      'window.arrivals': () => arrivals.splice(0),
       'window.leave': ({ answer }) => {
         if (answer === 'asking') stopTimer();
         else settle(answer);

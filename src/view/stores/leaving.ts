@@ -4,6 +4,7 @@ import { defineStore } from 'pinia';
 import { shallowRef, watch } from 'vue';
 import type { LeaveAnswer } from '../../contract/window.ts';
 import { visible } from '../../model/visible-text.ts';
+import { activateWindow } from './activate-window.ts';
 import { useAppStore } from './app.ts';
 import { backend } from './backend.ts';
 import { useConnectionsStore } from './connections.ts';
@@ -52,6 +53,7 @@ export const useLeavingStore = defineStore('leaving', () => {
 
   async function ask(): Promise<void> {
     await answer('asking');
+    if (losses.value !== null) activateWindow();
     if (looking || losses.value !== null) return;
     looking = true;
     const gone = await ephemerals();
@@ -61,9 +63,10 @@ export const useLeavingStore = defineStore('leaving', () => {
     );
     const dialog = dialogs.current?.kind === 'connection' || dialogs.current?.kind === 'createNode';
     const jobs = transfers.list.filter(isRunning);
-    if (edits.length > 0 || dialog || jobs.length > 0 || gone.count > 0)
+    if (edits.length > 0 || dialog || jobs.length > 0 || gone.count > 0) {
       losses.value = { edits, dialog, jobs, ephemerals: gone };
-    else await answer('leave');
+      activateWindow();
+    } else await answer('leave');
   }
 
   async function decide(leaves: boolean): Promise<void> {

@@ -7,6 +7,7 @@ import type { Checkup, HealthSpan, MonitorState } from '../../contract/monitorin
 import { harmless } from '../../model/visible-text.ts';
 import { wordConfidence, wordFinding } from '../i18n/monitoring-text.ts';
 import { useText } from '../i18n/use-text.ts';
+import { activateWindow } from './activate-window.ts';
 import { backend } from './backend.ts';
 import { useConnectionsStore } from './connections.ts';
 import { useToastsStore } from './toasts.ts';
@@ -25,7 +26,7 @@ function announce({ connectionId, desktop, news: { state, alarm } }: EventPayloa
   const title = statement + wordConfidence(alarm.confidence);
   const text = t(`monitoring.events.${state}`, { title });
   const show = (): void => {
-    window.focus();
+    activateWindow();
     workbench.show(connectionId);
     workbench.openView(connectionId, 'health');
   };

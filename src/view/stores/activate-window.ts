@@ -1,0 +1,11 @@
+/** Brings the app's window to the front. */
+
+import { backend } from './backend.ts';
+
+/** In a browser, `window.focus()` does this. In the desktop app, only the main process can restore the window. */
+export function activateWindow(): void {
+  window.focus();
+  void backend()
+    .call('window.activate', {})
+    .catch(() => undefined);
+}

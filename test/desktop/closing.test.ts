@@ -1,0 +1,163 @@
+/** Unsaved edits in real Electron: the prompt before the window closes, and the recovery from a renderer crash. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { edited, editor, eventually, goTo, sessionShown, toast, waitForText } from '../e2e/support/workbench.ts';
+import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
+import { describeWith } from '../support/requirements.ts';
+import { attachToWindow, createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
+import { startMockServices, type MockServices } from './support/services.ts';
+import { DesktopSession } from './support/session.ts';
+import {
+  answerMessageBox,
+  clickDialogButton,
+  closeWindow,
+  expectWindowInFront,
+  listRenderers,
+  minimizeWindow,
+  openConnection,
+} from './support/window.ts';
+
+describeWith(['electron', 'desktop'], 'a window with an unsaved edit', () => {
+  let servers: ServersHandle;
+  let session: DesktopSession;
+  let services: MockServices;
+  let dataDirectory: string;
+  let app: DesktopApp;
+
+  beforeAll(async () => {
+    [servers, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
+    services = await startMockServices(session);
+  });
+  afterAll(() => Promise.all([session?.stop(), servers?.stopAll()]));
+
+  async function launchAndEdit(): Promise<void> {
+    dataDirectory = createDataDirectory(session, servers.connectString);
+    app = await launchApp(session, { dataDirectory });
+    await openConnection(app.page);
+    await goTo(app.page, '/zookeeper');
+    await waitForText(app.page, '/zookeeper', '');
+    await expectWindowInFront(session);
+    await editor(app.page, '/zookeeper').focus();
+    await session.typeText('typed');
+    await waitForText(app.page, '/zookeeper', 'typed');
+    await edited(app.page, '/zookeeper').waitFor();
+  }
+
+  const prompt = (): Locator => app.page.getByRole('alertdialog', { name: 'Close Zooscope?' });
+  const waitForPrompt = (): Promise<void> => prompt().getByText('orders /zookeeper').waitFor();
+
+  async function cancelPrompt(): Promise<void> {
+    await waitForPrompt();
+    await clickDialogButton(session, app.page, 'Cancel');
+    await prompt().waitFor({ state: 'detached' });
+    await waitForText(app.page, '/zookeeper', 'typed');
+  }
+
+  describe('asks before it closes', () => {
+    beforeAll(launchAndEdit);
+    afterAll(() => app.stop());
+
+    test('on the close button, and Cancel keeps the edit', async () => {
+      await closeWindow(session);
+      await cancelPrompt();
+    });
+
+    test('after restoring itself if it is minimized, also if the prompt is already open', async () => {
+      for (let attempt = 0; attempt < 2; attempt++) {
+        await minimizeWindow(session);
+        await closeWindow(session);
+        await expectWindowInFront(session);
+        await waitForPrompt();
+      }
+      await cancelPrompt();
+    });
+
+    test('on a system shutdown, which it delays', async () => {
+      await eventually(() => expect(services.eventsOf('login1.Inhibit').map(([what]) => what)).toContain('shutdown'));
+      services.announceShutdown();
+      await cancelPrompt();
+      expect(services.eventsOf('login1.Released')).not.toContainEqual(['shutdown']);
+    });
+
+    test.each(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)('on %s, also after an earlier Cancel', async (signal) => {
+      app.process.kill(signal);
+      await cancelPrompt();
+    });
+
+    test('and exits with code 0 on Close, which lets the shutdown continue', async () => {
+      services.announceShutdown();
+      await waitForPrompt();
+      await clickDialogButton(session, app.page, 'Close');
+      expect(await app.exited).toBe(0);
+      await eventually(() => expect(services.eventsOf('login1.Released')).toContainEqual(['shutdown']));
+    });
+  });
+
+  describe('that cannot get an answer', () => {
+    afterEach(() => app.stop());
+
+    test('asks in a native dialog if the page hangs, and closes on a second signal', async () => {
+      await launchAndEdit();
+      await minimizeWindow(session);
+      const renderers = await listRenderers(app.page);
+      for (const pid of renderers) process.kill(pid, 'SIGSTOP');
+      await closeWindow(session);
+      await answerMessageBox(session, 'Escape');
+      for (const pid of renderers) process.kill(pid, 'SIGCONT');
+      await expectWindowInFront(session);
+      await cancelPrompt();
+
+      app.process.kill('SIGTERM');
+      await waitForPrompt();
+      app.process.kill('SIGTERM');
+      expect(await app.exited).toBe(0);
+    });
+  });
+
+  describe('whose renderer crashes', () => {
+    let page: Page;
+    let crashes = 0;
+    beforeAll(launchAndEdit);
+    afterAll(() => app.stop());
+
+    async function killRenderer(): Promise<number[]> {
+      const renderers = await listRenderers(page);
+      for (const pid of renderers) process.kill(pid, 'SIGKILL');
+      crashes++;
+      await eventually(() => {
+        const log = readFileSync(join(dataDirectory, 'logs/zooscope.log'), 'utf8');
+        expect(log.match(/: killed$/gm)).toHaveLength(crashes);
+      });
+      return renderers;
+    }
+
+    /** Playwright cannot use a page again after its crash, so this attaches to the new renderer. */
+    async function crashAndReattach(): Promise<void> {
+      const killed = await killRenderer();
+      await eventually(async () => expect((await listRenderers(page)).some((pid) => !killed.includes(pid))).toBe(true));
+      page = await attachToWindow(app.port);
+      await page.getByRole('tab', { name: 'orders' }).waitFor();
+    }
+
+    test('reloads, reports the lost edit, and keeps the ZooKeeper session', async () => {
+      page = app.page;
+      const sessionId = await sessionShown(page);
+      await crashAndReattach();
+      await toast(page, '1 edit that was not saved is lost').waitFor();
+      await page.getByRole('tab', { name: 'orders' }).click();
+      expect(await sessionShown(page)).toBe(sessionId);
+    });
+
+    test('asks after the fourth crash in a minute, and exits with code 0 on Quit', async () => {
+      await crashAndReattach();
+      await crashAndReattach();
+      await minimizeWindow(session);
+      await killRenderer();
+      await answerMessageBox(session, 'Tab', 'space');
+      expect(await app.exited).toBe(0);
+    });
+  });
+});

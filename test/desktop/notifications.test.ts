@@ -1,0 +1,108 @@
+/** What the app shows outside its window: notifications, sleep inhibition, the log file and the report details. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { eventually, rowMenu, toast } from '../e2e/support/workbench.ts';
+import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
+import { describeWith, requireParts } from '../support/requirements.ts';
+import { createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
+import { callBackend } from './support/bridge.ts';
+import {
+  startMockServices,
+  startNotificationDaemon,
+  type MockServices,
+  type NotificationDaemon,
+} from './support/services.ts';
+import { DesktopSession } from './support/session.ts';
+import { expectWindowInFront, minimizeWindow, openConnection } from './support/window.ts';
+
+describeWith(['electron', 'desktop'], 'the app and the desktop around it', () => {
+  let servers: ServersHandle;
+  let session: DesktopSession;
+  let services: MockServices;
+  let notifications: NotificationDaemon;
+  let dataDirectory: string;
+  let app: DesktopApp;
+  let connectionId: string;
+
+  beforeAll(async () => {
+    [servers, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
+    [services, notifications] = await Promise.all([startMockServices(session), startNotificationDaemon(session)]);
+    dataDirectory = createDataDirectory(session, servers.connectString);
+    app = await launchApp(session, { dataDirectory });
+    await openConnection(app.page);
+    connectionId = (await callBackend(app.page, 'connections.list', {}))[0]!.connectionId;
+  });
+  afterAll(() => Promise.all([session?.stop(), servers?.stopAll()]));
+
+  async function runCommand(name: string): Promise<void> {
+    await expectWindowInFront(session);
+    await session.pressKeys('ctrl+shift+p');
+    await app.page.getByRole('dialog').waitFor();
+    await session.typeText(name);
+    await app.page.getByRole('option', { name, selected: true }).waitFor();
+    await session.pressKeys('Return');
+    await app.page.getByRole('dialog').waitFor({ state: 'detached' });
+  }
+
+  test('"Show the log file" shows zooscope.log in the file manager', async () => {
+    const log = join(dataDirectory, 'logs/zooscope.log');
+    await runCommand('Show the log file');
+    await eventually(() =>
+      expect(services.eventsOf('FileManager1.ShowItems')[0]?.[0]).toEqual([pathToFileURL(log).href]),
+    );
+    expect(readFileSync(log, 'utf8')).toMatch(/Zooscope \S+ starts/);
+  });
+
+  test('"Copy details for a report" puts three lines of versions on the system clipboard', async () => {
+    await runCommand('Copy details for a report');
+    await toast(app.page, 'Copied').waitFor();
+    const lines = (await session.run('xclip', ['-out', '-selection', 'clipboard'])).split('\n');
+    expect(lines).toEqual([
+      expect.stringMatching(/^Zooscope \d/),
+      expect.stringContaining(`Electron ${requireParts('electron').electron.version}, Chromium `),
+      expect.stringMatching(/^linux /),
+    ]);
+  });
+
+  test('a long job inhibits sleep, and a click on its notification restores the window and shows the job', async () => {
+    const { page } = app;
+    // At one znode per second, the export takes longer than the 10 seconds below which no notification is sent.
+    for (let index = 0; index < 12; index++) {
+      const znode = { path: `/slow/n${index}`, kind: 'persistent', data: null, acl: null, ttlMs: null } as const;
+      await callBackend(page, 'node.create', { connectionId, ...znode, parents: true });
+    }
+    await rowMenu(page, '/slow', 'Export…');
+    const dialog = page.getByRole('dialog', { name: /^Export / });
+    await eventually(async () => expect(await dialog.getByLabel('File on this machine').inputValue()).not.toBe(''));
+    await dialog.getByLabel('Nodes per second at most').fill('1');
+    await dialog.getByRole('button', { name: 'Export', exact: true }).click();
+    await eventually(() => expect(services.eventsOf('PowerManagement.Inhibit')).toHaveLength(1));
+    const job = page.getByRole('region', { name: 'Export', exact: true });
+    await job.waitFor();
+    await page.getByRole('button', { name: 'Start page' }).click();
+    await job.waitFor({ state: 'hidden' });
+    await minimizeWindow(session);
+    expect(services.eventsOf('PowerManagement.UnInhibit')).toEqual([]);
+
+    expect(await notifications.click('Job done')).toBe('/slow');
+    await expectWindowInFront(session);
+    await job.getByText('done', { exact: true }).waitFor();
+    await eventually(() => expect(services.eventsOf('PowerManagement.UnInhibit')).toHaveLength(1));
+  });
+
+  test('a click on the notification of an alarm restores the window and shows Health', async () => {
+    await minimizeWindow(session);
+    await callBackend(app.page, 'monitoring.saveRules', { connectionId, rules: 'in /zookeeper at least 3 for 0 s' });
+    // Without these requests, the next sample would be taken only after a minute.
+    await eventually(async () => {
+      await callBackend(app.page, 'cluster.status', { connectionId });
+      expect((await callBackend(app.page, 'monitoring.state', { connectionId })).alarms).toHaveLength(1);
+    }, 90_000);
+    expect(await notifications.click('orders')).toContain('/zookeeper');
+    await expectWindowInFront(session);
+    await app.page.getByRole('region', { name: 'Health', exact: true }).waitFor();
+  });
+});

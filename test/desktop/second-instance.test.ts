@@ -1,0 +1,113 @@
+/** What reaches the running app from outside: a second launch, links, files and drops. */
+
+import { copyFileSync, existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { eventually, row, toast } from '../e2e/support/workbench.ts';
+import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
+import { describeWith } from '../support/requirements.ts';
+import { createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
+import { dropFile } from './support/services.ts';
+import { DesktopSession } from './support/session.ts';
+import { expectWindowInFront, findAppWindow, minimizeWindow, runSecondInstance } from './support/window.ts';
+
+const EXPORT = join(import.meta.dirname, '../vectors/stored/55e0064/samples.jsonl');
+
+describeWith(['electron', 'desktop'], 'links, files and a second launch', () => {
+  let servers: ServersHandle;
+  let session: DesktopSession;
+  let dataDirectory: string;
+  let app: DesktopApp;
+
+  function copyExport(name: string): string {
+    copyFileSync(EXPORT, join(session.home, name));
+    session.giveToUser(join(session.home, name));
+    return join(session.home, name);
+  }
+  const launchAgain = (...args: string[]): Promise<void> => runSecondInstance(session, { dataDirectory, args });
+  const waitForTab = (name: string): Promise<void> => app.page.getByRole('tab', { name, selected: true }).waitFor();
+
+  async function expectNewConnection(path: string): Promise<void> {
+    const field = app.page.getByRole('dialog', { name: 'New connection' }).getByLabel('Servers', { exact: true });
+    await eventually(async () => expect(await field.inputValue()).toBe(servers.connectString + path));
+    await expectWindowInFront(session);
+  }
+
+  beforeAll(async () => {
+    [servers, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
+    dataDirectory = createDataDirectory(session, servers.connectString);
+    const args = [`zk://${servers.connectString}/first`, pathToFileURL(copyExport('of today.jsonl')).href];
+    app = await launchApp(session, { dataDirectory, args });
+  });
+  afterAll(() => Promise.all([session?.stop(), servers?.stopAll()]));
+
+  test('a link at the start fills in a new connection without connecting, and a file opens after that', async () => {
+    await expectNewConnection('/first');
+    expect(await app.page.getByRole('tab', { includeHidden: true }).count()).toBe(0);
+    await session.pressKeys('Escape');
+    await waitForTab('of today.jsonl');
+    await row(app.page, '/a').waitFor();
+    expect(await app.page.getByRole('tab', { name: 'orders' }).count()).toBe(0);
+  });
+
+  test('a second launch restores a minimized window, and opens no other', async () => {
+    await minimizeWindow(session);
+    await launchAgain();
+    await expectWindowInFront(session);
+    expect(await session.listWindows()).toHaveLength(1);
+  });
+
+  test('a link restores a minimized window, which stays maximized', async () => {
+    const id = await findAppWindow(session);
+    const setMaximized = async (maximized: boolean): Promise<void> => {
+      await session.run('wmctrl', [
+        '-i',
+        '-r',
+        id,
+        '-b',
+        `${maximized ? 'add' : 'remove'},maximized_vert,maximized_horz`,
+      ]);
+      await eventually(async () => expect(await session.readWindowState(id)).toMatchObject({ maximized }));
+    };
+    await setMaximized(true);
+    await minimizeWindow(session);
+    await launchAgain(`zk://${servers.connectString}/second`);
+    await expectNewConnection('/second');
+    await session.pressKeys('Escape');
+    await app.page.getByRole('dialog').waitFor({ state: 'detached' });
+    expect(await session.readWindowState(id)).toMatchObject({ maximized: true });
+    await setMaximized(false);
+  });
+
+  test('a second launch opens a relative file name, and reports an invalid link and a missing file', async () => {
+    copyExport('订单 1.jsonl');
+    await launchAgain('订单 1.jsonl', 'zk://nobody', 'missing.jsonl');
+    await toast(app.page, 'This link names no ZooKeeper servers: zk://nobody').waitFor();
+    await app.page.getByRole('dialog', { name: 'Open an export' }).getByText('missing.jsonl').first().waitFor();
+    await session.pressKeys('Escape');
+    await waitForTab('订单 1.jsonl');
+  });
+
+  test('an export that is dragged from another program opens as a tab', async () => {
+    await app.page.evaluate(() => addEventListener('dragover', () => (document.body.dataset['dragged'] = 'yes')));
+    const isOverPage = (): Promise<boolean> => app.page.evaluate(() => document.body.dataset['dragged'] === 'yes');
+    await dropFile(session, copyExport('dropped 导出.jsonl'), { x: 900, y: 600 }, isOverPage);
+    await waitForTab('dropped 导出.jsonl');
+  });
+
+  test('a file that is given while the first instance is still starting is not lost', async () => {
+    await app.stop();
+    dataDirectory = createDataDirectory(session, servers.connectString);
+    // The app reads this file just before it creates its window. As a named pipe, it holds the start at that point.
+    const windowState = join(dataDirectory, 'window.json');
+    await session.run('mkfifo', [windowState]);
+    const launching = launchApp(session, { dataDirectory });
+    const log = join(dataDirectory, 'logs/zooscope.log');
+    await eventually(() => expect(existsSync(log) && readFileSync(log, 'utf8')).toContain('starts'), 60_000);
+    await launchAgain(copyExport('early.jsonl'));
+    await session.run('sh', ['-c', 'echo null > "$0"', windowState]);
+    app = await launching;
+    await waitForTab('early.jsonl');
+  });
+});

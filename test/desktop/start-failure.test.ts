@@ -1,0 +1,59 @@
+/** How the app exits in real Electron when it cannot start. */
+
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { DESKTOP_FAILED } from '../../src/hosts/exit-codes.ts';
+import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
+import { describeWith } from '../support/requirements.ts';
+import { createDataDirectory, spawnApp, stageApp, type LaunchOptions } from './support/app.ts';
+import { DesktopSession } from './support/session.ts';
+import { answerMessageBox } from './support/window.ts';
+
+describeWith(['electron', 'desktop'], 'a start that fails', () => {
+  let servers: ServersHandle;
+  let session: DesktopSession;
+
+  beforeAll(async () => {
+    [servers, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
+  });
+  afterAll(() => Promise.all([session?.stop(), servers?.stopAll()]));
+
+  async function runApp(options: LaunchOptions): Promise<{ code: unknown; stderr: string }> {
+    const child = spawnApp(session, options);
+    let stderr = '';
+    child.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text));
+    const [code] = (await once(child, 'close')) as unknown[];
+    return { code, stderr };
+  }
+
+  test('shows an error box and exits with code 1 if `zooscope serve` uses the data directory', async () => {
+    const [electron = '', appDirectory = ''] = stageApp();
+    const dataDirectory = createDataDirectory(session, servers.connectString);
+    const serve = session.spawn(electron, [join(appDirectory, 'bin/zooscope.js'), 'serve', '--port', '0'], {
+      env: { ELECTRON_RUN_AS_NODE: '1', ZOOSCOPE_HOME: dataDirectory },
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    await once(serve.stdout!, 'data');
+    const exited = runApp({ dataDirectory });
+    await answerMessageBox(session, 'Escape');
+    expect(await exited).toEqual({ code: 1, stderr: expect.stringContaining('Zooscope is already running') });
+  });
+
+  test('exits with its own code if the page cannot be loaded, so that the launcher can use a browser', async () => {
+    const [electron = '', appDirectory = ''] = stageApp();
+    const damaged = `${appDirectory}-damaged`;
+    execFileSync('cp', ['-alT', appDirectory, damaged]);
+    const index = join(damaged, 'out/renderer/index.html');
+    // The file is a hard link to the real build, so it must be replaced and not modified.
+    rmSync(index);
+    writeFileSync(index, '', { mode: 0 });
+    const dataDirectory = createDataDirectory(session, servers.connectString);
+    expect(await runApp({ dataDirectory, command: [electron, damaged] })).toEqual({
+      code: DESKTOP_FAILED,
+      stderr: expect.stringContaining('the window could not be shown'),
+    });
+  });
+});
