@@ -7,6 +7,7 @@ import { accepts } from '../../src/platform/processes/node-processes.ts';
 import { createApi, type Api } from '../../src/view/api/api-client.ts';
 import { webSocketLink } from '../../src/view/api/websocket-link.ts';
 import { addressIn } from '../e2e/hosts-support.ts';
+import { closePages, openPage, shot } from '../e2e/support/browser.ts';
 import { labOptions } from '../support/lab-options.ts';
 import { freePort } from '../support/ports.ts';
 import { describeWith } from '../support/requirements.ts';
@@ -55,6 +56,29 @@ describeWith(['wine'], 'child processes on Node for Windows', () => {
     expect(found).toMatchObject({ state: 'running', servers: [{ pid: kept.servers[0]!.pid }] });
     expect(await api.call('lab.stop', { labId: kept.labId })).toMatchObject({ state: 'stopped', failure: null });
     expect(await isListening(kept)).toBe(false);
+  });
+
+  describeWith(['chromium'], 'in a browser', () => {
+    test('the lab runs three servers, and offers Kill but not Pause', async () => {
+      const args = [WINDOWS_NODE, WINDOWS_LAUNCHER, 'serve', '--port', String(await freePort())];
+      const app = wine.start(args, { env: { ZOOSCOPE_HOME: `${WINDOWS_WORK}\\first start` } });
+      onTestFinished(async () => {
+        await closePages();
+        await app.kill();
+      });
+      const { page } = await openPage(
+        await until('the app prints its address', () => addressIn(app.stdout()), WITHIN_MS),
+      );
+      page.setDefaultTimeout(WITHIN_MS);
+      for (const name of ['Learn how it works', 'Open the lab'])
+        await page.getByRole('button', { name, exact: true }).click();
+      await page.getByRole('heading', { name: '3 of 3 servers serve' }).waitFor();
+      await shot(page, 'windows-lab');
+      const card = page.getByRole('group', { name: 'Server 1' });
+      expect(await card.getByRole('button', { name: 'Pause' }).count()).toBe(0);
+      await card.getByRole('button', { name: 'Kill' }).click();
+      await page.getByRole('heading', { name: '2 of 3 servers serve' }).waitFor();
+    });
   });
 
   test('a lab script starts a batch file from PATH with its exact arguments, and cannot pause', async () => {

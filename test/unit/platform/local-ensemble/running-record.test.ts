@@ -21,7 +21,8 @@ let configFile: string;
 const children: ChildProcess[] = [];
 
 beforeEach(() => {
-  folder = temporaryDirectory();
+  // In the C locale, ps escapes such a name.
+  folder = temporaryDirectory('zooscope-张三-');
   configFile = join(folder, 'server-1', 'zoo.cfg');
   mkdirSync(join(folder, 'server-1'));
 });

@@ -1,9 +1,10 @@
 /** The journal on logs in memory: what survives a crash at any write, what is forgotten first, and its undo by versions. */
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { seededRandom } from '../../../../src/base/random.ts';
 import { silentLogger } from '../../../../src/base/logger.ts';
 import type { HistoryOperation } from '../../../../src/contract/history.ts';
+import { UsageError } from '../../../../src/model/errors.ts';
 import { nodeTransferTools } from '../../../../src/platform/transfer/tools.ts';
 import { entryLine, parseEntry, type KeptImage } from '../../../../src/services/history/entry.ts';
 import { Journal } from '../../../../src/services/history/journal.ts';
@@ -237,3 +238,15 @@ test.each([1, 2, 3])(
     }
   },
 );
+
+test('a write succeeds when the index cannot be compacted', async () => {
+  const folder = memoryLogs();
+  await folder.log('index.log').append(Array.from({ length: 1_001 }, () => '{"forget":[]}'));
+  const replace = vi.fn(() => Promise.reject(new UsageError('FileFailed', 'the file is in use')));
+  const { journal } = journalOn({ ...folder, log: (name) => Object.assign(folder.log(name), { replace }) });
+  const operation = await journal.begin(facts);
+  await operation.keep([imageOf('/a')]);
+  await operation.end();
+  expect(replace).toHaveBeenCalledOnce();
+  expect(await journalOn(folder).journal.operations()).toMatchObject([{ state: 'done', nodes: 1 }]);
+});
