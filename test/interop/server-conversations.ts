@@ -2,6 +2,7 @@
 
 import { apacheHas } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
+import { advisoryConversations } from './server-advisory-conversations.ts';
 import { randomConversation } from './server-random-talk.ts';
 import { sessionConversation } from './server-session-talk.ts';
 import { ask, open, type Conversation, type Room, type Talker } from './server-conversation.ts';
@@ -581,7 +582,7 @@ const lastConversation: Conversation = {
 /** With ZOOSCOPE_SEEDS, only the random conversations run. */
 export const chosenConversations =
   process.env['ZOOSCOPE_SEEDS'] === undefined
-    ? [...conversations, ...randomConversations, lastConversation]
+    ? [...conversations, ...advisoryConversations, ...randomConversations, lastConversation]
     : randomConversations;
 
 /** Holds all conversations in one room, one after the other. */

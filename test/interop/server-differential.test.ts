@@ -11,8 +11,10 @@ import { describeWith } from '../support/requirements.ts';
 import { Room } from './server-conversation.ts';
 import { chosenConversations, holdAll, TICK_MS } from './server-conversations.ts';
 
-/** Debian's 3.8.0 has the later rule for watch events, but not the one for exists. */
-const asApache = [`-Dzookeeper.zooscope.existsNeedsRead=${apacheHas('existsNeedsRead')}`];
+/** Debian's 3.8.0 checks READ for live watch events, but not for exists or for replayed events. */
+const asApache = (['existsNeedsRead', 'replayedEventsNeedRead'] as const).map(
+  (change) => `-Dzookeeper.zooscope.${change}=${apacheHas(change)}`,
+);
 
 describeWith(['java', 'zookeeper'], 'conversations with Apache ZooKeeper and with the embedded server', () => {
   let running: ServersHandle[] = [];

@@ -10,6 +10,12 @@ const CHANGES = {
   zxidInEvents: { since: ['3.9.0'], by: 'WatchedEvent' },
   /** exists asks for READ. */
   existsNeedsRead: { since: ['3.8.4', '3.9.2'], by: 'FinalRequestProcessor' },
+  /** The events that setWatches replays require READ (CVE-2026-59739). Ours checks this too. */
+  replayedEventsNeedRead: { since: ['3.8.7', '3.9.6'], by: 'DataTree' },
+  /** Malformed quota znodes are rejected (CVE-2026-100300). Ours rejects them too. */
+  validatesQuotas: { since: ['3.8.8', '3.9.7'], by: 'PrepRequestProcessor' },
+  /** A multiRead has limits (CVE-2026-100302). Ours has them too. */
+  multiReadLimits: { since: ['3.8.8', '3.9.7'], by: 'FinalRequestProcessor' },
   /** A create2 within a multi is answered with the stat, and flags that there are not spoil the whole multi. */
   create2InMulti: { since: ['3.8.2', '3.9.0'], by: 'MultiOperationRecord' },
   /** A connection may watch one path in several ways; removing and checking knows them apart. */

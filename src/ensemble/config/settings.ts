@@ -63,6 +63,12 @@ export interface Settings {
   readonly existsNeedsRead: boolean;
   /** Watch events go only to those who may READ, as since 3.8.4 (zooscope.eventsNeedRead). */
   readonly eventsNeedRead: boolean;
+  /** The events that setWatches replays also require READ (3.8.7, 3.9.6 and later). */
+  readonly replayedEventsNeedRead: boolean;
+  /** The maximum number of operations in a multiRead; 0 or less means no limit. */
+  readonly multiReadMaxOps: number;
+  /** The maximum size of the data and child names in a multiRead's response; 0 or less means no limit. */
+  readonly multiReadMaxResponseBytes: number;
 }
 
 const KIB = 1024;
@@ -117,6 +123,9 @@ export function readSettings(properties: Properties): Settings {
     audit: wantsAudit(properties),
     existsNeedsRead: flag('zooscope.existsNeedsRead'),
     eventsNeedRead: flag('zooscope.eventsNeedRead'),
+    replayedEventsNeedRead: flag('zooscope.replayedEventsNeedRead'),
+    multiReadMaxOps: whole('multiRead.maxOps'),
+    multiReadMaxResponseBytes: whole('multiRead.maxResponseBytes'),
   };
 }
 

@@ -4,12 +4,13 @@
  */
 
 import { NONE, type NodeId, type NodeRecords } from './node-records.ts';
-import { countedPath, limitedPath, movedQuota, quotaStats, statsPath } from '../../model/quota-nodes.ts';
+import { countedPath, limitedPath, movedQuota, QUOTA_ROOT, quotaStats, statsPath } from '../../model/quota-nodes.ts';
 import { QuotaPaths } from './quota-paths.ts';
 
 export interface QuotaNodes {
   readonly store: NodeRecords;
   find(path: string): NodeId;
+  pathOf(id: NodeId): string;
 }
 
 export class QuotaKeeper {
@@ -53,23 +54,19 @@ export class QuotaKeeper {
   /** Finds every limits node and counts anew, after a snapshot was loaded. */
   findAll(): void {
     this.#paths.clear();
-    this.#search(this.#nodes.find('/zookeeper/quota'), '/zookeeper/quota');
+    const { store } = this.#nodes;
+    const top = this.#nodes.find(QUOTA_ROOT);
+    // Clients control the depth, so recursion could overflow the stack at every start (compare CVE-2026-115448).
+    for (let id = top; id !== NONE; id = store.nextBelow(id, top)) {
+      const limited = store.firstChild(id) === NONE ? limitedPath(this.#nodes.pathOf(id)) : null;
+      if (limited === null) continue;
+      this.#recount(limited);
+      this.#paths.add(limited);
+    }
   }
 
   clear(): void {
     this.#paths.clear();
-  }
-
-  #search(id: NodeId, path: string): void {
-    const { store } = this.#nodes;
-    const limited = limitedPath(path);
-    if (limited !== null && store.firstChild(id) === NONE) {
-      this.#recount(limited);
-      this.#paths.add(limited);
-    }
-    for (let child = store.firstChild(id); child !== NONE; child = store.nextSibling(child)) {
-      this.#search(child, `${path}/${store.name(child)}`);
-    }
   }
 
   #recount(path: string): void {

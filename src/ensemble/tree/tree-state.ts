@@ -167,7 +167,7 @@ export class TreeState {
     if (id === NONE) return ErrorCode.NoNode;
     const acl = this.acl(id);
     // Only in a replay: the fuzzy snapshot has a later node of this name, whose children came after this deletion.
-    while (store.firstChild(id) !== NONE) this.delete(this.pathOf(store.firstChild(id)), { ...moment, changes: null });
+    if (store.firstChild(id) !== NONE) this.#deleteDescendants(id, { ...moment, changes: null });
     path.set(nodePath);
     const before = this.#digestOf(id, path.length);
     if (before !== UNDIGESTED) this.digest.move(before, 0);
@@ -242,6 +242,14 @@ export class TreeState {
     this.digest.clear();
     this.acls.clear();
     this.#dataBytes = 0;
+  }
+
+  /** Deletes children before their parents, without recursion, because clients control the depth. */
+  #deleteDescendants(top: NodeId, moment: Moment): void {
+    const store = this.#store;
+    const descendants: NodeId[] = [];
+    for (let id = store.firstChild(top); id !== NONE; id = store.nextBelow(id, top)) descendants.push(id);
+    for (const id of descendants.reverse()) this.delete(this.pathOf(id), moment);
   }
 
   /** Adds the node whose path is `this.path` below a parent. */

@@ -35,7 +35,7 @@ export interface WatchLists {
 
 /** What `reset` must know of a node; a TreeReader fits. */
 export interface WatchedNodes {
-  stat(path: string): { readonly mzxid: bigint; readonly pzxid: bigint } | undefined;
+  summary(path: string): { readonly mzxid: bigint; readonly pzxid: bigint; readonly acl: readonly Acl[] } | undefined;
 }
 
 export interface WatchSummary {
@@ -141,29 +141,31 @@ export class WatchManagers {
 
   /**
    * setWatches: registers what a client had before, and tells it at once of what changed while it was away
-   * (DataTree.setWatches). These events come before the reply, and none of them is filtered by ACL.
+   * (DataTree.setWatches). These events come before the reply. Each carries the znode's current ACL (CVE-2026-59739),
+   * except NodeDeleted: a znode that does not exist has none.
    *
    * @param relativeZxid the last transaction the client knows of
    */
   reset(connection: ConnectionKey, relativeZxid: bigint, lists: WatchLists, nodes: WatchedNodes): WatchNotice[] {
     const out: WatchNotice[] = [];
-    const tell = (type: EventType, path: string): void => {
-      out.push({ connection, type, path, zxid: NO_ZXID, acl: null });
+    const emit = (type: EventType, path: string, acl: readonly Acl[] | null): void => {
+      out.push({ connection, type, path, zxid: NO_ZXID, acl });
     };
     for (const path of lists.dataWatches) {
-      const stat = nodes.stat(path);
-      if (stat === undefined) tell(EventType.NodeDeleted, path);
-      else if (stat.mzxid > relativeZxid) tell(EventType.NodeDataChanged, path);
+      const node = nodes.summary(path);
+      if (node === undefined) emit(EventType.NodeDeleted, path, null);
+      else if (node.mzxid > relativeZxid) emit(EventType.NodeDataChanged, path, node.acl);
       else this.add(connection, path, 'data');
     }
     for (const path of lists.existWatches) {
-      if (nodes.stat(path) !== undefined) tell(EventType.NodeCreated, path);
+      const node = nodes.summary(path);
+      if (node !== undefined) emit(EventType.NodeCreated, path, node.acl);
       else this.add(connection, path, 'exist');
     }
     for (const path of lists.childWatches) {
-      const stat = nodes.stat(path);
-      if (stat === undefined) tell(EventType.NodeDeleted, path);
-      else if (stat.pzxid > relativeZxid) tell(EventType.NodeChildrenChanged, path);
+      const node = nodes.summary(path);
+      if (node === undefined) emit(EventType.NodeDeleted, path, null);
+      else if (node.pzxid > relativeZxid) emit(EventType.NodeChildrenChanged, path, node.acl);
       else this.add(connection, path, 'child');
     }
     for (const path of lists.persistentWatches ?? []) this.add(connection, path, 'persistent');

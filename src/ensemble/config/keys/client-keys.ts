@@ -63,6 +63,12 @@ export const LIMITS: readonly KeyRow[] = [
   hexWhole('nio.sessionlessCnxnTimeout', '10000', 'ms that a connection may be without a session', { min: 1 }),
   hexWhole('largeRequestThreshold', '-1', 'bytes from which a request is large; -1: none is', { min: -1 }),
   hexWhole('largeRequestMaxBytes', '104857600', 'bytes of large requests at one time', { min: 1 }),
+  hexWhole('multiRead.maxOps', '1000', 'operations in one `multiRead`; 0 or less: no limit'),
+  hexWhole(
+    'multiRead.maxResponseBytes',
+    '67108864',
+    'bytes of data and child names in the response to one `multiRead`; 0 or less: no limit',
+  ),
   hexWhole('request_throttle_max_requests', '0', 'requests in the stages at one time; 0: no limit', { min: 0 }),
   hexWhole('request_throttle_stall_time', '100', 'ms', { min: 1 }),
   flag('request_throttle_drop_stale', 'true', ''),

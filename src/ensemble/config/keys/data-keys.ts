@@ -67,4 +67,9 @@ export const NODES: readonly KeyRow[] = [
   withoutEffect('maxInProcessingDeadWatchers', null, 'likewise'),
   flag('zooscope.existsNeedsRead', 'true', 'ours: `false` for `exists` without the right to read, as before 3.8.4'),
   flag('zooscope.eventsNeedRead', 'true', 'ours: `false` for watch events without the right to read, as before 3.8.4'),
+  flag(
+    'zooscope.replayedEventsNeedRead',
+    'true',
+    'ours: `false` skips the READ check for the events that are replayed after a reconnect, as before 3.8.7 and 3.9.6',
+  ),
 ];

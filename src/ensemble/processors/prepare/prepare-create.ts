@@ -22,6 +22,7 @@ import { Op } from '../request.ts';
 import { checkAccess, checkPath, checkSession, fixedAcl, rawParent, type PrepareContext } from './prepare-context.ts';
 import { draftOf } from './outstanding-changes.ts';
 import { checkQuota } from './quota-check.ts';
+import { validateQuotaNode } from './quota-validation.ts';
 import { refuse } from '../refusal.ts';
 
 export interface CreateArguments {
@@ -49,6 +50,7 @@ export function prepareCreate(context: PrepareContext, type: number, wanted: Cre
   if (ownerKind(parent.ephemeralOwner, context.options.extendedTypes) === 'session') {
     refuse(ErrorCode.NoChildrenForEphemerals);
   }
+  validateQuotaNode(path, wanted.data);
   checkQuota(context, path, wanted.data?.length ?? 0, 1);
 
   const { data } = wanted;

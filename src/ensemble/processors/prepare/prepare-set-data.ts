@@ -6,6 +6,7 @@ import type { TxnBody } from '../../txn/transaction.ts';
 import { checkAccess, checkPath, checkSession, nextVersion, type PrepareContext } from './prepare-context.ts';
 import { draftOf } from './outstanding-changes.ts';
 import { checkQuota } from './quota-check.ts';
+import { validateQuotaNode } from './quota-validation.ts';
 
 /** @throws KeeperError what the client is told */
 export function prepareSetData(context: PrepareContext, wanted: SetDataRequest): TxnBody {
@@ -14,6 +15,7 @@ export function prepareSetData(context: PrepareContext, wanted: SetDataRequest):
   checkPath(path);
   const node = context.outstanding.get(path);
   checkAccess(context, node.acl, permsOf(setData));
+  validateQuotaNode(path, data);
   checkQuota(context, path, (data?.length ?? 0) - node.dataBytes, 0);
   const version = nextVersion(node.version, wanted.version);
   const { outstanding, zxid, timeMs } = context;

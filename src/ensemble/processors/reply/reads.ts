@@ -100,7 +100,7 @@ export const NODE_READERS: readonly (readonly [number, Reader])[] = [
   // Of a server that stands alone: all it has is as new as it gets. The path, which may be null, is only echoed.
   [Op.sync, (_tools, { request }) => answer(nullableUstring, bodyOf(nullableUstring, request))],
   // Each part succeeds or fails for itself; no watch is left.
-  reader(multiRead, (tools, ops, { request }) => ops.map((op) => readPart(tools, op, request.identities))),
+  reader(multiRead, (tools, ops, { request }) => readMany(tools, ops, request.identities)),
 ];
 
 /** Whoever may not change an ACL does not get to see the password hashes in it. */
@@ -119,6 +119,30 @@ function readEphemerals(tools: ReplyTools, { request }: Asked): Answer {
 }
 
 const PARTS = { [Op.getData]: permsOf(getData), [Op.getChildren]: permsOf(getChildren) };
+
+/**
+ * Reads within the limits of 3.9.7. Without them, a small request that names a large znode many times would exhaust the
+ * server's memory (CVE-2026-100302).
+ *
+ * @throws KeeperError BadArguments if the request or its response exceeds a limit
+ */
+function readMany(tools: ReplyTools, ops: readonly MultiReadOp[], identities: readonly Id[]): MultiResult[] {
+  const { multiReadMaxOps: maxOps, multiReadMaxResponseBytes: maxBytes } = tools.options;
+  if (maxOps > 0 && ops.length > maxOps) refuse(ErrorCode.BadArguments);
+  let bytes = 0;
+  return ops.map((op) => {
+    const result = readPart(tools, op, identities);
+    bytes += measureResult(result);
+    if (maxBytes > 0 && bytes > maxBytes) refuse(ErrorCode.BadArguments);
+    return result;
+  });
+}
+
+/** Counts as Apache's server does: the data, or each child name with its 4-byte length. */
+function measureResult(result: MultiResult): number {
+  if (result.type === Op.getData) return result.data?.length ?? 0;
+  return result.type === Op.getChildren ? result.children.reduce((sum, name) => sum + 4 + name.length, 0) : 0;
+}
 
 function readPart(tools: ReplyTools, op: MultiReadOp, identities: readonly Id[]): MultiResult {
   const { path } = op.request;

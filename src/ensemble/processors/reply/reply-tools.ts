@@ -16,6 +16,12 @@ export interface ReplyOptions {
   readonly existsNeedsRead: boolean;
   /** Watch events go only to those who may READ (3.8.4 and later). */
   readonly eventsNeedRead: boolean;
+  /** The events that setWatches replays also require READ (3.8.7, 3.9.6 and later). */
+  readonly replayedEventsNeedRead: boolean;
+  /** The maximum number of operations in a multiRead; 0 or less means no limit. */
+  readonly multiReadMaxOps: number;
+  /** The maximum size of the data and child names in a multiRead's response; 0 or less means no limit. */
+  readonly multiReadMaxResponseBytes: number;
 }
 
 export interface ReplyTools {

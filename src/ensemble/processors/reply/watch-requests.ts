@@ -30,7 +30,8 @@ function demandFound(found: boolean): void {
 
 /** What was missed is sent before the answer. */
 function setAgain(tools: ReplyTools, lists: SetWatchesRequest | SetWatches2Request, { connection }: Asked): void {
-  tools.notify(tools.watches.reset(connection, lists.relativeZxid, lists, tools.tree));
+  const events = tools.watches.reset(connection, lists.relativeZxid, lists, tools.tree);
+  tools.notify(tools.options.replayedEventsNeedRead ? events : events.map((event) => ({ ...event, acl: null })));
 }
 
 export const WATCH_READERS: readonly (readonly [number, Reader])[] = [

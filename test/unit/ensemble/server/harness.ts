@@ -2,7 +2,7 @@
 
 import type { Clock } from '../../../../src/base/clock.ts';
 import { seededRandom } from '../../../../src/base/random.ts';
-import { silentLogger } from '../../../../src/base/logger.ts';
+import { silentLogger, type Logger } from '../../../../src/base/logger.ts';
 import { parseZooCfg } from '../../../../src/ensemble/config/zoo-cfg.ts';
 import type { HttpHandler } from '../../../../src/ensemble/admin/http/http-exchange.ts';
 import type { ClientSocket, SocketHandler } from '../../../../src/ensemble/clients/listener.ts';
@@ -144,6 +144,7 @@ export interface HarnessOptions {
   /** zoo.cfg keys over a tickTime of 1000. */
   readonly config?: Readonly<Record<string, string>>;
   readonly disk?: MemoryDisk;
+  readonly logger?: Logger;
 }
 
 export class Harness {
@@ -190,7 +191,7 @@ export class Harness {
       {
         clock,
         random: seededRandom(1),
-        logger: silentLogger,
+        logger: options.logger ?? silentLogger,
         digests: nodeDigests,
         gzip: nodeGzip,
         snapshots: disk,

@@ -140,10 +140,10 @@ describe('one change', () => {
 
 describe('after a reconnect', () => {
   const nodes = new Map([
-    ['/old', { mzxid: 5n, pzxid: 5n }],
-    ['/new', { mzxid: 15n, pzxid: 15n }],
+    ['/old', { mzxid: 5n, pzxid: 5n, acl: OPEN_ACL }],
+    ['/new', { mzxid: 15n, pzxid: 15n, acl: READ_ACL }],
   ]);
-  const view = { stat: (path: string) => nodes.get(path) };
+  const view = { summary: (path: string) => nodes.get(path) };
 
   test('what was missed is told at once, the rest is registered', () => {
     const tables = new WatchManagers();
@@ -164,7 +164,8 @@ describe('after a reconnect', () => {
       '1 NodeChildrenChanged /new',
       '1 NodeDeleted /gone',
     ]);
-    expect(events.every(({ zxid, acl }) => zxid === -1n && acl === null)).toBe(true);
+    expect(events.every(({ zxid }) => zxid === -1n)).toBe(true);
+    expect(events.map(({ acl }) => acl)).toEqual([READ_ACL, null, OPEN_ACL, READ_ACL, READ_ACL, null]);
     expect(all.map((path) => tables.check(1, path, 2))).toEqual([true, false, true]);
     expect(all.map((path) => tables.check(1, path, 1))).toEqual([true, false, false]);
     expect(all.map((path) => [tables.check(1, path, 4), tables.check(1, path, 5)]).flat()).toEqual(Array(6).fill(true));
