@@ -6,8 +6,7 @@
  */
 
 import { createReadStream } from 'node:fs';
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { WebSocketServer, type WebSocket } from 'ws';
@@ -17,6 +16,7 @@ import { SECURITY_HEADERS } from '../security-headers.ts';
 import { listStaticFiles, type StaticFile, type StaticFiles } from '../static-files.ts';
 import { serveView, type OpenDoor } from '../view-session.ts';
 import { UsageError } from '../../model/errors.ts';
+import { listenExclusively } from '../../platform/network/listen-exclusively.ts';
 import { Access } from './access.ts';
 import { FileDesk } from './file-desk.ts';
 import { refusalPage } from './refusal-page.ts';
@@ -70,7 +70,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
     // A large file may take long to arrive.
     requestTimeout: 0,
   });
-  const port = await listen(server, options);
+  const port = await listenExclusively(server, { host: options.host, port: options.port });
   const access = new Access({ host: options.host, port });
   const sockets = new WebSocketServer({
     noServer: true,
@@ -135,16 +135,6 @@ async function sayGoodbye(clients: readonly WebSocket[]): Promise<void> {
   }, GOODBYE_MS);
   await Promise.all(ends);
   clearTimeout(timer);
-}
-
-function listen(server: Server, { host, port }: WebHostOptions): Promise<number> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen({ host, port }, () => {
-      server.off('error', reject);
-      resolve((server.address() as AddressInfo).port);
-    });
-  });
 }
 
 interface Site {

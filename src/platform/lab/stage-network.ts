@@ -3,13 +3,13 @@
  * Must hold: it listens on 127.0.0.1, and connects to nothing but the ports there that the stage names.
  */
 
-import { once } from 'node:events';
-import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
+import { connect, createServer, type Server, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { concatBytes } from '../../base/bytes.ts';
 import { seededRandom } from '../../base/random.ts';
 import type { ForwardedPort, Route, StageNetwork, StagePort } from '../../services/lab/stage-ports.ts';
 import { LOOPBACK } from '../local-ensemble/layout.ts';
+import { listenExclusively } from '../network/listen-exclusively.ts';
 import { faultyPipe } from './faulty-pipe.ts';
 import { socksReply, socksRequest } from './socks.ts';
 
@@ -57,14 +57,18 @@ export class NodeStageNetwork implements StageNetwork {
 
   close(): void {
     for (const server of this.#servers) server.close();
+    this.#servers.clear();
     for (const socket of this.#sockets.keys()) socket.destroy();
   }
 
   async #listen(accept: (socket: Socket) => void): Promise<StagePort> {
     const server = createServer({ noDelay: true }, (socket) => accept(this.#keep(socket)));
-    this.#servers.add(server.once('close', () => this.#servers.delete(server)));
-    await once(server.listen(0, LOOPBACK), 'listening');
-    return { port: (server.address() as AddressInfo).port, close: () => void server.close() };
+    this.#servers.add(server);
+    const port = await listenExclusively(server, { host: LOOPBACK, port: 0 });
+    // close() may have been called while the address was being probed.
+    if (!this.#servers.has(server)) server.close();
+    server.once('close', () => this.#servers.delete(server));
+    return { port, close: () => void server.close() };
   }
 
   #keep(socket: Socket): Socket {

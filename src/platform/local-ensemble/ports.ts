@@ -1,8 +1,8 @@
 /** Ports of local servers on 127.0.0.1: which are free, and which to choose. */
 
 import { randomInt } from 'node:crypto';
-import { createServer } from 'node:net';
 import { UsageError } from '../../model/errors.ts';
+import { checkCanListen } from '../network/listen-exclusively.ts';
 import { LOOPBACK, type ServerPlace } from './layout.ts';
 
 /** Below those that systems give to outgoing connections, so that they are still free at the next start. */
@@ -17,13 +17,10 @@ export async function isPortFree(port: number): Promise<boolean> {
 
 /** Why nobody could listen on it now, as it goes on after "port N is"; null when somebody could. */
 export function portTrouble(port: number): Promise<string | null> {
-  return new Promise((resolve) => {
-    const server = createServer();
-    server.once('error', ({ code }: NodeJS.ErrnoException) =>
-      resolve(code === 'EACCES' ? 'for the administrator alone' : 'taken'),
-    );
-    server.listen({ host: LOOPBACK, port, exclusive: true }, () => server.close(() => resolve(null)));
-  });
+  return checkCanListen({ host: LOOPBACK, port }).then(
+    () => null,
+    (error: unknown) => ((error as NodeJS.ErrnoException).code === 'EACCES' ? 'for the administrator alone' : 'taken'),
+  );
 }
 
 /**

@@ -7,7 +7,8 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { closeSync, openSync, readSync, fstatSync } from 'node:fs';
-import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import { connect, type Socket } from 'node:net';
+import { checkCanListen } from '../network/listen-exclusively.ts';
 
 const LOOPBACK = '127.0.0.1';
 const LISTEN_WITHIN_MS = 20_000;
@@ -211,14 +212,7 @@ export function accepts(port: number): Promise<boolean> {
 }
 
 function tryListen(port: number): Promise<number | null> {
-  return new Promise((resolve) => {
-    const server = createServer();
-    server.once('error', () => resolve(null));
-    server.listen({ host: LOOPBACK, port }, () => {
-      const { port: own } = server.address() as AddressInfo;
-      server.close(() => resolve(own));
-    });
-  });
+  return checkCanListen({ host: LOOPBACK, port }).catch(() => null);
 }
 
 /** The end of a log, whole lines where there are any; nothing when it cannot be read. */

@@ -5,6 +5,7 @@
 
 import { createServer, type Server, type Socket } from 'node:net';
 import type { NetworkEffect, NetworkInput } from '../../ensemble/replication/election/network.ts';
+import { listenExclusively } from '../network/listen-exclusively.ts';
 import { ListenError } from './node-listener.ts';
 import { callPeer } from './peer-socket.ts';
 import type { QuorumTls } from '../tls/quorum-tls.ts';
@@ -51,17 +52,12 @@ export class NodeElectionNetwork {
     this.#door = this.#tls?.door('the election port', admit) ?? null;
     const server = createServer({ noDelay: true }, this.#door?.take ?? admit);
     this.#server = server;
-    await new Promise<void>((resolve, reject) => {
-      server.once('error', (error: NodeJS.ErrnoException) => {
-        reject(
-          new ListenError(
-            `the election port ${host ?? ''}:${port} cannot be listened on: ${error.message}`,
-            error.code ?? 'unknown',
-          ),
-        );
-      });
-      server.listen({ port, ...(host === null ? {} : { host }) }, resolve);
+    await listenExclusively(server, { host, port }).catch((error: unknown) => {
+      const { message, code = 'unknown' } = error as NodeJS.ErrnoException;
+      throw new ListenError(`the election port ${host ?? ''}:${port} cannot be listened on: ${message}`, code);
     });
+    // close() may have been called while the address was being probed.
+    if (this.#closed) server.close();
   }
 
   /** Carries out effects in their order. */

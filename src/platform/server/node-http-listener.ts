@@ -8,6 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { HttpHandler, HttpRequest, HttpResponse, ListenHttp } from '../../ensemble/admin/http/http-exchange.ts';
+import { listenExclusively } from '../network/listen-exclusively.ts';
 import { ListenError } from './node-listener.ts';
 
 const HEADER_BYTES_MAX = 16 * 1024;
@@ -38,17 +39,11 @@ export const nodeListenHttp: ListenHttp = async ({ host, port, idleTimeoutMs }, 
   };
 };
 
-function listening(server: Server, host: string | null, port: number): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', (error: NodeJS.ErrnoException) => {
-      reject(
-        new ListenError(
-          `cannot listen on ${host ?? '0.0.0.0'}, port ${port}: ${error.code === 'EADDRINUSE' ? 'it is in use' : error.message}`,
-          error.code ?? 'unknown',
-        ),
-      );
-    });
-    server.listen({ port, ...(host === null ? {} : { host }) }, () => resolve());
+async function listening(server: Server, host: string | null, port: number): Promise<void> {
+  await listenExclusively(server, { host, port }).catch((error: unknown) => {
+    const { message, code = 'unknown' } = error as NodeJS.ErrnoException;
+    const reason = code === 'EADDRINUSE' ? 'it is in use' : message;
+    throw new ListenError(`cannot listen on ${host ?? '0.0.0.0'}, port ${port}: ${reason}`, code);
   });
 }
 

@@ -3,7 +3,7 @@
  * the system in one piece. Must hold: nothing reaches a handler after its onClose.
  */
 
-import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
+import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { errorMessage } from '../../base/thrown.ts';
 import type {
   ClientSocket,
@@ -14,6 +14,7 @@ import type {
   TlsListening,
   TlsPeer,
 } from '../../ensemble/clients/listener.ts';
+import { listenExclusively } from '../network/listen-exclusively.ts';
 import { withoutV4Prefix } from '../network/socket-address.ts';
 import { watchStores } from '../tls/store-watch.ts';
 import { loadSecureOptions } from '../tls/stores.ts';
@@ -53,7 +54,13 @@ export async function listenWith(
   onClose: () => void,
 ): Promise<Listener> {
   const server = createServer({ noDelay: true, pauseOnConnect: false }, take);
-  await listening(server, options);
+  const { host, backlog } = options;
+  try {
+    await listenExclusively(server, { host, port: options.port, ...(backlog < 0 ? {} : { backlog }) });
+  } catch (error) {
+    onClose();
+    throw explain(error as NodeJS.ErrnoException, host, options.port);
+  }
   const { address, port } = server.address() as AddressInfo;
   return {
     host: address,
@@ -87,13 +94,6 @@ async function openDoor(tls: TlsListening, admit: (socket: Socket, peer: TlsPeer
       door.close();
     },
   };
-}
-
-function listening(server: Server, { port, host, backlog }: ListenOptions): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', (error: NodeJS.ErrnoException) => reject(explain(error, host, port)));
-    server.listen({ port, ...(host === null ? {} : { host }), ...(backlog < 0 ? {} : { backlog }) }, () => resolve());
-  });
 }
 
 function explain(error: NodeJS.ErrnoException, host: string | null, port: number): ListenError {

@@ -1,8 +1,6 @@
 /** `zooscope watch`: reads the servers until it is ended, whatever becomes of them. */
 
-import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import type { Logger } from '../../../base/logger.ts';
 import type { HealthFinding } from '../../../contract/monitoring.ts';
 import { UsageError } from '../../../model/errors.ts';
@@ -11,6 +9,7 @@ import { metricsPage } from '../../../monitoring/exports/metrics-page.ts';
 import { findingOf, tagProduct, type Evidence } from '../../../monitoring/rules/breaches.ts';
 import { findingText, KEEPER_COMMANDS, WHITELIST } from '../../../monitoring/words/wording.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
+import { listenExclusively } from '../../../platform/network/listen-exclusively.ts';
 import { nodeMessenger, runWithInput } from '../../../platform/network/node-messenger.ts';
 import { Monitor } from '../../../services/monitoring/monitor.ts';
 import {
@@ -119,7 +118,7 @@ function blindSpots({ withoutFigures, alarms }: Monitor, { status }: Evidence): 
 }
 
 /** A scrape asks no server: it gets the last reading. @throws UsageError PortTaken */
-async function servePage(place: HostPort, monitor: Monitor, say: FollowParts['say']): Promise<Server> {
+export async function servePage(place: HostPort, monitor: Monitor, say: FollowParts['say']): Promise<Server> {
   const server = createServer(({ url = '' }, response) => {
     const { rules, last, alarms } = monitor;
     response.setHeader('content-type', 'text/plain; version=0.0.4; charset=utf-8');
@@ -127,14 +126,12 @@ async function servePage(place: HostPort, monitor: Monitor, say: FollowParts['sa
     else if (last === null) response.writeHead(503).end('The servers have not been read yet\n');
     else response.end(metricsPage(rules, last, alarms.firing));
   });
-  await once(server.listen(place.port, place.host), 'listening').catch((error: unknown) => {
+  const port = await listenExclusively(server, { host: place.host, port: place.port }).catch((error: unknown) => {
     throw new UsageError(
       'PortTaken',
       `cannot listen on ${formatAddress(place)} (${(error as NodeJS.ErrnoException).code}): give --listen another port or address`,
     );
   });
-  say(
-    `figures for Prometheus at http://${formatAddress({ ...place, port: (server.address() as AddressInfo).port })}/metrics`,
-  );
+  say(`figures for Prometheus at http://${formatAddress({ ...place, port })}/metrics`);
   return server;
 }

@@ -1,0 +1,133 @@
+/**
+ * Opens a TCP listener without taking connections away from another program.
+ *
+ * Linux refuses to bind an address that overlaps with an existing listener. macOS, the BSDs and Windows allow it: a new
+ * listener on 127.0.0.1:2181 silently receives the local clients of a server on *:2181. On those systems, we first try
+ * to connect to the address. The probe sends no data, and never leaves this machine.
+ */
+
+import { lookup } from 'node:dns/promises';
+import { BlockList, connect, createServer, isIP, type AddressInfo, type Server } from 'node:net';
+import { networkInterfaces } from 'node:os';
+
+export interface ListenAddress {
+  /** A name or an IP address; null means all addresses. */
+  readonly host: string | null;
+  /** 0 lets the system choose. */
+  readonly port: number;
+  readonly backlog?: number;
+}
+
+/** Has the code of the system's own error, so that callers handle both in the same way. */
+class AddressInUseError extends Error {
+  override readonly name = 'AddressInUseError';
+  readonly code = 'EADDRINUSE';
+}
+
+/** A local listener answers immediately, but Windows can take two seconds to refuse a connection. */
+const PROBE_TIMEOUT_MS = 250;
+const MAX_AUTOMATIC_PORT_ATTEMPTS = 10;
+
+/**
+ * Starts listening, unless another listener already accepts connections on the address.
+ *
+ * @returns the port
+ * @throws the system's error; its code is EADDRINUSE if the address is in use
+ */
+export async function listenExclusively(
+  server: Server,
+  address: ListenAddress,
+  platform: NodeJS.Platform = process.platform,
+): Promise<number> {
+  if (platform === 'linux') return bind(server, address);
+  // Resolve the name once, so that the probe and the listener use the same address.
+  const host = address.host === null || address.host === '' ? null : (await lookup(address.host)).address;
+  if (address.port !== 0) return probeAndBind(server, { ...address, host });
+  // The system's own choice can also be a port that another program uses on an overlapping address.
+  for (let attempt = 1; ; attempt++) {
+    const port = await bindAndClose((scratch) => bind(scratch, { host, port: 0 }));
+    try {
+      return await probeAndBind(server, { ...address, host, port });
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE' || attempt === MAX_AUTOMATIC_PORT_ATTEMPTS)
+        throw error;
+    }
+  }
+}
+
+/**
+ * Checks that a server could listen on the address now, and leaves it free.
+ *
+ * @returns the port
+ * @throws as `listenExclusively` does
+ */
+export function checkCanListen(address: ListenAddress): Promise<number> {
+  return bindAndClose((scratch) => listenExclusively(scratch, address));
+}
+
+async function bindAndClose(listen: (scratch: Server) => Promise<number>): Promise<number> {
+  // An accepted connection would delay close() for as long as it stays open.
+  const scratch = createServer((socket) => socket.destroy());
+  const port = await listen(scratch);
+  await new Promise((resolve) => scratch.close(resolve));
+  return port;
+}
+
+async function probeAndBind(server: Server, address: ListenAddress): Promise<number> {
+  const { host, port } = address;
+  const accepted = await Promise.all(findProbeTargets(host).map((target) => acceptsConnections(target, port)));
+  if (!accepted.includes(true)) return bind(server, address);
+  throw new AddressInUseError(`listen EADDRINUSE: address already in use ${host ?? '::'}:${port}`);
+}
+
+function bind(server: Server, { host, ...options }: ListenAddress): Promise<number> {
+  return new Promise((resolve, reject) => {
+    const onListening = (): void => resolve((server.address() as AddressInfo).port);
+    // This handler stays after a successful bind, so that a failed accept does not end the process.
+    server.once('error', (error) => {
+      server.off('listening', onListening);
+      reject(error);
+    });
+    server.once('listening', onListening).listen({ ...options, ...(host === null ? {} : { host }) });
+  });
+}
+
+/**
+ * The addresses to probe before binding an IP address. A wildcard is probed through the loopback addresses that it
+ * covers. An address of another machine is never probed; binding it fails anyway.
+ */
+export function findProbeTargets(ip: string | null, listOwnAddresses = listInterfaceAddresses): readonly string[] {
+  if (ip === null || includesAddress(['::'], ip)) return ['127.0.0.1', '::1'];
+  if (ip === '0.0.0.0') return ['127.0.0.1'];
+  const isLoopback = ip.startsWith('127.') || includesAddress(['::1'], ip);
+  return isLoopback || includesAddress(listOwnAddresses(), ip) ? [ip] : [];
+}
+
+function listInterfaceAddresses(): readonly string[] {
+  return Object.values(networkInterfaces()).flatMap((entries = []) => entries.map(({ address }) => address));
+}
+
+/** Compares by value, because an IPv6 address has many spellings. */
+function includesAddress(addresses: readonly string[], ip: string): boolean {
+  const familyOf = (address: string): 'ipv4' | 'ipv6' => (isIP(address) === 4 ? 'ipv4' : 'ipv6');
+  const list = new BlockList();
+  for (const address of addresses) list.addAddress(address, familyOf(address));
+  return list.check(ip, familyOf(ip));
+}
+
+function acceptsConnections(host: string, port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    // With this source address, the system itself refuses to connect unless the address is local.
+    const socket = connect({ host, port, localAddress: host });
+    const finish = (accepted: boolean): void => {
+      clearTimeout(timer);
+      socket.destroy();
+      resolve(accepted);
+    };
+    // Timers run before I/O. After a stall of the event loop, a completed connection must still be noticed.
+    const timer = setTimeout(() => setImmediate(finish, false), PROBE_TIMEOUT_MS);
+    // If the system picks the probed port as the source port, the socket connects to itself.
+    socket.once('connect', () => finish(socket.localPort !== port));
+    socket.on('error', () => finish(false));
+  });
+}
