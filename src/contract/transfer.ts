@@ -271,7 +271,12 @@ export const transferCommands = {
   'transfer.chooseFile': command(
     'admin',
     v.object({ mode: v.picklist(['open', 'folder', 'save']), suggested: v.nullable(v.string()) }),
-    v.object({ supported: v.boolean(), file: v.nullable(v.string()) }),
+    v.object({
+      supported: v.boolean(),
+      file: v.nullable(v.string()),
+      /** The file to save to exists, and the user agreed to replace it. */
+      replace: v.optional(v.boolean()),
+    }),
   ),
 };
 

@@ -5,7 +5,7 @@
 
 import * as v from 'valibot';
 import { command } from './define.ts';
-import { Count } from './shapes.ts';
+import { Bytes, Count } from './shapes.ts';
 
 /** Something that reached the app from outside of its page. The page shows it, and does nothing by itself. */
 export const Arrival = v.variant('kind', [
@@ -44,6 +44,10 @@ export const PageMenu = v.object({
 });
 export type PageMenu = v.InferOutput<typeof PageMenu>;
 
+/** A request for the system's open dialog. `current` is the path that the field already holds. */
+export const PathRequest = v.object({ kind: v.picklist(['file', 'folder']), title: v.string(), current: v.string() });
+export type PathRequest = v.InferOutput<typeof PathRequest>;
+
 export const windowCommands = {
   /** Takes what arrived, oldest first: each is given once. */
   'window.arrivals': command('admin', v.object({}), v.array(Arrival)),
@@ -55,6 +59,16 @@ export const windowCommands = {
   'window.showLogs': command('read', v.object({}), v.object({ shown: v.boolean() })),
   /** What somebody who helps has to know of this app and machine, without secrets; null: this host does not know. */
   'window.details': command('read', v.object({}), v.object({ text: v.nullable(v.string()) })),
+  /** Shows the system's open dialog. `path` is null if the user cancels or the host has no dialogs. */
+  'window.choosePath': command('admin', PathRequest, v.object({ path: v.nullable(v.string()) })),
+  /** Writes bytes to a file that the user selects. `saved` is false if the user cancels. @throws UsageError FileFailed */
+  'window.saveFile': command('admin', v.object({ name: v.string(), bytes: Bytes }), v.object({ saved: v.boolean() })),
+  /** Reads a page of the manual, named without its extension. `markdown` is null if the host has no manual. */
+  'window.manualPage': command(
+    'read',
+    v.object({ page: v.pipe(v.string(), v.regex(/^[\w-]+$/)) }),
+    v.object({ markdown: v.nullable(v.string()) }),
+  ),
   /** How many edits are not saved, whenever it changes: for when the page can no longer be asked. */
   'window.unsaved': command('admin', v.object({ edits: Count }), v.object({})),
   /** What the system's menus are to offer from now on, in the page's language. */

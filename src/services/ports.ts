@@ -19,6 +19,7 @@ import type { DataDisk } from '../offline/ports.ts';
 import type { AppendLog, ExportCompression, ExportInput, ExportOutput, TransferTools } from '../transfer/ports.ts';
 import type { Signer } from '../monitoring/webhooks/request.ts';
 import type { WebhookResponse } from '../monitoring/webhooks/response.ts';
+import type { HostWindow } from './window-ports.ts';
 import type { AccessPorts } from './access-ports.ts';
 import type { LensFolder } from './lenses/shelf.ts';
 import type { OpenLockStore } from './comparisons/lock-store.ts';
@@ -240,11 +241,14 @@ export interface ExportFiles {
   exists(file: string): Promise<boolean>;
   /** Whether the system would take it as an absolute path. */
   isAbsolute(file: string): boolean;
-  /** The system's dialog; `supported` false where there is none. `file` null: the person chose none. */
+  /**
+   * Shows the system's dialog. `supported` is false if there is none, and `file` is null if the user cancels. `replace`
+   * is true if the file to save to exists and the user agreed to replace it.
+   */
   choose(
     mode: 'open' | 'folder' | 'save',
     suggested: string | null,
-  ): Promise<{ readonly supported: boolean; readonly file: string | null }>;
+  ): Promise<{ readonly supported: boolean; readonly file: string | null; readonly replace?: boolean }>;
 }
 
 /** Files of jobs on many nodes, and of the journal of what was overwritten. */
@@ -298,13 +302,7 @@ export interface AppFacts {
   readonly serversMayStay: boolean;
 }
 
-/** What only a host with a window of its own can do. */
-export interface HostWindow {
-  /** Shows the log file in the system's file manager. */
-  showLogs(): void;
-  /** What somebody who helps has to know of this app and machine, in English; nothing of connections or passwords. */
-  details(): string;
-}
+export type { HostWindow };
 
 export interface AskOptions {
   readonly timeoutMs: number;

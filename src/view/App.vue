@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The window: top bar, the page on screen, and what lies over it. */
 import { computed, onBeforeUnmount, onMounted, watchEffect } from 'vue';
+import { movesCaret } from './base/key-bindings.ts';
 import Providers from './components/base/Providers.vue';
 import ToastArea from './components/base/ToastArea.vue';
 import { useCommand } from './components/base/use-command.ts';
@@ -21,7 +22,7 @@ import StartPage from './pages/StartPage.vue';
 import WorkbenchPage from './pages/WorkbenchPage.vue';
 import { useActivityStore } from './stores/activity.ts';
 import { useAppStore } from './stores/app.ts';
-import { useCommandsStore } from './stores/commands.ts';
+import { isMac, useCommandsStore } from './stores/commands.ts';
 import { useConnectionsStore } from './stores/connections.ts';
 import { useDialogsStore } from './stores/dialogs.ts';
 import { useHealthStore } from './stores/health.ts';
@@ -63,6 +64,8 @@ useArrivals();
 useReporting();
 
 function onKey(event: KeyboardEvent): void {
+  const inTextField = event.target instanceof Element && event.target.matches('input, textarea, [role=textbox]');
+  if (inTextField && movesCaret(event, isMac)) return;
   if (
     !event.defaultPrevented &&
     dialogs.current === null &&
@@ -81,6 +84,13 @@ useCommand('importConnections', () => dialogs.open({ kind: 'importConnections' }
 useCommand('exportConnections', () => dialogs.open({ kind: 'exportConnections' }));
 useCommand('openFile', () => dialogs.open({ kind: 'openFile', file: null }));
 useCommand('settings', () => dialogs.open({ kind: 'settings' }));
+useCommand('showShortcuts', () => dialogs.open({ kind: 'shortcuts' }));
+useCommand('showAbout', () => dialogs.open({ kind: 'about' }));
+useCommand(
+  'showManual',
+  () => dialogs.open({ kind: 'manual' }),
+  () => app.info?.host === 'electron',
+);
 useCommand('startPage', () => workbench.show(null));
 useCommand('showJobs', () => activity.showJob(null));
 useCommand('showHistory', () => activity.showHistory());

@@ -171,7 +171,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
     await page.getByRole('tab', { name: 'by keyboard', selected: true }).waitFor();
     await isConnected(page);
     await row(page, '/journey').waitFor();
-    await keyboard.press('Control+0');
+    await keyboard.press('Control+Shift+E');
     await keyboard.type('jour');
     await keyboard.press('ArrowRight');
     await row(page, '/journey/end').waitFor();
@@ -183,7 +183,7 @@ describeWith(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and 
     await keyboard.type('arrived');
     await keyboard.press('Control+s');
     await eventually(async () => expect((await suite.other.get('/journey/end')).data.toString('utf8')).toBe('arrived'));
-    await keyboard.press('Control+0');
+    await keyboard.press('Control+Shift+E');
     await eventually(async () =>
       expect(await page.evaluate(() => document.activeElement?.getAttribute('role'))).toBe('tree'),
     );

@@ -88,7 +88,7 @@ describeWith(['chromium'], 'the tree', () => {
 
   test('is worked by keyboard alone', async () => {
     const { page } = open;
-    await page.keyboard.press('Control+0');
+    await page.keyboard.press('Control+Shift+E');
     await press(page, 'Home', '/');
     await page.keyboard.type('keys');
     await eventually(async () => expect(await active(page)).toBe('/keys'));
@@ -146,7 +146,7 @@ describeWith(['chromium'], 'the tree', () => {
     await noteBelow(page, '/wide').getByRole('button', { name: 'List them' }).click();
     await row(page, '/wide/item-00000').waitFor();
     expect(await page.getByRole('treeitem').count()).toBeLessThan(120);
-    await page.keyboard.press('Control+0');
+    await page.keyboard.press('Control+Shift+E');
     await page.keyboard.type('item');
     await eventually(async () => expect(await active(page)).toBe('/wide/item-00000'));
     await page.keyboard.press('End');

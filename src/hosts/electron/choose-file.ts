@@ -1,27 +1,112 @@
-/** The system's dialogs for files. They belong to the window: it waits for them, and they do not get lost behind it. */
+/** The system's file dialogs. They are modal to the window, and the user is asked once before a file is replaced. */
 
-import { BrowserWindow, dialog, type OpenDialogOptions, type SaveDialogOptions } from 'electron';
-import type { ExportFiles } from '../../services/ports.ts';
+import { existsSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { basename, dirname, extname, isAbsolute, join } from 'node:path';
+import { app, BrowserWindow, dialog, type FileFilter, type OpenDialogOptions } from 'electron';
+import { fileFailure } from '../../platform/files/file-failure.ts';
+import type { ExportFiles, HostWindow } from '../../services/ports.ts';
+import { readPortalVersion, systemConfirmsReplace, usesGtk4 } from './replace-prompt.ts';
+import type { Texts } from './texts.ts';
 
-const FILTERS = [
-  { name: 'Zooscope', extensions: ['gz', 'jsonl', 'json', 'txt', 'zst'] },
-  { name: '*', extensions: ['*'] },
-];
+const EXPORT_EXTENSIONS = ['gz', 'jsonl', 'json', 'txt', 'zst'];
 
-/** Asks for a file to be read, or to be written; one that is there already is only taken when the person agrees. */
-export const chooseFile: ExportFiles['choose'] = async (mode, suggested) => {
+export interface FileDialogs extends Pick<HostWindow, 'choosePath' | 'saveFile'> {
+  readonly chooseExportFile: ExportFiles['choose'];
+}
+
+interface SaveTarget {
+  readonly file: string;
+  /** The file exists, and the user agreed to replace it. */
+  readonly replace: boolean;
+}
+
+export function createFileDialogs(texts: () => Texts): FileDialogs {
+  let lastDirectory: string | null = null;
+  const createFilters = (name: string, extensions: string[]): FileFilter[] => [
+    { name, extensions },
+    { name: texts().allFiles, extensions: ['*'] },
+  ];
+  return {
+    async chooseExportFile(mode, suggested) {
+      const start = toDefaultPath(suggested ?? '');
+      const filters = createFilters(texts().exportFiles, EXPORT_EXTENSIONS);
+      if (mode === 'save') return { supported: true, file: null, ...(await chooseSaveTarget(start, filters, texts())) };
+      const options: OpenDialogOptions =
+        mode === 'folder'
+          ? { title: texts().openFolder, properties: ['openDirectory'] }
+          : { title: texts().openFile, properties: ['openFile'], filters };
+      return { supported: true, file: await showOpenDialog({ ...options, ...start }) };
+    },
+    // Keys and kubeconfig files have no fixed extension, and are often in hidden directories.
+    choosePath: ({ kind, title, current }) =>
+      showOpenDialog({
+        title,
+        ...toDefaultPath(current),
+        properties: kind === 'folder' ? ['openDirectory', 'createDirectory'] : ['openFile', 'showHiddenFiles'],
+      }),
+    async saveFile(name, bytes) {
+      const extension = extname(name).slice(1);
+      const filters = /^[a-z]\w*$/i.test(extension) ? createFilters(extension.toUpperCase(), [extension]) : [];
+      const defaultPath = join(lastDirectory ?? app.getPath('downloads'), basename(name));
+      const target = await chooseSaveTarget({ defaultPath }, filters, texts());
+      if (target === null) return false;
+      lastDirectory = dirname(target.file);
+      await writeFile(target.file, bytes, { flag: target.replace ? 'w' : 'wx' }).catch((error: unknown) => {
+        throw fileFailure(target.file, error);
+      });
+      return true;
+    },
+  };
+}
+
+/** A dialog can start only at an absolute path. */
+function toDefaultPath(typed: string): { defaultPath?: string } {
+  const trimmed = typed.trim();
+  const path = /^~[\\/]/.test(trimmed) ? join(homedir(), trimmed.slice(2)) : trimmed;
+  return isAbsolute(path) ? { defaultPath: path } : {};
+}
+
+async function showOpenDialog(options: OpenDialogOptions): Promise<string | null> {
   const [window] = BrowserWindow.getAllWindows();
-  const common = { filters: FILTERS, ...(suggested === null ? {} : { defaultPath: suggested }) };
-  if (mode === 'save') {
-    const options: SaveDialogOptions = { ...common, properties: ['showOverwriteConfirmation', 'createDirectory'] };
-    const { canceled, filePath } = await (window === undefined
-      ? dialog.showSaveDialog(options)
-      : dialog.showSaveDialog(window, options));
-    return { supported: true, file: canceled || filePath === '' ? null : filePath };
-  }
-  const options: OpenDialogOptions = { ...common, properties: [mode === 'folder' ? 'openDirectory' : 'openFile'] };
-  const { canceled, filePaths } = await (window === undefined
-    ? dialog.showOpenDialog(options)
-    : dialog.showOpenDialog(window, options));
-  return { supported: true, file: canceled ? null : (filePaths[0] ?? null) };
-};
+  if (window === undefined) return null;
+  const { canceled, filePaths } = await dialog.showOpenDialog(window, options);
+  return canceled ? null : (filePaths[0] ?? null);
+}
+
+/** Shows the save dialog, and shows it again if the user declines to replace the selected file. */
+async function chooseSaveTarget(
+  start: { defaultPath?: string },
+  filters: FileFilter[],
+  texts: Texts,
+): Promise<SaveTarget | null> {
+  const [window] = BrowserWindow.getAllWindows();
+  if (window === undefined) return null;
+  const { canceled, filePath: file } = await dialog.showSaveDialog(window, {
+    ...start,
+    title: texts.saveFile,
+    filters,
+    properties: ['createDirectory'],
+  });
+  if (canceled || file === '') return null;
+  if (!existsSync(file)) return { file, replace: false };
+  if (await confirmReplace(window, file, texts)) return { file, replace: true };
+  return chooseSaveTarget({ defaultPath: file }, filters, texts);
+}
+
+async function confirmReplace(window: BrowserWindow, file: string, texts: Texts): Promise<boolean> {
+  const requiredPortalVersion = app.commandLine.getSwitchValue('xdg-portal-required-version');
+  if (await systemConfirmsReplace({ platform: process.platform, requiredPortalVersion, readPortalVersion, usesGtk4 }))
+    return true;
+  const { response } = await dialog.showMessageBox(window, {
+    type: 'warning',
+    title: texts.replaceTitle,
+    message: texts.replaceQuestion(basename(file)),
+    detail: texts.replaceDetail(dirname(file)),
+    buttons: [texts.cancel, texts.replace],
+    defaultId: 0,
+    cancelId: 0,
+  });
+  return response === 1;
+}

@@ -31,19 +31,20 @@ import type { CallDoor } from '../view-session.ts';
 import { createActivator } from './activation.ts';
 import { appSchemeHandler, isOurPage, SCHEME } from './app-scheme.ts';
 import { argumentsAfter, arrivalsIn } from './arrivals.ts';
-import { chooseFile } from './choose-file.ts';
+import { createFileDialogs } from './choose-file.ts';
 import { careForClosing } from './closing.ts';
 import { hostWindow } from './host-window.ts';
 import { openIpcDoor } from './ipc-door.ts';
 import { showJobSigns } from './job-signs.ts';
 import { underWay } from './jobs.ts';
 import { lockDownPages, lockDownSession } from './lock-down.ts';
-import { menuTemplate, textMenu } from './menu.ts';
+import { menuTemplate } from './menu.ts';
 import { followJobs, followSettings } from './own-view.ts';
 import { careForPage } from './page-care.ts';
 import { formerDesktopSecrets, safeStorageKeychain } from './secrets.ts';
 import { textsIn, type Texts } from './texts.ts';
 import { offerUpdate } from './updates.ts';
+import { attachWindowMenus } from './window-menus.ts';
 import { makeWindow, showPage } from './window.ts';
 
 export interface DesktopOptions {
@@ -75,7 +76,8 @@ async function show(options: DesktopOptions): Promise<void> {
   lockDownSession(session.defaultSession);
   protocol.handle(SCHEME, appSchemeHandler(await listStaticFiles(files.view)));
 
-  const composed = await compose(options);
+  // The page opens the first file dialog, long after `texts` is assigned.
+  const composed = await compose(options, () => texts());
   const closeDoor = openIpcDoor({ ipcMain, openDoor: composed.openDoor, logger, isOurPage });
   const windowStore = nodeStore(join(dataDirectory, 'window.json'));
   endCleanly(async () => {
@@ -85,7 +87,7 @@ async function show(options: DesktopOptions): Promise<void> {
     await windowStore.load();
   });
   const own = composed.openDoor();
-  const texts = await speakAsTheApp(own, composed.window);
+  const texts: () => Texts = await speakAsTheApp(own, composed.window);
 
   await composed.chooseStart(null);
   const window = await makeWindow({
@@ -146,10 +148,7 @@ function careForWindow(window: BrowserWindow, composed: App, own: CallDoor, deps
     },
     quit: closing.leave,
   });
-  window.webContents.on('context-menu', (_event, params) => {
-    const items = textMenu(params, texts());
-    if (items.length > 0) Menu.buildFromTemplate(items).popup({ window });
-  });
+  attachWindowMenus(window, texts);
   app.on('second-instance', (_event, args, folder) => {
     if (!window.isDestroyed()) return activate();
     // This instance is quitting and the second one has already exited, so a new one must open its links and files.
@@ -157,7 +156,7 @@ function careForWindow(window: BrowserWindow, composed: App, own: CallDoor, deps
   });
 }
 
-function compose({ files, dataDirectory, logger, logFile }: DesktopOptions): Promise<App> {
+function compose({ files, dataDirectory, logger, logFile }: DesktopOptions, texts: () => Texts): Promise<App> {
   const { platform } = process;
   const former = { safeStorage, platform, store: nodeStore(join(dataDirectory, 'secrets.json')), logger };
   const secrets = openAppSecrets({
@@ -166,9 +165,17 @@ function compose({ files, dataDirectory, logger, logFile }: DesktopOptions): Pro
     otherKeychain: safeStorageKeychain({ safeStorage, platform }),
     former: formerDesktopSecrets(former),
   });
-  const window = hostWindow({ shell, logFile, version: files.version, language: app.getLocale() });
+  const dialogs = createFileDialogs(texts);
+  const window = hostWindow({
+    shell,
+    logFile,
+    version: files.version,
+    language: app.getLocale(),
+    manualDirectory: join(files.root, 'docs'),
+    dialogs,
+  });
   return composeApp({
-    chooseFile,
+    chooseFile: dialogs.chooseExportFile,
     window,
     host: 'electron',
     files,
@@ -186,7 +193,13 @@ async function speakAsTheApp(own: CallDoor, desk: WindowDesk): Promise<() => Tex
   const showMenus = (): void =>
     Menu.setApplicationMenu(
       Menu.buildFromTemplate(
-        menuTemplate({ platform: process.platform, texts, menus, choose: (command) => desk.choose(command) }),
+        menuTemplate({
+          platform: process.platform,
+          texts,
+          menus,
+          choose: (command) => desk.choose(command),
+          sendNativeAction: (action) => Menu.sendActionToFirstResponder(action),
+        }),
       ),
     );
   desk.onMenus((now) => {

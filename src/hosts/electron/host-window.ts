@@ -1,7 +1,10 @@
 /** What the page can ask of the system around its window. */
 
+import { readFile } from 'node:fs/promises';
 import { release } from 'node:os';
+import { join } from 'node:path';
 import type { Shell } from 'electron';
+import { fileFailure } from '../../platform/files/file-failure.ts';
 import type { HostWindow } from '../../services/ports.ts';
 
 export interface HostWindowOptions {
@@ -10,10 +13,21 @@ export interface HostWindowOptions {
   /** Of Zooscope. */
   readonly version: string;
   readonly language: string;
+  readonly manualDirectory: string;
+  readonly dialogs: Pick<HostWindow, 'choosePath' | 'saveFile'>;
 }
 
-export function hostWindow({ shell, logFile, version, language }: HostWindowOptions): HostWindow {
+export function hostWindow(options: HostWindowOptions): HostWindow {
+  const { shell, logFile, version, language, manualDirectory, dialogs } = options;
   return {
+    choosePath: (request) => dialogs.choosePath(request),
+    saveFile: (name, bytes) => dialogs.saveFile(name, bytes),
+    readManualPage(page) {
+      const file = join(manualDirectory, `${page}.md`);
+      return readFile(file, 'utf8').catch((error: unknown) => {
+        throw fileFailure(file, error);
+      });
+    },
     showLogs: () => shell.showItemInFolder(logFile),
     details() {
       const { versions, platform, arch, env } = process;

@@ -11,6 +11,7 @@ import { logLevelOf, streamLogger } from '../stream-logger.ts';
 import { APP_SCHEME } from './app-scheme.ts';
 import { arrivalsIn, collectArrivals } from './arrivals.ts';
 import { startDesktop } from './desktop.ts';
+import { applyGtkTheme } from './gtk-theme.ts';
 import { logFile } from './log-file.ts';
 
 const { env, platform } = process;
@@ -22,6 +23,7 @@ if (platform === 'win32') app.setAppUserModelId('example.zooscope.Zooscope');
 // Chromium's own files beside ours, so that one directory holds all, and ZOOSCOPE_HOME moves all.
 app.setPath('userData', join(directory, 'desktop'));
 app.enableSandbox();
+applyGtkTheme(platform, env, directory);
 protocol.registerSchemesAsPrivileged([APP_SCHEME]);
 // The terminal that the app was started from may be gone: that is no reason to end.
 process.stderr.on('error', () => undefined);

@@ -9,6 +9,9 @@ import type { Texts } from './texts.ts';
 
 const SEPARATOR: MenuItemConstructorOptions = { type: 'separator' };
 
+/** Alt with one of these letters opens a menu on Windows and Linux. Alt+W is not free: it closes a tab. */
+export const MNEMONICS = { file: 'F', edit: 'E', node: 'N', view: 'V', go: 'G', help: 'H' } as const;
+
 export interface MenuOptions {
   /** process.platform: macOS takes the shortcuts of text fields from the menu, and has one of the app. */
   readonly platform: string;
@@ -16,10 +19,13 @@ export interface MenuOptions {
   /** The page's commands; none before it has begun. */
   readonly menus: readonly PageMenu[];
   readonly choose: (command: string) => void;
+  /** macOS only: sends an action, such as `undo:`, to the focused control of a native dialog. */
+  readonly sendNativeAction: (action: string) => void;
 }
 
 /** The system's own items, with the page's commands around them. */
-export function menuTemplate({ platform, texts, menus, choose }: MenuOptions): MenuItemConstructorOptions[] {
+export function menuTemplate(options: MenuOptions): MenuItemConstructorOptions[] {
+  const { platform, texts, menus, choose } = options;
   const mac = platform === 'darwin';
   const quit: MenuItemConstructorOptions = { role: 'quit', label: texts.quit };
   const of = (name: PageMenu['name']): MenuItemConstructorOptions[] =>
@@ -27,27 +33,45 @@ export function menuTemplate({ platform, texts, menus, choose }: MenuOptions): M
       menus.find((menu) => menu.name === name),
       choose,
     );
-  const edit: MenuItemConstructorOptions[] = [
-    { role: 'undo', label: texts.undo },
-    { role: 'redo', label: texts.redo },
+  const title = (name: keyof typeof MNEMONICS, label: string): string =>
+    mac ? label : addMnemonic(label, MNEMONICS[name]);
+  const windowItems: MenuItemConstructorOptions[] = mac ? [{ role: 'minimize', label: texts.minimize }] : [];
+  const whole: { readonly label: string; readonly items: MenuItemConstructorOptions[] }[] = [
+    { label: 'Zooscope', items: mac ? [...appItems(texts), SEPARATOR, quit] : [] },
+    { label: title('file', texts.file), items: mac ? of('file') : lined(of('file'), [quit]) },
+    { label: title('edit', texts.edit), items: createEditItems(options) },
+    { label: title('node', labelOf(menus, 'node')), items: of('node') },
+    { label: title('view', texts.view), items: lined(of('view'), sizeItems(texts)) },
+    { label: title('go', labelOf(menus, 'go')), items: of('go') },
+    { label: texts.window, items: windowItems },
+    { label: title('help', labelOf(menus, 'help')), items: of('help') },
+  ];
+  return whole.filter(({ items }) => items.length > 0).map(({ label, items }) => ({ label, submenu: items }));
+}
+
+/** A label that does not start with the letter gets it in parentheses, as is usual in Chinese menus. */
+const addMnemonic = (label: string, letter: string): string =>
+  label.startsWith(letter) ? `&${label}` : `${label}(&${letter})`;
+
+/** Electron's roles for Undo, Redo and Select All do not reach the editors, so the page runs these three. */
+function createEditItems({ platform, texts, choose, sendNativeAction }: MenuOptions): MenuItemConstructorOptions[] {
+  const createItem = (command: 'undo' | 'redo' | 'selectAll', accelerator: string): MenuItemConstructorOptions => ({
+    label: texts[command],
+    accelerator,
+    registerAccelerator: false,
+    // On macOS no window has the focus while a file dialog is open, and its text fields depend on this menu.
+    click: (_item, window) => (platform === 'darwin' && !window ? sendNativeAction(`${command}:`) : choose(command)),
+  });
+  return [
+    createItem('undo', 'CommandOrControl+Z'),
+    createItem('redo', platform === 'win32' ? 'Control+Y' : 'CommandOrControl+Shift+Z'),
     SEPARATOR,
     { role: 'cut', label: texts.cut },
     { role: 'copy', label: texts.copy },
     { role: 'paste', label: texts.paste },
     SEPARATOR,
-    { role: 'selectAll', label: texts.selectAll },
+    createItem('selectAll', 'CommandOrControl+A'),
   ];
-  const whole: { readonly label: string; readonly items: MenuItemConstructorOptions[] }[] = [
-    ...(mac ? [{ label: 'Zooscope', items: [...appItems(texts), SEPARATOR, quit] }] : []),
-    { label: texts.file, items: mac ? of('file') : lined(of('file'), [quit]) },
-    { label: texts.edit, items: edit },
-    { label: labelOf(menus, 'node'), items: of('node') },
-    { label: texts.view, items: lined(of('view'), sizeItems(texts)) },
-    { label: labelOf(menus, 'go'), items: of('go') },
-    { label: texts.window, items: [{ role: 'minimize', label: texts.minimize }] },
-    { label: labelOf(menus, 'help'), items: of('help') },
-  ];
-  return whole.filter(({ items }) => items.length > 0).map(({ label, items }) => ({ label, submenu: items }));
 }
 
 const labelOf = (menus: readonly PageMenu[], name: PageMenu['name']): string =>
@@ -60,19 +84,24 @@ const lined = (
 ): MenuItemConstructorOptions[] => [...first, ...(first.length > 0 ? [SEPARATOR] : []), ...second];
 
 function sizeItems(texts: Texts): MenuItemConstructorOptions[] {
+  const addShortcut = (item: MenuItemConstructorOptions, key: string): MenuItemConstructorOptions => ({
+    ...item,
+    accelerator: `CommandOrControl+${key}`,
+    visible: false,
+    acceleratorWorksWhenHidden: true,
+  });
+  const reset: MenuItemConstructorOptions = { role: 'resetZoom', label: texts.actualSize };
+  const zoomIn: MenuItemConstructorOptions = { role: 'zoomIn', label: texts.zoomIn };
+  const zoomOut: MenuItemConstructorOptions = { role: 'zoomOut', label: texts.zoomOut };
   return [
-    // Ctrl+0 is the page's own.
-    { role: 'resetZoom', label: texts.actualSize, accelerator: 'CommandOrControl+num0' },
-    { role: 'zoomIn', label: texts.zoomIn },
-    // The same key without Shift: where + stands above =.
-    {
-      role: 'zoomIn',
-      label: texts.zoomIn,
-      accelerator: 'CommandOrControl+=',
-      visible: false,
-      acceleratorWorksWhenHidden: true,
-    },
-    { role: 'zoomOut', label: texts.zoomOut },
+    reset,
+    zoomIn,
+    zoomOut,
+    // A role has one shortcut. Hidden items add the numeric keypad, and the + key without Shift.
+    addShortcut(reset, 'num0'),
+    addShortcut(zoomIn, '='),
+    addShortcut(zoomIn, 'numadd'),
+    addShortcut(zoomOut, 'numsub'),
     SEPARATOR,
     { role: 'togglefullscreen', label: texts.fullScreen },
   ];

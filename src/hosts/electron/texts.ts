@@ -46,6 +46,15 @@ interface Texts {
   readonly updateEndsServers: string;
   readonly install: string;
   readonly later: string;
+  readonly openFile: string;
+  readonly openFolder: string;
+  readonly saveFile: string;
+  readonly exportFiles: string;
+  readonly allFiles: string;
+  readonly replace: string;
+  readonly replaceTitle: string;
+  readonly replaceQuestion: (name: string) => string;
+  readonly replaceDetail: (directory: string) => string;
 }
 export type { Texts };
 
@@ -96,6 +105,15 @@ const en: Texts = {
   updateEndsServers: 'Local servers that go on without Zooscope are stopped by that.',
   install: 'Install',
   later: 'Not Now',
+  openFile: 'Open File',
+  openFolder: 'Open Folder',
+  saveFile: 'Save File',
+  exportFiles: 'Exports',
+  allFiles: 'All Files',
+  replace: 'Replace',
+  replaceTitle: 'Replace File',
+  replaceQuestion: (name) => `“${name}” already exists. Replace it?`,
+  replaceDetail: (directory) => `The file is in ${directory}. Its current contents will be lost.`,
 };
 
 const zhCn: Texts = {
@@ -141,6 +159,15 @@ const zhCn: Texts = {
   updateEndsServers: '安装时，退出后仍在运行的本地服务器将会停止。',
   install: '安装',
   later: '以后再说',
+  openFile: '打开文件',
+  openFolder: '打开文件夹',
+  saveFile: '保存文件',
+  exportFiles: '导出文件',
+  allFiles: '所有文件',
+  replace: '替换',
+  replaceTitle: '替换文件',
+  replaceQuestion: (name) => `“${name}”已存在。是否替换？`,
+  replaceDetail: (directory) => `该文件位于 ${directory}。其现有内容将会丢失。`,
 };
 
 /** @param system the system's languages, the first wish first */

@@ -29,7 +29,6 @@ export async function makeWindow({ preload, icon, store, logger }: WindowOptions
     icon,
     // What is seen until the page has painted, in the colour that it is going to have.
     backgroundColor: nativeTheme.shouldUseDarkColors ? '#16181d' : '#ffffff',
-    autoHideMenuBar: true,
     webPreferences: {
       preload,
       sandbox: true,

@@ -33,14 +33,9 @@ export interface WindowDesk {
 const ANSWER_MS = 3_000;
 const KEPT_MAX = 100;
 
+type HostCall = 'window.showLogs' | 'window.details' | 'window.choosePath' | 'window.saveFile' | 'window.manualPage';
 type WindowHandlers = HandlersOf<
-  | 'window.activate'
-  | 'window.arrivals'
-  | 'window.leave'
-  | 'window.unsaved'
-  | 'window.menus'
-  | 'window.showLogs'
-  | 'window.details'
+  'window.activate' | 'window.arrivals' | 'window.leave' | 'window.unsaved' | 'window.menus' | HostCall
 >;
 
 /** @param host what the window's system can do; left out where there is no window */
@@ -105,11 +100,21 @@ export function createWindowDesk(
         showMenus(menus);
         return {};
       },
-      'window.showLogs': () => {
-        host?.showLogs();
-        return { shown: host !== undefined };
-      },
-      'window.details': () => ({ text: host?.details() ?? null }),
+      ...createHostHandlers(host),
     },
+  };
+}
+
+/** Forwards calls to the window's system. A browser has none, and gets empty results. */
+function createHostHandlers(host: HostWindow | undefined): HandlersOf<HostCall> {
+  return {
+    'window.showLogs': () => {
+      host?.showLogs();
+      return { shown: host !== undefined };
+    },
+    'window.details': () => ({ text: host?.details() ?? null }),
+    'window.choosePath': async (request) => ({ path: (await host?.choosePath(request)) ?? null }),
+    'window.saveFile': async ({ name, bytes }) => ({ saved: (await host?.saveFile(name, bytes)) ?? false }),
+    'window.manualPage': async ({ page }) => ({ markdown: (await host?.readManualPage(page)) ?? null }),
   };
 }

@@ -44,6 +44,7 @@ export interface CommandRow {
   readonly icon?: Component;
   /**
    * Keys that work anywhere, e.g. `Mod+Shift+P`; first the one that menus show. `Mod` is Control, and Command on a Mac.
+   * key-bindings.ts replaces the keys that a Mac cannot use. Mod+0, Mod+- and Mod+= belong to the zoom.
    * The browser's own keys that a page cannot have (Ctrl+W, Ctrl+T, Ctrl+N, Ctrl+Tab) need a second one that works there.
    */
   readonly keys?: readonly string[];
@@ -55,6 +56,8 @@ export interface CommandRow {
   readonly live?: boolean;
   /** It takes something away, even where it asks first: the palette never chooses it by itself. */
   readonly destroys?: boolean;
+  /** A browser's menus leave it out. */
+  readonly desktopOnly?: boolean;
   /** Red in menus. */
   readonly danger?: boolean;
   /**
@@ -141,7 +144,7 @@ export const COMMANDS = table({
   back: { keys: ['Alt+ArrowLeft'], menu: 'go:way' },
   forward: { keys: ['Alt+ArrowRight'], menu: 'go:way' },
   goToParent: { keys: ['Alt+ArrowUp'], menu: 'go:way' },
-  focusTree: { keys: ['Mod+0'], menu: 'go:focus' },
+  focusTree: { keys: ['Mod+Shift+E'], menu: 'go:focus' },
   filterTree: { keys: ['Mod+Alt+F'], menu: 'go:focus' },
   focusNode: { keys: ['Mod+1'], menu: 'go:focus' },
   nextTab: { keys: ['Mod+PageDown', 'Mod+Tab'], menu: 'go:tab' },
@@ -150,8 +153,11 @@ export const COMMANDS = table({
   nextConnection: { keys: ['Mod+Alt+PageDown'], menu: 'go:connection' },
   previousConnection: { keys: ['Mod+Alt+PageUp'], menu: 'go:connection' },
 
-  showLogs: { menu: 'help:report' },
-  copyDetails: { menu: 'help:report' },
+  showManual: { desktopOnly: true, menu: 'help:learn' },
+  showShortcuts: { menu: 'help:learn' },
+  showLogs: { desktopOnly: true, menu: 'help:report' },
+  copyDetails: { desktopOnly: true, menu: 'help:report' },
+  showAbout: { menu: 'help:about' },
 });
 
 /** The commands of this table. */

@@ -24,6 +24,32 @@ export const KEY_BINDINGS: readonly KeyBinding[] = COMMAND_IDS.flatMap((command)
   return bindings.filter((binding) => binding.keys.length > 0);
 });
 
+/** Shortcuts that a Mac cannot use, and what replaces them there. `Ctrl` is the Mac's Control key. */
+const MAC_REPLACEMENTS: Readonly<Record<string, string>> = {
+  // Option moves the caret with an arrow key, and types a character with a letter.
+  'Alt+ArrowLeft': 'Mod+[',
+  'Alt+ArrowRight': 'Mod+]',
+  'Alt+ArrowUp': 'Mod+ArrowUp',
+  'Alt+W': 'Ctrl+W',
+  // These switch applications, close all windows and create a sticky note.
+  'Mod+Tab': 'Ctrl+Tab',
+  'Mod+Shift+Tab': 'Ctrl+Shift+Tab',
+  'Mod+Shift+Alt+W': 'Ctrl+Shift+W',
+  'Mod+Shift+Y': 'Ctrl+Shift+Y',
+  // Mac keyboards have no Insert key, and most have no Home key.
+  Insert: 'Mod+I',
+  'Alt+Home': 'Mod+Shift+H',
+};
+
+/** On most Macs these keys need Fn. */
+const needsFn = (keys: string): boolean => /\b(F\d+|Delete)$/.test(keys);
+
+/** Adapts the shortcuts of a command to the platform. Menus show the first one. */
+export function keysOnPlatform(keys: readonly string[], mac: boolean): readonly string[] {
+  if (!mac) return keys;
+  return keys.map((key) => MAC_REPLACEMENTS[key] ?? key).toSorted((a, b) => Number(needsFn(a)) - Number(needsFn(b)));
+}
+
 export interface KeyPress {
   readonly key: string;
   readonly code: string;
@@ -36,10 +62,22 @@ export interface KeyPress {
 /** The binding's name of a key press, e.g. `Mod+Shift+P`; letters and digits by their place, whatever Alt makes of them. */
 export function pressName(press: KeyPress, mac: boolean): string {
   const mod = mac ? press.metaKey : press.ctrlKey;
-  const other = mac ? press.ctrlKey : press.metaKey;
-  const parts = [mod ? 'Mod' : '', other ? 'Other' : '', press.shiftKey ? 'Shift' : '', press.altKey ? 'Alt' : ''];
-  return [...parts.filter((part) => part !== ''), keyName(press)].join('+');
+  const other = mac ? press.ctrlKey && 'Ctrl' : press.metaKey && 'Meta';
+  const parts = [mod && 'Mod', other, press.shiftKey && 'Shift', press.altKey && 'Alt'];
+  return [...parts.filter((part) => part !== false), isAltGrText(press, mac) ? press.key : keyName(press)].join('+');
 }
+
+/**
+ * Windows treats Ctrl+Alt as AltGr, which types characters such as ń (Polish, on N) and [ (Czech, on F). A letter of
+ * another script is not such a character: it is the key's ordinary letter.
+ */
+function isAltGrText({ key, ctrlKey, altKey }: KeyPress, mac: boolean): boolean {
+  if (mac || !ctrlKey || !altKey || /^[a-z]$/i.test(key)) return false;
+  return key === 'Dead' || /^[\p{Script=Latin}\p{Script=Common}]$/u.test(key);
+}
+
+/** Whether a key press moves the caret in a text field, which must then keep it. Only a Mac has such shortcuts. */
+export const movesCaret = ({ key }: KeyPress, mac: boolean): boolean => mac && key.startsWith('Arrow');
 
 function keyName({ key, code }: KeyPress): string {
   const place = /^(?:Key([A-Z])|Digit([0-9]))$/.exec(code);
@@ -52,13 +90,22 @@ function keyName({ key, code }: KeyPress): string {
 export function commandFor(press: KeyPress, mac: boolean, scopes: readonly KeyScope[]): string | null {
   const name = pressName(press, mac);
   for (const scope of scopes) {
-    const found = KEY_BINDINGS.find((binding) => binding.scope === scope && binding.keys.includes(name));
+    const found = KEY_BINDINGS.find(
+      (binding) => binding.scope === scope && keysOnPlatform(binding.keys, mac).includes(name),
+    );
     if (found !== undefined) return found.command;
   }
   return null;
 }
 
-const MAC_SIGNS: Readonly<Record<string, string>> = { Mod: '⌘', Shift: '⇧', Alt: '⌥', Backspace: '⌫', Delete: '⌦' };
+const MAC_SIGNS: Readonly<Record<string, string>> = {
+  Mod: '⌘',
+  Ctrl: '⌃',
+  Shift: '⇧',
+  Alt: '⌥',
+  Backspace: '⌫',
+  Delete: '⌦',
+};
 const SIGNS: Readonly<Record<string, string>> = {
   ArrowLeft: '←',
   ArrowRight: '→',
@@ -74,7 +121,7 @@ const SIGNS: Readonly<Record<string, string>> = {
 export function showKeys(keys: string, mac: boolean): string {
   const parts = keys.split('+');
   if (!mac) return parts.map((part) => (part === 'Mod' ? 'Ctrl' : (SIGNS[part] ?? part))).join('+');
-  const order = ['Alt', 'Shift', 'Mod'];
+  const order = ['Ctrl', 'Alt', 'Shift', 'Mod'];
   return parts
     .toSorted((a, b) => (order.indexOf(a) + 1 || 9) - (order.indexOf(b) + 1 || 9))
     .map((part) => MAC_SIGNS[part] ?? SIGNS[part] ?? part)
@@ -82,6 +129,6 @@ export function showKeys(keys: string, mac: boolean): string {
 }
 
 /** The keys that menus show for a command, or undefined when it has none. */
-export function keysOf(command: string): string | undefined {
-  return KEY_BINDINGS.find((binding) => binding.command === command)?.keys[0];
+export function keysOf(command: string, mac: boolean): string | undefined {
+  return keysOnPlatform(KEY_BINDINGS.find((binding) => binding.command === command)?.keys ?? [], mac)[0];
 }

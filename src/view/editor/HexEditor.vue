@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * Bytes as a table of hex digits and characters, to read and to edit. `v-model` is the bytes; every edit gives new ones.
- * Keys: arrows, Home, End, page keys (with Shift: select); digits overwrite, or insert after the Insert key;
+ * Keys: arrows, Home, End, page keys (with Shift: select); digits overwrite, or insert after Insert or Ctrl+I;
  * Delete, Backspace; Ctrl+A, C, X, V (as hex), Z, Y. Tab leaves it.
  */
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
@@ -102,10 +102,13 @@ function onPaste(event: ClipboardEvent): void {
   apply(splice(state.value, from, replaced, pasted), from + pasted.length);
 }
 
-function onCommandKey(key: string): boolean {
-  if (key === 'a') cursor.selectAll();
-  else if (key === 'z') step(true);
-  else if (key === 'y' || key === 'Z') step(false);
+function onCommandKey(key: string, shift: boolean): boolean {
+  // The case says nothing about Shift: Caps Lock changes it, and macOS reports lower case while Command is held.
+  const letter = key.toLowerCase();
+  if (letter === 'z') step(!shift);
+  else if (letter === 'y' && !shift) step(false);
+  else if (letter === 'a' && !shift) cursor.selectAll();
+  else if (letter === 'i' && !shift) inserting.value = !inserting.value;
   else if (key === 'Home') cursor.moveTo(0, false);
   else if (key === 'End') cursor.moveTo(length.value, false);
   else return false;
@@ -116,7 +119,7 @@ function onKey(event: KeyboardEvent): void {
   const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
   if (altKey) return;
   let used = true;
-  if (ctrlKey || metaKey) used = onCommandKey(key);
+  if (ctrlKey || metaKey) used = onCommandKey(key, shiftKey);
   else if (/^[0-9a-fA-F]$/.test(key)) typeDigit(Number.parseInt(key, 16));
   else if (key === 'Delete' || key === 'Backspace') erase(key === 'Backspace');
   else if (key === 'Insert') inserting.value = !inserting.value;

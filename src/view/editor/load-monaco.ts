@@ -21,9 +21,10 @@ async function load(): Promise<Monaco> {
   if (useText().language.value === 'zh-CN') await import('monaco-editor/nls/lang/zh-cn');
   // It measures letters once: the font has to be there by then.
   const font = document.fonts.load(`13px ${tokenValue('--font-mono')}`).catch(() => undefined);
-  const { monaco } = await import('./monaco-setup.ts');
+  const { monaco, translateContextMenu } = await import('./monaco-setup.ts');
   await font;
   followTheme(monaco);
+  translateContextMenu();
   return monaco;
 }
 

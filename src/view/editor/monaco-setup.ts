@@ -46,3 +46,4 @@ registerJson(monaco);
 registerProperties(monaco);
 
 export { monaco };
+export { translateContextMenu } from './monaco-menu.ts';

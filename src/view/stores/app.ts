@@ -3,6 +3,7 @@
 import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
 import { DEFAULT_SETTINGS, type Notice, type Settings } from '../../contract/app.ts';
+import type { PathRequest } from '../../contract/window.ts';
 import type { Result } from '../../contract/contract.ts';
 import { causeIn } from '../i18n/causes.ts';
 import { applyLanguage, i18n } from '../i18n/i18n.ts';
@@ -65,9 +66,24 @@ export const useAppStore = defineStore('app', () => {
   /** @throws ApiError */
   const showLogs = async (): Promise<void> => void (await backend().call('window.showLogs', {}));
 
+  /** Returns the versions of the desktop app and its runtime, or null in a browser. @throws ApiError */
+  const readDetails = async (): Promise<string | null> => (await backend().call('window.details', {})).text;
+
+  /** @throws ApiError */
+  const readManualPage = async (page: string): Promise<string> =>
+    (await backend().call('window.manualPage', { page })).markdown ?? '';
+
+  /** Returns null if the user cancels. @throws ApiError */
+  const choosePath = async (request: PathRequest): Promise<string | null> =>
+    (await backend().call('window.choosePath', request)).path;
+
+  /** Saves through the desktop's dialog, and returns false if the user cancels. @throws ApiError */
+  const saveFile = async (name: string, bytes: Uint8Array<ArrayBuffer>): Promise<boolean> =>
+    (await backend().call('window.saveFile', { name, bytes })).saved;
+
   /** To the clipboard. @throws ApiError, and what the browser throws */
   async function copyDetails(): Promise<void> {
-    const { text } = await backend().call('window.details', {});
+    const text = await readDetails();
     if (text !== null) await navigator.clipboard.writeText(text);
   }
 
@@ -75,5 +91,20 @@ export const useAppStore = defineStore('app', () => {
     backend().reconnect();
   }
 
-  return { info, settings, link, beginning, nowMs, start, change, showLogs, copyDetails, reconnect };
+  return {
+    info,
+    settings,
+    link,
+    beginning,
+    nowMs,
+    start,
+    change,
+    showLogs,
+    readDetails,
+    copyDetails,
+    readManualPage,
+    choosePath,
+    saveFile,
+    reconnect,
+  };
 });

@@ -5,7 +5,15 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import { commandFor, keysOf, pressName, showKeys, type KeyPress, type KeyScope } from '../base/key-bindings.ts';
+import {
+  commandFor,
+  keysOf,
+  keysOnPlatform,
+  pressName,
+  showKeys,
+  type KeyPress,
+  type KeyScope,
+} from '../base/key-bindings.ts';
 import type { CommandId } from '../i18n/command-name.ts';
 
 export type { CommandId } from '../i18n/command-name.ts';
@@ -45,7 +53,8 @@ export const useCommandsStore = defineStore('commands', () => {
   /** The commands that can run now. */
   const available = computed(() => [...handlers.value.keys()].filter((id) => handlerOf(id) !== undefined));
 
-  const keysBeside = (id: CommandId): readonly string[] => handlers.value.get(id)?.at(-1)?.keys ?? [];
+  const keysBeside = (id: CommandId): readonly string[] =>
+    keysOnPlatform(handlers.value.get(id)?.at(-1)?.keys ?? [], isMac);
   const handlerWith = (keys: string): CommandId | null =>
     [...handlers.value.keys()].find((id) => keysBeside(id).includes(keys)) ?? null;
 
@@ -55,11 +64,14 @@ export const useCommandsStore = defineStore('commands', () => {
     return id !== null && run(id as CommandId);
   }
 
+  /** The shortcut that menus show for a command, as the table writes it. */
+  const primaryKeys = (id: CommandId): string | undefined => keysOf(id, isMac) ?? keysBeside(id)[0];
+
   /** The keys of a command as people know them, or undefined. */
   function keysShown(id: CommandId): string | undefined {
-    const keys = keysOf(id) ?? keysBeside(id)[0];
+    const keys = primaryKeys(id);
     return keys === undefined ? undefined : showKeys(keys, isMac);
   }
 
-  return { available, register, run, press, keysShown };
+  return { available, register, run, press, primaryKeys, keysShown };
 });

@@ -42,6 +42,7 @@ export type DialogRequest =
   | { readonly kind: 'importConnections' | 'exportConnections' }
   | { readonly kind: 'openFile'; readonly file: string | null }
   | { readonly kind: 'settings' }
+  | { readonly kind: 'manual' | 'shortcuts' | 'about' }
   | { readonly kind: 'goToPath' }
   | { readonly kind: 'palette' }
   | { readonly kind: 'closeTab'; readonly connectionId: string; readonly path: string }

@@ -3,13 +3,13 @@
 import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
 import type { MenuEntry, PageMenu } from '../../contract/window.ts';
-import { menuGroups, type OwnCommandId } from '../base/commands.ts';
-import { keysOf } from '../base/key-bindings.ts';
+import { commandRow, menuGroups, type OwnCommandId } from '../base/commands.ts';
+import { isEditCommand, runEditCommand } from '../base/edit-commands.ts';
 import { nameOfCommand, showing, VIEW_NAMES, type CommandId } from '../i18n/command-name.ts';
 import { useText } from '../i18n/use-text.ts';
 import { useAppStore } from './app.ts';
 import { backend } from './backend.ts';
-import { useCommandsStore } from './commands.ts';
+import { isMac, useCommandsStore } from './commands.ts';
 import { useDialogsStore } from './dialogs.ts';
 import { useSecretsStore } from './secrets.ts';
 
@@ -42,26 +42,32 @@ export const useMenusStore = defineStore('menus', () => {
   const entry = (id: CommandId): MenuEntry => ({
     command: id,
     label: t(nameOfCommand(id)),
-    keys: keysOf(id) ?? null,
+    // macOS registers every shortcut that a menu shows, which would make the tree's keys work everywhere.
+    keys: isMac && commandRow(id)?.treeKeys !== undefined ? null : (commands.primaryKeys(id) ?? null),
     enabled: free.value && commands.available.includes(id),
     chosen: chosen(id),
   });
 
-  /** What helps with a report is the desktop's: a browser has nothing under Help. */
-  const names = computed(() => MENUS.filter((name) => name !== 'help' || app.info?.host === 'electron'));
+  const isOffered = (id: CommandId): boolean => app.info?.host === 'electron' || commandRow(id)?.desktopOnly !== true;
 
   const menus = computed((): readonly PageMenu[] =>
-    names.value.map((name) => {
+    MENUS.map((name) => {
       const groups: readonly (readonly CommandId[])[] = [
         ...(name === 'view' ? [VIEW_NAMES.map(showing)] : []),
         ...menuGroups(name),
       ];
-      return { name, label: t(`workbench.menus.${name}`), groups: groups.map((group) => group.map(entry)) };
+      return {
+        name,
+        label: t(`workbench.menus.${name}`),
+        groups: groups.map((group) => group.filter(isOffered).map(entry)),
+      };
     }),
   );
 
   function run(command: string): void {
-    if (free.value) commands.run(command as CommandId);
+    // The Edit menu also works in the fields of a dialog.
+    if (isEditCommand(command)) runEditCommand(command, isMac);
+    else if (free.value) commands.run(command as CommandId);
   }
 
   /** Keeps the system's menus current, once the app is known to have some. */

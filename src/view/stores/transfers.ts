@@ -67,9 +67,12 @@ const files = (): Promise<ExportFiles> => backend().call('transfer.files', {});
 /** @throws ApiError */
 const fileInfo = (file: string): Promise<ExportFileInfo> => backend().call('transfer.fileInfo', { file });
 
-/** Null where the host has no dialog, or nothing was chosen. @throws ApiError */
-const chooseFile = async (mode: 'open' | 'folder' | 'save', suggested: string | null): Promise<string | null> =>
-  (await backend().call('transfer.chooseFile', { mode, suggested })).file;
+/** `file` is null if the host has no dialog or the user cancels. @throws ApiError */
+const chooseFile = (
+  mode: 'open' | 'folder' | 'save',
+  suggested: string | null,
+): Promise<{ readonly file: string | null; readonly replace?: boolean | undefined }> =>
+  backend().call('transfer.chooseFile', { mode, suggested });
 
 /** Mirrors the backend's list of jobs. */
 function createJobRegistry() {

@@ -4,6 +4,7 @@ import { X } from '@lucide/vue';
 import type { AccessSecretName } from '../../../contract/access.ts';
 import { useText } from '../../i18n/use-text.ts';
 import IconButton from '../base/IconButton.vue';
+import LocalPathField from '../base/LocalPathField.vue';
 import TextField from '../base/TextField.vue';
 import type { AccessForm, FileName } from './access-form.ts';
 import KerberosFields from './KerberosFields.vue';
@@ -48,7 +49,7 @@ const hintOf = (name: FileName): string | undefined => {
   >
     <template v-if="form.encryption === 'tls'">
       <div v-for="name in files.filter(isShown)" :key="name" class="pair">
-        <TextField v-model="form[name]" mono :label="t(`access.${name}`)" :hint="hintOf(name)" />
+        <LocalPathField v-model="form[name]" :label="t(`access.${name}`)" :hint="hintOf(name)" />
         <TextField
           v-if="form[name].trim() !== ''"
           v-model="form.passwords[name]"

@@ -8,7 +8,7 @@ import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import { saveAsFile } from '../node/files.ts';
+import { saveBytes } from '../node/files.ts';
 import ConnectionChoices from './ConnectionChoices.vue';
 import { useLookup } from './use-lookup.ts';
 
@@ -28,8 +28,7 @@ const chosen = ref<number[]>([...profiles.keys()]);
 
 const { run, busy, failure } = useLookup(async () => {
   const text = await connectionFiles.export(chosen.value.flatMap((index) => profiles[index]?.id ?? []));
-  saveAsFile(FILE_NAME, new TextEncoder().encode(text));
-  emit('close');
+  if (await saveBytes(FILE_NAME, new TextEncoder().encode(text))) emit('close');
 });
 </script>
 

@@ -4,6 +4,7 @@ import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef, watch, watchE
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { accessLookups } from '../../stores/access-lookups.ts';
+import LocalPathField from '../base/LocalPathField.vue';
 import TextField from '../base/TextField.vue';
 import { kerberosOfForm, type KerberosForm } from './access-form.ts';
 import { useLookup } from './use-lookup.ts';
@@ -18,7 +19,7 @@ const { t, cause } = useText();
 const { dateTime } = useFormat();
 
 const fields = {
-  keytab: useTemplateRef<InstanceType<typeof TextField>>('keytab'),
+  keytab: useTemplateRef<InstanceType<typeof LocalPathField>>('keytab'),
   server: useTemplateRef<InstanceType<typeof TextField>>('server'),
 };
 const shown = ref({ keytab: false, server: false });
@@ -63,10 +64,9 @@ const status = computed(() => {
     <button v-if="!shown.keytab" type="button" @click="show('keytab')">{{ t('access.kerberos.useKeytab') }}</button>
   </div>
   <div v-if="shown.keytab" class="pair">
-    <TextField
+    <LocalPathField
       ref="keytab"
       v-model="form.keytab"
-      mono
       :label="t('access.kerberos.keytab')"
       :hint="t('access.kerberos.keytabHint')"
     />
@@ -89,9 +89,8 @@ const status = computed(() => {
       :problem="problem"
       @focusout="emit('blur')"
     />
-    <TextField
+    <LocalPathField
       v-model="form.configFile"
-      mono
       :label="t('access.kerberos.config')"
       :hint="t('access.kerberos.configHint')"
     />

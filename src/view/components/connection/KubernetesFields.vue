@@ -7,6 +7,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { accessLookups } from '../../stores/access-lookups.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
+import LocalPathField from '../base/LocalPathField.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import { kubernetesOfForm, type KubernetesForm } from './access-form.ts';
@@ -78,9 +79,8 @@ function titleOf({ kind, name, servers: all }: KubeServers): string {
       :problem="problem"
       @focusout="emit('blur')"
     />
-    <TextField
+    <LocalPathField
       v-model="form.kubeconfig"
-      mono
       :label="t('access.kubernetes.kubeconfig')"
       :placeholder="USUAL_KUBECONFIG"
     />
@@ -110,7 +110,7 @@ function titleOf({ kind, name, servers: all }: KubeServers): string {
 <style scoped>
 .triple {
   display: grid;
-  grid-template-columns: minmax(0, 1.3fr) minmax(0, 1fr) minmax(0, 1.1fr);
+  grid-template-columns: minmax(0, 1.3fr) minmax(0, 1fr) minmax(0, 1.4fr);
   gap: var(--s-2);
 }
 

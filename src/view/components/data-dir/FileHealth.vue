@@ -11,7 +11,7 @@ import { failureOf } from '../../stores/backend.ts';
 import { useDataDirStore } from '../../stores/data-dir.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import TextField from '../base/TextField.vue';
+import LocalPathField from '../base/LocalPathField.vue';
 import DataTable from '../view/DataTable.vue';
 import FindingRow from '../view/FindingRow.vue';
 import type { Column } from '../view/table-rows.ts';
@@ -96,7 +96,7 @@ async function repair(): Promise<void> {
         <strong>{{ t('dataDir.health.written', { folder }) }}</strong>
       </p>
       <form v-else @submit.prevent="repair">
-        <TextField v-model="folder" mono :label="t('dataDir.health.folder')" />
+        <LocalPathField v-model="folder" kind="folder" :label="t('dataDir.health.folder')" />
         <Button type="submit" :busy="state === 'writing'">{{ t('dataDir.health.repair') }}</Button>
       </form>
       <ErrorNote v-if="failure" :failure="failure" :title="t('dataDir.health.notWritten')" />

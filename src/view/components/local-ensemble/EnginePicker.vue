@@ -9,8 +9,8 @@ import { failureOf } from '../../stores/backend.ts';
 import { useLocalEnsemblesStore } from '../../stores/local-ensembles.ts';
 import Choices from '../base/Choices.vue';
 import ErrorNote from '../base/ErrorNote.vue';
+import LocalPathField from '../base/LocalPathField.vue';
 import Spinner from '../base/Spinner.vue';
-import TextField from '../base/TextField.vue';
 
 const { disabled = false } = defineProps<{ disabled?: boolean | undefined }>();
 const engine = defineModel<EngineName>('engine', { required: true });
@@ -96,9 +96,9 @@ async function look(where: string, mine: number): Promise<void> {
       :hint="engine === 'embedded' ? t('lab.embeddedHint') : undefined"
     />
     <template v-if="engine === 'apache'">
-      <TextField
+      <LocalPathField
         v-model="folder"
-        mono
+        kind="folder"
         :label="t('lab.folder')"
         :placeholder="t('lab.folderPlaceholder')"
         :hint="t('lab.folderHint')"

@@ -1,5 +1,9 @@
 /** Files of the person's own machine, through the browser: chosen to be read, and handed over to be kept. */
 
+import { useText } from '../../i18n/use-text.ts';
+import { useAppStore } from '../../stores/app.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
+
 export interface ChosenFile {
   readonly name: string;
   readonly bytes: Uint8Array<ArrayBuffer>;
@@ -22,13 +26,28 @@ export async function chooseFile(): Promise<ChosenFile | null> {
   return file === null ? null : { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) };
 }
 
-/** Hands bytes over as a download. */
-export function saveAsFile(name: string, bytes: Uint8Array<ArrayBuffer>): void {
+/**
+ * Saves bytes through the system's dialog in the desktop app, and as a download in a browser. Electron's own download
+ * dialog is not used, because on Linux it replaces a file without asking.
+ *
+ * @returns false if the user cancelled the dialog
+ * @throws ApiError if the file cannot be written
+ */
+export async function saveBytes(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<boolean> {
+  // A znode's name may contain characters that a file name must not.
+  const fileName = name.replace(/[\\/:*?"<>|\u0000-\u001f]/g, '_');
+  const app = useAppStore();
+  if (app.info?.host === 'electron') return app.saveFile(fileName, bytes);
   const url = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
   const link = document.createElement('a');
   link.href = url;
-  // A node's name may hold what a file's name must not.
-  link.download = name.replace(/[\\/:*?"<>|\u0000-\u001f]/g, '_');
+  link.download = fileName;
   link.click();
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
+  return true;
+}
+
+/** Calls `saveBytes`, and reports a failure in a toast. */
+export function saveAsFile(name: string, bytes: Uint8Array<ArrayBuffer>): void {
+  saveBytes(name, bytes).catch((thrown: unknown) => useToastsStore().fail(useText().t('file.notSaved'), thrown));
 }

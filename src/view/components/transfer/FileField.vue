@@ -16,7 +16,7 @@ import { pickFile } from '../node/files.ts';
 
 const { mode, folders = false } = defineProps<{ mode: 'open' | 'save'; folders?: boolean }>();
 const file = defineModel<string>({ required: true });
-/** The system's dialog has asked whether the file may be replaced: nobody has to answer twice. */
+/** `replace` reports whether the user has already agreed to replace the file, so that nobody is asked twice. */
 const emit = defineEmits<{ replace: [agreed: boolean] }>();
 const { t } = useText();
 const { bytes, dateTime, number } = useFormat();
@@ -45,12 +45,12 @@ watch(file, (now) => {
 
 async function browse(what: typeof mode | 'folder'): Promise<void> {
   try {
-    const chosen = await transfers.chooseFile(what, file.value === '' ? null : file.value);
+    const { file: chosen, replace = false } = await transfers.chooseFile(what, file.value === '' ? null : file.value);
     if (chosen === null) return;
     file.value = chosen;
     if (mode === 'open') return;
-    agreed = chosen;
-    emit('replace', true);
+    agreed = replace ? chosen : null;
+    emit('replace', replace);
   } catch (thrown) {
     problem.value = failureOf(thrown).message;
   }

@@ -37,7 +37,8 @@ export function useChosenNodes(tree: TreeSession, chosen: Ref<ChosenRows>) {
     key({ key, shiftKey, ctrlKey }: KeyboardEvent): boolean {
       const row = cursorRow();
       if (key === 'Escape' && chosen.value.names.size > 0) chosen.value = NONE_CHOSEN;
-      else if (key === ' ' && ctrlKey && row >= 0) toggle(row, chosen.value);
+      // Many systems take Ctrl+Space to switch the input method.
+      else if (key === ' ' && (ctrlKey || shiftKey) && row >= 0) toggle(row, chosen.value);
       else if (shiftKey && row >= 0 && (key === 'ArrowDown' || key === 'ArrowUp')) {
         const to = Math.min(Math.max(0, row + (key === 'ArrowDown' ? 1 : -1)), tree.model.rowCount - 1);
         range(to);

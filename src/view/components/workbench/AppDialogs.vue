@@ -25,6 +25,9 @@ import SettingsDialog from './SettingsDialog.vue';
 
 const ImportConnectionsDialog = defineAsyncComponent(() => import('../connection/ImportConnectionsDialog.vue'));
 const ExportConnectionsDialog = defineAsyncComponent(() => import('../connection/ExportConnectionsDialog.vue'));
+const ManualDialog = defineAsyncComponent(() => import('../help/ManualDialog.vue'));
+const ShortcutsDialog = defineAsyncComponent(() => import('../help/ShortcutsDialog.vue'));
+const AboutDialog = defineAsyncComponent(() => import('../help/AboutDialog.vue'));
 
 const { t } = useText();
 const dialogs = useDialogsStore();
@@ -94,6 +97,9 @@ async function answer(): Promise<void> {
     @close="dialogs.close"
   />
   <SettingsDialog v-else-if="current?.kind === 'settings'" @close="dialogs.close" />
+  <ManualDialog v-else-if="current?.kind === 'manual'" @close="dialogs.close" />
+  <ShortcutsDialog v-else-if="current?.kind === 'shortcuts'" @close="dialogs.close" />
+  <AboutDialog v-else-if="current?.kind === 'about'" @close="dialogs.close" />
   <CommandPalette v-else-if="current?.kind === 'palette'" @close="dialogs.close" />
   <GoToPathDialog
     v-else-if="current?.kind === 'goToPath' && workbench.shownId"

@@ -61,7 +61,8 @@ export const VIEWS: Readonly<Record<ViewName, ViewRow>> = {
   search: {
     icon: Search,
     place: 'tab',
-    keys: ['Mod+Shift+F'],
+    // Microsoft Pinyin uses Ctrl+Shift+F to switch between simplified and traditional characters.
+    keys: ['Mod+Shift+F', 'Mod+Alt+S'],
     component: defineAsyncComponent(() => import('../search/SearchView.vue')),
   },
   lab: {

@@ -14,6 +14,7 @@ import { desktop } from './desktop.ts';
 import { error, hint, layer, reason } from './failures.ts';
 import { file } from './files.ts';
 import { health } from './health.ts';
+import { editorMenu, help } from './help.ts';
 import { history } from './history.ts';
 import { lab } from './lab.ts';
 import { lens } from './lens.ts';
@@ -53,10 +54,12 @@ export const en = {
   console: consolePanel,
   dataDir,
   desktop,
+  editorMenu,
   error,
   file,
   finding,
   health,
+  help,
   hint,
   history,
   keeping,

@@ -4,6 +4,7 @@ import type { file as en } from '../en/files.ts';
 import type { Same } from '../same.ts';
 
 export const file: Same<typeof en> = {
+  notSaved: '文件未保存',
   open: '打开文件…',
   title: '打开导出文件或数据目录',
   text: '可打开 Zooscope、zk_shell、ZooNavigator 或 zkui 的导出文件，也可打开服务器的 dataDir、zoo.cfg、快照或日志（含 tar、zip）：查看谁改了什么，恢复被删除的节点。文件只会被读取。',

@@ -247,7 +247,13 @@ describe('the menus', () => {
     'of %s close no window, load no page anew, and are in the language of the app',
     (platform) => {
       const items = everyItem(
-        menuTemplate({ platform, texts: textsIn('zh-CN', []), menus: [], choose: () => undefined }),
+        menuTemplate({
+          platform,
+          texts: textsIn('zh-CN', []),
+          menus: [],
+          choose: () => undefined,
+          sendNativeAction: () => undefined,
+        }),
       );
       // Those of Electron hold others, with English names and with keys of their own.
       const barred = ['close', 'reload', 'forceReload', 'appMenu', 'fileMenu', 'editMenu', 'viewMenu', 'windowMenu'];
@@ -270,6 +276,7 @@ describe('the menus', () => {
       texts: textsIn('en', []),
       menus,
       choose: (command) => asked.push(command),
+      sendNativeAction: () => undefined,
     });
     const items = file?.submenu as MenuItemConstructorOptions[];
     for (const item of items) (item.click as (() => void) | undefined)?.();
@@ -281,7 +288,7 @@ describe('the menus', () => {
       { type: 'separator' },
       { role: 'quit', label: 'Quit' },
     ]);
-    expect(others.map(({ label }) => label)).toStrictEqual(['Edit', 'View', 'Window']);
+    expect(others.map(({ label }) => label)).toStrictEqual(['&Edit', '&View']);
   });
 });
 

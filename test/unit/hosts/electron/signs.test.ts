@@ -144,6 +144,8 @@ describe('for a report', () => {
       logFile: '/home/ann/zooscope.log',
       version: '1.2.3',
       language: 'en-US',
+      manualDirectory: '/home/ann/docs',
+      dialogs: { choosePath: vi.fn(), saveFile: vi.fn() },
     }).details();
     expect(text).toMatch(/^Zooscope 1\.2\.3 \(AppImage\)\nElectron .+, Chromium .+, Node \d.*\n\w+ .+, \w+, en-US$/);
     expect(text).not.toMatch(/hush|ann/);

@@ -1,0 +1,24 @@
+/**
+ * On Linux, GTK colours the menus and dialogs, and it ignores `nativeTheme.themeSource` (electron/electron#28887). Its
+ * theme can be chosen only through the environment, before Electron is ready.
+ */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as v from 'valibot';
+
+const DarkSettings = v.object({ settings: v.object({ theme: v.literal('dark') }) });
+
+/** Selects GTK's built-in dark theme if the saved theme is dark, unless the user has set GTK_THEME. */
+export function applyGtkTheme(platform: string, env: Record<string, string | undefined>, dataDirectory: string): void {
+  if (platform === 'linux' && isDarkThemeSaved(dataDirectory)) env['GTK_THEME'] ??= 'Adwaita:dark';
+}
+
+function isDarkThemeSaved(dataDirectory: string): boolean {
+  try {
+    return v.is(DarkSettings, JSON.parse(readFileSync(join(dataDirectory, 'settings.json'), 'utf8')));
+  } catch {
+    // The settings service reports a damaged file later.
+    return false;
+  }
+}

@@ -1,0 +1,51 @@
+/** Determines whether the system's save dialog has already asked before an existing file is replaced. */
+
+import { execFile } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
+
+/** Chromium uses GTK's own dialog if the portal's FileChooser interface is older than this. */
+const MIN_PORTAL_VERSION = 3;
+const PORTAL_TIMEOUT_MS = 2_000;
+const PORTAL_VERSION_QUERY = [
+  '--session',
+  '--print-reply',
+  '--dest=org.freedesktop.portal.Desktop',
+  '/org/freedesktop/portal/desktop',
+  'org.freedesktop.DBus.Properties.Get',
+  'string:org.freedesktop.portal.FileChooser',
+  'string:version',
+];
+
+export interface DialogEnvironment {
+  readonly platform: string;
+  /** The value of --xdg-portal-required-version, or an empty string. */
+  readonly requiredPortalVersion: string;
+  /** Resolves with 0 if there is no portal. */
+  readonly readPortalVersion: () => Promise<number>;
+  readonly usesGtk4: () => Promise<boolean>;
+}
+
+/**
+ * The dialogs of Windows, macOS, the XDG portal and GTK 4 always ask, and do so after they append an extension. GTK 3
+ * asks only with `showOverwriteConfirmation`, which Electron 41 ignores. That option is therefore never passed, and the
+ * app asks instead. When in doubt the result is false, because a second question does less harm than none.
+ */
+export async function systemConfirmsReplace(environment: DialogEnvironment): Promise<boolean> {
+  if (environment.platform === 'win32' || environment.platform === 'darwin') return true;
+  const required = Math.max(MIN_PORTAL_VERSION, Number(environment.requiredPortalVersion) || 0);
+  return (await environment.readPortalVersion()) >= required || environment.usesGtk4();
+}
+
+/** Queries the session bus for the version of the portal's file chooser. */
+export function readPortalVersion(): Promise<number> {
+  return new Promise((resolve) => {
+    execFile('dbus-send', PORTAL_VERSION_QUERY, { timeout: PORTAL_TIMEOUT_MS }, (error, output) =>
+      resolve(error === null ? Number(/\buint32 (\d+)/.exec(output)?.[1] ?? 0) : 0),
+    );
+  });
+}
+
+export async function usesGtk4(): Promise<boolean> {
+  const mappedFiles = await readFile('/proc/self/maps', 'utf8').catch(() => '');
+  return mappedFiles.includes('/libgtk-4.so');
+}

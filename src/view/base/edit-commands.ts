@@ -1,0 +1,31 @@
+/** Applies Undo, Redo and Select All from the desktop's Edit menu to the focused control. */
+
+export type EditCommand = 'undo' | 'redo' | 'selectAll';
+
+const SHORTCUTS: Readonly<Record<EditCommand, { readonly letter: string; readonly shiftKey: boolean }>> = {
+  undo: { letter: 'Z', shiftKey: false },
+  redo: { letter: 'Z', shiftKey: true },
+  selectAll: { letter: 'A', shiftKey: false },
+};
+
+export const isEditCommand = (command: string): command is EditCommand => Object.hasOwn(SHORTCUTS, command);
+
+/**
+ * Monaco, the hex editor and the tables have their own history and selection, which the browser's editing commands do
+ * not reach. They all handle the shortcut, so it is sent first, and the browser acts only if nothing consumed it.
+ */
+export function runEditCommand(command: EditCommand, mac: boolean): void {
+  const { letter, shiftKey } = SHORTCUTS[command];
+  const shortcut = new KeyboardEvent('keydown', {
+    key: letter.toLowerCase(),
+    code: `Key${letter}`,
+    // Monaco reads only this deprecated field.
+    keyCode: letter.charCodeAt(0),
+    ctrlKey: !mac,
+    metaKey: mac,
+    shiftKey,
+    bubbles: true,
+    cancelable: true,
+  });
+  if ((document.activeElement ?? document.body).dispatchEvent(shortcut)) document.execCommand(command);
+}

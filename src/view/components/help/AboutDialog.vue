@@ -1,0 +1,34 @@
+<script setup lang="ts">
+/** Shows the version and the licence, and in the desktop app the versions of its runtime. */
+import { ref } from 'vue';
+import { useText } from '../../i18n/use-text.ts';
+import { useAppStore } from '../../stores/app.ts';
+import Button from '../base/Button.vue';
+import Dialog from '../base/Dialog.vue';
+
+const emit = defineEmits<{ close: [] }>();
+const { t } = useText();
+const app = useAppStore();
+const details = ref<string>(`${t('common.appName')} ${app.info?.version ?? ''}`);
+
+// The version alone is still worth showing if the backend does not reply.
+app.readDetails().then(
+  (text) => (details.value = text ?? details.value),
+  () => undefined,
+);
+</script>
+
+<template>
+  <Dialog open :width="520" :title="t('help.about')" :description="t('help.aboutText')" @update:open="emit('close')">
+    <p class="details mono selectable">{{ details }}</p>
+    <template #footer>
+      <Button @click="emit('close')">{{ t('common.close') }}</Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+.details {
+  white-space: pre-wrap;
+}
+</style>

@@ -1,0 +1,89 @@
+<script setup lang="ts">
+/** Lists every keyboard shortcut of this platform, from the tables of commands and views. */
+import { computed } from 'vue';
+import { KEY_BINDINGS, keysOnPlatform, showKeys } from '../../base/key-bindings.ts';
+import { nameOfCommand, type CommandId } from '../../i18n/command-name.ts';
+import { useText } from '../../i18n/use-text.ts';
+import { isMac } from '../../stores/commands.ts';
+import Button from '../base/Button.vue';
+import Dialog from '../base/Dialog.vue';
+import { viewsOf } from '../workbench/views.ts';
+
+const emit = defineEmits<{ close: [] }>();
+const { t } = useText();
+
+const bindings = [
+  ...KEY_BINDINGS,
+  ...viewsOf(undefined).flatMap(({ command, keys }) => (keys === undefined ? [] : { command, keys, scope: 'global' })),
+];
+const sections = computed(() =>
+  (['global', 'tree'] as const).map((scope) => ({
+    title: t(`help.scopes.${scope}`),
+    rows: bindings
+      .filter((binding) => binding.scope === scope)
+      .map(({ command, keys }) => ({
+        name: t(nameOfCommand(command as CommandId)),
+        keys: keysOnPlatform(keys, isMac).map((key) => showKeys(key, isMac)),
+      })),
+  })),
+);
+</script>
+
+<template>
+  <Dialog open :width="560" :title="t('help.shortcuts')" @update:open="emit('close')">
+    <table v-for="section in sections" :key="section.title" class="selectable" tabindex="0" data-first>
+      <caption class="part-title">
+        {{
+          section.title
+        }}
+      </caption>
+      <tbody>
+        <tr v-for="row in section.rows" :key="row.name">
+          <th scope="row">{{ row.name }}</th>
+          <td>
+            <kbd v-for="key in row.keys" :key="key">{{ key }}</kbd>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+    <template #footer>
+      <Button @click="emit('close')">{{ t('common.close') }}</Button>
+    </template>
+  </Dialog>
+</template>
+
+<style scoped>
+table {
+  width: 100%;
+  margin-bottom: var(--s-3);
+  border-collapse: collapse;
+  outline: none;
+}
+
+caption,
+th {
+  text-align: start;
+}
+
+th {
+  font-weight: inherit;
+}
+
+tr {
+  height: var(--row-roomy);
+  border-bottom: 1px solid var(--line);
+}
+
+td {
+  text-align: end;
+}
+
+kbd {
+  margin-left: var(--s-2);
+  padding: 1px var(--s-1);
+  border-radius: var(--radius-s);
+  background: var(--bg-sunken);
+  font: inherit;
+  white-space: nowrap;
+}
+</style>

@@ -1,0 +1,90 @@
+/** Renders a page of the manual as Vue nodes. HTML in the source is shown as text. */
+
+import { h, type VNodeChild } from 'vue';
+import { parseMarkdown, type MarkdownCell, type MarkdownToken } from '../../editor/markdown.ts';
+
+/** A page of the manual without its extension, and a heading on it. An empty `page` means the current one. */
+export interface ManualLocation {
+  readonly page: string;
+  readonly anchor: string;
+}
+
+type Navigate = (location: ManualLocation) => void;
+
+const TAGS: Readonly<Record<string, string>> = {
+  paragraph: 'p',
+  blockquote: 'blockquote',
+  list_item: 'li',
+  strong: 'strong',
+  em: 'em',
+  del: 'del',
+};
+const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" };
+
+/** marked escapes inline text for HTML, and Vue would escape it a second time. */
+const unescapeHtml = (text = ''): string =>
+  text.replace(/&(amp|lt|gt|quot|#39);/g, (entity, name: string) => ENTITIES[name] ?? entity);
+
+/** Derives a heading's anchor as GitHub does, because the manual's links are written for it. */
+const toAnchor = (heading = ''): string =>
+  heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-');
+
+export function renderMarkdown(markdown: string, navigate: Navigate): VNodeChild[] {
+  return parseMarkdown(markdown).map((token) => renderToken(token, navigate));
+}
+
+function renderToken(token: MarkdownToken, navigate: Navigate): VNodeChild {
+  const render = (tokens: readonly MarkdownToken[] = []): VNodeChild[] =>
+    tokens.map((child) => renderToken(child, navigate));
+  const renderRow = (tag: string, cells: readonly MarkdownCell[] = []): VNodeChild =>
+    h(
+      'tr',
+      cells.map((cell) => h(tag, render(cell.tokens))),
+    );
+  const tag = TAGS[token.type];
+  if (tag !== undefined) return h(tag, render(token.tokens));
+  switch (token.type) {
+    case 'heading':
+      // The dialog's title is the h2.
+      return h(
+        `h${Math.min(6, (token.depth ?? 1) + 2)}`,
+        { 'data-anchor': toAnchor(token.text) },
+        render(token.tokens),
+      );
+    case 'list':
+      return h(token.ordered === true ? 'ol' : 'ul', render(token.items));
+    case 'table':
+      return h('table', [
+        h('thead', [renderRow('th', token.header)]),
+        h(
+          'tbody',
+          token.rows?.map((row) => renderRow('td', row)),
+        ),
+      ]);
+    case 'code':
+      return h('pre', { class: 'mono' }, token.text);
+    case 'codespan':
+      return h('code', { class: 'mono' }, unescapeHtml(token.text));
+    case 'link':
+      return renderLink(token.href ?? '', render(token.tokens), navigate);
+    case 'text':
+    case 'escape':
+      return token.tokens === undefined ? unescapeHtml(token.text) : render(token.tokens);
+    default:
+      return token.raw;
+  }
+}
+
+/** Only links within the manual can be followed. A web address is shown so that it can be copied. */
+function renderLink(href: string, label: VNodeChild[], navigate: Navigate): VNodeChild {
+  const match = /^(?:([\w-]+)\.md)?(?:#(.+))?$/.exec(href);
+  if (match === null) return href.startsWith('https:') ? [label, ` (${href})`] : label;
+  const onClick = (event: Event): void => {
+    event.preventDefault();
+    navigate({ page: match[1] ?? '', anchor: match[2] ?? '' });
+  };
+  return h('a', { href: '#', onClick }, label);
+}

@@ -1,0 +1,24 @@
+/** Parses the manual's Markdown with the copy of marked that Monaco already bundles. */
+
+import { lexer } from 'monaco-editor/base/common/marked/marked';
+
+/** The fields of marked's tokens that the manual uses. */
+export interface MarkdownToken {
+  readonly type: string;
+  readonly raw: string;
+  readonly text?: string;
+  readonly tokens?: readonly MarkdownToken[];
+  /** The level of a heading. */
+  readonly depth?: number;
+  readonly href?: string;
+  readonly ordered?: boolean;
+  readonly items?: readonly MarkdownToken[];
+  readonly header?: readonly MarkdownCell[];
+  readonly rows?: readonly (readonly MarkdownCell[])[];
+}
+
+export interface MarkdownCell {
+  readonly tokens: readonly MarkdownToken[];
+}
+
+export const parseMarkdown = (markdown: string): readonly MarkdownToken[] => lexer(markdown) as MarkdownToken[];

@@ -1,0 +1,12 @@
+/** The dialogs of the Help menu, and the editor's context menu. */
+
+export const help = {
+  manual: 'Manual',
+  contents: 'Contents',
+  shortcuts: 'Keyboard shortcuts',
+  scopes: { global: 'Anywhere', tree: 'In the tree' },
+  about: 'About Zooscope',
+  aboutText: 'An admin client for Apache ZooKeeper. Licensed under the Apache License 2.0.',
+};
+
+export const editorMenu = { cut: 'Cut', copy: 'Copy', paste: 'Paste', changeAll: 'Change all occurrences' };

@@ -1,0 +1,20 @@
+/** The dialogs of the Help menu, and the editor's context menu. */
+
+import type { Same } from '../same.ts';
+import type { editorMenu as enEditorMenu, help as enHelp } from '../en/help.ts';
+
+export const help: Same<typeof enHelp> = {
+  manual: '手册（英文）',
+  contents: '目录',
+  shortcuts: '键盘快捷键',
+  scopes: { global: '任意位置', tree: '在树中' },
+  about: '关于 Zooscope',
+  aboutText: 'Apache ZooKeeper 的管理客户端。采用 Apache License 2.0 许可。',
+};
+
+export const editorMenu: Same<typeof enEditorMenu> = {
+  cut: '剪切',
+  copy: '复制',
+  paste: '粘贴',
+  changeAll: '更改所有匹配项',
+};

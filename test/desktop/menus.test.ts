@@ -1,0 +1,213 @@
+/** The menu bar, the context menus and the shortcuts in real Electron. */
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { editor, editorText, eventually, goTo, isConnected, node, waitForText } from '../e2e/support/workbench.ts';
+import { startEmbeddedStandalone, type ServersHandle } from '../support/embedded.ts';
+import { describeWith } from '../support/requirements.ts';
+import { clickWithMouse, createDataDirectory, launchApp } from './support/app.ts';
+import { callBackend } from './support/bridge.ts';
+import { pressInMenu, readBrightness, readClipboard, runMenuItem, setClipboard } from './support/native-ui.ts';
+import { DesktopSession } from './support/session.ts';
+import { openConnection } from './support/window.ts';
+
+const EDIT = { undo: 0, redo: 1, cut: 2, copy: 3, paste: 4, selectAll: 5 };
+const HELP = { manual: 0, shortcuts: 1, about: 4 };
+const PATH = '/greeting';
+
+let server: ServersHandle;
+let session: DesktopSession;
+let page: Page;
+
+const runEdit = (item: keyof typeof EDIT): Promise<void> => runMenuItem(session, 'alt+e', EDIT[item]);
+const expectEditorText = (text: string): Promise<void> =>
+  eventually(async () => expect(await editorText(page, PATH)).toBe(text));
+const expectValue = (field: Locator, text: string): Promise<void> =>
+  eventually(async () => expect(await field.inputValue()).toBe(text));
+const expectFocus = (target: Locator): Promise<void> =>
+  eventually(async () => expect(await target.evaluate((element) => element.matches(':focus-within'))).toBe(true));
+
+async function closeDialog(): Promise<void> {
+  await session.pressKeys('Escape');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
+/** Monaco ignores clicks for a moment after its menu opens, so the keyboard selects Paste, the last item. */
+async function pasteFromEditorMenu(lines: Locator, label: string): Promise<void> {
+  await clickWithMouse(session, lines, 3);
+  const item = page.getByRole('menuitem', { name: label });
+  await item.waitFor();
+  await session.screenshot(`editor-menu-${label}`);
+  await session.pressKeys('Up');
+  await expectFocus(item);
+  await session.pressKeys('Return');
+}
+
+describeWith(['electron', 'desktop'], 'menus and shortcuts in Electron', () => {
+  beforeAll(async () => {
+    [server, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
+    const dataDirectory = createDataDirectory(session, server.connectString);
+    writeFileSync(join(dataDirectory, 'settings.json'), JSON.stringify({ schema: 1, settings: { theme: 'dark' } }));
+    session.giveToUser(join(dataDirectory, 'settings.json'));
+    ({ page } = await launchApp(session, { dataDirectory }));
+    await openConnection(page);
+    const [{ connectionId } = { connectionId: '' }] = await callBackend(page, 'connections.list', {});
+    const data = new TextEncoder().encode('hello');
+    const options = { kind: 'persistent', acl: null, ttlMs: null, parents: false } as const;
+    await callBackend(page, 'node.create', { connectionId, path: PATH, data, ...options });
+    await goTo(page, PATH);
+    await waitForText(page, PATH, 'hello');
+  });
+  afterAll(async () => {
+    await session?.stop();
+    await server?.stopAll();
+  });
+
+  test('the menu bar is visible, and dark if the app starts with the dark theme', async () => {
+    const { x, y, height } = await page.evaluate(() => ({
+      x: screenX + innerWidth - 50,
+      y: screenY,
+      height: outerHeight - innerHeight,
+    }));
+    expect(height).toBeGreaterThan(15);
+    expect(await readBrightness(session, x, y + Math.round(height / 2))).toBeLessThan(100);
+  });
+
+  test.each(['alt+f', 'F10'])('%s opens the File menu while the editor has the focus', async (shortcut) => {
+    await editor(page, PATH).focus();
+    await runMenuItem(session, shortcut, 0);
+    await page.getByRole('dialog', { name: 'New connection' }).waitFor();
+    await closeDialog();
+  });
+
+  test('every item of the Edit menu works in Monaco', async () => {
+    await editor(page, PATH).focus();
+    await session.pressKeys('End', 'x');
+    await expectEditorText('hellox');
+    await runEdit('undo');
+    await expectEditorText('hello');
+    await runEdit('redo');
+    await expectEditorText('hellox');
+    await runEdit('selectAll');
+    await node(page, PATH).locator('.selected-text').first().waitFor();
+    await runEdit('copy');
+    await eventually(async () => expect(await readClipboard(session)).toBe('hellox'));
+    await runEdit('cut');
+    await expectEditorText('');
+    await setClipboard(session, 'pasted');
+    await runEdit('paste');
+    await expectEditorText('pasted');
+  });
+
+  test('the Edit menu, Ctrl+Z and the context menu work in a text field of a dialog', async () => {
+    await session.pressKeys('ctrl+alt+n');
+    const field = page.getByRole('dialog').getByLabel('Name', { exact: true });
+    await field.click();
+    await setClipboard(session, '订单');
+    await clickWithMouse(session, field, 3);
+    // A menu runs the only item that starts with the typed letter.
+    await pressInMenu(session, 'p');
+    await expectValue(field, '订单');
+    await runEdit('undo');
+    await expectValue(field, '');
+    await runEdit('redo');
+    await expectValue(field, '订单');
+    await runEdit('selectAll');
+    await eventually(async () =>
+      expect(await field.evaluate((input: HTMLInputElement) => input.selectionStart)).toBe(0),
+    );
+    await session.pressKeys('x');
+    await expectValue(field, 'x');
+    await session.pressKeys('ctrl+z');
+    await expectValue(field, '订单');
+    await session.pressKeys('Escape');
+    await page.getByRole('alertdialog').getByRole('button', { name: 'Discard' }).click();
+    await field.waitFor({ state: 'detached' });
+  });
+
+  test('Ctrl+0 resets the zoom, and Ctrl+Shift+E focuses the tree', async () => {
+    const readZoom = (): Promise<number> => page.evaluate(() => devicePixelRatio);
+    await session.pressKeys('ctrl+equal');
+    await eventually(async () => expect(await readZoom()).toBeGreaterThan(1));
+    await session.pressKeys('ctrl+0');
+    await eventually(async () => expect(await readZoom()).toBe(1));
+    await session.pressKeys('ctrl+shift+e');
+    await expectFocus(page.getByRole('tree'));
+  });
+
+  test('the Help menu shows the manual, the shortcuts and the version', async () => {
+    const dialog = page.getByRole('dialog');
+    await runMenuItem(session, 'alt+h', HELP.manual);
+    await dialog.getByRole('link', { name: 'the window', exact: true }).click();
+    await dialog.getByRole('heading', { name: 'The window' }).waitFor();
+    await session.screenshot('manual');
+    await dialog.getByRole('button', { name: 'Back' }).click();
+    await dialog.getByRole('link', { name: 'trying it out' }).click();
+    const heading = dialog.getByRole('heading', { name: 'Trying it out' });
+    await eventually(async () => expect((await heading.boundingBox())?.y).toBeLessThan(700));
+    await closeDialog();
+
+    await runMenuItem(session, 'alt+h', HELP.shortcuts);
+    await dialog.getByRole('row', { name: /^Go back Alt\+←$/ }).waitFor();
+    await session.screenshot('shortcuts');
+    await closeDialog();
+
+    await runMenuItem(session, 'alt+h', HELP.about);
+    await dialog.getByText(/Zooscope \d.*Electron \d/s).waitFor();
+    await closeDialog();
+  });
+
+  test("Monaco's context menu pastes, and the menus follow a language change", async () => {
+    const lines = page.locator('.view-lines:visible');
+    await setClipboard(session, '1');
+    await pasteFromEditorMenu(lines, 'Paste');
+    await expectEditorText('pasted1');
+
+    await callBackend(page, 'settings.set', { language: 'zh-CN' });
+    await page.getByRole('button', { name: '保存', exact: true }).waitFor();
+    await pasteFromEditorMenu(lines, '粘贴');
+    await eventually(async () => expect(await lines.textContent()).toBe('pasted11'));
+    await runMenuItem(session, 'alt+h', HELP.about);
+    await page.getByRole('dialog', { name: '关于 Zooscope' }).waitFor();
+    await closeDialog();
+
+    await callBackend(page, 'settings.set', { language: 'en' });
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
+    await eventually(async () => expect(await page.getByText('Edited', { exact: true }).count()).toBe(0));
+  });
+
+  test('with macOS emulated, text fields keep Option and the arrows, and the Mac shortcuts work', async () => {
+    const devtools = await page.context().newCDPSession(page);
+    await devtools.send('Emulation.setUserAgentOverride', { userAgent: 'Macintosh', platform: 'MacIntel' });
+    await page.reload();
+    await isConnected(page);
+    const { keyboard } = page;
+    for (const path of [PATH, '/zookeeper']) {
+      await keyboard.press('Meta+p');
+      await page.getByRole('dialog').getByRole('combobox').fill(path);
+      await keyboard.press('Enter');
+      await node(page, path).waitFor();
+      await expectFocus(page.getByRole('tree'));
+    }
+
+    const field = page.getByPlaceholder('Filter by name').first();
+    await field.click();
+    await expectFocus(field);
+    const consumed = await page.evaluateHandle(() => {
+      const keys: string[] = [];
+      addEventListener('keydown', (event) => event.defaultPrevented && keys.push(event.key));
+      return keys;
+    });
+    for (const keys of ['Alt+ArrowLeft', 'Alt+ArrowRight', 'Alt+ArrowUp', 'Meta+ArrowUp', 'Alt+w'])
+      await keyboard.press(keys);
+    expect(await consumed.jsonValue()).toEqual([]);
+    await field.fill('');
+
+    await keyboard.press('Meta+[');
+    await node(page, PATH).waitFor();
+    await page.getByRole('tree').press('Meta+i');
+    await page.getByRole('dialog', { name: /^(Create|New)/ }).waitFor();
+  });
+});

@@ -1,0 +1,53 @@
+/** The platform branches of the menu bar and the save dialog. */
+
+import type { MenuItemConstructorOptions } from 'electron';
+import { describe, expect, test } from 'vitest';
+import { menuTemplate } from '../../../../src/hosts/electron/menu.ts';
+import { systemConfirmsReplace } from '../../../../src/hosts/electron/replace-prompt.ts';
+import { textsIn } from '../../../../src/hosts/electron/texts.ts';
+
+test.each([
+  { platform: 'win32', portal: 0, required: '', gtk4: false, asks: true },
+  { platform: 'darwin', portal: 0, required: '', gtk4: false, asks: true },
+  { platform: 'linux', portal: 0, required: '', gtk4: false, asks: false },
+  { platform: 'linux', portal: 0, required: '', gtk4: true, asks: true },
+  { platform: 'linux', portal: 2, required: '', gtk4: false, asks: false },
+  { platform: 'linux', portal: 3, required: '', gtk4: false, asks: true },
+  { platform: 'linux', portal: 3, required: '4', gtk4: false, asks: false },
+])('the save dialog asks by itself: %o', async ({ platform, portal, required, gtk4, asks }) => {
+  const result = await systemConfirmsReplace({
+    platform,
+    requiredPortalVersion: required,
+    readPortalVersion: () => Promise.resolve(portal),
+    usesGtk4: () => Promise.resolve(gtk4),
+  });
+  expect(result).toBe(asks);
+});
+
+describe('the menu bar', () => {
+  const build = (platform: string, language: 'en' | 'zh-CN', calls: string[] = []): MenuItemConstructorOptions[] =>
+    menuTemplate({
+      platform,
+      texts: textsIn(language, []),
+      menus: [],
+      choose: (command) => calls.push(`page ${command}`),
+      sendNativeAction: (action) => calls.push(`native ${action}`),
+    });
+
+  test.each([
+    ['win32', 'en', ['&File', '&Edit', '&View']],
+    ['win32', 'zh-CN', ['文件(&F)', '编辑(&E)', '视图(&V)']],
+    ['darwin', 'en', ['Zooscope', 'Edit', 'View', 'Window']],
+  ] as const)('has mnemonics except on macOS: %s, %s', (platform, language, labels) => {
+    expect(build(platform, language).map(({ label }) => label)).toEqual(labels);
+  });
+
+  test('on macOS, Select All goes to the page, or to a native dialog while no window has the focus', () => {
+    const calls: string[] = [];
+    const edit = build('darwin', 'en', calls)[1]?.submenu as MenuItemConstructorOptions[];
+    const click = edit.at(-1)?.click as unknown as (item: object, window?: object) => void;
+    click({}, {});
+    click({});
+    expect(calls).toEqual(['page selectAll', 'native selectAll:']);
+  });
+});
