@@ -16,6 +16,8 @@ export interface LoginPathOptions {
   readonly timeoutMs?: number;
 }
 
+type ShellResult = { readonly path: string } | { readonly problem: string };
+
 const TIMEOUT_MS = 5_000;
 const MAX_OUTPUT_LENGTH = 65_536;
 /** Homebrew's directories on Apple and Intel processors. They are used if the shell does not report its PATH. */
@@ -30,18 +32,14 @@ let pending: Promise<void> = Promise.resolve();
 export function importLoginPath({ platform, env, logger, timeoutMs = TIMEOUT_MS }: LoginPathOptions): void {
   if (platform !== 'darwin' || env['TERM'] !== undefined) return;
   const shell = env['SHELL'] || '/bin/zsh';
-  pending = readLoginPath(shell, env, timeoutMs).then(
-    (path) => {
-      env['PATH'] = mergePaths(path, env['PATH']);
-    },
-    (error: unknown) => {
+  pending = readLoginPath(shell, env, timeoutMs).then((result) => {
+    if ('path' in result) {
+      env['PATH'] = mergePaths(result.path, env['PATH']);
+    } else {
       env['PATH'] = mergePaths(env['PATH'], FALLBACK_PATH);
-      logger.log(
-        'warn',
-        `cannot read PATH from the login shell ${shell}: ${errorMessage(error)}; using ${env['PATH']}`,
-      );
-    },
-  );
+      logger.log('warn', `cannot read PATH from the login shell ${shell}: ${result.problem}; using ${env['PATH']}`);
+    }
+  });
 }
 
 /** Resolves when PATH is final. Code that starts a program which the user installed waits for this. Never rejects. */
@@ -55,8 +53,8 @@ function mergePaths(...paths: readonly (string | undefined)[]): string {
   return [...new Set(directories)].join(':');
 }
 
-function readLoginPath(shell: string, env: LoginPathOptions['env'], timeoutMs: number): Promise<string> {
-  return new Promise((resolve, reject) => {
+function readLoginPath(shell: string, env: LoginPathOptions['env'], timeoutMs: number): Promise<ShellResult> {
+  return new Promise<ShellResult>((resolve) => {
     // Many users set PATH in .zshrc, which only an interactive shell reads. csh accepts -l only as its sole option.
     const flags = basename(shell).endsWith('csh') ? ['-i'] : ['-i', '-l'];
     const child = spawn(shell, [...flags, '-c', `echo ${MARKER}; /usr/bin/printenv PATH`], {
@@ -65,7 +63,7 @@ function readLoginPath(shell: string, env: LoginPathOptions['env'], timeoutMs: n
       detached: true,
     });
     const timer = setTimeout(() => {
-      reject(new Error(`no reply within ${timeoutMs} ms`));
+      resolve({ problem: `no reply within ${timeoutMs} ms` });
       child.stdout.destroy();
       killProcessGroup(child.pid);
     }, timeoutMs);
@@ -74,16 +72,16 @@ function readLoginPath(shell: string, env: LoginPathOptions['env'], timeoutMs: n
       output = (output + text).slice(-MAX_OUTPUT_LENGTH);
       const path = PATH_PATTERN.exec(output)?.[1];
       if (path === undefined) return;
-      resolve(path);
+      resolve({ path });
       // A daemon that a startup file started, such as ssh-agent, may keep the pipe open.
       child.stdout.destroy();
     });
-    child.once('error', reject);
+    child.once('error', (error) => resolve({ problem: error.message }));
     child.once('close', (code) => {
       clearTimeout(timer);
-      reject(new Error(`it exited with code ${code}`));
+      resolve({ problem: `it exited with code ${code}` });
     });
-  });
+  }).catch((error: unknown) => ({ problem: errorMessage(error) }));
 }
 
 function killProcessGroup(pid: number | undefined): void {

@@ -21,7 +21,7 @@ export function findInstallObstacle(): string | undefined {
     return 'installing the deb changes the system; set ZOOSCOPE_INSTALL_DEB=1 to allow it (needs root or sudo)';
   if (!existsSync('/var/lib/dpkg/status')) return 'this system does not use dpkg';
   // An interrupted run may have left its package behind, which the next installation replaces.
-  if (queryDpkg('--show', '--showformat=${Vendor}', 'zooscope') === TEST_VENDOR) return undefined;
+  if (queryDpkg('--status', 'zooscope').includes(`\nVendor: ${TEST_VENDOR}\n`)) return undefined;
   const existing = ['/opt/Zooscope', '/usr/bin/zooscope', '/usr/bin/zooscope-desktop'].find(existsSync);
   return existing === undefined ? undefined : `${existing} exists, and the test does not replace an installed Zooscope`;
 }
