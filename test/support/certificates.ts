@@ -19,6 +19,19 @@ export interface Certificate {
   readonly pemFile: string;
 }
 
+const ec = (curve: string): string[] => ['EC', '-pkeyopt', `ec_paramgen_curve:${curve}`];
+const KEY_TYPES = {
+  'P-256': ec('P-256'),
+  'P-384': ec('P-384'),
+  'P-521': ec('P-521'),
+  secp256k1: ec('secp256k1'),
+  Ed25519: ['ED25519'],
+  Ed448: ['ED448'],
+  RSA: ['RSA'],
+  'RSA-PSS': ['RSA-PSS'],
+};
+export type KeyType = keyof typeof KEY_TYPES;
+
 export interface IssueOptions {
   /** OpenSSL's form, such as `/O=Test/CN=alice`; `+` joins parts of one name. */
   readonly subject: string;
@@ -32,6 +45,10 @@ export interface IssueOptions {
   readonly usage?: string;
   /** Protects the key. */
   readonly password?: string;
+  /** The default is P-256. */
+  readonly keyType?: KeyType;
+  /** Options of `openssl x509` for the signature. */
+  readonly signature?: readonly string[];
   /** It may sign others itself. */
   readonly signs?: boolean;
   /** Its first day, such as `20990101`, in place of today; `days` count for nothing then, it lasts a year. */
@@ -44,9 +61,12 @@ export class Authority {
   #count = 0;
 
   /** @param above who has signed its certificate; left out: it has itself */
-  constructor(subject = '/O=Zooscope tests/CN=Authority', above?: Authority) {
+  constructor(subject = '/O=Zooscope tests/CN=Authority', above?: Authority, keyType: KeyType = 'P-256') {
     this.directory = temporaryDirectory('zooscope-tls-');
-    this.own = above === undefined ? this.#make({ subject, signs: true }, null) : above.issue({ subject, signs: true });
+    this.own =
+      above === undefined
+        ? this.#make({ subject, signs: true, keyType }, null)
+        : above.issue({ subject, signs: true, keyType });
   }
 
   /** A certificate that the authority signs. */
@@ -98,7 +118,7 @@ export class Authority {
     const certificateFile = at('.crt');
     const pemFile = at('.pem');
     const cipher = options.password === undefined ? [] : ['-aes256', '-pass', `pass:${options.password}`];
-    this.openssl(['genpkey', '-algorithm', 'EC', '-pkeyopt', 'ec_paramgen_curve:P-256', '-out', keyFile, ...cipher]);
+    this.openssl(['genpkey', '-algorithm', ...KEY_TYPES[options.keyType ?? 'P-256'], '-out', keyFile, ...cipher]);
     const extensions = [
       `basicConstraints=critical,CA:${options.signs === true ? 'TRUE' : 'FALSE'}`,
       ...(options.names === undefined ? [] : [`subjectAltName=${options.names}`]),
@@ -147,7 +167,7 @@ export class Authority {
         ...signing,
         '-days',
         String(options.days ?? 30),
-        '-sha256',
+        ...(options.signature ?? []),
         '-extfile',
         config,
         '-extensions',

@@ -16,6 +16,8 @@ export class Unreadable extends Error {
 
 export const WRONG_PASSWORD = 'the password is wrong';
 
+export const createWrongPasswordError = (): Unreadable => new Unreadable(WRONG_PASSWORD, { password: true });
+
 /** What is in a file: certificates in PEM as they stand in it, and keys, which are only decrypted when they are asked for. */
 export interface KeyFileContents {
   readonly certificates: readonly string[];

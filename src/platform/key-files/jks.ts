@@ -6,7 +6,8 @@
 import { createHash, X509Certificate, type KeyObject } from 'node:crypto';
 import { equalBytes } from '../../base/bytes.ts';
 import { derElement, derElements, derOid } from '../../base/der.ts';
-import { keyFromDer, passwordBytes, Unreadable, WRONG_PASSWORD, type KeyFileContents } from './contents.ts';
+import { passwordBytes, Unreadable, WRONG_PASSWORD, type KeyFileContents } from './contents.ts';
+import { parsePrivateKey } from './private-key.ts';
 
 export const JKS_MAGIC = 0xfeedfeed;
 const KEY_ENTRY = 1;
@@ -67,11 +68,7 @@ function unlock(locked: Uint8Array, password: string | null): KeyObject {
   if (!equalBytes(digestOf(password ?? '', '', key), octets.contents.subarray(-DIGEST_BYTES))) {
     throw new Unreadable('the key has another password than the file', { password: true });
   }
-  try {
-    return keyFromDer(key);
-  } catch {
-    throw new Unreadable('the key in it cannot be used');
-  }
+  return parsePrivateKey(key);
 }
 
 /** SHA-1 of the password in UTF-16, a text and bytes. */

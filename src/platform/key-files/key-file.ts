@@ -9,6 +9,7 @@ import { keyFromDer, Unreadable, type KeyFileContents } from './contents.ts';
 import { JKS_MAGIC, readJks } from './jks.ts';
 import { isPem, readPem, textOf } from './pem.ts';
 import { readPkcs12 } from './pkcs12.ts';
+import { checkKeyType, decryptPkcs8, requirePassword } from './private-key.ts';
 
 const JCEKS_MAGIC = 0xcececece;
 const CONVERT =
@@ -33,6 +34,9 @@ export function readKeyFile(bytes: Uint8Array, password: string | null): KeyFile
 function readDer(bytes: Uint8Array, password: string | null): KeyFileContents {
   const [first, second] = derElements(derElement(bytes)?.contents ?? new Uint8Array([0])) ?? [];
   if (first === undefined) throw new Unreadable('it is cut off or damaged');
+  // An encrypted PKCS#8 key consists of an algorithm identifier and the ciphertext.
+  if (first.tag === DerTag.sequence && second?.tag === DerTag.octetString)
+    return { certificates: [], keys: [() => decryptPkcs8(bytes, requirePassword(password))] };
   if (first.tag === DerTag.sequence) return { certificates: [derCertificate(bytes)], keys: [] };
   if (first.tag === DerTag.integer && first.contents[0] === 3 && second?.tag === DerTag.sequence)
     return pkcs12(bytes, password);
@@ -65,6 +69,7 @@ function derKey(bytes: Uint8Array): KeyObject {
       // The next kind.
     }
   }
+  checkKeyType(bytes);
   throw new Unreadable('it is neither a key nor PKCS#12');
 }
 
@@ -96,7 +101,12 @@ export function identityOf(keys: KeyFileContents['keys'], certificates: readonly
 }
 
 function belongs(certificate: X509Certificate, key: KeyObject): boolean {
-  return certificate.publicKey.equals(createPublicKey(key));
+  try {
+    return certificate.publicKey.equals(createPublicKey(key));
+  } catch {
+    // The runtime does not support this certificate's key type, so it cannot match a key that the runtime has read.
+    return false;
+  }
 }
 
 /** The certificate, and behind it who signed it, as far as they are there. */

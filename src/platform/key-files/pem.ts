@@ -3,8 +3,16 @@
  * text around the blocks.
  */
 
+import { Buffer } from 'node:buffer';
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
-import { Unreadable, WRONG_PASSWORD, type KeyFileContents } from './contents.ts';
+import { toBase64 } from '../../base/base64.ts';
+import { RUNTIME_NAME } from '../runtime/crypto-library.ts';
+import { createDamagedError } from './asn1.ts';
+import { decrypt } from './ciphers.ts';
+import { createWrongPasswordError, Unreadable, type KeyFileContents } from './contents.ts';
+import { derivePemKey } from './key-derivation.ts';
+import { requireCipher } from './password-encryption.ts';
+import { checkKeyType, decryptPkcs8, decryptWithFallback, isKeyStructure, requirePassword } from './private-key.ts';
 
 interface Block {
   readonly label: string;
@@ -62,14 +70,41 @@ function certificateOf({ body }: Block): string {
 function keyOf({ label, headers, body }: Block, password: string | null): KeyObject {
   if (label.startsWith('OPENSSH'))
     throw new Unreadable('its key is one for SSH; TLS needs the key that belongs to the certificate');
-  const key = written(label, body, headers);
-  const locked = label.startsWith('ENCRYPTED') || headers.some((header) => /ENCRYPTED/.test(header));
-  if (locked && (password === null || password === ''))
-    throw new Unreadable('its key needs a password', { password: true });
+  const bytes = new Uint8Array(Buffer.from(body, 'base64'));
+  if (label.startsWith('ENCRYPTED')) return decryptPkcs8(bytes, requirePassword(password));
+  const pem = written(label, body, headers);
+  if (headers.some((header) => /ENCRYPTED/.test(header))) {
+    const phrase = requirePassword(password);
+    return decryptWithFallback(() => decryptTraditionalKey(label, headers, bytes, phrase), {
+      key: pem,
+      passphrase: phrase,
+    });
+  }
   try {
-    return createPrivateKey({ key, ...(locked ? { passphrase: password ?? '' } : {}) });
+    return createPrivateKey(pem);
   } catch {
-    throw locked ? new Unreadable(WRONG_PASSWORD, { password: true }) : new Unreadable('the key in it is damaged');
+    checkKeyType(bytes);
+    throw new Unreadable('the key in it is damaged');
+  }
+}
+
+/** Decrypts OpenSSL's format from before PKCS#8, which names the cipher and its IV in a DEK-Info header. */
+function decryptTraditionalKey(
+  label: string,
+  headers: readonly string[],
+  bytes: Uint8Array,
+  password: string,
+): KeyObject {
+  const [, name, ivHex = ''] = /^DEK-Info:\s*([\w-]{1,40})\s*,\s*([0-9a-f]*)$/im.exec(headers.join('\n')) ?? [];
+  if (name === undefined) throw createDamagedError();
+  const cipher = requireCipher(name.toLowerCase());
+  const iv = new Uint8Array(Buffer.from(ivHex, 'hex'));
+  const plain = decrypt(cipher, derivePemKey(password, iv.subarray(0, 8), cipher.keyBytes), iv, bytes);
+  if (plain === null || !isKeyStructure(plain)) throw createWrongPasswordError();
+  try {
+    return createPrivateKey(written(label, toBase64(plain)));
+  } catch {
+    throw new Unreadable(`its key is damaged, or of a type that ${RUNTIME_NAME} does not support`);
   }
 }
 

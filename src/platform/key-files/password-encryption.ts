@@ -1,0 +1,175 @@
+/**
+ * Password-based encryption in PKCS#8 and PKCS#12 files: PBES2 and PBES1 (RFC 8018), scrypt (RFC 7914) and the schemes
+ * of RFC 7292, appendix C. The runtimes' own decoders support different subsets and report the rest like a wrong
+ * password.
+ */
+
+import { getHashes, pbkdf2Sync, scryptSync } from 'node:crypto';
+import { DerTag, type DerElement } from '../../base/der.ts';
+import { RUNTIME_NAME } from '../runtime/crypto-library.ts';
+import { createDamagedError, getChildren, getContents, getOid, getPositiveInteger } from './asn1.ts';
+import { decrypt, findCipher, type Cipher } from './ciphers.ts';
+import { createWrongPasswordError, Unreadable } from './contents.ts';
+import { derivePbkdf1, pkcs12Key } from './key-derivation.ts';
+
+const PBES2 = '1.2.840.113549.1.5.13';
+const PBKDF2 = '1.2.840.113549.1.5.12';
+const SCRYPT = '1.3.6.1.4.1.11591.4.11';
+
+/** Maps the object identifiers below a prefix, by their last number, to values. */
+function mapOids<T>(prefix: string, values: Readonly<Record<number, T>>): [string, T][] {
+  return Object.entries(values).map(([last, value]) => [`${prefix}.${last}`, value]);
+}
+
+const HMAC_DIGESTS = new Map([
+  ...mapOids('1.2.840.113549.2', { 6: 'md5', 7: 'sha1', 8: 'sha224', 9: 'sha256', 10: 'sha384', 11: 'sha512' }),
+  ...mapOids('1.2.840.113549.2', { 12: 'sha512-224', 13: 'sha512-256' }),
+  ...mapOids('2.16.840.1.101.3.4.2', { 13: 'sha3-224', 14: 'sha3-256', 15: 'sha3-384', 16: 'sha3-512' }),
+  ...mapOids('1.3.6.1.5.5.8.1', { 1: 'md5', 2: 'sha1' }),
+]);
+const AES = '2.16.840.1.101.3.4.1';
+const PBES2_CIPHERS = new Map([
+  ...mapOids(AES, { 1: 'aes-128-ecb', 2: 'aes-128-cbc', 3: 'aes-128-ofb', 4: 'aes-128-cfb' }),
+  ...mapOids(AES, { 21: 'aes-192-ecb', 22: 'aes-192-cbc', 23: 'aes-192-ofb', 24: 'aes-192-cfb' }),
+  ...mapOids(AES, { 41: 'aes-256-ecb', 42: 'aes-256-cbc', 43: 'aes-256-ofb', 44: 'aes-256-cfb' }),
+  ...mapOids('1.2.840.113549.3', { 2: 'rc2-cbc', 7: 'des-ede3-cbc' }),
+  ...mapOids('1.2.392.200011.61.1.1.1', { 2: 'camellia-128-cbc', 3: 'camellia-192-cbc', 4: 'camellia-256-cbc' }),
+  ...mapOids('1.2.410.200046.1.1', { 2: 'aria-128-cbc', 7: 'aria-192-cbc', 12: 'aria-256-cbc' }),
+  ['1.3.14.3.2.7', 'des-cbc'],
+  ['1.2.156.10197.1.104.2', 'sm4-cbc'],
+  ['1.2.410.200004.1.4', 'seed-cbc'],
+  ['1.2.840.113533.7.66.10', 'cast5-cbc'],
+  ['1.3.6.1.4.1.3029.1.2', 'bf-cbc'],
+]);
+/** RC2's parameters encode its effective key length as a version (RFC 8018, appendix B.2.3). */
+const RC2_VERSIONS: Readonly<Record<number, string>> = { 160: 'rc2-40-cbc', 120: 'rc2-64-cbc', 58: 'rc2-cbc' };
+const PBES1_SCHEMES = new Map(
+  mapOids('1.2.840.113549.1.5', {
+    1: { digest: 'md2', cipher: 'des-cbc' },
+    3: { digest: 'md5', cipher: 'des-cbc' },
+    4: { digest: 'md2', cipher: 'rc2-64-cbc' },
+    6: { digest: 'md5', cipher: 'rc2-64-cbc' },
+    10: { digest: 'sha1', cipher: 'des-cbc' },
+    11: { digest: 'sha1', cipher: 'rc2-64-cbc' },
+  }),
+);
+const PKCS12_CIPHERS = new Map(
+  mapOids('1.2.840.113549.1.12.1', {
+    1: 'rc4',
+    2: 'rc4-40',
+    3: 'des-ede3-cbc',
+    4: 'des-ede-cbc',
+    5: 'rc2-cbc',
+    6: 'rc2-40-cbc',
+  }),
+);
+
+/** These bounds keep a damaged file from blocking the process or exhausting its memory. */
+const MAX_ITERATIONS = 10_000_000;
+const MAX_SCRYPT_BYTES = 256 * 1024 ** 2;
+
+export class UnsupportedEncryptionError extends Unreadable {
+  constructor(algorithm: string) {
+    super(
+      `it is encrypted with ${algorithm.toUpperCase()}, which ${RUNTIME_NAME} does not support. Encrypt it with AES-256-CBC instead; for a PEM key, run: openssl pkcs8 -topk8 -v2 aes-256-cbc -in OLD -out NEW`,
+    );
+  }
+}
+
+export function requireCipher(name: string): Cipher {
+  const cipher = findCipher(name);
+  if (cipher === null) throw new UnsupportedEncryptionError(name);
+  return cipher;
+}
+
+function requireDigest(name: string): string {
+  if (!getHashes().includes(name)) throw new UnsupportedEncryptionError(name);
+  return name;
+}
+
+function requireOid(element: DerElement | undefined): string {
+  const oid = getOid(element);
+  if (oid === '') throw createDamagedError();
+  return oid;
+}
+
+interface CipherParameters {
+  readonly cipher: Cipher;
+  readonly key: Uint8Array;
+  readonly iv: Uint8Array;
+}
+
+/**
+ * A wrong password does not always break the padding, so the caller must also check the structure of the result.
+ *
+ * @param algorithm an AlgorithmIdentifier
+ * @throws Unreadable
+ */
+export function decryptWithPassword(
+  algorithm: DerElement | undefined,
+  encrypted: Uint8Array,
+  password: string,
+): Uint8Array {
+  const [type, parameters] = getChildren(algorithm);
+  const oid = requireOid(type);
+  const { cipher, key, iv } =
+    oid === PBES2 ? readPbes2(parameters, password) : readLegacyScheme(oid, parameters, password);
+  const plain = decrypt(cipher, key, iv, encrypted);
+  if (plain === null) throw createWrongPasswordError();
+  return plain;
+}
+
+function readPbes2(parameters: DerElement | undefined, password: string): CipherParameters {
+  const [derivation, scheme] = getChildren(parameters);
+  const [type, cipherParameters] = getChildren(scheme);
+  const oid = requireOid(type);
+  let name = PBES2_CIPHERS.get(oid) ?? oid;
+  let iv = cipherParameters;
+  if (name === 'rc2-cbc') {
+    const [version, rc2Iv] = getChildren(cipherParameters);
+    name = RC2_VERSIONS[getPositiveInteger(version, 1024)] ?? 'RC2 of an unusual key length';
+    iv = rc2Iv;
+  }
+  const cipher = requireCipher(name);
+  return { cipher, key: derivePbes2Key(derivation, password, cipher.keyBytes), iv: iv?.contents ?? new Uint8Array() };
+}
+
+function derivePbes2Key(derivation: DerElement | undefined, password: string, bytes: number): Uint8Array {
+  const [type, parameters] = getChildren(derivation);
+  const oid = requireOid(type);
+  if (oid !== PBKDF2 && oid !== SCRYPT) throw new UnsupportedEncryptionError(oid);
+  const [salt, ...rest] = getChildren(parameters);
+  if (oid === SCRYPT) return deriveScryptKey(password, getContents(salt), rest, bytes);
+  const prf = rest.find((element) => element.tag === DerTag.sequence);
+  const prfOid = prf === undefined ? null : requireOid(getChildren(prf)[0]);
+  const digest = prfOid === null ? 'sha1' : requireDigest(HMAC_DIGESTS.get(prfOid) ?? prfOid);
+  return pbkdf2Sync(password, getContents(salt), getPositiveInteger(rest[0], MAX_ITERATIONS), bytes, digest);
+}
+
+function deriveScryptKey(password: string, salt: Uint8Array, costs: readonly DerElement[], bytes: number): Uint8Array {
+  const [N = 0, r = 0, p = 0] = [0, 1, 2].map((index) => getPositiveInteger(costs[index], 2 ** 32));
+  if (128 * N * r * p > MAX_SCRYPT_BYTES * 4) throw new UnsupportedEncryptionError(`scrypt (N=${N}, r=${r}, p=${p})`);
+  try {
+    return scryptSync(password, salt, bytes, { N, r, p, maxmem: MAX_SCRYPT_BYTES });
+  } catch {
+    throw new UnsupportedEncryptionError(`scrypt (N=${N}, r=${r}, p=${p})`);
+  }
+}
+
+/** Reads the schemes whose identifier names both the key derivation and the cipher: PBES1 and those of PKCS#12. */
+function readLegacyScheme(oid: string, parameters: DerElement | undefined, password: string): CipherParameters {
+  const pbes1 = PBES1_SCHEMES.get(oid);
+  const cipher = requireCipher(pbes1?.cipher ?? PKCS12_CIPHERS.get(oid) ?? oid);
+  const [saltElement, count] = getChildren(parameters);
+  const salt = getContents(saltElement);
+  const iterations = getPositiveInteger(count, MAX_ITERATIONS);
+  if (pbes1 !== undefined) {
+    const derived = derivePbkdf1(requireDigest(pbes1.digest), password, salt, iterations);
+    return { cipher, key: derived.subarray(0, 8), iv: derived.subarray(8, 16) };
+  }
+  return {
+    cipher,
+    key: pkcs12Key(password, salt, iterations, 1, cipher.keyBytes),
+    iv: pkcs12Key(password, salt, iterations, 2, 8),
+  };
+}
