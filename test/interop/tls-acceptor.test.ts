@@ -165,6 +165,8 @@ describeWith(['openssl'], 'the door of a port for TLS', () => {
   test('what does not begin as TLS is sent away with a reason', async () => {
     const door = await openDoor();
     const plain = come(door.port, null);
+    // BoringSSL replies with an alert, and a socket with unread data does not close.
+    plain.resume();
     plain.write('\0\0\0\x2d and so on');
     await closed(plain);
     await expect.poll(() => door.ends).toHaveLength(1);

@@ -30,6 +30,8 @@ export interface TlsSettings {
   readonly versions: readonly TlsVersion[];
   /** As OpenSSL lists them; null: what it does by itself. */
   readonly ciphers: string | null;
+  /** The same suites in the same order, under the Java names that the configuration uses. */
+  readonly javaSuiteNames?: readonly string[];
   /** How long the first bytes may take on a port for both kinds of client, in ms. */
   readonly detectionTimeoutMs: number;
   /** netty.server.outstandingHandshake.limit: handshakes at one time; 0: no limit. */
@@ -87,6 +89,7 @@ export function readPortTls(properties: Properties, prefix: string): PortTls {
     clientAuth: readClientAuth(prefix, get('clientAuth')),
     versions: readVersions(prefix, get),
     ciphers: suites === null ? null : parseCipherSuites(`${prefix}ciphersuites`, suites),
+    ...(suites === null ? {} : { javaSuiteNames: suites.split(',').map((name) => name.trim()) }),
     detectionTimeoutMs: detectionMs < 1 ? DETECTION_MS : detectionMs,
   };
 }

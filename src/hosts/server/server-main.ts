@@ -31,6 +31,7 @@ import { nodeRandom } from '../../platform/runtime/node-random.ts';
 import { installNodeText } from '../../platform/runtime/node-text.ts';
 import { QuorumTls } from '../../platform/tls/quorum-tls.ts';
 import { logLevelOf, streamLogger } from '../stream-logger.ts';
+import { checkDigestAlgorithm, warnAboutCipherSuites } from './check-algorithms.ts';
 import { configFilesOf } from './config-files.ts';
 import { servingLine, waitingLine } from './announcements.ts';
 import { HELP, readServerCommandLine, type ServerCommandLine } from './command-line.ts';
@@ -74,6 +75,7 @@ function isForPeople(error: unknown): error is Error {
 
 async function runServer(line: ServerCommandLine, configuration: Configuration, logger: Logger): Promise<number> {
   const { config, ensemble } = configuration;
+  checkDigestAlgorithm(config);
   const stopped = later<typeof STOP>();
   const stop = (): void => stopped.settle(STOP);
   const failed = later<unknown>();
@@ -175,8 +177,10 @@ async function startServer(
     logDirectory: directories.logDirectory,
     defer: (fn: () => void) => void setImmediate(fn),
   };
-  if (ensemble === null)
+  if (ensemble === null) {
+    warnAboutCipherSuites(config, null, logger);
     return StandaloneServer.start(environment, { config, configText, onFailure: told.onFailure, jaas });
+  }
   return startMember(environment, { config, configText, ...told, jaas }, ensemble, { ...line, configFile: file });
 }
 
@@ -190,6 +194,7 @@ async function startMember(
   const tls = readQuorumTls(config.properties);
   if (proxyPort !== undefined && tls?.callsOverTls === true)
     throw new ConfigError('the lab’s proxy does not carry TLS between servers: switch sslQuorum off');
+  warnAboutCipherSuites(config, tls, environment.logger);
   const quorum = nodeQuorumNetwork(tls === null ? null : await QuorumTls.open(tls, environment.logger), proxyPort);
   const configFiles = config.reconfigEnabled ? { configFiles: configFilesOf(configFile, sid, environment.logger) } : {};
   return QuorumPeer.start({ ...environment, quorum }, { ...options, ...ensemble, ...configFiles, config, sid });

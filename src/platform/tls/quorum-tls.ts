@@ -10,6 +10,7 @@ import type { Logger } from '../../base/logger.ts';
 import { errorMessage } from '../../base/thrown.ts';
 import type { QuorumTlsSettings } from '../../ensemble/config/quorum-tls-settings.ts';
 import type { Endpoint } from '../../ensemble/replication/quorum/server-spec.ts';
+import { getTlsReason } from '../runtime/crypto-library.ts';
 import { nodeClock } from '../runtime/node-clock.ts';
 import { socketReason } from '../network/socket-reason.ts';
 import { hostProblem } from './host-check.ts';
@@ -183,7 +184,7 @@ export class QuorumTls {
 
 /** What a peer in the clear makes of a greeting in TLS, among others. */
 function handshakeReason(error: Error & { readonly reason?: string }): string {
-  const reason = error.reason ?? socketReason(error);
+  const reason = getTlsReason(error) ?? socketReason(error);
   return /wrong version number|packet length too long|unknown protocol/i.test(reason)
     ? 'it does not answer in TLS'
     : `the TLS handshake failed: ${reason}`;

@@ -8,6 +8,8 @@ import type { StoreSettings, TlsSettings } from '../../ensemble/config/tls-setti
 import { readTextFile } from '../files/text-files.ts';
 import { Unreadable, type KeyFileContents } from '../key-files/contents.ts';
 import { identityOf, readKeyFile } from '../key-files/key-file.ts';
+import { TLS_ALGORITHMS } from '../runtime/crypto-library.ts';
+import { planCipherSuites } from './cipher-suites.ts';
 
 /**
  * Reads the files of a port for TLS.
@@ -15,22 +17,20 @@ import { identityOf, readKeyFile } from '../key-files/key-file.ts';
  * @throws UsageError naming the key and the file that cannot be used, and how to make one that can
  */
 export async function loadSecureOptions(settings: TlsSettings): Promise<SecureContextOptions> {
-  const { keyStore, trustStore, versions, ciphers } = settings;
+  const { keyStore, trustStore } = settings;
   const own = await readKeyStore(keyStore);
   const trusted = trustStore === null ? [] : await readTrustStore(trustStore);
-  const [lowest = 'TLSv1.2'] = versions;
   const options: SecureContextOptions = {
+    ...TLS_ALGORITHMS,
+    ...planCipherSuites(settings).options,
     ...own,
     // An empty list: without one Node would trust the whole world's authorities.
     ca: trusted,
     // Whatever is in a Java trust store is trusted by itself, also what somebody else has signed.
     allowPartialTrustChain: true,
-    minVersion: lowest,
-    maxVersion: versions.at(-1) ?? lowest,
     // Java refuses renegotiation that a client begins; its order of ciphers is the server's as well.
     secureOptions: constants.SSL_OP_NO_RENEGOTIATION,
     honorCipherOrder: true,
-    ...(ciphers === null ? {} : { ciphers }),
   };
   try {
     createSecureContext(options);

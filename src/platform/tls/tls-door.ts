@@ -8,6 +8,7 @@ import { createServer, type SecureContextOptions, type TLSSocket } from 'node:tl
 import type { TlsListening, TlsPeer } from '../../ensemble/clients/listener.ts';
 import { withoutV4Prefix } from '../network/socket-address.ts';
 import { socketReason } from '../network/socket-reason.ts';
+import { getTlsReason } from '../runtime/crypto-library.ts';
 import { trustProblem } from './trust.ts';
 
 /** As Netty's, on which Apache's port for TLS stands. */
@@ -186,5 +187,5 @@ function identify(
 
 /** OpenSSL's reason, without the places in its source. */
 function tlsReason(error: Error & { readonly reason?: string }): string {
-  return error.reason ?? socketReason(error);
+  return getTlsReason(error) ?? socketReason(error);
 }

@@ -1,0 +1,29 @@
+/** Checks at startup that the runtime has the algorithms that the configuration names. */
+
+import { NO_BYTES } from '../../base/bytes.ts';
+import type { Logger } from '../../base/logger.ts';
+import { readClientPortSettings } from '../../ensemble/config/client-port-settings.ts';
+import { ConfigError } from '../../ensemble/config/config-error.ts';
+import type { QuorumTlsSettings } from '../../ensemble/config/quorum-tls-settings.ts';
+import { readSettings } from '../../ensemble/config/settings.ts';
+import type { ZooCfg } from '../../ensemble/config/zoo-cfg.ts';
+import { RUNTIME_NAME } from '../../platform/runtime/crypto-library.ts';
+import { nodeDigests } from '../../platform/runtime/node-digests.ts';
+import { planCipherSuites } from '../../platform/tls/cipher-suites.ts';
+
+/** @throws ConfigError if `addauth digest` could not be served */
+export function checkDigestAlgorithm({ properties }: ZooCfg): void {
+  const { digestAuthEnabled, digestAlgorithm } = readSettings(properties);
+  if (!digestAuthEnabled || nodeDigests.digest(digestAlgorithm, NO_BYTES) !== null) return;
+  throw new ConfigError(
+    `DigestAuthenticationProvider.digestAlg=${digestAlgorithm}: ${RUNTIME_NAME} does not support this algorithm. Use SHA1, SHA-256, SHA-384, SHA-512 or SHA3-256.`,
+  );
+}
+
+/** Logs where the TLS ports will deviate from the configured cipher suites. */
+export function warnAboutCipherSuites(config: ZooCfg, quorum: QuorumTlsSettings | null, logger: Logger): void {
+  for (const settings of [readClientPortSettings(config).tls, quorum?.tls]) {
+    if (settings == null) continue;
+    for (const warning of planCipherSuites(settings).warnings) logger.log('warn', warning);
+  }
+}

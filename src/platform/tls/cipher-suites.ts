@@ -1,0 +1,60 @@
+/** Applies `ssl.ciphersuites` as Java does, as far as the runtime allows, and reports what it cannot apply. */
+
+import { createSecureContext, type SecureContextOptions } from 'node:tls';
+import type { TlsVersion } from '../../ensemble/config/tls-names.ts';
+import type { PortTls } from '../../ensemble/config/tls-settings.ts';
+import { UsageError } from '../../model/errors.ts';
+import { RUNTIME_NAME, USES_BORINGSSL } from '../runtime/crypto-library.ts';
+
+const TLS_13_SUITES = ['TLS_AES_128_GCM_SHA256', 'TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256'];
+
+export interface CipherSuitePlan {
+  readonly options: SecureContextOptions;
+  /** Where the server will deviate from the setting. */
+  readonly warnings: readonly string[];
+}
+
+const getVersion = (suite: string): TlsVersion => (TLS_13_SUITES.includes(suite) ? 'TLSv1.3' : 'TLSv1.2');
+
+function isAvailable(suite: string): boolean {
+  try {
+    createSecureContext({ ciphers: suite });
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function limitVersions(versions: readonly TlsVersion[]): SecureContextOptions {
+  const [lowest = 'TLSv1.2'] = versions;
+  return { minVersion: lowest, maxVersion: versions.at(-1) ?? lowest };
+}
+
+/** @throws UsageError if none of the listed suites can be used */
+export function planCipherSuites({ ciphers, javaSuiteNames, versions, keyStore }: PortTls): CipherSuitePlan {
+  if (ciphers === null) return { options: limitVersions(versions), warnings: [] };
+  const key = keyStore.key.replace('keyStore.location', 'ciphersuites');
+  const listed = ciphers.split(':');
+  const enabled = listed.filter((suite) => versions.includes(getVersion(suite)));
+  const usable = enabled.filter(isAvailable);
+  const missing = enabled.filter((suite) => !usable.includes(suite));
+  const missingNames = missing.map((suite) => javaSuiteNames?.[listed.indexOf(suite)] ?? suite);
+  const lack = `${RUNTIME_NAME} does not support ${missingNames.join(', ')}`;
+  if (usable.length === 0) {
+    const problem = missing.length > 0 ? lack : `no listed suite belongs to ${versions.join(' or ')}`;
+    const example = versions.includes('TLSv1.2') ? 'an ECDHE suite with GCM' : 'a TLS 1.3 suite';
+    throw new UsageError('Tls', `${key}: ${problem}. Add ${example}.`);
+  }
+  // Java disables a protocol version that has no listed suite. Node would enable its default suites for TLS 1.3.
+  const usableVersions = versions.filter((version) => usable.some((suite) => getVersion(suite) === version));
+  const warnings = missing.length > 0 ? [`${key}: ${lack}. The server uses the other listed suites.`] : [];
+  const unlisted = TLS_13_SUITES.filter((suite) => !usable.includes(suite));
+  if (USES_BORINGSSL && usableVersions.includes('TLSv1.3') && unlisted.length > 0) {
+    warnings.push(
+      `${key}: ${RUNTIME_NAME} cannot restrict TLS 1.3 suites, so the server also accepts ${unlisted.join(', ')}. To enforce the list, enable only TLSv1.2 or run the server on Node.`,
+    );
+  }
+  // OpenSSL never selects a DHE suite unless the server has Diffie-Hellman parameters.
+  const dhe = usable.some((suite) => suite.startsWith('DHE-')) ? { dhparam: 'auto' } : {};
+  return { options: { ...limitVersions(usableVersions), ...dhe, ciphers: usable.join(':') }, warnings };
+}
