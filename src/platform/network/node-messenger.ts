@@ -3,57 +3,33 @@
 import { spawn } from 'node:child_process';
 import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
-import { toBase64 } from '../../base/base64.ts';
-import { concatBytes } from '../../base/bytes.ts';
-import { encodeUtf8 } from '../../base/text.ts';
 import type { Messenger } from '../../services/ports.ts';
 import { killChild } from '../processes/windows-command.ts';
+import { RUNTIME_NAME } from '../runtime/crypto-library.ts';
+import { postJson } from './post-json.ts';
 
 const POST_TIMEOUT_MS = 10_000;
 const RUN_TIMEOUT_MS = 30_000;
 const SAID_MAX = 200;
-const RESPONSE_MAX_BYTES = 16_384;
 
 class NotDelivered extends Error {}
 
-async function readBeginning(response: Response): Promise<string> {
-  const chunks: Uint8Array[] = [];
-  let length = 0;
-  try {
-    for await (const chunk of (response.body ?? []) as AsyncIterable<Uint8Array>) {
-      chunks.push(chunk);
-      length += chunk.length;
-      if (length >= RESPONSE_MAX_BYTES) break;
-    }
-  } catch {
-    // The status has arrived, so the caller judges the delivery by it and by the part of the body that was read.
-  }
-  return new TextDecoder().decode(concatBytes(chunks).subarray(0, RESPONSE_MAX_BYTES));
+function describePostError({ code, message }: NodeJS.ErrnoException): string {
+  if (/handshake.failure/i.test(message))
+    return `the TLS handshake failed; the server may need a client certificate, or a cipher suite or certificate type that ${RUNTIME_NAME} does not support`;
+  // Node reports a TLS error during a write as EPROTO, and has the reason only in the message.
+  const tlsReason = /SSL routines:[^:]*:([^:]+)/.exec(message)?.[1];
+  return `it cannot be reached (${tlsReason ?? code ?? message})`;
 }
 
 async function post(address: string, json: string): ReturnType<Messenger['post']> {
   if (!URL.canParse(address)) throw new NotDelivered('the URL is invalid');
-  const url = new URL(address);
-  const headers: Record<string, string> = { 'content-type': 'application/json' };
-  if (url.username + url.password !== '')
-    headers['authorization'] = `Basic ${toBase64(encodeUtf8(decodeURIComponent(`${url.username}:${url.password}`)))}`;
-  url.username = '';
-  url.password = '';
-  const response = await fetch(url, {
-    method: 'POST',
-    headers,
-    body: json,
-    redirect: 'manual',
-    signal: AbortSignal.timeout(POST_TIMEOUT_MS),
-  }).catch((error: unknown) => {
-    const { cause } = error as { cause?: NodeJS.ErrnoException };
+  const signal = AbortSignal.timeout(POST_TIMEOUT_MS);
+  return postJson(new URL(address), json, signal).catch((error: unknown) => {
     throw new NotDelivered(
-      cause === undefined
-        ? `it did not respond within ${POST_TIMEOUT_MS / 1000} s`
-        : `it cannot be reached (${cause.code ?? cause.message})`,
+      signal.aborted ? `it did not respond within ${POST_TIMEOUT_MS / 1000} s` : describePostError(error as Error),
     );
   });
-  return { status: response.status, body: await readBeginning(response) };
 }
 
 /** Runs a program, or with `shell` a line of the shell, to its end. @throws Error unless that is exit code 0, in time */

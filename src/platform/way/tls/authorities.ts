@@ -69,5 +69,10 @@ export function hasTrustedSigner(chain: readonly X509Certificate[], trusted: rea
 }
 
 function signs(signer: X509Certificate, certificate: X509Certificate): boolean {
-  return certificate.checkIssued(signer) && certificate.verify(signer.publicKey);
+  try {
+    return certificate.checkIssued(signer) && certificate.verify(signer.publicKey);
+  } catch {
+    // The runtime does not support the signer's key type, so the signature is unverified.
+    return false;
+  }
 }

@@ -16,6 +16,7 @@ import { reportOf, sentChain, verdictOn } from './certificate-report.ts';
 import {
   certificateError,
   closedAfterAll,
+  createUnverifiableError,
   ENDED,
   handshakeError,
   isTlsError,
@@ -23,6 +24,7 @@ import {
   TOO_SLOW,
 } from './tls-failures.ts';
 import type { TlsAccess, TlsFiles, TlsKeys } from './tls-files.ts';
+import { findUnverifiableAlgorithm } from './unverifiable-chain.ts';
 
 export interface TlsDialOptions {
   /** What TLS goes over. */
@@ -156,8 +158,13 @@ class Handshake {
 
   async #judge(failed: Failed | null, report: CertificateReport | null): Promise<DialError | null> {
     // Also where the server refuses the client: to a stranger no certificate has to be shown.
-    if (report !== null && report.problem !== null && !report.accepted)
-      return certificateError(report, this.#options.settings.trustFile !== null);
+    if (report !== null && report.problem !== null && !report.accepted) {
+      const mayBeValid = report.problem === 'other' || report.problem === 'untrusted';
+      const algorithm = mayBeValid ? findUnverifiableAlgorithm(this.#chain, this.#keys.trusted) : null;
+      return algorithm === null
+        ? certificateError(report, this.#options.settings.trustFile !== null)
+        : createUnverifiableError(report, algorithm);
+    }
     if (failed === null || failed instanceof DialError) return failed;
     const error =
       failed !== 'ended' && isTlsError(failed) ? handshakeError(failed, { hasOwn: this.#keys.hasOwn, report }) : null;

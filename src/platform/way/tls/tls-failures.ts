@@ -3,6 +3,7 @@
 import type { Certificate, CertificateProblem, CertificateReport } from '../../../model/certificate.ts';
 import type { TlsCode } from '../../../model/failure-codes.ts';
 import { socketReason } from '../../network/socket-reason.ts';
+import { getTlsReason, USES_BORINGSSL } from '../../runtime/crypto-library.ts';
 import { DialError } from '../dial.ts';
 import type { Explained } from '../first-words.ts';
 
@@ -39,17 +40,23 @@ const VERSION = explained(
   'TlsVersion',
   'the server speaks neither TLS 1.2 nor 1.3: allow one of them on the server (ssl.enabledProtocols)',
 );
+/** A server's handshake_failure alert does not say which algorithm was missing, so the message lists the candidates. */
 const NO_CIPHER = explained(
   'TlsCiphers',
-  'the server and this app have no cipher in common: allow a current one on the server (ssl.ciphersuites)',
+  USES_BORINGSSL
+    ? 'the server and the desktop app have no cipher suite or certificate type in common. The desktop app does not support DHE suites, most CBC suites with SHA-2, or RSA-PSS, Ed448 and DSA keys. Enable an ECDHE suite with GCM (ssl.ciphersuites) and use an RSA, ECDSA or Ed25519 certificate, or run Zooscope on Node'
+    : 'the server and Zooscope have no cipher suite or certificate type in common. Enable an ECDHE suite with GCM (ssl.ciphersuites) and use an RSA, ECDSA or Ed25519 certificate',
 );
 export const TOO_SLOW = explained(
   'TlsTimeout',
   'the server did not end the TLS handshake in time: try again, and look at the load of the server',
 );
+/** Apache's server can close the connection without an alert when no cipher suite matches. */
 export const ENDED = explained(
   'TlsEnded',
-  'the server closed the connection during the TLS handshake: its log says why',
+  USES_BORINGSSL
+    ? 'the server closed the connection during the TLS handshake. Check its log; it may need an algorithm that the desktop app does not support: DHE suites, most CBC suites with SHA-2, or RSA-PSS, Ed448 and DSA keys'
+    : 'the server closed the connection during the TLS handshake. Check its log; it may have no cipher suite or certificate type in common with Zooscope',
 );
 
 /** What the alert of a server that does not take a certificate says of it (RFC 8446, 6.2), by the end of OpenSSL's code. */
@@ -107,9 +114,9 @@ function explain(
     if (!hasOwn) return NEEDS_CERTIFICATE;
     return explained('ClientCertificateRefused', `${REFUSES_CERTIFICATE}: ${refusal}`);
   }
-  if (/ALERT_HANDSHAKE_FAILURE|NO_SHARED_CIPHER/.test(code))
+  if (/HANDSHAKE_FAILURE|ALERT_INSUFFICIENT_SECURITY|NO_SHARED_CIPHER/.test(code))
     return report !== null && !hasOwn ? NEEDS_CERTIFICATE : NO_CIPHER;
-  return explained('TlsFailed', `the TLS handshake failed: ${error.reason ?? socketReason(error)}`);
+  return explained('TlsFailed', `the TLS handshake failed: ${getTlsReason(error) ?? socketReason(error)}`);
 }
 
 /** What is wrong with a server's certificate. @param trustsFile whether a person has chosen whom to trust */
@@ -120,6 +127,14 @@ export function certificateError(report: CertificateReport, trustsFile: boolean)
     code: CODES[problem],
     report,
   });
+}
+
+/** The chain may be valid, but the desktop app cannot check one of its signatures. */
+export function createUnverifiableError(report: CertificateReport, algorithm: string): DialError {
+  return new DialError(
+    `the desktop app cannot verify the server's certificate, because its chain uses ${algorithm}. Compare the fingerprint and accept the certificate, or run Zooscope on Node`,
+    { layer: 'tls', code: 'CertificateRefused', report },
+  );
 }
 
 const day = (ms: number): string => new Date(ms).toISOString().slice(0, 10);

@@ -4,6 +4,7 @@ import { createSecureContext, type SecureContext, type SecureContextOptions } fr
 import type { WaySettings } from '../../../services/ports.ts';
 import { Unreadable, type KeyFileContents } from '../../key-files/contents.ts';
 import { identityOf, readKeyFile, type Identity } from '../../key-files/key-file.ts';
+import { TLS_ALGORITHMS } from '../../runtime/crypto-library.ts';
 import { fileSignature } from '../../tls/store-watch.ts';
 import { readRegular } from '../../transfer/regular-file.ts';
 import { DialError } from '../dial.ts';
@@ -68,6 +69,7 @@ export class TlsFiles {
     const trusted = trustFile === null ? await systemAuthorities() : await this.#trusted();
     const own = await this.#identity();
     const options: SecureContextOptions = {
+      ...TLS_ALGORITHMS,
       ca: [...trusted],
       // Whatever somebody puts into a file of trusted certificates is trusted by itself, as in Java.
       allowPartialTrustChain: trustFile !== null,

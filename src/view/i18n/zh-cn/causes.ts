@@ -112,12 +112,32 @@ const tls: Causes = {
   'the server asks for a client certificate: choose the file with yours': '服务器要求客户端证书：请选择您的证书文件',
   'the server speaks neither TLS 1.2 nor 1.3: allow one of them on the server (ssl.enabledProtocols)':
     '服务器不支持 TLS 1.2 和 1.3：请在服务器上启用其中之一（ssl.enabledProtocols）',
-  'the server and this app have no cipher in common: allow a current one on the server (ssl.ciphersuites)':
-    '服务器与本应用没有共同的加密套件：请在服务器上启用较新的套件（ssl.ciphersuites）',
+  'the server and Zooscope have no cipher suite or certificate type in common. Enable an ECDHE suite with GCM (ssl.ciphersuites) and use an RSA, ECDSA or Ed25519 certificate':
+    '服务器与 Zooscope 没有共同支持的加密套件或证书类型。请启用 ECDHE 的 GCM 套件（ssl.ciphersuites），并使用 RSA、ECDSA 或 Ed25519 证书',
+  'the server and the desktop app have no cipher suite or certificate type in common. The desktop app does not support DHE suites, most CBC suites with SHA-2, or RSA-PSS, Ed448 and DSA keys. Enable an ECDHE suite with GCM (ssl.ciphersuites) and use an RSA, ECDSA or Ed25519 certificate, or run Zooscope on Node':
+    '服务器与桌面应用没有共同支持的加密套件或证书类型。桌面应用不支持 DHE 套件、大多数使用 SHA-2 的 CBC 套件，以及 RSA-PSS、Ed448 和 DSA 密钥。请启用 ECDHE 的 GCM 套件（ssl.ciphersuites）并使用 RSA、ECDSA 或 Ed25519 证书，或在 Node 上运行 Zooscope',
+  "the desktop app cannot verify the server's certificate, because its chain uses {algorithm}. Compare the fingerprint and accept the certificate, or run Zooscope on Node":
+    '服务器的证书链使用了 {algorithm}，桌面应用无法验证。请核对指纹后接受该证书，或在 Node 上运行 Zooscope',
+  'the file with the client certificate{file}: {cause}': '客户端证书文件{file}：{cause}',
+  'the file with the key of the client certificate{file}: {cause}': '客户端私钥文件{file}：{cause}',
+  'the file of trusted authorities{file}: {cause}': 'CA 证书文件{file}：{cause}',
+  'the password is wrong': '密码错误',
+  'its key needs a password': '其中的私钥需要密码',
+  'it needs its password': '需要密码',
+  'it is cut off or damaged': '文件不完整或已损坏',
+  'the key in it is damaged': '其中的私钥已损坏',
+  'it is encrypted with {algorithm}, which {whose} does not support. Encrypt it with AES-256-CBC instead; for a PEM key, run: openssl pkcs8 -topk8 -v2 aes-256-cbc -in OLD -out NEW':
+    '它使用 {algorithm} 加密，{whose}不支持该算法。请改用 AES-256-CBC 加密；PEM 私钥可运行：openssl pkcs8 -topk8 -v2 aes-256-cbc -in OLD -out NEW',
+  'its key is of the type {type}, which {whose} does not support. Use an RSA, ECDSA (P-256, P-384, P-521) or Ed25519 key, or run Zooscope on Node':
+    '其中的私钥类型为 {type}，{whose}不支持。请使用 RSA、ECDSA（P-256、P-384、P-521）或 Ed25519 密钥，或在 Node 上运行 Zooscope',
+  'the desktop app': '桌面应用',
+  'this version of Node': '当前 Node 版本',
   'the server did not end the TLS handshake in time: try again, and look at the load of the server':
     '服务器未及时完成 TLS 握手：请重试，并检查服务器负载',
-  'the server closed the connection during the TLS handshake: its log says why':
-    '服务器在 TLS 握手期间关闭了连接：原因见其日志',
+  'the server closed the connection during the TLS handshake. Check its log; it may have no cipher suite or certificate type in common with Zooscope':
+    '服务器在 TLS 握手期间关闭了连接。请查看其日志；它可能与 Zooscope 没有共同支持的加密套件或证书类型',
+  'the server closed the connection during the TLS handshake. Check its log; it may need an algorithm that the desktop app does not support: DHE suites, most CBC suites with SHA-2, or RSA-PSS, Ed448 and DSA keys':
+    '服务器在 TLS 握手期间关闭了连接。请查看其日志；它可能需要桌面应用不支持的算法：DHE 套件、大多数使用 SHA-2 的 CBC 套件，或 RSA-PSS、Ed448 和 DSA 密钥',
   'the server shows no certificate': '服务器没有出示证书',
   'the certificate is for {names} and not for {host}: connect by such a name, or accept this certificate for this server':
     '证书属于 {names}，而不是 {host}：请用该名称连接，或为此服务器接受该证书',

@@ -1,0 +1,37 @@
+/** Sends one HTTP POST. It does not use fetch(), because that cannot be given TLS options. Redirects are not followed. */
+
+import type { IncomingMessage } from 'node:http';
+import { concatBytes } from '../../base/bytes.ts';
+import { TLS_ALGORITHMS } from '../runtime/crypto-library.ts';
+
+const MAX_RESPONSE_BYTES = 16_384;
+
+async function readBeginning(response: IncomingMessage): Promise<string> {
+  const chunks: Uint8Array[] = [];
+  let length = 0;
+  try {
+    for await (const chunk of response as AsyncIterable<Uint8Array>) {
+      chunks.push(chunk);
+      length += chunk.length;
+      if (length >= MAX_RESPONSE_BYTES) break;
+    }
+  } catch {
+    // The status has arrived, so the caller judges the delivery by it and by the part of the body that was read.
+  }
+  return new TextDecoder().decode(concatBytes(chunks).subarray(0, MAX_RESPONSE_BYTES));
+}
+
+/**
+ * @param url its user name and password, if any, are sent as basic authentication
+ * @throws Node's error if no response arrives
+ */
+export async function postJson(url: URL, json: string, signal: AbortSignal): Promise<{ status: number; body: string }> {
+  const { request } = url.protocol === 'https:' ? await import('node:https') : await import('node:http');
+  const headers = { 'content-type': 'application/json', accept: '*/*', 'user-agent': 'Zooscope' };
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    request(url, { ...TLS_ALGORITHMS, method: 'POST', headers, signal }, resolve)
+      .on('error', reject)
+      .end(json);
+  });
+  return { status: response.statusCode ?? 0, body: await readBeginning(response) };
+}

@@ -1,0 +1,57 @@
+/** Webhooks over HTTPS. The tests run the CLI, because Node reads additional CA certificates only at startup. */
+
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer, type ServerOptions } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { fileURLToPath } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+import { TLS_ALGORITHMS } from '../../src/platform/runtime/crypto-library.ts';
+import { Authority, type KeyType } from '../support/certificates.ts';
+import { freePort } from '../support/ports.ts';
+import { describeWith } from '../support/requirements.ts';
+
+const CLI = fileURLToPath(new URL('../../out/main/cli.js', import.meta.url));
+
+/** Sends a test alert to a new HTTPS server. Returns the CLI's messages and the credentials of each request. */
+async function sendTestAlert(keyType: KeyType, { trusted = true, tls = {} as ServerOptions } = {}) {
+  const authority = new Authority();
+  const { key, certificate: cert } = authority.issue({ subject: '/CN=hooks', names: 'IP:127.0.0.1', keyType });
+  const credentials: (string | undefined)[] = [];
+  const server = createServer({ ...TLS_ALGORITHMS, ...tls, key, cert }, (request, response) => {
+    credentials.push(request.headers.authorization);
+    response.end('ok');
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close().closeAllConnections());
+  const url = `https://bob:p%40ss@127.0.0.1:${(server.address() as AddressInfo).port}/hook`;
+  const args = [CLI, 'watch', `127.0.0.1:${await freePort()}`, '--webhook', url, '--test'];
+  const env = {
+    ...process.env,
+    ZOOSCOPE_HOME: authority.file('home'),
+    NODE_EXTRA_CA_CERTS: trusted ? authority.own.certificateFile : '',
+  };
+  const messages = await new Promise<string>((resolve) => {
+    execFile(process.execPath, args, { env }, (_error, _stdout, stderr) => resolve(stderr));
+  });
+  return { messages, credentials };
+}
+
+describeWith(['openssl'], 'a webhook over HTTPS', () => {
+  test.each<KeyType>(['P-521', 'Ed25519'])('reaches a server with a %s certificate', async (keyType) => {
+    const { messages, credentials } = await sendTestAlert(keyType);
+    expect(messages).toContain('the test reached 1 of 1');
+    expect(credentials).toEqual([`Basic ${btoa('bob:p@ss')}`]);
+  });
+
+  test('sends nothing to a server that is not trusted', async () => {
+    const { messages, credentials } = await sendTestAlert('P-256', { trusted: false });
+    expect(messages).toMatch(/it cannot be reached \(UNABLE_TO_/);
+    expect(credentials).toEqual([]);
+  });
+
+  test('explains a handshake without a common cipher suite', async () => {
+    const tls = { maxVersion: 'TLSv1.2', ciphers: 'ECDHE-RSA-AES128-GCM-SHA256' } as const;
+    expect((await sendTestAlert('P-256', { tls })).messages).toContain('the TLS handshake failed; the server may need');
+  });
+});
