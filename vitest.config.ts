@@ -5,6 +5,8 @@ import { join, sep } from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { addToolsToPath } from './scripts/testing/tools.mjs';
+import { createElectronPool } from './test/support/electron-pool.ts';
+import { findElectron } from './test/support/electron.ts';
 
 addToolsToPath();
 
@@ -30,6 +32,18 @@ const extendedFiles = [
   'test/unit/transfer/engine-weather.test.ts',
   'test/tooling/{check-*,layers-doc}.test.ts',
 ];
+
+/** These depend on the cryptography library, so they run a second time in Electron, which has BoringSSL. */
+const electronRuntimeFiles = [
+  'test/interop/tls-*.test.ts',
+  'test/interop/{way-tls,way-ssh,server-tls,server-sasl,quorum-tls}.test.ts',
+  'test/unit/client/sasl.test.ts',
+  'test/unit/ensemble/peer/sasl-peers.test.ts',
+  'test/unit/ensemble/processors/{access,sasl}.test.ts',
+  'test/unit/monitoring/webhooks.test.ts',
+  'test/unit/platform/{secrets,way}/**/*.test.ts',
+];
+const electron = findElectron();
 
 const unitOptions = { testTimeout: seconds(20), hookTimeout: seconds(30), unstubEnvs: true };
 /** Simulations run on simulated time, so this limit only ends one that hangs. */
@@ -75,6 +89,14 @@ export default defineConfig({
       defineSuite('extended', extendedFiles, simOptions),
       defineSuite('smoke', ['test/smoke/*.test.ts'], { testTimeout: seconds(120), hookTimeout: seconds(150) }),
       defineSuite('interop', ['test/interop/**/*.test.ts'], {
+        isolate: false,
+        globalSetup: systemSetup,
+        testTimeout: seconds(240),
+        hookTimeout: seconds(300),
+      }),
+      // Without Electron, only the suite's own test runs, and it reports what to install.
+      defineSuite('electron-runtime', ['test/electron-runtime/*.test.ts', ...(electron ? electronRuntimeFiles : [])], {
+        ...(electron ? { pool: createElectronPool(electron.executable) } : {}),
         isolate: false,
         globalSetup: systemSetup,
         testTimeout: seconds(240),

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { root, runCommand, runVitest } from './testing/processes.mjs';
-import { mergeRetry, selectFilesToRetry, summarize } from './testing/summary.mjs';
+import { mergeRetry, RETRIABLE_SUITES, selectFilesToRetry, summarize } from './testing/summary.mjs';
 import { addToolsToPath } from './testing/tools.mjs';
 
 /** @type {Parameters<typeof summarize>[0] & { stageMs: Map<string, number>, failedStages: string[] }} */
@@ -39,7 +39,9 @@ async function runSuites(name, suites, { flags = [], files = [] } = {}) {
 async function retryFailedFiles() {
   const files = selectFilesToRetry(results.run);
   if (files.length === 0) return;
-  const retry = await timeStage('retry', () => runVitest('retry', ['--maxWorkers=1', ...files]));
+  // Some files belong to two suites, so the retry names the suites too.
+  const projects = RETRIABLE_SUITES.map((suite) => `--project=${suite}`);
+  const retry = await timeStage('retry', () => runVitest('retry', [...projects, '--maxWorkers=1', ...files]));
   Object.assign(results, mergeRetry(results.run, retry));
 }
 
@@ -57,13 +59,20 @@ async function runStaticChecks() {
   else console.log('\n--- actionlint is not installed, so the GitHub workflows were not checked.');
 }
 
+async function runServerTests() {
+  await runSuites('interop', ['interop'], { flags: ['--maxWorkers=3'] });
+  await runSuites('electron-runtime', ['electron-runtime'], { flags: ['--maxWorkers=3'] });
+}
+
+async function runUiTests() {
+  await runSuites('e2e and extended', ['e2e', 'extended'], { flags: ['--maxWorkers=2'] });
+  await runSuites('desktop', ['desktop'], { flags: ['--maxWorkers=1'] });
+}
+
 async function runSystemTests() {
   if (!(await build())) return;
   // Server tests mostly wait for ticks and timeouts, which leaves CPU time for the browsers beside them.
-  await Promise.all([
-    runSuites('interop', ['interop'], { flags: ['--maxWorkers=3'] }),
-    runSuites('e2e and extended', ['e2e', 'extended'], { flags: ['--maxWorkers=2'] }),
-  ]);
+  await Promise.all([runServerTests(), runUiTests()]);
 }
 
 function findSoakFiles() {

@@ -16,7 +16,7 @@
  */
 
 /** These suites depend on real processes and real time. A failure in any other suite is a defect. */
-const RETRIABLE_SUITES = ['interop', 'e2e'];
+export const RETRIABLE_SUITES = ['interop', 'e2e'];
 /** More failed files than this have a common cause, and a retry would only waste time. */
 const MAX_RETRIED_FILES = 8;
 const SLOWEST_FILES = 10;
@@ -45,7 +45,7 @@ export function selectFilesToRetry({ files }) {
  */
 export function mergeRetry(first, retry) {
   /** @param {FileResult} file */
-  const latest = (file) => retry.files.find(({ path }) => path === file.path) ?? file;
+  const latest = (file) => retry.files.find(({ path, suite }) => path === file.path && suite === file.suite) ?? file;
   const files = first.files.map((file) => ({ ...latest(file), durationMs: file.durationMs }));
   const stillFailing = new Set(files.flatMap(listFailures).map(({ name }) => name));
   // A test that the retry skipped because a hook failed has not passed.

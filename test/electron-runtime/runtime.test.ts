@@ -1,0 +1,17 @@
+/** Checks that the `electron-runtime` suite tests what it claims to: its workers and their children use BoringSSL. */
+
+import { execFileSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+import { describeWith, requireParts } from '../support/requirements.ts';
+
+describeWith(['electron'], 'the electron-runtime suite', () => {
+  test('runs its tests in Electron, with BoringSSL', () => {
+    expect(process.versions['electron']).toBe(requireParts('electron').electron.version);
+    expect(process.features).toMatchObject({ openssl_is_boringssl: true });
+  });
+
+  test('runs child processes in Electron, with BoringSSL', () => {
+    const output = execFileSync(process.execPath, ['-p', 'process.features.openssl_is_boringssl']);
+    expect(output.toString().trim()).toBe('true');
+  });
+});
