@@ -14,6 +14,30 @@ import { useToastsStore } from './toasts.ts';
 
 export type AppInfo = Result<'app.info'>;
 
+/** @throws ApiError */
+const showLogs = async (): Promise<void> => void (await backend().call('window.showLogs', {}));
+
+/** Returns the versions of the desktop app and its runtime, or null in a browser. @throws ApiError */
+const readDetails = async (): Promise<string | null> => (await backend().call('window.details', {})).text;
+
+/** @throws ApiError */
+const readManualPage = async (page: string): Promise<string> =>
+  (await backend().call('window.manualPage', { page })).markdown ?? '';
+
+/** Returns null if the user cancels. @throws ApiError */
+const choosePath = async (request: PathRequest): Promise<string | null> =>
+  (await backend().call('window.choosePath', request)).path;
+
+/** Saves through the desktop's dialog, and returns false if the user cancels. @throws ApiError */
+const saveFile = async (name: string, bytes: Uint8Array<ArrayBuffer>): Promise<boolean> =>
+  (await backend().call('window.saveFile', { name, bytes })).saved;
+
+/** To the clipboard. @throws ApiError, and what the browser throws */
+async function copyDetails(): Promise<void> {
+  const text = await readDetails();
+  if (text !== null) await navigator.clipboard.writeText(text);
+}
+
 export const useAppStore = defineStore('app', () => {
   const info = shallowRef<AppInfo | null>(null);
   const settings = shallowRef<Settings>(DEFAULT_SETTINGS);
@@ -61,30 +85,6 @@ export const useAppStore = defineStore('app', () => {
       take(before);
       useToastsStore().fail(doing, thrown);
     }
-  }
-
-  /** @throws ApiError */
-  const showLogs = async (): Promise<void> => void (await backend().call('window.showLogs', {}));
-
-  /** Returns the versions of the desktop app and its runtime, or null in a browser. @throws ApiError */
-  const readDetails = async (): Promise<string | null> => (await backend().call('window.details', {})).text;
-
-  /** @throws ApiError */
-  const readManualPage = async (page: string): Promise<string> =>
-    (await backend().call('window.manualPage', { page })).markdown ?? '';
-
-  /** Returns null if the user cancels. @throws ApiError */
-  const choosePath = async (request: PathRequest): Promise<string | null> =>
-    (await backend().call('window.choosePath', request)).path;
-
-  /** Saves through the desktop's dialog, and returns false if the user cancels. @throws ApiError */
-  const saveFile = async (name: string, bytes: Uint8Array<ArrayBuffer>): Promise<boolean> =>
-    (await backend().call('window.saveFile', { name, bytes })).saved;
-
-  /** To the clipboard. @throws ApiError, and what the browser throws */
-  async function copyDetails(): Promise<void> {
-    const text = await readDetails();
-    if (text !== null) await navigator.clipboard.writeText(text);
   }
 
   function reconnect(): void {

@@ -2,6 +2,7 @@
 
 import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
+import type { Settings } from '../../contract/app.ts';
 import type { MenuEntry, PageMenu } from '../../contract/window.ts';
 import { commandRow, menuGroups, type OwnCommandId } from '../base/commands.ts';
 import { isEditCommand, runEditCommand } from '../base/edit-commands.ts';
@@ -15,6 +16,19 @@ import { useSecretsStore } from './secrets.ts';
 
 const MENUS = ['file', 'node', 'view', 'go', 'help'] as const;
 
+/** Whether a command that chooses one of several is the one in force; null for any other. */
+function chosen(id: CommandId, { theme, language }: Settings): boolean | null {
+  const choices: Partial<Record<OwnCommandId, boolean>> = {
+    themeSystem: theme === 'system',
+    themeLight: theme === 'light',
+    themeDark: theme === 'dark',
+    languageSystem: language === 'system',
+    languageEnglish: language === 'en',
+    languageChinese: language === 'zh-CN',
+  };
+  return choices[id as OwnCommandId] ?? null;
+}
+
 export const useMenusStore = defineStore('menus', () => {
   const { t } = useText();
   const app = useAppStore();
@@ -25,27 +39,13 @@ export const useMenusStore = defineStore('menus', () => {
   /** As with keys: whoever is asked something answers first. */
   const free = computed(() => dialogs.current === null && secrets.question === null);
 
-  /** Whether a command that chooses one of several is the one in force; null for any other. */
-  function chosen(id: CommandId): boolean | null {
-    const { theme, language } = app.settings;
-    const choices: Partial<Record<OwnCommandId, boolean>> = {
-      themeSystem: theme === 'system',
-      themeLight: theme === 'light',
-      themeDark: theme === 'dark',
-      languageSystem: language === 'system',
-      languageEnglish: language === 'en',
-      languageChinese: language === 'zh-CN',
-    };
-    return choices[id as OwnCommandId] ?? null;
-  }
-
   const entry = (id: CommandId): MenuEntry => ({
     command: id,
     label: t(nameOfCommand(id)),
     // macOS registers every shortcut that a menu shows, which would make the tree's keys work everywhere.
     keys: isMac && commandRow(id)?.treeKeys !== undefined ? null : (commands.primaryKeys(id) ?? null),
     enabled: free.value && commands.available.includes(id),
-    chosen: chosen(id),
+    chosen: chosen(id, app.settings),
   });
 
   const isOffered = (id: CommandId): boolean => app.info?.host === 'electron' || commandRow(id)?.desktopOnly !== true;
