@@ -16,6 +16,7 @@ import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
 import { nodeStore } from '../../src/platform/files/node-store.ts';
 import { memorySecrets } from '../../src/platform/secrets/memory-secrets.ts';
 import { planImport } from '../../src/services/profiles/files/import-plan.ts';
+import { parseSavedSecret } from '../../src/platform/way/ssh/saved-secret.ts';
 import { createNeeds } from '../../src/services/profiles/needs.ts';
 import { createProfiles } from '../../src/services/profiles/profiles-service.ts';
 import { createApi, type Api } from '../../src/view/api/api-client.ts';
@@ -155,6 +156,19 @@ test('stored by commit 9dc9b09: a connection with its way and its passwords', as
     credentials: [{ scheme: 'digest', user: 'ops', secret: 'of ops' }],
     accessSecrets: { certificateFile: 'of the file', sasl: 'of ann', ssh: 'of the host' },
   });
+  removeTemporaryDirectory(home);
+});
+
+test('an SSH secret that commit 3950f027 stored opens with its kind', async () => {
+  const home = temporaryDirectory();
+  cpSync(samples('3950f027'), home, { recursive: true });
+  const vault = openAppSecrets({ dataDirectory: home, logger: silentLogger });
+  await vault.keeping.unlock('opens the sample');
+  const notices = { add: () => undefined, list: () => [] };
+  const store = nodeStore(join(home, 'profiles.json'));
+  const [profile] = await createProfiles(store, vault, nodeRandom, notices, () => undefined).list();
+  const { accessSecrets } = await createNeeds(vault).secrets(profile!);
+  expect(parseSavedSecret(accessSecrets.ssh!)).toEqual({ text: 'of the key', kind: 'passphrase' });
   removeTemporaryDirectory(home);
 });
 
