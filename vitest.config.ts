@@ -16,7 +16,7 @@ const soakFiles = process.env['ZOOSCOPE_SOAK'] === '1' ? [] : ['**/*.soak.test.t
 
 const UNIT_FOLDERS = ['test/unit', 'test/tooling', 'test/contract', 'test/sim'];
 /** Unit tests share processes, so that each module is loaded once. A file that uses one of these gets its own. */
-const NEEDS_OWN_PROCESS = /\bvi\.(mock|doMock|resetModules|stubGlobal)\b|memoryUsage|electron-stand-in|carriers\.ts/;
+const NEEDS_OWN_PROCESS = /\bvi\.(mock|doMock|resetModules|stubGlobal)\b|memoryUsage/;
 const isolatedUnitFiles = UNIT_FOLDERS.flatMap((folder) =>
   readdirSync(join(import.meta.dirname, folder), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.test.ts'))
